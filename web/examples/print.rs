@@ -1,5 +1,5 @@
 //! `cargo run --example print -- FOLDER`: every lesson as a page without script, with pictures of what the cluster did.
-//! Every build puts them beside the page.
+//! A release build puts them beside the page. `xtask/src/page/paper.rs` adds their stylesheet.
 
 #[path = "print/html.rs"]
 mod html;
@@ -12,12 +12,12 @@ use engine::lab::lesson::{
     read::read_with_notes,
 };
 use html::Page;
-use std::{fs, path::Path, process::ExitCode, rc::Rc};
-use web::{
+use model::{
     state::{guide::reading::Reading, library::Course},
     text::Words,
-    ui::prose::escape,
 };
+use std::{fs, path::Path, process::ExitCode, rc::Rc};
+use web::ui::prose::escape;
 
 fn main() -> ExitCode {
     let Some(folder) = std::env::args().nth(1) else {
@@ -38,9 +38,6 @@ fn main() -> ExitCode {
 
 fn all(folder: &Path) -> Result<usize, String> {
     let sources = Path::new(env!("CARGO_MANIFEST_DIR")).join("..");
-    let text = |path: &str| {
-        fs::read_to_string(sources.join(path)).map_err(|error| format!("{path}: {error}"))
-    };
     let mut count = 0;
     for (short, words) in [("en", Words::EN), ("zh", Words::chinese())] {
         let place = folder.join(short);
@@ -54,21 +51,9 @@ fn all(folder: &Path) -> Result<usize, String> {
             let old = old.filter_map(|address| address.strip_suffix(".1"));
             old.chain([&*one.name]).try_for_each(|name| write(&place, name, &page))?;
         }
-        write(
-            &place,
-            "teachers",
-            &teachers(words, &text(&format!("static/teachers/{short}.md"))?),
-        )?;
         write(&place, "index", &index(words, &lessons))?;
-        let template = sources.join("static/teachers/template.md");
-        fs::copy(template, place.join("template.md")).map_err(|error| error.to_string())?;
-        count += lessons.len() + 2;
+        count += lessons.len();
     }
-    let styles: Result<Vec<String>, String> = ["tokens", "base", "levels/scene", "print"]
-        .into_iter()
-        .map(|name| text(&format!("static/styles/{name}.css")))
-        .collect();
-    fs::write(folder.join("lessons.css"), styles?.concat()).map_err(|error| error.to_string())?;
     Ok(count)
 }
 
@@ -88,21 +73,6 @@ fn course(folder: &Path) -> Result<Course, String> {
 fn write(folder: &Path, name: &str, page: &Page) -> Result<(), String> {
     let path = folder.join(format!("{name}.html"));
     fs::write(&path, page.text()).map_err(|error| format!("{}: {error}", path.display()))
-}
-
-/// Returns the page on how to use the lessons in class and how to write one.
-fn teachers(words: Words, markdown: &str) -> Page {
-    let title = markdown.lines().find_map(|line| line.strip_prefix("# "));
-    let (title, text) =
-        (title.unwrap_or_default(), markdown.split_once('\n').map_or("", |(_, text)| text));
-    let mut page = Page::new(words.code(), title, words.print.teachers);
-    let mut html = format!("<h1>{}</h1>", escape(title));
-    pulldown_cmark::html::push_html(
-        &mut html,
-        pulldown_cmark::Parser::new_ext(text, pulldown_cmark::Options::ENABLE_TABLES),
-    );
-    page.add(&html);
-    page
 }
 
 /// Returns the page that lists all lessons and collections of a language.

@@ -1,6 +1,6 @@
-//! The page: engine values in, pictures and words out.
+//! The page's views and its application. The crate `model` has the state and the values to draw.
 //!
-//! These rules hold for every part of it:
+//! These rules hold for both:
 //!
 //! - **Views change nothing.** A view gets values and a `Callback<Msg>`. A click carries a `Command`, and the terminal echoes that
 //!   command's own text.
@@ -35,10 +35,5 @@ pub const VERSION: &str = match option_env!("ETCDSCOPE_BUILD") {
 
 pub mod app;
 pub mod browser;
-pub mod explain;
-pub mod present;
-pub mod scene;
-pub mod state;
-pub mod text;
 pub mod ui;
 pub mod views;

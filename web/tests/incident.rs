@@ -1,18 +1,17 @@
 //! The view of the visitor's own logs, as HTML.
 
-use crate::render::{has, led, preview, render, run};
+use crate::{
+    render::{has, preview, render},
+    support::cluster::{led, run},
+};
 use engine::{
     base::MachineId,
     lab::{incident::kind::rules, script::run_line},
     sim::Scenario,
 };
+use model::{explain::rule::Rule, state::files::IncidentState, text::Words};
 use std::rc::Rc;
-use web::{
-    explain::rule::Rule,
-    state::files::IncidentLook,
-    text::Words,
-    views::files::{Opened, found},
-};
+use web::views::files::{Opened, found};
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
@@ -46,9 +45,9 @@ fn killed(has_disks: bool) -> (Opened, MachineId) {
     (Opened::from_files(Words::EN, files), leader)
 }
 
-fn look(opened: &mut Opened) -> &mut IncidentLook {
-    let Opened::Found { logs: Some((_, look)), .. } = opened else { panic!("no logs") };
-    look
+fn ui(opened: &mut Opened) -> &mut IncidentState {
+    let Opened::Found { logs: Some((_, ui)), .. } = opened else { panic!("no logs") };
+    ui
 }
 
 #[test]
@@ -74,13 +73,13 @@ fn the_journal_is_filtered_and_a_line_shows_its_rule() {
     let (mut opened, _) = killed(false);
     let rule = Words::EN.rule(Rule::Of("PeerInactive")).rule;
     assert!(!html(&opened).contains(rule));
-    look(&mut opened).is_explained = true;
+    ui(&mut opened).is_explained = true;
     has(&html(&opened), &[rule]);
-    (look(&mut opened).text, look(&mut opened).from) = ("BECAME LEADER".into(), 0);
+    (ui(&mut opened).text, ui(&mut opened).from) = ("BECAME LEADER".into(), 0);
     let filtered = html(&opened);
     let (_, journal) = filtered.split_once("class=\"merged\"").expect("a journal");
     assert_eq!(journal.matches("<li>").count(), 2);
-    look(&mut opened).text = "no such words".into();
+    ui(&mut opened).text = "no such words".into();
     has(&html(&opened), &["No line matches."]);
 }
 

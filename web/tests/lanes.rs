@@ -1,6 +1,6 @@
 //! The space-time diagram of a real cluster, and the file that it's saved as.
 
-use crate::render::led;
+use crate::support::cluster::led;
 use engine::{
     base::{MachineId, NOWHERE, Time},
     lab::{
@@ -9,19 +9,19 @@ use engine::{
     },
     sim::{Loss, PacketKind, Peer, Scenario, timeline::Timeline},
 };
-use web::{
+use model::{
     present::{
         cluster::path::path,
         lanes::{Asks, End, LINES_MAX, LanesView, Line},
     },
-    state::look::window::Window,
+    state::ui::window::Window,
     text::Words,
-    views::lanes::{
-        Lanes, LanesProps, Scene,
-        detail::Detail,
-        picture::{Geometry, Shape, breadth, draw},
-        svg,
-    },
+};
+use web::views::lanes::{
+    Lanes, LanesProps, Scene,
+    detail::Detail,
+    picture::{Geometry, Shape, breadth, draw},
+    svg,
 };
 
 const WORDS: Words = Words::EN;

@@ -1,20 +1,17 @@
-//! The page's tests that need no browser. They're one program, which links only once and runs its tests in parallel.
+//! The tests of the views that need no browser: `cargo test --test web`.
+//!
+//! `rows` and `closeups` check that pictures are whole and agree with the engine, and `proofs` that
+//! each bet ends with its subject lit. `panels` renders the tools as HTML.
 
-// used by the tests of several panels
 mod render;
+#[path = "../model/tests/support/mod.rs"]
+pub mod support;
 
-mod chinese;
-mod claims;
 mod closeups;
+mod handout;
+mod hands;
 mod incident;
-mod lab;
 mod lanes;
-mod links;
-
 mod panels;
-mod promises;
-mod requests;
+mod proofs;
 mod rows;
-mod rules;
-mod shell;
-mod state;

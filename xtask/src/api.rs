@@ -2,7 +2,7 @@
 
 use crate::{
     setup,
-    step::{cargo, cargo_for_all, root, run, target_dir},
+    step::{cargo, cargo_test, root, run, target_dir},
 };
 use anyhow::{Context, Result};
 use std::{
@@ -15,8 +15,7 @@ const RELEASED: &str = "872ccacf";
 
 pub fn check() -> Result<()> {
     let released = check_out().context("this needs the whole history: `git fetch --unshallow`")?;
-    let mut types = cargo_for_all("test");
-    types.args(["--test", "house", "--", "--ignored", "api::"]);
+    let mut types = cargo_test(&["--package=xtask", "--test=house", "--", "--ignored", "api::"]);
     types.env("API_RELEASED", describe(&released, "released")?);
     types.env("API_TODAY", describe(&root(), "today")?);
     run("compare the types of fields and signatures", &mut types)?;

@@ -3,7 +3,7 @@
 use crate::{
     page,
     setup::{self, Tools, WASM},
-    step::{cargo, cargo_for_all, root, run, run_lines, target_dir},
+    step::{cargo, cargo_test, root, run, run_lines, target_dir},
 };
 use anyhow::{Result, bail};
 use std::process::Command;
@@ -33,8 +33,15 @@ pub fn figures(words: &[String]) -> Result<()> {
 fn page_figures() -> Result<Vec<String>> {
     setup::browsers::chromium()?;
     page::dist(&[])?;
-    let mut speed = cargo_for_all("test");
-    speed.args(["--test", "page", "--", "--ignored", "--nocapture", "--test-threads=1", "speed::"]);
+    let mut speed = cargo_test(&[
+        "--package=e2e",
+        "--test=page",
+        "--",
+        "--ignored",
+        "--nocapture",
+        "--test-threads=1",
+        "speed::",
+    ]);
     printed("figures of the page", &mut speed)
 }
 
@@ -42,8 +49,8 @@ fn page_figures() -> Result<Vec<String>> {
 pub fn picture() -> Result<()> {
     setup::browsers::chromium()?;
     page::dist(&[])?;
-    let mut record = cargo_for_all("test");
-    run("record the page", record.args(["--test", "page", "--", "--ignored", "picture::"]))
+    let mut record = cargo_test(&["--package=e2e", "--test=page", "--", "--ignored", "picture::"]);
+    run("record the page", &mut record)
 }
 
 /// Runs a program and returns the figures that it prints.

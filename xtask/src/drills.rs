@@ -3,7 +3,7 @@
 
 use crate::{
     setup::{self, etcd},
-    step::{cargo_for_all, run},
+    step::{cargo_test, run},
 };
 use anyhow::Result;
 
@@ -11,8 +11,8 @@ use anyhow::Result;
 pub fn run_all(names: &[String]) -> Result<()> {
     let [etcd, etcdctl] = etcd::three_five()?;
     setup::strace()?;
-    let mut drills = cargo_for_all("test");
-    drills.args(["--test", "engine", "--", "--ignored", "--nocapture", "--test-threads=1"]);
+    let mut drills =
+        cargo_test(&["--test", "engine", "--", "--ignored", "--nocapture", "--test-threads=1"]);
     // the other tests with a real etcd are part of `cargo xtask test`
     drills.args(["--skip", "interop::", "--skip", "lines::"]).args(names);
     run("drills", drills.env("ETCD_3_5", etcd).env("ETCDCTL_3_5", etcdctl))

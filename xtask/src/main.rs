@@ -57,6 +57,9 @@ enum Task {
     },
     /// Run every test that this system can run, or only some: `cargo xtask test page tour`
     Test {
+        /// Run each sweep whole, instead of a fixed sample of its seeds, visits and sizes
+        #[arg(long)]
+        full: bool,
         part: Option<test::Part>,
         /// Parts of the tests' names, and flags for the test runner
         #[arg(trailing_var_arg = true, allow_hyphen_values = true)]
@@ -145,8 +148,15 @@ fn run(task: Option<Task>) -> Result<()> {
         Task::Cluster(Passed { flags }) => live::cluster(&flags),
         Task::Package => live::package(),
         Task::Clients { names } => live::clients::check(&names),
-        Task::Test { part: Some(part), names } => test::run_part(part, &names),
-        Task::Test { part: None, .. } => test::run_all(),
+        Task::Test { full, part, mut names } => {
+            // after a name, the flag arrives among those for the test runner
+            let is_full = full || names.iter().any(|name| name == "--full") || sweep::is_full();
+            names.retain(|name| name != "--full");
+            match part {
+                Some(part) => test::run_part(part, &names, is_full),
+                None => test::run_all(is_full),
+            }
+        }
         Task::Soak(Passed { flags }) => soak::run_many(&flags),
         Task::Linearize(Passed { flags }) => linearize::judge(&flags),
         Task::Drills(Passed { flags }) => drills::run_all(&flags),
@@ -185,13 +195,15 @@ mod tests {
         let passed = |line| Passed { flags: words(line) };
         assert_eq!(task("cluster --help"), Some(Task::Cluster(passed("--help"))));
         assert_eq!(task("serve -p 81 --open"), Some(Task::Serve(passed("-p 81 --open"))));
-        let some = Task::Test { part: Some(test::Part::Page), names: words("--skip tour") };
+        let some =
+            Task::Test { full: false, part: Some(test::Part::Page), names: words("--skip tour") };
         assert_eq!(task("test page --skip tour"), Some(some));
     }
 
     #[test]
     fn our_own_flags_are_checked() {
         assert_eq!(task("monkey --seed=5"), Some(Task::Monkey { minutes: 20, seed: 5 }));
+        assert_eq!(task("test --full"), Some(Task::Test { full: true, part: None, names: vec![] }));
         assert!(task("mutants --sample 60 --seed 4 --in-diff HEAD~1 --in etcd/").is_some());
         for wrong in ["mutants --sample many", "test pages", "test --all", "lesson check"] {
             assert_eq!(task(wrong), None, "{wrong}");

@@ -2,7 +2,7 @@
 
 use crate::{
     releases, setup,
-    step::{cargo_for_all, root, run, run_lines},
+    step::{cargo_test, root, run, run_lines},
 };
 use anyhow::{Result, bail, ensure};
 use fs_err as fs;
@@ -62,8 +62,7 @@ pub fn check() -> Result<()> {
     let mut real = Cells::default();
     let on_servers = run_lines("the programs on real servers", &mut go, |line| real.read(line));
 
-    let mut cargo = cargo_for_all("test");
-    cargo.args(["--test", "engine", "--", "--nocapture", "lab::program_faults::"]);
+    let mut cargo = cargo_test(&["--test", "engine", "--", "--nocapture", "lab::program_faults::"]);
     let mut simulated = Cells::default();
     let in_simulator =
         run_lines("the programs in the simulator", &mut cargo, |line| simulated.read(line));

@@ -4,7 +4,7 @@
 
 use crate::{
     setup::etcd,
-    step::{cargo_for_all, root, run, succeeds},
+    step::{cargo_test, root, run, succeeds},
 };
 use anyhow::{Result, bail};
 use fs_err as fs;
@@ -24,8 +24,7 @@ pub fn check() -> Result<()> {
     for version in VERSIONS {
         build(version, &folder.join(version))?;
     }
-    let mut tests = cargo_for_all("test");
-    tests.args([
+    let mut tests = cargo_test(&[
         "--test",
         "engine",
         "--",

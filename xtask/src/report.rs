@@ -52,8 +52,13 @@ impl Report {
     }
 
     fn add(&mut self, what: &'static str, again: &str, lines: &[String], outcome: Result<()>) {
-        let summary = lines.iter().filter(|line| is_summary(line)).cloned().collect();
-        self.summaries.push((what, summary));
+        let summary = lines.iter().filter(|line| is_summary(line)).cloned();
+        match self.summaries.last_mut() {
+            // a part may have several commands
+            Some((last, earlier)) if *last == what => earlier.extend(summary),
+            _ => self.summaries.push((what, summary.collect())),
+        }
+
         self.not_run
             .extend(lines.iter().filter_map(|line| line.strip_prefix(NOT_RUN)).map(String::from));
         let failures = failures(lines);

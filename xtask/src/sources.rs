@@ -1,7 +1,10 @@
 //! `cargo xtask sources`: looks up every function that the page cites in the source of every release, and writes the files and
-//! lines into `web/src/explain/places.txt`. `web/src/explain/rule.rs` reads that table and describes its format.
+//! lines into `web/model/src/explain/places.txt`. `web/model/src/explain/rule.rs` reads that table and describes its format.
 //!
 //! The sources come as Go modules, so this needs Go, but nothing is built.
+//!
+//! Run it after every change to `sources.txt`, `steps.txt` or `moved.txt`, which are beside the
+//! table. CI only checks that the table has every citation.
 
 use crate::step::root;
 use anyhow::{Context, Result, anyhow, bail};
@@ -48,7 +51,7 @@ struct Row<'a> {
 }
 
 pub fn check() -> Result<()> {
-    let folder = root().join("web/src/explain");
+    let folder = root().join("web/model/src/explain");
     let read = |name| fs::read_to_string(folder.join(name));
     let (rules, steps, moved) = (read("sources.txt")?, read("steps.txt")?, read("moved.txt")?);
     let trees = VERSIONS.into_iter().map(Tree::download).collect::<Result<Vec<_>>>()?;

@@ -24,11 +24,14 @@ pub fn cargo() -> Command {
     cargo
 }
 
-/// Returns a cargo command for the whole workspace, even if the step needs only a part of it. The packages of a command decide
-/// which features their libraries have, so steps can share compiled libraries only if they name the same packages.
-pub fn cargo_for_all(verb: &str) -> Command {
+/// Returns `cargo test` with these arguments.
+///
+/// The packages of a command decide which features their libraries have, and with other features
+/// everything above them is compiled again. So don't pass `--workspace`, and only name a package
+/// that a plain `cargo test` leaves out.
+pub fn cargo_test(args: &[&str]) -> Command {
     let mut cargo = cargo();
-    cargo.args([verb, "--locked", "--workspace"]);
+    cargo.args(["test", "--locked"]).args(args);
     cargo
 }
 
@@ -95,14 +98,10 @@ pub fn is_ci() -> bool {
 
 /// Compiles an example and returns the command that runs it.
 pub fn example(name: &str) -> Result<Command> {
-    // Without the tool, cargo would compile a library that it shares with the page's macros in another way than for the tests, and
-    // then the whole page again.
-    let targets = ["--example", name, "--bin", "wasm-bindgen"];
-    // the hook inherits the page's version, which would have the same effect
-    run(
-        &format!("compile `{name}`"),
-        cargo_for_all("build").args(targets).env_remove("ETCDSCOPE_BUILD"),
-    )?;
+    let mut build = cargo();
+    build.args(["build", "--locked", "--example", name]);
+    // the hook inherits the page's version, with which the tests' build of `web` wouldn't fit
+    run(&format!("compile `{name}`"), build.env_remove("ETCDSCOPE_BUILD"))?;
     Ok(Command::new(program(&target_dir().join("debug/examples"), name)))
 }
 

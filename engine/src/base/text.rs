@@ -23,7 +23,7 @@ enum Source {
     Table(Vec<Vec<Text>>),
 }
 
-/// Makes a [`Text`] from a phrase and a value for each of its `{}`. A test asks for the phrase in `web/src/text/zh/phrases.txt`.
+/// Makes a [`Text`] from a phrase and a value for each of its `{}`. A test asks for the phrase in `web/model/src/text/zh/phrases.txt`.
 #[macro_export]
 macro_rules! text {
     ($phrase:literal $(, $value:expr)* $(,)?) => {{

@@ -9,9 +9,8 @@ use engine::{
     },
     sim::timeline::Timeline,
 };
-use web::{
-    state::guide::reading::Reading, text::Words, ui::prose::escape, views::lesson::handout::Handout,
-};
+use model::{state::guide::reading::Reading, text::Words};
+use web::{ui::prose::escape, views::lesson::handout::Handout};
 
 pub fn page(words: Words, language: &str, reading: &Reading) -> Page {
     let lesson = &reading.lesson;

@@ -9,7 +9,7 @@ pub struct Text {
     pub values: Vec<String>,
 }
 
-/// Makes a [`Text`]. A test asks for the phrase in `web/src/text/zh/phrases.txt`.
+/// Makes a [`Text`]. A test asks for the phrase in `web/model/src/text/zh/phrases.txt`.
 #[cfg(feature = "interpreter")]
 macro_rules! text {
     ($phrase:literal $(, $value:expr)* $(,)?) => {

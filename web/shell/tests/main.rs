@@ -1,4 +1,6 @@
 //! The tests of the shell, with a host that only records the lines it gets.
+//!
+//! `cargo test --test shell` runs them, and `cargo xtask test bash` those beside a real bash.
 
 mod bash;
 mod commands;

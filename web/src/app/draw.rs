@@ -3,6 +3,14 @@
 use super::App;
 use crate::{
     browser::{device, dom, loaded},
+    views::{
+        cluster::geometry::Layout,
+        lanes::{Lanes, Scene},
+        page::{self, view::View},
+    },
+};
+use engine::sim::MomentId;
+use model::{
     present::{
         branches::{BranchesView, TwinView},
         cluster::{
@@ -14,16 +22,10 @@ use crate::{
     state::{
         State,
         lab::news::News,
-        look::{Dialog, Room, Why, level::Level},
+        ui::{Dialog, Room, Why, level::Level},
     },
     text::Words,
-    views::{
-        cluster::geometry::Layout,
-        lanes::{Lanes, Scene},
-        page::{self, view::View},
-    },
 };
-use engine::sim::MomentId;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -52,7 +54,7 @@ pub(super) struct Drawn {
 impl Drawn {
     pub(super) fn update(&mut self, words: Words, state: &mut State) {
         state.lab.follow_with_twin();
-        let State { lab, look, .. } = &*state;
+        let State { lab, ui, .. } = &*state;
         self.at_ms = dom::clock_ms();
         if std::mem::replace(&mut self.record_id, lab.record_id) != lab.record_id {
             self.recalled.take();
@@ -61,15 +63,15 @@ impl Drawn {
         if *self.frame != frame {
             self.frame = Rc::new(frame);
         }
-        if look.level == Level::Cluster {
+        if ui.level == Level::Cluster {
             self.ring = self.frame.clone();
         }
-        fit(&mut self.layout, look.room, &self.frame);
+        fit(&mut self.layout, ui.room, &self.frame);
         self.twin =
             lab.session.twin.as_ref().map(|twin| Rc::new(TwinView::new(lab.timeline(), twin)));
         if let Some(twin) = &self.twin {
             // the second stage has the same room as the first, so the members sit in the same places
-            fit(&mut self.twin_layout, look.room, &twin.frame);
+            fit(&mut self.twin_layout, ui.room, &twin.frame);
         }
         self.scene = Scene::new(words, state, self.scene.as_deref()).map(Rc::new);
         if self.spoken != lab.news && (!lab.playback.playing || self.at_ms >= self.calm_until_ms) {
@@ -111,24 +113,24 @@ impl App {
         let advised = view.rehearsal.as_ref().map(|it| it.advice.command());
         let terminal = self.slots.terminal(self.words, state, advised.or(level.command.clone()));
         let lanes = html! {
-            <Lanes words={self.words} scene={self.drawn.scene.clone()} size={state.look.lanes.size}
-                table={state.look.lanes.table} on={self.on.clone()} />
+            <Lanes words={self.words} scene={self.drawn.scene.clone()} size={state.ui.lanes.size}
+                table={state.ui.lanes.table} on={self.on.clone()} />
         };
         page::draw(&view, &self.places, [terminal, lanes], level, &self.on)
     }
 
     fn view_of<'a>(&'a self, state: &'a State) -> View<'a> {
-        let State { guide, lab, look, .. } = state;
+        let State { guide, lab, ui, .. } = state;
         let drawn = &self.drawn;
         let timeline = lab.timeline();
         let is_current = |moment| moment > excused(state) && moment <= timeline.cursor();
         let violations =
             timeline.violations().iter().filter(|violation| is_current(violation.moment));
-        let shows_qr = look.dialog == Some(Dialog::Qr);
+        let shows_qr = ui.dialog == Some(Dialog::Qr);
         View {
             words: self.words,
             state,
-            look,
+            ui,
             files: self.files.as_deref(),
             spoken: drawn.spoken.as_ref(),
             frame: drawn.frame.clone(),
@@ -154,8 +156,8 @@ impl App {
             twin: drawn.twin.clone().map(|twin| (twin, drawn.twin_layout.clone())),
             breakpoints: lab.session.breakpoints.clauses().map(ToString::to_string).collect(),
             claim: drawn.claim(state),
-            because: self.because.as_ref().filter(|_| look.why == Some(Why::Headline)),
-            has_real_messages: (look.notice.is_some() || shows_qr) && lab.has_real_messages(),
+            because: self.because.as_ref().filter(|_| ui.why == Some(Why::Headline)),
+            has_real_messages: (ui.notice.is_some() || shows_qr) && lab.has_real_messages(),
             fresh: !lab.has_actions(),
             rehearsal: self.slots.rehearsal(state),
         }

@@ -7,16 +7,18 @@ use crate::{
         embed::{self, LessonPlace},
         language, panic,
     },
+    views::{files, lesson},
+};
+use gloo_timers::callback::Timeout;
+use model::{
     present::tools::why::Because,
     state::{
         State,
         address::link::share_text,
-        look::notice::Noticed,
         msg::{LessonMsg, Msg},
+        ui::notice::Noticed,
     },
-    views::{files, lesson},
 };
-use gloo_timers::callback::Timeout;
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
 
@@ -37,7 +39,7 @@ impl App {
                 return Msg::Refresh;
             }
             Msg::Restore(client, path) => {
-                state.look.dialog = None;
+                state.ui.dialog = None;
                 return super::files::restore(client, &path, &state.lab);
             }
             Msg::RemoveRun(_)
@@ -56,7 +58,7 @@ impl App {
                 warn_of_secrets(state);
             }
             Msg::Keep(keep) => {
-                browser::keep(keep, state.lab.timeline(), &state.look.options.journal, &self.on)
+                browser::keep(keep, state.lab.timeline(), &state.ui.options.journal, &self.on)
             }
             Msg::Remember => self.remember_for_panic(state),
             Msg::Theme(theme) => browser::apply_theme(theme),
@@ -91,7 +93,7 @@ impl App {
 
     fn share(&self, as_frame: bool, state: &mut State) {
         match state.link_with_run() {
-            Err(why) => state.look.warn(why),
+            Err(why) => state.ui.warn(why),
             Ok(link) if as_frame => browser::share_frame(&link, self.words, &self.on),
             Ok(link) => {
                 browser::share(&link, &self.on);
@@ -149,7 +151,7 @@ impl App {
 
     /// Hides confirmations after a while. Errors stay.
     fn fade(&mut self, state: &State) {
-        let shown = state.look.notice.as_ref().filter(|notice| notice.is_confirmation());
+        let shown = state.ui.notice.as_ref().filter(|notice| notice.is_confirmation());
         if self.fading.as_ref().map(|(notice, _)| notice) != shown {
             self.fading = shown.map(|notice| {
                 (notice.clone(), self.after(CONFIRMED_MS, Msg::Fade(notice.clone())))
@@ -173,7 +175,7 @@ impl App {
 
 fn save_run(state: &mut State) {
     match share_text(state.lab.timeline()) {
-        Err(why) => state.look.warn(why),
+        Err(why) => state.ui.warn(why),
         Ok(text) => {
             browser::save(&text);
             warn_of_secrets(state);
@@ -184,7 +186,7 @@ fn save_run(state: &mut State) {
 /// Says so if the file that was just saved may have passwords in it.
 fn warn_of_secrets(state: &mut State) {
     if state.lab.has_real_messages() {
-        state.look.warn(Noticed::SavedSecrets);
+        state.ui.warn(Noticed::SavedSecrets);
     }
 }
 

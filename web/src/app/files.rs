@@ -2,20 +2,7 @@
 //! show the files, and the visitor can try things out.
 
 use super::App;
-use crate::{
-    state::{
-        State,
-        files::FilesMsg,
-        lab::{Lab, memory, scrollback::FIRST},
-        look::{
-            Dialog, Sight,
-            level::{Level, Part},
-            notice::{Noticed, Refusal},
-        },
-        msg::Msg,
-    },
-    views::files::{self, DataDir, Opened},
-};
+use crate::views::files::{self, DataDir, Opened};
 use engine::{
     base::MachineId,
     etcd::{
@@ -30,11 +17,22 @@ use engine::{
     },
     sim::{ClientId, Disk, FoundDisk, Scenario, timeline::Timeline},
 };
+use model::state::{
+    State,
+    files::FilesMsg,
+    lab::{Lab, memory, scrollback::FIRST},
+    msg::Msg,
+    ui::{
+        Dialog, Sight,
+        level::{Level, Part},
+        notice::{Noticed, Refusal},
+    },
+};
 use std::rc::Rc;
 
 impl App {
     pub(super) fn change_files(&mut self, msg: FilesMsg, state: &mut State) {
-        state.look.dialog = Some(Dialog::Files);
+        state.ui.dialog = Some(Dialog::Files);
         self.files =
             files::change(self.words, msg, state.lab.timeline().world(), self.files.take());
     }
@@ -53,9 +51,9 @@ impl App {
         self.files = None;
         state.take_run(timeline, None);
         state.lab.play();
-        state.look.dialog = None;
-        state.look.choose(Sight { level: Level::Part(Part::KeyIndex), member: Some(MachineId(1)) });
-        state.look.inform(Noticed::Began);
+        state.ui.dialog = None;
+        state.ui.choose(Sight { level: Level::Part(Part::KeyIndex), member: Some(MachineId(1)) });
+        state.ui.inform(Noticed::Began);
     }
 }
 

@@ -1,15 +1,13 @@
 //! Where the keyboard's focus goes when the element that had it disappears.
 
-use crate::{
-    browser::dom,
-    state::{
-        State,
-        guide::Plot,
-        look::level::Level,
-        msg::{HandMsg, Msg},
-    },
-};
+use crate::browser::dom;
 use engine::base::MachineId;
+use model::state::{
+    State,
+    guide::Plot,
+    msg::{HandMsg, Msg},
+    ui::level::Level,
+};
 
 /// The view before a message that may lead to another one.
 pub(super) struct FocusMove {
@@ -35,21 +33,21 @@ impl FocusMove {
                 | Msg::Hand(HandMsg::Story { .. } | HandMsg::Point(_))
         );
         (navigates && dom::find("#terminal input:focus").is_none()).then(|| FocusMove {
-            level: state.look.level,
+            level: state.ui.level,
             member: state.member(),
-            had_why: state.look.why.is_some(),
+            had_why: state.ui.why.is_some(),
             plot: state.guide.telling().map(|telling| telling.plot),
         })
     }
 
     /// Returns the selector of the element that gets the focus after the message.
     pub(super) fn target(self, state: &State) -> Option<String> {
-        let has_why = state.look.why.is_some();
+        let has_why = state.ui.why.is_some();
         let plot = state.guide.telling().map(|telling| telling.plot);
         // a button only gets the focus from the keyboard, because after a click Space must still play and pause
         let uses_keys = dom::find(":focus-visible").is_some();
-        let selector = match state.look.level {
-            _ if uses_keys && state.look.pointed.is_some() => ".pointed",
+        let selector = match state.ui.level {
+            _ if uses_keys && state.ui.pointed.is_some() => ".pointed",
             _ if has_why && !self.had_why => ".why-place .panel-body",
             level if level == self.level && plot == self.plot => {
                 (self.had_why && !has_why).then_some(".say, .lesson-text")?

@@ -1,9 +1,7 @@
 //! The lecture hall: presentation mode enlarges the page until it's as large as a slide. `static/styles/hall.css` has the layout.
 
-use crate::{
-    browser::dom,
-    state::{State, look::panes::Width},
-};
+use crate::browser::dom;
+use model::state::{State, ui::panes::Width};
 
 /// What the page was last set to.
 #[derive(Default, PartialEq)]
@@ -15,8 +13,7 @@ pub(super) struct Hall {
 impl Hall {
     /// Fits the page to the window.
     pub(super) fn fit(&mut self, state: &State) {
-        let has_room =
-            state.look.presenting && state.look.width == Width::Wide && !state.is_embedded;
+        let has_room = state.ui.presenting && state.ui.width == Width::Wide && !state.is_embedded;
         let now = Hall { zoom: has_room.then(zoom) };
         if now == *self {
             return;

@@ -2,16 +2,14 @@
 //! several times a second, and posts the visitor's commands. `cluster/src/net/page.rs` has the other end.
 
 use super::App;
-use crate::{
-    browser::{dom, loaded},
-    state::{
-        State,
-        look::notice::Noticed,
-        msg::{LiveMsg, Msg},
-    },
-};
+use crate::browser::{dom, loaded};
 use engine::lab::script::share;
 use gloo_timers::callback::Timeout;
+use model::state::{
+    State,
+    msg::{LiveMsg, Msg},
+    ui::notice::Noticed,
+};
 use wasm_bindgen_futures::spawn_local;
 
 /// The live cluster.
@@ -55,13 +53,13 @@ impl Link {
                 }
                 state.join_live(part);
                 if had_new_run {
-                    state.look.inform(Noticed::LiveReset);
+                    state.ui.inform(Noticed::LiveReset);
                 }
             }
             // a reload aborts the question that is on its way, and the page must be saved as live
             _ if state.lab.is_live() && (1..MISSES_MAX).contains(&self.misses) => {}
             _ if state.lab.is_live() => self.end = Some(Noticed::LiveGone),
-            _ => state.look.warn(Noticed::LiveGone),
+            _ => state.ui.warn(Noticed::LiveGone),
         }
     }
 }
@@ -80,7 +78,7 @@ impl App {
         match msg {
             LiveMsg::Join => {
                 state.go_home();
-                state.look.notice = None;
+                state.ui.notice = None;
                 if state.lab.is_live() {
                     state.lab.go_live();
                 } else {
@@ -126,7 +124,7 @@ impl App {
             }
         } else if let Some(what) = link.end.take_if(|_| lab.timeline().is_full()) {
             lab.leave_live();
-            state.look.warn(what);
+            state.ui.warn(what);
         } else if link.end.is_none() && !link.is_asking {
             let on = self.on.clone();
             link.timer.get_or_insert_with(|| {

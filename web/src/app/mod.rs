@@ -13,15 +13,6 @@ use crate::{
     browser::{
         self, device, dom, embed::LessonPlace, js, language, shell_module, workers::Workers,
     },
-    present::tools::why::Because,
-    state::{
-        State,
-        lab::FRAME_MS,
-        look::level::Level,
-        look::notice::Notice,
-        msg::{LiveMsg, Msg},
-    },
-    text::Words,
     views::{
         files::Opened,
         page::{Places, slots::Slots},
@@ -31,6 +22,17 @@ use draw::Drawn;
 use focus::FocusMove;
 use gloo_events::EventListener;
 use gloo_timers::callback::Timeout;
+use model::{
+    present::tools::why::Because,
+    state::{
+        State,
+        lab::FRAME_MS,
+        msg::{LiveMsg, Msg},
+        ui::level::Level,
+        ui::notice::Notice,
+    },
+    text::Words,
+};
 use std::{cell::RefCell, rc::Rc};
 use yew::prelude::*;
 
@@ -84,10 +86,10 @@ impl Component for App {
         let words = ctx.props().words;
         let mut state = State::new(Rc::new(device::Browser), device::entry(), words.code());
         state.lab.load_shell_with(shell_module::load);
-        state.look.theme = browser::stored_theme();
-        state.look.width = browser::width();
+        state.ui.theme = browser::stored_theme();
+        state.ui.width = browser::width();
         browser::speak(words);
-        browser::apply_theme(state.look.theme);
+        browser::apply_theme(state.ui.theme);
         let state = Rc::new(RefCell::new(state));
         let on = ctx.link().callback(|msg| msg);
         js::install(&state, &on);
@@ -133,7 +135,7 @@ impl Component for App {
         let is_wake = matches!(msg, Msg::Wake);
         if !is_wake {
             let focus = FocusMove::before(&msg, state);
-            state.look.width = browser::width();
+            state.ui.width = browser::width();
             let msg = self.carry_out(msg, state);
             state.update(msg, dom::clock_ms());
             self.focus = focus.and_then(|focus| focus.target(state)).or(self.focus.take());
@@ -177,7 +179,7 @@ impl App {
     /// Returns true if the page was drawn just now and can wait for the next wake: because the cluster is behind, or because that
     /// comes soon and no packets have to move. A busy cluster then gets the time.
     fn can_draw_later(&self, state: &State, next_ms: Option<f64>) -> bool {
-        let level = state.look.level;
+        let level = state.ui.level;
         let soon = if level.is_overview() || level == Level::Member { 0.0 } else { FRAME_MS };
         dom::clock_ms() - self.drawn.at_ms < UNSEEN_MS && next_ms.is_some_and(|ms| ms <= soon)
     }

@@ -2,10 +2,10 @@
 
 use crate::{
     browser::{dom, language},
-    state::State,
     views::lesson::handout::Handout,
 };
 use gloo_events::EventListener;
+use model::state::State;
 use std::{cell::RefCell, rc::Rc};
 use wasm_bindgen::JsCast;
 use web_sys::HtmlInputElement;
@@ -30,7 +30,7 @@ pub(super) fn listen(state: &Rc<RefCell<State>>) -> [EventListener; 4] {
 
 fn save(state: &mut State) {
     let prompt = dom::find(".prompt input").and_then(|it| it.dyn_into::<HtmlInputElement>().ok());
-    state.look.draft = prompt.map(|prompt| prompt.value()).unwrap_or_default();
+    state.ui.draft = prompt.map(|prompt| prompt.value()).unwrap_or_default();
     state.save();
 }
 

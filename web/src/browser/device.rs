@@ -1,13 +1,13 @@
 //! The browser's storage and history, as the state uses them.
 
 use super::{dom, intercept, language};
-use crate::state::{
-    address::repair,
-    kept::device::{Device, Entry, NotStored, Shelf},
-    msg::Msg,
-};
 use engine::base::Text;
 use gloo_events::EventListener;
+use model::state::{
+    address::repair,
+    msg::Msg,
+    storage::device::{Device, Entry, NotStored, Shelf},
+};
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Element, Storage};
 use yew::Callback;

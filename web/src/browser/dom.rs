@@ -17,6 +17,11 @@ pub fn has_folder() -> bool {
     cfg!(target_arch = "wasm32") && find("script[data-wasm]").is_some()
 }
 
+/// Returns true if the printed lessons are next to the page. Only a release build draws them.
+pub fn has_handouts() -> bool {
+    has_folder() && find("meta[name='handouts']").is_some()
+}
+
 /// Returns the milliseconds since the page was opened.
 pub fn clock_ms() -> f64 {
     window().performance().map_or(0.0, |performance| performance.now())

@@ -4,15 +4,13 @@
 //! The outer page sends `{ etcdscope: { step: 3 } }`, `{ etcdscope: { seek: 120 } }` or `{ etcdscope: { play: true } }`.
 //! It receives the reader's place: `{ etcdscope: { lesson, step, steps, moment, last } }`.
 
-use crate::{
-    browser::{device, dom},
-    state::{
-        address::{self, EMBED},
-        msg::{LessonMsg, Msg},
-    },
-};
+use crate::browser::{device, dom};
 use gloo_events::EventListener;
 use js_sys::Reflect;
+use model::state::{
+    address::{self, EMBED},
+    msg::{LessonMsg, Msg},
+};
 use wasm_bindgen::{JsCast, JsValue};
 use yew::Callback;
 

@@ -4,14 +4,14 @@
 //! Calls return their result immediately, while a message to the page would have to wait for its turn. So `run` and `seek` change
 //! the lab directly, and the message that follows only makes the page redraw.
 
-use crate::{
+use engine::base::Name;
+use model::{
     present::cluster::{
         self,
         frame::{Role, Standing},
     },
     state::{State, address::link::share_text, lab::Lab, msg::Msg},
 };
-use engine::base::Name;
 use serde::Serialize;
 use std::{cell::RefCell, rc::Rc};
 use wasm_bindgen::{JsValue, prelude::Closure};

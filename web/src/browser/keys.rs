@@ -1,14 +1,14 @@
 //! The keyboard. Its keys work everywhere except where the visitor is typing.
 
 use super::{dom, intercept};
-use crate::state::{
-    State,
-    lab::Selection,
-    look::{Dialog, level::Level, panes::Pane},
-    msg::{LessonMsg, Msg},
-};
 use engine::etcd::etcdctl::parse::value::node;
 use gloo_events::EventListener;
+use model::state::{
+    State,
+    lab::Selection,
+    msg::{LessonMsg, Msg},
+    ui::{Dialog, level::Level, panes::Pane},
+};
 use std::{cell::RefCell, rc::Rc};
 use wasm_bindgen::JsCast;
 use yew::Callback;
@@ -84,7 +84,7 @@ fn key(event: &web_sys::KeyboardEvent, state: &State) -> Option<Msg> {
         return match event.key().as_str() {
             " " => Some(Msg::Toggle),
             // elsewhere, a slip of the finger would take a student's work off its step
-            "Home" if is_in_lesson && state.look.presenting => Some(Msg::Lesson(LessonMsg::Again)),
+            "Home" if is_in_lesson && state.ui.presenting => Some(Msg::Lesson(LessonMsg::Again)),
             _ => None,
         };
     }
@@ -106,9 +106,9 @@ fn key(event: &web_sys::KeyboardEvent, state: &State) -> Option<Msg> {
         "/" => Some(Msg::Prompt),
         "t" => Some(Msg::Pane(Pane::Terminal)),
         "l" => Some(Msg::Pane(Pane::Lanes)),
-        "i" if state.look.level.is_overview() => Some(Msg::Show(Level::Member)),
+        "i" if state.ui.level.is_overview() => Some(Msg::Show(Level::Member)),
         "i" => Some(Msg::Overview),
-        "s" if state.look.level == Level::Rows => Some(Msg::Show(Level::Cluster)),
+        "s" if state.ui.level == Level::Rows => Some(Msg::Show(Level::Cluster)),
         "s" => Some(Msg::Show(Level::Rows)),
         key => node(&format!("n{key}")).ok().map(|id| Msg::Select(Selection::Member(id))),
     }

@@ -1,10 +1,8 @@
 //! Chooses the page's language: the one in the link, the visitor's last choice, or the browser's. English is part of
 //! the program, and another language is loaded when it's needed.
 
-use crate::{
-    browser::{dom, loaded},
-    text::Words,
-};
+use crate::browser::{dom, loaded};
+use model::text::Words;
 use std::cell::{Cell, RefCell};
 
 /// Each language's code, as in `<html lang>`, and its own name.

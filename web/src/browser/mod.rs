@@ -13,30 +13,30 @@ pub mod panic;
 pub(crate) mod shell_module;
 pub mod workers;
 
-use crate::{
-    browser::files::Given,
-    present::tools::journal::whole,
-    state::{
-        State,
-        address::link,
-        files::FilesMsg,
-        library,
-        look::{
-            Room, Theme,
-            notice::{Notice, Noticed},
-            options::JournalOptions,
-            panes::Width,
-        },
-        msg::{Keep, Msg},
-    },
-    text::Words,
-};
+use crate::browser::files::Given;
 use engine::{
     lab::{insight::journal::form::Form, script::commands::dump::dump},
     sim::timeline::Timeline,
 };
 use files::text::only_text;
 use gloo_events::EventListener;
+use model::{
+    present::tools::journal::whole,
+    state::{
+        State,
+        address::link,
+        files::FilesMsg,
+        library,
+        msg::{Keep, Msg},
+        ui::{
+            Room, Theme,
+            notice::{Notice, Noticed},
+            options::JournalOptions,
+            panes::Width,
+        },
+    },
+    text::Words,
+};
 use std::{
     cell::{Cell, RefCell},
     rc::Rc,
@@ -172,7 +172,7 @@ fn pasted(on: &Callback<Msg>) -> EventListener {
         } else if (!is_field || whole.trim().contains(['\n', '\r']))
             && engine::lab::incident::is_log(whole.as_bytes())
         {
-            on.emit(crate::state::msg::pasted(&whole));
+            on.emit(model::state::msg::pasted(&whole));
         } else {
             return;
         }
@@ -373,7 +373,7 @@ pub fn share(fragment: &str, on: &Callback<Msg>) {
 /// Copies the HTML of a frame that shows this page, at this fragment, in another page.
 pub fn share_frame(fragment: &str, words: Words, on: &Callback<Msg>) {
     let on = on.clone();
-    let url = device::address(&format!("{fragment}&{}", crate::state::address::EMBED));
+    let url = device::address(&format!("{fragment}&{}", model::state::address::EMBED));
     let title = words.page.tagline;
     let frame = format!(
         "<iframe src=\"{}\" title=\"etcdscope: {title}\" width=\"800\" height=\"580\" style=\"border:0\"></iframe>",

@@ -2,8 +2,9 @@
 //! the current run and reloads the page. It's written in advance and shown by `static/scripts/broke.js`, because the program itself may
 //! not be able to run any more.
 
-use crate::{VERSION, browser::dom, text::Words};
+use crate::{VERSION, browser::dom};
 use js_sys::{Function, Reflect};
+use model::text::Words;
 use wasm_bindgen::JsCast;
 use web_sys::Element;
 

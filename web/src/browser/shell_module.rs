@@ -1,10 +1,8 @@
 //! Reaches the shell's interpreter: a WebAssembly module that is loaded when a line first needs it (`shell/src/exports.rs`).
 
-use crate::{
-    browser::loaded,
-    state::lab::shell::{Interpreter, may_need_shell},
-};
+use crate::browser::loaded;
 use js_sys::{Function, Object, Reflect, Uint8Array, WebAssembly};
+use model::state::lab::shell::{Interpreter, may_need_shell};
 use std::cell::{Cell, RefCell};
 use wasm_bindgen::{JsCast, JsValue};
 

@@ -1,17 +1,15 @@
 //! Does the work of a study in Web Workers, so that the page stays fluid. Each worker runs the page's own program, which then only
 //! answers batches. If the browser refuses workers, the page answers one batch at a time between its frames.
 
-use crate::{
-    browser::{dom, loaded},
-    state::{
-        lab::Lab,
-        msg::{Msg, WorkerMsg},
-    },
-};
+use crate::browser::{dom, loaded};
 use engine::lab::script::study::{self, Batch};
 use gloo_events::EventListener;
 use gloo_timers::callback::Timeout;
 use js_sys::Array;
+use model::state::{
+    lab::Lab,
+    msg::{Msg, WorkerMsg},
+};
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Blob, DedicatedWorkerGlobalScope, Event, MessageEvent, Url, Worker};
 use yew::Callback;

@@ -1,6 +1,6 @@
 //! Icons as paths, so that they look the same on every system. They're decoration: each button also has a name.
 
-use crate::{present::cluster::frame::Role, state::look::panes::Pane};
+use model::{present::cluster::frame::Role, state::ui::panes::Pane};
 use yew::prelude::*;
 
 fn icon(d: &'static str, filled: bool) -> Html {

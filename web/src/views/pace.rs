@@ -2,17 +2,19 @@
 
 use crate::{
     browser::dom,
+    views::{player::Timing, spotlight},
+};
+use engine::sim::MomentId;
+use model::{
     present::rows::is_flood,
     scene::{Pace, Rect, Scene, Thing, What},
     state::{
         State,
         lab::Lab,
-        look::{Sight, level::Level},
+        ui::{Sight, level::Level},
     },
     text::Words,
-    views::{player::Timing, spotlight},
 };
-use engine::sim::MomentId;
 use std::rc::Rc;
 
 /// Remembers what is on the stage.
@@ -97,9 +99,9 @@ impl Pacer {
         &mut self,
         words: Words,
         mut scene: Scene,
-        State { lab, look, guide, .. }: &State,
+        State { lab, ui, guide, .. }: &State,
     ) -> Playing {
-        if let Some(reading) = guide.reading().filter(|it| it.is_at_rest(lab) && !look.is_chosen) {
+        if let Some(reading) = guide.reading().filter(|it| it.is_at_rest(lab) && !ui.is_chosen) {
             spotlight::add(words, &mut scene, reading, lab.timeline().world());
         }
         let place = Place {
@@ -108,19 +110,19 @@ impl Pacer {
             done: guide.following().map(|following| following.done),
             is_playing: lab.playback.playing,
             // the ring has its own room, which it keeps while it's hidden
-            size: if look.level == Level::Cluster {
+            size: if ui.level == Level::Cluster {
                 (scene.width as u32, scene.height as u32)
             } else {
-                look.stage.size()
+                ui.stage.size()
             },
-            sight: look.sight(),
+            sight: ui.sight(),
         };
         let mut playing = Playing::new(scene, lab);
         let Playing { timing, can_move, .. } = playing;
         if let Some((old, before)) = self.shown.take() {
             if before.sight.level != place.sight.level {
                 self.previous = Some(old.scene.clone());
-                self.rolled_ms = [before.sight.level, look.level]
+                self.rolled_ms = [before.sight.level, ui.level]
                     .contains(&Level::Cluster)
                     .then_some(timing.real_ms);
             }

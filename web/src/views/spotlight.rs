@@ -1,17 +1,17 @@
 //! Lights the things that a lesson's step is about: what the right answer's clause speaks of, and the labels that the step names.
 
-use crate::{
+use engine::{
+    base::MachineId,
+    lab::script::{Clause, TERMINAL, clause::Figure},
+    sim::World,
+};
+use model::{
     scene::{
         Anchor, Axis, Font, Hue, Id, Inner, Layer, Point, Ring, Scene, Shape, Style, Thing, Tone,
         What,
     },
     state::guide::reading::Reading,
     text::Words,
-};
-use engine::{
-    base::MachineId,
-    lab::script::{Clause, TERMINAL, clause::Figure},
-    sim::World,
 };
 
 /// Puts a glow around each of those things.

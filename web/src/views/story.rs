@@ -1,24 +1,6 @@
 //! The words beside the rows: the headline, the steps of the open story with their reasons, or the menu of stories.
 
 use crate::{
-    explain::{self, rule::Rule},
-    present::{
-        cluster::{frame::Standing, members::standing},
-        member::staging::staging,
-    },
-    state::{
-        State,
-        guide::{
-            Guide, Plot,
-            cluster_story::ClusterStory,
-            following::Following,
-            ideas::{self, GROUPS, StandIn},
-        },
-        lab::Lab,
-        look::level::Level,
-        msg::{Msg, StoryMsg},
-    },
-    text::{Words, latency},
     ui::{icon, prose, send},
     views::tools,
 };
@@ -34,6 +16,26 @@ use engine::{
         script::syntax::print,
     },
     sim::World,
+};
+use model::{
+    explain::{self, rule::Rule},
+    present::{
+        cluster::{frame::Standing, members::standing},
+        member::staging::staging,
+    },
+    state::{
+        State,
+        guide::{
+            Guide, Plot,
+            cluster_story::ClusterStory,
+            following::Following,
+            ideas::{self, GROUPS, StandIn},
+        },
+        lab::Lab,
+        msg::{Msg, StoryMsg},
+        ui::level::Level,
+    },
+    text::{Words, latency},
 };
 use yew::prelude::*;
 

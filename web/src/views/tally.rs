@@ -1,7 +1,7 @@
 //! What a request waits for, alike on the ring and in the rows. A tally has one socket for each member that is needed, for
 //! writes, votes and reads. A flag is the read index.
 
-use crate::{
+use model::{
     present::{
         cluster::tally::{Tally, Topic},
         rows::request::{Flag, Progress, Request, Wait},

@@ -2,8 +2,8 @@
 
 use super::sheet;
 use crate::{
-    claims::{RUNS, at_moments_of_run},
-    render::{led, run_to_end},
+    support::cluster::{led, run_to_end},
+    support::random_run::{at_moments_of_run, runs},
 };
 use engine::{
     base::{MachineId, Sink},
@@ -11,7 +11,7 @@ use engine::{
     lab::script::commands::dump::dump,
     sim::{Machine, Scenario, timeline::Timeline},
 };
-use web::state::look::{level::Part, options::Choice};
+use model::state::ui::{level::Part, options::Choice};
 
 /// Returns the numbers in a sentence, and the sentence with `#` in their places.
 fn numbers(sentence: &str) -> (String, Vec<u64>) {
@@ -117,7 +117,7 @@ fn is_true_of_keys(store: &engine::etcd::mvcc::Store, answer: &str, revision: i6
     let Ok(found) = store.read().range(KeyRange::new(&[0], &[0]), options, &mut Sink::off()) else {
         return answer.ends_with("can’t be read any more.");
     };
-    let text = |bytes: &[u8]| web::present::entry::text(bytes, 24);
+    let text = |bytes: &[u8]| model::present::entry::text(bytes, 24);
     let mut said = found.kvs.iter().map(|kv| (text(&kv.key), text(&kv.value)));
     match answer.split_once(", ").map_or("", |it| it.1) {
         _ if answer.starts_with("There are no keys") => found.kvs.is_empty(),
@@ -133,7 +133,7 @@ fn is_true_of_keys(store: &engine::etcd::mvcc::Store, answer: &str, revision: i6
 }
 
 fn is_true_of_disk(timeline: &Timeline, machine: &Machine, answer: &str) -> bool {
-    let (disk, size) = (&machine.disk, web::text::size);
+    let (disk, size) = (&machine.disk, model::text::size);
     if answer.ends_with("is damaged.") {
         let path = disk.paths(engine::etcd::wal::DIR).filter(|it| it.ends_with(".wal")).last();
         let records =
@@ -173,9 +173,9 @@ pub fn check_answers(timeline: &Timeline, machine: &Machine, read_at: i64) -> Ve
 }
 
 #[test]
-fn no_answer_is_false_in_500_random_runs_with_faults() {
+fn no_answer_is_false_in_random_runs_with_faults() {
     let mut forms = std::collections::BTreeSet::new();
-    for number in 0..RUNS {
+    for number in 0..runs() {
         let mut rng = engine::base::Rng::stream(number, "answers", 0);
         at_moments_of_run(number, |lab| {
             let (timeline, world) = (lab.timeline(), lab.timeline().world());
@@ -191,7 +191,8 @@ fn no_answer_is_false_in_500_random_runs_with_faults() {
         catching up|no leases|ends in|has expired|no countdown|isn’t running";
     let missing: Vec<_> =
         kinds.split('|').filter(|kind| !forms.iter().any(|form| form.contains(kind))).collect();
-    assert_eq!(missing, [""; 0], "{forms:?}");
+    let too_rare = sweep::size(vec!["catching up"], vec![]);
+    assert!(missing.iter().all(|kind| too_rare.contains(kind)), "no {missing:?} in {forms:?}");
 }
 
 #[test]

@@ -4,8 +4,8 @@ mod answers;
 mod raft;
 
 use crate::{
-    render::{led, run_to_end},
     rows::{faults, random_line},
+    support::cluster::{led, run_to_end},
 };
 use answers::check_answers;
 use engine::{
@@ -13,7 +13,7 @@ use engine::{
     lab::script::commands::dump::dump,
     sim::{Scenario, timeline::Timeline},
 };
-use web::{
+use model::{
     present::closeup::{
         pages::{CrashState, Database, MetaState},
         wal::{FieldValue, RecordKind, Segment, SegmentView},
@@ -22,14 +22,14 @@ use web::{
     scene::{Hue, Shape, What},
     state::{
         lab::Lab,
-        look::{level::Part, options::Choice},
+        ui::{level::Part, options::Choice},
     },
     text::Words,
-    views::closeup::{
-        Detail, Source,
-        canvas::Mark,
-        sheet::{LEAST, Sheet},
-    },
+};
+use web::views::closeup::{
+    Detail, Source,
+    canvas::Mark,
+    sheet::{LEAST, Sheet},
 };
 
 /// The least room, a phone, the hall, and two laptops.
@@ -88,7 +88,7 @@ fn shows(sheet: &Sheet, wanted: &[&str]) {
 fn nothing_overlaps_or_leaves_a_close_up_in_random_runs() {
     let chinese = Words::chinese();
     let mut found = std::collections::BTreeSet::new();
-    for seed in 0..18 {
+    for seed in 0..sweep::size(9, 18) {
         let (mut rng, members) = (Rng::stream(seed, "close-up", 0), 1 + seed % 9);
         let usual = Scenario::new(members, seed);
         let tiny = Scenario {

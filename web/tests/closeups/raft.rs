@@ -11,8 +11,9 @@ use engine::{
         SnapshotMetadata,
     },
 };
+use model::text::Words;
 use std::rc::Rc;
-use web::{text::Words, views::closeup::raft_details};
+use web::views::closeup::raft_details;
 
 /// A group of raft members without servers. Members in `cut` neither get nor send messages.
 struct Group {

@@ -1,7 +1,10 @@
 //! The Alerts tool on a real cluster, an alarm on the stage and in the headline, and the answers of all tools as claims.
 //! `PANELS_PREVIEW` works as in `mod.rs`.
 
-use crate::render::{has, header, inspector, led, preview};
+use crate::{
+    render::{has, header, inspector, preview},
+    support::cluster::led,
+};
 use engine::{
     base::{MachineId, Rng, Time},
     etcd::server::{AlarmType, Quota},
@@ -17,11 +20,7 @@ use engine::{
     },
     sim::{Machine, Scenario, timeline::Timeline},
 };
-use std::{
-    cell::RefCell,
-    collections::{BTreeMap, BTreeSet},
-};
-use web::{
+use model::{
     present::{
         cluster::{
             self, frame,
@@ -31,13 +30,17 @@ use web::{
     },
     state::{
         lab::Lab,
-        look::{level::Tab, options::Options},
+        ui::{level::Tab, options::Options},
     },
     text::Words,
-    views::{
-        cluster::member::spoken,
-        tools::{Panel, Seen},
-    },
+};
+use std::{
+    cell::RefCell,
+    collections::{BTreeMap, BTreeSet},
+};
+use web::views::{
+    cluster::member::spoken,
+    tools::{Panel, Seen},
 };
 
 fn panel(timeline: &Timeline) -> String {

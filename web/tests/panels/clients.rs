@@ -1,25 +1,28 @@
 //! The Clients panel and the Metrics panel on a real cluster. `PANELS_PREVIEW` works as in `mod.rs`.
 
-use crate::render::{has, header, inspector, led, preview, run, run_to_end};
+use crate::{
+    render::{has, header, inspector, preview},
+    support::cluster::{led, run, run_to_end},
+};
 use engine::{
     base::Time,
     sim::{Scenario, timeline::Timeline},
 };
-use std::rc::Rc;
-use web::{
+use model::{
     present::tools::{
         clients::{ClientsView, Hinder, Work},
         metrics::{Measure, MetricsView},
     },
     state::{
         lab::{Lab, scrollback::FIRST},
-        look::{
+        ui::{
             level::Tab,
             options::{Options, Stretch},
         },
     },
-    views::tools::Panel,
 };
+use std::rc::Rc;
+use web::views::tools::Panel;
 
 #[test]
 fn every_button_types_a_line_that_the_cluster_understands() {

@@ -9,14 +9,14 @@ use engine::{
     },
     sim::{Moment, Scenario, timeline::Timeline},
 };
-use web::{
+use model::{
     present::tools::{inspect::Read, journal::whole},
-    state::look::{
+    state::ui::{
         level::Tab,
         options::{JournalOptions, Options},
     },
-    views::tools::Panel,
 };
+use web::views::tools::Panel;
 
 /// Runs a cluster whose leader needs 1.1 s for a disk write while a client reads.
 fn slow_disk() -> Timeline {

@@ -1,19 +1,22 @@
 //! The panels on a real cluster, rendered from views of a timeline. `PANELS_PREVIEW` works as in `mod.rs`.
 
-use crate::render::{header, inspector, led, preview, run};
+use crate::{
+    render::{header, inspector, preview},
+    support::cluster::{led, run},
+};
 use engine::{
     base::MachineId,
     lab::insight::journal::Setting,
     sim::{Scenario, What, timeline::Timeline, trace},
 };
-use std::rc::Rc;
-use web::{
+use model::{
     explain,
     present::tools::why::WhyView,
-    state::look::{level::Tab, options::Options},
+    state::ui::{level::Tab, options::Options},
     text::Words,
-    views::tools::Panel,
 };
+use std::rc::Rc;
+use web::views::tools::Panel;
 
 const WORDS: Words = Words::EN;
 

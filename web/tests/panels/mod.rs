@@ -21,8 +21,7 @@ use engine::{
     },
     sim::{Action, Event, PacketKind},
 };
-use std::rc::Rc;
-use web::{
+use model::{
     explain::{
         Decision,
         compare::{Compared, Operand, Value},
@@ -40,13 +39,14 @@ use web::{
             news::News,
             scrollback::{FIRST, LineKind, Owed, Scrollback},
         },
-        look::{level::Tab, options::Options},
+        ui::{level::Tab, options::Options},
     },
     text::Words,
-    views::{
-        terminal::{Terminals, TerminalsProps},
-        tools::Panel,
-    },
+};
+use std::rc::Rc;
+use web::views::{
+    terminal::{Terminals, TerminalsProps},
+    tools::Panel,
 };
 use yew::Callback;
 

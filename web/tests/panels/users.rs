@@ -1,16 +1,19 @@
 //! The Users panel on a real cluster. `PANELS_PREVIEW` works as in `mod.rs`.
 
-use crate::render::{has, header, inspector, led, preview, run_to_end};
+use crate::{
+    render::{has, header, inspector, preview},
+    support::cluster::{led, run_to_end},
+};
 use engine::{
     base::MachineId,
     sim::{Scenario, timeline::Timeline},
 };
-use std::rc::Rc;
-use web::{
+use model::{
     present::tools::users::UsersView,
-    state::look::{level::Tab, options::Options},
-    views::tools::Panel,
+    state::ui::{level::Tab, options::Options},
 };
+use std::rc::Rc;
+use web::views::tools::Panel;
 
 fn panel(timeline: &mut Timeline, member: MachineId) -> (UsersView, String) {
     run_to_end(timeline, "run 200ms");

@@ -14,8 +14,7 @@ use engine::{
     },
     sim::{MomentId, Scenario, timeline::Timeline},
 };
-use std::collections::BTreeSet;
-use web::{
+use model::{
     present::{
         cluster::frame,
         member::Disks,
@@ -24,11 +23,12 @@ use web::{
     scene::{Layer, Point, Rect, Scene, Style, Thing, Tone, What},
     state::{
         lab::{Lab, newest},
-        look::options::{Choice, Half},
+        ui::options::{Choice, Half},
     },
     text::Words,
-    views::rows::{geometry::Geometry, scene, summary, tables, wish},
 };
+use std::collections::BTreeSet;
+use web::views::rows::{geometry::Geometry, scene, summary, tables, wish};
 
 /// The room for the picture at 1280×720 and 1440×900, beside a lesson, at 1024×768, in the hall, and on a phone.
 const ROOMS: [(i32, i32); 8] = [
@@ -206,11 +206,11 @@ fn random_fault_or_line(rng: &mut Rng, members: u64) -> String {
 }
 
 #[test]
-fn two_thousand_moments_of_random_runs_are_whole_and_true() {
+fn the_rows_are_whole_and_true_in_random_runs() {
     let chinese = Words::chinese();
     let mut found = BTreeSet::new();
     let mut seen = BTreeSet::new();
-    for seed in 0..36 {
+    for seed in 0..sweep::size(9, 36) {
         let mut rng = Rng::stream(seed, "rows", 0);
         let members = 1 + seed % 9;
         let usual = newest(members, seed);

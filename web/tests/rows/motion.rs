@@ -2,7 +2,7 @@
 
 use super::{ROOMS, Viewer, after, faults, shows, truth::lies};
 use engine::{base::MachineId, lab::insight::story::Story};
-use web::{
+use model::{
     present::cluster::tally::Topic,
     scene::{Actor, Clock, Hue, Id, Origin, Pace, Pose, Scene, Shape, Transition, What},
     state::{
@@ -11,7 +11,7 @@ use web::{
             ideas::{GROUPS, Made, make},
         },
         lab::Lab,
-        look::options::Half,
+        ui::options::Half,
     },
     text::Words,
 };

@@ -6,8 +6,7 @@ use engine::{
     lab::insight::story::{Kind, Story},
     sim::{Scenario, timeline::Timeline},
 };
-use std::collections::BTreeSet;
-use web::{
+use model::{
     present::{
         member::staging::{KINDS, Zone, staging},
         rows::Rows,
@@ -16,10 +15,11 @@ use web::{
     state::{
         guide::ideas::{GROUPS, Idea, Made, StandIn, make},
         lab::{Lab, newest},
-        look::options::Half,
+        ui::options::Half,
     },
     text::Words,
 };
+use std::collections::BTreeSet;
 
 /// The room for the picture at 1440×900, 1280×720 and 1024×768, on a phone, and in the hall below a headline and beside a bet.
 const ROOMS: [(i32, i32); 6] =
@@ -114,7 +114,7 @@ fn every_story_of_the_menu_plays_in_every_release() {
     let mut found = Vec::new();
     let mut seen = Vec::new();
     for (release, seed) in Release::ALL.into_iter().zip(1..) {
-        for idea in ideas() {
+        for (index, idea) in ideas().enumerate() {
             let lab = lab(Scenario { release, ..Scenario::new(5, seed) });
             let words = if seed % 2 == 0 { chinese } else { Words::EN };
             let Made { mut lab, story, stand_in } =
@@ -126,7 +126,9 @@ fn every_story_of_the_menu_plays_in_every_release() {
                 release.version
             );
             assert!(story.over && story.steps.len() > 2, "{idea:?}: {story:#?}");
-            found.extend(ROOMS.map(|room| story_faults(words, &mut lab, &story, room)).concat());
+            for &room in sweep::rotate(&ROOMS, index + seed as usize) {
+                found.extend(story_faults(words, &mut lab, &story, room));
+            }
             seen.extend(story.steps.iter().map(|step| step.kind));
             // the terminal prints the same steps
             let printed = lab.run_to_end(&format!("path {}", story.id)).to_string();
@@ -295,11 +297,11 @@ fn every_step_has_a_rule_and_a_place_in_each_release() {
     for kind in KINDS {
         let staging = staging(*kind);
         assert!(
-            !Words::EN.rule(web::explain::rule::Rule::Of(staging.rule)).rule.is_empty(),
+            !Words::EN.rule(model::explain::rule::Rule::Of(staging.rule)).rule.is_empty(),
             "{kind:?}"
         );
         for release in Release::ALL {
-            let sources = web::explain::rule::sources(staging.source, release);
+            let sources = model::explain::rule::sources(staging.source, release);
             assert!(
                 sources.len() == 1 && sources[0].url().is_some(),
                 "{kind:?} in {}",
@@ -385,11 +387,11 @@ fn folds_count_all_the_rows_of_a_large_store() {
 }
 
 #[test]
-fn an_opened_row_is_whole_and_true_at_2000_moments_of_random_runs() {
+fn an_opened_row_is_whole_and_true_in_random_runs() {
     let mut found = Vec::new();
     let mut live = 0;
     let mut steps = 0;
-    for seed in 0..27 {
+    for seed in 0..sweep::size(9, 27) {
         let (mut rng, members) = (Rng::stream(seed, "map", 0), 1 + seed % 9);
         let release = Release::ALL[seed as usize % Release::ALL.len()];
         let tiny = Scenario {
@@ -428,7 +430,8 @@ fn an_opened_row_is_whole_and_true_at_2000_moments_of_random_runs() {
         }
     }
     assert_none(found);
-    assert!(live >= 2000 && steps >= 1000, "{live} moments and {steps} steps");
+    let (min_live, min_steps) = sweep::size((600, 300), (2000, 1000));
+    assert!(live >= min_live && steps >= min_steps, "{live} moments and {steps} steps");
 }
 
 #[test]

@@ -2,16 +2,16 @@
 
 use super::{after, count, shows};
 use engine::sim::{Peer, timeline::Timeline};
-use std::collections::BTreeSet;
-use web::{
+use model::{
     present::cluster::frame,
     scene::{Clock, Hue, Pose, Ring, Scene, Shape, Style, Thing, Transition, What},
-    state::look::Room,
+    state::ui::Room,
     text::Words,
-    views::cluster::{
-        geometry::{Layout, Point},
-        ring::Drawing,
-    },
+};
+use std::collections::BTreeSet;
+use web::views::cluster::{
+    geometry::{Layout, Point},
+    ring::Drawing,
 };
 
 fn ring(timeline: &Timeline, layout: &mut Layout) -> Scene {

@@ -1,21 +1,21 @@
 //! Compares a scene with the engine, which is asked in other ways than the rows ask it.
 
 use super::Viewer;
-use crate::claims::{RUNS, at_moments_of_run};
+use crate::support::random_run::{at_moments_of_run, runs};
 use engine::{
     base::{Index, MachineId, Rng},
     etcd::{mvcc::Revision, raft::Role, server::EtcdServer},
     lab::insight::member_log::MemberLog,
     sim::{Event, Machine, Peer, timeline::Timeline},
 };
-use std::{collections::BTreeSet, mem::discriminant};
-use web::{
+use model::{
     present::{
         cluster::tally::{Tally, Topic},
         rows::{Rows, log::Agreement},
     },
     scene::{Axis, Inner, Scene, Shape, Style, Thing, What},
 };
+use std::{collections::BTreeSet, mem::discriminant};
 
 /// Returns a sentence for each thing that the engine contradicts, and for each entry that is missing.
 pub fn lies(timeline: &Timeline, rows: &Rows, scene: &Scene) -> Vec<String> {
@@ -220,9 +220,9 @@ fn is_true_agreement(timeline: &Timeline, agreement: Agreement) -> bool {
 }
 
 #[test]
-fn the_sentence_above_the_rows_is_true_in_500_random_runs_with_faults() {
+fn the_sentence_above_the_rows_is_true_in_random_runs_with_faults() {
     let mut kinds = Vec::new();
-    for number in 0..RUNS {
+    for number in 0..runs() {
         let mut rng = Rng::stream(number, "agreement", 0);
         at_moments_of_run(number, |lab| {
             if rng.chance(200) {

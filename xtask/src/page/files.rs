@@ -32,7 +32,7 @@ pub fn sum(bytes: &[u8]) -> String {
 /// Writes the files into a folder, and returns them.
 pub fn write(folder: &Path, build: Build) -> Result<Vec<File>> {
     let shell = folder.join("shell.wasm");
-    fs::copy(compile_shell()?, &shell)?;
+    fs::copy(compile_shell(build)?, &shell)?;
     if build == Build::Published {
         wasm_opt::shrink(&shell)?;
     }
@@ -41,7 +41,7 @@ pub fn write(folder: &Path, build: Build) -> Result<Vec<File>> {
         File::new("worker.js", fs::read(root().join("static/scripts/worker.js"))?),
         File::new("lessons-en.md", joined("static/lessons/en")?),
         File::new("lessons-zh.md", joined("static/lessons/zh")?),
-        File::new("words-zh.txt", joined("web/src/text/zh")?),
+        File::new("words-zh.txt", joined("web/model/src/text/zh")?),
         File::new("licenses.txt", licenses::text()?),
         File::new("programs.txt", programs::text()?),
     ];
@@ -76,12 +76,14 @@ fn joined(folder: &str) -> Result<String> {
 }
 
 /// Returns the shell's module. It's always optimised, because it rarely changes and a debug build is too large to load at once.
-pub fn compile_shell() -> Result<PathBuf> {
-    let mut build = cargo();
-    build.args(["rustc", "--locked", "--package", "shell", "--lib", "--crate-type", "cdylib"]);
+pub fn compile_shell(build: Build) -> Result<PathBuf> {
+    let profile = if build == Build::Debug { Build::Local.profile() } else { build.profile() };
+    let mut rustc = cargo();
+    rustc.args(["rustc", "--locked", "--package", "shell", "--lib", "--crate-type", "cdylib"]);
+
     // in a folder of its own, because cargo locks a folder, and the page is compiled at the same time
     let folder = target_dir().join("shell");
-    build.arg("--target-dir").arg(&folder).envs(super::without_home());
-    run("compile the shell", build.args(["--target", WASM, "--profile", "page"]))?;
-    Ok(folder.join(WASM).join("page/shell.wasm"))
+    rustc.arg("--target-dir").arg(&folder).envs(super::without_home());
+    run("compile the shell", rustc.args(["--target", WASM, "--profile", profile]))?;
+    Ok(folder.join(WASM).join(profile).join("shell.wasm"))
 }

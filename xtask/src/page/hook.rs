@@ -1,40 +1,44 @@
 //! `cargo xtask hook`: completes what trunk has built, before trunk moves it to `dist/`.
 
-use super::{Build, files, offline, policy, single, style};
-use crate::{
-    setup::wasm_opt,
-    step::{self, example},
-};
+use super::{Build, files, offline, paper, policy, single, style};
+use crate::setup::wasm_opt;
 use anyhow::{Context, Result};
+use clap::ValueEnum;
 use fs_err as fs;
 use std::{
     env,
     path::{Path, PathBuf},
 };
 
-/// This variable is set for [`Build::Published`].
-pub const PUBLISH: &str = "ETCDSCOPE_PUBLISH";
+/// The variable in which a task names its [`Build`]. A plain call of trunk doesn't set it.
+pub const BUILD: &str = "ETCDSCOPE_BUILD_KIND";
 
 pub fn run() -> Result<()> {
     let folder =
         PathBuf::from(env::var_os("TRUNK_STAGING_DIR").context("only trunk calls `hook`")?);
-    let build = match env::var("TRUNK_PROFILE").as_deref() {
-        Ok("release") if env::var_os(PUBLISH).is_some() => Build::Published,
-        Ok("release") => Build::Local,
-        _ => Build::Debug,
-    };
-    step::run("draw the lessons for paper", example("print")?.arg(folder.join("lessons")))?;
+    let is_release = env::var("TRUNK_PROFILE").is_ok_and(|profile| profile == "release");
+    let build = choose_build(env::var(BUILD).ok().as_deref(), is_release);
+
+    paper::write_guide(&folder.join("lessons"))?;
+    if build.is_release() {
+        paper::write_handouts(&folder.join("lessons"))?;
+        // without this, the page prints lessons itself instead of linking to them
+        add_meta(&folder, "handouts", "lessons/")?;
+    }
+
     let files = files::write(&folder, build)?;
     let program = folder.join(single::find(&folder, |name| name.ends_with("_bg.wasm"))?);
     if build == Build::Published {
         wasm_opt::shrink(&program)?;
     }
+
     // trunk reloads a debug build with an inline script, which the policy would forbid
     if build != Build::Debug {
         style::join(&folder)?;
         single::write(&folder, &files)?;
         change_index(&folder, |html| policy::insert(html, &policy::served()))?;
     }
+
     add_meta(&folder, "program-bytes", &fs::metadata(program)?.len().to_string())?;
     for file in &files {
         add_meta(&folder, &format!("sum-{}", file.name), &files::sum(&file.bytes))?;
@@ -43,6 +47,15 @@ pub fn run() -> Result<()> {
         add_meta(&folder, "deployment", &offline::write(&folder, &files)?)?;
     }
     Ok(())
+}
+
+/// Returns what trunk is building. `--release` can also follow a task: `cargo xtask serve --release`.
+fn choose_build(of_task: Option<&str>, is_release: bool) -> Build {
+    match of_task.and_then(|name| Build::from_str(name, true).ok()) {
+        Some(Build::Published) => Build::Published,
+        _ if is_release => Build::Release,
+        build => build.unwrap_or(Build::Debug),
+    }
 }
 
 fn add_meta(folder: &Path, name: &str, content: &str) -> Result<()> {
@@ -56,4 +69,18 @@ fn change_index(folder: &Path, change: impl Fn(&str) -> Option<String>) -> Resul
     let index = folder.join("index.html");
     let html = change(&fs::read_to_string(&index)?).context("index.html has no head")?;
     Ok(fs::write(index, html)?)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_build_follows_from_the_task_and_from_trunks_flag() {
+        assert_eq!(choose_build(None, false), Build::Debug);
+        assert_eq!(choose_build(None, true), Build::Release);
+        assert_eq!(choose_build(Some("Local"), false), Build::Local);
+        assert_eq!(choose_build(Some("Debug"), true), Build::Release);
+        assert_eq!(choose_build(Some("Published"), true), Build::Published);
+    }
 }

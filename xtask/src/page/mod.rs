@@ -3,6 +3,7 @@
 mod files;
 pub mod hook;
 mod offline;
+mod paper;
 mod policy;
 pub mod single;
 mod style;
@@ -12,6 +13,7 @@ use crate::{
     step::{both, cargo, example, root, run},
 };
 use anyhow::{Result, anyhow, bail};
+use clap::ValueEnum;
 use std::{
     env,
     io::{Read, Write},
@@ -22,14 +24,31 @@ use std::{
 };
 
 /// What a build is for.
-#[derive(Clone, Copy, PartialEq, Eq)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, ValueEnum)]
 pub enum Build {
     /// For working on the page: not optimised.
     Debug,
-    /// For using the page on this machine.
+    /// For using the page on this machine: optimised, but quick to compile.
     Local,
-    /// For a web server: smaller, and with a service worker.
+    /// What trunk's `--release` makes: fully optimised, and with the printed lessons.
+    Release,
+    /// For a web server: a release that's smaller, and has a service worker.
     Published,
+}
+
+impl Build {
+    fn is_release(self) -> bool {
+        matches!(self, Build::Release | Build::Published)
+    }
+
+    /// Returns Cargo's profile. `index.html` tells trunk that of a release.
+    fn profile(self) -> &'static str {
+        match self {
+            Build::Debug => "dev",
+            Build::Local => "local",
+            Build::Release | Build::Published => "page",
+        }
+    }
 }
 
 /// Runs `trunk serve`, and prints the address once the page is ready.
@@ -45,44 +64,68 @@ pub fn serve(build: Build, flags: &[String]) -> Result<()> {
     }
     // these threads end with the program
     thread::spawn(move || announce(&host, port));
-    let mut trunk = trunk("serve", build)?;
-    trunk.args((build != Build::Debug).then_some("--no-autoreload"));
-    run("trunk serve (Ctrl-C ends it)", trunk.args(flags))
+    run("trunk serve (Ctrl-C ends it)", &mut trunk("serve", build, flags)?)
 }
 
 /// Builds the page in `dist/`.
 pub fn build(build: Build, flags: &[String]) -> Result<()> {
-    run("build the page", trunk("build", build)?.args(flags))
+    run("build the page", &mut trunk("build", build, flags)?)
 }
 
-fn trunk(verb: &str, build: Build) -> Result<Command> {
-    let tools = if build == Build::Debug { Tools::ready()? } else { compile()? };
-    let mut trunk = tools.trunk();
-    trunk.arg(verb).envs(build_id());
-    if build != Build::Debug {
-        trunk.arg("--release").envs(without_home());
+/// Compiles the page, and returns the command of trunk that completes it.
+fn trunk(verb: &str, mut build: Build, flags: &[String]) -> Result<Command> {
+    let has_release_flag = flags.iter().any(|flag| flag == "--release");
+    if has_release_flag && !build.is_release() {
+        build = Build::Release;
     }
     if build == Build::Published {
         // the hook couldn't ask before it installs something
         setup::wasm_opt::command()?;
-        trunk.env(hook::PUBLISH, "1");
     }
+
+    let mut trunk = compile(build)?.trunk();
+    trunk.arg(verb).envs(variables(build)).env(hook::BUILD, format!("{build:?}"));
+    if build == Build::Local {
+        trunk.args(["--cargo-profile", build.profile()]);
+    }
+    if build.is_release() && !has_release_flag {
+        trunk.arg("--release");
+    }
+    // trunk reloads with an inline script, which the policy of an optimised page forbids
+    if verb == "serve" && build != Build::Debug {
+        trunk.arg("--no-autoreload");
+    }
+    trunk.args(flags);
     Ok(trunk)
 }
 
-/// Compiles the release beside what the hook needs. trunk would do one after the other, mostly on one core.
-fn compile() -> Result<Tools> {
+/// Compiles the page beside what the hook needs. trunk would do one after the other, mostly on one
+/// core.
+fn compile(build: Build) -> Result<Tools> {
     setup::wasm_target()?;
     let mut page = cargo();
     page.args(["build", "--locked", "--package", "web", "--bin", "app"]);
-    page.args(["--profile", "page", "--target", setup::WASM]).envs(build_id()).envs(without_home());
+    page.args(["--profile", build.profile(), "--target", setup::WASM]).envs(variables(build));
+
     let others = || {
-        example("print")?;
-        files::compile_shell()?;
-        Tools::ready()
+        let tools = Tools::ready()?;
+        files::compile_shell(build)?;
+        if build.is_release() {
+            example("print")?;
+        }
+        Ok(tools)
     };
     let (page, tools) = both(|| run("compile the page", &mut page), others);
     page.and(tools)
+}
+
+/// Returns the environment variables with which the page is compiled.
+fn variables(build: Build) -> Vec<(&'static str, String)> {
+    // A debug build has none, so it's the same as that of a plain `trunk serve`.
+    if build == Build::Debug {
+        return Vec::new();
+    }
+    build_id().into_iter().chain(without_home()).collect()
 }
 
 /// Returns the variable that keeps this machine's paths of libraries out of the messages of panics.

@@ -7,9 +7,10 @@ mod apt;
 pub mod browsers;
 pub mod etcd;
 pub mod node;
+mod trunk;
 pub mod wasm_opt;
 
-use crate::step::{cargo, cargo_for_all, program, root, run, succeeds, target_dir};
+use crate::step::{cargo, program, root, run, succeeds, target_dir};
 use anyhow::{Context, Result, anyhow, bail, ensure};
 use std::{
     env,
@@ -18,8 +19,6 @@ use std::{
     process::{Command, Stdio},
 };
 
-/// The version of trunk. Trunk.toml must name the same one.
-const TRUNK: &str = "0.21.14";
 /// The version of cargo-mutants, which only `cargo xtask mutants` needs.
 const MUTANTS: &str = "27.1.0";
 /// The version of cargo-about, which only `cargo xtask licenses` needs.
@@ -43,9 +42,14 @@ impl Tools {
     /// Installs whatever is missing to build the page.
     pub fn ready() -> Result<Tools> {
         wasm_target()?;
-        let trunk = trunk()?;
-        run("compile wasm-bindgen", cargo_for_all("build").args(["--bin", "wasm-bindgen"]))?;
-        let bin = target_dir().join("debug");
+        let trunk = trunk::install()?;
+
+        // with the tasks' own profile, so that it doesn't wait for the lock of another build
+        let mut build = cargo();
+        build.args(["build", "--locked", "--profile", "xtask", "--package", "tools"]);
+        run("compile wasm-bindgen", &mut build)?;
+
+        let bin = target_dir().join("xtask");
         let old = env::var_os("PATH").unwrap_or_default();
         let path = env::join_paths([bin.clone()].into_iter().chain(env::split_paths(&old)))
             .map_err(|e| anyhow!("PATH cannot be extended: {e}"))?;
@@ -74,7 +78,8 @@ pub fn everything() -> Result<()> {
         etcd::debians().map(drop),
         etcd::three_five().map(drop),
         wasm_opt::command().map(drop),
-        Tools::ready().map(drop),
+        wasm_target(),
+        trunk::install().map(drop),
     ];
     let errors: Vec<String> =
         results.into_iter().filter_map(Result::err).map(|e| format!("{e:#}")).collect();
@@ -135,10 +140,6 @@ fn components() -> Result<()> {
     })
 }
 
-fn trunk() -> Result<PathBuf> {
-    published("trunk", TRUNK, &["--no-default-features"])
-}
-
 /// Installs cargo-mutants, which plants bugs.
 pub fn mutants() -> Result<PathBuf> {
     published("cargo-mutants", MUTANTS, &[])
@@ -154,22 +155,33 @@ pub fn about() -> Result<PathBuf> {
     published("cargo-about", ABOUT, &["--features", "cli"])
 }
 
-/// Returns a program in this version: the one on PATH, or our own copy in .tools/. Our copy is downloaded from conda-forge if it
-/// has the program, and otherwise compiled from crates.io.
+/// Returns the folder of the tools that we've installed.
+fn tools_dir() -> PathBuf {
+    root().join(".tools")
+}
+
+/// Returns a program if it's there in this version: the one on PATH, or our own copy.
+fn installed(name: &str, wanted: &str) -> Option<PathBuf> {
+    let own = tools_dir();
+    let places =
+        [name.into(), program(&own.join("bin"), name), conda_program(&own.join(name), name)];
+    places.into_iter().find(|program| version(program).as_deref() == Some(wanted))
+}
+
+/// Returns a program in this version. If it's missing, it's downloaded from conda-forge, or else
+/// compiled from crates.io.
 fn published(name: &str, wanted: &str, flags: &[&str]) -> Result<PathBuf> {
-    let own = root().join(".tools");
-    let compiled = program(&own.join("bin"), name);
-    let ready = own.join(name);
-    let downloaded = || conda_program(&ready, name);
-    let is_right = |program: &PathBuf| version(program).as_deref() == Some(wanted);
-    if let Some(found) =
-        [PathBuf::from(name), compiled.clone(), downloaded()].into_iter().find(is_right)
+    if let Some(found) = installed(name, wanted) {
+        return Ok(found);
+    }
+
+    let own = tools_dir();
+    if download(name, wanted, &own.join(name)).is_ok()
+        && let Some(found) = installed(name, wanted)
     {
         return Ok(found);
     }
-    if download(name, wanted, &ready).is_ok() && is_right(&downloaded()) {
-        return Ok(downloaded());
-    }
+
     let mut install = cargo();
     install.args(["install", "--locked", "--force"]).args(flags).arg("--root").arg(&own);
     install.arg(format!("{name}@{wanted}"));
@@ -178,12 +190,8 @@ fn published(name: &str, wanted: &str, flags: &[&str]) -> Result<PathBuf> {
     install.env("CARGO_PROFILE_RELEASE_CODEGEN_UNITS", "16");
     install.env("CARGO_PROFILE_RELEASE_OPT_LEVEL", "0");
     run(&format!("compile {name} {wanted} into .tools/ (some minutes, once)"), &mut install)
-        .map_err(|e| {
-            anyhow!(
-                "{e}\nInstall it yourself and try again: `cargo install {name}@{wanted} --locked`."
-            )
-        })?;
-    Ok(compiled)
+        .map_err(|e| anyhow!("{e}\nPut {name} {wanted} on PATH yourself, and try again."))?;
+    Ok(program(&own.join("bin"), name))
 }
 
 /// Returns the place of a program in a folder that conda has filled.

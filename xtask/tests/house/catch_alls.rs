@@ -12,8 +12,8 @@ use syn::{Expr, Item, Local, Pat, Path, spanned::Spanned, visit::Visit};
 
 /// Folders with tables that say something about every value. Code that looks for a single value may have a catch-all.
 const FOLDERS: &[&str] = &[
-    "web/src/explain/",
-    "web/src/text/",
+    "web/model/src/explain/",
+    "web/model/src/text/",
     "engine/src/lab/insight/journal/",
     "engine/src/lab/insight/weight.rs",
 ];

@@ -162,7 +162,7 @@ fn named_labels(text: &str) -> Vec<String> {
 
 /// Returns the page's texts in a language. A text with a colon or a placeholder is cut there, as the docs cut it.
 fn page_labels(language: &str) -> BTreeSet<String> {
-    let folder = format!("/web/src/text/{language}/");
+    let folder = format!("/web/model/src/text/{language}/");
     let mut labels = BTreeSet::new();
     for path in TREE.iter().filter(|path| path.starts_with(&folder)) {
         for line in read(path).lines() {
@@ -193,7 +193,8 @@ fn every_link_in_the_docs_leads_to_a_file_and_a_heading() {
 #[test]
 fn every_button_and_menu_in_the_docs_is_on_the_page() {
     let (english, chinese) = (page_labels("en"), page_labels("zh"));
-    let remedy = "Write these labels as web/src/text does. For emphasis, use bold, not italics.";
+    let remedy =
+        "Write these labels as web/model/src/text does. For emphasis, use bold, not italics.";
     assert_nothing_missing(remedy, |path, text| {
         let labels = if path.ends_with("/zh.md") { &chinese } else { &english };
         named_labels(text).into_iter().filter(|label| !labels.contains(label)).collect()

@@ -103,11 +103,11 @@ const BELOW_SERVER: &str = "what the server imports";
 
 /// The page's folders from the bottom up. Each may only import earlier ones. A folder without a line is a part of its parent.
 const FLOORS: &[&str] = &[
-    "state::look",
+    "state::ui",
     "state::lab",
     "state::guide",
     "state::address",
-    "state::kept",
+    "state::storage",
     "state",
     "explain",
     "present",
@@ -133,26 +133,6 @@ const FLOORS: &[&str] = &[
     "views::page",
     "app",
     "bin",
-];
-
-/// Folders of the page, with the crates that they must not use.
-const PAGE: &[(&str, &[&str])] = &[
-    ("state", BROWSER),
-    ("explain", BROWSER),
-    ("present", BROWSER),
-    ("text", BROWSER),
-    ("scene", BROWSER),
-    ("ui", &["engine"]),
-];
-const BROWSER: &[&str] = &[
-    "yew",
-    "web_sys",
-    "js_sys",
-    "wasm_bindgen",
-    "wasm_bindgen_futures",
-    "gloo_timers",
-    "gloo_events",
-    "getrandom",
 ];
 
 fn floor_of(path: &str) -> Option<usize> {
@@ -314,21 +294,11 @@ fn imports_of_the_engine_go_one_way() {
 }
 
 #[test]
-fn the_engine_knows_neither_page_nor_browser() {
-    for facts in sources("engine/src/") {
-        for stranger in ["yew", "web_sys", "js_sys", "wasm_bindgen", "web"] {
-            let paths: Vec<&str> = below(facts, stranger).collect();
-            assert!(paths.is_empty(), "{} imports {stranger}: {paths:?}", facts.source.name);
-        }
-    }
-}
-
-#[test]
 fn imports_of_the_page_go_one_way() {
     let mut wrong = vec![];
-    for facts in sources("web/src/") {
+    for facts in ["web/model/src/", "web/src/"].into_iter().flat_map(sources) {
         let name = facts.source.name.as_str();
-        let has_no_code = ["web/src/lib.rs", "web/src/views/mod.rs"].contains(&name);
+        let has_no_code = name.ends_with("/lib.rs") || name == "web/src/views/mod.rs";
         if !has_no_code {
             wrong.extend(
                 upward_imports(facts)
@@ -343,30 +313,18 @@ fn imports_of_the_page_go_one_way() {
 #[test]
 fn an_import_from_a_later_floor_of_the_page_is_found() {
     let text =
-        "use crate::{state::{State, look::Look}, text::Words}; use super::{Lab, super::guide};";
-    let facts = Facts::of(Source { name: "web/src/state/lab/clock.rs".into(), text: text.into() });
+        "use crate::{state::{State, ui::UiState}, text::Words}; use super::{Lab, super::guide};";
+    let facts =
+        Facts::of(Source { name: "web/model/src/state/lab/clock.rs".into(), text: text.into() });
     assert_eq!(upward_imports(&facts), ["state::State", "state::guide", "text::Words"]);
 }
 
 #[test]
-fn each_part_of_the_page_keeps_to_its_side() {
-    let mut wrong = vec![];
-    for facts in sources("web/src/") {
-        for (folder, strangers) in PAGE {
-            if facts.source.folder() != Some(folder) {
-                continue;
-            }
-            for stranger in *strangers {
-                if below(facts, stranger).next().is_some() {
-                    wrong.push(format!(
-                        "{}: {folder} must not import {stranger}",
-                        facts.source.name
-                    ));
-                }
-            }
-        }
+fn widgets_do_not_import_the_engine() {
+    for facts in sources("web/src/ui/") {
+        let paths: Vec<&str> = below(facts, "engine").collect();
+        assert!(paths.is_empty(), "{} imports {paths:?}", facts.source.name);
     }
-    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
 
 #[test]

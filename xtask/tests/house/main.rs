@@ -1,13 +1,15 @@
-//! The house rules, checked on the syntax of the sources: which folder imports which, how large a function, a file and a
-//! folder may be, that every file has a description, that no table of decisions has a catch-all arm, that nothing uses the engine's
-//! old paths, and that every file of tests is declared.
+//! The house rules: `cargo test -p xtask`.
+//!
+//! They check which folder imports which, how large a file and a folder may be, that every file has
+//! a description, that no table of decisions has a catch-all arm, that nothing uses the engine's
+//! old paths, that every file of tests is declared, and that the docs name only what exists.
 
 mod api;
 mod catch_alls;
+mod crates;
 mod docs;
 mod forwarders;
 mod imports;
-mod lengths;
 mod programs;
 mod sizes;
 mod source;

@@ -9,9 +9,14 @@ const PROGRAMS: [&str; 2] = ["main", "wasm"];
 #[test]
 fn every_file_of_tests_is_declared() {
     let mut wrong = vec![];
-    for (krate, more_than) in
-        [("engine", 10), ("web/shell", 2), ("web", 10), ("web/e2e", 10), ("xtask", 2)]
-    {
+    for (krate, more_than) in [
+        ("engine", 10),
+        ("web/shell", 2),
+        ("web/model", 10),
+        ("web", 10),
+        ("web/e2e", 10),
+        ("xtask", 2),
+    ] {
         let files: BTreeMap<&str, &str> = sources(&format!("{krate}/tests/"))
             .iter()
             .map(|facts| (facts.source.name.as_str(), facts.source.text.as_str()))

@@ -1,15 +1,17 @@
-//! Checks the size of folders, because a file is hard to find in a long list.
+//! Checks the size of files and folders. Clippy checks that of functions.
 
-use crate::source::ALL;
+use crate::source::{ALL, Facts};
 use std::collections::BTreeMap;
 
-/// Twenty Rust files and a `mod.rs`.
+const FILE_LINES: usize = 800;
+
+/// Twenty Rust files and a `mod.rs`. A file is hard to find in a longer list.
 const FOLDER_FILES: usize = 21;
 
 /// Folders that are flat lists of files of one kind, each with its own limit.
 const FLAT_LISTS: [(&str, usize); 1] = [
     // a file for each group of words, named like its translation
-    ("web/src/text/en", 40),
+    ("web/model/src/text/en", 40),
 ];
 
 /// Returns the folders with too many of these files.
@@ -24,6 +26,21 @@ fn large_folders<'a>(files: impl IntoIterator<Item = &'a str>) -> Vec<String> {
         (count > limit).then(|| format!("{folder}: {count} files, {limit} at most"))
     };
     counts.into_iter().filter_map(describe).collect()
+}
+
+#[test]
+fn every_file_says_what_it_is_and_stays_short() {
+    let mut wrong = vec![];
+    for Facts { source, .. } in ALL.iter() {
+        if !source.text.starts_with("//!") {
+            wrong.push(format!("{}: does not open with //!", source.name));
+        }
+        let lines = source.text.lines().count();
+        if lines > FILE_LINES {
+            wrong.push(format!("{}: {lines} lines, {FILE_LINES} at most", source.name));
+        }
+    }
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
 
 #[test]

@@ -1,11 +1,6 @@
 //! The sources of the workspace, with everything that the rules need to know about each.
 
-use crate::{
-    catch_alls::CatchAlls,
-    forwarders::Allowances,
-    imports::Paths,
-    lengths::{Function, Functions},
-};
+use crate::{catch_alls::CatchAlls, forwarders::Allowances, imports::Paths};
 use proc_macro2::{LineColumn, TokenStream};
 use std::{
     collections::BTreeSet,
@@ -28,7 +23,6 @@ pub struct Facts {
     pub paths: BTreeSet<String>,
     /// The paths in its modules of tests, which `paths` leaves out.
     pub test_paths: BTreeSet<String>,
-    pub functions: Vec<Function>,
     /// Lines with a catch-all arm for an enum.
     pub catch_alls: Vec<usize>,
     /// Lines with an attribute that allows deprecated items.
@@ -43,7 +37,6 @@ impl Facts {
         });
         Facts {
             paths: Paths::of(&source, &syntax),
-            functions: Functions::of(&syntax),
             catch_alls: CatchAlls::of(&syntax),
             allowances: Allowances::of(&syntax),
             test_paths: Paths::of(&source, &only_tests(syntax)),
@@ -83,12 +76,6 @@ pub fn sources(start: &str) -> Vec<&'static Facts> {
 }
 
 impl Source {
-    /// Returns `folder` for a source below `<crate>/src/folder/`, and for `<crate>/src/folder.rs`.
-    pub fn folder(&self) -> Option<&str> {
-        let first = self.modules().split('/').next()?;
-        Some(first.strip_suffix(".rs").unwrap_or(first))
-    }
-
     /// Returns the modules from the crate's root to this file: `raft` for `raft/mod.rs`, `raft` and `log` for `raft/log.rs`.
     pub fn module(&self) -> Vec<String> {
         let parts = self.modules().trim_end_matches(".rs").split('/');

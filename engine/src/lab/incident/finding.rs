@@ -80,6 +80,7 @@ impl Finding {
 
 impl Cause {
     /// Says what happened to a member. `line` is the line that shows it best.
+    #[expect(clippy::too_many_lines, reason = "one table is easier to read than two halves")]
     pub(super) fn sentence(self, member: &str, line: &Line) -> Text {
         match self {
             Cause::Corrupt => text!("The members' hashes differ, so one of them has wrong data."),

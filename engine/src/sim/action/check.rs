@@ -27,6 +27,7 @@ pub(crate) fn check_client(world: &World, action: &Action) -> Result<(), ActionE
     }
 }
 
+#[expect(clippy::too_many_lines, reason = "one table is easier to read than two halves")]
 pub(crate) fn check_action(world: &World, action: &Action) -> Result<(), ActionError> {
     match action {
         Action::Call { client, call } if let Some(relayed) = call.relayed() => {

@@ -4,10 +4,10 @@ use e2e::{
     Browser, Scheme, Site, Viewport,
     browser::Answer,
     lab::{READY, led, run},
-    level::{PARTS, TOOL_MENU, TOOLS, enter, member, show, tap, up},
+    level::{PARTS, TOOL_MENU, TOOLS, enter, member, show, tap, up, why},
 };
 use serde_json::{Value, json};
-use std::fs;
+use std::{cell::Cell, fs};
 
 /// The breadcrumb after its first link, such as `n2 WAL`.
 const PLACE: &str =
@@ -89,13 +89,13 @@ async fn a_shared_link_restores_the_level() -> Answer {
     other.assert_quiet().await
 }
 
-/// `web/tests/links.rs` compares their keys and values.
+/// `web/model/tests/links.rs` compares their keys and values.
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn the_links_of_earlier_releases_open() -> Answer {
     let (site, browser) = (Site::start(), Browser::start().await?);
     let members = "window.lab.state().members.map(m => `${m.id} ${m.alive} ${m.learner}`)";
-    for file in fs::read_dir(e2e::root().join("web/tests/kept"))? {
+    for file in fs::read_dir(e2e::root().join("web/model/tests/saved_runs"))? {
         let runs: Vec<Value> = serde_json::from_slice(&fs::read(file?.path())?)?;
         for kept in runs {
             load(&browser, &site, kept["hash"].as_str().expect("a link")).await?;
@@ -189,10 +189,33 @@ async fn busy() -> Answer<(Site, Browser)> {
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn no_level_has_a_serious_barrier() -> Answer {
     let (_site, browser) = busy().await?;
-    for viewport in [Viewport::DESKTOP, Viewport::PHONE] {
-        browser.viewport(viewport).await?;
-        let axe = async |at: &str| browser.assert_no_barriers(&format!("{at}, {viewport:?}")).await;
-        on_every_level(&browser, axe).await?;
+    let turn = Cell::new(0);
+    let check = async |place: &str| {
+        for viewport in sweep::rotate(&[Viewport::PHONE, Viewport::DESKTOP], turn.get()) {
+            browser.viewport(*viewport).await?;
+            browser.assert_no_barriers(&format!("{place}, {viewport:?}")).await?;
+        }
+        turn.update(|turn| turn + 1);
+        Ok(())
+    };
+    on_every_level(&browser, &check).await?;
+
+    // Faults add warnings, and leave a member's panels empty.
+    run(&browser, "cluster 5 --seed=39; run until leader").await?;
+    let states = ["put greeting hello", "partition n1 n2 | n3 n4 n5; run 2s", "crash n1"];
+    for state in states {
+        member(&browser, 1).await?;
+        run(&browser, state).await?;
+        for (index, name) in PARTS.into_iter().chain(TOOLS).chain(["rows"]).enumerate() {
+            if sweep::rotate(&states, index).contains(&state) {
+                show(&browser, name).await?;
+                check(&format!("{name} after `{state}`")).await?;
+            }
+        }
+
+        why(&browser).await?;
+        check(&format!("why after `{state}`")).await?;
+        tap(&browser, ".why-place > button").await?;
     }
     browser.assert_quiet().await
 }

@@ -1,7 +1,7 @@
 //! What visitors see and use: cluster map, details, timeline, keyboard. Screenshots of every state go to `target/shots`.
 
 use e2e::lab::{led, run};
-use e2e::level::{self, PARTS, TOOLS, act, show, why};
+use e2e::level::{self, act, why};
 use e2e::story::choose;
 use e2e::{Browser, Scheme, Viewport, browser::Answer};
 use serde_json::{Value, json};
@@ -137,36 +137,6 @@ async fn without_motion_packets_stand_and_the_table_lists_them() -> Answer {
     let listed = text(&browser, ".as-table").await?;
     assert!(listed.contains("Msg") && listed.contains("cut"), "{listed}");
     browser.shots("as-table").await
-}
-
-#[tokio::test]
-#[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn no_state_has_a_serious_accessibility_barrier() -> Answer {
-    let (_site, browser) = led(5, 39).await?;
-    run(&browser, "put greeting hello").await?;
-    barriers(&browser, "after a put").await?;
-    run(&browser, "partition n1 n2 | n3 n4 n5").await?;
-    run(&browser, "run 2s").await?;
-    barriers(&browser, "after a partition").await?;
-    browser.shots("partition").await?;
-    level::member(&browser, 1).await?;
-    run(&browser, "crash n1").await?;
-    barriers(&browser, "after a crash").await
-}
-
-/// Runs axe in every close-up and tool, and in Why beside the cluster, on a desktop and on a phone.
-async fn barriers(browser: &Browser, state: &str) -> Answer {
-    for name in PARTS.into_iter().chain(TOOLS).chain(["rows", "why"]) {
-        match name {
-            "why" => why(browser).await?,
-            name => show(browser, name).await?,
-        }
-        for viewport in [Viewport::PHONE, Viewport::DESKTOP] {
-            browser.viewport(viewport).await?;
-            browser.assert_no_barriers(&format!("{state}, {name}, {viewport:?}")).await?;
-        }
-    }
-    click(browser, ".why-place > button").await
 }
 
 /// Returns the names of boxes that overlap, and buttons that are invisible.

@@ -1,7 +1,7 @@
 //! Reads and writes tar archives, the form in which operators pass data directories on. [`crate::browser::files`] unpacks zip and gzip.
 
-use crate::state::look::notice::Refusal;
 use engine::{etcd::data_dir::Files, text};
+use model::state::ui::notice::Refusal;
 use std::io::{self, Read};
 
 /// A path and the content of its file.

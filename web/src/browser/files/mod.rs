@@ -8,13 +8,11 @@ pub mod text;
 mod unpack;
 mod zip;
 
-use crate::{
-    browser::{dom, files::archive::Named},
-    state::{files::Progress, look::notice::Refusal},
-};
+use crate::browser::{dom, files::archive::Named};
 pub use dropped::read_dropped;
 use gloo_events::EventListener;
 use js_sys::{ArrayBuffer, Reflect};
+use model::state::{files::Progress, ui::notice::Refusal};
 use stream::{next, reader, reason, unpacked};
 use unpack::{GZIP, unpack};
 use wasm_bindgen::JsCast;

@@ -1,7 +1,7 @@
 //! Reads files piece by piece with the browser's streams, and unpacks them.
 
-use crate::state::look::notice::Refusal;
 use js_sys::{Array, ArrayBuffer, Function, Object, Promise, Reflect, Uint8Array};
+use model::state::ui::notice::Refusal;
 use wasm_bindgen::{JsCast, JsValue, prelude::wasm_bindgen};
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{Blob, ReadableStream};

@@ -1,13 +1,11 @@
 //! Finds saved runs and lessons among the files that a visitor opens.
 
-use crate::{
-    browser::files::archive::Named,
-    state::msg::{LessonMsg, Msg},
-};
+use crate::browser::files::archive::Named;
 use engine::{
     base::pasted::decode,
     lab::{lesson, script::share},
 };
+use model::state::msg::{LessonMsg, Msg};
 
 /// Returns the text of a saved run or a lesson, even if an editor or a mail program has changed the file.
 pub fn text_of((_, bytes): &Named) -> Option<String> {

@@ -1,10 +1,8 @@
 //! Unpacks archives, including archives within archives.
 
 use super::{stream::inflated, zip};
-use crate::{
-    browser::files::archive::{self, Named, damaged, is_left_over},
-    state::look::notice::Refusal,
-};
+use crate::browser::files::archive::{self, Named, damaged, is_left_over};
+use model::state::ui::notice::Refusal;
 
 /// The first bytes of a gzip file.
 pub const GZIP: [u8; 2] = [0x1f, 0x8b];

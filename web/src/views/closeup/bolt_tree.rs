@@ -5,13 +5,13 @@ use super::{
     sheet::Sheet,
     tree::{Cell, Cells},
 };
-use crate::{
+use model::{
     present::{
         closeup::pages::{Database, Level, MetaState, Row},
         entry,
     },
     scene::{Anchor, Font, Hue, Rect},
-    state::look::options::Choice,
+    state::ui::options::Choice,
 };
 
 /// The places of a page on the way down, and of the page that it's a copy of.

@@ -1,7 +1,7 @@
 //! The marks that a close-up is made of. Each becomes a thing of its scene, and is known by what it says, so a key, a row or a page
 //! stays the same thing wherever the next picture has it.
 
-use crate::{
+use model::{
     present::member::Label,
     scene::{
         Anchor, Font, Hue, Id, Layer, Point, Rect, Route, Scene, Shape, Style, Thing, Tone, What,

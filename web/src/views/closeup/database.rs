@@ -7,7 +7,8 @@ use super::{
     sheet::{LEFT, Sheet},
     tree::{Cell, Cells},
 };
-use crate::{
+use engine::{base::Index, etcd::bolt::PageKind};
+use model::{
     present::{
         closeup::pages::{CrashState, Database},
         cluster::frame,
@@ -15,7 +16,6 @@ use crate::{
     scene::{Anchor, Font, Rect},
     text::{Words, size},
 };
-use engine::{base::Index, etcd::bolt::PageKind};
 
 pub(super) fn draw(sheet: &mut Sheet, source: &Source) {
     let (words, machine) = (source.words, source.machine);

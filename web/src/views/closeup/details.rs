@@ -1,7 +1,13 @@
 //! The second view of each close-up: its facts as sentences and tables.
 
 use super::{Source, database, key_index, leases, wal};
-use crate::{
+use crate::views::tools::content;
+use engine::{
+    base::Names,
+    etcd::{mvcc::Store, raft::Raft, server::EtcdServer},
+    lab::{insight::kubernetes, script::commands::dump},
+};
+use model::{
     present::{
         closeup::{
             pages::Database,
@@ -13,14 +19,8 @@ use crate::{
         cluster::group::{self, Count, Group},
         entry,
     },
-    state::look::level::Part,
+    state::ui::level::Part,
     text::{Span, Words},
-    views::tools::content,
-};
-use engine::{
-    base::Names,
-    etcd::{mvcc::Store, raft::Raft, server::EtcdServer},
-    lab::{insight::kubernetes, script::commands::dump},
 };
 
 /// One block of the second view.
@@ -92,7 +92,7 @@ impl Source<'_> {
         let end = segment.total.min(at + ROWS / 2);
         let shown = segment.views(end.saturating_sub(ROWS)..end);
         let rows = shown.iter().rev().map(|view| {
-            let record = crate::present::closeup::wal::Record::new(view, names);
+            let record = model::present::closeup::wal::Record::new(view, names);
             let is_safe = record.offset + record.len <= segment.view.durable;
             let (crc, what) =
                 (format!("{:08x}", record.crc), content::record(words, &record.content));

@@ -6,18 +6,6 @@ use super::{
     sheet::{Grid, LEFT, Sheet},
     tree::{Cell, Cells},
 };
-use crate::{
-    present::{
-        entry,
-        member::{
-            Label,
-            axis::{Column, columns},
-        },
-    },
-    scene::{Anchor, Font, Hue, Point, Rect},
-    state::look::options::Choice,
-    text::measure::{count, span, tail},
-};
 use engine::{
     base::Bytes,
     etcd::{
@@ -27,6 +15,18 @@ use engine::{
         server::{RangeRequest, Request},
     },
     lab::script::syntax::print,
+};
+use model::{
+    present::{
+        entry,
+        member::{
+            Label,
+            axis::{Column, columns},
+        },
+    },
+    scene::{Anchor, Font, Hue, Point, Rect},
+    state::ui::options::Choice,
+    text::measure::{count, span, tail},
 };
 
 /// A put with its version, or a tombstone.

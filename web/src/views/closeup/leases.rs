@@ -5,7 +5,11 @@ use super::{
     canvas::{Mark, Pen},
     sheet::{LEFT, Sheet},
 };
-use crate::{
+use engine::{
+    base::Time,
+    etcd::{backend::Bucket, lease::Lease, server::EtcdServer},
+};
+use model::{
     present::{
         entry,
         member::{Label, label},
@@ -15,10 +19,6 @@ use crate::{
         Words,
         measure::{count, head},
     },
-};
-use engine::{
-    base::Time,
-    etcd::{backend::Bucket, lease::Lease, server::EtcdServer},
 };
 
 /// Says how long a lease has left by its member's clock, in tenths of a second. Only the leader knows it.

@@ -15,17 +15,17 @@ mod view;
 mod wal;
 mod watchers;
 
-use crate::{
+use crate::views::story::why_down;
+pub use details::{Detail, of_raft as raft_details};
+use engine::sim::{Machine, timeline::Timeline};
+use model::{
     present::closeup::wal_index::WalIndex,
     state::{
         lab::composer::{Composer, Verb},
-        look::{level::Part, options::Choice},
+        ui::{level::Part, options::Choice},
     },
     text::Words,
-    views::story::why_down,
 };
-pub use details::{Detail, of_raft as raft_details};
-use engine::sim::{Machine, timeline::Timeline};
 use sheet::Sheet;
 pub use view::{Placement, detail, facts, headline, room, stage};
 

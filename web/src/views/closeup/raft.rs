@@ -5,14 +5,6 @@ use super::{
     canvas::{Mark, Pen},
     sheet::{LEFT, Sheet},
 };
-use crate::{
-    present::{
-        cluster::group::{self, Tally},
-        member::axis::columns,
-    },
-    scene::{Anchor, Font, Hue, Rect, Style},
-    text::{Span, measure::span},
-};
 use engine::{
     base::{Index, NONE, Name, Time},
     etcd::{
@@ -24,6 +16,14 @@ use engine::{
         wal,
     },
     sim::What,
+};
+use model::{
+    present::{
+        cluster::group::{self, Tally},
+        member::axis::columns,
+    },
+    scene::{Anchor, Font, Hue, Rect, Style},
+    text::{Span, measure::span},
 };
 
 pub(super) fn draw(sheet: &mut Sheet, source: &Source, server: &EtcdServer) {
@@ -225,7 +225,7 @@ fn ready(sheet: &mut Sheet, source: &Source, server: &EtcdServer, height: i32) {
     let pending = |is_waiting| if is_waiting && is_writing { Mark::PENDING } else { Mark::PLAIN };
     let messages = Some(ready.sent + ready.held).filter(|n| *n > 0).map(|n| text.messages(n));
     let saved = ready.saved.map_or(
-        source.words.wal.kinds_short(crate::present::closeup::wal::RecordKind::State).into(),
+        source.words.wal.kinds_short(model::present::closeup::wal::RecordKind::State).into(),
         entries,
     );
     let mut jobs = [

@@ -1,17 +1,17 @@
 //! A close-up as plain values: its answer, its scene and what can be chosen. It's laid out in bands, from top to bottom, each
 //! with its name above it. So the same picture fits a phone and a hall.
 
-use crate::{
+use crate::views::closeup::canvas::{Canvas, Mark, Pen};
+use engine::base::Term;
+use model::{
     present::member::axis::Column,
     scene::{Anchor, Control, Font, Hue, Id, Inner, Layer, Rect, Shape, Style, Thing, What},
-    state::look::options::Choice,
+    state::ui::options::Choice,
     text::{
         Words,
         measure::{span, tail},
     },
-    views::closeup::canvas::{Canvas, Mark, Pen},
 };
-use engine::base::Term;
 use std::ops::{Deref, DerefMut};
 
 /// One close-up at one moment.

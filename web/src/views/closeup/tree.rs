@@ -4,10 +4,10 @@ use super::{
     canvas::Mark,
     sheet::{LEFT, Sheet},
 };
-use crate::{
+use model::{
     present::member::axis::{Column, columns},
     scene::{Font, Layer, Rect, Shape, Thing},
-    state::look::options::Choice,
+    state::ui::options::Choice,
     text::measure::{count, head, middle},
 };
 

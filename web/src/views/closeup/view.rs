@@ -5,14 +5,6 @@ use super::{
     sheet::{LEAST, Sheet},
 };
 use crate::{
-    scene::{Id, Inner, Layer, Rect, Scene, Thing, What},
-    state::{
-        look::{
-            level::{Level, Part},
-            options::{Choice, Options},
-        },
-        msg::{Keep, Msg},
-    },
     ui::{
         save::Save,
         send,
@@ -21,6 +13,16 @@ use crate::{
     views::{pace::Playing, player::Player},
 };
 use engine::base::MachineId;
+use model::{
+    scene::{Id, Inner, Layer, Rect, Scene, Thing, What},
+    state::{
+        msg::{Keep, Msg},
+        ui::{
+            level::{Level, Part},
+            options::{Choice, Options},
+        },
+    },
+};
 use std::rc::Rc;
 use yew::prelude::*;
 

@@ -5,7 +5,9 @@ use super::{
     canvas::{Mark, Pen},
     sheet::{LEFT, Sheet},
 };
-use crate::{
+use crate::views::tools::content;
+use engine::{base::Names, etcd::wal::DIR, sim::Machine};
+use model::{
     present::{
         closeup::{
             wal::{
@@ -17,15 +19,13 @@ use crate::{
         member::{Label, axis::columns},
     },
     scene::{Anchor, Font, Rect, Tone},
-    state::look::options::Choice,
+    state::ui::options::Choice,
     text::{
         Words,
         measure::{count, head, tail},
         size,
     },
-    views::tools::content,
 };
-use engine::{base::Names, etcd::wal::DIR, sim::Machine};
 
 pub(super) fn draw(sheet: &mut Sheet, source: &Source, index: &mut WalIndex) {
     let (words, machine, names) = (source.words, source.machine, source.timeline.world().names());

@@ -6,19 +6,6 @@ use super::{
     sheet::{LEFT, Sheet},
     tree::{Cell, Cells},
 };
-use crate::{
-    present::{
-        closeup::watch::{self, Group, WatcherRow},
-        entry,
-        member::axis::columns,
-    },
-    scene::{Anchor, Font, Hue, Rect},
-    state::look::options::Choice,
-    text::{
-        measure::{middle, tail},
-        names,
-    },
-};
 use engine::{
     base::{Bytes, MachineId},
     etcd::{
@@ -26,6 +13,19 @@ use engine::{
         server::EtcdServer,
     },
     sim::Machine,
+};
+use model::{
+    present::{
+        closeup::watch::{self, Group, WatcherRow},
+        entry,
+        member::axis::columns,
+    },
+    scene::{Anchor, Font, Hue, Rect},
+    state::ui::options::Choice,
+    text::{
+        measure::{middle, tail},
+        names,
+    },
 };
 
 pub(super) fn draw(sheet: &mut Sheet, source: &Source, server: &EtcdServer) {

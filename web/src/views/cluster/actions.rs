@@ -1,12 +1,7 @@
 //! The bar of buttons for the selected thing. Each button is a command of the command language.
 
 use super::member::state_word;
-use crate::{
-    present::cluster::frame::{Frame, MemberView, PacketView, Role, Standing},
-    state::{lab::Selection, msg::Msg},
-    text::{Span, Words, size},
-    ui::{icon, send},
-};
+use crate::ui::{icon, send};
 use engine::{
     base::Time,
     etcd::server::{
@@ -14,6 +9,11 @@ use engine::{
     },
     lab::script::{Command, LinkAction},
     sim::{Action, Peer},
+};
+use model::{
+    present::cluster::frame::{Frame, MemberView, PacketView, Role, Standing},
+    state::{lab::Selection, msg::Msg},
+    text::{Span, Words, size},
 };
 use yew::prelude::*;
 

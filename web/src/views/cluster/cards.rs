@@ -6,13 +6,13 @@ use super::{
     ring::Drawing,
     seating::Area,
 };
-use crate::{
+use crate::views::tally;
+use engine::{base::MachineId, sim::Peer};
+use model::{
     present::rows::request::{Progress, Request},
     scene::{Font, Hue, Origin, Rect, Scene, Shape, Style, Thing, Tone, What},
     text::measure::head,
-    views::tally,
 };
-use engine::{base::MachineId, sim::Peer};
 use std::f64::consts::PI;
 
 impl Drawing<'_> {

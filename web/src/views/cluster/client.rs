@@ -2,7 +2,8 @@
 //! 1. If the prompt is next to the stage, it replaces your card.
 
 use super::ring::Drawing;
-use crate::{
+use engine::sim::Peer;
+use model::{
     present::cluster::frame::{Answer, ClientView},
     scene::{
         Anchor, Caption, Control, Font, Hue, Rect, Ring, Scene, Shape, Style, Thing, Tone, What,
@@ -10,7 +11,6 @@ use crate::{
     state::lab::Selection,
     text::{Words, measure::text_width, size},
 };
-use engine::sim::Peer;
 
 impl Drawing<'_> {
     pub(super) fn client(&self, scene: &mut Scene, view: &ClientView) {

@@ -8,12 +8,12 @@ use super::{
     ring::Drawing,
     seating::Detail,
 };
-use crate::{
+use crate::ui::icon::CROWN;
+use model::{
     present::cluster::frame::{Held, MemberView, Role},
     scene::{
         Anchor, Caption, Control, Font, Hue, Id, Ring, Scene, Shape, Style, Thing, Tone, What,
     },
-    ui::icon::CROWN,
 };
 
 /// The height of a line of text.

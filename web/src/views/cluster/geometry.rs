@@ -4,15 +4,15 @@ use super::{
     seating::{Area, Detail, Seating},
     thread,
 };
-use crate::{
-    present::cluster::frame::Seat,
-    scene::{self, Rect},
-    state::look::Room,
-};
 use engine::{
     base::MachineId,
     lab::script::TERMINAL,
     sim::{ClientId, Peer},
+};
+use model::{
+    present::cluster::frame::Seat,
+    scene::{self, Rect},
+    state::ui::Room,
 };
 
 /// A point on the stage, in CSS pixels from its top left corner.

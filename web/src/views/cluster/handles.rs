@@ -1,13 +1,13 @@
 //! Where the ring has its handles, and the answers that stay beside its members.
 
 use super::{cards, geometry::Point, ring::Drawing, seating::Area};
-use crate::{
+use crate::views::hands::{Hands, JOIN, PLUS, Presence, Socket, sign};
+use engine::{base::MachineId, lab::script::TERMINAL, sim::Peer};
+use model::{
     present::play::reply::{at_member, replies},
     scene::{Grip, Hue, Rect, Scene, Style, Target, Thing, What},
     state::msg::HandMsg,
-    views::hands::{Hands, JOIN, PLUS, Presence, Socket, sign},
 };
-use engine::{base::MachineId, lab::script::TERMINAL, sim::Peer};
 
 impl Drawing<'_> {
     pub fn handles(&self, scene: &mut Scene, hands: &mut Hands) {

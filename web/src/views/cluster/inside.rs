@@ -5,11 +5,11 @@ use super::{
     seating::Area,
     thread::spread,
 };
-use crate::{state::msg::Msg, text::Words};
 use engine::{
     base::MachineId,
     sim::{MomentId, Peer},
 };
+use model::{state::msg::Msg, text::Words};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -105,7 +105,7 @@ mod tests {
 
     #[test]
     fn the_button_finds_a_place_and_on_a_laptop_its_words_fit() {
-        for layout in layouts().step_by(11).filter(|layout| layout.width <= 1000.0) {
+        for layout in layouts(sweep::size(33, 11)).filter(|layout| layout.width <= 1000.0) {
             let (id, _) = layout.members[layout.members.len() / 2];
             let stage = (layout.width, layout.height, layout.members.len());
             let button = place(&layout, id).unwrap_or_else(|| panic!("no place: {stage:?}"));

@@ -4,7 +4,8 @@ use super::{
     geometry::{LinkLine, Point},
     ring::Drawing,
 };
-use crate::{
+use engine::sim::Peer;
+use model::{
     present::cluster::{
         frame::{GroupView, LinkView},
         message::Class,
@@ -12,7 +13,6 @@ use crate::{
     scene::{Anchor, Control, Font, Hue, Ring, Route, Scene, Shape, Style, Thing, Tone, What},
     state::lab::Selection,
 };
-use engine::sim::Peer;
 use std::{cmp::Reverse, collections::BTreeSet};
 
 /// The part of a cut wire that is left at each end.

@@ -2,7 +2,7 @@
 //! on the rim are its term, the dashes around it its election timer, the squares below it the end of its log.
 
 use super::{geometry::Point, ring::Drawing, seating::Detail};
-use crate::{
+use model::{
     present::cluster::frame::{EntryState, Held, MemberView, Role, Standing},
     scene::{Anchor, Control, Font, Hue, Rect, Ring, Scene, Shape, Style, Thing, Tone, What},
     state::lab::Selection,

@@ -18,14 +18,14 @@ pub mod signs;
 pub mod table;
 mod thread;
 
-use crate::{
-    present::cluster::frame::Frame,
-    state::{lab::Selection, look::level::Level, msg::Msg},
-    text::Words,
-    ui::send,
-};
+use crate::ui::send;
 pub(super) use client::answer_text;
 use geometry::Layout;
+use model::{
+    present::cluster::frame::Frame,
+    state::{lab::Selection, msg::Msg, ui::level::Level},
+    text::Words,
+};
 use std::rc::Rc;
 use yew::prelude::*;
 

@@ -1,11 +1,11 @@
 //! Three notes in the corners of the picture, for a first visit: heartbeat, election timer and log.
 
 use super::signs::{entry, picture, timer};
-use crate::{
+use crate::views::player::symbol;
+use model::{
     present::cluster::{frame::EntryState, message::Class},
     scene::Hue,
     text::Words,
-    views::player::symbol,
 };
 use yew::prelude::*;
 

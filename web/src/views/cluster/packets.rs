@@ -1,7 +1,8 @@
 //! Messages on their way around the ring. One that can't arrive dies where its wire is torn.
 
 use super::{geometry::LinkLine, links::TORN, ring::Drawing, shape::sign};
-use crate::{
+use engine::{base::Time, lab::script::TERMINAL, sim::Peer};
+use model::{
     present::cluster::{frame::PacketView, message::Class},
     scene::{
         Anchor, Caption, Control, Flight, Font, Hue, Ring, Scene, Shape, Style, Thing, Tone, Way,
@@ -9,7 +10,6 @@ use crate::{
     },
     state::lab::Selection,
 };
-use engine::{base::Time, lab::script::TERMINAL, sim::Peer};
 use std::collections::BTreeMap;
 
 impl Drawing<'_> {

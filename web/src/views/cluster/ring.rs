@@ -1,14 +1,14 @@
 //! The ring as a scene, and what a click on its things selects.
 
 use super::geometry::Layout;
-use crate::{
+use crate::views::{pace::Playing, player::Player};
+use engine::sim::{PacketId, Peer};
+use model::{
     present::cluster::frame::Frame,
     scene::{Id, Ring, Scene, What},
     state::lab::Selection,
     text::Words,
-    views::{pace::Playing, player::Player},
 };
-use engine::sim::{PacketId, Peer};
 
 use yew::prelude::*;
 

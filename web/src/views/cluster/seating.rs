@@ -8,8 +8,8 @@ use super::{
     geometry::Point,
     thread::{is_below, spread},
 };
-use crate::present::cluster::frame::Seat;
 use engine::base::MachineId;
+use model::present::cluster::frame::Seat;
 use std::{
     f64::consts::{FRAC_PI_2, TAU},
     sync::LazyLock,
@@ -330,7 +330,8 @@ pub(super) mod tests {
         for size in STAGES {
             for members in 1..=9 {
                 for clients in 0..=4 {
-                    for prompt in [None, BESIDE, Some(Point { x: 36.0, y: size.1 })] {
+                    let prompts = [None, BESIDE, Some(Point { x: 36.0, y: size.1 })];
+                    for &prompt in sweep::rotate(&prompts, members as usize + clients) {
                         let seating = Seating::new(size, &seats(members, 0), clients, prompt);
                         assert!(seating.fits(size), "{members}, {clients}, {size:?}, {prompt:?}");
                     }

@@ -1,6 +1,6 @@
 //! What each kind of message looks like: paths in a square of 24 pixels around the origin.
 
-use crate::{
+use model::{
     present::cluster::message::Class,
     scene::{Id, Rect, Shape, Style, Thing},
 };

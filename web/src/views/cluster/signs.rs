@@ -4,17 +4,16 @@ use super::{
     member::{body, entry_style},
     shape::sign,
 };
-use crate::{
+use crate::{ui::icon::CROWN, views::player::symbol};
+use engine::etcd::raft::message::MessageType;
+use model::{
     present::cluster::{
         frame::{EntryState, MemberView, Role},
         message::Class,
     },
     scene::{Hue, Rect, Shape, Style, Thing, What},
     text::Words,
-    ui::icon::CROWN,
-    views::player::symbol,
 };
-use engine::etcd::raft::message::MessageType;
 use yew::prelude::*;
 
 /// In the order in which a newcomer meets them, each with its name in the protocol.

@@ -5,7 +5,12 @@ use super::{
     member::{state_word, stored},
     signs::picture,
 };
-use crate::{
+use crate::ui::{
+    send,
+    table::{Column, plain, table},
+};
+use engine::base::{NONE, Name};
+use model::{
     present::cluster::frame::{Frame, MemberView, PacketView, Role},
     scene::{Hue, term_class},
     state::{
@@ -16,12 +21,7 @@ use crate::{
         msg::{HandMsg, Msg},
     },
     text::{Words, span},
-    ui::{
-        send,
-        table::{Column, plain, table},
-    },
 };
-use engine::base::{NONE, Name};
 use std::rc::Rc;
 use yew::prelude::*;
 

@@ -81,17 +81,16 @@ pub(super) fn spread(corners: &[Point], count: usize, turn: f64) -> Vec<Point> {
 
 #[cfg(test)]
 pub(super) mod tests {
-    use crate::{
-        state::look::Room,
-        views::cluster::{
-            geometry::Layout,
-            seating::tests::{STAGES, seats},
-        },
+    use crate::views::cluster::{
+        geometry::Layout,
+        seating::tests::{STAGES, seats},
     };
     use engine::{lab::script::TERMINAL, sim::Peer};
+    use model::state::ui::Room;
 
     /// One to nine members, some of them learners, on every stage, with the prompt in five places.
-    pub fn layouts() -> impl Iterator<Item = Layout> {
+    /// Only one in `step` is laid out, because that is slow without optimisation.
+    pub fn layouts(step: usize) -> impl Iterator<Item = Layout> {
         let rooms = STAGES.into_iter().flat_map(|(width, height)| {
             let (room, low) = (Room::new(width as u32, height as u32), height as i32);
             let prompts =
@@ -99,16 +98,15 @@ pub(super) mod tests {
             prompts.map(|prompt| Room { prompt: Some(prompt), ..room })
         });
         let clusters = (1..=9).map(|voters| (voters, 0)).chain([(1, 1), (3, 1), (3, 2), (7, 2)]);
-        rooms.flat_map(move |room| {
-            let clusters = clusters.clone();
-            clusters.map(move |(voters, learners)| Layout::new(room, &seats(voters, learners), 1))
-        })
+        let cases = rooms.flat_map(move |room| clusters.clone().map(move |size| (room, size)));
+        cases
+            .step_by(step)
+            .map(|(room, (voters, learners))| Layout::new(room, &seats(voters, learners), 1))
     }
 
     #[test]
     fn the_thread_passes_behind_no_member() {
-        // every third, because all of them take too long without optimisation
-        for layout in layouts().step_by(3) {
+        for layout in layouts(sweep::size(9, 3)) {
             for (id, member) in &layout.members {
                 let way = layout.way(Peer::Client(TERMINAL), Peer::Member(*id)).unwrap();
                 let place = (layout.width, layout.height, way.from, layout.members.len());

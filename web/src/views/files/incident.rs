@@ -1,15 +1,15 @@
 //! The visitor's own logs: what happened and the lines that show it, then the lanes and the journal of all members.
 
 use super::{incident_journal, incident_lanes::lanes, verdict::verdict};
-use crate::{
+use crate::views::lesson::Table;
+use engine::lab::incident::{Finding, Incident};
+use model::{
     state::{
-        files::{FilesMsg, IncidentLook},
+        files::{FilesMsg, IncidentState},
         msg::Msg,
     },
     text::Words,
-    views::lesson::Table,
 };
-use engine::lab::incident::{Finding, Incident};
 use yew::prelude::*;
 
 /// What every part of the view needs.
@@ -17,28 +17,28 @@ use yew::prelude::*;
 pub(super) struct Shown<'a> {
     pub words: Words,
     pub incident: &'a Incident,
-    pub look: &'a IncidentLook,
+    pub ui: &'a IncidentState,
     pub on: &'a Callback<Msg>,
 }
 
 impl Shown<'_> {
     /// Returns a callback that changes the look.
-    pub fn change<E>(&self, change: impl Fn(&mut IncidentLook, E) + 'static) -> Callback<E> {
-        let (look, on) = (self.look.clone(), self.on.clone());
+    pub fn change<E>(&self, change: impl Fn(&mut IncidentState, E) + 'static) -> Callback<E> {
+        let (ui, on) = (self.ui.clone(), self.on.clone());
         Callback::from(move |event| {
-            let mut look = look.clone();
-            change(&mut look, event);
-            on.emit(Msg::Files(FilesMsg::Logs(look)));
+            let mut ui = ui.clone();
+            change(&mut ui, event);
+            on.emit(Msg::Files(FilesMsg::Logs(ui)));
         })
     }
 
     /// Returns a callback that chooses a line, or closes its rule if that's open. With `moves`, the journal begins at the line.
     pub fn choose(&self, line: usize, moves: bool) -> Callback<MouseEvent> {
-        self.change(move |look, _| {
-            look.is_explained = look.chosen != line || !look.is_explained;
-            look.chosen = line;
+        self.change(move |ui, _| {
+            ui.is_explained = ui.chosen != line || !ui.is_explained;
+            ui.chosen = line;
             if moves {
-                look.from = line;
+                ui.from = line;
             }
         })
     }
@@ -49,11 +49,11 @@ impl Shown<'_> {
         label: &'static str,
         names: Vec<String>,
         chosen: Option<usize>,
-        set: fn(&mut IncidentLook, usize),
+        set: fn(&mut IncidentState, usize),
     ) -> Html {
-        let onchange = self.change(move |look, event: Event| {
+        let onchange = self.change(move |ui, event: Event| {
             let value = event.target_unchecked_into::<web_sys::HtmlSelectElement>().value();
-            set(look, value.parse().unwrap_or(0));
+            set(ui, value.parse().unwrap_or(0));
         });
         let options = names.into_iter().enumerate().map(|(at, name)| {
             html! { <option value={at.to_string()} selected={chosen == Some(at)}>{ name }</option> }
@@ -63,13 +63,8 @@ impl Shown<'_> {
 }
 
 /// Shows the logs of a cluster.
-pub fn incident(
-    words: Words,
-    incident: &Incident,
-    look: &IncidentLook,
-    on: &Callback<Msg>,
-) -> Html {
-    let (shown, text) = (Shown { words, incident, look, on }, &words.files);
+pub fn incident(words: Words, incident: &Incident, ui: &IncidentState, on: &Callback<Msg>) -> Html {
+    let (shown, text) = (Shown { words, incident, ui, on }, &words.files);
     let card =
         |entry: Option<usize>, is_open| Some(Table::get(words)?.card(words, entry?, is_open, on));
     let evidence = |it: &Finding, is_open| {

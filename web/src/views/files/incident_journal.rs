@@ -2,7 +2,6 @@
 
 use super::incident::Shown;
 use crate::{
-    explain::rule::{Rule, sources},
     ui::pager::{PagerButton, pager},
     views::{
         lesson::Table,
@@ -13,27 +12,28 @@ use engine::{
     base::Release,
     lab::{incident::Line, insight::journal::Level},
 };
+use model::explain::rule::{Rule, sources};
 use yew::prelude::*;
 
 /// The filters, and one page of the lines that pass them.
 pub(super) fn journal(shown: Shown<'_>) -> Html {
-    let Shown { words, incident, look, .. } = shown;
-    let wanted = look.text.to_ascii_lowercase();
+    let Shown { words, incident, ui, .. } = shown;
+    let wanted = ui.text.to_ascii_lowercase();
     let has_text = |text: &str| wanted.is_empty() || text.to_ascii_lowercase().contains(&wanted);
     let passes = |line: &Line| {
-        line.level >= look.level
-            && look.member.is_none_or(|member| member == line.member)
+        line.level >= ui.level
+            && ui.member.is_none_or(|member| member == line.member)
             && (has_text(&line.message) || has_text(&line.fields))
     };
     let found: Vec<usize> =
         (0..incident.lines.len()).filter(|at| passes(&incident.lines[*at])).collect();
-    let start = found.partition_point(|at| *at < look.from);
+    let start = found.partition_point(|at| *at < ui.from);
     // if all matches are earlier, the last page shows them
     let start = if start == found.len() { start.saturating_sub(PAGE) } else { start };
     let page = &found[start..found.len().min(start + PAGE)];
     let to = |from: &usize| {
         let from = *from;
-        shown.change(move |look, ()| look.from = from)
+        shown.change(move |ui, ()| ui.from = from)
     };
     let text = &words.files;
     let earlier = found.get(start.saturating_sub(PAGE)).filter(|_| start > 0);
@@ -56,23 +56,23 @@ pub(super) fn journal(shown: Shown<'_>) -> Html {
 }
 
 fn tools(shown: Shown<'_>) -> Html {
-    let Shown { words, incident, look, .. } = shown;
+    let Shown { words, incident, ui, .. } = shown;
     let text = &words.journal;
     let names = incident.members.iter().map(|member| member.name.clone());
     let names = [text.everybody.to_string()].into_iter().chain(names).collect();
-    let member = Some(look.member.map_or(0, |member| member + 1));
+    let member = Some(ui.member.map_or(0, |member| member + 1));
     let levels = LEVELS.map(|level| level.name().to_string()).to_vec();
-    let level = LEVELS.iter().position(|level| *level == look.level);
-    let oninput = shown.change(|look, event: InputEvent| {
-        look.text = event.target_unchecked_into::<web_sys::HtmlInputElement>().value();
-        look.from = 0;
+    let level = LEVELS.iter().position(|level| *level == ui.level);
+    let oninput = shown.change(|ui, event: InputEvent| {
+        ui.text = event.target_unchecked_into::<web_sys::HtmlInputElement>().value();
+        ui.from = 0;
     });
     html! {
         <div class="journal-tools" role="group" aria-label={text.filters}>
-            { shown.select(words.files.member, names, member, |look, at| look.member = at.checked_sub(1)) }
-            { shown.select(text.level, levels, level, |look, at| look.level = LEVELS[at % LEVELS.len()]) }
+            { shown.select(words.files.member, names, member, |ui, at| ui.member = at.checked_sub(1)) }
+            { shown.select(text.level, levels, level, |ui, at| ui.level = LEVELS[at % LEVELS.len()]) }
             <input type="search" autocomplete="off" spellcheck="false" aria-label={text.text}
-                placeholder={text.text} value={look.text.clone()} {oninput} />
+                placeholder={text.text} value={ui.text.clone()} {oninput} />
         </div>
     }
 }
@@ -81,7 +81,7 @@ fn tools(shown: Shown<'_>) -> Html {
 pub(super) fn list(shown: Shown<'_>, lines: &[usize], moves: bool) -> Html {
     let onkeydown = Callback::from(|event: KeyboardEvent| _ = move_focus(&event));
     // the Tab key stops at one line only
-    let stop = lines.iter().find(|at| **at == shown.look.chosen).or(lines.first());
+    let stop = lines.iter().find(|at| **at == shown.ui.chosen).or(lines.first());
     html! {
         <ol class="journal" aria-label={shown.words.files.merged} {onkeydown}>
             { for lines.iter().map(|at| line(shown, *at, Some(at) == stop, moves)) }
@@ -91,8 +91,8 @@ pub(super) fn list(shown: Shown<'_>, lines: &[usize], moves: bool) -> Html {
 
 fn line(shown: Shown<'_>, at: usize, is_stop: bool, moves: bool) -> Html {
     let (words, line) = (shown.words, &shown.incident.lines[at]);
-    let is_chosen = at == shown.look.chosen;
-    let is_open = is_chosen && shown.look.is_explained;
+    let is_chosen = at == shown.ui.chosen;
+    let is_open = is_chosen && shown.ui.is_explained;
     let rule = line.rule.map(|name| words.rule(Rule::Of(name)));
     // the release that wrote the line isn't known
     let cites = line.rule.filter(|_| is_open).map(|name| sources(name, Release::NEWEST));

@@ -2,7 +2,7 @@
 //! mark for each warning. Positions are percentages, so the picture fits any width.
 
 use super::incident::Shown;
-use crate::{scene::term_class, views::lanes::symbols::state_class};
+use crate::views::lanes::symbols::state_class;
 use engine::{
     base::Time,
     lab::{
@@ -10,6 +10,7 @@ use engine::{
         insight::{journal::Level, spans::MemberState},
     },
 };
+use model::scene::term_class;
 use yew::prelude::*;
 
 /// The time that the lanes show.
@@ -33,14 +34,14 @@ fn percent(position: u64) -> String {
 
 /// One lane for each member, with a scale and a legend.
 pub(super) fn lanes(shown: Shown<'_>) -> Html {
-    let Shown { words, incident, look, .. } = shown;
+    let Shown { words, incident, ui, .. } = shown;
     let (lines, text) = (&incident.lines, &words.files);
     let (Some(first), Some(last), Some(chosen)) =
-        (lines.first(), lines.last(), lines.get(look.chosen))
+        (lines.first(), lines.last(), lines.get(ui.chosen))
     else {
         return Html::default();
     };
-    let reach = look.seconds.map_or(u64::MAX, |seconds| seconds * 1_000_000);
+    let reach = ui.seconds.map_or(u64::MAX, |seconds| seconds * 1_000_000);
     let from = Time(chosen.at.us().saturating_sub(reach)).max(first.at);
     // the last role needs some room, too
     let end =
@@ -147,12 +148,12 @@ fn legend(shown: Shown<'_>) -> Html {
         )
     });
     let names = ZOOMS.iter().map(|zoom| zoom.map_or(text.whole.into(), |it| text.around(it)));
-    let chosen = ZOOMS.iter().position(|zoom| *zoom == shown.look.seconds);
+    let chosen = ZOOMS.iter().position(|zoom| *zoom == shown.ui.seconds);
     html! {
         <p class="row lane-keys">
             { for keys }
             { key(html! { <circle class="warning-dot" cx="70%" cy="50%" r="4" /> }, text.mark) }
-            { shown.select(text.zoom, names.collect(), chosen, |look, at| look.seconds = ZOOMS[at % ZOOMS.len()]) }
+            { shown.select(text.zoom, names.collect(), chosen, |ui, at| ui.seconds = ZOOMS[at % ZOOMS.len()]) }
         </p>
     }
 }

@@ -13,11 +13,6 @@ use crate::{
         archive::{Named, pack},
         text::{self, text_of},
     },
-    state::{
-        files::{FileHome, FilesMsg, IncidentLook, Progress},
-        look::notice::Refusal,
-    },
-    text::Words,
     views::lesson::Table,
 };
 use engine::{
@@ -31,6 +26,13 @@ use engine::{
         },
     },
     sim::World,
+};
+use model::{
+    state::{
+        files::{FileHome, FilesMsg, IncidentState, Progress},
+        ui::notice::Refusal,
+    },
+    text::Words,
 };
 use std::rc::Rc;
 pub use view::{files, found};
@@ -46,7 +48,7 @@ pub enum Opened {
         texts: Vec<(String, String)>,
         members: Rc<Vec<DataDir>>,
         /// The logs of a cluster, and the part of them that's shown.
-        logs: Option<(Rc<Incident>, IncidentLook)>,
+        logs: Option<(Rc<Incident>, IncidentState)>,
         unknown: Vec<String>,
         /// The start of the first of them that's a text.
         stray: Option<String>,
@@ -86,8 +88,8 @@ impl Opened {
             Some(None) => return Opened::Refused(Refusal::Engine(words.files.no_table.into())),
             Some(Some(Err(why))) => return Opened::Refused(Refusal::Engine(why)),
             Some(Some(Ok(incident))) => {
-                let look = IncidentLook::new(&incident);
-                Some((Rc::new(incident), look))
+                let ui = IncidentState::new(&incident);
+                Some((Rc::new(incident), ui))
             }
         };
         Opened::Found {
@@ -155,8 +157,8 @@ pub fn change(
         }
         FilesMsg::Logs(next) => {
             let mut open = open?;
-            if let Opened::Found { logs: Some((_, look)), .. } = Rc::make_mut(&mut open) {
-                *look = next;
+            if let Opened::Found { logs: Some((_, ui)), .. } = Rc::make_mut(&mut open) {
+                *ui = next;
             }
             Some(open)
         }

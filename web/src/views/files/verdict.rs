@@ -1,7 +1,8 @@
 //! A verdict on the visitor's own files or logs. Its basis is always right below it.
 
-use crate::{text::Words, ui::prose};
+use crate::ui::prose;
 use engine::base::{Outcome, Verdict};
+use model::text::Words;
 use yew::prelude::*;
 
 /// Shows a verdict. `class` is that of its sentence, and `lead` comes before the sentence.

@@ -5,23 +5,23 @@ use super::{
     incident::incident,
     verdict::{verdict, with_code},
 };
-use crate::{
-    present::cluster::frame::Frame,
-    state::{
-        files::{FileHome, FilesMsg, Progress},
-        look::notice::Refusal,
-        msg::{LessonMsg, Msg},
-    },
-    text::{Words, size},
-    ui::{
-        send,
-        table::{Column, scrolling},
-    },
+use crate::ui::{
+    send,
+    table::{Column, scrolling},
 };
 use engine::{
     base::{MachineId, quote::lossy},
     etcd::data_dir::{Comparison, Database, Key, Log, Report, SegmentLine, Start},
     sim::ClientId,
+};
+use model::{
+    present::cluster::frame::Frame,
+    state::{
+        files::{FileHome, FilesMsg, Progress},
+        msg::{LessonMsg, Msg},
+        ui::notice::Refusal,
+    },
+    text::{Words, size},
 };
 use yew::prelude::*;
 
@@ -129,7 +129,7 @@ pub fn found(words: Words, open: &Opened, on: &Callback<Msg>) -> Html {
     html! {
         <>
             if texts.len() > 0 { <p class="row texts">{ text.open_text }{ for texts }</p> }
-            { logs.as_ref().map(|(logs, look)| incident(words, logs, look, on)) }
+            { logs.as_ref().map(|(logs, ui)| incident(words, logs, ui, on)) }
             { compared.as_ref().map(|it| comparison(words, it)) }
             { for each }
             if !unknown.is_empty() { <p class="remark">{ text.unknown(unknown.len()) }</p> }

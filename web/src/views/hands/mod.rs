@@ -2,7 +2,13 @@
 
 mod subjects;
 
-use crate::{
+use engine::{
+    base::MachineId,
+    etcd::server::{MemberRemoveRequest, Request},
+    lab::script::Command,
+    sim::{Action, Scenario, timeline::Timeline},
+};
+use model::{
     present::{
         cluster::frame::{Frame, MemberView, Role, Standing},
         member::label::Purpose,
@@ -13,14 +19,8 @@ use crate::{
         Control, Font, Gestures, Grip, Handle, Hue, Id, Point, Rect, Scene, Shape, Style, Target,
         Thing, Tone, What,
     },
-    state::{State, guide::Guide, lab::composer::Composer, look::level::Level, msg::HandMsg},
+    state::{State, guide::Guide, lab::composer::Composer, msg::HandMsg, ui::level::Level},
     text::{Words, measure::head},
-};
-use engine::{
-    base::MachineId,
-    etcd::server::{MemberRemoveRequest, Request},
-    lab::script::Command,
-    sim::{Action, Scenario, timeline::Timeline},
 };
 
 /// How much of the handles can be seen.
@@ -35,14 +35,14 @@ pub enum Presence {
 
 impl Presence {
     /// Returns `None` where the picture isn't for playing.
-    pub fn of(State { guide, lab, look, is_embedded, .. }: &State) -> Option<Presence> {
+    pub fn of(State { guide, lab, ui, is_embedded, .. }: &State) -> Option<Presence> {
         match guide {
             _ if *is_embedded || lab.session.twin.is_some() => None,
             _ if guide.detour().is_some() => Some(Presence::Shown),
             Guide::Tour { .. } | Guide::Rehearsal { .. } => None,
             Guide::Lesson { reading, .. } if reading.needs_prompt() => Some(Presence::Shown),
             Guide::Lesson { .. } | Guide::Story(_) => Some(Presence::Shy),
-            Guide::Visitor if look.level == Level::Cluster && !lab.has_actions() => {
+            Guide::Visitor if ui.level == Level::Cluster && !lab.has_actions() => {
                 Some(Presence::Unseen)
             }
             Guide::Visitor => Some(Presence::Shown),
@@ -74,7 +74,7 @@ pub struct Socket {
 impl<'a> Hands<'a> {
     pub fn new(words: Words, state: &'a State, frame: &'a Frame) -> Option<Hands<'a>> {
         let composer = &state.lab.composer;
-        let chosen = state.look.pointed.map(|pointed| pointed.subject);
+        let chosen = state.ui.pointed.map(|pointed| pointed.subject);
         Some(Hands {
             words,
             timeline: state.lab.timeline(),

@@ -1,12 +1,12 @@
 //! Says which things of a scene are copies of each other, and makes them answer to a click.
 
 use super::Hands;
-use crate::{
+use model::{
     present::{play::subject::of_entry, rows::inside::watchers::Cursor},
     scene::{Axis, Control, Grip, Id, Inner, Ring, Scene, What},
     state::{
-        look::pointed::{Form, Pointed, Subject},
         msg::HandMsg,
+        ui::pointed::{Form, Pointed, Subject},
     },
 };
 

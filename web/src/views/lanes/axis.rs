@@ -1,8 +1,8 @@
 //! The time scale of the diagram: round times, and lines down from them.
 
 use super::picture::{Geometry, Shape, TOP};
-use crate::text::{Exact, span};
 use engine::base::Time;
+use model::text::{Exact, span};
 use std::fmt::Write;
 
 /// Draws the scale. Labels that would be hidden by the playhead's handle, at `now`, are left out.

@@ -1,16 +1,16 @@
 //! The chosen message in full, with links to its moments.
 
 use super::detail::{Decided, Detail, name};
-use crate::{
-    present::cluster::message::Class,
-    scene::term_class,
-    state::{look::lanes::LanesMsg, msg::Msg},
-    text::Words,
-    ui::{icon, send},
-};
+use crate::ui::{icon, send};
 use engine::{
     base::NOWHERE,
     sim::{MomentId, PacketKind},
+};
+use model::{
+    present::cluster::message::Class,
+    scene::term_class,
+    state::{msg::Msg, ui::lanes::LanesMsg},
+    text::Words,
 };
 use yew::prelude::*;
 

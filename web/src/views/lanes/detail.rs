@@ -1,16 +1,16 @@
 //! One message in full: what caused it, what happened to it, and what its receiver decided.
 
-use crate::{
+use engine::{
+    base::{MachineId, Term},
+    sim::{MomentId, PacketKind, timeline::Timeline},
+};
+use model::{
     explain,
     present::{
         lanes::{End, Line},
         tools::why::Happened,
     },
     text::{Exact, Words, span},
-};
-use engine::{
-    base::{MachineId, Term},
-    sim::{MomentId, PacketKind, timeline::Timeline},
 };
 
 /// The chosen message.

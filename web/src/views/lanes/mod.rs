@@ -16,12 +16,14 @@ pub use scene::Scene;
 
 use crate::{
     browser::dom,
+    ui::{icon, save::save_png, send, splitter::Splitter},
+};
+use model::{
     state::{
-        look::{lanes::LanesMsg, panes::Pane},
         msg::Msg,
+        ui::{lanes::LanesMsg, panes::Pane},
     },
     text::{Words, span},
-    ui::{icon, save::save_png, send, splitter::Splitter},
 };
 use picture::{Geometry, Layer, Shape, draw};
 use pointer::Hand;

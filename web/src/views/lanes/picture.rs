@@ -5,16 +5,6 @@ use super::{
     labels,
     symbols::{CROWN, class, cross, mark, state_class},
 };
-use crate::{
-    present::{
-        cluster::message::Class,
-        entry::short,
-        lanes::{Band, End, FaultSpan, LanesView, Line, RequestSpan},
-    },
-    scene::term_class,
-    state::look::window::Window,
-    text::Words,
-};
 use engine::{
     base::{Term, Time},
     lab::insight::{
@@ -22,6 +12,16 @@ use engine::{
         spans::{Answered, MemberState},
     },
     sim::{Loss, PacketId, Peer},
+};
+use model::{
+    present::{
+        cluster::message::Class,
+        entry::short,
+        lanes::{Band, End, FaultSpan, LanesView, Line, RequestSpan},
+    },
+    scene::term_class,
+    state::ui::window::Window,
+    text::Words,
 };
 use std::{collections::BTreeMap, fmt::Write};
 

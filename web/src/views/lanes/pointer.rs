@@ -1,15 +1,15 @@
 //! Handles the pointer, the wheel and the keys on the diagram. Drags reach the page at most once per frame.
 
 use super::{Scene, picture::Geometry};
-use crate::{
-    browser::dom,
+use crate::browser::dom;
+use gloo_events::{EventListener, EventListenerOptions};
+use model::{
     present::lanes::Line,
     state::{
-        look::{lanes::LanesMsg, window::Window},
         msg::Msg,
+        ui::{lanes::LanesMsg, window::Window},
     },
 };
-use gloo_events::{EventListener, EventListenerOptions};
 use std::{cell::RefCell, rc::Rc};
 use wasm_bindgen::{JsCast, prelude::Closure};
 use web_sys::Element;

@@ -1,13 +1,13 @@
 //! What the space-time diagram is drawn from.
 
 use super::detail::Detail;
-use crate::{
-    browser::dom,
+use crate::browser::dom;
+use model::{
     present::{
         cluster::path,
         lanes::{Asks, LanesView, Line},
     },
-    state::{State, look::window::Window},
+    state::{State, ui::window::Window},
     text::Words,
 };
 
@@ -22,36 +22,33 @@ pub struct Scene {
 impl Scene {
     /// Returns what to draw, or `None` while the diagram is hidden. The scene `before` knows a chosen message that has left the window.
     pub fn new(words: Words, state: &State, before: Option<&Scene>) -> Option<Scene> {
-        let look = &state.look.lanes;
+        let ui = &state.ui.lanes;
         let timeline = state.lab.timeline();
-        if look.size.0 == 0 || look.size.1 == 0 {
+        if ui.size.0 == 0 || ui.size.1 == 0 {
             return None;
         }
-        let window = match look.from {
-            Some(from) => Window::new(from, look.span),
+        let window = match ui.from {
+            Some(from) => Window::new(from, ui.span),
             None => {
                 let still = dom::media("(prefers-reduced-motion: reduce)");
-                Window::following(timeline.now(), look.span, still)
+                Window::following(timeline.now(), ui.span, still)
             }
         };
-        let mut view = LanesView::new(
-            timeline,
-            state.lab.spans(),
-            Asks { window, heartbeats: look.heartbeats },
-        );
+        let mut view =
+            LanesView::new(timeline, state.lab.spans(), Asks { window, heartbeats: ui.heartbeats });
         if view.has_requests()
             && let Some(path) = path::path(timeline, state.guide.followed())
         {
             view.follow(timeline, &path);
         }
-        let chosen = look.chosen.and_then(|packet| {
+        let chosen = ui.chosen.and_then(|packet| {
             let known = before.and_then(|scene| scene.detail.as_ref()).map(|detail| detail.line);
             view.line(packet).copied().or(known.filter(|line| line.packet == packet))
         });
         let is_recorded =
             |line: &Line| timeline.moment(line.cause).is_some_and(|moment| moment.at == line.sent);
         let detail = chosen.filter(is_recorded).map(|line| Detail::new(timeline, &line, words));
-        Some(Scene { view, detail, follows: look.from.is_none() })
+        Some(Scene { view, detail, follows: ui.from.is_none() })
     }
 
     /// Returns the window with its length multiplied by `factor`. The chosen message stays in place, or else the playhead, if

@@ -5,12 +5,12 @@ use super::{
     picture::{Geometry, Picture, Shape, breadth, draw},
     symbols::legend,
 };
-use crate::{
+use crate::ui::save::Drawn;
+use engine::sim::Peer;
+use model::{
     present::lanes::LanesView,
     text::{Exact, Words},
-    ui::save::Drawn,
 };
-use engine::sim::Peer;
 use std::fmt::Write;
 
 /// The visible window as an SVG file.

@@ -2,11 +2,11 @@
 //! show the rest.
 
 use super::picture::Shape;
-use crate::{
+use engine::{lab::insight::spans::MemberState, sim::PacketKind};
+use model::{
     present::{cluster::message::Class, lanes::Line},
     text::Words,
 };
-use engine::{lab::insight::spans::MemberState, sim::PacketKind};
 
 /// The legend: for each look a sample, 30 pixels wide and 14 high, and a word.
 pub fn legend(words: Words) -> Vec<(Vec<Shape>, &'static str)> {

@@ -1,16 +1,16 @@
 //! The diagram as tables: the same window in words and numbers.
 
 use super::{Scene, card::message_name, detail::ended};
-use crate::{
-    present::lanes::{FaultSpan, Line, RequestSpan},
-    state::{look::lanes::LanesMsg, msg::Msg},
-    text::{Exact, Words},
-    ui::{
-        send,
-        table::{plain, table},
-    },
+use crate::ui::{
+    send,
+    table::{plain, table},
 };
 use engine::{base::Time, lab::insight::spans::Answered, sim::Peer};
+use model::{
+    present::lanes::{FaultSpan, Line, RequestSpan},
+    state::{msg::Msg, ui::lanes::LanesMsg},
+    text::{Exact, Words},
+};
 use std::rc::Rc;
 use yew::prelude::*;
 

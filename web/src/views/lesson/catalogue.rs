@@ -6,16 +6,18 @@ use super::{
 };
 use crate::{
     browser::{dom, language},
-    state::{
-        kept::progress::Progress,
-        library::Library,
-        look::Dialog,
-        msg::{LessonMsg, Msg},
-    },
-    text::Words,
     ui::{send, set},
 };
 use engine::lab::lesson::{Lesson, course::LECTURE};
+use model::{
+    state::{
+        library::Library,
+        msg::{LessonMsg, Msg},
+        storage::progress::Progress,
+        ui::Dialog,
+    },
+    text::Words,
+};
 use std::rc::Rc;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -118,16 +120,19 @@ fn shelves(words: Words, all: &[Rc<Lesson>], shelf: &UseStateHandle<Option<Strin
 fn extras(words: Words, progress: &Progress, on: &Callback<Msg>) -> Html {
     let text = &words.lesson;
     let class =
-        format!("#lesson={LECTURE}{}&{}", language::place(words), crate::state::address::HALL);
+        format!("#lesson={LECTURE}{}&{}", language::place(words), model::state::address::HALL);
     let mut links = vec![html! { <a href={class}>{ text.class }</a> }];
-    let pages =
-        [(LECTURE, text.notes), ("teachers", words.print.teachers), ("index", text.on_paper)];
-    links.extend(
-        pages
-            .iter()
-            .filter(|_| dom::has_folder())
-            .map(|(name, label)| on_paper(words, name, label)),
-    );
+    let pages = [
+        (LECTURE, text.notes, dom::has_handouts()),
+        ("teachers", words.print.teachers, dom::has_folder()),
+        ("index", text.on_paper, dom::has_handouts()),
+    ];
+    for (name, label, exists) in pages {
+        if exists {
+            links.push(on_paper(words, name, label));
+        }
+    }
+
     if *progress != Progress::default() {
         let onclick = send(on, Msg::Lesson(LessonMsg::Forget));
         links.push(html! { <button class="link" {onclick}>{ text.forget }</button> });

@@ -1,12 +1,12 @@
 //! The course: its chapters in reading order, the reader's progress, and the way to continue.
 
 use super::catalogue::open;
-use crate::{
-    state::{kept::progress::Progress, msg::Msg},
-    text::Words,
-    ui::icon,
-};
+use crate::ui::icon;
 use engine::lab::lesson::{Lesson, Step, course::COURSE};
+use model::{
+    state::{msg::Msg, storage::progress::Progress},
+    text::Words,
+};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -78,7 +78,7 @@ impl Course<'_> {
             <details name="chapter" open={is_open}>
                 <summary>
                     <span class="mini" aria-hidden="true">{ picture }</span>
-                    <span><b>{ format!("{number} {}", chapter.title) }</b>{ crate::present::search::first_sentence(chapter) }</span>
+                    <span><b>{ format!("{number} {}", chapter.title) }</b>{ model::present::search::first_sentence(chapter) }</span>
                     <small>{ marks }<span>{ state }</span></small>
                 </summary>
                 <ol>{ rows }</ol>

@@ -3,15 +3,6 @@
 
 use crate::{
     browser::dom,
-    present::cluster::{
-        self,
-        frame::{Frame, Role},
-    },
-    state::{
-        lab::{Lab, Selection},
-        look::Room,
-    },
-    text::Words,
     views::{
         cluster::{geometry::Layout, ring},
         pace::Playing,
@@ -25,6 +16,17 @@ use engine::{
     sim::Action,
 };
 use gloo_timers::callback::Timeout;
+use model::{
+    present::cluster::{
+        self,
+        frame::{Frame, Role},
+    },
+    state::{
+        lab::{Lab, Selection},
+        ui::Room,
+    },
+    text::Words,
+};
 use std::rc::Rc;
 use wasm_bindgen::{JsCast, prelude::Closure};
 use web_sys::{IntersectionObserver, IntersectionObserverEntry};

@@ -1,6 +1,7 @@
 //! Lights up the meaning of a term on the stage: a member, a message, or the part of a member that shows it.
 
-use crate::{browser::dom, state::look::level::MapPart};
+use crate::browser::dom;
+use model::state::ui::level::MapPart;
 
 /// Lights up everything with this name, and nothing else.
 pub(super) fn on(name: &str) {

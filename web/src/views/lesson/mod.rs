@@ -10,8 +10,6 @@ mod pieces;
 mod quotes;
 mod results;
 mod search;
-#[cfg(test)]
-mod search_tests;
 mod table;
 
 pub use catalogue::catalogue;
@@ -20,9 +18,9 @@ pub use quotes::quotes;
 pub use search::look_up;
 pub use table::Table;
 
-use crate::state::{
-    look::Dialog,
+use model::state::{
     msg::{LessonMsg, Msg},
+    ui::Dialog,
 };
 use yew::prelude::*;
 

@@ -8,17 +8,19 @@ use super::{
 };
 use crate::{
     browser::{dom, embed},
-    state::{
-        State,
-        guide::reading::Reading,
-        look::Dialog,
-        msg::{LessonMsg, Msg},
-    },
-    text::Words,
     ui::{icon, send},
     views::story::sentence,
 };
 use engine::lab::lesson::{Goal, Lesson, Paragraph, Predict, RealLife};
+use model::{
+    state::{
+        State,
+        guide::reading::Reading,
+        msg::{LessonMsg, Msg},
+        ui::Dialog,
+    },
+    text::Words,
+};
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
@@ -161,7 +163,7 @@ fn place(words: Words, reading: &Reading) -> Html {
             <span class="left">
                 { " · " }{ text.left(left) }
                 { " · " }<span translate="no">{ "etcd " }{ reading.lesson.cluster.release.version }</span>{ " · " }
-                if dom::has_folder() && reading.is_ours {
+                if dom::has_handouts() && reading.is_ours {
                     { on_paper(words, &reading.lesson.name, text.on_paper) }
                 } else {
                     <button class="link" onclick={|_| _ = dom::window().print()}>{ text.on_paper }</button>

@@ -1,18 +1,17 @@
 //! The pieces of a lesson's text. Some can be clicked, and some light up their meaning on the stage.
 
 use super::light;
-use crate::{
+use crate::{ui::prose::code, views::cluster::signs::message};
+use engine::{
+    etcd::etcdctl::parse::value::node,
+    lab::{lesson::Piece, script::syntax::parse::parse_for_any},
+};
+use model::{
     state::{
         lab::{Selection, scrollback::FIRST},
         msg::{LessonMsg, Msg},
     },
     text::Words,
-    ui::prose::code,
-    views::cluster::signs::message,
-};
-use engine::{
-    etcd::etcdctl::parse::value::node,
-    lab::{lesson::Piece, script::syntax::parse::parse_for_any},
 };
 use yew::prelude::*;
 

@@ -1,16 +1,16 @@
 //! The answers and log lines below the picture of a step.
 
-use crate::{
+use engine::sim::timeline::Timeline;
+use model::{
     present::quote::Quote,
     state::{State, guide::reading::Reading},
     text::Words,
 };
-use engine::sim::timeline::Timeline;
 use yew::prelude::*;
 
 /// Their place is there before the result, so that the picture keeps its size.
 pub fn quotes(words: Words, state: &State) -> Option<Html> {
-    let reading = state.guide.reading().filter(|it| it.has_quotes() && !state.look.is_chosen)?;
+    let reading = state.guide.reading().filter(|it| it.has_quotes() && !state.ui.is_chosen)?;
     let all = if reading.is_at_rest(&state.lab) {
         find(reading, state.lab.timeline())
     } else {

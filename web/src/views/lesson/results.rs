@@ -3,17 +3,19 @@
 use super::{pieces::still, search};
 use crate::{
     browser::language,
+    ui::{icon, send},
+};
+use engine::lab::{
+    incident::is_log,
+    lesson::{Advice, Lesson},
+};
+use model::{
     present::search::{first_sentence, is_message},
     state::{
         lab::scrollback::Found,
         msg::{LessonMsg, Msg, pasted},
     },
     text::Words,
-    ui::{icon, send},
-};
-use engine::lab::{
-    incident::is_log,
-    lesson::{Advice, Lesson},
 };
 use std::rc::Rc;
 use yew::prelude::*;

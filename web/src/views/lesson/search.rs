@@ -1,8 +1,8 @@
 //! Loads the lessons of all languages for the search, and answers the prompt's questions. `present::search` has the ranking.
 
-use crate::{
-    browser::{self, language},
-    present::search::Index,
+use crate::browser::{self, language};
+use model::{
+    present::search::{AT_PROMPT, Index},
     state::{
         lab::question::{Question, is_chinese},
         msg::Msg,
@@ -11,9 +11,6 @@ use crate::{
 };
 use std::{cell::RefCell, rc::Rc};
 use yew::Callback;
-
-/// The most places that the prompt shows.
-pub(super) const AT_PROMPT: usize = 3;
 
 thread_local!(static INDEX: RefCell<Option<Rc<Index>>> = const { RefCell::new(None) });
 

@@ -1,13 +1,13 @@
 //! The table of known messages, for the visitor's own logs. It comes with the lessons, so it isn't part of the first download.
 
 use super::results::entry;
-use crate::{
-    browser::language,
+use crate::browser::language;
+use engine::lab::{incident::Known, lesson::Lesson};
+use model::{
     present::search::{MESSAGES, known},
     state::{library::Course, msg::Msg},
     text::Words,
 };
-use engine::lab::{incident::Known, lesson::Lesson};
 use std::{cell::RefCell, rc::Rc};
 use yew::prelude::*;
 

@@ -1,7 +1,9 @@
 //! The buttons beside the prompt that put a request together.
 
 use super::view::View;
-use crate::{
+use crate::{ui::send, views::hands::Presence};
+use engine::{base::Bytes, etcd::server::Request, lab::script::clause::Clause};
+use model::{
     present::{
         member::{Label, label},
         play::compaction::Preview,
@@ -13,30 +15,26 @@ use crate::{
             survey::foremost,
             wait::leader,
         },
-        look::{level::Level, panes::Width},
         msg::{HandMsg, Msg},
+        ui::{level::Level, panes::Width},
     },
     text::{Words, measure::tail},
-    ui::send,
-    views::hands::Presence,
 };
-use engine::{base::Bytes, etcd::server::Request, lab::script::clause::Clause};
 use yew::prelude::*;
 
 /// Returns true once there's a write. A lesson's text needs the room, unless the reader has reached for a handle.
 pub(super) fn is_shown(state: &State) -> bool {
-    let State { lab, look, guide, .. } = state;
-    let has_picture = look.level.is_overview() || look.level == Level::Member;
+    let State { lab, ui, guide, .. } = state;
+    let has_picture = ui.level.is_overview() || ui.level == Level::Member;
     let is_wanted = if guide.reading().is_some() {
-        let is_roomy =
-            look.width != Width::Narrow && !look.presenting && look.stage.height >= ROOMY;
+        let is_roomy = ui.width != Width::Narrow && !ui.presenting && ui.stage.height >= ROOMY;
         is_roomy || guide.detour().is_some() && lab.playback.playing
     } else {
         requests(lab.timeline()).any(|request| matches!(request, Request::Put(_)))
             || foremost(lab.timeline().world()).is_some_and(|server| server.store().revision() > 1)
     };
     let is_playable =
-        has_picture && look.why.is_none() && Presence::of(state) == Some(Presence::Shown);
+        has_picture && ui.why.is_none() && Presence::of(state) == Some(Presence::Shown);
     is_playable && (is_wanted || lab.composer != Composer::default())
 }
 
@@ -56,7 +54,7 @@ pub(super) fn composer(view: &View, on: &Callback<Msg>) -> Html {
         Verb::Lease => text.grant_note,
         Verb::Compact if preview.as_ref().is_some_and(Preview::is_too_old) => "",
         Verb::Compact => text.compact_note,
-        Verb::Put | Verb::Get | Verb::Delete if view.look.level == Level::Cluster => text.ring_note,
+        Verb::Put | Verb::Get | Verb::Delete if view.ui.level == Level::Cluster => text.ring_note,
         Verb::Put | Verb::Get | Verb::Delete => text.rows_note,
     };
     let preview = preview.map(|preview| removed(view.words, &preview));

@@ -1,12 +1,6 @@
 //! The ways between the levels: the breadcrumb with a member's menus, and the small map that leads to the other close-ups.
 
 use crate::{
-    present::cluster::frame::{MemberView, Standing},
-    state::{
-        lab::Selection,
-        look::level::{Level, MapPart, Part},
-        msg::Msg,
-    },
     ui::{
         icon,
         menu::{Group, Item, Menu},
@@ -21,12 +15,20 @@ use crate::{
     },
 };
 use engine::base::MachineId;
+use model::{
+    present::cluster::frame::{MemberView, Standing},
+    state::{
+        lab::Selection,
+        msg::Msg,
+        ui::level::{Level, MapPart, Part},
+    },
+};
 use yew::prelude::*;
 
 /// "All five members › n4 › WAL". In a lesson it also leads back down to the level that the step shows.
 pub(super) fn crumbs(view: &View, on: &Callback<Msg>) -> Html {
     let words = view.words;
-    let level = view.look.level;
+    let level = view.ui.level;
     let step_level = view.state.guide.reading().map(|reading| reading.sight().level);
     let last = step_level.filter(|it| level == Level::Cluster || it.up() == level).unwrap_or(level);
     let member = view.state.member();
@@ -77,7 +79,7 @@ fn menus(view: &View, member: MachineId, on: &Callback<Msg>) -> Html {
     };
     let members = view.frame.members.iter().filter(|it| it.standing != Standing::Awaited);
     let parts = Part::ALL.iter().map(|part| Item {
-        chosen: view.look.level == Level::Part(*part),
+        chosen: view.ui.level == Level::Part(*part),
         ..item(on, text.part(*part), Msg::Show(Level::Part(*part)))
     });
     let rows = vec![item(on, words.rows.name, Msg::Show(Level::Rows))];
@@ -99,7 +101,7 @@ pub(super) fn parts(view: &View, on: &Callback<Msg>) -> Html {
         let label =
             if let Level::Part(part) = level { text.part(part) } else { view.words.map.log };
         html! {
-            <button data-part={name} aria-pressed={(view.look.level == level).to_string()}
+            <button data-part={name} aria-pressed={(view.ui.level == level).to_string()}
                 onclick={send(on, Msg::Show(level))}>{ label }</button>
         }
     });

@@ -3,10 +3,6 @@
 use crate::{
     VERSION,
     browser::{self, dom},
-    state::{
-        look::Dialog,
-        msg::{Msg, TourMsg},
-    },
     ui::{self, icon, send},
     views::{
         cluster::signs,
@@ -19,12 +15,16 @@ use crate::{
     },
 };
 use engine::sim::check::Property;
+use model::state::{
+    msg::{Msg, TourMsg},
+    ui::Dialog,
+};
 use yew::prelude::*;
 
 pub(super) fn dialog(view: &View, on: &Callback<Msg>) -> Html {
     let page = &view.words.page;
     let on_close = send(on, Msg::Dialog(None));
-    let (title, body) = match view.look.dialog {
+    let (title, body) = match view.ui.dialog {
         None => return Html::default(),
         Some(Dialog::Help) => (page.help, help(view, on)),
         Some(Dialog::Signs) => (page.signs, signs::signs(view.words)),

@@ -1,16 +1,15 @@
 //! A dialog with disk faults. Each line is a command with its expected effect.
 
-use crate::{
-    present::cluster::frame::Role,
-    state::{lab::Selection, msg::Msg},
-    text::Words,
-    ui::send,
-    views::page::view::View,
-};
+use crate::{ui::send, views::page::view::View};
 use engine::{
     base::{MachineId, Time},
     lab::script::Command,
     sim::{Action, DiskFile, Failpoint},
+};
+use model::{
+    present::cluster::frame::Role,
+    state::{lab::Selection, msg::Msg},
+    text::Words,
 };
 use yew::prelude::*;
 

@@ -2,16 +2,6 @@
 
 use crate::{
     browser::{dom, language},
-    present::suggest::partition,
-    state::{
-        kept::runs::EarlierRun,
-        look::{
-            Dialog, Theme,
-            level::{Level, Tool},
-        },
-        msg::{LessonMsg, Msg},
-    },
-    text::Words,
     ui::{
         icon,
         menu::{Group, Item, Menu},
@@ -23,6 +13,18 @@ use engine::{
     base::{MachineId, Release},
     lab::{insight::rehearsal::Setup, script::Command},
     sim::{Action, Peer, Scenario},
+};
+use model::{
+    present::suggest::partition,
+    state::{
+        msg::{LessonMsg, Msg},
+        storage::runs::EarlierRun,
+        ui::{
+            Dialog, Theme,
+            level::{Level, Tool},
+        },
+    },
+    text::Words,
 };
 use yew::prelude::*;
 

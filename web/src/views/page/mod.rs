@@ -20,13 +20,6 @@ mod twin;
 
 use crate::{
     browser::embed,
-    present::cluster::frame::{MemberView, Standing},
-    state::{
-        guide::{following::Following, reading::Reading},
-        lab::news::News,
-        look::{level::Level, panes},
-        msg::{HandMsg, Msg},
-    },
     ui::{icon, send},
     views::{
         cluster::Stage,
@@ -37,6 +30,15 @@ use crate::{
     },
 };
 use engine::sim::check::Property;
+use model::{
+    present::cluster::frame::{MemberView, Standing},
+    state::{
+        guide::{following::Following, reading::Reading},
+        lab::news::News,
+        msg::{HandMsg, Msg},
+        ui::{level::Level, panes},
+    },
+};
 use yew::prelude::*;
 
 /// The elements that the application reads sizes from.
@@ -59,7 +61,7 @@ pub fn draw(
     let in_lesson = view.state.guide.reading().is_some();
     let has_prompt = view.state.guide.reading().is_some_and(Reading::needs_prompt);
     let (tour, rehearsed) = (view.state.guide.tour(), view.rehearsal.as_deref());
-    let at_cluster = view.look.level == Level::Cluster;
+    let at_cluster = view.ui.level == Level::Cluster;
     let quotes = lesson::quotes(words, view.state);
     let is_walking = view.state.guide.reading().is_some_and(|it| it.walked().is_some());
     let twin = view.twin.as_ref().filter(|_| at_cluster);
@@ -71,7 +73,7 @@ pub fn draw(
             { header(view, tools, on) }
             <div class="notices" aria-live="polite">
                 if let Some(is_fleeting) = view.outdated { { notices::outdated(view, is_fleeting) } }
-                if let Some(what) = &view.look.notice { { notices::notice(view, what, on) } }
+                if let Some(what) = &view.ui.notice { { notices::notice(view, what, on) } }
                 if let Some(run) = view.offered {
                     { notices::before(view, run, on) }
                 }
@@ -87,17 +89,17 @@ pub fn draw(
                     if let Some(twin) = twin { { twin::beside(words, twin, &view.state.lab, on) } }
                     if let Some(versions) = rehearsed.filter(|_| at_cluster) { { ladder(words, versions, on) } }
                     if !at_cluster { { picture } }
-                    if let Some(it) = view.look.pointed { { pointed::card(view, it, on) } }
+                    if let Some(it) = view.ui.pointed { { pointed::card(view, it, on) } }
                 </div>
                 { quotes.unwrap_or_default() }
                 <div class="lanes-place" id="lanes">{ lanes }</div>
             </main>
             <div>{ for view.branches.as_ref().map(|branches| timeline::tree(words, branches, on)) }</div>
             <Transport {words} playback={view.playback} moment={view.frame.moment} head={view.frame.head}
-                zoom={view.state.guide.following().and_then(Following::moments).filter(|_| !in_lesson)} now={view.frame.now} marks={view.marks.clone()} panes={view.look.panes.clone()}
+                zoom={view.state.guide.following().and_then(Following::moments).filter(|_| !in_lesson)} now={view.frame.now} marks={view.marks.clone()} panes={view.ui.panes.clone()}
                 can_undo={nudge::can_undo(view)} can_replay={view.state.lab.last_request().is_some()}
-                width={view.look.width} breakpoints={view.breakpoints.clone()} way_out={view.state.is_embedded.then(embed::way_out)} {on} />
-            if view.look.dialog.is_some() { { dialogs::dialog(view, on) } }
+                width={view.ui.width} breakpoints={view.breakpoints.clone()} way_out={view.state.is_embedded.then(embed::way_out)} {on} />
+            if view.ui.dialog.is_some() { { dialogs::dialog(view, on) } }
             <p class="unseen" role="status" aria-live="polite"
                 translate={view.spoken.and_then(News::translate)}>
                 { view.spoken.map(|news| timeline::news_text(words, news)) }
@@ -108,7 +110,7 @@ pub fn draw(
 
 /// The column: breadcrumb, headline or lesson, prompt, and what is below the prompt.
 fn column(view: &View, [headline, terminal, below, why]: [Html; 4], on: &Callback<Msg>) -> Html {
-    let (words, look, rehearsed) = (view.words, view.look, view.rehearsal.as_deref());
+    let (words, ui, rehearsed) = (view.words, view.ui, view.rehearsal.as_deref());
     let in_lesson = view.state.guide.reading().is_some();
     html! {
         <div class="column">
@@ -124,25 +126,25 @@ fn column(view: &View, [headline, terminal, below, why]: [Html; 4], on: &Callbac
                 { terminal }
                 if composer::is_shown(view.state) { { composer::composer(view, on) } }
                 // the hall hides the bar that has this button
-                if look.presenting && nudge::can_undo(view) {
+                if ui.presenting && nudge::can_undo(view) {
                     <button class="link undo" onclick={send(on, Msg::Hand(HandMsg::Undo))}>{ words.play.undo }</button>
                 }
             </div>
-            if look.why.is_some() {
+            if ui.why.is_some() {
                 <div class="below why-place">
                     { icon::button(words.page.close, icon::cross(), send(on, Msg::Why(false))) }
                     { why }
                 </div>
-            } else if look.level == Level::Member {
+            } else if ui.level == Level::Member {
                 <div class="below">{ below }</div>
             } else if let Some(versions) = rehearsed {
                 { rehearsal::record(words, versions, on) }
-            } else if look.level == Level::Rows {
+            } else if ui.level == Level::Rows {
                 if !in_lesson && view.state.guide.following().is_none() { { next::next(view, on) } }
                 <div class="below">{ below }</div>
-            } else if !in_lesson && look.level == Level::Cluster {
+            } else if !in_lesson && ui.level == Level::Cluster {
                 { next::next(view, on) }
-            } else if !in_lesson && matches!(look.level, Level::Part(_)) {
+            } else if !in_lesson && matches!(ui.level, Level::Part(_)) {
                 { below }
                 { crumbs::parts(view, on) }
             }
@@ -153,11 +155,11 @@ fn column(view: &View, [headline, terminal, below, why]: [Html; 4], on: &Callbac
 /// The picture of the cluster. At other levels and during a rehearsal it's hidden, but stays in the page, because its size is
 /// being watched.
 fn stage(view: &View, places: &Places, picture: &Html, on: &Callback<Msg>) -> Html {
-    let picture = if view.look.level == Level::Cluster { picture.clone() } else { Html::default() };
+    let picture = if view.ui.level == Level::Cluster { picture.clone() } else { Html::default() };
     let tour = view.state.guide.tour();
     html! {
         <Stage words={view.words} frame={view.drawn.clone()} layout={view.layout.clone()}
-               selection={view.selection} as_table={view.look.as_table}
+               selection={view.selection} as_table={view.ui.as_table}
                notes={view.fresh && view.twin.is_none() && tour.is_none() && view.state.guide.reading().is_none()}
                canvas={places.canvas.clone()} {picture} {on} />
     }
@@ -165,7 +167,7 @@ fn stage(view: &View, places: &Places, picture: &Html, on: &Callback<Msg>) -> Ht
 
 /// The classes of the level and of each pane that can be seen.
 fn open(view: &View) -> Classes {
-    let level = match view.look.level {
+    let level = match view.ui.level {
         Level::Cluster => "at-cluster",
         Level::Rows => "off-cluster at-rows",
         Level::Member => "off-cluster at-member",
@@ -173,15 +175,15 @@ fn open(view: &View) -> Classes {
         Level::Tool(_) => "off-cluster at-tool",
     };
     let visible =
-        panes::ALL.into_iter().filter(|pane| view.look.panes.is_visible(*pane, view.look.width));
+        panes::ALL.into_iter().filter(|pane| view.ui.panes.is_visible(*pane, view.ui.width));
     let panes: Classes = visible.map(|pane| format!("{}-open", panes::name(pane))).collect();
     classes!(
         level,
         panes,
-        view.look.why.is_some().then_some("why-open"),
+        view.ui.why.is_some().then_some("why-open"),
         composer::is_shown(view.state).then_some("composing"),
         view.state.guide.detour().map(|_| "on-detour"),
-        view.look.has_typed.then_some("has-typed")
+        view.ui.has_typed.then_some("has-typed")
     )
 }
 
@@ -194,8 +196,8 @@ fn header(view: &View, answers: Vec<Html>, on: &Callback<Msg>) -> Html {
         <Header words={view.words} members={frame.ids(false)} runs={view.runs.clone()}
             learners={frame.ids(true)} next={(frame.next, awaited)}
             down={down.map(|m| m.id).collect::<Vec<_>>()}
-            leader={view.frame.leader().map(|m| m.id)} {checks} theme={view.look.theme}
-            presenting={view.look.presenting} as_table={view.look.as_table} level={view.look.level} {answers}
+            leader={view.frame.leader().map(|m| m.id)} {checks} theme={view.ui.theme}
+            presenting={view.ui.presenting} as_table={view.ui.as_table} level={view.ui.level} {answers}
             fresh={view.fresh && view.state.guide.reading().is_none()} {on} />
     }
 }

@@ -1,14 +1,16 @@
 //! What to do next, below the prompt: alternatives to the suggested command, and buttons for the tour and the lessons.
 
 use crate::{
-    present::suggest::{self, Try},
-    state::{
-        kept::progress::Progress,
-        look::Dialog,
-        msg::{LessonMsg, Msg, TourMsg},
-    },
     ui::{icon, send},
     views::{cluster::actions::command_button, lesson, page::view::View},
+};
+use model::{
+    present::suggest::{self, Try},
+    state::{
+        msg::{LessonMsg, Msg, TourMsg},
+        storage::progress::Progress,
+        ui::Dialog,
+    },
 };
 use yew::prelude::*;
 

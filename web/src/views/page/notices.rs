@@ -2,19 +2,21 @@
 
 use crate::{
     browser::dom,
-    state::{
-        look::{
-            Dialog,
-            notice::{Notice, Noticed, Source, Torn},
-            panes::Pane,
-        },
-        msg::{LiveMsg, Msg},
-    },
-    text::{Words, grouped},
     ui::{self, icon, send},
     views::page::view::View,
 };
 use engine::lab::script::share::{RunSummary, open::Drift};
+use model::{
+    state::{
+        msg::{LiveMsg, Msg},
+        ui::{
+            Dialog,
+            notice::{Notice, Noticed, Source, Torn},
+            panes::Pane,
+        },
+    },
+    text::{Words, grouped},
+};
 use yew::prelude::*;
 
 pub(super) fn notice(view: &View, Notice { what, bad }: &Notice, on: &Callback<Msg>) -> Html {
@@ -117,7 +119,7 @@ pub(super) fn recorded(view: &View, on: &Callback<Msg>) -> Html {
 
 /// Returns a button that opens the list of real programs' requests, unless that's empty or open.
 fn show_requests(view: &View, on: &Callback<Msg>) -> Option<Html> {
-    let is_open = view.look.panes.is_visible(Pane::Terminal, view.look.width);
+    let is_open = view.ui.panes.is_visible(Pane::Terminal, view.ui.width);
     (view.requests > 0 && !is_open).then(|| {
         let label = view.words.page.live_requests(view.requests, &grouped(view.requests));
         // the count changes too often to be read aloud

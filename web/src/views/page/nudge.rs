@@ -2,15 +2,17 @@
 
 use super::{say::sentences, view::View};
 use crate::{
+    ui::{icon, send},
+    views::hands::Presence,
+};
+use engine::{lab::script::Command, sim::Action};
+use model::{
     present::play::experiment::{self, Experiment},
     state::{
         lab::{survey::recent_acts, wait::Wait},
         msg::{HandMsg, Msg},
     },
-    ui::{icon, send},
-    views::hands::Presence,
 };
-use engine::{lab::script::Command, sim::Action};
 use yew::prelude::*;
 
 /// The line below the headline.

@@ -2,20 +2,22 @@
 
 use super::view::View;
 use crate::{
-    present::{entry::EntryContent, play::subject},
-    state::{
-        guide::ideas::Idea,
-        lab::survey::{new_client, renewer, servers},
-        look::pointed::{Form, Pointed, Subject},
-        msg::{HandMsg, Msg},
-    },
-    text::Words,
     ui::{icon, send},
     views::tools::content,
 };
 use engine::{
     lab::script::{self, Command, TERMINAL},
     sim::{Action, Client, Outstanding, World, timeline::Timeline},
+};
+use model::{
+    present::{entry::EntryContent, play::subject},
+    state::{
+        guide::ideas::Idea,
+        lab::survey::{new_client, renewer, servers},
+        msg::{HandMsg, Msg},
+        ui::pointed::{Form, Pointed, Subject},
+    },
+    text::Words,
 };
 use yew::prelude::*;
 

@@ -1,13 +1,9 @@
 //! The rehearsal of an upgrade, around its picture: the next step in place of the headline, and how the visitor has done below the
 //! prompt.
 
-use crate::{
-    present::tools::versions::VersionsView,
-    state::msg::Msg,
-    text::Words,
-    ui::{icon, send},
-};
+use crate::ui::{icon, send};
 use engine::{base::Release, lab::insight::rehearsal::Advice};
+use model::{present::tools::versions::VersionsView, state::msg::Msg, text::Words};
 use yew::prelude::*;
 
 /// The headline.

@@ -2,14 +2,16 @@
 //! command language.
 
 use crate::{
-    state::{look::Dialog, msg::Msg},
-    text::Words,
     ui::{icon, send},
     views::{cluster::actions::command_button, page::view::View},
 };
 use engine::{
     lab::script::Command,
     sim::{Action, ReadMode, Rule},
+};
+use model::{
+    state::{msg::Msg, ui::Dialog},
+    text::Words,
 };
 use yew::prelude::*;
 

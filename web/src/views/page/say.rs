@@ -3,17 +3,19 @@
 
 use super::{nudge, tour};
 use crate::{
+    ui::send,
+    views::{hands::Presence, page::view::View},
+};
+use model::{
     present::{
         cluster::headline::{Claim, Headline, Sent},
         entry::short,
     },
     state::{
-        look::level::{Level, Tool},
         msg::Msg,
+        ui::level::{Level, Tool},
     },
     text::{Span, Words, names},
-    ui::send,
-    views::{hands::Presence, page::view::View},
 };
 use yew::prelude::*;
 
@@ -25,7 +27,7 @@ pub(super) fn headline(view: &View, own: Html, on: &Callback<Msg>) -> Html {
     if let Some(tour) = view.state.guide.tour() {
         return tour::bar(view.words, tour, &view.frame, on);
     }
-    let (text, level) = (&view.words.headline, view.look.level);
+    let (text, level) = (&view.words.headline, view.ui.level);
     let (title, more) = sentences(view.words, &view.claim);
     let links = way_on(view, &title, on);
     // two runs share the stage, so the headline is about both, and yours comes second
@@ -55,8 +57,8 @@ pub(super) fn headline(view: &View, own: Html, on: &Callback<Msg>) -> Html {
 }
 
 fn has_nudge(view: &View) -> bool {
-    let has_picture = view.look.level.is_overview() || view.look.level == Level::Member;
-    has_picture && view.look.why.is_none() && Presence::of(view.state) == Some(Presence::Shown)
+    let has_picture = view.ui.level.is_overview() || view.ui.level == Level::Member;
+    has_picture && view.ui.why.is_none() && Presence::of(view.state) == Some(Presence::Shown)
 }
 
 /// Returns true if the visitor should know this even while they look at something else.

@@ -1,7 +1,18 @@
 //! Creates the terminals and the parts of the open level from the lab's values.
 
 use super::view::View;
-use crate::{
+use crate::views::{
+    closeup,
+    cluster::ring,
+    hands::Hands,
+    pace::{Pacer, Playing},
+    player::Player,
+    rows, story,
+    terminal::{Completion, RequestList, Terminals},
+    tools::{Inspector, Panel, Seen, Subject, beliefs},
+};
+use engine::lab::script::complete;
+use model::{
     present::{
         cluster::path::path,
         member::Disks,
@@ -17,26 +28,15 @@ use crate::{
         State,
         guide::Guide,
         lab::Lab,
-        look::{
+        msg::Msg,
+        ui::{
             level::{Level, Part, Tab, Tool},
             options::Options,
             panes::Pane,
         },
-        msg::Msg,
     },
     text::Words,
-    views::{
-        closeup,
-        cluster::ring,
-        hands::Hands,
-        pace::{Pacer, Playing},
-        player::Player,
-        rows, story,
-        terminal::{Completion, RequestList, Terminals},
-        tools::{Inspector, Panel, Seen, Subject, beliefs},
-    },
 };
-use engine::lab::script::complete;
 use std::{
     cell::{Cell, RefCell, RefMut},
     rc::Rc,
@@ -137,17 +137,17 @@ impl Slots {
 
     /// The terminals. An `advised` command replaces the usual suggestion.
     pub fn terminal(&self, words: Words, state: &State, advised: Option<String>) -> Html {
-        let State { lab, look, .. } = state;
+        let State { lab, ui, .. } = state;
         let is_composing = super::composer::is_shown(state);
         let suggestion = advised.filter(|_| !is_composing).unwrap_or_else(|| state.composed());
         let count = self.request_count(state);
         let has_list =
-            (count > 0 || lab.is_live()) && look.panes.is_visible(Pane::Terminal, look.width);
+            (count > 0 || lab.is_live()) && ui.panes.is_visible(Pane::Terminal, ui.width);
         html! {
             <>
             <Terminals {words} {suggestion} open={lab.terminals.clone()} back={lab.scrollback.clone()} paused={!lab.playback.playing}
                 playhead={lab.timeline().in_the_past().then(|| lab.timeline().cursor())}
-                draft={look.draft.clone()} fills={look.fills} pending={lab.owed()} complete={self.complete.clone()}
+                draft={ui.draft.clone()} fills={ui.fills} pending={lab.owed()} complete={self.complete.clone()}
                 on={self.on.clone()} />
             if has_list {
                 <RequestList {words} {count} cursor={lab.timeline().cursor()} record_id={lab.record_id}
@@ -159,13 +159,13 @@ impl Slots {
 
     /// Everything that depends on the level.
     pub fn level(&self, view: &View) -> LevelParts {
-        let look = view.look;
+        let ui = view.ui;
         let mut parts = LevelParts::default();
-        if look.level.tab().is_some() || look.why.is_some() || look.shows_tools {
+        if ui.level.tab().is_some() || ui.why.is_some() || ui.shows_tools {
             parts = self.panels(view).unwrap_or_default();
         }
-        match look.level {
-            Level::Cluster if !look.as_table => parts.stage = self.ring(view),
+        match ui.level {
+            Level::Cluster if !ui.as_table => parts.stage = self.ring(view),
             Level::Rows | Level::Member => self.rows(view, &mut parts),
             Level::Part(part) => self.close_up(part, view, &mut parts),
             Level::Cluster | Level::Tool(_) => drop(self.pacer.take()),
@@ -208,7 +208,7 @@ impl Slots {
             &mut self.pacer.borrow_mut(),
             &self.on,
         );
-        if state.guide.following().is_some() || state.look.level == Level::Member {
+        if state.guide.following().is_some() || state.ui.level == Level::Member {
             parts.headline = story::headline(words, state);
             parts.column = story::column(words, state, &self.on);
             parts.command = story::command(state);
@@ -219,13 +219,13 @@ impl Slots {
 
     /// A close-up: its picture or its tables, its answer, and its numbers.
     fn close_up(&self, part: Part, view: &View, parts: &mut LevelParts) {
-        let State { lab, look, guide, .. } = view.state;
-        let (timeline, options) = (lab.timeline(), &look.options);
+        let State { lab, ui, guide, .. } = view.state;
+        let (timeline, options) = (lab.timeline(), &ui.options);
         let machine = view.state.member().and_then(|id| timeline.world().machine(id));
         let Some(machine) = machine else { return };
         let source =
             closeup::Source { words: view.words, timeline, machine, choice: &options.choice };
-        let ((size, percent), index) = (closeup::room(look.stage.size()), &mut self.read(lab).wal);
+        let ((size, percent), index) = (closeup::room(ui.stage.size()), &mut self.read(lab).wal);
         let sheet = source.draw(part, size, index);
         let details = options.tables.then(|| source.details(part, index));
         let is_guided = guide.has_text();
@@ -249,11 +249,11 @@ impl Slots {
 
     /// The time axis of the programs that a tool is about.
     fn beliefs(&self, tab: Tab, view: &View) -> Option<Html> {
-        let State { lab, look, .. } = view.state;
+        let State { lab, ui, .. } = view.state;
         let world = lab.timeline().world();
         let mut commands = world.clients().flat_map(|client| client.commands());
         let recipe = if tab == Tab::Programs {
-            Some(ProgramsView::new(world, &look.options).recipe)
+            Some(ProgramsView::new(world, &ui.options).recipe)
         } else if tab == Tab::Clients
             && commands.any(|(_, it)| it.program().is_some_and(|it| it.claim().is_some()))
         {
@@ -262,8 +262,7 @@ impl Slots {
             return None;
         };
         let samples = self.read(lab).beliefs.read(lab.timeline());
-        let size =
-            ((look.stage.width as i32 - AXIS_MARGIN).max(240), look.stage.height as i32 * 2 / 5);
+        let size = ((ui.stage.width as i32 - AXIS_MARGIN).max(240), ui.stage.height as i32 * 2 / 5);
         let scene = beliefs::scene(view.words, &samples, recipe, size)?;
         let Playing { scene, timing, .. } = Playing::new(scene, lab);
         Some(html! {
@@ -276,7 +275,7 @@ impl Slots {
     /// The tool, Why, and the answers in the Tools menu.
     fn panels(&self, view: &View) -> Option<LevelParts> {
         let View { words, because, ref frame, .. } = *view;
-        let State { lab, look, guide, .. } = view.state;
+        let State { lab, ui, guide, .. } = view.state;
         let member = frame.member(view.state.member()?)?;
         let (timeline, marks, study) = (lab.timeline(), &lab.marks(), lab.session.study.as_ref());
         drop(self.read(lab)); // forgets what was read from another recording
@@ -287,7 +286,7 @@ impl Slots {
             let figure = self.beliefs(tab, view).unwrap_or_default();
             let answer = context.answer(tab);
             let event = answer.as_ref().and_then(|answer| answer.moment);
-            let (options, read) = (look.options.clone(), &mut *self.read(lab));
+            let (options, read) = (ui.options.clone(), &mut *self.read(lab));
             let panel = Panel::new(
                 timeline,
                 member.id,
@@ -305,19 +304,19 @@ impl Slots {
             }
         };
         let mut parts = LevelParts::default();
-        if let Some(tab) = look.level.tab() {
+        if let Some(tab) = ui.level.tab() {
             let (id, role, term) = (member.id, member.role, member.term);
             let header = Header { id, member: member.member, role, term };
             // these have a headline of their own, so the answer goes above the picture
             let is_guided = guide.has_text();
-            parts.stage = draw(tab, look.level.has_member().then_some(header), is_guided);
+            parts.stage = draw(tab, ui.level.has_member().then_some(header), is_guided);
             let answer = context.answer(tab).map(|it| it.sentence());
             parts.headline = html! { <h1>{ answer.unwrap_or(words.inspect.tab(tab).into()) }</h1> };
         }
-        if look.why.is_some() {
+        if ui.why.is_some() {
             parts.why = draw(Tab::Why, None, because.is_none());
         }
-        let notes = Tool::MENU.iter().filter(|_| look.shows_tools).map(|halves| {
+        let notes = Tool::MENU.iter().filter(|_| ui.shows_tools).map(|halves| {
             if !context.uses(halves[0]) {
                 return html! { <small class="unused">{ words.inspect.unused }</small> };
             }

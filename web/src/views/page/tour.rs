@@ -2,13 +2,15 @@
 
 use crate::{
     browser::dom,
+    ui::{icon, send},
+};
+use model::{
     present::cluster::frame::Frame,
     state::{
         guide::tour::{Stop, StopState, Tour},
         msg::{Msg, TourMsg},
     },
     text::Words,
-    ui::{icon, send},
 };
 use yew::prelude::*;
 

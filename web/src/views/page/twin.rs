@@ -1,10 +1,6 @@
 //! The second stage, the names of both runs, and their first difference.
 
 use crate::{
-    explain,
-    present::branches::TwinView,
-    state::{lab::Lab, msg::Msg},
-    text::{Span, Words},
     ui::{icon, send},
     views::{
         cluster::{geometry::Layout, ring},
@@ -18,6 +14,12 @@ use engine::{
         insight::difference::Difference,
         script::{Command, WhatIf},
     },
+};
+use model::{
+    explain,
+    present::branches::TwinView,
+    state::{lab::Lab, msg::Msg},
+    text::{Span, Words},
 };
 use std::rc::Rc;
 use yew::prelude::*;

@@ -1,6 +1,8 @@
 //! The value that the page is drawn from.
 
-use crate::{
+use crate::views::{cluster::geometry::Layout, files::Opened};
+use engine::sim::check::Violation;
+use model::{
     present::{
         branches::{BranchesView, TwinView},
         cluster::{frame::Frame, headline::Claim},
@@ -8,21 +10,19 @@ use crate::{
     },
     state::{
         State,
-        kept::runs::EarlierRun,
         lab::{Selection, marks::Mark, news::News, playback::Playback},
-        look::Look,
+        storage::runs::EarlierRun,
+        ui::UiState,
     },
     text::Words,
-    views::{cluster::geometry::Layout, files::Opened},
 };
-use engine::sim::check::Violation;
 use std::rc::Rc;
 
 /// Everything that the page is drawn from.
 pub struct View<'a> {
     pub words: Words,
     pub state: &'a State,
-    pub look: &'a Look,
+    pub ui: &'a UiState,
     /// The files that were opened last.
     pub files: Option<&'a Opened>,
     /// What screen readers announce.

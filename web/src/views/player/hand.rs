@@ -1,12 +1,12 @@
 //! Turns the pointer and the keys into [`Gestures`]. Halos and drags are drawn above the scene, without a message to the page.
 
 use super::nodes::Nodes;
-use crate::{
-    browser::dom,
+use crate::browser::dom;
+use gloo_events::{EventListener, EventListenerOptions, EventListenerPhase};
+use model::{
     scene::{Clock, Drag, Gestures, Id, Point, Scene, Transition},
     state::{lab::composer::Composer, msg::HandMsg},
 };
-use gloo_events::{EventListener, EventListenerOptions, EventListenerPhase};
 use std::{cell::RefCell, rc::Rc};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, EventTarget, KeyboardEvent, PointerEvent};

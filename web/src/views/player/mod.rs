@@ -7,14 +7,14 @@ mod hand;
 mod nodes;
 mod tags;
 
-use crate::{
-    browser::dom::{self, NextFrame},
-    scene::{Clock, Control, Gestures, Id, Pace, Scene, Thing, Transition},
-    state::msg::HandMsg,
-};
+use crate::browser::dom::{self, NextFrame};
 use engine::base::Time;
 use gloo_events::EventListener;
 use hand::Hand;
+use model::{
+    scene::{Clock, Control, Gestures, Id, Pace, Scene, Thing, Transition},
+    state::msg::HandMsg,
+};
 use nodes::Nodes;
 use std::{cell::RefCell, rc::Rc};
 pub use tags::{markup, symbol};

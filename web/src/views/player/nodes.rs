@@ -1,10 +1,8 @@
 //! The elements of a picture. Only what differs is written, because the browser lays a text out again whenever it's touched.
 
 use super::tags::{self, Shelf, Tag};
-use crate::{
-    browser::dom,
-    scene::{Actor, Clock, Id, Pose, Thing},
-};
+use crate::browser::dom;
+use model::scene::{Actor, Clock, Id, Pose, Thing};
 use std::{collections::BTreeMap, rc::Rc};
 use web_sys::Element;
 

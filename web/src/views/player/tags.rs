@@ -1,11 +1,11 @@
 //! A thing as SVG tags. The player puts them into the page, a symbol hands them to Yew, and a handout has them as text.
 
-use crate::{
-    scene::{Anchor, Caption, Control, Id, Inner, Layer, Pose, Scene, Shape, Thing, What},
-    state::look::level::MapPart,
-    ui::prose::escape,
-};
+use crate::ui::prose::escape;
 use engine::base::MachineId;
+use model::{
+    scene::{Anchor, Caption, Control, Id, Inner, Layer, Pose, Scene, Shape, Thing, What},
+    state::ui::level::MapPart,
+};
 use yew::{prelude::*, virtual_dom::VTag};
 
 /// An element without children.

@@ -4,16 +4,16 @@ use super::{
     Drawing,
     geometry::{NUMBERS, Ruler, TITLES},
 };
-use crate::{
+use crate::views::tally;
+use engine::base::Index;
+use model::{
     present::member::axis::Column,
     scene::{
         Anchor, Axis, Beat, Control, Exit, Font, Hue, Point, Rect, Scene, Shape, Style, Thing,
         Tone, What,
     },
     text::measure::{span, tail},
-    views::tally,
 };
-use engine::base::Index;
 
 impl Drawing<'_> {
     pub(super) fn axes(&self, scene: &mut Scene) {

@@ -1,10 +1,10 @@
 //! The measures of the rows. With less room there are fewer columns and captions, but the type never shrinks. Only the window and
 //! the faults decide them, so traffic resizes nothing.
 
-use crate::{
+use model::{
     present::rows::{Capacity, Piece},
     scene::Rect,
-    state::look::options::Half,
+    state::ui::options::Half,
 };
 
 /// A stretch from left to right.

@@ -5,7 +5,9 @@ use super::{
     geometry::{NUMBERS, Span, TITLES},
     stack::Band,
 };
-use crate::{
+use crate::views::hands::{Hands, JOIN, PLUS, Presence, SCISSORS, Socket, pill, sign};
+use engine::lab::script::TERMINAL;
+use model::{
     present::{
         cluster::tally::Topic,
         member::staging::Zone,
@@ -16,9 +18,7 @@ use crate::{
         Anchor, Font, Grip, Hue, Layer, Point, Rect, Scene, Shape, Style, Target, Thing, Tone, What,
     },
     state::{lab::composer::Verb, msg::HandMsg},
-    views::hands::{Hands, JOIN, PLUS, Presence, SCISSORS, Socket, pill, sign},
 };
-use engine::lab::script::TERMINAL;
 
 /// The height of the line below the rows in which handles wait.
 pub(super) const TRAY: i32 = 32;

@@ -5,7 +5,12 @@ use super::{
     geometry::{LANE, Span},
     stack::Band,
 };
-use crate::{
+use crate::views::{cluster::member::label, rows::log::lines, tally};
+use engine::lab::{
+    insight::{fate::Fate, story::Kind},
+    script::TERMINAL,
+};
+use model::{
     present::{
         cluster::frame::Role,
         member::staging::Zone,
@@ -19,11 +24,6 @@ use crate::{
         Style, Thing, Tone, Way, What,
     },
     text::measure::head,
-    views::{cluster::member::label, rows::log::lines, tally},
-};
-use engine::lab::{
-    insight::{fate::Fate, story::Kind},
-    script::TERMINAL,
 };
 
 /// The places in one row's lane.

@@ -5,7 +5,8 @@ use super::{
     geometry::{Ruler, Span},
     stack::Band,
 };
-use crate::{
+use engine::base::{Index, MachineId};
+use model::{
     present::{
         cluster::frame::Role,
         member::{Label, label::Purpose, staging::Zone},
@@ -20,7 +21,6 @@ use crate::{
     },
     text::measure::{count, head, tail},
 };
-use engine::base::{Index, MachineId};
 
 /// The heights within a row's log.
 struct Lines {

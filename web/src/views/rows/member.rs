@@ -2,13 +2,15 @@
 
 use super::{Drawing, stack::Band};
 use crate::{
+    ui::icon::CROWN,
+    views::cluster::member::{body, label, spoken},
+};
+use model::{
     present::{
         cluster::frame::{MemberView, Role},
         rows::Row,
     },
     scene::{Anchor, Beat, Control, Font, Point, Rect, Scene, Shape, Style, Thing, Tone, What},
-    ui::icon::CROWN,
-    views::cluster::member::{body, label, spoken},
 };
 
 impl Drawing<'_> {

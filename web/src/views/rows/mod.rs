@@ -1,7 +1,7 @@
 //! All members side by side: a row for each, with its log, its generations and its value. One row may be open, and
 //! then shows all of its member's memory and disk.
 //!
-//! [`crate::present::rows`] reads the cluster. A `Drawing` lays that out as a scene, with a file for each part of a row, and
+//! [`model::present::rows`] reads the cluster. A `Drawing` lays that out as a scene, with a file for each part of a row, and
 //! `view` puts the scene on the page.
 
 mod axes;
@@ -18,19 +18,19 @@ mod store;
 mod table;
 mod view;
 
-use crate::{
+use crate::views::hands::{Hands, Presence};
+use geometry::Geometry;
+use handles::TRAY;
+use inside::Floor;
+pub use inside::wish;
+use model::{
     present::{
         member::staging::Zone,
         rows::{Rows, log::Agreement},
     },
     scene::{Point, Scene},
     text::Words,
-    views::hands::{Hands, Presence},
 };
-use geometry::Geometry;
-use handles::TRAY;
-use inside::Floor;
-pub use inside::wish;
 use stack::{Band, Stack};
 pub use table::tables;
 pub use view::{HEAD, Picture, stage};

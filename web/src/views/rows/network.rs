@@ -6,7 +6,9 @@ use super::{
     log,
     stack::{Band, HEADING},
 };
-use crate::{
+use crate::views::cluster::shape::sign;
+use engine::base::{Index, MachineId};
+use model::{
     present::{
         cluster::message::Class,
         member::staging::Zone,
@@ -19,9 +21,7 @@ use crate::{
         Anchor, Beat, Control, Flight, Font, Hue, Id, Origin, Point, Rect, Route, Scene, Shape,
         Style, Thing, Tone, Way, What,
     },
-    views::cluster::shape::sign,
 };
-use engine::base::{Index, MachineId};
 
 impl Drawing<'_> {
     pub(super) fn sheets(&self, scene: &mut Scene) {

@@ -6,7 +6,9 @@ use super::{
     handles::is_free,
     stack::Band,
 };
-use crate::{
+use crate::views::hands::{CLOCK, Hands, pill, sign};
+use engine::etcd::{mvcc::watcher::Watcher, server::EtcdServer};
+use model::{
     present::{
         play::compaction::Preview,
         rows::inside::watchers::{Cursor, is_watched},
@@ -17,9 +19,7 @@ use crate::{
     },
     state::{lab::composer::Verb, msg::HandMsg},
     text::measure::tail,
-    views::hands::{CLOCK, Hands, pill, sign},
 };
-use engine::etcd::{mvcc::watcher::Watcher, server::EtcdServer};
 
 impl Drawing<'_> {
     pub(super) fn revisions(&self, scene: &mut Scene, hands: &mut Hands) -> Option<()> {

@@ -1,13 +1,13 @@
 //! The heights of the rows, and the gaps between their sheets.
 
-use crate::{
+use engine::base::MachineId;
+use model::{
     present::{
         cluster::frame::Role,
         rows::{Row, Rows},
     },
     scene::Rect,
 };
-use engine::base::MachineId;
 use std::collections::BTreeMap;
 
 /// The place of one row.

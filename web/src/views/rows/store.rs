@@ -6,7 +6,8 @@ use super::{
     log::fitted,
     stack::Band,
 };
-use crate::{
+use engine::base::Bytes;
+use model::{
     present::{
         cluster::frame::Role,
         member::{label, staging::Zone},
@@ -21,7 +22,6 @@ use crate::{
     },
     text::measure::{count, head, tail},
 };
-use engine::base::Bytes;
 
 /// One key in one row.
 struct Line<'a> {

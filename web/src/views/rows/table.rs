@@ -1,15 +1,15 @@
 //! The rows as tables: what each member has, and the newest entries of all logs.
 
-use crate::{
+use crate::views::{closeup::Detail, cluster::member::state_word, tools::content};
+use engine::{base::Index, lab::insight::member_log::MemberLog, sim::timeline::Timeline};
+use model::{
     present::{
         entry::EntryContent,
         member::{Disks, label},
         rows::{Row, Rows, log::Safety},
     },
     text::Words,
-    views::{closeup::Detail, cluster::member::state_word, tools::content},
 };
-use engine::{base::Index, lab::insight::member_log::MemberLog, sim::timeline::Timeline};
 
 pub fn tables(words: Words, rows: &Rows, timeline: &Timeline, disks: &mut Disks) -> Vec<Detail> {
     let text = &words.raft;

@@ -2,24 +2,6 @@
 
 use super::{geometry::Geometry, scene, stack::Stack, store::room_for_keys, summary, tables, wish};
 use crate::{
-    present::{
-        cluster::frame::Frame,
-        member::{Disks, label},
-        play::subject,
-        rows::{Opened, Rows, Source, log::Chosen},
-    },
-    scene::{Axis, Gestures, Id, Inner, Point, Scene, What},
-    state::{
-        State,
-        guide::ideas::Idea,
-        lab::{Selection, survey::foremost},
-        look::{
-            level::Level,
-            options::{Choice, Half, Options},
-        },
-        msg::{HandMsg, Msg},
-    },
-    text::{Words, measure::middle, names},
     ui::{icon, save::Save, send},
     views::{
         closeup,
@@ -31,6 +13,26 @@ use crate::{
     },
 };
 use engine::base::Bytes;
+use model::{
+    present::{
+        cluster::frame::Frame,
+        member::{Disks, label},
+        play::subject,
+        rows::{Opened, Rows, Source, log::Chosen},
+    },
+    scene::{Axis, Gestures, Id, Inner, Point, Scene, What},
+    state::{
+        State,
+        guide::ideas::Idea,
+        lab::{Selection, survey::foremost},
+        msg::{HandMsg, Msg},
+        ui::{
+            level::Level,
+            options::{Choice, Half, Options},
+        },
+    },
+    text::{Words, measure::middle, names},
+};
 use std::rc::Rc;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
@@ -48,18 +50,18 @@ pub struct Picture {
 
 impl Picture {
     pub fn new(words: Words, state: &State, frame: &Frame, disks: &mut Disks) -> Picture {
-        let State { lab, look, guide, .. } = state;
+        let State { lab, ui, guide, .. } = state;
         let timeline = lab.timeline();
         let opened = opened(state);
         let geometry = geometry(state, opened);
-        let is_low = opened.is_some() && look.stage.height < LOW;
-        let has_head = !is_low || !geometry.has_both_halves() || look.options.tables;
+        let is_low = opened.is_some() && ui.stage.height < LOW;
+        let has_head = !is_low || !geometry.has_both_halves() || ui.options.tables;
         let head = if has_head { HEAD } else { 0 };
-        let height = look.stage.height as i32 - MARGIN - head;
+        let height = ui.stage.height as i32 - MARGIN - head;
         let choice = &Choice {
-            key: look.options.choice.key.clone().or(lab.composer.key.clone()),
+            key: ui.options.choice.key.clone().or(lab.composer.key.clone()),
 
-            ..look.options.choice
+            ..ui.options.choice
         };
         let source = Source {
             timeline,
@@ -72,7 +74,7 @@ impl Picture {
         };
         let rows = Rows::read(&source, disks.of_record(lab.record_id));
         let prompt =
-            look.stage.prompt.filter(|(x, _)| *x <= 0).map(|(x, y)| Point { x, y: y - head });
+            ui.stage.prompt.filter(|(x, _)| *x <= 0).map(|(x, y)| Point { x, y: y - head });
         let mut hands = Hands::new(words, state, frame);
         let scene = scene(words, &rows, geometry, height, prompt, hands.as_mut());
         let mut gestures = hands.map(|hands| hands.gestures).unwrap_or_default();
@@ -92,9 +94,9 @@ pub fn stage(
     pacer: &mut Pacer,
     on: &Callback<Msg>,
 ) -> Html {
-    let State { lab, look, .. } = state;
-    let Options { choice, tables: is_table, .. } = &look.options;
-    if look.stage.width == 0 {
+    let State { lab, ui, .. } = state;
+    let Options { choice, tables: is_table, .. } = &ui.options;
+    if ui.stage.width == 0 {
         return Html::default();
     }
     let Picture { rows, scene, gestures, geometry, head, height } =
@@ -115,17 +117,17 @@ pub fn stage(
             <div class={classes!("drawn", (scene.height > height).then_some("scrolls"))}>
                 // the column narrows as the rows open, so the player for the new size unrolls the ring
                 <Player key={geometry.width} {scene} {name} {pace} opening={pacer.circles(-head)} {timing} member_attribute="data-row"
-                    choose={choose(&rows, &look.options, on)} gestures={Rc::new(gestures)} on_gesture={on.reform(Msg::Hand)} />
+                    choose={choose(&rows, &ui.options, on)} gestures={Rc::new(gestures)} on_gesture={on.reform(Msg::Hand)} />
             </div>
         }
     };
     html! {
         <section class="rows-view" aria-label={words.rows.name} data-open={open.map(|member| member.to_string())}>
             <header hidden={head == 0}>
-                { switch(words, look.level, on) }
+                { switch(words, ui.level, on) }
                 <h2>{ summary(words, rows.agreement) }</h2>
                 if !is_table { { pickers(words, state, &rows, geometry, height, on) } }
-                { forms(words, &look.options, on) }
+                { forms(words, &ui.options, on) }
             </header>
             { body }
             if let Some(at) = choice.at.filter(|_| !is_table) { { card(words, &rows, at, state, on) } }
@@ -134,15 +136,15 @@ pub fn stage(
 }
 
 fn opened(state: &State) -> Option<Opened<'_>> {
-    let member = state.member().filter(|_| state.look.level == Level::Member)?;
+    let member = state.member().filter(|_| state.ui.level == Level::Member)?;
     let following =
         state.guide.following().filter(|it| it.level == Level::Member && it.story.member == member);
     Some(Opened { member, story: following.map(|it| (&it.story, it.done)) })
 }
 
-fn geometry(State { lab, look, guide, .. }: &State, opened: Option<Opened>) -> Geometry {
-    let width = (look.stage.width as i32 - MARGIN).max(NARROWEST);
-    let half = look.options.half;
+fn geometry(State { lab, ui, guide, .. }: &State, opened: Option<Opened>) -> Geometry {
+    let width = (ui.stage.width as i32 - MARGIN).max(NARROWEST);
+    let half = ui.options.half;
     let Some(opened) = opened else { return Geometry::new(width, half.unwrap_or_default()) };
     // without a story, a lesson is about keys and revisions, because closed rows show the logs better
     let is_about_store = guide.reading().is_some_and(|reading| !reading.shows("path"));
@@ -185,7 +187,7 @@ fn pickers(
     height: i32,
     on: &Callback<Msg>,
 ) -> Html {
-    let options = &state.look.options;
+    let options = &state.ui.options;
     let halves = [Half::Log, Half::Store].map(|half| {
         let onclick = send(on, Msg::InspectAt(Options { half: Some(half), ..options.clone() }));
         html! { <button aria-pressed={(geometry.log.is_some() == (half == Half::Log)).to_string()} {onclick}>{ words.rows.half(half) }</button> }
@@ -240,7 +242,7 @@ fn forms(words: Words, options: &Options, on: &Callback<Msg>) -> Html {
 
 /// The whole of each entry at the chosen index, and a field for any other index.
 fn card(words: Words, rows: &Rows, at: i64, state: &State, on: &Callback<Msg>) -> Html {
-    let options = &state.look.options;
+    let options = &state.ui.options;
     let timeline = state.lab.timeline();
     let last = rows.indexes.last().map_or(1, |column| column.to);
     let typed = options.clone();

@@ -1,14 +1,14 @@
 //! One line of the scrollback, which is redrawn only when it changes.
 
-use crate::{
+use crate::ui::{icon, send};
+use engine::{base::Text, etcd::etcdctl::Stream, lab::script::hint::Hint};
+use model::{
     state::{
         lab::scrollback::{Found, Line, LineKind},
         msg::{LessonMsg, Msg},
     },
     text::Words,
-    ui::{icon, send},
 };
-use engine::{base::Text, etcd::etcdctl::Stream, lab::script::hint::Hint};
 use std::{ops::Range, rc::Rc};
 use yew::prelude::*;
 

@@ -2,13 +2,13 @@
 //! moves the focus, so that keyboard users are never trapped.
 
 use super::edit::{Completion, Edit};
-use crate::{
+use crate::ui::{icon, use_element};
+use model::{
     state::{
         lab::scrollback::{Block, FIRST, Scrollback, TerminalId},
         msg::Msg,
     },
     text::Words,
-    ui::{icon, use_element},
 };
 use std::ops::Range;
 use wasm_bindgen::JsCast;

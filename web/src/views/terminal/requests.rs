@@ -2,9 +2,6 @@
 
 use crate::{
     browser::dom,
-    present::requests::{Fold, Item, List, Outcome, PAGE_ROWS, Page, Row},
-    state::msg::Msg,
-    text::{Words, grouped, latency},
     ui::{
         pager::{PagerButton, pager},
         send, set,
@@ -13,6 +10,11 @@ use crate::{
 };
 use engine::sim::{MomentId, Peer};
 use gloo_timers::callback::Timeout;
+use model::{
+    present::requests::{Fold, Item, List, Outcome, PAGE_ROWS, Page, Row},
+    state::msg::Msg,
+    text::{Words, grouped, latency},
+};
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]

@@ -3,12 +3,14 @@
 use super::{edit::Completion, line::LineRow, prompt::Prompt, width::Width};
 use crate::{
     browser::dom,
+    ui::{icon, send, use_element},
+};
+use model::{
     state::{
         lab::scrollback::{FIRST, Line, Owed, Scrollback, TERMINALS_MAX, TerminalId},
         msg::Msg,
     },
     text::Words,
-    ui::{icon, send, use_element},
 };
 use std::rc::Rc;
 use wasm_bindgen::JsCast;

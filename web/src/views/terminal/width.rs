@@ -3,9 +3,9 @@
 
 use crate::{
     browser::dom,
-    text::Words,
     ui::{icon, set, splitter::Splitter},
 };
+use model::text::Words;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]

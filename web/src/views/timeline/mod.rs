@@ -5,27 +5,27 @@ mod tree;
 
 pub use tree::{name, tree};
 
-use crate::{
+use crate::ui::{
+    icon,
+    menu::{Group, Item, Menu},
+    send,
+};
+use engine::{
+    base::Time,
+    lab::script::{Command, WhatIf},
+    sim::MomentId,
+};
+use model::{
     state::{
         lab::{
             marks::Mark,
             news::News,
             playback::{PauseWhen, Playback, SPEEDS, Speed},
         },
-        look::panes::{self, Pane, Panes, Width},
         msg::{HandMsg, Msg},
+        ui::panes::{self, Pane, Panes, Width},
     },
     text::{Span, Words, span},
-    ui::{
-        icon,
-        menu::{Group, Item, Menu},
-        send,
-    },
-};
-use engine::{
-    base::Time,
-    lab::script::{Command, WhatIf},
-    sim::MomentId,
 };
 use scrubber::Scrubber;
 use std::rc::Rc;

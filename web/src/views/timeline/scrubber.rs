@@ -1,15 +1,15 @@
 //! The slider over all moments, with a tick at each notable one.
 
-use crate::{
+use crate::ui::send;
+use engine::{base::Time, sim::MomentId};
+use model::{
     state::{
         lab::{marks::Mark, news::News},
-        look::panes::Width,
         msg::Msg,
+        ui::panes::Width,
     },
     text::{Span, Words},
-    ui::send,
 };
-use engine::{base::Time, sim::MomentId};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -69,7 +69,7 @@ fn Marks(props: &MarksProps) -> Html {
         let part = f64::from(mark.moment) / head * 100.0;
         let class = CLASSES[rank(mark)];
         let hue = if let News::Elected { term, .. } = mark.what {
-            crate::scene::term_class(term)
+            model::scene::term_class(term)
         } else {
             ""
         };

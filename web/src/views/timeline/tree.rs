@@ -1,14 +1,14 @@
 //! The branches as a tree above the slider. Time runs from left to right.
 
-use crate::{
-    present::branches::{BranchesView, Row, RunName},
-    state::msg::Msg,
-    text::Words,
-    ui::send,
-};
+use crate::ui::send;
 use engine::{
     base::Time,
     lab::script::{Command, Other, WhatIf},
+};
+use model::{
+    present::branches::{BranchesView, Row, RunName},
+    state::msg::Msg,
+    text::Words,
 };
 use yew::prelude::*;
 

@@ -1,17 +1,17 @@
 //! The Alerts panel: the alarms that are raised, and which of etcd's alert rules would have called you.
 
 use super::{Answer, PanelProps, Seen, command_button, inspector::begun};
-use crate::{
-    present::tools::alerts::{AlarmRow, AlertsView, RuleRow},
-    state::msg::Msg,
-    text::{Span, Words},
-    ui::send,
-};
+use crate::ui::send;
 use engine::{
     base::Time,
     etcd::server::AlarmType,
     lab::insight::monitor::{Alert, AlertRule},
     sim::MomentId,
+};
+use model::{
+    present::tools::alerts::{AlarmRow, AlertsView, RuleRow},
+    state::msg::Msg,
+    text::{Span, Words},
 };
 use yew::prelude::*;
 

@@ -1,16 +1,12 @@
 //! Questions about things that haven't happened, and the answers: which members are needed, which are missing, and why.
 
 use super::PanelProps;
-use crate::{
-    present::tools::why::WhyView,
-    state::look::options::Options,
-    text::Words,
-    ui::{icon, send},
-};
+use crate::ui::{icon, send};
 use engine::{
     base::Name,
     lab::insight::{Answer, Question, why::waiting::Wait},
 };
+use model::{present::tools::why::WhyView, state::ui::options::Options, text::Words};
 use yew::prelude::*;
 
 /// All questions, and the answer to the chosen one.

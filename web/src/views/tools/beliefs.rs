@@ -1,13 +1,13 @@
 //! Programs along one time axis: the fault, what each believes, its lease as it runs down and is renewed, and what etcd holds.
 
-use crate::{
-    present::tools::beliefs::{Lane, Sample},
-    scene::{Anchor, Font, Hue, Id, Layer, Point, Rect, Scene, Shape, Style, Thing, Tone, What},
-    text::{Words, measure::head},
-};
 use engine::{
     base::Time,
     etcd::etcdctl::example::{Recipe, Side},
+};
+use model::{
+    present::tools::beliefs::{Lane, Sample},
+    scene::{Anchor, Font, Hue, Id, Layer, Point, Rect, Scene, Shape, Style, Thing, Tone, What},
+    text::{Words, measure::head},
 };
 
 /// Draws the copies of one program, or else the workers, if any has run.

@@ -1,19 +1,19 @@
 //! The Clients tool: who holds each lock and who waits for it, then what each client is doing. Each button types a command.
 
 use super::{Answer, PanelProps, Seen};
-use crate::{
+use crate::ui::send;
+use engine::{
+    base::{NOWHERE, Time},
+    lab::script::TERMINAL,
+    sim::ClientId,
+};
+use model::{
     present::{
         closeup::queues::{Place, Queue},
         tools::clients::{ClientRow, ClientsView, Job, Work},
     },
     state::{lab::scrollback::FIRST, msg::Msg},
     text::{Span, Words},
-    ui::send,
-};
-use engine::{
-    base::{NOWHERE, Time},
-    lab::script::TERMINAL,
-    sim::ClientId,
 };
 use yew::prelude::*;
 

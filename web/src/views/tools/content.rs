@@ -1,6 +1,6 @@
 //! Log entries and WAL records in words. Commands, errors and field names are etcd's own in every language.
 
-use crate::{
+use model::{
     present::{
         closeup::wal::RecordContent,
         entry::{EntryContent, Through},

@@ -1,21 +1,16 @@
 //! The odds of an outcome, from moment to moment. The points are evenly spaced, because most of them lie close to the jump.
 
 use super::{PanelProps, heading};
-use crate::{
-    explain,
-    present::tools::odds::OddsView,
-    state::msg::Msg,
-    text::span,
-    ui::{
-        send,
-        table::{plain, table},
-    },
+use crate::ui::{
+    send,
+    table::{plain, table},
 };
 use engine::{
     base::{NOWHERE, Time},
     lab::script::study::TurningPoint,
     sim::MomentId,
 };
+use model::{explain, present::tools::odds::OddsView, state::msg::Msg, text::span};
 use yew::prelude::*;
 
 type Point = (MomentId, Time, u64);

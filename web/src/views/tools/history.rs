@@ -1,13 +1,13 @@
 //! The History panel: each operation as a bar from its request to its answer, with a dot where it takes effect.
 
 use super::{Answer, PanelProps, Seen, command_button, inspector::select};
-use crate::{
-    present::tools::history::{HistoryView, Overall, Row},
-    state::{look::options::Options, msg::Msg},
-    text::Words,
-    ui::send,
-};
+use crate::ui::send;
 use engine::{lab::script::TERMINAL, sim::history::brief};
+use model::{
+    present::tools::history::{HistoryView, Overall, Row},
+    state::{msg::Msg, ui::options::Options},
+    text::Words,
+};
 use yew::prelude::*;
 
 pub(super) fn answer(context: &Seen) -> Answer {

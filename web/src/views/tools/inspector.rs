@@ -1,24 +1,24 @@
 //! The frame around a panel, with its name and its member, and controls that several panels have.
 
 use super::{Panel, Tab};
-use crate::{
+use crate::ui::{
+    pager::{PagerButton, pager},
+    send,
+};
+use engine::lab::script::{Clause, Command, WhatIf};
+use model::{
     present::{cluster::frame::Role, tools::inspect::Header},
     scene::term_class,
     state::{
         lab::scrollback::FIRST,
-        look::{
+        msg::Msg,
+        ui::{
             level::{Level, Tool},
             options::Options,
         },
-        msg::Msg,
     },
     text::Words,
-    ui::{
-        pager::{PagerButton, pager},
-        send,
-    },
 };
-use engine::lab::script::{Clause, Command, WhatIf};
 use yew::prelude::*;
 
 /// The inspector's properties.

@@ -2,24 +2,24 @@
 //! The lines found can be copied and saved.
 
 use super::{Answer, PanelProps, Seen, breakpoint_button, inspector::select};
-use crate::{
+use crate::ui::{
+    pager::{PagerButton, pager},
+    send,
+};
+use engine::lab::{
+    insight::journal::{Level, form::Form},
+    script::Clause,
+};
+use model::{
     present::{
         entry::short,
         tools::journal::{JournalLine, JournalView, worst},
     },
     state::{
-        look::options::{JournalOptions, Options},
         msg::{Keep, LessonMsg, Msg},
+        ui::options::{JournalOptions, Options},
     },
     text::{Span, span},
-    ui::{
-        pager::{PagerButton, pager},
-        send,
-    },
-};
-use engine::lab::{
-    insight::journal::{Level, form::Form},
-    script::Clause,
 };
 use wasm_bindgen::JsCast;
 use yew::prelude::*;
@@ -95,7 +95,7 @@ struct LineStyle {
 }
 
 fn line(
-    words: crate::text::Words,
+    words: model::text::Words,
     at: usize,
     line: &JournalLine,
     style: LineStyle,

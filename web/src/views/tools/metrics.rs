@@ -1,11 +1,11 @@
 //! The Metrics tool: a small chart for each metric. A line through all charts marks the playhead, and another one the pointer.
 
 use super::{Answer, PanelProps, Seen, alerts, form, metrics_chart::Plot};
-use crate::{
+use crate::ui::{send, table::scrolling};
+use model::{
     present::tools::metrics::{Chart, Measure, MetricsView},
-    state::look::options::{Options, Stretch},
+    state::ui::options::{Options, Stretch},
     text::{Span, Words, span},
-    ui::{send, table::scrolling},
 };
 use yew::prelude::*;
 

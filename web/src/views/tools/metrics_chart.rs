@@ -1,10 +1,9 @@
 //! One chart: `plotters` draws the lines on a canvas. The labels, the playhead and the pointer are HTML around it.
 
-use crate::{
-    browser::dom,
+use crate::{browser::dom, ui::use_element};
+use model::{
     present::tools::metrics::{Chart, MetricsView},
     state::msg::Msg,
-    ui::use_element,
 };
 use plotters::drawing::IntoDrawingArea;
 use plotters::{

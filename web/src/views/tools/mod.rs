@@ -20,7 +20,15 @@ mod users;
 pub mod versions;
 mod why;
 
-use crate::{
+pub(crate) use ask::answer;
+use engine::{
+    base::{MachineId, NOWHERE},
+    lab::script::study::Study,
+    sim::{Machine, MomentId, timeline::Timeline},
+};
+pub use inspector::{Inspector, InspectorProps};
+use inspector::{breakpoint_button, command_button, form, heading, window};
+use model::{
     present::{
         cluster::frame::{Frame, MemberView},
         tools::{
@@ -39,22 +47,14 @@ use crate::{
     },
     state::{
         lab::marks::Mark,
-        look::{
+        msg::Msg,
+        ui::{
             level::{Tab, Tool},
             options::Options,
         },
-        msg::Msg,
     },
     text::Words,
 };
-pub(crate) use ask::answer;
-use engine::{
-    base::{MachineId, NOWHERE},
-    lab::script::study::Study,
-    sim::{Machine, MomentId, timeline::Timeline},
-};
-pub use inspector::{Inspector, InspectorProps};
-use inspector::{breakpoint_button, command_button, form, heading, window};
 use std::{cell::RefCell, rc::Rc};
 pub(crate) use why::card;
 use yew::prelude::*;
@@ -242,8 +242,8 @@ impl Seen<'_> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::state::lab::Lab;
     use engine::sim::Scenario;
+    use model::state::lab::Lab;
 
     /// Returns a panel's answer for the leader, after these commands.
     fn after(lines: &str, tab: Tab) -> Answer {
@@ -252,7 +252,7 @@ mod tests {
         let _ = lab.run_to_end("run until leader; run 1s");
         let _ = lab.run_to_end(lines);
         let (frame, marks, timeline) =
-            (crate::present::cluster::frame(lab.timeline()), lab.marks(), lab.timeline());
+            (model::present::cluster::frame(lab.timeline()), lab.marks(), lab.timeline());
         let member = frame.leader().expect("there is a leader");
         let machine = timeline.world().machine(member.id).expect("it's a member");
         let read = &RefCell::default();

@@ -1,13 +1,13 @@
 //! The Odds panel: the answer of a study, and the questions that begin one.
 
 use super::{Answer, PanelProps, Seen, curve};
-use crate::{
-    present::tools::odds::{Finding, OddsView, Smallest, StudyView},
-    state::{address::link::to_fragment, lab::scrollback::FIRST, look::options::Options, msg::Msg},
-    text::{Span, Words, span},
-    ui::send,
-};
+use crate::ui::send;
 use engine::{lab::script::study::Bar, sim::MomentId};
+use model::{
+    present::tools::odds::{Finding, OddsView, Smallest, StudyView},
+    state::{address::link::to_fragment, lab::scrollback::FIRST, msg::Msg, ui::options::Options},
+    text::{Span, Words, span},
+};
 use yew::prelude::*;
 
 pub(super) fn answer(context: &Seen) -> Answer {

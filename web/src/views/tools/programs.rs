@@ -1,20 +1,19 @@
 //! The Programs panel: two versions of a program in Go with their running lines, and what each believes beside what etcd holds.
 
 use super::{Answer, PanelProps, Seen};
-use crate::{
-    browser::loaded,
-    present::tools::programs::{CodeLine, ProgramsView, code},
-    state::{
-        lab::scrollback::FIRST,
-        look::options::{Choice, Options},
-        msg::Msg,
-    },
-    text::Words,
-    ui::send,
-};
+use crate::{browser::loaded, ui::send};
 use engine::{
     etcd::etcdctl::example::{Example, Recipe, Side},
     lab::insight::programs,
+};
+use model::{
+    present::tools::programs::{CodeLine, ProgramsView, code},
+    state::{
+        lab::scrollback::FIRST,
+        msg::Msg,
+        ui::options::{Choice, Options},
+    },
+    text::Words,
 };
 use yew::prelude::*;
 

@@ -1,11 +1,11 @@
 //! The Users panel: which user may read and write which keys.
 
 use super::{Answer, PanelProps, Seen, command_button, window};
-use crate::{
+use crate::ui::table::{Column, scrolling};
+use model::{
     present::tools::users::{AccessRow, KEYS, UsersView},
-    state::look::options::Options,
+    state::ui::options::Options,
     text::Words,
-    ui::table::{Column, scrolling},
 };
 use yew::prelude::*;
 

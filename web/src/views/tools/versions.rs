@@ -2,10 +2,6 @@
 
 use super::{Answer, PanelProps, Seen};
 use crate::{
-    present::tools::versions::{Trouble, VersionsView},
-    scene::term_class,
-    state::msg::Msg,
-    text::{Words, names},
     ui::{
         icon::CROWN,
         table::{plain, table},
@@ -16,6 +12,12 @@ use engine::{
     base::Release,
     lab::{insight::upgrade::MemberRelease, script::Command},
     sim::{Action, Replacement},
+};
+use model::{
+    present::tools::versions::{Trouble, VersionsView},
+    scene::term_class,
+    state::msg::Msg,
+    text::{Words, names},
 };
 use yew::prelude::*;
 

@@ -2,7 +2,16 @@
 //! still waiting for.
 
 use super::{Answer, PanelProps, Seen, breakpoint_button, content};
-use crate::{
+use crate::ui::{icon, send};
+use engine::{
+    base::{NONE, NOWHERE, Names, NodeId},
+    lab::insight::{
+        dropped::ClientOutcome,
+        journal::{Level, LogLine},
+    },
+    sim::Peer,
+};
+use model::{
     explain::{
         self, Decision,
         compare::{Compared, Value},
@@ -12,17 +21,8 @@ use crate::{
         entry::{self, EntryContent},
         tools::why::{Because, Cause, Principle, WhyView},
     },
-    state::{lab::news::News, look::options::Options, msg::Msg},
+    state::{lab::news::News, msg::Msg, ui::options::Options},
     text::{Exact, Words},
-    ui::{icon, send},
-};
-use engine::{
-    base::{NONE, NOWHERE, Names, NodeId},
-    lab::insight::{
-        dropped::ClientOutcome,
-        journal::{Level, LogLine},
-    },
-    sim::Peer,
 };
 use yew::prelude::*;
 

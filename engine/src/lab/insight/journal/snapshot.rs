@@ -5,6 +5,7 @@ use crate::etcd::server::trace::Snapshot::{self, *};
 
 const SNAPSHOTTER: &str = "snap/snapshotter.go";
 
+#[expect(clippy::too_many_lines, reason = "one table is easier to read than two halves")]
 pub(super) fn log(writer: &mut LogWriter<'_>, trace: &Snapshot) {
     match trace {
         SnapshotTriggered { applied, last, count } => {

@@ -2,6 +2,18 @@
 
 use super::super::quotes;
 use crate::{
+    ui::prose::escape,
+    views::{
+        closeup,
+        cluster::{geometry::Layout, ring},
+        player::markup,
+        rows::{self, geometry::Geometry},
+        spotlight,
+        tools::beliefs,
+    },
+};
+use engine::sim::timeline::Timeline;
+use model::{
     present::{
         self,
         closeup::wal_index::WalIndex,
@@ -14,49 +26,39 @@ use crate::{
     state::{
         guide::reading::Reading,
         lab::{self, Lab},
-        look::{
-            Look, Room,
+        ui::{
+            Room, UiState,
             level::{Level, Tool},
             options::Half,
         },
     },
     text::Words,
-    ui::prose::escape,
-    views::{
-        closeup,
-        cluster::{geometry::Layout, ring},
-        player::markup,
-        rows::{self, geometry::Geometry},
-        spotlight,
-        tools::beliefs,
-    },
 };
-use engine::sim::timeline::Timeline;
 
 /// A step with a cluster of its own.
 pub struct Figure {
     pub reading: Reading,
     lab: Lab,
-    look: Look,
+    ui: UiState,
 }
 
 impl Figure {
     pub fn new(mut reading: Reading) -> Figure {
         let mut lab = Lab::new(lab::newest(1, 1));
-        let mut look = Look::default();
+        let mut ui = UiState::default();
         reading.set_up(&mut lab);
-        reading.show(&mut look);
-        reading.keep_up(&mut lab, &mut look);
+        reading.show(&mut ui);
+        reading.keep_up(&mut lab, &mut ui);
         reading.walk_to_end(&mut lab);
-        Figure { reading, lab, look }
+        Figure { reading, lab, ui }
     }
 
     /// Goes to the result of the step's bet.
     pub fn decide(&mut self) {
         // the second one skips to the end
-        self.reading.see(&mut self.lab, &mut self.look);
-        self.reading.see(&mut self.lab, &mut self.look);
-        self.reading.keep_up(&mut self.lab, &mut self.look);
+        self.reading.see(&mut self.lab, &mut self.ui);
+        self.reading.see(&mut self.lab, &mut self.ui);
+        self.reading.keep_up(&mut self.lab, &mut self.ui);
     }
 
     pub fn timeline(&self) -> &Timeline {
@@ -82,21 +84,21 @@ impl Figure {
     fn scene(&self, words: Words) -> Option<Scene> {
         let timeline = self.timeline();
         let world = timeline.world();
-        let machine = || world.machine(self.look.member.or(world.leader())?);
+        let machine = || world.machine(self.ui.member.or(world.leader())?);
         let axis = |recipe| beliefs::scene(words, &Beliefs::default().read(timeline), recipe, AXIS);
-        match self.look.level {
+        match self.ui.level {
             Level::Rows => Some(self.rows(words, None)),
             Level::Member => {
                 let story = self.reading.following.as_ref().map(|it| (&it.story, it.done));
                 Some(self.rows(words, Some(Opened { member: machine()?.id, story })))
             }
             Level::Part(part) => {
-                let choice = &self.look.options.choice;
+                let choice = &self.ui.options.choice;
                 let source = closeup::Source { words, timeline, machine: machine()?, choice };
                 Some(source.draw(part, CLOSE_UP, &mut WalIndex::default()).canvas.scene)
             }
             Level::Tool(Tool::Programs) => {
-                axis(Some(ProgramsView::new(world, &self.look.options).recipe))
+                axis(Some(ProgramsView::new(world, &self.ui.options).recipe))
             }
             Level::Tool(Tool::Clients) => axis(None),
             Level::Cluster | Level::Tool(_) => None,
@@ -111,7 +113,7 @@ impl Figure {
         let source = present::rows::Source {
             timeline,
             frame: &cluster::frame(timeline),
-            choice: &self.look.options.choice,
+            choice: &self.ui.options.choice,
             revision: None,
             followed: None,
             opened,

@@ -4,8 +4,6 @@
 mod figure;
 
 use crate::{
-    state::guide::reading::Reading,
-    text::Words,
     ui::prose::{escape, inline_code},
     views::player::markup,
 };
@@ -14,6 +12,7 @@ use engine::{
     sim::MomentId,
 };
 use figure::Figure;
+use model::{state::guide::reading::Reading, text::Words};
 
 pub struct Handout<'a> {
     pub words: Words,

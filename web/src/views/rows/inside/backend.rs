@@ -1,19 +1,19 @@
 //! The batch and the database of an opened row. A revision's row waits in the batch, and sinks into the file in its own column.
 
 use super::{Map, hue};
-use crate::{
+use crate::views::rows::{
+    log::{fitted, lines},
+    store::origin,
+};
+use engine::lab::insight::story::Kind;
+use model::{
     present::{
         member::{Label, staging::Zone},
         rows::inside::backend::{Backend, Tile},
     },
     scene::{Beat, Font, Gauge, Hue, Inner, Origin, Rect, Scene, Shape, Style, Thing, Tone},
     text::measure::{count, head},
-    views::rows::{
-        log::{fitted, lines},
-        store::origin,
-    },
 };
-use engine::lab::insight::story::Kind;
 
 impl Map<'_> {
     pub(super) fn backend(&self, scene: &mut Scene) -> Option<()> {

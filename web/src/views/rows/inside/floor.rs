@@ -1,19 +1,19 @@
 //! Shares an opened row's room among its parts. The subject of a step grows, and a part without room keeps its name and its summary.
 //! Order and side never change.
 
-use crate::{
+use crate::views::rows::{
+    geometry::{Geometry, Wish},
+    stack::{Band, Stack},
+};
+use engine::{lab::insight::story::Kind, sim::World};
+use model::{
     present::{
         member::staging::{Zone, staging},
         rows::{Opened, Rows, inside::Inside, store::KEYS},
     },
     scene::Rect,
-    state::look::options::Half,
-    views::rows::{
-        geometry::{Geometry, Wish},
-        stack::{Band, Stack},
-    },
+    state::ui::options::Half,
 };
-use engine::{lab::insight::story::Kind, sim::World};
 use std::collections::BTreeMap;
 
 /// The places in an opened row.

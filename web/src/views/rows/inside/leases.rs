@@ -1,7 +1,7 @@
 //! The leases of an opened row, each tied to its keys. Only the leader's run down.
 
 use super::{Map, hue};
-use crate::{
+use model::{
     present::{
         member::{label, staging::Zone},
         rows::inside::leases::Lease,

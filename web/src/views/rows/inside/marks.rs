@@ -2,7 +2,8 @@
 //! read. Each takes a free place in its part, and is left out if there is none.
 
 use super::Map;
-use crate::{
+use engine::lab::insight::story::Kind;
+use model::{
     present::{member::staging::Zone, rows::script::Script},
     scene::{
         Beat, Font, Hue, Inner, Layer, Mark, Origin, Point, Rect, Route, Scene, Shape, Style,
@@ -10,7 +11,6 @@ use crate::{
     },
     text::size,
 };
-use engine::lab::insight::story::Kind;
 
 impl Map<'_> {
     pub(super) fn marks(&self, scene: &mut Scene) {

@@ -12,7 +12,10 @@ mod wal;
 mod watchers;
 
 use super::Drawing;
-use crate::{
+use engine::lab::insight::story::Kind;
+pub(super) use floor::Floor;
+pub use floor::wish;
+use model::{
     present::rows::{Row, inside::Inside, script::Script},
     scene::{
         Anchor, Beat, Font, Gauge, Hue, Inner, Origin, Point, Rect, Scene, Shape, Style, Thing,
@@ -20,9 +23,6 @@ use crate::{
     },
     text::Words,
 };
-use engine::lab::insight::story::Kind;
-pub(super) use floor::Floor;
-pub use floor::wish;
 
 /// What the opened row is laid out from.
 struct Map<'a> {

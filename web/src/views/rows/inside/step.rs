@@ -1,7 +1,8 @@
 //! What a step adds to an opened row: the revision that it makes or looks for, the sources of its copies, and its arrows.
 
 use super::Map;
-use crate::{
+use engine::lab::insight::story::Kind;
+use model::{
     present::{
         member::staging::{Stop, Zone, staging},
         rows::{
@@ -15,7 +16,6 @@ use crate::{
     },
     text::measure::tail,
 };
-use engine::lab::insight::story::Kind;
 
 impl Map<'_> {
     pub(super) fn step(&self, scene: &mut Scene) -> Option<()> {

@@ -2,7 +2,8 @@
 //! A part that has no room for more still has this line, so hidden never looks like empty.
 
 use super::{Map, floor::TITLE};
-use crate::{
+use engine::{etcd::mvcc::watcher::QUEUE_MAX, lab::insight::story::Kind};
+use model::{
     present::{
         member::staging::{Module, Zone, staging},
         rows::{Blank, request::Progress},
@@ -11,9 +12,8 @@ use crate::{
         Anchor, Beat, Control, Font, Hue, Inner, Mark, Point, Rect, Scene, Shape, Style, Thing,
         Tone, What,
     },
-    state::look::level::Level,
+    state::ui::level::Level,
 };
-use engine::{etcd::mvcc::watcher::QUEUE_MAX, lab::insight::story::Kind};
 
 impl Map<'_> {
     pub(super) fn titles(&self, scene: &mut Scene) {

@@ -1,7 +1,12 @@
 //! The WAL of an opened row: files around their records, and the snapshot below them.
 
 use super::{Map, floor::shows_files, hue};
-use crate::{
+use crate::views::rows::{
+    geometry::Ruler,
+    log::{fitted, lines},
+};
+use engine::{base::Index, lab::insight::story::Kind};
+use model::{
     present::{
         member::{
             axis::{Column, columns},
@@ -14,12 +19,7 @@ use crate::{
     },
     scene::{Beat, Font, Gauge, Hue, Inner, Origin, Rect, Scene, Shape, Style, Thing, Tone, What},
     text::measure::span,
-    views::rows::{
-        geometry::Ruler,
-        log::{fitted, lines},
-    },
 };
-use engine::{base::Index, lab::insight::story::Kind};
 
 impl Map<'_> {
     pub(super) fn wal(&self, scene: &mut Scene) -> Option<()> {

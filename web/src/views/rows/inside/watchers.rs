@@ -1,7 +1,9 @@
 //! The watchers of an opened row. Each is a cursor on the revisions, in the lane of its group, and its events rise above it.
 
 use super::{Map, floor::lanes, hue};
-use crate::{
+use crate::views::rows::geometry::Ruler;
+use engine::{etcd::mvcc::watcher::QUEUE_MAX, lab::insight::story::Kind};
+use model::{
     present::{
         member::staging::Zone,
         rows::inside::watchers::{Cursor, Stream},
@@ -11,9 +13,7 @@ use crate::{
         What,
     },
     text::measure::{head, tail},
-    views::rows::geometry::Ruler,
 };
-use engine::{etcd::mvcc::watcher::QUEUE_MAX, lab::insight::story::Kind};
 
 impl Map<'_> {
     pub(super) fn watchers(&self, scene: &mut Scene) -> Option<()> {

@@ -1,0 +1,12 @@
+//! The page without a browser: its state, its words, and the values that its views draw.
+//!
+//! The crate `web` has the views, and lists the rules that hold for both crates.
+
+// a new variant must make the compiler ask what it means
+#![cfg_attr(not(test), warn(clippy::wildcard_enum_match_arm))]
+
+pub mod explain;
+pub mod present;
+pub mod scene;
+pub mod state;
+pub mod text;

@@ -1,0 +1,247 @@
+//! The members' logs: which entries get a column, what each member has there, and where the logs disagree.
+
+use super::{Blank, Contents, Piece, columns_after, pieces};
+use crate::{
+    present::{
+        entry::EntryContent,
+        member::{Label, axis::Column, label::Purpose, staging::Facet},
+    },
+    state::ui::options::Choice,
+};
+use engine::{
+    base::{Index, MachineId, Names, Term},
+    etcd::raft,
+    lab::insight::{member_log::MemberLog, story::Focus},
+    sim::{Machine, timeline::Timeline},
+};
+
+/// One member's log.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Log {
+    pub cells: Vec<Cell>,
+    pub last: Index,
+    pub committed: Index,
+    /// `None` while the member is down.
+    pub applied: Option<Index>,
+}
+
+/// An entry, or folded entries that are all equally safe.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Cell {
+    pub piece: Piece,
+    pub safety: Safety,
+    /// That of its last entry.
+    pub term: Term,
+    /// `None` in a fold, and if the log is cut here.
+    pub entry: Option<Entry>,
+}
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Entry {
+    pub index: Index,
+    pub term: Term,
+    pub label: Label,
+    pub is_followed: bool,
+}
+
+impl Entry {
+    pub(super) fn new(entry: &raft::Entry, names: &Names, is_followed: bool) -> Entry {
+        Entry {
+            index: entry.index,
+            term: entry.term,
+            label: Label::of_entry(names, entry),
+            is_followed,
+        }
+    }
+}
+
+/// How safe an entry is at one member.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Safety {
+    Committed,
+    /// It's on disk, but the member doesn't know it to be committed.
+    Stored,
+    NotOnDisk,
+    /// A snapshot has taken its place.
+    Cut,
+}
+
+impl Safety {
+    pub fn of(log: &MemberLog, index: Index) -> Safety {
+        Safety::within(log, log.committed(), index)
+    }
+
+    fn within(log: &MemberLog, committed: Index, index: Index) -> Safety {
+        if index < log.first() {
+            Safety::Cut
+        } else if index > on_disk(log) {
+            Safety::NotOnDisk
+        } else if index <= committed {
+            Safety::Committed
+        } else {
+            Safety::Stored
+        }
+    }
+}
+
+/// Returns an entry, unless a snapshot has taken its place. Raft's storage keeps those until the snapshot is on disk.
+pub(super) fn entry<'a>(log: &'a MemberLog, index: Index) -> Option<&'a raft::Entry> {
+    log.entry(index).filter(|_| index >= log.first())
+}
+
+pub(super) fn on_disk(log: &MemberLog) -> Index {
+    if let MemberLog::Live(server) = log { server.stable_index() } else { log.last() }
+}
+
+impl Log {
+    pub(super) fn read(
+        member: &Contents,
+        columns: &[Column],
+        describe: &dyn Fn(&raft::Entry) -> Entry,
+    ) -> Result<Log, Blank> {
+        let log = member.log();
+        if member.server().is_none() && !member.machine.is_some_and(Machine::has_log) {
+            return Err(Blank::NoFile);
+        }
+        if let MemberLog::Unread = log {
+            return Err(Blank::Unread);
+        }
+        let applied = member.at(Facet::Applied).server().map(|server| server.applied());
+        let committed = member.committed();
+        let ends = [log.first() - 1, applied.unwrap_or(0), committed, on_disk(log)];
+        let cells = pieces(columns, &ends.map(|end| end as i64), log.last() as i64);
+        let cells = cells.into_iter().map(|piece| {
+            let entry = entry(log, piece.to as Index);
+            Cell {
+                piece,
+                safety: Safety::within(log, committed, piece.to as Index),
+                term: entry.map_or(0, |entry| entry.term),
+                entry: entry.filter(|_| !piece.is_folded).map(describe),
+            }
+        });
+        Ok(Log { cells: cells.collect(), last: log.last(), committed, applied })
+    }
+}
+
+/// How far the logs agree.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Agreement {
+    /// Two logs have different entries, from this index on.
+    Differ(Index),
+    /// This member's log is the shortest.
+    Shorter {
+        member: MachineId,
+        entries: u64,
+    },
+    /// All logs are the same, but end with this many entries that no member knows to be committed.
+    Uncommitted(u64),
+    Equal,
+    /// Those that can be read are the same.
+    KnownEqual,
+}
+
+impl Agreement {
+    pub fn conflict(self) -> Option<Index> {
+        if let Agreement::Differ(index) = self { Some(index) } else { None }
+    }
+}
+
+pub(super) fn agreement(members: &[Contents]) -> Agreement {
+    let started = || members.iter().filter(|member| member.machine.is_some());
+    let known: Vec<_> = started().filter(|it| !matches!(it.log(), MemberLog::Unread)).collect();
+    let differences = known.iter().enumerate().flat_map(|(at, one)| {
+        known[..at].iter().filter_map(|other| first_difference(one.log(), other.log()))
+    });
+    if let Some(index) = differences.min() {
+        return Agreement::Differ(index);
+    }
+    let last = known.iter().map(|member| member.log().last()).max().unwrap_or(0);
+    let committed = known.iter().map(|member| member.committed()).max().unwrap_or(0);
+    let shortest = known.iter().map(|member| (last - member.log().last(), member.view.id)).max();
+    match shortest {
+        Some((entries @ 1.., member)) => Agreement::Shorter { member, entries },
+        _ if committed < last => Agreement::Uncommitted(last - committed),
+        _ if known.len() < started().count() => Agreement::KnownEqual,
+        _ => Agreement::Equal,
+    }
+}
+
+/// Returns the first index at which two logs have different entries, among the last `COMPARED` that both have.
+pub(super) fn first_difference(one: &MemberLog, other: &MemberLog) -> Option<Index> {
+    let last = one.last().min(other.last());
+    let differs =
+        |index: &Index| one.entry(*index).zip(other.entry(*index)).is_some_and(|(a, b)| a != b);
+    // if two logs have the same entry, all entries before it are the same too
+    (last.saturating_sub(COMPARED)..=last).rev().take_while(differs).last()
+}
+
+/// Returns the columns: the chosen entry, the followed one and the first disagreement, and then the newest.
+pub(super) fn axis(
+    members: &[Contents],
+    choice: &Choice,
+    focus: &Focus,
+    agreement: Agreement,
+    room: usize,
+) -> Vec<Column> {
+    let Some(longest) = members.iter().map(Contents::log).max_by_key(|log| log.last()) else {
+        return Vec::new();
+    };
+    let others = [focus.index, agreement.conflict()].map(|index| index.map(|index| index as i64));
+    let wanted: Vec<i64> = [choice.at].into_iter().chain(others).flatten().collect();
+    // a visitor who looks into the setup gets the entries around theirs
+    let setup = setup_end(longest) as i64;
+    let folded = if choice.at.is_some_and(|at| at <= setup) { 0 } else { setup };
+    columns_after(1, folded, longest.last() as i64, &wanted, room)
+}
+
+/// Returns the last of the entries with which a new cluster sets itself up. No client has asked for those.
+fn setup_end(log: &MemberLog) -> Index {
+    let names = Names::default();
+    let first = (1..=SETUP_MAX).map_while(|index| log.entry(index));
+    let purposes = first.map(|entry| (entry.index, Label::of_entry(&names, entry).purpose));
+    let own = purposes.take_while(|(_, it)| matches!(it, Purpose::Setup | Purpose::NewLeader));
+    own.filter(|(_, purpose)| *purpose == Purpose::Setup).last().map_or(0, |(index, _)| index)
+}
+
+/// An entry at the chosen index.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Chosen {
+    pub index: Index,
+    pub term: Term,
+    pub members: Vec<MachineId>,
+    pub content: EntryContent,
+    /// The revision that it made.
+    pub revision: Option<i64>,
+}
+
+pub(super) fn chosen(
+    members: &[Contents],
+    choice: &Choice,
+    timeline: &Timeline,
+    agreement: Agreement,
+) -> Vec<Chosen> {
+    let Some(index) = choice.at.map(|at| at as Index) else { return Vec::new() };
+    // where logs differ, the index alone doesn't say which entry made a revision
+    let is_agreed = agreement.conflict().is_none_or(|conflict| index < conflict);
+    let mut all: Vec<(&raft::Entry, Vec<MachineId>)> = Vec::new();
+    for member in members {
+        let Some(entry) = member.log().entry(index) else { continue };
+        match all.iter_mut().find(|(known, _)| *known == entry) {
+            Some((_, holders)) => holders.push(member.view.id),
+            None => all.push((entry, vec![member.view.id])),
+        }
+    }
+    let all = all.into_iter().map(|(entry, members)| Chosen {
+        index,
+        term: entry.term,
+        members,
+        content: EntryContent::new(&timeline.world().names(), entry),
+        revision: timeline.revision_of(index).filter(|_| is_agreed),
+    });
+    all.collect()
+}
+
+/// The most entries of two logs that are compared.
+const COMPARED: Index = 100_000;
+/// Nine members set themselves up with about twenty entries.
+const SETUP_MAX: Index = 40;

@@ -1,0 +1,286 @@
+//! All members side by side, as values: their logs on one axis of indexes, and their keys on one axis of revisions.
+//!
+//! Each row has that member's own state. A member that is down shows its disk. However large a store is, only a bounded part of it
+//! is looked at.
+
+mod contents;
+pub mod inside;
+pub mod log;
+pub mod network;
+pub mod request;
+pub mod script;
+pub mod store;
+
+use crate::{
+    present::{
+        cluster::{
+            frame::{Frame, MemberView},
+            tally::{self, Tally, Topic},
+        },
+        member::{
+            Disks,
+            axis::{Column, columns},
+        },
+    },
+    state::ui::options::Choice,
+};
+use contents::Contents;
+use engine::{
+    base::{Bytes, Index, MachineId, Time},
+    etcd::raft,
+    lab::insight::story::{Focus, Story},
+    sim::{ClientId, MomentId, Peer, timeline::Timeline},
+};
+use inside::{Inside, Reader};
+use log::{Agreement, Chosen, Entry, Log};
+use network::Network;
+use request::Request;
+use script::Script;
+use store::Keys;
+
+/// The cluster at the playhead.
+#[derive(Clone, PartialEq, Debug)]
+pub struct Rows {
+    pub now: Time,
+    pub indexes: Vec<Column>,
+    pub revisions: Vec<Column>,
+    /// The keys that may be shown, the most wanted first.
+    pub keys: Vec<Bytes>,
+    /// Sorted by name.
+    pub rows: Vec<Row>,
+    pub network: Network,
+    /// The request that is followed.
+    pub request: Option<Request>,
+    /// The entry, the revision and the keys that are followed.
+    pub focus: Focus,
+    /// What else the opened member has, and the story that plays there.
+    pub inside: Option<Inside>,
+    pub script: Option<Script>,
+    pub agreement: Agreement,
+    /// The highest index that any member knows to be committed.
+    pub committed: Index,
+    /// The different entries at the index that the visitor has chosen.
+    pub chosen: Vec<Chosen>,
+}
+
+/// One member.
+#[derive(Clone, PartialEq, Debug)]
+pub struct Row {
+    pub member: MemberView,
+    pub log: Result<Log, Blank>,
+    pub store: Result<Keys, Blank>,
+    pub tally: Option<Tally>,
+    pub has_slow_disk: bool,
+    pub has_wrong_clock: bool,
+    /// The clients of other requests that wait here.
+    pub waiting: Vec<ClientId>,
+}
+
+/// Why a log or a store can't be shown.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Blank {
+    NoFile,
+    /// The file is damaged, or too large to be read for a picture.
+    Unread,
+}
+
+/// How many columns each axis has room for.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Capacity {
+    pub indexes: usize,
+    pub revisions: usize,
+}
+
+/// What the rows are read from.
+pub struct Source<'a> {
+    pub timeline: &'a Timeline,
+    pub frame: &'a Frame,
+    pub choice: &'a Choice,
+    /// The revision that has a handle.
+    pub revision: Option<i64>,
+    /// The moment at which the request of an open story began.
+    pub followed: Option<MomentId>,
+    pub opened: Option<Opened<'a>>,
+    pub capacity: Capacity,
+}
+
+/// The member whose row is open.
+#[derive(Clone, Copy)]
+pub struct Opened<'a> {
+    pub member: MachineId,
+    /// The story that plays there, and the number of its steps that have happened.
+    pub story: Option<(&'a Story, usize)>,
+}
+
+impl Rows {
+    pub fn read(source: &Source, disks: &mut Disks) -> Rows {
+        let Source { timeline, frame, choice, capacity, opened, .. } = *source;
+        let script = opened.and_then(|opened| Script::new(opened, timeline.cursor()));
+        let pending = script.as_ref().map_or(&[][..], |script| &script.pending);
+        let before = (!pending.is_empty()).then(|| timeline.world_at(timeline.cursor() - 1));
+        let members = Contents::all(source, script.as_ref(), before.as_ref(), disks);
+        let request = match &script {
+            Some(script) => Request::of_story(timeline, script),
+            None => Request::followed(timeline, source.followed),
+        };
+        let focus = focus(script.as_ref(), request.as_ref());
+        let agreement = log::agreement(&members);
+        let indexes = log::axis(&members, choice, &focus, agreement, capacity.indexes);
+        let revisions = store::axis(&members, source.revision, &focus, capacity.revisions);
+        let keys = store::keys(&members, choice, &focus);
+        let names = timeline.world().names();
+        let is_followed = |entry: &raft::Entry| match (&request, &script) {
+            (Some(request), _) => request.is_in(entry),
+            (None, Some(script)) => script.follows_entry() && focus.index == Some(entry.index),
+            (None, None) => false,
+        };
+        let describe = |entry: &raft::Entry| Entry::new(entry, &names, is_followed(entry));
+        let row = |member: &Contents| Row {
+            member: member.view.clone(),
+            log: Log::read(member, &indexes, &describe),
+            store: Keys::read(member, &members, &keys, &revisions),
+            tally: tally_at(timeline, member.view.id, request.as_ref())
+                .or_else(|| member.script?.tally(member.world)),
+            has_slow_disk: member
+                .machine
+                .and_then(|it| it.fsync)
+                .is_some_and(|(least, _)| least >= SLOW_FSYNC),
+            has_wrong_clock: member.machine.is_some_and(|it| !it.keeps_time() && !it.is_paused()),
+            waiting: waiting(member, request.as_ref()),
+        };
+        let rows: Vec<Row> = members.iter().map(row).collect();
+        let is_flood = is_flood(timeline);
+        let mut network = Network::read(timeline.world(), frame, &rows, request.as_ref(), is_flood);
+        if let Some(script) = &script {
+            network.keep_to(script, timeline.now());
+        }
+        let open = members.iter().find(|it| Some(it.view.id) == opened.map(|it| it.member));
+        let inside = open.map(|member| {
+            let reader = Reader {
+                member,
+                now: timeline.now(),
+                focus: &focus,
+                indexes: &indexes,
+                revisions: &revisions,
+                describe: &describe,
+            };
+            reader.inside()
+        });
+        Rows {
+            now: timeline.now(),
+            committed: members.iter().map(Contents::committed).max().unwrap_or(0),
+            chosen: log::chosen(&members, choice, timeline, agreement),
+            network,
+            indexes,
+            revisions,
+            keys,
+            rows,
+            request,
+            focus,
+            inside,
+            script,
+            agreement,
+        }
+    }
+
+    pub fn row(&self, member: MachineId) -> Option<&Row> {
+        self.rows.iter().find(|row| row.member.id == member)
+    }
+}
+
+/// Returns what must not be folded: what the story is about, or else the followed request.
+fn focus(script: Option<&Script>, request: Option<&Request>) -> Focus {
+    let mut focus = script.map(|script| script.focus.clone()).unwrap_or_default();
+    if let Some(request) = request {
+        focus.index = focus.index.or(request.index).or(request.flag.map(|flag| flag.index));
+        focus.revision = focus.revision.or(request.written).or(request.read);
+        focus.keys.extend(request.key.clone());
+    }
+    focus
+}
+
+/// Returns what a member is counting. The tally of a request that got no majority says more than a pre-vote that is tried again
+/// and again.
+pub fn tally_at(
+    timeline: &Timeline,
+    member: MachineId,
+    request: Option<&Request>,
+) -> Option<Tally> {
+    let own = request.and_then(|request| request.tally.clone()).filter(|it| it.member == member);
+    match (tally::of_election(timeline, member), own) {
+        (Some(votes), Some(own)) if votes.topic == Topic::PreVotes && !own.is_full() => Some(own),
+        (votes, own) => votes.or(own),
+    }
+}
+
+/// Returns the clients whose writes and reads wait at a member.
+fn waiting(member: &Contents, followed: Option<&Request>) -> Vec<ClientId> {
+    let Some(server) = member.server() else { return Vec::new() };
+    let reads = server.reads();
+    let asking = reads.round().into_iter().flat_map(|round| &round.reads);
+    let reads = reads.queued().iter().chain(asking).chain(reads.confirmed().iter().map(|it| &it.1));
+    let writes = server.proposals().values().map(|write| write.waiter.reply_to);
+    let callers = writes.chain(reads.map(|read| read.waiter.reply_to)).filter_map(|to| {
+        let Peer::Client(client) = to.caller else { return None };
+        let is_followed = followed.is_some_and(|it| it.client == client && it.number == to.request);
+        (!is_followed).then_some(client)
+    });
+    callers.collect()
+}
+
+/// Returns true if so much is happening that no one could follow it.
+pub fn is_flood(timeline: &Timeline) -> bool {
+    let earlier = timeline.cursor().checked_sub(FLOOD_MOMENTS).and_then(|id| timeline.moment(id));
+    earlier.is_some_and(|moment| timeline.now().since(moment.at) < FLOOD_SPAN)
+}
+
+/// A column of an axis in one row, or a part of a fold. A fold is split wherever that member's state changes.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Piece {
+    pub column: usize,
+    pub from: i64,
+    /// Included.
+    pub to: i64,
+    pub is_folded: bool,
+    /// Which part of its column it is, counted from 0, and how many there are.
+    pub part: usize,
+    pub parts: usize,
+}
+
+/// Returns the pieces up to the number `last`. One ends at each of `ends`.
+fn pieces(columns: &[Column], ends: &[i64], last: i64) -> Vec<Piece> {
+    let mut pieces = Vec::new();
+    for (at, column) in columns.iter().enumerate() {
+        let within = ends.iter().chain([&last]).filter(|end| column.has(**end) && **end <= last);
+        let mut ends: Vec<i64> = within.copied().chain([column.to]).collect();
+        ends.sort_unstable();
+        ends.dedup();
+        let mut from = column.from;
+        for (part, to) in ends.iter().copied().enumerate().filter(|(_, to)| *to <= last) {
+            let is_folded = column.is_fold();
+            pieces.push(Piece { column: at, from, to, is_folded, part, parts: ends.len() });
+            from = to + 1;
+        }
+    }
+    pieces
+}
+
+/// Returns the columns from `first` to `last`, with everything up to `folded` in one fold unless it's wanted.
+fn columns_after(first: i64, folded: i64, last: i64, wanted: &[i64], room: usize) -> Vec<Column> {
+    let is_spare =
+        |column: &Column| column.to <= folded && !wanted.iter().any(|it| column.is(Some(*it)));
+    let mut merged: Vec<Column> = Vec::new();
+    for column in columns(first, last, wanted, room) {
+        match merged.last_mut() {
+            Some(fold) if is_spare(fold) && is_spare(&column) => fold.to = column.to,
+            _ => merged.push(column),
+        }
+    }
+    merged
+}
+
+/// This many moments within this time are a flood. At the usual pace, that's about five writes in a real second.
+const FLOOD_MOMENTS: MomentId = 300;
+const FLOOD_SPAN: Time = Time::from_ms(100);
+/// An fsync of a whole heartbeat interval.
+const SLOW_FSYNC: Time = Time::from_ms(100);

@@ -1,0 +1,201 @@
+//! The members' stores: which revisions and keys are shown, and each key's generations at each member.
+
+use super::{Blank, Contents, Piece, pieces};
+use crate::{
+    present::member::{
+        Label,
+        axis::{Column, columns},
+        staging::Facet,
+    },
+    state::ui::options::Choice,
+};
+use engine::{
+    base::{Bytes, Index},
+    etcd::{
+        mvcc::{KeyIndex, Revision, Store},
+        snap,
+    },
+    lab::insight::story::Focus,
+};
+
+/// One member's store.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Keys {
+    pub revision: i64,
+    pub compacted: i64,
+    /// The number of keys in its key index, deleted ones too.
+    pub count: usize,
+    pub pieces: Vec<Piece>,
+    /// One for each key of the rows.
+    pub histories: Vec<History>,
+    /// The entry that made the newest revision.
+    pub newest_index: Option<Index>,
+}
+
+/// What a member knows of one key.
+#[derive(Clone, Default, PartialEq, Eq, Debug)]
+pub struct History {
+    pub changes: Vec<(Piece, Change)>,
+    pub generations: Vec<Generation>,
+    /// `None` if the key doesn't exist there.
+    pub value: Option<String>,
+    /// Another member has applied a later change of the key.
+    pub is_old: bool,
+}
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Change {
+    /// With its value.
+    Put(String),
+    Tombstone,
+    /// This many changes in a fold.
+    Folded(usize),
+}
+
+/// A key's life from its first put to its delete, as far as it reaches a column of its own.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Generation {
+    pub created: i64,
+    pub start: Piece,
+    pub end: Piece,
+    /// Its first put is folded or compacted.
+    pub is_clipped: bool,
+    pub is_live: bool,
+}
+
+impl Keys {
+    pub(super) fn read(
+        member: &Contents,
+        members: &[Contents],
+        keys: &[Bytes],
+        columns: &[Column],
+    ) -> Result<Keys, Blank> {
+        let has_file = member.machine.is_some_and(|machine| machine.disk.exists(snap::DB));
+        let store = member.at(Facet::Keys).store();
+        let store = store.ok_or(if has_file { Blank::Unread } else { Blank::NoFile })?;
+        let indexed = member.revision(Facet::Keys);
+        let compacted = member.compacted();
+        let pieces = pieces(columns, &[compacted - 1], indexed);
+        let newest = foremost(members).unwrap_or(store);
+        Ok(Keys {
+            revision: member.revision(Facet::Revision),
+            compacted,
+            count: store.tree().len(),
+            histories: keys.iter().map(|key| History::read(store, newest, key, &pieces)).collect(),
+            pieces,
+            newest_index: member.server().and_then(|server| server.index_of_revision(indexed)),
+        })
+    }
+}
+
+impl History {
+    fn read(store: &Store, newest: &Store, key: &Bytes, pieces: &[Piece]) -> History {
+        let is_old = last_put(store, key) != last_put(newest, key);
+        let Some(index) = store.key_index(key) else {
+            return History { is_old, ..History::default() };
+        };
+        let value_at = |revision| Label::of_row(&store.row(index.get(revision)?.modified)?).bottom;
+        let changes = pieces.iter().filter_map(|piece| {
+            let change = match count_changes(index, *piece) {
+                0 => return None,
+                changes if piece.is_folded => Change::Folded(changes),
+                _ if index.get(piece.to).is_some() => {
+                    Change::Put(value_at(piece.to).unwrap_or_default())
+                }
+                _ => Change::Tombstone,
+            };
+            Some((*piece, change))
+        });
+        History {
+            changes: changes.collect(),
+            generations: generations(index, pieces),
+            value: value_at(store.revision()),
+            is_old,
+        }
+    }
+}
+
+/// Counts a key's puts and tombstones in a piece, up to `COUNTED`.
+fn count_changes(index: &KeyIndex, Piece { from, to, .. }: Piece) -> usize {
+    let changes = index.generations_within(from, to).flat_map(|generation| {
+        let puts = generation.versions_up_to(to).rev().map(|(revision, _)| revision);
+        let all = generation.tombstone.into_iter().chain(puts).filter(|it| it.main <= to);
+        0..all.take_while(|it| it.main >= from).take(COUNTED).count()
+    });
+    changes.take(COUNTED).count()
+}
+
+/// Returns the revision of a key's value, if it has one.
+pub(super) fn last_put(store: &Store, key: &[u8]) -> Option<Revision> {
+    store.key_index(key).filter(|index| index.is_live()).map(KeyIndex::modified)
+}
+
+fn generations(index: &KeyIndex, pieces: &[Piece]) -> Vec<Generation> {
+    let Some(last) = pieces.last() else { return Vec::new() };
+    let piece_of = |revision: i64| *pieces.iter().find(|it| revision <= it.to).unwrap_or(last);
+    let own = pieces.iter().filter(|piece| !piece.is_folded);
+    let shown = own.flat_map(|piece| index.generations_within(piece.from, piece.to));
+    let live = index.generations().next_back().filter(|_| index.is_live());
+    let all = shown.chain(live).filter_map(|generation| {
+        let oldest = generation.versions().next().map(|(revision, _)| revision);
+        let start = piece_of(oldest.or(generation.tombstone).filter(|it| it.main <= last.to)?.main);
+        let tombstone = generation.tombstone.filter(|it| it.main <= last.to);
+        Some(Generation {
+            created: generation.created().main,
+            start,
+            end: tombstone.map_or(*last, |tombstone| piece_of(tombstone.main)),
+            is_clipped: start.is_folded || oldest != Some(generation.created()),
+            is_live: tombstone.is_none(),
+        })
+    });
+    let mut all: Vec<Generation> = all.collect();
+    all.dedup();
+    all
+}
+
+/// Returns the store that has come farthest. Those of former members belong to another history.
+fn foremost<'a>(members: &'a [Contents]) -> Option<&'a Store> {
+    let present = members.iter().filter(|member| !member.is_former());
+    present.filter_map(|member| member.at(Facet::Keys).store()).max_by_key(|store| store.revision())
+}
+
+/// Returns the columns: the chosen and the followed revision, the newest, the compacted one, and then more new ones.
+pub(super) fn axis(
+    members: &[Contents],
+    chosen: Option<i64>,
+    focus: &Focus,
+    room: usize,
+) -> Vec<Column> {
+    let newest = members.iter().map(|member| member.revision(Facet::Revision)).max().unwrap_or(0);
+    let compacted = foremost(members).map(Store::compact_revision);
+    let wanted: Vec<i64> =
+        [chosen, focus.revision, Some(newest), compacted].into_iter().flatten().collect();
+    columns(FIRST_CHANGE, newest, &wanted, room)
+}
+
+/// Returns the chosen key, the followed ones, those that changed last, and then the first of all.
+pub(super) fn keys(members: &[Contents], choice: &Choice, focus: &Focus) -> Vec<Bytes> {
+    let Some(store) = foremost(members) else { return Vec::new() };
+    let revisions = (FIRST_CHANGE..=store.revision()).rev().take(RECENT);
+    let recent = revisions.flat_map(|main| {
+        (0..KEYS as i64).map_while(move |sub| Some(store.row(Revision { main, sub })?.kv.key))
+    });
+    let first = store.key_indices().take(KEYS).map(|(key, _)| key.clone());
+    let wanted = choice.key.clone().into_iter().chain(focus.keys.iter().cloned());
+    let mut keys = Vec::new();
+    for key in wanted.chain(recent).chain(first) {
+        if keys.len() < KEYS && !keys.contains(&key) {
+            keys.push(key);
+        }
+    }
+    keys
+}
+
+/// An empty store is at revision 1.
+const FIRST_CHANGE: i64 = 2;
+/// The most keys that a row shows.
+pub const KEYS: usize = 4;
+/// Changes and rows in one fold are counted up to this number.
+pub const COUNTED: usize = 999;
+/// How many of the last revisions are searched for keys.
+const RECENT: usize = 12;

@@ -1,0 +1,155 @@
+//! The visitor's commands, and the run that each one goes to. Except on a detour, a story's copy only answers
+//! questions.
+
+use super::{
+    State,
+    guide::{Guide, following::has_story},
+    lab::{
+        self, Lab,
+        scrollback::{FIRST, TerminalId},
+    },
+    ui::{
+        Sight,
+        level::{Level, Tool},
+        panes::Pane,
+    },
+};
+use engine::{
+    lab::script::{self, Command, run::Output},
+    sim::Action,
+};
+
+impl State {
+    /// Runs a command that was clicked.
+    pub(super) fn run(&mut self, command: Command) {
+        self.prepare_for_command();
+        let cuts = command.actions().iter().any(|it| {
+            matches!(it, Action::Partition { .. } | Action::Isolate { .. } | Action::Cut { .. })
+        });
+        self.act_and_show(|lab| lab.run(command));
+        // that leaves time to write at the old leader
+        self.lab.playback.is_slowed |= cuts && !self.lab.is_live() && self.guide.tour().is_none();
+    }
+
+    /// Runs what was typed.
+    pub(super) fn type_line(&mut self, terminal: TerminalId, line: &str) {
+        if lab::is_help(line) {
+            self.ui.panes.show(Pane::Terminal); // the list is too long for the room below the prompt
+        }
+        if self.lab.is_question(line) || self.only_looks(terminal, line) {
+            self.hold().type_line(terminal, line);
+        } else {
+            self.prepare_for_command();
+            let directed = self.to_endpoint(terminal, line);
+            self.compose_next(line);
+            self.act_and_show(|lab| lab.type_line(terminal, directed.as_deref().unwrap_or(line)));
+            // the tour and a lesson's text stop the clock, which mustn't keep an answer from you
+            if self.guide.tour().is_some()
+                || self.guide.reading().is_some_and(|it| !it.needs_prompt())
+            {
+                self.lab.pass_to_answers();
+            }
+        }
+        self.ui.has_typed = true;
+    }
+
+    /// Runs the commands of a script, and lets virtual time pass until their answers are there.
+    pub fn run_script(&mut self, text: &str) -> Output {
+        if self.only_looks(FIRST, text) {
+            return self.hold().run_to_end(text);
+        }
+        self.act(|lab| lab.run_to_end(text))
+    }
+
+    pub(super) fn new_cluster(&mut self, members: u64) {
+        self.close_story();
+        if let Guide::Rehearsal { .. } = self.guide {
+            self.go_home();
+        }
+        self.ui.choose(Sight::default());
+        self.ui.why = None;
+        // short enough to read aloud
+        let seed = u64::from(self.device.random() % 99_999) + 1;
+        self.act(|lab| lab.run(Command::Cluster(lab::newest(members, seed))));
+    }
+
+    /// Does something that the visitor has asked for, and notes that the run has their work in it.
+    pub(super) fn act<T>(&mut self, action: impl FnOnce(&mut Lab) -> T) -> T {
+        let had_twin = self.without_story().session.twin.is_some();
+        if let Guide::Lesson { reading, .. } = &mut self.guide {
+            reading.answers.has_acted = true;
+            reading.is_changed = true;
+        } else {
+            self.lab.keeping.is_wanted = true;
+        }
+        self.ui.leave_headline();
+        let result = action(&mut self.lab);
+        if !had_twin && self.lab.session.twin.is_some() {
+            self.show(Level::Cluster); // only this level has room for both runs
+        }
+        result
+    }
+
+    /// Acts, and opens the tool that shows a study if that has begun one.
+    fn act_and_show(&mut self, action: impl FnOnce(&mut Lab)) {
+        let studies = self.lab.studies;
+        self.act(action);
+        if self.lab.studies != studies {
+            self.show(Level::Tool(Tool::Odds));
+        }
+    }
+
+    fn prepare_for_command(&mut self) {
+        self.without_story().leave_replay();
+        let mut starts_clock = std::mem::take(&mut self.lab.playback.resumes);
+        if let Guide::Lesson { reading, .. } = &mut self.guide {
+            // the clock of an exercise starts with the reader's first action
+            starts_clock |= std::mem::take(&mut reading.answers.waits);
+            reading.begin_detour();
+        }
+        if starts_clock {
+            self.lab.play();
+        }
+    }
+
+    /// Returns true if a text changes nothing: it has only questions, moves of the playhead, and mistakes.
+    fn only_looks(&self, terminal: TerminalId, text: &str) -> bool {
+        let changes = |command: &Command| {
+            command.is_action()
+                || matches!(
+                    command,
+                    Command::Cluster(_)
+                        | Command::Run(_)
+                        | Command::RunUntil { .. }
+                        | Command::PauseWhen(_)
+                        | Command::WhatIf(_)
+                )
+        };
+        self.lab.commands_in(terminal, text).is_some_and(|commands| !commands.iter().any(changes))
+    }
+
+    /// Returns the line that sends a single request to the chosen member.
+    fn to_endpoint(&self, terminal: TerminalId, line: &str) -> Option<String> {
+        let member = self.endpoint()?;
+        let commands = self.lab.commands_in(terminal, line)?;
+        let [Command::Call { call, .. }] = &commands[..] else { return None };
+        let is_plain =
+            call.task.is_none() && call.how == Default::default() && call.endpoints.is_empty();
+        if !has_story(&call.request) || !is_plain || script::commands(line).len() > 1 {
+            return None;
+        }
+        // the flag goes to the end, or behind one of the first words if a comment, `--` or a here-document would swallow it there
+        let line = line.trim();
+        let places =
+            [line.len()].into_iter().chain(line.match_indices(' ').map(|(at, _)| at).take(3));
+        places.map(|at| format!("{} --endpoints={member}{}", &line[..at], &line[at..])).find(
+            |directed| {
+                let commands = self.lab.commands_in(terminal, directed);
+                let Some([Command::Call { call: sent, .. }]) = commands.as_deref() else {
+                    return false;
+                };
+                sent.endpoints == [member] && sent.request == call.request
+            },
+        )
+    }
+}

@@ -1,0 +1,118 @@
+//! An open story, and the step that it's at. Several steps can share a moment, so the playhead alone doesn't say that.
+
+use crate::state::{
+    lab::Lab,
+    ui::{Sight, level::Level},
+};
+use engine::{
+    etcd::server::Request,
+    lab::insight::{
+        path::{Begun, Followed, begun},
+        story::Story,
+    },
+    sim::{MomentId, timeline::Timeline},
+};
+
+/// An open story.
+#[derive(Clone, Debug)]
+pub struct Following {
+    pub story: Story,
+    /// Where it plays: on its member's map, or in the rows.
+    pub level: Level,
+    /// The number of steps that have happened.
+    pub done: usize,
+    /// The column shows the reason for the step.
+    pub shows_why: bool,
+    /// The recording and its last moment, when the story was worked out.
+    record_id: u32,
+    head: MomentId,
+}
+
+impl Following {
+    /// Opens a story, and leaves the playhead where it is.
+    pub fn new(story: Story, lab: &Lab) -> Following {
+        Following {
+            story,
+            level: Level::Member,
+            done: 0,
+            shows_why: false,
+            record_id: lab.record_id,
+            head: lab.timeline().head(),
+        }
+    }
+
+    /// Opens the story that began at a moment. `done` chooses among the steps at the playhead.
+    pub fn at(began: MomentId, done: usize, lab: &Lab) -> Option<Following> {
+        let mut following = Following::new(Story::at(lab.timeline(), began)?, lab);
+        following.done = done;
+        following.keep_up(lab);
+        Some(following)
+    }
+
+    pub fn sight(&self) -> Sight {
+        Sight { level: self.level, member: self.level.has_member().then_some(self.story.member) }
+    }
+
+    /// The story's first and last moment.
+    pub fn moments(&self) -> Option<(MomentId, MomentId)> {
+        Some((self.story.steps.first()?.moment, self.story.steps.last()?.moment))
+    }
+
+    /// Returns true if a later step is already recorded.
+    pub fn has_more(&self) -> bool {
+        self.done < self.story.steps.len()
+    }
+
+    /// Goes to a step, counted from 0. If it hasn't happened yet, time runs until it does.
+    pub fn go(&mut self, step: usize, lab: &mut Lab) {
+        if step >= self.story.steps.len() && !self.story.over {
+            let here = lab.timeline().cursor();
+            if let Some(story) = lab.run_story(self.story.id) {
+                self.story = story;
+            }
+            self.head = lab.timeline().head();
+            lab.seek(here);
+        }
+        if let Some(next) = self.story.steps.get(step) {
+            lab.seek(next.moment);
+            self.done = step + 1;
+        }
+    }
+
+    /// Goes to the next step, or to the one before.
+    pub fn turn(&mut self, is_forward: bool, lab: &mut Lab) {
+        self.go(if is_forward { self.done } else { self.done.saturating_sub(2) }, lab);
+    }
+
+    /// Keeps the story in line with the recording and the playhead. Returns false if the recording no longer has it.
+    pub fn keep_up(&mut self, lab: &Lab) -> bool {
+        let timeline = lab.timeline();
+        let is_outdated =
+            self.record_id != lab.record_id || self.head != timeline.head() && !self.story.over;
+        // a story of the rows has a run of its own, which never changes
+        if is_outdated && self.level == Level::Member {
+            let Some(story) = Story::at(timeline, self.story.id) else { return false };
+            *self = Following { story, record_id: lab.record_id, head: timeline.head(), ..*self };
+        }
+        // if the playhead was moved, the story is at the last step of its moment
+        let step = self.done.checked_sub(1).and_then(|at| self.story.steps.get(at));
+        if step.is_none_or(|step| step.moment != timeline.cursor()) {
+            self.done = self.story.step_at(timeline.cursor()).map_or(0, |at| at + 1);
+        }
+        true
+    }
+}
+
+/// Returns the newest request up to the playhead.
+pub fn newest_request(timeline: &Timeline) -> Option<Begun> {
+    begun(timeline).find(|begun| matches!(begun.what, Followed::Request { .. }))
+}
+
+/// Returns true for the requests that a member's map can show from start to end.
+pub fn has_story(request: &Request) -> bool {
+    use Request::{Compact, DeleteRange, LeaseGrant, LeaseRevoke, Put, Range, Txn};
+    matches!(
+        request,
+        Put(_) | Range(_) | DeleteRange(_) | Txn(_) | Compact(_) | LeaseGrant(_) | LeaseRevoke(_)
+    )
+}

@@ -1,0 +1,171 @@
+//! Who's in charge of the stage, and what you return to.
+//!
+//! Every guide but the visitor has a run of its own. The visitor's run waits inside the guide, where no command reaches it.
+
+pub mod cluster_story;
+pub mod following;
+pub mod ideas;
+pub mod reading;
+mod shot;
+pub mod tour;
+
+use crate::state::{
+    lab::{Lab, playback::Playhead},
+    ui::{Sight, level::Level, panes::Panes},
+};
+use cluster_story::ClusterStory;
+use engine::{
+    base::MachineId,
+    lab::insight::rehearsal::Setup,
+    sim::{MomentId, World},
+};
+use following::Following;
+use ideas::{Idea, StandIn};
+use reading::Reading;
+use tour::Tour;
+
+/// Who's in charge.
+#[derive(Default)]
+pub enum Guide {
+    #[default]
+    Visitor,
+    /// A story interrupts any other guide, and holds the clock.
+    Story(Box<Telling>),
+    Tour {
+        tour: Box<Tour>,
+        home: Box<Home>,
+    },
+    Lesson {
+        reading: Box<Reading>,
+        home: Box<Home>,
+    },
+    Rehearsal {
+        setup: Setup,
+        home: Box<Home>,
+    },
+}
+
+/// The visitor's run and view, as they left them.
+pub struct Home {
+    pub lab: Lab,
+    pub sight: Sight,
+    pub panes: Panes,
+}
+
+/// A story that the visitor has opened.
+pub struct Telling {
+    pub plot: Plot,
+    pub following: Following,
+    /// `None` if everything in the story has happened in the visitor's own run.
+    pub stand_in: Option<StandIn>,
+    /// While the story plays by itself: when its next step is due, in real milliseconds.
+    pub due_ms: Option<f64>,
+    /// While the visitor plays with the story's cluster: how many steps had happened.
+    pub detour: Option<usize>,
+    pub back: Interrupted,
+}
+
+/// What a story is about.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Plot {
+    /// A story of the menu, which was chosen in this member.
+    Menu {
+        idea: Idea,
+        member: MachineId,
+    },
+    /// What began at this moment of the run, such as a request of the visitor.
+    Recorded(MomentId),
+    Cluster(ClusterStory),
+}
+
+/// What a story returns to.
+pub struct Interrupted {
+    /// Never a story.
+    pub guide: Guide,
+    /// `None` if the run can't be copied, because it's live or very long. It then stays on the stage.
+    pub lab: Option<Lab>,
+    pub playhead: Playhead,
+    /// `None` for what that guide shows by itself.
+    pub sight: Option<Sight>,
+}
+
+impl Guide {
+    /// Returns true if the column has the text of the tour, a lesson or a rehearsal.
+    pub fn has_text(&self) -> bool {
+        !matches!(self, Guide::Visitor | Guide::Story(_))
+    }
+
+    /// Returns the guide that a story has interrupted, or else this one.
+    pub fn below_story(&self) -> &Guide {
+        self.telling().map_or(self, |telling| &telling.back.guide)
+    }
+
+    pub fn telling(&self) -> Option<&Telling> {
+        if let Guide::Story(telling) = self { Some(telling) } else { None }
+    }
+
+    /// During a detour, returns how many steps of its story had happened.
+    pub fn detour(&self) -> Option<usize> {
+        self.telling().and_then(|it| it.detour).or_else(|| self.reading()?.answers.detour)
+    }
+
+    pub fn tour(&self) -> Option<&Tour> {
+        if let Guide::Tour { tour, .. } = self { Some(tour) } else { None }
+    }
+
+    pub fn reading(&self) -> Option<&Reading> {
+        if let Guide::Lesson { reading, .. } = self { Some(reading) } else { None }
+    }
+
+    /// Returns the visitor's own run, if it's waiting.
+    pub fn waiting_run(&self) -> Option<&Lab> {
+        match self {
+            Guide::Visitor => None,
+            Guide::Story(telling) => telling.back.guide.waiting_run().or(telling.back.lab.as_ref()),
+            Guide::Tour { home, .. }
+            | Guide::Lesson { home, .. }
+            | Guide::Rehearsal { home, .. } => Some(&home.lab),
+        }
+    }
+
+    /// Returns all labs that are waiting, the visitor's own first.
+    pub fn waiting_labs(&mut self) -> Vec<&mut Lab> {
+        match self {
+            Guide::Visitor => Vec::new(),
+            Guide::Story(telling) => {
+                let Interrupted { guide, lab, .. } = &mut telling.back;
+                guide.waiting_labs().into_iter().chain(lab).collect()
+            }
+            Guide::Tour { home, .. }
+            | Guide::Lesson { home, .. }
+            | Guide::Rehearsal { home, .. } => vec![&mut home.lab],
+        }
+    }
+
+    /// The open story. A lesson shows stories too, and stays in charge.
+    pub fn following(&self) -> Option<&Following> {
+        match self {
+            Guide::Visitor | Guide::Tour { .. } | Guide::Rehearsal { .. } => None,
+            Guide::Story(telling) => telling.detour.is_none().then_some(&telling.following),
+            Guide::Lesson { reading, .. } => reading.following.as_ref(),
+        }
+    }
+
+    pub fn following_mut(&mut self) -> Option<&mut Following> {
+        match self {
+            Guide::Visitor | Guide::Tour { .. } | Guide::Rehearsal { .. } => None,
+            Guide::Story(telling) => telling.detour.is_none().then_some(&mut telling.following),
+            Guide::Lesson { reading, .. } => reading.following.as_mut(),
+        }
+    }
+
+    /// The moment at which the story on the map began.
+    pub fn followed(&self) -> Option<MomentId> {
+        self.following().filter(|it| it.level == Level::Member).map(|following| following.story.id)
+    }
+}
+
+/// Returns true if any link is cut, even in one direction only.
+fn is_split(world: &World) -> bool {
+    world.network().cuts().next().is_some()
+}

@@ -1,0 +1,364 @@
+//! The open step of a lesson: the reader's answers, the result of the bet, and the parts of the goal that are reached. The
+//! lessons' content, and whether it's true, is up to [`engine::lab::lesson`].
+
+use super::{
+    following::{Following, newest_request},
+    shot::seek_first,
+};
+use crate::state::{
+    lab::Lab,
+    ui::{
+        UiState, Why,
+        level::Level,
+        options::Half,
+        panes::{Pane, Panes},
+    },
+};
+use engine::{
+    lab::{
+        lesson::{Lesson, Step, notes::Notes, play},
+        script::Clause,
+    },
+    sim::{MomentId, timeline::MOMENTS_MAX},
+};
+use serde::{Deserialize, Serialize};
+use std::rc::Rc;
+
+/// The lesson that is open.
+#[derive(Clone, Debug)]
+pub struct Reading {
+    pub lesson: Rc<Lesson>,
+    pub notes: Rc<Notes>,
+    /// The lesson came with the page.
+    pub is_ours: bool,
+    pub step: usize,
+    pub answers: Answers,
+    /// A lecture hall and a frame only show the text on request.
+    pub shows_text: bool,
+    pub following: Option<Following>,
+    /// The reader has done something since the step was last stored.
+    pub is_changed: bool,
+    /// The stamp of the stored work that this continues.
+    pub stamp: Option<u32>,
+    /// The step came with a run in a link, so it may be another person's work.
+    pub is_linked: bool,
+    /// The lesson's name and the step at which the reader was before they looked this up.
+    pub looked_up_from: Option<(String, usize)>,
+}
+
+/// Two readings are equal if the column shows the same for both.
+impl PartialEq for Reading {
+    fn eq(&self, other: &Reading) -> bool {
+        Rc::ptr_eq(&self.lesson, &other.lesson)
+            && self.step == other.step
+            && self.answers == other.answers
+            && self.walked() == other.walked()
+            && self.shows_text == other.shows_text
+    }
+}
+
+/// What the reader has done at a step. Browsers store this, so a field keeps its name and its meaning.
+#[derive(Clone, Default, PartialEq, Debug, Serialize, Deserialize)]
+#[serde(default)]
+pub struct Answers {
+    /// The answer that the reader chose.
+    pub bet: Option<usize>,
+    /// Which answers came true, once the reader has seen it happen.
+    pub came: Option<Vec<bool>>,
+    /// The bet's outcome, while it's being shown.
+    pub outcome: Option<Outcome>,
+    /// The clock is stopped until the reader acts.
+    pub waits: bool,
+    /// The reader has given a command of their own.
+    pub has_acted: bool,
+    /// Which parts of the goal are reached.
+    pub reached: Vec<bool>,
+    pub hint: bool,
+    /// The solution was shown.
+    pub is_solved: bool,
+    /// Only events after this moment count for the goal.
+    pub since: MomentId,
+    /// The moment at which the whole goal was reached.
+    pub reached_at: Option<MomentId>,
+    /// The step's story was put back to its start, for a presentation remote.
+    pub is_rewound: bool,
+    /// The reader is trying something that the text isn't about, after this many steps of its story.
+    pub detour: Option<usize>,
+}
+
+/// How a bet ends.
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub struct Outcome {
+    pub end: MomentId,
+    came: Vec<bool>,
+}
+
+impl Reading {
+    /// Returns a step that has no cluster yet.
+    pub fn new(lesson: Rc<Lesson>, notes: Rc<Notes>, step: usize, is_ours: bool) -> Reading {
+        assert_eq!(notes.pictures.len(), lesson.steps.len(), "each step has its pictures");
+        let waits = lesson.steps[step].goal.is_some();
+        Reading {
+            lesson,
+            notes,
+            is_ours,
+            step,
+            answers: Answers { waits, ..Answers::default() },
+            shows_text: false,
+            following: None,
+            is_changed: false,
+            stamp: None,
+            is_linked: false,
+            looked_up_from: None,
+        }
+    }
+
+    /// Returns an untouched step of the same lesson.
+    pub fn at(&self, step: usize) -> Reading {
+        Reading::new(self.lesson.clone(), self.notes.clone(), step, self.is_ours)
+    }
+
+    /// Returns the step with which the lesson counts as read. Those after it go deeper.
+    pub fn end(&self) -> usize {
+        let last = self.lesson.steps.len() - 1;
+        (0..last).find(|step| self.lesson.is_free(*step)).unwrap_or(last)
+    }
+
+    /// Returns true in our own collections, where readers look up a single step.
+    pub fn is_looked_up(&self) -> bool {
+        self.lesson.is_collection() && self.is_ours
+    }
+
+    /// Returns true for the step that leaves the cluster to the reader.
+    fn is_free(&self) -> bool {
+        self.lesson.is_free(self.step)
+            && (!self.is_ours || self.step == self.end() && !self.lesson.is_lecture())
+    }
+
+    /// Returns the right answer's clause, once the reader has seen it come true.
+    pub fn proven(&self) -> Option<&Clause> {
+        let mut choices =
+            self.step().predict.as_ref()?.choices.iter().zip(self.answers.came.as_ref()?);
+        choices.find(|(_, came)| **came).map(|(choice, _)| &choice.clause)
+    }
+
+    pub fn step(&self) -> &Step {
+        &self.lesson.steps[self.step]
+    }
+
+    pub fn is_last(&self) -> bool {
+        self.step + 1 == self.lesson.steps.len()
+    }
+
+    /// Returns true while the cluster shows the outcome of the reader's question.
+    pub fn is_shown(&self) -> bool {
+        self.answers.outcome.is_some()
+    }
+
+    /// Returns true if the whole goal is reached.
+    pub fn is_done(&self) -> bool {
+        !self.answers.reached.is_empty() && self.answers.reached.iter().all(|reached| *reached)
+    }
+
+    /// Returns true if the step has a bet whose result isn't known yet.
+    pub fn is_undecided(&self) -> bool {
+        self.step().predict.is_some() && self.answers.came.is_none()
+    }
+
+    /// Returns true for an exercise, and for the last step, which has things to try.
+    pub fn needs_prompt(&self) -> bool {
+        self.step().goal.is_some() || !self.lesson.apart && self.is_free()
+    }
+
+    /// Notes that the reader is about to change the cluster. In a task, that's what they're asked to do.
+    pub fn begin_detour(&mut self) {
+        if !self.needs_prompt() {
+            self.answers.detour.get_or_insert(self.following.as_ref().map_or(0, |it| it.done));
+            self.is_changed = true;
+        }
+    }
+
+    /// Returns true if `next` continues with the reader's cluster. That's the case after a solved exercise, if `next` has no
+    /// commands and no goal of its own.
+    pub fn hands_over_to(&self, next: &Reading) -> bool {
+        let step = next.step();
+        let is_plain = step.lab.is_empty() && step.goal.is_none() && step.story_steps[0].is_none();
+        Rc::ptr_eq(&self.lesson, &next.lesson)
+            && self.step + 1 == next.step
+            && self.is_done()
+            && is_plain
+    }
+
+    /// Opens the level and the panes that the step needs.
+    pub fn show(&self, ui: &mut UiState) {
+        ui.panes = Panes::default();
+        if self.step().goal.is_some() {
+            ui.panes.show(Pane::Terminal);
+        }
+        ui.lead_to(self.sight());
+        ui.options.choice = self.choice();
+        ui.options.half = self.picture().key.as_ref().map(|_| Half::Store);
+        ui.why = self.shows("why").then_some(Why::Moment);
+    }
+
+    /// Sets up the step's cluster. The clock is stopped so that the text stays true, except at the end of a lesson.
+    pub fn set_up(&mut self, lab: &mut Lab) {
+        // another step's commands may give this one's answer away
+        lab.clear_terminals();
+        let (mut timeline, began) = play::scene(&self.lesson, self.step);
+        if let Some(clause) = &self.picture().until {
+            seek_first(&mut timeline, clause, began);
+        }
+        // a task's terminal is for the reader's own commands
+        let echo = if self.step().goal.is_some() { &[][..] } else { &self.step().lab };
+        lab.turn_to(timeline.with_room(MOMENTS_MAX), echo, self.is_free());
+        // a rule that an earlier scene broke isn't news
+        lab.excused = began;
+        self.answers.since = lab.timeline().cursor();
+        self.open_story(lab);
+    }
+
+    /// Goes to the step of a story that the lesson names, before the bet or after it.
+    fn open_story(&mut self, lab: &mut Lab) {
+        self.following = None;
+        if let Some((story, at)) = self.step().story(lab.timeline(), self.answers.came.is_some()) {
+            let end = story.steps[at].moment;
+            self.following = Some(Following::new(story, lab));
+            let first = self.walk_ends().map_or(at, |ends| *ends.start());
+            self.following.iter_mut().for_each(|following| following.go(first, lab));
+            if lab.timeline().cursor() < end && self.walked().is_none() {
+                lab.replay(end, SHOWN_MS);
+            }
+        }
+    }
+
+    /// Replays the outcome that the reader was asked about, in the picture of its step. A second call skips to the end.
+    pub fn see(&mut self, lab: &mut Lab, ui: &mut UiState) {
+        if let Some(outcome) = &self.answers.outcome {
+            return lab.seek(outcome.end);
+        }
+        let step = &self.lesson.steps[self.step];
+        let Some(predict) = step.predict.as_ref().filter(|_| self.is_undecided()) else { return };
+        let mut timeline = play::at(&self.lesson, self.step);
+        let since = timeline.cursor();
+        // a story plays from the step before the bet to the one after it
+        let start =
+            step.story(&timeline, false).map_or(since, |(story, at)| story.steps[at].moment);
+        predict.then.iter().for_each(|line| play::run(&mut timeline, line));
+        let came =
+            predict.choices.iter().map(|choice| choice.clause.holds(&timeline, since)).collect();
+        if let Some(clause) = &self.notes.pictures[self.step][1].until {
+            seek_first(&mut timeline, clause, since);
+        }
+        let story = step.story(&timeline, true);
+        let end = story.as_ref().map_or(timeline.cursor(), |(story, at)| story.steps[*at].moment);
+        self.answers.detour = None;
+        self.answers.outcome = Some(Outcome { end, came });
+        lab.turn_to(timeline.with_room(MOMENTS_MAX), &predict.then, false);
+        lab.seek(start.min(end));
+        self.replay_outcome(lab);
+        self.following = story.map(|(story, _)| Following::new(story, lab));
+        self.show(ui);
+    }
+
+    /// Plays from the playhead to the end of the bet's outcome, if that's being shown.
+    pub fn replay_outcome(&self, lab: &mut Lab) {
+        if let Some(outcome) = &self.answers.outcome {
+            lab.replay(outcome.end, SHOWN_MS);
+        }
+    }
+
+    /// Reaches the goal with the commands of its solution. The clock then waits for the reader's next command.
+    pub fn solve(&mut self, lab: &mut Lab, ui: &mut UiState) {
+        let step = &self.lesson.steps[self.step];
+        let Some(goal) = &step.goal else { return };
+        let mut timeline = play::at(&self.lesson, self.step);
+        for line in step.predict.iter().flat_map(|predict| &predict.then) {
+            play::run(&mut timeline, line);
+        }
+        self.answers.since = timeline.cursor();
+        self.answers.is_solved = true;
+        self.answers.waits = true;
+        self.answers.reached_at = None;
+        goal.solution.iter().for_each(|line| play::run(&mut timeline, line));
+        lab.turn_to(timeline.with_room(MOMENTS_MAX), &goal.solution, false);
+        self.show(ui);
+    }
+
+    /// Notes what has come true by now, and keeps the step's story up to date.
+    pub fn keep_up(&mut self, lab: &mut Lab, ui: &mut UiState) {
+        self.mark_bet(lab, ui);
+        self.mark_goal(lab);
+        self.follow(lab);
+        let Some(following) = &self.following else { return };
+        if !ui.is_chosen && !following.story.steps.is_empty() {
+            ui.member = Some(following.story.member);
+        }
+        // in a lecture hall, the remote goes through the story from its start, but a bet comes first
+        let is_walked =
+            !self.step().tells_story() && !self.is_undecided() && self.step().goal.is_none();
+        if ui.presenting
+            && ui.level == Level::Member
+            && is_walked
+            && !self.answers.is_rewound
+            && let Some(following) = &mut self.following
+        {
+            self.answers.is_rewound = true;
+            following.go(0, lab);
+        }
+    }
+
+    /// With `show: path`, follows the newest request, unless the step names a story.
+    fn follow(&mut self, lab: &Lab) {
+        // a story would hide all other traffic
+        if self.answers.detour.is_some() && lab.playback.playing {
+            self.following = None;
+            return;
+        }
+        self.following.take_if(|following| !following.keep_up(lab));
+        let is_named = self.step().story_steps[usize::from(self.is_after())].is_some();
+        if !self.shows("path") || is_named && self.following.is_some() {
+            return;
+        }
+        let newest = newest_request(lab.timeline()).map(|begun| begun.id);
+        if newest != self.following.as_ref().map(|following| following.story.id) {
+            // a step that names a member isn't about an earlier request to another one
+            let named = self.view().and_then(|(_, member)| *member);
+            let following = newest.and_then(|began| Following::at(began, 0, lab));
+            self.following =
+                following.filter(|it| named.is_none_or(|named| named == it.story.member));
+        }
+    }
+
+    /// Marks the answers once the reader has seen the outcome.
+    fn mark_bet(&mut self, lab: &mut Lab, ui: &mut UiState) {
+        let cursor = lab.timeline().cursor();
+        let head = lab.timeline().head();
+        if let Some(outcome) = self.answers.outcome.take_if(|it| cursor >= it.end || head < it.end)
+        {
+            self.answers.came = Some(outcome.came);
+            self.answers.since = cursor;
+            lab.pause();
+            // the story was read when the replay began, so it doesn't know how its request ended
+            self.open_story(lab);
+            self.show(ui);
+        }
+    }
+
+    fn mark_goal(&mut self, lab: &Lab) {
+        let Some(goal) = &self.lesson.steps[self.step].goal else { return };
+        let timeline = lab.timeline();
+        // a reached goal stays reached, unless that part of the history was dropped
+        self.answers.reached_at.take_if(|at| *at > timeline.head());
+        if self.answers.reached_at.is_some() {
+            return;
+        }
+        // single parts come and go; the goal is reached once all hold together
+        let marks = goal.marks.iter().map(|(clause, _)| clause.holds(timeline, self.answers.since));
+        self.answers.reached = marks.collect();
+        self.answers.reached_at = self.is_done().then_some(timeline.cursor());
+    }
+}
+
+/// How long it takes to show the outcome, in milliseconds.
+const SHOWN_MS: f64 = 4000.0;

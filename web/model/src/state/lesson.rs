@@ -1,0 +1,347 @@
+//! A reader's way through the lessons, from step to step and with the work that they've left at each.
+
+use super::{
+    State,
+    address::{Address, OWN, StoryStep},
+    guide::{Guide, Plot, following::Following, reading::Reading},
+    library,
+    msg::LessonMsg,
+    storage::{
+        device::Shelf,
+        progress,
+        visit::OwnLesson,
+        work::{self, Work},
+    },
+    ui::{
+        Dialog,
+        notice::{Noticed, Source},
+    },
+};
+use engine::{
+    base::ToText,
+    lab::lesson::{play, read::read_with_notes},
+    sim::timeline::Timeline,
+};
+use std::rc::Rc;
+
+impl State {
+    pub(super) fn change_lesson(&mut self, msg: LessonMsg) {
+        match msg {
+            LessonMsg::Load => {
+                self.library.query.clear();
+                self.library.load();
+            }
+            LessonMsg::Ask(text) => {
+                self.library.query = text;
+                self.library.load();
+                self.ui.dialog = Some(Dialog::Ask);
+            }
+            LessonMsg::Loaded(language, all) if language == self.language => {
+                self.receive_lessons(all)
+            }
+            // the visitor has chosen another language in the meantime
+            LessonMsg::Loaded(..) => {}
+            LessonMsg::Term(name) => {
+                self.library.term =
+                    name.and_then(|name| library::term(self.library.lessons(), &name))
+            }
+            LessonMsg::Forget => self.forget_lessons(),
+            LessonMsg::Open(lesson, step) => match self.library.open(lesson.clone(), step) {
+                Some(reading) => self.open_step(reading, None),
+                None => self.visit_step(lesson.name.clone(), step),
+            },
+            LessonMsg::Visit(name, step) => self.visit_step(name, step),
+            LessonMsg::Own(name, text) => self.open_own_lesson(OwnLesson { name, text }),
+            LessonMsg::Go(step) => self.turn(|_| Some(step)),
+            LessonMsg::Back if self.walk(false) => {}
+            LessonMsg::On if self.walk(true) => {}
+            LessonMsg::Back => self.turn_back(),
+            LessonMsg::On if self.guide.reading().is_some_and(Reading::is_last) => {
+                self.finish_lesson(false)
+            }
+            LessonMsg::On => self.turn(|step| Some(step + 1)),
+            LessonMsg::Next => self.finish_lesson(true),
+            LessonMsg::Again => self.start_step_again(),
+            LessonMsg::Leave => self.leave_lesson(),
+            LessonMsg::Text => {
+                if let Guide::Lesson { reading, .. } = &mut self.guide {
+                    reading.shows_text ^= true;
+                }
+            }
+            LessonMsg::Bet(_) | LessonMsg::Hint | LessonMsg::See | LessonMsg::Solve => {
+                self.answer(&msg)
+            }
+        }
+    }
+
+    /// Opens the step before this one. A story that it leads through opens at its end.
+    fn turn_back(&mut self) {
+        if self.guide.below_story().reading().is_some_and(|reading| reading.step > 0) {
+            self.turn(|step| Some(step - 1));
+            if let Guide::Lesson { reading, .. } = &mut self.guide {
+                reading.walk_to_end(&mut self.lab);
+            }
+        }
+    }
+
+    /// Turns the story that the open step leads through. Returns false at that story's ends.
+    fn walk(&mut self, is_forward: bool) -> bool {
+        let Guide::Lesson { reading, .. } = &mut self.guide else { return false };
+        reading.walk(is_forward, &mut self.lab)
+    }
+
+    /// Handles a button of the step's bet or task.
+    fn answer(&mut self, msg: &LessonMsg) {
+        let Guide::Lesson { reading, .. } = &mut self.guide else { return };
+        reading.is_changed = true;
+        reading.answers.hint |= *msg == LessonMsg::Hint;
+        if let LessonMsg::Bet(choice) = msg
+            && reading.is_undecided()
+            && !reading.is_shown()
+        {
+            reading.answers.bet = Some(*choice);
+        } else if *msg == LessonMsg::See {
+            reading.see(&mut self.lab, &mut self.ui);
+        } else if *msg == LessonMsg::Solve {
+            reading.solve(&mut self.lab, &mut self.ui);
+        }
+    }
+
+    fn receive_lessons(&mut self, all: Option<Rc<library::Course>>) {
+        self.library.receive(all);
+        if self.library.is_lost() && self.arrival.is_some() {
+            // the dialog reports the failure and lets the reader try again
+            self.show_dialog(Some(Dialog::Lessons));
+        }
+        // replace the open lesson by its translation
+        let guide = if let Guide::Story(telling) = &mut self.guide {
+            &mut telling.back.guide
+        } else {
+            &mut self.guide
+        };
+        if let Guide::Lesson { reading, .. } = guide
+            && reading.is_ours
+            && let Some((lesson, _)) = self.library.find(&reading.lesson.name, 0)
+            && lesson.steps.len() == reading.lesson.steps.len()
+            && let Some(translated) = self.library.open(lesson, reading.step)
+        {
+            reading.lesson = translated.lesson;
+            reading.notes = translated.notes;
+        }
+    }
+
+    /// Opens a teacher's own lesson, or reports its first mistake.
+    fn open_own_lesson(&mut self, own: OwnLesson) {
+        self.ui.dialog = None;
+        let (lesson, notes) = match read_with_notes(&own.name, &own.text) {
+            Ok(read) => read,
+            Err(mistake) => {
+                return self.ui.warn(Noticed::Refused(Source::File(own.name), mistake.to_text()));
+            }
+        };
+        self.ui.notice = None;
+        // the author needs to know, and everyone else can still read the lesson
+        if let Some(wrong) = play::untrue(&lesson).into_iter().next() {
+            self.ui.warn(Noticed::Untrue(wrong));
+        }
+        self.visit.own_lesson = Some(own);
+        self.open_step(Reading::new(Rc::new(lesson), Rc::new(notes), 0, false), None);
+    }
+
+    /// Returns the step with this address.
+    pub(super) fn find_step(&self, name: &str, step: usize) -> Option<Reading> {
+        let (first, step) = if name == OWN {
+            let own = self.visit.own_lesson.as_ref()?;
+            let (lesson, notes) = read_with_notes(&own.name, &own.text).ok()?;
+            (Reading::new(Rc::new(lesson), Rc::new(notes), 0, false), step)
+        } else {
+            let (lesson, step) = self.library.find(name, step)?;
+            (self.library.open(lesson, 0)?, step)
+        };
+        // the lesson may have had more steps when the link was made
+        Some(first.at(step.min(first.lesson.steps.len() - 1)))
+    }
+
+    /// Opens another step of the lesson, if it exists.
+    fn turn(&mut self, to: impl FnOnce(usize) -> Option<usize>) {
+        let Some(open) = self.guide.below_story().reading() else { return };
+        if let Some(step) = to(open.step).filter(|step| *step < open.lesson.steps.len()) {
+            self.open_step(open.at(step), None);
+        }
+    }
+
+    /// Opens a step as it was `before_reload`, or with the reader's work on it, or else untouched.
+    pub(super) fn open_step(&mut self, reading: Reading, before_reload: Option<Work>) {
+        let before = self.enter_step(reading);
+        let stored = self.stored_work();
+        let Guide::Lesson { reading, .. } = &mut self.guide else { return };
+        let lab = &mut self.lab;
+        if !before_reload.iter().chain(&stored).any(|work| work.resume(reading, lab)) {
+            if before.is_some_and(|before| before.hands_over_to(reading)) {
+                reading.answers.since = lab.timeline().cursor();
+                lab.play();
+            } else {
+                reading.set_up(lab);
+            }
+        }
+        reading.show(&mut self.ui);
+    }
+
+    /// Opens a step beside the run that came with it in a link. A goal that was reached in that run stays reached.
+    pub(super) fn open_linked_step(
+        &mut self,
+        reading: Reading,
+        timeline: Timeline,
+        address: &Address,
+    ) {
+        self.enter_step(reading);
+        let since = address.since.unwrap_or(timeline.cursor());
+        // a student who opens the link to their homework again wants to go on with it
+        let is_untouched = timeline.acts_in_all() == timeline.acts().len()
+            && timeline.acts().last().is_none_or(|act| act.moment <= since);
+        let begun = self.stored_work().filter(|work| {
+            is_untouched
+                && work.stamp.is_some()
+                && work.answers.has_acted
+                && work.answers.since == since
+        });
+        let Guide::Lesson { reading, .. } = &mut self.guide else { return };
+        let lab = &mut self.lab;
+        if reading.step().goal.is_some() && begun.is_some_and(|work| work.resume(reading, lab)) {
+            self.ui.inform(Noticed::WorkIsBack);
+        } else {
+            lab.put(timeline);
+            lab.recall();
+            reading.is_linked = true;
+            reading.answers.since = since;
+            reading.answers.is_solved = address.is_solved;
+            // go to the moment of success, because later actions may have undone it
+            if let Some(moment) = address.reached_at {
+                lab.seek(moment);
+            }
+            if let Some(StoryStep { plot: Plot::Recorded(began), step }) = address.lesson_story {
+                reading.following = Following::at(began, step + 1, lab);
+            }
+        }
+        reading.show(&mut self.ui);
+    }
+
+    /// Puts a step in charge, still without its cluster. Returns the step that was open before.
+    fn enter_step(&mut self, mut next: Reading) -> Option<Reading> {
+        self.stop_arrival();
+        self.close_story();
+        self.keep_guided_run();
+        self.ui.dialog = None;
+        self.library.term = None;
+        self.library.load(); // the glossary explains the terms of a teacher's lesson, too
+        if next.is_ours && !next.lesson.apart {
+            if next.step < next.end() {
+                progress::reach(&*self.device, &next.lesson.name, next.step);
+            } else {
+                progress::finish(&*self.device, &next.lesson.name);
+            }
+            self.library.progress = progress::Progress::load(&*self.device);
+        }
+        let Guide::Lesson { reading, .. } = &mut self.guide else {
+            let home = self.leave_home();
+            self.guide = Guide::Lesson { reading: Box::new(next), home };
+            return None;
+        };
+        if next.is_looked_up() {
+            let here = (name_in_address(reading).to_string(), reading.step);
+            let from = reading.looked_up_from.take().unwrap_or(here);
+            next.looked_up_from = (from.0 != next.lesson.name).then_some(from);
+        }
+        Some(std::mem::replace(reading, next))
+    }
+
+    /// Returns the work that the reader has left at the open step. A lecture always finds its steps untouched.
+    fn stored_work(&mut self) -> Option<Work> {
+        let reading = self.guide.reading().filter(|_| !self.ui.presenting)?;
+        let name = work::name(reading);
+        let work =
+            self.visit.work.get(&name).cloned().or_else(|| Work::load(&*self.device, &name))?;
+        if work.fits(reading) {
+            return Some(work);
+        }
+        self.retire_work(&name);
+        None
+    }
+
+    /// Takes the work off its step. If it has commands of the reader, it stays among their earlier runs.
+    pub(super) fn retire_work(&mut self, name: &str) {
+        let unstored = self.visit.work.remove(name);
+        let stored = Work::load(&*self.device, name);
+        self.device.remove(Shelf::Lasting, name);
+        for work in unstored.iter().chain(&stored).filter(|work| work.answers.has_acted) {
+            if let Some(text) = work.bookmark.text() {
+                self.runs.add(&text);
+            }
+        }
+    }
+
+    fn start_step_again(&mut self) {
+        self.keep_guided_run();
+        let Guide::Lesson { reading, .. } = &mut self.guide else { return };
+        let name = work::name(reading);
+        let looked_up_from = reading.looked_up_from.take();
+        **reading = Reading { looked_up_from, ..reading.at(reading.step) };
+        reading.set_up(&mut self.lab);
+        reading.show(&mut self.ui);
+        self.library.term = None;
+        if !self.ui.presenting {
+            self.retire_work(&name);
+        }
+    }
+
+    /// Ends a detour. The bet and its result are as they were.
+    pub(super) fn return_to_step(&mut self) {
+        let Some(before) = self.guide.reading().map(|reading| reading.answers.clone()) else {
+            return;
+        };
+        self.start_step_again();
+        if let Some(choice) = before.bet {
+            self.answer(&LessonMsg::Bet(choice));
+        }
+        if before.came.is_some() {
+            // the second one skips to the end
+            self.answer(&LessonMsg::See);
+            self.answer(&LessonMsg::See);
+        }
+    }
+
+    /// Goes on to the next lesson, or leaves.
+    fn finish_lesson(&mut self, goes_on: bool) {
+        let Some(reading) = self.guide.reading() else { return };
+        if self.is_embedded && !goes_on {
+            return; // a frame in another page has nothing else to show
+        }
+
+        let next = self.library.after(&reading.lesson.name).filter(|_| goes_on);
+        match next.and_then(|next| self.library.open(next.clone(), 0)) {
+            Some(next) => self.open_step(next, None),
+            None => self.leave_lesson(),
+        }
+    }
+
+    /// Returns to the step from which the reader looked something up, or else to their own run.
+    fn leave_lesson(&mut self) {
+        let Some(reading) = self.guide.reading() else { return };
+        match reading.looked_up_from.as_ref().and_then(|(name, step)| self.find_step(name, *step)) {
+            Some(step) => self.open_step(step, None),
+            None => self.go_home(),
+        }
+    }
+
+    fn forget_lessons(&mut self) {
+        progress::forget(&*self.device);
+        work::forget(&*self.device);
+        self.visit.work.clear();
+        self.library.progress = Default::default();
+    }
+}
+
+/// Returns the name that a lesson has in addresses.
+pub(super) fn name_in_address(reading: &Reading) -> &str {
+    if reading.is_ours { &reading.lesson.name } else { OWN }
+}

@@ -1,0 +1,164 @@
+//! The page's state and its messages. It's plain Rust, so tests run it without a browser.
+//!
+//! [`State::update`] takes a message, and [`State::advance`] lets real time pass. The application calls the second after every
+//! message, so no message can start the clock and forget its timer.
+
+pub mod address;
+pub mod files;
+pub mod guide;
+pub mod lab;
+pub mod library;
+pub mod msg;
+pub mod storage;
+pub mod ui;
+
+mod command;
+mod hand;
+mod handover;
+mod history;
+mod lesson;
+mod open;
+mod remote;
+mod save;
+mod story;
+mod update;
+
+use engine::{base::MachineId, lab::script::TERMINAL};
+use guide::Guide;
+use history::AddressBar;
+use lab::Lab;
+use library::Library;
+use open::Arrival;
+use save::Saved;
+use std::rc::Rc;
+use storage::{
+    device::{Device, Entry, Shelf},
+    runs::Runs,
+    visit::Visit,
+};
+use ui::{UiState, level::Level, panes::Panes};
+
+/// Everything that the page knows.
+pub struct State {
+    /// Who's in charge, and what you return to.
+    pub guide: Guide,
+    /// The run on the stage. It belongs to the guide.
+    pub lab: Lab,
+    pub ui: UiState,
+    pub library: Library,
+    pub runs: Runs,
+    /// The language's code, as in `<html lang>`.
+    pub language: &'static str,
+    /// The page is reduced for a frame.
+    pub is_embedded: bool,
+    /// The page began without a run in its address, or beside a live cluster, so it joins one if there is one.
+    pub wants_live: bool,
+    device: Rc<dyn Device>,
+    visit: Visit,
+    /// The place that is being opened.
+    arrival: Option<Arrival>,
+    bar: AddressBar,
+    saved: Saved,
+}
+
+impl State {
+    /// Opens the page at an entry of the browser's history.
+    pub fn new(device: Rc<dyn Device>, entry: Entry, language: &'static str) -> State {
+        let fragment = address::repair::clean(&entry.fragment);
+        let visit = entry.visit.and_then(|id| Visit::load(&*device, id));
+        let panes = Panes::read(&device.get(Shelf::Lasting, storage::PANES).unwrap_or_default());
+        let mut state = State {
+            guide: Guide::Visitor,
+            lab: Lab::new(lab::newest(5, 1)),
+            ui: UiState { panes, ..UiState::default() },
+            library: Library::default(),
+            runs: Runs::load(device.clone()),
+            language,
+            is_embedded: address::has(&fragment, address::EMBED),
+            wants_live: fragment.is_empty()
+                || address::Address::parse(&fragment).is_ok_and(|it| it.fits_any_run()),
+            visit: visit.unwrap_or_else(|| Visit { id: device.random(), ..Visit::default() }),
+            device,
+            arrival: None,
+            bar: AddressBar::default(),
+            saved: Saved::default(),
+        };
+        state.lab.keeping.is_wanted = true;
+        state.library.progress = storage::progress::Progress::load(&*state.device);
+        state.start(fragment);
+        state
+    }
+
+    /// Returns true if the stage moves on by itself. A story goes from step to step, and for everyone else virtual time passes.
+    pub fn is_playing(&self) -> bool {
+        match self.guide.telling().filter(|telling| telling.detour.is_none()) {
+            Some(telling) => telling.due_ms.is_some(),
+            None => self.lab.playback.playing,
+        }
+    }
+
+    /// Does everything that is due when the real clock says `now_ms`. Returns the milliseconds after which to call this again, or
+    /// `None` if only a message can change anything. `busy` returns true when it's time to give way to the browser.
+    pub fn advance(&mut self, now_ms: f64, busy: impl Fn() -> bool) -> Option<f64> {
+        let opening = self.continue_arrival().then_some(0.0);
+        let story = self.play_story(now_ms);
+        let cluster = self.lab.wake(now_ms, busy);
+        self.keep_up();
+        self.write_address(false);
+        [opening, story, cluster].into_iter().flatten().reduce(f64::min)
+    }
+
+    /// Lets the guide see what has happened in its run. It may stop the clock, and never starts it.
+    fn keep_up(&mut self) {
+        self.runs.put_away(std::mem::take(&mut self.lab.replaced));
+        match &mut self.guide {
+            Guide::Visitor | Guide::Rehearsal { .. } => {}
+            Guide::Story(telling) if telling.detour.is_some() => {}
+            Guide::Story(telling) => _ = telling.following.keep_up(&self.lab),
+            Guide::Tour { tour, .. } => tour.keep_up(&mut self.lab, &mut self.ui),
+            Guide::Lesson { reading, .. } => reading.keep_up(&mut self.lab, &mut self.ui),
+        }
+        // the map stays at its member, even if your client or the leadership moves on
+        if self.ui.level == Level::Member && self.ui.member.is_none() {
+            self.ui.member = self.likely_member();
+        }
+        self.ui.lanes.keep_up(self.lab.timeline());
+    }
+
+    /// The visitor's own run, on the stage or waiting.
+    pub fn own_run(&self) -> &Lab {
+        self.guide.waiting_run().unwrap_or(&self.lab)
+    }
+
+    pub fn own_run_mut(&mut self) -> &mut Lab {
+        self.guide.waiting_labs().into_iter().next().unwrap_or(&mut self.lab)
+    }
+
+    /// The lab that the workers are for. A study goes on while its run is waiting.
+    pub fn studying_lab(&mut self) -> &mut Lab {
+        let is_studying =
+            |lab: &&mut Lab| lab.session.study.as_ref().is_some_and(|study| !study.is_done());
+        self.guide.waiting_labs().into_iter().find(is_studying).unwrap_or(&mut self.lab)
+    }
+
+    /// Returns the member that the level is about.
+    pub fn member(&self) -> Option<MachineId> {
+        let first = || self.lab.timeline().world().machines().next().map(|machine| machine.id);
+        self.likely_member().or_else(first)
+    }
+
+    /// Returns the chosen member or the lesson's. Without one, the map shows your client's member, and a panel shows the leader.
+    fn likely_member(&self) -> Option<MachineId> {
+        let world = self.lab.timeline().world();
+        let step = self.guide.reading().map(|reading| reading.sight()).unwrap_or_default();
+        let level = if self.ui.level == Level::Cluster { step.level } else { self.ui.level };
+        let yours = world.client(TERMINAL).filter(|_| level == Level::Member).and_then(|client| {
+            let waiting = client.requests.values().next_back().map(|request| request.member);
+            waiting.or_else(|| client.last().and(client.last_member()))
+        });
+        // a member that was never started has nothing to show yet
+        let mut candidates =
+            [self.ui.member, step.member, yours, world.leader()].into_iter().flatten();
+        candidates.find(|id| world.machine(*id).is_some())
+    }
+}

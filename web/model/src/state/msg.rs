@@ -1,0 +1,293 @@
+//! Everything that can happen to the page. Views send messages, and [`State::update`](super::State::update) turns them into changes.
+
+use crate::state::{
+    files::FilesMsg,
+    guide::{cluster_story::ClusterStory, ideas::Idea},
+    lab::{
+        Selection,
+        composer::Composer,
+        playback::PauseWhen,
+        scrollback::{Block, Found, TerminalId},
+        wait::Wait,
+    },
+    storage::device::Entry,
+    ui::{
+        Dialog, Room, Theme, lanes::LanesMsg, level::Level, notice::Notice, options::Options,
+        panes::Pane, pointed::Pointed,
+    },
+};
+use engine::{
+    base::{MachineId, Time},
+    lab::{insight::rehearsal::Setup, lesson::Lesson, script::Command},
+    sim::{ClientId, MomentId},
+};
+use std::rc::Rc;
+
+/// One thing that happened to the page.
+#[derive(Clone, PartialEq, Debug)]
+pub enum Msg {
+    // Time.
+    /// The playback's timer is due.
+    Wake,
+    /// Play if paused, pause if playing.
+    Toggle,
+    Play,
+    Pause,
+    /// Go one moment back or forward, and pause.
+    Back,
+    Forward,
+    /// Run at full speed until the answer of this block of the terminal is there.
+    ToAnswer(Block),
+    /// The tour of the cluster.
+    Tour(TourMsg),
+    Lesson(LessonMsg),
+    /// Move the playhead to a moment and explain it in the column.
+    Explain(MomentId),
+    /// Open your member and follow the request that was sent at this moment.
+    Follow(MomentId),
+    Story(StoryMsg),
+    /// Move the playhead to a moment.
+    Seek(MomentId),
+    /// Move the playhead to a time.
+    SeekTime(Time),
+    /// Index into [`crate::state::lab::playback::SPEEDS`].
+    Speed(usize),
+    PauseWhen(PauseWhen),
+
+    // Actions.
+    /// End the command of this block of the terminal without its answer.
+    Cancel(Block),
+    /// Run a command and echo its text in the terminal.
+    Run(Command),
+    Hand(HandMsg),
+    /// A line typed at the prompt of a terminal.
+    Type(TerminalId, String),
+    /// The lessons have an answer to the line that begins this block.
+    Found(Block, Option<Vec<Found>>),
+    /// Clear a terminal.
+    Clear(TerminalId),
+    /// Open another terminal next to the others.
+    OpenTerminal,
+    CloseTerminal(TerminalId),
+    /// Open a run of the study as a branch: the moment at which it begins, and its seed.
+    OpenRun(MomentId, u64),
+    /// Show the study's run next to one that ends the other way.
+    ShowJump,
+    /// Give up the study.
+    CancelStudy,
+    Worker(WorkerMsg),
+    Live(LiveMsg),
+    /// Start a new cluster with this many members.
+    NewCluster(u64),
+    /// Rehearse an upgrade in a new cluster; `None` ends the rehearsal.
+    Rehearse(Option<Setup>),
+
+    // Looking.
+    Select(Selection),
+    /// Put a level on the stage.
+    Show(Level),
+    /// Go back to all members, in the view that was shown last.
+    Overview,
+    /// Open or close the explanation of the current moment.
+    Why(bool),
+    /// Explain the headline, which is shown as this sentence. The playhead and the clock stay as they are.
+    Because(String),
+    /// The Tools menu was opened or closed.
+    Tools(bool),
+    /// Change what the visitor has chosen within a close-up or a tool.
+    InspectAt(Options),
+    /// Opens or closes a pane.
+    Pane(Pane),
+    /// Switch the stage between picture and table.
+    AsTable,
+    /// Change what the space-time diagram shows.
+    Lanes(LanesMsg),
+    Theme(Theme),
+    /// Load another language.
+    Language(&'static str),
+    /// The words of this language are loaded.
+    Speak(&'static str),
+    Dialog(Option<Dialog>),
+    /// Switch the presentation mode for lecture halls on or off.
+    Present,
+    /// The size of the cluster's picture or the prompt's position changed.
+    Resize(Room),
+    /// The same for the whole stage.
+    ResizeStage(Room),
+    /// A script has changed the lab.
+    Refresh,
+
+    // Keeping and sharing.
+    /// Copy or save the lines that a panel shows.
+    Keep(Keep),
+    /// Copy a link to the current moment.
+    Share,
+    /// Copy the HTML that shows this moment in another page.
+    Embed,
+    /// Show a notice.
+    Notify(Notice),
+    /// Restore an earlier run. `None` closes the offer to restore one.
+    BringBack(Option<u32>),
+    RemoveRun(u32),
+    /// Store the run in the browser.
+    Remember,
+    /// Save the scenario and all actions as a file.
+    Save,
+    /// Save the scenario and all actions as a lesson whose text is still to be written.
+    SaveLesson,
+    /// Open a saved run: the file's name, which is empty for pasted text, and its text.
+    Load(String, String),
+    /// The browser went to another entry of its history: back, forward, or to a new address.
+    Navigate(Entry),
+    /// Closes the notice at the top of the page.
+    Dismiss,
+    /// Closes this notice if it's still the one that is shown.
+    Fade(Notice),
+    /// Close whatever was opened last.
+    Escape,
+    /// Move the focus to the prompt.
+    Prompt,
+    /// Choose files to open, or a folder of them.
+    Choose {
+        folder: bool,
+    },
+    Files(FilesMsg),
+    /// Start a member from the opened files at this index of the list, in its own cluster.
+    Begin(usize),
+    /// Restore all members from the snapshot that this client saved under this name.
+    Restore(ClientId, String),
+}
+
+/// What the visitor does in the picture, or with the buttons around the prompt.
+#[derive(Clone, PartialEq, Debug)]
+pub enum HandMsg {
+    /// Run a command in the cluster that is shown, even if that's a story's.
+    Run(Command),
+    /// Put this request into the prompt.
+    Compose(Composer),
+    /// The same, but a text that was typed stays.
+    Adjust(Composer),
+    /// Send this request at once.
+    Send(Composer),
+    /// Explain a thing, or close the explanation.
+    Point(Option<Pointed>),
+    /// Open the story of the write with this ID.
+    Story {
+        write: Option<u64>,
+        otherwise: Idea,
+    },
+    Skip(Wait),
+    /// Show your last request again, slowly.
+    Replay,
+    Undo,
+    /// End the detour.
+    Return,
+}
+
+/// What to do with the lines that a panel shows for this member.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Keep {
+    /// Copy the journal to the clipboard.
+    Copy(MachineId),
+    /// Save the journal as a file.
+    Save(MachineId),
+    /// Copy the log's entries, as `etcd-dump-logs` prints them, to the clipboard.
+    CopyWal(MachineId),
+}
+
+/// Returns the message that opens a text as a log.
+pub fn pasted(text: &str) -> Msg {
+    Msg::Files(FilesMsg::Chosen(vec![("etcd".into(), text.into())]))
+}
+
+/// What happens between the page and a live cluster.
+#[derive(Clone, PartialEq, Debug)]
+pub enum LiveMsg {
+    /// Show the live cluster's present, also in place of another run.
+    Join,
+    /// Keep its recording as an ordinary run.
+    Leave,
+    /// It's time to ask for more.
+    Ask,
+    /// The answer about the actions after so many, or `None` if none came. Without a number, it's for [`LiveMsg::Join`].
+    Fed(Option<usize>, Option<String>),
+    /// The answer to the command with this number.
+    Ran(u32, Result<(), String>),
+}
+
+/// What happens to the workers.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum WorkerMsg {
+    /// The worker with this index has started, or has answered its batch.
+    Answered(usize, String),
+    Failed,
+    /// Without workers: it's time for the next batch.
+    Turn,
+}
+
+/// What the visitor can do in the tour.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum TourMsg {
+    Begin,
+    /// Does what the stop offers.
+    Do,
+    /// Skip to the result.
+    Skip,
+    Next,
+    End,
+}
+
+/// What a reader can do.
+#[derive(Clone, PartialEq, Debug)]
+pub enum LessonMsg {
+    /// Load the lessons, because the catalogue was opened.
+    Load,
+    /// Open “Got an error?” with this text.
+    Ask(String),
+    /// The lessons of this language have arrived, or couldn't be loaded.
+    Loaded(&'static str, Option<Rc<super::library::Course>>),
+    /// Open a lesson at this step.
+    Open(Rc<Lesson>, usize),
+    /// Open the lesson with this name at this step, once the lessons have arrived.
+    Visit(String, usize),
+    /// Open the visitor's own lesson: the file's name and its text.
+    Own(String, String),
+    /// Forget what was read, and the work on every step.
+    Forget,
+    /// Explain this term, or close the explanation.
+    Term(Option<String>),
+    /// Go to a step of the lesson, if it exists.
+    Go(usize),
+    /// Go to the next step. After the last one, the lesson is over.
+    On,
+    Back,
+    /// Start the open step again.
+    Again,
+    Bet(usize),
+    /// Show what the question is about, or skip to the end if it's being shown.
+    See,
+    /// Open the next lesson.
+    Next,
+    Hint,
+    /// Reach the goal automatically.
+    Solve,
+    /// Show or hide the step's text, in a lecture hall and in a frame.
+    Text,
+    Leave,
+}
+
+/// What the visitor does with a story.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum StoryMsg {
+    /// Make a story happen, and show its first step.
+    Begin(Idea),
+    /// Open one of the stories that play in the rows.
+    BeginInRows(ClusterStory),
+    /// Go to a step, counted from 0.
+    Go(usize),
+    Next,
+    Back,
+    /// Open or close the reason for the step.
+    Why,
+    Close,
+}

@@ -1,0 +1,131 @@
+//! What a tab remembers of a visit, so that Back and a reload return to the same run, moment and view. A visit begins when the page is
+//! opened, and its entries in the browser's history carry its ID. So two frames in one tab don't get in each other's way.
+
+use super::{
+    device::{Device, Shelf},
+    work::{Bookmark, Work},
+};
+use crate::state::{
+    guide::tour::Tour,
+    lab::playback::Playhead,
+    ui::{UiState, Why, options::Choice, panes::Panes},
+};
+use engine::base::MachineId;
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeMap;
+
+/// A visit.
+#[derive(Default, Serialize, Deserialize)]
+#[serde(default)]
+pub struct Visit {
+    pub id: u32,
+    /// The teacher's own lesson that was opened last.
+    pub own_lesson: Option<OwnLesson>,
+    /// The stops of the tour as the visitor left them, by number.
+    pub stops: BTreeMap<usize, (Tour, Bookmark)>,
+    /// The rehearsals as the visitor left them, by address.
+    pub rehearsals: BTreeMap<String, Bookmark>,
+    /// Work that isn't on the lasting shelf, by name: it came in a link, or the browser refused it.
+    pub work: BTreeMap<String, Work>,
+    /// The page when the visit was last stored.
+    pub last: Option<LastSeen>,
+}
+
+/// A lesson from a file or a link.
+#[derive(Clone, Serialize, Deserialize)]
+pub struct OwnLesson {
+    pub name: String,
+    pub text: String,
+}
+
+/// What a reload needs beyond the address.
+#[derive(Serialize, Deserialize)]
+pub struct LastSeen {
+    /// The address, which may be a link, and the place that it stood for.
+    pub fragment: String,
+    pub place: String,
+    /// The visitor's own run.
+    pub run: Option<Bookmark>,
+    pub is_live: bool,
+    /// The page was offering an earlier run.
+    pub offers_run: bool,
+    /// The text at the prompt.
+    pub draft: String,
+    /// The open step of a lesson, even if the reader hasn't touched it.
+    pub step: Option<Work>,
+    pub looked_up_from: Option<(String, usize)>,
+    /// The playhead in the open story.
+    pub in_story: Option<Playhead>,
+    pub details: Details,
+}
+
+/// The parts of a view that have no address.
+#[derive(Serialize, Deserialize)]
+pub struct Details {
+    member: Option<u64>,
+    panes: Panes,
+    shows_why: bool,
+    has_typed: bool,
+    as_table: bool,
+    tables: bool,
+    key: Option<Vec<u8>>,
+    at: Option<i64>,
+    of: Option<u64>,
+}
+
+impl Details {
+    /// A chosen key is left out if it comes from the visitor's own files.
+    pub fn new(ui: &UiState, has_files: bool) -> Details {
+        let Choice { key, at, of } = &ui.options.choice;
+        Details {
+            member: ui.member.map(|id| id.0),
+            panes: ui.panes.clone(),
+            shows_why: ui.why.is_some(),
+            has_typed: ui.has_typed,
+            as_table: ui.as_table,
+            tables: ui.options.tables,
+            key: key.as_ref().filter(|_| !has_files).map(|key| key.to_vec()),
+            at: *at,
+            of: *of,
+        }
+    }
+
+    pub fn restore(self, ui: &mut UiState) {
+        ui.member = self.member.map(MachineId);
+        ui.panes = self.panes;
+        ui.why = self.shows_why.then_some(Why::Moment);
+        ui.has_typed = self.has_typed;
+        ui.as_table = self.as_table;
+        ui.options.tables = self.tables;
+        ui.options.choice = Choice { key: self.key.map(Into::into), at: self.at, of: self.of };
+    }
+}
+
+impl Visit {
+    pub fn load(device: &dyn Device, id: u32) -> Option<Visit> {
+        serde_json::from_str(&device.get(Shelf::Tab, &format!("{VISIT}{id}"))?).ok()
+    }
+
+    pub fn store(&self, device: &dyn Device) {
+        let name = format!("{VISIT}{}", self.id);
+        let text = serde_json::to_string(self).expect("it's plain data");
+        if device.set(Shelf::Tab, &name, &text).is_err() {
+            // a reload must not pass off an older state as the newest; without one, the page offers the kept run
+            device.remove(Shelf::Tab, &name);
+        }
+    }
+}
+
+impl OwnLesson {
+    /// Takes the lesson that an earlier release had open in this tab, with its step counted from 0.
+    pub fn take_left_over(device: &dyn Device) -> Option<(OwnLesson, usize)> {
+        let stored = device.get(Shelf::Tab, LEFT_OVER)?;
+        device.remove(Shelf::Tab, LEFT_OVER);
+        let (step, rest) = stored.split_once('\n')?;
+        let (name, text) = rest.split_once('\n')?;
+        Some((OwnLesson { name: name.into(), text: text.into() }, step.parse().ok()?))
+    }
+}
+
+const VISIT: &str = "etcdscope-visit-";
+const LEFT_OVER: &str = "etcdscope-own-lesson";

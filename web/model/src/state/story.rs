@@ -1,0 +1,184 @@
+//! A story takes the stage, plays, and gives it back.
+
+use super::{
+    State,
+    guide::{
+        Guide, Interrupted, Plot, Telling,
+        following::Following,
+        ideas::{self, Made, StandIn},
+    },
+    lab::Lab,
+    msg::StoryMsg,
+    ui::{Sight, level::Level},
+};
+use engine::{lab::insight::story::Story, sim::MomentId};
+
+impl State {
+    pub(super) fn change_story(&mut self, msg: StoryMsg) {
+        self.hold();
+        match (msg, self.guide.following_mut()) {
+            (StoryMsg::Begin(idea), _) => {
+                self.close_story();
+                if let Some(member) = self.member() {
+                    self.open_story(Plot::Menu { idea, member });
+                }
+            }
+            (StoryMsg::BeginInRows(story), _) => _ = self.open_story(Plot::Cluster(story)),
+            (StoryMsg::Close, _) => self.close_story(),
+            (StoryMsg::Go(step), Some(following)) => following.go(step, &mut self.lab),
+            (StoryMsg::Next, Some(following)) => following.turn(true, &mut self.lab),
+            (StoryMsg::Back, Some(following)) => following.turn(false, &mut self.lab),
+            (StoryMsg::Why, Some(following)) => following.shows_why ^= true,
+            (StoryMsg::Go(_) | StoryMsg::Next | StoryMsg::Back | StoryMsg::Why, None) => {}
+        }
+    }
+
+    /// Opens the story that began at a moment. Like every story, it waits at its first step.
+    pub(super) fn follow(&mut self, moment: MomentId) {
+        if self
+            .guide
+            .telling()
+            .is_some_and(|it| it.detour.is_some() || !matches!(it.plot, Plot::Recorded(_)))
+        {
+            // that moment only exists in this story's cluster
+            self.hold().seek(moment);
+            return self.show(Level::Member);
+        }
+        if self.open_story(Plot::Recorded(moment)).is_none() {
+            self.show_arrival(moment);
+        }
+    }
+
+    /// Opens the member at the moment when a message arrives there. That's for messages on streams, which have no story.
+    fn show_arrival(&mut self, sent: MomentId) {
+        let mut later = (sent..).zip(self.lab.timeline().moments().iter().skip(sent as usize));
+        let arrival = later.find_map(|(id, moment)| {
+            Some((id, moment.event.member().filter(|_| moment.cause == sent)?))
+        });
+        self.hold().seek(arrival.map_or(sent, |(id, _)| id));
+        if let Some((_, member)) = arrival {
+            self.ui.choose(Sight { level: Level::Member, member: Some(member) });
+        }
+    }
+
+    /// Opens a story at its first step, if there is such a story.
+    pub(super) fn open_story(&mut self, plot: Plot) -> Option<()> {
+        self.close_story();
+        let playhead = self.lab.playhead();
+        let sight = self.place().sight;
+        let (copy, story, stand_in) = match plot {
+            Plot::Menu { idea, member } => {
+                let Made { lab, story, stand_in } = ideas::make(&self.lab, idea, member)?;
+                (Some(lab), story, Some(stand_in))
+            }
+            Plot::Cluster(story) => {
+                let (lab, story) = story.make(&self.lab)?;
+                (Some(lab), story, Some(StandIn::FiveMembers))
+            }
+            Plot::Recorded(began) if ideas::can_copy(&self.lab) => {
+                let is_over = Story::at(self.lab.timeline(), began)?.over;
+                let mut copy = self.lab.beside(self.lab.timeline().clone());
+                copy.scrollback = self.lab.scrollback.clone();
+                copy.excused = self.lab.excused;
+                let story = copy.run_story(began)?;
+                (Some(copy), story, (!is_over).then_some(StandIn::Ahead))
+            }
+            Plot::Recorded(began) => (None, self.lab.run_story(began)?, None),
+        };
+        self.keep_guided_run();
+        let lab = copy.map(|copy| std::mem::replace(&mut self.lab, copy));
+        self.lab.pause();
+        let mut following = Following::new(story, &self.lab);
+        if let Plot::Cluster(_) = plot {
+            following.level = Level::Rows;
+        }
+        following.go(0, &mut self.lab);
+        self.ui.lead_to(following.sight());
+        let back = Interrupted { guide: std::mem::take(&mut self.guide), lab, playhead, sight };
+        self.guide = Guide::Story(Box::new(Telling {
+            plot,
+            following,
+            stand_in,
+            due_ms: None,
+            detour: None,
+            back,
+        }));
+        Some(())
+    }
+
+    /// Closes the story, if one is open, and returns to the run, the moment and the member that it has interrupted.
+    pub fn close_story(&mut self) {
+        let guide = std::mem::take(&mut self.guide);
+        let Guide::Story(telling) = guide else {
+            self.guide = guide;
+            return;
+        };
+        let Telling { following, back, .. } = *telling;
+        self.guide = back.guide;
+        match back.lab {
+            Some(lab) => {
+                // a detour joins the earlier runs, but it hasn't replaced yours
+                let offered = self.runs.offered;
+                self.runs.put_away(std::mem::replace(&mut self.lab, lab).close());
+                self.runs.offered = offered;
+            }
+            None => self.lab.return_to(back.playhead),
+        }
+        self.lab.playback.jump();
+        // closing a story doesn't leave the member that it has led you into
+        let inside = matches!(self.guide, Guide::Visitor).then(|| following.sight());
+        self.show_sight(back.sight.or(inside));
+    }
+
+    /// Closes the story but stays at its level and member, and returns the run that it has interrupted. A detour goes on.
+    pub(super) fn without_story(&mut self) -> &mut Lab {
+        if self.guide.telling().is_some_and(|telling| telling.detour.is_none()) {
+            let sight = self.ui.sight();
+            self.close_story();
+            self.ui.choose(sight);
+        }
+        &mut self.lab
+    }
+
+    /// Stops a story that plays by itself, and returns the run on the stage.
+    pub fn hold(&mut self) -> &mut Lab {
+        if let Guide::Story(telling) = &mut self.guide {
+            telling.due_ms = None;
+        }
+        &mut self.lab
+    }
+
+    /// Lets the open story play by itself. Returns false if there's none, or if it's at its end.
+    pub(super) fn resume_story(&mut self, now_ms: f64) -> bool {
+        let Guide::Story(telling) = &mut self.guide else { return false };
+        telling.due_ms =
+            (telling.following.has_more() && telling.detour.is_none()).then_some(now_ms);
+        telling.due_ms.is_some()
+    }
+
+    /// Goes to the story's next step if that's due. Returns the milliseconds until the one after it.
+    pub(super) fn play_story(&mut self, now_ms: f64) -> Option<f64> {
+        let Guide::Story(telling) = &mut self.guide else { return None };
+        if telling.due_ms? <= now_ms {
+            telling.following.turn(true, &mut self.lab);
+            telling.due_ms = next_step_due(&telling.following, now_ms);
+        }
+        Some(telling.due_ms? - now_ms)
+    }
+
+    /// Returns true if the arrows go through a story's steps, and not through moments.
+    pub(super) fn shows_story(&self) -> bool {
+        self.guide.following().is_some() && self.ui.level != Level::Cluster
+    }
+}
+
+/// Returns when a step that opens now has been read, or `None` at the story's end.
+fn next_step_due(following: &Following, now_ms: f64) -> Option<f64> {
+    let step = following.story.steps[..following.done].last();
+    let words = step.map_or(0, |step| step.headline.split(' ').chain(step.text.split(' ')).count());
+    following.has_more().then_some(now_ms + LOOK_MS + WORD_MS * words as f64)
+}
+
+/// A playing story rests on a step for this long, and for each of its English words, in milliseconds.
+const LOOK_MS: f64 = 1000.0;
+const WORD_MS: f64 = 180.0;

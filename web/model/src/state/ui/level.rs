@@ -1,0 +1,274 @@
+//! What the stage shows: the cluster as a ring or in rows, a member, a close-up of one of its parts, or a tool. Links and lessons name these levels.
+
+use crate::state::ui::panes;
+use engine::{base::MachineId, etcd::etcdctl::parse::value::node};
+
+/// The picture on the stage. `UiState::member` says which member it's about.
+#[derive(Clone, Copy, Default, PartialEq, Eq, Debug)]
+pub enum Level {
+    #[default]
+    /// The ring.
+    Cluster,
+    /// All members side by side.
+    Rows,
+    Member,
+    Part(Part),
+    Tool(Tool),
+}
+
+/// Declares an enum whose variants each have a name in addresses.
+macro_rules! views {
+    ($(#[$doc:meta])* $enum:ident: $($variant:ident $name:literal,)*) => {
+        $(#[$doc])*
+        #[derive(Clone, Copy, PartialEq, Eq, Debug)]
+        pub enum $enum { $($variant),* }
+
+        impl $enum {
+            pub const ALL: &[$enum] = &[$($enum::$variant),*];
+
+            /// The name in addresses and lessons.
+            pub const fn name(self) -> &'static str {
+                match self { $($enum::$variant => $name),* }
+            }
+
+            fn named(name: &str) -> Option<$enum> {
+                $enum::ALL.iter().copied().find(|it| it.name() == name)
+            }
+        }
+    };
+}
+
+views! {
+    /// A part of a member that has a close-up.
+    Part:
+    Raft "raft",
+    Wal "wal",
+    Database "database",
+    KeyIndex "key-index",
+    Watchers "watchers",
+    Leases "leases",
+}
+
+views! {
+    /// A tool, or one half of it.
+    Tool:
+    Clients "clients",
+    Journal "journal",
+    Metrics "metrics",
+    Alerts "alerts",
+    History "history",
+    Odds "odds",
+    Programs "programs",
+    Users "users",
+    Versions "versions",
+}
+
+impl Tool {
+    /// The lines of the Tools menu, each with its halves. A line opens its first half.
+    pub const MENU: [&[Tool]; 7] = [
+        &[Tool::Clients, Tool::History],
+        &[Tool::Journal],
+        &[Tool::Metrics, Tool::Alerts],
+        &[Tool::Odds],
+        &[Tool::Programs],
+        &[Tool::Users],
+        &[Tool::Versions],
+    ];
+}
+
+/// A part of a member's map.
+pub struct MapPart {
+    /// What a click on it opens.
+    pub level: Level,
+    pub name: &'static str,
+    /// The terms of the glossary that it shows.
+    terms: &'static str,
+}
+
+impl MapPart {
+    pub const ALL: [MapPart; 7] = [
+        MapPart::close_up(
+            Part::Raft,
+            "term vote match-index next-index probe replicate inflight read-index joint-consensus conf-change",
+        ),
+        MapPart {
+            level: Level::Rows,
+            name: "log",
+            terms: "log entry index commit apply conflict no-op append",
+        },
+        MapPart::close_up(Part::Wal, "wal segment record crc fsync torn-write hard-state data-dir"),
+        MapPart::close_up(
+            Part::Database,
+            "boltdb page meta-page b-plus-tree bucket freelist copy-on-write batch read-buffer consistent-index defrag quota",
+        ),
+        MapPart::close_up(
+            Part::KeyIndex,
+            "mvcc revision sub-revision create-revision mod-revision version tree-index generation tombstone compaction \
+             auto-compaction",
+        ),
+        MapPart::close_up(
+            Part::Watchers,
+            "watch watcher synced unsynced victim event progress-notify watch-stream",
+        ),
+        MapPart::close_up(Part::Leases, "lease ttl keepalive lessor lease-checkpoint"),
+    ];
+
+    const fn close_up(part: Part, terms: &'static str) -> MapPart {
+        MapPart { level: Level::Part(part), name: part.name(), terms }
+    }
+
+    /// Returns the part that shows this term of the glossary.
+    pub fn about(term: &str) -> Option<MapPart> {
+        MapPart::ALL.into_iter().find(|part| part.terms.split(' ').any(|one| one == term))
+    }
+
+    pub fn opening(level: Level) -> Option<MapPart> {
+        MapPart::ALL.into_iter().find(|part| part.level == level)
+    }
+}
+
+impl Tool {
+    /// The panel that draws it.
+    pub fn tab(self) -> Tab {
+        match self {
+            Tool::Clients => Tab::Clients,
+            Tool::Journal => Tab::Journal,
+            Tool::Metrics => Tab::Metrics,
+            Tool::Alerts => Tab::Alerts,
+            Tool::History => Tab::History,
+            Tool::Odds => Tab::Odds,
+            Tool::Programs => Tab::Programs,
+            Tool::Users => Tab::Users,
+            Tool::Versions => Tab::Versions,
+        }
+    }
+}
+
+impl Level {
+    /// Returns the level for a name after `show:`. `why` has none, because it's in the column.
+    pub fn named(name: &str) -> Option<Level> {
+        let part = match name {
+            "inside" | "path" => return Some(Level::Member),
+            "rows" | "log" | "logs" => return Some(Level::Rows),
+            "pages" => Some(Part::Database),
+            "storage" => Some(Part::KeyIndex),
+            "watch" => Some(Part::Watchers),
+            name => Part::named(name),
+        };
+        part.map(Level::Part).or_else(|| Tool::named(name).map(Level::Tool))
+    }
+
+    /// Returns true for the two views of all members.
+    pub fn is_overview(self) -> bool {
+        matches!(self, Level::Cluster | Level::Rows)
+    }
+
+    /// The level above this one.
+    pub fn up(self) -> Level {
+        if let Level::Part(_) = self { Level::Member } else { Level::Cluster }
+    }
+
+    /// The panel that fills the stage, if one does.
+    pub fn tab(self) -> Option<Tab> {
+        match self {
+            Level::Cluster | Level::Rows | Level::Member | Level::Part(_) => None,
+            Level::Tool(tool) => Some(tool.tab()),
+        }
+    }
+
+    /// Returns true if the picture is about one member.
+    pub fn has_member(self) -> bool {
+        match self {
+            Level::Cluster | Level::Rows => false,
+            Level::Member | Level::Part(_) => true,
+            Level::Tool(tool) => matches!(tool, Tool::Journal | Tool::Metrics | Tool::Users),
+        }
+    }
+
+    /// The part of a link that opens this level: `&view=rows`, `&inside=n2`, `&inside=n2.wal`, `&tool=odds` or `&tool=journal.n2`.
+    pub fn to_link(self, member: Option<MachineId>) -> String {
+        let member = member.filter(|_| self.has_member()).map(|id| id.to_string());
+        let (key, words) = match self {
+            Level::Cluster => return String::new(),
+            Level::Rows => ("view", [Some("rows"), None]),
+            Level::Member => ("inside", [member.as_deref(), None]),
+            Level::Part(part) => ("inside", [member.as_deref(), Some(part.name())]),
+            Level::Tool(tool) => ("tool", [Some(tool.name()), member.as_deref()]),
+        };
+        format!("&{key}={}", words.into_iter().flatten().collect::<Vec<_>>().join("."))
+    }
+
+    /// Returns the level and the member that a link asks for.
+    pub fn in_link(link: &str) -> Option<(Level, Option<MachineId>)> {
+        let value = |key| link.split('&').find_map(|part| part.strip_prefix(key));
+        let Some(value) = value("tool=").or(value("inside=")).or(value("view=")) else {
+            return value("panes=").is_some_and(panes::has_inside).then_some((Level::Member, None));
+        };
+        // a link at the end of a sentence may have taken the punctuation with it
+        let words = || value.split(|sign: char| !sign.is_ascii_alphanumeric() && sign != '-');
+        let level = words().find_map(Level::named);
+        let level = level.or(link.contains("inside=").then_some(Level::Member))?;
+        Some((level, words().find_map(|word| node(word).ok()).filter(|_| level.has_member())))
+    }
+}
+
+/// The panels. [`crate::state::ui::level`] says where each one is shown.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Tab {
+    Why,
+    Journal,
+    Clients,
+    Metrics,
+    Alerts,
+    Users,
+    Versions,
+    Odds,
+    Programs,
+    History,
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use engine::lab::lesson::read::{PANELS, VIEWS};
+
+    const N2: Option<MachineId> = Some(MachineId(2));
+
+    #[test]
+    fn a_link_opens_the_same_level() {
+        let parts = Part::ALL.iter().map(|part| Level::Part(*part));
+        let tools = Tool::ALL.iter().map(|tool| Level::Tool(*tool));
+        for level in parts.chain(tools).chain([Level::Member, Level::Rows]) {
+            for member in [None, N2] {
+                let link = format!("s=abc{}&lang=zh", level.to_link(member));
+                let member = member.filter(|_| level.has_member());
+                assert_eq!(Level::in_link(&link), Some((level, member)), "{link}");
+            }
+        }
+        assert_eq!(Level::Part(Part::KeyIndex).to_link(N2), "&inside=n2.key-index");
+        assert_eq!(Level::Tool(Tool::Odds).to_link(N2), "&tool=odds");
+    }
+
+    #[test]
+    fn old_and_damaged_links_open_what_they_can() {
+        assert_eq!(Level::in_link("panes=terminal.inside"), Some((Level::Member, None)));
+        assert_eq!(Level::in_link("inside=n2.nothing"), Some((Level::Member, N2)));
+        assert_eq!(Level::in_link("inside=n2.wal)."), Some((Level::Part(Part::Wal), N2)));
+        assert_eq!(Level::in_link("inside=n2.log"), Some((Level::Rows, None)));
+        for link in ["", "view=ring", "panes=lanes", "tool=nothing", "s=abc"] {
+            assert_eq!(Level::in_link(link), None, "{link}");
+        }
+    }
+
+    #[test]
+    fn every_name_in_a_lesson_opens_its_view() {
+        for name in PANELS.into_iter().filter(|name| !["why", "path"].contains(name)) {
+            assert!(Level::named(name).is_some(), "{name}");
+        }
+        let old = ["pages", "storage", "watch"].map(|name| Level::named(name).expect(name));
+        assert_eq!(old, [Part::Database, Part::KeyIndex, Part::Watchers].map(Level::Part));
+        assert_eq!(["rows", "log", "logs"].map(Level::named), [Some(Level::Rows); 3]);
+        assert!(VIEWS.into_iter().all(|name| Level::named(name).is_some()));
+        assert!(Part::ALL.iter().all(|it| [&PANELS[..], &VIEWS].concat().contains(&it.name())));
+    }
+}

@@ -1,0 +1,176 @@
+//! What the visitor has opened, chosen and set on the page. Nothing here changes a cluster.
+
+pub mod lanes;
+pub mod level;
+pub mod notice;
+pub mod options;
+pub mod panes;
+pub mod pointed;
+pub mod window;
+
+use engine::base::MachineId;
+use lanes::LanesState;
+use level::Level;
+use notice::{Notice, Noticed};
+use options::Options;
+use panes::{Panes, Width};
+
+/// The state that only this visitor's page has.
+#[derive(Default)]
+pub struct UiState {
+    /// The measured size of the cluster's picture. It's 0 at the other levels.
+    pub room: Room,
+    /// The stage at any level, in CSS pixels before `--zoom`.
+    pub stage: Room,
+    pub width: Width,
+    pub level: Level,
+    /// The ring or the rows, whichever was shown last.
+    pub overview: Level,
+    /// The member that the level is about, if one was chosen. `State::member` has the default.
+    pub member: Option<MachineId>,
+    /// The visitor chose the level. Otherwise it's the one that a lesson's step or the tour shows.
+    pub is_chosen: bool,
+    /// What the column explains.
+    pub why: Option<Why>,
+    /// The Tools menu is open, so it needs the tools' answers.
+    pub shows_tools: bool,
+    /// The visitor has typed a line since the step or the story opened, so its answer must be in sight.
+    pub has_typed: bool,
+    /// The text that was at the prompt when the page was last hidden or closed.
+    pub draft: String,
+    /// How often the composer has filled the prompt.
+    pub fills: u32,
+    pub pointed: Option<pointed::Pointed>,
+    pub options: Options,
+    pub panes: Panes,
+    pub as_table: bool,
+    pub lanes: LanesState,
+    pub theme: Theme,
+    pub presenting: bool,
+    pub dialog: Option<Dialog>,
+    pub notice: Option<Notice>,
+}
+
+/// What *Why* is about.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Why {
+    /// The moment at the playhead.
+    Moment,
+    /// The headline that the visitor asked about, even if the clock has run on since.
+    Headline,
+}
+
+/// A level, and the member that it's about.
+#[derive(Clone, Copy, Default, PartialEq, Eq, Debug)]
+pub struct Sight {
+    pub level: Level,
+    pub member: Option<MachineId>,
+}
+
+impl UiState {
+    pub fn sight(&self) -> Sight {
+        Sight { level: self.level, member: self.member.filter(|_| self.level.has_member()) }
+    }
+
+    /// Shows what a story, the tour or a lesson wants you to see, and nothing else.
+    pub fn lead_to(&mut self, sight: Sight) {
+        self.choose(sight);
+        self.is_chosen = false;
+        self.why = None;
+        self.has_typed = false;
+    }
+
+    /// Shows what the visitor has chosen.
+    pub fn choose(&mut self, sight: Sight) {
+        self.level = sight.level;
+        self.member = sight.member;
+        if sight.level.is_overview() {
+            self.overview = sight.level;
+        }
+        self.is_chosen = true;
+        self.pointed = None;
+        self.options.choice = Default::default();
+        self.options.tables = false;
+        self.options.half = Default::default();
+        self.panes.uncover();
+    }
+
+    /// Opens a member. A close-up or a tool that is about one member stays, and switches to this one.
+    pub fn show_member(&mut self, id: MachineId) {
+        let level = if self.level.has_member() { self.level } else { Level::Member };
+        self.choose(Sight { level, member: Some(id) });
+        // the journal's filters don't depend on the member
+        let journal = std::mem::take(&mut self.options.journal);
+        self.options = Options { journal, ..Options::default() };
+    }
+
+    /// Opens *Why* in the column.
+    pub fn explain(&mut self, why: Why) {
+        self.why = Some(why);
+        self.dialog = None;
+        self.panes.uncover();
+    }
+
+    /// Lets *Why* explain the playhead again, because its headline belongs to a moment that the visitor has left.
+    pub fn leave_headline(&mut self) {
+        self.why = self.why.and(Some(Why::Moment));
+    }
+
+    pub fn inform(&mut self, what: Noticed) {
+        self.notice = Some(Notice { what, bad: false });
+    }
+
+    pub fn warn(&mut self, what: Noticed) {
+        self.notice = Some(Notice { what, bad: true });
+    }
+}
+
+/// Light or dark.
+#[derive(Clone, Copy, Default, PartialEq, Eq, Debug)]
+pub enum Theme {
+    #[default]
+    System,
+    Light,
+    Dark,
+}
+
+/// The dialogs.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Dialog {
+    Help,
+    /// What every symbol means.
+    Signs,
+    Lessons,
+    /// Finds the answer to a question or an error.
+    Ask,
+    /// All earlier runs.
+    Runs,
+    /// The current address as a QR code.
+    Qr,
+    Checks,
+    Rules,
+    /// What a disk can do to a member.
+    Disks,
+    /// Opens an etcd's files and shows what is in them.
+    Files,
+}
+
+/// The measured size of the stage, and where the prompt touches it.
+#[derive(Clone, Copy, Default, PartialEq, Eq, Debug)]
+pub struct Room {
+    pub width: u32,
+    pub height: u32,
+    /// The point on the prompt's edge that faces the stage, from the stage's top left corner.
+    pub prompt: Option<(i32, i32)>,
+}
+
+impl Room {
+    /// A stage without a prompt beside it.
+    pub fn new(width: u32, height: u32) -> Room {
+        Room { width, height, prompt: None }
+    }
+
+    pub fn size(self) -> (u32, u32) {
+        (self.width, self.height)
+    }
+}

@@ -1,0 +1,244 @@
+//! What each message does to the state.
+
+use super::{
+    State,
+    guide::Guide,
+    lab::{Lab, Selection, playback::Goal, scrollback::LineKind},
+    msg::{LessonMsg, Msg, StoryMsg},
+    storage::{self, device::Shelf},
+    ui::{
+        Dialog, Sight, Why,
+        level::Level,
+        notice::{Noticed, Source},
+        panes::{Pane, Width},
+    },
+};
+
+impl State {
+    /// Handles a message when the real clock says `now_ms`.
+    pub fn update(&mut self, msg: Msg, now_ms: f64) {
+        self.lab.catch_up(now_ms);
+        let cursor = self.lab.timeline().cursor();
+        self.handle(msg, now_ms);
+        if self.lab.timeline().cursor() != cursor {
+            self.ui.leave_headline();
+        }
+        self.keep_up();
+        self.write_address(true);
+    }
+
+    #[expect(clippy::too_many_lines, reason = "one table is easier to read than two halves")]
+    fn handle(&mut self, msg: Msg, now_ms: f64) {
+        match msg {
+            Msg::Toggle if self.is_playing() => self.hold().pause(),
+            Msg::Toggle if self.resume_story(now_ms) => {}
+            Msg::Toggle | Msg::Play => self.without_story().play(),
+            Msg::Pause => self.hold().pause(),
+            Msg::Back if self.shows_story() => self.change_story(StoryMsg::Back),
+            Msg::Forward if self.shows_story() => self.change_story(StoryMsg::Next),
+            Msg::Back => self.lab.back(),
+            Msg::Forward => self.lab.forward(),
+            Msg::Seek(moment) => self.hold().seek(moment),
+            Msg::SeekTime(at) => self.hold().seek_time(at),
+            Msg::Speed(speed) => self.lab.set_speed(speed),
+            Msg::PauseWhen(when) => self.lab.playback.pause_when = when,
+            Msg::ToAnswer(block) => self.without_story().rush(Goal::Answer(block)),
+
+            Msg::Tour(msg) => self.change_tour(msg),
+            Msg::Lesson(msg) => self.change_lesson(msg),
+            Msg::Story(msg) => self.change_story(msg),
+            Msg::Follow(moment) => self.follow(moment),
+            Msg::Rehearse(Some(setup)) => self.rehearse(setup),
+            Msg::Rehearse(None) => self.go_home(),
+            Msg::Escape => self.escape(),
+
+            Msg::Run(command) => self.run(command),
+            Msg::Hand(msg) => self.use_hand(msg),
+            Msg::Type(terminal, line) => self.type_line(terminal, &line),
+            Msg::NewCluster(members) => self.new_cluster(members),
+            Msg::Cancel(block) => self.act(|lab| lab.cancel(block)),
+            Msg::OpenRun(moment, seed) => {
+                self.act(|lab| lab.open_run(moment, seed));
+                self.show(Level::Cluster);
+            }
+            Msg::ShowJump => {
+                self.act(Lab::show_jump);
+                self.show(Level::Cluster);
+            }
+            Msg::CancelStudy => self.lab.cancel_study(),
+            Msg::Found(block, found) => {
+                if self.lab.scrollback.has(block) {
+                    self.lab.scrollback.answer(block, LineKind::Found(found), "", None);
+                }
+            }
+            Msg::Clear(terminal) => self.lab.scrollback.clear(terminal),
+            Msg::OpenTerminal => self.without_story().open_terminal(),
+            Msg::CloseTerminal(terminal) => self.without_story().close_terminal(terminal),
+
+            Msg::Select(selection) => self.select(selection),
+            Msg::Show(level) => self.show(level),
+            Msg::Overview => {
+                let overview = self.ui.overview;
+                self.close_story();
+                self.show(overview);
+            }
+            Msg::Explain(moment) => {
+                self.hold().seek(moment);
+                self.ui.explain(Why::Moment);
+            }
+            Msg::Why(true) => self.ui.explain(Why::Moment),
+            Msg::Why(false) => self.ui.why = None,
+            Msg::Because(_) => self.ui.explain(Why::Headline),
+            Msg::Tools(is_open) => self.ui.shows_tools = is_open,
+            Msg::InspectAt(options) => {
+                self.ui.options = options;
+                self.ui.pointed = None;
+            }
+            Msg::Pane(pane) => self.toggle(pane),
+            Msg::Prompt => self.ui.panes.uncover(),
+            Msg::AsTable => self.ui.as_table ^= true,
+            Msg::Lanes(msg) => self.ui.lanes.change(msg),
+            Msg::Theme(theme) => self.ui.theme = theme,
+            Msg::Speak(language) => self.speak(language),
+            Msg::Present => self.ui.presenting ^= true,
+            Msg::Dialog(dialog) => self.show_dialog(dialog),
+            Msg::Resize(room) => self.ui.room = room,
+            Msg::ResizeStage(room) => self.ui.stage = room,
+            Msg::Notify(notice) => self.ui.notice = Some(notice),
+            Msg::Fade(old) => _ = self.ui.notice.take_if(|notice| *notice == old),
+            Msg::Dismiss => {
+                self.stop_arrival();
+                self.ui.notice = None;
+            }
+
+            Msg::Navigate(entry) => self.navigate(&entry),
+            Msg::Load(name, text) => self.open_run(Source::File(name), &text),
+            Msg::BringBack(Some(id)) => self.bring_back(id),
+            Msg::BringBack(None) => self.runs.offered = None,
+            Msg::RemoveRun(id) => {
+                self.runs.remove(id);
+                self.save();
+            }
+            Msg::Remember => self.save(),
+
+            Msg::Wake | Msg::Refresh => {}
+            // these need the browser, so the application handles them
+            Msg::Worker(_)
+            | Msg::Live(_)
+            | Msg::Language(_)
+            | Msg::Keep(_)
+            | Msg::Share
+            | Msg::Embed
+            | Msg::Save
+            | Msg::SaveLesson
+            | Msg::Choose { .. }
+            | Msg::Files(_)
+            | Msg::Begin(_)
+            | Msg::Restore(..) => {}
+        }
+    }
+
+    /// Puts a level on the stage. No story plays on the ring, so an open one ends there.
+    pub(super) fn show(&mut self, level: Level) {
+        if level == Level::Cluster {
+            if self.guide.detour().is_none() {
+                self.close_story();
+            }
+            return self.ui.choose(Sight::default());
+        }
+        self.hold();
+        // the next level is about the same member
+        let member = if self.ui.level.has_member() { self.member() } else { self.ui.member };
+        self.ui.choose(Sight { level, member });
+    }
+
+    /// Handles a click on the stage. A click on a member opens it.
+    fn select(&mut self, selection: Selection) {
+        let Selection::Member(id) = selection else {
+            self.lab.selection = selection;
+            return;
+        };
+        let world = self.lab.timeline().world();
+        if world.machine(id).is_some() {
+            let is_in_rows = self.guide.following().is_some_and(|it| it.level == Level::Rows);
+            if self.ui.member != Some(id) || is_in_rows {
+                self.without_story();
+            }
+            self.lab.selection = Selection::Nothing;
+            self.ui.show_member(id);
+        } else if world.awaited().is_some_and(|(machine, _)| machine == id) {
+            // there's nothing inside yet, so the cluster offers to start it
+            self.show(Level::Cluster);
+            self.lab.selection = selection;
+        }
+    }
+
+    /// Opens or closes a pane. The browser remembers it, unless a lesson has arranged the panes.
+    fn toggle(&mut self, pane: Pane) {
+        self.ui.panes.toggle(pane, self.ui.width);
+        if self.guide.below_story().reading().is_none() {
+            let _ = self.device.set(Shelf::Lasting, storage::PANES, &self.ui.panes.write());
+        }
+    }
+
+    pub(super) fn show_dialog(&mut self, dialog: Option<Dialog>) {
+        self.ui.dialog = dialog;
+        match dialog {
+            // another tab may have read on
+            Some(Dialog::Lessons) => {
+                self.library.progress = storage::progress::Progress::load(&*self.device)
+            }
+            None if self.library.is_lost() => self.arrive_without_lesson(),
+            Some(_) | None => {}
+        }
+    }
+
+    fn speak(&mut self, language: &'static str) {
+        if std::mem::replace(&mut self.language, language) != language {
+            self.library.reload();
+            // the explained headline is a sentence in the old language
+            self.ui.leave_headline();
+        }
+    }
+
+    /// Closes whatever was opened last. Pressed often enough, Esc leads to free play.
+    fn escape(&mut self) {
+        let ui = &mut self.ui;
+        let story_level = self.guide.telling().map(|telling| telling.following.level);
+        if ui.dialog.is_some() {
+            self.show_dialog(None);
+        } else if self.library.term.is_some() {
+            self.library.term = None;
+        } else if ui.notice.as_ref().is_some_and(|it| !matches!(it.what, Noticed::Opening { .. })) {
+            ui.notice = None;
+        } else if ui.width == Width::Narrow && ui.panes.front().is_some() {
+            ui.panes.uncover();
+        } else if ui.level == Level::Cluster && self.lab.selection != Selection::Nothing {
+            self.lab.selection = Selection::Nothing;
+        } else if ui.pointed.is_some() {
+            ui.pointed = None;
+        } else if self.lab.composer.revision(self.lab.timeline().world()).is_some() {
+            self.lab.composer.verb = None;
+            self.lab.composer.revision = None;
+        } else if ui.why.is_some() {
+            ui.why = None;
+        } else if matches!(ui.level, Level::Rows | Level::Member) && ui.options.choice.at.is_some()
+        {
+            ui.options.choice.at = None;
+        } else if story_level == Some(ui.level) {
+            self.close_story();
+        } else if let Some(level) = story_level {
+            self.show(level);
+        } else if let Level::Member | Level::Tool(_) = ui.level {
+            self.show(self.ui.overview);
+        } else if ui.level != Level::Cluster {
+            self.show(self.ui.level.up());
+        } else if self.is_embedded {
+            // a frame has no menu that would lead back to its lesson
+        } else if let Guide::Lesson { .. } = self.guide {
+            self.change_lesson(LessonMsg::Leave);
+        } else {
+            self.go_home();
+        }
+    }
+}

@@ -1,0 +1,115 @@
+//! Playing without typing: the composer, the handles, what a click explains, and what to try next.
+
+use crate::{
+    present::play::experiment::Experiment,
+    state::{lab::composer::Verb, ui::pointed::Form},
+    words,
+};
+use engine::base::MachineId;
+
+words! {
+    /// A note below the composer has room for two lines, and an experiment for one.
+    pub struct PlayWords {
+        composer: "Put a request together";
+        verb(Verb): {
+            Put => "put",
+            Get => "get",
+            Delete => "delete",
+            Watch => "watch",
+            Lease => "lease",
+            Compact => "compact",
+        };
+        new_key: "+ new key";
+        from_past: "from the past";
+        ring_note: "Drag the blue plug to a member. Draw a line across the ring to cut it.";
+        rows_note: "Drag the blue plug to choose a member. Cut with the scissors, or drag a member away.";
+        linearizable_note: "This read is linearizable, so a majority must first confirm the leader.";
+        serializable_note: "The member answers from its own store, so the value may be old.";
+        leaderless_note: "No leader has a majority right now, so a write may get lost.";
+        watch_note: "Run starts another client that watches the key and prints each change.";
+        grant_note: "Step 1 of 2: Run grants a lease, a timer that deletes its keys when it runs out.";
+        attach_note: "Step 2 of 2: Run puts the key with that lease. When the lease runs out, the key is deleted.";
+        compact_note: "Run confirms it. Each key keeps its value.";
+        removes(n: usize, names: &str): {
+            0 => "This would remove no change.",
+            1 => "This would remove one change: {names}",
+            _ => "This would remove {n} changes: {names}",
+        };
+        removes_old(revision: i64): "This would remove all that was overwritten or deleted by revision {revision}.";
+        compacted_already(revision: i64): "Revisions before {revision} can’t be read any more.";
+
+        plug(member: MachineId): "Your requests go to {member}. Drag the plug, or press ↑ or ↓.";
+        loose_plug: "Your requests go to any member. Drag the plug to choose one.";
+        ask_member(member: MachineId): "Send requests to {member}";
+        switch_off(member: MachineId): "Switch {member} off";
+        switch_on(member: MachineId): "Switch {member} on";
+        cut_between(above: MachineId, below: MachineId): "Cut the network between {above} and {below}";
+        cut_off: "Cut it off";
+        other_side: "Take it to the other side";
+        read_at: "read at";
+        watch_from: "watch from";
+        compact_at: "compact at";
+        onto_revision: "Drag onto a revision:";
+        run_sends: "Run sends the request.";
+        move_handle: "Drag it onto a revision, or press ← or →.";
+        add_key: "Write a key";
+        add_watcher: "Add a watcher";
+        add_lease: "Grant a lease";
+        watcher(client: u64): "watcher c{client}";
+        watches(client: u64, key: &str): "c{client} watches {key}";
+        lease: "A lease";
+        lost: "lost";
+        any_member: "any member";
+        generation: "a generation: one life of a key";
+
+        form(Form): {
+            Entry => "An entry is one step in the log that the members agree on.",
+            Record => "A WAL record is an entry’s copy on disk.",
+            Revision => "A revision numbers one change of the whole store.",
+            Change => "The key index notes each change of a key: a dot for a put, a cross for a delete.",
+            Generation => "A generation is a key’s life from its first put to its delete.",
+            Value => "This is the key’s newest value at this member.",
+            Row => "A row holds one change of a key, filed by its revision.",
+            Event => "An event tells a watcher about one change.",
+            Watcher => "A watcher gets the changes of its keys in order.",
+            Lease => "When a lease runs out, its keys are deleted.",
+        };
+        of_entry(index: u64, term: u64): "Index {index}, term {term}.";
+        of_revision(revision: i64, index: u64): "Entry {index} made revision {revision}:";
+        has_heard(client: u64, revision: i64): "c{client} has all of them up to revision {revision}.";
+        not_reading(client: u64): "c{client} isn’t reading, so new events have to wait.";
+        seconds_left(seconds: i64): "This one has {seconds} s left.";
+        stop_reading: "Stop reading";
+        read_on: "Read again";
+        renew: "Keep it alive";
+        stop_renewing: "Stop renewing";
+        story: "See its story";
+
+        slowed: "Slow motion";
+        slowed_hint: "Time is slowed until your next request. Click to end that.";
+        to_election: "Skip to the election";
+        to_timeout: "Skip to the timeout";
+        to_expiry: "Skip to the expiry";
+        undo: "Undo";
+        replay: "Replay";
+        replay_hint: "Replay your last request slowly";
+        experiment(Experiment): {
+            WriteInMinority => "Write at the cut-off leader",
+            WriteInMajority => "Write on the majority’s side",
+            ReadInMinority => "Read linearizably in the minority",
+            ReadSerializably => "Read serializably in the minority",
+            ReadInMajority => "Read on the majority’s side",
+            Reconnect => "Reconnect and watch the logs",
+            WriteWithout => "Write while a member is down",
+            Overwrite => "Give the key another value",
+            Delete => "Delete the key",
+            Recreate => "Create the key again",
+            WatchPast => "Watch the key from the past",
+            Grant => "Grant a lease",
+            Attach => "Put the key with the lease",
+            Compact => "See what a compaction removes",
+        };
+        detour: "You’re on a detour.";
+        back_to_step: "Return (PageDown)";
+    }
+}

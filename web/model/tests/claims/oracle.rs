@@ -1,0 +1,269 @@
+//! Judges headlines as claims. It shares no code with the page: it reads the recorded decisions and the disks, and where a
+//! headline says who can write, it branches off and writes.
+
+use engine::{
+    base::{Index, MachineId, Term, Time},
+    etcd::{
+        raft::{self, Role, trace::Log},
+        server::{self, EtcdServer, PutRequest, Request, Response, trace::Apply},
+    },
+    lab::{
+        insight::member_log::MemberLog,
+        script::{TERMINAL, syntax::print},
+    },
+    sim::{
+        Action, MomentId, RequestId, Trace, What, World,
+        timeline::{Act, Timeline},
+        trace::Client,
+    },
+};
+use model::present::cluster::headline::{Claim, Headline, Sent, Writes};
+
+/// Returns early with the condition that doesn't hold.
+macro_rules! ensure {
+    ($condition:expr) => {
+        if !$condition {
+            return Err(stringify!($condition));
+        }
+    };
+}
+
+type Verdict = Result<(), &'static str>;
+
+/// How long a write on a branch may take.
+const PATIENCE: Time = Time::from_ms(2500);
+/// No run uses this client or a later one.
+const PROBE: u64 = 50;
+
+fn server(world: &World, id: MachineId) -> Option<&EtcdServer> {
+    world.machine(id)?.server.as_ref()
+}
+
+fn leads(world: &World, id: MachineId) -> bool {
+    server(world, id).is_some_and(EtcdServer::is_leader)
+}
+
+/// Returns the decisions up to the playhead, newest first.
+fn traces(timeline: &Timeline) -> impl Iterator<Item = (MomentId, &Trace)> {
+    let past = timeline.moments()[..=timeline.cursor() as usize].iter().enumerate().rev();
+    past.flat_map(|(id, moment)| moment.traces.iter().map(move |it| (id as MomentId, it)))
+}
+
+/// Returns who became the leader of which term, newest first.
+pub fn elections(timeline: &Timeline) -> Vec<(MachineId, Term)> {
+    let elected = |(_, trace): (MomentId, &Trace)| match trace.raft()? {
+        raft::Trace::Role(raft::trace::Role::BecameLeader { term, .. }) => {
+            Some((trace.member, *term))
+        }
+        _ => None,
+    };
+    traces(timeline).filter_map(elected).collect()
+}
+
+/// Returns the visitor's requests, newest first.
+fn yours(timeline: &Timeline) -> impl Iterator<Item = (&Act, RequestId)> {
+    timeline.acts().iter().rev().filter_map(|act| {
+        let (client, id) = timeline.moment(act.moment)?.event.request()?;
+        (client == TERMINAL).then_some((act, id))
+    })
+}
+
+/// Writes at each of these members on a branch, and returns those that answer OK. `look` sees every moment.
+fn write(timeline: &Timeline, at: &[MachineId], mut look: impl FnMut(&World)) -> Vec<MachineId> {
+    let (mut world, now) = (timeline.world().clone(), timeline.now());
+    for member in at {
+        let request = Request::Put(PutRequest { key: "probe".into(), ..PutRequest::default() });
+        let (client, endpoints) = (PROBE + member.0, vec![*member]);
+        let write = Action::Request { client, request, endpoints, timeout: Some(PATIENCE) };
+        world.act(now, write).expect("a client can always write");
+    }
+    let outcome = |world: &World, member: &MachineId| {
+        world.client(PROBE + member.0)?.last().map(|(_, outcome)| outcome.is_ok())
+    };
+    while at.iter().any(|it| outcome(&world, it).is_none())
+        && world.advance(now + PATIENCE).is_some()
+    {
+        look(&world);
+    }
+    at.iter().copied().filter(|member| outcome(&world, member) == Some(true)).collect()
+}
+
+fn writers(timeline: &Timeline, at: &[MachineId]) -> Vec<MachineId> {
+    write(timeline, at, |_| {})
+}
+
+/// Returns what is false about a claim at the playhead.
+pub fn judge(timeline: &Timeline, claim: &Claim) -> Verdict {
+    let world = timeline.world();
+    let config = world.configuration().map(|config| &config.voters);
+    ensure!(config.is_none_or(|config| config.ids().len() == claim.voters));
+    let votes = |id: &MachineId| config.is_none_or(|config| config.contains(world.member_at(*id)));
+    let all: Vec<MachineId> = world.machine_ids().collect();
+    let runs =
+        |id: &&MachineId| world.machine(**id).is_some_and(|it| it.is_up() && !it.is_paused());
+    let running = all.iter().filter(runs).filter(|id| votes(id)).count();
+    let is_majority =
+        |members: &[MachineId]| members.iter().all(votes) && 2 * members.len() > claim.voters;
+    match &claim.headline {
+        Headline::Past { later } => {
+            ensure!(*later > 0 && timeline.cursor() + later == timeline.head())
+        }
+        Headline::Violated(property) => {
+            ensure!(timeline.violations().iter().any(|it| it.property == *property))
+        }
+        Headline::Full { moments } => {
+            ensure!(timeline.room_left() == 0 && *moments == timeline.head())
+        }
+        Headline::Joint => ensure!(config.is_some_and(|config| !config.outgoing.is_empty())),
+        Headline::TooFew { running: said } => {
+            ensure!(*said == running && running < claim.majority());
+            ensure!(writers(timeline, &all).is_empty());
+        }
+        Headline::NoMajority => ensure!(writers(timeline, &all).is_empty()),
+        Headline::AsksForVotes { member } => {
+            let role = server(world, *member).map(|it| it.raft().raft.role);
+            ensure!(matches!(role, Some(Role::Candidate | Role::PreCandidate)));
+        }
+        Headline::NoLeader { is_first } => {
+            ensure!(!all.iter().any(|id| leads(world, *id)));
+            ensure!(*is_first == elections(timeline).is_empty());
+        }
+        Headline::Stranded { leader, is_paused } => return stranded(timeline, *leader, *is_paused),
+        Headline::Elected { leader, is_first } => {
+            let elections = elections(timeline);
+            ensure!(leads(world, *leader) && elections[0].0 == *leader);
+            ensure!(!is_first || elections.len() == 1 && running == claim.voters);
+        }
+        Headline::Leads { leader } => {
+            let newest = elections(timeline).into_iter().max_by_key(|(_, term)| *term);
+            ensure!(leads(world, *leader) && newest.is_some_and(|(member, _)| member == *leader));
+        }
+        Headline::Sent { what, .. } => return sent(timeline, *what),
+        Headline::Written { index, by } => {
+            ensure!(is_majority(by));
+            return written(timeline, *index, by);
+        }
+        Headline::Dropped { member, yours } => return dropped(timeline, *member, yours.as_deref()),
+        Headline::Stale { member, revision, newest } => {
+            return stale(timeline, *member, *revision, *newest);
+        }
+        Headline::Split { most, rest, writes, .. } => {
+            ensure!(is_majority(most));
+            ensure!(most.iter().any(|id| leads(world, *id)) == (*writes != Writes::AfterElection));
+            ensure!(writers(timeline, rest).is_empty());
+            ensure!(*writes != Writes::Now || writers(timeline, most) == *most);
+        }
+        Headline::Down { members, running: said } => {
+            ensure!(members.iter().all(|id| server(world, *id).is_none()));
+            ensure!(*said == running && running >= claim.majority());
+        }
+        Headline::Alarm(_) => ensure!(writers(timeline, &all).is_empty()),
+    }
+    Ok(())
+}
+
+fn stranded(timeline: &Timeline, leader: MachineId, is_paused: bool) -> Verdict {
+    let world = timeline.world();
+    ensure!(
+        leads(world, leader) && world.machine(leader).is_some_and(|it| it.is_paused() == is_paused)
+    );
+    let raft = &server(world, leader).expect("it leads").raft().raft;
+    let mut commits = false;
+    write(timeline, &[leader], |later| {
+        let same =
+            server(later, leader).filter(|it| it.is_leader() && it.raft().raft.term == raft.term);
+        commits |=
+            same.is_some_and(|it| it.raft().raft.raft_log.committed > raft.raft_log.last_index());
+    });
+    ensure!(!commits);
+    Ok(())
+}
+
+fn sent(timeline: &Timeline, what: Sent) -> Verdict {
+    let is_over = |id| {
+        traces(timeline).any(|(_, it)| {
+            matches!(it.what, What::Client(Client::RequestEnded { client: TERMINAL, request, .. }) if request == id)
+        })
+    };
+    let ends = |act: &Act| !matches!(&act.action, Action::Call { call, .. } if call.task.is_some());
+    let open = yours(timeline).filter(|(act, id)| ends(act) && !is_over(*id));
+    let request = open.filter_map(|(act, _)| act.action.request()).find(|it| !it.is_stream());
+    let is_write = matches!(request, Some(Request::Put(_) | Request::DeleteRange(_)));
+    let is_read = matches!(request, Some(Request::Range(range)) if !range.serializable);
+    ensure!(
+        request.is_some() && is_write == (what == Sent::Write) && (is_read || what != Sent::Read)
+    );
+    Ok(())
+}
+
+/// Cuts the power of the members that are said to have the write, and reads their disks.
+fn written(timeline: &Timeline, index: Index, by: &[MachineId]) -> Verdict {
+    let (act, id) = yours(timeline).next().ok_or("you wrote nothing")?;
+    let Some(Ok(response)) = timeline.outcome(TERMINAL, id) else { return Err("there was no OK") };
+    ensure!(timeline.revision_of(index) == Some(response.header().revision));
+    let key = match act.action.request() {
+        Some(Request::Put(put)) => &put.key,
+        Some(Request::DeleteRange(del)) => &del.key,
+        _ => return Err("your last request is no write"),
+    };
+    let mut world = timeline.world().clone();
+    for member in by {
+        world.act(timeline.now(), Action::Crash { member: *member }).map_err(|_| "it's down")?;
+        let log = MemberLog::up_to(world.machine(*member).expect("it crashed"), u64::MAX);
+        let is_in_snapshot = index < log.first();
+        ensure!(is_in_snapshot || log.entry(index).is_some_and(|it| contains(&it.data, key)));
+    }
+    Ok(())
+}
+
+fn contains(data: &[u8], part: &[u8]) -> bool {
+    data.windows(part.len()).any(|window| window == part)
+}
+
+fn dropped(timeline: &Timeline, member: MachineId, command: Option<&str>) -> Verdict {
+    let conflict = traces(timeline).find_map(|(id, trace)| match trace.raft()? {
+        raft::Trace::Log(Log::ConflictFound { index, existing, term })
+            if trace.member == member =>
+        {
+            Some((id, *index, *existing, *term))
+        }
+        _ => None,
+    });
+    let (moment, index, old, _) = conflict.ok_or("there was no conflict")?;
+    let was_applied = traces(timeline).any(|(_, it)| {
+        matches!(it.what, What::Server(server::Trace::Apply(Apply::Applied { index: at, term, .. })) if (at, term) == (index, old))
+    });
+    ensure!(!was_applied);
+    let Some(command) = command else { return Ok(()) };
+    let act = yours(timeline).find(|(act, _)| print::action(&act.action) == command);
+    let (act, _) = act.ok_or("you never gave that command")?;
+    if let Some(Request::Put(put)) =
+        act.action.request().filter(|it| matches!(it, Request::Put(put) if !put.value.is_empty()))
+    {
+        let before = timeline.world_at(moment - 1);
+        let log = MemberLog::new(before.machine(member).expect("it dropped them"));
+        ensure!(
+            (index..=log.last())
+                .filter_map(|at| log.entry(at))
+                .any(|it| contains(&it.data, &put.value))
+        );
+    }
+    Ok(())
+}
+
+fn stale(timeline: &Timeline, member: MachineId, revision: i64, newest: i64) -> Verdict {
+    let (act, id) = yours(timeline).next().ok_or("you read nothing")?;
+    let Some(Ok(Response::Range(found))) = timeline.outcome(TERMINAL, id) else {
+        return Err("there was no answer");
+    };
+    ensure!(
+        found.header.revision == revision
+            && found.header.member_id == timeline.world().member_at(member)
+    );
+    let existed = traces(timeline).any(|(id, it)| {
+        id < act.moment
+            && matches!(it.what, What::Server(server::Trace::Apply(Apply::Applied { revision, .. })) if revision == newest)
+    });
+    ensure!(revision < newest && existed);
+    Ok(())
+}

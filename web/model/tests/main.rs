@@ -1,0 +1,18 @@
+//! The tests of the page's state and values: `cargo test --test model`.
+//!
+//! `claims` judges the headlines of random runs, and `promises` the sentences of stories. `state`
+//! uses the page as a visitor does: history, reloads, stories and stored work. `links` opens the
+//! runs of earlier releases, `search` asks learners' questions, and `chinese` checks translations.
+
+pub mod support;
+
+mod chinese;
+mod claims;
+mod lab;
+mod links;
+mod promises;
+mod requests;
+mod rules;
+mod search;
+mod shell;
+mod state;

@@ -1,0 +1,254 @@
+//! The search, with the lessons that come with the page.
+//!
+//! The questions are in `questions/`. `CONFORMANCE_DIR` names a folder with another `learners.tsv`.
+
+use crate::support::root;
+use engine::lab::lesson::{Lesson, Piece, course::arrange, read::read};
+use model::{
+    present::search::{AT_PROMPT, Index, MESSAGES, known},
+    state::lab::{Lab, newest, scrollback::Found},
+};
+use std::{collections::BTreeMap, fs, path::PathBuf, rc::Rc};
+
+/// Returns the lessons of a language.
+fn shipped(language: &str) -> Vec<Rc<Lesson>> {
+    let files = fs::read_dir(root().join("static/lessons").join(language)).expect("the lessons");
+    let mut paths: Vec<_> = files.flatten().map(|it| it.path()).collect();
+    paths.sort();
+    let lesson = |path: &PathBuf| {
+        let name = path.file_stem().unwrap_or_default().to_string_lossy();
+        read(&name, &fs::read_to_string(path).expect("a text")).expect("a lesson")
+    };
+    arrange(paths.iter().map(lesson).collect()).into_iter().map(Rc::new).collect()
+}
+
+fn index() -> Index {
+    Index::new(vec![("en", shipped("en")), ("zh", shipped("zh"))])
+}
+
+/// Returns the places that the prompt shows, such as `glossary:wal` and `06-reading.1`.
+fn places(index: &Index, text: &str, language: &str) -> Vec<String> {
+    let address = |Found { lesson, step, .. }: &Found| match &lesson.steps[*step].term {
+        Some(term) => format!("{}:{term}", lesson.name),
+        None => format!("{}.{}", lesson.name, step + 1),
+    };
+    index.search(text, language, AT_PROMPT).iter().map(address).collect()
+}
+
+/// Asks a file's questions, and prints the misses and the shares. Each row has a question, its language, and the places that
+/// answer it, or `none`, or `unrelated`. The places are model-labelled.
+fn measure(path: PathBuf) {
+    let index = index();
+    let lab = Lab::new(newest(3, 7));
+    let mut outcomes = BTreeMap::<&str, Vec<bool>>::new();
+    let table = fs::read_to_string(path).expect("the questions");
+    let mut run = Vec::new();
+    for row in table.lines().skip(1) {
+        let cells: Vec<&str> = row.split('\t').collect();
+        let [question, language, right] = cells[..] else { panic!("not three cells: {row}") };
+        if !lab.is_question(question) {
+            run.push(question);
+        }
+        let found = places(&index, question, language);
+        let (group, is_right) = match right {
+            "none" => continue,
+            "unrelated" => (right, found.is_empty()),
+            _ => (language, right.split(' ').any(|place| found.iter().any(|it| it == place))),
+        };
+        if !is_right {
+            println!("missed: {question}\n  found: {}\n  right: {right}", found.join(" "));
+        }
+        outcomes.entry(group).or_default().push(is_right);
+    }
+    let shares = outcomes.iter().map(|(group, all)| {
+        let right = all.iter().filter(|it| **it).count();
+        println!("{group}: {right} of {}", all.len());
+        100 * right / all.len()
+    });
+    let least = shares.min().expect("some questions");
+    assert!(least >= 80, "only {least} % are right");
+    assert!(run.is_empty(), "taken for commands: {run:#?}");
+}
+
+#[test]
+fn learners_find_a_right_place_among_the_first_three() {
+    let folder = std::env::var_os("CONFORMANCE_DIR");
+    let folder = folder.map_or(root().join("web/model/tests/questions"), PathBuf::from);
+    measure(folder.join("learners.tsv"));
+}
+
+#[test]
+fn common_questions_are_answered_and_unrelated_ones_are_not() {
+    measure(root().join("web/model/tests/questions/more.tsv"));
+    measure(root().join("web/model/tests/questions/unseen.tsv"));
+}
+
+#[test]
+fn a_question_about_a_term_gets_its_entry_first() {
+    let index = index();
+    for (language, question, term) in [
+        ("en", "what is a WAL?", "wal"),
+        ("en", "what's a quorum", "quorum"),
+        ("en", "what are tombstones?", "tombstone"),
+        ("en", "what is etcd?", "etcd"),
+        ("en", "snapshot restore", "restore"),
+        ("zh", "etcd 是什么？", "etcd"),
+        ("zh", "谁是领导者", "leader"),
+        ("zh", "什么是WAL？", "wal"),
+        ("zh", "quorum", "quorum"),
+    ] {
+        assert_eq!(places(&index, question, language)[0], format!("glossary:{term}"));
+    }
+}
+
+#[test]
+fn the_quote_is_the_explanation_and_neither_the_setup_nor_a_wrong_choice() {
+    let text = "---\ntitle: Past\ntopic: compaction\nminutes: 5\ncluster: 3\n---\n## Old\nYou compact a key.\n\n\
+        predict: Does a compaction delete the key?\n- key a gone :: Yes. :: Elsewhere a compaction deletes keys.\n\
+        + key a = 1 :: No. :: A compaction keeps each key.\nthen: run 1s\n";
+    let lesson = Rc::new(read("past", text).expect("a lesson"));
+    // the language that is asked for hasn't loaded
+    let found = Index::new(vec![("en", vec![lesson])]).search("compact deletes my keys?", "zh", 3);
+    assert_eq!(found[0].sentence, "A compaction keeps each key.");
+}
+
+#[test]
+fn a_name_from_etcds_source_finds_the_lesson_and_the_step() {
+    let index = index();
+    for language in ["en", "zh"] {
+        let deleted = if language == "en" {
+            "when is a WAL segment deleted"
+        } else {
+            "WAL 段文件什么时候删除"
+        };
+        for (text, address) in [
+            ("keyIndex", "18-generations.2"),
+            ("ReadIndex", "06-reading.1"),
+            (deleted, "25-segments.4"),
+            ("WithRequireLeader", "27-a-cache.4"),
+        ] {
+            let found = places(&index, text, language);
+            assert!(found.iter().take(2).any(|it| it == address), "{text}: {found:?}");
+        }
+    }
+}
+
+/// Returns the title and the first paragraph of the first result.
+fn first(index: &Index, question: &str) -> String {
+    let found = index.search(question, "en", 1).into_iter().next().map(|hit| {
+        let text = hit.lesson.steps[hit.step].text.first().into_iter().flatten().map(Piece::text);
+        let title =
+            if hit.lesson.apart { &hit.lesson.steps[hit.step].title } else { &hit.lesson.title };
+        format!("{title}: {}", text.collect::<String>())
+    });
+    found.unwrap_or_default()
+}
+
+/// Returns the rows of a table with tabs, without its heading. A table in `CONFORMANCE_DIR` replaces ours.
+fn rows(path: &str) -> Vec<Vec<String>> {
+    let chosen = std::env::var_os("CONFORMANCE_DIR").map(|it| PathBuf::from(it).join(path));
+    let ours = root().join("engine/tests/recorded").join(path);
+    let text =
+        fs::read_to_string(chosen.filter(|it| it.exists()).unwrap_or(ours)).expect("a table");
+    text.lines().skip(1).map(|row| row.split('\t').map(str::to_string).collect()).collect()
+}
+
+#[test]
+fn real_errors_get_the_right_entry_first() {
+    let index = index();
+    let questions = ["trouble/questions.tsv", "trouble/second/questions.tsv"].map(rows).concat();
+    let is_wrong = |row: &&Vec<String>| {
+        !regex_lite::Regex::new(&format!("(?i){}", row[4]))
+            .expect("a pattern")
+            .is_match(&first(&index, &row[0]))
+    };
+    let wrong: Vec<_> =
+        questions.iter().filter(is_wrong).map(|row| (&row[0], first(&index, &row[0]))).collect();
+    assert!(wrong.is_empty() && questions.len() > 20, "{wrong:#?}");
+}
+
+#[test]
+fn messages_from_other_reports_get_their_entry() {
+    let index = index();
+    let reports = rows("trouble/reports.tsv");
+    let answered = reports.iter().map(|row| (row, first(&index, &row[0])));
+    let wrong: Vec<_> = answered.filter(|(row, answer)| !answer.starts_with(&row[1])).collect();
+    assert!(wrong.is_empty() && reports.len() >= 30, "{wrong:#?}");
+}
+
+#[test]
+fn the_search_does_not_guess() {
+    let index = index();
+    for unknown in [
+        "etcdserver: zebra",
+        "terminated",
+        "resonance in the flux capacitor",
+        "quor",
+        "what is it?",
+        "",
+    ] {
+        assert_eq!(first(&index, unknown), "", "{unknown}");
+    }
+    for (question, title) in
+        [("why does my lease live longer after a restart?", "TTL"), ("etcdMembersDown", "lost TCP")]
+    {
+        let answer = first(&index, question);
+        assert!(
+            answer.split(": ").next().is_some_and(|it| it.contains(title)),
+            "{question}: {answer}"
+        );
+    }
+    assert!(places(&index, "数据库满了怎么办", "zh").contains(&"glossary:quota".into()));
+}
+
+#[test]
+fn every_entry_is_whole_and_the_same_in_both_languages() {
+    let [english, chinese] = ["en", "zh"].map(shipped);
+    let of =
+        |all: &[Rc<Lesson>]| all.iter().find(|it| it.name == MESSAGES).cloned().expect("the table");
+    for (step, other) in of(&english).steps.iter().zip(&of(&chinese).steps) {
+        let (one, other) =
+            (step.advice.as_ref().expect(&step.title), other.advice.as_ref().expect(&step.title));
+        assert_eq!(
+            (&one.says, one.causes.len(), &one.lesson),
+            (&other.says, other.causes.len(), &other.lesson)
+        );
+        assert!(!one.causes.is_empty() && !one.command.is_empty(), "{}", step.title);
+        assert!(
+            one.lesson.is_empty() || english.iter().any(|it| it.name == one.lesson),
+            "{}",
+            step.title
+        );
+    }
+    // a line with an unknown kind would be left out
+    let messages = of(&english);
+    let lines = messages.steps.iter().flat_map(|it| &it.advice).flat_map(|it| &it.says);
+    assert_eq!(
+        known(&messages).wordings().len(),
+        lines.map(|it| it.split(" | ").count()).sum::<usize>()
+    );
+}
+
+#[test]
+fn every_error_of_our_own_terminal_is_known() {
+    let known = engine::lab::incident::Known::read(engine::lab::incident::known::TABLE);
+    let text = |path: PathBuf| fs::read_to_string(path).unwrap_or_default();
+    let source = text(root().join("engine/src/etcd/server/api/error.rs"));
+    let declared = source.lines().filter(|line| line.contains(" = ") && line.ends_with("\","));
+    let mut errors: Vec<String> =
+        declared.filter_map(|line| Some(line.split('"').nth(1)?.into())).collect();
+    let recorded = root().join("engine/tests/recorded");
+    let cases =
+        fs::read_dir(recorded.join("cases")).expect("the cases").flatten().map(|it| it.path());
+    for all in cases.chain([recorded.join("etcdctl-lines.jsonl")]).map(text) {
+        let printed =
+            all.split("Error: ").skip(1).filter_map(|it| it.lines().next()?.split("\\n").next());
+        // that's the exit code of the visitor's own program
+        errors.extend(
+            printed.filter(|it| !it.starts_with("exit status")).map(|it| format!("Error: {it}")),
+        );
+    }
+    assert!(errors.len() > 200);
+    errors.retain(|error| known.entries(error).is_empty());
+    assert_eq!(errors, [""; 0]);
+}

@@ -1,0 +1,242 @@
+//! Work in a lesson is kept, and a teacher's own lesson arrives whole or says why not.
+
+use crate::support::tab::{EXAM, Tab, lesson};
+use engine::lab::lesson::{play, read::read};
+use model::state::{
+    address::link::{of_run, to_fragment},
+    guide::reading::Reading,
+    msg::{LessonMsg, Msg},
+    storage::device::NotStored,
+    ui::notice::{Noticed, Torn},
+};
+
+const TASK: &str = "lesson=01-three-machines.4";
+const SOLUTION: &str = "restart n2; run until leader; run 1s; put size 7";
+const EXAM_SOLUTION: &str = "partition n1 | n2 | n3; run 4s";
+
+fn reading(tab: &Tab) -> &Reading {
+    tab.state.guide.reading().expect("a lesson is open")
+}
+
+fn solved() -> Tab {
+    let mut tab = Tab::open(TASK);
+    tab.script(SOLUTION);
+    assert!(reading(&tab).is_done());
+    tab
+}
+
+fn open_exam(tab: &mut Tab, text: &str) {
+    tab.lesson(LessonMsg::Own("exam.md".into(), text.into()));
+    tab.lesson(LessonMsg::On);
+}
+
+#[test]
+fn a_task_comes_back_with_its_ticks_after_a_step_back_a_reload_and_a_closed_tab() {
+    let mut tab = solved();
+    tab.script("del size"); // a goal that was reached stays reached
+    let screen = tab.screen();
+    tab.lesson(LessonMsg::Back);
+    tab.lesson(LessonMsg::On);
+    assert_eq!(tab.screen(), screen);
+    tab.reload();
+    assert_eq!(tab.screen(), screen);
+    assert_eq!(tab.beside(TASK).screen(), screen);
+    assert_eq!(reading(&tab).answers.reached, [true; 3]);
+}
+
+#[test]
+fn a_bet_is_kept_for_a_reader_but_not_for_a_lecture() {
+    let mut tab = Tab::open("lesson=01-three-machines.2");
+    tab.lesson(LessonMsg::Bet(1));
+    tab.lesson(LessonMsg::See);
+    tab.wait(1000.0);
+    tab.reload();
+    tab.wait(6000.0);
+    let later = tab.beside("lesson=01-three-machines.2");
+    assert!(reading(&later).answers.bet == Some(1) && !reading(&later).is_undecided());
+    assert!(reading(&tab.beside("lesson=01-three-machines.2&hall")).is_undecided());
+}
+
+#[test]
+fn an_untouched_lesson_stores_only_the_readers_place() {
+    let mut tab = Tab::open("lesson=07-taken-back.1");
+    tab.lesson(LessonMsg::On);
+    tab.lesson(LessonMsg::Leave);
+    assert_eq!(
+        Vec::from_iter(tab.window.profile.storage.borrow().keys()),
+        ["etcdscope-lesson-place"]
+    );
+}
+
+#[test]
+fn starting_a_step_again_moves_the_work_to_the_earlier_runs() {
+    let mut tab = solved();
+    let actions = tab.state.lab.timeline().acts_in_all();
+    tab.lesson(LessonMsg::Again);
+    let later = tab.beside(TASK);
+    assert_eq!(later.screen(), Tab::open(TASK).screen());
+    assert_eq!(later.earlier(), [actions]);
+}
+
+#[test]
+fn two_tabs_at_one_task_lose_neither_work() {
+    let mut one = Tab::open(TASK);
+    let mut other = one.beside(TASK);
+    one.script("isolate n1");
+    other.script(SOLUTION);
+    one.send(Msg::Remember); // closing the idle tab doesn't bring its older work back
+    let later = one.beside(TASK);
+    assert!(reading(&later).is_done());
+    assert_eq!(later.earlier(), [one.state.lab.timeline().acts_in_all()]);
+}
+
+#[test]
+fn without_storage_the_work_lasts_as_long_as_the_page_and_the_page_says_so() {
+    let mut tab = Tab::open(TASK);
+    tab.window.profile.refusal.set(Some(NotStored::Forbidden));
+    tab.script(SOLUTION);
+    assert_eq!(tab.notice(), Some(Noticed::NoStorage));
+    tab.lesson(LessonMsg::Back);
+    tab.lesson(LessonMsg::On);
+    assert!(reading(&tab).is_done() && tab.state.is_fleeting());
+}
+
+#[test]
+fn forgetting_removes_the_work() {
+    let mut tab = solved();
+    tab.lesson(LessonMsg::Forget);
+    tab.lesson(LessonMsg::Leave);
+    assert!(tab.window.profile.storage.borrow().is_empty());
+}
+
+#[test]
+fn a_term_that_was_looked_up_leads_back_to_the_task() {
+    let mut tab = solved();
+    let screen = tab.screen();
+    tab.lesson(LessonMsg::Open(lesson("glossary"), 1));
+    tab.reload();
+    tab.lesson(LessonMsg::Leave);
+    assert_eq!(tab.screen(), screen);
+}
+
+#[test]
+fn the_edited_lesson_comes_back_and_is_shared() {
+    let mut tab = Tab::open("");
+    open_exam(&mut tab, EXAM);
+    tab.script(EXAM_SOLUTION);
+    open_exam(&mut tab, &EXAM.replace("## No leader", "## Leaderless"));
+    tab.reload();
+    for tab in [&Tab::open(&tab.share()), &tab] {
+        assert_eq!(reading(tab).step().title, "Leaderless");
+        assert!(reading(tab).is_done(), "other words are the same task");
+    }
+    open_exam(&mut tab, &EXAM.replace("blue", "pink"));
+    assert!(!reading(&tab).is_done(), "other commands are another task");
+}
+
+#[test]
+fn homework_continues_from_its_link_and_an_answer_never_replaces_the_teachers_work() {
+    let mut teacher = Tab::open("");
+    open_exam(&mut teacher, EXAM);
+    let homework = teacher.share();
+    teacher.script("crash n1");
+    let tried = teacher.screen();
+
+    let mut student = Tab::open(&homework);
+    student.script(EXAM_SOLUTION);
+    let mut next_day = student.beside(&homework);
+    assert!(reading(&next_day).is_done() && next_day.notice() == Some(Noticed::WorkIsBack));
+
+    let mut marking = teacher.beside(&next_day.share());
+    marking.lesson(LessonMsg::Back);
+    marking.lesson(LessonMsg::On);
+    assert!(reading(&marking).is_done());
+    assert_eq!(teacher.beside(&homework).screen(), tried);
+}
+
+#[test]
+fn a_link_that_is_cut_anywhere_in_its_lesson_says_so() {
+    let mut teacher = Tab::open("");
+    open_exam(&mut teacher, EXAM);
+    let link = teacher.share();
+    let first = link.find("own.2").expect("the lesson's place") + "own.2".len();
+    let of_earlier_release = include_str!("own-lesson-link-cut.txt");
+    for cut in (first..link.len()).map(|end| &link[..end]).chain([of_earlier_release]) {
+        let tab = Tab::open(cut);
+        assert_eq!(tab.notice(), Some(Noticed::Torn(Torn::Cut)), "{cut}");
+        assert!(!tab.state.lab.has_actions());
+    }
+}
+
+#[test]
+fn a_link_to_a_faulty_or_missing_lesson_says_why() {
+    for text in [EXAM.replace("lab: run", "Lab: run"), EXAM.to_string() + &"words ".repeat(50_000)]
+    {
+        let notice = Tab::open(&format!("lesson=own.1&own={}", to_fragment(&text))).notice();
+        assert!(matches!(notice, Some(Noticed::BadLesson(_))), "{notice:?}");
+    }
+    assert_eq!(Tab::open("lesson=own.1").notice(), Some(Noticed::Torn(Torn::NoLesson)));
+    assert_eq!(Tab::open("lesson=07-tak").notice(), Some(Noticed::Torn(Torn::UnknownLesson)));
+}
+
+#[test]
+fn reaching_the_end_counts_as_read_and_a_new_tab_can_continue_an_unfinished_lesson() {
+    let mut tab = Tab::open("lesson=07-taken-back.4");
+    let mut later = tab.beside("");
+    let (name, step) = later.state.library.progress.place.clone().expect("a place");
+    later.lesson(LessonMsg::Visit(name, step));
+    assert_eq!((later.address().as_str(), reading(&later).step), ("lesson=07-taken-back.4", 3));
+    // the end, and a step that goes deeper
+    for _ in 0..2 {
+        tab.lesson(LessonMsg::On);
+        let progress = tab.beside("").state.library.progress;
+        assert!(progress.has_read("07-taken-back") && progress.place.is_none());
+    }
+}
+
+#[test]
+fn a_remote_goes_through_the_lecture_and_all_the_way_back() {
+    let mut tab = Tab::open("lesson=lecture&hall");
+    let mut press_all = |is_forward| {
+        let mut places = vec![(reading(&tab).step, reading(&tab).walked())];
+        while let Some(msg) = tab.state.remote(is_forward) {
+            tab.send(msg);
+            places.push((reading(&tab).step, reading(&tab).walked()));
+            assert!(places.len() < 200, "it's stuck at {:?}", places.last());
+        }
+        places.dedup();
+        places
+    };
+    let forward = press_all(true);
+    assert_eq!(forward.last(), Some(&(lesson("lecture").steps.len() - 1, None)));
+    assert!(forward.iter().filter(|(_, walked)| walked.is_some()).count() > 30, "{forward:?}");
+    assert_eq!(press_all(false), Vec::from_iter(forward.into_iter().rev()));
+}
+
+#[test]
+fn a_link_to_any_task_that_was_solved_in_the_last_release_is_still_solved() {
+    let kept = include_str!("../../../../engine/tests/kept_lessons/872ccacf.md");
+    let files = kept.split("=== ").filter_map(|file| file.split_once('\n'));
+    let mut count = 0;
+    for (name, text) in
+        files.filter(|(name, _)| name.starts_with(|sign: char| sign.is_ascii_digit()))
+    {
+        let old = read(name.trim_end_matches(".md"), text).expect(name);
+        for (at, step) in old.steps.iter().enumerate() {
+            let Some(goal) = &step.goal else { continue };
+            let mut timeline = play::at(&old, at);
+            let since = timeline.cursor();
+            goal.solution.iter().for_each(|line| play::run(&mut timeline, line));
+            let run = of_run(&timeline).expect("it can be shared");
+            let tab = Tab::open(&format!(
+                "{run}&lesson={}.{}.{since}.{}",
+                old.name,
+                at + 1,
+                timeline.cursor()
+            ));
+            assert!(reading(&tab).is_done(), "{name}");
+            count += 1;
+        }
+    }
+    assert_eq!(count, 30);
+}

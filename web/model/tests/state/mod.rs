@@ -1,0 +1,8 @@
+//! The page's state, used as a visitor does, in a browser that is only a few maps and a list.
+
+mod history;
+mod lessons;
+mod programs;
+mod random;
+mod runs;
+mod stories;

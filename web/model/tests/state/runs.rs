@@ -1,0 +1,101 @@
+//! No run of the visitor gets lost, and none on their own files gets stored.
+
+use crate::support::tab::Tab;
+use engine::{
+    lab::{insight::rehearsal::Setup, script::commands::state_output::data_dir},
+    sim::{FoundDisk, Scenario, timeline::Timeline},
+};
+use model::state::{
+    guide::ideas::Idea,
+    msg::{Msg, StoryMsg, TourMsg},
+    storage::device::NotStored,
+};
+
+fn bring_back_oldest(tab: &mut Tab) {
+    let oldest = tab.state.earlier_runs().pop().expect("it is there");
+    tab.send(Msg::BringBack(Some(oldest.id)));
+}
+
+#[test]
+fn a_replaced_run_can_be_restored() {
+    let mut tab = Tab::led();
+    assert_eq!(tab.earlier(), [0; 0], "nothing was done");
+    tab.script("put a 1; put b 2; cluster 5");
+    assert_eq!(tab.earlier(), [2]);
+    // one command in the new run doesn't replace an hour's work
+    tab.script("crash n1");
+    tab.send(Msg::NewCluster(1));
+    assert_eq!(tab.earlier(), [1, 2]);
+    bring_back_oldest(&mut tab);
+    assert_eq!((tab.earlier(), tab.state.lab.timeline().acts().len()), (vec![1], 2));
+    tab.script(&"run 1s; crash n1; cluster 3\n".repeat(20));
+    assert_eq!(tab.earlier().len(), 21, "no run pushes out another");
+}
+
+#[test]
+fn a_run_is_kept_with_all_its_branches_whichever_is_open() {
+    let mut tab = Tab::open("");
+    tab.script("run until leader; put one 1");
+    for member in 1..=5 {
+        tab.script(&format!("seek 1; crash n{member}; run 1s"));
+    }
+    tab.script("branch 1; cluster 3");
+    assert_eq!(tab.earlier(), [6]);
+    bring_back_oldest(&mut tab);
+    let timeline = tab.state.lab.timeline();
+    assert_eq!((timeline.branch(), timeline.branches().len()), (0, 6));
+}
+
+#[test]
+fn closing_the_page_warns_only_about_unsaved_work() {
+    let mut tab = Tab::open("");
+    tab.window.profile.refusal.set(Some(NotStored::Full));
+    tab.send(Msg::Load(
+        String::new(),
+        "etcdscope 3\ncluster 3\n@1 0 crash n1\nseek 1\nend 1".into(),
+    ));
+    assert!(tab.state.lab.has_actions() && !tab.state.is_fleeting(), "the file has it");
+    tab.script("crash n2; cluster 3");
+    assert!(tab.state.is_fleeting(), "nothing has stored it");
+}
+
+#[test]
+fn the_run_of_the_tour_or_a_rehearsal_is_only_kept_with_your_own_commands() {
+    for begin in [Msg::Tour(TourMsg::Begin), Msg::Rehearse(Some(Setup::Plain))] {
+        let mut tab = Tab::open("");
+        tab.send(begin.clone());
+        tab.send(Msg::Escape);
+        assert_eq!(tab.earlier().len(), 0);
+        tab.send(begin);
+        tab.script("isolate n1");
+        tab.reload();
+        tab.script("heal");
+        tab.send(Msg::Escape);
+        assert_eq!(tab.earlier().len(), 1);
+    }
+}
+
+#[test]
+fn a_run_on_your_own_files_is_never_stored() {
+    let mut source = Tab::open("");
+    source.script("cluster 1; run until leader; put secret 1; run 1s");
+    let machine = source.state.lab.timeline().world().machines().next().expect("a member");
+    let files = data_dir(machine, false).expect("its files");
+    let mut tab = Tab::open("");
+    tab.state.take_run(
+        Timeline::from_disks(Scenario::new(1, 1), &[FoundDisk { files: &files, alone: false }]),
+        None,
+    );
+    tab.script("run until leader; put secret 2");
+    for msg in [Msg::Story(StoryMsg::Begin(Idea::Put)), Msg::Tour(TourMsg::Begin), Msg::Escape] {
+        tab.send(msg);
+        assert!(tab.state.is_fleeting() && tab.window.profile.storage.borrow().is_empty());
+        let stored = tab.window.storage.borrow();
+        let visit: serde_json::Value =
+            stored.values().next().expect("the visit").parse().expect("JSON");
+        assert_eq!(visit["last"].get("run"), Some(&serde_json::Value::Null));
+    }
+    tab.script("get secret; cluster 3; crash n1");
+    let stored = format!("{:?}", tab.window.storage);
+    assert!(stored.contains("crash n1") && !stored.contains("secret"), "{stored}");
+}

@@ -1,0 +1,22 @@
+//! A lesson on paper.
+
+use crate::support::tab::{EXAM, Tab};
+use model::{state::msg::LessonMsg, text::Words};
+use web::views::lesson::handout::Handout;
+
+#[test]
+fn a_teachers_own_lesson_is_a_handout_in_which_no_word_becomes_markup() {
+    let mut tab = Tab::open("");
+    let text = EXAM
+        .replace("blue", "<b>")
+        .replace("put color <b>", "put color '<b>'")
+        .replace("= <b>", "= '<b>'");
+    tab.lesson(LessonMsg::Own("exam.md".into(), text.replace("## ", "## \"><script>")));
+    tab.lesson(LessonMsg::On);
+
+    let reading = tab.state.guide.reading().expect("a lesson is open");
+    let html = Handout { words: Words::EN, reading, extra: &|_| String::new() }.html();
+    let counts = ["<section>", "class=\"asked\"", "<section id=", "<svg", "<script", "<b></text>"];
+    assert_eq!(counts.map(|part| html.matches(part).count()), [2, 2, 2, 3, 0, 0], "{html}");
+    assert!(html.contains("&lt;b&gt;</text>"), "{html}");
+}

@@ -1,0 +1,411 @@
+//! Gestures, the composer, the clock's help, and detours.
+
+use crate::rows::{faults, random_line};
+use crate::support::tab::Tab;
+use engine::{
+    base::{MachineId, Rng, Time},
+    etcd::mvcc::Revision,
+    lab::script::{self, syntax::print},
+};
+use model::{
+    present::{
+        cluster::frame,
+        member::Disks,
+        play::{
+            compaction::Preview,
+            experiment::{self, Experiment},
+            subject,
+        },
+    },
+    scene::{Drag, Grip, Hue, Id, Inner, Point, What},
+    state::{
+        guide::{Plot, ideas::Idea},
+        lab::{
+            composer::{Composer, Verb},
+            survey::{foremost, servers},
+            wait::Wait,
+        },
+        msg::{HandMsg, LessonMsg, Msg},
+        ui::{Room, level::Level, pointed::Subject},
+    },
+    text::Words,
+};
+use std::collections::BTreeSet;
+use web::views::rows::Picture;
+
+impl Tab {
+    /// Opens the rows of five members that n3 leads, after these commands.
+    fn playing(lines: &str) -> Tab {
+        let mut tab = Tab::open("view=rows");
+        tab.send(Msg::ResizeStage(Room::new(1050, 780)));
+        tab.script(&format!("run until leader; run 1s; {lines}; run 200ms"));
+        tab
+    }
+
+    fn hand(&mut self, msg: HandMsg) {
+        self.send(Msg::Hand(msg));
+    }
+
+    fn by_hand(&mut self, line: &str) {
+        self.hand(HandMsg::Run(script::parse(line).unwrap().unwrap()));
+    }
+
+    fn request(&mut self, verb: Verb) {
+        self.hand(HandMsg::Send(self.state.lab.composer.with_verb(verb)));
+        self.wait(5000.0);
+    }
+
+    fn picture(&self) -> Picture {
+        Picture::new(
+            Words::EN,
+            &self.state,
+            &frame(self.state.lab.timeline()),
+            &mut Disks::default(),
+        )
+    }
+
+    /// Taps a thing, and returns the last action.
+    fn tap(&mut self, id: &Id) -> String {
+        self.hand(self.picture().gestures.handles[id].tap.clone().expect("a button"));
+        self.last_action()
+    }
+
+    fn last_action(&self) -> String {
+        print::action(&self.state.lab.timeline().acts().last().expect("an action").action)
+    }
+
+    fn skip(&mut self) -> Wait {
+        let wait = Wait::of(self.state.lab.timeline()).expect("a wait");
+        self.hand(HandMsg::Skip(wait));
+        while self.state.lab.playback.rush.is_some() {
+            self.wait(10.0);
+        }
+        wait
+    }
+}
+
+#[test]
+fn the_preview_of_a_compaction_is_exactly_what_the_engine_removes() {
+    let rows = |tab: &Tab| -> Vec<BTreeSet<Revision>> {
+        servers(tab.state.lab.timeline().world())
+            .map(|it| it.store().rows().map(|row| row.revision).collect())
+            .collect()
+    };
+    let mut removed = 0;
+    let mut marked = 0;
+    for seed in 0..60 {
+        let mut rng = Rng::stream(seed, "compaction", 0);
+        let release = ["3.5.16", "3.5", "3.6", "3.7"][seed as usize % 4];
+        let mut tab = Tab::playing(&format!(
+            "cluster 3 --seed={seed} --version={release}; run until leader; put a 0"
+        ));
+        for _ in 0..4 {
+            for value in 0..rng.below(9) {
+                let key = ["a", "ab", "c"][rng.below(3) as usize];
+                tab.script(&match rng.below(7) {
+                    0 | 1 => format!("del {key}"),
+                    2 => "del a --prefix".into(),
+                    3 => format!("txn <<<$'\\ndel {key}\\nput d {value}\\n\\n\\n'"),
+                    _ => format!("put {key} {value}"),
+                });
+            }
+            tab.script("run 200ms");
+            let newest = foremost(tab.state.lab.timeline().world()).unwrap().store().revision();
+            let at = (newest - rng.below(6) as i64).max(2);
+            tab.hand(HandMsg::Compose(Composer::default().at_revision(Verb::Compact, at)));
+            let preview =
+                Preview::new(tab.state.lab.timeline().world(), &tab.state.lab.composer).unwrap();
+            let promised: BTreeSet<Revision> =
+                preview.rows.iter().map(|row| row.revision).collect();
+            let scene = tab.picture().scene;
+            let before = rows(&tab);
+            tab.type_line(&tab.state.composed());
+            tab.script("run 1s");
+            for (before, after) in before.iter().zip(rows(&tab)) {
+                assert_eq!(before - &after, promised, "seed {seed}, at {at}");
+            }
+            let store = foremost(tab.state.lab.timeline().world()).unwrap().store();
+            for thing in &scene.things {
+                let What::Change { key, revision } = &thing.id.what else { continue };
+                let is_gone =
+                    !store.rows().any(|row| row.kv.key == *key && row.revision.main == *revision);
+                assert_eq!(thing.hue == Hue::Alarm, is_gone, "seed {seed}, at {at}: {}", thing.id);
+                marked += usize::from(is_gone);
+            }
+            removed += promised.len();
+        }
+    }
+    assert!(removed > 300 && marked > 50, "{removed} rows, {marked} marks");
+}
+
+#[test]
+fn random_gestures_give_valid_commands_and_whole_pictures() {
+    let rooms = [(1050, 780), (890, 600), (704, 648), (572, 462), (390, 416)];
+    let mut found = BTreeSet::new();
+    let mut verbs = BTreeSet::new();
+    for seed in 0..sweep::size(10, 40) {
+        let mut rng = Rng::stream(seed, "gestures", 0);
+        let members = 1 + seed % 9;
+        let mut tab = Tab::playing(&format!(
+            "cluster {members} --seed={seed}; run until leader; put a 1; put a 2"
+        ));
+        let (width, height) = rooms[seed as usize % 5];
+        tab.send(Msg::ResizeStage(Room::new(width, height)));
+        tab.send(Msg::Show(if seed % 4 == 0 { Level::Member } else { Level::Rows }));
+        for _ in 0..30 {
+            let Picture { scene, gestures, .. } = tab.picture();
+            found.extend(faults(&scene).into_iter().map(|fault| format!("{fault} (seed {seed})")));
+            let grips: Vec<_> = gestures
+                .handles
+                .iter()
+                .filter(|(id, _)| matches!(id.what, What::Grip(_) | What::Member))
+                .collect();
+            let (id, handle) = grips[rng.below(grips.len() as u64) as usize];
+            let to =
+                Point { x: rng.below(width.into()) as i32, y: rng.below(height.into()) as i32 };
+            let dropped = gestures.target(&scene, &Drag { held: Some(id.clone()), from: to, to });
+            match dropped.and_then(|target| target.msg).or(handle.tap.clone()) {
+                Some(HandMsg::Run(command)) => {
+                    tab.hand(HandMsg::Run(command.clone()));
+                    assert_eq!(
+                        tab.last_action(),
+                        command.to_string(),
+                        "seed {seed}: {:?}",
+                        tab.terminal().last()
+                    );
+                }
+                Some(msg) => tab.hand(msg),
+                None => tab.type_line(&random_line(&mut rng, members)),
+            }
+            assert!(script::parse(&tab.state.composed()).is_ok(), "{}", tab.state.composed());
+            verbs.extend(tab.last_action().split(' ').next().map(String::from));
+            if rng.chance(400) {
+                tab.request(Verb::ALL[rng.below(6) as usize]);
+            }
+        }
+    }
+    assert!(found.is_empty(), "{found:#?}");
+    assert!(
+        ["partition", "heal", "crash", "restart", "member", "start"]
+            .iter()
+            .all(|it| verbs.contains(*it)),
+        "{verbs:?}"
+    );
+}
+
+#[test]
+fn each_cut_adds_a_gap_with_its_own_reconnect() {
+    let mut tab = Tab::playing("put pet cat");
+    let cuts = [2, 4, 2, 4].map(|at| tab.tap(&Grip::Seam(at).shared()));
+    assert_eq!(
+        cuts,
+        [
+            "partition n1 n2 | n3 n4 n5",
+            "partition n1 n2 | n3 n4 | n5",
+            "partition n1 n2 n3 n4 | n5",
+            "heal"
+        ]
+    );
+}
+
+#[test]
+fn a_member_that_has_not_started_bridges_no_gap() {
+    let mut tab = Tab::playing("run 6s");
+    tab.tap(&Grip::Newcomer.shared());
+    tab.script("run 1s; isolate n1");
+    assert_eq!(tab.picture().rows.network.sheets.len(), 2);
+    assert_eq!(tab.tap(&Grip::Power.of(MachineId(6))), "start n6");
+}
+
+#[test]
+fn a_partition_that_cuts_nothing_says_so() {
+    let mut tab = Tab::playing("put pet cat");
+    for (line, is_idle) in [("partition n1,n2 n3,n4,n5", true), ("partition n1,n2", false)] {
+        tab.type_line(line);
+        assert_eq!(
+            tab.terminal().last().unwrap().starts_with("this cuts nothing"),
+            is_idle,
+            "{line}"
+        );
+    }
+}
+
+#[test]
+fn the_prompt_offers_a_read_after_a_write_and_then_a_fresh_value() {
+    let mut tab = Tab::playing("put 'two words' cat --endpoints n2");
+    assert_eq!(tab.state.composed(), "get \"two words\"");
+    tab.type_line(&tab.state.composed());
+    assert_eq!(tab.state.composed(), "put \"two words\" dog");
+    tab.tap(&Grip::Socket.of(MachineId(5)));
+    tab.type_line("del other");
+    assert_eq!(tab.last_action(), "del other --endpoints=n5");
+    let id = tab.state.lab.timeline().world().member_at(MachineId(5));
+    tab.script(&format!("run 6s; member remove {id:x}; run 3s"));
+    assert_eq!(tab.state.endpoint(), None);
+}
+
+#[test]
+fn after_a_cut_time_crawls_and_the_suggestions_lead_through_both_sides() {
+    use Experiment::*;
+    let mut tab = Tab::playing("put pet cat");
+    tab.by_hand("partition n2 n3");
+    let cut = tab.state.lab.timeline().now();
+    tab.wait(60_000.0);
+    assert!(tab.state.lab.timeline().now().since(cut) <= Time::from_ms(300));
+    for expected in
+        [WriteInMinority, WriteInMajority, ReadInMinority, ReadSerializably, ReadInMajority]
+    {
+        let (experiment, request) =
+            experiment::next(tab.state.lab.timeline(), &tab.state.lab.composer).unwrap();
+        assert_eq!(experiment, expected);
+        tab.hand(HandMsg::Send(request));
+        assert!(!tab.state.lab.playback.is_slowed);
+        tab.wait(4000.0);
+        if experiment == WriteInMinority {
+            assert_eq!(tab.skip(), Wait::Election);
+        }
+    }
+    assert!(matches!(tab.skip(), Wait::Timeout(_)));
+    let things = tab.picture().scene.things.into_iter();
+    let replies = things.filter(|it| matches!(it.id.what, What::Grip(Grip::Reply(_))));
+    let replies: Vec<String> = replies.map(|it| it.captions[0].text.clone()).collect();
+    for reply in
+        ["put pet=owl: OK", "put pet=dog: lost", "get pet: timeout", "serializable get pet: cat"]
+    {
+        assert!(replies.contains(&reply.into()), "{reply} in {replies:?}");
+    }
+}
+
+#[test]
+fn a_lease_can_be_skipped_to_its_end_once_nothing_renews_it() {
+    let mut tab = Tab::playing("put pet cat");
+    tab.request(Verb::Lease);
+    tab.request(Verb::Lease);
+    let Some(Wait::Expiry(lease)) = Wait::of(tab.state.lab.timeline()) else { panic!("no lease") };
+    tab.script(&format!("c2: lease keep-alive {lease:x}; run 40s"));
+    assert_eq!(Wait::of(tab.state.lab.timeline()), None);
+    assert_eq!(tab.script("get pet"), "pet\ndog");
+    tab.by_hand("pause c2");
+    tab.skip();
+    assert_eq!(tab.script("get pet"), "");
+}
+
+#[test]
+fn a_replay_returns_and_an_undone_gesture_is_replaced_by_the_next() {
+    let mut tab = Tab::playing("put pet cat");
+    tab.send(Msg::Pause);
+    let before = tab.state.lab.playhead();
+    tab.hand(HandMsg::Replay);
+    tab.wait(2000.0);
+    assert!(tab.state.lab.timeline().in_the_past());
+    tab.wait(20_000.0);
+    assert_eq!(tab.state.lab.playhead(), before);
+
+    tab.send(Msg::Play);
+    tab.hand(HandMsg::Replay);
+    tab.by_hand("crash n1");
+    assert_eq!(tab.state.lab.timeline().branches().len(), 1);
+    tab.hand(HandMsg::Undo);
+    tab.request(Verb::Delete);
+    assert!(servers(tab.state.lab.timeline().world()).map(|it| it.store().revision()).eq([3; 5]));
+}
+
+#[test]
+fn an_undone_request_is_not_waited_for_and_takes_no_other_answer() {
+    let mut tab = Tab::playing("put pet cat");
+    tab.type_line("get pet");
+    tab.hand(HandMsg::Undo);
+    tab.by_hand("crash n1");
+    assert_eq!(tab.state.lab.owed().len(), 0);
+    tab.request(Verb::Delete);
+    assert_eq!(tab.terminal().iter().filter(|line| line.trim() == "1").count(), 1);
+}
+
+#[test]
+fn all_copies_of_a_write_light_up_but_not_its_rival_at_the_same_index() {
+    let mut tab = Tab::playing(
+        "c2: watch pet --endpoints=n1; isolate n3; request c3 put pet a --endpoints=n3; request c3 put pet b --endpoints=n3; \
+         run 4s; put pet cat --endpoints=n1",
+    );
+    tab.click_member(1);
+    let Picture { gestures, .. } = tab.picture();
+    let copies: Vec<&Id> = gestures
+        .subjects
+        .iter()
+        .filter(|(_, it)| **it == Subject::Revision(2))
+        .map(|(id, _)| id)
+        .collect();
+    let holders = |is_it: fn(&What) -> bool| {
+        Vec::from_iter(
+            copies.iter().filter(|id| is_it(&id.what)).flat_map(|id| id.member).map(|id| id.0),
+        )
+    };
+    assert_eq!(holders(|it| matches!(it, What::Entry { .. })), [1, 2, 4, 5]);
+    assert_eq!(holders(|it| matches!(it, What::Change { .. })), [1, 2, 4, 5]);
+    assert_eq!(
+        holders(|it| matches!(
+            it,
+            What::Inner(Inner::Record { .. } | Inner::Row(_) | Inner::Event(_))
+        )),
+        [1; 3]
+    );
+
+    let timeline = tab.state.lab.timeline();
+    let put = timeline.acts().last().unwrap().moment;
+    let write = subject::write(timeline.world(), Subject::Revision(2));
+    tab.hand(HandMsg::Story { write, otherwise: Idea::Get });
+    assert_eq!(tab.state.guide.telling().unwrap().plot, Plot::Recorded(put));
+}
+
+#[test]
+fn a_detour_is_shared_and_page_down_returns_to_its_step() {
+    for address in [
+        "lesson=class.3&hall",
+        "lesson=01-three-machines.2",
+        "story=partition.3&hall",
+        "story=put.n2.4",
+    ] {
+        let mut tab = Tab::open(address);
+        [LessonMsg::Bet(1), LessonMsg::See, LessonMsg::See]
+            .into_iter()
+            .for_each(|msg| tab.lesson(msg));
+        let seen = |tab: &Tab| {
+            let guide = &tab.state.guide;
+            let bet = guide.reading().map(|it| (it.answers.bet, it.answers.came.clone()));
+            (
+                tab.state.place(),
+                tab.state.lab.timeline().digest(),
+                guide.following().map(|it| it.done),
+                bet,
+            )
+        };
+        let before = seen(&tab);
+        tab.hand(HandMsg::Adjust(Composer::default()));
+        assert_eq!(tab.state.lab.timeline().digest(), before.1, "{address}");
+        tab.by_hand("isolate n1");
+        tab.request(Verb::Put);
+        assert!(tab.state.is_playing() && !tab.state.own_run().has_actions(), "{address}");
+        tab.send(Msg::Pause);
+        assert_eq!(
+            Tab::open(&tab.share()).state.lab.timeline().digest(),
+            tab.state.lab.timeline().digest()
+        );
+        tab.send(tab.state.remote(true).unwrap());
+        assert_eq!((seen(&tab), tab.state.guide.detour()), (before, None), "{address}");
+    }
+}
+
+#[test]
+fn gestures_solve_a_task() {
+    let mut tab = Tab::open("lesson=01-three-machines.4");
+    assert_eq!(tab.state.composed(), "get color");
+    tab.by_hand("restart n3");
+    tab.skip();
+    tab.hand(HandMsg::Send(Composer {
+        key: Some("size".into()),
+        value: Some("7".into()),
+        ..Composer::default().with_verb(Verb::Put)
+    }));
+    tab.wait(30_000.0);
+    assert!(tab.state.guide.reading().unwrap().is_done() && tab.state.guide.detour().is_none());
+}

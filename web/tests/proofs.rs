@@ -1,0 +1,179 @@
+//! Every bet ends on the picture that proves it.
+
+use crate::support::tab::{LESSONS, Tab};
+use engine::{
+    lab::{
+        lesson::{course::LECTURE, play},
+        script::{Clause, TERMINAL},
+    },
+    sim::Peer,
+};
+use model::{
+    present::{closeup::wal_index::WalIndex, cluster::frame, member::Disks, quote::Quote},
+    scene::{Scene, Style},
+    state::{
+        State,
+        msg::{LessonMsg, Msg},
+        ui::{Room, level::Level},
+    },
+    text::Words,
+};
+use std::collections::BTreeMap;
+use web::views::{
+    closeup,
+    cluster::{geometry::Layout, ring},
+    rows,
+    spotlight::{self, Stage},
+};
+
+/// Where the subject of the right answer's clause is.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+enum Proof {
+    Scene,
+    /// In a client's output or a member's log, below the scene.
+    Quote,
+    Tool,
+}
+
+/// The stage in a window of 1440 by 900 pixels.
+const STAGE: (u32, u32) = (980, 720);
+
+fn scene(state: &State) -> Option<Scene> {
+    let words = Words::EN;
+    let timeline = state.lab.timeline();
+    let frame = frame(timeline);
+    let mut scene = match state.ui.level {
+        Level::Cluster => {
+            let layout = Layout::new(state.ui.stage, &frame.seats(), frame.clients.len());
+            ring::Drawing::new(words, &frame, &layout).scene()
+        }
+        Level::Rows | Level::Member => {
+            rows::Picture::new(words, state, &frame, &mut Disks::default()).scene
+        }
+        Level::Part(part) => {
+            let machine = timeline.world().machine(state.member()?)?;
+            let source =
+                closeup::Source { words, timeline, machine, choice: &state.ui.options.choice };
+            source.draw(part, closeup::room(STAGE).0, &mut WalIndex::default()).canvas.scene
+        }
+        Level::Tool(_) => return None,
+    };
+    spotlight::add(words, &mut scene, state.guide.reading()?, timeline.world());
+    Some(scene)
+}
+
+/// Checks that each direction of the picture on the stage has found what it names.
+fn check_directions(state: &State) -> Result<(), String> {
+    let reading = state.guide.reading().expect("a lesson");
+    let picture = reading.picture();
+    let timeline = state.lab.timeline();
+    if picture.until.as_ref().is_some_and(|clause| !clause.holds(timeline, timeline.cursor())) {
+        return Err("its last moment never comes".into());
+    }
+    if picture.from.is_some() != reading.walk_ends().is_some_and(|ends| ends.start() < ends.end()) {
+        return Err("its story has no such first step".into());
+    }
+    for (speaker, part) in &picture.quotes {
+        Quote::find(timeline, *speaker, part).ok_or(format!("{speaker} hasn't said {part}"))?;
+    }
+    let scene = scene(state).unwrap_or_default();
+    let stage = Stage { scene: &scene, world: timeline.world(), member: reading.sight().member };
+    let missing =
+        picture.lights.iter().find(|(member, label)| stage.labelled(*member, label).is_empty());
+    missing.map_or(Ok(()), |light| Err(format!("no label {light:?}")))
+}
+
+/// Plays the open step's bet, and looks for its proof.
+fn proof(tab: &mut Tab) -> Result<Proof, String> {
+    tab.lesson(LessonMsg::See);
+    tab.lesson(LessonMsg::See);
+    let state = &tab.state;
+    check_directions(state)?;
+    let reading = state.guide.reading().expect("a lesson");
+    let clause = reading.proven().ok_or("no answer has come true")?;
+    let timeline = state.lab.timeline();
+    let since = play::at(&reading.lesson, reading.step).cursor();
+    if !reading.is_at_rest(&state.lab) || !clause.holds(timeline, since) {
+        return Err(format!("it stops before `{clause}`"));
+    }
+    let Some(scene) = scene(state) else { return Ok(Proof::Tool) };
+    let stage = Stage { scene: &scene, world: timeline.world(), member: reading.sight().member };
+    let things = stage.about(clause);
+    let glows: Vec<_> = scene.things.iter().filter(|it| it.style == Style::Glow).collect();
+    let is_lit = things
+        .iter()
+        .all(|thing| glows.iter().any(|glow| glow.rect.middle() == thing.rect.middle()));
+    if !things.is_empty() && is_lit && things.iter().all(|thing| thing.style != Style::Folded) {
+        return Ok(Proof::Scene);
+    }
+    let quotes = reading.picture().quotes.iter();
+    let mut quotes = quotes.filter_map(|(speaker, part)| Quote::find(timeline, *speaker, part));
+    let is_quoted = quotes.any(|quote| is_about(&quote, clause));
+    is_quoted.then_some(Proof::Quote).ok_or(format!("nothing shows `{clause}`"))
+}
+
+fn is_about(quote: &Quote, clause: &Clause) -> bool {
+    let has =
+        |text: &str| text.split(|it: char| !it.is_alphanumeric()).all(|it| quote.text.contains(it));
+    matches!(clause, Clause::Prints { text, client } if quote.speaker == Peer::Client(*client) && has(text))
+        || matches!(clause, Clause::Says(text) if quote.speaker == Peer::Client(TERMINAL) && has(text))
+        || matches!(clause, Clause::Logged(text) if quote.command.is_none() && has(text))
+}
+
+fn open(address: &str) -> Tab {
+    let mut tab = Tab::open(address);
+    tab.send(Msg::ResizeStage(Room::new(STAGE.0, STAGE.1)));
+    tab
+}
+
+#[test]
+fn every_bet_ends_with_its_subject_lit() {
+    let mut counts = BTreeMap::new();
+    let mut faults = Vec::new();
+    let lessons = LESSONS.with(|course| course.lessons.clone());
+    for lesson in lessons.iter().filter(|it| !it.apart || it.name == LECTURE) {
+        for (step, number) in lesson.steps.iter().zip(1..) {
+            let address = format!("lesson={}.{number}", lesson.name);
+            let mut tab = open(&address);
+            let found = check_directions(&tab.state)
+                .and_then(|()| step.predict.as_ref().map(|_| proof(&mut tab)).transpose());
+            if step.goal.is_some() {
+                tab.lesson(LessonMsg::Solve);
+                faults.extend(
+                    check_directions(&tab.state)
+                        .err()
+                        .map(|fault| format!("{address}, solved: {fault}")),
+                );
+            }
+            match found {
+                Ok(Some(proof)) if !lesson.apart => *counts.entry(proof).or_insert(0) += 1,
+                Ok(_) => {}
+                Err(fault) => faults.push(format!("{address}: {fault}")),
+            }
+        }
+    }
+    assert!(faults.is_empty(), "{}\n{counts:?}", faults.join("\n"));
+    assert_eq!(Vec::from_iter(counts), [(Proof::Scene, 70), (Proof::Quote, 23), (Proof::Tool, 18)]);
+}
+
+#[test]
+fn a_picture_that_stops_early_or_shows_another_member_proves_nothing() {
+    let proof_with = |directions: &str| {
+        let text = format!(
+            "---\ntitle: A\nminutes: 1\ncluster: 3 --seed=7\n---\n## A\nlab: run until leader; run 1s\npredict: And?\n\
+             + key pet = cat at n2 :: Cat. :: Yes.\nthen: put pet cat --endpoints=n1; run 1s\n{directions}"
+        );
+        let mut tab = open("");
+        tab.lesson(LessonMsg::Own("a.md".into(), text));
+        proof(&mut tab)
+    };
+    assert_eq!(proof_with("picture view: key-index n2"), Ok(Proof::Scene));
+    assert_eq!(
+        proof_with("picture view: key-index n3"),
+        Err("nothing shows `key pet = cat at n2`".into())
+    );
+    assert_eq!(
+        proof_with("picture until: key pet = cat at n1"),
+        Err("it stops before `key pet = cat at n2`".into())
+    );
+}

@@ -1,7 +1,10 @@
 //! The engine's tests. They're one program, which links only once and runs its tests in parallel.
 //!
-//! `cargo test -p engine some_name` runs the tests with that text in their name, which includes the module's name. Recorded
+//! `cargo test some_name` runs the tests with that text in their name, which includes the module's name. Recorded
 //! answers of real servers have a program of their own, `conformance`.
+//!
+//! `lab` also checks the course: that lessons are true, that those of earlier releases (in
+//! `kept_lessons`) open, that advised commands work, and that only the wrong programs fail.
 
 // used by several modules
 #[path = "conformance/diff.rs"]

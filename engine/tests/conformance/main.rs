@@ -31,6 +31,7 @@ use aside::Ledger;
 use engine::base::{V3_5_16, V3_5_36, V3_6_17, V3_7_4};
 pub use outcome::Outcome;
 use raft::{confchange, interaction, quorum};
+use rayon::prelude::*;
 use session::{cluster, requests};
 use std::{
     collections::BTreeSet,
@@ -97,7 +98,7 @@ fn disks(name: &str, text: &str) -> Outcome {
 /// Runs a recorded upgrade: its logs, and the tables of the same name.
 fn upgrade(name: &str, text: &str) -> Outcome {
     let tables = folder("versions/upgrade/logs").with_file_name("tables").join(name);
-    upgrade::run(text, &fs::read_to_string(tables).unwrap_or_default())
+    upgrade::run(name, text, &fs::read_to_string(tables).unwrap_or_default())
 }
 
 /// Judges a history. The verdicts are in a file beside it.
@@ -180,18 +181,12 @@ fn main() -> ExitCode {
             all.failed += u64::from(cfg!(target_os = "linux") && std::env::var_os("CI").is_some());
             continue;
         }
+
         let mut here = Count::default();
         let inherited = requests::release_of(folder).map(requests::inherited);
-        for path in paths.into_iter().chain(inherited.into_iter().flatten()) {
-            let file = path.file_name().unwrap_or_default().to_string_lossy();
-            let name = if folder.ends_with(&*file) {
-                folder.to_string()
-            } else {
-                format!("{folder}/{file}")
-            };
-            if wanted.is_empty() || wanted.iter().any(|part| name.contains(part.as_str())) {
-                here.add(&name, outcome(&path, &file, *run), ledger.as_mut());
-            }
+        let paths: Vec<_> = paths.into_iter().chain(inherited.into_iter().flatten()).collect();
+        for (name, outcome) in run_files((folder, *run), &paths, &wanted) {
+            here.add(&name, outcome, ledger.as_mut());
         }
         if here.files() > 0 {
             let Count { equal, compared, passed, failed, waiting, .. } = &here;
@@ -211,6 +206,22 @@ fn main() -> ExitCode {
     let verdict = if failed == 0 { "ok" } else { "FAILED" };
     println!("\ntest result: {verdict}. {passed} passed; {failed} failed; {waiting} ignored");
     if failed == 0 { ExitCode::SUCCESS } else { ExitCode::FAILURE }
+}
+
+/// Runs the wanted files of a suite side by side. Returns their names and outcomes, in order.
+fn run_files(
+    (folder, run): Suite,
+    paths: &[PathBuf],
+    wanted: &[&String],
+) -> Vec<(String, Outcome)> {
+    let outcomes = paths.par_iter().filter_map(|path| {
+        let file = path.file_name().unwrap_or_default().to_string_lossy();
+        let name =
+            if folder.ends_with(&*file) { folder.to_string() } else { format!("{folder}/{file}") };
+        let is_wanted = wanted.is_empty() || wanted.iter().any(|part| name.contains(*part));
+        is_wanted.then(|| (name, outcome(path, &file, run)))
+    });
+    outcomes.collect()
 }
 
 /// Prints the differences in the format of Rust's test runner, so that `cargo xtask test` repeats them at its end.

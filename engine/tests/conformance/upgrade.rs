@@ -14,12 +14,16 @@ use player::Player;
 use std::collections::BTreeMap;
 
 /// Plays one recording: the text of its file in `logs`, and of its file in `tables`.
-pub fn run(logs: &str, tables: &str) -> Outcome {
+pub fn run(name: &str, logs: &str, tables: &str) -> Outcome {
     let steps = recording::read(logs, tables);
     let mut player = Player::new();
     let logged: Vec<_> = steps.iter().map(|step| player.play(step)).collect();
     let mut score = player.score;
     logs::compare(&mut score, &steps, &logged);
+
+    for (kind, (equal, different)) in &score.counts {
+        println!("  {name}, {kind}: {equal} equal, {different} different");
+    }
     score.outcome()
 }
 
@@ -48,9 +52,6 @@ impl Score {
     }
 
     fn outcome(self) -> Outcome {
-        for (kind, (equal, different)) in &self.counts {
-            println!("  {kind}: {equal} equal, {different} different");
-        }
         let equal: u64 = self.counts.values().map(|(equal, _)| equal).sum();
         let compared = (equal + self.differences.len() as u64).max(1);
         // one text, because a wrong step is hard to understand from its first differences alone

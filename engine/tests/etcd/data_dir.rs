@@ -245,7 +245,9 @@ fn a_log_gets_a_report_after_any_cut_or_flipped_bit() {
     for len in 0..bytes.len() {
         survives(&with(bytes[..len].to_vec()));
     }
-    for bit in 0..bytes.len() * 8 {
+
+    // an odd step reaches each position within a byte
+    for bit in (0..bytes.len() * 8).step_by(sweep::size(15, 1)) {
         let mut flipped = bytes.clone();
         flipped[bit / 8] ^= 1 << (bit % 8);
         survives(&with(flipped));

@@ -87,8 +87,10 @@ impl Target {
         for whole in corpus {
             assert_eq!((self.read)(whole, &whole.bytes), Ok(()), "{} {}", self.name, whole.path);
         }
+
+        let usual = sweep::size(self.cases / 10, self.cases);
         let cases = std::env::var("HOSTILE_CASES");
-        let cases = cases.map_or(self.cases, |text| text.parse().expect("a whole number"));
+        let cases = cases.map_or(usual, |text| text.parse().expect("a whole number"));
         let (mut refused, mut most, mut wrong) = (0, 0, Vec::new());
         for number in 0..cases {
             let mut rng = Rng::stream(number, self.name, 0);

@@ -43,7 +43,7 @@ fn wild(seed: u64, actions: usize, mut each: impl FnMut(&Timeline)) -> Timeline 
 #[test]
 fn the_reported_fate_of_a_write_never_changes() {
     let (mut lost, mut committed) = (0, 0);
-    for seed in 1..=RUNS {
+    for seed in 1..=runs() {
         // a client may repeat some requests, so each claim is about the entry at that moment
         let mut claims: BTreeMap<MomentId, (Fate, Option<u64>)> = BTreeMap::new();
         let end = wild(seed, ACTIONS, |timeline| {
@@ -73,7 +73,10 @@ fn the_reported_fate_of_a_write_never_changes() {
         }
     }
     println!("claims that hold: {lost} lost, {committed} committed");
-    assert!(lost >= 1000 && committed >= 1000, "{lost} lost, {committed} committed");
+    assert!(
+        lost >= min_claims() && committed >= min_claims(),
+        "{lost} lost, {committed} committed"
+    );
 }
 
 /// Returns the first time at which a member made this decision.
@@ -111,7 +114,7 @@ fn step_downs_and_election_timeouts_happen_at_the_forecast_time() {
         matches!(trace, raft::Trace::Election(Election::ElectionTimeout { .. }))
     };
     let (mut lonely, mut timers) = (0, 0);
-    for seed in 1..=RUNS {
+    for seed in 1..=runs() {
         let mut places = Vec::new();
         wild(seed, ACTIONS, |timeline| {
             let facts = no_leader(timeline.world()).facts;
@@ -144,9 +147,20 @@ fn step_downs_and_election_timeouts_happen_at_the_forecast_time() {
         }
     }
     println!("forecasts that hold: {lonely} step down, {timers} timers");
-    assert!(lonely >= 1000 && timers >= 1000, "{lonely} step down, {timers} timers");
+    assert!(
+        lonely >= min_claims() && timers >= min_claims(),
+        "{lonely} step down, {timers} timers"
+    );
 }
 
 const SLACK_MS: u64 = 20;
-const RUNS: u64 = 300;
+fn runs() -> u64 {
+    sweep::size(30, 300)
+}
+
+/// Returns how many claims of each kind those runs must have checked.
+fn min_claims() -> u64 {
+    sweep::size(80, 1000)
+}
+
 const ACTIONS: usize = 200;

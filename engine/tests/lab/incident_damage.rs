@@ -89,7 +89,7 @@ fn a_damaged_log_gets_no_all_clear_and_no_other_cause() {
                 (log(release, commands, form), Rng::stream(1, release.version, case as u64));
             let is_sign = |line: &String| signs.iter().any(|sign| line.contains(sign));
             assert!(lines.iter().any(is_sign), "{commands} on {release}");
-            for _ in 0..40 {
+            for _ in 0..sweep::size(8, 40) {
                 let (text, left) = damaged(&lines, &mut rng);
                 let Some(incident) = read(&text).filter(|_| left.iter().any(is_sign)) else {
                     continue;
@@ -110,7 +110,7 @@ fn a_damaged_log_gets_no_all_clear_and_no_other_cause() {
     }
     println!("{shown} logs show their fault, and {named} get its cause");
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
-    assert!(shown > 500 && 2 * named > shown, "{named} of {shown}");
+    assert!(shown > sweep::size(100, 500) && 2 * named > shown, "{named} of {shown}");
 }
 
 #[test]

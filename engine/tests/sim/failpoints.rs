@@ -28,7 +28,8 @@ fn power_may_fail_at_any_point_in_any_phase() {
     let (mut runs, mut reached) = (0, BTreeMap::new());
     for (name, at) in Failpoint::NAMED {
         for phase in 0..PHASES.len() {
-            for member in [1, 2, 3].map(MachineId) {
+            // n3 gets its turn in the phase in which it receives a snapshot
+            for &member in sweep::rotate(&[2, 3, 1].map(MachineId), phase) {
                 runs += 1;
                 *reached.entry(name).or_insert(0) += u32::from(Run::fails(member, at, phase));
             }

@@ -24,7 +24,7 @@ fn members_agree_after_random_faults_and_no_rule_is_violated() {
     let number = |name: &str, default: u64| {
         std::env::var(name).map_or(default, |text| text.parse().expect("a whole number"))
     };
-    let (first, runs) = (number("FAULT_SEED", FIRST), number("FAULT_RUNS", RUNS));
+    let (first, runs) = (number("FAULT_SEED", FIRST), number("FAULT_RUNS", sweep::size(40, RUNS)));
     let mut totals = Totals::default();
     for seed in first..first + runs {
         let mut run = Run::new(seed);
@@ -37,7 +37,7 @@ fn members_agree_after_random_faults_and_no_rule_is_violated() {
     assert!(totals.elections > runs, "faults must force further elections");
     assert!(totals.alarms > 0 && totals.denials > 0, "quotas and users must come into play");
     assert!(totals.upgrades > 0, "releases must be mixed");
-    if (first, runs) == (FIRST, RUNS) {
+    if first == FIRST && runs <= RUNS {
         assert_eq!(
             [totals.excused, totals.ignored_alarms, totals.raised_limits, totals.forgot],
             EXCUSED,

@@ -13,7 +13,7 @@ const BEGINNINGS: u64 = 20;
 
 #[test]
 fn five_concurrent_writers_on_slow_disks_cause_no_election() {
-    for seed in 1..=4 {
+    for seed in 1..=sweep::size(1, 4) {
         for beginning in 0..BEGINNINGS {
             let mut scenario = Scenario::new(3, seed);
             let quick = (Time(100), Time(200));

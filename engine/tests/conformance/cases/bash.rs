@@ -87,7 +87,9 @@ impl Drop for Lab {
 
 impl Lab {
     fn new() -> Lab {
-        let name = format!("etcdscope-bash-{}", std::process::id());
+        // each thread runs one line at a time
+        let thread = rayon::current_thread_index().unwrap_or_default();
+        let name = format!("etcdscope-bash-{}-{thread}", process::id());
         let lab = Lab(env::temp_dir().join(name));
         let _ = fs::remove_dir_all(&lab.0);
         fs::create_dir_all(&lab.0).expect("a folder for pipes");

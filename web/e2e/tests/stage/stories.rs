@@ -14,7 +14,7 @@ use thirtyfour::{By, Key};
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn the_page_explains_a_write_that_was_sent_after_the_leader_crashed() -> Answer {
-    for viewport in Viewport::ALL {
+    for &viewport in sweep::rotate(&Viewport::ALL, 0) {
         let (_site, browser) = led(5, 7).await?;
         browser.viewport(viewport).await?;
         lost_write(&browser, &viewport.width.to_string()).await?;
@@ -119,7 +119,7 @@ async fn a_disruption_without_pre_vote_is_explained_by_keyboard() -> Answer {
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn the_page_explains_a_write_that_was_lost_when_the_network_healed() -> Answer {
-    for viewport in Viewport::ALL {
+    for &viewport in sweep::rotate(&Viewport::ALL, 1) {
         let (_site, browser) = led(5, 7).await?;
         browser.viewport(viewport).await?;
         let leader = browser
@@ -160,7 +160,7 @@ async fn the_page_explains_a_write_that_was_lost_when_the_network_healed() -> An
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn the_page_explains_a_disruption_by_a_member_without_pre_vote() -> Answer {
-    for viewport in Viewport::ALL {
+    for &viewport in sweep::rotate(&Viewport::ALL, 2) {
         let (_site, browser) = led(5, 7).await?;
         browser.viewport(viewport).await?;
         run(&browser, "run 1s").await?;

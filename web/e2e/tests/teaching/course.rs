@@ -230,20 +230,30 @@ const SENTENCES: &str = r#"(() => {
 })()"#;
 
 /// A printed lesson has every step, every question and every answer.
-#[tokio::test]
-#[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn a_printed_lesson_is_whole() -> Answer {
-    let (site, browser) = (Site::start(), Browser::start().await?);
+#[test]
+#[ignore = "needs dist/: cargo xtask test"]
+fn a_printed_lesson_is_whole() {
     for language in ["en", "zh"] {
         for lesson in written(language) {
+            let file = format!("lessons/{language}/{}.html", lesson.name);
+            let html = fs::read_to_string(e2e::dist().join(&file)).expect(&file);
+            let [steps, questions, answers] = ["<section>", "<div class=\"asked\"", "<section id="]
+                .map(|tag| html.matches(tag).count());
+
+            assert_eq!(steps, lesson.steps, "{file}");
+            assert!(questions >= 3, "{file}: {questions} questions");
+            assert_eq!(questions, answers, "{file}");
+        }
+    }
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn the_browser_prints_a_lesson_with_its_pictures() -> Answer {
+    let (site, browser) = (Site::start(), Browser::start().await?);
+    for (index, language) in ["en", "zh"].into_iter().enumerate() {
+        for lesson in sweep::rotate(&written(language), index) {
             browser.open(&format!("{}lessons/{language}/{}.html", site.url, lesson.name)).await?;
-            let count = |what: &str| format!("document.querySelectorAll('{what}').length");
-            let steps = browser.eval(&count("body > section:not(.answers)")).await?;
-            assert_eq!(steps, lesson.steps, "{}", lesson.name);
-            let (asked, answered) = (count("div.asked"), count(".answers > section"));
-            let (asked, answered) = (browser.eval(&asked).await?, browser.eval(&answered).await?);
-            assert!(asked.as_u64() >= Some(3), "{}: {asked} questions", lesson.name);
-            assert_eq!(asked, answered, "{}", lesson.name);
             let printed =
                 browser.cdp("Page.printToPDF", json!({ "printBackground": true })).await?;
             // base64: a page with pictures has more than a few kilobytes

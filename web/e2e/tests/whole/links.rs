@@ -3,6 +3,7 @@
 use e2e::{
     Browser, Site,
     browser::Answer,
+    changed::changed,
     lab::READY,
     sight::SETTLED,
     story::{choose, click},
@@ -46,6 +47,27 @@ async fn every_link_to_our_own_site_leads_somewhere() -> Answer {
         assert_lessons_open(&browser, &list("places")).await?;
     }
     Ok(())
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn a_build_without_handouts_prints_a_lesson_itself_and_links_to_none() -> Answer {
+    let local = changed("without-handouts", |name, bytes| match name {
+        "index.html" => String::from_utf8_lossy(&bytes).replace("\"handouts\"", "\"gone\"").into(),
+        _ => bytes,
+    })?;
+    let (site, browser) = (Site::at_root(local), Browser::start().await?);
+    browser.open(&format!("{}#lesson=01-three-machines.6", site.url)).await?;
+
+    browser.eval("addEventListener('beforeprint', () => window.isPrinted = true)").await?;
+    click(&browser, "Print version").await?;
+    browser.until("window.isPrinted === true").await?;
+
+    click(&browser, "Lessons").await?;
+    browser.sees("dialog[open] .chapters", "").await?;
+    let links = "[...document.querySelectorAll('a[href^=lessons]')].map(link => link.pathname)";
+    assert_eq!(browser.eval(links).await?, serde_json::json!(["/lessons/en/teachers.html"]));
+    browser.assert_quiet().await
 }
 
 /// Opens the highest step that a link names in each lesson. The page corrects the address of a step that it doesn't have.

@@ -12,15 +12,16 @@ use std::{
     time::{Duration, Instant},
 };
 
-fn setting(name: &str) -> u64 {
-    std::env::var(name).map_or(1, |text| text.parse().expect("a whole number"))
+fn setting(name: &str, default: u64) -> u64 {
+    std::env::var(name).map_or(default, |text| text.parse().expect("a whole number"))
 }
 
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn random_use_never_breaks_the_page() -> Answer {
-    let (seed, time) =
-        (setting("MONKEY_SEED"), Duration::from_secs(60 * setting("MONKEY_MINUTES")));
+    let seed = setting("MONKEY_SEED", 1);
+    // the sample ends as soon as it has made its steps
+    let time = Duration::from_secs(60 * setting("MONKEY_MINUTES", sweep::size(0, 1)));
     let (_site, browser) = led(5, 7).await?;
     let parts = PARTS.iter().map(|part| format!("inside=n1.{part}"));
     let tools = TOOLS.iter().map(|tool| format!("tool={tool}"));

@@ -1,5 +1,8 @@
 //! Every screen is whole: no text on text, no text that's cut, no picture that needs scrolling, and no type that's too small.
 //! With `SHOTS`, each screen is saved in `target/shots`.
+//!
+//! The full sweep looks at each screen in four windows and in the hall. In the sample, the sizes
+//! take turns, so each screen is still seen in each language.
 
 use e2e::{
     Browser, Scheme, Site, Viewport,
@@ -49,6 +52,9 @@ struct Inspection {
     /// What every address ends with: the language, and the hall.
     rest: String,
     sizes: Vec<(Viewport, u32)>,
+    is_hall: bool,
+    /// Counts the screens, to choose their sizes in the sample.
+    turn: usize,
     found: Vec<String>,
 }
 
@@ -64,7 +70,10 @@ impl Inspection {
         browser
             .until(&format!("{READY} && document.documentElement.lang.startsWith('{language}')"))
             .await?;
-        Ok(Inspection { browser, _site: site, rest, sizes, found: Vec::new() })
+
+        // the two languages see a screen in different sizes
+        let turn = if language == "en" { 0 } else { WINDOWS.len() / 2 };
+        Ok(Inspection { browser, _site: site, rest, sizes, is_hall, turn, found: Vec::new() })
     }
 
     /// Goes to an address, and waits until an expression is true.
@@ -74,23 +83,33 @@ impl Inspection {
         self.browser.eval("window.lab.pause()").await.map(drop)
     }
 
-    /// Looks at the screen in every size.
+    /// Looks at the screen in every size of the sweep.
     async fn look(&mut self, name: &str) -> Answer {
-        for (viewport, least) in &self.sizes {
+        for (viewport, least) in sweep::rotate(&self.sizes, self.turn) {
             self.browser.viewport(*viewport).await?;
             let place = format!("{name}&{}-{}", self.rest, viewport.width);
             let faults = self.browser.faults(*least).await?;
             self.found.extend(faults.iter().map(|fault| format!("{place}: {fault}")));
             self.browser.shot(&format!("screen-{place}")).await?;
         }
-        // the next screen begins in the size that the window has now
-        self.sizes.reverse();
+
+        self.turn += 1;
+        if sweep::is_full() {
+            // the next screen begins in the size that the window has now
+            self.sizes.reverse();
+        }
         Ok(())
     }
 
     async fn lessons(&mut self, language: &str) -> Answer {
-        for lesson in written(language) {
+        for (index, lesson) in written(language).iter().enumerate() {
             for step in 1..=lesson.steps {
+                // the hall has a test of its own, and takes its turn after the windows
+                let is_halls_turn = (index + step).is_multiple_of(WINDOWS.len() + 1);
+                if !sweep::is_full() && is_halls_turn != self.is_hall {
+                    continue;
+                }
+
                 let address = format!("lesson={}.{step}", lesson.name);
                 let is_there = format!(
                     "document.querySelector('.lesson')?.ariaLabel === {}
@@ -185,7 +204,7 @@ impl Inspection {
 
     /// Opens each dialog. The hall has no menus that lead to them.
     async fn dialogs(&mut self) -> Answer {
-        for (name, buttons, at) in if self.rest.contains("hall") { &[][..] } else { &DIALOGS } {
+        for (name, buttons, at) in if self.is_hall { &[][..] } else { &DIALOGS } {
             let button = format!("[...document.querySelectorAll('header.top {buttons}')].at({at})");
             self.browser.eval(&format!("{button}.click()")).await?;
             self.browser

@@ -68,7 +68,7 @@ async fn nothing_overlaps_in_any_window_size() -> Answer {
             if clients > 1 {
                 run(&browser, &format!("c{clients}: get a")).await?;
             }
-            for (width, height) in windows {
+            for &(width, height) in sweep::rotate(&windows, members + clients) {
                 browser.viewport(Viewport { width, height, mobile: false }).await?;
                 browser
                     .until(
@@ -86,7 +86,7 @@ async fn nothing_overlaps_in_any_window_size() -> Answer {
             }
         }
     }
-    assert!(trouble.is_empty(), "{} of 216:\n{}", trouble.len(), trouble.join("\n"));
+    assert!(trouble.is_empty(), "{} faults:\n{}", trouble.len(), trouble.join("\n"));
     browser.assert_quiet().await
 }
 

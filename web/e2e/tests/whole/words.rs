@@ -1,4 +1,4 @@
-//! Every word on the page must be declared in `web/src/text`. The test opens the page in a [pseudo-language](e2e::pseudo) that
+//! Every word on the page must be declared in `web/model/src/text`. The test opens the page in a [pseudo-language](e2e::pseudo) that
 //! puts every declared text between `⟦` and `⟧`. A word outside of these brackets isn't declared, so it would stay English in
 //! every language.
 //!
@@ -171,7 +171,7 @@ impl Plain<'_> {
                 }
             }
         }
-        for _ in 0..DECISIONS {
+        for _ in 0..sweep::size(DECISIONS / 5, DECISIONS) {
             self.press(".steps button:first-child").await?;
             self.look(&format!("{state}, a decision before")).await?;
         }

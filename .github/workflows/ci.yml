@@ -1,5 +1,6 @@
 # Runs .ci/run for every pull request and every push to main. If it passes on main, the page that it tested goes to GitHub Pages.
-# If it passes for a tag, the release gets the single file, and the live cluster with that file inside.
+# A tag runs the full sweeps. If those and the other systems pass, the release gets
+# the single file, and the live cluster with that file inside.
 # Before the first run, choose "GitHub Actions" as the source in the repository's Settings → Pages.
 name: CI
 
@@ -21,7 +22,7 @@ concurrency:
 jobs:
   test:
     runs-on: ubuntu-latest
-    timeout-minutes: 90
+    timeout-minutes: 120
     # The tests take their browsers and real etcds from Debian's packages, which Ubuntu doesn't have.
     container:
       image: rust:bookworm
@@ -33,8 +34,10 @@ jobs:
         with:
           go-version: stable
           cache-dependency-path: static/programs/go.sum
-      # Firefox refuses a home that belongs to another user
-      - run: HOME=/root .ci/run
+      # Firefox refuses a home that belongs to another user. Go keeps the folders that setup-go caches.
+      - run: |
+          GOCACHE="$(go env GOCACHE)" GOMODCACHE="$(go env GOMODCACHE)" HOME=/root \
+            .ci/run ${{ github.ref_type == 'tag' && '--full' || '' }}
       - if: github.ref == 'refs/heads/main'
         uses: actions/upload-pages-artifact@v4
         with:
@@ -68,6 +71,8 @@ jobs:
       - uses: ./.github/actions/prepare
       - run: cargo check --locked --workspace --all-targets
       - run: cargo test --locked
+      # starts the program that a release ships for this system
+      - run: cargo test --locked --package cluster
       - run: cargo xtask build --release
 
   publish:
@@ -86,7 +91,7 @@ jobs:
 
   package:
     if: github.ref_type == 'tag'
-    needs: test
+    needs: [test, api, other-systems]
     strategy:
       matrix:
         include:

@@ -14,7 +14,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        task: [releases, programs, drills, soak, monkey, clients robustness]
+        task: [test --full, releases, programs, drills, soak, monkey, clients robustness]
     runs-on: ubuntu-latest
     timeout-minutes: 120
     container:
@@ -28,4 +28,5 @@ jobs:
         with:
           go-version: stable
           cache: false
-      - run: cargo xtask ${{ matrix.task }}
+      # Firefox refuses a home that belongs to another user
+      - run: HOME=/root cargo xtask ${{ matrix.task }}

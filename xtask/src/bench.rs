@@ -15,7 +15,7 @@ pub fn figures(words: &[String]) -> Result<()> {
     let mut figures = printed("figures, native", &mut native)?;
 
     setup::node::install()?;
-    let script = node_program(&Tools::ready()?)?;
+    let script = node_program(&Tools::ready(false)?)?;
     let mut node = Command::new("node");
     node.arg(script).args(words).current_dir(root());
     figures.extend(printed("figures, WebAssembly under Node.js", &mut node)?);

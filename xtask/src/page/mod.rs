@@ -108,7 +108,7 @@ fn compile(build: Build) -> Result<Tools> {
     page.args(["--profile", build.profile(), "--target", setup::WASM]).envs(variables(build));
 
     let others = || {
-        let tools = Tools::ready()?;
+        let tools = Tools::ready(build == Build::Debug)?;
         files::compile_shell(build)?;
         if build.is_release() {
             example("print")?;

@@ -40,16 +40,18 @@ pub struct Tools {
 
 impl Tools {
     /// Installs whatever is missing to build the page.
-    pub fn ready() -> Result<Tools> {
+    pub fn ready(is_for_edits: bool) -> Result<Tools> {
         wasm_target()?;
         let trunk = trunk::install()?;
 
-        // with the tasks' own profile, so that it doesn't wait for the lock of another build
+        // Optimising wasm-bindgen takes longer than one slow run, so it only pays if it runs after
+        // every edit. Neither profile is that of the page beside it, which holds cargo's lock.
+        let profile = if is_for_edits { "local" } else { "xtask" };
         let mut build = cargo();
-        build.args(["build", "--locked", "--profile", "xtask", "--package", "tools"]);
+        build.args(["build", "--locked", "--profile", profile, "--package", "tools"]);
         run("compile wasm-bindgen", &mut build)?;
 
-        let bin = target_dir().join("xtask");
+        let bin = target_dir().join(profile);
         let old = env::var_os("PATH").unwrap_or_default();
         let path = env::join_paths([bin.clone()].into_iter().chain(env::split_paths(&old)))
             .map_err(|e| anyhow!("PATH cannot be extended: {e}"))?;

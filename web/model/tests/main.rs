@@ -8,6 +8,7 @@ pub mod support;
 
 mod chinese;
 mod claims;
+mod failures;
 mod lab;
 mod links;
 mod promises;

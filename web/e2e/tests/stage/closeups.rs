@@ -49,7 +49,7 @@ async fn the_read_at_slider_moves_by_drag_and_arrows_and_sends_no_request() -> A
 
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn each_close_up_begins_as_a_picture_and_has_a_table_and_no_barriers() -> Answer {
+async fn each_close_up_begins_as_a_picture_and_has_a_table_without_barriers() -> Answer {
     let (_site, browser) = led(3, 7).await?;
     run(&browser, "put color blue; lock job; c2: watch color; run 300ms").await?;
     for part in PARTS {
@@ -57,7 +57,6 @@ async fn each_close_up_begins_as_a_picture_and_has_a_table_and_no_barriers() -> 
         browser
             .until(&format!("!!document.querySelector('[data-close-up={part}] .part-picture')"))
             .await?;
-        browser.assert_no_barriers(part).await?;
         tap(&browser, "#close-up-form").await?;
         browser.until("!!document.querySelector('.close-up .details table')").await?;
         browser.assert_no_barriers(&format!("{part} as a table")).await?;

@@ -35,19 +35,6 @@ async fn ok(browser: &Browser, command: &str) -> Answer<String> {
     Ok(text)
 }
 
-async fn members(browser: &Browser) -> Answer<Vec<Value>> {
-    let state = browser.eval("window.lab.state()").await?;
-    assert_eq!(state["violations"].as_array().map(Vec::len), Some(0), "{state}");
-    Ok(state["members"].as_array().cloned().unwrap_or_default())
-}
-
-async fn leader(browser: &Browser) -> Answer<u64> {
-    let members = members(browser).await?;
-    let leaders = members.iter().filter(|member| member["role"] == "leader");
-    let newest = leaders.max_by_key(|member| member["term"].as_u64());
-    Ok(newest.and_then(|member| member["id"].as_u64()).expect("there is a leader"))
-}
-
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn a_leader_is_elected_without_any_input() -> Answer {
@@ -83,68 +70,10 @@ async fn the_terminal_answers_typed_commands() -> Answer {
     browser.assert_quiet().await
 }
 
-#[tokio::test]
-#[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn a_write_whose_leader_died_fails_and_is_not_applied() -> Answer {
-    let (_site, browser) = led(3, 7).await?;
-    ok(&browser, "run 1s").await?;
-    let old = leader(&browser).await?;
-    // asks the member that will be elected, because only the new leader gives this answer
-    let other = (old + 1) % 3 + 1;
-    ok(&browser, &format!("crash n{old}")).await?;
-    let put = format!("put a 1 --endpoints=n{other} --command-timeout=10s");
-    let (done, told) = run(&browser, &put).await?;
-    assert!(!done && told.contains("possibly due to previous leader failure"), "{told}");
-    assert_eq!(ok(&browser, &format!("get a --endpoints=n{other}")).await?.trim_end(), "");
-    browser.assert_quiet().await
-}
-
 async fn type_line(browser: &Browser, line: &str) -> Answer {
     let input = browser.driver.find(thirtyfour::By::Css(".prompt input")).await?;
     input.send_keys(line).await?;
     input.send_keys(thirtyfour::Key::Enter + "").await?;
-    Ok(())
-}
-
-#[tokio::test]
-#[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn a_leader_that_is_cut_off_steps_down_and_another_is_elected() -> Answer {
-    let (_site, browser) = led(5, 22).await?;
-    ok(&browser, "put a 1").await?;
-    let old = leader(&browser).await?;
-    let rest: Vec<String> = (1..=5).filter(|id| *id != old).map(|id| format!("n{id}")).collect();
-    ok(&browser, &format!("partition n{old} | {}", rest.join(" "))).await?;
-    ok(&browser, "run 4s").await?;
-    let now = members(&browser).await?;
-    let of = |id: u64| now.iter().find(|member| member["id"] == id).expect("it is there");
-    assert_ne!(of(old)["role"], "leader", "CheckQuorum: {now:?}");
-    let new = leader(&browser).await?;
-    assert_ne!(new, old);
-    assert!(of(new)["term"].as_u64() > of(old)["term"].as_u64(), "{now:?}");
-    assert_eq!(ok(&browser, &format!("put a 2 --endpoints n{new}")).await?.trim_end(), "OK");
-    ok(&browser, "heal").await?;
-    ok(&browser, "run 3s").await?;
-    let healed = members(&browser).await?;
-    let revisions: Vec<&Value> = healed.iter().map(|member| &member["revision"]).collect();
-    assert!(revisions.iter().all(|revision| **revision == 3), "{healed:?}");
-    Ok(())
-}
-
-#[tokio::test]
-#[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn crashed_members_come_back_from_their_wal() -> Answer {
-    let (_site, browser) = led(3, 23).await?;
-    ok(&browser, "put a kept").await?;
-    ok(&browser, "run 1s").await?;
-    for id in 1..=3 {
-        ok(&browser, &format!("crash n{id}")).await?;
-    }
-    assert!(members(&browser).await?.iter().all(|member| member["alive"] == false));
-    for id in 1..=3 {
-        ok(&browser, &format!("restart n{id}")).await?;
-    }
-    ok(&browser, "run 4s").await?;
-    assert_eq!(ok(&browser, "get a").await?.trim_end(), "a\nkept");
     Ok(())
 }
 

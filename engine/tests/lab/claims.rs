@@ -154,6 +154,8 @@ fn step_downs_and_election_timeouts_happen_at_the_forecast_time() {
 }
 
 const SLACK_MS: u64 = 20;
+const ACTIONS: usize = 200;
+
 fn runs() -> u64 {
     sweep::size(30, 300)
 }
@@ -162,5 +164,3 @@ fn runs() -> u64 {
 fn min_claims() -> u64 {
     sweep::size(80, 1000)
 }
-
-const ACTIONS: usize = 200;

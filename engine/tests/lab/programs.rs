@@ -10,6 +10,8 @@ use engine::{
 };
 use std::{fs, path::Path};
 
+const SEEDS: u64 = 200;
+
 /// Sets a program up and causes its fault.
 fn tried(recipe: Recipe, seed: u64) -> Timeline {
     let mut timeline = Timeline::new(Scenario::new(3, seed));
@@ -32,17 +34,16 @@ fn fails(timeline: &Timeline, example: Example) -> bool {
 
 #[test]
 fn a_wrong_version_fails_in_a_quarter_of_the_seeds_or_more_and_a_right_one_in_none() {
-    let seeds = sweep::size(12, 200);
     for recipe in Recipe::ALL {
         let mut failures = [0, 0];
-        for seed in 1..=seeds {
+        for seed in 1..=SEEDS {
             let timeline = tried(recipe, seed);
             for example in [Side::A, Side::B].map(|side| Example { recipe, side }) {
                 failures[usize::from(!example.is_wrong())] += u64::from(fails(&timeline, example));
             }
         }
-        println!("{}: wrong {}, right {} of {seeds}", recipe.name(), failures[0], failures[1]);
-        assert!(failures[0] * 4 >= seeds && failures[1] == 0, "{recipe:?}: {failures:?}");
+        println!("{}: wrong {}, right {} of {SEEDS}", recipe.name(), failures[0], failures[1]);
+        assert!(failures[0] * 4 >= SEEDS && failures[1] == 0, "{recipe:?}: {failures:?}");
     }
 }
 

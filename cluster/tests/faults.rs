@@ -27,7 +27,9 @@ async fn every_call_that_needs_a_leader_is_refused_without_one() {
     connection.metadata = vec![("hasleader", "true".into())];
     assert_eq!(connection.call(PUT, &put(1)).await.end().await.0, Code::Ok);
     let open = [connection.idle(WATCH).await, connection.call(WATCH, WATCH_A).await];
+    let health = connection.call("grpc.health.v1.Health/Watch", b"").await;
     cluster.run("crash n2; crash n3");
+    assert_eq!(health.end().await.0, Code::Cancelled);
     let no_leader = (Code::Unavailable, "etcdserver: no leader".into());
     for stream in open {
         assert_eq!(stream.end().await, no_leader);

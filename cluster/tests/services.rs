@@ -126,3 +126,59 @@ async fn health_only_knows_the_empty_name() {
         (Code::NotFound, "unknown service".into())
     );
 }
+
+#[tokio::test]
+async fn a_learner_refuses_every_service() {
+    let cluster = Cluster::start("1");
+    cluster.run("member add n2 --learner --peer-urls=http://127.0.0.1:23802; start n2");
+    let mut learner = None;
+    until("the learner's address", || {
+        let (_, list) = post(&cluster.members[0], "/v3/cluster/member/list", "{}");
+        let urls = list.split(r#""clientURLs":["http://"#).skip(1);
+        let mut addresses = urls.filter_map(|rest| rest.split('"').next());
+        learner = addresses.find(|it| *it != cluster.members[0]).map(String::from);
+        learner.is_some()
+    });
+    let learner = learner.expect("it has started");
+
+    let connection = Connection::to(&learner).await;
+    let refusal = (Code::FailedPrecondition, "etcdserver: rpc not supported for learner".into());
+    for method in ["grpc.health.v1.Health/Check", "v3lockpb.Lock/Lock"] {
+        assert_eq!(connection.call(method, b"").await.end().await, refusal, "{method}");
+    }
+    assert_eq!(post(&learner, "/v3/lock/lock", "{}").0, 400);
+}
+
+#[tokio::test]
+async fn with_authentication_a_waiter_stays_queued_and_a_stranger_observes_nothing() {
+    let cluster = with_leases();
+    let member = &cluster.members[0];
+    cluster.run("put a/0 holder; user add root:r; user grant-role root root; auth enable");
+    let (_, login) = post(member, "/v3/auth/authenticate", r#"{"name":"root","password":"r"}"#);
+    let token = login.rsplit('"').nth(1).expect("it ends with the token");
+
+    let headers = format!("Authorization: {token}\r\nGrpc-Timeout: 2S\r\n");
+    assert_eq!(ask(member, "POST /v3/lock/lock", &headers, r#"{"name":"YQ==","lease":1}"#).0, 504);
+    assert!(cluster.run("run 500ms; get a/1 --keys-only --user=root:r").contains("a/1"));
+
+    let stranger = Connection::to(member).await;
+    let mut observer = stranger.call("v3electionpb.Election/Observe", b"\x0a\x01a").await;
+    assert_eq!(observer.next().await, None);
+    assert_eq!(observer.end().await.0, Code::Ok);
+}
+
+#[test]
+fn a_campaign_whose_wait_fails_keeps_its_place() {
+    let cluster = with_leases();
+    cluster.run("put a/0 holder; user add root:r; user grant-role root root");
+    let campaign = r#"{"name":"YQ==","lease":1}"#;
+    let waiter = send(&cluster.members[0], "POST /v3/election/campaign", "", campaign);
+    cluster.until_metric("mvcc_watcher_total 1");
+
+    // the waiter has no token, so its next read is refused
+    cluster.run("auth enable; del a/0 --user=root:r");
+    assert!(std::io::read_to_string(waiter).expect("it ends").contains("user name is empty"));
+    cluster.run("run 500ms");
+    let (_, recording) = ask(&cluster.page, "GET /recording", "", "");
+    assert!(recording.contains(" Txn ") && !recording.contains(" DeleteRange "), "{recording}");
+}

@@ -1,7 +1,10 @@
 //! The client with which a service asks its member, like etcd's `v3client`.
 
 use crate::{
-    live::calls::{Form, Metadata, unreadable},
+    live::{
+        calls::{Form, Metadata, release, status, unreadable},
+        streams::has_leader,
+    },
     net::call::{Answers, Caller},
 };
 use engine::{
@@ -31,7 +34,6 @@ messages! {
 pub struct Client {
     pub caller: Caller,
     pub metadata: Metadata,
-    is_for_stream: bool,
     /// The call's key, while it waits in a queue.
     pub waiting: Option<Bytes>,
 }
@@ -40,13 +42,36 @@ pub struct Client {
 pub struct Watch(Answers);
 
 impl Client {
-    pub fn new(caller: Caller, metadata: Metadata, is_for_stream: bool) -> Client {
+    pub fn new(caller: Caller, metadata: Metadata) -> Client {
         // the timeout is for the call as a whole
-        Client {
-            caller,
-            metadata: Metadata { timeout: None, ..metadata },
-            is_for_stream,
-            waiting: None,
+        Client { caller, metadata: Metadata { timeout: None, ..metadata }, waiting: None }
+    }
+
+    /// Makes the checks that come before any service (`v3rpc/interceptor.go`).
+    pub async fn admit(&mut self, is_stream: bool) -> Result<(), Status> {
+        let (member, needs_leader) = (self.caller.member, self.metadata.needs_leader);
+        // once a call has begun, only a stream ends for want of a leader
+        self.metadata.needs_leader &= is_stream;
+
+        let refusal = self.caller.cluster.ask(move |live| {
+            let server = live.world.machine(member)?.server.as_ref()?;
+            if !server.cluster().is_learner(server.id()) {
+                (needs_leader && !has_leader(&live.world, member)).then_some(RpcError::NoLeader)
+            } else if release(&live.world, member).has_exact_codes() {
+                Some(RpcError::RefusedByLearner)
+            } else {
+                Some(RpcError::NotSupportedForLearner)
+            }
+        });
+        refusal.await.map_or(Ok(()), |error| Err(status(&error)))
+    }
+
+    /// Returns when the member ends its streams that need a leader, if this call is one of them.
+    pub async fn until_leaderless(&self) {
+        let mut idle = self.caller.open(Form::Grpc { method: "Watch" }, self.metadata.clone());
+        if idle.next().await.is_none() {
+            // the member has stopped, which ends the connection too
+            std::future::pending().await
         }
     }
 
@@ -65,8 +90,6 @@ impl Client {
 
     async fn send(&mut self, method: &'static str, request: &dyn Message) -> Answers {
         let answers = self.caller.open(Form::Grpc { method }, self.metadata.clone());
-        // once a call has begun, only a stream ends for want of a leader
-        self.metadata.needs_leader &= self.is_for_stream;
         self.caller.send(answers.id, Some(message::encode(request).into()), true).await;
         answers
     }

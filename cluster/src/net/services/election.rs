@@ -68,9 +68,11 @@ pub async fn campaign(
     if own.value != value {
         proclaim(client, ProclaimRequest { leader: Some(leader.clone()), value }).await?;
     }
-    queue::wait(client, &leader.name, &own).await?;
+
+    // only a caller that leaves resigns: after any other error, a retry keeps its place
+    let waited = queue::wait(client, &leader.name, &own).await;
     client.waiting = None;
-    Ok(CampaignResponse { header, leader })
+    waited.map(|()| CampaignResponse { header, leader })
 }
 
 pub async fn proclaim(client: &mut Client, request: ProclaimRequest) -> Result<Done, Status> {

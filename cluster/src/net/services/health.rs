@@ -1,8 +1,6 @@
 //! gRPC's service Health. It only says that the process answers, even without a quorum, and only knows the empty name.
 
-use super::client::Client;
-use crate::live::{calls::status, streams::has_leader};
-use engine::{base::encoding::message::messages, etcd::server::RpcError};
+use engine::base::encoding::message::messages;
 use tonic::Status;
 
 messages! {
@@ -15,11 +13,8 @@ messages! {
     }
 }
 
-pub async fn check(
-    client: &Client,
-    request: HealthCheckRequest,
-) -> Result<HealthCheckResponse, Status> {
-    let response = state(client, request).await?;
+pub fn check(request: &HealthCheckRequest) -> Result<HealthCheckResponse, Status> {
+    let response = state(request);
     if response.status == SERVING {
         Ok(response)
     } else {
@@ -27,19 +22,9 @@ pub async fn check(
     }
 }
 
-pub async fn state(
-    client: &Client,
-    request: HealthCheckRequest,
-) -> Result<HealthCheckResponse, Status> {
-    let member = client.caller.member;
-    if client.metadata.needs_leader
-        && !client.caller.cluster.ask(move |live| has_leader(&live.world, member)).await
-    {
-        return Err(status(&RpcError::NoLeader));
-    }
-    Ok(HealthCheckResponse {
-        status: if request.service.is_empty() { SERVING } else { SERVICE_UNKNOWN },
-    })
+pub fn state(request: &HealthCheckRequest) -> HealthCheckResponse {
+    let status = if request.service.is_empty() { SERVING } else { SERVICE_UNKNOWN };
+    HealthCheckResponse { status }
 }
 
 const SERVING: i32 = 1;

@@ -80,7 +80,7 @@ pub fn call(
     let call = Call { method, wire, request, answers };
     let timeout = metadata.timeout.map_or(Duration::MAX, |it| Duration::from_micros(it.us()));
     tokio::task::spawn_local(async move {
-        let mut client = Client::new(caller, metadata, method == Method::Observe);
+        let mut client = Client::new(caller, metadata);
         let ended = tokio::select! {
             ended = call.serve(&mut client) => ended,
             () = sleep(timeout) => Err(status(&RpcError::DeadlineExceeded).into()),
@@ -115,6 +115,8 @@ impl From<Status> for Failure {
 
 impl Call {
     async fn serve(&self, client: &mut Client) -> Result<(), Failure> {
+        client.admit(matches!(self.method, Method::Observe | Method::WatchHealth)).await?;
+
         match self.method {
             Method::Lock => self.send(&lock::lock(client, self.read()?).await?).await,
             Method::Unlock => self.send(&lock::unlock(client, self.read()?).await?).await,
@@ -123,13 +125,19 @@ impl Call {
             Method::Leader => self.send(&election::leader(client, self.read()?).await?).await,
             Method::Resign => self.send(&election::resign(client, self.read()?).await?).await,
             Method::Observe => {
-                election::observe(client, self.read()?, async |it| self.send(&it).await).await?
+                let tell = async |it| self.send(&it).await;
+                match election::observe(client, self.read()?, tell).await {
+                    // after an error of its inner client, etcd just ends the stream
+                    Err(error) if error.code() == tonic::Code::Unknown => {}
+                    ended => ended?,
+                }
             }
-            Method::CheckHealth => self.send(&health::check(client, self.read()?).await?).await,
+            Method::CheckHealth => self.send(&health::check(&self.read()?)?).await,
             Method::WatchHealth => {
-                self.send(&health::state(client, self.read()?).await?).await;
+                self.send(&health::state(&self.read()?)).await;
                 // the state never changes
-                std::future::pending().await
+                client.until_leaderless().await;
+                return Err(Status::cancelled("Stream has ended.").into());
             }
         }
         Ok(())
@@ -162,7 +170,12 @@ impl Call {
             (Failure::Gateway(answer), _) => Ok(answer.into()),
             (Failure::Grpc(error), Wire::Grpc) => Err(error),
             (Failure::Grpc(error), Wire::Json { release, .. }) => {
-                let codes = [Code::Unavailable, Code::DeadlineExceeded, Code::Unimplemented];
+                let codes = [
+                    Code::Unavailable,
+                    Code::FailedPrecondition,
+                    Code::DeadlineExceeded,
+                    Code::Unimplemented,
+                ];
                 let code = codes.into_iter().find(|code| *code as i32 == error.code() as i32);
                 let (status, body) =
                     gateway::failure(code.unwrap_or(Code::Unknown), error.message(), release);

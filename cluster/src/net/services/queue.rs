@@ -82,6 +82,8 @@ pub async fn give_up(client: &mut Client) {
     if let Some(key) = client.waiting.take()
         && client.caller.state() != State::Reset
     {
+        // etcd cleans up without the caller's token, so with authentication on, this fails
+        client.metadata.token = None;
         let _ = delete(client, key).await;
     }
 }

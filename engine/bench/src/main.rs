@@ -24,6 +24,7 @@ const FIGURES: &[Figure] = &[
     #[cfg(not(target_arch = "wasm32"))]
     Figure { name: "disk", on: On::Native, measure: f::disk::measure },
     Figure { name: "odds", on: On::Both, measure: f::odds::measure },
+    Figure { name: "history", on: On::Both, measure: f::history::measure },
     Figure { name: "lesson", on: On::Both, measure: f::lesson::measure },
     Figure { name: "idle_speed", on: On::MainlyNative, measure: f::idle::measure },
     #[cfg(not(target_arch = "wasm32"))]

@@ -3,6 +3,7 @@
 pub mod cost_per_entry;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod disk;
+pub mod history;
 pub mod idle;
 pub mod lesson;
 pub mod odds;

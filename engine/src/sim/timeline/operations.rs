@@ -19,7 +19,10 @@ use crate::{
         trace::Client,
     },
 };
-use std::{collections::BTreeMap, rc::Rc};
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    rc::Rc,
+};
 
 /// An operation of a request that has ended.
 #[derive(Clone, Debug)]
@@ -27,6 +30,17 @@ pub(super) struct Ended {
     pub moment: MomentId,
     scope: Scope,
     operation: Operation,
+}
+
+impl Ended {
+    /// Returns true if a key lies between the operation's first key and its last.
+    fn covers(&self, key: &Bytes) -> bool {
+        match &self.scope {
+            Scope::Key | Scope::Lease(_) => self.operation.key == *key,
+            Scope::Range(end, _) => self.operation.key <= *key && (**end == [0] || key < end),
+            Scope::Revoked(_) => false,
+        }
+    }
 }
 
 /// The keys that an operation is about.
@@ -94,29 +108,37 @@ impl Timeline {
 
     /// Returns the operations on a key up to the playhead, in the order of their calls. [`moment_of`] reads their times.
     pub fn operations(&self, key: &Bytes) -> Vec<Operation> {
-        let (mut all, mut leased, mut revoked) = (Vec::new(), Vec::new(), Vec::new());
-        self.each_operation(&mut |Ended { scope, operation, .. }| match scope {
-            Scope::Key if operation.key == *key => all.push(operation.clone()),
-            Scope::Range(end, except)
-                if operation.key <= *key
-                    && (**end == [0] || key < end)
-                    && !except.contains(key) =>
-            {
-                all.push(Operation { key: key.clone(), ..operation.clone() });
+        let mut covering = Vec::new();
+        self.each_operation(&mut |it| covering.extend(it.covers(key).then(|| it.clone())));
+        on_key(key, covering.iter(), &self.revocations())
+    }
+
+    /// Returns each used key with its operations. Asking for them key by key would read the whole
+    /// run each time.
+    pub(crate) fn operations_by_key(&self) -> impl Iterator<Item = (Bytes, Vec<Operation>)> {
+        let mut all = Vec::new();
+        self.each_operation(&mut |it| all.push((all.len(), it.clone())));
+        all.sort_by(|(_, one), (_, other)| one.operation.key.cmp(&other.operation.key));
+
+        // a sweep over the keys: an operation enters at its first key, and leaves after its last
+        let mut ahead = all.into_iter().peekable();
+        let mut covering = BTreeMap::new();
+        let revocations = self.revocations();
+        self.used_keys().into_iter().map(move |key| {
+            while let Some((order, ended)) = ahead.next_if(|(_, it)| it.operation.key <= key) {
+                covering.insert(order, ended);
             }
-            Scope::Lease(lease) if operation.key == *key => {
-                leased.push((*lease, operation.clone()))
-            }
-            Scope::Revoked(lease) => revoked.push((*lease, operation.begin)),
-            Scope::Key | Scope::Range(..) | Scope::Lease(_) => {}
-        });
-        // a lease only explains a missing key from the time at which it really ended
-        all.extend(leased.into_iter().filter_map(|(lease, expiry)| {
-            let (_, begin) = revoked.iter().find(|(id, at)| *id == lease && *at >= expiry.begin)?;
-            Some(Operation { begin: *begin, ..expiry })
-        }));
-        all.sort_by_key(|operation| operation.begin);
-        all
+            covering.retain(|_, ended| ended.covers(&key));
+            let operations = on_key(&key, covering.values(), &revocations);
+            (key, operations)
+        })
+    }
+
+    /// Returns each lease with each time at which a member has revoked it.
+    fn revocations(&self) -> BTreeSet<(LeaseId, u64)> {
+        let past = self.ended[..self.operation_counts().0].iter();
+        past.filter_map(|it| pick!(it.scope, Scope::Revoked(lease) => (lease, it.operation.begin)))
+            .collect()
     }
 
     /// Returns how many operations have ended by the playhead, and how many requests are open.
@@ -130,6 +152,31 @@ impl Timeline {
             operations(*client, open, self.cursor(), None).iter().for_each(&mut *visit);
         }
     }
+}
+
+/// Returns what the operations that cover a key do to it, in the order of their calls.
+fn on_key<'a>(
+    key: &Bytes,
+    covering: impl Iterator<Item = &'a Ended>,
+    revocations: &BTreeSet<(LeaseId, u64)>,
+) -> Vec<Operation> {
+    let mut all = Vec::new();
+    for Ended { scope, operation, .. } in covering {
+        let begin = match scope {
+            Scope::Key => Some(operation.begin),
+            Scope::Range(_, except) => (!except.contains(key)).then_some(operation.begin),
+            // a lease only explains a missing key from the time at which it really ended
+            Scope::Lease(lease) => {
+                let mut later = revocations.range((*lease, operation.begin)..=(*lease, u64::MAX));
+                later.next().map(|(_, at)| *at)
+            }
+            Scope::Revoked(_) => None,
+        };
+        all.extend(begin.map(|begin| Operation { key: key.clone(), begin, ..operation.clone() }));
+    }
+
+    all.sort_by_key(|operation| operation.begin);
+    all
 }
 
 /// Returns the moment of an operation's call or return.
@@ -230,3 +277,25 @@ fn txn(asked: &TxnRequest, response: Option<&TxnResponse>, effects: &mut Vec<Eff
 const KEYS_READ: usize = 16;
 /// The longest answer that shows that the other keys of its range are absent.
 const KEYS_LISTED: usize = 64;
+
+#[cfg(test)]
+mod tests {
+    use crate::{
+        lab::script::run_line,
+        sim::{Scenario, timeline::Timeline},
+    };
+
+    #[test]
+    fn the_sweep_finds_the_same_operations_as_asking_for_each_key() {
+        let mut timeline = Timeline::new(Scenario::new(3, 1));
+        let lines = "run until leader; put a 1; put b 2; get a c; put bb 3; del b --prefix; put c 4
+            c2: lock l --ttl=2; pause c2; run 5s; get b --from-key; request c3 put a 5";
+        assert!(run_line(&mut timeline, lines).ok);
+
+        let swept: Vec<_> = timeline.operations_by_key().collect();
+        assert_eq!(Vec::from_iter(swept.iter().map(|(_, all)| all.len())), [3, 4, 4, 2, 3]);
+        for (key, operations) in swept {
+            assert_eq!(operations, timeline.operations(&key));
+        }
+    }
+}

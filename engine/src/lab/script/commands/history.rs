@@ -20,10 +20,14 @@ pub(crate) fn history(timeline: &Timeline, key: Option<&Bytes>) -> Output {
             "this cluster began with your files, so its first writes aren't known"
         ));
     }
-    let keys = key.map_or_else(|| timeline.used_keys(), |key| vec![key.clone()]);
-    let mut count = 0;
-    for name in &keys {
-        let operations = timeline.operations(name);
+
+    let histories: &mut dyn Iterator<Item = (Bytes, Vec<Operation>)> = match key {
+        Some(key) => &mut std::iter::once((key.clone(), timeline.operations(key))),
+        None => &mut timeline.operations_by_key(),
+    };
+    let (mut keys, mut count) = (0_usize, 0);
+    for (name, operations) in histories {
+        keys += 1;
         count += operations.len();
         let (verdict, shown) = match judge(&operations, STEPS) {
             Verdict::Linearizable(_) if key.is_none() || operations.is_empty() => continue,
@@ -32,13 +36,13 @@ pub(crate) fn history(timeline: &Timeline, key: Option<&Bytes>) -> Output {
                 order.iter().map(|at| operations[*at].clone()).collect(),
             ),
             Verdict::NotLinearizable(part) => (
-                text!("not linearizable: no order explains these operations on {}:", brief(name)),
+                text!("not linearizable: no order explains these operations on {}:", brief(&name)),
                 part,
             ),
             Verdict::Unknown => {
                 return Output::failed(text!(
                     "too many operations on {} overlap; go back to an earlier moment",
-                    brief(name)
+                    brief(&name)
                 ));
             }
         };
@@ -46,7 +50,7 @@ pub(crate) fn history(timeline: &Timeline, key: Option<&Bytes>) -> Output {
     }
     Output::ok(match count {
         0 => text!("there are no operations yet; run put or get first"),
-        _ => text!("linearizable; operations: {}, keys: {}", count, keys.len()),
+        _ => text!("linearizable; operations: {}, keys: {}", count, keys),
     })
 }
 

@@ -15,6 +15,7 @@ mod etcd;
 mod flips;
 mod gateway;
 mod growth;
+mod lesson_advice;
 mod logs;
 mod members;
 mod moments;

@@ -93,12 +93,12 @@ fn released(kept: &str) -> Vec<Lesson> {
     numbered.map(|(name, text)| read(name.trim_end_matches(".md"), text).expect(name)).collect()
 }
 
-#[test]
-fn every_step_of_the_last_release_has_its_address_its_commands_and_its_clauses() {
+/// Returns how many steps a release had, and those whose commands or clauses differ today.
+fn changed_steps(kept: &str) -> (usize, Vec<String>) {
     let all = written("en");
     let mut count = 0;
     let mut changed = Vec::new();
-    for old in released(include_str!("../kept_lessons/872ccacf.md")) {
+    for old in released(kept) {
         let new = named(&all, &old.name);
         assert_eq!(new.cluster, old.cluster, "{}", old.name);
         for (at, step) in old.steps.iter().enumerate() {
@@ -109,12 +109,20 @@ fn every_step_of_the_last_release_has_its_address_its_commands_and_its_clauses()
             count += 1;
         }
     }
+    (count, changed)
+}
+
+#[test]
+fn every_released_step_has_its_address_its_commands_and_its_clauses() {
+    assert_eq!(changed_steps(include_str!("../kept_lessons/fca0bebe.md")), (195, Vec::new()));
+
+    let (count, changed) = changed_steps(include_str!("../kept_lessons/872ccacf.md"));
     assert_eq!(count, 187);
     // these two crashed a member that didn't have the watcher
     assert_eq!(changed, ["15-watch.2", "15-watch.3"]);
 }
 
-/// A step is the same if the last release had its title there, or if it names its old address.
+/// A step is the same if 872ccacf had its title there, or if it names its old address.
 #[test]
 fn every_address_of_an_earlier_release_opens_the_same_content() {
     let all = written("en");

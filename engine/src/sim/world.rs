@@ -9,6 +9,7 @@ use super::{
     Scenario, Trace, What,
     clients::Members,
     network::{connections::Connections, peers, prober::Prober, transport::Pipelines},
+    process::clusters::Origin,
 };
 use crate::{
     base::{Digest, MachineId, Sink, SmallMap, Time},
@@ -46,6 +47,8 @@ pub struct World {
     pub(super) probers: SmallMap<MachineId, Prober>,
     /// When a member's peer has ended, as long as the member's process runs. It only explains a log line.
     pub(super) ended_peers: SmallMap<(MachineId, MachineId), Time>,
+    /// For the machines whose cluster began with a member alone. Only observers read it.
+    pub(super) origins: SmallMap<MachineId, Origin>,
     pub(super) queue: Queue,
     pub(super) next_packet: PacketId,
     /// The number of the current moment.
@@ -79,6 +82,7 @@ impl World {
             pipelines: Pipelines::new(),
             probers: SmallMap::new(),
             ended_peers: SmallMap::new(),
+            origins: SmallMap::new(),
             queue: Queue::default(),
             now: Time(0),
             next_packet: 1,
@@ -155,6 +159,7 @@ impl World {
 
     pub(super) fn end_moment(&mut self, cause: MomentId, event: Event) -> Moment {
         self.trace_peer_changes();
+        self.note_mergers();
         // a live cluster under load uses up 32 bits within a day
         self.moment = self.moment.wrapping_add(1);
         // allocates the exact size, and keeps the list's capacity for the next moment

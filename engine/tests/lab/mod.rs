@@ -11,6 +11,7 @@ mod incident_damage;
 mod incident_lines;
 mod insight;
 mod journal;
+mod leaderless;
 mod lessons;
 mod odds;
 mod program_faults;

@@ -1,6 +1,7 @@
 //! The world around etcd: its faults, its timeline, and the checks that watch it.
 
 mod branches;
+mod clusters;
 mod failpoints;
 mod faults;
 mod linearizable;

@@ -106,6 +106,13 @@ impl Client {
         call.is_some_and(|call| call.http.is_some())
     }
 
+    /// Returns true if the unary call with this ID on the network has the metadata `hasleader`.
+    pub(crate) fn needs_leader(&self, id: RequestId) -> bool {
+        let Some(request) = self.of_wire(id) else { return false };
+        let call = request.command.and_then(|(command, _)| self.commands.get(&command)?.call());
+        call.map_or(request.is_over_tcp() && request.needs_leader(), Call::needs_leader)
+    }
+
     /// The work of a running command.
     pub(crate) fn work(&mut self, command: RequestId) -> Option<&mut Work> {
         self.commands.get_mut(&command).map(|running| &mut running.work)

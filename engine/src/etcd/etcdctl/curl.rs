@@ -24,18 +24,19 @@ pub struct Http(Caller);
 
 impl Default for Http {
     fn default() -> Http {
-        Http(Caller::Curl(Options::default()))
+        Http(Caller::Curl { options: Options::default(), needs_leader: false })
     }
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 enum Caller {
-    Curl(Options),
-    /// A real program that's connected to a live cluster.
-    Program {
-        relayed: Relayed,
-        tcp: Option<Tcp>,
+    Curl {
+        options: Options,
+        /// The gateway passes the metadata `hasleader` on.
+        needs_leader: bool,
     },
+    /// A real program that's connected to a live cluster.
+    Program { relayed: Relayed, tcp: Option<Tcp> },
 }
 
 /// How curl prints an answer.
@@ -51,11 +52,11 @@ struct Options {
     write_out: String,
 }
 
-/// Leaves out the variant, which isn't in the digests of saved runs.
+/// Leaves out the variant and `needs_leader`, which aren't in the digests of saved runs.
 impl Hash for Caller {
     fn hash<H: Hasher>(&self, state: &mut H) {
         match self {
-            Caller::Curl(options) => options.hash(state),
+            Caller::Curl { options, .. } => options.hash(state),
             Caller::Program { relayed, tcp: None } => relayed.hash(state),
             Caller::Program { relayed, tcp: Some(tcp) } => (relayed, tcp).hash(state),
         }
@@ -77,6 +78,11 @@ impl Call {
     /// What was sent, if this is the call of a real program.
     pub fn relayed(&self) -> Option<&Relayed> {
         pick!(self.http.as_deref()?, Http(Caller::Program { relayed, .. }) => relayed)
+    }
+
+    /// Returns true for a call of curl that a member without a leader refuses.
+    pub(crate) fn needs_leader(&self) -> bool {
+        matches!(self.http.as_deref(), Some(Http(Caller::Curl { needs_leader: true, .. })))
     }
 
     pub(crate) fn tcp(&self) -> Option<Tcp> {
@@ -146,7 +152,7 @@ pub fn parse(args: &[Vec<u8>], at: Option<MachineId>) -> Result<Curl, ArgError> 
     let at_peer_port = peer.is_some();
     let plain =
         Request::Health(HealthRequest { path: path.into(), method: method.clone(), at_peer_port });
-    let (request, refusal) = match gateway::below(path).filter(|_| !at_peer_port) {
+    let (mut request, refusal) = match gateway::below(path).filter(|_| !at_peer_port) {
         Some(path) if is_stream(path) => {
             let error = ArgError::new(*url_at, 2, text!("curl can't reach this service here"));
             return Err(error.remedy(text!(
@@ -159,21 +165,28 @@ pub fn parse(args: &[Vec<u8>], at: Option<MachineId>) -> Result<Curl, ArgError> 
         },
         None => (plain, None),
     };
+
+    // only the gateway turns a header into gRPC's metadata
+    let needs_leader = !matches!(request, Request::Health(_))
+        && header(&words, "grpc-metadata-hasleader").is_some_and(|value| value == "true");
+    if let Request::LeaseKeepAlive(renewal) = &mut request {
+        renewal.require_leader = needs_leader;
+    }
+
     let write_out =
         words.text("write-out").map(|(text, _)| text.replace("\\n", "\n")).unwrap_or_default();
     let is_quiet = words.text("output").is_some_and(|(file, _)| file != "-");
     let seconds = words
         .text("max-time")
         .and_then(|(text, _)| super::parse::value::span(&format!("{text}s")).ok());
-    let http =
-        Http(Caller::Curl(Options { refusal, fails: words.on("fail"), is_quiet, write_out }));
+    let options = Options { refusal, fails: words.on("fail"), is_quiet, write_out };
     let mut call = Call {
         how: SendTo::Once,
         endpoints: vec![peer.unwrap_or_else(|| place(&endpoint, false))],
         named: vec![endpoint],
         timeout: Some(seconds.unwrap_or(MAX_TIME)),
-        credentials: token(&words).map(Credentials::Token),
-        http: Some(Box::new(http)),
+        credentials: header(&words, "authorization").map(|it| Credentials::Token(Token::new(&it))),
+        http: Some(Box::new(Http(Caller::Curl { options, needs_leader }))),
         typed: Typed { words: [&["curl".into()], args].concat().into(), ..Typed::default() },
         ..Call::new(request)
     };
@@ -200,11 +213,11 @@ fn is_stream(path: &str) -> bool {
 /// curl would wait forever, but no answer of etcd takes this long.
 const MAX_TIME: Time = Time::from_ms(10_000);
 
-fn token(words: &Words) -> Option<Token> {
+fn header(words: &Words, wanted: &str) -> Option<String> {
     words.flags.iter().filter(|(name, ..)| *name == "header").find_map(|(_, header, _)| {
         let header = lossy(header);
         let (name, value) = header.split_once(':')?;
-        name.eq_ignore_ascii_case("authorization").then(|| Token::new(value.trim()))
+        name.eq_ignore_ascii_case(wanted).then(|| value.trim().into())
     })
 }
 
@@ -217,7 +230,7 @@ impl Http {
         answer: Option<Result<&Response, &RpcError>>,
     ) -> Printed {
         let options = match &self.0 {
-            Caller::Curl(options) => options,
+            Caller::Curl { options, .. } => options,
             Caller::Program { .. } => &Options::default(),
         };
         let mut printed = Printed::default();

@@ -91,15 +91,19 @@ pub(super) fn fate(timeline: &Timeline, write: &PendingWrite<'_>) -> Option<Fate
             if index <= log.committed() {
                 return Some(Fate::Committed { index });
             }
-            found = Some(index);
+            found = Some((index, machine.id));
             has.push(world.name_at(machine.id));
         }
     }
-    if let Some(index) = found {
+    if let Some((index, holder)) = found {
         let has_another = |log: MemberLog<'_>| {
             index <= log.committed() && log.entry(index).is_some_and(|entry| !is_it(entry))
         };
-        return Some(match world.machines().map(MemberLog::new).any(has_another) {
+        // what another cluster has at this index decides nothing, as long as this one runs
+        let is_running = world.most_applied(holder).is_some();
+        let peers =
+            world.machines().filter(|it| !is_running || world.is_same_history(it.id, holder));
+        return Some(match peers.map(MemberLog::new).any(has_another) {
             true => Fate::Doomed { index, has },
             false => Fate::Open { index, has },
         });

@@ -113,12 +113,12 @@ pub fn is_of_tcp_call(world: &World, packet: &Packet) -> bool {
 pub(crate) fn grpc_state(world: &World, member: MachineId, input: &Input) -> GrpcState {
     // the messages of streams have a field for `hasleader`
     let to = pick!(input, Input::Client(to, request) if !request.is_stream() => to);
-    let call = to.and_then(|to| tcp_call(world, to.caller, to.request));
+    let client = to.and_then(|to| world.client(pick!(to.caller, Peer::Client(client) => client)?));
     let is_stopping =
         matches!(input, Input::Terminate) || world.machines[member.place()].is_stopping();
     let open = || world.clients().flat_map(|client| client.requests.values());
     GrpcState {
-        needs_leader: call.is_some_and(Outstanding::needs_leader),
+        needs_leader: client.zip(to).is_some_and(|(client, to)| client.needs_leader(to.request)),
         is_draining: is_stopping && open().any(|call| call.member == member && call.is_over_tcp()),
     }
 }

@@ -69,6 +69,7 @@ impl World {
     fn comes_up(&mut self, id: MachineId, server: EtcdServer) {
         let (now, moment) = (self.now, self.moment);
         let others_run = self.machines().any(|machine| machine.is_up());
+        self.note_origin(id, &server);
         let machine = self.machine_mut(id);
         // the log says which member it belongs to
         machine.hosts(server.id(), moment);
@@ -93,26 +94,27 @@ impl World {
     /// Finds out the member's ID and cluster, from the process's configuration and from the other members.
     fn find_out(&mut self, id: MachineId) -> Result<(), Fatal> {
         let moment = self.moment;
-        let (member, cluster) = match self.machines[id.place()].config.state {
+        let (member, cluster, peer) = match self.machines[id.place()].config.state {
             ClusterState::New => {
                 let (me, members) =
                     (Member::initial(id).id, &self.machines[id.place()].config.members);
                 let cluster = cluster_id(members);
-                let known = answering_peer(self, id).and_then(|peer| peer.cluster().member(me));
+                let known =
+                    answering_peer(self, id).and_then(|(_, peer)| peer.cluster().member(me));
                 if known.is_some_and(|member| !member.client_urls.is_empty()) {
                     let why = format!("member {me:x} has already been bootstrapped");
                     return Err(Fatal::Start(why));
                 }
-                (me, cluster)
+                (me, cluster, None)
             }
             ClusterState::Existing => {
                 // the world knows which member this would be, even if the process doesn't find out
                 let known = self.known_at(id).map(|member| member.id).unwrap_or_default();
                 self.machine_mut(id).hosts(known, moment);
-                let Some(peer) = answering_peer(self, id) else {
+                let Some((peer, server)) = answering_peer(self, id) else {
                     return Err(Fatal::Start(NOBODY_ANSWERS.into()));
                 };
-                let (cluster, of) = (peer.cluster(), peer.cluster_id());
+                let (cluster, of) = (server.cluster(), server.cluster_id());
                 check_joining(self, id, cluster)?;
                 let Some(member) = cluster.members().find(|member| member.machine() == Some(id))
                 else {
@@ -120,12 +122,13 @@ impl World {
                     let why = format!("error validating peerURLs {there}: member count is unequal");
                     return Err(Fatal::Start(why));
                 };
-                (member.id, of)
+                (member.id, of, Some(peer))
             }
         };
         let machine = self.machine_mut(id);
         machine.hosts(member, moment);
         machine.config.cluster_id = cluster;
+        self.inherit_origin(id, peer);
         Ok(())
     }
 }
@@ -145,7 +148,7 @@ fn check_joining(world: &World, id: MachineId, cluster: &Cluster) -> Result<(), 
 
 /// Returns the member that answers when this one asks for the member list: of those that can be reached, the one that has
 /// applied most.
-fn answering_peer(world: &World, id: MachineId) -> Option<&EtcdServer> {
+fn answering_peer(world: &World, id: MachineId) -> Option<(MachineId, &EtcdServer)> {
     let answers = |machine: &&Machine| {
         let (me, other) = (Peer::Member(id), Peer::Member(machine.id));
         machine.id != id
@@ -153,10 +156,11 @@ fn answering_peer(world: &World, id: MachineId) -> Option<&EtcdServer> {
             && !world.network.is_held(me, other)
             && !world.network.is_held(other, me)
     };
-    let servers = world.machines().filter(answers).filter_map(|machine| machine.server.as_ref());
+    let servers =
+        world.machines().filter(answers).filter_map(|it| Some((it.id, it.server.as_ref()?)));
     // a member that has applied nothing yet has no member list
-    let knowing = servers.filter(|server| server.cluster().members().next().is_some());
-    knowing.max_by_key(|server| server.applied())
+    let knowing = servers.filter(|(_, server)| server.cluster().members().next().is_some());
+    knowing.max_by_key(|(_, server)| server.applied())
 }
 
 /// The `--initial-cluster` of a machine: the cluster's first members, or for a machine that came later, what `member add` has

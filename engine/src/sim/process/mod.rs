@@ -1,6 +1,7 @@
 //! Machines, and the life of the etcd process on each: start, pause, stop and replacement.
 
 pub(crate) mod boot;
+pub(super) mod clusters;
 mod configuration;
 pub mod flag_names;
 pub mod flags;

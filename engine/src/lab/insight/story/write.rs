@@ -110,10 +110,10 @@ pub(super) fn committed(
     has: &[Name],
 ) {
     let world = builder.timeline.world_at(moment);
-    let voters = world.configuration().map(|config| &config.voters);
+    let voters = world.most_applied(leader).map(|it| &it.raft().raft.tracker.config.voters);
     let votes = |id| voters.is_none_or(|voters| voters.contains(id));
     let has: Vec<Name> = has.iter().filter(|name| votes(name.id)).copied().collect();
-    let all = world.machines().filter(|machine| votes(machine.member())).count().max(has.len());
+    let all = voters.map_or(world.machines().count(), |voters| voters.ids().len());
     let title = text!("{} of {}: committed", has.len(), all);
     let headline = text!("{} of {} have confirmed it. It's committed.", has.len(), all);
     let text = if world.rules().persist_before_answer {

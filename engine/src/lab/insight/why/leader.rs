@@ -78,7 +78,8 @@ pub fn no_leader(world: &World) -> Answer {
 pub fn standing(world: &World, at: MachineId) -> Standing {
     let Some(machine) = world.machine(at) else { return Standing::Unknown };
     let member = machine.member();
-    if world.is_removed(member) {
+    let cluster = world.most_applied(at).map(|server| server.cluster()).or(world.cluster());
+    if cluster.is_some_and(|cluster| cluster.is_removed(member)) {
         return Standing::Removed;
     }
     let Some(raft) = raft(machine) else { return Standing::Down };

@@ -58,7 +58,7 @@ fn facts(world: &World, client: ClientId, waiting: &Outstanding, one: &One) -> V
         return vec![Fact::RequestOnTheWay { member, ms: ms_until(world, packet.due) }];
     }
     let revision = server.store().revision();
-    let newest = world.servers().map(|server| server.store().revision()).max().unwrap_or(revision);
+    let newest = world.most_applied(waiting.member).map_or(revision, |it| it.store().revision());
     let behind = (newest > revision).then_some(Fact::OldStore { member, revision, newest });
     let start = one.create.start_revision;
     let own = match watcher(server, client, waiting, one) {

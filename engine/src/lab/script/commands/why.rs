@@ -35,6 +35,14 @@ pub fn why(timeline: &Timeline, question: &Why) -> Result<Text, Text> {
 fn pending(world: &World) -> Text {
     let questions = insight::questions(world);
     let mut blocks: Vec<Text> = questions.iter().map(|it| answered(world, it)).collect();
+    let clusters = world.running_clusters();
+    if clusters.len() > 1 {
+        let names = clusters.iter().map(|cluster| {
+            cluster.iter().map(MachineId::to_string).collect::<Vec<_>>().join(", ").into()
+        });
+        blocks
+            .insert(0, block(text!("These are separate clusters:"), names.collect::<Vec<Text>>()));
+    }
     let waits: Vec<Text> = waiting::all(world).iter().map(wait).collect();
     if !waits.is_empty() {
         blocks.push(block(text!("Pending:"), waits));

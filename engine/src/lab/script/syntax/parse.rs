@@ -42,7 +42,13 @@ pub fn commands(text: &str) -> Vec<Result<&str, ParseError>> {
 /// Parses a line for a world whose members are known. Errors about a member can then say more, and `leader` stands
 /// for the current leader wherever a member is expected.
 pub fn parse_in(world: &World, line: &str) -> Result<Option<Command>, ParseError> {
-    parse_for(world.etcdctl_release(), line).or_else(|mistake| {
+    let parsed = parse_for(world.etcdctl_release(), line).and_then(|command| {
+        // etcdctl would take the word for a host, and wait for that
+        let Some(span) = leader_among_endpoints(line) else { return Ok(command) };
+        let remedy = text!("name a member, or run until leader first");
+        Err(ParseError::new(line, span, text!("there's no leader to ask"), remedy))
+    });
+    parsed.or_else(|mistake| {
         let is_leader = line.get(mistake.span.clone()) == Some("leader") && mistake.line == line;
         match goal::leader(world).or(world.leader()).filter(|_| is_leader) {
             Some(leader) => {
@@ -52,6 +58,29 @@ pub fn parse_in(world: &World, line: &str) -> Result<Option<Command>, ParseError
             None => Err(mistake.with_member_id(world)),
         }
     })
+}
+
+/// Returns the place of the endpoint that is called `leader`.
+fn leader_among_endpoints(line: &str) -> Option<Range<usize>> {
+    if !line.contains("leader") {
+        return None;
+    }
+
+    let tokens = pieces(line).into_iter().next()?.ok()?.tokens;
+    let settings = tokens.iter().take_while(|token| token.bytes.contains(&b'=')).count();
+    let words = tokens.iter().enumerate().take_while(|(_, token)| token.bytes != b"--");
+    let lists = words.filter(|(at, token)| {
+        !token.is_input && token.bytes.starts_with(b"--endpoints=")
+            || *at < settings && token.bytes.starts_with(b"ETCDCTL_ENDPOINTS=")
+            || *at > 0 && tokens[at - 1].bytes == b"--endpoints"
+    });
+
+    // each replacement parses the line again, so a line only gets one
+    let (_, list) = lists.last()?;
+    let text = &line[list.span.clone()];
+    let start = list.span.start + text.find("leader")?;
+    let is_named = text.split(['=', ',', '\'', '"']).any(|endpoint| endpoint == "leader");
+    (is_named && text.matches("leader").count() == 1).then_some(start..start + "leader".len())
 }
 
 /// Parses the command in a line; `None` for an empty line or a comment.

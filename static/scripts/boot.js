@@ -7,11 +7,11 @@
   /** @param {string} name */
   const meta = (name) => document.querySelector(`meta[name='${name}']`)?.getAttribute('content');
 
-  /** @param {'loading' | 'slow' | 'lost' | 'failed'} state */
+  /** @param {'loading' | 'slow' | 'lost' | 'old' | 'failed'} state */
   function show(state) {
     document.getElementById('boot')?.setAttribute('data-state', state);
     document.getElementById('boot-again')?.parentElement?.toggleAttribute('hidden', state === 'loading');
-    for (const trouble of ['slow', 'lost', 'failed']) {
+    for (const trouble of ['slow', 'lost', 'old', 'failed']) {
       document.getElementById(`boot-${trouble}`)?.toggleAttribute('hidden', trouble !== state);
     }
   }
@@ -51,8 +51,17 @@
     }
   }
 
+  const inkColor = () => getComputedStyle(document.body).getPropertyValue('--ink');
+
+  /** Checks the newest features that the page needs. index.html names the browsers that have them. */
+  function canDraw() {
+    // the style may not have arrived yet
+    const color = inkColor() || 'light-dark(black, white)';
+    return CSS.supports('color', color) && CSS.supports('selector(&:has(a))');
+  }
+
   async function hasStyle() {
-    const isApplied = () => getComputedStyle(document.body).getPropertyValue('--ink') !== '';
+    const isApplied = () => inkColor() !== '';
     // WebKit doesn't wait for the style before it runs this script
     if (!isApplied()) {
       await patiently(new Promise((resolve) => {
@@ -124,6 +133,7 @@
     event.preventDefault();
     location.reload();
   });
+  if (!canDraw()) return show('old');
   if (typeof WebAssembly !== 'object') return show('failed');
   show('loading');
   const inside = document.getElementById('wasm')?.textContent;

@@ -7,7 +7,7 @@
 //! - **The visitor's run has only their own actions.** Every other `state::guide::Guide` has a run of its own.
 //! - **No run gets lost.** `Lab::replace` is the way to another cluster, and it keeps the run before.
 //! - **The first screen** is one sentence, one picture and one prompt. A colour stands for a term, for the visitor, or for an
-//!   error. `static/styles/tokens.css` has every size and colour, once for light and dark.
+//!   error. `static/styles/tokens.css` has every colour, once for light and dark.
 //! - **Nothing covers a control.** Notices are part of the page's flow.
 //! - **Low windows scroll.** The stage asks for 300 pixels, and parts that scroll by themselves ask for none (`contain: size`).
 //! - **Large windows enlarge the page** with `--zoom`. Code that reads a pointer's position divides it by `browser::dom::scale`.
@@ -21,6 +21,7 @@
 //! - **A list with keys gets a parent of its own.** Otherwise Yew rebuilds every item when one is added.
 //! - **Pictures of long histories stay cheap.** `present::closeup::wal_index` and `present::tools::journal_index` remember what they've found, and
 //!   look at a bounded part of the rest.
+//! - **A browser may translate any text**, so every component returns its markup through `ui::translatable`.
 //! - **Every word is declared** in `text`. Text that's the same in every language is marked `translate="no"`, or `data-verbatim`
 //!   if it's a title with a command. The browser tests run the page in a pseudo-language to find the rest.
 

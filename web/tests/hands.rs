@@ -47,7 +47,7 @@ impl Tab {
     }
 
     fn by_hand(&mut self, line: &str) {
-        self.hand(HandMsg::Run(script::parse(line).unwrap().unwrap()));
+        self.hand(HandMsg::Run(vec![script::parse(line).unwrap().unwrap()]));
     }
 
     fn request(&mut self, verb: Verb) {
@@ -165,11 +165,13 @@ fn random_gestures_give_valid_commands_and_whole_pictures() {
                 Point { x: rng.below(width.into()) as i32, y: rng.below(height.into()) as i32 };
             let dropped = gestures.target(&scene, &Drag { held: Some(id.clone()), from: to, to });
             match dropped.and_then(|target| target.msg).or(handle.tap.clone()) {
-                Some(HandMsg::Run(command)) => {
-                    tab.hand(HandMsg::Run(command.clone()));
+                Some(HandMsg::Run(commands)) => {
+                    let last =
+                        commands.iter().flat_map(|it| it.actions()).last().expect("an action");
+                    tab.hand(HandMsg::Run(commands));
                     assert_eq!(
                         tab.last_action(),
-                        command.to_string(),
+                        print::action(&last),
                         "seed {seed}: {:?}",
                         tab.terminal().last()
                     );
@@ -209,12 +211,72 @@ fn each_cut_adds_a_gap_with_its_own_reconnect() {
 }
 
 #[test]
-fn a_member_that_has_not_started_bridges_no_gap() {
+fn a_new_member_bridges_no_gap_before_or_after_its_start() {
     let mut tab = Tab::playing("run 6s");
     tab.tap(&Grip::Newcomer.shared());
     tab.script("run 1s; isolate n1");
     assert_eq!(tab.picture().rows.network.sheets.len(), 2);
-    assert_eq!(tab.tap(&Grip::Power.of(MachineId(6))), "start n6");
+
+    tab.tap(&Grip::Power.of(MachineId(6)));
+    let groups = frame(tab.state.lab.timeline()).sides.groups;
+    assert_eq!(Vec::from_iter(groups.iter().map(Vec::len)), [1, 5]);
+}
+
+#[test]
+fn scissors_reconnect_and_undo_leave_other_faults_alone() {
+    let faults = |tab: &Tab| {
+        let network = tab.state.lab.timeline().world().network();
+        (BTreeSet::from_iter(network.cuts()), network.holds().count(), network.loss_per_mille)
+    };
+    for fault in ["cut n3 -> n5", "cut c1 n4", "hold n4 -> n5", "loss 5%", "cert n5 expired"] {
+        for is_undone in [false, true] {
+            let mut tab = Tab::playing(&format!("put a 1; {fault}"));
+            let before = faults(&tab);
+            tab.tap(&Grip::Seam(1).shared());
+            let (cuts, ..) = faults(&tab);
+            assert!(cuts.is_superset(&before.0) && cuts.len() > before.0.len(), "{fault}");
+
+            if is_undone {
+                tab.hand(HandMsg::Undo);
+            } else {
+                tab.tap(&Grip::Seam(1).shared());
+            }
+            assert_eq!(faults(&tab), before, "{fault}");
+        }
+    }
+}
+
+#[test]
+fn the_plug_returns_to_any_member_by_a_drag_and_by_a_key() {
+    let mut tab = Tab::playing("put a 1");
+    let plug = Grip::Plug.shared();
+    let rest = tab.picture().scene.find(&plug).expect("the plug").rect.middle();
+    tab.tap(&plug);
+    assert_eq!(tab.state.endpoint(), Some(MachineId(1)));
+
+    let Picture { scene, gestures, .. } = tab.picture();
+    let any = HandMsg::Adjust(Composer::default());
+    assert!(gestures.handles[&plug].keys.contains(&("ArrowUp", any.clone())));
+    let drop = gestures.target(&scene, &Drag { held: Some(plug), from: rest, to: rest });
+    assert_eq!(drop.and_then(|target| target.msg), Some(any));
+}
+
+#[test]
+fn every_verb_works_for_a_key_that_looks_like_a_flag() {
+    let tab = Tab::playing("put -- -k 1");
+    let composer = Composer::default().at_member(Some(MachineId(2)));
+    let line = |verb| composer.with_verb(verb).command(tab.state.lab.timeline());
+    assert_eq!(line(Verb::Delete), "del --endpoints=n2 -- -k");
+    assert!(Verb::ALL.iter().all(|verb| script::parse(&line(*verb)).is_ok()));
+}
+
+#[test]
+fn with_authentication_on_no_request_without_a_user_is_suggested() {
+    let mut tab = Tab::playing("put a 1; user add root:r; user grant-role root root");
+    let suggestion = |tab: &Tab| experiment::next(tab.state.lab.timeline(), &Composer::default());
+    assert!(suggestion(&tab).is_some());
+    tab.script("auth enable; put a 2");
+    assert_eq!(suggestion(&tab), None);
 }
 
 #[test]

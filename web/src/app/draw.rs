@@ -120,7 +120,7 @@ impl App {
     }
 
     fn view_of<'a>(&'a self, state: &'a State) -> View<'a> {
-        let State { guide, lab, ui, .. } = state;
+        let State { lab, ui, .. } = state;
         let drawn = &self.drawn;
         let timeline = lab.timeline();
         let is_current = |moment| moment > excused(state) && moment <= timeline.cursor();
@@ -142,10 +142,7 @@ impl App {
             violations: violations.cloned().collect(),
             broken: lab.broken(),
             link: shows_qr.then(|| state.shortest_link()).flatten().as_deref().map(device::address),
-            offered: state
-                .runs
-                .offered
-                .filter(|_| !guide.below_story().has_text() && !state.is_arriving()),
+            offered: state.offered_run(),
             runs: state.earlier_runs(),
             full: timeline.is_out_of_room(),
             live: self.live.as_ref().map(|link| lab.is_live().then(|| link.endpoints.clone())),

@@ -13,6 +13,7 @@ use crate::{
     browser::{
         self, device, dom, embed::LessonPlace, js, language, shell_module, workers::Workers,
     },
+    ui::translatable,
     views::{
         files::Opened,
         page::{Places, slots::Slots},
@@ -163,7 +164,7 @@ impl Component for App {
     }
 
     fn view(&self, _ctx: &Context<App>) -> Html {
-        self.draw(&self.state.borrow())
+        translatable(self.draw(&self.state.borrow()))
     }
 }
 

@@ -103,13 +103,6 @@ pub fn all(selector: &str) -> Vec<Element> {
     (0..found.length()).filter_map(|at| found.item(at)?.dyn_into().ok()).collect()
 }
 
-/// Scrolls the first element that matches a selector into view, at the top if possible.
-pub fn reveal(selector: &str) {
-    if let Some(element) = find(selector) {
-        element.scroll_into_view();
-    }
-}
-
 /// Returns how many pixels of the window one of the element's own pixels takes. It's more than one where the page is enlarged.
 pub fn scale(element: &Element) -> f64 {
     let (zoomed, own) =

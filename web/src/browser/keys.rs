@@ -2,7 +2,7 @@
 
 use super::{dom, intercept};
 use engine::etcd::etcdctl::parse::value::node;
-use gloo_events::EventListener;
+use gloo_events::{EventListener, EventListenerOptions};
 use model::state::{
     State,
     lab::Selection,
@@ -41,6 +41,21 @@ pub(super) fn listen(state: &Rc<RefCell<State>>, on: &Callback<Msg>) -> EventLis
         }
     })
 }
+
+/// Keeps the keys of an input method from every other listener, while it's choosing characters.
+pub(super) fn hide_composition() -> EventListener {
+    let options = EventListenerOptions::run_in_capture_phase();
+    EventListener::new_with_options(&dom::window(), "keydown", options, |event| {
+        let key = event.dyn_ref::<web_sys::KeyboardEvent>();
+        // Safari ends the composition before it sends the Enter that confirms it
+        if key.is_some_and(|key| key.is_composing() || key.key_code() == INPUT_METHOD_KEY) {
+            event.stop_immediate_propagation();
+        }
+    })
+}
+
+/// The `keyCode` of every key that an input method has handled.
+const INPUT_METHOD_KEY: u32 = 229;
 
 /// The column's text.
 const TEXT: &str = ".say, .lesson-text";

@@ -47,6 +47,7 @@ use yew::prelude::*;
 /// Listens to the browser's events.
 pub fn listen(state: &Rc<RefCell<State>>, on: &Callback<Msg>) -> Vec<EventListener> {
     let mut all = vec![
+        keys::hide_composition(),
         keys::listen(state, on),
         over(),
         dropped(on),

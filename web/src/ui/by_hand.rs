@@ -1,6 +1,6 @@
 //! A selected text for the visitor to copy.
 
-use crate::ui::use_element;
+use crate::ui::{translatable, use_element};
 use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
@@ -17,5 +17,7 @@ pub fn ByHand(ByHandProps { name, url }: &ByHandProps) -> Html {
         let _ = field.focus();
         field.select();
     });
-    html! { <input class="by-hand mono" ref={field} readonly=true aria-label={*name} value={url.clone()} /> }
+    translatable(
+        html! { <input class="by-hand mono" ref={field} readonly=true aria-label={*name} value={url.clone()} /> },
+    )
 }

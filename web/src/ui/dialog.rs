@@ -1,6 +1,9 @@
 //! A dialog over the page. The browser's own `dialog` element keeps the focus inside and closes on Escape.
 
-use crate::{browser::dom, ui::icon};
+use crate::{
+    browser::dom,
+    ui::{icon, translatable},
+};
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
@@ -28,7 +31,7 @@ pub fn Dialog(props: &DialogProps) -> Html {
     });
     let oncancel = props.on_close.reform(|event: Event| event.prevent_default());
     let onclick = props.on_close.reform(|_: MouseEvent| ());
-    html! {
+    translatable(html! {
         <dialog ref={whole} class="dialog" aria-label={props.title} {oncancel}>
             <header>
                 <h2>{ props.title }</h2>
@@ -36,5 +39,5 @@ pub fn Dialog(props: &DialogProps) -> Html {
             </header>
             <div class="dialog-body" tabindex="-1">{ props.children.clone() }</div>
         </dialog>
-    }
+    })
 }

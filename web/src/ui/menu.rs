@@ -1,6 +1,6 @@
 //! A button that opens a short list. It's built on `details`, so it opens, closes and supports the Tab key without a script.
 
-use crate::browser::dom;
+use crate::{browser::dom, ui::translatable};
 use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
@@ -97,7 +97,7 @@ pub fn Menu(props: &MenuProps) -> Html {
         }
         is_open
     });
-    html! {
+    translatable(html! {
         <details class={classes!("menu", props.right.then_some("right"))} ref={whole} {onkeydown}
             {onfocusout} {ontoggle}>
             <summary class="pill" aria-label={props.label.clone()} title={props.label.clone()}>
@@ -109,7 +109,7 @@ pub fn Menu(props: &MenuProps) -> Html {
             </summary>
             <div class="list">{ for groups }</div>
         </details>
-    }
+    })
 }
 
 fn keys(close: Callback<()>) -> Callback<KeyboardEvent> {

@@ -11,5 +11,7 @@ pub mod qr;
 pub mod save;
 pub mod splitter;
 pub mod table;
+mod translatable;
 
 pub use event::{send, set, use_element};
+pub use translatable::translatable;

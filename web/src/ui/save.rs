@@ -1,6 +1,6 @@
 //! Saves drawings of the page as files: as a standalone SVG or as a PNG.
 
-use crate::browser::dom;
+use crate::{browser::dom, ui::translatable};
 use std::fmt::Write;
 use wasm_bindgen::{JsCast, prelude::Closure};
 use web_sys::{CanvasRenderingContext2d, Element, HtmlCanvasElement, HtmlImageElement};
@@ -21,12 +21,12 @@ pub struct SaveProps {
 pub fn Save(SaveProps { title, of, name }: &SaveProps) -> Html {
     let (title, of, name) = (*title, *of, *name);
     let (svg, png) = (move |_: MouseEvent| as_svg(of, name), move |_: MouseEvent| as_png(of, name));
-    html! {
+    translatable(html! {
         <span class="save" translate="no">
             <button class="quiet small" title={format!("{title}: SVG")} data-verbatim="title" onclick={svg}>{ "SVG" }</button>
             <button class="quiet small" title={format!("{title}: PNG")} data-verbatim="title" onclick={png}>{ "PNG" }</button>
         </span>
-    }
+    })
 }
 
 /// Saves these elements as an SVG file.

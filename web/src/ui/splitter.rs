@@ -1,6 +1,6 @@
 //! The movable edge of a part of the page. Visitors can drag it or move it with the arrow keys. A double click resets it.
 
-use crate::browser::dom;
+use crate::{browser::dom, ui::translatable};
 
 use yew::prelude::*;
 
@@ -63,12 +63,12 @@ pub fn Splitter(props: &SplitterProps) -> Html {
         true => ("splitter lies", "horizontal"),
         false => ("splitter", "vertical"),
     };
-    html! {
+    translatable(html! {
         <div {class} role="separator" tabindex="0" aria-orientation={orientation} aria-label={label}
             title={label} aria-valuemin={least.to_string()} aria-valuemax={most.to_string()}
             aria-valuenow={now.to_string()} onpointerdown={capture} onpointermove={drag}
             onkeydown={keys} ondblclick={forget} />
-    }
+    })
 }
 
 /// Captures the pointer, so that the edge follows it until the button is released.

@@ -1,7 +1,7 @@
 //! The words beside the rows: the headline, the steps of the open story with their reasons, or the menu of stories.
 
 use crate::{
-    ui::{icon, prose, send},
+    ui::{icon, prose, send, translatable},
     views::tools,
 };
 use engine::{
@@ -123,7 +123,9 @@ fn Menu(MenuProps { words, on }: &MenuProps) -> Html {
             </details>
         }
     });
-    html! { <nav class="stories" aria-label={text.choose}><h2>{ text.choose }</h2>{ for groups }</nav> }
+    translatable(
+        html! { <nav class="stories" aria-label={text.choose}><h2>{ text.choose }</h2>{ for groups }</nav> },
+    )
 }
 
 fn story(words: Words, state: &State, open: &Following, on: &Callback<Msg>) -> Html {
@@ -196,7 +198,9 @@ fn Steps(StepsProps { done, name, children }: &StepsProps) -> Html {
             list.set_scroll_top(*done as i32 * row - (list.client_height() + row) / 2);
         }
     });
-    html! { <ol class="story-steps" aria-label={*name} ref={list}>{ children.clone() }</ol> }
+    translatable(
+        html! { <ol class="story-steps" aria-label={*name} ref={list}>{ children.clone() }</ol> },
+    )
 }
 
 fn row(words: Words, lab: &Lab, open: &Following, at: usize, on: &Callback<Msg>) -> Html {

@@ -1,5 +1,7 @@
 //! All members side by side: the scenes are whole, they agree with the engine, and they move from cause to effect.
 
+mod clusters;
+mod labels;
 mod motion;
 mod opened;
 mod ring;

@@ -6,7 +6,7 @@ use engine::{
     base::{Index, MachineId, Rng},
     etcd::{mvcc::Revision, raft::Role, server::EtcdServer},
     lab::insight::member_log::MemberLog,
-    sim::{Event, Machine, Peer, timeline::Timeline},
+    sim::{Action, Event, Machine, Peer, timeline::Timeline},
 };
 use model::{
     present::{
@@ -156,7 +156,12 @@ fn is_true_tally(timeline: &Timeline, rows: &Rows, tally: &Tally, server: &EtcdS
     let world = timeline.world();
     let raft = &server.raft().raft;
     let voters = &raft.tracker.config.voters;
-    let yes: BTreeSet<_> = tally.yes.iter().map(|id| world.member_at(*id)).collect();
+    // a machine may have been restored as another member since it voted
+    let voter_at = |id: &MachineId| {
+        let listed = server.cluster().members().find(|it| it.machine() == Some(*id));
+        listed.map_or(world.member_at(*id), |member| member.id)
+    };
+    let yes: BTreeSet<_> = tally.yes.iter().map(voter_at).collect();
     if tally.needed != voters.incoming.len() / 2 + 1 || !yes.iter().all(|id| voters.contains(*id)) {
         return false;
     }
@@ -195,8 +200,9 @@ fn is_true_tally(timeline: &Timeline, rows: &Rows, tally: &Tally, server: &EtcdS
 fn is_true_agreement(timeline: &Timeline, agreement: Agreement) -> bool {
     let world = timeline.world();
     let is_member = |machine: &&Machine| {
-        let is_listed = |all: &engine::etcd::server::Cluster| !all.is_removed(machine.member());
-        machine.is_up() || agreement.conflict().is_some() || world.cluster().is_none_or(is_listed)
+        let mut servers = world.machines().filter_map(|it| it.server.as_ref());
+        let is_removed = servers.any(|it| it.cluster().is_removed(machine.member()));
+        machine.is_up() || agreement.conflict().is_some() || !is_removed
     };
     let logs = world.machines().filter(is_member).map(|it| (it.id, MemberLog::up_to(it, u64::MAX)));
     let logs: Vec<_> = logs.filter(|(_, log)| !matches!(log, MemberLog::Unread)).collect();
@@ -207,6 +213,9 @@ fn is_true_agreement(timeline: &Timeline, agreement: Agreement) -> bool {
     });
     let is_level = differs.is_none() && logs.iter().all(|(_, log)| log.last() == last);
     match agreement {
+        Agreement::Separate => timeline.acts().iter().any(|act| {
+            matches!(act.action, Action::RestartFrom { .. } | Action::RestartAlone { .. })
+        }),
         Agreement::Differ(index) => differs == Some(index),
         Agreement::Shorter { member, entries } => {
             differs.is_none()

@@ -6,6 +6,7 @@
 
 mod api;
 mod catch_alls;
+mod components;
 mod crates;
 mod docs;
 mod forwarders;

@@ -1,6 +1,7 @@
 //! What holds for the whole page, whatever it shows.
 
 #[cfg(unix)]
+mod browsers;
 mod cleanup;
 mod engines;
 mod kept;
@@ -11,4 +12,5 @@ mod monkey;
 mod page;
 mod screens;
 mod sound;
+mod translation;
 mod words;

@@ -6,7 +6,7 @@ use super::{
     What,
 };
 use crate::{
-    present::play::sides::Sides,
+    present::play::sides::{Sides, line},
     state::{lab::composer::Composer, msg::HandMsg, ui::pointed::Subject},
 };
 use engine::{base::MachineId, lab::script::Command};
@@ -49,9 +49,13 @@ pub struct Target {
 }
 
 impl Target {
-    pub fn running(rect: Rect, command: Option<Command>) -> Target {
-        let code = command.as_ref().map(ToString::to_string).unwrap_or_default();
-        Target { rect, code, msg: command.map(HandMsg::Run), ..Target::default() }
+    pub fn running(rect: Rect, commands: Option<Vec<Command>>) -> Target {
+        let code = match commands.as_deref().unwrap_or_default() {
+            // the label has to fit on a phone
+            [first, second, _, ..] => format!("{first}; {second}; …"),
+            all => line(all),
+        };
+        Target { rect, code, msg: commands.map(HandMsg::Run), ..Target::default() }
     }
 }
 

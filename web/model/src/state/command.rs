@@ -5,7 +5,7 @@ use super::{
     State,
     guide::{Guide, following::has_story},
     lab::{
-        self, Lab,
+        self, Lab, Owner,
         scrollback::{FIRST, TerminalId},
     },
     ui::{
@@ -15,6 +15,7 @@ use super::{
     },
 };
 use engine::{
+    base::MachineId,
     lab::script::{self, Command, run::Output},
     sim::Action,
 };
@@ -40,9 +41,9 @@ impl State {
             self.hold().type_line(terminal, line);
         } else {
             self.prepare_for_command();
-            let directed = self.to_endpoint(terminal, line);
+            let endpoint = self.default_endpoint(terminal, line);
             self.compose_next(line);
-            self.act_and_show(|lab| lab.type_line(terminal, directed.as_deref().unwrap_or(line)));
+            self.act_and_show(|lab| lab.type_line_at(endpoint, terminal, line));
             // the tour and a lesson's text stop the clock, which mustn't keep an answer from you
             if self.guide.tour().is_some()
                 || self.guide.reading().is_some_and(|it| !it.needs_prompt())
@@ -79,8 +80,12 @@ impl State {
         if let Guide::Lesson { reading, .. } = &mut self.guide {
             reading.answers.has_acted = true;
             reading.is_changed = true;
+            if self.lab.keeping.owner == Owner::Guide {
+                self.lab.keeping.owner = Owner::Reader;
+                self.lab.keeping.given = self.lab.timeline().acts_in_all();
+            }
         } else {
-            self.lab.keeping.is_wanted = true;
+            self.lab.keeping.owner = Owner::Visitor;
         }
         self.ui.leave_headline();
         let result = action(&mut self.lab);
@@ -128,28 +133,18 @@ impl State {
         self.lab.commands_in(terminal, text).is_some_and(|commands| !commands.iter().any(changes))
     }
 
-    /// Returns the line that sends a single request to the chosen member.
-    fn to_endpoint(&self, terminal: TerminalId, line: &str) -> Option<String> {
+    /// Returns the member for a line's requests that name none. The plug counts for all of them, and
+    /// the open member only for a single one that has a story.
+    fn default_endpoint(&self, terminal: TerminalId, line: &str) -> Option<MachineId> {
         let member = self.endpoint()?;
+        if self.plug().is_some() {
+            return Some(member);
+        }
+
         let commands = self.lab.commands_in(terminal, line)?;
         let [Command::Call { call, .. }] = &commands[..] else { return None };
-        let is_plain =
-            call.task.is_none() && call.how == Default::default() && call.endpoints.is_empty();
-        if !has_story(&call.request) || !is_plain || script::commands(line).len() > 1 {
-            return None;
-        }
-        // the flag goes to the end, or behind one of the first words if a comment, `--` or a here-document would swallow it there
-        let line = line.trim();
-        let places =
-            [line.len()].into_iter().chain(line.match_indices(' ').map(|(at, _)| at).take(3));
-        places.map(|at| format!("{} --endpoints={member}{}", &line[..at], &line[at..])).find(
-            |directed| {
-                let commands = self.lab.commands_in(terminal, directed);
-                let Some([Command::Call { call: sent, .. }]) = commands.as_deref() else {
-                    return false;
-                };
-                sent.endpoints == [member] && sent.request == call.request
-            },
-        )
+        let is_plain = call.task.is_none() && call.how == Default::default();
+        (is_plain && has_story(&call.request) && script::commands(line).len() == 1)
+            .then_some(member)
     }
 }

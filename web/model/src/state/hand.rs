@@ -8,7 +8,7 @@ use super::{
         composer::{Composer, Verb},
         playback::Goal,
         scrollback::FIRST,
-        survey::recent_acts,
+        survey::{is_removed, recent_acts},
     },
     msg::{HandMsg, StoryMsg},
     ui::{level::Level, options::Half},
@@ -16,14 +16,17 @@ use super::{
 use engine::{
     base::MachineId,
     lab::insight::path::{begun_at, follow},
+    sim::{Action, MomentId, timeline::Timeline},
 };
 
 impl State {
     pub(super) fn use_hand(&mut self, msg: HandMsg) {
         match msg {
-            HandMsg::Run(command) => {
+            HandMsg::Run(commands) => {
                 self.take_hold();
-                self.run(command);
+                for command in commands {
+                    self.run(command);
+                }
             }
             HandMsg::Compose(composer) => {
                 self.compose(composer);
@@ -45,6 +48,9 @@ impl State {
                 let lab = self.without_story();
                 lab.leave_replay();
                 let resumes = lab.playback.playing || lab.playback.resumes;
+                if let Some(first) = start_of_gesture(lab.timeline()) {
+                    lab.seek(first);
+                }
                 lab.type_line(FIRST, UNDO);
                 lab.playback.resumes = resumes;
                 lab.playback.is_slowed = false;
@@ -61,14 +67,16 @@ impl State {
             matches!(self.ui.level, Level::Member | Level::Part(_)) && !self.guide.has_text();
         let open =
             self.member().filter(|id| is_inside && world.machine(*id).is_some_and(|it| it.is_up()));
-        // a removed member has no socket
-        let is_member = |id: &MachineId| {
-            world.machine(*id).is_some()
-                && world
-                    .cluster()
-                    .is_none_or(|cluster| cluster.members().any(|it| it.id == world.member_at(*id)))
-        };
-        self.lab.composer.member.filter(is_member).or(open)
+        self.plug().or(open)
+    }
+
+    /// Returns the member with the plug. A removed one has no socket.
+    pub(super) fn plug(&self) -> Option<MachineId> {
+        let world = self.lab.timeline().world();
+        self.lab
+            .composer
+            .member
+            .filter(|id| world.machine(*id).is_some() && !is_removed(world, *id))
     }
 
     /// Returns the command that Run sends if nothing is typed. During a story, that's for the run which it has interrupted.
@@ -164,4 +172,13 @@ impl State {
             None => self.change_story(StoryMsg::Begin(otherwise)),
         }
     }
+}
+
+/// Returns the first of the last actions that changed single links at one instant, as a gesture does.
+fn start_of_gesture(timeline: &Timeline) -> Option<MomentId> {
+    let instant = recent_acts(timeline).next()?.at;
+    let links = recent_acts(timeline).take_while(|act| {
+        act.at == instant && matches!(act.action, Action::Cut { .. } | Action::Mend { .. })
+    });
+    links.last().map(|act| act.moment)
 }

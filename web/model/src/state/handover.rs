@@ -26,7 +26,7 @@ impl State {
     /// Gives the stage back to the visitor, with their run and their view as they left them.
     pub fn go_home(&mut self) {
         self.close_story();
-        self.keep_guided_run();
+        self.leave_guided_run();
         let home = match std::mem::take(&mut self.guide) {
             Guide::Visitor | Guide::Story(_) => return,
             Guide::Tour { home, .. } | Guide::Rehearsal { home, .. } => home,

@@ -4,10 +4,10 @@ use super::{
     State,
     address::{Address, OWN, StoryStep},
     guide::{Guide, Plot, following::Following, reading::Reading},
+    lab::Owner,
     library,
     msg::LessonMsg,
     storage::{
-        device::Shelf,
         progress,
         visit::OwnLesson,
         work::{self, Work},
@@ -93,6 +93,7 @@ impl State {
     /// Handles a button of the step's bet or task.
     fn answer(&mut self, msg: &LessonMsg) {
         let Guide::Lesson { reading, .. } = &mut self.guide else { return };
+        let before = reading.answers.clone();
         reading.is_changed = true;
         reading.answers.hint |= *msg == LessonMsg::Hint;
         if let LessonMsg::Bet(choice) = msg
@@ -105,6 +106,7 @@ impl State {
         } else if *msg == LessonMsg::Solve {
             reading.solve(&mut self.lab, &mut self.ui);
         }
+        self.set_homework_aside(before);
     }
 
     fn receive_lessons(&mut self, all: Option<Rc<library::Course>>) {
@@ -211,6 +213,7 @@ impl State {
             self.ui.inform(Noticed::WorkIsBack);
         } else {
             lab.put(timeline);
+            lab.keeping.owner = Owner::Guide;
             lab.recall();
             reading.is_linked = true;
             reading.answers.since = since;
@@ -230,7 +233,7 @@ impl State {
     fn enter_step(&mut self, mut next: Reading) -> Option<Reading> {
         self.stop_arrival();
         self.close_story();
-        self.keep_guided_run();
+        self.leave_guided_run();
         self.ui.dialog = None;
         self.library.term = None;
         self.library.load(); // the glossary explains the terms of a teacher's lesson, too
@@ -255,33 +258,8 @@ impl State {
         Some(std::mem::replace(reading, next))
     }
 
-    /// Returns the work that the reader has left at the open step. A lecture always finds its steps untouched.
-    fn stored_work(&mut self) -> Option<Work> {
-        let reading = self.guide.reading().filter(|_| !self.ui.presenting)?;
-        let name = work::name(reading);
-        let work =
-            self.visit.work.get(&name).cloned().or_else(|| Work::load(&*self.device, &name))?;
-        if work.fits(reading) {
-            return Some(work);
-        }
-        self.retire_work(&name);
-        None
-    }
-
-    /// Takes the work off its step. If it has commands of the reader, it stays among their earlier runs.
-    pub(super) fn retire_work(&mut self, name: &str) {
-        let unstored = self.visit.work.remove(name);
-        let stored = Work::load(&*self.device, name);
-        self.device.remove(Shelf::Lasting, name);
-        for work in unstored.iter().chain(&stored).filter(|work| work.answers.has_acted) {
-            if let Some(text) = work.bookmark.text() {
-                self.runs.add(&text);
-            }
-        }
-    }
-
     fn start_step_again(&mut self) {
-        self.keep_guided_run();
+        self.leave_guided_run();
         let Guide::Lesson { reading, .. } = &mut self.guide else { return };
         let name = work::name(reading);
         let looked_up_from = reading.looked_up_from.take();
@@ -296,9 +274,12 @@ impl State {
 
     /// Ends a detour. The bet and its result are as they were.
     pub(super) fn return_to_step(&mut self) {
-        let Some(before) = self.guide.reading().map(|reading| reading.answers.clone()) else {
-            return;
-        };
+        let Some(reading) = self.guide.reading() else { return };
+        if reading.is_off_task() {
+            return self.open_step(reading.at(reading.step), None);
+        }
+
+        let before = reading.answers.clone();
         self.start_step_again();
         if let Some(choice) = before.bet {
             self.answer(&LessonMsg::Bet(choice));

@@ -16,6 +16,7 @@ mod command;
 mod hand;
 mod handover;
 mod history;
+mod homework;
 mod lesson;
 mod open;
 mod remote;
@@ -83,7 +84,7 @@ impl State {
             bar: AddressBar::default(),
             saved: Saved::default(),
         };
-        state.lab.keeping.is_wanted = true;
+        state.lab.keeping.owner = lab::Owner::Visitor;
         state.library.progress = storage::progress::Progress::load(&*state.device);
         state.start(fragment);
         state
@@ -110,6 +111,9 @@ impl State {
 
     /// Lets the guide see what has happened in its run. It may stop the clock, and never starts it.
     fn keep_up(&mut self) {
+        if std::mem::take(&mut self.lab.has_new_cluster) {
+            self.note_new_cluster();
+        }
         self.runs.put_away(std::mem::take(&mut self.lab.replaced));
         match &mut self.guide {
             Guide::Visitor | Guide::Rehearsal { .. } => {}

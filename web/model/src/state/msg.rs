@@ -161,8 +161,8 @@ pub enum Msg {
 /// What the visitor does in the picture, or with the buttons around the prompt.
 #[derive(Clone, PartialEq, Debug)]
 pub enum HandMsg {
-    /// Run a command in the cluster that is shown, even if that's a story's.
-    Run(Command),
+    /// Run commands in the cluster that is shown, even if that's a story's.
+    Run(Vec<Command>),
     /// Put this request into the prompt.
     Compose(Composer),
     /// The same, but a text that was typed stays.

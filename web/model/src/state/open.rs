@@ -157,6 +157,7 @@ impl State {
         self.ui.dialog = None;
         match run {
             _ if self.own_run().keeping.id == Some(id) => self.go_home(),
+            Run::Text(text) if self.resume_homework(id, &text) => {}
             Run::Text(text) => self.open_run(Source::Before(id), &text),
             Run::Here(timeline) => self.take_run(Rc::unwrap_or_clone(timeline), Some(id)),
         }
@@ -318,8 +319,7 @@ impl State {
     /// Returns to the moment and the view from before a reload.
     fn resume(&mut self, place: &Place, last: LastSeen) {
         if let Some(run) = &last.run {
-            self.lab.return_to(run.playhead);
-            self.lab.restore(&run.transcript);
+            run.restore(&mut self.lab);
             self.runs.offered =
                 self.earlier_runs().first().filter(|_| last.offers_run).map(|run| run.id);
         }

@@ -3,27 +3,31 @@
 use super::{
     State,
     address::{Venue, link::share_text},
-    guide::{Guide, reading::Answers},
-    lab::Edition,
+    guide::{
+        Guide,
+        reading::{Answers, Reading},
+    },
+    lab::{Edition, Owner},
     storage::{
         device::NotStored,
         runs::{EarlierRun, Kept, Run},
         visit::{Details, LastSeen},
-        work::{self, Bookmark, Work},
+        work::{Bookmark, Work},
     },
     ui::notice::Noticed,
 };
-use engine::lab::script::share::BYTES_MAX;
+use engine::{base::MachineId, lab::script::share::BYTES_MAX};
 
 /// What has come of the last save.
 #[derive(Default)]
 pub(super) struct Saved {
-    /// The run on the stage, the address and the answers then.
+    /// The run on the stage, its plug, the address and the answers then.
     edition: Option<Edition>,
+    plug: Option<MachineId>,
     fragment: String,
     answers: Option<Answers>,
     /// Why the work on a step was last refused.
-    refusal: Option<NotStored>,
+    pub refusal: Option<NotStored>,
     /// The last warning that work may get lost.
     warning: Option<Noticed>,
 }
@@ -33,6 +37,7 @@ impl State {
     pub fn has_unsaved_changes(&self) -> bool {
         let answers = self.guide.reading().map(|reading| &reading.answers);
         self.saved.edition != Some(self.lab.edition())
+            || self.saved.plug != self.lab.composer.member
             || self.saved.fragment != self.bar.fragment
             || self.saved.answers.as_ref() != answers
     }
@@ -64,12 +69,24 @@ impl State {
             .collect()
     }
 
+    /// Returns the earlier run that the page offers to restore. Beside a text, that's only the
+    /// reader's work on the open step.
+    pub fn offered_run(&self) -> Option<u32> {
+        let offered = self.runs.offered?;
+        let guide = self.guide.below_story();
+        let set_aside = guide.reading().and_then(|reading| reading.set_aside.as_ref());
+        let is_homework = !self.ui.presenting && set_aside.is_some_and(|(id, _)| *id == offered);
+        ((is_homework || !guide.has_text()) && !self.is_arriving()).then_some(offered)
+    }
+
     /// Stores the visitor's runs, their work on the open step, and what a reload needs.
     pub fn save(&mut self) {
         self.keep_guided_run();
         let mut warning = None;
+        let is_off_task = self.guide.below_story().reading().is_some_and(Reading::is_off_task);
         for lab in self.guide.waiting_labs().into_iter().chain([&mut self.lab]) {
-            if !lab.is_worth_keeping() || lab.timeline().has_files() {
+            let is_with_step = lab.keeping.owner == Owner::Reader && !is_off_task;
+            if is_with_step || !lab.is_worth_keeping() || lab.timeline().has_files() {
                 continue;
             }
             let Ok(text) = share_text(lab.timeline()) else {
@@ -95,6 +112,7 @@ impl State {
             self.visit.store(&*self.device);
         }
         self.saved.edition = Some(self.lab.edition());
+        self.saved.plug = self.lab.composer.member;
         self.saved.fragment.clone_from(&self.bar.fragment);
         self.saved.answers = self.guide.reading().map(|reading| reading.answers.clone());
     }
@@ -125,7 +143,11 @@ impl State {
                 None,
             ),
             is_live: own.is_live(),
-            offers_run: self.runs.offered.is_some(),
+            // a story opens untouched, so its detour is offered
+            offers_run: self.runs.offered.is_some()
+                || interrupted.is_some()
+                    && self.guide.detour().is_some()
+                    && self.lab.is_worth_keeping(),
             draft: if own.timeline().has_files() { String::new() } else { self.ui.draft.clone() },
             step: guide
                 .reading()
@@ -154,41 +176,16 @@ impl State {
                     self.visit.rehearsals.insert(Venue::Rehearsal(*setup).to_string(), bookmark);
                 }
             }
-            Guide::Lesson { .. } => self.keep_work(),
+            Guide::Lesson { .. } => _ = self.store_work(),
         }
     }
 
-    /// Stores the work on the open step. An untouched step has none, and a lecture leaves none behind.
-    fn keep_work(&mut self) {
-        let Guide::Lesson { reading, .. } = &mut self.guide else { return };
-        let is_changed = std::mem::take(&mut reading.is_changed);
-        if self.ui.presenting || !(is_changed || reading.is_linked || reading.stamp.is_some()) {
-            return;
-        }
-        let name = work::name(reading);
-        let stored = Work::load(&*self.device, &name);
-        let continues = stored.is_some_and(|work| work.stamp == reading.stamp);
-        if is_changed {
-            reading.stamp = Some(self.device.random());
-            reading.is_linked = false;
-        }
-        let Some(work) = Work::new(&*self.device, reading, &self.lab, self.lab.playhead()) else {
-            return;
-        };
-        if reading.is_linked {
-            self.visit.work.insert(name, work);
-            return;
-        }
-        let was_refused = self.visit.work.remove(&name).is_some();
-        if !continues {
-            if !is_changed && !was_refused {
-                return; // another tab has gone on with this step, or the reader had it forgotten
-            }
-            self.retire_work(&name);
-        }
-        if let Err(why) = work.store(&*self.device, &name) {
-            self.saved.refusal = Some(why);
-            self.visit.work.insert(name, work);
+    /// Does the same before that run leaves the stage. Work that its step has needs no second copy.
+    pub(super) fn leave_guided_run(&mut self) {
+        if self.guide.reading().is_none() {
+            self.keep_guided_run();
+        } else if self.store_work() {
+            self.lab.keeping.owner = Owner::Guide;
         }
     }
 }

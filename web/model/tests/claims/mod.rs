@@ -2,7 +2,7 @@
 
 mod oracle;
 
-use crate::support::random_run::{at_moments_of_run, runs};
+use crate::support::random_run::{at_moments_of_recovery, at_moments_of_run, runs};
 use engine::{
     base::MachineId,
     sim::{Scenario, check::Property, timeline::Timeline},
@@ -59,7 +59,7 @@ fn check_rules(lab: &Lab) {
 /// Returns the kinds of the headlines of a run, and a sentence for each false one.
 fn check_run(number: u64) -> (Vec<String>, Vec<String>) {
     let (mut kinds, mut wrong, mut last) = (Vec::new(), Vec::new(), None);
-    at_moments_of_run(number, |lab| {
+    let mut look = |lab: &Lab| {
         let (timeline, claim) = (lab.timeline(), claim(lab));
         check_rules(lab);
         // branching is slow, so a sentence is judged again only after something was done
@@ -71,7 +71,11 @@ fn check_run(number: u64) -> (Vec<String>, Vec<String>) {
         if let Err(why) = judge(timeline, &claim) {
             wrong.push(format!("run {number}, moment {}: {claim:?}: {why}", timeline.cursor()));
         }
-    });
+    };
+    at_moments_of_run(number, &mut look);
+    if number.is_multiple_of(2) {
+        at_moments_of_recovery(number, look);
+    }
     (kinds, wrong)
 }
 
@@ -89,7 +93,7 @@ fn no_headline_is_false_in_random_runs_with_faults() {
     println!("{counts:?}");
     assert!(wrong.concat().is_empty(), "{}", wrong.concat().join("\n"));
     // the others have a test of their own
-    let expected = "AsksForVotes, Down, Dropped false, Dropped true, Elected false, Elected true, Joint, Leads, NoLeader false, \
+    let expected = "AsksForVotes, Clusters, Down, Dropped false, Dropped true, Elected false, Elected true, Joint, Leads, NoLeader false, \
         NoLeader true, NoMajority, Sent Other, Sent Read, Sent Write, Split AfterElection, Split Now, Split Perhaps, Stale, \
         Stranded false, Stranded true, TooFew, Violated, Written";
     let missing: Vec<_> = expected.split(", ").filter(|kind| !counts.contains_key(*kind)).collect();
@@ -240,5 +244,13 @@ fn the_why_panel_explains_each_headline_with_a_rule() {
             "{lines}"
         );
         assert_eq!(because.asked.is_some(), decision.is_none(), "{lines}");
+    }
+}
+
+#[test]
+fn the_headlines_stay_true_if_the_old_leader_takes_a_forced_member_back() {
+    // in these runs, a forced member doesn't know its peers, or crashes before it has removed them
+    for number in [4, 90, 232] {
+        assert_eq!(check_run(number).1, Vec::<String>::new());
     }
 }

@@ -51,13 +51,14 @@ fn traces(timeline: &Timeline) -> impl Iterator<Item = (MomentId, &Trace)> {
 
 /// Returns who became the leader of which term, newest first.
 pub fn elections(timeline: &Timeline) -> Vec<(MachineId, Term)> {
-    let elected = |(_, trace): (MomentId, &Trace)| match trace.raft()? {
-        raft::Trace::Role(raft::trace::Role::BecameLeader { term, .. }) => {
-            Some((trace.member, *term))
-        }
-        _ => None,
-    };
     traces(timeline).filter_map(elected).collect()
+}
+
+fn elected((_, trace): (MomentId, &Trace)) -> Option<(MachineId, Term)> {
+    let raft::Trace::Role(raft::trace::Role::BecameLeader { term, .. }) = trace.raft()? else {
+        return None;
+    };
+    Some((trace.member, *term))
 }
 
 /// Returns the visitor's requests, newest first.
@@ -95,7 +96,17 @@ fn writers(timeline: &Timeline, at: &[MachineId]) -> Vec<MachineId> {
 /// Returns what is false about a claim at the playhead.
 pub fn judge(timeline: &Timeline, claim: &Claim) -> Verdict {
     let world = timeline.world();
-    let config = world.configuration().map(|config| &config.voters);
+    if let Headline::Clusters { clusters, broken } = &claim.headline {
+        ensure!(
+            broken.is_none_or(|rule| timeline.violations().iter().any(|it| it.property == rule))
+        );
+        return separate(timeline, clusters);
+    }
+
+    // every other headline claims that the running members are one cluster
+    let servers = world.machines().filter_map(|it| it.server.as_ref());
+    let furthest = servers.filter(|it| it.applied() > 0).max_by_key(|it| it.applied());
+    let config = furthest.map(|it| &it.raft().raft.tracker.config.voters);
     ensure!(config.is_none_or(|config| config.ids().len() == claim.voters));
     let votes = |id: &MachineId| config.is_none_or(|config| config.contains(world.member_at(*id)));
     let all: Vec<MachineId> = world.machine_ids().collect();
@@ -114,6 +125,7 @@ pub fn judge(timeline: &Timeline, claim: &Claim) -> Verdict {
         Headline::Full { moments } => {
             ensure!(timeline.room_left() == 0 && *moments == timeline.head())
         }
+        Headline::Clusters { .. } => unreachable!("it was judged above"),
         Headline::Joint => ensure!(config.is_some_and(|config| !config.outgoing.is_empty())),
         Headline::TooFew { running: said } => {
             ensure!(*said == running && running < claim.majority());
@@ -135,7 +147,7 @@ pub fn judge(timeline: &Timeline, claim: &Claim) -> Verdict {
             ensure!(!is_first || elections.len() == 1 && running == claim.voters);
         }
         Headline::Leads { leader } => {
-            let newest = elections(timeline).into_iter().max_by_key(|(_, term)| *term);
+            let newest = elections_in_cluster(timeline, *leader).max_by_key(|(_, term)| *term);
             ensure!(leads(world, *leader) && newest.is_some_and(|(member, _)| member == *leader));
         }
         Headline::Sent { what, .. } => return sent(timeline, *what),
@@ -158,6 +170,53 @@ pub fn judge(timeline: &Timeline, claim: &Claim) -> Verdict {
             ensure!(*said == running && running >= claim.majority());
         }
         Headline::Alarm(_) => ensure!(writers(timeline, &all).is_empty()),
+    }
+    Ok(())
+}
+
+/// Returns the elections in a member's cluster, but not those that a machine won with its earlier data.
+fn elections_in_cluster(
+    timeline: &Timeline,
+    member: MachineId,
+) -> impl Iterator<Item = (MachineId, Term)> {
+    let is_current = move |(id, trace): &(MomentId, &Trace)| {
+        let is_restarted = |act: &Act| matches!(act.action, Action::RestartFrom { member, .. } | Action::RestartAlone { member } | Action::Wipe { member, .. } if member == trace.member);
+        timeline.world().is_same_cluster(trace.member, member)
+            && !timeline.acts().iter().any(|act| act.moment > *id && is_restarted(act))
+    };
+    traces(timeline).filter(|it| elected(*it).is_some()).filter(is_current).filter_map(elected)
+}
+
+/// Repairs the network on a branch and writes in each cluster. No member of another one may get that.
+fn separate(timeline: &Timeline, clusters: &[Vec<MachineId>]) -> Verdict {
+    let (mut world, now) = (timeline.world().clone(), timeline.now());
+    let mut named = clusters.concat();
+    named.sort();
+    ensure!(
+        clusters.len() > 1 && world.machines().filter(|it| it.is_up()).map(|it| it.id).eq(named)
+    );
+
+    let key = |cluster: &[MachineId]| format!("probe of {}", cluster[0]);
+    world.act(now, Action::Heal).expect("a network can always heal");
+    for cluster in clusters {
+        let request =
+            Request::Put(PutRequest { key: key(cluster).as_str().into(), ..PutRequest::default() });
+        let (client, endpoints) = (PROBE + cluster[0].0, cluster.clone());
+        let write = Action::Request { client, request, endpoints, timeout: Some(PATIENCE) };
+        world.act(now, write).expect("a client can always write");
+    }
+    while world.advance(now + PATIENCE).is_some() {}
+
+    for cluster in clusters {
+        // a forced member can meet its old cluster again, and the engine has to notice that
+        let is_forced = |member| {
+            timeline.acts().iter().any(|act| act.action == Action::RestartAlone { member })
+        };
+        let is_taken_back =
+            |id| world.is_same_cluster(id, cluster[0]) && (is_forced(id) || is_forced(cluster[0]));
+        let others = world.machine_ids().filter(|id| !cluster.contains(id) && !is_taken_back(*id));
+        let mut stores = others.filter_map(|id| server(&world, id)).map(EtcdServer::store);
+        ensure!(stores.all(|store| store.key_index(key(cluster).as_bytes()).is_none()));
     }
     Ok(())
 }
@@ -200,7 +259,17 @@ fn sent(timeline: &Timeline, what: Sent) -> Verdict {
 fn written(timeline: &Timeline, index: Index, by: &[MachineId]) -> Verdict {
     let (act, id) = yours(timeline).next().ok_or("you wrote nothing")?;
     let Some(Ok(response)) = timeline.outcome(TERMINAL, id) else { return Err("there was no OK") };
-    ensure!(timeline.revision_of(index) == Some(response.header().revision));
+    let made = |(_, it): (MomentId, &Trace)| match it.what {
+        What::Server(server::Trace::Apply(Apply::Applied { index, revision, .. }))
+            if by.contains(&it.member) && revision == response.header().revision =>
+        {
+            Some(index)
+        }
+        _ => None,
+    };
+    // later entries that change no key are applied at the same revision
+    let since = traces(timeline).take_while(|(id, _)| *id >= act.moment);
+    ensure!(since.filter_map(made).min() == Some(index));
     let key = match act.action.request() {
         Some(Request::Put(put)) => &put.key,
         Some(Request::DeleteRange(del)) => &del.key,

@@ -137,8 +137,12 @@ fn the_links_of_earlier_releases_open_their_view_and_survive_a_reload() {
             let step = tab.state.guide.following().map(|it| it.done.to_string());
             assert_eq!(view["step"].as_str(), step.as_deref(), "{run}");
             assert_eq!(view["branches"], timeline.branches().len(), "{run}");
-            if let Some(member) = view["member"].as_str() {
-                assert_eq!(tab.state.member().expect("a member").to_string(), member);
+            match view["member"].as_str() {
+                Some("Side by side") => assert_eq!(tab.state.ui.level, Level::Rows),
+                Some(member) => {
+                    assert_eq!(tab.state.member().expect("a member").to_string(), member)
+                }
+                None => {}
             }
             views += 1;
         }

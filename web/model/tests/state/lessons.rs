@@ -214,8 +214,11 @@ fn a_remote_goes_through_the_lecture_and_all_the_way_back() {
 }
 
 #[test]
-fn a_link_to_any_task_that_was_solved_in_the_last_release_is_still_solved() {
-    let kept = include_str!("../../../../engine/tests/kept_lessons/872ccacf.md");
+fn a_link_to_any_task_that_was_solved_in_a_release_is_still_solved() {
+    let kept = concat!(
+        include_str!("../../../../engine/tests/kept_lessons/872ccacf.md"),
+        include_str!("../../../../engine/tests/kept_lessons/fca0bebe.md")
+    );
     let files = kept.split("=== ").filter_map(|file| file.split_once('\n'));
     let mut count = 0;
     for (name, text) in
@@ -238,5 +241,5 @@ fn a_link_to_any_task_that_was_solved_in_the_last_release_is_still_solved() {
             count += 1;
         }
     }
-    assert_eq!(count, 30);
+    assert_eq!(count, 60);
 }

@@ -1,7 +1,9 @@
 //! The page's state, used as a visitor does, in a browser that is only a few maps and a list.
 
 mod history;
+mod homework;
 mod lessons;
+mod plug;
 mod programs;
 mod random;
 mod runs;

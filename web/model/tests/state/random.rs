@@ -1,24 +1,28 @@
-//! Random visits. Whatever the visitor does, four things hold afterwards. `VISITS` sets how many there are, and `VISIT` picks one.
+//! Random visits. Whatever the visitor does, five things hold afterwards. `VISITS` sets how many there are, and `VISIT` picks one.
 
 use crate::support::tab::{EXAM, Tab, lesson};
 use engine::{
     base::{MachineId, Rng},
     lab::{
         insight::rehearsal::Setup,
-        script::{self, syntax::print},
+        script::{self, share::open, syntax::print},
     },
 };
 use model::state::{
     guide::{Guide, cluster_story::ClusterStory, ideas::GROUPS, tour::StopState},
-    lab::{Selection, playback::SPEEDS, scrollback::FIRST, wait::Wait},
+    lab::{Lab, Selection, playback::SPEEDS, scrollback::FIRST, wait::Wait},
     msg::{HandMsg, LessonMsg, Msg, StoryMsg, TourMsg},
+    storage::{
+        device::{Device, Shelf},
+        work::Work,
+    },
     ui::{
         Dialog,
         level::{Level, Part, Tool},
         panes::Pane,
     },
 };
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// Lessons with bets, tasks, close-ups, and stories of both kinds.
 const LESSONS: [&str; 5] = ["01-three-machines", "07-taken-back", "12-a-put", "class", "glossary"];
@@ -41,6 +45,8 @@ struct Visitor {
     rng: Rng,
     /// The commands that were given to the visitor's own run.
     asked: Vec<String>,
+    /// The lines that their commands have added to the text of any run.
+    recorded: BTreeSet<String>,
     done: Vec<String>,
 }
 
@@ -74,7 +80,29 @@ impl Visitor {
             Msg::Lesson(LessonMsg::Open(lesson, step)) => format!("open {} {step}", lesson.name),
             msg => format!("{msg:?}").chars().take(80).collect(),
         });
+
+        let is_command = matches!(msg, Msg::Run(_) | Msg::Type(..) | Msg::Hand(HandMsg::Run(_)));
+        let before = is_command.then(|| self.reachable_actions());
         self.tab.send(msg);
+        if let Some(before) = before {
+            let after = self.reachable_actions();
+            self.recorded.extend(after.difference(&before).cloned());
+        }
+    }
+
+    /// Returns the actions of the open runs, the earlier ones, and the work that's stored with steps.
+    fn reachable_actions(&mut self) -> BTreeSet<String> {
+        let Tab { state, window, .. } = &mut self.tab;
+        let write = |lab: &Lab| open::write(lab.timeline()).expect("a text");
+        let mut texts = vec![write(&state.lab)];
+        texts.extend(state.guide.waiting_labs().into_iter().map(|lab| write(lab)));
+        texts.extend(state.runs.all.iter().filter_map(|run| Some(run.text()?.to_string())));
+        for name in window.names(Shelf::Lasting) {
+            texts.extend(Work::load(&**window, &name).and_then(|work| work.bookmark.text()));
+        }
+
+        let lines = texts.iter().flat_map(|text| text.lines());
+        lines.filter(|line| line.starts_with('@')).map(String::from).collect()
     }
 
     fn use_browser(&mut self) {
@@ -137,7 +165,11 @@ impl Visitor {
             return msg;
         }
         match &self.tab.state.guide {
-            Guide::Lesson { .. } => lesson,
+            Guide::Lesson { .. } => {
+                let back = Msg::BringBack(self.tab.state.offered_run());
+                let other = self.one(&[back, Msg::Hand(HandMsg::Return), Msg::NewCluster(3)]);
+                if self.rng.chance(200) { other } else { lesson }
+            }
             Guide::Story(_) => story,
             Guide::Tour { tour, .. } => Msg::Tour(match tour.state {
                 StopState::Asks => TourMsg::Do,
@@ -212,8 +244,12 @@ impl Visitor {
                 self.asked.extend(MachineId::first(5).map(|id| format!("crash {id}")));
             }
         }
+        let is_in_lesson = self.tab.state.guide.reading().is_some();
         match script::parse(&line) {
             Ok(Some(command)) if self.rng.chance(300) => Msg::Run(command),
+            Ok(Some(command)) if is_in_lesson && self.rng.chance(300) => {
+                Msg::Hand(HandMsg::Run(vec![command]))
+            }
             _ => Msg::Type(FIRST, line),
         }
     }
@@ -245,6 +281,12 @@ impl Visitor {
             let at = asked.iter().position(|it| it == bare);
             asked.swap_remove(at.unwrap_or_else(|| panic!("the visitor didn't ask for `{line}`")));
         }
+    }
+
+    fn check_that_every_action_can_be_reached(&mut self) {
+        let reachable = self.reachable_actions();
+        let lost: Vec<_> = self.recorded.difference(&reachable).collect();
+        assert!(lost.is_empty(), "lost: {lost:?}");
     }
 
     fn check_that_the_address_reopens_the_place(&mut self) {
@@ -285,12 +327,14 @@ fn visit(seed: u64) -> &'static str {
         seed,
         rng: Rng::stream(seed, "visit", 0),
         asked: Vec::new(),
+        recorded: BTreeSet::new(),
         done: Vec::new(),
     };
     for _ in 0..visitor.rng.between(3, 25) {
         visitor.step();
         visitor.check_that_a_playing_clock_advances();
         visitor.check_that_every_action_was_asked_for();
+        visitor.check_that_every_action_can_be_reached();
     }
     let guide = match visitor.tab.state.guide {
         Guide::Visitor => "visitor",
@@ -303,11 +347,12 @@ fn visit(seed: u64) -> &'static str {
     visitor.check_that_escape_leads_to_free_play();
     visitor.check_that_a_playing_clock_advances();
     visitor.check_that_every_action_was_asked_for();
+    visitor.check_that_every_action_can_be_reached();
     guide
 }
 
 #[test]
-fn no_visit_hangs_traps_the_visitor_changes_their_run_or_loses_its_place() {
+fn no_visit_hangs_traps_the_visitor_changes_their_run_or_loses_their_place_or_work() {
     let setting =
         |name| std::env::var(name).ok().map(|text| text.parse::<u64>().expect("a number"));
     if let Some(seed) = setting("VISIT") {

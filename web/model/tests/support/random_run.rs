@@ -41,9 +41,45 @@ fn visitors_line(rng: &mut Rng, lab: &Lab) -> String {
     }
 }
 
+/// Returns commands that restore a member from a backup, force it into a cluster of its own, or wipe
+/// it. Half of the time, the other members keep running.
+pub fn recovery_line(rng: &mut Rng, members: u64) -> String {
+    let (member, dir) = (1 + rng.below(members), format!("r{}", rng.below(100_000)));
+    let crash = if rng.chance(500) { "crash all".into() } else { format!("crash n{member}") };
+    let url = |id| format!("http://127.0.0.1:{}", 23800 + id);
+    let all: Vec<String> = (1..=members).map(|id| format!("n{id}={}", url(id))).collect();
+    let restore = |flags: &str| {
+        let dir = format!("--data-dir={dir}");
+        format!("{crash}; etcdutl snapshot restore {BACKUP} {dir} {flags}; restart n{member} {dir}")
+    };
+    match rng.below(6) {
+        0 | 1 => restore(""),
+        2 => restore(&format!(
+            "--name=n{member} --initial-advertise-peer-urls={} --initial-cluster={} \
+             --initial-cluster-token=restored",
+            url(member),
+            all.join(",")
+        )),
+        3 | 4 => format!("isolate n{member}; {crash}; restart n{member} --force-new-cluster"),
+        _ => format!("crash n{member}; wipe n{member}; restart n{member}"),
+    }
+}
+
+/// The file that [`recovery_line`] restores.
+pub const BACKUP: &str = "backup.db";
+
 /// Plays the random run with this number, and calls `look` at each of its sampled moments. The playhead is at the last moment
 /// then. A visitor types requests, watches, locks and faults. In every other run, the engine's nemesis adds its own.
-pub fn at_moments_of_run(number: u64, mut look: impl FnMut(&Lab)) {
+pub fn at_moments_of_run(number: u64, look: impl FnMut(&Lab)) {
+    play(number, false, look);
+}
+
+/// Does the same for a run in which members are also restored, forced and wiped.
+pub fn at_moments_of_recovery(number: u64, look: impl FnMut(&Lab)) {
+    play(number, true, look);
+}
+
+fn play(number: u64, has_recoveries: bool, mut look: impl FnMut(&Lab)) {
     let (mut rng, mut nemesis) = (Rng::stream(number, "claims", 0), Nemesis::new(number));
     let members = [3, 5, 3, 5, 4, 3, 2, 5, 7, 3, 1][number as usize % 11];
     let release = Release::ALL[(number / 2) as usize % Release::ALL.len()];
@@ -57,9 +93,15 @@ pub fn at_moments_of_run(number: u64, mut look: impl FnMut(&Lab)) {
     let mut lab = Lab::new(scenario);
     look(&lab);
     lab.run_to_end("run until leader");
-    for _ in 0..24 {
+    if has_recoveries {
+        lab.run_to_end(&format!("put color red; snapshot save {BACKUP} --endpoints=leader"));
+    }
+
+    for round in 0..24 {
         look(&lab);
-        if number % 2 == 1 && members > 1 && rng.chance(500) {
+        if has_recoveries && round % 8 == 4 {
+            lab.run_to_end(&recovery_line(&mut rng, members));
+        } else if !has_recoveries && number % 2 == 1 && members > 1 && rng.chance(500) {
             lab.run(Command::Act(nemesis.next(lab.timeline().world())));
         } else {
             lab.type_line(FIRST, &visitors_line(&mut rng, &lab));

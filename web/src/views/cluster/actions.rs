@@ -1,7 +1,7 @@
 //! The bar of buttons for the selected thing. Each button is a command of the command language.
 
 use super::member::state_word;
-use crate::ui::{icon, send};
+use crate::ui::{icon, send, translatable};
 use engine::{
     base::Time,
     etcd::server::{
@@ -11,8 +11,14 @@ use engine::{
     sim::{Action, Peer},
 };
 use model::{
-    present::cluster::frame::{Frame, MemberView, PacketView, Role, Standing},
-    state::{lab::Selection, msg::Msg},
+    present::{
+        cluster::frame::{Frame, MemberView, PacketView, Role, Standing},
+        play::sides,
+    },
+    state::{
+        lab::Selection,
+        msg::{HandMsg, Msg},
+    },
     text::{Span, Words, size},
 };
 use yew::prelude::*;
@@ -21,7 +27,27 @@ use yew::prelude::*;
 #[derive(Clone, PartialEq, Debug)]
 pub struct ActionButton {
     pub label: &'static str,
-    pub command: Command,
+    /// The command as you would type it.
+    pub line: String,
+    pub msg: Msg,
+}
+
+impl ActionButton {
+    fn new(label: &'static str, command: Command) -> ActionButton {
+        ActionButton { label, line: command.to_string(), msg: Msg::Run(command) }
+    }
+
+    /// Returns a button that does what a gesture does.
+    fn gesture(label: &'static str, commands: Vec<Command>) -> ActionButton {
+        ActionButton { label, line: sides::line(&commands), msg: Msg::Hand(HandMsg::Run(commands)) }
+    }
+
+    pub fn view(&self, class: &'static str, on: &Callback<Msg>) -> Html {
+        html! {
+            <button key={self.line.clone()} {class} title={self.line.clone()} data-verbatim="title"
+                onclick={send(on, self.msg.clone())}>{ self.label }</button>
+        }
+    }
 }
 
 /// The selected thing in words, and the actions for it.
@@ -41,10 +67,12 @@ pub fn offer(words: Words, frame: &Frame, selection: Selection) -> Option<Offer>
         Selection::Member(id) => frame.member(id).map(|view| of_member(words, frame, view)),
         Selection::Link(a, b) => of_link(words, frame, a, b),
         Selection::Packet(id) => {
+            let fate =
+                if frame.dropped.contains(&id) { words.stage.dropped } else { words.stage.gone };
             let gone = Offer {
                 title: String::new(),
                 id: String::new(),
-                detail: words.stage.gone.to_string(),
+                detail: fate.to_string(),
                 actions: Vec::new(),
             };
             Some(frame.packet(id).map_or(gone, |packet| of_packet(words, frame, packet)))
@@ -64,7 +92,7 @@ pub fn offer(words: Words, frame: &Frame, selection: Selection) -> Option<Offer>
                 true => (words.stage.resume, Action::ResumeClient { client: id }),
                 false => (words.stage.pause, Action::PauseClient { client: id }),
             };
-            let mut actions = vec![ActionButton { label, command: Command::Act(action) }];
+            let mut actions = vec![ActionButton::new(label, Command::Act(action))];
             actions.extend(link_actions(words, frame, me, member));
             Some(Offer { title, id: String::new(), detail, actions })
         }
@@ -73,12 +101,12 @@ pub fn offer(words: Words, frame: &Frame, selection: Selection) -> Option<Offer>
 
 fn of_member(words: Words, frame: &Frame, view: &MemberView) -> Offer {
     let member = view.id;
-    let act = |label, action| ActionButton { label, command: Command::Act(action) };
-    let ask = |label, request| ActionButton { label, command: Command::send(request) };
+    let act = |label, action| ActionButton::new(label, Command::Act(action));
+    let ask = |label, request| ActionButton::new(label, Command::send(request));
     let stage = &words.stage;
     let up = view.role != Role::Crashed;
     let mut actions = match view.standing {
-        Standing::Awaited => vec![act(stage.start, Action::Start { member })],
+        Standing::Awaited => vec![ActionButton::gesture(stage.start, frame.sides.start(member))],
         Standing::Member | Standing::Removed if view.paused => vec![
             act(stage.resume, Action::Resume { member }),
             act(stage.crash, Action::Crash { member }),
@@ -102,8 +130,10 @@ fn of_member(words: Words, frame: &Frame, view: &MemberView) -> Offer {
             actions.push(ask(stage.lead, Request::MoveLeader(request)));
         }
     }
-    if let Some(command) = frame.sides.shift(member, 1).filter(|_| frame.sides.0.len() > 1) {
-        actions.push(ActionButton { label: words.play.other_side, command });
+    if frame.sides.groups.len() > 1
+        && let Some(commands) = frame.sides.shift(member, 1)
+    {
+        actions.push(ActionButton::gesture(words.play.other_side, commands));
     }
     if view.learner {
         let request = MemberPromoteRequest { id: view.member };
@@ -140,7 +170,7 @@ fn of_link(words: Words, frame: &Frame, a: Peer, b: Peer) -> Option<Offer> {
 
 fn link_actions(words: Words, frame: &Frame, a: Peer, b: Peer) -> Vec<ActionButton> {
     let link = frame.link(a, b);
-    let action = |label, what| ActionButton { label, command: Command::link(what, a, b) };
+    let action = |label, what| ActionButton::new(label, Command::link(what, a, b));
     let cut = link.is_some_and(|link| link.cut_ab || link.cut_ba);
     let held = link.is_some_and(|link| link.held);
     let stage = &words.stage;
@@ -171,8 +201,8 @@ fn of_packet(words: Words, frame: &Frame, packet: &PacketView) -> Offer {
     let (drop, delay) =
         (Action::Drop { packet: packet.id }, Action::Delay { packet: packet.id, by: DELAY });
     let actions = vec![
-        ActionButton { label: words.stage.drop, command: Command::Act(drop) },
-        ActionButton { label: words.stage.delay, command: Command::Act(delay) },
+        ActionButton::new(words.stage.drop, Command::Act(drop)),
+        ActionButton::new(words.stage.delay, Command::Act(delay)),
     ];
     let title = format!("{} {}", packet.name, packet.brief).trim().to_string();
     Offer { title, id: String::new(), detail, actions }
@@ -191,18 +221,10 @@ pub struct ActionBarProps {
 #[component]
 pub fn ActionBar(props: &ActionBarProps) -> Html {
     let ActionBarProps { words, offer, on } = props;
-    let buttons = offer.actions.iter().map(|action| {
-        let line = action.command.to_string();
-        let onclick = send(on, Msg::Run(action.command.clone()));
-        html! {
-            <button key={line.clone()} class="action" title={line} data-verbatim="title" {onclick}>
-                { action.label }
-            </button>
-        }
-    });
+    let buttons = offer.actions.iter().map(|action| action.view("action", on));
     let let_go = send(on, Msg::Select(Selection::Nothing));
     let label = words.stage.actions(&offer.title);
-    html! {
+    translatable(html! {
         <div class="actions" role="toolbar" aria-label={label}>
             <span class="what"><b translate="no">{ &offer.title }</b>{ " " }<span>{ &offer.detail }</span>
                 if !offer.id.is_empty() { { " " }<code translate="no">{ &offer.id }</code> }
@@ -210,7 +232,7 @@ pub fn ActionBar(props: &ActionBarProps) -> Html {
             <span class="parts">{ for buttons }</span>
             { icon::button(words.stage.deselect, icon::cross(), let_go) }
         </div>
-    }
+    })
 }
 
 /// A button that runs a command. Its tooltip shows the command as you would type it.

@@ -81,15 +81,15 @@ impl Drawing<'_> {
     fn seams(&self, scene: &mut Scene, hands: &mut Hands) {
         let sides = &self.frame.sides;
         let place = |id: &MachineId| self.layout.place(Peer::Member(*id));
-        for (at, pair) in sides.0.windows(2).enumerate() {
+        for (at, pair) in sides.groups.windows(2).enumerate() {
             let links = pair[0]
                 .iter()
                 .flat_map(|a| pair[1].iter().filter_map(move |b| place(a).zip(place(b))));
             let shortest = links.min_by_key(|(a, b)| a.distance(*b) as i32);
-            if let Some(((a, b), command)) = shortest.zip(sides.join(pair[0][0], pair[1][0])) {
+            if let Some(((a, b), commands)) = shortest.zip(sides.join(pair[0][0], pair[1][0])) {
                 let button = sign(Grip::Seam(at).shared(), a.towards(b, 0.5).pixel(), 32, JOIN)
                     .hue(Hue::Ink);
-                hands.button(scene, button, self.words.stage.mend, HandMsg::Run(command));
+                hands.button(scene, button, self.words.stage.mend, HandMsg::Run(commands));
             }
         }
     }

@@ -5,6 +5,7 @@ use super::{
     seating::Area,
     thread::spread,
 };
+use crate::ui::translatable;
 use engine::{
     base::MachineId,
     sim::{MomentId, Peer},
@@ -35,7 +36,7 @@ pub fn SeeInside(props: &InsideProps) -> Html {
         event.stop_propagation();
         Msg::Follow(moment)
     });
-    html! {
+    translatable(html! {
         <button class={classes!("see-inside", (half == SIZES[0].0).then_some("large"))} {style}
             title={label.clone()} {onclick}>
             <svg viewBox="0 0 34 30" aria-hidden="true">
@@ -44,7 +45,7 @@ pub fn SeeInside(props: &InsideProps) -> Html {
             </svg>
             <span class={(half.0 < 30.0).then_some("unseen")}>{ label }</span>
         </button>
-    }
+    })
 }
 
 /// Half the width and half the height of the button, and how far from its member's rim it may be. The third has two

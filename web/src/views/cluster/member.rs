@@ -77,7 +77,10 @@ impl Drawing<'_> {
                     .hue(Hue::Term(held.term)),
             );
         }
-        let lacks = self.frame.leader().map_or(0, |leader| leader.commit.saturating_sub(view.last));
+        let lacks = self
+            .frame
+            .leader_of(view.id)
+            .map_or(0, |leader| leader.commit.saturating_sub(view.last));
         if lacks >= LACKS_SHOWN {
             let at = middle.moved(0.0, 18.0).pixel();
             scene.add(Thing::text(

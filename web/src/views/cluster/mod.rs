@@ -18,7 +18,7 @@ pub mod signs;
 pub mod table;
 mod thread;
 
-use crate::ui::send;
+use crate::ui::{send, translatable};
 pub(super) use client::answer_text;
 use geometry::Layout;
 use model::{
@@ -62,7 +62,7 @@ pub fn Stage(props: &StageProps) -> Html {
     let deselect = on.filter_reform(|event: MouseEvent| {
         (!event.default_prevented()).then_some(Msg::Select(Selection::Nothing))
     });
-    html! {
+    translatable(html! {
         <section class="stage" aria-label={words.stage.title}>
             <div class={classes!("canvas", able.then_some("able"))} ref={props.canvas.clone()}
                 onclick={move |event| _ = deselect.emit(event)}>
@@ -79,7 +79,7 @@ pub fn Stage(props: &StageProps) -> Html {
             if frame.request.is_some() && !as_table { { switch(*words, Level::Cluster, &unroll) } }
             { offer(*words, frame, *selection, on) }
         </section>
-    }
+    })
 }
 
 /// The choice between the ring and the rows.

@@ -1,13 +1,14 @@
 //! The stage as tables: the same frame, with the same actions.
 
 use super::{
-    actions::{ActionButton, command_button, offer},
+    actions::offer,
     member::{state_word, stored},
     signs::picture,
 };
 use crate::ui::{
     send,
     table::{Column, plain, table},
+    translatable,
 };
 use engine::base::{NONE, Name};
 use model::{
@@ -61,7 +62,7 @@ pub fn StageTable(props: &TableProps) -> Html {
             }
         })
         .collect();
-    html! {
+    translatable(html! {
         <div class="as-table" tabindex="0" role="region" aria-label={stage.table_members}>
             <h3>{ stage.table_members }</h3>
             { table("members", &plain(stage.columns_member), members) }
@@ -78,7 +79,7 @@ pub fn StageTable(props: &TableProps) -> Html {
                 { table("", &columns(stage.columns_link), links.into_iter()) }
             }
         </div>
-    }
+    })
 }
 
 /// The message and link columns. The last one is for actions.
@@ -142,9 +143,7 @@ fn packet_row(words: Words, frame: &Frame, packet: &PacketView, on: &Callback<Ms
 
 fn actions(words: Words, frame: &Frame, selection: Selection, on: &Callback<Msg>) -> Html {
     let all = offer(words, frame, selection).map(|offer| offer.actions).unwrap_or_default();
-    let buttons = all.into_iter().map(|ActionButton { label, command }| {
-        command_button("action small", label.into(), command, on)
-    });
+    let buttons = all.iter().map(|action| action.view("action small", on));
     let member = frame
         .members
         .iter()

@@ -125,16 +125,22 @@ impl<'a> Hands<'a> {
             code: format!("--endpoints={}", socket.member),
             ..Target::default()
         });
-        let count = sockets.len().max(1);
-        let next = at.map_or(0, |at| at + 1);
+        // the resting place comes after the last member, and stands for any of them
+        let count = sockets.len() + 1;
+        let here = composer.member.and(at).unwrap_or(sockets.len());
+        let any = composer.member.map(|_| Target {
+            rect: Rect::around(rest.x, rest.y, REST_SIZE, REST_SIZE),
+            msg: Some(plug_in(sockets.len())),
+            code: words.play.any_member.into(),
+            ..Target::default()
+        });
         let handle = Handle {
-            // after the last member, it's pulled out
-            tap: Some(plug_in(next)),
+            tap: Some(plug_in((here + 1) % count)),
             keys: vec![
-                ("ArrowUp", plug_in((at.unwrap_or(0) + count - 1) % count)),
-                ("ArrowDown", plug_in(next % count)),
+                ("ArrowUp", plug_in((here + count - 1) % count)),
+                ("ArrowDown", plug_in((here + 1) % count)),
             ],
-            targets: targets.collect(),
+            targets: any.into_iter().chain(targets).collect(),
         };
         let name =
             self.endpoint.map_or(words.play.loose_plug.into(), |member| words.play.plug(member));
@@ -163,7 +169,10 @@ impl<'a> Hands<'a> {
         } else {
             Hue::Ink
         });
-        self.button(scene, switch, &name, HandMsg::Run(Command::Act(action)));
+        let is_new = view.standing == Standing::Awaited;
+        let commands =
+            if is_new { self.frame.sides.start(member) } else { vec![Command::Act(action)] };
+        self.button(scene, switch, &name, HandMsg::Run(commands));
     }
 
     /// Adds the button for one more member, unless the last one still has to be started.
@@ -171,7 +180,7 @@ impl<'a> Hands<'a> {
         let has_room = (self.frame.seats().len() as u64) < Scenario::MEMBERS_MAX;
         if has_room && self.timeline.world().awaited().is_none() {
             let command = Command::add_member(self.frame.next, false);
-            self.button(scene, button, self.words.page.add_member, HandMsg::Run(command));
+            self.button(scene, button, self.words.page.add_member, HandMsg::Run(vec![command]));
         }
     }
 
@@ -188,8 +197,10 @@ impl<'a> Hands<'a> {
             return;
         }
         let remove = Command::send(Request::MemberRemove(MemberRemoveRequest { id: view.member }));
-        let mut targets =
-            vec![Target { name: self.words.stage.remove, ..Target::running(bin, Some(remove)) }];
+        let mut targets = vec![Target {
+            name: self.words.stage.remove,
+            ..Target::running(bin, Some(vec![remove]))
+        }];
         targets.extend(
             places
                 .iter()
@@ -212,13 +223,15 @@ impl<'a> Hands<'a> {
     /// Returns an earlier answer as a chip around the origin. If `room` is short, the request is left out.
     pub fn reply(&self, reply: &Reply, room: i32) -> Thing {
         let text = &self.words.rows;
+        let found;
         let (result, style, hue) = match &reply.answer {
             _ if reply.is_lost => (self.words.play.lost, Style::Tinted, Hue::Alarm),
             None => (self.words.map.waiting, Style::Dashed, Hue::Grey),
             Some(Answer::Ok) => ("OK", Style::Tinted, Hue::You),
             Some(Answer::Failure) => ("FAILURE", Style::Tinted, Hue::You),
-            Some(Answer::Found { value, .. }) => {
-                (value.as_deref().unwrap_or(text.no_key), Style::Tinted, Hue::You)
+            Some(Answer::Found { result, .. }) => {
+                found = text.found(result);
+                (found.as_str(), Style::Tinted, Hue::You)
             }
             Some(Answer::Failed { is_timeout: true, .. }) => {
                 (text.timed_out, Style::Tinted, Hue::Alarm)
@@ -259,6 +272,8 @@ pub fn pill(id: Id, at: Point, text: &str) -> Thing {
     Thing::new(id, rect, Shape::Round, Style::Plain).caption(0, text, Font::Word, Tone::Ink)
 }
 
+/// The side of the square in which the plug can be put back.
+const REST_SIZE: i32 = 28;
 const PLUG: &str = "M-10 0a10 10 0 0 1 20 0a10 10 0 0 1 -20 0ZM-6 0a2 2 0 0 0 4 0a2 2 0 0 0 -4 0ZM2 0a2 2 0 0 0 4 0a2 2 0 0 0 -4 0Z";
 const SOCKET: &str = "M-7 0a7 7 0 0 1 14 0a7 7 0 0 1 -14 0ZM-3 -.5h1v1h-1ZM2 -.5h1v1h-1Z";
 const POWER: &str = "M-3.5 -4.5a6 6 0 1 0 7 0M0 -7.5v7";

@@ -5,6 +5,7 @@ use model::{
     present::{play::subject::of_entry, rows::inside::watchers::Cursor},
     scene::{Axis, Control, Grip, Id, Inner, Ring, Scene, What},
     state::{
+        lab::survey::has_one_history,
         msg::HandMsg,
         ui::pointed::{Form, Pointed, Subject},
     },
@@ -12,10 +13,12 @@ use model::{
 
 impl Hands<'_> {
     pub fn subjects(&mut self, scene: &mut Scene) {
+        // in separate clusters, things with the same number aren't copies
+        let has_copies = self.timeline.world().running_clusters().len() <= 1;
         for thing in &mut scene.things {
             let Some((subject, form)) = self.subject(&thing.id) else { continue };
             // a generation holds its first change, and isn't a copy of it
-            if form != Form::Generation {
+            if has_copies && form != Form::Generation {
                 self.gestures.subjects.insert(thing.id.clone(), subject);
             }
             // on the ring, a value is a part of its member's button
@@ -47,7 +50,7 @@ impl Hands<'_> {
             What::Inner(Inner::Record { index, term }) => {
                 (of_entry(self.timeline, index, term), Form::Record)
             }
-            What::Number(Axis::Index, index) => {
+            What::Number(Axis::Index, index) if has_one_history(self.timeline.world()) => {
                 (Subject::Revision(self.timeline.revision_of(index as u64)?), Form::Entry)
             }
             What::Number(Axis::Revision, revision) => (Subject::Revision(revision), Form::Revision),

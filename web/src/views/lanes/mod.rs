@@ -16,7 +16,7 @@ pub use scene::Scene;
 
 use crate::{
     browser::dom,
-    ui::{icon, save::save_png, send, splitter::Splitter},
+    ui::{icon, save::save_png, send, splitter::Splitter, translatable},
 };
 use model::{
     state::{
@@ -56,7 +56,7 @@ pub fn Lanes(props: &LanesProps) -> Html {
     });
     let chosen = scene.as_ref().and_then(|scene| scene.detail.as_ref());
     let is_crowded = scene.as_ref().is_some_and(|scene| scene.view.lanes.len() > 7);
-    html! {
+    translatable(html! {
         <section class={classes!("lanes", is_crowded.then_some("crowded"))} aria-label={words.lanes.title}>
             <Splitter label={words.lanes.height} of=".lanes-place" property="--lanes-height" lies={true}
                 least={HEIGHT_MIN} most={HEIGHT_MAX} />
@@ -81,7 +81,7 @@ pub fn Lanes(props: &LanesProps) -> Html {
                 }
             </div>
         </section>
-    }
+    })
 }
 
 fn tools(props: &LanesProps, scene: &Rc<Scene>) -> Html {
@@ -150,12 +150,12 @@ fn Keys(props: &KeysProps) -> Html {
             </li>
         }
     });
-    html! {
+    translatable(html! {
         <details class="menu lanes-legend">
             <summary class="pill">{ props.words.lanes.legend }</summary>
             <ul>{ for keys }</ul>
         </details>
-    }
+    })
 }
 
 #[derive(Properties, PartialEq)]
@@ -193,7 +193,7 @@ fn Chart(props: &ChartProps) -> Html {
         Callback::from(move |event: KeyboardEvent| hand.key(&event))
     };
     let (width, height) = (format!("{:.0}", picture.width), format!("{:.0}", picture.height));
-    html! {
+    translatable(html! {
         <div class="lanes-picture chart" ref={place} tabindex="0" role="application"
             aria-label={words.lanes.title} aria-description={words.lanes.hint} {onkeydown}
             onpointerdown={does(Hand::down)} onpointermove={does(Hand::moves)}
@@ -202,7 +202,7 @@ fn Chart(props: &ChartProps) -> Html {
                 { for picture.layers.iter().map(layer) }
             </svg>
         </div>
-    }
+    })
 }
 
 fn layer(layer: &Layer) -> Html {

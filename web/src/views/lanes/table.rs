@@ -4,6 +4,7 @@ use super::{Scene, card::message_name, detail::ended};
 use crate::ui::{
     send,
     table::{plain, table},
+    translatable,
 };
 use engine::{base::Time, lab::insight::spans::Answered, sim::Peer};
 use model::{
@@ -60,14 +61,14 @@ pub(super) fn LanesTable(props: &LanesTableProps) -> Html {
             </>
         }
     };
-    html! {
+    translatable(html! {
         <div class="as-table" tabindex="0" role="region" aria-label={text.title}>
             { part(text.table_messages, text.columns_message, messages) }
             { part(text.table_requests, text.columns_request, requests) }
             { part(text.table_faults, text.columns_fault, faults) }
             { part(text.table_roles, text.columns_role, roles) }
         </div>
-    }
+    })
 }
 
 fn row<const N: usize>(head: Html, cells: [Html; N]) -> Html {

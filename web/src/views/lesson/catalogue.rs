@@ -6,7 +6,7 @@ use super::{
 };
 use crate::{
     browser::{dom, language},
-    ui::{send, set},
+    ui::{send, set, translatable},
 };
 use engine::lab::lesson::{Lesson, course::LECTURE};
 use model::{
@@ -81,9 +81,9 @@ fn Catalogue(CatalogueProps { words, all, progress, asks, query, on }: &Catalogu
         None => course.contents(),
     };
     if *asks {
-        return html! { <div class="library">{ seek }{ shown }</div> };
+        return translatable(html! { <div class="library">{ seek }{ shown }</div> });
     }
-    html! {
+    translatable(html! {
         <div class={classes!("syllabus", is_searching.then_some("searching"))}>
             <aside>
                 <h3>{ text.motto }</h3>
@@ -95,7 +95,7 @@ fn Catalogue(CatalogueProps { words, all, progress, asks, query, on }: &Catalogu
             </aside>
             <div class="library">{ shown }</div>
         </div>
-    }
+    })
 }
 
 /// The buttons that choose between the lessons and each collection.

@@ -3,6 +3,7 @@
 
 use crate::{
     browser::dom,
+    ui::translatable,
     views::{
         cluster::{geometry::Layout, ring},
         pace::Playing,
@@ -111,9 +112,9 @@ impl Component for Demo {
             let playing = Playing::new(ring::Drawing::new(words, frame, layout).scene(), lab);
             ring::picture(words, playing, &ctx.link().callback(Happened::Clicked))
         });
-        html! {
+        translatable(html! {
             <div class="stage demo" ref={self.place.clone()}>{ picture }</div>
-        }
+        })
     }
 }
 

@@ -8,7 +8,7 @@ use super::{
 };
 use crate::{
     browser::{dom, embed},
-    ui::{icon, send},
+    ui::{icon, send, translatable},
     views::story::sentence,
 };
 use engine::lab::lesson::{Goal, Lesson, Paragraph, Predict, RealLife};
@@ -64,7 +64,7 @@ fn Panel(props: &PanelProps) -> Html {
     let is_looked_up = reading.is_looked_up();
     let is_end = reading.step == reading.end();
     let emit = |msg: LessonMsg| send(on, Msg::Lesson(msg));
-    html! {
+    translatable(html! {
         <section class={classes!("lesson", reading.shows_text.then_some("shows-text"), step.tells_story().then_some("tells-story"))} aria-label={lesson.title.clone()}>
             <header>
                 <b>{ lesson.title.clone() }</b>
@@ -97,7 +97,7 @@ fn Panel(props: &PanelProps) -> Html {
             { term.as_ref().map(|(lesson, at)| meaning(*words, lesson, *at, on)).unwrap_or_default() }
             { if is_looked_up { ways_back(*words, on) } else { ways_on(*words, reading, on) } }
         </section>
-    }
+    })
 }
 
 fn learned(words: Words, reading: &Reading) -> Html {

@@ -3,7 +3,7 @@
 use super::{pieces::still, search};
 use crate::{
     browser::language,
-    ui::{icon, send},
+    ui::{icon, send, translatable},
 };
 use engine::lab::{
     incident::is_log,
@@ -63,7 +63,7 @@ fn Results(ResultsProps { words, sought, on }: &ResultsProps) -> Html {
         let key = format!("{} {} {}", found.lesson.name, found.step, at == 0);
         html! { <li {key}>{ result(words, all, found, at == 0 && found.is_exact, on) }</li> }
     });
-    html! {
+    translatable(html! {
         <>
             <p role="status">{ summary }</p>
             <ol class="catalogue">{ for rows }</ol>
@@ -75,7 +75,7 @@ fn Results(ResultsProps { words, sought, on }: &ResultsProps) -> Html {
                 <a href="https://etcd.io/docs/" target="_blank" rel="noopener noreferrer">{ text.documentation }</a>
             </p>
         </>
-    }
+    })
 }
 
 fn result(

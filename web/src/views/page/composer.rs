@@ -1,7 +1,10 @@
 //! The buttons beside the prompt that put a request together.
 
 use super::view::View;
-use crate::{ui::send, views::hands::Presence};
+use crate::{
+    ui::{send, translatable},
+    views::hands::Presence,
+};
 use engine::{base::Bytes, etcd::server::Request, lab::script::clause::Clause};
 use model::{
     present::{
@@ -12,7 +15,7 @@ use model::{
         State,
         lab::{
             composer::{Composer, Verb, requests, unused_lease},
-            survey::foremost,
+            survey::{foremost, needs_login},
             wait::leader,
         },
         msg::{HandMsg, Msg},
@@ -46,6 +49,7 @@ pub(super) fn composer(view: &View, on: &Callback<Msg>) -> Html {
     let verb = view.state.verb();
     let preview = Preview::new(world, chosen);
     let note = match verb {
+        _ if needs_login(world) => text.login_note,
         Verb::Get if chosen.is_serializable => text.serializable_note,
         Verb::Get if chosen.verb.is_some() => text.linearizable_note,
         Verb::Put | Verb::Delete if leader(world).is_none() => text.leaderless_note,
@@ -130,7 +134,7 @@ fn Choices(props: &ChoicesProps) -> Html {
         }
         _ => Html::default(),
     };
-    html! {
+    translatable(html! {
         <div class="composer" role="group" aria-label={text.composer}>
             <div class="switch verbs">{ for verbs }</div>
             if let Some(preview) = preview {
@@ -144,7 +148,7 @@ fn Choices(props: &ChoicesProps) -> Html {
             }
             <p class="advice">{ *note }</p>
         </div>
-    }
+    })
 }
 
 /// Says what a compaction would remove.

@@ -8,10 +8,7 @@ use crate::{
     },
     views::{
         cluster::actions::offer,
-        page::{
-            header::{command, item},
-            view::View,
-        },
+        page::{header::item, view::View},
     },
 };
 use engine::base::MachineId;
@@ -85,7 +82,9 @@ fn menus(view: &View, member: MachineId, on: &Callback<Msg>) -> Html {
     let rows = vec![item(on, words.rows.name, Msg::Show(Level::Rows))];
     let places = [members.map(to_member).collect(), parts.collect(), rows].map(Group::new);
     let actions = offer(words, &view.frame, Selection::Member(member)).into_iter();
-    let actions = actions.flat_map(|it| it.actions).map(|it| command(on, it.label, it.command));
+    let actions = actions
+        .flat_map(|it| it.actions)
+        .map(|it| Item { hint: it.line, ..item(on, it.label, it.msg) });
     html! {
         <>
             <Menu label={text.go_to} bare={true} icon={icon::nodes()} groups={Vec::from(places)} />

@@ -1,6 +1,9 @@
 //! A dialog with disk faults. Each line is a command with its expected effect.
 
-use crate::{ui::send, views::page::view::View};
+use crate::{
+    ui::{send, translatable},
+    views::page::view::View,
+};
 use engine::{
     base::{MachineId, Time},
     lab::script::Command,
@@ -63,7 +66,7 @@ pub fn Disks(props: &DisksProps) -> Html {
         action_button(on, name, text.point(*at), command, true)
     });
     let flip = |file, offset| Action::Flip { member, file, offset };
-    html! {
+    translatable(html! {
         <>
             <p>{ text.lead }</p>
             <div class="who" role="group" aria-label={text.who}>{ for choices }</div>
@@ -93,7 +96,7 @@ pub fn Disks(props: &DisksProps) -> Html {
                 </ul>
             }
         </>
-    }
+    })
 }
 
 /// A button for a command, and the effect to expect. etcd's own names aren't translated.

@@ -5,7 +5,7 @@ use crate::{
     ui::{
         icon,
         menu::{Group, Item, Menu},
-        save, send,
+        save, send, translatable,
     },
     views::lesson,
 };
@@ -58,7 +58,7 @@ pub fn Header(props: &HeaderProps) -> Html {
     let HeaderProps { words, on, .. } = props;
     let page = &words.page;
     let lessons = lesson::library(on, Dialog::Lessons);
-    html! {
+    translatable(html! {
         <header class="top">
             <a class="skip" href="#terminal" onclick={on.reform(to_prompt)}>{ page.skip }</a>
             <div class="brand" translate="no">{ icon::logo() }<b>{ page.name }</b></div>
@@ -81,7 +81,7 @@ pub fn Header(props: &HeaderProps) -> Html {
             <Menu label={page.more} bare={true} right={true} icon={icon::more()}
                 groups={more(props)} />
         </header>
-    }
+    })
 }
 
 /// The button for the other language, labelled in that language.

@@ -58,7 +58,7 @@ fn suggestion(view: &View, on: &Callback<Msg>) -> Option<Html> {
     let (experiment, request) =
         experiment::next(lab.timeline(), &lab.composer).filter(|_| !lab.is_live())?;
     let msg = if experiment == Experiment::Reconnect {
-        HandMsg::Run(Command::Act(Action::Heal))
+        HandMsg::Run(vec![Command::Act(Action::Heal)])
     } else if experiment == Experiment::Compact {
         HandMsg::Compose(request)
     } else {

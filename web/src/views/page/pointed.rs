@@ -45,7 +45,7 @@ pub(super) fn card(view: &View, Pointed { subject, form }: Pointed, on: &Callbac
                 if let Some(entry) = entry { <code translate="no">{ content::entry(words, &entry) }</code> }
             </p>
             if let Some((name, command)) = action(words, world, subject) {
-                <button title={command.to_string()} data-verbatim="title" onclick={emit(HandMsg::Run(command.clone()))}>{ name }</button>
+                <button title={command.to_string()} data-verbatim="title" onclick={emit(HandMsg::Run(vec![command.clone()]))}>{ name }</button>
             }
             <button onclick={emit(HandMsg::Story { write, otherwise })}>{ words.play.story }</button>
             { icon::button(words.page.close, icon::cross(), emit(HandMsg::Point(None))) }

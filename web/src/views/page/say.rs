@@ -6,6 +6,7 @@ use crate::{
     ui::send,
     views::{hands::Presence, page::view::View},
 };
+use engine::{base::MachineId, sim::check::Property};
 use model::{
     present::{
         cluster::headline::{Claim, Headline, Sent},
@@ -86,6 +87,7 @@ pub(super) fn sentences(words: Words, claim: &Claim) -> (String, String) {
             (text.violated.into(), text.violated_more(name, means))
         }
         Headline::Full { moments } => (text.full.into(), text.full_more(*moments)),
+        Headline::Clusters { clusters, broken } => separate_clusters(words, clusters, *broken),
         Headline::Joint => (text.joint.into(), text.joint_more.into()),
         Headline::TooFew { running: 0 } => (text.none_runs.into(), text.too_few_more(&quorum)),
         Headline::TooFew { running: 1 } => (text.one_runs(&all), text.too_few_more(&quorum)),
@@ -143,6 +145,22 @@ pub(super) fn sentences(words: Words, claim: &Claim) -> (String, String) {
         Headline::Alarm(alarm) => (text.alarm(*alarm).0.into(), text.alarm(*alarm).1.into()),
         Headline::Leads { leader } => (text.leads(*leader), text.leads_more.into()),
     }
+}
+
+fn separate_clusters(
+    words: Words,
+    clusters: &[Vec<MachineId>],
+    broken: Option<Property>,
+) -> (String, String) {
+    let text = &words.headline;
+    let mut list = text.first_cluster(&names(words, &clusters[0]));
+    list.extend(clusters[1..].iter().map(|members| text.next_cluster(&names(words, members))));
+
+    let more = match broken {
+        Some(rule) => text.clusters_broken(&list, words.page.property(rule).0),
+        None => text.clusters_more(&list),
+    };
+    (text.clusters(&text.number(clusters.len())), more)
 }
 
 /// Links to the reason for the sentence `title`, and past the time in which only timers run.

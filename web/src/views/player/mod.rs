@@ -7,7 +7,10 @@ mod hand;
 mod nodes;
 mod tags;
 
-use crate::browser::dom::{self, NextFrame};
+use crate::{
+    browser::dom::{self, NextFrame},
+    ui::translatable,
+};
 use engine::base::Time;
 use gloo_events::EventListener;
 use hand::Hand;
@@ -143,11 +146,11 @@ impl Component for Player {
         let onpointerover = self.listener(ctx, |event: &PointerEvent, thing| {
             event.buttons() == 1 && matches!(thing.control, Control::Handle(_))
         });
-        html! {
+        translatable(html! {
             <svg ref={self.svg.clone()} class={classes!("scene", (*pace == Pace::Step).then_some("eases"))} role="group"
                 aria-label={name.clone()} width={(width * percent / 100).to_string()} height={(height * percent / 100).to_string()}
                 viewBox={format!("0 0 {width} {height}")} {onclick} {onkeydown} {onpointerover} onpointerdown={release} />
-        }
+        })
     }
 }
 

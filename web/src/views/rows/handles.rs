@@ -132,12 +132,12 @@ impl Drawing<'_> {
                 HandMsg::Run(sides.join(first(above), first(below))?),
             );
         } else {
-            let side = &sides.0[sides.side_of(below.member)?];
-            let command = sides.cut(&side[..side.partition_point(|id| *id < below.member)])?;
+            let side = &sides.groups[sides.side_of(below.member)?];
+            let commands = sides.cut(&side[..side.partition_point(|id| *id < below.member)])?;
             let size = if self.is_phone() && below.height >= 48 { 36 } else { 24 };
             let scissors = sign(id, Point { x, y: below.top }, size, SCISSORS);
             let name = self.words.play.cut_between(above.member, below.member);
-            hands.button(scene, scissors, &name, HandMsg::Run(command));
+            hands.button(scene, scissors, &name, HandMsg::Run(commands));
         }
         Some(())
     }

@@ -16,7 +16,7 @@ use model::{
         member::staging::Zone,
         rows::{
             Row,
-            request::{Answer, Progress, Request, Trip, Wait},
+            request::{Answer, Progress, ReadResult, Request, Trip, Wait},
         },
     },
     scene::{
@@ -205,12 +205,12 @@ impl Drawing<'_> {
         match answer {
             Answer::Ok => chip.caption(0, "OK", Font::BoldData, Tone::Inverse),
             Answer::Failure => chip.caption(0, "FAILURE", Font::BoldData, Tone::Inverse),
-            Answer::Found { value: Some(value), .. } => {
-                let value = if value.is_empty() { "\"\"" } else { value };
-                chip.caption(0, &head(value, place.width() - 4), Font::BoldData, Tone::Inverse)
+            Answer::Found { result: value @ ReadResult::Value(_), .. } => {
+                let value = head(&text.found(value), place.width() - 4);
+                chip.caption(0, &value, Font::BoldData, Tone::Inverse)
             }
-            Answer::Found { value: None, .. } => {
-                chip.caption(0, text.no_key, Font::Word, Tone::Inverse)
+            Answer::Found { result, .. } => {
+                chip.caption(0, &text.found(result), Font::Word, Tone::Inverse)
             }
             Answer::Failed { is_timeout, .. } => {
                 let word = if *is_timeout { text.timed_out } else { text.failed };

@@ -172,8 +172,8 @@ impl Drawing<'_> {
 
     /// Draws the hole where a member lacks committed entries.
     fn missing(&self, scene: &mut Scene, log: &Log, ruler: Ruler, band: Band) {
-        let lacks = self.rows.committed.saturating_sub(log.last);
-        let end = self.rows.indexes.iter().position(|it| it.has(self.rows.committed as i64));
+        let lacks = log.behind;
+        let end = self.rows.indexes.iter().position(|it| it.has((log.last + lacks) as i64));
         let Some(end) = end.filter(|_| lacks > 0) else { return };
         let span = Span { left: edge(log, ruler, log.last), right: ruler.column(end).right };
         let id = What::Missing.of(band.member);

@@ -118,6 +118,7 @@ impl Drawing<'_> {
 pub fn summary(words: Words, agreement: Agreement) -> String {
     let text = &words.rows;
     match agreement {
+        Agreement::Separate => text.separate.into(),
         Agreement::Differ(index) => text.logs_differ(index),
         Agreement::Shorter { member, entries } => text.shorter(entries, member),
         Agreement::Uncommitted(entries) => text.uncommitted(entries),

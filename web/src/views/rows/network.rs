@@ -32,10 +32,16 @@ impl Drawing<'_> {
             let style = if is_stranded { Style::Stranded } else { Style::Sheet };
             let ground = Thing::new(What::Sheet(at).shared(), *rect, Shape::Box(12), style);
             scene.add(ground.origin(Origin::Copy(What::Sheet(at.saturating_sub(1)).shared())));
-            let Some(verdict) = sheet.verdict.filter(|_| self.stack.has_headings) else { continue };
+
             let text = &self.words.rows;
-            let side = text.sides[usize::from(verdict.is_majority)];
-            let words = text.verdict(verdict.running, verdict.voters, side);
+            let cluster = sheet.cluster.map(|number| text.cluster(number));
+            let verdict = sheet.verdict.map(|it| {
+                text.verdict(it.running, it.voters, text.sides[usize::from(it.is_majority)])
+            });
+            let words = Vec::from_iter(cluster.into_iter().chain(verdict)).join(" · ");
+            if words.is_empty() || !self.stack.has_headings {
+                continue;
+            }
             let place = Point { x: rect.right - 10, y: rect.top + HEADING / 2 + 2 };
             let id = What::Verdict(at).shared();
             scene.add(

@@ -1,6 +1,6 @@
 //! One line of the scrollback, which is redrawn only when it changes.
 
-use crate::ui::{icon, send};
+use crate::ui::{icon, send, translatable};
 use engine::{base::Text, etcd::etcdctl::Stream, lab::script::hint::Hint};
 use model::{
     state::{
@@ -49,7 +49,7 @@ pub(super) fn LineRow(props: &LineProps) -> Html {
         })
     };
     let content = line_text(*words, line, *runs, seek, &way, on);
-    match (line.dropped, later) {
+    translatable(match (line.dropped, later) {
         (true, _) => {
             html! { <div class="dropped" title={words.terminal.dropped}>{ content }</div> }
         }
@@ -58,7 +58,7 @@ pub(super) fn LineRow(props: &LineProps) -> Html {
         }
         (false, false) if *is_late => html! { <div class="late">{ content }</div> },
         (false, false) => content,
-    }
+    })
 }
 
 /// Suggests the command that was probably meant. A click runs it.
@@ -150,7 +150,9 @@ fn streams(words: Words, parts: &[(Stream, Text)], exit: u8, why: Option<Html>) 
     let is_help = matches!(parts, [(Stream::Out, manual), (Stream::Lab, _)] if is_manual(manual));
     let rows = parts.iter().map(|(stream, text)| {
         let text = words.engine(text);
-        let text = text.trim_end_matches('\n');
+        // a block's last line end takes no room, so an empty last line needs both of its own
+        let has_empty_end = *stream == Stream::Out && text.ends_with("\n\n");
+        let text = if has_empty_end { &text } else { text.trim_end_matches('\n') };
         match stream {
             Stream::Out if is_help => folded(words.terminal.manual, text),
             Stream::Lab if is_help => text.lines().map(listed).collect(),

@@ -2,7 +2,7 @@
 //! moves the focus, so that keyboard users are never trapped.
 
 use super::edit::{Completion, Edit};
-use crate::ui::{icon, use_element};
+use crate::ui::{icon, translatable, use_element};
 use model::{
     state::{
         lab::scrollback::{Block, FIRST, Scrollback, TerminalId},
@@ -76,7 +76,7 @@ pub(super) fn Prompt(props: &PromptProps) -> Html {
     let active = offer.and_then(|offer| offer.taken).map(option);
     let placeholder = props.suggestion.clone();
     let placeholder = placeholder.unwrap_or_else(|| words.terminal.placeholder.to_string());
-    html! {
+    translatable(html! {
         <div class="prompt">
             if let Some(options) = options {
                 <ul id={list.clone()} role="listbox" translate="no" aria-label={words.terminal.candidates}>
@@ -93,7 +93,7 @@ pub(super) fn Prompt(props: &PromptProps) -> Html {
             { wrapped(&edit, props).unwrap_or_default() }
             { run(&edit, props) }
         </div>
-    }
+    })
 }
 
 /// Makes the suggestion the prompt's text when the composer asks for that. If the suggestion changes before it's edited, it's a
@@ -162,9 +162,6 @@ fn on_key(edit: &UseStateHandle<Edit>, props: &PromptProps) -> Callback<Keyboard
         (props.complete.clone(), props.on.clone(), props.suggestion.clone());
     let (terminal, newest) = (props.terminal, props.newest);
     Callback::from(move |event: KeyboardEvent| {
-        if event.is_composing() {
-            return; // an input method is choosing a character, so its keys aren't for us
-        }
         if event.ctrl_key() && event.key() == "l" {
             event.prevent_default();
             on.emit(Msg::Clear(terminal));

@@ -4,7 +4,7 @@ use crate::{
     browser::dom,
     ui::{
         pager::{PagerButton, pager},
-        send, set,
+        send, set, translatable,
     },
     views::cluster::answer_text,
 };
@@ -47,7 +47,7 @@ pub fn RequestList(props: &RequestsProps) -> Html {
         Item::Row(it) => row(props, it),
         Item::Fold(it) => fold(props, it, &page),
     });
-    html! {
+    translatable(html! {
         <section class="requests" aria-label={text.programs}>
             <header><b>{ text.programs }</b>{ text.requests(props.count, &grouped(props.count)) }</header>
             if props.count == 0 { <p>{ text.no_requests }</p> }
@@ -55,7 +55,7 @@ pub fn RequestList(props: &RequestsProps) -> Html {
                 <ol>{ for items }</ol>
             </div>
         </section>
-    }
+    })
 }
 
 /// Brings an item to the top of the list whenever `reason` gets another value. Without one, the list returns to its end.
@@ -146,7 +146,7 @@ fn RequestRow(RowProps { row, words, on }: &RowProps) -> Html {
         Outcome::Events { count, is_over: true } => ("", text.watched(*count)),
         Outcome::Other(answer) => ("", answer_text(*words, answer)),
     };
-    html! {
+    translatable(html! {
         <li class={classes!("request-row", class)}>
             <span class="sender" translate="no">{ Peer::Client(row.client).to_string() }</span>
             <span class="sent" translate="no" title={row.command.clone()}>{ &*row.command }</span>
@@ -155,7 +155,7 @@ fn RequestRow(RowProps { row, words, on }: &RowProps) -> Html {
             <span class="took">{ row.took.map(latency) }</span>
             <button title={text.path_hint} onclick={send(on, Msg::Follow(row.path))}>{ text.request_path }</button>
         </li>
-    }
+    })
 }
 
 /// The pause before more outcomes are read.

@@ -3,7 +3,7 @@
 use super::{edit::Completion, line::LineRow, prompt::Prompt, width::Width};
 use crate::{
     browser::dom,
-    ui::{icon, send, use_element},
+    ui::{icon, send, translatable, use_element},
 };
 use model::{
     state::{
@@ -59,7 +59,7 @@ pub fn Terminals(props: &TerminalsProps) -> Html {
     let each = props.open.iter().map(|number| {
         html! { <Terminal key={*number} number={*number} all={props.clone()} /> }
     });
-    html! {
+    translatable(html! {
         <div class="terminals" role="group" aria-label={text.all}>
             { for each }
             <div class="tools">
@@ -69,7 +69,7 @@ pub fn Terminals(props: &TerminalsProps) -> Html {
                 <Width words={props.words} />
             </div>
         </div>
-    }
+    })
 }
 
 #[derive(Properties, PartialEq)]
@@ -108,7 +108,7 @@ fn Terminal(TerminalProps { number, all: props }: &TerminalProps) -> Html {
     });
     let cleared = pending.iter().filter(|owed| !props.back.has(owed.block));
     let name = if number == FIRST { text.name.into() } else { text.numbered(number + 1) };
-    html! {
+    translatable(html! {
         <section class="terminal" aria-label={name.clone()}>
             if number != FIRST {
                 <header>
@@ -134,7 +134,7 @@ fn Terminal(TerminalProps { number, all: props }: &TerminalProps) -> Html {
                 newest={pending.last().map(|owed| owed.block)}
                 complete={props.complete.clone()} on={props.on.clone()} />
         </section>
-    }
+    })
 }
 
 /// Scrolls to the end. If the newest answer is longer than the terminal, it scrolls to that answer's beginning.

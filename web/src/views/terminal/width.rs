@@ -3,7 +3,7 @@
 
 use crate::{
     browser::dom,
-    ui::{icon, set, splitter::Splitter},
+    ui::{icon, set, splitter::Splitter, translatable},
 };
 use model::text::Words;
 use yew::prelude::*;
@@ -23,14 +23,14 @@ pub(super) fn Width(props: &WidthProps) -> Html {
         false => (text.whole_room, icon::expand()),
         true => (text.less_room, icon::shrink()),
     };
-    html! {
+    translatable(html! {
         <>
             <Splitter label={text.width} of=".terminal-place" property="--terminal-width"
                 least={WIDTH_MIN} most={WIDTH_MAX} />
             <button class="whole icon quiet" aria-label={label} title={label}
                 aria-pressed={(*whole).to_string()} onclick={toggle}>{ sign }</button>
         </>
-    }
+    })
 }
 
 /// The limits in CSS pixels. The stage and the inspector always keep their minimum widths.

@@ -8,7 +8,7 @@ pub use tree::{name, tree};
 use crate::ui::{
     icon,
     menu::{Group, Item, Menu},
-    send,
+    send, translatable,
 };
 use engine::{
     base::Time,
@@ -62,7 +62,7 @@ pub fn Transport(props: &TransportProps) -> Html {
         true => (time.pause, icon::pause()),
         false => (time.play, icon::play()),
     };
-    html! {
+    translatable(html! {
         <section class="transport" aria-label={time.title}>
             <button class="play" aria-label={word} title={word} onclick={emit(Msg::Toggle)}>{ sign }</button>
             if !props.playback.playing {
@@ -91,7 +91,7 @@ pub fn Transport(props: &TransportProps) -> Html {
                 <div class="switches" role="group" aria-label={words.page.pane_list}>{ for switches(props) }</div>
             }
         </section>
-    }
+    })
 }
 
 /// Terminal and Lanes.

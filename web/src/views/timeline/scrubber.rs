@@ -1,6 +1,6 @@
 //! The slider over all moments, with a tick at each notable one.
 
-use crate::ui::send;
+use crate::ui::{send, translatable};
 use engine::{base::Time, sim::MomentId};
 use model::{
     state::{
@@ -41,14 +41,14 @@ pub fn Scrubber(props: &ScrubberProps) -> Html {
     let zoom = props.zoom.filter(|(first, last)| first < last && (first..=last).contains(&moment));
     let (first, last) = zoom.unwrap_or((0, *head));
     let part = if last == 0 { 1.0 } else { f64::from(moment - first) / f64::from(last - first) };
-    html! {
+    translatable(html! {
         <div class={classes!("scrubber", past.then_some("past"))}
             style={format!("--played: {:.3}%", part * 100.0)}>
             if zoom.is_none() { <Marks words={*words} marks={marks.clone()} head={coarse(*head)} width={props.width} {on} /> }
             <input type="range" min={first.to_string()} max={last.to_string()} step="1" value={moment.to_string()}
                 aria-label={words.time.scrubber} aria-valuetext={position} {oninput} />
         </div>
-    }
+    })
 }
 
 #[derive(Properties, PartialEq)]
@@ -83,7 +83,7 @@ fn Marks(props: &MarksProps) -> Html {
                 {onclick}></i>
         }
     });
-    html! { <div class="marks" aria-hidden="true">{ for marks }</div> }
+    translatable(html! { <div class="marks" aria-hidden="true">{ for marks }</div> })
 }
 
 /// The kinds of marks, the most important first. The first two are above the line, the others below it.

@@ -1,7 +1,7 @@
 //! The Alerts panel: the alarms that are raised, and which of etcd's alert rules would have called you.
 
 use super::{Answer, PanelProps, Seen, command_button, inspector::begun};
-use crate::ui::send;
+use crate::ui::{send, translatable};
 use engine::{
     base::Time,
     etcd::server::AlarmType,
@@ -36,7 +36,7 @@ pub(super) fn AlertsPanel(props: &PanelProps<AlertsView>) -> Html {
     let (words, text) = (*words, &words.alerts);
     let rows = view.rules.iter().map(|row| lane(words, view, row.rule, &row.alerts));
     let quiet = view.quiet.iter().map(|rule| lane(words, view, *rule, &[]));
-    html! {
+    translatable(html! {
         <>
             <ul class="rule-lanes">{ for rows.chain(quiet) }</ul>
             <p class="ends">{ text.ends(Span(view.from), Span(view.now)) }</p>
@@ -49,7 +49,7 @@ pub(super) fn AlertsPanel(props: &PanelProps<AlertsView>) -> Html {
                 <p class="remark">{ text.scaled }</p>
             </div>
         </>
-    }
+    })
 }
 
 /// A rule over time: dashed while an alert is pending, and filled while it fires.

@@ -1,7 +1,7 @@
 //! The Clients tool: who holds each lock and who waits for it, then what each client is doing. Each button types a command.
 
 use super::{Answer, PanelProps, Seen};
-use crate::ui::send;
+use crate::ui::{send, translatable};
 use engine::{
     base::{NOWHERE, Time},
     lab::script::TERMINAL,
@@ -46,13 +46,13 @@ pub(super) fn ClientsPanel(props: &PanelProps<ClientsView>) -> Html {
     let PanelProps { words, view, on, .. } = props;
     let text = &words.clients;
     let works = Work::ALL.map(|work| button(text.work(work), work.line(view.next), on));
-    html! {
+    translatable(html! {
         <div class="crowd">
             <div class="queues">{ for view.queues.iter().map(|it| queue(*words, it)) }</div>
             <ul class="clients">{ for view.clients.iter().map(|client| one(*words, view, client, on)) }</ul>
             <p class="give"><span>{ text.give }</span>{ for works }</p>
         </div>
-    }
+    })
 }
 
 fn button(label: &'static str, line: String, on: &Callback<Msg>) -> Html {

@@ -1,7 +1,7 @@
 //! The History panel: each operation as a bar from its request to its answer, with a dot where it takes effect.
 
 use super::{Answer, PanelProps, Seen, command_button, inspector::select};
-use crate::ui::send;
+use crate::ui::{send, translatable};
 use engine::{lab::script::TERMINAL, sim::history::brief};
 use model::{
     present::tools::history::{HistoryView, Overall, Row},
@@ -26,9 +26,9 @@ pub(super) fn HistoryPanel(props: &PanelProps<HistoryView>) -> Html {
     let PanelProps { words, view, options, go, on } = props;
     let text = &words.what_if;
     let Some(key) = &view.key else {
-        return html! {
+        return translatable(html! {
             <div class="empty">{ text.no_operations }<p class="commands">{ command_button("load 20/s mix --keys=1 --clients=3 --for=1s", on) }</p></div>
-        };
+        });
     };
     let (verdict, remark) = match view.is_linearizable {
         Some(true) => (text.linearizable, text.in_order),
@@ -42,7 +42,7 @@ pub(super) fn HistoryPanel(props: &PanelProps<HistoryView>) -> Html {
         ..before.clone()
     });
     let is_wrong = view.is_linearizable == Some(false);
-    html! {
+    translatable(html! {
         <>
             <p class="verdict bar-row">
                 { select("history-key", text.key, &names, &brief(key), on_key) }<b class={is_wrong.then_some("at-risk")}>{ verdict }</b>
@@ -51,7 +51,7 @@ pub(super) fn HistoryPanel(props: &PanelProps<HistoryView>) -> Html {
             <ol class={classes!("history", is_wrong.then_some("wrong"))}>{ for view.rows.iter().map(|it| row(*words, it, on)) }</ol>
             <p class="remark">{ remark }{ " " }<span class="roomy">{ text.left_out }</span></p>
         </>
-    }
+    })
 }
 
 fn row(words: Words, row: &Row, on: &Callback<Msg>) -> Html {

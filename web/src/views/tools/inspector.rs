@@ -3,7 +3,7 @@
 use super::{Panel, Tab};
 use crate::ui::{
     pager::{PagerButton, pager},
-    send,
+    send, translatable,
 };
 use engine::lab::script::{Clause, Command, WhatIf};
 use model::{
@@ -58,7 +58,7 @@ pub fn Inspector(props: &InspectorProps) -> Html {
         }
     };
     let title = halves.filter(|all| all.len() > 1).map(|all| all.iter().map(half).collect());
-    html! {
+    translatable(html! {
         <section class={classes!("inspector", halves.map(|_| "tool"), header.as_ref().map(|it| term_class(it.term)))}>
             <header key="head" class="member-head">
                 <h2>{ title.unwrap_or(Html::from(name)) }</h2>
@@ -71,7 +71,7 @@ pub fn Inspector(props: &InspectorProps) -> Html {
                 { panel.as_ref().map(|panel| panel.draw(props)) }
             </div>
         </section>
-    }
+    })
 }
 
 /// The member's name, role and term.

@@ -4,7 +4,7 @@
 use super::{Answer, PanelProps, Seen, breakpoint_button, inspector::select};
 use crate::ui::{
     pager::{PagerButton, pager},
-    send,
+    send, translatable,
 };
 use engine::lab::{
     insight::journal::{Level, form::Form},
@@ -50,7 +50,7 @@ pub(super) fn JournalPanel(props: &PanelProps<JournalView>) -> Html {
     let onkeydown = Callback::from(|event: KeyboardEvent| {
         let _ = move_focus(&event);
     });
-    html! {
+    translatable(html! {
         <>
             { tools(props) }
             { window(props) }
@@ -68,7 +68,7 @@ pub(super) fn JournalPanel(props: &PanelProps<JournalView>) -> Html {
                 </div>
             }
         </>
-    }
+    })
 }
 
 /// Moves the focus from line to line with the arrow keys, and to the ends with Home and End.

@@ -1,7 +1,7 @@
 //! The Metrics tool: a small chart for each metric. A line through all charts marks the playhead, and another one the pointer.
 
 use super::{Answer, PanelProps, Seen, alerts, form, metrics_chart::Plot};
-use crate::ui::{send, table::scrolling};
+use crate::ui::{send, table::scrolling, translatable};
 use model::{
     present::tools::metrics::{Chart, Measure, MetricsView},
     state::ui::options::{Options, Stretch},
@@ -51,7 +51,7 @@ pub(super) fn MetricsPanel(props: &PanelProps<MetricsView>) -> Html {
     });
     let state = pointed.clone();
     let on_point = Callback::from(move |look| state.set(look));
-    html! {
+    translatable(html! {
         <>
             <div class="bar-row">
                 <div class="choices" role="group" aria-label={text.stretches}>{ for stretches }</div>
@@ -67,7 +67,7 @@ pub(super) fn MetricsPanel(props: &PanelProps<MetricsView>) -> Html {
                 <p class="ends">{ text.ends(&span(view.from), &span(view.to)) }</p>
             }
         </>
-    }
+    })
 }
 
 fn figure(

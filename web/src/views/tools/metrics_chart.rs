@@ -1,6 +1,9 @@
 //! One chart: `plotters` draws the lines on a canvas. The labels, the playhead and the pointer are HTML around it.
 
-use crate::{browser::dom, ui::use_element};
+use crate::{
+    browser::dom,
+    ui::{translatable, use_element},
+};
 use model::{
     present::tools::metrics::{Chart, MetricsView},
     state::msg::Msg,
@@ -68,14 +71,14 @@ pub(super) fn Plot(props: &PlotProps) -> Html {
         html! { <i {class} style={format!("left:{:.2}%", view.place(at))} /> }
     };
     let pointed = look.map(|look| view.looks[look].0);
-    html! {
+    translatable(html! {
         <div class="plot" role="img" aria-label={*label} {onpointermove} {onpointerleave} {onclick}>
             <canvas ref={canvas} />
             <span class="top" aria-hidden="true" translate="no">{ short(chart.top()) }</span>
             { line("playhead", view.now) }
             if let Some(at) = pointed { { line("pointed", at) } }
         </div>
-    }
+    })
 }
 
 /// `20`, `5k`

@@ -1,7 +1,7 @@
 //! The Odds panel: the answer of a study, and the questions that begin one.
 
 use super::{Answer, PanelProps, Seen, curve};
-use crate::ui::send;
+use crate::ui::{send, translatable};
 use engine::{lab::script::study::Bar, sim::MomentId};
 use model::{
     present::tools::odds::{Finding, OddsView, Smallest, StudyView},
@@ -39,7 +39,7 @@ pub(super) fn OddsPanel(props: &PanelProps<OddsView>) -> Html {
     let examples = text.examples.iter().zip(EXAMPLES).map(|(question, line)| {
         html! { <button onclick={send(on, Msg::Type(FIRST, line.into()))}>{ *question }<code translate="no">{ line }</code></button> }
     });
-    html! {
+    translatable(html! {
         <>
             if let Some(it) = &view.study { { study(props, it) } } else { <p class="remark">{ text.idea }</p> }
             <details class="more-questions" open={view.study.is_none()}>
@@ -48,7 +48,7 @@ pub(super) fn OddsPanel(props: &PanelProps<OddsView>) -> Html {
                 { form(props) }
             </details>
         </>
-    }
+    })
 }
 
 const EXAMPLES: [&str; 4] = [

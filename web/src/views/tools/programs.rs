@@ -1,7 +1,10 @@
 //! The Programs panel: two versions of a program in Go with their running lines, and what each believes beside what etcd holds.
 
 use super::{Answer, PanelProps, Seen};
-use crate::{browser::loaded, ui::send};
+use crate::{
+    browser::loaded,
+    ui::{send, translatable},
+};
 use engine::{
     etcd::etcdctl::example::{Example, Recipe, Side},
     lab::insight::programs,
@@ -50,13 +53,13 @@ pub(super) fn ProgramsPanel(props: &PanelProps<ProgramsView>) -> Html {
     let whole = send(go, Options { tables: !options.tables, ..options.clone() });
     button("quiet all-lines", text.all_lines, Some(options.tables), whole);
     let sides = [Side::A, Side::B].map(|side| version(*words, view, side, &files));
-    html! {
+    translatable(html! {
         <div class={classes!("programs", options.tables.then_some("whole"))}>
             { sides.to_vec() }
             { beliefs(*words, view, Side::Caller) }
             <p class="ways">{ buttons }</p>
         </div>
-    }
+    })
 }
 
 /// One version: its name, its code, and its running copies.

@@ -1,7 +1,10 @@
 //! The Users panel: which user may read and write which keys.
 
 use super::{Answer, PanelProps, Seen, command_button, window};
-use crate::ui::table::{Column, scrolling};
+use crate::ui::{
+    table::{Column, scrolling},
+    translatable,
+};
 use model::{
     present::tools::users::{AccessRow, KEYS, UsersView},
     state::ui::options::Options,
@@ -36,7 +39,7 @@ pub(super) fn UsersPanel(props: &PanelProps<UsersView>) -> Html {
         }
     });
     if view.users.is_empty() {
-        return steps.unwrap_or_default();
+        return translatable(steps.unwrap_or_default());
     }
     let names = view.users.iter().map(|(name, _)| Column::from(name.as_str()));
     let columns: Vec<Column> = [text.keys.into()].into_iter().chain(names).collect();
@@ -49,7 +52,7 @@ pub(super) fn UsersPanel(props: &PanelProps<UsersView>) -> Html {
     let page = |keys_before| Options { keys_before, ..options.clone() };
     let back = (from > 0).then(|| page(from.saturating_sub(KEYS)));
     let next = (to < view.keys_total).then(|| page(to));
-    html! {
+    translatable(html! {
         <>
             { scrolling(text.title, "figures access", &columns, rows) }
             { window(words, text.window(from + 1, to, view.keys_total), back, next, go) }
@@ -59,7 +62,7 @@ pub(super) fn UsersPanel(props: &PanelProps<UsersView>) -> Html {
             <p class="remark roomy">{ text.legend }</p>
             { for steps }
         </>
-    }
+    })
 }
 
 /// Commands that give a user a prefix, and turn authentication on.

@@ -5,6 +5,7 @@ use crate::{
     ui::{
         icon::CROWN,
         table::{plain, table},
+        translatable,
     },
     views::cluster::actions::command_button,
 };
@@ -46,7 +47,7 @@ pub(super) fn is_used(context: &Seen) -> bool {
 
 #[component]
 pub(super) fn VersionsPanel(props: &PanelProps<VersionsView>) -> Html {
-    ladder(props.words, &props.view, &props.on)
+    translatable(ladder(props.words, &props.view, &props.on))
 }
 
 /// Draws the levels with the members on them, and the reason if a member doesn't start.

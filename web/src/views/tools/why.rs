@@ -2,7 +2,7 @@
 //! still waiting for.
 
 use super::{Answer, PanelProps, Seen, breakpoint_button, content};
-use crate::ui::{icon, send};
+use crate::ui::{icon, send, translatable};
 use engine::{
     base::{NONE, NOWHERE, Names, NodeId},
     lab::insight::{
@@ -43,14 +43,14 @@ pub(super) fn WhyPanel(props: &PanelProps<WhyView>) -> Html {
     let because = view.because.as_deref();
     let asked = because.and_then(|it| it.asked.as_ref());
     let event = because.map_or(Some(view), |it| it.event.as_ref());
-    html! {
+    translatable(html! {
         <>
             { because.map(|it| reason(words, it)) }
             { event.map(|view| moment(words, view, on)) }
             { steps(words, view, props) }
             if asked.is_none() || asked != view.asked.as_ref() { { super::ask::panel(props) } }
         </>
-    }
+    })
 }
 
 /// The headline that the visitor asked about, its rule, and what was missing then.
@@ -58,6 +58,7 @@ fn reason(words: Words, because: &Because) -> Html {
     let text = &words.why;
     let rule = because.rule.map(|rule| match rule {
         Principle::Majority => text.majority,
+        Principle::Clusters => text.clusters,
         Principle::Joint => text.joint,
         Principle::Election => text.election,
         Principle::Write => text.write,

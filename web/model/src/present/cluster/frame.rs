@@ -24,8 +24,10 @@ pub struct Frame {
     pub piles: Vec<(Peer, Peer, usize)>,
     /// Packets lost a short while ago.
     pub lost: Vec<LostView>,
+    /// The packets that your last commands have dropped.
+    pub dropped: Vec<PacketId>,
     pub clients: Vec<ClientView>,
-    /// Empty, unless some running members can't reach each other.
+    /// Empty, unless some running members can't reach each other, or aren't one cluster.
     pub groups: Vec<GroupView>,
     /// The same by the links alone, whether the members run or not.
     pub sides: Sides,
@@ -64,6 +66,13 @@ impl Frame {
     pub fn leader(&self) -> Option<&MemberView> {
         let leaders = self.members.iter().filter(|member| member.role == Role::Leader);
         leaders.max_by_key(|member| member.term)
+    }
+
+    /// Does the same within one member's cluster.
+    pub fn leader_of(&self, member: MachineId) -> Option<&MemberView> {
+        let cluster = self.member(member)?.cluster;
+        let peers = self.members.iter().filter(|peer| peer.cluster == cluster);
+        peers.filter(|peer| peer.role == Role::Leader).max_by_key(|peer| peer.term)
     }
 
     pub fn member(&self, id: MachineId) -> Option<&MemberView> {
@@ -146,6 +155,8 @@ pub struct MemberView {
     pub id: MachineId,
     /// The member's ID in etcd, while `id` is its machine's.
     pub member: NodeId,
+    /// The first running machine of its cluster. After a restore, there may be several clusters.
+    pub cluster: Option<MachineId>,
     pub standing: Standing,
     /// A learner receives the log but doesn't vote.
     pub learner: bool,
@@ -166,7 +177,7 @@ pub struct MemberView {
     pub crash: Option<String>,
     /// The election timer: ticks passed, and the number of ticks at which it runs out. None for a leader.
     pub timer: Option<(u64, u64)>,
-    /// The member's entries within the window of indexes that all strips share, oldest first, and where that window ends.
+    /// The member's entries within the window of indexes that its cluster's strips share, oldest first, and where that window ends.
     pub log: Vec<EntryView>,
     pub window_end: Index,
     /// The revision of the member's store, while it's running.
@@ -344,6 +355,6 @@ pub enum Answer {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct GroupView {
     pub members: Vec<MachineId>,
-    /// They're a majority of all voters, so they can elect a leader and write.
+    /// They're a majority of their cluster's voters, so they can elect a leader and write.
     pub quorum: bool,
 }

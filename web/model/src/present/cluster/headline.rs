@@ -1,8 +1,12 @@
 //! The sentence above the cluster: what just happened, or how the cluster is doing. Each is a claim about the engine, and
 //! `tests/claims/mod.rs` checks it. Where the page can't be sure, it chooses a sentence that says less.
 
-use super::frame::Frame;
-use crate::state::lab::{marks::Mark, news::News, survey::recent_acts};
+use super::frame::{Frame, MemberView};
+use crate::state::lab::{
+    marks::Mark,
+    news::News,
+    survey::{foremost_peer, recent_acts},
+};
 use engine::{
     base::{Index, MachineId, NONE, Time},
     etcd::{
@@ -32,6 +36,11 @@ pub enum Headline {
     Violated(Property),
     Full {
         moments: MomentId,
+    },
+    /// The running machines are separate clusters. `broken` is a rule that was just broken.
+    Clusters {
+        clusters: Vec<Vec<MachineId>>,
+        broken: Option<Property>,
     },
     /// The configuration is joint, so no single number is a majority.
     Joint,
@@ -156,27 +165,49 @@ pub fn headline(
 ) -> Claim {
     let world = timeline.world();
     let marks = &marks[..marks.partition_point(|mark| mark.moment <= frame.moment)];
-    let mut voters = frame.ids(false);
-    let config = world.configuration().map(|config| &config.voters);
-    voters.retain(|id| config.is_none_or(|config| config.contains(world.id_at(*id))));
+    let clusters = world.running_clusters();
+    let informed = clusters.first().and_then(|cluster| world.most_applied(cluster[0]));
+    let config = informed.map(|server| &server.raft().raft.tracker.config.voters);
+    let voters = informed.map_or_else(|| frame.ids(false), |server| voters(frame, server));
     let running = voters.iter().filter_map(|id| {
-        let machine = world.machine(*id).filter(|it| !it.is_paused() && !world.is_elsewhere(it))?;
+        let machine = world.machine(*id).filter(|it| !it.is_paused())?;
         let server =
             machine.server.as_ref().filter(|it| config.is_none_or(|of| of.contains(it.id())));
         Some((machine, &server?.raft().raft))
     });
     let running = running.collect();
     let situation = Situation { timeline, world, frame, marks, recalled, voters, running };
-    let headline = match marks.last() {
-        _ if frame.moment < frame.head => Headline::Past { later: frame.head - frame.moment },
-        _ if timeline.is_out_of_room() => Headline::Full { moments: frame.moment },
-        Some(Mark { moment, what: News::Violated(property) }) if *moment > excused => {
-            Headline::Violated(*property)
-        }
-        _ if config.is_some_and(|config| config.is_joint()) => Headline::Joint,
-        _ => situation.cluster(),
+
+    let broken = match marks.last() {
+        Some(&Mark { moment, what: News::Violated(rule) }) if moment > excused => Some(rule),
+        Some(_) | None => None,
+    };
+    let headline = if frame.moment < frame.head {
+        Headline::Past { later: frame.head - frame.moment }
+    } else if timeline.is_out_of_room() {
+        Headline::Full { moments: frame.moment }
+    } else if clusters.len() > 1 {
+        // every sentence below is about one cluster
+        Headline::Clusters { clusters, broken }
+    } else if let Some(rule) = broken {
+        Headline::Violated(rule)
+    } else if config.is_some_and(|config| config.is_joint()) {
+        Headline::Joint
+    } else {
+        situation.cluster()
     };
     Claim { headline, voters: situation.voters.len() }
+}
+
+/// Returns the machines of the voters that a member knows.
+fn voters(frame: &Frame, server: &EtcdServer) -> Vec<MachineId> {
+    let votes = |view: &&MemberView| {
+        // a machine that waits to be replaced still has the disk of an earlier member
+        let listed = server.cluster().members().find(|it| it.machine() == Some(view.id));
+        let id = listed.map_or(view.member, |member| member.id);
+        view.cluster.is_some() && server.raft().raft.tracker.config.voters.contains(id)
+    };
+    frame.members.iter().filter(votes).map(|view| view.id).collect()
 }
 
 impl Situation<'_> {
@@ -187,7 +218,8 @@ impl Situation<'_> {
     /// Returns true if a member exchanges messages with a majority of running voters whose term is at most `term`.
     fn reaches_majority(&self, raft: &Raft, term: u64) -> bool {
         let near = self.running.iter().filter(|(_, other)| {
-            other.term <= term && stands_between(self.world, raft.id, other.id).is_none()
+            other.term <= term
+                && (raft.id == other.id || stands_between(self.world, raft.id, other.id).is_none())
         });
         self.is_majority(near.count())
     }
@@ -319,10 +351,9 @@ impl Situation<'_> {
         if let Response::Range(_) = response {
             return self.recall(moment, &|| {
                 let then = self.timeline.world_at(moment);
-                let here = then.machines().filter(|machine| !then.is_elsewhere(machine));
-                let newest =
-                    here.filter_map(|it| Some(it.server.as_ref()?.store().revision())).max()?;
-                let member = self.world.machine_of(response.header().member_id)?;
+                let mut up = self.world.machines().filter(|machine| machine.is_up());
+                let member = up.find(|it| it.member() == response.header().member_id)?.id;
+                let newest = foremost_peer(&then, member)?.store().revision();
                 (revision < newest).then_some(Headline::Stale { member, revision, newest })
             });
         }

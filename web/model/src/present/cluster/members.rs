@@ -4,7 +4,7 @@
 use super::frame::{EntryState, EntryView, Held, MemberView, Role, Standing};
 use crate::state::{
     guide::following::has_story,
-    lab::survey::{foremost, servers},
+    lab::survey::{best_informed, cluster_of, foremost_peer, is_removed},
 };
 use engine::{
     base::{Index, MachineId, NodeId},
@@ -27,14 +27,17 @@ pub(crate) fn all(timeline: &Timeline) -> Vec<MemberView> {
     let awaited = world.awaited();
     let awaited = awaited
         .map(|(machine, member)| absent(machine, member.id, Standing::Awaited, member.is_learner));
-    let window_end = window_end(world);
-    let view = |machine: &Machine| MemberView {
-        held: key.and_then(|key| held(world, machine, key)),
-        log: machine.server.as_ref().map_or(Vec::new(), |server| log_end(server, window_end)),
-        window_end,
-        ..member(world, machine)
+    let view = |machine: &Machine| {
+        let window_end = window_end(world, machine.id);
+        MemberView {
+            held: key.and_then(|key| held(world, machine, key)),
+            log: machine.server.as_ref().map_or(Vec::new(), |server| log_end(server, window_end)),
+            window_end,
+            ..member(world, machine)
+        }
     };
-    world.machines().map(view).chain(awaited).collect()
+    let views = world.machines().map(view).chain(awaited);
+    views.map(|view| MemberView { cluster: cluster_of(world, view.id), ..view }).collect()
 }
 
 /// Returns your requests up to the playhead, newest first.
@@ -99,7 +102,7 @@ fn held(world: &World, machine: &Machine, key: &[u8]) -> Option<Held> {
         store.key_index(key).filter(|index| index.is_live()).map(|index| index.modified())
     };
     let server = machine.server.as_ref()?;
-    let foremost = foremost(world)?;
+    let foremost = foremost_peer(world, machine.id)?;
     let row = changed(server).and_then(|revision| server.store().row(revision));
     let newest = row.is_some() && changed(server) == changed(foremost);
     Some(Held { key: text(key), value: row.map(|row| text(&row.kv.value)), newest })
@@ -117,14 +120,12 @@ fn text(bytes: &[u8]) -> String {
 
 /// Returns whether a machine belongs to the cluster.
 pub fn standing(world: &World, machine: &Machine) -> Standing {
-    match world.cluster().is_some_and(|cluster| cluster.is_removed(machine.member())) {
-        true => Standing::Removed,
-        false => Standing::Member,
-    }
+    if is_removed(world, machine.id) { Standing::Removed } else { Standing::Member }
 }
 
-fn is_learner(world: &World, id: NodeId) -> bool {
-    let config = world.configuration();
+fn is_learner(world: &World, machine: &Machine) -> bool {
+    let id = machine.member();
+    let config = best_informed(world, machine.id).map(|it| &it.raft().raft.tracker.config);
     config.is_some_and(|config| config.learners.contains(id) && !config.voters.contains(id))
 }
 
@@ -135,7 +136,7 @@ fn absent(id: MachineId, member: NodeId, standing: Standing, learner: bool) -> M
 
 fn member(world: &World, machine: &Machine) -> MemberView {
     let (id, member, standing) = (machine.id, machine.member(), standing(world, machine));
-    let learner = is_learner(world, member);
+    let learner = is_learner(world, machine);
     let Some(server) = &machine.server else {
         let crash = machine.died.clone();
         return MemberView { crash, ..absent(id, member, standing, learner) };
@@ -149,6 +150,7 @@ fn member(world: &World, machine: &Machine) -> MemberView {
     MemberView {
         id,
         member,
+        cluster: None,
         standing,
         learner,
         paused: machine.is_paused(),
@@ -170,9 +172,10 @@ fn member(world: &World, machine: &Machine) -> MemberView {
     }
 }
 
-/// Returns the last index that the strips show. A long tail that can't be committed mustn't push out what is.
-fn window_end(world: &World) -> Index {
-    let logs = || servers(world).map(|server| &server.raft().raft.raft_log);
+/// Returns the last index that the strips of a cluster show. A long tail that can't be committed mustn't push out what is.
+fn window_end(world: &World, cluster_of: MachineId) -> Index {
+    let peers = || world.machines().filter(|it| world.is_same_cluster(it.id, cluster_of));
+    let logs = || peers().filter_map(|it| Some(&it.server.as_ref()?.raft().raft.raft_log));
     let last = logs().map(|log| log.last_index()).max().unwrap_or(0);
     last.min(logs().map(|log| log.committed).max().unwrap_or(0) + LOG_SHOWN / 2)
 }

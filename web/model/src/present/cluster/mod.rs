@@ -12,6 +12,7 @@ use super::{
     play::sides::Sides,
     rows::{request::Request, tally_at},
 };
+use crate::state::lab::survey::{is_majority, recent_acts};
 use engine::{
     base::{MachineId, Name, Time},
     etcd::{
@@ -24,8 +25,8 @@ use engine::{
         script::syntax::print,
     },
     sim::{
-        Body, Client, Event, Loss, Machine, Network, Outcome, Outstanding, Packet, Peer, World,
-        timeline::Timeline,
+        Action, Body, Client, Event, Loss, Machine, Network, Outcome, Outstanding, Packet, Peer,
+        What, World, timeline::Timeline, trace::Network::PacketDropped,
     },
 };
 use frame::{Answer, ClientView, Frame, GroupView, LinkView, LostView, PacketView, Standing};
@@ -62,6 +63,11 @@ pub fn frame(timeline: &Timeline) -> Frame {
         packets,
         piles,
         lost: lost(timeline),
+        dropped: recent_acts(timeline)
+            .filter_map(
+                |act| if let Action::Drop { packet } = act.action { Some(packet) } else { None },
+            )
+            .collect(),
         clients: clients(world),
         saved: world
             .clients()
@@ -116,16 +122,18 @@ fn groups(world: &World, network: &Network) -> Vec<GroupView> {
             let (from, mut reached) = (Peer::Member(from), Vec::new());
             left.retain(|id| {
                 let to = Peer::Member(*id);
-                let is_cut = network.is_cut(from, to) || network.is_cut(to, from);
-                reached.extend((!is_cut).then_some(*id));
-                is_cut
+                let is_apart = network.is_cut(from, to)
+                    || network.is_cut(to, from)
+                    || !world.is_same_cluster(first, *id);
+                reached.extend((!is_apart).then_some(*id));
+                is_apart
             });
             members.extend(reached);
             at += 1;
         }
         members.sort();
-        let has = |id| world.machine_of(id).is_some_and(|machine| members.contains(&machine));
-        groups.push(GroupView { quorum: world.is_quorum(has), members });
+        let quorum = is_majority(world, first, |machine| members.contains(&machine.id));
+        groups.push(GroupView { quorum, members });
     }
     if groups.len() > 1 { groups } else { Vec::new() }
 }
@@ -359,6 +367,11 @@ fn lost(timeline: &Timeline) -> Vec<LostView> {
             let at_door = matches!(why, Loss::Down | Loss::OtherCluster);
             views.push(LostView { moment: moment_id, from, to, at_door });
         }
+        for trace in &moment.traces {
+            if let What::Network(PacketDropped { from, to, .. }) = trace.what {
+                views.push(LostView { moment: moment_id, from, to, at_door: false });
+            }
+        }
     }
     views
 }
@@ -370,7 +383,7 @@ const LOOKED_BACK: u32 = 80;
 mod tests {
     use super::*;
     use crate::present::cluster::frame::Role;
-    use engine::sim::{Action, Scenario};
+    use engine::sim::Scenario;
 
     fn led(members: u64) -> Timeline {
         let mut timeline = Timeline::new(Scenario::new(members, 7));

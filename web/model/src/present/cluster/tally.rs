@@ -2,7 +2,7 @@
 
 use super::group;
 use engine::{
-    base::{MachineId, NodeId},
+    base::{MachineId, Name, NodeId},
     etcd::raft::{self, MessageType, Role, trace::Election},
     sim::{World, timeline::Timeline},
 };
@@ -38,10 +38,17 @@ impl Tally {
     /// Counts the voters among `yes`, by the member's own configuration. Of the two halves of a joint one, this is the half that
     /// lacks more, so the tally is only full if both are.
     pub fn new(world: &World, member: MachineId, topic: Topic, yes: &[NodeId]) -> Option<Tally> {
-        let raft = &world.machine(member)?.server.as_ref()?.raft().raft;
+        let server = world.machine(member)?.server.as_ref()?;
+        let raft = &server.raft().raft;
         let halves = group::count(raft, &world.names(), |id| yes.contains(&id).then_some(true));
         let half = halves.into_iter().max_by_key(|it| it.quorum.saturating_sub(it.yes.len()))?;
-        let mut yes: Vec<MachineId> = half.yes.iter().filter_map(|name| name.machine).collect();
+
+        // after a restore, several machines may have the same ID, and a voter's machine another one
+        let machine = |name: &Name| {
+            let listed = || server.cluster().member(name.id)?.machine();
+            if name.id == raft.id { Some(member) } else { name.machine.or_else(listed) }
+        };
+        let mut yes: Vec<MachineId> = half.yes.iter().filter_map(machine).collect();
         yes.sort_by_key(|id| *id != member);
         yes.truncate(half.quorum);
         Some(Tally { member, topic, yes, needed: half.quorum })

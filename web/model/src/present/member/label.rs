@@ -4,7 +4,8 @@ use crate::present::entry::{EntryContent, text};
 use engine::{
     base::Names,
     etcd::{
-        mvcc::store::Row,
+        etcdctl::parse::kv::prefix_end,
+        mvcc::{interval_tree::End, store::Row, watcher::Watched},
         raft::Entry,
         server::{EntryData, Request, RequestOp},
     },
@@ -75,6 +76,7 @@ impl Label {
     #[expect(clippy::wildcard_enum_match_arm, reason = "every request has a command to name it by")]
     pub fn of_request(request: &Request) -> Label {
         match request {
+            Request::Put(put) if put.ignore_value => Label::new(&key(&put.key), "--ignore-value"),
             Request::Put(put) => {
                 Label { purpose: Purpose::Put, ..Label::new(&key(&put.key), value(&put.value)) }
             }
@@ -108,6 +110,17 @@ impl Label {
 /// A key as text. Of a very long one, only the end is kept, because that's where keys differ.
 pub fn key(key: &[u8]) -> String {
     text(&key[key.len().saturating_sub(KEY_MAX)..], 4 * KEY_MAX)
+}
+
+/// The keys of a watcher: `a`, `a*` for a prefix, or `[b, d)`.
+pub fn watched(watched: &Watched) -> String {
+    match watched {
+        Watched::Key(only) => key(only),
+        Watched::Range(from, End::Before(end)) if *end == prefix_end(from) => key(from) + "*",
+        Watched::Range(from, End::Before(end)) => format!("[{}, {})", key(from), key(end)),
+        Watched::Range(from, End::Never) if matches!(**from, [] | [0]) => "*".into(),
+        Watched::Range(from, End::Never) => format!("[{}, ∞)", key(from)),
+    }
 }
 
 /// A value as text, or its size if it's too long to be recognised by its start.

@@ -23,6 +23,10 @@ impl<'a> Preview<'a> {
     /// Returns the preview of the composed request, if that's a compaction.
     pub fn new(world: &'a World, composer: &Composer) -> Option<Preview<'a>> {
         let at = composer.revision(world).filter(|_| composer.verb == Some(Verb::Compact))?;
+        if world.running_clusters().len() > 1 {
+            return None; // no store speaks for all
+        }
+
         let store = foremost(world)?.store();
         let mut old =
             store.rows().take_while(|row| row.revision.main <= at && at > store.compact_revision());

@@ -3,7 +3,7 @@
 use super::reply::endpoint;
 use crate::state::lab::{
     composer::{Composer, Verb, unused_lease},
-    survey::{foremost, recent_acts},
+    survey::{foremost, needs_login, recent_acts},
     wait::{HANGS_AFTER, leader, reaches_majority},
 };
 use engine::{
@@ -41,6 +41,11 @@ pub fn next(timeline: &Timeline, composer: &Composer) -> Option<(Experiment, Com
     if timeline.in_the_past() || open.any(|it| timeline.now().since(it.since) < HANGS_AFTER) {
         return None;
     }
+    // these requests have no user, and count on one cluster
+    if needs_login(world) || world.running_clusters().len() > 1 {
+        return None;
+    }
+
     let plain = Composer { is_serializable: false, ..composer.clone() };
     let stranded =
         world.machines().filter(|it| it.is_up() && !it.is_paused() && !reaches_majority(world, it));

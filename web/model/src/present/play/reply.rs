@@ -77,7 +77,7 @@ fn reply(timeline: &Timeline, act: &Act) -> Option<Reply> {
         timeline.moment(act.moment)?.event.request().filter(|(client, _)| *client == TERMINAL)?;
     let open = timeline.world().client(client)?.requests.get(&number);
     let range = if let Request::Range(range) = request { Some(range) } else { None };
-    let answer = timeline.outcome(client, number).map(Answer::new);
+    let answer = timeline.outcome(client, number).map(|outcome| Answer::new(request, outcome));
     (open.is_some() || answer.is_some()).then_some(Reply {
         began: act.moment,
         member: endpoint(&act.action).or(open.map(|open| open.member))?,

@@ -1,6 +1,9 @@
 //! Ties an entry to the revision that it has made, and finds the watchers and leases that can be pointed at.
 
-use crate::state::{lab::survey::servers, ui::pointed::Subject};
+use crate::state::{
+    lab::survey::{revision_of, servers},
+    ui::pointed::Subject,
+};
 use engine::{
     base::{Index, Term},
     etcd::{
@@ -20,20 +23,25 @@ pub fn of_entry(timeline: &Timeline, index: Index, term: Term) -> Subject {
     let has_applied = |server: &EtcdServer| {
         server.applied() >= index && entry_at(server, index).is_some_and(|it| it.term == term)
     };
-    let revision =
-        timeline.revision_of(index).filter(|_| servers(timeline.world()).any(has_applied));
+    let mut machines = timeline.world().machines();
+    let applier = machines.find(|it| it.server.as_ref().is_some_and(has_applied));
+    let revision = applier.and_then(|it| revision_of(timeline, it.id, index));
     revision.map_or(Subject::Entry { index, term }, Subject::Revision)
 }
 
 /// Returns the entry behind a subject, if a running member still has it.
 pub fn entry(world: &World, subject: Subject) -> Option<&Entry> {
-    servers(world).find_map(|server| match subject {
+    let mut entries = servers(world).filter_map(|server| match subject {
         Subject::Entry { index, term } => {
             entry_at(server, index).filter(|entry| entry.term == term)
         }
         Subject::Revision(revision) => entry_at(server, server.index_of_revision(revision)?),
         Subject::Watcher(_) | Subject::Lease(_) => None,
-    })
+    });
+
+    // separate clusters give the same numbers to different entries
+    let first = entries.next()?;
+    entries.all(|other| other == first).then_some(first)
 }
 
 /// Returns the ID of the write behind a subject.

@@ -59,7 +59,7 @@ impl<'a> Contents<'a> {
         let (mut former, mut members): (Vec<_>, Vec<_>) = all.partition(Contents::is_former);
         former.retain(|old| {
             is_open(old.view)
-                || members.iter().any(|member| first_difference(old.log(), member.log()).is_some())
+                || members.iter().any(|member| first_difference(old, member).is_some())
         });
         members.extend(former);
         members.sort_by_key(|member| member.view.id);
@@ -101,6 +101,11 @@ impl<'a> Contents<'a> {
 
     pub fn compacted(&self) -> i64 {
         self.at(Facet::Compacted).store().map_or(0, Store::compact_revision)
+    }
+
+    /// Returns true if this member's indexes and revisions can be compared with another's.
+    pub fn shares_history(&self, other: &Contents) -> bool {
+        self.world.is_same_history(self.view.id, other.view.id)
     }
 
     /// Returns true for a member that was removed and has stopped.

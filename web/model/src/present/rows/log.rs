@@ -6,7 +6,7 @@ use crate::{
         entry::EntryContent,
         member::{Label, axis::Column, label::Purpose, staging::Facet},
     },
-    state::ui::options::Choice,
+    state::{lab::survey::revision_of, ui::options::Choice},
 };
 use engine::{
     base::{Index, MachineId, Names, Term},
@@ -21,6 +21,8 @@ pub struct Log {
     pub cells: Vec<Cell>,
     pub last: Index,
     pub committed: Index,
+    /// How many committed entries of its cluster it lacks.
+    pub behind: u64,
     /// `None` while the member is down.
     pub applied: Option<Index>,
 }
@@ -96,6 +98,7 @@ pub(super) fn on_disk(log: &MemberLog) -> Index {
 impl Log {
     pub(super) fn read(
         member: &Contents,
+        members: &[Contents],
         columns: &[Column],
         describe: &dyn Fn(&raft::Entry) -> Entry,
     ) -> Result<Log, Blank> {
@@ -119,13 +122,18 @@ impl Log {
                 entry: entry.filter(|_| !piece.is_folded).map(describe),
             }
         });
-        Ok(Log { cells: cells.collect(), last: log.last(), committed, applied })
+
+        let peers = members.iter().filter(|peer| peer.shares_history(member));
+        let behind = peers.map(Contents::committed).max().unwrap_or(0).saturating_sub(log.last());
+        Ok(Log { cells: cells.collect(), last: log.last(), committed, behind, applied })
     }
 }
 
 /// How far the logs agree.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Agreement {
+    /// The logs come from separate clusters, so they can't be compared.
+    Separate,
     /// Two logs have different entries, from this index on.
     Differ(Index),
     /// This member's log is the shortest.
@@ -149,9 +157,15 @@ impl Agreement {
 pub(super) fn agreement(members: &[Contents]) -> Agreement {
     let started = || members.iter().filter(|member| member.machine.is_some());
     let known: Vec<_> = started().filter(|it| !matches!(it.log(), MemberLog::Unread)).collect();
-    let differences = known.iter().enumerate().flat_map(|(at, one)| {
-        known[..at].iter().filter_map(|other| first_difference(one.log(), other.log()))
-    });
+    let present: Vec<_> = known.iter().filter(|member| !member.is_former()).collect();
+    if present.iter().any(|member| !member.shares_history(present[0])) {
+        return Agreement::Separate;
+    }
+
+    let differences = known
+        .iter()
+        .enumerate()
+        .flat_map(|(at, one)| known[..at].iter().filter_map(|other| first_difference(one, other)));
     if let Some(index) = differences.min() {
         return Agreement::Differ(index);
     }
@@ -167,12 +181,25 @@ pub(super) fn agreement(members: &[Contents]) -> Agreement {
 }
 
 /// Returns the first index at which two logs have different entries, among the last `COMPARED` that both have.
-pub(super) fn first_difference(one: &MemberLog, other: &MemberLog) -> Option<Index> {
+pub(super) fn first_difference(one: &Contents, other: &Contents) -> Option<Index> {
+    let shares_history = one.shares_history(other);
+    let (one, other) = (one.log(), other.log());
     let last = one.last().min(other.last());
     let differs =
         |index: &Index| one.entry(*index).zip(other.entry(*index)).is_some_and(|(a, b)| a != b);
-    // if two logs have the same entry, all entries before it are the same too
-    (last.saturating_sub(COMPARED)..=last).rev().take_while(differs).last()
+
+    // In one cluster, if two logs have the same entry, all entries before it are the same too.
+    // Two clusters may have the same entry by chance, such as a new leader's empty one.
+    let chance = if shares_history { 0 } else { EQUAL_BY_CHANCE };
+    let mut first = None;
+    for index in (last.saturating_sub(COMPARED)..=last).rev() {
+        if differs(&index) {
+            first = Some(index);
+        } else if first.unwrap_or(last + 1) - index > chance {
+            break;
+        }
+    }
+    first
 }
 
 /// Returns the columns: the chosen entry, the followed one and the first disagreement, and then the newest.
@@ -234,14 +261,16 @@ pub(super) fn chosen(
     let all = all.into_iter().map(|(entry, members)| Chosen {
         index,
         term: entry.term,
+        revision: if is_agreed { revision_of(timeline, members[0], index) } else { None },
         members,
         content: EntryContent::new(&timeline.world().names(), entry),
-        revision: timeline.revision_of(index).filter(|_| is_agreed),
     });
     all.collect()
 }
 
 /// The most entries of two logs that are compared.
 const COMPARED: Index = 100_000;
+/// The most entries in a row that two clusters have in common after they have parted.
+const EQUAL_BY_CHANCE: Index = 10;
 /// Nine members set themselves up with about twenty entries.
 const SETUP_MAX: Index = 40;

@@ -3,6 +3,7 @@
 //! Each row has that member's own state. A member that is down shows its disk. However large a store is, only a bounded part of it
 //! is looked at.
 
+mod answer;
 mod contents;
 pub mod inside;
 pub mod log;
@@ -26,7 +27,7 @@ use crate::{
 };
 use contents::Contents;
 use engine::{
-    base::{Bytes, Index, MachineId, Time},
+    base::{Bytes, MachineId, Time},
     etcd::raft,
     lab::insight::story::{Focus, Story},
     sim::{ClientId, MomentId, Peer, timeline::Timeline},
@@ -57,8 +58,6 @@ pub struct Rows {
     pub inside: Option<Inside>,
     pub script: Option<Script>,
     pub agreement: Agreement,
-    /// The highest index that any member knows to be committed.
-    pub committed: Index,
     /// The different entries at the index that the visitor has chosen.
     pub chosen: Vec<Chosen>,
 }
@@ -137,7 +136,7 @@ impl Rows {
         let describe = |entry: &raft::Entry| Entry::new(entry, &names, is_followed(entry));
         let row = |member: &Contents| Row {
             member: member.view.clone(),
-            log: Log::read(member, &indexes, &describe),
+            log: Log::read(member, &members, &indexes, &describe),
             store: Keys::read(member, &members, &keys, &revisions),
             tally: tally_at(timeline, member.view.id, request.as_ref())
                 .or_else(|| member.script?.tally(member.world)),
@@ -168,7 +167,6 @@ impl Rows {
         });
         Rows {
             now: timeline.now(),
-            committed: members.iter().map(Contents::committed).max().unwrap_or(0),
             chosen: log::chosen(&members, choice, timeline, agreement),
             network,
             indexes,

@@ -2,18 +2,19 @@
 
 use super::{Row, log::Entry, request::Request, script::Script};
 use crate::present::{
-    cluster::frame::{Frame, MemberView, PacketView, Role, Standing},
+    cluster::frame::{Frame, PacketView},
     play::sides::Sides,
 };
+use crate::state::lab::survey::is_majority;
 use engine::{
     base::{Index, MachineId, Time},
     etcd::raft::MessageType,
-    sim::{Body, Peer, World},
+    sim::{Body, Machine, Peer, World},
 };
 
 #[derive(Clone, PartialEq, Debug)]
 pub struct Network {
-    /// Sorted by their first member.
+    /// Sorted by their side's first member.
     pub sheets: Vec<Sheet>,
     /// The cut links within sheets.
     pub cuts: Vec<Cut>,
@@ -21,10 +22,12 @@ pub struct Network {
     pub lost: Vec<Lost>,
 }
 
-/// Members that are joined by links which work in at least one direction.
+/// Members of one cluster that are joined by links which work in at least one direction.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Sheet {
     pub members: Vec<MachineId>,
+    /// Its cluster, counted from 1, if there are several.
+    pub cluster: Option<usize>,
     /// `None` if it's the only sheet, or if a cut within it leaves open who can reach a majority.
     pub verdict: Option<Verdict>,
 }
@@ -78,13 +81,21 @@ impl Network {
         is_flood: bool,
     ) -> Network {
         let groups = groups(world, rows);
-        let cuts: Vec<Cut> = groups.iter().flat_map(|group| cuts(world, group)).collect();
-        let sheets = groups.iter().map(|members| {
+        let cuts: Vec<Cut> = groups.iter().flat_map(|(_, members)| cuts(world, members)).collect();
+        let clusters = distinct(groups.iter().map(|(cluster, _)| *cluster));
+        let sheets = groups.iter().map(|(cluster, members)| {
+            let number = clusters.iter().take_while(|other| *other != cluster).count() + 1;
+            // if a cluster is down beside a running one, no process knows its voters
+            let is_known = cluster.is_some() || clusters.len() == 1;
             let is_clear = groups.len() > 1 && !cuts.iter().any(|cut| members.contains(&cut.from));
-            let verdict = is_clear.then(|| verdict(world, frame, members));
-            Sheet { members: members.clone(), verdict }
+            Sheet {
+                members: members.clone(),
+                cluster: (clusters.len() > 1).then_some(number),
+                verdict: (is_known && is_clear).then(|| verdict(world, frame, *cluster, members)),
+            }
         });
         let sheets = sheets.collect();
+
         let mut lost = request.map_or(Vec::new(), |request| request.lost.clone());
         for view in frame.lost.iter().filter(|_| !is_flood) {
             if let (Peer::Member(from), Peer::Member(to)) = (view.from, view.to)
@@ -113,14 +124,35 @@ fn is_cut(world: &World, from: MachineId, to: MachineId) -> bool {
     world.network().is_cut(Peer::Member(from), Peer::Member(to))
 }
 
-/// A member that hasn't started has no links yet, so it waits at the end of the last sheet.
-fn groups(world: &World, rows: &[Row]) -> Vec<Vec<MachineId>> {
+/// Returns the members of each cluster on each side of the network.
+fn groups(world: &World, rows: &[Row]) -> Vec<(Option<MachineId>, Vec<MachineId>)> {
     let ids = rows.iter().map(|row| row.member.id);
-    let Sides(mut groups) = Sides::new(world, ids.clone());
-    if let Some(last) = groups.last_mut() {
+    let mut sides = Sides::new(world, ids.clone()).groups;
+    // a member that hasn't started has no links yet, so it waits where `Sides::start` will put it
+    if let Some(last) = sides.last_mut() {
         last.extend(ids.filter(|id| world.machine(*id).is_none()));
     }
+
+    let mut groups = Vec::new();
+    for side in sides {
+        let views = rows.iter().map(|row| &row.member).filter(|view| side.contains(&view.id));
+        for cluster in distinct(views.clone().map(|view| view.cluster)) {
+            let members = views.clone().filter(|view| view.cluster == cluster);
+            groups.push((cluster, members.map(|view| view.id).collect()));
+        }
+    }
     groups
+}
+
+/// Returns each item once, in the order in which they first appear.
+fn distinct<T: PartialEq>(items: impl Iterator<Item = T>) -> Vec<T> {
+    let mut seen = Vec::new();
+    for item in items {
+        if !seen.contains(&item) {
+            seen.push(item);
+        }
+    }
+    seen
 }
 
 fn cuts(world: &World, group: &[MachineId]) -> Vec<Cut> {
@@ -130,16 +162,22 @@ fn cuts(world: &World, group: &[MachineId]) -> Vec<Cut> {
     cuts.filter(|cut| cut.is_one_way || cut.from < cut.to).collect()
 }
 
-fn verdict(world: &World, frame: &Frame, members: &[MachineId]) -> Verdict {
-    let counts = |view: &&MemberView| {
-        let runs = view.role != Role::Crashed && !view.paused;
-        runs && view.standing == Standing::Member && !view.learner && members.contains(&view.id)
+fn verdict(
+    world: &World,
+    frame: &Frame,
+    cluster: Option<MachineId>,
+    members: &[MachineId],
+) -> Verdict {
+    let informed = cluster.and_then(|cluster| world.most_applied(cluster));
+    let voters = informed.map(|server| server.raft().raft.tracker.config.voters.ids());
+    let counts = |machine: &Machine| {
+        let votes = voters.as_ref().is_none_or(|voters| voters.contains(machine.member()));
+        votes && machine.is_up() && !machine.is_paused() && members.contains(&machine.id)
     };
-    let running: Vec<_> = frame.members.iter().filter(counts).map(|view| view.member).collect();
     Verdict {
-        running: running.len(),
-        voters: frame.ids(false).len(),
-        is_majority: world.is_quorum(|id| running.contains(&id)),
+        running: world.machines().filter(|machine| counts(machine)).count(),
+        voters: voters.as_ref().map_or(frame.ids(false).len(), |voters| voters.len()),
+        is_majority: cluster.is_some_and(|cluster| is_majority(world, cluster, counts)),
     }
 }
 

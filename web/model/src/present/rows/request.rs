@@ -1,16 +1,17 @@
 //! The one request that is followed: where it is, who has confirmed it, and how it ended.
 
-use super::{network::Lost, script::Script, store::last_put};
+pub use super::answer::{Answer, ReadResult};
+use super::{answer::is_outdated, network::Lost, script::Script};
 use crate::{
     present::{
         cluster::tally::{Tally, Topic},
-        member::{Label, label},
+        member::Label,
     },
     state::{
         guide::following::has_story,
         lab::{
             composer::key_of,
-            survey::{foremost, recent_acts, servers},
+            survey::{foremost_peer, has_one_history, recent_acts, revision_of, servers},
         },
     },
 };
@@ -22,7 +23,6 @@ use engine::{
     },
     lab::{
         insight::{
-            fate::Fate,
             path::{Followed, Path, PathStep, StepKind, begun_at, follow},
             story::Kind,
         },
@@ -93,42 +93,6 @@ pub enum Wait {
     /// The member has this answer, but the story hasn't come to it.
     Step(Answer),
     Other,
-}
-
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Answer {
-    Ok,
-    /// A transaction's comparison was false.
-    Failure,
-    /// The first value that a read has found, if any. It's old if no majority was asked, and another member has a newer one.
-    Found {
-        value: Option<String>,
-        is_old: bool,
-    },
-    /// With what has become of a write, which its client can't know.
-    Failed {
-        is_timeout: bool,
-        fate: Option<Fate>,
-    },
-}
-
-impl Answer {
-    /// Returns as much as the client knows.
-    pub fn new(outcome: &Outcome) -> Answer {
-        match outcome {
-            Ok(Response::Range(range)) => Answer::Found {
-                value: range.kvs.first().map(|kv| label::value(&kv.value)),
-                is_old: false,
-            },
-            Ok(Response::Txn(txn)) if !txn.succeeded => Answer::Failure,
-            Ok(_) => Answer::Ok,
-            Err(error) => {
-                let text = error.to_string();
-                let is_timeout = text.contains("timed out") || text.contains("deadline exceeded");
-                Answer::Failed { is_timeout, fate: None }
-            }
-        }
-    }
 }
 
 /// The read index.
@@ -263,11 +227,12 @@ impl Request {
         let steps = if followed.has_arrived { steps } else { &[] };
         followed.follow_read(world, steps);
         followed.follow_write(timeline, steps);
+        followed.tally.take_if(|tally| has_new_disk(world, tally, path.id));
         followed.lost.retain(|lost| still_fails(world, lost));
         if followed.has_arrived {
             followed.progress = Progress::Waiting(followed.wait(world));
         }
-        followed.find_answer(timeline, path);
+        followed.find_answer(timeline, request, path);
         if matches!(
             followed.progress,
             Progress::Ended(Answer::Ok | Answer::Failure | Answer::Found { .. })
@@ -348,7 +313,7 @@ impl Request {
             yes = progress.filter(|(_, it)| it.matched >= index).map(|(id, _)| *id).collect();
         }
         if servers(world).filter(holds).any(|server| server.applied() >= index) {
-            self.written = timeline.revision_of(index);
+            self.written = revision_of(timeline, leader, index);
         }
         let topic = Topic::of_write(world);
         let counter = committed.map(|(_, leader)| leader).or(holder.map(|_| leader));
@@ -391,10 +356,10 @@ impl Request {
     }
 
     /// Looks for the request's answer, and for its message to or from the client.
-    fn find_answer(&mut self, timeline: &Timeline, path: &Path) {
+    fn find_answer(&mut self, timeline: &Timeline, request: &server::Request, path: &Path) {
         let world = timeline.world();
         if let Some(outcome) = timeline.outcome(self.client, self.number) {
-            self.progress = Progress::Ended(self.answer(world, outcome, path));
+            self.progress = Progress::Ended(self.answer(world, request, outcome, path));
             return;
         }
         let client = Peer::Client(self.client);
@@ -406,19 +371,30 @@ impl Request {
                 && packet.to == client
             {
                 let outcome = result.clone().map_err(ClientError::Rpc);
-                self.progress = Progress::Returning(trip, self.answer(world, &outcome, path));
+                self.progress =
+                    Progress::Returning(trip, self.answer(world, request, &outcome, path));
             } else if packet.from == client && matches!(packet.body, Body::Request { .. }) {
                 self.progress = Progress::Sent(trip);
             }
         }
     }
 
-    fn answer(&mut self, world: &World, outcome: &Outcome, path: &Path) -> Answer {
-        let mut answer = Answer::new(outcome);
+    fn answer(
+        &mut self,
+        world: &World,
+        request: &server::Request,
+        outcome: &Outcome,
+        path: &Path,
+    ) -> Answer {
+        let mut answer = Answer::new(request, outcome);
         if let Answer::Failed { fate, .. } = &mut answer {
             fate.clone_from(&path.fate);
         }
-        let (Ok(Response::Range(range)), Answer::Found { is_old, .. }) = (outcome, &mut answer)
+        let (
+            server::Request::Range(asked),
+            Ok(Response::Range(range)),
+            Answer::Found { is_old, .. },
+        ) = (request, outcome, &mut answer)
         else {
             return answer;
         };
@@ -426,11 +402,17 @@ impl Request {
         self.read = found.map(|kv| kv.mod_revision);
         self.key = found.map(|kv| kv.key.clone()).or(self.key.take());
         let is_checked = self.flag.is_some_and(|flag| flag.is_confirmed) || self.index.is_some();
-        let foremost = foremost(world).map(EtcdServer::store);
-        let newest = foremost.zip(self.key.as_ref()).and_then(|(store, key)| last_put(store, key));
-        *is_old = !is_checked && self.reads_at.is_none() && newest.map(|it| it.main) != self.read;
+        let newest = foremost_peer(world, self.member).map(EtcdServer::store);
+        *is_old = !is_checked && newest.is_some_and(|store| is_outdated(asked, range, store));
         answer
     }
+}
+
+/// Returns true if a member in a tally may have been wiped or restored after a moment. It then no
+/// longer has what it confirmed.
+fn has_new_disk(world: &World, tally: &Tally, since: MomentId) -> bool {
+    let mut machines = tally.yes.iter().chain([&tally.member]).filter_map(|id| world.machine(*id));
+    machines.any(|it| it.forgot > Some(since) || it.started > since && !has_one_history(world))
 }
 
 /// Returns true if the same message would be lost again.

@@ -39,7 +39,7 @@ pub struct History {
     pub generations: Vec<Generation>,
     /// `None` if the key doesn't exist there.
     pub value: Option<String>,
-    /// Another member has applied a later change of the key.
+    /// Another member of its cluster has applied a later change of the key.
     pub is_old: bool,
 }
 
@@ -76,7 +76,8 @@ impl Keys {
         let indexed = member.revision(Facet::Keys);
         let compacted = member.compacted();
         let pieces = pieces(columns, &[compacted - 1], indexed);
-        let newest = foremost(members).unwrap_or(store);
+        let newest =
+            foremost(members.iter().filter(|it| it.shares_history(member))).unwrap_or(store);
         Ok(Keys {
             revision: member.revision(Facet::Revision),
             compacted,
@@ -154,8 +155,8 @@ fn generations(index: &KeyIndex, pieces: &[Piece]) -> Vec<Generation> {
 }
 
 /// Returns the store that has come farthest. Those of former members belong to another history.
-fn foremost<'a>(members: &'a [Contents]) -> Option<&'a Store> {
-    let present = members.iter().filter(|member| !member.is_former());
+fn foremost<'a>(members: impl IntoIterator<Item = &'a Contents<'a>>) -> Option<&'a Store> {
+    let present = members.into_iter().filter(|member| !member.is_former());
     present.filter_map(|member| member.at(Facet::Keys).store()).max_by_key(|store| store.revision())
 }
 

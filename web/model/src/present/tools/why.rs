@@ -58,6 +58,7 @@ impl Eq for Because {}
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Principle {
     Majority,
+    Clusters,
     Joint,
     Election,
     Write,
@@ -92,6 +93,7 @@ impl Because {
                 let broken = timeline.violations().iter().rfind(|it| it.property == *property);
                 (Some(Principle::Broken(*property)), broken.map(|it| it.moment), None)
             }
+            Headline::Clusters { .. } => (Some(Principle::Clusters), None, None),
             Headline::Joint => (Some(Principle::Joint), None, None),
             Headline::AsksForVotes { .. } | Headline::NoLeader { .. } => {
                 (Some(Principle::Election), None, no_leader())

@@ -44,6 +44,8 @@ pub struct Reading {
     pub is_linked: bool,
     /// The lesson's name and the step at which the reader was before they looked this up.
     pub looked_up_from: Option<(String, usize)>,
+    /// The earlier run that has the reader's replaced work on this step, and their answers then.
+    pub set_aside: Option<(u32, Answers)>,
 }
 
 /// Two readings are equal if the column shows the same for both.
@@ -69,7 +71,7 @@ pub struct Answers {
     pub outcome: Option<Outcome>,
     /// The clock is stopped until the reader acts.
     pub waits: bool,
-    /// The reader has given a command of their own.
+    /// The reader has given a command of their own in the run on the stage.
     pub has_acted: bool,
     /// Which parts of the goal are reached.
     pub reached: Vec<bool>,
@@ -110,6 +112,7 @@ impl Reading {
             stamp: None,
             is_linked: false,
             looked_up_from: None,
+            set_aside: None,
         }
     }
 
@@ -178,6 +181,11 @@ impl Reading {
         }
     }
 
+    /// Returns true while the reader plays with a new cluster in place of the task's.
+    pub fn is_off_task(&self) -> bool {
+        self.step().goal.is_some() && self.answers.detour.is_some()
+    }
+
     /// Returns true if `next` continues with the reader's cluster. That's the case after a solved exercise, if `next` has no
     /// commands and no goal of its own.
     pub fn hands_over_to(&self, next: &Reading) -> bool {
@@ -186,6 +194,7 @@ impl Reading {
         Rc::ptr_eq(&self.lesson, &next.lesson)
             && self.step + 1 == next.step
             && self.is_done()
+            && !self.is_off_task()
             && is_plain
     }
 
@@ -253,6 +262,7 @@ impl Reading {
         let story = step.story(&timeline, true);
         let end = story.as_ref().map_or(timeline.cursor(), |(story, at)| story.steps[*at].moment);
         self.answers.detour = None;
+        self.answers.has_acted = false;
         self.answers.outcome = Some(Outcome { end, came });
         lab.turn_to(timeline.with_room(MOMENTS_MAX), &predict.then, false);
         lab.seek(start.min(end));
@@ -277,6 +287,8 @@ impl Reading {
             play::run(&mut timeline, line);
         }
         self.answers.since = timeline.cursor();
+        self.answers.detour = None;
+        self.answers.has_acted = false;
         self.answers.is_solved = true;
         self.answers.waits = true;
         self.answers.reached_at = None;
@@ -288,7 +300,9 @@ impl Reading {
     /// Notes what has come true by now, and keeps the step's story up to date.
     pub fn keep_up(&mut self, lab: &mut Lab, ui: &mut UiState) {
         self.mark_bet(lab, ui);
-        self.mark_goal(lab);
+        if !self.is_off_task() {
+            self.mark_goal(lab);
+        }
         self.follow(lab);
         let Some(following) = &self.following else { return };
         if !ui.is_chosen && !following.story.steps.is_empty() {

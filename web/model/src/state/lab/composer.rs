@@ -77,24 +77,41 @@ impl Composer {
     pub fn command(&self, timeline: &Timeline) -> String {
         let world = timeline.world();
         let key = word(&self.key(timeline));
+        let value = || self.value.as_ref().map_or_else(|| fresh_value(timeline), word);
         let revision = self.revision(world);
         let past = revision.map(|revision| format!(" --rev={revision}")).unwrap_or_default();
-        let put = || {
-            format!("put {key} {}", self.value.as_ref().map_or_else(|| fresh_value(timeline), word))
-        };
-        let line = match self.verb(timeline) {
-            Verb::Put => put(),
-            Verb::Get if self.is_serializable => format!("get {key}{past} --consistency=s"),
-            Verb::Get => format!("get {key}{past}"),
-            Verb::Delete => format!("del {key}"),
-            Verb::Watch => format!("c{}: watch {key}{past}", new_client(world)),
+
+        let (command, operands, mut flags) = match self.verb(timeline) {
+            Verb::Put => ("put".into(), vec![key, value()], String::new()),
+            Verb::Get if self.is_serializable => {
+                ("get".into(), vec![key], past + " --consistency=s")
+            }
+            Verb::Get => ("get".into(), vec![key], past),
+            Verb::Delete => ("del".into(), vec![key], String::new()),
+            Verb::Watch => {
+                let watch = format!("c{}: watch", new_client(world));
+                // after `--`, a watch expects a program to run, so it can't name such a key
+                if is_like_flag(&key) {
+                    (watch, vec!["\"\"".into()], past + " --prefix")
+                } else {
+                    (watch, vec![key], past)
+                }
+            }
             Verb::Lease => match unused_lease(world) {
-                Some(lease) => format!("{} --lease={lease:x}", put()),
-                None => format!("lease grant {TTL}"),
+                Some(lease) => ("put".into(), vec![key, value()], format!(" --lease={lease:x}")),
+                None => ("lease grant".into(), vec![TTL.to_string()], String::new()),
             },
-            Verb::Compact => format!("compaction {}", revision.unwrap_or_default()),
+            Verb::Compact => {
+                ("compaction".into(), vec![revision.unwrap_or_default().to_string()], String::new())
+            }
         };
-        line + &self.member.map(|member| format!(" --endpoints={member}")).unwrap_or_default()
+        flags.extend(self.member.map(|member| format!(" --endpoints={member}")));
+
+        if operands.iter().any(|operand| is_like_flag(operand)) {
+            format!("{command}{flags} -- {}", operands.join(" "))
+        } else {
+            format!("{command} {}{flags}", operands.join(" "))
+        }
     }
 
     /// Returns the keys to choose from. They're sorted, so that using one doesn't move it.
@@ -152,13 +169,13 @@ pub fn requests(timeline: &Timeline) -> impl Iterator<Item = &Request> {
     yours.filter_map(|act| act.action.request())
 }
 
-/// Returns the keys that you've used last, and then the store's first ones. etcdctl would take a key with a dash for a flag.
+/// Returns the keys that you've used last, and then the store's first ones.
 fn used_keys(timeline: &Timeline) -> impl Iterator<Item = Bytes> {
     let stored =
         foremost(timeline.world()).into_iter().flat_map(|server| server.store().key_indices());
     let stored = stored.take(KEYS_OFFERED).map(|(key, _)| key.clone());
     let keys = requests(timeline).filter_map(key_of).chain(stored);
-    keys.filter(|key| (1..=KEY_MAX).contains(&key.len()) && !key.starts_with(b"-"))
+    keys.filter(|key| (1..=KEY_MAX).contains(&key.len()))
 }
 
 /// Returns a key or a value as it has to be typed.
@@ -167,7 +184,12 @@ fn word(key: &Bytes) -> String {
         key: key.clone(),
         ..RangeRequest::default()
     }));
-    get.strip_prefix("get ").unwrap_or(&get).into()
+    get.strip_prefix("get -- ").or(get.strip_prefix("get ")).unwrap_or(&get).into()
+}
+
+/// Returns true if etcdctl would take a typed word for a flag, whatever its quotes.
+fn is_like_flag(word: &str) -> bool {
+    word.trim_start_matches(['$', '\'', '"']).starts_with('-')
 }
 
 /// Returns a value that none of your last puts had, so that you can tell which of them has won.

@@ -13,6 +13,7 @@ pub mod memory;
 pub mod news;
 mod pending;
 pub mod playback;
+mod plug;
 mod printer;
 pub mod question;
 pub mod scrollback;
@@ -88,6 +89,8 @@ pub struct Lab {
     pub keeping: Keeping,
     /// The runs that other clusters have replaced, until the page has put them among the earlier ones.
     pub replaced: Vec<(Timeline, Keeping)>,
+    /// A command has started a new cluster, and the guide hasn't seen that yet.
+    pub has_new_cluster: bool,
     /// Promises broken up to this moment belong to an earlier scene of a lesson.
     pub excused: MomentId,
     /// Detects promises broken since playback last stopped at one, or since the visitor last did something.
@@ -131,6 +134,7 @@ impl Lab {
             questions: Vec::new(),
             keeping: Keeping::default(),
             replaced: Vec::new(),
+            has_new_cluster: false,
             excused: 0,
             shells: Shells::default(),
             live: live::Live::default(),
@@ -148,6 +152,7 @@ impl Lab {
     /// Shows the cluster of a lesson's step and echoes the `lines` that led to it.
     pub fn turn_to(&mut self, timeline: Timeline, lines: &[String], playing: bool) {
         self.replace(timeline, playing);
+        self.keeping.owner = Owner::Guide;
         for line in lines {
             // `grpc` has its message in base64, so show the command that it stands for
             let real =
@@ -189,6 +194,12 @@ impl Lab {
         self.replace(timeline, true);
     }
 
+    /// Carries out `cluster`.
+    fn start_cluster(&mut self, timeline: Timeline, playing: bool) {
+        self.replace(timeline, playing);
+        self.has_new_cluster = true;
+    }
+
     /// Replaces the timeline. Every new timeline comes through here, so the previous run can always be restored.
     fn replace(&mut self, timeline: Timeline, playing: bool) {
         let is_worth_keeping = self.is_worth_keeping();
@@ -197,7 +208,7 @@ impl Lab {
         if is_worth_keeping {
             self.replaced.push((old.timeline, old.keeping));
         }
-        self.keeping.is_wanted = old.keeping.is_wanted;
+        self.keeping.owner = old.keeping.owner;
         self.scrollback = old.scrollback;
         self.scrollback.let_go();
         self.terminals = old.terminals;
@@ -218,9 +229,12 @@ impl Lab {
 
     /// Returns true if the visitor has done something in this run. A live cluster's program has its own recording.
     pub fn is_worth_keeping(&self) -> bool {
-        self.keeping.is_wanted
-            && !self.is_live()
-            && (self.has_actions() || self.timeline.has_files())
+        let has_work = match self.keeping.owner {
+            Owner::Guide => false,
+            Owner::Reader => self.timeline.acts_in_all() > self.keeping.given,
+            Owner::Visitor => self.has_actions() || self.timeline.has_files(),
+        };
+        has_work && !self.is_live()
     }
 
     /// Returns true if something was done to this cluster.
@@ -325,6 +339,11 @@ impl Lab {
 
     /// Runs what was typed: one command, or several, one after the other. A question is only looked up.
     pub fn type_line(&mut self, terminal: TerminalId, text: &str) {
+        self.type_line_at(None, terminal, text);
+    }
+
+    /// Does the same with a default endpoint.
+    pub fn type_line_at(&mut self, endpoint: Option<MachineId>, terminal: TerminalId, text: &str) {
         let text = match text.trim() {
             "clear" => return self.scrollback.clear(terminal),
             line if is_help(line) => "help",
@@ -332,6 +351,7 @@ impl Lab {
             _ => text,
         };
         let mut commands = Typed::split(terminal, text, &self.shells, &mut self.scrollback);
+        commands.set_endpoint(endpoint);
         if commands.lines.is_empty() && !text.trim().is_empty() {
             let _ = self.printer().echo(terminal, text.trim(), true);
         }
@@ -351,7 +371,7 @@ impl Lab {
     pub fn run_to_end(&mut self, text: &str) -> Output {
         let commands = Typed::split(FIRST, text, &self.shells, &mut self.scrollback);
         let sent_before = self.live.count;
-        let outputs = commands.lines.into_iter().map(|line| match line {
+        let outputs = commands.lines.into_iter().map(|line| match line.text {
             Ok(line) if self.shells.is_needed(self.timeline.world(), FIRST, &line) => {
                 self.run_shell_to_end(line)
             }
@@ -387,7 +407,7 @@ impl Lab {
     fn run_command_to_end(&mut self, command: Option<Command>, block: Block) -> Output {
         match command {
             Some(Command::Cluster(scenario)) => {
-                self.replace(Timeline::new(scenario), self.playback.playing);
+                self.start_cluster(Timeline::new(scenario), self.playback.playing);
                 Output { ok: true, ..Output::default() }
             }
             Some(command) if self.is_live() && live::takes(&command) => {
@@ -418,7 +438,8 @@ impl Lab {
         if let Command::Cluster(scenario) = command {
             // a typed command must be repeatable, so a paused clock stays paused
             let playing = !typed || self.playback.playing;
-            self.replace(before_first_election(scenario), playing);
+            self.start_cluster(before_first_election(scenario), playing);
+            then.set_endpoint(None); // the plug was in a member of the old cluster
             let members = self.timeline.world().members();
             self.news = Some(News::Cluster { members });
             return Some(then);
@@ -551,12 +572,24 @@ pub enum Selection {
 /// How a run relates to those that the browser keeps.
 #[derive(Clone, Copy, Default, Debug)]
 pub struct Keeping {
-    /// The run is the visitor's work. A story's isn't, and a lesson's is kept with its step.
-    pub is_wanted: bool,
+    pub owner: Owner,
     /// Its ID among the kept runs, once it's there.
     pub id: Option<u32>,
     /// How many actions it had when it was opened.
     pub given: usize,
+}
+
+/// Whose work a run is.
+#[derive(Clone, Copy, Default, PartialEq, Eq, Debug)]
+pub enum Owner {
+    /// A story or a lesson can open it again, so nothing is lost with it.
+    #[default]
+    Guide,
+    /// The reader of a lesson has acted in it. It's stored with its step, and only joins the earlier
+    /// runs if another one takes its place there.
+    Reader,
+    /// It's among the kept runs from the visitor's first action on.
+    Visitor,
 }
 
 /// See [`Lab::edition`].

@@ -4,13 +4,13 @@
 use super::{
     playback::Playback,
     shell::Shells,
-    typed::{Typed, is_run, parse},
+    typed::{Typed, TypedLine, is_run, parse},
 };
 use crate::state::lab::scrollback::{Block, Owed};
 use engine::{
     base::{NOWHERE, Time},
     etcd::etcdctl::Task,
-    lab::script::{self, Command, ParseError, run::Waiting},
+    lab::script::{self, Command, run::Waiting},
     sim::{Action, MomentId, timeline::Timeline},
 };
 
@@ -62,7 +62,7 @@ impl UnderWay {
 
 impl Parked {
     fn owed(&self) -> Owed {
-        let (block, then) = (self.block, self.then.lines.iter().flatten().cloned().collect());
+        let (block, then) = (self.block, self.then.texts().cloned().collect());
         Owed {
             block,
             member: None,
@@ -87,7 +87,7 @@ impl Pending {
         let needs_shell =
             |line: &String| shells.is_needed(timeline.world(), commands.terminal, line);
         // a parked shell lets actions on the cluster pass, because it may never end
-        let waits = commands.lines.iter().flatten().any(needs_shell);
+        let waits = commands.texts().any(needs_shell);
         let mut parked = self.parked.iter_mut().map(|parked| &mut parked.then);
         if let Some(ahead) =
             parked.rfind(|it| it.terminal == commands.terminal && (waits || it.job.is_none()))
@@ -96,8 +96,10 @@ impl Pending {
             return true;
         }
         // another client is another program, so it doesn't wait for this one's answer
-        let first =
-            commands.lines.front().and_then(|line| parse(timeline, line.as_ref().ok()?).ok()?);
+        let first = commands
+            .lines
+            .front()
+            .and_then(|line| parse(timeline, line.text.as_ref().ok()?).ok()?);
         let client =
             first.and_then(|it| it.actions().first()?.client()).unwrap_or(script::TERMINAL);
         let ahead = self.waiting.iter().rposition(|UnderWay { waiting, then, .. }| {
@@ -108,8 +110,8 @@ impl Pending {
         let Some(ahead) = ahead else { return false };
         // a fault right after a single request still meets it on its way
         let is_strict = is_paused && !self.waiting[ahead].then.is_empty();
-        let waits = |line: &Result<String, ParseError>| {
-            let Ok(line) = line else { return false };
+        let waits = |line: &TypedLine| {
+            let Ok(line) = &line.text else { return false };
             needs_shell(line)
                 || parse(timeline, line).ok().flatten().is_some_and(|command| {
                     let is_cancel = matches!(command, Command::Act(Action::Cancel { .. }));
@@ -173,7 +175,7 @@ impl Pending {
                     .map(|left| playback.countdown(left)),
                 keeps_running,
                 has_turn,
-                then: then.lines.iter().flatten().cloned().collect(),
+                then: then.texts().cloned().collect(),
             }
         });
         owed.chain(self.parked.iter().map(Parked::owed)).collect()

@@ -3,6 +3,7 @@
 use super::{
     pending::UnderWay,
     question::{Question, is_question},
+    survey::foremost_peer,
     typed::{UNDO, last_act},
 };
 use crate::state::lab::{
@@ -159,9 +160,8 @@ impl Printer<'_> {
             return None;
         };
         let (world, revision) = (self.timeline.world(), found.header.revision);
-        let servers = world.machines().filter_map(|machine| machine.server.as_ref());
-        let newest = servers.map(|server| server.store().revision()).max()?;
-        let member = world.machine_of(found.header.member_id)?;
+        let member = world.client(waiting.client)?.last_member()?;
+        let newest = foremost_peer(world, member)?.store().revision();
         (revision < newest).then_some(News::Stale { member, revision, newest })
     }
 

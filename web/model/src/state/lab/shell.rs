@@ -4,7 +4,7 @@
 use super::{Lab, printer::Printer};
 use crate::state::lab::scrollback::{Block, FIRST, LineKind, TerminalId};
 use engine::{
-    base::{Text, ToText},
+    base::{MachineId, Text, ToText},
     etcd::etcdctl::{Printed, Stream, commands::COMMANDS},
     lab::script::{self, Command, ParseError, help, run::Output, syntax::token},
     sim::World,
@@ -67,6 +67,8 @@ pub(super) struct Job {
     captured: Captured,
     /// The latest block of the job. The shell's own output goes there.
     pub block: Option<Block>,
+    /// The default endpoint of its requests.
+    pub endpoint: Option<MachineId>,
     /// The typed line, until its first command has run.
     line: String,
 }
@@ -122,7 +124,12 @@ impl Shells {
         self.used.retain(|used| *used != terminal);
     }
 
-    pub fn start(&mut self, terminal: TerminalId, text: String) -> Job {
+    pub fn start(
+        &mut self,
+        terminal: TerminalId,
+        text: String,
+        endpoint: Option<MachineId>,
+    ) -> Job {
         let is_new = !self.used.contains(&terminal);
         if is_new {
             self.guarded.retain(|guarded| *guarded != terminal);
@@ -133,7 +140,7 @@ impl Shells {
         let step = Step::Start { terminal: terminal as usize, is_new, text };
         self.jobs += 1;
         let (captured, line) = Default::default();
-        Job { id: self.jobs, terminal, step, captured, block: None, line }
+        Job { id: self.jobs, terminal, step, captured, block: None, endpoint, line }
     }
 
     /// Ends a job, so that its terminal leaves the subshells that the job was in.
@@ -329,7 +336,7 @@ impl Lab {
 
     /// Runs a text in the shell and lets virtual time pass until it's over. The exit code is the shell's.
     pub(super) fn run_shell_to_end(&mut self, text: String) -> Output {
-        let (mut job, mut outputs) = (self.shells.start(FIRST, text), Vec::new());
+        let (mut job, mut outputs) = (self.shells.start(FIRST, text, None), Vec::new());
         loop {
             let line = match self.resume(&mut job, Some(&mut outputs)) {
                 Resumed::Asks(line) => line,

@@ -1,12 +1,14 @@
 //! Questions about a run that both the state and the pictures ask.
 
 use engine::{
+    base::{Index, MachineId},
     etcd::{
         lease::LeaseId,
+        raft::tracker::quorum::VoteResult,
         server::{EtcdServer, Request},
     },
     sim::{
-        Client, ClientId, Outstanding, World,
+        Client, ClientId, Machine, Outstanding, World,
         timeline::{Act, Timeline},
     },
 };
@@ -19,6 +21,65 @@ pub fn servers(world: &World) -> impl Iterator<Item = &EtcdServer> {
 /// Returns the running member with the highest revision.
 pub fn foremost(world: &World) -> Option<&EtcdServer> {
     servers(world).max_by_key(|server| server.store().revision())
+}
+
+/// Does the same among those that share a member's history.
+pub fn foremost_peer(world: &World, member: MachineId) -> Option<&EtcdServer> {
+    let peers = world.machines().filter(|it| world.is_same_history(it.id, member));
+    peers.filter_map(|it| it.server.as_ref()).max_by_key(|server| server.store().revision())
+}
+
+/// Returns the cluster in which a machine counts, named by its first running machine. If nothing of
+/// its own cluster runs, that's one which waits for it or has removed it.
+pub fn cluster_of(world: &World, id: MachineId) -> Option<MachineId> {
+    let running = || world.machines().filter(|it| it.is_up()).map(|it| it.id);
+    let knows_it = |server: &EtcdServer| {
+        let cluster = server.cluster();
+        cluster.is_removed(world.member_at(id))
+            || cluster.members().any(|member| member.machine() == Some(id))
+    };
+    running()
+        .find(|other| world.is_same_cluster(*other, id))
+        .or_else(|| running().find(|other| world.most_applied(*other).is_some_and(knows_it)))
+}
+
+/// Returns the member that has the newest configuration of that cluster.
+pub fn best_informed(world: &World, id: MachineId) -> Option<&EtcdServer> {
+    world.most_applied(cluster_of(world, id)?)
+}
+
+/// Returns true if a machine's member was removed from that cluster.
+pub fn is_removed(world: &World, id: MachineId) -> bool {
+    best_informed(world, id).is_some_and(|it| it.cluster().is_removed(world.member_at(id)))
+}
+
+/// Returns true if the machines that count are a majority of a member's cluster.
+pub fn is_majority(world: &World, member: MachineId, counts: impl Fn(&Machine) -> bool) -> bool {
+    let Some(server) = world.most_applied(member) else { return false };
+    let peers = || world.machines().filter(|it| world.is_same_cluster(it.id, member));
+    let vote = |voter| Some(peers().any(|it| it.member() == voter && counts(it)));
+    server.raft().raft.tracker.config.voters.vote_result(vote) == VoteResult::Won
+}
+
+/// Returns true unless a restore or `--force-new-cluster` has given an index a second meaning.
+pub fn has_one_history(world: &World) -> bool {
+    world.begun() == 0 && world.machine_ids().all(|id| world.is_same_history(id, MachineId(1)))
+}
+
+/// Returns the revision that the applied entry at an index has made, in a member's history.
+pub fn revision_of(timeline: &Timeline, member: MachineId, index: Index) -> Option<i64> {
+    if has_one_history(timeline.world()) {
+        return timeline.revision_of(index);
+    }
+
+    let server = foremost_peer(timeline.world(), member)?;
+    let mut recent = (1..=server.store().revision()).rev().take(RECENT_REVISIONS);
+    recent.find(|revision| server.index_of_revision(*revision) == Some(index))
+}
+
+/// Returns true if requests need a user.
+pub fn needs_login(world: &World) -> bool {
+    servers(world).any(|server| server.auth_store().is_enabled())
 }
 
 /// Returns the last actions up to the playhead, the newest first.
@@ -41,5 +102,6 @@ pub fn new_client(world: &World) -> ClientId {
     world.clients().map(|client| client.id).fold(1, ClientId::max) + 1
 }
 
-/// Every picture asks, so older actions aren't looked at.
+/// Every picture asks, so older actions and revisions aren't looked at.
 const RECENT_ACTS: usize = 50;
+const RECENT_REVISIONS: usize = 200;

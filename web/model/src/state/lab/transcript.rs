@@ -4,10 +4,10 @@ use super::{
     Lab,
     pending::UnderWay,
     scrollback::{Block, FIRST, Line, LineKind, TerminalId},
-    typed::Typed,
+    typed::{Typed, TypedLine},
 };
 use engine::{
-    base::Text,
+    base::{MachineId, Text},
     etcd::etcdctl::Stream,
     lab::script::run::{Started, command_state},
     sim::{ClientId, MomentId, RequestId},
@@ -56,6 +56,21 @@ struct StoredWait {
     command: RequestId,
     /// The commands that were typed behind it.
     then: Vec<String>,
+    /// The default endpoint of each of them.
+    #[serde(default)]
+    endpoints: Vec<Option<u64>>,
+}
+
+impl StoredWait {
+    fn new(UnderWay { waiting, then: typed, .. }: &UnderWay) -> StoredWait {
+        let lines = typed.lines.iter();
+        let lines =
+            lines.filter_map(|it| Some((it.text.clone().ok()?, it.endpoint.map(|id| id.0))));
+        // the rest of a shell's script is gone, so what was typed behind it mustn't run either
+        let (then, endpoints) =
+            if typed.job.is_none() { lines.unzip() } else { Default::default() };
+        StoredWait { client: waiting.client, command: waiting.command, then, endpoints }
+    }
 }
 
 impl Lab {
@@ -94,14 +109,7 @@ impl Lab {
                 return None;
             }
         };
-        let owed = under_way.filter(|_| line.id == line.block.line).map(
-            |UnderWay { waiting, then, .. }| StoredWait {
-                client: waiting.client,
-                command: waiting.command,
-                // the rest of a shell's script is gone, so what was typed behind it mustn't run either
-                then: then.lines.iter().flatten().filter(|_| then.job.is_none()).cloned().collect(),
-            },
-        );
+        let owed = if line.id == line.block.line { under_way.map(StoredWait::new) } else { None };
         Some(StoredLine {
             terminal: line.block.terminal,
             kind,
@@ -133,10 +141,15 @@ impl Lab {
             if let Some(moment) = moment {
                 self.scrollback.date(block, moment, has_path);
             }
-            let Some(StoredWait { client, command, then }) = owed else { continue };
+            let Some(StoredWait { client, command, then, endpoints }) = owed else { continue };
             match command_state(&self.timeline, client, command, Vec::new()) {
                 Started::Waiting(waiting) => {
-                    let lines = then.into_iter().map(Ok).collect();
+                    let mut endpoints = endpoints.into_iter();
+                    let lines = then.into_iter().map(|text| TypedLine {
+                        text: Ok(text),
+                        endpoint: endpoints.next().flatten().map(MachineId),
+                    });
+                    let lines = lines.collect();
                     let then = Typed { terminal, lines, job: None };
                     let under_way =
                         UnderWay { waiting, then, block, line: text, typed, live: None };

@@ -6,11 +6,13 @@
 use super::{
     Lab,
     pending::Rest,
+    plug,
     shell::{Job, Resumed, Shells},
     slices::MOMENTS_AT_ONCE,
 };
 use crate::state::lab::scrollback::{LineKind, Scrollback, TerminalId};
 use engine::{
+    base::MachineId,
     lab::script::{self, Command, ParseError},
     sim::{
         MomentId,
@@ -32,13 +34,22 @@ pub(super) struct NextCommand {
     pub then: Typed,
 }
 
-/// Commands that were typed together in one terminal. Those that can't be parsed are errors.
+/// Commands that were typed together in one terminal.
 #[derive(Clone, Default, PartialEq, Debug)]
 pub(super) struct Typed {
     pub terminal: TerminalId,
-    pub lines: VecDeque<Result<String, ParseError>>,
+    pub lines: VecDeque<TypedLine>,
     /// A text that the shell is running. The lines start when it's over.
     pub job: Option<Job>,
+}
+
+/// A command, or a text for the shell.
+#[derive(Clone, PartialEq, Debug)]
+pub(super) struct TypedLine {
+    /// A line that can't be split into words is an error.
+    pub text: Result<String, ParseError>,
+    /// Where the plug was when it was typed. It may have to wait, and the plug may move meanwhile.
+    pub endpoint: Option<MachineId>,
 }
 
 impl Typed {
@@ -73,11 +84,27 @@ impl Typed {
                 text!("a quoted text has invisible characters, and keeps them: {}", names(&kept));
             scrollback.push_in(terminal, LineKind::Output, note, None);
         }
-        let lines = match shells.must_read(terminal, &bare) {
-            true => [Ok(bare)].into(),
+        let texts = match shells.must_read(terminal, &bare) {
+            true => vec![Ok(bare)],
             false => script::commands(&bare).into_iter().map(|it| it.map(str::to_string)).collect(),
         };
+        let lines = texts.into_iter().map(|text| TypedLine { text, endpoint: None }).collect();
         Typed { terminal, lines, job: None }
+    }
+
+    /// Returns the lines without a mistake.
+    pub fn texts(&self) -> impl Iterator<Item = &String> {
+        self.lines.iter().flat_map(|line| &line.text)
+    }
+
+    /// Sets the default endpoint of everything that is left.
+    pub fn set_endpoint(&mut self, endpoint: Option<MachineId>) {
+        for line in &mut self.lines {
+            line.endpoint = endpoint;
+        }
+        if let Some(job) = &mut self.job {
+            job.endpoint = endpoint;
+        }
     }
 
     /// Moves the remaining lines out.
@@ -121,8 +148,7 @@ impl Lab {
     /// While the clock is paused, lets time pass for the commands in front of a `run`, as a lesson does.
     pub(super) fn pass_to_run(&mut self) {
         let is_due = |lab: &Lab| {
-            let mut lines =
-                lab.pending.waiting.iter().flat_map(|it| it.then.lines.iter().flatten());
+            let mut lines = lab.pending.waiting.iter().flat_map(|it| it.then.texts());
             lines.any(|line| {
                 line.starts_with("run")
                     && parse(&lab.timeline, line).ok().flatten().is_some_and(|it| is_run(&it))
@@ -162,10 +188,10 @@ impl Lab {
     pub(super) fn run_typed(&mut self, mut commands: Typed) {
         let (terminal, mut work) = (commands.terminal, 0);
         while !commands.is_empty() {
-            let line = match &mut commands.job {
+            let TypedLine { text, endpoint } = match &mut commands.job {
                 _ if work >= MOMENTS_AT_ONCE => return self.give_way(commands),
                 Some(job) => match self.resume(job, None) {
-                    Resumed::Asks(line) => Ok(line),
+                    Resumed::Asks(line) => TypedLine { text: Ok(line), endpoint: job.endpoint },
                     Resumed::GivesWay => return self.give_way(commands),
                     Resumed::Over => {
                         (commands.job, work) = (None, work + TYPED_WORK);
@@ -173,10 +199,10 @@ impl Lab {
                     }
                 },
                 None => match commands.lines.pop_front() {
-                    Some(Ok(text))
+                    Some(TypedLine { text: Ok(text), endpoint })
                         if self.shells.is_needed(self.timeline.world(), terminal, &text) =>
                     {
-                        commands.job = Some(self.shells.start(terminal, text));
+                        commands.job = Some(self.shells.start(terminal, text, endpoint));
                         continue;
                     }
                     Some(line) => line,
@@ -184,10 +210,12 @@ impl Lab {
                 },
             };
             work += if commands.job.is_some() { EXPANDED_WORK } else { TYPED_WORK };
-            match line.and_then(|line| Ok((parse(&self.timeline, &line)?, line))) {
+            match text.and_then(|line| Ok((parse(&self.timeline, &line)?, line))) {
                 Ok((Some(command), line)) => {
                     let (before, is_run) = (self.timeline.cursor(), is_run(&command));
-                    let Some(then) = self.begin_typed(command, line, commands) else { return };
+                    let Some(then) = self.begin_typed(command, line, endpoint, commands) else {
+                        return;
+                    };
                     commands = then;
                     work += if is_run { self.timeline.cursor().saturating_sub(before) } else { 0 };
                 }
@@ -208,7 +236,13 @@ impl Lab {
     }
 
     /// Starts a command. Returns the commands behind it if they may start now.
-    fn begin_typed(&mut self, command: Command, line: String, mut then: Typed) -> Option<Typed> {
+    fn begin_typed(
+        &mut self,
+        command: Command,
+        line: String,
+        endpoint: Option<MachineId>,
+        mut then: Typed,
+    ) -> Option<Typed> {
         if let Command::Run(span) = command
             && !self.is_live()
         {
@@ -218,8 +252,20 @@ impl Lab {
             };
             return self.run_slice(self.timeline.now() + span, MOMENTS_AT_ONCE, block, then);
         }
-        let studies = self.studies;
-        let then = self.carry_out(NextCommand { command, line, typed: true, then })?;
+
+        let directed =
+            endpoint.and_then(|it| plug::direct(self.timeline.world(), &command, &line, it));
+        let (command, line) = directed.unwrap_or((command, line));
+        let ignores_plug = endpoint.is_some() && plug::goes_to_any_member(&command);
+
+        let (terminal, studies) = (then.terminal, self.studies);
+        let then = self.carry_out(NextCommand { command, line, typed: true, then });
+        if ignores_plug {
+            let note = text!("# this program ignores the plug, and may use any member");
+            self.scrollback.push_in(terminal, LineKind::Output, note, None);
+        }
+        let then = then?;
+
         // the answer of a study goes to the shell, and not straight to the terminal
         let is_awaited = then.job.is_some() && self.studies != studies;
         let Some(block) = self.study_block.take_if(|_| is_awaited) else { return Some(then) };

@@ -3,7 +3,7 @@
 use super::{
     Lab,
     playback::{Goal, Rush},
-    survey::{recent_acts, renewer},
+    survey::{is_majority, recent_acts, renewer},
 };
 use engine::{
     base::Time,
@@ -64,15 +64,19 @@ pub fn reaches_majority(world: &World, machine: &Machine) -> bool {
     };
     let reaches =
         |other: &Machine| runs(other) && !is_cut(machine, other) && !is_cut(other, machine);
-    runs(machine)
-        && world.is_quorum(|id| {
-            world.machine_of(id).and_then(|it| world.machine(it)).is_some_and(reaches)
-        })
+    runs(machine) && is_majority(world, machine.id, reaches)
 }
 
-/// Returns the leader that can commit.
+/// Returns a leader that can commit.
 pub fn leader(world: &World) -> Option<&Machine> {
-    world.machine(world.leader()?).filter(|machine| reaches_majority(world, machine))
+    world.running_clusters().into_iter().find_map(|cluster| {
+        let leaders = cluster.into_iter().filter_map(|id| {
+            let server = world.machine(id)?.server.as_ref()?;
+            server.is_leader().then_some((server.term(), id))
+        });
+        let (_, newest) = leaders.max()?;
+        world.machine(newest).filter(|machine| reaches_majority(world, machine))
+    })
 }
 
 fn needs_election(world: &World) -> bool {

@@ -10,10 +10,10 @@ use crate::state::{
         following::Following,
         reading::{Answers, Reading},
     },
-    lab::{Lab, playback::Playhead, transcript::Transcript},
+    lab::{Lab, Owner, playback::Playhead, transcript::Transcript},
 };
 use engine::{
-    base::hash::sum::fnv1a,
+    base::{MachineId, hash::sum::fnv1a},
     lab::script::{Command, share::open},
     sim::MomentId,
 };
@@ -29,7 +29,10 @@ pub struct Bookmark {
     story: Option<(MomentId, usize)>,
     excused: MomentId,
     #[serde(default)]
-    pub transcript: Transcript,
+    transcript: Transcript,
+    /// The member with the plug.
+    #[serde(default)]
+    plug: Option<u64>,
 }
 
 impl Bookmark {
@@ -49,6 +52,7 @@ impl Bookmark {
             story: following.map(|it| (it.story.id, it.done)),
             excused: lab.excused,
             transcript: lab.transcript(&|text| device.translate(text)),
+            plug: lab.composer.member.map(|id| id.0),
         })
     }
 
@@ -63,9 +67,15 @@ impl Bookmark {
         };
         lab.put(timeline);
         lab.excused = self.excused;
+        self.restore(lab);
+        true
+    }
+
+    /// Restores the playhead, the terminals and the plug in a lab that has the run.
+    pub fn restore(&self, lab: &mut Lab) {
         lab.return_to(self.playhead);
         lab.restore(&self.transcript);
-        true
+        lab.composer.member = self.plug.map(MachineId);
     }
 
     pub fn following(&self, lab: &Lab) -> Option<Following> {
@@ -123,6 +133,7 @@ impl Work {
         if !self.fits(reading) || !self.bookmark.open(lab) {
             return false;
         }
+        lab.keeping.owner = if self.answers.has_acted { Owner::Reader } else { Owner::Guide };
         reading.answers = self.answers.clone();
         reading.stamp = self.stamp;
         reading.is_linked = self.is_linked;

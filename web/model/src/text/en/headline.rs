@@ -41,6 +41,11 @@ words! {
         violated_more(name: &str, means: &str): "The rule “{name}” says: {means}";
         full: "The recording is full.";
         full_more(moments: MomentId): "It holds {moments} moments. Go back, or start a new cluster.";
+        clusters(count: &str): "There are {count} separate clusters now.";
+        first_cluster(members: &str): "One runs on {members}";
+        next_cluster(members: &str): ", another on {members}";
+        clusters_more(list: &str): "{list}. Each has its own majority and its own data.";
+        clusters_broken(list: &str, rule: &str): "{list}. The rule “{rule}” is broken.";
         joint: "The membership is changing.";
         joint_more: "For now, every decision needs a majority of the old members and of the new ones.";
         none_runs: "No voting member is running.";

@@ -26,6 +26,7 @@ words! {
         linearizable_note: "This read is linearizable, so a majority must first confirm the leader.";
         serializable_note: "The member answers from its own store, so the value may be old.";
         leaderless_note: "No leader has a majority right now, so a write may get lost.";
+        login_note: "Authentication is on, so add --user=NAME:PASSWORD.";
         watch_note: "Run starts another client that watches the key and prints each change.";
         grant_note: "Step 1 of 2: Run grants a lease, a timer that deletes its keys when it runs out.";
         attach_note: "Step 2 of 2: Run puts the key with that lease. When the lease runs out, the key is deleted.";

@@ -9,7 +9,6 @@ words! {
         about: "Lessons about etcd 3.5.16, rebuilt in Rust to run in a browser tab. Each lesson has its own \
             cluster. It doesn’t run on this page, so the pictures and answers show what it did.";
         live: "Open it with a running cluster";
-        guess: "What do you expect?";
         task: "To do";
         answers: "Answers";
         question(number: usize): "Question {number}";

@@ -1,7 +1,10 @@
 //! All members side by side, and the tallies.
 
 use crate::{
-    present::{cluster::tally::Topic, rows::log::Safety},
+    present::{
+        cluster::tally::Topic,
+        rows::{log::Safety, request::ReadResult},
+    },
     state::ui::options::Half,
     words,
 };
@@ -28,12 +31,14 @@ words! {
         };
         logs_equal: "All logs end with the same entry.";
         known_equal: "The logs that can be read end with the same entry.";
+        separate: "The logs come from separate clusters.";
 
         log: "The log, by index";
         store: "The store, by revision";
         store_compacted(revision: i64): "The store, compacted at {revision}";
         value: "value now";
         verdict(running: usize, voters: usize, side: &str): "{running} of {voters}: {side}";
+        cluster(number: usize): "cluster {number}";
         sides: ["too few", "a majority"];
         more_rows(n: usize): "+{n} more";
         cuts(n: usize): "{n} cut links: see the ring";
@@ -42,6 +47,7 @@ words! {
         no_file: "no file";
         unread: "damaged, or too large";
         no_key: "no key";
+        keys(count: u64): { 1 => "{count} key", _ => "{count} keys" };
         old_revision(revision: i64): "rev {revision}, old";
 
         tallies: "Tallies";
@@ -80,5 +86,17 @@ words! {
         held_by(term: Term, members: &str): "Term {term}, at {members}:";
         no_entry: "No log has this entry.";
         columns: ["Member", "Role", "Last", "Commit", "Applied", "Revision", "Values", "Tally"];
+    }
+}
+
+impl RowsWords {
+    /// Returns what a read has found.
+    pub fn found(&self, result: &ReadResult) -> String {
+        match result {
+            ReadResult::Value(value) if value.is_empty() => "\"\"".into(),
+            ReadResult::Value(value) => value.clone(),
+            ReadResult::Keys(0) => self.no_key.into(),
+            ReadResult::Keys(count) => self.keys(*count),
+        }
     }
 }

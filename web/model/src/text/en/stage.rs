@@ -101,7 +101,8 @@ words! {
         release: "Release";
         deselect: "Deselect";
         actions(what: &str): "What you can do with {what}";
-        gone: "It has arrived.";
+        gone: "It isn’t on its way now.";
+        dropped: "You dropped it, so it never arrives.";
         arrived(bytes: &str, all: &str): "{bytes} of {all} received";
         arrives_in(time: Span): "arrives in {time}";
         table_members: "Members";

@@ -30,6 +30,8 @@ words! {
         majority: "To elect a leader or to commit a write, a majority of the voting members must run and reach each other. \
             Any two majorities share a member, so two sides can never both decide.";
         joint: "The old members and the new ones could each form a majority of their own. So while they change, both must agree.";
+        clusters: "A restore or --force-new-cluster starts a new cluster, with its own leader and majority. \
+            etcd can’t merge their data. Stop one cluster, and add its machines to the other with empty disks.";
         election: "A member that hears no leader for its election timeout asks for votes. It leads once a majority has voted for it.";
         write: "A write is committed once a majority has it on disk. A new leader needs a majority’s votes, and no member \
             votes for a log that’s behind its own. So a committed write stays.";

@@ -126,8 +126,8 @@ impl Map<'_> {
                 (format!("index {}", script.focus.index?), Stop::Leader)
             }
             (Kind::Learned, _) => (format!("commit {}", script.focus.index?), Stop::Leader),
-            (Kind::HandedBack, Progress::Waiting(Wait::Step(Answer::Found { value, .. }))) => {
-                (value.clone()?, Stop::LeaderValue)
+            (Kind::HandedBack, Progress::Waiting(Wait::Step(Answer::Found { result, .. }))) => {
+                (self.all.words.rows.found(result), Stop::LeaderValue)
             }
             _ => return None,
         };

@@ -52,10 +52,7 @@ impl Cursor {
         let watcher = all.watcher(id)?;
         // a synced watcher's own number only moves with an event
         let least = if all.synced().contains(id) { server.store().revision() + 1 } else { 0 };
-        let key = match &watcher.watched {
-            Watched::Key(key) => label::key(key),
-            Watched::Range(from, _) => label::key(from) + "*",
-        };
+        let key = label::watched(&watcher.watched);
         let client = client_of(server, watcher)?;
         let next = watcher.min_revision.max(least);
         Some(Cursor { id, client, key, next, is_followed: false })

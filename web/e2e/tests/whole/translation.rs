@@ -1,0 +1,82 @@
+//! The page while a browser translates it: nothing breaks, and no old words stay.
+
+use e2e::{
+    Browser, Site, Viewport,
+    browser::Answer,
+    lab::run,
+    level::{PARTS, TOOLS, show},
+    visitor::arrive,
+};
+use serde_json::json;
+
+/// No lesson, story or tour needs more presses.
+const PRESSES_MAX: usize = 120;
+
+async fn translated(fragment: &str) -> Answer<(Site, Browser)> {
+    let (site, browser) = arrive(Viewport::DESKTOP, fragment).await?;
+    let translator = include_str!("../../src/translator.js");
+    browser.eval(&format!("void (window.staleTexts = ({translator})())")).await?;
+    Ok((site, browser))
+}
+
+async fn assert_fresh(browser: &Browser) -> Answer {
+    let state = "[document.querySelector('.panic pre')?.textContent ?? '', staleTexts()]";
+    assert_eq!(browser.eval(state).await?, json!(["", []]));
+    browser.until("!!document.querySelector('#app font')").await
+}
+
+/// Goes on until a condition holds, and checks the page after each step.
+async fn go_on_until(browser: &Browser, is_over: &str, step: impl AsyncFn() -> Answer) -> Answer {
+    for _ in 0..PRESSES_MAX {
+        step().await?;
+        assert_fresh(browser).await?;
+        if browser.eval(is_over).await? == true {
+            return browser.assert_quiet().await;
+        }
+    }
+    panic!("never true: {is_over}");
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn lessons_and_stories_run_to_their_end() -> Answer {
+    for (start, element, name) in [
+        ("#lesson=01-three-machines.1", ".lesson", "lesson="),
+        ("#lesson=12-a-put.1", ".lesson", "lesson="),
+        ("#story=partition.1", ".story", "story=partition."),
+    ] {
+        let (_site, browser) = translated(start).await?;
+        browser.sees(element, "").await?;
+        let is_over = format!("!location.hash.includes('{name}')");
+        go_on_until(&browser, &is_over, async || browser.press("PageDown").await).await?;
+    }
+    Ok(())
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn the_tour_runs_to_its_end() -> Answer {
+    let (_site, browser) = translated("#tour=1").await?;
+    browser.sees(".tour .primary", "").await?;
+    let press =
+        async || browser.eval("document.querySelector('.tour .primary')?.click()").await.map(drop);
+    go_on_until(&browser, "!document.querySelector('.tour')", press).await
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn the_headline_the_close_ups_and_the_tools_follow_the_cluster() -> Answer {
+    let (_site, browser) = translated("").await?;
+    run(&browser, "run until leader; put a 1").await?;
+    browser.sees(".say h1 font", "Your write is safe").await?;
+    run(&browser, "crash n5").await?;
+    browser.sees(".link.try font", "restart n5").await?;
+
+    browser.eval("window.lab.pause()").await?;
+    for name in PARTS.into_iter().chain(TOOLS) {
+        show(&browser, name).await?;
+        run(&browser, &format!("put {name} 1; lease grant 60; c2: watch {name}; run 1s")).await?;
+        assert_fresh(&browser).await?;
+    }
+    browser.assert_quiet().await
+}

@@ -1,0 +1,80 @@
+//! The answer to a request, as short as a chip needs it.
+
+use super::store::last_put;
+use crate::present::member::label;
+use engine::{
+    etcd::{
+        mvcc::{Revision, Store},
+        server::{RangeRequest, RangeResponse, Request, Response},
+    },
+    lab::insight::fate::Fate,
+    sim::Outcome,
+};
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Answer {
+    Ok,
+    /// A transaction's comparison was false.
+    Failure,
+    /// What a read has found. It's old if no majority was asked, and another member knows more.
+    Found {
+        result: ReadResult,
+        is_old: bool,
+    },
+    /// With what has become of a write, which its client can't know.
+    Failed {
+        is_timeout: bool,
+        fate: Option<Fate>,
+    },
+}
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum ReadResult {
+    Value(String),
+    /// The number of keys, if the answer doesn't have exactly one value.
+    Keys(u64),
+}
+
+impl Answer {
+    /// Returns as much as the client knows.
+    pub fn new(request: &Request, outcome: &Outcome) -> Answer {
+        match (request, outcome) {
+            (Request::Range(asked), Ok(Response::Range(found))) => {
+                let result = match &found.kvs[..] {
+                    _ if asked.count_only => ReadResult::Keys(found.count.unsigned_abs()),
+                    [only] if !asked.keys_only => ReadResult::Value(label::value(&only.value)),
+                    all => ReadResult::Keys(all.len() as u64),
+                };
+                Answer::Found { result, is_old: false }
+            }
+            (_, Ok(Response::Txn(txn))) if !txn.succeeded => Answer::Failure,
+            (_, Ok(_)) => Answer::Ok,
+            (_, Err(error)) => {
+                let text = error.to_string();
+                let is_timeout = text.contains("timed out") || text.contains("deadline exceeded");
+                Answer::Failed { is_timeout, fate: None }
+            }
+        }
+    }
+}
+
+/// Returns true if a store has a later change of a key that a read has asked for.
+pub(super) fn is_outdated(asked: &RangeRequest, found: &RangeResponse, newest: &Store) -> bool {
+    if asked.revision > 0 || found.header.revision >= newest.revision() {
+        return false;
+    }
+    if asked.range_end.is_empty() {
+        // a key without a value may have been deleted and compacted since
+        let put = last_put(newest, &asked.key);
+        return put.map_or(found.count > 0, |put| put.main > found.header.revision);
+    }
+
+    let later = (found.header.revision + 1..=newest.revision()).rev().take(SEARCHED);
+    let rows =
+        later.flat_map(|main| (0..).map_while(move |sub| newest.row(Revision { main, sub })));
+    let mut keys = rows.take(SEARCHED).map(|row| row.kv.key);
+    keys.any(|key| asked.key <= key && (*asked.range_end == [0] || key < asked.range_end))
+}
+
+/// How many of the newest changes are searched for a key of a range.
+const SEARCHED: usize = 200;

@@ -1,0 +1,96 @@
+//! Whatever replaces a run in a lesson or a story keeps the reader's work.
+
+use crate::support::tab::Tab;
+use engine::lab::script::{parse, share::open};
+use model::state::{
+    lab::scrollback::FIRST,
+    msg::{HandMsg, LessonMsg, Msg},
+};
+
+const TASK: &str = "lesson=07-taken-back.4";
+const HOMEWORK: &str = "put hw 1";
+
+fn at_work(address: &str) -> Tab {
+    let mut tab = Tab::open(address);
+    tab.type_line("isolate n3");
+    tab.type_line(&format!("request c2 {HOMEWORK} --endpoints=n3"));
+    tab
+}
+
+fn shows_homework(tab: &Tab) -> bool {
+    open::write(tab.state.lab.timeline()).expect("a text").contains(HOMEWORK)
+}
+
+/// Returns each way to replace a run in a lesson, with a step at which it works.
+fn replacements() -> [(&'static str, Msg); 4] {
+    [
+        (TASK, Msg::Lesson(LessonMsg::Solve)),
+        (TASK, Msg::NewCluster(3)),
+        (TASK, Msg::Type(FIRST, "cluster 3".into())),
+        ("lesson=01-three-machines.2", Msg::Lesson(LessonMsg::See)),
+    ]
+}
+
+#[test]
+fn replaced_homework_is_among_the_earlier_runs_of_the_next_visit() {
+    let in_lecture = ("lesson=07-taken-back.4&hall", Msg::Lesson(LessonMsg::On));
+    for (address, replacement) in replacements().into_iter().chain([in_lecture]) {
+        let mut tab = at_work(address);
+        tab.send(replacement.clone());
+        assert!(!shows_homework(&tab));
+
+        let mut later = tab.beside("");
+        assert_eq!(later.earlier().len(), 1, "{replacement:?}");
+        later.send(Msg::BringBack(Some(later.state.earlier_runs()[0].id)));
+        assert!(shows_homework(&later), "{replacement:?}");
+    }
+}
+
+#[test]
+fn replaced_homework_is_offered_and_comes_back_at_its_step() {
+    for (address, replacement) in replacements() {
+        let mut tab = at_work(address);
+        tab.send(replacement.clone());
+        tab.send(Msg::BringBack(tab.state.offered_run()));
+
+        assert_eq!(tab.address(), address);
+        assert!(shows_homework(&tab) && shows_homework(&tab.beside(address)), "{replacement:?}");
+        assert!(tab.state.guide.reading().is_some_and(|it| !it.is_done() && !it.is_off_task()));
+    }
+}
+
+#[test]
+fn a_new_cluster_in_a_task_is_a_detour() {
+    let mut tab = at_work(TASK);
+    tab.type_line("cluster 3; crash n1");
+    assert!(tab.state.guide.detour().is_some());
+    assert!(shows_homework(&tab.beside(TASK)));
+    assert!(tab.beside("").earlier().contains(&1), "the new cluster is kept too");
+
+    tab.send(Msg::Hand(HandMsg::Return));
+    assert!(shows_homework(&tab) && tab.state.guide.detour().is_none());
+}
+
+#[test]
+fn an_untouched_step_and_work_that_stays_at_its_step_leave_no_earlier_run() {
+    for (address, replacement) in replacements() {
+        let mut tab = Tab::open(address);
+        tab.send(replacement);
+        assert!(tab.earlier().is_empty());
+    }
+
+    let mut tab = at_work(TASK);
+    for msg in [LessonMsg::Back, LessonMsg::On, LessonMsg::Leave] {
+        tab.lesson(msg);
+    }
+    assert!(tab.earlier().is_empty());
+}
+
+#[test]
+fn after_a_reload_the_detour_of_a_story_is_offered() {
+    let mut tab = Tab::open("story=partition.3");
+    tab.send(Msg::Hand(HandMsg::Run(Vec::from_iter(parse(HOMEWORK).expect("a command")))));
+    tab.reload();
+    tab.send(Msg::BringBack(tab.state.offered_run()));
+    assert!(shows_homework(&tab));
+}

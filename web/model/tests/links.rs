@@ -2,7 +2,7 @@
 //! and gets the same members, keys and values, even if a corrected engine does some things at other moments.
 
 use engine::{
-    base::{Json, Sink, Time, pasted},
+    base::{Sink, Time, pasted},
     etcd::{
         mvcc::read::{KeyRange, RangeOptions},
         server::AutoCompaction,
@@ -17,6 +17,7 @@ use engine::{
     sim::{Scenario, timeline::Timeline},
 };
 use model::state::address::link::{from_fragment, to_fragment};
+use serde_json::Value;
 use std::fs;
 
 type Change = (&'static str, fn(&mut Scenario));
@@ -39,15 +40,16 @@ fn kept_runs_of_earlier_releases_end_with_the_same_state() {
         .expect("it is there")
         .map(|file| file.expect("a file").path());
     for file in files {
-        let runs = Json::parse(&fs::read(&file).expect("a file")).expect("JSON");
-        for run in runs.list().expect("a list") {
-            let of = |name: &str| run.get(name).and_then(Json::text).expect(name).to_string();
+        let runs: Vec<Value> =
+            serde_json::from_slice(&fs::read(&file).expect("a file")).expect("JSON");
+        for run in runs {
+            let of = |name: &str| run.get(name).and_then(Value::as_str).expect(name).to_string();
             let linked = from_fragment(&of("hash")).expect("it is a run").expect("it is whole");
             assert_eq!(linked, of("text"));
             let seen = run.get("seen").expect("seen");
-            let members = seen.get("members").and_then(Json::list).expect("members");
-            let members: Vec<&str> = members.iter().filter_map(Json::text).collect();
-            let keys = seen.get("keys").and_then(Json::text).expect("keys");
+            let members = seen.get("members").and_then(Value::as_array).expect("members");
+            let members: Vec<&str> = members.iter().filter_map(Value::as_str).collect();
+            let keys = seen.get("keys").and_then(Value::as_str).expect("keys");
             for (what, change) in CHANGES {
                 let mut shared = from_text(&linked).expect("it is whole");
                 change(&mut shared.scenario);
@@ -61,7 +63,7 @@ fn kept_runs_of_earlier_releases_end_with_the_same_state() {
             }
         }
     }
-    assert!(count >= 15, "{count} runs");
+    assert!(count >= 18 * CHANGES.len(), "{count} runs");
 }
 
 /// Returns each member's ID, whether it's running, and whether it's a learner.

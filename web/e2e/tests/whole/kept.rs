@@ -234,6 +234,33 @@ async fn everything_that_872ccacf_stored_comes_back() -> Answer {
     browser.sees(".chapters li:has(.read)", "Two machines are down").await
 }
 
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn everything_that_fca0bebe_stored_comes_back() -> Answer {
+    let (site, browser) = (Site::start(), Browser::start().await?);
+    browser.open(&format!("{}licenses.txt", site.url)).await?;
+    let stored = include_str!("../given/stored-by-fca0bebe.json");
+    let restore = "stored => {
+        Object.assign(localStorage, stored.localStorage);
+        Object.assign(sessionStorage, stored.sessionStorage);
+        history.replaceState(stored.history.state, '', './' + stored.history.hash);
+    }";
+    browser.eval(&format!("({restore})({stored})")).await?;
+    browser.reload().await?;
+
+    // the open run had a put on its way, and another one typed behind it
+    browser.sees(".at-rows .terminal", "put first 1").await?;
+    run(&browser, "run 1s; run 1s").await?;
+    assert_eq!(browser.eval("window.lab.run('get second').text").await?, "second\n2");
+
+    browser.point_and_click(".notice.before button", "Bring it back").await?;
+    opened(&browser, "your cluster").await?;
+    assert_eq!(browser.eval("window.lab.run('get color').text").await?, "color\ngold");
+
+    browser.eval("location.hash = 'lesson=01-three-machines.4'").await?;
+    browser.sees(".goal.done", "").await
+}
+
 async fn warns(browser: &Browser, says: &str) -> Answer {
     browser
         .until(&format!(

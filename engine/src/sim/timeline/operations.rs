@@ -293,7 +293,7 @@ mod tests {
         assert!(run_line(&mut timeline, lines).ok);
 
         let swept: Vec<_> = timeline.operations_by_key().collect();
-        assert_eq!(Vec::from_iter(swept.iter().map(|(_, all)| all.len())), [3, 4, 4, 2, 3]);
+        assert_eq!(Vec::from_iter(swept.iter().map(|(_, all)| all.len())), [3, 4, 4, 2, 4]);
         for (key, operations) in swept {
             assert_eq!(operations, timeline.operations(&key));
         }

@@ -238,12 +238,12 @@ async fn everything_that_872ccacf_stored_comes_back() -> Answer {
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn everything_that_fca0bebe_stored_comes_back() -> Answer {
     let (site, browser) = (Site::start(), Browser::start().await?);
-    browser.open(&format!("{}licenses.txt", site.url)).await?;
+    browser.open(&format!("{}lessons/en/teachers.html", site.url)).await?;
     let stored = include_str!("../given/stored-by-fca0bebe.json");
     let restore = "stored => {
         Object.assign(localStorage, stored.localStorage);
         Object.assign(sessionStorage, stored.sessionStorage);
-        history.replaceState(stored.history.state, '', './' + stored.history.hash);
+        history.replaceState(stored.history.state, '', '/' + stored.history.hash);
     }";
     browser.eval(&format!("({restore})({stored})")).await?;
     browser.reload().await?;

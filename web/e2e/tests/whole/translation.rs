@@ -41,8 +41,8 @@ async fn go_on_until(browser: &Browser, is_over: &str, step: impl AsyncFn() -> A
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn lessons_and_stories_run_to_their_end() -> Answer {
     for (start, element, name) in [
-        ("#lesson=01-three-machines.1", ".lesson", "lesson="),
-        ("#lesson=12-a-put.1", ".lesson", "lesson="),
+        ("#lesson=01-three-machines.1", ".lesson h2", "lesson="),
+        ("#lesson=12-a-put.1", ".lesson h2", "lesson="),
         ("#story=partition.1", ".story", "story=partition."),
     ] {
         let (_site, browser) = translated(start).await?;

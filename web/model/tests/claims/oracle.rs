@@ -95,15 +95,16 @@ fn writers(timeline: &Timeline, at: &[MachineId]) -> Vec<MachineId> {
 
 /// Returns what is false about a claim at the playhead.
 pub fn judge(timeline: &Timeline, claim: &Claim) -> Verdict {
-    let world = timeline.world();
-    if let Headline::Clusters { clusters, broken } = &claim.headline {
-        ensure!(
-            broken.is_none_or(|rule| timeline.violations().iter().any(|it| it.property == rule))
-        );
-        return separate(timeline, clusters);
-    }
+    let Headline::Clusters { clusters, broken } = &claim.headline else {
+        return of_one_cluster(timeline, claim);
+    };
+    ensure!(broken.is_none_or(|rule| timeline.violations().iter().any(|it| it.property == rule)));
+    separate(timeline, clusters)
+}
 
-    // every other headline claims that the running members are one cluster
+/// Judges a headline that takes the running members for one cluster.
+fn of_one_cluster(timeline: &Timeline, claim: &Claim) -> Verdict {
+    let world = timeline.world();
     let servers = world.machines().filter_map(|it| it.server.as_ref());
     let furthest = servers.filter(|it| it.applied() > 0).max_by_key(|it| it.applied());
     let config = furthest.map(|it| &it.raft().raft.tracker.config.voters);

@@ -13,7 +13,6 @@ pub mod memory;
 pub mod news;
 mod pending;
 pub mod playback;
-mod plug;
 mod printer;
 pub mod question;
 pub mod scrollback;

@@ -3,10 +3,11 @@
 //! needed to fix what the others wait for. While the clock is paused, you can't wait for an answer before you type on, so a
 //! client's requests wait for each other, and everything else waits behind those.
 
+mod plug;
+
 use super::{
     Lab,
     pending::Rest,
-    plug,
     shell::{Job, Resumed, Shells},
     slices::MOMENTS_AT_ONCE,
 };

@@ -27,11 +27,13 @@ impl Course<'_> {
         self.all.iter().find(|it| it.name == COURSE).map_or(&[], |course| &course.steps)
     }
 
-    /// Returns the lesson to continue with, and its step: where the reader stopped, or else the first one that's unread.
+    /// Returns the lesson to continue with, and its step: where the reader stopped, or else the next unread one.
     fn next(&self) -> Option<(&Rc<Lesson>, usize)> {
         let begun = self.lessons().find_map(|it| Some((it, self.progress.step_in(&it.name)?)));
         let begun = begun.filter(|(lesson, step)| *step < lesson.steps.len());
-        begun.or_else(|| Some((self.lessons().find(|it| !self.progress.has_read(&it.name))?, 0)))
+        let later = self.lessons().skip_while(|it| Some(&*it.name) != self.progress.last_read());
+        let mut ahead = later.chain(self.lessons());
+        begun.or_else(|| Some((ahead.find(|it| !self.progress.has_read(&it.name))?, 0)))
     }
 
     /// The card with the one button to continue.

@@ -24,6 +24,10 @@ impl Progress {
         self.read.iter().any(|known| known == name)
     }
 
+    pub fn last_read(&self) -> Option<&str> {
+        self.read.last().map(String::as_str)
+    }
+
     /// Returns the step at which the reader stopped, if that was in this lesson.
     pub fn step_in(&self, name: &str) -> Option<usize> {
         self.place.as_ref().filter(|(open, _)| open == name).map(|(_, step)| *step)

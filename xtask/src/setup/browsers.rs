@@ -24,7 +24,7 @@ pub fn chromium() -> Result<()> {
     }
     if has() {
         // macOS and Windows come with a Chinese font
-        return if cfg!(target_os = "linux") { chinese() } else { Ok(()) };
+        return if cfg!(target_os = "linux") { typefaces() } else { Ok(()) };
     }
     bail!(
         "the browser tests need Chrome or Chromium, and a chromedriver of the same version: put chromedriver on PATH, \
@@ -40,16 +40,26 @@ pub fn headless_shell() -> Option<&'static str> {
     (!is_chosen && Path::new(shell).is_file()).then_some(shell)
 }
 
-/// Installs a Chinese font. Without one, the tests can't see whether Chinese texts fit.
-fn chinese() -> Result<()> {
-    let has = || {
-        let found = Command::new("fc-list").args([":lang=zh", "file"]).output();
-        found.is_ok_and(|found| !found.stdout.is_empty())
-    };
-    if !has() {
-        apt::install("a typeface for Chinese", &["fonts-noto-cjk", "fontconfig"])?;
+/// Installs the typefaces in which the tests check that each text fits.
+fn typefaces() -> Result<()> {
+    let wanted = [
+        (":lang=zh", "fonts-noto-cjk"),
+        ("Inter", "fonts-inter"),
+        ("DejaVu Sans", "fonts-dejavu-core"),
+    ];
+    for (pattern, package) in wanted {
+        let is_there = || {
+            let found = Command::new("fc-list").args([pattern, "file"]).output();
+            found.is_ok_and(|found| !found.stdout.is_empty())
+        };
+        if !is_there() {
+            apt::install("a typeface", &[package, "fontconfig"])?;
+        }
+        if !is_there() {
+            bail!("`fc-list '{pattern}'` finds no typeface; on Debian, it's in {package}");
+        }
     }
-    if has() { Ok(()) } else { bail!("`fc-list :lang=zh` finds no Chinese font") }
+    Ok(())
 }
 
 /// Installs Firefox, and returns the geckodriver to call.

@@ -9,10 +9,8 @@
 //! - **The first screen** is one sentence, one picture and one prompt. A colour stands for a term, for the visitor, or for an
 //!   error. `static/styles/tokens.css` has every colour, once for light and dark.
 //! - **Nothing covers a control.** Notices are part of the page's flow.
-//! - **Low windows scroll.** The stage asks for 300 pixels, and parts that scroll by themselves ask for none (`contain: size`).
-//! - **Large windows enlarge the page** with `--zoom`. Code that reads a pointer's position divides it by `browser::dom::scale`.
-//! - **One column, one stage.** The column has the words and the prompt. The stage shows one `Level`, and shares its room
-//!   only with the lanes and a compared run. On a phone a pane covers both: `browser::width` and `static/styles/layout.css` have that limit.
+//! - **One grid**: header, words, stage and time. The stage shows one `Level`, and the panes open below it.
+//! - **One unit.** Lengths are in `rem`, which grows with the window. `browser::dom::scale` gives a scene's unit in pixels.
 //! - **A thing keeps its identity while it moves.** The rows or a close-up are a `scene::Scene`, a plain value. `scene::Transition` is the way
 //!   from one scene to the next, and `views::player` is the only code that draws it.
 //! - **The engine tells a member's stories.** `views::rows` only draws their steps. `state::guide::cluster_story` has those of the

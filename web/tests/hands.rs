@@ -5,7 +5,7 @@ use crate::support::tab::Tab;
 use engine::{
     base::{MachineId, Rng, Time},
     etcd::mvcc::Revision,
-    lab::script::{self, syntax::print},
+    lab::script::{self, Command, syntax::print},
 };
 use model::{
     present::{
@@ -21,6 +21,7 @@ use model::{
     state::{
         guide::{Plot, ideas::Idea},
         lab::{
+            Selection,
             composer::{Composer, Verb},
             survey::{foremost, servers},
             wait::Wait,
@@ -31,7 +32,10 @@ use model::{
     text::Words,
 };
 use std::collections::BTreeSet;
-use web::views::rows::Picture;
+use web::views::{
+    cluster::actions::{ActionButton, offer},
+    rows::Picture,
+};
 
 impl Tab {
     /// Opens the rows of five members that n3 leads, after these commands.
@@ -64,10 +68,26 @@ impl Tab {
         )
     }
 
+    /// Returns the actions in a member's menu.
+    fn menu(&self, member: u64) -> Vec<ActionButton> {
+        let frame = frame(self.state.lab.timeline());
+        let offer = offer(Words::EN, &frame, Selection::Member(MachineId(member)));
+        offer.map(|offer| offer.actions).unwrap_or_default()
+    }
+
     /// Taps a thing, and returns the last action.
     fn tap(&mut self, id: &Id) -> String {
         self.hand(self.picture().gestures.handles[id].tap.clone().expect("a button"));
         self.last_action()
+    }
+
+    /// Returns the lines in the client's card.
+    fn card(&self) -> Vec<String> {
+        let lab = &self.state.lab;
+        let running: Vec<_> = lab.owed().iter().map(|owed| owed.block).collect();
+        let lines = |block| lab.scrollback.lines().iter().filter(move |line| line.block == block);
+        let blocks = lab.scrollback.current(&running).into_iter();
+        blocks.flat_map(lines).map(|line| line.text.trim().to_string()).collect()
     }
 
     fn last_action(&self) -> String {
@@ -158,8 +178,18 @@ fn random_gestures_give_valid_commands_and_whole_pictures() {
             let grips: Vec<_> = gestures
                 .handles
                 .iter()
-                .filter(|(id, _)| matches!(id.what, What::Grip(_) | What::Member))
+                .filter(|(id, _)| {
+                    matches!(
+                        id.what,
+                        What::Grip(_) | What::Member | What::Number(..) | What::Span(..)
+                    )
+                })
                 .collect();
+            // a lone member has nowhere to go
+            if grips.is_empty() {
+                tab.type_line(&random_line(&mut rng, members));
+                continue;
+            }
             let (id, handle) = grips[rng.below(grips.len() as u64) as usize];
             let to =
                 Point { x: rng.below(width.into()) as i32, y: rng.below(height.into()) as i32 };
@@ -181,6 +211,12 @@ fn random_gestures_give_valid_commands_and_whole_pictures() {
             }
             assert!(script::parse(&tab.state.composed()).is_ok(), "{}", tab.state.composed());
             verbs.extend(tab.last_action().split(' ').next().map(String::from));
+            if rng.chance(200)
+                && let Some(action) = tab.menu(1 + rng.below(members)).first()
+            {
+                tab.send(action.msg.clone());
+                verbs.extend(tab.last_action().split(' ').next().map(String::from));
+            }
             if rng.chance(400) {
                 tab.request(Verb::ALL[rng.below(6) as usize]);
             }
@@ -188,9 +224,7 @@ fn random_gestures_give_valid_commands_and_whole_pictures() {
     }
     assert!(found.is_empty(), "{found:#?}");
     assert!(
-        ["partition", "heal", "crash", "restart", "member", "start"]
-            .iter()
-            .all(|it| verbs.contains(*it)),
+        ["partition", "heal", "crash", "restart"].iter().all(|it| verbs.contains(*it)),
         "{verbs:?}"
     );
 }
@@ -213,11 +247,11 @@ fn each_cut_adds_a_gap_with_its_own_reconnect() {
 #[test]
 fn a_new_member_bridges_no_gap_before_or_after_its_start() {
     let mut tab = Tab::playing("run 6s");
-    tab.tap(&Grip::Newcomer.shared());
+    tab.hand(HandMsg::Run(vec![Command::add_member(MachineId(6), false)]));
     tab.script("run 1s; isolate n1");
     assert_eq!(tab.picture().rows.network.sheets.len(), 2);
 
-    tab.tap(&Grip::Power.of(MachineId(6)));
+    tab.send(tab.menu(6).remove(0).msg);
     let groups = frame(tab.state.lab.timeline()).sides.groups;
     assert_eq!(Vec::from_iter(groups.iter().map(Vec::len)), [1, 5]);
 }
@@ -249,6 +283,7 @@ fn scissors_reconnect_and_undo_leave_other_faults_alone() {
 #[test]
 fn the_plug_returns_to_any_member_by_a_drag_and_by_a_key() {
     let mut tab = Tab::playing("put a 1");
+    tab.send(Msg::ResizeStage(Room { prompt: Some((-24, 300)), ..Room::new(1050, 780) }));
     let plug = Grip::Plug.shared();
     let rest = tab.picture().scene.find(&plug).expect("the plug").rect.middle();
     tab.tap(&plug);
@@ -268,6 +303,41 @@ fn every_verb_works_for_a_key_that_looks_like_a_flag() {
     let line = |verb| composer.with_verb(verb).command(tab.state.lab.timeline());
     assert_eq!(line(Verb::Delete), "del --endpoints=n2 -- -k");
     assert!(Verb::ALL.iter().all(|verb| script::parse(&line(*verb)).is_ok()));
+}
+
+#[test]
+fn a_put_can_be_sent_many_times_and_only_the_last_one_answers() {
+    let mut tab = Tab::playing("put 'two words' cat");
+    let put = Composer::default().with_verb(Verb::Put).at_member(Some(MachineId(2)));
+    tab.hand(HandMsg::Send(Composer { extra_puts: 499, ..put }));
+    tab.wait(10_000.0);
+    assert!(servers(tab.state.lab.timeline().world()).map(|it| it.store().revision()).eq([502; 5]));
+    assert_eq!(tab.card(), ["etcdctl put 'two words' dog --endpoints=n2", "OK"]);
+}
+
+#[test]
+fn the_card_keeps_an_answer_until_the_next_and_puts_a_late_one_last() {
+    let mut tab = Tab::playing("put a 1; get a");
+    assert_eq!(tab.card(), ["get a", "a\n1", "run 200ms"]);
+
+    for line in ["isolate n1", "get a --endpoints=n1", "put b 2 --endpoints=n3"] {
+        tab.type_line(line);
+        tab.wait(4000.0);
+    }
+    assert_eq!(tab.card(), ["get a --endpoints=n1", "put b 2 --endpoints=n3", "OK"]);
+    tab.skip();
+    assert_eq!(tab.card()[..3], ["put b 2 --endpoints=n3", "OK", "get a --endpoints=n1"]);
+}
+
+#[test]
+fn of_two_late_answers_the_newer_one_is_last() {
+    let mut tab = Tab::playing("isolate n1");
+    for line in ["get a --endpoints=n1", "get b --endpoints=n1 --command-timeout=1s", "run 6s"] {
+        tab.type_line(line);
+        tab.wait(1000.0);
+    }
+    let last = tab.card().into_iter().rfind(|line| line.starts_with("get"));
+    assert_eq!(last.as_deref(), Some("get a --endpoints=n1"));
 }
 
 #[test]
@@ -298,7 +368,7 @@ fn the_prompt_offers_a_read_after_a_write_and_then_a_fresh_value() {
     assert_eq!(tab.state.composed(), "get \"two words\"");
     tab.type_line(&tab.state.composed());
     assert_eq!(tab.state.composed(), "put \"two words\" dog");
-    tab.tap(&Grip::Socket.of(MachineId(5)));
+    tab.hand(HandMsg::Adjust(Composer::default().at_member(Some(MachineId(5)))));
     tab.type_line("del other");
     assert_eq!(tab.last_action(), "del other --endpoints=n5");
     let id = tab.state.lab.timeline().world().member_at(MachineId(5));

@@ -39,11 +39,13 @@ pub struct Viewport {
 }
 
 impl Viewport {
+    /// The window that the page is designed for.
+    pub const LAPTOP: Viewport = Viewport { width: 1366, height: 657, mobile: false };
     pub const DESKTOP: Viewport = Viewport { width: 1440, height: 900, mobile: false };
     pub const TABLET: Viewport = Viewport { width: 1024, height: 768, mobile: false };
     pub const PHONE: Viewport = Viewport { width: 390, height: 844, mobile: true };
     /// The three sizes in which every screen is tested.
-    pub const ALL: [Viewport; 3] = [Viewport::DESKTOP, Viewport::TABLET, Viewport::PHONE];
+    pub const ALL: [Viewport; 3] = [Viewport::LAPTOP, Viewport::TABLET, Viewport::PHONE];
 }
 
 /// The system's colour scheme.

@@ -16,7 +16,7 @@ impl Display {
     /// Starts an Xvfb with the first free display number.
     pub fn start() -> Display {
         let mut server = Command::new("Xvfb")
-            .args(["-displayfd", "1", "-nolisten", "tcp", "-screen", "0", "1600x1000x24"])
+            .args(["-displayfd", "1", "-nolisten", "tcp", "-screen", "0", "2000x1200x24"])
             .stdin(Stdio::null())
             .stdout(Stdio::piped())
             .stderr(Stdio::null())

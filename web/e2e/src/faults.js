@@ -1,5 +1,5 @@
 // Returns a sentence for each thing on the screen that a reader would see as broken: text on text, text that's cut, a picture that
-// needs scrolling, and type that's smaller than `least` pixels.
+// needs scrolling, type that's smaller than `least` pixels, and an answer or a lesson's text that's hidden.
 least => {
     const found = [], root = [...document.querySelectorAll('dialog[open]')].find(d => d.matches(':modal')) ?? document.body;
     const meet = (a, b) => ({
@@ -46,7 +46,7 @@ least => {
         const { all, fixed } = windows(e);
         if (wide(all) <= 2 || high(all) <= 2) continue; // only for screen readers
         range.selectNodeContents(node);
-        const scale = e instanceof SVGGraphicsElement ? Math.hypot(e.getScreenCTM().a, e.getScreenCTM().b) : e.currentCSSZoom ?? 1;
+        const scale = e instanceof SVGGraphicsElement ? Math.hypot(e.getScreenCTM().a, e.getScreenCTM().b) : 1;
         const size = parseFloat(getComputedStyle(e).fontSize) * scale;
         for (const r of range.getClientRects()) {
             if (area(meet(r, all)) < 4) continue;
@@ -72,5 +72,25 @@ least => {
         if (share < .9) found.push(`picture needs scrolling (${Math.round(share * 100)} % in sight): ${quote(name)}`);
     }
     if (document.documentElement.scrollWidth > innerWidth + 1) found.push('the page scrolls sideways');
+    if (innerHeight >= 600 && document.documentElement.scrollHeight > innerHeight + 1) found.push('the page scrolls');
+
+    // An element's first or last line is in sight if nothing but a menu or a dialog lies on it.
+    const isInSight = (e, at) => {
+        range.selectNodeContents(e);
+        const r = [...range.getClientRects()].filter(area).at(at);
+        const top = r && document.elementFromPoint(r.left + 2, at == 0 ? r.top + 6 : r.bottom - 6);
+        return !r || e.contains(top) || !!top?.closest('.list, dialog');
+    };
+    const visible = selector => [...document.querySelectorAll(selector)].filter(shown);
+    const answer = visible('.client-card :is(.stdout, .stderr, .output > pre, .error > pre)').at(-1);
+    if (answer && !isInSight(answer, 0)) found.push(`hidden answer: ${quote(answer.textContent)}`);
+    for (const e of visible('.choice-row.true > button'))
+        if (!isInSight(e, 0) || !isInSight(e, -1)) found.push(`hidden right answer: ${quote(e.textContent)}`);
+    const scrolled = visible('html, main, .column, .lesson-text').map(e => [e, e.scrollTop]);
+    for (const e of visible('.prose > p')) {
+        const isReached = at => (e.scrollIntoView(at == 0), isInSight(e, at));
+        if (![0, -1].every(isReached)) found.push(`covered text: ${quote(e.textContent)}`);
+    }
+    for (const [e, top] of scrolled) e.scrollTop = top;
     return [...new Set(found)];
 }

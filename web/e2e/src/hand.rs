@@ -23,8 +23,26 @@ impl Browser {
             return self.press("Enter").await;
         }
         let at = self.resting_place(selector, text).await?;
+        if hand == Hand::Mouse {
+            let hover = json!({ "type": "mouseMoved", "x": at[0], "y": at[1] });
+            self.cdp("Input.dispatchMouseEvent", hover).await?;
+        }
         self.hold(hand, &[at]).await?;
         self.let_go(hand, at).await
+    }
+
+    /// Clicks twice. The events carry their count, so it's a double click on a busy machine too.
+    pub async fn double_click(&self, selector: &str) -> Answer {
+        let [x, y] = self.resting_place(selector, "").await?;
+        for count in [1, 2] {
+            for kind in ["mousePressed", "mouseReleased"] {
+                let event =
+                    json!({ "type": kind, "x": x, "y": y, "button": "left", "clickCount": count });
+                self.cdp("Input.dispatchMouseEvent", event).await?;
+            }
+            self.eval(SETTLED).await?;
+        }
+        Ok(())
     }
 
     /// Presses Tab or Shift+Tab until a control has the focus.

@@ -3,7 +3,7 @@
 use crate::{Browser, browser::Answer, story::cluster};
 use serde_json::Value;
 
-/// The close-ups, by their names in addresses, in the order of their menu.
+/// The close-ups, by their names in addresses, in the order of their tabs.
 pub const PARTS: [&str; 6] = ["raft", "wal", "database", "key-index", "watchers", "leases"];
 /// The lines of the Tools menu, each with its halves.
 pub const TOOL_MENU: [&[&str]; 7] = [
@@ -33,22 +33,18 @@ async fn there_is(browser: &Browser, selector: &str) -> Answer<bool> {
     Ok(browser.eval(&found).await? == true)
 }
 
-/// Goes up to the ring, by the breadcrumb.
+/// Goes up to the ring.
 pub async fn up(browser: &Browser) -> Answer {
     cluster(browser).await?;
-    // the first link may lead to the rows
-    for place in [".off-cluster", ".at-rows"] {
-        if there_is(browser, place).await? {
-            tap(browser, ".crumbs ol button").await?;
-        }
-    }
+    tap(browser, ".views button").await?;
     browser.until("!!document.querySelector('.at-cluster')").await
 }
 
-/// Opens a member's map, by a click on it in the cluster.
+/// Opens a member's map, by its menu on the ring.
 pub async fn member(browser: &Browser, id: u64) -> Answer {
     up(browser).await?;
     tap(browser, &format!(".stage [data-member=n{id}] .member")).await?;
+    tap(browser, "[data-item=inside]").await?;
     browser.until("!!document.querySelector('.at-member [data-open]')").await
 }
 
@@ -56,21 +52,16 @@ pub async fn member(browser: &Browser, id: u64) -> Answer {
 pub async fn show(browser: &Browser, name: &str) -> Answer {
     if name == "rows" {
         up(browser).await?;
-        tap(browser, "header.top .menu.right ul:nth-child(2) li:nth-last-child(2) button").await?;
+        tap(browser, ".views button:nth-child(2)").await?;
         return browser.until("!!document.querySelector('.at-rows [data-row]')").await;
     }
-    let line = |at: usize| format!("li:nth-child({}) button", at + 1);
     let tool = TOOL_MENU.iter().position(|halves| halves.contains(&name));
-    let line = match (PARTS.iter().position(|part| *part == name).map(line), tool.map(line)) {
-        (Some(line), _) => {
-            if !there_is(browser, ".crumbs .menu").await? {
-                let leader = "window.lab.state().members.find(m => m.role === 'leader')?.id";
-                member(browser, browser.eval(leader).await?.as_u64().unwrap_or(1)).await?;
-            }
-            format!(".crumbs .menu ul:nth-child(2) {line}")
+    let line = match tool {
+        Some(at) => format!("[data-menu=tools] li:nth-child({}) button", at + 1),
+        None => {
+            open_close_up(browser).await?;
+            format!(".close-up nav [data-part={name}]")
         }
-        (_, Some(line)) => format!("header.top .menu:nth-of-type(3) {line}"),
-        (None, None) => panic!("{name} is neither a part nor a tool"),
     };
     tap(browser, &line).await?;
     let line = Value::from(line);
@@ -91,11 +82,25 @@ pub async fn why(browser: &Browser) -> Answer {
     browser.until("!!document.querySelector('.why-place .panel-body')").await
 }
 
-/// Opens a member and runs a line of its Actions menu, by the line's command.
+/// Opens any close-up, whose tabs lead to the others.
+async fn open_close_up(browser: &Browser) -> Answer {
+    if there_is(browser, ".close-up").await? {
+        return Ok(());
+    }
+    if there_is(browser, ".at-member, .member-menu").await? {
+        tap(browser, ".views button:last-child").await?;
+    } else {
+        let leader = "window.lab.state().members.find(m => m.role === 'leader')?.id";
+        member(browser, browser.eval(leader).await?.as_u64().unwrap_or(1)).await?;
+    }
+    tap(browser, "[data-open] :is([data-part=wal], [data-part=database])").await
+}
+
+/// Runs a line of a member's menu, by the line's command.
 pub async fn act(browser: &Browser, id: u64, command: &str) -> Answer {
-    member(browser, id).await?;
+    tap(browser, &format!(".middle [data-thing='n{id}/Member']")).await?;
     let line = format!(
-        "[...document.querySelectorAll('.crumbs .menu code')].find(it => it.textContent === {})",
+        "[...document.querySelectorAll('.popover code')].find(it => it.textContent === {})",
         Value::from(command)
     );
     browser.until(&format!("!!{line}")).await?;

@@ -101,11 +101,10 @@ pub async fn lost_write(browser: &Browser, picture: &str) -> Answer {
     cluster(browser).await?;
     type_line(browser, "put color blue").await?;
     run(browser, "run 1s").await?;
-    click(browser, "crash the leader").await?;
+    choose(browser, "Crash the leader").await?;
     type_line(browser, "put color blue").await?;
     run(browser, "run 100ms").await?;
-    pane(browser, "terminal").await?;
-    click_in(browser, ".terminal", "see inside").await?;
+    click_in(browser, ".terminal", "See it inside").await?;
     fate(browser, "You may send it again").await?;
     browser.shot(&format!("story-lost-{picture}")).await?;
     // after the client has given up, the link and the explanation are still there

@@ -112,6 +112,9 @@ async fn figures_of_drags() -> Answer {
         ),
     ] {
         browser.eval(&format!("location.hash = '{address}'")).await?;
+        if name == "compaction" {
+            browser.point_and_click(".verbs button", "compact").await?;
+        }
         tokio::time::sleep(SETTLED).await;
         let frames =
             browser.eval(&format!("({DRAG})({}, {})", json!(things), SPAN.as_millis())).await?;

@@ -6,7 +6,7 @@ use crate::{
     views::{
         cluster::geometry::Layout,
         lanes::{Lanes, Scene},
-        page::{self, view::View},
+        page::{self, PageParts, view::View},
     },
 };
 use engine::sim::MomentId;
@@ -111,12 +111,13 @@ impl App {
         let view = self.view_of(state);
         let level = self.slots.level(&view);
         let advised = view.rehearsal.as_ref().map(|it| it.advice.command());
-        let terminal = self.slots.terminal(self.words, state, advised.or(level.command.clone()));
+        let terminal = self.slots.terminal(&view);
+        let card = self.slots.card(&view, advised.or(level.command.clone()));
         let lanes = html! {
             <Lanes words={self.words} scene={self.drawn.scene.clone()} size={state.ui.lanes.size}
                 table={state.ui.lanes.table} on={self.on.clone()} />
         };
-        page::draw(&view, &self.places, [terminal, lanes], level, &self.on)
+        page::draw(&view, &self.places, PageParts { card, terminal, lanes }, level, &self.on)
     }
 
     fn view_of<'a>(&'a self, state: &'a State) -> View<'a> {

@@ -7,7 +7,7 @@ use crate::{
         embed::{self, LessonPlace},
         language, panic,
     },
-    views::{files, lesson},
+    views::{files, lesson, page},
 };
 use gloo_timers::callback::Timeout;
 use model::{
@@ -122,7 +122,7 @@ impl App {
         self.keep_up_with_live(state);
         self.save_changes(state);
         self.fade(state);
-        self.hall.fit(state);
+        self.present(state);
         self.post_place(state);
     }
 
@@ -156,6 +156,13 @@ impl App {
             self.fading = shown.map(|notice| {
                 (notice.clone(), self.after(CONFIRMED_MS, Msg::Fade(notice.clone())))
             });
+        }
+    }
+
+    fn present(&mut self, state: &State) {
+        let is_presented = page::classes::is_presented(state);
+        if std::mem::replace(&mut self.is_presented, is_presented) != is_presented {
+            dom::mark_root("data-present", is_presented.then_some(""));
         }
     }
 

@@ -32,11 +32,13 @@ impl FocusMove {
                 | Msg::Explain(_)
                 | Msg::Hand(HandMsg::Story { .. } | HandMsg::Point(_))
         );
-        (navigates && dom::find("#terminal input:focus").is_none()).then(|| FocusMove {
-            level: state.ui.level,
-            member: state.member(),
-            had_why: state.ui.why.is_some(),
-            plot: state.guide.telling().map(|telling| telling.plot),
+        (navigates && dom::find(".prompt input:focus, .views :focus").is_none()).then(|| {
+            FocusMove {
+                level: state.ui.level,
+                member: state.member(),
+                had_why: state.ui.why.is_some(),
+                plot: state.guide.telling().map(|telling| telling.plot),
+            }
         })
     }
 
@@ -59,9 +61,7 @@ impl FocusMove {
             Level::Member | Level::Rows if uses_keys && plot.is_some() && plot != self.plot => {
                 ".story .forward"
             }
-            Level::Rows | Level::Member | Level::Part(_) | Level::Tool(_) => {
-                ".crumbs [aria-current]"
-            }
+            Level::Rows | Level::Member | Level::Part(_) | Level::Tool(_) => ".say, .lesson-text",
         };
         Some(selector.into())
     }

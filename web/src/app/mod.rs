@@ -5,7 +5,6 @@ mod draw;
 mod effects;
 mod files;
 mod focus;
-mod hall;
 mod live;
 mod window;
 
@@ -63,7 +62,8 @@ pub struct App {
     /// The explanation of the headline that the visitor last asked about.
     because: Option<Rc<Because>>,
     workers: Workers,
-    hall: hall::Hall,
+    /// The root element has the styles of presentation mode.
+    is_presented: bool,
     live: Option<live::Link>,
     /// Wakes the page when the next event is due.
     timer: Option<Timeout>,
@@ -102,7 +102,7 @@ impl Component for App {
             files: None,
             because: None,
             workers: Workers::default(),
-            hall: hall::Hall::default(),
+            is_presented: false,
             live: None,
             timer: None,
             saving: None,

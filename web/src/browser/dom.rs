@@ -1,6 +1,6 @@
 //! Small helpers for the browser's own interfaces.
 
-use std::{cell::Cell, rc::Rc};
+use std::{cell::Cell, fmt::Display, rc::Rc};
 use wasm_bindgen::{JsCast, JsValue, prelude::Closure};
 use web_sys::{Document, Element, HtmlElement, Storage, SvgElement, Window};
 
@@ -103,11 +103,33 @@ pub fn all(selector: &str) -> Vec<Element> {
     (0..found.length()).filter_map(|at| found.item(at)?.dyn_into().ok()).collect()
 }
 
-/// Returns how many pixels of the window one of the element's own pixels takes. It's more than one where the page is enlarged.
-pub fn scale(element: &Element) -> f64 {
-    let (zoomed, own) =
-        (element.get_bounding_client_rect().width(), f64::from(element.client_width()));
-    if zoomed > 0.0 && own > 0.0 { zoomed / own } else { 1.0 }
+/// Returns how many CSS pixels one unit of a scene takes. That's `--px` in the styles, which grows
+/// with the page's type.
+pub fn scale() -> f64 {
+    let root = document().document_element();
+    let style = root.and_then(|root| window().get_computed_style(&root).ok()?);
+    let size = style.and_then(|style| style.get_property_value("font-size").ok());
+    let pixels = size.and_then(|size| size.trim_end_matches("px").parse().ok());
+    pixels.unwrap_or(UNITS_PER_REM) / UNITS_PER_REM
+}
+
+const UNITS_PER_REM: f64 = 14.0;
+
+/// Returns the style of an element whose size is given in the units of a scene.
+pub fn scaled_size(width: impl Display, height: impl Display) -> String {
+    format!("width: calc({width} * var(--px)); height: calc({height} * var(--px))")
+}
+
+/// Scrolls as little as it takes to show an element, or its beginning if it's too high. Unlike
+/// `scrollIntoView`, this leaves the page around a frame alone.
+pub fn reveal(element: &Element) {
+    let parents = std::iter::successors(element.parent_element(), |it| it.parent_element());
+    for parent in parents.filter(|it| it.scroll_height() > it.client_height()) {
+        let inner = element.get_bounding_client_rect();
+        let top = parent.get_bounding_client_rect().top().max(0.0);
+        let below = (inner.bottom() - top - f64::from(parent.client_height())).max(0.0);
+        parent.scroll_by_with_x_and_y(0.0, below.ceil().min(inner.top() - top));
+    }
 }
 
 /// Moves the focus to the first element that matches a selector. Returns false if that fails.

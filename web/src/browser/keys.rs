@@ -142,8 +142,7 @@ fn in_lesson(key: &str, target: Option<&web_sys::Element>) -> Option<LessonMsg> 
 }
 
 /// Parts of the page with keys of their own.
-const OWNERS: &str =
-    "[tabindex='0']:not([role=button], [role=link], [role=tab]), [role=tablist], .menu[open]";
+const OWNERS: &str = "[tabindex='0']:not([role=button], [role=link], [role=tab]), [role=tablist], .menu[open], .popover";
 
 /// Keys that presentation remotes send.
 const CLICKER: [&str; 4] = ["PageDown", "PageUp", ".", "b"];

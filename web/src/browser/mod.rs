@@ -87,7 +87,7 @@ fn before_leaving(state: &Rc<RefCell<State>>) -> EventListener {
     })
 }
 
-/// Returns whether the panes fit next to the stage. `static/styles/layout.css` has the same limit.
+/// Returns whether the panes fit next to the stage.
 pub fn width() -> Width {
     if dom::media("(max-width: 719px), (max-width: 1279px) and (max-height: 599px)") {
         Width::Narrow
@@ -212,29 +212,33 @@ pub fn watch_stage(canvas: &NodeRef, on: Callback<Room>) -> Option<SizeObserver>
         let prompt = canvas.and_then(|canvas| prompt_beside(&canvas));
         on.emit(Room { width, height, prompt });
     })?;
-    // a new answer or another pane moves the prompt
-    dom::find("#terminal").iter().for_each(|terminal| watch.observer.observe(terminal));
+    // these move the prompt
+    for element in dom::all(".words, #terminal") {
+        watch.observer.observe(&element);
+    }
     Some(watch)
 }
 
 /// Returns the point on the prompt's edge from which requests leave, or `None` if the prompt isn't at the edge of the stage.
 fn prompt_beside(canvas: &web_sys::Element) -> Option<(i32, i32)> {
     let prompt = dom::find("#terminal .prompt")?.get_bounding_client_rect();
-    let (stage, scale) = (canvas.get_bounding_client_rect(), dom::scale(canvas));
+    let card = dom::find("#terminal")?.get_bounding_client_rect();
+    let stage = canvas.get_bounding_client_rect();
+    let scale = dom::scale();
     let middle = prompt.top() + prompt.height() / 2.0;
-    let is_beside = prompt.right() <= stage.left() + 1.0;
+    let is_beside = card.right() <= stage.left() + 1.0;
     let (x, y) = match () {
         () if prompt.width() == 0.0 || stage.width() == 0.0 => return None,
         // beside the lanes, which are below the stage
         () if is_beside && middle > stage.bottom() => return None,
-        () if is_beside => (prompt.right(), middle),
-        () if prompt.top() >= stage.bottom() - 1.0 => (prompt.left() + PROMPT_SIGN, prompt.top()),
+        () if is_beside => (card.right(), middle),
+        () if prompt.top() >= stage.bottom() - 1.0 => (prompt.left() + PROMPT_SIGN, card.top()),
         () => return None,
     };
     Some((((x - stage.left()) / scale) as i32, ((y - stage.top()) / scale).ceil() as i32))
 }
 
-/// The distance from the prompt's left edge to its `$`, in CSS pixels.
+/// The distance from the prompt's left edge to where its requests leave, in CSS pixels.
 const PROMPT_SIGN: f64 = 26.0;
 
 /// Reports an element's size whenever it changes, until this is dropped.
@@ -252,13 +256,15 @@ impl Drop for SizeObserver {
     }
 }
 
-/// Reports an element's inner width and height in CSS pixels; both are 0 while it's hidden. The report waits for the next frame,
+/// Reports an element's inner width and height in the units of a scene; both are 0 while it's hidden. The report waits for the next frame,
 /// because an immediate redraw may change the size again, which Firefox reports as an error.
 pub fn watch(place: &NodeRef, on: impl Fn(u32, u32) + 'static) -> Option<SizeObserver> {
     let element = place.cast::<web_sys::Element>()?;
     let watched = element.clone();
     let on_resize = Closure::<dyn FnMut()>::new(move || {
-        on(watched.client_width().unsigned_abs(), watched.client_height().unsigned_abs());
+        let scale = dom::scale();
+        let units = |pixels: i32| (f64::from(pixels) / scale) as u32;
+        on(units(watched.client_width()), units(watched.client_height()));
     });
     let (callback, frame) = (on_resize.as_ref().clone(), Rc::new(Cell::new(0)));
     let next_frame = frame.clone();

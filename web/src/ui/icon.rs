@@ -5,8 +5,7 @@ use yew::prelude::*;
 
 fn icon(d: &'static str, filled: bool) -> Html {
     html! {
-        <svg class={if filled { "glyph filled" } else { "glyph" }} viewBox="0 0 20 20" width="18"
-            height="18" aria-hidden="true">
+        <svg class={if filled { "glyph filled" } else { "glyph" }} viewBox="0 0 20 20" aria-hidden="true">
             <path {d} />
         </svg>
     }
@@ -40,25 +39,19 @@ icons! { false:
     right "M8 5L13 10L8 15"
     clock "M10 3A7 7 0 1 0 10.01 3Z M10 6V10L12.5 12"
     arrow "M4 10H16M11.5 5.5L16 10L11.5 14.5"
-    enter "M16 5V11H5M8.5 7.5L5 11L8.5 14.5"
     cross "M5 5L15 15M15 5L5 15"
-    share "M10 12V3M6.5 6L10 2.5L13.5 6M5 9H4V17H16V9H15"
-    bolt "M11.5 2.5L5 11.5H9.5L8.5 17.5L15 8.5H10.5Z"
-    nodes "M10 3A2.5 2.5 0 1 0 10.01 3Z M4.5 12A2.5 2.5 0 1 0 4.51 12Z M15.5 12A2.5 2.5 0 1 0 15.51 12Z M8.7 7.8L6 12.1 M11.3 7.8L14 12.1 M7 14.5H13"
-    book "M10 5C8 3.5 5.5 3.5 3 4V15.5C5.5 15 8 15 10 16.5C12 15 14.5 15 17 15.5V4C14.5 3.5 12 3.5 10 5ZM10 5V16.5"
     again "M4.5 7.5A6.3 6.3 0 1 1 3.7 11.5M4.5 3.5V7.5H8.5"
     undo "M7 4L3.5 7.5L7 11M3.5 7.5H12A4.25 4.25 0 0 1 12 16H8"
     tick "M4 10.5L8 14.5L16 6"
     warning "M10 3L18 16.5H2Z M10 8V12 M10 14V14.5"
-    more "M4.5 9.9V10.1 M10 9.9V10.1 M15.5 9.9V10.1"
-    help "M7.3 7.3A2.8 2.8 0 1 1 10 10.6V12 M10 14.6V15"
+    more "M4 9.4a.6 .6 0 1 0 .01 0 M10 9.4a.6 .6 0 1 0 .01 0 M16 9.4a.6 .6 0 1 0 .01 0"
 }
 
-/// The icon of a pane, which shows its place next to or below the cluster.
+/// The icon of a pane, for a bar without room for its name.
 pub fn pane(pane: Pane) -> Html {
     match pane {
-        Pane::Terminal => icon("M3 4H17V16H3Z M8 4V16", false),
-        Pane::Lanes => icon("M3 4H17V16H3Z M3 11.5H17", false),
+        Pane::Terminal => icon("M2 4H18V16H2Z M5.5 7.5L8 10L5.5 12.5 M10 12.5H14", false),
+        Pane::Lanes => icon("M2 4H18 M2 10H18 M2 16H18 M5 4L9 16L14 4", false),
     }
 }
 
@@ -82,7 +75,7 @@ pub fn snapshot() -> Html {
 /// A small icon within a text.
 fn sign(d: &'static str, class: &'static str) -> Html {
     html! {
-        <svg class={classes!("glyph", class)} viewBox="-10 -10 20 20" width="12" height="12" aria-hidden="true">
+        <svg class={classes!("glyph", class)} viewBox="-10 -10 20 20" aria-hidden="true">
             <path {d} />
         </svg>
     }
@@ -92,7 +85,7 @@ fn sign(d: &'static str, class: &'static str) -> Html {
 /// one.
 pub fn chinese() -> Html {
     html! {
-        <svg class="glyph" viewBox="0 0 36 20" width="32" height="18" aria-hidden="true">
+        <svg class="glyph chinese" viewBox="0 0 36 20" aria-hidden="true">
             <path d="M3 6H15V12.5H3Z M9 2.5V17.5 M27 2.5V5 M20 6H34 M31 6C29.5 11.5 26 15.5 20.5 17.5 M23 6C24.5 11.5 28 15.5 33.5 17.5" />
         </svg>
     }
@@ -100,7 +93,7 @@ pub fn chinese() -> Html {
 
 pub fn chevron() -> Html {
     html! {
-        <svg class="glyph chevron" viewBox="0 0 12 12" width="10" height="10" aria-hidden="true">
+        <svg class="glyph chevron" viewBox="0 0 12 12" aria-hidden="true">
             <path d="M2 4L6 8L10 4" />
         </svg>
     }
@@ -109,7 +102,7 @@ pub fn chevron() -> Html {
 /// The page's logo: three members on a ring.
 pub fn logo() -> Html {
     html! {
-        <svg class="logo" viewBox="0 0 32 32" width="26" height="26" aria-hidden="true">
+        <svg class="logo" viewBox="0 0 32 32" aria-hidden="true">
             <circle class="ring" cx="16" cy="16" r="11" />
             <circle cx="16" cy="5" r="4.6" />
             <circle cx="6.5" cy="21.5" r="3.8" />

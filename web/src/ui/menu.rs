@@ -1,50 +1,89 @@
-//! A button that opens a short list. It's built on `details`, so it opens, closes and supports the Tab key without a script.
+//! A list of things to choose, and a button that opens one. The button is built on `details`, so it
+//! opens, closes and supports the Tab key without a script.
 
-use crate::{browser::dom, ui::translatable};
+use crate::{
+    browser::dom,
+    ui::{send, translatable},
+};
+use gloo_events::EventListener;
 use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlElement, Node};
 use yew::prelude::*;
 
 /// Menu lines that belong together, with an optional title above them.
 #[derive(Clone, PartialEq)]
 pub struct Group {
-    pub title: Option<&'static str>,
-    pub items: Vec<Item>,
+    title: Option<&'static str>,
+    /// Only the title shows, until it's pressed.
+    is_folded: bool,
+    items: Vec<Item>,
 }
 
 impl Group {
-    /// A group without a title.
     pub fn new(items: Vec<Item>) -> Group {
-        Group { title: None, items }
+        Group { title: None, is_folded: false, items }
+    }
+
+    pub fn titled(title: &'static str, items: Vec<Item>) -> Group {
+        Group { title: Some(title), ..Group::new(items) }
+    }
+
+    pub fn folded(title: &'static str, items: Vec<Item>) -> Group {
+        Group { is_folded: true, ..Group::titled(title, items) }
     }
 }
 
 /// One line of a menu.
-#[derive(Clone, PartialEq)]
+#[derive(Clone, Default, PartialEq)]
 pub struct Item {
     pub label: String,
+    /// A name that's the same in every language.
+    pub name: Option<String>,
     /// Small print next to the label, such as the command that the line runs.
     pub hint: String,
-    pub chosen: bool,
+    /// Sentences beside the label.
+    pub note: Html,
+    /// `None` for a line that isn't a setting.
+    pub is_chosen: Option<bool>,
+    /// The label is data, such as a key, and mustn't be translated.
+    pub is_verbatim: bool,
     /// The language of the label, if it isn't the page's.
     pub lang: Option<&'static str>,
     pub on: Callback<()>,
 }
 
+impl Item {
+    /// Returns a line that sends a message.
+    pub fn new<T: Clone + 'static>(on: &Callback<T>, label: impl Into<String>, msg: T) -> Item {
+        Item { label: label.into(), on: send(on, msg), ..Item::default() }
+    }
+
+    pub fn named(self, name: impl Into<String>) -> Item {
+        Item { name: Some(name.into()), ..self }
+    }
+
+    pub fn hint(self, hint: String) -> Item {
+        Item { hint, ..self }
+    }
+
+    pub fn chosen(self, is_chosen: bool) -> Item {
+        Item { is_chosen: Some(is_chosen), ..self }
+    }
+
+    pub fn verbatim(self) -> Item {
+        Item { is_verbatim: true, ..self }
+    }
+}
+
 #[derive(Properties, PartialEq)]
 pub struct MenuProps {
+    /// A name that's the same in every language.
+    pub name: &'static str,
     pub label: String,
+    /// What the button shows, if that isn't the label.
     #[prop_or_default]
-    pub icon: Html,
-    /// The label is only for screen readers.
-    #[prop_or_default]
-    pub bare: bool,
-    /// The list is aligned with the button's right edge.
-    #[prop_or_default]
-    pub right: bool,
+    pub face: Option<Html>,
     pub groups: Vec<Group>,
-    /// A sentence beside each of the first lines.
-    #[prop_or_default]
-    pub notes: Vec<Html>,
     /// Reports whether the list is open.
     #[prop_or_default]
     pub on_toggle: Callback<bool>,
@@ -52,115 +91,119 @@ pub struct MenuProps {
 
 #[component]
 pub fn Menu(props: &MenuProps) -> Html {
+    let MenuProps { name, label, face, groups, on_toggle } = props;
     let whole = use_node_ref();
-    let close = {
-        let whole = whole.clone();
-        Callback::from(move |()| shut(&whole))
-    };
-    let mut notes = props.notes.iter().cloned();
-    let mut line = |item: &Item| {
-        let (on, close) = (item.on.clone(), close.clone());
-        let onclick = Callback::from(move |_| {
-            close.emit(());
-            on.emit(());
-        });
-        html! {
-            <li key={item.label.clone()}>
-                <button {onclick} aria-pressed={item.chosen.to_string()}>
-                    <span lang={item.lang} translate={item.lang.map(|_| "no")}>{ &item.label }</span>
-                    if !item.hint.is_empty() { <code translate="no">{ &item.hint }</code> }
-                    { notes.next() }
-                </button>
-            </li>
+    let details = whole.clone();
+    let dismiss = Callback::from(move |()| {
+        if let Some(details) = details.cast::<Element>() {
+            let _ = details.remove_attribute("open");
         }
-    };
-    let groups = props.groups.iter().filter(|group| !group.items.is_empty()).map(|group| {
-        let title = group.title.map(|title| html! { <li class="group-name">{ title }</li> });
-        html! { <ul>{ title }{ for group.items.iter().map(&mut line) }</ul> }
     });
-    let onkeydown = keys(close.clone());
-    use_closed_from_elsewhere(&whole);
-    let onfocusout = {
-        let whole = whole.clone();
-        Callback::from(move |event: FocusEvent| {
-            let Some(whole) = whole.cast::<web_sys::Element>() else { return };
-            let to = event.related_target().and_then(|to| to.dyn_into::<web_sys::Node>().ok());
-            if to.is_some_and(|to| !whole.contains(Some(&to))) {
-                let _ = whole.remove_attribute("open");
-            }
-        })
-    };
-    let ontoggle = props.on_toggle.reform(|event: Event| {
-        let is_open = event.target_unchecked_into::<web_sys::Element>().has_attribute("open");
+    let button = format!("[data-menu={name}] > summary");
+    let onfocusout = use_dismissal(&whole, &button, &dismiss);
+    let close = dismiss.reform(move |()| _ = dom::focus(&button));
+
+    let ontoggle = on_toggle.reform(|event: Event| {
+        let is_open = event.target_unchecked_into::<Element>().has_attribute("open");
         if is_open {
-            dom::focus("details[open] > .list button");
+            dom::focus(".menu[open] > .list button");
         }
         is_open
     });
     translatable(html! {
-        <details class={classes!("menu", props.right.then_some("right"))} ref={whole} {onkeydown}
-            {onfocusout} {ontoggle}>
-            <summary class="pill" aria-label={props.label.clone()} title={props.label.clone()}>
-                { props.icon.clone() }
-                if !props.bare {
-                    <span class="word">{ &props.label }</span>
-                    { super::icon::chevron() }
-                }
+        <details class="menu" data-menu={*name} ref={whole} onkeydown={keys(&close)} {onfocusout} {ontoggle}>
+            <summary class="pill" aria-label={label.clone()} title={label.clone()}>
+                { face.clone().unwrap_or_else(|| label.clone().into()) }
             </summary>
-            <div class="list">{ for groups }</div>
+            <div class="list"><div>{ list(groups, &close) }</div></div>
         </details>
     })
 }
 
-fn keys(close: Callback<()>) -> Callback<KeyboardEvent> {
-    Callback::from(move |event: KeyboardEvent| {
-        let step = match event.key().as_str() {
-            "Escape" if dom::find("details[open] > .list").is_some() => {
-                event.stop_propagation();
-                return close.emit(());
+/// The lines of a menu. Each one closes it first.
+pub(super) fn list(groups: &[Group], close: &Callback<()>) -> Html {
+    let group = |Group { title, is_folded, items }: &Group| {
+        let lines: Html = items.iter().map(|item| line(item, close)).collect();
+        if items.is_empty() {
+            Html::default()
+        } else if *is_folded {
+            html! { <details class="group"><summary>{ *title }</summary><ul>{ lines }</ul></details> }
+        } else {
+            html! {
+                <div class="group">
+                    if let Some(title) = title { <p class="group-name">{ *title }</p> }
+                    <ul>{ lines }</ul>
+                </div>
             }
-            "ArrowDown" => 1,
-            "ArrowUp" => -1,
+        }
+    };
+    groups.iter().map(group).collect()
+}
+
+fn line(item: &Item, close: &Callback<()>) -> Html {
+    let close = close.clone();
+    let onclick = item.on.reform(move |_| close.emit(()));
+    html! {
+        <li>
+            <button {onclick} data-item={item.name.clone()} aria-pressed={item.is_chosen.map(|it| it.to_string())}>
+                <span lang={item.lang} translate={item.is_verbatim.then_some("no")}>{ &item.label }</span>
+                if !item.hint.is_empty() { <code translate="no">{ &item.hint }</code> }
+                { item.note.clone() }
+            </button>
+        </li>
+    }
+}
+
+/// Handles Escape and the arrows.
+pub(super) fn keys(close: &Callback<()>) -> Callback<KeyboardEvent> {
+    let close = close.clone();
+    Callback::from(move |event: KeyboardEvent| {
+        let lines = dom::all(OPEN_LINES);
+        if lines.is_empty() {
+            return;
+        }
+        let target: Element = event.target_unchecked_into();
+        let here = lines.iter().position(|line| *line == target);
+        let focus = |at: usize| _ = lines[at % lines.len()].unchecked_ref::<HtmlElement>().focus();
+
+        match event.key().as_str() {
+            "Escape" => close.emit(()),
+            "ArrowDown" => focus(here.map_or(0, |at| at + 1)),
+            "ArrowUp" => focus(here.unwrap_or(0) + lines.len() - 1),
             _ => return,
-        };
+        }
         event.prevent_default();
-        walk(&event, step);
     })
 }
 
-/// Closes the menu when the visitor clicks anywhere else.
+const OPEN_LINES: &str = ":is(.menu[open], .popover) \
+    :is(.group > summary, div.group button, .group[open] button)";
+
+/// Calls `dismiss` at a press outside of a menu and its `opener`, which is a selector. Returns the
+/// listener that does the same when the focus leaves.
 #[hook]
-fn use_closed_from_elsewhere(whole: &NodeRef) {
-    use_effect_with(whole.clone(), |whole| {
-        let whole = whole.clone();
-        let elsewhere =
-            gloo_events::EventListener::new(&dom::window(), "pointerdown", move |event| {
-                let Some(whole) = whole.cast::<web_sys::Element>() else { return };
-                let to = event.target().and_then(|to| to.dyn_into::<web_sys::Node>().ok());
-                if !whole.contains(to.as_ref()) {
-                    let _ = whole.remove_attribute("open");
-                }
-            });
-        move || drop(elsewhere)
+pub(super) fn use_dismissal(
+    menu: &NodeRef,
+    opener: &str,
+    dismiss: &Callback<()>,
+) -> Callback<FocusEvent> {
+    let inputs = (menu.clone(), opener.to_string());
+    let dismiss = dismiss.clone();
+    let leave_for =
+        use_callback(inputs, move |to: Option<web_sys::EventTarget>, (menu, opener)| {
+            let Some(to) = to.and_then(|to| to.dyn_into::<Node>().ok()) else { return };
+            let mut inside = menu.cast::<Element>().into_iter().chain(dom::find(opener));
+            if !inside.any(|element| element.contains(Some(&to))) {
+                dismiss.emit(());
+            }
+        });
+
+    use_effect_with(leave_for.clone(), |leave_for| {
+        let leave_for = leave_for.clone();
+        let listener = EventListener::new(&dom::window(), "pointerdown", move |event| {
+            leave_for.emit(event.target());
+        });
+        move || drop(listener)
     });
-}
-
-/// Moves the focus to the next line or the previous one.
-fn walk(event: &KeyboardEvent, step: isize) -> Option<()> {
-    let target = event.target()?.dyn_into::<web_sys::Element>().ok()?;
-    let lines = dom::all("details[open] > .list button");
-    let at = lines.iter().position(|line| *line == target)?;
-    let next = lines.get(at.checked_add_signed(step)?)?.clone();
-    next.dyn_into::<web_sys::HtmlElement>().ok()?.focus().ok()
-}
-
-/// Closes the list and returns the focus to its button.
-fn shut(whole: &NodeRef) {
-    let Some(whole) = whole.cast::<web_sys::Element>() else { return };
-    let _ = whole.remove_attribute("open");
-    if let Ok(Some(button)) = whole.query_selector("summary")
-        && let Ok(button) = button.dyn_into::<web_sys::HtmlElement>()
-    {
-        let _ = button.focus();
-    }
+    leave_for.reform(|event: FocusEvent| event.related_target())
 }

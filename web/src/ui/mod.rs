@@ -6,6 +6,7 @@ mod event;
 pub mod icon;
 pub mod menu;
 pub mod pager;
+pub mod popover;
 pub mod prose;
 pub mod qr;
 pub mod save;

@@ -1,33 +1,9 @@
 //! Saves drawings of the page as files: as a standalone SVG or as a PNG.
 
-use crate::{browser::dom, ui::translatable};
+use crate::browser::dom;
 use std::fmt::Write;
 use wasm_bindgen::{JsCast, prelude::Closure};
 use web_sys::{CanvasRenderingContext2d, Element, HtmlCanvasElement, HtmlImageElement};
-use yew::prelude::*;
-
-#[derive(Properties, PartialEq)]
-pub struct SaveProps {
-    /// Describes what the buttons save.
-    pub title: &'static str,
-    /// A selector for the SVG elements to save, and for anything that floats above them.
-    pub of: &'static str,
-    /// The file's name without its extension.
-    pub name: &'static str,
-}
-
-/// Two buttons that save a drawing as SVG or PNG.
-#[component]
-pub fn Save(SaveProps { title, of, name }: &SaveProps) -> Html {
-    let (title, of, name) = (*title, *of, *name);
-    let (svg, png) = (move |_: MouseEvent| as_svg(of, name), move |_: MouseEvent| as_png(of, name));
-    translatable(html! {
-        <span class="save" translate="no">
-            <button class="quiet small" title={format!("{title}: SVG")} data-verbatim="title" onclick={svg}>{ "SVG" }</button>
-            <button class="quiet small" title={format!("{title}: PNG")} data-verbatim="title" onclick={png}>{ "PNG" }</button>
-        </span>
-    })
-}
 
 /// Saves these elements as an SVG file.
 pub fn as_svg(of: &str, name: &str) {
@@ -51,11 +27,15 @@ pub struct Drawn {
 /// Draws these elements in the light colours, with the page's own styles.
 fn drawn(of: &str) -> Option<Drawn> {
     let parts = dom::all(of);
+    if parts.is_empty() {
+        return None;
+    }
+
     let boxes: Vec<_> = parts.iter().map(Element::get_bounding_client_rect).collect();
     let least = |of: fn(&web_sys::DomRect) -> f64| boxes.iter().map(of).fold(f64::MAX, f64::min);
     let most = |of: fn(&web_sys::DomRect) -> f64| boxes.iter().map(of).fold(f64::MIN, f64::max);
     let (left, top) = (least(|it| it.left()), least(|it| it.top()));
-    let scale = dom::scale(parts.first()?);
+    let scale = dom::scale();
     let (width, height) =
         ((most(|it| it.right()) - left) / scale, (most(|it| it.bottom()) - top) / scale);
     let mut inside = String::new();

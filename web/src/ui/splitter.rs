@@ -1,4 +1,4 @@
-//! The movable edge of a part of the page. Visitors can drag it or move it with the arrow keys. A double click resets it.
+//! The movable upper edge of a part of the page. Visitors can drag it or move it with the arrow keys. A double click resets it.
 
 use crate::{browser::dom, ui::translatable};
 
@@ -11,22 +11,19 @@ pub struct SplitterProps {
     pub of: &'static str,
     /// The CSS property of the page's root element that holds the size, in CSS pixels.
     pub property: &'static str,
-    /// True for the upper edge of a part at the bottom, false for the right edge of a part at the left.
-    #[prop_or_default]
-    pub lies: bool,
     pub least: i32,
     pub most: i32,
 }
 
 #[component]
 pub fn Splitter(props: &SplitterProps) -> Html {
-    let SplitterProps { label, of, property, lies, least, most } = *props;
+    let SplitterProps { label, of, property, least, most } = *props;
     let size = use_state(|| None::<i32>);
     let now = use_state_eq(|| least);
     let measured = now.clone();
     use_effect_with(*size, move |size| {
         dom::style_root(property, size.map(|size| format!("{size}px")).as_deref());
-        measured.set(usual(of, lies).unwrap_or(least));
+        measured.set(usual(of).unwrap_or(least));
     });
     let set = {
         let size = size.clone();
@@ -36,7 +33,7 @@ pub fn Splitter(props: &SplitterProps) -> Html {
         let set = set.clone();
         Callback::from(move |event: PointerEvent| {
             if event.buttons() & 1 == 1
-                && let Some(to) = pointed(of, lies, &event)
+                && let Some(to) = pointed(of, &event)
             {
                 set(to);
             }
@@ -45,7 +42,7 @@ pub fn Splitter(props: &SplitterProps) -> Html {
     let keys = {
         let before = *size;
         Callback::from(move |event: KeyboardEvent| {
-            let now = before.or_else(|| usual(of, lies)).unwrap_or(least);
+            let now = before.or_else(|| usual(of)).unwrap_or(least);
             let next = match event.key().as_str() {
                 "ArrowLeft" | "ArrowDown" => now - STEP,
                 "ArrowRight" | "ArrowUp" => now + STEP,
@@ -59,12 +56,8 @@ pub fn Splitter(props: &SplitterProps) -> Html {
         })
     };
     let forget = Callback::from(move |_: MouseEvent| size.set(None));
-    let (class, orientation) = match lies {
-        true => ("splitter lies", "horizontal"),
-        false => ("splitter", "vertical"),
-    };
     translatable(html! {
-        <div {class} role="separator" tabindex="0" aria-orientation={orientation} aria-label={label}
+        <div class="splitter" role="separator" tabindex="0" aria-orientation="horizontal" aria-label={label}
             title={label} aria-valuemin={least.to_string()} aria-valuemax={most.to_string()}
             aria-valuenow={now.to_string()} onpointerdown={capture} onpointermove={drag}
             onkeydown={keys} ondblclick={forget} />
@@ -77,21 +70,14 @@ fn capture(event: PointerEvent) {
         event.target_unchecked_into::<web_sys::Element>().set_pointer_capture(event.pointer_id());
 }
 
-/// Returns the current size of the part.
-fn usual(of: &str, lies: bool) -> Option<i32> {
-    let part = dom::find(of)?;
-    Some(if lies { part.client_height() } else { part.client_width() })
+/// Returns the current height of the part.
+fn usual(of: &str) -> Option<i32> {
+    Some(dom::find(of)?.client_height())
 }
 
-/// Returns the size that the part would have with its edge at the pointer.
-fn pointed(of: &str, lies: bool, event: &PointerEvent) -> Option<i32> {
-    let part = dom::find(of)?;
-    let (area, scale) = (part.get_bounding_client_rect(), dom::scale(&part));
-    let size = match lies {
-        true => area.bottom() - f64::from(event.client_y()),
-        false => f64::from(event.client_x()) - area.left(),
-    };
-    Some((size / scale) as i32)
+/// Returns the height that the part would have with its edge at the pointer.
+fn pointed(of: &str, event: &PointerEvent) -> Option<i32> {
+    Some(dom::find(of)?.get_bounding_client_rect().bottom() as i32 - event.client_y())
 }
 
 const STEP: i32 = 40;

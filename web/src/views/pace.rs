@@ -137,8 +137,8 @@ impl Pacer {
     }
 
     /// Returns the circles from which the ring rolls up or unrolls, where they were on the screen. Both pictures end at the stage's
-    /// right edge, and the old one began `down` pixels lower.
-    pub fn circles(&self, down: i32) -> Option<Rc<Scene>> {
+    /// right edge.
+    pub fn circles(&self) -> Option<Rc<Scene>> {
         let (playing, _) = self.shown.as_ref()?;
         let is_recent = playing.timing.real_ms - self.rolled_ms? < SETTLING_MS;
         let old = self.previous.as_ref().filter(|_| is_recent && playing.can_move)?;
@@ -147,12 +147,7 @@ impl Pacer {
                 let x =
                     (thing.rect.x() + playing.scene.width - old.width).max(thing.rect.width() / 2);
                 Thing {
-                    rect: Rect::around(
-                        x,
-                        thing.rect.y() + down,
-                        thing.rect.width(),
-                        thing.rect.height(),
-                    ),
+                    rect: Rect::around(x, thing.rect.y(), thing.rect.width(), thing.rect.height()),
                     ..thing.clone()
                 }
             });

@@ -1,7 +1,11 @@
-//! The words beside the rows: the headline, the steps of the open story with their reasons, or the menu of stories.
+//! The words of the stories: their menu, and the open one's headline, steps and reasons.
 
 use crate::{
-    ui::{icon, prose, send, translatable},
+    ui::{
+        icon,
+        menu::{Group, Item},
+        prose, send, translatable,
+    },
     views::tools,
 };
 use engine::{
@@ -26,13 +30,13 @@ use model::{
     state::{
         State,
         guide::{
-            Guide, Plot,
+            Plot,
             cluster_story::ClusterStory,
             following::Following,
-            ideas::{self, GROUPS, StandIn},
+            ideas::{GROUPS, Idea, StandIn},
         },
-        lab::Lab,
-        msg::{Msg, StoryMsg},
+        lab::{Lab, survey::recent_acts},
+        msg::{Msg, StoryMsg, TourMsg},
         ui::level::Level,
     },
     text::{Words, latency},
@@ -40,7 +44,7 @@ use model::{
 use yew::prelude::*;
 
 /// The headline and the sentence below it.
-pub fn headline(words: Words, state: &State) -> Html {
+pub fn headline(words: Words, state: &State, on: &Callback<Msg>) -> Html {
     let text = &words.story;
     let Some(member) = state.member() else { return Html::default() };
     let open = state.guide.following();
@@ -56,9 +60,17 @@ pub fn headline(words: Words, state: &State) -> Html {
     };
     // a live member changes too often to be read aloud
     html! {
-        <div class="told" aria-live={open.map(|_| "polite")}>
-            <h1>{ sentence(&title) }</h1><p class="more">{ sentence(&more) }</p>
-        </div>
+        <>
+            if let Some(telling) = state.guide.telling() {
+                <p class="where">
+                    <span>{ name(words, telling.plot) }</span>
+                    { icon::button(text.end, icon::cross(), send(on, Msg::Story(StoryMsg::Close))) }
+                </p>
+            }
+            <div class="told" aria-live={open.map(|_| "polite")}>
+                <h1>{ sentence(&title) }</h1><p class="more">{ sentence(&more) }</p>
+            </div>
+        </>
     }
 }
 
@@ -76,59 +88,37 @@ pub fn sentence(text: &str) -> Html {
     prose::with_code(text, |plain| plain.replace('\'', "’").into())
 }
 
-/// The column below the prompt.
-pub fn column(words: Words, state: &State, on: &Callback<Msg>) -> Html {
-    match state.guide.following() {
-        Some(open) => story(words, state, open, on),
-        None if matches!(state.guide, Guide::Visitor | Guide::Rehearsal { .. }) => {
-            html! { <Menu {words} {on} /> }
-        }
-        None => Html::default(),
+/// The lines of the menu of stories.
+pub fn menu(words: Words, on: &Callback<Msg>) -> Vec<Group> {
+    let text = &words.story;
+    let item = |label, name: &str, msg| {
+        Item::new(on, label, Msg::Story(msg)).named(format!("story-{name}"))
+    };
+    let of_member =
+        |idea: &Idea| item(text.idea(*idea), &format!("{idea:?}"), StoryMsg::Begin(*idea));
+    let of_cluster = |it| item(text.of_cluster(it), it.name(), StoryMsg::BeginInRows(it));
+
+    let mut groups = vec![
+        Group::new(vec![Item::new(on, words.page.help_tour, Msg::Tour(TourMsg::Begin))]),
+        Group::titled(text.network, ClusterStory::ALL.map(of_cluster).into()),
+    ];
+    for (ideas, title) in GROUPS.iter().zip(text.groups) {
+        groups.push(Group::titled(title, ideas.iter().map(of_member).collect()));
+    }
+    groups
+}
+
+fn name(words: Words, plot: Plot) -> String {
+    let text = &words.story;
+    match plot {
+        Plot::Menu { idea, .. } => text.on_a_copy(text.idea(idea)),
+        Plot::Cluster(story) => text.of_cluster(story).into(),
+        Plot::Recorded(_) => text.recorded.into(),
     }
 }
 
-/// The menu of the stories that play in the rows.
-pub fn cluster_stories(words: Words, on: &Callback<Msg>) -> Html {
-    let text = &words.story;
-    let buttons = ClusterStory::ALL.map(|story| {
-        html! {
-            <button class="quiet" data-story={story.name()} onclick={send(on, Msg::Story(StoryMsg::BeginInRows(story)))}>
-                { text.of_cluster(story) }
-            </button>
-        }
-    });
-    html! { <nav class="stories" aria-label={text.choose}><h2>{ text.choose }</h2>{ for buttons }</nav> }
-}
-
-#[derive(Properties, PartialEq)]
-struct MenuProps {
-    words: Words,
-    on: Callback<Msg>,
-}
-
-#[component]
-fn Menu(MenuProps { words, on }: &MenuProps) -> Html {
-    let text = &words.story;
-    let button = |idea: &ideas::Idea| {
-        html! {
-            <button class="quiet" data-story={format!("{idea:?}")} onclick={send(on, Msg::Story(StoryMsg::Begin(*idea)))}>
-                { text.idea(*idea) }
-            </button>
-        }
-    };
-    let groups = GROUPS.iter().zip(text.groups).enumerate().map(|(at, (ideas, name))| {
-        html! {
-            <details name="stories" open={at == 0}>
-                <summary>{ *name }</summary>{ for ideas.iter().map(button) }
-            </details>
-        }
-    });
-    translatable(
-        html! { <nav class="stories" aria-label={text.choose}><h2>{ text.choose }</h2>{ for groups }</nav> },
-    )
-}
-
-fn story(words: Words, state: &State, open: &Following, on: &Callback<Msg>) -> Html {
+/// The steps of the open story, and its buttons.
+pub fn steps(words: Words, state: &State, open: &Following, on: &Callback<Msg>) -> Html {
     let lab = &state.lab;
     let text = &words.story;
     let story = &open.story;
@@ -138,24 +128,21 @@ fn story(words: Words, state: &State, open: &Following, on: &Callback<Msg>) -> H
     let is_free = telling.is_some();
     let is_at_end = done == steps.len() && story.over;
     let step = steps[..done].last();
-    let name = telling.and_then(|telling| match telling.plot {
-        Plot::Menu { idea, .. } => Some(text.on_a_copy(text.idea(idea))),
-        Plot::Cluster(story) => Some(text.of_cluster(story).into()),
-        Plot::Recorded(_) => None,
-    });
-    let own = telling.and_then(|telling| telling.stand_in).map(|stand_in| match stand_in {
-        StandIn::Copy => text.copy,
-        StandIn::Ahead => text.ahead,
-        StandIn::TinySegments => text.tiny_segments,
-        StandIn::ManyWrites => text.many_writes,
-        StandIn::FiveMembers => text.five_members,
-        StandIn::Cannot => text.cannot,
-        StandIn::Live => text.beside_live,
+    let name = telling.map(|telling| name(words, telling.plot));
+    let own = telling.and_then(|telling| telling.stand_in).and_then(|stand_in| match stand_in {
+        // its name says so
+        StandIn::Copy => None,
+        StandIn::Ahead => Some(text.ahead),
+        StandIn::TinySegments => Some(text.tiny_segments),
+        StandIn::ManyWrites => Some(text.many_writes),
+        StandIn::FiveMembers => Some(text.five_members),
+        StandIn::Cannot => Some(text.cannot),
+        StandIn::Live => Some(text.beside_live),
     });
     html! {
         <div class="story" data-step={done.to_string()} data-steps={steps.len().to_string()}
             data-name={name}>
-            if let Some(own) = own { <p class="own">{ own }{ " " }{ text.comes_back }</p> }
+            if let Some(own) = own { <p class="own">{ own }</p> }
             if let Some(step) = step.filter(|_| open.shows_why) {
                 { why(words, lab, open, step, on) }
             } else {
@@ -164,17 +151,16 @@ fn story(words: Words, state: &State, open: &Following, on: &Callback<Msg>) -> H
             if is_at_end || !lab.timeline().in_the_past() {
                 { for story.fate.iter().map(|fate| html! { <p class="fate">{ words.fate(fate) }</p> }) }
             }
-            <div class="row">
+            <p class="reasons">
+                <button class="link why" disabled={step.is_none()} aria-expanded={open.shows_why.to_string()}
+                    onclick={emit(StoryMsg::Why)}>{ text.why }</button>
+                { for step.map(|step| source(words, lab, open, step)) }
+            </p>
+            <div class="turn">
                 <button class="back" disabled={done < 2} onclick={emit(StoryMsg::Back)}>{ text.back }</button>
                 <button class={classes!("forward", is_free.then_some("primary"))} onclick={emit(if is_at_end { StoryMsg::Go(0) } else { StoryMsg::Next })}>
                     { if is_at_end { text.again } else { text.next } }
                 </button>
-                <button class="link why" disabled={step.is_none()} aria-expanded={open.shows_why.to_string()}
-                    onclick={emit(StoryMsg::Why)}>{ text.why }</button>
-                { for step.map(|step| source(words, lab, open, step)) }
-                if is_free {
-                    { icon::button(text.end, icon::cross(), emit(StoryMsg::Close)) }
-                }
             </div>
         </div>
     }
@@ -275,10 +261,16 @@ fn why(words: Words, lab: &Lab, open: &Following, step: &Step, on: &Callback<Msg
     }
 }
 
-/// Returns the command of the request whose story is open. A story of the menu has none, because the prompt is for your run.
+/// Returns the command that the open story is about: its request, or else the last action so far.
 pub fn command(state: &State) -> Option<String> {
-    let is_of_menu = state.guide.telling().is_some_and(|it| !matches!(it.plot, Plot::Recorded(_)));
-    let request = state.guide.following().filter(|_| !is_of_menu)?.story.focus.request.clone()?;
-    let is_plain = !request.is_stream() && kubernetes::readable(&request) == request;
-    is_plain.then(|| print::call(&Call::new(request)))
+    let request = state.guide.following()?.story.focus.request.clone();
+    if let Some(request) = request.filter(|request| !request.is_stream()) {
+        let is_plain = kubernetes::readable(&request) == request;
+        return is_plain.then(|| print::call(&Call::new(request)));
+    }
+    let last = print::action(&recent_acts(state.lab.timeline()).next()?.action);
+    (last.len() <= COMMAND_MAX).then_some(last)
 }
+
+/// A longer action is a program's message, in hex.
+const COMMAND_MAX: usize = 80;

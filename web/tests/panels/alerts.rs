@@ -2,7 +2,7 @@
 //! `PANELS_PREVIEW` works as in `mod.rs`.
 
 use crate::{
-    render::{has, header, inspector, preview},
+    render::{has, inspector, preview},
     support::cluster::led,
 };
 use engine::{
@@ -53,7 +53,7 @@ fn panel(timeline: &Timeline) -> String {
         Default::default(),
         &mut Read::default(),
     );
-    inspector(header(member), Tab::Alerts, panel.expect("n1 exists"), options)
+    inspector(Tab::Alerts, panel.expect("n1 exists"), options)
 }
 
 #[test]

@@ -1,6 +1,6 @@
 //! The Journal panel of a real run: the lines of a slow disk, by member, level and text, in both forms.
 
-use crate::render::{header, inspector, preview};
+use crate::render::{inspector, preview};
 use engine::{
     base::MachineId,
     lab::{
@@ -45,7 +45,7 @@ fn show(timeline: &Timeline, journal: JournalOptions, name: &str) -> String {
         Default::default(),
         &mut Read::default(),
     );
-    let html = inspector(header(MachineId(1)), Tab::Journal, panel.expect("n1 is there"), options);
+    let html = inspector(Tab::Journal, panel.expect("n1 is there"), options);
     preview(name, &html);
     html
 }
@@ -155,7 +155,7 @@ fn the_why_panel_shows_log_lines_with_their_level_and_quotes_refusals() {
             Default::default(),
             &mut Read::default(),
         );
-        inspector(header(MachineId(1)), Tab::Why, panel.expect("n1 is there"), options)
+        inspector(Tab::Why, panel.expect("n1 is there"), options)
     };
     let of = |timeline: &mut Timeline, name: &str| {
         let decided = |moment: &Moment| moment.traces.iter().any(|t| t.what.variant() == name);

@@ -1,7 +1,7 @@
 //! The panels on a real cluster, rendered from views of a timeline. `PANELS_PREVIEW` works as in `mod.rs`.
 
 use crate::{
-    render::{header, inspector, preview},
+    render::{inspector, preview},
     support::cluster::{led, run},
 };
 use engine::{
@@ -135,6 +135,6 @@ fn why_a_put_was_committed_leads_back_to_the_command() {
     let view = WhyView::new(&timeline, id as u32, leader);
     let origin = view.causes.last().expect("a cause");
     assert_eq!(WORDS.happened(&origin.happened), "Command: put color red", "{view:#?}");
-    let html = inspector(header(leader), Tab::Why, Panel::Why(Rc::new(view)), Options::default());
+    let html = inspector(Tab::Why, Panel::Why(Rc::new(view)), Options::default());
     preview("live-why", &html);
 }

@@ -7,7 +7,7 @@ mod journal;
 mod live;
 mod users;
 
-use crate::render::{self, has, preview, render};
+use crate::render::{has, inspector, preview, render};
 use engine::{
     base::{MachineId, Name, Time},
     etcd::{
@@ -27,13 +27,7 @@ use model::{
         compare::{Compared, Operand, Value},
         rule::{Rule, sources},
     },
-    present::{
-        cluster::frame::Role,
-        tools::{
-            inspect::Header,
-            why::{Cause, Happened, WhyView},
-        },
-    },
+    present::tools::why::{Cause, Happened, WhyView},
     state::{
         lab::{
             news::News,
@@ -100,9 +94,6 @@ fn the_terminal_tells_commands_clicks_answers_and_mistakes_apart() {
         Owed { block, member, left, load: None, keeps_running: false, has_turn: None, then }
     };
     let props = TerminalsProps {
-        draft: String::new(),
-        fills: 0,
-        suggestion: "put color blue".into(),
         words: Words::EN,
         open: vec![FIRST],
         back,
@@ -131,18 +122,6 @@ fn the_terminal_tells_commands_clicks_answers_and_mistakes_apart() {
         ],
     );
     preview("terminal", &html);
-}
-
-fn inspector(tab: Tab, panel: Panel, options: Options) -> String {
-    let (name, role, term) = (name(4), Role::Leader, 3);
-    let (id, member) = (name.machine.expect("it is on one"), name.id);
-    let header = Header { id, member, role, term };
-    render::inspector(header, tab, panel, options)
-}
-
-/// Returns the name of the member on this machine.
-fn name(machine: u64) -> Name {
-    Name { id: machine, machine: (machine > 0).then_some(MachineId(machine)) }
 }
 
 fn received(kind: MessageType, from: u64, to: u64) -> Happened {

@@ -1,7 +1,7 @@
 //! The Users panel on a real cluster. `PANELS_PREVIEW` works as in `mod.rs`.
 
 use crate::{
-    render::{has, header, inspector, preview},
+    render::{has, inspector, preview},
     support::cluster::{led, run_to_end},
 };
 use engine::{
@@ -20,7 +20,7 @@ fn panel(timeline: &mut Timeline, member: MachineId) -> (UsersView, String) {
     let server = timeline.world().machine(member).and_then(|machine| machine.server.as_ref());
     let view = UsersView::new(server.expect("it runs"), &Options::default());
     let panel = Panel::Users(Rc::new(view.clone()));
-    (view, inspector(header(member), Tab::Users, panel, Options::default()))
+    (view, inspector(Tab::Users, panel, Options::default()))
 }
 
 #[test]

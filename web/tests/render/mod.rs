@@ -1,6 +1,5 @@
 //! Components as HTML and as pages to look at.
 
-use engine::base::MachineId;
 use model::{
     present::{cluster::frame::Role, tools::inspect::Header},
     state::ui::{level::Tab, options::Options},
@@ -16,18 +15,14 @@ pub fn has(html: &str, texts: &[&str]) {
     }
 }
 
-/// The header of a leader on this machine.
-pub fn header(id: MachineId) -> Header {
-    Header { id, member: 7, role: Role::Leader, term: 2 }
-}
-
 /// Renders the details of a member as HTML.
-pub fn inspector(header: Header, tab: Tab, panel: Panel, options: Options) -> String {
+pub fn inspector(tab: Tab, panel: Panel, options: Options) -> String {
     render::<Inspector>(InspectorProps {
         figure: Default::default(),
         first_line: None,
         words: Words::EN,
-        header: Some(header),
+        header: Some(Header { role: Role::Leader, term: 3 }),
+        member_buttons: Default::default(),
         tab,
         panel: Some(panel),
         options,
@@ -57,7 +52,7 @@ pub fn preview(name: &str, html: &str) {
          <script>document.documentElement.dataset.theme=location.hash.slice(1)</script>\
          <body style='display:block;overflow:auto;height:auto;background:var(--panel)'>\
          <div style='padding:14px'>{html}</div>",
-        ["tokens", "base", "terminal", "tools/panels", "files"]
+        ["tokens", "base", "frame/lines", "tools/panels", "files"]
             .map(|name| css(&format!("{name}.css")))
             .concat(),
     );

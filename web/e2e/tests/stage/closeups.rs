@@ -57,7 +57,7 @@ async fn each_close_up_begins_as_a_picture_and_has_a_table_without_barriers() ->
         browser
             .until(&format!("!!document.querySelector('[data-close-up={part}] .part-picture')"))
             .await?;
-        tap(&browser, "#close-up-form").await?;
+        tap(&browser, "[data-item=table]").await?;
         browser.until("!!document.querySelector('.close-up .details table')").await?;
         browser.assert_no_barriers(&format!("{part} as a table")).await?;
     }
@@ -103,7 +103,7 @@ async fn the_wal_is_shown_as_etcd_dump_logs_prints_it() -> Answer {
     let (_site, browser) = led(1, 41).await?;
     run(&browser, "put greeting hello").await?;
     show(&browser, "wal").await?;
-    tap(&browser, "#close-up-form").await?;
+    tap(&browser, "[data-item=table]").await?;
     let id =
         "[...document.querySelectorAll('.details td')].find(it => it.textContent === 'header.ID')";
     let id = browser.eval(&format!("{id}.parentElement.lastChild.textContent")).await?;

@@ -46,16 +46,20 @@ impl Visitor {
         Ok(())
     }
 
+    /// Opens a menu, and chooses one of its lines.
+    async fn pick(&mut self, opener: &str, line: &str) -> Answer {
+        self.tap(opener, "").await?;
+        self.tap(".popover button", line).await
+    }
+
     async fn plug_into(&mut self, member: &str) -> Answer {
-        self.drag(PLUG, &format!("{member}/Member"), &[]).await?;
-        let is_in =
-            format!("document.querySelector(\"{}\").ariaLabel.includes('{member}')", thing(PLUG));
-        for _ in 0..5 {
-            if self.hand == Hand::Keys && self.browser.eval(&is_in).await? == false {
-                self.drag(PLUG, PLUG, &["ArrowDown"]).await?;
-            }
+        let circle = format!("{member}/Member");
+        match self.hand {
+            Hand::Mouse => self.drag(PLUG, &circle, &[]).await?,
+            Hand::Finger => self.pick(&thing(&circle), "Send requests here").await?,
+            Hand::Keys => self.pick("[data-picker=member]", member).await?,
         }
-        self.browser.until(&is_in).await
+        self.browser.sees("[data-picker=member]", member).await
     }
 
     /// Presses Run, and waits for the engine to record a command that begins like this.
@@ -83,7 +87,7 @@ impl Visitor {
         self.send("put pet cat").await?;
         self.has_revisions("22222").await?;
         self.tap(".views button", "Side by side").await?;
-        self.choose("new key").await?;
+        self.pick("[data-picker=key]", "new key").await?;
         self.send("put toy dog").await?;
         self.has_revisions("33333").await?;
         self.choose("delete").await?;
@@ -95,11 +99,17 @@ impl Visitor {
     }
 
     async fn write_and_read_on_both_sides(&mut self) -> Answer {
-        self.tap(&thing("Grip(Seam(3))"), "").await?;
-        has_run(&self.browser, "partition n1 n2 n3 | n4 n5").await?;
-        self.drag("n1/Member", "n5/Member", &["ArrowDown"]).await?;
+        if self.hand == Hand::Finger {
+            self.pick(&thing("n3/Member"), "Cut off").await?;
+            has_run(&self.browser, "isolate n3").await?;
+            self.drag("n2/Member", "n3/Member", &[]).await?;
+        } else {
+            self.tap(&thing("Grip(Seam(3))"), "").await?;
+            has_run(&self.browser, "partition n1 n2 n3 | n4 n5").await?;
+            self.drag("n1/Member", "n5/Member", &["ArrowDown"]).await?;
+        }
         has_run(&self.browser, "partition n1 n4 n5 | n2 n3").await?;
-        self.browser.sees(".nudge", "Slow motion").await?;
+        self.browser.sees(".speeds.slowed", "200× slower").await?;
         self.plug_into("n3").await?;
         self.send("put toy fox --endpoints=n3").await?;
         self.tap(".skip-wait", "election").await?;
@@ -122,6 +132,7 @@ impl Visitor {
         self.choose("serializable").await?;
         self.send("get toy --endpoints=n2").await?;
         self.browser.sees(".say h1", "Your read has no answer").await?;
+        self.browser.until("!!document.querySelector('.to-timeout')?.checkVisibility({ visibilityProperty: true })").await?;
         self.tap(".skip-wait", "timeout").await?;
         self.browser
             .sees("[data-thing^=Request], [data-row=n2] [data-thing*=Reply]", "timeout")
@@ -135,18 +146,19 @@ impl Visitor {
         if self.hand == Hand::Finger {
             self.tap(".halves button", "Store").await?;
         }
-        self.drag("Grip(Revision(Watch))", "Number(Revision, 5)", &["ArrowLeft"; 2]).await?;
-        self.send("c2: watch toy --rev=5").await?;
+        self.pick(&thing("Number(Revision, 5)"), "Watch from here").await?;
+        has_run(&self.browser, "c2: watch toy --rev=5").await?;
         self.browser.sees(".terminal .output", "PUT\ntoy\nowl\nPUT\ntoy\nhen").await?;
         self.browser.sees("[data-row=n2] [data-thing*=Watcher]", "c2").await?;
         self.choose("lease").await?;
         self.send("lease grant 30").await?;
         self.browser.sees(".prompt input[placeholder*='--lease']", "").await?;
-        self.choose("new key").await?;
+        self.pick("[data-picker=key]", "new key").await?;
         self.send("put pal eel --lease=").await?;
         self.has_revisions("77777").await?;
         self.browser.sees("[data-row=n5] [data-thing*=Clock]", "").await?;
-        self.drag("Grip(Revision(Compact))", "Number(Revision, 6)", &["ArrowLeft"; 2]).await?;
+        self.pick(&thing("Number(Revision, 7)"), "Compact").await?;
+        self.drag("Grip(Revision(Compact))", "Number(Revision, 6)", &["ArrowLeft"]).await?;
         self.browser.sees(".composer", "3 changes: toy=dog, del toy, toy=owl").await?;
         self.send("compaction 6").await?;
         self.browser.sees(".terminal .output", "compacted revision 6").await
@@ -165,7 +177,8 @@ async fn free_play(hand: Hand, viewport: Viewport) -> Answer {
     visitor.write_and_read_on_both_sides().await?;
     visitor.watch_lease_and_compact().await?;
     println!("free play, {hand:?}: {} gestures", visitor.gestures);
-    assert!(hand == Hand::Keys || visitor.gestures <= 40);
+    // a finger can't point, so it goes through more menus
+    assert!(visitor.gestures <= if hand == Hand::Mouse { 40 } else { 45 });
     visitor.tap(".transport .play", "").await?;
     visitor.tap(".share", "").await?;
     let browser = visitor.browser;
@@ -196,13 +209,13 @@ async fn free_play(hand: Hand, viewport: Viewport) -> Answer {
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn free_play_by_mouse() -> Answer {
-    free_play(Hand::Mouse, Viewport::DESKTOP).await
+    free_play(Hand::Mouse, Viewport::LAPTOP).await
 }
 
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn free_play_by_keyboard() -> Answer {
-    free_play(Hand::Keys, Viewport::DESKTOP).await
+    free_play(Hand::Keys, Viewport::LAPTOP).await
 }
 
 #[tokio::test]
@@ -218,6 +231,8 @@ async fn a_drag_that_is_cancelled_or_loses_its_target_does_nothing() -> Answer {
     run(&browser, "put pet cat; put pet dog; partition n1 n2 | n3 n4 n5").await?;
     browser.press("s").await?;
     let place = async |id: &str| browser.resting_place(&thing(id), "").await;
+    browser.tap(Hand::Mouse, &thing("Number(Revision, 2)"), "").await?;
+    browser.tap(Hand::Mouse, ".popover button", "Compact").await?;
     let way = [place("Grip(Revision(Compact))").await?, place("Number(Revision, 3)").await?];
     browser.hold(Hand::Mouse, &way).await?;
     browser.sees(".composer .preview", "pet=cat").await?;
@@ -227,7 +242,9 @@ async fn a_drag_that_is_cancelled_or_loses_its_target_does_nothing() -> Answer {
     );
     browser.press("Escape").await?;
     browser.let_go(Hand::Mouse, way[1]).await?;
-    browser.sees(".at-rows .prompt input[placeholder='get pet']:placeholder-shown", "").await?;
+    browser
+        .sees(".at-rows .prompt input[placeholder='compaction 2']:placeholder-shown", "")
+        .await?;
 
     let way = [place("n1/Member").await?, place("n4/Member").await?];
     browser.hold(Hand::Mouse, &way).await?;
@@ -236,7 +253,7 @@ async fn a_drag_that_is_cancelled_or_loses_its_target_does_nothing() -> Answer {
     browser.until(&format!("!document.querySelector(\"{}\")", thing("Grip(Code)"))).await?;
     browser.let_go(Hand::Mouse, way[1]).await?;
     browser.tap(Hand::Mouse, &thing("Number(Revision, 2)"), "").await?;
-    browser.sees(".at-rows .pointed", "made revision 2: put pet cat").await?;
+    browser.sees(".at-rows .popover", "made revision 2: put pet cat").await?;
     browser.sees(&thing("Grip(Halo(11))"), "").await?;
     has_run(&browser, "heal").await?;
     browser.assert_quiet().await?;

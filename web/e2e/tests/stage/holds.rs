@@ -33,7 +33,7 @@ async fn a_partition_leaves_one_side_with_the_older_value() -> Answer {
     browser.until(&format!("{SHOWN} === '{sides}'")).await?;
     let spoken = "document.querySelector('[data-member=n1] .member').getAttribute('aria-label')";
     browser.until(&format!("{spoken}.endsWith('color is blue, an older value')")).await?;
-    browser.until("document.querySelector('.see-inside').innerText === 'See it inside n2'").await?;
+    browser.sees(".client-card .follow", "See it inside").await?;
     browser.viewport(Viewport::PHONE).await?;
     browser.until(&format!("{SHOWN} === '(blue) | red | red'")).await?;
     browser.assert_quiet().await

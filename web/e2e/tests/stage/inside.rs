@@ -106,7 +106,7 @@ async fn a_client_gets_work_and_the_metrics_show_it() -> Answer {
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn fencing_protects_the_work_when_a_lock_is_held_twice() -> Answer {
     let (_site, browser) = led(3, 4).await?;
-    let broken = "!document.querySelector('.checks').innerText.includes('rules hold')";
+    let broken = "!!document.querySelector('.rules-off.bad')";
     for (fence, lost) in [(false, true), (true, false)] {
         run(&browser, &format!("cluster 3 --seed=4 --lock-fencing={fence}")).await?;
         run(&browser, "run until leader; run 3s").await?;

@@ -9,9 +9,12 @@ use e2e::{
 use serde_json::{Value, json};
 use std::{cell::Cell, fs};
 
-/// The breadcrumb after its first link, such as `n2 WAL`.
-const PLACE: &str =
-    "[...document.querySelectorAll('.crumbs ol li')].slice(1).map(it => it.textContent).join(' ')";
+/// The member and the tab that the stage shows, such as `n2 WAL`.
+const PLACE: &str = "(find => [
+    find('[data-open]')?.dataset.open ?? find('[data-picker=shown]')?.textContent,
+    find('header :is(.switch [aria-pressed=true], h2:not(.switch))')?.textContent,
+])(it => document.querySelector(`.middle ${it}`)).filter(Boolean).join(' ')";
+
 const PART_NAMES: [&str; PARTS.len()] =
     ["Raft", "WAL", "Database", "Key index", "Watchers", "Leases"];
 
@@ -118,11 +121,12 @@ async fn the_keyboard_reaches_every_level_and_comes_back() -> Answer {
     let (_site, browser) = led(3, 40).await?;
     let start = browser.eval("window.lab.state().moment").await?;
     enter(&browser, "[data-member=n2] .member").await?;
+    enter(&browser, "[data-item=inside]").await?;
     for (part, name) in PARTS.iter().zip(PART_NAMES) {
         is_at(&browser, "member", "n2").await?;
         enter(&browser, &format!("[data-open] [data-part={part}]")).await?;
         is_at(&browser, "part", &format!("n2 {name}")).await?;
-        browser.until("document.activeElement.matches('.crumbs [aria-current]')").await?;
+        browser.until("document.activeElement.matches('.say')").await?;
         // a digit keeps the close-up and changes the member
         for id in ["3", "2"] {
             browser.press(id).await?;
@@ -149,7 +153,8 @@ async fn the_keyboard_reaches_every_level_and_comes_back() -> Answer {
         browser.press(key).await?;
         is_at(&browser, level, place).await?;
     }
-    enter(&browser, "[data-story]").await?;
+    enter(&browser, "summary[title=Stories]").await?;
+    enter(&browser, "[data-item=story-Put]").await?;
     browser.until("!!document.querySelector('.story[data-step=\"1\"]')").await?;
     browser.until("document.activeElement.matches('.story .forward')").await?;
     browser.press("Enter").await?;
@@ -165,7 +170,7 @@ async fn on_every_level(browser: &Browser, check: impl AsyncFn(&str) -> Answer) 
     check("cluster").await?;
     member(browser, 2).await?;
     check("member").await?;
-    tap(browser, "[data-story]").await?;
+    tap(browser, "[data-item=story-Put]").await?;
     tap(browser, ".story-steps li:nth-child(4) button").await?;
     check("story").await?;
     tap(browser, ".story .why").await?;
@@ -245,7 +250,7 @@ const LOST: &str = "(() => {
     const all = selector => [...document.querySelectorAll(selector)].filter(it => it.checkVisibility());
     const paper = light(getComputedStyle(document.body).backgroundColor);
     const pale = all('.scene text:not(.in-inverse), .inspector svg text').filter(it => Math.abs(light(getComputedStyle(it).fill) - paper) < .3);
-    const plain = all('.part-map [aria-pressed=true], .story-steps [aria-current]').filter(it => getComputedStyle(it).outlineStyle === 'none');
+    const plain = all('.switch [aria-pressed=true], .story-steps [aria-current]').filter(it => getComputedStyle(it).outlineStyle === 'none');
     return [...pale, ...plain].map(it => it.textContent);
 })()";
 

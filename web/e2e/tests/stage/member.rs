@@ -18,15 +18,11 @@ async fn press(browser: &Browser, selector: &str) -> Answer {
     browser.eval(&format!("{element}.{click}")).await.map(drop)
 }
 
-/// Starts a story from the cluster with three clicks at most: a member, the story's group, and the story.
+/// Starts a story at n2, with two clicks.
 async fn begin(browser: &Browser, story: &str) -> Answer {
-    press(browser, ".middle [data-member=n2] .member").await?;
-    let group = format!("details:has([data-story={story}])");
-    browser.until(&format!("!!document.querySelector('{group}')")).await?;
-    if browser.eval(&format!("document.querySelector('{group}').open")).await? == false {
-        press(browser, &format!("{group} summary")).await?;
-    }
-    press(browser, &format!("[data-story={story}]")).await?;
+    browser.press("2").await?;
+    press(browser, "[data-menu=stories] > summary").await?;
+    press(browser, &format!("[data-item=story-{story}]")).await?;
     browser.until(&format!("{STEP} === 1 && !!document.querySelector('[data-open] .is-lit')")).await
 }
 
@@ -51,19 +47,17 @@ const NUMBERS: &str = "(() => {
 
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn every_story_starts_within_four_clicks_and_its_map_has_the_engines_numbers() -> Answer {
+async fn every_story_starts_with_two_clicks_and_its_map_has_the_engines_numbers() -> Answer {
     let (_site, browser) = led(5, 7).await?;
-    press(&browser, ".middle [data-member=n2] .member").await?;
-    browser.until("document.querySelectorAll('.stories details').length === 7").await?;
     let all = browser
-        .eval("[...document.querySelectorAll('[data-story]')].map(it => it.dataset.story)")
+        .eval("[...document.querySelectorAll('[data-item^=story-]')].map(it => it.dataset.item.slice(6)).filter(it => /^[A-Z]/.test(it))")
         .await?;
     let all: Vec<&str> = all.as_array().into_iter().flatten().filter_map(Value::as_str).collect();
     assert_eq!(all.len(), 25);
     let mut compared = 0;
     for story in all {
         run(&browser, "cluster 5 --seed=7 --version=3.7; run until leader").await?;
-        press(&browser, ".crumbs button.link").await?;
+        press(&browser, ".views button").await?;
         begin(&browser, story).await?;
         let mut seen: Vec<Value> = Vec::new();
         for step in 1..=steps(&browser).await? {
@@ -129,12 +123,12 @@ async fn your_first_write_opens_inside_and_time_goes_on_afterwards() -> Answer {
     press(&browser, ".see-inside").await?;
     browser.until(&format!("{STEP} === 1 && !window.lab.state().playing")).await?;
     click(&browser, "Close the story").await?;
-    browser.until("window.lab.state().playing && !!document.querySelector('.stories')").await?;
+    browser.until("window.lab.state().playing && !document.querySelector('.story')").await?;
 
     // the prompt talks to the member that is open
     let open = browser.eval("document.querySelector('[data-open]').dataset.open").await?;
     type_line(&browser, "get color").await?;
-    browser.sees(".at-member:has(.stories) .terminal .output", "blue").await?;
+    browser.sees(".at-member:not(.in-story) .terminal .output", "blue").await?;
     browser.point_and_click(".terminal button", "See it inside").await?;
     let asks = format!("You ask {}", open.as_str().unwrap_or_default());
     browser.until("document.querySelector('.story-steps')?.textContent.includes('blue')").await?;

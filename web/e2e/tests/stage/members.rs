@@ -1,7 +1,7 @@
 //! Membership, linearizable reads, and rules, changed with the buttons that visitors click.
 
 use e2e::lab::{led, run};
-use e2e::level::{act, tap, up, why};
+use e2e::level::{act, tap, why};
 use e2e::{Browser, Viewport, browser::Answer};
 use serde_json::Value;
 
@@ -29,14 +29,7 @@ async fn id(browser: &Browser, machine: u64) -> Answer<String> {
 
 /// Runs an action of a member, by its command.
 async fn action(browser: &Browser, member: u64, command: &str) -> Answer {
-    // a member that hasn't started has nothing inside, so the cluster offers its actions
-    if command.starts_with("start") {
-        click(browser, &format!(".member[aria-label^='n{member},']")).await?;
-        click(browser, &format!(".actions button[title='{command}']")).await?;
-    } else {
-        act(browser, member, command).await?;
-        up(browser).await?;
-    }
+    act(browser, member, command).await?;
     let said = "[...document.querySelectorAll('.line.echo .said')].map(line => line.innerText)";
     browser.until(&format!("{said}.includes('{command}')")).await
 }
@@ -141,7 +134,7 @@ async fn a_read_at_a_leader_that_is_cut_off_waits_and_says_why() -> Answer {
     assert_eq!(answer.matches("cut off").count(), 4, "{answer}");
     no_barriers(&browser, "read-waits").await?;
     tap(&browser, ".why-place > button").await?;
-    e2e::story::click_in(&browser, ".terminal", "see inside").await?;
+    e2e::story::click_in(&browser, ".terminal", "See it inside").await?;
     browser.until("document.querySelectorAll('.story-steps li').length >= 3").await?;
     // each step jumps to its moment and lights its place on the map
     let noted = "[...document.querySelectorAll('.story-steps button')].find(b => b.innerText.includes('Heartbeats'))";

@@ -29,7 +29,7 @@ async fn resizing_the_stage_keeps_its_packets_and_a_table_has_none() -> Answer {
     browser.viewport(Viewport::TABLET).await?;
     browser.until(&format!("{PLACES} !== {before}")).await?;
     assert_eq!(browser.eval(KEPT).await?, true);
-    choose(&browser, "The cluster as a table").await?;
+    choose(&browser, "Show as a table").await?;
     browser.until("!document.querySelector('.packet')").await
 }
 

@@ -6,6 +6,7 @@ use e2e::{
     lab::{READY, led, run},
     level::{enter, show, tap},
     sight::{LEAST, SETTLED},
+    story::choose,
     visitor::arrive,
 };
 use serde_json::json;
@@ -51,10 +52,9 @@ async fn one_screen_shows_both_sides_and_a_read_that_lacks_its_majority() -> Ans
 
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn after_the_first_write_one_button_unrolls_the_ring() -> Answer {
+async fn the_header_leads_to_each_view() -> Answer {
     let (_site, browser) = arrive(Viewport::DESKTOP, "").await?;
-    browser.sees(".try", "crash the leader").await?;
-    assert_eq!(browser.eval("!!document.querySelector('.views')").await?, false);
+    browser.sees(".try", "Crash the leader").await?;
     browser.point_and_click(".prompt .run", "").await?;
     browser.point_and_click(".views button", "Side by side").await?;
     browser.sees("[data-row=n5]", "revision 2").await?;
@@ -62,8 +62,9 @@ async fn after_the_first_write_one_button_unrolls_the_ring() -> Answer {
     browser.assert_no_freeze().await?;
     // a member leads back to where you came from
     browser.point_and_click("[data-row=n2] [role=button]", "n2").await?;
-    browser.sees("[data-open]", "").await?;
-    browser.point_and_click(".crumbs button", "All five members").await?;
+    browser.point_and_click(".popover button", "Look inside").await?;
+    browser.sees(".views [aria-pressed=true]", "Inside").await?;
+    browser.press("Escape").await?;
     browser.point_and_click(".at-rows .views button", "Ring").await?;
     browser.sees(".at-cluster .member", "n2").await?;
     browser.assert_quiet().await
@@ -124,7 +125,8 @@ async fn the_keyboard_reaches_any_index_and_the_table() -> Answer {
     }
     browser.press("Escape").await?;
     browser.until("!document.querySelector('.chosen-entry')").await?;
-    enter(&browser, "#close-up-form").await?;
+    enter(&browser, "summary[title=More]").await?;
+    enter(&browser, "[data-item=table]").await?;
     browser.sees(".rows-view .details tr", "still leader? 2 of 3").await?;
     browser.sees(".rows-view .details tr", "put pet dog").await?;
     browser.assert_no_barriers("the rows as a table").await?;
@@ -155,7 +157,7 @@ async fn the_saved_picture_is_valid_xml_whatever_the_values_are() -> Answer {
     let catch = "void (window.made = [], URL.createObjectURL = (create => blob => {
         window.made.push(blob); return create.call(URL, blob); })(URL.createObjectURL))";
     browser.eval(catch).await?;
-    tap(&browser, ".rows-view .save button").await?;
+    choose(&browser, "Save the picture as SVG").await?;
     browser.until("window.made.length === 1").await?;
     let parts =
         "window.made[0].text().then(text => new DOMParser().parseFromString(text, 'image/svg+xml'))

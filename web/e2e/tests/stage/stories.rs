@@ -5,7 +5,7 @@ use e2e::{
     browser::Answer,
     lab::{led, run},
     level::{act, enter, member, up},
-    story::{FATE, click, cluster, fate, lost_write, pane, reach, type_line},
+    story::{FATE, choose, click, cluster, fate, lost_write, pane, reach, type_line},
 };
 use serde_json::json;
 use thirtyfour::{By, Key};
@@ -41,7 +41,7 @@ async fn a_write_after_a_leader_crash_is_explained_by_keyboard() -> Answer {
     }
     run(&browser, "run 300ms").await?;
     browser.until("!!document.querySelector('.terminal .pending')").await?;
-    reach(&browser, "see inside", "Shift+Tab").await?;
+    reach(&browser, "See it inside", "Tab").await?;
     browser.until("!!document.querySelector('.story')").await?;
     // the end of the timeline is the end of the story
     enter(&browser, ".scrubber input").await?;
@@ -129,7 +129,7 @@ async fn the_page_explains_a_write_that_was_lost_when_the_network_healed() -> An
         cluster(&browser).await?;
         type_line(&browser, "put color blue").await?;
         run(&browser, "run 1s").await?;
-        click(&browser, "cut the network in two").await?;
+        click(&browser, "Cut the network in two").await?;
         pane(&browser, "terminal").await?;
         type_line(&browser, &format!("put color red --endpoints=n{leader}")).await?;
         run(&browser, "run 8s").await?;
@@ -142,7 +142,7 @@ async fn the_page_explains_a_write_that_was_lost_when_the_network_healed() -> An
         type_line(&browser, &format!("put color blue --endpoints=n{other}")).await?;
         run(&browser, "run 1s").await?;
         cluster(&browser).await?;
-        click(&browser, "reconnect the network").await?;
+        click(&browser, "Reconnect the network").await?;
         run(&browser, "run 2s").await?;
         // the timeline marks the lost write, and the terminal has a link to the explanation
         let mark = "[...document.querySelectorAll('.mark')].some(it => it.title.includes('never committed'))";
@@ -172,7 +172,7 @@ async fn the_page_explains_a_disruption_by_a_member_without_pre_vote() -> Answer
         act(&browser, other, "heal").await?;
         // time stops at the moment when the promise is broken
         browser.eval("window.lab.run('run 5s')").await?;
-        let broken = browser.driver.find(By::Css("button.checks.bad")).await?;
+        let broken = browser.driver.find(By::Css(".rules-off.bad button")).await?;
         broken.click().await?;
         let proof = "document.querySelector('.check-list .bad')?.innerText";
         let told = format!("n{other} still asked for votes");
@@ -199,12 +199,13 @@ async fn a_click_keeps_the_focus_and_a_double_click_counts_once() -> Answer {
     browser.until("window.lab.state().playing").await?;
     assert_eq!(browser.eval(&said("put color blue")).await?, 1, "Space lets time pass");
     browser.eval("window.lab.pause()").await?;
-    let button = browser.driver.find(By::XPath("//button[.='crash the leader']")).await?;
-    browser.driver.action_chain().double_click_element(&button).perform().await?;
-    browser.until("window.lab.state().members.some(member => !member.alive)").await?;
-    let restarts =
-        browser.eval("[...document.querySelectorAll('.echo .said')].some(said => said.innerText.startsWith('restart'))").await?;
-    assert_eq!(restarts, false, "the button has become another one meanwhile");
+    run(&browser, "run 1s").await?;
+    browser.sees(".see-inside", "").await?;
+    browser.double_click(".try").await?;
+    browser.until("window.lab.text().includes('partition')").await?;
+    let heals =
+        browser.eval("[...document.querySelectorAll('.echo .said')].some(said => said.innerText.startsWith('heal'))").await?;
+    assert_eq!(heals, false, "the button has become another one meanwhile");
     // the isolated member can be reconnected where it was isolated
     act(&browser, 1, "isolate n1").await?;
     up(&browser).await?;
@@ -221,7 +222,7 @@ async fn a_click_keeps_the_focus_and_a_double_click_counts_once() -> Answer {
 async fn a_new_cluster_keeps_the_old_one_and_idle_time_can_be_skipped() -> Answer {
     let (_site, browser) = led(5, 7).await?;
     run(&browser, "put precious work").await?;
-    click(&browser, "crash the leader").await?;
+    choose(&browser, "Crash the leader").await?;
     click(&browser, "Skip to the election").await?;
     let leads = "window.lab.state().members.some(member => member.role === 'leader')";
     browser.until(leads).await?;
@@ -243,7 +244,7 @@ async fn a_request_that_never_arrives_is_not_drawn_in_the_member() -> Answer {
     type_line(&browser, "put a 1").await?;
     click(&browser, "See it inside").await?;
     browser.until("!!document.querySelector('.story-steps [aria-current]')").await?;
-    let shown = "['.crumbs [aria-current]', '[data-open] [data-thing^=Request]', '.story-steps span', '.story-steps small']
+    let shown = "['[data-open=n2] [data-row=n2] .member text', '[data-open] [data-thing^=Request]', '.story-steps span', '.story-steps small']
         .map(it => document.querySelector(it)?.textContent.replace(/\\.\\d+/, ''))";
     assert_eq!(browser.eval(shown).await?, json!(["n2", null, "No answer", "5 s"]));
     browser.shot("story-never-arrived").await?;

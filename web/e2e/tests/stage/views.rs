@@ -47,7 +47,7 @@ async fn go_back_until(browser: &Browser, what: &str) -> Answer {
 async fn a_click_opens_a_member_and_each_action_is_a_command() -> Answer {
     let (_site, browser) = led(3, 31).await?;
     level::member(&browser, 2).await?;
-    assert_eq!(text(&browser, ".crumbs [aria-current]").await?, "n2");
+    browser.sees("[data-open=n2]", "").await?;
     browser.shots("member-opened").await?;
     act(&browser, 2, "crash n2").await?;
     browser.until("document.querySelector('.line.echo .said')?.innerText === 'crash n2'").await?;
@@ -115,7 +115,9 @@ async fn members_are_reached_and_chosen_by_the_keyboard() -> Answer {
     }
     assert!(reached, "n1 is not on the way of the Tab key");
     browser.press("Enter").await?;
-    browser.until("document.querySelector('.at-member .crumbs b')?.innerText === 'n1'").await?;
+    browser.until("document.activeElement.innerText === 'Look inside'").await?;
+    browser.press("Enter").await?;
+    browser.sees("[data-open=n1]", "").await?;
     browser.press("Escape").await?;
     browser.until(&format!("{at}.startsWith('n1,')")).await
 }
@@ -132,7 +134,7 @@ async fn without_motion_packets_stand_and_the_table_lists_them() -> Answer {
     let standing = "[...document.querySelectorAll('.packet')].every(it => !/\\.[1-9]/.test(it.getAttribute('transform')))";
     assert_eq!(browser.eval(standing).await?, true);
     browser.eval("window.lab.pause()").await?;
-    choose(&browser, "The cluster as a table").await?;
+    choose(&browser, "Show as a table").await?;
     browser.until("!!document.querySelector('.as-table table')").await?;
     let listed = text(&browser, ".as-table").await?;
     assert!(listed.contains("Msg") && listed.contains("cut"), "{listed}");

@@ -17,7 +17,7 @@ async fn type_line(browser: &Browser, line: &str) -> Answer {
 /// Returns the output below the first command that contains `command`.
 fn under(command: &str) -> String {
     format!(
-        "(() => {{ const lines = [...document.querySelectorAll('.terminal .line')]; \
+        "(() => {{ const lines = [...document.querySelectorAll('.terminals .line')]; \
          const at = lines.findIndex(line => line.innerText.includes('{command}')); \
          return (lines[at + 1]?.innerText ?? '').replace(/\\s+/g, ' ').trim(); }})()"
     )
@@ -57,7 +57,9 @@ async fn a_watch_has_a_terminal_of_its_own_beside_the_first() -> Answer {
     browser.eval("document.querySelector('.terminals .another').click()").await?;
     browser.until("document.querySelectorAll('.terminals .terminal').length === 2").await?;
     browser
-        .until("document.activeElement === document.querySelectorAll('.prompt input')[1]")
+        .until(
+            "document.activeElement === document.querySelectorAll('.terminals .prompt input')[1]",
+        )
         .await?;
     let typing = browser.driver.active_element().await?;
     typing.send_keys("watch greeting" + Key::Enter).await?;
@@ -65,7 +67,9 @@ async fn a_watch_has_a_terminal_of_its_own_beside_the_first() -> Answer {
     type_line(&browser, "put greeting hello").await?;
     run(&browser, "run 1s").await?;
     let of = |terminal: u32, text: &str| {
-        format!("document.querySelectorAll('.terminal')[{terminal}].innerText.includes('{text}')")
+        format!(
+            "document.querySelectorAll('.terminals .terminal')[{terminal}].innerText.includes('{text}')"
+        )
     };
     browser.until(&format!("{} && {}", of(1, "PUT\\ngreeting"), of(0, "OK"))).await?;
     assert_eq!(browser.eval(&of(0, "PUT\\ngreeting")).await?, false, "each hears its own");
@@ -74,7 +78,7 @@ async fn a_watch_has_a_terminal_of_its_own_beside_the_first() -> Answer {
     browser.shots("terminals-whole").await?;
     browser.eval("document.querySelector('.terminals .whole').click()").await?;
     // Ctrl+C ends only the command in this terminal
-    browser.driver.find_all(By::Css(".prompt input")).await?[1]
+    browser.driver.find_all(By::Css(".terminals .prompt input")).await?[1]
         .send_keys(Key::Control + "c")
         .await?;
     browser.until("!document.querySelector('.terminal .pending')").await?;

@@ -24,7 +24,7 @@ fn has_text(what: &str, text: &str) -> String {
 /// Presses PageDown, and skips to the end of a result that this starts. On a slow machine, it could end unseen between two presses.
 pub(super) async fn page_down(browser: &Browser) -> Answer {
     browser.press("PageDown").await?;
-    let skip = "document.querySelector('.predict:has(button:disabled) .see')?.click()";
+    let skip = "document.querySelector('.lesson:has(.choice-row button:disabled) .see')?.click()";
     browser.eval(&format!("{SETTLED}.then(() => {skip})")).await.map(drop)
 }
 

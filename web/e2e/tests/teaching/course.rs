@@ -109,7 +109,7 @@ async fn a_step_can_be_embedded_in_another_page() -> Answer {
         browser.eval(&ask(json!({ "step": 7 }))).await?;
         browser.until("said.step === 7 && said.steps === 7").await?;
         browser.driver.enter_frame(0).await?;
-        let next = "document.querySelector('.lesson nav .primary').disabled";
+        let next = "document.querySelector('.lesson nav .forward').disabled";
         assert_eq!(inside(&browser, next).await?, true);
         // the first two play its bet and skip to the result
         for _ in 0..3 {
@@ -127,7 +127,7 @@ async fn a_step_can_be_embedded_in_another_page() -> Answer {
         browser.until("said.step === 3").await?;
         browser.shot(&format!("embed-{width}x{height}")).await?;
         browser.driver.enter_frame(0).await?;
-        for what in [".lesson nav .primary", ".transport .play", ".middle", ".lesson h2"] {
+        for what in [".lesson nav .forward", ".transport .play", ".middle", ".lesson h2"] {
             let seen = format!(
                 "(it => it.width > 40 && it.height > 15 && it.top >= 0 && it.bottom <= innerHeight && it.right <= innerWidth)
                     (document.querySelector('{what}').getBoundingClientRect())"
@@ -203,7 +203,7 @@ async fn no_english_is_left_in_the_chinese_page() -> Answer {
         }
         found.extend(browser.eval(SENTENCES).await?.as_array().cloned().unwrap_or_default());
     }
-    for dialog in ["header.top .pill", ".checks", "header.top .menu.right li button"] {
+    for dialog in ["header.top .pill", "[data-item=checks]", "[data-item=help]"] {
         browser.eval(&format!("{press}(document.querySelector('{dialog}'))")).await?;
         browser.until("!!document.querySelector('dialog[open]')").await?;
         found.extend(browser.eval(SENTENCES).await?.as_array().cloned().unwrap_or_default());

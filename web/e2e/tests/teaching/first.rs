@@ -46,7 +46,7 @@ async fn the_first_screen_is_calm() -> Answer {
     let (_site, browser) = opened(Viewport::DESKTOP).await?;
     let seen = browser.eval(SEEN).await?;
     let number = |name: &str| seen[name].as_f64().unwrap_or_default();
-    assert!(number("controls") <= 25.0, "{seen:#}");
+    assert!(number("controls") <= 28.0, "{seen:#}");
     assert!(number("words") <= 160.0, "{seen:#}");
     assert!(number("ring") >= 0.09, "{seen:#}");
     assert!(seen["sizes"].as_array().is_some_and(|sizes| sizes.len() <= 7), "{seen:#}");
@@ -178,7 +178,11 @@ async fn no_dialog_menu_or_notice_covers_a_control() -> Answer {
         // a link that can't be opened, and a run that can be restored
         browser.eval(&format!("location.hash = '#s=ab{}%3D'", viewport.width)).await?;
         browser.until("!!document.querySelector('.notice')").await?;
-        look("a notice", ".notices, header.top, .say, .terminal-place, .next, .transport").await?;
+        look(
+            "a notice",
+            ".notices, header.top, .say, .client-card, .suggestions, .below, .transport",
+        )
+        .await?;
         browser.press("Escape").await?;
         browser.until("!document.querySelector('.notice.bad')").await?;
     }
@@ -228,9 +232,9 @@ async fn a_rule_that_a_lesson_breaks_has_no_tick() -> Answer {
     browser.until("!!document.querySelector('.in-lesson')").await?;
     // a command that breaks a rule fails
     browser.eval("window.lab.run('campaign n3; run 200ms')").await?;
-    let holding = "+document.querySelector('.checks').textContent.match(/\\d+/)?.[0]";
+    let holding = "+document.querySelector('[data-item=checks]').textContent.match(/\\d+/)?.[0]";
     browser.until(&format!("{holding} < 13")).await?;
-    browser.eval("document.querySelector('.checks').click()").await?;
+    browser.eval("document.querySelector('[data-item=checks]').click()").await?;
     browser
         .until(&format!("document.querySelectorAll('.check-list .good').length === {holding}"))
         .await?;

@@ -123,7 +123,7 @@ async fn a_remote_control_works_after_a_command_and_one_key_shows_the_text() -> 
     assert!(is_visible(&browser, ".see").await?);
     assert_eq!(press(&browser, "PageUp").await?.0, 1);
     choose(&browser, "Presentation mode").await?;
-    let mode = "[location.hash, document.querySelector('.page').currentCSSZoom < 2]";
+    let mode = "[location.hash, parseInt(getComputedStyle(document.body).fontSize) < 28]";
     let off = [Value::from("#lesson=01-three-machines.1"), Value::from(true)];
     assert_eq!(browser.eval(mode).await?, Value::from(off.to_vec()));
     browser.assert_quiet().await

@@ -112,7 +112,7 @@ async fn the_next_button_is_always_visible() -> Answer {
         let titles = titles(&browser).await?;
         browser.eval("document.querySelector('.chapters button').click()").await?;
         browser.until("!!document.querySelector('.lesson')").await?;
-        let next = "Object.values(document.querySelector('.lesson nav .primary').getBoundingClientRect().toJSON()).map(Math.round)";
+        let next = "Object.values(document.querySelector('.lesson nav .forward').getBoundingClientRect().toJSON()).map(Math.round)";
         let place = browser.eval(next).await?;
         let seen = |what: &str| {
             format!(
@@ -121,7 +121,7 @@ async fn the_next_button_is_always_visible() -> Answer {
             )
         };
         for step in 1..=4 {
-            for what in [".lesson nav .primary", ".transport .play", ".middle"] {
+            for what in [".lesson nav .forward", ".transport .play", ".middle"] {
                 let found = browser.eval(&seen(what)).await?;
                 assert_eq!(found, true, "{what} at {viewport:?}, step {step} of {}", titles[0]);
             }
@@ -247,12 +247,12 @@ async fn a_reader_returns_to_their_work_after_looking_something_up() -> Answer {
     browser.until("!document.querySelector('.lesson .goal')").await?;
     click(&browser, "简体中文").await?;
     browser.until("document.documentElement.lang === 'zh-Hans'").await?;
-    browser.eval("document.querySelector('.lesson nav .primary').click()").await?;
+    browser.eval("document.querySelector('.lesson nav .forward').click()").await?;
     browser.until("!!document.querySelector('.lesson .goal')").await?;
     assert_eq!(browser.eval("window.lab.digest()").await?, done);
     let place = "[location.hash, document.querySelector('.lesson h2')?.innerText]";
     browser.until("location.hash === '#lesson=02-one-slow-disk.5&lang=zh'").await?;
-    browser.eval("document.querySelector('.lesson nav .primary').click()").await?;
+    browser.eval("document.querySelector('.lesson nav .forward').click()").await?;
     browser.until("location.hash === '#lesson=02-one-slow-disk.6&lang=zh'").await?;
     let here = browser.eval(place).await?;
     browser.eval("{ delete window.lab; location.reload() }").await?;
@@ -299,7 +299,7 @@ async fn the_next_step_opens_while_another_language_is_loading() -> Answer {
     browser.cdp("Network.emulateNetworkConditions", slow).await?;
     click(&browser, "简体中文").await?;
     browser.until("document.documentElement.lang === 'zh-Hans'").await?;
-    browser.eval("document.querySelector('.lesson nav .primary').click()").await?;
+    browser.eval("document.querySelector('.lesson nav .forward').click()").await?;
     browser.until("location.hash === '#lesson=07-taken-back.3&lang=zh'").await?;
     browser.until("/[一-龥]/.test(document.querySelector('.lesson h2').innerText)").await?;
     browser.assert_quiet().await

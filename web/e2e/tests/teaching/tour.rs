@@ -25,8 +25,8 @@ const SEEN: [(&str, &str); 6] = [
     (".at-rows .scene", "revision 3"),
     (".at-rows .scene", "since 4"),
     (".at-rows .scene", "read index"),
-    (".at-rows .rows-view", "The logs differ from index"),
-    (".at-rows .rows-view", "All logs end with the same entry"),
+    (".scene[aria-label^=\"The logs differ from index\"]", "too few"),
+    (".scene[aria-label^=\"All logs end with the same entry\"]", "no-op"),
 ];
 
 /// Waits until an element has this text.
@@ -106,7 +106,7 @@ const OTHERWISE: [&str; 6] = [
 async fn the_tour_continues_after_unexpected_actions() -> Answer {
     let (_site, browser) = led(5, 7).await?;
     run(&browser, "cluster 5 --seed=7").await?;
-    browser.eval("document.querySelector('.door').click()").await?;
+    browser.eval("document.querySelector('.door:last-child').click()").await?;
     for (lines, (element, _)) in OTHERWISE.into_iter().zip(SEEN) {
         tour_text(&browser).await?;
         let leader = "window.lab.state().members.filter(m => m.role === 'leader').map(m => 'n' + m.id).at(-1) ?? ''";
@@ -184,9 +184,7 @@ async fn dialogs_and_fallback_screens_have_no_accessibility_barrier() -> Answer 
             "void [...document.querySelectorAll('header.top button, header.top summary, .rules-off button')].find(it => (it.textContent + it.title).includes('{what}')).click()"
         )
     };
-    for what in
-        ["Keys and help", "Checked at every moment", "All rules", "Disks and power", "Open…"]
-    {
+    for what in ["Keys and help", "rules hold", "All rules", "Disks and power", "Open…"] {
         browser.eval(&press(what)).await?;
         browser.until("!!document.querySelector('dialog[open]')").await?;
         browser.assert_no_barriers(what).await?;
@@ -198,7 +196,7 @@ async fn dialogs_and_fallback_screens_have_no_accessibility_barrier() -> Answer 
         browser.eval("document.querySelector('.terminals .whole').click()").await?;
         browser.assert_no_barriers("the terminal").await?;
     }
-    choose(&browser, "The cluster as a table").await?;
+    choose(&browser, "Show as a table").await?;
     browser.assert_no_barriers("the cluster as a table").await?;
     browser.assert_quiet().await
 }

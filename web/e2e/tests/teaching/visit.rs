@@ -12,28 +12,21 @@ async fn assert_time_passes(browser: &Browser) -> Answer {
         .await
 }
 
-async fn first_controls(browser: &Browser) -> Answer<[[i64; 2]; 2]> {
-    Ok([
-        browser.middle_of(".prompt .run", "").await?,
-        browser.middle_of(".door", "Take the tour").await?,
-    ])
-}
-
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn a_first_visit_goes_inside_and_back_and_survives_the_browsers_buttons() -> Answer {
-    for viewport in [Viewport::DESKTOP, Viewport::PHONE] {
+    for viewport in [Viewport::LAPTOP, Viewport::PHONE] {
         let (_site, browser) = arrive(viewport, "").await?;
-        let controls = first_controls(&browser).await?;
-        browser.sees(".try", "crash the leader").await?;
+        let run_button = browser.middle_of(".prompt .run", "").await?;
+        browser.sees(".try", "Crash the leader").await?;
         browser.point_and_click(".prompt .run", "").await?;
         browser.sees(ANSWER, "OK").await?;
         browser.point_and_click(".see-inside", "").await?;
         browser.sees(".story-steps", "Key index and batch").await?;
         browser.point_and_click(".story button", "Next step").await?;
-        browser.point_and_click(".crumbs button", "All five members").await?;
+        browser.point_and_click(".views button", "Ring").await?;
         assert_time_passes(&browser).await?;
-        assert_eq!(first_controls(&browser).await?, controls, "{viewport:?}");
+        assert_eq!(browser.middle_of(".prompt .run", "").await?, run_button, "{viewport:?}");
 
         browser.point_and_click(".prompt .run", "").await?;
         browser.sees(ANSWER, "cat").await?;
@@ -47,7 +40,7 @@ async fn a_first_visit_goes_inside_and_back_and_survives_the_browsers_buttons() 
         browser.driver.forward().await?;
         browser.sees(".story", "").await?;
         browser.press("Escape").await?;
-        browser.sees(".at-member .stories", "").await?;
+        browser.sees(".at-member:not(.in-story)", "").await?;
         assert_time_passes(&browser).await?;
         let actions =
             "window.lab.text().match(/^@.*/gm).map(it => it.split(' ').slice(2).join(' ')).join()";
@@ -62,8 +55,8 @@ async fn a_first_visit_goes_inside_and_back_and_survives_the_browsers_buttons() 
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn the_whole_tour_plays_by_itself_and_its_button_stays_in_place() -> Answer {
     const BUTTON: &str = ".tour .primary";
-    let (_site, browser) = arrive(Viewport::DESKTOP, "").await?;
-    browser.sees(".try", "crash the leader").await?;
+    let (_site, browser) = arrive(Viewport::LAPTOP, "").await?;
+    browser.sees(".try", "Crash the leader").await?;
     browser.point_and_click(".door", "Take the tour").await?;
     let mut places = BTreeSet::new();
     for (stop, action, result) in [
@@ -89,7 +82,7 @@ async fn the_whole_tour_plays_by_itself_and_its_button_stays_in_place() -> Answe
             .await?;
     }
     assert_eq!(places.len(), 1, "{places:?}");
-    browser.sees(".try", "crash the leader").await?;
+    browser.sees(".try", "Crash the leader").await?;
     assert_time_passes(&browser).await?;
     browser.assert_quiet().await
 }
@@ -104,7 +97,7 @@ async fn bet(browser: &Browser, answer: &str) -> Answer {
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn the_first_lesson_keeps_its_bets_and_its_task_and_leads_to_the_second() -> Answer {
-    let (_site, browser) = arrive(Viewport::DESKTOP, "").await?;
+    let (_site, browser) = arrive(Viewport::LAPTOP, "").await?;
     browser.point_and_click("header.top button", "Lessons").await?;
     browser.point_and_click(".way-on button", "").await?;
     bet(&browser, "Once n1 and n2").await?;
@@ -133,11 +126,11 @@ async fn the_first_lesson_keeps_its_bets_and_its_task_and_leads_to_the_second() 
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn a_typed_command_shows_its_echo_and_its_answer_or_error_everywhere() -> Answer {
     for (viewport, address) in [
-        (Viewport::DESKTOP, "#view=rows"),
-        (Viewport::DESKTOP, "#inside=n2"),
-        (Viewport::DESKTOP, "#inside=n2.wal"),
-        (Viewport::DESKTOP, "#tool=clients"),
-        (Viewport::DESKTOP, "#story=put.n2.3"),
+        (Viewport::LAPTOP, "#view=rows"),
+        (Viewport::LAPTOP, "#inside=n2"),
+        (Viewport::LAPTOP, "#inside=n2.wal"),
+        (Viewport::LAPTOP, "#tool=clients"),
+        (Viewport::LAPTOP, "#story=put.n2.3"),
         (HALL.0, "#story=put.n2.3&hall"),
         (HALL.0, "#lesson=class.3&hall"),
         (HALL.0, "#lesson=class.4&hall"),
@@ -182,17 +175,17 @@ async fn at_double_zoom_no_explanation_is_hidden() -> Answer {
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn an_answer_shows_although_you_did_something_else_while_it_was_owed() -> Answer {
-    for viewport in [Viewport::DESKTOP, Viewport::PHONE] {
+    for viewport in [Viewport::LAPTOP, Viewport::PHONE] {
         let (_site, browser) = arrive(viewport, "").await?;
-        browser.sees(".try", "crash the leader").await?;
+        browser.sees(".try", "Crash the leader").await?;
         for line in ["isolate n1", "get color --endpoints=n1", "crash n2", "run 6s"] {
             type_line(&browser, line).await?;
         }
-        let error = ".terminal .late :not(:has(*), details *)";
+        let error = ".client-card .stderr pre";
         browser.sees(error, "Error: ").await?;
         browser.assert_in_sight(error, "Error: ").await?;
         type_line(&browser, "heal").await?;
-        browser.until("!document.querySelector('.terminal .late')").await?;
+        browser.until("!document.querySelector('.client-card .stderr')").await?;
     }
     Ok(())
 }
@@ -200,7 +193,7 @@ async fn an_answer_shows_although_you_did_something_else_while_it_was_owed() -> 
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn a_closing_page_saves_the_prompt_before_its_event_returns() -> Answer {
-    let (_site, browser) = arrive(Viewport::DESKTOP, "").await?;
+    let (_site, browser) = arrive(Viewport::LAPTOP, "").await?;
     let is_saved = "(document.querySelector('.prompt input').value = 'put half', \
         dispatchEvent(new Event('pagehide')), JSON.stringify(sessionStorage).includes('put half'))";
     assert_eq!(browser.eval(is_saved).await?, true);

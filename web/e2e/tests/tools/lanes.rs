@@ -75,8 +75,8 @@ async fn on_a_line(browser: &Browser) -> Answer<(f64, f64)> {
                const path = document.querySelector('.chart .line.append:not(.lost)');
                const [, x1, y1, x2, y2] = path.getAttribute('d')
                  .match(/M([\\d.]+) ([\\d.]+)L([\\d.]+) ([\\d.]+)/).map(Number);
-               const box = document.querySelector('.chart').getBoundingClientRect();
-               return [box.left + x1 + (x2 - x1) * 0.45, box.top + y1 + (y2 - y1) * 0.45];
+               const at = new DOMPoint(x1 + (x2 - x1) * 0.45, y1 + (y2 - y1) * 0.45).matrixTransform(path.getScreenCTM());
+               return [at.x, at.y];
              })()",
         )
         .await?;
@@ -89,8 +89,9 @@ async fn playhead(browser: &Browser) -> Answer<(f64, f64)> {
         .eval(
             "(() => {
                const d = document.querySelector('.chart .playhead').getAttribute('d');
-               const box = document.querySelector('.chart').getBoundingClientRect();
-               return [box.left + Number(d.match(/M([\\d.]+)/)[1]), box.top + 6];
+               const toWindow = document.querySelector('.chart svg').getScreenCTM();
+               const at = new DOMPoint(d.match(/M([\\d.]+)/)[1], 6).matrixTransform(toWindow);
+               return [at.x, at.y];
              })()",
         )
         .await?;

@@ -72,7 +72,7 @@ async fn a_quiet_lesson_hides_the_banner_of_a_broken_promise() -> Answer {
             .until(&format!("document.querySelector('.lesson')?.innerText.includes('Text {told}')"))
             .await?;
         assert_eq!(browser.eval("window.lab.state().violations.length").await?, 1, "{told}");
-        let banner = "!!document.querySelector('.checks.bad, .rules-off.bad')";
+        let banner = "!!document.querySelector('.rules-off.bad')";
         assert_eq!(browser.eval(banner).await?, told, "{quiet}");
     }
     browser.assert_quiet().await

@@ -35,7 +35,10 @@ async fn paste(browser: &Browser, lines: &[&str], marker: &str) -> Answer {
 }
 
 fn shows(text: &str) -> String {
-    format!("document.querySelector('.terminal').textContent.includes({})", json!(text))
+    format!(
+        "[...document.querySelectorAll('.terminal')].pop().textContent.includes({})",
+        json!(text)
+    )
 }
 
 #[tokio::test]
@@ -101,7 +104,7 @@ async fn long_lines_keep_the_page_responsive_and_end_with_ctrl_c_or_are_refused(
     pane(&browser, "terminal").await?;
     browser.eval(WATCH_BLOCKS).await?;
     let nested = format!("jq -n '[0,1,2,3,4,5,6,7,8,9] as $a | {}", "$a[] as $x | ".repeat(8));
-    let running = "document.querySelectorAll('.terminal .pending').length";
+    let running = "document.querySelectorAll('.terminals .pending').length";
     for (line, is_refused) in [
         ("while true; do seq 1 100000 | sort | wc -l; done", false),
         (&format!("{nested}$x' | wc -l"), false),

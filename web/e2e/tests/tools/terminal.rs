@@ -14,7 +14,7 @@ async fn keys(browser: &Browser, keys: impl Into<TypingData>) -> Answer {
 }
 
 /// The terminal's lines, each after its kind: `command $ put a 1`.
-const LINES: &str = "[...document.querySelectorAll('.terminal .line')].map(line => \
+const LINES: &str = "[...document.querySelectorAll('.terminals .line')].map(line => \
     line.classList[1] + ' ' + line.innerText.replace(/\\s+/g, ' ').trim())";
 
 async fn lines(browser: &Browser) -> Answer<Vec<String>> {
@@ -32,7 +32,7 @@ async fn three_under_way() -> Answer<(Site, Browser)> {
     type_line(&browser, "put a 1 --command-timeout=900ms").await?;
     type_line(&browser, "get b --command-timeout=4s").await?;
     type_line(&browser, "get c --command-timeout=300ms").await?;
-    browser.until("document.querySelectorAll('.terminal .pending').length === 3").await?;
+    browser.until("document.querySelectorAll('.terminals .pending').length === 3").await?;
     browser.eval("window.lab.pause()").await?;
     Ok((site, browser))
 }
@@ -52,19 +52,19 @@ async fn each_answer_stands_under_its_own_command() -> Answer {
     }
     // the last command has the shortest timeout, so its answer comes first and appears below that command
     browser.eval("[...document.querySelectorAll('.pending .answer')].pop().click()").await?;
-    browser.until("document.querySelectorAll('.terminal .pending').length === 2").await?;
+    browser.until("document.querySelectorAll('.terminals .pending').length === 2").await?;
     let now = lines(&browser).await?;
     assert!(now[at(&now, "$ get c") + 1].contains("context deadline exceeded"), "{now:#?}");
     assert!(now[at(&now, "$ put a") + 1].starts_with("pending"), "{now:#?}");
     assert_eq!(browser.eval("window.lab.state().playing").await?, false, "time stands still again");
     browser.eval("document.querySelector('.pending .answer').click()").await?;
-    browser.until("document.querySelectorAll('.terminal .pending').length === 1").await?;
+    browser.until("document.querySelectorAll('.terminals .pending').length === 1").await?;
     let now = lines(&browser).await?;
     assert!(now[at(&now, "$ put a") + 1].contains("context deadline exceeded"), "{now:#?}");
     assert!(now[at(&now, "$ get b") + 1].starts_with("pending"), "{now:#?}");
     browser.shots("terminal-under-way").await?;
     keys(&browser, Key::Control + "c").await?;
-    browser.until("document.querySelectorAll('.terminal .pending').length === 0").await?;
+    browser.until("document.querySelectorAll('.terminals .pending').length === 0").await?;
     let now = lines(&browser).await?;
     assert!(now[at(&now, "$ get b") + 1].contains("exit 130"), "{now:#?}");
     browser.assert_quiet().await
@@ -72,21 +72,22 @@ async fn each_answer_stands_under_its_own_command() -> Answer {
 
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn the_terminal_can_be_widened_and_has_the_keys_of_a_shell() -> Answer {
+async fn the_terminal_can_be_enlarged_and_has_the_keys_of_a_shell() -> Answer {
     let (_site, browser) = led(3, 7).await?;
     pane(&browser, "terminal").await?;
     let width = "document.querySelector('.terminal-place').clientWidth";
-    let before = browser.eval(width).await?.as_f64().unwrap_or_default();
-    let press = "for (let n = 0; n < 3; n++) document.querySelector('.terminals .splitter').dispatchEvent(\
-                 new KeyboardEvent('keydown', {key: 'ArrowRight', bubbles: true}))";
+    let height = "document.querySelector('.terminal-place').clientHeight";
+    let before = browser.eval(height).await?.as_f64().unwrap_or_default();
+    let press = "for (let n = 0; n < 3; n++) document.querySelector('.splitter').dispatchEvent(\
+                 new KeyboardEvent('keydown', {key: 'ArrowUp', bubbles: true}))";
     browser.eval(press).await?;
-    browser.until(&format!("{width} > {}", before + 30.0)).await?;
+    browser.until(&format!("{height} > {}", before + 30.0)).await?;
     browser.until("document.documentElement.scrollWidth <= innerWidth").await?;
     browser.eval("document.querySelector('.terminals .whole').click()").await?;
-    browser.until(&format!("{width} >= innerWidth - 1")).await?;
+    browser.until(&format!("{width} >= innerWidth * .95")).await?;
     browser.shots("terminal-whole").await?;
     browser.eval("document.querySelector('.terminals .whole').click()").await?;
-    browser.until(&format!("{width} < innerWidth / 2")).await?;
+    browser.until(&format!("{width} < innerWidth * .8")).await?;
 
     type_line(&browser, "put blue 1").await?;
     let value = "document.querySelector('.prompt input').value";
@@ -110,14 +111,14 @@ async fn a_load_runs_beside_other_commands_and_ends_with_its_summary() -> Answer
     pane(&browser, "terminal").await?;
     browser.eval("window.lab.run('run 1s')").await?;
     type_line(&browser, "load 50/s mix --clients=2 --for=2s").await?;
-    browser.until("!!document.querySelector('.terminal .pending')").await?;
+    browser.until("!!document.querySelector('.terminals .pending')").await?;
     let all = lines(&browser).await?;
     assert!(all.iter().any(|line| line.contains("of 100 requests sent")), "{all:#?}");
     browser.eval("window.lab.run('run 1s')").await?;
     type_line(&browser, "status").await?;
     browser.shots("terminal-load").await?;
     browser.eval("document.querySelector('.pending .answer').click()").await?;
-    browser.until("!document.querySelector('.terminal .pending')").await?;
+    browser.until("!document.querySelector('.terminals .pending')").await?;
     let all = lines(&browser).await?;
     let load = all.iter().position(|line| line.contains("$ load")).expect("it was typed");
     assert!(all[load + 1].contains("100 answered latency p50"), "{all:#?}");

@@ -1,6 +1,6 @@
 //! The page in Firefox and in WebKitGTK: the first screen, one story, and the same digests as natively.
 
-use e2e::{Browser, Engine, Site, browser::Answer, lab, story};
+use e2e::{Browser, Engine, Site, browser::Answer, hand::thing, lab, sight::HALL, story};
 use serde_json::Value;
 use std::fs;
 
@@ -26,6 +26,34 @@ async fn the_page_works_in_webkitgtk() -> Answer {
 async fn scenarios_have_the_same_digests_in_chromium() -> Answer {
     let (_site, browser) = lab::led(5, 7).await?;
     check_scenario_digests(&browser).await
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and WebKitGTK: cargo xtask test"]
+async fn drags_hit_their_target_on_a_projector_in_webkitgtk() -> Answer {
+    let (site, browser) = (Site::heard(), Browser::start_engine(Engine::WebKit).await?);
+    browser.viewport(HALL.0).await?;
+    lab::lead(&browser, &site, 5, 7).await?;
+    browser.until("innerWidth === 1920 && innerHeight === 1080").await?;
+    lab::run(&browser, "put a 1; partition n1 n2 | n3 n4 n5").await?;
+
+    let drag = async |from: &str, to: &str| {
+        let [x, y] = browser.resting_place(&thing(from), "").await?;
+        let [to_x, to_y] = browser.resting_place(&thing(to), "").await?;
+        let held = browser.driver.action_chain().move_to(x, y).click_and_hold();
+        held.move_to(to_x, to_y).release().perform().await
+    };
+    for (address, member) in [("", "n4"), ("view=rows", "n2"), ("view=rows&hall", "n5")] {
+        browser.eval(&format!("location.hash = '{address}'")).await?;
+        drag("Grip(Plug)", &format!("{member}/Member")).await?;
+        browser
+            .until(&format!(
+                "document.querySelector('[data-picker=member]').textContent === '{member}'"
+            ))
+            .await?;
+    }
+    drag("n3/Member", "n1/Member").await?;
+    browser.until("window.lab.text().includes('partition n1 n2 n3 | n4 n5')").await
 }
 
 async fn works_in(engine: Engine, name: &str) -> Answer {

@@ -262,7 +262,7 @@ async fn keys_of_kubernetes_are_grouped_by_kind_and_namespace() -> Answer {
         e2e::lab::run(&browser, &format!("put /registry/{key} {value}")).await?;
     }
     e2e::level::show(&browser, "key-index").await?;
-    tap(&browser, "#close-up-form").await?;
+    tap(&browser, "[data-item=table]").await?;
     for row in
         ["podsweb2a, b", "podsshop1c", "a.io/catshome1tom", "/registry/a.io/cats/home/tomCat/tom"]
     {

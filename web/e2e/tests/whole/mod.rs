@@ -4,6 +4,7 @@
 mod browsers;
 mod cleanup;
 mod engines;
+mod frame;
 mod kept;
 mod links;
 mod live;

@@ -1,20 +1,21 @@
 //! Every screen is whole: no text on text, no text that's cut, no picture that needs scrolling, and no type that's too small.
 //! With `SHOTS`, each screen is saved in `target/shots`.
 //!
-//! The full sweep looks at each screen in four windows and in the hall. In the sample, the sizes
-//! take turns, so each screen is still seen in each language.
+//! The full sweep looks at each screen in five windows and in the hall, with and without Inter. In
+//! the sample, they take turns, so each screen is still seen in each language.
 
 use e2e::{
     Browser, Scheme, Site, Viewport,
     browser::Answer,
     course::written,
     lab::{READY, clear_terminal, run},
-    level::{PARTS, TOOLS, up, why},
+    level::{PARTS, TOOLS, tap, up, why},
     sight::{HALL, LEAST, SETTLED},
 };
 use serde_json::Value;
 
-const WINDOWS: [(u32, u32); 4] = [(1440, 900), (1280, 720), (1024, 768), (390, 844)];
+/// A laptop, a desktop, a tablet, the laptop at 200 % zoom, and a phone.
+const WINDOWS: [(u32, u32); 5] = [(1366, 657), (1920, 1080), (1024, 768), (683, 328), (390, 844)];
 
 /// A cluster with something to show in every view.
 const BUSY: [&str; 12] = [
@@ -32,18 +33,11 @@ const BUSY: [&str; 12] = [
     "run 300ms",
 ];
 
-/// Each dialog, with the buttons of the header that its own is among, and its place there.
-const DIALOGS: [(&str, &str, i32); 9] = [
-    ("runs", ".menu:nth-of-type(1) li button", -1),
-    ("lessons", "> .pill", 0),
-    ("checks", ".checks", 0),
-    ("disks", ".menu:nth-of-type(2) li button", -2),
-    ("rules", ".menu:nth-of-type(2) li button", -1),
-    ("ask", ".menu:nth-of-type(3) li button", -1),
-    ("help", ".menu:nth-of-type(4) li button", 0),
-    ("signs", ".menu:nth-of-type(4) li button", 1),
-    ("files", ".menu:nth-of-type(4) li button", -1),
-];
+/// The dialogs that a line of a menu opens, by that line's name.
+const DIALOGS: [&str; 8] = ["runs", "checks", "disks", "rules", "ask", "help", "signs", "files"];
+
+/// The page's own typeface, and the widest one that a system may put in its place.
+const TYPEFACES: [&str; 2] = ["Inter", "DejaVu Sans"];
 
 /// One page that goes from screen to screen, and the faults that it has seen.
 struct Inspection {
@@ -85,9 +79,17 @@ impl Inspection {
 
     /// Looks at the screen in every size of the sweep.
     async fn look(&mut self, name: &str) -> Answer {
-        for (viewport, least) in sweep::rotate(&self.sizes, self.turn) {
+        let typefaces = sweep::rotate(&TYPEFACES, self.turn);
+        let sizes = sweep::rotate(&self.sizes, self.turn).iter();
+        for ((viewport, least), typeface) in
+            sizes.flat_map(|size| typefaces.iter().map(move |it| (size, it)))
+        {
             self.browser.viewport(*viewport).await?;
-            let place = format!("{name}&{}-{}", self.rest, viewport.width);
+            let set = format!(
+                "document.documentElement.style.setProperty('--sans', '{typeface}, sans-serif')"
+            );
+            self.browser.eval(&set).await?;
+            let place = format!("{name}&{}-{}-{typeface}", self.rest, viewport.width);
             let faults = self.browser.faults(*least).await?;
             self.found.extend(faults.iter().map(|fault| format!("{place}: {fault}")));
             self.browser.shot(&format!("screen-{place}")).await?;
@@ -148,11 +150,15 @@ impl Inspection {
         self.browser.press("Escape").await?;
         self.go("panes=lanes", "true").await?;
         self.look("lanes").await?;
+        self.go("panes=terminal", "true").await?;
+        self.look("terminal").await?;
         self.go("panes=&view=rows", "!!document.querySelector('[data-row]')").await?;
         self.look("rows").await?;
         self.go("inside=n2", "!!document.querySelector('[data-open]')").await?;
         self.look("member").await?;
-        self.menus(".crumbs .menu").await?;
+        tap(&self.browser, "[data-row=n2] .member").await?;
+        self.look("member-menu").await?;
+        self.browser.press("Escape").await?;
         let parts = PARTS.iter().map(|part| (format!("inside=n2.{part}"), "part"));
         for (address, level) in
             parts.chain(TOOLS.iter().map(|tool| (format!("tool={tool}"), "tool")))
@@ -204,9 +210,11 @@ impl Inspection {
 
     /// Opens each dialog. The hall has no menus that lead to them.
     async fn dialogs(&mut self) -> Answer {
-        for (name, buttons, at) in if self.is_hall { &[][..] } else { &DIALOGS } {
-            let button = format!("[...document.querySelectorAll('header.top {buttons}')].at({at})");
-            self.browser.eval(&format!("{button}.click()")).await?;
+        if self.is_hall {
+            return Ok(());
+        }
+        for name in DIALOGS.into_iter().chain(["lessons"]) {
+            tap(&self.browser, &format!("[data-item={name}], .pill.{name}")).await?;
             self.browser
                 .until(
                     "!!document.querySelector('dialog[open] :is(li, tr, button + button, input)')",
@@ -264,12 +272,25 @@ async fn the_check_sees_each_kind_of_fault() -> Answer {
     for (html, fault) in [
         ("<p>one</p><p style='margin-top:-34px'>two</p>", "text on text"),
         ("<p style='width:20px;overflow:hidden'>linearizable</p>", "cut"),
-        ("<p style='zoom:.5'>tiny</p>", "small (8 px)"),
+        ("<p style='font-size:8px'>tiny</p>", "small (8 px)"),
         (
             "<div style='height:99px;overflow:auto'><svg width=300 height=300></svg></div>",
             "picture needs",
         ),
-        ("<p style='width:200vw'>wide</p>", "the page scrolls"),
+        ("<p style='width:200vw'>wide</p>", "the page scrolls sideways"),
+        ("<p style='height:200vh'>high</p>", "the page scrolls"),
+        (
+            "<div class=client-card style='height:18px;overflow:auto'>get<p class=stdout>cat</p></div>",
+            "hidden answer",
+        ),
+        (
+            "<p class='choice-row true' style='position:fixed;top:100%'><button>B</button></p>",
+            "hidden right answer",
+        ),
+        (
+            "<div class=prose><p>text</p></div><div style='position:fixed;inset:0'></div>",
+            "covered text",
+        ),
     ] {
         browser.eval(&format!("document.body.innerHTML = {}", Value::from(html))).await?;
         let found = browser.faults(LEAST).await?;

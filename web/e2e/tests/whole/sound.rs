@@ -74,9 +74,9 @@ async fn nothing_overlaps_in_any_window_size() -> Answer {
                     .until(
                         "(() => { const stage = document.querySelector('.canvas');
                            const picture = document.querySelector('.canvas .scene');
-                           return document.documentElement.scrollWidth <= innerWidth && stage.clientHeight >= 299
-                             && +picture.getAttribute('width') === stage.clientWidth
-                             && +picture.getAttribute('height') === stage.clientHeight; })()",
+                           return document.documentElement.scrollWidth <= innerWidth && stage.clientHeight >= 200
+                             && Math.abs(picture.clientWidth - stage.clientWidth) <= 2
+                             && Math.abs(picture.clientHeight - stage.clientHeight) <= 2; })()",
                     )
                     .await?;
                 let found = browser.eval(TROUBLE).await?;
@@ -102,7 +102,7 @@ async fn menus_and_panes_stay_within_a_narrow_window() -> Answer {
     for (width, height) in [(390, 844), (360, 640), (320, 568), (320, 180)] {
         browser.viewport(Viewport { width, height, mobile: false }).await?;
         browser.until("document.documentElement.scrollWidth <= innerWidth").await?;
-        for menu in 0..4 {
+        for menu in 0..5 {
             let open = |open: bool| {
                 format!(
                     "document.querySelectorAll('header.top .menu')[{menu}].toggleAttribute('open', {open})"
@@ -127,6 +127,7 @@ async fn menus_and_panes_stay_within_a_narrow_window() -> Answer {
 async fn a_command_adds_its_lines_and_leaves_the_others() -> Answer {
     let (_site, browser) = led(3, 7).await?;
     run(&browser, "put a 1").await?;
+    pane(&browser, "terminal").await?;
     browser
         .eval(
             "void (window.said = document.querySelector('.said-so-far'), window.first = said.querySelector('.line'),
@@ -153,7 +154,7 @@ async fn ten_thousand_packets_are_drawn_as_a_few_and_a_count() -> Answer {
     let more = "[...document.querySelectorAll('[data-thing^=Pile] text')].map(it => +it.firstChild.data).reduce((a, b) => a + b)";
     let more = browser.eval(more).await?;
     assert!(more.as_u64().is_some_and(|more| more > 1_000), "{more}");
-    choose(&browser, "The cluster as a table").await?;
+    choose(&browser, "Show as a table").await?;
     browser.until("!!document.querySelector('.as-table')").await?;
     let rows = browser.eval("document.querySelectorAll('.as-table tr').length").await?;
     assert!(rows.as_u64().is_some_and(|rows| rows < 120), "{rows}");
@@ -226,7 +227,7 @@ async fn the_focus_is_given_back_and_a_link_that_cannot_be_copied_is_shown() -> 
     assert_eq!(browser.eval("location.hash").await?, "", "the address may hold a whole run");
 
     run(&browser, "put a 1").await?;
-    let help = "document.querySelector('.checks')";
+    let help = "document.querySelector('.pill.lessons')";
     browser.eval(&format!("{help}.focus(), {help}.click()")).await?;
     browser.until("!!document.querySelector('dialog[open]')").await?;
     browser.eval("document.querySelector('.dialog header button').click()").await?;
@@ -275,7 +276,7 @@ async fn notices_do_not_shift_the_cluster_on_the_screen() -> Answer {
     pane(&browser, "lanes").await?;
     let height = "document.querySelector('.lanes-place').clientHeight";
     let before = browser.eval(height).await?.as_f64().unwrap_or_default();
-    let press = "document.querySelector('.lanes .splitter').dispatchEvent(\
+    let press = "document.querySelector('.splitter').dispatchEvent(\
                  new KeyboardEvent('keydown', {key: 'ArrowUp', bubbles: true}))";
     browser.eval(press).await?;
     browser.until(&format!("{height} > {}", before + 30.0)).await?;

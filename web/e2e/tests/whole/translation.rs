@@ -70,7 +70,7 @@ async fn the_headline_the_close_ups_and_the_tools_follow_the_cluster() -> Answer
     run(&browser, "run until leader; put a 1").await?;
     browser.sees(".say h1 font", "Your write is safe").await?;
     run(&browser, "crash n5").await?;
-    browser.sees(".link.try font", "restart n5").await?;
+    browser.sees(".try font", "Restart n5").await?;
 
     browser.eval("window.lab.pause()").await?;
     for name in PARTS.into_iter().chain(TOOLS) {

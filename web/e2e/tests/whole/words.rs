@@ -181,7 +181,7 @@ impl Plain<'_> {
         self.browser.eval(open).await?;
         self.look(&format!("{state}, a member")).await?;
         up(self.browser).await?;
-        for chosen in [".member.awaited", ".client", ".link.cut", ".packet"] {
+        for chosen in [".member.awaited", ".client", ".link.cut", ".packet", ".member", ".picker"] {
             self.press(chosen).await?;
             self.look(&format!("{state}, {chosen}")).await?;
         }
@@ -192,7 +192,7 @@ impl Plain<'_> {
                 self.look(&format!("{state}, {toggle}")).await?;
             }
         }
-        for dialog in [HELP, ".checks", RULES] {
+        for dialog in [HELP, "[data-item=checks]", RULES] {
             self.press(dialog).await?;
             self.look(&format!("{state}, {dialog}")).await?;
             self.press(".dialog header button").await?;
@@ -204,7 +204,7 @@ impl Plain<'_> {
     async fn story(&mut self) -> Answer {
         run(self.browser, "cluster 3 --seed 7; run until leader; run 1s").await?;
         member(self.browser, 2).await?;
-        self.press("[data-story]").await?;
+        self.press("[data-item=story-Put]").await?;
         let steps = self.browser.eval("+document.querySelector('.story').dataset.steps").await?;
         for step in 1..=steps.as_u64().unwrap_or_default() {
             for button in [".story .why", ".story .why", ".story .forward"] {
@@ -240,22 +240,20 @@ impl Plain<'_> {
 }
 
 /// The menu items that open the help and that show the cluster as a table.
-const HELP: &str = "header.top .menu.right li button";
-const TABLE: &str = "header.top .menu.right ul:nth-child(2) li:last-child button";
-/// The menu item that opens the dialog of rules. It's the last one in the second menu.
-const RULES: &str = "header.top details.menu:nth-of-type(2) li:last-child button";
+const HELP: &str = "[data-item=help]";
+const TABLE: &str = "[data-item=table]";
+/// The menu item that opens the dialog of rules.
+const RULES: &str = "[data-item=rules]";
 
 /// Elements inside a close-up or a tool to click: a filter, a place in the picture, a question, and the switches to
 /// another form and back.
-const INSIDE: [&str; 8] = [
+const INSIDE: [&str; 6] = [
     ".journal-tools button",
     ".part-picture [role=button]",
     ".rows-view .scene > :last-child > [role=button]",
-    ".bar-row > .quiet",
-    ".bar-row > .quiet",
     ".panel-body .chip",
-    "#close-up-form",
-    "#close-up-form",
+    "[data-item=table]",
+    "[data-item=table]",
 ];
 
 /// The number of decisions that the test reads backwards in each state.

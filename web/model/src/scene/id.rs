@@ -169,24 +169,15 @@ pub enum What {
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum Grip {
     Plug,
-    PlugNote,
-    Socket,
     /// The thread to the plug.
     Cord,
-    Power,
     /// The place at which the network is cut or reconnected.
     Seam(usize),
-    /// Adds a member.
-    Newcomer,
     /// Fills an empty part.
     Offer(Verb),
-    /// A handle for the revisions, the line of the one in use, and the words beside the others.
+    /// The handle at the chosen revision, and its line.
     Revision(Verb),
     Line,
-    Hint,
-    /// A capsule as an example, and what it's called.
-    Sample,
-    SampleNote,
     /// An earlier answer, by the moment of its request.
     Reply(MomentId),
     /// A watcher and a key's lease in a closed row.
@@ -212,11 +203,8 @@ impl Grip {
         use Grip::*;
         match self {
             Cord | Line => Layer::Lines,
-            Offer(_) | Revision(_) | Hint | PlugNote | Sample | SampleNote | Reply(_)
-            | Watcher(_) => Layer::Things,
-            Plug | Socket | Power | Seam(_) | Newcomer | Clock(..) | Halo(_) | Ghost | Code => {
-                Layer::Handles
-            }
+            Offer(_) | Revision(_) | Reply(_) | Watcher(_) => Layer::Things,
+            Plug | Seam(_) | Clock(..) | Halo(_) | Ghost | Code => Layer::Handles,
         }
     }
 }

@@ -6,6 +6,7 @@ use super::{
     guide::{Guide, following::has_story},
     lab::{
         self, Lab, Owner,
+        composer::has_write,
         scrollback::{FIRST, TerminalId},
     },
     ui::{
@@ -88,6 +89,7 @@ impl State {
             self.lab.keeping.owner = Owner::Visitor;
         }
         self.ui.leave_headline();
+        self.ui.knows_composer |= has_write(self.lab.timeline());
         let result = action(&mut self.lab);
         if !had_twin && self.lab.session.twin.is_some() {
             self.show(Level::Cluster); // only this level has room for both runs

@@ -21,6 +21,7 @@ use engine::{
 
 impl State {
     pub(super) fn use_hand(&mut self, msg: HandMsg) {
+        self.ui.member_menu = None;
         match msg {
             HandMsg::Run(commands) => {
                 self.take_hold();
@@ -70,7 +71,7 @@ impl State {
         self.plug().or(open)
     }
 
-    /// Returns the member with the plug. A removed one has no socket.
+    /// Returns the member with the plug, unless it was removed.
     pub(super) fn plug(&self) -> Option<MachineId> {
         let world = self.lab.timeline().world();
         self.lab
@@ -109,6 +110,10 @@ impl State {
         self.take_hold();
         if composer.revision(self.lab.timeline().world()).is_some() {
             self.ui.options.half = Some(Half::Store);
+        }
+        if composer.key != self.lab.composer.key {
+            // the picture follows the card's key
+            self.ui.options.choice.key = None;
         }
         self.ui.pointed = None;
         self.without_story().composer = composer;

@@ -84,6 +84,8 @@ pub enum Msg {
 
     // Looking.
     Select(Selection),
+    /// Open a member's menu, or close it.
+    MemberMenu(Option<MachineId>),
     /// Put a level on the stage.
     Show(Level),
     /// Go back to all members, in the view that was shown last.

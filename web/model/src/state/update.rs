@@ -76,6 +76,10 @@ impl State {
             Msg::CloseTerminal(terminal) => self.without_story().close_terminal(terminal),
 
             Msg::Select(selection) => self.select(selection),
+            Msg::MemberMenu(member) => {
+                self.ui.member_menu = member;
+                self.ui.pointed = None;
+            }
             Msg::Show(level) => self.show(level),
             Msg::Overview => {
                 let overview = self.ui.overview;
@@ -96,7 +100,8 @@ impl State {
             }
             Msg::Pane(pane) => self.toggle(pane),
             Msg::Prompt => self.ui.panes.uncover(),
-            Msg::AsTable => self.ui.as_table ^= true,
+            Msg::AsTable if self.ui.level == Level::Cluster => self.ui.as_table ^= true,
+            Msg::AsTable => self.ui.options.tables ^= true,
             Msg::Lanes(msg) => self.ui.lanes.change(msg),
             Msg::Theme(theme) => self.ui.theme = theme,
             Msg::Speak(language) => self.speak(language),
@@ -152,7 +157,7 @@ impl State {
         self.ui.choose(Sight { level, member });
     }
 
-    /// Handles a click on the stage. A click on a member opens it.
+    /// Opens a member, or selects anything else.
     fn select(&mut self, selection: Selection) {
         let Selection::Member(id) = selection else {
             self.lab.selection = selection;
@@ -167,9 +172,11 @@ impl State {
             self.lab.selection = Selection::Nothing;
             self.ui.show_member(id);
         } else if world.awaited().is_some_and(|(machine, _)| machine == id) {
-            // there's nothing inside yet, so the cluster offers to start it
-            self.show(Level::Cluster);
-            self.lab.selection = selection;
+            // there's nothing inside yet, and its menu offers to start it
+            if !self.ui.level.is_overview() {
+                self.show(Level::Cluster);
+            }
+            self.ui.member_menu = Some(id);
         }
     }
 
@@ -207,6 +214,8 @@ impl State {
         let story_level = self.guide.telling().map(|telling| telling.following.level);
         if ui.dialog.is_some() {
             self.show_dialog(None);
+        } else if ui.member_menu.is_some() {
+            ui.member_menu = None;
         } else if self.library.term.is_some() {
             self.library.term = None;
         } else if ui.notice.as_ref().is_some_and(|it| !matches!(it.what, Noticed::Opening { .. })) {

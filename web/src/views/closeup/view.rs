@@ -6,7 +6,6 @@ use super::{
 };
 use crate::{
     ui::{
-        save::Save,
         send,
         table::{plain, scrolling},
     },
@@ -22,20 +21,27 @@ use model::{
             options::{Choice, Options},
         },
     },
+    text::Words,
 };
 use std::rc::Rc;
 use yew::prelude::*;
 
 /// Returns the size to draw in, and the percentage by which it's enlarged. A large stage gets larger type, not only more room.
 pub fn room((width, height): (u32, u32)) -> ((i32, i32), i32) {
-    let (width, height) = (width as i32 - MARGIN, height as i32 - HEAD - MARGIN / 2);
+    let (width, height) = (width as i32, height as i32 - HEAD);
     let percent = (width * 100 / 700).min(height * 100 / 450).clamp(100, 130);
     let size = (width * 100 / percent, height * 100 / percent);
     ((size.0.clamp(LEAST.0, 1100), size.1.clamp(LEAST.1, 600)), percent)
 }
 
-pub fn headline(sheet: &Sheet) -> Html {
-    html! { <><h1>{ &sheet.answer }</h1><p class="more">{ &sheet.more }</p></> }
+pub fn headline(sheet: &Sheet, part: Part) -> Html {
+    html! {
+        <>
+            <p class="where">{ sheet.words.closeup.question(part) }</p>
+            <h1>{ &sheet.answer }</h1>
+            <p class="more">{ &sheet.more }</p>
+        </>
+    }
 }
 
 pub fn facts(sheet: &Sheet) -> Html {
@@ -50,6 +56,7 @@ pub struct Placement {
     pub part: Part,
     pub member: MachineId,
     pub role: &'static str,
+    pub member_buttons: Html,
     /// How much the sheet is enlarged.
     pub percent: i32,
     /// A lesson, the tour or a rehearsal has the headline.
@@ -59,7 +66,7 @@ pub struct Placement {
     pub previous: Option<Rc<Scene>>,
 }
 
-/// The close-up with its line above it: the question, or the answer if the column has another headline.
+/// The close-up with its line above it: the other close-ups, or the answer if the column has another headline.
 pub fn stage(
     sheet: &Sheet,
     placement: &Placement,
@@ -70,7 +77,6 @@ pub fn stage(
     let Placement { part, member, role, is_guided, .. } = *placement;
     let (words, is_table) = (sheet.words, details.is_some());
     let name = words.inspect.part(part);
-    let switch = send(on, Msg::InspectAt(Options { tables: !is_table, ..options.clone() }));
     let options = options.clone();
     let choose = on.reform(move |choice| Msg::InspectAt(Options { choice, ..options.clone() }));
     let body = match &details {
@@ -83,22 +89,28 @@ pub fn stage(
                 if is_guided {
                     <h2>{ format!("{member} · {role} · {name}") }<span>{ &sheet.answer }</span></h2>
                 } else {
-                    <h2>{ name }<span>{ words.closeup.question(part) }</span></h2>
+                    { tabs(words, part, on) }
                 }
-                if !is_table {
-                    <Save title={words.storage.save} of=".part-picture .scene" name={part.name()} />
-                } else if part == Part::Wal {
+                if is_table && part == Part::Wal {
                     <button class="quiet" id="wal-copy" title={words.wal.copy_title}
                         onclick={send(on, Msg::Keep(Keep::CopyWal(member)))}>{ words.wal.copy }</button>
                 }
-                <button class="quiet" id="close-up-form" onclick={switch}>
-                    { if is_table { words.inspect.as_picture } else { words.inspect.as_table } }
-                </button>
+                { placement.member_buttons.clone() }
             </header>
             <div key={format!("{} {is_table}", part.name())} class={if is_table { "details" } else { "drawn" }}
                 role="region" aria-label={name} tabindex={is_table.then_some("0")}>{ body }</div>
         </section>
     }
+}
+
+fn tabs(words: Words, open: Part, on: &Callback<Msg>) -> Html {
+    let tabs = Part::ALL.iter().map(|&part| {
+        html! {
+            <button data-part={part.name()} aria-pressed={(part == open).to_string()}
+                onclick={send(on, Msg::Show(Level::Part(part)))}>{ words.inspect.part(part) }</button>
+        }
+    });
+    html! { <nav class="switch" aria-label={words.inspect.parts}>{ for tabs }</nav> }
 }
 
 /// One block of a second view. `name` is what screen readers call its table.
@@ -152,6 +164,5 @@ fn opening(Placement { part, percent, playing, previous, .. }: &Placement) -> Op
     Some(Rc::new(Scene { things: things.collect(), ..Scene::default() }))
 }
 
-/// The height of the line above the picture, and the room beside it, as in `static/styles/levels/close-up.css`.
-const HEAD: i32 = 44;
-const MARGIN: i32 = 16;
+/// The height of the line above the picture, as in `static/styles/levels/close-up.css`.
+const HEAD: i32 = 42;

@@ -1,4 +1,5 @@
-//! The bar of buttons for the selected thing. Each button is a command of the command language.
+//! What can be done with a thing of the cluster, and the bar that offers it for a link, a message or
+//! a client. Each action is a command of the command language.
 
 use super::member::state_word;
 use crate::ui::{icon, send, translatable};
@@ -30,16 +31,27 @@ pub struct ActionButton {
     /// The command as you would type it.
     pub line: String,
     pub msg: Msg,
+    /// Few visitors need it, so a menu folds it away.
+    pub is_rare: bool,
 }
 
 impl ActionButton {
     fn new(label: &'static str, command: Command) -> ActionButton {
-        ActionButton { label, line: command.to_string(), msg: Msg::Run(command) }
+        ActionButton { label, line: command.to_string(), msg: Msg::Run(command), is_rare: false }
+    }
+
+    fn rare(self) -> ActionButton {
+        ActionButton { is_rare: true, ..self }
     }
 
     /// Returns a button that does what a gesture does.
     fn gesture(label: &'static str, commands: Vec<Command>) -> ActionButton {
-        ActionButton { label, line: sides::line(&commands), msg: Msg::Hand(HandMsg::Run(commands)) }
+        ActionButton {
+            label,
+            line: sides::line(&commands),
+            msg: Msg::Hand(HandMsg::Run(commands)),
+            is_rare: false,
+        }
     }
 
     pub fn view(&self, class: &'static str, on: &Callback<Msg>) -> Html {
@@ -102,7 +114,7 @@ pub fn offer(words: Words, frame: &Frame, selection: Selection) -> Option<Offer>
 fn of_member(words: Words, frame: &Frame, view: &MemberView) -> Offer {
     let member = view.id;
     let act = |label, action| ActionButton::new(label, Command::Act(action));
-    let ask = |label, request| ActionButton::new(label, Command::send(request));
+    let ask = |label, request| ActionButton::new(label, Command::send(request)).rare();
     let stage = &words.stage;
     let up = view.role != Role::Crashed;
     let mut actions = match view.standing {
@@ -120,7 +132,7 @@ fn of_member(words: Words, frame: &Frame, view: &MemberView) -> Offer {
         ],
         Standing::Member | Standing::Removed => vec![
             act(stage.restart, Action::Restart { member }),
-            act(stage.wipe, Action::Wipe { member, state: ClusterState::Existing }),
+            act(stage.wipe, Action::Wipe { member, state: ClusterState::Existing }).rare(),
         ],
     };
     if up && !view.paused && view.role != Role::Leader && !view.learner {
@@ -227,7 +239,6 @@ pub fn ActionBar(props: &ActionBarProps) -> Html {
     translatable(html! {
         <div class="actions" role="toolbar" aria-label={label}>
             <span class="what"><b translate="no">{ &offer.title }</b>{ " " }<span>{ &offer.detail }</span>
-                if !offer.id.is_empty() { { " " }<code translate="no">{ &offer.id }</code> }
             </span>
             <span class="parts">{ for buttons }</span>
             { icon::button(words.stage.deselect, icon::cross(), let_go) }

@@ -1,7 +1,7 @@
 //! Where the ring has its handles, and the answers that stay beside its members.
 
-use super::{cards, geometry::Point, ring::Drawing, seating::Area};
-use crate::views::hands::{Hands, JOIN, PLUS, Presence, Socket, sign};
+use super::{cards, geometry::Point, ring::Drawing, seating::Area, thread::is_below};
+use crate::views::hands::{Hands, JOIN, Presence, Socket, sign};
 use engine::{base::MachineId, lab::script::TERMINAL, sim::Peer};
 use model::{
     present::play::reply::{at_member, replies},
@@ -32,40 +32,16 @@ impl Drawing<'_> {
         hands.subjects(scene);
         let mut sockets = Vec::new();
         for (&(member, middle), (_, area)) in layout.members.iter().zip(places) {
-            let on_rim = |right: f64, down: f64| {
-                middle.moved(right * (layout.disc + 9.0), down * (layout.disc + 9.0))
-            };
             let way = layout.way(Peer::Client(TERMINAL), Peer::Member(member));
-            let socket = way.map_or(on_rim(-1.0, 0.0), |way| way.to);
-            sockets.push(Socket { member, at: socket.pixel(), area, is_drawn: true });
-            let is_free = |at: &Point| {
-                at.distance(socket) >= 27.0 && at.x.min(at.y).min(layout.width - at.x) >= 8.0
-            };
-            let switch = [on_rim(-0.71, -0.71), on_rim(-0.94, 0.34), on_rim(0.94, 0.34)]
-                .into_iter()
-                .find(is_free);
-            if let Some((view, at)) = self.frame.member(member).zip(switch) {
-                hands.power_switch(scene, view, at.pixel());
-            }
+            let socket = way.map_or(middle.moved(-layout.disc, 0.0), |way| way.to);
+            sockets.push(Socket { member, at: socket.pixel(), area });
         }
-        let prompt = layout.place(Peer::Client(TERMINAL)).filter(|_| layout.has_prompt(TERMINAL));
-        let rest = prompt.unwrap_or(Point { x: 0.0, y: layout.height });
-        hands.plug(
-            scene,
-            sockets,
-            Point { x: rest.x.max(14.0), y: rest.y.min(layout.height - 14.0).max(14.0) }.pixel(),
-        );
+        let card = layout.place(Peer::Client(TERMINAL)).filter(|at| !is_below(*at));
+        hands.plug(scene, sockets, card.map(|at| Point { x: 0.0, ..at }.pixel()));
         self.seams(scene, hands);
         if hands.presence == Presence::Shown {
             self.cord(scene, hands);
             self.replies(scene, hands);
-            let corner = Area { middle: Point { x: 28.0, y: 20.0 }, half: (24.0, 24.0) };
-            if layout.is_free(corner) {
-                hands.newcomer(
-                    scene,
-                    sign(Grip::Newcomer.shared(), corner.middle.pixel(), 32, PLUS),
-                );
-            }
         }
     }
 

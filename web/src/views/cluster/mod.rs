@@ -6,9 +6,9 @@ mod client;
 mod face;
 pub mod geometry;
 mod handles;
-mod inside;
 mod links;
 pub mod member;
+pub mod menu;
 mod notes;
 mod packets;
 pub mod ring;
@@ -18,12 +18,11 @@ pub mod signs;
 pub mod table;
 mod thread;
 
-use crate::ui::{send, translatable};
+use crate::ui::translatable;
 pub(super) use client::answer_text;
-use geometry::Layout;
 use model::{
     present::cluster::frame::Frame,
-    state::{lab::Selection, msg::Msg, ui::level::Level},
+    state::{lab::Selection, msg::Msg},
     text::Words,
 };
 use std::rc::Rc;
@@ -33,7 +32,6 @@ use yew::prelude::*;
 pub struct StageProps {
     pub words: Words,
     pub frame: Rc<Frame>,
-    pub layout: Rc<Layout>,
     pub selection: Selection,
     pub as_table: bool,
     /// Explains timers, heartbeats and logs in the corners of the picture.
@@ -50,15 +48,6 @@ pub struct StageProps {
 pub fn Stage(props: &StageProps) -> Html {
     let StageProps { words, frame, selection, as_table, on, .. } = props;
     let able = frame.groups.is_empty() && frame.leader().is_some();
-    // the actions for a selection could cover the button
-    let request = frame.request.filter(|_| *selection == Selection::Nothing);
-    // a lone member has no one to stand beside, so its row starts open
-    let unroll = if let [lone] = &frame.members[..] {
-        let id = lone.id;
-        on.reform(move |_| Msg::Select(Selection::Member(id)))
-    } else {
-        on.clone()
-    };
     let deselect = on.filter_reform(|event: MouseEvent| {
         (!event.default_prevented()).then_some(Msg::Select(Selection::Nothing))
     });
@@ -71,24 +60,11 @@ pub fn Stage(props: &StageProps) -> Html {
                 } else {
                     { props.picture.clone() }
                     if props.notes { { notes::notes(*words) } }
-                    if let Some(request) = request {
-                        <inside::SeeInside words={*words} {request} layout={props.layout.clone()} {on} />
-                    }
                 }
             </div>
-            if frame.request.is_some() && !as_table { { switch(*words, Level::Cluster, &unroll) } }
             { offer(*words, frame, *selection, on) }
         </section>
     })
-}
-
-/// The choice between the ring and the rows.
-pub fn switch(words: Words, shown: Level, on: &Callback<Msg>) -> Html {
-    let views = [(Level::Cluster, words.rows.ring), (Level::Rows, words.rows.name)];
-    let buttons = views.map(|(level, name)| {
-        html! { <button aria-pressed={(level == shown).to_string()} onclick={send(on, Msg::Show(level))}>{ name }</button> }
-    });
-    html! { <span class="switch views" role="group" aria-label={words.rows.views}>{ for buttons }</span> }
 }
 
 /// The action bar for the selection.

@@ -6,7 +6,7 @@ use engine::sim::{PacketId, Peer};
 use model::{
     present::cluster::frame::Frame,
     scene::{Id, Ring, Scene, What},
-    state::lab::Selection,
+    state::{lab::Selection, msg::Msg},
     text::Words,
 };
 
@@ -55,8 +55,18 @@ pub fn picture(words: Words, playing: Playing, select: &Callback<Selection>) -> 
     html! { <Player {scene} name={words.stage.title} {pace} {timing} choose={select.reform(selection)} /> }
 }
 
+/// Returns what a click on a thing of the ring does.
+pub fn click(id: Id) -> Msg {
+    let selection = selection(id);
+    if let Selection::Member(member) = selection {
+        Msg::MemberMenu(Some(member))
+    } else {
+        Msg::Select(selection)
+    }
+}
+
 #[expect(clippy::wildcard_enum_match_arm, reason = "only these things are controls")]
-pub fn selection(Id { member, what }: Id) -> Selection {
+fn selection(Id { member, what }: Id) -> Selection {
     match what {
         What::Ring(Ring::Link(a, b) | Ring::Pipeline(a, b)) => Selection::Link(a, b),
         What::Ring(Ring::Card(client)) => Selection::Client(client),

@@ -4,14 +4,20 @@ use super::{
     member::{body, entry_style},
     shape::sign,
 };
-use crate::{ui::icon::CROWN, views::player::symbol};
+use crate::{
+    ui::icon::CROWN,
+    views::{
+        hands::{self, CLOCK, JOIN, PLUG, SCISSORS},
+        player::symbol,
+    },
+};
 use engine::etcd::raft::message::MessageType;
 use model::{
     present::cluster::{
         frame::{EntryState, MemberView, Role},
         message::Class,
     },
-    scene::{Hue, Rect, Shape, Style, Thing, What},
+    scene::{Font, Hue, Point, Rect, Shape, Style, Thing, Tone, What},
     text::Words,
 };
 use yew::prelude::*;
@@ -55,14 +61,16 @@ pub fn signs(words: Words) -> Html {
     });
     html! {
         <div class="signs">
-            <h3>{ text.messages }</h3>
-            <ul>{ for messages }</ul>
-            <h3>{ text.written }</h3>
-            <ul>{ for beside }</ul>
             <h3>{ text.members }</h3>
             <ul>{ for members(words) }</ul>
             <h3>{ text.around }</h3>
             <ul>{ for around(words) }</ul>
+            <h3>{ text.store }</h3>
+            <ul>{ for store(words) }</ul>
+            <h3>{ text.messages }</h3>
+            <ul>{ for messages }</ul>
+            <h3>{ text.written }</h3>
+            <ul>{ for beside }</ul>
         </div>
     }
 }
@@ -121,6 +129,7 @@ fn members(words: Words) -> Vec<Html> {
         item(&[centred(32, 16, Shape::Box(6), Style::Solid)], text.value),
         item(&[centred(32, 16, Shape::Box(6), Style::Dashed)], text.older_value),
         item(&timer(26, 12), text.timer),
+        item(&[number("2", Shape::Round, Style::Tinted).hue(Hue::Term(2))], text.term_number),
     ]
 }
 
@@ -135,5 +144,28 @@ fn around(words: Words) -> Vec<Html> {
         item(&[line("M-16 8L-4 2M4 -2L16 -8", Style::Faint)], text.cut),
         item(&[line("M-16 8L16 -8", Style::Broken)], text.held),
         item(&[line("M-16 8L16 -8", Style::Dotted)], text.snapshot),
+        item(&[line(PLUG, Style::Solid).hue(Hue::You)], text.plug),
+        item(&[handle(SCISSORS)], text.scissors),
+        item(&[handle(JOIN).hue(Hue::Ink)], text.join),
     ]
+}
+
+fn store(words: Words) -> Vec<Html> {
+    let text = &words.signs;
+    vec![
+        item(&[number("13", Shape::Box(5), Style::Plain)], text.index),
+        item(&[number("4", Shape::Round, Style::Plain)], text.revision),
+        item(&[centred(10, 10, Shape::Round, Style::Solid)], text.put),
+        item(&[centred(10, 10, Shape::Cross, Style::Line)], text.delete),
+        item(&[centred(32, 14, Shape::Round, Style::Outlined)], text.generation),
+        item(&[handle(CLOCK).hue(Hue::You)], text.lease),
+    ]
+}
+
+fn number(digits: &str, shape: Shape, style: Style) -> Thing {
+    centred(24, 24, shape, style).caption(0, digits, Font::Number, Tone::Ink)
+}
+
+fn handle(path: &'static str) -> Thing {
+    hands::sign(What::Note.shared(), Point { x: 0, y: 0 }, 24, path)
 }

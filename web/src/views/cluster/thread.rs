@@ -80,7 +80,7 @@ pub(super) fn spread(corners: &[Point], count: usize, turn: f64) -> Vec<Point> {
 }
 
 #[cfg(test)]
-pub(super) mod tests {
+mod tests {
     use crate::views::cluster::{
         geometry::Layout,
         seating::tests::{STAGES, seats},
@@ -90,7 +90,7 @@ pub(super) mod tests {
 
     /// One to nine members, some of them learners, on every stage, with the prompt in five places.
     /// Only one in `step` is laid out, because that is slow without optimisation.
-    pub fn layouts(step: usize) -> impl Iterator<Item = Layout> {
+    fn layouts(step: usize) -> impl Iterator<Item = Layout> {
         let rooms = STAGES.into_iter().flat_map(|(width, height)| {
             let (room, low) = (Room::new(width as u32, height as u32), height as i32);
             let prompts =

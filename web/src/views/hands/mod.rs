@@ -6,11 +6,11 @@ use engine::{
     base::MachineId,
     etcd::server::{MemberRemoveRequest, Request},
     lab::script::Command,
-    sim::{Action, Scenario, timeline::Timeline},
+    sim::timeline::Timeline,
 };
 use model::{
     present::{
-        cluster::frame::{Frame, MemberView, Role, Standing},
+        cluster::frame::{Frame, MemberView},
         member::label::Purpose,
         play::reply::Reply,
         rows::request::Answer,
@@ -67,8 +67,6 @@ pub struct Socket {
     pub member: MachineId,
     pub at: Point,
     pub area: Rect,
-    /// There's room to draw it while it's empty.
-    pub is_drawn: bool,
 }
 
 impl<'a> Hands<'a> {
@@ -97,28 +95,23 @@ impl<'a> Hands<'a> {
         };
         let hint = if thing.captions.is_empty() { name.into() } else { String::new() };
         self.gestures.handles.insert(thing.id.clone(), handle);
-        scene.add(Thing { hint, control, ..thing }.keywords(&format!("grip{shy}{movable}")));
+        let keywords = format!("{} grip{shy}{movable}", thing.keywords);
+        scene.add(Thing { hint, control, keywords, ..thing });
     }
 
     pub fn button(&mut self, scene: &mut Scene, thing: Thing, name: &str, msg: HandMsg) {
         self.add(scene, thing, name, Handle { tap: Some(msg), ..Handle::default() });
     }
 
-    /// Adds the plug, and a socket at each other member. Until a member is chosen, it lies at `rest`.
-    pub fn plug(&mut self, scene: &mut Scene, mut sockets: Vec<Socket>, rest: Point) {
+    /// Adds the plug. Until a member is chosen, it lies at the client's card, if that is beside the stage.
+    pub fn plug(&mut self, scene: &mut Scene, mut sockets: Vec<Socket>, card: Option<Point>) {
+        let rest = card.map(|card| Point { x: card.x + PLUG_WIDTH / 2, ..card });
         let words = self.words;
         sockets.retain(|socket| self.frame.sides.side_of(socket.member).is_some());
         let at = sockets.iter().position(|socket| Some(socket.member) == self.endpoint);
         let composer = self.composer;
         let plug_in =
             |at: usize| HandMsg::Adjust(composer.at_member(sockets.get(at).map(|it| it.member)));
-        for (other, socket) in
-            sockets.iter().enumerate().filter(|(other, it)| Some(*other) != at && it.is_drawn)
-        {
-            let empty = sign(Grip::Socket.of(socket.member), socket.at, 26, SOCKET)
-                .control(Control::Pointer);
-            self.button(scene, empty, &words.play.ask_member(socket.member), plug_in(other));
-        }
         let targets = sockets.iter().enumerate().map(|(at, socket)| Target {
             rect: socket.area,
             msg: Some(plug_in(at)),
@@ -128,7 +121,7 @@ impl<'a> Hands<'a> {
         // the resting place comes after the last member, and stands for any of them
         let count = sockets.len() + 1;
         let here = composer.member.and(at).unwrap_or(sockets.len());
-        let any = composer.member.map(|_| Target {
+        let any = composer.member.and(rest).map(|rest| Target {
             rect: Rect::around(rest.x, rest.y, REST_SIZE, REST_SIZE),
             msg: Some(plug_in(sockets.len())),
             code: words.play.any_member.into(),
@@ -144,44 +137,10 @@ impl<'a> Hands<'a> {
         };
         let name =
             self.endpoint.map_or(words.play.loose_plug.into(), |member| words.play.plug(member));
-        let place = at.map_or(rest, |at| sockets[at].at);
-        let plug = Thing { style: Style::Solid, ..sign(Grip::Plug.shared(), place, 28, PLUG) };
+        let Some(place) = at.map(|at| sockets[at].at).or(rest) else { return };
+        let plug =
+            Thing { style: Style::Solid, ..sign(Grip::Plug.shared(), place, PLUG_WIDTH, PLUG) };
         self.add(scene, plug.hue(Hue::You), &name, handle);
-    }
-
-    pub fn power_switch(&mut self, scene: &mut Scene, view: &MemberView, at: Point) {
-        let member = view.id;
-        let action = match view.standing {
-            Standing::Removed => return,
-            Standing::Awaited => Action::Start { member },
-            Standing::Member if view.paused => Action::Resume { member },
-            Standing::Member if view.role == Role::Crashed => Action::Restart { member },
-            Standing::Member => Action::Crash { member },
-        };
-        let is_on = action == Action::Crash { member };
-        let name = if is_on {
-            self.words.play.switch_off(member)
-        } else {
-            self.words.play.switch_on(member)
-        };
-        let switch = sign(Grip::Power.of(member), at, 24, POWER).hue(if is_on {
-            Hue::Grey
-        } else {
-            Hue::Ink
-        });
-        let is_new = view.standing == Standing::Awaited;
-        let commands =
-            if is_new { self.frame.sides.start(member) } else { vec![Command::Act(action)] };
-        self.button(scene, switch, &name, HandMsg::Run(commands));
-    }
-
-    /// Adds the button for one more member, unless the last one still has to be started.
-    pub fn newcomer(&mut self, scene: &mut Scene, button: Thing) {
-        let has_room = (self.frame.seats().len() as u64) < Scenario::MEMBERS_MAX;
-        if has_room && self.timeline.world().awaited().is_none() {
-            let command = Command::add_member(self.frame.next, false);
-            self.button(scene, button, self.words.page.add_member, HandMsg::Run(vec![command]));
-        }
     }
 
     /// Lets a member be dragged: into the `bin`, to the `places` of the others, or `away` from all of them.
@@ -274,10 +233,8 @@ pub fn pill(id: Id, at: Point, text: &str) -> Thing {
 
 /// The side of the square in which the plug can be put back.
 const REST_SIZE: i32 = 28;
-const PLUG: &str = "M-10 0a10 10 0 0 1 20 0a10 10 0 0 1 -20 0ZM-6 0a2 2 0 0 0 4 0a2 2 0 0 0 -4 0ZM2 0a2 2 0 0 0 4 0a2 2 0 0 0 -4 0Z";
-const SOCKET: &str = "M-7 0a7 7 0 0 1 14 0a7 7 0 0 1 -14 0ZM-3 -.5h1v1h-1ZM2 -.5h1v1h-1Z";
-const POWER: &str = "M-3.5 -4.5a6 6 0 1 0 7 0M0 -7.5v7";
+const PLUG_WIDTH: i32 = 14;
+pub const PLUG: &str = "M-4 -6h8q3 0 3 3v6q0 3 -3 3h-8q-3 0 -3 -3v-6q0 -3 3 -3Z";
 pub const SCISSORS: &str = "M-3 -4a3 3 0 1 0 0 .1L9 5M-3 4a3 3 0 1 1 0 -.1L9 -5";
 pub const JOIN: &str = "M-13 0a13 13 0 0 1 26 0a13 13 0 0 1 -26 0ZM-10 0h8m-4 -4l4 4l-4 4l4 -4M10 0h-8m4 -4l-4 4l4 4l-4 -4";
-pub const PLUS: &str = "M-11 0a11 11 0 0 1 22 0a11 11 0 0 1 -22 0ZM-5 0h10M0 -5v10";
 pub const CLOCK: &str = "M-7 0a7 7 0 0 1 14 0a7 7 0 0 1 -14 0ZM0 -4v4M0 0l3 2";

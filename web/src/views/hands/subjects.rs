@@ -53,7 +53,9 @@ impl Hands<'_> {
             What::Number(Axis::Index, index) if has_one_history(self.timeline.world()) => {
                 (Subject::Revision(self.timeline.revision_of(index as u64)?), Form::Entry)
             }
-            What::Number(Axis::Revision, revision) => (Subject::Revision(revision), Form::Revision),
+            What::Number(Axis::Revision, revision) | What::Span(Axis::Revision, revision) => {
+                (Subject::Revision(revision), Form::Revision)
+            }
             What::Change { revision, .. } => (Subject::Revision(revision), Form::Change),
             What::Generation { created: created @ 1.., .. } => {
                 (Subject::Revision(created), Form::Generation)

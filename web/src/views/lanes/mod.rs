@@ -16,7 +16,7 @@ pub use scene::Scene;
 
 use crate::{
     browser::dom,
-    ui::{icon, save::save_png, send, splitter::Splitter, translatable},
+    ui::{icon, save::save_png, send, translatable},
 };
 use model::{
     state::{
@@ -58,8 +58,6 @@ pub fn Lanes(props: &LanesProps) -> Html {
     let is_crowded = scene.as_ref().is_some_and(|scene| scene.view.lanes.len() > 7);
     translatable(html! {
         <section class={classes!("lanes", is_crowded.then_some("crowded"))} aria-label={words.lanes.title}>
-            <Splitter label={words.lanes.height} of=".lanes-place" property="--lanes-height" lies={true}
-                least={HEIGHT_MIN} most={HEIGHT_MAX} />
             if let Some(scene) = scene {
                 { tools(props, scene) }
             }
@@ -143,7 +141,7 @@ fn Keys(props: &KeysProps) -> Html {
     let keys = legend(props.words).into_iter().map(|(shapes, word)| {
         html! {
             <li>
-                <svg class="lanes-picture" width="30" height="14" aria-hidden="true">
+                <svg class="lanes-picture" style={dom::scaled_size(30, 14)} viewBox="0 0 30 14" aria-hidden="true">
                     { for shapes.iter().map(shape) }
                 </svg>
                 { word }
@@ -198,7 +196,7 @@ fn Chart(props: &ChartProps) -> Html {
             aria-label={words.lanes.title} aria-description={words.lanes.hint} {onkeydown}
             onpointerdown={does(Hand::down)} onpointermove={does(Hand::moves)}
             onpointerup={does(Hand::up)} onpointercancel={does(Hand::up)}>
-            <svg {width} {height} aria-hidden="true">
+            <svg style={dom::scaled_size(&width, &height)} viewBox={format!("0 0 {width} {height}")} aria-hidden="true">
                 { for picture.layers.iter().map(layer) }
             </svg>
         </div>
@@ -228,8 +226,5 @@ fn shape(shape: &Shape) -> Html {
     }
 }
 
-/// The limits for the height of the lanes, in CSS pixels. The stage always keeps its minimum height.
-const HEIGHT_MIN: i32 = 140;
-const HEIGHT_MAX: i32 = 900;
 /// The width of a saved file.
 const FILE_WIDTH: f64 = 1200.0;

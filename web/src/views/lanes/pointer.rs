@@ -166,7 +166,7 @@ impl Sees {
     fn point(&self, event: &MouseEvent) -> (f64, f64) {
         let corner = self.place.cast::<Element>().map(|element| element.get_bounding_client_rect());
         let (left, top) = corner.map_or((0.0, 0.0), |corner| (corner.left(), corner.top()));
-        let scale = self.place.cast::<Element>().map_or(1.0, |element| dom::scale(&element));
+        let scale = dom::scale();
         let (x, y) = (f64::from(event.client_x()), f64::from(event.client_y()));
         ((x - left) / scale, (y - top) / scale)
     }

@@ -12,7 +12,7 @@ use engine::lab::lesson::{Lesson, course::LECTURE};
 use model::{
     state::{
         library::Library,
-        msg::{LessonMsg, Msg},
+        msg::{LessonMsg, Msg, TourMsg},
         storage::progress::Progress,
         ui::Dialog,
     },
@@ -113,15 +113,18 @@ fn shelves(words: Words, all: &[Rc<Lesson>], shelf: &UseStateHandle<Option<Strin
             </button>
         }
     });
-    html! { <div class="shelves">{ shelves.collect::<Html>() }</div> }
+    html! { <div class="switch shelves">{ shelves.collect::<Html>() }</div> }
 }
 
-/// The ways to the lecture and to the pages on paper, and the button that forgets the reader's progress.
+/// The ways to the tour, the lecture and the pages on paper, and the button that forgets the reader's progress.
 fn extras(words: Words, progress: &Progress, on: &Callback<Msg>) -> Html {
     let text = &words.lesson;
     let class =
         format!("#lesson={LECTURE}{}&{}", language::place(words), model::state::address::HALL);
-    let mut links = vec![html! { <a href={class}>{ text.class }</a> }];
+    let mut links = vec![
+        html! { <button class="link" onclick={send(on, Msg::Tour(TourMsg::Begin))}>{ words.page.help_tour }</button> },
+        html! { <a href={class}>{ text.class }</a> },
+    ];
     let pages = [
         (LECTURE, text.notes, dom::has_handouts()),
         ("teachers", words.print.teachers, dom::has_folder()),

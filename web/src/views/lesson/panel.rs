@@ -7,7 +7,7 @@ use super::{
     pieces::{paragraph, still},
 };
 use crate::{
-    browser::{dom, embed},
+    browser::{self, dom, embed},
     ui::{icon, send, translatable},
     views::story::sentence,
 };
@@ -22,7 +22,6 @@ use model::{
     text::Words,
 };
 use std::rc::Rc;
-use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
@@ -42,7 +41,7 @@ pub fn panel(words: Words, state: &State, on: &Callback<Msg>) -> Html {
     let Some(reading) = state.guide.reading().cloned() else { return Html::default() };
     let term = state.library.term.clone();
     let next = state.library.after(&reading.lesson.name).map(|lesson| lesson.title.clone());
-    html! { <div class="lesson-place"><Panel {words} {reading} {term} {next} {on} /></div> }
+    html! { <Panel {words} {reading} {term} {next} {on} /> }
 }
 
 #[component]
@@ -61,41 +60,45 @@ fn Panel(props: &PanelProps) -> Html {
         let page = page.clone();
         move |_| page.cast().iter().for_each(keep_keyboard)
     });
+    use_effect_with(page.clone(), |page| {
+        let observer = browser::watch(page, |_, _| reveal(RIGHT_ANSWER));
+        move || drop(observer)
+    });
     let is_looked_up = reading.is_looked_up();
     let is_end = reading.step == reading.end();
     let emit = |msg: LessonMsg| send(on, Msg::Lesson(msg));
     translatable(html! {
-        <section class={classes!("lesson", reading.shows_text.then_some("shows-text"), step.tells_story().then_some("tells-story"))} aria-label={lesson.title.clone()}>
-            <header>
-                <b>{ lesson.title.clone() }</b>
-                if !is_looked_up { { place(*words, reading) } }
-                { icon::button(text.to_step, icon::again(), emit(LessonMsg::Again)) }
-                { icon::button(text.leave, icon::cross(), emit(LessonMsg::Leave)) }
-            </header>
-            <div ref={page} class="lesson-text" tabindex="0" role="region" aria-label={step.title.clone()}>
-                if is_end && !reading.notes.learned.is_empty() { { learned(*words, reading) } }
-                <h2>{ step.title.clone() }</h2>
-                { told(*words, reading).unwrap_or_default() }
-                <div class="prose" tabindex="0">
-                    { for step.text.iter().map(|pieces| paragraph(*words, pieces, on)) }
+        <section class={classes!("lesson", reading.shows_text.then_some("shows-text"))} aria-label={lesson.title.clone()}>
+            <div class="lesson-page">
+                <header class="where">
+                    <span>
+                        { lesson.title.clone() }
+                        if !is_looked_up { { " · " }<small>{ text.place(reading.step + 1, lesson.steps.len()) }</small> }
+                    </span>
+                    { icon::button(text.to_step, icon::again(), emit(LessonMsg::Again)) }
+                    { icon::button(text.leave, icon::cross(), emit(LessonMsg::Leave)) }
+                </header>
+                <div ref={page} class="lesson-text" tabindex="0" role="region" aria-label={step.title.clone()}>
+                    if is_end && !reading.notes.learned.is_empty() { { learned(*words, reading) } }
+                    <h2>{ step.title.clone() }</h2>
+                    { told(*words, reading).unwrap_or_default() }
+                    <div class="prose">
+                        { for step.text.iter().map(|pieces| paragraph(*words, pieces, on)) }
+                    </div>
+                    // absent parts still take their place in the list, so that Yew keeps the others as they are
+                    { step.demo.clone().map(|script| figure(*words, reading, script, on)).unwrap_or_default() }
+                    { step.predict.as_ref().map(|it| predict(*words, reading, it, on)).unwrap_or_default() }
+                    { step.goal.as_ref().map(|it| goal(*words, reading, it, on)).unwrap_or_default() }
+                    { step.advice.as_ref().map(|it| super::results::advice(*words, it)).unwrap_or_default() }
+                    { step.real_life.as_ref().map(|it| real_life(*words, it, on)).unwrap_or_default() }
+                    if is_end && !reading.notes.newest_release.is_empty() {
+                        <p class="runs">{ text.runs(lesson.cluster.release.version) }{ " " }{ still(&reading.notes.newest_release) }</p>
+                    }
+                    if !is_looked_up { { small_print(*words, reading) } }
                 </div>
-                // absent parts still take their place in the list, so that Yew keeps the others as they are
-                { step.demo.clone().map(|script| figure(*words, reading, script, on)).unwrap_or_default() }
-                { step.predict.as_ref().map(|it| predict(*words, reading, it, on)).unwrap_or_default() }
-                { step.goal.as_ref().map(|it| goal(*words, reading, it, on)).unwrap_or_default() }
-                { step.advice.as_ref().map(|it| super::results::advice(*words, it)).unwrap_or_default() }
-                { step.real_life.as_ref().map(|it| real_life(*words, it, on)).unwrap_or_default() }
-                if is_end && !reading.notes.newest_release.is_empty() {
-                    <p class="runs">{ text.runs(lesson.cluster.release.version) }{ " " }{ still(&reading.notes.newest_release) }</p>
-                }
+                { term.as_ref().map(|(lesson, at)| meaning(*words, lesson, *at, on)).unwrap_or_default() }
             </div>
-            if let Some(next) = next.as_ref().filter(|_| is_end || reading.is_last() && !reading.is_undecided()) {
-                <button class="door next-lesson" onclick={emit(LessonMsg::Next)}>
-                    <b>{ text.next_lesson }</b>{ " " }<span>{ next }</span>{ icon::arrow() }
-                </button>
-            }
-            { term.as_ref().map(|(lesson, at)| meaning(*words, lesson, *at, on)).unwrap_or_default() }
-            { if is_looked_up { ways_back(*words, on) } else { ways_on(*words, reading, on) } }
+            { if is_looked_up { ways_back(*words, on) } else { ways_on(*words, reading, next.as_deref(), on) } }
         </section>
     })
 }
@@ -153,28 +156,25 @@ fn real_life(words: Words, it: &RealLife, on: &Callback<Msg>) -> Html {
     }
 }
 
-/// The number of the step, and the minutes that are left.
-fn place(words: Words, reading: &Reading) -> Html {
+/// The minutes that are left, the lesson's release, and its version on paper.
+fn small_print(words: Words, reading: &Reading) -> Html {
     let (text, all) = (&words.lesson, reading.lesson.steps.len());
     let left = (reading.lesson.minutes * (all - reading.step) as u64).div_ceil(all as u64);
     html! {
-        <small>
-            { text.place(reading.step + 1, all) }
-            <span class="left">
-                { " · " }{ text.left(left) }
-                { " · " }<span translate="no">{ "etcd " }{ reading.lesson.cluster.release.version }</span>{ " · " }
-                if dom::has_handouts() && reading.is_ours {
-                    { on_paper(words, &reading.lesson.name, text.on_paper) }
-                } else {
-                    <button class="link" onclick={|_| _ = dom::window().print()}>{ text.on_paper }</button>
-                }
-            </span>
-        </small>
+        <p class="small-print">
+            { text.left(left) }
+            { " · " }<span translate="no">{ "etcd " }{ reading.lesson.cluster.release.version }</span>{ " · " }
+            if dom::has_handouts() && reading.is_ours {
+                { on_paper(words, &reading.lesson.name, text.on_paper) }
+            } else {
+                <button class="link" onclick={|_| _ = dom::window().print()}>{ text.on_paper }</button>
+            }
+        </p>
     }
 }
 
 /// The buttons: back, one for each step, and next.
-fn ways_on(words: Words, reading: &Reading, on: &Callback<Msg>) -> Html {
+fn ways_on(words: Words, reading: &Reading, next_lesson: Option<&str>, on: &Callback<Msg>) -> Html {
     let text = &words.lesson;
     let emit = |msg: LessonMsg| send(on, Msg::Lesson(msg));
     let dots = reading.lesson.steps.iter().enumerate().map(|(at, step)| {
@@ -186,14 +186,24 @@ fn ways_on(words: Words, reading: &Reading, on: &Callback<Msg>) -> Html {
         }
     });
     let is_last = reading.step + 1 == reading.lesson.steps.len();
+    let next_lesson = if is_last || reading.step == reading.end() { next_lesson } else { None };
+    let is_main = !reading.is_undecided() && next_lesson.is_none();
     html! {
-        <nav>
+        <nav class="turn">
             <button disabled={reading.step == 0 && !reading.can_walk(false)} onclick={emit(LessonMsg::Back)}>{ text.back }</button>
             <span class="dots">{ for dots }</span>
+            if reading.is_undecided() {
+                <button class="see primary" onclick={emit(LessonMsg::See)}>
+                    { if reading.is_shown() { text.skip } else { text.see } }
+                </button>
+            } else if let Some(title) = next_lesson {
+                <button class="next-lesson primary" title={title.to_string()} onclick={emit(LessonMsg::Next)}>{ text.next_lesson }</button>
+            }
             <button class="link to-text" aria-expanded={reading.shows_text.to_string()} onclick={emit(LessonMsg::Text)}>
                 { text.text }
             </button>
-            <button class="primary" disabled={is_last && embed::is_on()} onclick={emit(LessonMsg::On)}>
+            <button class={classes!("forward", is_main.then_some("primary"))}
+                disabled={is_last && embed::is_on()} onclick={emit(LessonMsg::On)}>
                 { if is_last { text.finish } else { text.next } }
             </button>
         </nav>
@@ -204,9 +214,9 @@ fn ways_on(words: Words, reading: &Reading, on: &Callback<Msg>) -> Html {
 fn ways_back(words: Words, on: &Callback<Msg>) -> Html {
     let text = &words.lesson;
     html! {
-        <nav>
+        <nav class="turn">
             <button onclick={send(on, Msg::Dialog(Some(Dialog::Lessons)))}>{ text.all }</button>
-            <button class="primary" onclick={send(on, Msg::Lesson(LessonMsg::Leave))}>
+            <button class="forward primary" onclick={send(on, Msg::Lesson(LessonMsg::Leave))}>
                 { text.done_here }
             </button>
         </nav>
@@ -230,22 +240,28 @@ fn meaning(words: Words, lesson: &Rc<Lesson>, at: usize, on: &Callback<Msg>) -> 
 /// Scrolls to the card that changed. Without one, a step has just opened, so its text scrolls to the top and gets the focus.
 fn turned(page: &NodeRef, came: bool, is_goal: bool) {
     let Some(page) = page.cast::<HtmlElement>() else { return };
-    let card = match (came, is_goal) {
-        (_, true) => page.query_selector(".goal"),
-        (true, false) => page.query_selector(".predict"),
-        (false, false) => Ok(None),
-    };
-    let card = card.ok().flatten().and_then(|card| card.dyn_into::<HtmlElement>().ok());
-    // a hint is at the end of its card
-    let hint = card.as_ref().and_then(|card| card.query_selector(".hint").ok()?);
-    let hidden = |card: &HtmlElement| (card.offset_height() - page.client_height()).max(0);
-    let top = |card: &HtmlElement| card.offset_top() + hint.map_or(0, |_| hidden(card));
-    page.set_scroll_top(card.as_ref().map_or(0, top));
-    if card.is_none() {
+    if is_goal {
+        reveal(".goal");
+        reveal(".goal .hint");
+    } else if came {
+        // as much as fits, and the most important last
+        reveal(".predict");
+        reveal(".choice-row.bet");
+        reveal(RIGHT_ANSWER);
+    } else {
+        page.set_scroll_top(0);
         let _ = page.focus();
     }
     keep_keyboard(&page);
 }
+
+fn reveal(selector: &str) {
+    if let Some(element) = dom::find(selector) {
+        dom::reveal(&element);
+    }
+}
+
+const RIGHT_ANSWER: &str = ".choice-row.true";
 
 /// Moves the focus to the text if the focused element has disappeared.
 fn keep_keyboard(page: &HtmlElement) {
@@ -289,11 +305,6 @@ fn predict(words: Words, reading: &Reading, predict: &Predict, on: &Callback<Msg
         <section class="card-in predict" aria-label={text.predict}>
             <h3>{ still(&predict.question) }</h3>
             <ul>{ for choices }</ul>
-            if reading.answers.came.is_none() {
-                <button class="see primary" onclick={send(on, Msg::Lesson(LessonMsg::See))}>
-                    { if reading.is_shown() { text.skip } else { text.see } }
-                </button>
-            }
         </section>
     }
 }

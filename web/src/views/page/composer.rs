@@ -1,54 +1,63 @@
-//! The buttons beside the prompt that put a request together.
+//! The part of the client's card that puts a request together: verb, key, member and one option.
 
 use super::view::View;
 use crate::{
-    ui::{send, translatable},
+    ui::{
+        menu::{Group, Item},
+        popover::Picker,
+        send, translatable,
+    },
     views::hands::Presence,
 };
-use engine::{base::Bytes, etcd::server::Request, lab::script::clause::Clause};
+use engine::{
+    base::{Bytes, MachineId},
+    lab::script::clause::Clause,
+};
 use model::{
     present::{
+        cluster::frame::Standing,
         member::{Label, label},
         play::compaction::Preview,
     },
     state::{
         State,
         lab::{
-            composer::{Composer, Verb, requests, unused_lease},
+            composer::{Composer, Verb, has_write, unused_lease},
             survey::{foremost, needs_login},
             wait::leader,
         },
         msg::{HandMsg, Msg},
-        ui::{level::Level, panes::Width},
+        ui::level::Level,
     },
     text::{Words, measure::tail},
 };
 use yew::prelude::*;
 
-/// Returns true once there's a write. A lesson's text needs the room, unless the reader has reached for a handle.
+/// Returns true where the card has the composer. The first screen is calmer without it.
 pub(super) fn is_shown(state: &State) -> bool {
     let State { lab, ui, guide, .. } = state;
     let has_picture = ui.level.is_overview() || ui.level == Level::Member;
-    let is_wanted = if guide.reading().is_some() {
-        let is_roomy = ui.width != Width::Narrow && !ui.presenting && ui.stage.height >= ROOMY;
-        is_roomy || guide.detour().is_some() && lab.playback.playing
-    } else {
-        requests(lab.timeline()).any(|request| matches!(request, Request::Put(_)))
-            || foremost(lab.timeline().world()).is_some_and(|server| server.store().revision() > 1)
+    let is_wanted = match guide.reading() {
+        // a slide has no room for it, until the teacher acts
+        Some(_) if ui.presenting => guide.detour().is_some() && lab.playback.playing,
+        // the last step needs the room for its summary
+        Some(reading) => reading.step().goal.is_some() || guide.detour().is_some(),
+        None => has_picture && (ui.knows_composer || has_write(lab.timeline())),
     };
-    let is_playable =
-        has_picture && ui.why.is_none() && Presence::of(state) == Some(Presence::Shown);
-    is_playable && (is_wanted || lab.composer != Composer::default())
+    let is_used = has_picture && lab.composer != Composer::default();
+    (is_wanted || is_used)
+        && ui.why.is_none()
+        && Presence::of(state).is_some_and(|it| it != Presence::Shy)
 }
 
-pub(super) fn composer(view: &View, on: &Callback<Msg>) -> Html {
+/// Returns the sentence below the card, about the request in it.
+pub(super) fn note(view: &View) -> &'static str {
     let text = &view.words.play;
     let timeline = view.state.lab.timeline();
     let world = timeline.world();
     let chosen = &view.state.lab.composer;
-    let verb = view.state.verb();
-    let preview = Preview::new(world, chosen);
-    let note = match verb {
+    match view.state.verb() {
+        _ if view.playback.is_slowed && view.playback.playing => text.slowed,
         _ if needs_login(world) => text.login_note,
         Verb::Get if chosen.is_serializable => text.serializable_note,
         Verb::Get if chosen.verb.is_some() => text.linearizable_note,
@@ -56,17 +65,37 @@ pub(super) fn composer(view: &View, on: &Callback<Msg>) -> Html {
         Verb::Watch => text.watch_note,
         Verb::Lease if unused_lease(world).is_some() => text.attach_note,
         Verb::Lease => text.grant_note,
-        Verb::Compact if preview.as_ref().is_some_and(Preview::is_too_old) => "",
+        Verb::Compact if Preview::new(world, chosen).is_some_and(|it| it.is_too_old()) => "",
         Verb::Compact => text.compact_note,
         Verb::Put | Verb::Get | Verb::Delete if view.ui.level == Level::Cluster => text.ring_note,
         Verb::Put | Verb::Get | Verb::Delete => text.rows_note,
+    }
+}
+
+pub(super) fn composer(view: &View, on: &Callback<Msg>) -> Html {
+    let View { words, state, .. } = *view;
+    let timeline = state.lab.timeline();
+    let world = timeline.world();
+    let composer = &state.lab.composer;
+    let members = view.frame.members.iter().filter(|it| it.standing == Standing::Member);
+
+    let props = ChoicesProps {
+        words,
+        chosen: Composer {
+            verb: Some(state.verb()),
+            key: Some(composer.key(timeline)),
+            ..composer.clone()
+        },
+        keys: composer.keys(timeline),
+        asked: asked(state),
+        new_key: composer.new_key(timeline),
+        members: members.map(|it| it.id).collect(),
+        endpoint: state.endpoint(),
+        oldest: foremost(world).map_or(0, |server| server.store().compact_revision()).max(2),
+        preview: Preview::new(world, composer).map(|preview| removed(words, &preview)),
+        on: on.clone(),
     };
-    let preview = preview.map(|preview| removed(view.words, &preview));
-    let oldest = foremost(world).map_or(0, |server| server.store().compact_revision()).max(2);
-    let chosen = Composer { verb: Some(verb), key: Some(chosen.key(timeline)), ..chosen.clone() };
-    let keys = chosen.keys(timeline);
-    let new_key = chosen.new_key(timeline);
-    html! { <Choices words={view.words} {chosen} {keys} asked={asked(view.state)} {new_key} {oldest} {preview} {note} {on} /> }
+    html! { <Choices ..props /> }
 }
 
 /// Returns the keys and values that the open task still asks for.
@@ -78,7 +107,12 @@ fn asked(state: &State) -> Vec<(Bytes, Bytes)> {
         let Clause::Key { key, value: Some(value), .. } = clause else { return None };
         Some((key.as_str().into(), value.as_str().into()))
     });
-    let mut open: Vec<_> = open.collect();
+    let store = foremost(state.lab.timeline().world()).map(|server| server.store());
+    let stored =
+        |key: &Bytes| Some(store?.row(store?.key_index(key)?.modified())?.kv.value.clone());
+    // a value that only has to survive mustn't be written again
+    let mut open: Vec<_> =
+        open.filter(|(key, value)| stored(key).as_ref() != Some(value)).collect();
     open.dedup();
     open
 }
@@ -90,65 +124,113 @@ struct ChoicesProps {
     keys: Vec<Bytes>,
     asked: Vec<(Bytes, Bytes)>,
     new_key: Bytes,
+    members: Vec<MachineId>,
+    endpoint: Option<MachineId>,
     /// The first revision that can be watched.
     oldest: i64,
     /// What a compaction would remove.
     preview: Option<String>,
-    note: &'static str,
     on: Callback<Msg>,
 }
 
 #[component]
 fn Choices(props: &ChoicesProps) -> Html {
-    let ChoicesProps { words, chosen, keys, asked, new_key, oldest, preview, note, on } = props;
+    let ChoicesProps { words, chosen, asked, preview, on, .. } = props;
     let text = &words.play;
-    let choose = |composer| send(on, Msg::Hand(HandMsg::Compose(composer)));
-    let button = |name: String, is_chosen: bool, composer| {
-        html! { <button aria-pressed={is_chosen.to_string()} onclick={choose(composer)}>{ name }</button> }
-    };
-    let verbs = Verb::ALL
-        .map(|it| button(text.verb(it).into(), chosen.verb == Some(it), chosen.with_verb(it)));
-    let with_key = |key: &Bytes| Composer { key: Some(key.clone()), value: None, ..chosen.clone() };
-    let asked = asked.iter().map(|(key, value)| {
-        let put = Composer { value: Some(value.clone()), ..with_key(key).with_verb(Verb::Put) };
-        button(
-            tail(&format!("{}={}", label::key(key), label::value(value)), 96),
-            put == *chosen,
-            put,
-        )
+    let verbs = Verb::ALL.map(|verb| {
+        let request = match asked.first() {
+            Some(wanted) if verb == Verb::Put => put(chosen, wanted),
+            _ => chosen.with_verb(verb),
+        };
+        html! {
+            <button aria-pressed={(chosen.verb == Some(verb)).to_string()}
+                onclick={send(on, compose(request))}>{ text.verb(verb) }</button>
+        }
     });
-    let keys = keys
-        .iter()
-        .map(|key| button(tail(&label::key(key), 72), with_key(key) == *chosen, with_key(key)));
-    // there's nothing to read or to delete yet
-    let is_futile = matches!(chosen.verb, Some(Verb::Get | Verb::Delete));
-    let fresh = if is_futile { with_key(new_key).with_verb(Verb::Put) } else { with_key(new_key) };
-    let option = match chosen.verb {
-        Some(Verb::Get) => {
-            let other = Composer { is_serializable: !chosen.is_serializable, ..chosen.clone() };
-            button(words.rows.serializable.into(), chosen.is_serializable, other)
-        }
-        Some(Verb::Watch) => {
-            let other = Composer { revision: chosen.revision.xor(Some(*oldest)), ..chosen.clone() };
-            button(text.from_past.into(), chosen.revision.is_some(), other)
-        }
-        _ => Html::default(),
-    };
     translatable(html! {
         <div class="composer" role="group" aria-label={text.composer}>
-            <div class="switch verbs">{ for verbs }</div>
+            <div class="verbs">{ for verbs }</div>
             if let Some(preview) = preview {
                 <p class="preview" role="status">{ preview }</p>
             } else {
                 <div class="operands">
-                    <div class="switch key-choice" translate="no">{ for asked }{ for keys }</div>
-                    <button class="quiet" onclick={choose(fresh)}>{ text.new_key }</button>
-                    <span class="option">{ option }</span>
+                    { key_picker(props) }<span>{ text.at }</span>{ member_picker(props) }{ option(props) }
                 </div>
             }
-            <p class="advice">{ *note }</p>
         </div>
     })
+}
+
+fn compose(request: Composer) -> Msg {
+    Msg::Hand(HandMsg::Compose(request))
+}
+
+fn put(chosen: &Composer, (key, value): &(Bytes, Bytes)) -> Composer {
+    Composer { key: Some(key.clone()), value: Some(value.clone()), ..chosen.with_verb(Verb::Put) }
+}
+
+fn key_picker(ChoicesProps { words, chosen, keys, asked, new_key, on, .. }: &ChoicesProps) -> Html {
+    let with_key = |key: &Bytes| Composer { key: Some(key.clone()), value: None, ..chosen.clone() };
+    let item = |name, request: Composer| {
+        let is_chosen = request == *chosen;
+        Item::new(on, name, compose(request)).chosen(is_chosen).verbatim()
+    };
+    let asked = asked.iter().map(|wanted @ (key, value)| {
+        item(format!("{}={}", label::key(key), label::value(value)), put(chosen, wanted))
+    });
+    let keys = keys.iter().map(|key| item(label::key(key), with_key(key)));
+
+    // there's nothing to read or to delete yet
+    let is_futile = matches!(chosen.verb, Some(Verb::Get | Verb::Delete));
+    let fresh = if is_futile { with_key(new_key).with_verb(Verb::Put) } else { with_key(new_key) };
+    let fresh = Item::new(on, words.play.new_key, compose(fresh));
+    let groups = vec![Group::new(vec![fresh]), Group::new(asked.chain(keys).collect())];
+
+    // the prompt has the whole key
+    let key = chosen.key.as_ref().map(|key| label::key(key)).unwrap_or_default();
+    let last = key.rsplit('/').find(|segment| !segment.is_empty()).unwrap_or(&key);
+    let value = if key.len() <= SHORT_KEY { key.clone() } else { last.into() };
+    html! { <Picker name="key" label={words.play.key} {value} is_verbatim=true {groups} /> }
+}
+
+fn member_picker(ChoicesProps { words, chosen, members, endpoint, on, .. }: &ChoicesProps) -> Html {
+    let name = |member: Option<MachineId>| {
+        member.map_or(words.play.any_member.into(), |it| it.to_string())
+    };
+    let choices = std::iter::once(None).chain(members.iter().copied().map(Some));
+    let items = choices.map(|member| {
+        let plug = Msg::Hand(HandMsg::Adjust(chosen.at_member(member)));
+        Item::new(on, name(member), plug).chosen(member == *endpoint)
+    });
+    let groups = vec![Group::new(items.collect())];
+    html! { <Picker name="member" label={words.play.member} value={name(*endpoint)} {groups} /> }
+}
+
+fn option(ChoicesProps { words, chosen, oldest, on, .. }: &ChoicesProps) -> Html {
+    let text = &words.play;
+    let toggle = |label: &'static str, is_on: bool, other| {
+        html! { <button class="option" aria-pressed={is_on.to_string()} onclick={send(on, compose(other))}>{ label }</button> }
+    };
+    match chosen.verb {
+        Some(Verb::Put) => {
+            let items = PUT_COUNTS.map(|count| {
+                let request = Composer { extra_puts: count - 1, ..chosen.clone() };
+                Item::new(on, text.times(count), compose(request))
+                    .chosen(count == chosen.extra_puts + 1)
+            });
+            let groups = vec![Group::new(items.into())];
+            html! { <Picker name="times" label={text.repeat} value={text.times(chosen.extra_puts + 1)} {groups} /> }
+        }
+        Some(Verb::Get) => {
+            let other = Composer { is_serializable: !chosen.is_serializable, ..chosen.clone() };
+            toggle(words.rows.serializable, chosen.is_serializable, other)
+        }
+        Some(Verb::Watch) => {
+            let other = Composer { revision: chosen.revision.xor(Some(*oldest)), ..chosen.clone() };
+            toggle(text.from_past, chosen.revision.is_some(), other)
+        }
+        Some(Verb::Delete | Verb::Lease | Verb::Compact) | None => Html::default(),
+    }
 }
 
 /// Says what a compaction would remove.
@@ -171,5 +253,7 @@ fn removed(words: Words, preview: &Preview) -> String {
 
 /// The most removed changes that are named.
 const NAMED: usize = 4;
-/// Beside a stage of this height, the column has room for a task and the composer.
-const ROOMY: u32 = 740;
+/// A key of up to this length is shown whole.
+const SHORT_KEY: usize = 9;
+/// How often a put can be sent.
+const PUT_COUNTS: [u32; 4] = [1, 10, 100, 500];

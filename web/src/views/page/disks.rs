@@ -9,11 +9,7 @@ use engine::{
     lab::script::Command,
     sim::{Action, DiskFile, Failpoint},
 };
-use model::{
-    present::cluster::frame::Role,
-    state::{lab::Selection, msg::Msg},
-    text::Words,
-};
+use model::{present::cluster::frame::Role, state::msg::Msg, text::Words};
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
@@ -27,12 +23,11 @@ pub struct DisksProps {
 }
 
 impl DisksProps {
-    /// Chooses the selected member, or else the leader.
+    /// Chooses the leader.
     pub fn new(view: &View, on: &Callback<Msg>) -> DisksProps {
         let frame = &view.frame;
         let members = frame.members.iter().map(|member| (member.id, member.role != Role::Crashed));
-        let selected = if let Selection::Member(id) = view.selection { Some(id) } else { None };
-        let first = selected.or(frame.leader().map(|leader| leader.id));
+        let first = frame.leader().map(|leader| leader.id);
         DisksProps { words: view.words, members: members.collect(), first, on: on.clone() }
     }
 }
@@ -52,7 +47,7 @@ pub fn Disks(props: &DisksProps) -> Html {
         let (id, chosen) = (*id, chosen.clone());
         let pressed = (id == member).to_string();
         html! {
-            <button class="quiet" aria-pressed={pressed} translate="no"
+            <button aria-pressed={pressed} translate="no"
                 onclick={move |_| chosen.set(Some(id))}>{ id.to_string() }</button>
         }
     });
@@ -69,7 +64,7 @@ pub fn Disks(props: &DisksProps) -> Html {
     translatable(html! {
         <>
             <p>{ text.lead }</p>
-            <div class="who" role="group" aria-label={text.who}>{ for choices }</div>
+            <div class="switch" role="group" aria-label={text.who}>{ for choices }</div>
             <h3>{ text.disk }</h3>
             <ul class="rule-list">
                 { line(text.slow, text.slow_expect, fsync(range(200, 400))) }

@@ -1,13 +1,14 @@
-//! The bar at the top: lessons, the cluster, faults, tools, safety rules, sharing, language, and a menu for everything else.
+//! The bar at the top: the menus, the three views, sharing and the language.
 
+use super::more::{More, MoreProps};
 use crate::{
     browser::{dom, language},
     ui::{
         icon,
         menu::{Group, Item, Menu},
-        save, send, translatable,
+        send, translatable,
     },
-    views::lesson,
+    views::{lesson, story},
 };
 use engine::{
     base::{MachineId, Release},
@@ -20,7 +21,7 @@ use model::{
         msg::{LessonMsg, Msg},
         storage::runs::EarlierRun,
         ui::{
-            Dialog, Theme,
+            Dialog,
             level::{Level, Tool},
         },
     },
@@ -38,11 +39,7 @@ pub struct HeaderProps {
     pub next: (MachineId, bool),
     pub down: Vec<MachineId>,
     pub leader: Option<MachineId>,
-    /// How many invariants are checked, and how many violations there are.
-    pub checks: (usize, usize),
-    pub theme: Theme,
-    pub presenting: bool,
-    pub as_table: bool,
+    pub more: MoreProps,
     /// The runs that can be restored.
     pub runs: Vec<EarlierRun>,
     /// Nothing was done to the cluster yet, so there's nothing to share.
@@ -62,24 +59,19 @@ pub fn Header(props: &HeaderProps) -> Html {
         <header class="top">
             <a class="skip" href="#terminal" onclick={on.reform(to_prompt)}>{ page.skip }</a>
             <div class="brand" translate="no">{ icon::logo() }<b>{ page.name }</b></div>
-            <button class="pill" title={words.lesson.all} onclick={lessons}
-                onpointerenter={send(on, Msg::Lesson(LessonMsg::Load))}>
-                { icon::book() }<span class="word">{ words.lesson.all }</span>
-            </button>
-            <Menu label={page.cluster} icon={icon::nodes()} groups={sizes(props)} />
-            <Menu label={page.faults} icon={icon::bolt()} groups={vec![Group::new(faults(props))]} />
-            <Menu label={page.tools} groups={tools(props)} notes={props.answers.clone()}
-                on_toggle={on.reform(Msg::Tools)} />
-            <span class="grow"></span>
-            if !props.fresh {
-                <button class="pill share" title={page.share_title} onclick={send(on, Msg::Share)}>
-                    { icon::share() }<span class="word">{ page.share }</span>
-                </button>
-            }
-            { checks(props) }
+            <div class="menus">
+                <button class="pill lessons" title={words.lesson.all} onclick={lessons}
+                    onpointerenter={send(on, Msg::Lesson(LessonMsg::Load))}>{ words.lesson.all }</button>
+                <Menu name="stories" label={words.story.choose} groups={story::menu(*words, on)} />
+                <Menu name="cluster" label={page.cluster} groups={sizes(props)} />
+                <Menu name="faults" label={page.faults} groups={vec![Group::new(faults(props))]} />
+                <Menu name="tools" label={page.tools} groups={tools(props)} on_toggle={on.reform(Msg::Tools)} />
+            </div>
+            { views(props) }
+            <button class={classes!("pill", "share", props.fresh.then_some("unused"))} title={page.share_title}
+                onclick={send(on, Msg::Share)}>{ page.share }</button>
             { languages(*words, on) }
-            <Menu label={page.more} bare={true} right={true} icon={icon::more()}
-                groups={more(props)} />
+            <More ..props.more.clone() />
         </header>
     })
 }
@@ -102,8 +94,17 @@ fn languages(words: Words, on: &Callback<Msg>) -> Html {
     html! { <>{ for buttons }</> }
 }
 
-/// The elements of a saved picture: the stage and the messages above it.
-const PICTURE: &str = ".at-cluster .middle .scene, .rows-view .scene";
+/// Ring, Side by side and Inside.
+fn views(HeaderProps { words, level, on, .. }: &HeaderProps) -> Html {
+    let text = &words.rows;
+    let shown = if let Level::Part(_) = level { Level::Member } else { *level };
+    let views =
+        [(Level::Cluster, text.ring), (Level::Rows, text.name), (Level::Member, text.inside)];
+    let buttons = views.map(|(level, name)| {
+        html! { <button aria-pressed={(level == shown).to_string()} onclick={send(on, Msg::Show(level))}>{ name }</button> }
+    });
+    html! { <nav class="switch views" aria-label={text.views}>{ for buttons }</nav> }
+}
 
 /// Moves the focus to the prompt. The address must not change, because its fragment may be a whole run.
 fn to_prompt(event: MouseEvent) -> Msg {
@@ -111,24 +112,18 @@ fn to_prompt(event: MouseEvent) -> Msg {
     Msg::Prompt
 }
 
-pub(crate) fn item(on: &Callback<Msg>, label: impl Into<String>, msg: Msg) -> Item {
-    let on = send(on, msg);
-    Item { label: label.into(), hint: String::new(), chosen: false, lang: None, on }
-}
-
-pub(crate) fn command(on: &Callback<Msg>, label: impl Into<String>, command: Command) -> Item {
-    let hint = command.to_string();
-    Item { hint, ..item(on, label, Msg::Run(command)) }
+fn command(on: &Callback<Msg>, label: impl Into<String>, command: Command) -> Item {
+    let line = command.to_string();
+    Item::new(on, label, Msg::Run(command)).hint(line)
 }
 
 fn sizes(props: &HeaderProps) -> Vec<Group> {
     let HeaderProps { words, members, learners, next, runs, on, .. } = props;
     let (page, (next, awaited)) = (&words.page, *next);
     let all = members.len() + learners.len();
-    let sizes = [1, 3, 5, 7, 9].into_iter().map(|n| Item {
-        chosen: all == n,
-        hint: format!("cluster {n} --version={}", Release::NEWEST.short_name()),
-        ..item(on, page.members(n), Msg::NewCluster(n as u64))
+    let sizes = [1, 3, 5, 7, 9].into_iter().map(|n| {
+        let line = format!("cluster {n} --version={}", Release::NEWEST.short_name());
+        Item::new(on, page.members(n), Msg::NewCluster(n as u64)).hint(line).chosen(all == n)
     });
     let (sizes, mut items) = (Group::new(sizes.collect()), Vec::new());
     if awaited {
@@ -138,19 +133,17 @@ fn sizes(props: &HeaderProps) -> Vec<Group> {
         items.push(command(on, page.add_member, Command::add_member(next, false)));
         items.push(command(on, page.add_learner, Command::add_member(next, true)));
     }
-    let all = runs.first().map(|_| item(on, page.all_runs, Msg::Dialog(Some(Dialog::Runs))));
+    let all = runs
+        .first()
+        .map(|_| Item::new(on, page.all_runs, Msg::Dialog(Some(Dialog::Runs))).named("runs"));
     let runs = runs.iter().take(RUNS_LISTED);
-    let runs =
-        runs.map(|run| item(on, run_name(*words, run), Msg::BringBack(Some(run.id)))).chain(all);
+    let runs = runs
+        .map(|run| Item::new(on, run_name(*words, run), Msg::BringBack(Some(run.id))))
+        .chain(all);
     let setups = [Setup::Plain, Setup::Kubeadm].into_iter().zip(page.rehearse_setups);
-    let setups = setups.map(|(setup, label)| item(on, *label, Msg::Rehearse(Some(setup))));
-    let rehearse = Group { title: Some(page.rehearse), items: setups.collect() };
-    vec![
-        sizes,
-        Group::new(items),
-        rehearse,
-        Group { title: Some(page.earlier), items: runs.collect() },
-    ]
+    let setups = setups.map(|(setup, label)| Item::new(on, *label, Msg::Rehearse(Some(setup))));
+    let rehearse = Group::titled(page.rehearse, setups.collect());
+    vec![sizes, Group::new(items), rehearse, Group::titled(page.earlier, runs.collect())]
 }
 
 /// How many of the earlier runs are in the menu itself.
@@ -199,77 +192,23 @@ fn faults(props: &HeaderProps) -> Vec<Item> {
         items.push(command(on, page.fault_restart, Command::Act(restart)));
     }
     items.push(command(on, page.fault_heal, Command::Act(Action::Heal)));
-    items.push(item(on, words.page.disks, Msg::Dialog(Some(Dialog::Disks))));
-    items.push(item(on, words.safety.menu, Msg::Dialog(Some(Dialog::Rules))));
+    items.push(Item::new(on, words.page.disks, Msg::Dialog(Some(Dialog::Disks))).named("disks"));
+    items.push(Item::new(on, words.safety.menu, Msg::Dialog(Some(Dialog::Rules))).named("rules"));
     items
 }
 
 fn tools(props: &HeaderProps) -> Vec<Group> {
-    let HeaderProps { words, level, on, .. } = props;
-    let tools = Tool::MENU.iter().zip(words.inspect.tools).map(|(halves, name)| Item {
-        chosen: halves.iter().any(|tool| *level == Level::Tool(*tool)),
-        ..item(on, *name, Msg::Show(Level::Tool(halves[0])))
-    });
-    let ask =
-        Item { on: lesson::library(on, Dialog::Ask), ..item(on, words.page.ask, Msg::Refresh) };
-    vec![Group::new(tools.collect()), Group::new(vec![ask])]
-}
-
-fn more(props: &HeaderProps) -> Vec<Group> {
-    let HeaderProps { words, theme, on, .. } = props;
-    let page = &words.page;
-    let help = vec![
-        item(on, page.help, Msg::Dialog(Some(Dialog::Help))),
-        item(on, words.page.signs, Msg::Dialog(Some(Dialog::Signs))),
-    ];
-    let themes = [Theme::System, Theme::Light, Theme::Dark].into_iter().map(|choice| Item {
-        chosen: choice == *theme,
-        ..item(on, page.theme(choice), Msg::Theme(choice))
-    });
-    let languages = language::ALL.into_iter().map(|(code, name)| Item {
-        chosen: code == words.code(),
-        lang: Some(code),
-        ..item(on, name, Msg::Language(code))
-    });
-    let mut looks: Vec<Item> = themes.chain(languages).collect();
-    looks.push(Item { chosen: props.presenting, ..item(on, page.present, Msg::Present) });
-    looks.push(Item {
-        chosen: props.level == Level::Rows,
-        ..item(on, words.rows.name, Msg::Show(Level::Rows))
-    });
-    looks.push(Item { chosen: props.as_table, ..item(on, words.stage.as_table, Msg::AsTable) });
-    let picture = |kind: &str, on: fn(&'static str, &'static str)| Item {
-        on: Callback::from(move |()| on(PICTURE, "cluster")),
-        ..item(&props.on, page.save_picture(kind), Msg::Refresh)
+    let HeaderProps { words, level, answers, on, .. } = props;
+    let tools =
+        Tool::MENU.iter().zip(words.inspect.tools).enumerate().map(|(at, (halves, name))| {
+            let is_open = halves.iter().any(|tool| *level == Level::Tool(*tool));
+            let item = Item::new(on, *name, Msg::Show(Level::Tool(halves[0]))).chosen(is_open);
+            Item { note: answers.get(at).cloned().unwrap_or_default(), ..item }
+        });
+    let ask = Item {
+        label: words.page.ask.into(),
+        on: lesson::library(on, Dialog::Ask),
+        ..Item::default()
     };
-    let mut files = vec![
-        item(on, page.qr, Msg::Dialog(Some(Dialog::Qr))),
-        item(on, page.embed, Msg::Embed),
-        item(on, page.save, Msg::Save),
-        item(on, page.save_lesson, Msg::SaveLesson),
-    ];
-    if props.level == Level::Cluster {
-        files.extend([picture("SVG", save::as_svg), picture("PNG", save::as_png)]);
-    }
-    files.push(item(on, page.open, Msg::Dialog(Some(Dialog::Files))));
-    vec![
-        Group::new(help),
-        Group { title: Some(page.more_looks), items: looks },
-        Group { title: Some(page.more_files), items: files },
-    ]
-}
-
-fn checks(props: &HeaderProps) -> Html {
-    let HeaderProps { words, checks, on, .. } = props;
-    let (all, violated) = *checks;
-    let (class, sign, text) = match violated {
-        0 => ("good", icon::tick(), words.page.checks_hold(all)),
-        _ => ("bad", icon::warning(), words.page.checks_broken.to_string()),
-    };
-    let onclick = send(on, Msg::Dialog(Some(Dialog::Checks)));
-    html! {
-        <button class={classes!("checks", class)} title={words.page.checks_title} {onclick}>
-            { sign }<span class="word">{ text }</span>
-        </button>
-    }
+    vec![Group::new(tools.collect()), Group::new(vec![ask.named("ask")])]
 }

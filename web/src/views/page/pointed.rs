@@ -1,19 +1,30 @@
-//! The card about the thing that was clicked: what it is, what you can do to it, and its story.
+//! The card about the thing that was clicked: what it is, what you can do to it, and its story. For a
+//! revision, that's a menu at its number.
 
 use super::view::View;
 use crate::{
-    ui::{icon, send},
+    ui::{
+        icon,
+        menu::{Group, Item},
+        popover::Popover,
+        send,
+    },
     views::tools::content,
 };
 use engine::{
+    etcd::mvcc::Revision,
     lab::script::{self, Command, TERMINAL},
     sim::{Action, Client, Outstanding, World, timeline::Timeline},
 };
 use model::{
     present::{entry::EntryContent, play::subject},
+    scene::{Axis, What},
     state::{
         guide::ideas::Idea,
-        lab::survey::{new_client, renewer, servers},
+        lab::{
+            composer::{Composer, Verb},
+            survey::{foremost, new_client, renewer, servers},
+        },
         msg::{HandMsg, Msg},
         ui::pointed::{Form, Pointed, Subject},
     },
@@ -38,18 +49,64 @@ pub(super) fn card(view: &View, Pointed { subject, form }: Pointed, on: &Callbac
         Form::Lease => Idea::Expiry,
     };
     let write = subject::write(world, subject).filter(|_| otherwise == Idea::Put);
+    let story = HandMsg::Story { write, otherwise };
+    let about = html! {
+        <p class="about">
+            <b>{ words.play.form(form) }</b>{ " " }{ facts(words, timeline, subject) }{ " " }
+            if let Some(entry) = entry { <code translate="no">{ content::entry(words, &entry) }</code> }
+        </p>
+    };
+    if let (Form::Revision | Form::Change, Subject::Revision(revision)) = (form, subject) {
+        return revision_menu(view, revision, about, story, &on.reform(Msg::Hand));
+    }
+
     html! {
         <div class="pointed" role="status" tabindex="-1">
-            <p>
-                <b>{ words.play.form(form) }</b>{ " " }{ facts(words, timeline, subject) }{ " " }
-                if let Some(entry) = entry { <code translate="no">{ content::entry(words, &entry) }</code> }
-            </p>
+            { about }
             if let Some((name, command)) = action(words, world, subject) {
                 <button title={command.to_string()} data-verbatim="title" onclick={emit(HandMsg::Run(vec![command.clone()]))}>{ name }</button>
             }
-            <button onclick={emit(HandMsg::Story { write, otherwise })}>{ words.play.story }</button>
+            <button onclick={emit(story)}>{ words.play.story }</button>
             { icon::button(words.page.close, icon::cross(), emit(HandMsg::Point(None))) }
         </div>
+    }
+}
+
+fn revision_menu(
+    view: &View,
+    revision: i64,
+    about: Html,
+    story: HandMsg,
+    on: &Callback<HandMsg>,
+) -> Html {
+    let text = &view.words.play;
+    let lab = &view.state.lab;
+    let mut composer = lab.composer.clone();
+    // a dot belongs to one key, which may not be the card's
+    if view.ui.pointed.is_some_and(|it| it.form == Form::Change) {
+        let store = foremost(lab.timeline().world()).map(|server| server.store());
+        let row = store.and_then(|store| store.row(Revision { main: revision, sub: 0 }));
+        composer.key = row.map(|row| row.kv.key.clone());
+    }
+
+    let item = |label, verb, msg: fn(Composer) -> HandMsg| {
+        let request = composer.at_revision(verb, revision);
+        let line = request.at_member(None).command(lab.timeline());
+        Item::new(on, label, msg(request)).hint(line)
+    };
+    let requests = vec![
+        item(text.read_here, Verb::Get, HandMsg::Send),
+        item(text.watch_from_here, Verb::Watch, HandMsg::Send),
+        // it first shows what it would remove
+        item(text.compact_to_here, Verb::Compact, HandMsg::Compose),
+    ];
+    let groups = vec![Group::new(requests), Group::new(vec![Item::new(on, text.story, story)])];
+
+    let columns = [What::Number(Axis::Revision, revision), What::Span(Axis::Revision, revision)];
+    let anchor = columns.map(|what| format!(".middle [data-thing='{}']", what.shared())).join(", ");
+    html! {
+        <Popover {anchor} label={view.words.stage.revision(revision)} {groups}
+            on_close={send(on, HandMsg::Point(None))}>{ about }</Popover>
     }
 }
 

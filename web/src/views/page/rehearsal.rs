@@ -73,7 +73,7 @@ pub(super) fn record(words: Words, view: &VersionsView, on: &Callback<Msg>) -> H
         _ => html! { <li class="bad">{ icon::warning() }{ *bad }</li> },
     });
     html! {
-        <div class="next">
+        <div>
             <div class="record">
                 if is_done { <h2>{ text.report }</h2> }
                 <ul>

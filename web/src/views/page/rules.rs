@@ -15,6 +15,15 @@ use model::{
 };
 use yew::prelude::*;
 
+/// Returns true if [`line()`] has something to say.
+pub(super) fn has_line(view: &View) -> bool {
+    !has_usual_rules(view) || !view.violations.is_empty()
+}
+
+fn has_usual_rules(view: &View) -> bool {
+    view.frame.rules.off().next().is_none() && view.frame.reads == ReadMode::default()
+}
+
 /// Names everything that differs from etcd's defaults: rules that are off, another read mode, and broken promises.
 pub fn line(view: &View, on: &Callback<Msg>) -> Html {
     let (words, frame) = (view.words, &view.frame);
@@ -30,13 +39,12 @@ pub fn line(view: &View, on: &Callback<Msg>) -> Html {
     });
     let other = frame.reads != ReadMode::default();
     let reads = text.reads(frame.reads.name());
-    let quiet = frame.rules.off().next().is_none() && !other;
     let rules = send(on, Msg::Dialog(Some(Dialog::Rules)));
     let proof = send(on, Msg::Dialog(Some(Dialog::Checks)));
     let broken = view.violations.last();
     html! {
         <>
-            if !quiet {
+            if !has_usual_rules(view) {
                 <div class="rules-off" role="status">
                     { icon::warning() }
                     <span class="parts">{ for off }</span>

@@ -1,11 +1,8 @@
 //! The headline: a sentence about what just happened, one that explains it, and a link to the reason. During the tour, the tour's
 //! text is shown instead.
 
-use super::{nudge, tour};
-use crate::{
-    ui::send,
-    views::{hands::Presence, page::view::View},
-};
+use super::{classes::is_first_screen, tour};
+use crate::{ui::send, views::page::view::View};
 use engine::{base::MachineId, sim::check::Property};
 use model::{
     present::{
@@ -26,7 +23,7 @@ const COMMAND_MAX: usize = 40;
 /// The headline of the page. `own` is that of a member, a close-up or a tool.
 pub(super) fn headline(view: &View, own: Html, on: &Callback<Msg>) -> Html {
     if let Some(tour) = view.state.guide.tour() {
-        return tour::bar(view.words, tour, &view.frame, on);
+        return tour::bar(view.words, tour, on);
     }
     let (text, level) = (&view.words.headline, view.ui.level);
     let (title, more) = sentences(view.words, &view.claim);
@@ -42,7 +39,7 @@ pub(super) fn headline(view: &View, own: Html, on: &Callback<Msg>) -> Html {
     html! {
         <section class="say" tabindex="-1">
             if level == Level::Cluster || level == Level::Rows && view.state.guide.following().is_none() {
-                if view.fresh { <p class="where">{ text.place }</p> }
+                if is_first_screen(view) { <p class="where">{ text.place }</p> }
                 <h1>{ title }</h1>
                 <p class="more">{ more }{ " " }{ links }</p>
             } else {
@@ -52,14 +49,8 @@ pub(super) fn headline(view: &View, own: Html, on: &Callback<Msg>) -> Html {
                     <p class="more">{ title }{ " " }{ links }</p>
                 }
             }
-            if has_nudge(view) { { nudge::nudge(view, on) } }
         </section>
     }
-}
-
-fn has_nudge(view: &View) -> bool {
-    let has_picture = view.ui.level.is_overview() || view.ui.level == Level::Member;
-    has_picture && view.ui.why.is_none() && Presence::of(view.state) == Some(Presence::Shown)
 }
 
 /// Returns true if the visitor should know this even while they look at something else.
@@ -163,7 +154,7 @@ fn separate_clusters(
     (text.clusters(&text.number(clusters.len())), more)
 }
 
-/// Links to the reason for the sentence `title`, and past the time in which only timers run.
+/// Links to the reason for the sentence `title`, and from the past to the present.
 fn way_on(view: &View, title: &str, on: &Callback<Msg>) -> Html {
     let (words, head, headline) = (view.words, view.frame.head, &view.claim.headline);
     let text = &words.headline;
@@ -176,14 +167,6 @@ fn way_on(view: &View, title: &str, on: &Callback<Msg>) -> Html {
         (text.why, Msg::Because(title.into()))
     };
     let why = (!matches!(headline, Headline::Full { .. })).then(|| button(label, msg));
-    let skip = if let Headline::Past { .. } = headline {
-        Some(button(words.page.to_now, Msg::Seek(head)))
-    } else {
-        nudge::skip(view, "link", on).filter(|_| !has_nudge(view))
-    };
-    // after a look at the past, time is paused, so this button starts it again
-    let is_stopped = !view.playback.playing
-        && !matches!(headline, Headline::Past { .. } | Headline::Full { .. });
-    let go_on = is_stopped.then(|| button(text.go_on, Msg::Play));
-    html! { <>{ why }{ " " }{ skip }{ " " }{ go_on }</> }
+    let is_past = matches!(headline, Headline::Past { .. });
+    html! { <>{ why }{ " " }{ is_past.then(|| button(words.page.to_now, Msg::Seek(head))) }</> }
 }

@@ -1,14 +1,14 @@
 //! Creates the terminals and the parts of the open level from the lab's values.
 
-use super::view::View;
+use super::{composer, view::View};
 use crate::views::{
     closeup,
-    cluster::ring,
+    cluster::{menu, ring},
     hands::Hands,
     pace::{Pacer, Playing},
     player::Player,
     rows, story,
-    terminal::{Completion, RequestList, Terminals},
+    terminal::{Card, Completion, RequestList, Terminals, TerminalsProps},
     tools::{Inspector, Panel, Seen, Subject, beliefs},
 };
 use engine::lab::script::complete;
@@ -27,7 +27,7 @@ use model::{
     state::{
         State,
         guide::Guide,
-        lab::Lab,
+        lab::{Lab, Selection},
         msg::Msg,
         ui::{
             level::{Level, Part, Tab, Tool},
@@ -35,7 +35,6 @@ use model::{
             panes::Pane,
         },
     },
-    text::Words,
 };
 use std::{
     cell::{Cell, RefCell, RefMut},
@@ -135,25 +134,56 @@ impl Slots {
         self.requests.borrow_mut().of_lab(lab).count(lab.timeline())
     }
 
-    /// The terminals. An `advised` command replaces the usual suggestion.
-    pub fn terminal(&self, words: Words, state: &State, advised: Option<String>) -> Html {
-        let State { lab, ui, .. } = state;
-        let is_composing = super::composer::is_shown(state);
-        let suggestion = advised.filter(|_| !is_composing).unwrap_or_else(|| state.composed());
-        let count = self.request_count(state);
-        let has_list =
-            (count > 0 || lab.is_live()) && ui.panes.is_visible(Pane::Terminal, ui.width);
+    fn terminals(&self, view: &View) -> TerminalsProps {
+        let lab = &view.state.lab;
+        TerminalsProps {
+            words: view.words,
+            open: lab.terminals.clone(),
+            back: lab.scrollback.clone(),
+            pending: lab.owed(),
+            paused: !lab.playback.playing,
+            playhead: lab.timeline().in_the_past().then(|| lab.timeline().cursor()),
+            complete: self.complete.clone(),
+            on: self.on.clone(),
+        }
+    }
+
+    /// The client's card. An `advised` command replaces the usual suggestion.
+    pub fn card(&self, view: &View, advised: Option<String>) -> Html {
+        let State { guide, ui, .. } = view.state;
+        let is_composing = composer::is_shown(view.state);
+        let is_story = guide.telling().is_some() && guide.detour().is_none();
+        let suggestion = match advised {
+            Some(advised) if !is_composing => Some(advised),
+            _ if is_story => None,
+            _ => Some(view.state.composed()),
+        };
+        let quoted = if is_story { story::command(view.state) } else { None };
+
+        let is_guided = is_story || guide.reading().is_some_and(|it| !it.answers.has_acted);
+        let composer =
+            if is_composing { composer::composer(view, &self.on) } else { Html::default() };
         html! {
-            <>
-            <Terminals {words} {suggestion} open={lab.terminals.clone()} back={lab.scrollback.clone()} paused={!lab.playback.playing}
-                playhead={lab.timeline().in_the_past().then(|| lab.timeline().cursor())}
-                draft={ui.draft.clone()} fills={ui.fills} pending={lab.owed()} complete={self.complete.clone()}
-                on={self.on.clone()} />
-            if has_list {
-                <RequestList {words} {count} cursor={lab.timeline().cursor()} record_id={lab.record_id}
-                    read={self.list_requests.clone()} on={self.on.clone()} />
-            }
-            </>
+            <Card terminals={self.terminals(view)} {suggestion} {quoted} draft={ui.draft.clone()} fills={ui.fills}
+                shows_answers={ui.has_typed || !is_guided} {composer} />
+        }
+    }
+
+    /// The pane with the terminals and the requests of real programs, if it's open.
+    pub fn terminal(&self, view: &View) -> Html {
+        let State { lab, ui, .. } = view.state;
+        if !ui.panes.is_visible(Pane::Terminal, ui.width) {
+            return Html::default();
+        }
+
+        html! {
+            <div class="terminal-place">
+                <Terminals ..self.terminals(view) />
+                if view.requests > 0 || lab.is_live() {
+                    <RequestList words={view.words} count={view.requests} cursor={lab.timeline().cursor()}
+                        record_id={lab.record_id} read={self.list_requests.clone()} on={self.on.clone()} />
+                }
+            </div>
         }
     }
 
@@ -176,7 +206,7 @@ impl Slots {
     fn ring(&self, view: &View) -> Html {
         let timeline = view.state.lab.timeline();
         let mut drawing = ring::Drawing::new(view.words, &view.frame, &view.layout);
-        drawing.selection = view.selection;
+        drawing.selection = view.ui.member_menu.map_or(view.selection, Selection::Member);
         let followed = view
             .state
             .guide
@@ -191,13 +221,13 @@ impl Slots {
         });
         let Playing { scene, pace, timing, .. } = pacer.show(view.words, scene, view.state);
         html! {
-            <Player {scene} name={view.words.stage.title} {pace} {timing} opening={pacer.circles(rows::HEAD)}
-                choose={self.on.reform(|id| Msg::Select(ring::selection(id)))}
+            <Player {scene} name={view.words.stage.title} {pace} {timing} opening={pacer.circles()}
+                choose={self.on.reform(ring::click)} open={self.on.reform(|member| Msg::Select(Selection::Member(member)))}
                 gestures={Rc::new(gestures.unwrap_or_default())} on_gesture={self.on.reform(Msg::Hand)} />
         }
     }
 
-    /// The rows, with the open story or else the menu of theirs.
+    /// The rows, with the open story.
     fn rows(&self, view: &View, parts: &mut LevelParts) {
         let View { words, state, .. } = *view;
         parts.stage = rows::stage(
@@ -208,12 +238,12 @@ impl Slots {
             &mut self.pacer.borrow_mut(),
             &self.on,
         );
-        if state.guide.following().is_some() || state.ui.level == Level::Member {
-            parts.headline = story::headline(words, state);
-            parts.column = story::column(words, state, &self.on);
-            parts.command = story::command(state);
-        } else if let Guide::Visitor = state.guide {
-            parts.column = story::cluster_stories(words, &self.on);
+        parts.headline = story::headline(words, state, &self.on);
+        // a lesson's own buttons lead through the story that it tells
+        if let Some(open) = state.guide.following()
+            && !state.guide.reading().is_some_and(|it| it.step().tells_story())
+        {
+            parts.column = story::steps(words, state, open, &self.on);
         }
     }
 
@@ -237,13 +267,17 @@ impl Slots {
             part,
             member: machine.id,
             role,
+            member_buttons: menu::buttons(view.words, &view.frame, machine.id, &self.on),
             percent,
             is_guided,
             playing,
             previous,
         };
         parts.stage = closeup::stage(&sheet, &placement, details, options, &self.on);
-        (parts.headline, parts.column) = (closeup::headline(&sheet), closeup::facts(&sheet));
+        parts.headline = closeup::headline(&sheet, part);
+        if !is_guided {
+            parts.column = closeup::facts(&sheet);
+        }
         parts.command = sheet.command;
     }
 
@@ -298,20 +332,26 @@ impl Slots {
             // Why may explain another moment, and then the panel itself says what happened
             let is_other = matches!(&panel, Some(Panel::Why(view)) if Some(view.moment) != event);
             let answer = answer.filter(|_| has_first_line && !is_other);
+            let member_buttons = html! { if header.is_some() { { menu::buttons(words, frame, member.id, &self.on) } } };
             html! {
-                <Inspector {words} {header} {tab} {panel} {figure} {options} go={self.go.clone()}
+                <Inspector {words} {header} {member_buttons} {tab} {panel} {figure} {options} go={self.go.clone()}
                     first_line={answer.map(|it| it.sentence())} on={self.on.clone()} />
             }
         };
         let mut parts = LevelParts::default();
-        if let Some(tab) = ui.level.tab() {
-            let (id, role, term) = (member.id, member.role, member.term);
-            let header = Header { id, member: member.member, role, term };
+        if let Level::Tool(tool) = ui.level {
+            let tab = tool.tab();
+            let header = Header { role: member.role, term: member.term };
             // these have a headline of their own, so the answer goes above the picture
             let is_guided = guide.has_text();
             parts.stage = draw(tab, ui.level.has_member().then_some(header), is_guided);
             let answer = context.answer(tab).map(|it| it.sentence());
-            parts.headline = html! { <h1>{ answer.unwrap_or(words.inspect.tab(tab).into()) }</h1> };
+            parts.headline = html! {
+                <>
+                    <h1>{ answer.unwrap_or(words.inspect.tab(tab).into()) }</h1>
+                    <p class="more">{ words.inspect.about(tool) }</p>
+                </>
+            };
         }
         if ui.why.is_some() {
             parts.why = draw(Tab::Why, None, because.is_none());
@@ -345,5 +385,5 @@ fn completion(lab: &Lab, line: &str) -> Completion {
     Completion { replaces: start..line.len(), candidates }
 }
 
-/// The room beside the time axis, as in `static/styles/tools/programs.css`.
-const AXIS_MARGIN: i32 = 48;
+/// The room beside the time axis, as in `static/styles/tools/panels.css`.
+const AXIS_MARGIN: i32 = 34;

@@ -15,20 +15,16 @@ use model::{
 use yew::prelude::*;
 
 /// The current stop.
-pub(super) fn bar(words: Words, tour: &Tour, frame: &Frame, on: &Callback<Msg>) -> Html {
+pub(super) fn bar(words: Words, tour: &Tour, on: &Callback<Msg>) -> Html {
     let text = &words.tour;
     let (title, more) = headline(words, tour);
     html! {
         <section class="say tour" aria-label={text.title} tabindex="-1">
-            <p class="where">{ text.place(tour.stop.number(), Stop::ALL.len()) }</p>
-            <div aria-live="polite"><h1>{ title }</h1><p class="more">{ more }</p></div>
-            <p class="row">
-                { way_on(words, tour, frame, on) }
-                <button class="quiet" onclick={send(on, Msg::Tour(TourMsg::End))}>
-                    { icon::cross() }{ text.end }
-                </button>
+            <p class="where">
+                <span>{ text.place(tour.stop.number(), Stop::ALL.len()) }</span>
+                { icon::button(text.end, icon::cross(), send(on, Msg::Tour(TourMsg::End))) }
             </p>
-            <Focus stop={tour.stop} state={tour.state} />
+            <div aria-live="polite"><h1>{ title }</h1><p class="more">{ more }</p></div>
         </section>
     }
 }
@@ -64,7 +60,7 @@ fn headline(words: Words, tour: &Tour) -> (String, String) {
 }
 
 /// The button to continue.
-fn way_on(words: Words, tour: &Tour, frame: &Frame, on: &Callback<Msg>) -> Html {
+pub(super) fn button(words: Words, tour: &Tour, frame: &Frame, on: &Callback<Msg>) -> Html {
     let text = &words.tour;
     let is_last = Stop::ALL.last() == Some(&tour.stop);
     let (label, msg) = match tour.state {
@@ -75,5 +71,10 @@ fn way_on(words: Words, tour: &Tour, frame: &Frame, on: &Callback<Msg>) -> Html 
         StopState::Asks => (text.action(tour.stop), TourMsg::Do),
     };
     let onclick = send(on, Msg::Tour(msg));
-    html! { <button class="primary" {onclick}>{ label }</button> }
+    html! {
+        <p class="tour turn">
+            <button class="forward primary" {onclick}>{ label }</button>
+            <Focus stop={tour.stop} state={tour.state} />
+        </p>
+    }
 }

@@ -1,6 +1,6 @@
 //! The value that the page is drawn from.
 
-use crate::views::{cluster::geometry::Layout, files::Opened};
+use crate::views::{cluster::geometry::Layout, files::Opened, hands::Presence};
 use engine::sim::check::Violation;
 use model::{
     present::{
@@ -10,7 +10,10 @@ use model::{
     },
     state::{
         State,
-        lab::{Selection, marks::Mark, news::News, playback::Playback},
+        guide::Guide,
+        lab::{
+            Selection, marks::Mark, news::News, playback::Playback, survey::recent_acts, wait::Wait,
+        },
         storage::runs::EarlierRun,
         ui::UiState,
     },
@@ -70,4 +73,29 @@ pub struct View<'a> {
     pub fresh: bool,
     /// The releases and the next step, during the rehearsal of an upgrade.
     pub rehearsal: Option<Rc<VersionsView>>,
+}
+
+impl View<'_> {
+    /// Returns true if there's an action to undo. Those that set up a task have to stay.
+    pub(super) fn can_undo(&self) -> bool {
+        let State { guide, lab, .. } = self.state;
+        let since = match guide.reading() {
+            Some(reading) if guide.detour().is_none() => reading.answers.since,
+            _ => 0,
+        };
+        Presence::of(self.state) == Some(Presence::Shown)
+            && !lab.is_live()
+            && recent_acts(lab.timeline()).next().is_some_and(|act| act.moment > since)
+    }
+
+    /// Returns what the visitor is waiting for, if the clock is theirs to skip.
+    pub(super) fn wait(&self) -> Option<Wait> {
+        let State { guide, lab, .. } = self.state;
+        let is_at_work = guide.reading().is_some_and(|it| it.answers.has_acted && !it.is_done());
+        let is_theirs = matches!(guide, Guide::Visitor) || guide.detour().is_some() || is_at_work;
+        if !is_theirs || lab.is_live() || lab.timeline().in_the_past() {
+            return None;
+        }
+        Wait::of(lab.timeline())
+    }
 }

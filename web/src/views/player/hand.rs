@@ -52,7 +52,7 @@ impl Hand {
     pub fn listen(hand: &Rc<RefCell<Hand>>, on: &Callback<HandMsg>) -> Vec<EventListener> {
         let svg = hand.borrow().svg.clone();
         let window = dom::window();
-        let handlers: [(&EventTarget, &str, Handler); 12] = [
+        let handlers: [(&EventTarget, &str, Handler); 14] = [
             (&svg, "pointerdown", Hand::press),
             (&window, "pointermove", Hand::pull),
             (&window, "pointerup", Hand::let_go),
@@ -61,6 +61,8 @@ impl Hand {
             (&svg, "touchmove", Hand::keep_from_scrolling),
             (&window, "click", Hand::click),
             (&window, "keydown", Hand::key),
+            (&svg, "pointermove", Hand::hover),
+            (&svg, "pointerleave", Hand::hover),
             (&svg, "pointerover", Hand::point),
             (&svg, "pointerout", Hand::point),
             // an SVG that listens for the focus would take it
@@ -108,7 +110,7 @@ impl Hand {
         Some(nodes.as_ref()?.thing_at(event.target()?.dyn_ref()?)?.id.clone())
     }
 
-    /// Returns where the pointer is in the scene, which the hall enlarges.
+    /// Returns where the pointer is in the scene, which grows with the window.
     fn place(&self, event: &PointerEvent) -> Point {
         let frame = self.svg.get_bounding_client_rect();
         let scale = f64::from(self.scene.width) / frame.width().max(1.0);
@@ -122,6 +124,13 @@ impl Hand {
     fn point(&mut self, event: &Event) -> Option<HandMsg> {
         self.pointed = if event.type_().ends_with("out") { None } else { self.thing_at(event) };
         self.draw();
+        None
+    }
+
+    fn hover(&mut self, event: &Event) -> Option<HandMsg> {
+        let event: &PointerEvent = event.dyn_ref()?;
+        let is_hovering = event.type_() == "pointermove" && event.buttons() == 0;
+        self.nodes.borrow().as_ref()?.mark_near(is_hovering.then(|| self.place(event)));
         None
     }
 

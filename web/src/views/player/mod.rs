@@ -11,11 +11,11 @@ use crate::{
     browser::dom::{self, NextFrame},
     ui::translatable,
 };
-use engine::base::Time;
+use engine::base::{MachineId, Time};
 use gloo_events::EventListener;
 use hand::Hand;
 use model::{
-    scene::{Clock, Control, Gestures, Id, Pace, Scene, Thing, Transition},
+    scene::{Clock, Control, Gestures, Id, Pace, Scene, Thing, Transition, What},
     state::msg::HandMsg,
 };
 use nodes::Nodes;
@@ -62,6 +62,9 @@ pub struct PlayerProps {
     /// A click on a thing also has its default prevented, so that the ground around the picture can tell.
     #[prop_or_default]
     pub choose: Callback<Id>,
+    /// A double click on a member.
+    #[prop_or_default]
+    pub open: Callback<MachineId>,
     #[prop_or_default]
     pub gestures: Rc<Gestures>,
     #[prop_or_default]
@@ -81,6 +84,7 @@ pub struct Player {
 pub enum PlayerMsg {
     Frame,
     Chosen(Id),
+    Opened(MachineId),
     Gesture(HandMsg),
 }
 
@@ -109,6 +113,7 @@ impl Component for Player {
     fn update(&mut self, ctx: &Context<Player>, msg: PlayerMsg) -> bool {
         match msg {
             PlayerMsg::Chosen(id) => ctx.props().choose.emit(id),
+            PlayerMsg::Opened(member) => ctx.props().open.emit(member),
             PlayerMsg::Gesture(msg) => ctx.props().on_gesture.emit(msg),
             PlayerMsg::Frame => {
                 self.frame = None;
@@ -146,10 +151,15 @@ impl Component for Player {
         let onpointerover = self.listener(ctx, |event: &PointerEvent, thing| {
             event.buttons() == 1 && matches!(thing.control, Control::Handle(_))
         });
+        let nodes = self.nodes.clone();
+        let ondblclick = ctx.link().batch_callback(move |event: MouseEvent| {
+            let id = nodes.borrow().as_ref()?.thing_at(&event.target_dyn_into()?)?.id.clone();
+            if id.what == What::Member { id.member.map(PlayerMsg::Opened) } else { None }
+        });
         translatable(html! {
             <svg ref={self.svg.clone()} class={classes!("scene", (*pace == Pace::Step).then_some("eases"))} role="group"
-                aria-label={name.clone()} width={(width * percent / 100).to_string()} height={(height * percent / 100).to_string()}
-                viewBox={format!("0 0 {width} {height}")} {onclick} {onkeydown} {onpointerover} onpointerdown={release} />
+                aria-label={name.clone()} style={dom::scaled_size(width * percent / 100, height * percent / 100)}
+                viewBox={format!("0 0 {width} {height}")} {onclick} {ondblclick} {onkeydown} {onpointerover} onpointerdown={release} />
         })
     }
 }

@@ -2,9 +2,12 @@
 
 use super::tags::{self, Shelf, Tag};
 use crate::browser::dom;
-use model::scene::{Actor, Clock, Id, Pose, Thing};
+use model::scene::{Actor, Clock, Grip, Id, Point, Pose, Thing, What};
 use std::{collections::BTreeMap, rc::Rc};
 use web_sys::Element;
+
+/// How far above or below a handle the pointer may be.
+const NEAR: i32 = 13;
 
 pub(super) struct Nodes {
     svg: Element,
@@ -66,6 +69,16 @@ impl Nodes {
     pub fn thing_at(&self, target: &Element) -> Option<&Thing> {
         let group = target.closest("[data-thing]").ok()??;
         self.nodes.iter().find(|node| node.group.element == group).map(|node| &*node.thing)
+    }
+
+    /// Marks the places for a cut that are near the pointer, so that their scissors appear.
+    pub fn mark_near(&self, pointer: Option<Point>) {
+        for node in &self.nodes {
+            if let What::Grip(Grip::Seam(_)) = node.thing.id.what {
+                let is_near = pointer.is_some_and(|it| (it.y - node.thing.rect.y()).abs() <= NEAR);
+                _ = node.group.element.toggle_attribute_with_force("data-near", is_near);
+            }
+        }
     }
 
     /// Puts the elements in order. Those that are in order already aren't moved, and neither are those that leave.

@@ -1,12 +1,14 @@
 //! A thing as SVG tags. The player puts them into the page, a symbol hands them to Yew, and a handout has them as text.
 
-use crate::ui::prose::escape;
+use crate::{browser::dom, ui::prose::escape};
 use engine::base::MachineId;
 use model::{
     scene::{Anchor, Caption, Control, Id, Inner, Layer, Pose, Scene, Shape, Thing, What},
     state::ui::level::MapPart,
 };
 use yew::{prelude::*, virtual_dom::VTag};
+
+const MIN_HIT_RADIUS: f64 = 12.0;
 
 /// An element without children.
 #[derive(PartialEq)]
@@ -92,7 +94,11 @@ pub(super) fn contents(thing: &Thing, pose: Pose) -> Vec<Tag> {
     let mut tags = Vec::from_iter(outline(thing, pose));
     // a sign is too small to be hit
     if thing.control != Control::None && matches!(thing.shape, Shape::Sign(_)) {
-        tags.push(Tag::new("circle").with("r", pose.width / 2.0).with("fill", "none"));
+        tags.push(
+            Tag::new("circle")
+                .with("r", (pose.width / 2.0).max(MIN_HIT_RADIUS))
+                .with("fill", "none"),
+        );
     }
     for (at, text) in thing.captions.iter().enumerate() {
         let mut tag = caption(thing, text);
@@ -144,7 +150,7 @@ pub fn markup(scene: &Scene, name: &str) -> String {
 pub fn symbol(things: &[Thing], size: i32) -> Html {
     let corner = -size / 2;
     html! {
-        <svg class="symbol" aria-hidden="true" width={size.to_string()} height={size.to_string()}
+        <svg class="symbol" aria-hidden="true" style={dom::scaled_size(size, size)}
             viewBox={format!("{corner} {corner} {size} {size}")}>{ for things.iter().map(resting) }</svg>
     }
 }

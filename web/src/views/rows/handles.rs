@@ -1,11 +1,7 @@
 //! Where the rows have their handles for members and faults, the answers that stay in the lanes, and the offers of empty parts.
 
-use super::{
-    Drawing,
-    geometry::{NUMBERS, Span, TITLES},
-    stack::Band,
-};
-use crate::views::hands::{Hands, JOIN, PLUS, Presence, SCISSORS, Socket, pill, sign};
+use super::{Drawing, geometry::Span, stack::Band};
+use crate::views::hands::{Hands, JOIN, Presence, SCISSORS, Socket, pill, sign};
 use engine::lab::script::TERMINAL;
 use model::{
     present::{
@@ -14,14 +10,12 @@ use model::{
         play::reply::{at_member, replies},
         rows::request::Request,
     },
-    scene::{
-        Anchor, Font, Grip, Hue, Layer, Point, Rect, Scene, Shape, Style, Target, Thing, Tone, What,
-    },
+    scene::{Grip, Hue, Layer, Point, Rect, Scene, Style, Target, Thing, What},
     state::{lab::composer::Verb, msg::HandMsg},
 };
 
-/// The height of the line below the rows in which handles wait.
-pub(super) const TRAY: i32 = 32;
+/// The height of the targets below the rows, during a drag.
+const TARGET_HEIGHT: i32 = 32;
 
 impl Drawing<'_> {
     pub(super) fn handles(&self, scene: &mut Scene, hands: &mut Hands) {
@@ -31,33 +25,23 @@ impl Drawing<'_> {
             .filter(|band| band.is_first)
             .map(|it| (it.member, self.stack.sheets[it.sheet]));
         let sheets: Vec<_> = sheets.collect();
-        let bottom = (self.stack.bottom() + TRAY).min(scene.height);
-        let away = Rect { left: 0, top: bottom - TRAY, right: scene.width * 2 / 3, bottom };
+        let bottom = (self.stack.bottom() + TARGET_HEIGHT).min(scene.height);
+        let away =
+            Rect { left: 0, top: bottom - TARGET_HEIGHT, right: scene.width * 2 / 3, bottom };
         let bin = Rect { left: away.right + 8, right: scene.width, ..away };
         let mut sockets = Vec::new();
         for &band in bands {
             let Some(row) = self.rows.row(band.member) else { continue };
             let circle = self.circle(band);
-            let is_roomy = band.height >= 48;
             // a small circle has its crown beside it
-            let x = if circle.width() >= 36 { circle.left - 10 } else { circle.left - 32 }.max(14);
+            let crown = scene.find(&What::Crown.of(band.member)).map_or(circle, |it| it.rect);
+            let x = (circle.left.min(crown.left) - 6).max(7);
             let area = Rect::between(0, scene.width, band.y(), band.height);
-            let is_drawn = band.height >= 40 || circle.left >= 24;
-            // it mustn't cover the name
-            let y = if x + 18 > circle.x() { circle.top } else { circle.y() };
-            sockets.push(Socket { member: band.member, at: Point { x, y }, area, is_drawn });
-            if is_roomy && !self.is_phone() {
-                let down = if self.floor_of(band).is_some() { 26 } else { -26 };
-                hands.power_switch(
-                    scene,
-                    &row.member,
-                    Point { x: (x - 4).max(14), y: circle.y() + down },
-                );
-            }
+            sockets.push(Socket { member: band.member, at: Point { x, y: circle.y() }, area });
             let away = Target { rect: away, name: self.words.play.cut_off, ..Target::default() };
             hands.movable(&row.member, bin, &sheets, away);
         }
-        self.plug(scene, hands, sockets);
+        hands.plug(scene, sockets, self.prompt);
         (1..bands.len()).for_each(|at| _ = self.seam(scene, hands, at));
         if hands.presence == Presence::Shown {
             self.cord(scene, hands);
@@ -65,48 +49,7 @@ impl Drawing<'_> {
             self.offers(scene, hands);
             self.revisions(scene, hands);
         }
-        if let Some(y) = self.tray {
-            let at = Point { x: self.geometry.circle.x(), y };
-            hands.newcomer(scene, sign(Grip::Newcomer.shared(), at, 28, PLUS));
-            self.legend(scene, y);
-        }
         hands.subjects(scene);
-    }
-
-    /// A plug that is in no member lies above them all, and says so.
-    fn plug(&self, scene: &mut Scene, hands: &mut Hands, sockets: Vec<Socket>) {
-        let x = (self.geometry.circle.left + 4).max(14);
-        let y = if scene.find(&What::Cuts.shared()).is_some() { TITLES + 3 } else { NUMBERS };
-        hands.plug(scene, sockets, Point { x, y });
-        let label = note(Grip::PlugNote, Point { x: x + 16, y }, self.words.play.any_member);
-        if hands.endpoint.is_none()
-            && hands.presence == Presence::Shown
-            && is_free(scene, label.rect)
-        {
-            scene.add(label);
-        }
-    }
-
-    /// Says what the capsules are, if the tray has room for that.
-    fn legend(&self, scene: &mut Scene, y: i32) {
-        let sample = Rect::around(self.geometry.lane.left + 20, y, 32, 14);
-        let label =
-            note(Grip::SampleNote, Point { x: sample.right + 6, y }, self.words.play.generation);
-        let has_capsules =
-            scene.things.iter().any(|thing| matches!(thing.id.what, What::Generation { .. }));
-        if has_capsules
-            && label.rect.right <= scene.width
-            && is_free(scene, label.rect.join(sample))
-        {
-            scene.things.extend([
-                Thing::new(Grip::Sample.shared(), sample, Shape::Round, Style::Outlined),
-                label,
-            ]);
-        }
-    }
-
-    fn is_phone(&self) -> bool {
-        self.geometry.circle.left == 0
     }
 
     /// Adds the scissors above a row, or *Reconnect* if there's a gap. Both are one thing, which keeps the focus.
@@ -134,8 +77,7 @@ impl Drawing<'_> {
         } else {
             let side = &sides.groups[sides.side_of(below.member)?];
             let commands = sides.cut(&side[..side.partition_point(|id| *id < below.member)])?;
-            let size = if self.is_phone() && below.height >= 48 { 36 } else { 24 };
-            let scissors = sign(id, Point { x, y: below.top }, size, SCISSORS);
+            let scissors = sign(id, Point { x, y: below.top }, 24, SCISSORS).keywords("scissors");
             let name = self.words.play.cut_between(above.member, below.member);
             hands.button(scene, scissors, &name, HandMsg::Run(commands));
         }
@@ -235,10 +177,6 @@ fn free_lines(scene: &Scene, lane: Span, band: Band) -> Vec<Rect> {
         }
     }
     lines
-}
-
-fn note(grip: Grip, at: Point, text: &str) -> Thing {
-    Thing::text(grip.shared(), at, Anchor::Start, text, Font::Word, Tone::Muted)
 }
 
 /// Returns true if nothing that rests is in this place.

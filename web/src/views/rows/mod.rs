@@ -18,9 +18,8 @@ mod store;
 mod table;
 mod view;
 
-use crate::views::hands::{Hands, Presence};
+use crate::views::hands::Hands;
 use geometry::Geometry;
-use handles::TRAY;
 use inside::Floor;
 pub use inside::wish;
 use model::{
@@ -33,7 +32,7 @@ use model::{
 };
 use stack::{Band, Stack};
 pub use table::tables;
-pub use view::{HEAD, Picture, stage};
+pub use view::{Picture, stage};
 
 /// What a scene is laid out from.
 struct Drawing<'a> {
@@ -45,8 +44,6 @@ struct Drawing<'a> {
     floor: Option<Floor>,
     /// Where your requests come from, if the prompt is beside the picture.
     prompt: Option<Point>,
-    /// The middle of the line in which handles wait, if there is one.
-    tray: Option<i32>,
 }
 
 /// Lays the rows out. If they need more than `height`, the scene is higher.
@@ -58,18 +55,11 @@ pub fn scene(
     prompt: Option<Point>,
     hands: Option<&mut Hands>,
 ) -> Scene {
-    let whole = Stack::new(rows, geometry.width, height);
-    let wants_tray =
-        hands.as_ref().is_some_and(|it| it.presence == Presence::Shown) && rows.script.is_none();
-    // no row gives way to the tray
-    let fits = |it: &Stack| it.bottom() + TRAY <= height && it.bands.len() == whole.bands.len();
-    let shorter = wants_tray.then(|| Stack::new(rows, geometry.width, height - TRAY)).filter(fits);
-    let tray = shorter.as_ref().map(|stack| stack.bottom() + TRAY / 2 + 2);
-    let stack = shorter.unwrap_or(whole);
+    let stack = Stack::new(rows, geometry.width, height);
     let floor = Floor::new(rows, geometry, &stack);
     let mut scene =
         Scene { width: geometry.width, height: height.max(stack.bottom()), things: Vec::new() };
-    let drawing = Drawing { words, rows, geometry, stack, floor, prompt, tray };
+    let drawing = Drawing { words, rows, geometry, stack, floor, prompt };
     drawing.sheets(&mut scene);
     drawing.axes(&mut scene);
     for band in &drawing.stack.bands {

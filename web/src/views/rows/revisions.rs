@@ -1,4 +1,4 @@
-//! The handles on the axis of revisions, the preview of their requests, and the watchers and leases of closed rows.
+//! The handle at the chosen revision, the preview of its request, and the watchers and leases of closed rows.
 
 use super::{
     Drawing,
@@ -14,15 +14,14 @@ use model::{
         rows::inside::watchers::{Cursor, is_watched},
     },
     scene::{
-        Anchor, Axis, Font, Grip, Handle, Hue, Inner, Point, Rect, Scene, Shape, Style, Target,
-        Thing, Tone, What,
+        Font, Grip, Handle, Hue, Inner, Point, Rect, Scene, Shape, Style, Target, Thing, Tone, What,
     },
     state::{lab::composer::Verb, msg::HandMsg},
     text::measure::tail,
 };
 
 impl Drawing<'_> {
-    pub(super) fn revisions(&self, scene: &mut Scene, hands: &mut Hands) -> Option<()> {
+    pub(super) fn revisions(&self, scene: &mut Scene, hands: &mut Hands) {
         let text = &self.words.play;
         let world = hands.timeline.world();
         for &band in self.stack.bands.iter().filter(|band| self.floor_of(**band).is_none()) {
@@ -31,74 +30,40 @@ impl Drawing<'_> {
                 self.cursors(scene, server, band);
             }
         }
-        let ruler = self.geometry.store?;
-        if self.rows.revisions.is_empty() {
+
+        let Some(ruler) = self.geometry.store else { return };
+        if self.rows.revisions.is_empty() && self.floor.is_none() {
             let at = Point { x: ruler.span.x(), y: NUMBERS };
-            let button = self
-                .floor
-                .is_none()
-                .then(|| pill(Grip::Offer(Verb::Put).shared(), at, text.add_key))?;
-            hands.button(
-                scene,
-                button,
-                text.add_key,
-                HandMsg::Send(hands.composer.with_verb(Verb::Put)),
-            );
-            return None;
+            let button = pill(Grip::Offer(Verb::Put).shared(), at, text.add_key);
+            let put = HandMsg::Send(hands.composer.with_verb(Verb::Put));
+            hands.button(scene, button, text.add_key, put);
         }
-        let mut right = scene.width - 4;
-        for (verb, name) in [
-            (Verb::Get, text.read_at),
-            (Verb::Watch, text.watch_from),
-            (Verb::Compact, text.compact_at),
-        ] {
-            let width = Font::Word.width(name) + 20;
-            right -= width;
-            let revision =
-                hands.composer.revision(world).filter(|_| hands.composer.verb == Some(verb));
-            let thing = match revision {
-                Some(revision) => self.set_handle(scene, hands, verb, name, revision),
-                None => self.tray.map(|y| {
-                    pill(Grip::Revision(verb).shared(), Point { x: right + width / 2, y }, name)
-                }),
-            };
-            if let Some((thing, handle)) = thing.zip(self.handle(hands, ruler, verb, revision)) {
-                hands.add(scene, thing, text.move_handle, handle);
-            }
+        if let Some((verb, revision)) = hands.composer.verb.zip(hands.composer.revision(world))
+            && let Some(handle) = self.handle(hands, ruler, verb, revision)
+        {
+            let marker = self.marker(scene, ruler, verb, revision);
+            hands.add(scene, marker, text.move_handle, handle);
         }
         if let Some(preview) = Preview::new(world, hands.composer) {
             scene.things.iter_mut().for_each(|thing| mark_if_removed(thing, &preview));
         }
-        let at = Point { x: right - 4, y: self.tray? };
-        let words =
-            if hands.composer.revision.is_some() { text.run_sends } else { text.onto_revision };
-        let hint =
-            Thing::text(Grip::Hint.shared(), at, Anchor::End, words, Font::Word, Tone::Muted);
-        scene.things.extend(Some(hint).filter(|hint| hint.rect.left > self.geometry.lane.left));
-        Some(())
     }
 
-    /// Returns a handle above its revision, and draws its line through the rows. A click on another number then moves it there.
-    fn set_handle(
-        &self,
-        scene: &mut Scene,
-        hands: &mut Hands,
-        verb: Verb,
-        name: &str,
-        revision: i64,
-    ) -> Option<Thing> {
+    /// Returns the handle above the chosen revision, and draws its line through the rows.
+    fn marker(&self, scene: &mut Scene, ruler: Ruler, verb: Verb, revision: i64) -> Thing {
+        let text = &self.words.play;
         // a read includes its revision, and the other two begin with it
-        let x = self.before(self.geometry.store?, revision + i64::from(verb == Verb::Get));
+        let x = self.before(ruler, revision + i64::from(verb == Verb::Get));
         let is_done = self
             .rows
             .rows
             .iter()
             .flat_map(|row| &row.store)
             .any(|store| store.compacted >= revision);
-        let hue = match verb {
-            Verb::Compact if is_done => Hue::Grey,
-            Verb::Compact => Hue::Alarm,
-            Verb::Put | Verb::Get | Verb::Delete | Verb::Watch | Verb::Lease => Hue::You,
+        let (name, hue) = match verb {
+            Verb::Compact => (text.compact_at, if is_done { Hue::Grey } else { Hue::Alarm }),
+            Verb::Watch => (text.watch_from, Hue::You),
+            Verb::Put | Verb::Get | Verb::Delete | Verb::Lease => (text.read_at, Hue::You),
         };
         let name = format!("{name} {revision}");
         let width = Font::Word.width(&name) + 12;
@@ -109,22 +74,11 @@ impl Drawing<'_> {
         let line =
             Rect { left: x - 1, top: rect.bottom, right: x + 1, bottom: self.stack.bottom() };
         scene.add(Thing::new(Grip::Line.shared(), line, Shape::Box(0), Style::Solid).hue(hue));
-        for column in self.rows.revisions.iter().filter(|column| !column.is_fold()) {
-            let tap = Some(HandMsg::Compose(hands.composer.at_revision(verb, column.to)));
-            let id = What::Number(Axis::Revision, column.to).shared();
-            hands.gestures.handles.insert(id, Handle { tap, ..Handle::default() });
-        }
         let handle = Thing::new(Grip::Revision(verb).shared(), rect, Shape::Round, Style::Solid);
-        Some(handle.hue(hue).caption(0, &name, Font::Word, Tone::Inverse))
+        handle.hue(hue).caption(0, &name, Font::Word, Tone::Inverse)
     }
 
-    fn handle(
-        &self,
-        hands: &Hands,
-        ruler: Ruler,
-        verb: Verb,
-        revision: Option<i64>,
-    ) -> Option<Handle> {
+    fn handle(&self, hands: &Hands, ruler: Ruler, verb: Verb, revision: i64) -> Option<Handle> {
         let columns = &self.rows.revisions;
         let first = columns.first()?.from;
         let last = columns.last()?.to;
@@ -145,7 +99,7 @@ impl Drawing<'_> {
                         left: edge(part),
                         top: 0,
                         right: edge(part + 1),
-                        bottom: self.stack.bottom() + 32,
+                        bottom: self.stack.bottom(),
                     },
                     msg: Some(set(revision)),
                     code: format!(
@@ -157,12 +111,11 @@ impl Drawing<'_> {
                 });
             }
         }
-        let earlier = revision.map_or(last, |revision| revision - 1);
-        let later = revision.map_or(first, |revision| revision + 1);
+        let earlier = revision - 1;
         let tap = Some(set(if earlier < first { last } else { earlier }));
         Some(Handle {
             tap,
-            keys: vec![("ArrowLeft", set(earlier)), ("ArrowRight", set(later))],
+            keys: vec![("ArrowLeft", set(earlier)), ("ArrowRight", set(revision + 1))],
             targets,
         })
     }

@@ -22,14 +22,12 @@ pub(super) struct LineProps {
     pub later: bool,
     /// The line's command is still running.
     pub runs: bool,
-    /// The line's command was answered after the newest one began.
-    pub is_late: bool,
     pub on: Callback<Msg>,
 }
 
 #[component]
 pub(super) fn LineRow(props: &LineProps) -> Html {
-    let LineProps { line, words, request_moment, later, runs, is_late, on } = props;
+    let LineProps { line, words, request_moment, later, runs, on } = props;
     let seek = line.moment.map(|moment| {
         let onclick = on.reform(move |_| Msg::Seek(moment));
         let label = words.terminal.seek(moment);
@@ -44,7 +42,7 @@ pub(super) fn LineRow(props: &LineProps) -> Html {
             let onclick = on.reform(move |_| Msg::Follow(moment));
             let title = words.terminal.path_hint;
             html! {
-                <button class="line-moment" translate="yes" {title} {onclick}>{ label }</button>
+                <button class="follow" translate="yes" {title} {onclick}>{ label }</button>
             }
         })
     };
@@ -56,7 +54,6 @@ pub(super) fn LineRow(props: &LineProps) -> Html {
         (false, true) => {
             html! { <div class="later" title={words.terminal.later}>{ content }</div> }
         }
-        (false, false) if *is_late => html! { <div class="late">{ content }</div> },
         (false, false) => content,
     })
 }
@@ -118,7 +115,7 @@ fn line_text(
         LineKind::Echo => html! {
             <div class={if runs { "line echo running" } else { "line echo" }} title={words.terminal.echo}>
                 <span class="sign">{ icon::play() }{ " " }</span>
-                <span class="said" translate="no">{ text }</span>
+                <span class="said" translate="no">{ with_whole_flags(text) }</span>
                 <span class="unseen">{ words.terminal.echo }</span>
                 { seek }{ way(words.terminal.path) }
             </div>
@@ -255,8 +252,19 @@ const LONG: usize = 400;
 fn marked(text: &str, mistake: Option<&Range<usize>>) -> Html {
     let parts = mistake
         .and_then(|at| Some((text.get(..at.start)?, text.get(at.clone())?, text.get(at.end..)?)));
-    let Some((before, mistake, after)) = parts else { return html! { text } };
+    let Some((before, mistake, after)) = parts else { return with_whole_flags(text) };
     html! { <>{ before }<mark class="mistake">{ mistake }</mark>{ after }</> }
+}
+
+/// A command whose lines don't end with the hyphens of a flag.
+pub(super) fn with_whole_flags(command: &str) -> Html {
+    let mut parts = command.split(" --");
+    let first = parts.next();
+    let flags = parts.map(|part| {
+        let (flag, rest) = part.split_at(part.find(char::is_whitespace).unwrap_or(part.len()));
+        html! { <>{ " " }<span class="flag">{ format!("--{flag}") }</span>{ rest }</> }
+    });
+    html! { <>{ first }{ for flags }</> }
 }
 
 /// What a program printed. Tables aren't wrapped, because that would break them. They scroll sideways instead, also with the

@@ -1,8 +1,11 @@
 //! The prompt: an input field with history and completion. `Tab` completes only if there is something to complete. Otherwise it
 //! moves the focus, so that keyboard users are never trapped.
 
-use super::edit::{Completion, Edit};
-use crate::ui::{icon, translatable, use_element};
+use super::{
+    edit::{Completion, Edit},
+    line::with_whole_flags,
+};
+use crate::ui::{translatable, use_element};
 use model::{
     state::{
         lab::scrollback::{Block, FIRST, Scrollback, TerminalId},
@@ -25,9 +28,15 @@ pub(super) struct PromptProps {
     /// The terminal that this prompt belongs to.
     pub terminal: TerminalId,
     /// The command that runs if nothing was typed.
+    #[prop_or_default]
     pub suggestion: Option<String>,
-    /// The text to begin with.
+    /// A story's command, which is only there to be read.
+    #[prop_or_default]
+    pub quoted: Option<String>,
+    /// The text to begin with. Only the card's prompt has one.
+    #[prop_or_default]
     pub draft: Option<String>,
+    #[prop_or_default]
     pub fills: u32,
 }
 
@@ -41,8 +50,9 @@ pub(super) fn Prompt(props: &PromptProps) -> Html {
             let _ = field.unchecked_into::<web_sys::HtmlElement>().focus();
         }
     });
-    let list = format!("term-options-{}", props.terminal);
-    let option = |at: usize| format!("term-option-{}-{at}", props.terminal);
+    let place = if props.draft.is_some() { "card" } else { "pane" };
+    let list = format!("{place}-options-{}", props.terminal);
+    let option = |at: usize| format!("{list}-{at}");
     let words = props.words;
     let oninput = {
         let edit = edit.clone();
@@ -74,7 +84,7 @@ pub(super) fn Prompt(props: &PromptProps) -> Html {
         })
     });
     let active = offer.and_then(|offer| offer.taken).map(option);
-    let placeholder = props.suggestion.clone();
+    let placeholder = props.suggestion.clone().or(props.quoted.clone());
     let placeholder = placeholder.unwrap_or_else(|| words.terminal.placeholder.to_string());
     translatable(html! {
         <div class="prompt">
@@ -83,10 +93,10 @@ pub(super) fn Prompt(props: &PromptProps) -> Html {
                     { for options }
                 </ul>
             }
-            <span class="sign" aria-hidden="true">{ "$" }</span>
+            if props.suggestion.is_none() { <span class="sign" aria-hidden="true">{ "$" }</span> }
             <input ref={field.clone()} type="text" role="combobox"
                 aria-label={words.terminal.input} aria-autocomplete="list"
-                aria-expanded={offer.is_some().to_string()} aria-controls={list}
+                aria-expanded={offer.is_some().to_string()} aria-controls={list.clone()}
                 aria-activedescendant={active} {placeholder} data-verbatim="placeholder"
                 autocapitalize="off" autocomplete="off" autocorrect="off" spellcheck="false"
                 value={edit.text.clone()} {oninput} {onkeydown} {onpaste} />
@@ -113,27 +123,32 @@ fn use_filling(edit: &UseStateHandle<Edit>, props: &PromptProps) {
     });
 }
 
-/// A suggestion with flags is too long for the field, so this covers it while it doesn't have the focus.
+/// A suggestion may be too long for the field, so this covers it while it doesn't have the focus.
 fn wrapped(edit: &Edit, props: &PromptProps) -> Option<Html> {
-    let line =
-        props.suggestion.as_ref().filter(|line| edit.text.is_empty() || edit.text == **line)?;
-    let (command, flags) = line.split_at(line.find(" --")?);
-    let flags = flags.split_whitespace().map(|flag| html! { <i>{ flag }</i> });
+    let line = props.suggestion.as_ref().or(props.quoted.as_ref())?;
+    if !edit.text.is_empty() && edit.text != *line {
+        return None;
+    }
+
     Some(
-        html! { <span class="wrapped" aria-hidden="true" translate="no"><span>{ command }</span>{ for flags }</span> },
+        html! { <span class="wrapped" aria-hidden="true" translate="no"><span>{ with_whole_flags(line) }</span></span> },
     )
 }
 
 /// The button that runs what was typed, or else the suggestion.
 fn run(edit: &UseStateHandle<Edit>, props: &PromptProps) -> Html {
-    let Some(suggestion) = props.suggestion.clone() else { return Html::default() };
+    if props.suggestion.is_none() && edit.text.trim().is_empty() {
+        return Html::default();
+    }
+
+    let suggestion = props.suggestion.clone().unwrap_or_default();
     let (edit, on, terminal) = (edit.clone(), props.on.clone(), props.terminal);
     let onclick = Callback::from(move |_: MouseEvent| {
         let typed = Some(edit.lines()).filter(|line| !line.trim().is_empty());
         on.emit(Msg::Type(terminal, typed.unwrap_or_else(|| suggestion.clone())));
         edit.set(Edit::default());
     });
-    html! { <button class="run" {onclick}>{ props.words.terminal.run }{ icon::enter() }</button> }
+    html! { <button class="run" {onclick}>{ props.words.terminal.run }</button> }
 }
 
 /// Keeps the line ends of pasted text. An input field would drop them and turn several commands into one.

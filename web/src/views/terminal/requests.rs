@@ -69,7 +69,7 @@ where
             return;
         };
         let below = item.get_bounding_client_rect().top() - list.get_bounding_client_rect().top();
-        list.set_scroll_top(list.scroll_top() + (below / dom::scale(&list)) as i32);
+        list.set_scroll_top(list.scroll_top() + below as i32);
     };
     use_effect_with(reason, move |reason| {
         if let Some(list) = dom::find(".request-list").filter(|_| reason.is_none()) {

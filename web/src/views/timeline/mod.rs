@@ -1,4 +1,4 @@
-//! The bar at the bottom: play and pause, the time slider, the speed, and the switches of the three panes.
+//! The bar at the bottom: play and pause, the time slider, the speed, and the switches of the panes.
 
 mod scrubber;
 mod tree;
@@ -21,6 +21,7 @@ use model::{
             marks::Mark,
             news::News,
             playback::{PauseWhen, Playback, SPEEDS, Speed},
+            wait::Wait,
         },
         msg::{HandMsg, Msg},
         ui::panes::{self, Pane, Panes, Width},
@@ -44,6 +45,8 @@ pub struct TransportProps {
     pub marks: Rc<Vec<Mark>>,
     pub panes: Panes,
     pub width: Width,
+    /// What the clock can skip.
+    pub wait: Option<Wait>,
     pub can_undo: bool,
     pub can_replay: bool,
     /// The clause of each breakpoint.
@@ -77,16 +80,14 @@ pub fn Transport(props: &TransportProps) -> Html {
             </span>
             <Scrubber words={*words} moment={*moment} head={*head} zoom={props.zoom} now={props.now}
                 marks={props.marks.clone()} width={props.width} {on} />
+            if let Some(wait) = props.wait { { skip(*words, wait, on) } }
             if let Some(way_out) = props.way_out.clone() {
-                <a class="way-out" href={way_out} target="_blank" rel="noopener">{ icon::logo() }<span>{ time.way_out }</span></a>
+                <a class="way-out" href={way_out} target="_blank" rel="noopener" title={time.way_out}>{ icon::logo() }<span>{ time.way_out }</span></a>
             } else {
-                <span class={classes!("again", (!props.can_undo).then_some("unused"))}>
-                    <button class="quiet undo" aria-label={words.play.undo} onclick={emit(Msg::Hand(HandMsg::Undo))}>
-                        { icon::undo() }<span class="word">{ words.play.undo }</span>
-                    </button>
-                    <button class="quiet replay" title={words.play.replay_hint} disabled={!props.can_replay}
-                        onclick={emit(Msg::Hand(HandMsg::Replay))}>{ icon::again() }{ words.play.replay }</button>
-                </span>
+                <button class={classes!("quiet", "undo", (!props.can_undo).then_some("unused"))}
+                    aria-label={words.play.undo} onclick={emit(Msg::Hand(HandMsg::Undo))}>
+                    { icon::undo() }<span class="word">{ words.play.undo }</span>
+                </button>
                 { speeds(props) }
                 <div class="switches" role="group" aria-label={words.page.pane_list}>{ for switches(props) }</div>
             }
@@ -120,10 +121,7 @@ fn speeds(props: &TransportProps) -> Html {
         Speed::Times(times) => time.faster(*times),
         Speed::Max => time.fastest.to_string(),
     };
-    let item = |label: String, chosen: bool, msg: Msg| {
-        let on = send(on, msg);
-        Item { label, hint: String::new(), chosen, lang: None, on }
-    };
+    let item = |label: String, is_chosen, msg| Item::new(on, label, msg).chosen(is_chosen);
     let speeds = SPEEDS.iter().enumerate();
     let speeds =
         speeds.map(|(at, speed)| item(name(speed), at == props.playback.speed, Msg::Speed(at)));
@@ -140,25 +138,40 @@ fn speeds(props: &TransportProps) -> Html {
     });
     let breakpoints = props.breakpoints.iter().enumerate().map(|(at, clause)| {
         let off = Msg::Run(Command::WhatIf(WhatIf::BreakpointOff(Some(at))));
-        Item { hint: clause.clone(), ..item(time.breakpoint(at + 1), true, off) }
+        item(time.breakpoint(at + 1), true, off).hint(clause.clone())
     });
-    // a narrow bar has no room for its button
-    let is_listed = props.can_undo && props.can_replay && props.width == Width::Narrow;
-    let replay =
-        is_listed.then(|| item(words.play.replay_hint.into(), false, Msg::Hand(HandMsg::Replay)));
+
+    let mut once = Vec::new();
+    if props.playback.is_slowed {
+        once.push(Item::new(on, words.play.end_slowed, Msg::Speed(props.playback.speed)));
+    }
+    if props.can_undo && props.can_replay {
+        once.push(Item::new(on, words.play.replay_hint, Msg::Hand(HandMsg::Replay)));
+    }
     let groups = vec![
-        Group::new(replay.into_iter().collect()),
-        Group { title: Some(time.speed), items: speeds.collect() },
-        Group {
-            title: Some(time.pause_when),
-            items: whens.into_iter().chain(breakpoints).collect(),
-        },
+        Group::titled(time.speed, speeds.collect()),
+        Group::titled(time.pause_when, whens.into_iter().chain(breakpoints).collect()),
+        Group::new(once),
     ];
+
+    let label = name(&props.playback.actual());
+    let face =
+        html! { <>{ icon::clock() }<span class="word">{ &label }</span>{ icon::chevron() }</> };
     html! {
         <div class={classes!("speeds", props.playback.is_slowed.then_some("slowed"))}>
-            <Menu label={name(&props.playback.actual())} icon={icon::clock()} right={true} {groups} />
+            <Menu name="speed" {label} {face} {groups} />
         </div>
     }
+}
+
+/// The button that skips the time in which only timers run.
+pub fn skip(words: Words, wait: Wait, on: &Callback<Msg>) -> Html {
+    let (label, class) = match wait {
+        Wait::Election => (words.play.to_election, None),
+        Wait::Timeout(_) => (words.play.to_timeout, Some("to-timeout")),
+        Wait::Expiry(_) => (words.play.to_expiry, None),
+    };
+    html! { <button class={classes!("skip-wait", class)} onclick={send(on, Msg::Hand(HandMsg::Skip(wait)))}>{ label }</button> }
 }
 
 /// Describes an event in a sentence.

@@ -1,6 +1,6 @@
 //! The odds of an outcome, from moment to moment. The points are evenly spaced, because most of them lie close to the jump.
 
-use super::{PanelProps, heading};
+use super::PanelProps;
 use crate::ui::{
     send,
     table::{plain, table},
@@ -21,7 +21,7 @@ pub(super) fn curve(
     jump: Option<usize>,
     decision: Option<&TurningPoint>,
 ) -> Html {
-    let PanelProps { words, options, go, on, .. } = props;
+    let PanelProps { words, options, on, .. } = props;
     let text = &words.what_if;
     let rows = points.iter().map(|(moment, at, percent)| {
         html! { <tr><td>{ moment }</td><td>{ span(*at) }</td><td>{ format!("{percent}%") }</td></tr> }
@@ -37,7 +37,7 @@ pub(super) fn curve(
     });
     html! {
         <>
-            { heading(*words, text.curve, options, go) }
+            <h3>{ text.curve }</h3>
             if options.tables { { table("", &plain(text.columns), rows) } } else { { picture(props, points, jump) } }
             { explanation }
             if jump.is_some() { <p><button class="primary" onclick={send(on, Msg::ShowJump)}>{ text.show_jump }</button></p> }

@@ -8,7 +8,6 @@ use crate::ui::{
 use engine::lab::script::{Clause, Command, WhatIf};
 use model::{
     present::{cluster::frame::Role, tools::inspect::Header},
-    scene::term_class,
     state::{
         lab::scrollback::FIRST,
         msg::Msg,
@@ -29,6 +28,8 @@ pub struct InspectorProps {
     /// The member that the panel is about, if it's named above the panel.
     #[prop_or_default]
     pub header: Option<Header>,
+    #[prop_or_default]
+    pub member_buttons: Html,
     /// The tab that `panel` belongs to.
     pub tab: Tab,
     pub panel: Option<Panel>,
@@ -57,12 +58,14 @@ pub fn Inspector(props: &InspectorProps) -> Html {
                 onclick={send(on, Msg::Show(Level::Tool(*tool)))}>{ words.inspect.tab(tool.tab()) }</button>
         }
     };
-    let title = halves.filter(|all| all.len() > 1).map(|all| all.iter().map(half).collect());
+    let title: Option<Html> =
+        halves.filter(|all| all.len() > 1).map(|all| all.iter().map(half).collect());
     translatable(html! {
-        <section class={classes!("inspector", halves.map(|_| "tool"), header.as_ref().map(|it| term_class(it.term)))}>
+        <section class={classes!("inspector", halves.map(|_| "tool"), (*tab == Tab::Programs).then_some("of-programs"))}>
             <header key="head" class="member-head">
-                <h2>{ title.unwrap_or(Html::from(name)) }</h2>
+                <h2 class={title.is_some().then_some("switch")}>{ title.clone().unwrap_or(Html::from(name)) }</h2>
                 { header.as_ref().map(|header| member(*words, header)) }
+                { props.member_buttons.clone() }
             </header>
             // with a key, each panel gets an element of its own, which isn't scrolled yet
             <div key={name} class="panel-body" role="region" aria-label={name} tabindex="0">
@@ -74,17 +77,12 @@ pub fn Inspector(props: &InspectorProps) -> Html {
     })
 }
 
-/// The member's name, role and term.
-fn member(words: Words, Header { id, member, role, term }: &Header) -> Html {
+/// The member's role and term.
+fn member(words: Words, Header { role, term }: &Header) -> Html {
     let name = words.stage.role(*role);
     let state =
         if *role == Role::Crashed { name.into() } else { words.inspect.in_term(name, *term) };
-    html! {
-        <>
-            <b title={format!("{member:x}")} data-verbatim="title" translate="no">{ id.to_string() }</b>
-            <span class={classes!("role", (*role == Role::Crashed).then_some("down"))}>{ state }</span>
-        </>
-    }
+    html! { <span class="role">{ state }</span> }
 }
 
 /// Capitalizes the beginning of a sentence, unless it's a member's name such as n3.
@@ -97,29 +95,6 @@ pub(super) fn begun(sentence: &str) -> String {
         }
         (None, _) => String::new(),
     }
-}
-
-/// A heading with the switch between picture and table.
-pub(super) fn heading(
-    words: Words,
-    title: &str,
-    options: &Options,
-    go: &Callback<Options>,
-) -> Html {
-    html! {
-        <div class="part-head">
-            <h3>{ title.to_string() }</h3>
-            { form(words, options, go) }
-        </div>
-    }
-}
-
-/// The switch between picture and table, without a heading.
-pub(super) fn form(words: Words, options: &Options, go: &Callback<Options>) -> Html {
-    let tables = options.tables;
-    let onclick = send(go, Options { tables: !tables, ..options.clone() });
-    let label = if tables { words.inspect.as_picture } else { words.inspect.as_table };
-    html! { <button class="quiet" aria-pressed={tables.to_string()} {onclick}>{ label }</button> }
 }
 
 /// A list of names that aren't translated. `on` gets the index of the chosen one.

@@ -1,6 +1,6 @@
 //! The Metrics tool: a small chart for each metric. A line through all charts marks the playhead, and another one the pointer.
 
-use super::{Answer, PanelProps, Seen, alerts, form, metrics_chart::Plot};
+use super::{Answer, PanelProps, Seen, alerts, metrics_chart::Plot};
 use crate::ui::{send, table::scrolling, translatable};
 use model::{
     present::tools::metrics::{Chart, Measure, MetricsView},
@@ -54,9 +54,8 @@ pub(super) fn MetricsPanel(props: &PanelProps<MetricsView>) -> Html {
     translatable(html! {
         <>
             <div class="bar-row">
-                <div class="choices" role="group" aria-label={text.stretches}>{ for stretches }</div>
+                <div class="switch" role="group" aria-label={text.stretches}>{ for stretches }</div>
                 <span class="aside">{ look.map(|look| text.at(Span(view.looks[look].0))) }</span>
-                { form(words, options, go) }
             </div>
             if options.tables {
                 { table(words, view, look) }

@@ -27,7 +27,7 @@ use engine::{
     sim::{Machine, MomentId, timeline::Timeline},
 };
 pub use inspector::{Inspector, InspectorProps};
-use inspector::{breakpoint_button, command_button, form, heading, window};
+use inspector::{breakpoint_button, command_button, window};
 use model::{
     present::{
         cluster::frame::{Frame, MemberView},

@@ -38,26 +38,27 @@ pub(super) fn ProgramsPanel(props: &PanelProps<ProgramsView>) -> Html {
             setter.set(loaded::text("programs.txt").await.unwrap_or_default());
         });
     });
-    let mut buttons = Vec::new();
-    let mut button = |class: &'static str, label: &'static str, is_on: Option<bool>, onclick| {
-        buttons.push(html! { <button {class} aria-pressed={is_on.map(|it| it.to_string())} {onclick}>{ label }</button> });
-    };
-    for recipe in Recipe::ALL {
+
+    let recipes = Recipe::ALL.map(|recipe| {
         let choice = Choice { at: Some(recipe as i64), ..Choice::default() };
         let onclick = send(go, Options { choice, ..options.clone() });
-        button("quiet free", text.name(recipe), Some(recipe == view.recipe), onclick);
-    }
-    for (label, line) in [text.set_up, text.fault(view.recipe)].into_iter().zip(&view.commands) {
-        button("free", label, None, send(on, Msg::Type(FIRST, line.clone())));
-    }
+        html! { <button aria-pressed={(recipe == view.recipe).to_string()} {onclick}>{ text.name(recipe) }</button> }
+    });
+    let steps = [text.set_up, text.fault(view.recipe)].into_iter().zip(&view.commands);
+    let steps = steps.map(|(label, line)| {
+        html! { <button class="free" onclick={send(on, Msg::Type(FIRST, line.clone()))}>{ label }</button> }
+    });
     let whole = send(go, Options { tables: !options.tables, ..options.clone() });
-    button("quiet all-lines", text.all_lines, Some(options.tables), whole);
     let sides = [Side::A, Side::B].map(|side| version(*words, view, side, &files));
     translatable(html! {
         <div class={classes!("programs", options.tables.then_some("whole"))}>
             { sides.to_vec() }
             { beliefs(*words, view, Side::Caller) }
-            <p class="ways">{ buttons }</p>
+            <p class="ways">
+                <span class="switch free">{ for recipes }</span>
+                { for steps }
+                <button class="quiet all-lines" aria-pressed={options.tables.to_string()} onclick={whole}>{ text.all_lines }</button>
+            </p>
         </div>
     })
 }

@@ -2,11 +2,7 @@
 
 use super::journal_index::JournalIndex;
 use crate::present::{closeup::wal_index::WalIndex, cluster::frame::Role};
-use engine::{
-    base::{MachineId, NodeId},
-    lab::insight::monitor::Monitor,
-    sim::timeline::Timeline,
-};
+use engine::{lab::insight::monitor::Monitor, sim::timeline::Timeline};
 
 /// What was read for the last picture. It's kept only to avoid reading it again.
 #[derive(Clone, Default, Debug)]
@@ -32,9 +28,6 @@ impl Read {
 /// The selected member in one line.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Header {
-    pub id: MachineId,
-    /// The member's ID in etcd.
-    pub member: NodeId,
     pub role: Role,
     pub term: u64,
 }

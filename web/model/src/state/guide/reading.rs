@@ -7,12 +7,7 @@ use super::{
 };
 use crate::state::{
     lab::Lab,
-    ui::{
-        UiState, Why,
-        level::Level,
-        options::Half,
-        panes::{Pane, Panes},
-    },
+    ui::{UiState, Why, level::Level, options::Half, panes::Panes},
 };
 use engine::{
     lab::{
@@ -198,12 +193,9 @@ impl Reading {
             && is_plain
     }
 
-    /// Opens the level and the panes that the step needs.
+    /// Opens the level that the step needs, and closes the panes.
     pub fn show(&self, ui: &mut UiState) {
         ui.panes = Panes::default();
-        if self.step().goal.is_some() {
-            ui.panes.show(Pane::Terminal);
-        }
         ui.lead_to(self.sight());
         ui.options.choice = self.choice();
         ui.options.half = self.picture().key.as_ref().map(|_| Half::Store);

@@ -21,6 +21,8 @@ pub struct Composer {
     /// Where the plug is. Without it, etcdctl takes the first member that answers.
     pub member: Option<MachineId>,
     pub is_serializable: bool,
+    /// How many more puts are sent together with a put.
+    pub extra_puts: u32,
     /// The revision that a get reads, a watch starts at, or a compaction keeps.
     pub revision: Option<i64>,
 }
@@ -44,7 +46,7 @@ impl Verb {
 impl Composer {
     /// Returns another kind of request, for the same key and member.
     pub fn with_verb(&self, verb: Verb) -> Composer {
-        Composer { verb: Some(verb), revision: None, value: None, ..self.clone() }
+        Composer { verb: Some(verb), revision: None, value: None, extra_puts: 0, ..self.clone() }
     }
 
     pub fn at_revision(&self, verb: Verb, revision: i64) -> Composer {
@@ -107,11 +109,14 @@ impl Composer {
         };
         flags.extend(self.member.map(|member| format!(" --endpoints={member}")));
 
-        if operands.iter().any(|operand| is_like_flag(operand)) {
-            format!("{command}{flags} -- {}", operands.join(" "))
-        } else {
-            format!("{command} {}{flags}", operands.join(" "))
+        let line = command_line(&command, &operands, &flags);
+        if self.verb(timeline) != Verb::Put || self.extra_puts == 0 {
+            return line;
         }
+
+        // `request` doesn't wait for its answer, which would take minutes in slow motion
+        let numbered = command_line(&command, &[operands[0].clone(), "$i".into()], &flags);
+        format!("for i in {{1..{}}}; do request c1 {numbered}; done; {line}", self.extra_puts)
     }
 
     /// Returns the keys to choose from. They're sorted, so that using one doesn't move it.
@@ -143,6 +148,12 @@ impl Composer {
             .find(is_new)
             .expect("a store is finite")
     }
+}
+
+/// Returns true once you've sent a put, or a store has a key.
+pub fn has_write(timeline: &Timeline) -> bool {
+    foremost(timeline.world()).is_some_and(|server| server.store().revision() > 1)
+        || requests(timeline).any(|request| matches!(request, Request::Put(_)))
 }
 
 /// Returns a lease that has no key yet.
@@ -187,6 +198,14 @@ fn word(key: &Bytes) -> String {
     get.strip_prefix("get -- ").or(get.strip_prefix("get ")).unwrap_or(&get).into()
 }
 
+fn command_line(command: &str, operands: &[String], flags: &str) -> String {
+    if operands.iter().any(|operand| is_like_flag(operand)) {
+        format!("{command}{flags} -- {}", operands.join(" "))
+    } else {
+        format!("{command} {}{flags}", operands.join(" "))
+    }
+}
+
 /// Returns true if etcdctl would take a typed word for a flag, whatever its quotes.
 fn is_like_flag(word: &str) -> bool {
     word.trim_start_matches(['$', '\'', '"']).starts_with('-')
@@ -215,7 +234,7 @@ fn numbered(names: &[&str], at: usize) -> String {
 const KEYS: [&str; 5] = ["pet", "toy", "pal", "logo", "icon"];
 const VALUES: [&str; 12] =
     ["cat", "dog", "owl", "fox", "hen", "eel", "pig", "bee", "yak", "ant", "elk", "emu"];
-const KEYS_OFFERED: usize = 6;
+const KEYS_OFFERED: usize = 50;
 const KEY_MAX: usize = 200;
 /// In seconds. Even in real time, that's enough to attach a key.
 const TTL: i64 = 30;

@@ -237,14 +237,42 @@ impl Scrollback {
         self.lines.iter().filter(move |line| line.block.terminal == terminal)
     }
 
-    /// Returns the earlier commands of a terminal that were answered after its newest one began.
+    /// Returns the earlier commands of a terminal that were answered after its newest one began,
+    /// in the order of their answers.
     pub fn answered_late(&self, terminal: TerminalId) -> Vec<Block> {
         let newest = self.lines_of(terminal).last().map_or(0, |line| line.block.line);
         let answers = self.lines_of(terminal).filter(|line| line.moment.is_some());
-        answers
-            .filter(|line| line.block.line < newest && newest < line.id)
-            .map(|line| line.block)
-            .collect()
+        let mut late: Vec<_> =
+            answers.filter(|line| line.block.line < newest && newest < line.id).collect();
+        late.sort_by_key(|line| line.id);
+        late.iter().map(|line| line.block).collect()
+    }
+
+    /// Returns the blocks that the client's card shows: the last one with an answer, those that are
+    /// `running`, the newest one, and then any answer that has come since.
+    pub fn current(&self, running: &[Block]) -> Vec<Block> {
+        let mut lines = self.lines_of_cluster().rev().filter(|line| line.block.terminal == FIRST);
+        let Some(last) = lines.next() else { return running.to_vec() };
+        let is_answer =
+            |line: &Line| !matches!(line.kind, LineKind::Command { .. } | LineKind::Echo);
+
+        let mut blocks = running.to_vec();
+        if !running.contains(&last.block) {
+            // a command that prints nothing, such as `run 1s`, mustn't take an answer away
+            if !is_answer(last) {
+                let before = lines.find(|line| is_answer(line) || running.contains(&line.block));
+                blocks.extend(before.map(|line| line.block));
+            }
+            blocks.push(last.block);
+        }
+        blocks.sort_by_key(|block| block.line);
+        blocks.dedup();
+
+        for late in self.answered_late(FIRST).into_iter().filter(|it| !running.contains(it)) {
+            blocks.retain(|block| *block != late);
+            blocks.push(late);
+        }
+        blocks
     }
 
     /// Returns the lines since the cluster was last replaced, oldest first.

@@ -20,7 +20,7 @@ use panes::{Panes, Width};
 pub struct UiState {
     /// The measured size of the cluster's picture. It's 0 at the other levels.
     pub room: Room,
-    /// The stage at any level, in CSS pixels before `--zoom`.
+    /// The stage at any level, in the units of a scene.
     pub stage: Room,
     pub width: Width,
     pub level: Level,
@@ -40,6 +40,10 @@ pub struct UiState {
     pub draft: String,
     /// How often the composer has filled the prompt.
     pub fills: u32,
+    /// An earlier cluster of this visit had a write, so the composer is no longer new.
+    pub knows_composer: bool,
+    /// The member whose menu is open.
+    pub member_menu: Option<MachineId>,
     pub pointed: Option<pointed::Pointed>,
     pub options: Options,
     pub panes: Panes,
@@ -89,6 +93,7 @@ impl UiState {
         }
         self.is_chosen = true;
         self.pointed = None;
+        self.member_menu = None;
         self.options.choice = Default::default();
         self.options.tables = false;
         self.options.half = Default::default();

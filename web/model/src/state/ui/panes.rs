@@ -11,7 +11,7 @@ pub struct Panes {
     covers: bool,
 }
 
-/// Whether the panes fit next to the stage. `static/styles/layout.css` has the same limit.
+/// Whether the panes fit next to the stage.
 #[derive(Clone, Copy, Default, PartialEq, Eq, Debug)]
 pub enum Width {
     /// A pane covers the stage.

@@ -29,8 +29,6 @@ words! {
         why: "why?";
         what_happened: "what happened here?";
 
-        /// While the clock is stopped.
-        go_on: "start the clock";
 
         past: "You’re looking at the past.";
         past_more(later: u32): {
@@ -118,11 +116,10 @@ words! {
         runs_differ(at: Span): "The two runs first differ at {at}.";
         your_run(headline: &str): "In your run: {headline}";
 
-        or: "or";
-        try_crash: "crash the leader";
-        try_restart(member: MachineId): "restart {member}";
-        try_partition: "cut the network in two";
-        try_heal: "reconnect the network";
+        try_crash: "Crash the leader";
+        try_restart(member: MachineId): "Restart {member}";
+        try_partition: "Cut the network in two";
+        try_heal: "Reconnect the network";
         doors: [
             ("Take the tour", "six stops, two minutes"),
             ("Lessons", "each starts with a surprise"),

@@ -1,21 +1,13 @@
 //! The ways between the levels, and the frame around the panels.
 
 use crate::{
-    state::ui::level::{Part, Tab},
+    state::ui::level::{Part, Tab, Tool},
     words,
 };
 
 words! {
     /// The ways between the levels, and the frame around the panels.
     pub struct InspectWords {
-        /// The name of the breadcrumb.
-        crumbs: "Where you are";
-        /// The first link of the breadcrumb. `count` is the number of members as a word.
-        all_members(count: &str): "All {count} members";
-        /// The same link, with one or two members.
-        cluster: "The cluster";
-        go_to: "Other members and parts";
-        actions: "Actions";
         parts: "Parts of this member";
         down: "This member isn’t running. Its memory is gone, but everything it had synced is still on its \
             disk. Look at its WAL and its database. When you restart it, it reads its state back from there.";
@@ -32,9 +24,19 @@ words! {
             History => "History",
         };
         term: "term";
+        /// What a tool shows, or will show once there is something.
+        about(Tool): {
+            Clients => "Each client appears here, with what it waits for and the locks that it holds.",
+            History => "The reads and writes of a key appear here, each from its start to its answer.",
+            Journal => "Each line that a member logs appears here. Click one to go to its moment.",
+            Metrics => "The charts fill as time passes and requests arrive.",
+            Alerts => "When an alert fires, it appears here with what to do about it.",
+            Odds => "Ask a question, and see how the run goes on with other seeds.",
+            Programs => "Two versions of a program run side by side, and one has a mistake.",
+            Users => "Each user appears here, with the keys that they may read and write.",
+            Versions => "Each member stands on the line of its release.",
+        };
         in_term(role: &str, term: u64): "{role} · term {term}";
-        as_table: "as table";
-        as_picture: "as picture";
         older: "older";
         newer: "newer";
         /// Between the members of a list.

@@ -12,7 +12,6 @@ words! {
         hide: "Hide lanes";
         hint: "Arrow keys choose a message, Enter goes to it, plus and minus zoom, Shift with an arrow \
             moves through time.";
-        height: "Height of the lanes";
         heartbeats: "Heartbeats";
         zoom_in: "Zoom in";
         span_title: "How much time is shown";

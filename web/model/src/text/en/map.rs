@@ -111,8 +111,9 @@ words! {
         no_disk: "Its disk has no log, so it has nothing to restart from.";
         removed: "It was removed from the cluster, so it can’t join again.";
         decided(member: MachineId, decision: &str): "{member}: {decision}";
-        choose: "Watch it work";
+        choose: "Stories";
         groups: ["Write", "Read", "Watch", "Lease", "Compaction", "Segments and snapshots", "Crash"];
+        network: "Network";
         idea(Idea): {
             Put => "A put at the leader",
             PutAtFollower => "A put through a follower",
@@ -153,7 +154,7 @@ words! {
         source: "etcd’s source";
         this_moment: "Everything that happened at this moment";
         on_a_copy(name: &str): "{name} (on a copy)";
-        copy: "This story plays on a copy of your cluster.";
+        recorded: "From your run";
         ahead: "This story runs ahead on a copy of your cluster.";
         /// Why a story doesn't play in the visitor's cluster.
         tiny_segments: "This story needs tiny segments and frequent snapshots, so it has its own cluster.";
@@ -161,6 +162,5 @@ words! {
         five_members: "This story has its own cluster of five.";
         cannot: "Your cluster can’t play this story as it is now, so the story has its own.";
         beside_live: "Your programs are using the live cluster, so this story has its own.";
-        comes_back: "Close it or type a command to go back to your run.";
     }
 }

@@ -36,7 +36,6 @@ words! {
         fault_restart: "Restart what’s down";
         fault_heal: "Reconnect the network";
         checks_hold(n: usize): { 1 => "{n} rule holds", _ => "{n} rules hold" };
-        checks_broken: "A rule is broken";
         checks_title: "Checked at every moment";
         checks_about: "After every step of the cluster, each rule is checked against all members. If one is \
             broken, the clock stops and you see the proof here.";
@@ -157,6 +156,7 @@ words! {
         dismiss: "Dismiss";
         pane(Pane): { Terminal => "Terminal", Lanes => "Lanes" };
         pane_list: "Panes";
+        pane_height: "Height of the panes";
         tools: "Tools";
         ask: "Got an error?";
         /// Links are more often damaged on their way than wrong from the start.

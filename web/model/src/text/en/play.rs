@@ -8,7 +8,7 @@ use crate::{
 use engine::base::MachineId;
 
 words! {
-    /// A note below the composer has room for two lines, and an experiment for one.
+    /// An experiment has room for one line.
     pub struct PlayWords {
         composer: "Put a request together";
         verb(Verb): {
@@ -19,10 +19,16 @@ words! {
             Lease => "lease",
             Compact => "compact",
         };
-        new_key: "+ new key";
         from_past: "from the past";
-        ring_note: "Drag the blue plug to a member. Draw a line across the ring to cut it.";
-        rows_note: "Drag the blue plug to choose a member. Cut with the scissors, or drag a member away.";
+        key: "Key";
+        new_key: "A new key";
+        member: "Member";
+        /// Between the key and the member.
+        at: "at";
+        repeat: "How often";
+        times(n: u32): { 1 => "once", _ => "{n} times" };
+        ring_note: "Click a member for its menu. Draw a line across the ring to cut the network.";
+        rows_note: "Click a member or a revision for its menu. Drag a member to cut it off.";
         linearizable_note: "This read is linearizable, so a majority must first confirm the leader.";
         serializable_note: "The member answers from its own store, so the value may be old.";
         leaderless_note: "No leader has a majority right now, so a write may get lost.";
@@ -41,17 +47,18 @@ words! {
 
         plug(member: MachineId): "Your requests go to {member}. Drag the plug, or press ↑ or ↓.";
         loose_plug: "Your requests go to any member. Drag the plug to choose one.";
-        ask_member(member: MachineId): "Send requests to {member}";
-        switch_off(member: MachineId): "Switch {member} off";
-        switch_on(member: MachineId): "Switch {member} on";
+        look_inside: "Look inside";
+        send_here: "Send requests here";
+        send_anywhere: "Send requests to any member";
+        read_here: "Read here";
+        watch_from_here: "Watch from here";
+        compact_to_here: "Compact up to here…";
         cut_between(above: MachineId, below: MachineId): "Cut the network between {above} and {below}";
         cut_off: "Cut it off";
         other_side: "Take it to the other side";
         read_at: "read at";
         watch_from: "watch from";
         compact_at: "compact at";
-        onto_revision: "Drag onto a revision:";
-        run_sends: "Run sends the request.";
         move_handle: "Drag it onto a revision, or press ← or →.";
         add_key: "Write a key";
         add_watcher: "Add a watcher";
@@ -61,7 +68,6 @@ words! {
         lease: "A lease";
         lost: "lost";
         any_member: "any member";
-        generation: "a generation: one life of a key";
 
         form(Form): {
             Entry => "An entry is one step in the log that the members agree on.",
@@ -85,14 +91,13 @@ words! {
         renew: "Keep it alive";
         stop_renewing: "Stop renewing";
         story: "See its story";
+        slowed: "Time is slowed until your next request.";
+        end_slowed: "End the slow motion";
 
-        slowed: "Slow motion";
-        slowed_hint: "Time is slowed until your next request. Click to end that.";
         to_election: "Skip to the election";
         to_timeout: "Skip to the timeout";
         to_expiry: "Skip to the expiry";
         undo: "Undo";
-        replay: "Replay";
         replay_hint: "Replay your last request slowly";
         experiment(Experiment): {
             WriteInMinority => "Write at the cut-off leader",

@@ -15,6 +15,7 @@ words! {
     pub struct RowsWords {
         name: "Side by side";
         ring: "Ring";
+        inside: "Inside";
         views: "Views of the cluster";
         half(Half): { Log => "Log", Store => "Store" };
         choose_key: "The key to show";

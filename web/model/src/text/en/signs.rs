@@ -57,5 +57,16 @@ words! {
         cut: "a link that’s cut";
         held: "a link that holds its packets back";
         snapshot: "a snapshot’s own connection";
+        term_number: "a member’s term";
+        plug: "the plug: your requests go to this member";
+        scissors: "cuts the network; it appears when you point between two rows";
+        join: "reconnects two sides";
+        store: "Log and store";
+        index: "an index: an entry’s place in the log";
+        revision: "a revision: one change of the store";
+        put: "a put";
+        delete: "a delete, which ends a generation";
+        generation: "a generation: one life of a key";
+        lease: "this key has a lease";
     }
 }

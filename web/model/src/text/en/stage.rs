@@ -7,7 +7,7 @@ words! {
     /// The picture of the cluster.
     pub struct StageWords {
         title: "The cluster";
-        as_table: "The cluster as a table";
+        as_table: "Show as a table";
         role(Role): {
             Leader => "leader",
             Follower => "follower",
@@ -91,7 +91,7 @@ words! {
         holds_older(key: &str, value: &str): "{key} is {value}, an older value";
         crash: "Crash";
         restart: "Restart";
-        isolate: "Isolate";
+        isolate: "Cut off";
         campaign: "Start an election";
         drop: "Drop";
         delay: "Delay 50 ms";

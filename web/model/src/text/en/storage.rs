@@ -5,8 +5,6 @@ use crate::words;
 words! {
     /// The Storage panel.
     pub struct StorageWords {
-        /// Before the name of a kind of file.
-        save: "Save this picture";
         key: "key";
         value: "value";
         revision: "revision";

@@ -8,6 +8,7 @@ words! {
     /// The terminal.
     pub struct TerminalWords {
         name: "Terminal";
+        card: "Your client";
         all: "Terminals";
         /// The name of a second, third or fourth terminal.
         numbered(number: u32): "Terminal {number}";
@@ -28,11 +29,12 @@ words! {
         /// Next to a request. It leads to the request's steps.
         path: "See it inside";
         path_hint: "Follow it step by step";
-        /// Next to a request that is waiting, and next to one that failed.
-        why_waits: "see inside";
+        /// Next to a request that failed.
         became: "What became of it?";
         /// What dim lines and struck-through lines mean.
         later: "after the moment you’re looking at";
+        /// Above a command that is shown after a newer one.
+        answered_late: "Sent earlier, and answered since:";
         dropped: "This didn’t happen, because you went back and did something else.";
         waiting(member: MachineId): "waiting for {member}";
         waiting_paused(member: MachineId): "waiting for {member}, but the clock is paused";
@@ -52,9 +54,8 @@ words! {
         gives_up(left: &str): "gives up in {left}";
         /// When the client times out, in virtual and in real time.
         gives_up_at(left: &str, room: &str): "gives up in {left} ({room} at this speed)";
-        width: "Width of the terminal";
-        whole_room: "Give the terminal the full width";
-        less_room: "Put the terminal back beside the cluster";
+        whole_room: "Give the terminal the whole page";
+        less_room: "Put the terminal back below the picture";
         to_the_answer: "run to the answer";
         cancel: "cancel";
         /// Unfolds the lines that etcdctl's client logs for every failed attempt.
@@ -75,7 +76,6 @@ words! {
         no_key: "No key was found.";
         no_alarm: "There are no alarms.";
         see_jobs: "It’s running in the background. Type jobs to see how it’s doing.";
-        play: "let time pass";
         /// The list of real programs' requests.
         programs: "Your programs";
         requests(n: usize, count: &str): { 1 => "{n} request", _ => "{count} requests" };

@@ -1,0 +1,123 @@
+//! The frame around the stage: few controls, a card that stays in its place, and a member's menu.
+
+use e2e::{
+    Browser, Site, Viewport,
+    browser::Answer,
+    hand::{Hand, thing},
+    lab::{led, run},
+    sight::{LEAST, SETTLED},
+    story::type_line,
+};
+use serde_json::Value;
+use std::collections::BTreeSet;
+
+async fn laptop() -> Answer<(Site, Browser)> {
+    let (site, browser) = led(5, 7).await?;
+    browser.viewport(Viewport::LAPTOP).await?;
+    run(&browser, "put pet cat; put pet dog; put pet owl; c2: watch pet; run 1s").await?;
+    Ok((site, browser))
+}
+
+async fn go(browser: &Browser, address: &str) -> Answer {
+    browser.eval(&format!("location.hash = '{address}', {SETTLED}")).await.map(drop)
+}
+
+async fn count_visible(browser: &Browser, selector: &str) -> Answer<u64> {
+    let count = format!(
+        "[...document.querySelectorAll('{selector}')]
+            .filter(it => it.checkVisibility({{ opacityProperty: true, visibilityProperty: true }})).length"
+    );
+    Ok(serde_json::from_value(browser.eval(&count).await?)?)
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn every_view_has_few_controls_and_the_card_in_one_place() -> Answer {
+    let (_site, browser) = laptop().await?;
+    let mut places = BTreeSet::new();
+    for address in ["", "view=rows", "inside=n2", "inside=n2.wal", "tool=history", "story=put.n2.3"]
+    {
+        go(&browser, address).await?;
+        let controls =
+            count_visible(&browser, ":is(button, input, summary):not(.middle *, .story-steps *)")
+                .await?;
+        assert!(controls <= 36, "{address}: {controls}");
+        assert_eq!(count_visible(&browser, ".scissors").await?, 0, "{address}");
+
+        let place = "(it => [it.x, it.y, it.width])(document.querySelector('#terminal').getBoundingClientRect())";
+        places.insert(browser.eval(place).await?.to_string());
+    }
+    assert_eq!(places.len(), 1, "{places:?}");
+    Ok(())
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn a_member_has_the_same_menu_in_every_view_and_a_double_click_opens_it() -> Answer {
+    let (_site, browser) = laptop().await?;
+    let member = thing("n2/Member");
+    let mut menus = BTreeSet::new();
+    for address in ["", "inside=n1", "inside=n2.wal", "tool=journal.n2", "view=rows"] {
+        go(&browser, address).await?;
+        browser.tap(Hand::Mouse, &format!("{member}, .member-menu"), "").await?;
+        browser.assert_in_sight(".popover button", "crash n2").await?;
+        menus.insert(
+            browser.eval("document.querySelector('.popover').textContent").await?.to_string(),
+        );
+        browser.assert_no_barriers(address).await?;
+        browser.press("Escape").await?;
+        browser.until("!document.querySelector('.popover')").await?;
+    }
+    assert_eq!(menus.len(), 1, "{menus:#?}");
+
+    browser.double_click(&member).await?;
+    browser.until("location.hash === '#inside=n2' && !document.querySelector('.popover')").await
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn the_lines_of_an_open_picker_stay_in_place() -> Answer {
+    let (_site, browser) = laptop().await?;
+    browser.tap(Hand::Mouse, "[data-picker=key]", "").await?;
+    let before = browser.middle_of(".popover button", "pet").await?;
+    run(&browser, "put apple 1").await?;
+    assert_eq!(browser.middle_of(".popover button", "pet").await?, before);
+    Ok(())
+}
+
+/// WebKit reports places without `zoom`, and a `:has()` above the stage restyles the page at each
+/// new element of a picture.
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn no_style_zooms_or_asks_what_is_on_the_stage() -> Answer {
+    let (_site, browser) = laptop().await?;
+    let styles =
+        "[...document.styleSheets].flatMap(it => [...it.cssRules]).map(it => it.cssText).join()";
+    let forbidden = r"/zoom:|(body|main|\.(page|middle|stage|canvas|(at|in)-\w+))[^\s,]*:has\(/g";
+    assert_eq!(browser.eval(&format!("{styles}.match({forbidden})")).await?, Value::Null);
+    browser.until(&format!("{styles}.includes('.client-card')")).await
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn a_value_an_error_and_a_long_answer_are_in_sight() -> Answer {
+    let (_site, browser) = laptop().await?;
+    run(&browser, "compaction 3; load 100/s put --keys=40 --for=1s").await?;
+    go(&browser, "inside=n2").await?;
+    for viewport in
+        [Viewport::LAPTOP, Viewport { width: 683, height: 328, mobile: false }, Viewport::PHONE]
+    {
+        browser.viewport(viewport).await?;
+        for (line, answer) in [
+            ("get pet --rev=3", "dog"),
+            ("get pet --rev=2", "compacted"),
+            ("get '' --prefix", "owl"),
+        ] {
+            type_line(&browser, line).await?;
+            run(&browser, "run 300ms").await?;
+            browser.sees(".client-card .output", answer).await?;
+            assert_eq!(browser.faults(LEAST).await?, [""; 0], "{line}, {viewport:?}");
+        }
+    }
+    Ok(())
+}

@@ -1,0 +1,84 @@
+//! The classes by which the styles arrange the page. They come from the state, because with `:has()`
+//! above the stage, each new element in a picture would have the whole page styled again.
+
+use super::{composer, rules, view::View};
+use model::state::{
+    State,
+    guide::{Guide, reading::Reading},
+    ui::{
+        level::Level,
+        panes::{Pane, Width},
+    },
+};
+use yew::prelude::*;
+
+pub(super) fn of_page(view: &View) -> Classes {
+    let State { guide, ui, .. } = view.state;
+    let reading = guide.reading();
+    let level = match ui.level {
+        Level::Cluster => "at-cluster",
+        Level::Rows => "off-cluster at-rows",
+        Level::Member => "off-cluster at-member",
+        Level::Part(_) => "off-cluster at-part",
+        Level::Tool(_) => "off-cluster at-tool",
+    };
+    let states = [
+        ("narrow", ui.width == Width::Narrow),
+        ("first-screen", is_first_screen(view)),
+        ("terminal-open", ui.panes.is_visible(Pane::Terminal, ui.width)),
+        ("lanes-open", ui.panes.is_visible(Pane::Lanes, ui.width)),
+        ("why-open", ui.why.is_some()),
+        ("composing", composer::is_shown(view.state)),
+        ("comparing", view.twin.is_some() && ui.level == Level::Cluster),
+        ("in-story", guide.telling().is_some()),
+        ("in-tour", guide.tour().is_some()),
+        ("in-rehearsal", view.rehearsal.is_some()),
+        ("in-lesson", reading.is_some()),
+        ("on-detour", guide.detour().is_some()),
+        ("has-task", reading.is_some_and(|it| it.step().goal.is_some())),
+        ("undecided", reading.is_some_and(Reading::is_undecided)),
+        ("walking", reading.is_some_and(|it| it.walked().is_some())),
+        ("without-card", !has_card(view.state)),
+        ("captioned", is_captioned(view)),
+    ];
+
+    let mut classes = classes!("page", level);
+    classes.extend(states.into_iter().filter(|(_, is_on)| *is_on).map(|(class, _)| class));
+    classes
+}
+
+/// Returns true if the page is laid out as a slide. A phone and a frame stay as they are.
+pub fn is_presented(state: &State) -> bool {
+    state.ui.presenting && state.ui.width == Width::Wide && !state.is_embedded
+}
+
+pub(super) fn is_first_screen(view: &View) -> bool {
+    let is_alone = matches!(view.state.guide, Guide::Visitor) && view.twin.is_none();
+    view.fresh && is_alone && view.ui.level == Level::Cluster && !composer::is_shown(view.state)
+}
+
+/// Returns false where a lesson's text gets the card's room.
+fn has_card(State { guide, ui, .. }: &State) -> bool {
+    guide.reading().is_none_or(Reading::needs_prompt) || ui.has_typed || guide.detour().is_some()
+}
+
+/// Returns true for a slide that is only a picture, with one line of words above its whole width.
+fn is_captioned(view: &View) -> bool {
+    let State { guide, ui, library, .. } = view.state;
+    let needs_column = ui.why.is_some() || ui.has_typed || rules::has_line(view);
+    if !is_presented(view.state) || needs_column || ui.panes.is_open(Pane::Terminal) {
+        return false;
+    }
+
+    let Some(reading) = guide.reading() else {
+        let has_steps = guide.telling().is_some_and(|it| !it.following.shows_why);
+        return has_steps && matches!(ui.level, Level::Rows | Level::Member);
+    };
+    let has_summary = reading.step == reading.end() && !reading.notes.learned.is_empty();
+    let has_more = reading.needs_prompt()
+        || reading.has_quotes()
+        || reading.step().predict.is_some()
+        || library.term.is_some()
+        || has_summary;
+    !has_more && (ui.level == Level::Cluster || reading.walked().is_some())
+}

@@ -1,0 +1,93 @@
+//! The column beside the stage: the words, the client's card, and what belongs below that.
+
+use super::{classes, composer, next, rehearsal, say, slots::LevelParts, tour, view::View};
+use crate::{
+    ui::{icon, send},
+    views::{hands::Presence, lesson, timeline},
+};
+use model::state::{
+    guide::Guide,
+    msg::{HandMsg, Msg},
+    ui::level::Level,
+};
+use yew::prelude::*;
+
+pub(super) fn column(view: &View, card: Html, level: &LevelParts, on: &Callback<Msg>) -> Html {
+    let View { words, state, .. } = *view;
+    html! {
+        <div class="column">
+            <div class="words">
+                if let Some(versions) = &view.rehearsal {
+                    { rehearsal::headline(words, versions) }
+                } else if state.guide.reading().is_some() {
+                    { lesson::panel(words, state, on) }
+                } else {
+                    { say::headline(view, level.headline.clone(), on) }
+                    if has_suggestions(view) && !classes::is_first_screen(view) { { next::suggestions(view, on) } }
+                }
+            </div>
+            if state.guide.detour().is_some() && !state.is_embedded { { detour(view, on) } }
+            <section class="client-card terminal" id="terminal" aria-label={words.terminal.card}>{ card }</section>
+            if classes::is_presented(state) { { clock_buttons(view, on) } }
+            { below(view, level, on) }
+            if let Some(tour) = state.guide.tour() { { tour::button(words, tour, &view.frame, on) } }
+        </div>
+    }
+}
+
+fn has_suggestions(View { state, ui, .. }: &View) -> bool {
+    let has_picture = ui.level.is_overview() || ui.level == Level::Member;
+    has_picture && Presence::of(state).is_some_and(|it| it != Presence::Shy)
+}
+
+fn below(view: &View, level: &LevelParts, on: &Callback<Msg>) -> Html {
+    let View { words, state, ui, .. } = *view;
+    if ui.why.is_some() {
+        return html! {
+            <div class="below why-place">
+                { icon::button(words.page.close, icon::cross(), send(on, Msg::Why(false))) }
+                { level.why.clone() }
+            </div>
+        };
+    }
+
+    let is_card_full = state.lab.owed().len() > 1;
+    let has_tips = matches!(state.guide, Guide::Visitor) && !state.is_embedded && !is_card_full;
+    html! {
+        <div class="below">
+            { level.column.clone() }
+            if let Some(versions) = &view.rehearsal { { rehearsal::record(words, versions, on) } }
+            if has_tips && composer::is_shown(state) { <p class="card-note">{ composer::note(view) }</p> }
+            if has_tips && classes::is_first_screen(view) { { next::suggestions(view, on) } }
+            if has_tips && ui.level == Level::Cluster { { next::doors(view, on) } }
+        </div>
+    }
+}
+
+/// The way back, once you've acted in a lesson or a story. A lesson has no headline, so this has it.
+fn detour(view: &View, on: &Callback<Msg>) -> Html {
+    let text = &view.words.play;
+    html! {
+        <section class="detour" aria-label={text.detour}>
+            <p>
+                <b>{ text.detour }</b>{ " " }
+                <button class="link" onclick={send(on, Msg::Hand(HandMsg::Return))}>{ text.back_to_step }</button>
+            </p>
+            if view.state.guide.reading().is_some_and(|reading| reading.answers.has_acted) {
+                <p class="news">{ say::sentences(view.words, &view.claim).0 }</p>
+            }
+        </section>
+    }
+}
+
+/// Skip and Undo, for a presentation, which hides the bar that has them.
+fn clock_buttons(view: &View, on: &Callback<Msg>) -> Html {
+    html! {
+        <p class="row clock-buttons">
+            if view.can_undo() {
+                <button class="link undo" onclick={send(on, Msg::Hand(HandMsg::Undo))}>{ view.words.play.undo }</button>
+            }
+            if let Some(wait) = view.wait() { { timeline::skip(view.words, wait, on) } }
+        </p>
+    }
+}

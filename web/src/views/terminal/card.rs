@@ -1,0 +1,83 @@
+//! What is in the client's card: the first terminal's prompt, the composer, and the newest answers.
+
+use super::{TerminalsProps, log, prompt::Prompt};
+use crate::{
+    browser::{self, dom},
+    ui::{translatable, use_element},
+};
+use model::state::lab::scrollback::{FIRST, Line};
+use std::rc::Rc;
+use web_sys::Element;
+use yew::prelude::*;
+
+#[derive(Properties, PartialEq)]
+pub struct CardProps {
+    pub terminals: TerminalsProps,
+    /// The command that the empty prompt offers.
+    pub suggestion: Option<String>,
+    /// A story's command, which the prompt shows instead.
+    pub quoted: Option<String>,
+    /// The text that the prompt begins with.
+    pub draft: String,
+    /// Whenever this changes, the suggestion becomes the prompt's text.
+    pub fills: u32,
+    /// False while they belong to a story or a lesson, whose result they would give away.
+    pub shows_answers: bool,
+    pub composer: Html,
+}
+
+#[component]
+pub fn Card(props: &CardProps) -> Html {
+    let TerminalsProps { words, back, complete, on, .. } = &props.terminals;
+    let running = props.terminals.running(FIRST);
+    let mut lines: Vec<&Rc<Line>> = Vec::new();
+    if props.shows_answers {
+        for block in back.current(&running) {
+            lines.extend(back.lines_of(FIRST).filter(|line| line.block == block));
+        }
+    }
+
+    let newest = lines.last().map(|line| Rc::clone(line));
+    let answers = use_element((newest, running.len()), |answers, (newest, _)| {
+        show_answer(&answers);
+        if newest.is_some() {
+            dom::reveal(&answers);
+        }
+    });
+    use_effect_with(answers.clone(), |answers| {
+        let resized = answers.clone();
+        let observer = browser::watch(answers, move |_, _| {
+            if let Some(answers) = resized.cast() {
+                show_answer(&answers);
+            }
+        });
+        move || drop(observer)
+    });
+
+    translatable(html! {
+        <>
+            <Prompt back={back.clone()} words={*words} terminal={FIRST} newest={running.last().copied()}
+                suggestion={props.suggestion.clone()} quoted={props.quoted.clone()}
+                draft={props.draft.clone()} fills={props.fills} {complete} {on} />
+            { props.composer.clone() }
+            <div class={classes!("lines", lines.is_empty().then_some("unused"))} ref={answers} role="log"
+                aria-label={words.terminal.log} tabindex={(!lines.is_empty()).then_some("0")}>
+                if props.shows_answers { { log::lines(&props.terminals, FIRST, &lines) } }
+            </div>
+        </>
+    })
+}
+
+/// Scrolls to the newest answer. Its command stays in sight if that leaves most of the room to it.
+fn show_answer(answers: &Element) {
+    log::show_newest(answers, log::COMMAND);
+    let at_command = answers.scroll_top();
+    log::show_newest(answers, ANSWER);
+    if (0..answers.client_height() / 4).contains(&(answers.scroll_top() - at_command)) {
+        answers.set_scroll_top(at_command);
+    }
+}
+
+/// The places at which an answer begins. A long one is read from there.
+const ANSWER: &str =
+    ":is(.command, .echo):not(.running) + :is(.output, .error, .found), .stderr, .pending";

@@ -332,10 +332,11 @@ fn the_card_keeps_an_answer_until_the_next_and_puts_a_late_one_last() {
 #[test]
 fn of_two_late_answers_the_newer_one_is_last() {
     let mut tab = Tab::playing("isolate n1");
-    for line in ["get a --endpoints=n1", "get b --endpoints=n1 --command-timeout=1s", "run 6s"] {
+    for line in ["get a --endpoints=n1", "get b --endpoints=n1 --command-timeout=1s", "run 2s"] {
         tab.type_line(line);
         tab.wait(1000.0);
     }
+    tab.wait(100_000.0);
     let last = tab.card().into_iter().rfind(|line| line.starts_with("get"));
     assert_eq!(last.as_deref(), Some("get a --endpoints=n1"));
 }

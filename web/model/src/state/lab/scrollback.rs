@@ -237,15 +237,13 @@ impl Scrollback {
         self.lines.iter().filter(move |line| line.block.terminal == terminal)
     }
 
-    /// Returns the earlier commands of a terminal that were answered after its newest one began,
-    /// in the order of their answers.
-    pub fn answered_late(&self, terminal: TerminalId) -> Vec<Block> {
-        let newest = self.lines_of(terminal).last().map_or(0, |line| line.block.line);
-        let answers = self.lines_of(terminal).filter(|line| line.moment.is_some());
+    /// Returns the answers to earlier commands that came after `newest` began, oldest first.
+    fn late_answers(&self, newest: Block) -> Vec<&Rc<Line>> {
+        let answers = self.lines_of(newest.terminal).filter(|line| line.moment.is_some());
         let mut late: Vec<_> =
-            answers.filter(|line| line.block.line < newest && newest < line.id).collect();
+            answers.filter(|line| line.block.line < newest.line && newest.line < line.id).collect();
         late.sort_by_key(|line| line.id);
-        late.iter().map(|line| line.block).collect()
+        late
     }
 
     /// Returns the blocks that the client's card shows: the last one with an answer, those that are
@@ -265,12 +263,15 @@ impl Scrollback {
             }
             blocks.push(last.block);
         }
+        let late = self.late_answers(last.block);
+        blocks.extend(late.iter().map(|line| line.block));
         blocks.sort_by_key(|block| block.line);
         blocks.dedup();
 
-        for late in self.answered_late(FIRST).into_iter().filter(|it| !running.contains(it)) {
-            blocks.retain(|block| *block != late);
-            blocks.push(late);
+        // the card is scrolled to its end, so the newest answer has to stand there
+        for newer in late.iter().filter(|it| it.id > last.id && !running.contains(&it.block)) {
+            blocks.retain(|block| *block != newer.block);
+            blocks.push(newer.block);
         }
         blocks
     }
@@ -349,6 +350,21 @@ mod tests {
         assert!(!back.has(slow));
         back.answer(slow, LineKind::Output, "a", None);
         assert_eq!(texts(&back), ["a"], "nothing is lost");
+    }
+
+    #[test]
+    fn the_card_ends_with_the_newest_answer() {
+        for order in [[0, 1, 2], [0, 2, 1], [1, 0, 2], [1, 2, 0], [2, 0, 1], [2, 1, 0]] {
+            let mut back = Scrollback::default();
+            let command = || LineKind::Command { mistake: None };
+            let gets = ["get a", "get b", "get c"].map(|text| back.push(command(), text, Some(1)));
+            for get in order {
+                back.answer(gets[get], LineKind::Output, "1", Some(2));
+            }
+
+            let card = back.current(&[]);
+            assert_eq!((card.len(), card.last()), (3, Some(&gets[order[2]])), "{order:?}");
+        }
     }
 
     #[test]

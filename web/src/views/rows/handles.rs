@@ -26,8 +26,9 @@ impl Drawing<'_> {
             .map(|it| (it.member, self.stack.sheets[it.sheet]));
         let sheets: Vec<_> = sheets.collect();
         let bottom = (self.stack.bottom() + TARGET_HEIGHT).min(scene.height);
-        let away =
-            Rect { left: 0, top: bottom - TARGET_HEIGHT, right: scene.width * 2 / 3, bottom };
+        // on a low stage the targets lie over the last row, whose member is a target too
+        let left = self.geometry.lane.left;
+        let away = Rect { left, top: bottom - TARGET_HEIGHT, right: scene.width * 2 / 3, bottom };
         let bin = Rect { left: away.right + 8, right: scene.width, ..away };
         let mut sockets = Vec::new();
         for &band in bands {

@@ -21,6 +21,10 @@ async fn press(browser: &Browser, selector: &str) -> Answer {
 /// Starts a story at n2, with two clicks.
 async fn begin(browser: &Browser, story: &str) -> Answer {
     browser.press("2").await?;
+    // the opened member takes the focus once it's drawn, which would close the menu
+    browser.sees("[data-open=n2]", "").await?;
+    browser.eval(e2e::sight::SETTLED).await?;
+
     press(browser, "[data-menu=stories] > summary").await?;
     press(browser, &format!("[data-item=story-{story}]")).await?;
     browser.until(&format!("{STEP} === 1 && !!document.querySelector('[data-open] .is-lit')")).await

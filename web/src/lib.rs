@@ -11,7 +11,7 @@
 //! - **Nothing covers a control.** Notices are part of the page's flow.
 //! - **One grid**: header, words, stage and time. The stage shows one `Level`, and the panes open below it.
 //! - **One unit.** Lengths are in `rem`, which grows with the window. `browser::dom::scale` gives a scene's unit in pixels.
-//! - **A thing keeps its identity while it moves.** The rows or a close-up are a `scene::Scene`, a plain value. `scene::Transition` is the way
+//! - **An element keeps its identity while it moves.** The rows or a close-up are a `scene::Scene`, a plain value. `scene::Transition` is the way
 //!   from one scene to the next, and `views::player` is the only code that draws it.
 //! - **The engine tells a member's stories.** `views::rows` only draws their steps. `state::guide::cluster_story` has those of the
 //!   whole cluster.

@@ -17,7 +17,7 @@ use model::{
             subject,
         },
     },
-    scene::{Drag, Grip, Hue, Id, Inner, Point, What},
+    scene::{Drag, ElementKind, HandleId, Hue, Id, Inner, Point, Theme},
     state::{
         guide::{Plot, ideas::Idea},
         lab::{
@@ -26,7 +26,7 @@ use model::{
             survey::{foremost, servers},
             wait::Wait,
         },
-        msg::{HandMsg, LessonMsg, Msg},
+        msg::{GestureMsg, LessonMsg, Msg},
         ui::{Room, level::Level, pointed::Subject},
     },
     text::Words,
@@ -34,7 +34,7 @@ use model::{
 use std::collections::BTreeSet;
 use web::views::{
     cluster::actions::{ActionButton, offer},
-    rows::Picture,
+    picture::Picture,
 };
 
 impl Tab {
@@ -46,22 +46,23 @@ impl Tab {
         tab
     }
 
-    fn hand(&mut self, msg: HandMsg) {
-        self.send(Msg::Hand(msg));
+    fn hand(&mut self, msg: GestureMsg) {
+        self.send(Msg::Gesture(msg));
     }
 
     fn by_hand(&mut self, line: &str) {
-        self.hand(HandMsg::Run(vec![script::parse(line).unwrap().unwrap()]));
+        self.hand(GestureMsg::Run(vec![script::parse(line).unwrap().unwrap()]));
     }
 
     fn request(&mut self, verb: Verb) {
-        self.hand(HandMsg::Send(self.state.lab.composer.with_verb(verb)));
+        self.hand(GestureMsg::Send(self.state.lab.composer.with_verb(verb)));
         self.wait(5000.0);
     }
 
     fn picture(&self) -> Picture {
         Picture::new(
             Words::EN,
+            Theme::estimated(),
             &self.state,
             &frame(self.state.lab.timeline()),
             &mut Disks::default(),
@@ -75,7 +76,7 @@ impl Tab {
         offer.map(|offer| offer.actions).unwrap_or_default()
     }
 
-    /// Taps a thing, and returns the last action.
+    /// Taps an element, and returns the last action.
     fn tap(&mut self, id: &Id) -> String {
         self.hand(self.picture().gestures.handles[id].tap.clone().expect("a button"));
         self.last_action()
@@ -96,7 +97,7 @@ impl Tab {
 
     fn skip(&mut self) -> Wait {
         let wait = Wait::of(self.state.lab.timeline()).expect("a wait");
-        self.hand(HandMsg::Skip(wait));
+        self.hand(GestureMsg::Skip(wait));
         while self.state.lab.playback.rush.is_some() {
             self.wait(10.0);
         }
@@ -132,7 +133,7 @@ fn the_preview_of_a_compaction_is_exactly_what_the_engine_removes() {
             tab.script("run 200ms");
             let newest = foremost(tab.state.lab.timeline().world()).unwrap().store().revision();
             let at = (newest - rng.below(6) as i64).max(2);
-            tab.hand(HandMsg::Compose(Composer::default().at_revision(Verb::Compact, at)));
+            tab.hand(GestureMsg::Compose(Composer::default().at_revision(Verb::Compact, at)));
             let preview =
                 Preview::new(tab.state.lab.timeline().world(), &tab.state.lab.composer).unwrap();
             let promised: BTreeSet<Revision> =
@@ -145,11 +146,16 @@ fn the_preview_of_a_compaction_is_exactly_what_the_engine_removes() {
                 assert_eq!(before - &after, promised, "seed {seed}, at {at}");
             }
             let store = foremost(tab.state.lab.timeline().world()).unwrap().store();
-            for thing in &scene.things {
-                let What::Change { key, revision } = &thing.id.what else { continue };
+            for element in &scene.elements {
+                let ElementKind::Change { key, revision } = &element.id.kind else { continue };
                 let is_gone =
                     !store.rows().any(|row| row.kv.key == *key && row.revision.main == *revision);
-                assert_eq!(thing.hue == Hue::Alarm, is_gone, "seed {seed}, at {at}: {}", thing.id);
+                assert_eq!(
+                    element.hue == Hue::Alarm,
+                    is_gone,
+                    "seed {seed}, at {at}: {}",
+                    element.id
+                );
                 marked += usize::from(is_gone);
             }
             removed += promised.len();
@@ -180,8 +186,11 @@ fn random_gestures_give_valid_commands_and_whole_pictures() {
                 .iter()
                 .filter(|(id, _)| {
                     matches!(
-                        id.what,
-                        What::Grip(_) | What::Member | What::Number(..) | What::Span(..)
+                        id.kind,
+                        ElementKind::Grip(_)
+                            | ElementKind::Member
+                            | ElementKind::Number(..)
+                            | ElementKind::Span(..)
                     )
                 })
                 .collect();
@@ -195,10 +204,10 @@ fn random_gestures_give_valid_commands_and_whole_pictures() {
                 Point { x: rng.below(width.into()) as i32, y: rng.below(height.into()) as i32 };
             let dropped = gestures.target(&scene, &Drag { held: Some(id.clone()), from: to, to });
             match dropped.and_then(|target| target.msg).or(handle.tap.clone()) {
-                Some(HandMsg::Run(commands)) => {
+                Some(GestureMsg::Run(commands)) => {
                     let last =
                         commands.iter().flat_map(|it| it.actions()).last().expect("an action");
-                    tab.hand(HandMsg::Run(commands));
+                    tab.hand(GestureMsg::Run(commands));
                     assert_eq!(
                         tab.last_action(),
                         print::action(&last),
@@ -232,7 +241,7 @@ fn random_gestures_give_valid_commands_and_whole_pictures() {
 #[test]
 fn each_cut_adds_a_gap_with_its_own_reconnect() {
     let mut tab = Tab::playing("put pet cat");
-    let cuts = [2, 4, 2, 4].map(|at| tab.tap(&Grip::Seam(at).shared()));
+    let cuts = [2, 4, 2, 4].map(|at| tab.tap(&HandleId::Seam(at).shared()));
     assert_eq!(
         cuts,
         [
@@ -247,7 +256,7 @@ fn each_cut_adds_a_gap_with_its_own_reconnect() {
 #[test]
 fn a_new_member_bridges_no_gap_before_or_after_its_start() {
     let mut tab = Tab::playing("run 6s");
-    tab.hand(HandMsg::Run(vec![Command::add_member(MachineId(6), false)]));
+    tab.hand(GestureMsg::Run(vec![Command::add_member(MachineId(6), false)]));
     tab.script("run 1s; isolate n1");
     assert_eq!(tab.picture().rows.network.sheets.len(), 2);
 
@@ -266,14 +275,17 @@ fn scissors_reconnect_and_undo_leave_other_faults_alone() {
         for is_undone in [false, true] {
             let mut tab = Tab::playing(&format!("put a 1; {fault}"));
             let before = faults(&tab);
-            tab.tap(&Grip::Seam(1).shared());
+            tab.tap(&HandleId::Seam(1).shared());
             let (cuts, ..) = faults(&tab);
             assert!(cuts.is_superset(&before.0) && cuts.len() > before.0.len(), "{fault}");
 
             if is_undone {
-                tab.hand(HandMsg::Undo);
+                tab.hand(GestureMsg::Undo);
             } else {
-                tab.tap(&Grip::Seam(1).shared());
+                let mut elements = tab.picture().scene.elements.into_iter();
+                tab.tap(
+                    &elements.find(|it| it.control.name() == Some("Reconnect")).expect("a tear").id,
+                );
             }
             assert_eq!(faults(&tab), before, "{fault}");
         }
@@ -284,13 +296,13 @@ fn scissors_reconnect_and_undo_leave_other_faults_alone() {
 fn the_plug_returns_to_any_member_by_a_drag_and_by_a_key() {
     let mut tab = Tab::playing("put a 1");
     tab.send(Msg::ResizeStage(Room { prompt: Some((-24, 300)), ..Room::new(1050, 780) }));
-    let plug = Grip::Plug.shared();
-    let rest = tab.picture().scene.find(&plug).expect("the plug").rect.middle();
+    let plug = HandleId::Plug.shared();
+    let rest = tab.picture().scene.find(&plug).expect("the plug").rect.center();
     tab.tap(&plug);
     assert_eq!(tab.state.endpoint(), Some(MachineId(1)));
 
     let Picture { scene, gestures, .. } = tab.picture();
-    let any = HandMsg::Adjust(Composer::default());
+    let any = GestureMsg::Adjust(Composer::default());
     assert!(gestures.handles[&plug].keys.contains(&("ArrowUp", any.clone())));
     let drop = gestures.target(&scene, &Drag { held: Some(plug), from: rest, to: rest });
     assert_eq!(drop.and_then(|target| target.msg), Some(any));
@@ -309,7 +321,7 @@ fn every_verb_works_for_a_key_that_looks_like_a_flag() {
 fn a_put_can_be_sent_many_times_and_only_the_last_one_answers() {
     let mut tab = Tab::playing("put 'two words' cat");
     let put = Composer::default().with_verb(Verb::Put).at_member(Some(MachineId(2)));
-    tab.hand(HandMsg::Send(Composer { extra_puts: 499, ..put }));
+    tab.hand(GestureMsg::Send(Composer { extra_puts: 499, ..put }));
     tab.wait(10_000.0);
     assert!(servers(tab.state.lab.timeline().world()).map(|it| it.store().revision()).eq([502; 5]));
     assert_eq!(tab.card(), ["etcdctl put 'two words' dog --endpoints=n2", "OK"]);
@@ -369,7 +381,7 @@ fn the_prompt_offers_a_read_after_a_write_and_then_a_fresh_value() {
     assert_eq!(tab.state.composed(), "get \"two words\"");
     tab.type_line(&tab.state.composed());
     assert_eq!(tab.state.composed(), "put \"two words\" dog");
-    tab.hand(HandMsg::Adjust(Composer::default().at_member(Some(MachineId(5)))));
+    tab.hand(GestureMsg::Adjust(Composer::default().at_member(Some(MachineId(5)))));
     tab.type_line("del other");
     assert_eq!(tab.last_action(), "del other --endpoints=n5");
     let id = tab.state.lab.timeline().world().member_at(MachineId(5));
@@ -391,7 +403,7 @@ fn after_a_cut_time_crawls_and_the_suggestions_lead_through_both_sides() {
         let (experiment, request) =
             experiment::next(tab.state.lab.timeline(), &tab.state.lab.composer).unwrap();
         assert_eq!(experiment, expected);
-        tab.hand(HandMsg::Send(request));
+        tab.hand(GestureMsg::Send(request));
         assert!(!tab.state.lab.playback.is_slowed);
         tab.wait(4000.0);
         if experiment == WriteInMinority {
@@ -399,12 +411,10 @@ fn after_a_cut_time_crawls_and_the_suggestions_lead_through_both_sides() {
         }
     }
     assert!(matches!(tab.skip(), Wait::Timeout(_)));
-    let things = tab.picture().scene.things.into_iter();
-    let replies = things.filter(|it| matches!(it.id.what, What::Grip(Grip::Reply(_))));
+    let elements = tab.picture().scene.elements.into_iter();
+    let replies = elements.filter(|it| matches!(it.id.kind, ElementKind::Grip(HandleId::Reply(_))));
     let replies: Vec<String> = replies.map(|it| it.captions[0].text.clone()).collect();
-    for reply in
-        ["put pet=owl: OK", "put pet=dog: lost", "get pet: timeout", "serializable get pet: cat"]
-    {
+    for reply in ["put: OK", "put: lost", "timeout", "get: cat"] {
         assert!(replies.contains(&reply.into()), "{reply} in {replies:?}");
     }
 }
@@ -428,17 +438,17 @@ fn a_replay_returns_and_an_undone_gesture_is_replaced_by_the_next() {
     let mut tab = Tab::playing("put pet cat");
     tab.send(Msg::Pause);
     let before = tab.state.lab.playhead();
-    tab.hand(HandMsg::Replay);
+    tab.hand(GestureMsg::Replay);
     tab.wait(2000.0);
     assert!(tab.state.lab.timeline().in_the_past());
     tab.wait(20_000.0);
     assert_eq!(tab.state.lab.playhead(), before);
 
     tab.send(Msg::Play);
-    tab.hand(HandMsg::Replay);
+    tab.hand(GestureMsg::Replay);
     tab.by_hand("crash n1");
     assert_eq!(tab.state.lab.timeline().branches().len(), 1);
-    tab.hand(HandMsg::Undo);
+    tab.hand(GestureMsg::Undo);
     tab.request(Verb::Delete);
     assert!(servers(tab.state.lab.timeline().world()).map(|it| it.store().revision()).eq([3; 5]));
 }
@@ -447,7 +457,7 @@ fn a_replay_returns_and_an_undone_gesture_is_replaced_by_the_next() {
 fn an_undone_request_is_not_waited_for_and_takes_no_other_answer() {
     let mut tab = Tab::playing("put pet cat");
     tab.type_line("get pet");
-    tab.hand(HandMsg::Undo);
+    tab.hand(GestureMsg::Undo);
     tab.by_hand("crash n1");
     assert_eq!(tab.state.lab.owed().len(), 0);
     tab.request(Verb::Delete);
@@ -461,6 +471,7 @@ fn all_copies_of_a_write_light_up_but_not_its_rival_at_the_same_index() {
          run 4s; put pet cat --endpoints=n1",
     );
     tab.click_member(1);
+    tab.hand(GestureMsg::Compose(Composer::default().with_verb(Verb::Watch)));
     let Picture { gestures, .. } = tab.picture();
     let copies: Vec<&Id> = gestures
         .subjects
@@ -468,17 +479,17 @@ fn all_copies_of_a_write_light_up_but_not_its_rival_at_the_same_index() {
         .filter(|(_, it)| **it == Subject::Revision(2))
         .map(|(id, _)| id)
         .collect();
-    let holders = |is_it: fn(&What) -> bool| {
+    let holders = |is_it: fn(&ElementKind) -> bool| {
         Vec::from_iter(
-            copies.iter().filter(|id| is_it(&id.what)).flat_map(|id| id.member).map(|id| id.0),
+            copies.iter().filter(|id| is_it(&id.kind)).flat_map(|id| id.member).map(|id| id.0),
         )
     };
-    assert_eq!(holders(|it| matches!(it, What::Entry { .. })), [1, 2, 4, 5]);
-    assert_eq!(holders(|it| matches!(it, What::Change { .. })), [1, 2, 4, 5]);
+    assert_eq!(holders(|it| matches!(it, ElementKind::Entry { .. })), [1, 2, 4, 5]);
+    assert_eq!(holders(|it| matches!(it, ElementKind::Change { .. })), [1]);
     assert_eq!(
         holders(|it| matches!(
             it,
-            What::Inner(Inner::Record { .. } | Inner::Row(_) | Inner::Event(_))
+            ElementKind::Inner(Inner::Record { .. } | Inner::Row(_) | Inner::Event(_))
         )),
         [1; 3]
     );
@@ -486,7 +497,7 @@ fn all_copies_of_a_write_light_up_but_not_its_rival_at_the_same_index() {
     let timeline = tab.state.lab.timeline();
     let put = timeline.acts().last().unwrap().moment;
     let write = subject::write(timeline.world(), Subject::Revision(2));
-    tab.hand(HandMsg::Story { write, otherwise: Idea::Get });
+    tab.hand(GestureMsg::Story { write, otherwise: Idea::Get });
     assert_eq!(tab.state.guide.telling().unwrap().plot, Plot::Recorded(put));
 }
 
@@ -513,7 +524,7 @@ fn a_detour_is_shared_and_page_down_returns_to_its_step() {
             )
         };
         let before = seen(&tab);
-        tab.hand(HandMsg::Adjust(Composer::default()));
+        tab.hand(GestureMsg::Adjust(Composer::default()));
         assert_eq!(tab.state.lab.timeline().digest(), before.1, "{address}");
         tab.by_hand("isolate n1");
         tab.request(Verb::Put);
@@ -534,7 +545,7 @@ fn gestures_solve_a_task() {
     assert_eq!(tab.state.composed(), "get color");
     tab.by_hand("restart n3");
     tab.skip();
-    tab.hand(HandMsg::Send(Composer {
+    tab.hand(GestureMsg::Send(Composer {
         key: Some("size".into()),
         value: Some("7".into()),
         ..Composer::default().with_verb(Verb::Put)

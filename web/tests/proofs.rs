@@ -10,7 +10,7 @@ use engine::{
 };
 use model::{
     present::{closeup::wal_index::WalIndex, cluster::frame, member::Disks, quote::Quote},
-    scene::{Scene, Style},
+    scene::{Scene, Style, Theme},
     state::{
         State,
         msg::{LessonMsg, Msg},
@@ -22,7 +22,7 @@ use std::collections::BTreeMap;
 use web::views::{
     closeup,
     cluster::{geometry::Layout, ring},
-    rows,
+    picture::Picture,
     spotlight::{self, Stage},
 };
 
@@ -35,8 +35,8 @@ enum Proof {
     Tool,
 }
 
-/// The stage in a window of 1440 by 900 pixels.
-const STAGE: (u32, u32) = (980, 720);
+/// The stage in a window of 1366 by 657 pixels.
+const STAGE: (u32, u32) = (924, 558);
 
 fn scene(state: &State) -> Option<Scene> {
     let words = Words::EN;
@@ -48,13 +48,13 @@ fn scene(state: &State) -> Option<Scene> {
             ring::Drawing::new(words, &frame, &layout).scene()
         }
         Level::Rows | Level::Member => {
-            rows::Picture::new(words, state, &frame, &mut Disks::default()).scene
+            Picture::new(words, Theme::estimated(), state, &frame, &mut Disks::default()).scene
         }
         Level::Part(part) => {
             let machine = timeline.world().machine(state.member()?)?;
             let source =
                 closeup::Source { words, timeline, machine, choice: &state.ui.options.choice };
-            source.draw(part, closeup::room(STAGE).0, &mut WalIndex::default()).canvas.scene
+            source.draw(part, closeup::room(STAGE, false).0, &mut WalIndex::default()).canvas.scene
         }
         Level::Tool(_) => return None,
     };
@@ -98,12 +98,15 @@ fn proof(tab: &mut Tab) -> Result<Proof, String> {
     }
     let Some(scene) = scene(state) else { return Ok(Proof::Tool) };
     let stage = Stage { scene: &scene, world: timeline.world(), member: reading.sight().member };
-    let things = stage.about(clause);
-    let glows: Vec<_> = scene.things.iter().filter(|it| it.style == Style::Glow).collect();
-    let is_lit = things
+    let elements = stage.about(clause);
+    let glows: Vec<_> = scene.elements.iter().filter(|it| it.style == Style::Glow).collect();
+    let is_lit = elements
         .iter()
-        .all(|thing| glows.iter().any(|glow| glow.rect.middle() == thing.rect.middle()));
-    if !things.is_empty() && is_lit && things.iter().all(|thing| thing.style != Style::Folded) {
+        .all(|element| glows.iter().any(|glow| glow.rect.center() == element.rect.center()));
+    if !elements.is_empty()
+        && is_lit
+        && elements.iter().all(|element| element.style != Style::Folded)
+    {
         return Ok(Proof::Scene);
     }
     let quotes = reading.picture().quotes.iter();
@@ -153,7 +156,7 @@ fn every_bet_ends_with_its_subject_lit() {
         }
     }
     assert!(faults.is_empty(), "{}\n{counts:?}", faults.join("\n"));
-    assert_eq!(Vec::from_iter(counts), [(Proof::Scene, 70), (Proof::Quote, 23), (Proof::Tool, 18)]);
+    assert_eq!(Vec::from_iter(counts), [(Proof::Scene, 71), (Proof::Quote, 22), (Proof::Tool, 18)]);
 }
 
 #[test]

@@ -5,7 +5,7 @@ use engine::base::MachineId;
 use model::state::{
     State,
     guide::Plot,
-    msg::{HandMsg, Msg},
+    msg::{GestureMsg, Msg},
     ui::level::Level,
 };
 
@@ -30,7 +30,7 @@ impl FocusMove {
                 | Msg::Why(_)
                 | Msg::Because(_)
                 | Msg::Explain(_)
-                | Msg::Hand(HandMsg::Story { .. } | HandMsg::Point(_))
+                | Msg::Gesture(GestureMsg::Story { .. } | GestureMsg::Point(_))
         );
         (navigates && dom::find(".prompt input:focus, .views :focus").is_none()).then(|| {
             FocusMove {

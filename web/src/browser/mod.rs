@@ -9,6 +9,7 @@ pub mod js;
 mod keys;
 pub mod language;
 pub(crate) mod loaded;
+pub mod measure;
 pub mod panic;
 pub(crate) mod shell_module;
 pub mod workers;

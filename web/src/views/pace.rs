@@ -7,7 +7,7 @@ use crate::{
 use engine::sim::MomentId;
 use model::{
     present::rows::is_flood,
-    scene::{Pace, Rect, Scene, Thing, What},
+    scene::{Element, ElementKind, Pace, Rect, Scene},
     state::{
         State,
         lab::Lab,
@@ -143,16 +143,23 @@ impl Pacer {
         let is_recent = playing.timing.real_ms - self.rolled_ms? < SETTLING_MS;
         let old = self.previous.as_ref().filter(|_| is_recent && playing.can_move)?;
         let circles =
-            old.things.iter().filter(|thing| thing.id.what == What::Member).map(|thing| {
-                let x =
-                    (thing.rect.x() + playing.scene.width - old.width).max(thing.rect.width() / 2);
-                Thing {
-                    rect: Rect::around(x, thing.rect.y(), thing.rect.width(), thing.rect.height()),
-                    ..thing.clone()
-                }
-            });
-        let things: Vec<Thing> = circles.collect();
-        (!things.is_empty()).then(|| Rc::new(Scene { things, ..Scene::default() }))
+            old.elements.iter().filter(|element| element.id.kind == ElementKind::Member).map(
+                |element| {
+                    let x = (element.rect.center_x() + playing.scene.width - old.width)
+                        .max(element.rect.width() / 2);
+                    Element {
+                        rect: Rect::around(
+                            x,
+                            element.rect.center_y(),
+                            element.rect.width(),
+                            element.rect.height(),
+                        ),
+                        ..element.clone()
+                    }
+                },
+            );
+        let elements: Vec<Element> = circles.collect();
+        (!elements.is_empty()).then(|| Rc::new(Scene { elements, ..Scene::default() }))
     }
 }
 

@@ -1,4 +1,4 @@
-//! Lights the things that a lesson's step is about: what the right answer's clause speaks of, and the labels that the step names.
+//! Lights the elements that a lesson's step is about: what the right answer's clause speaks of, and the labels that the step names.
 
 use engine::{
     base::MachineId,
@@ -6,15 +6,16 @@ use engine::{
     sim::World,
 };
 use model::{
+    present::member::label::mentions,
     scene::{
-        Anchor, Axis, Font, Hue, Id, Inner, Layer, Point, Ring, Scene, Shape, Style, Thing, Tone,
-        What,
+        Anchor, Axis, Beat, Element, ElementKind, Font, Hue, Id, Inner, Layer, Point, Ring, Scene,
+        Shape, Style, Tone,
     },
     state::guide::reading::Reading,
     text::Words,
 };
 
-/// Puts a glow around each of those things.
+/// Puts a glow around each of those elements.
 pub fn add(words: Words, scene: &mut Scene, reading: &Reading, world: &World) {
     let stage = Stage { scene, world, member: reading.sight().member };
     let mut lit = reading.proven().map_or(Vec::new(), |clause| stage.about(clause));
@@ -23,7 +24,7 @@ pub fn add(words: Words, scene: &mut Scene, reading: &Reading, world: &World) {
         matches!(clause, Clause::Figure { figure: Figure::Last, .. })
             && reading.step().expect.contains(clause)
     });
-    let notes: Vec<Thing> = lit
+    let notes: Vec<Element> = lit
         .iter()
         .filter(|_| is_old)
         .filter_map(|entry| note(scene, entry, words.rows.nothing_new))
@@ -31,41 +32,71 @@ pub fn add(words: Words, scene: &mut Scene, reading: &Reading, world: &World) {
     for (member, label) in &reading.picture().lights {
         lit.extend(stage.labelled(*member, label));
     }
-    lit.sort_by_key(|thing| &thing.id);
+    lit.sort_by_key(|element| &element.id);
     lit.dedup();
-    let glows: Vec<Thing> = lit.into_iter().enumerate().map(glow).collect();
-    scene.things.extend(glows.into_iter().chain(notes));
+
+    // if the whole column of a conflict is lit, one outline says that better than one for each entry
+    if let Some(column) = scene.find(&ElementKind::Conflict.shared())
+        && reading.proven().is_none()
+    {
+        let is_within = |it: &Element| {
+            matches!(it.id.kind, ElementKind::Entry { .. })
+                && column.rect.contains(it.rect.center())
+        };
+        if scene.elements.iter().filter(|it| is_within(it)).all(|entry| lit.contains(&entry)) {
+            lit.retain(|element| !is_within(element));
+            lit.push(column);
+        }
+    }
+
+    let glows: Vec<Element> = lit.into_iter().enumerate().map(glow).collect();
+    scene.elements.extend(glows.into_iter().chain(notes));
 }
 
-fn glow((at, thing): (usize, &Thing)) -> Thing {
+fn glow((at, element): (usize, &Element)) -> Element {
     let shape =
-        if let Shape::Box(radius) = thing.shape { Shape::Box(radius + 2) } else { Shape::Round };
+        if let Shape::Box(radius) = element.shape { Shape::Box(radius + 2) } else { Shape::Round };
     // a circle's term lies on its rim
-    let (member, layer) = if thing.id.what == What::Member {
-        (thing.id.member, Layer::Lines)
+    let (member, layer) = if element.id.kind == ElementKind::Member {
+        (element.id.member, Layer::Lines)
     } else {
         (None, Layer::Losses)
     };
-    let id = Id { member, what: What::Detail { layer, name: "glow".into(), nth: at } };
-    let margin = if thing.shape == Shape::None { 5 } else { 2 };
-    Thing::new(id, thing.rect.grown(margin), shape, Style::Glow).hue(Hue::You)
+    let id = Id { member, kind: ElementKind::Detail { layer, name: "glow".into(), nth: at } };
+    if element.id.kind == ElementKind::Conflict {
+        return Element::new(id, element.rect, shape, Style::Glow).hue(Hue::Alarm);
+    }
+    let margin = if element.shape == Shape::None { 5 } else { 2 };
+    Element::new(id, element.rect.expand(margin), shape, Style::Glow).hue(Hue::You)
 }
 
-/// Returns words beside, above or below a thing, if there's room.
-fn note(scene: &Scene, thing: &Thing, text: &str) -> Option<Thing> {
-    let rect = thing.rect.grown(8);
-    let id =
-        Id { what: What::Detail { layer: Layer::Badges, name: "note".into(), nth: 0 }, ..thing.id };
-    let places =
-        [(rect.y(), Anchor::Start), (rect.top - 4, Anchor::End), (rect.bottom + 14, Anchor::End)];
+/// Returns words beside, above or below an element, if there's room.
+fn note(scene: &Scene, element: &Element, text: &str) -> Option<Element> {
+    let rect = element.rect.expand(8);
+    let id = Id {
+        kind: ElementKind::Detail { layer: Layer::Badges, name: "note".into(), nth: 0 },
+        ..element.id
+    };
+    let places = [
+        (rect.center_y(), Anchor::Start),
+        (rect.top - 4, Anchor::End),
+        (rect.bottom + 14, Anchor::End),
+    ];
     let notes = places.map(|(y, anchor)| {
-        Thing::text(id.clone(), Point { x: rect.right, y }, anchor, text, Font::BoldWord, Tone::Hue)
+        Element::text(
+            id.clone(),
+            Point { x: rect.right, y },
+            anchor,
+            text,
+            Font::BoldWord,
+            Tone::Hue,
+        )
     });
-    let is_free = |note: &Thing| {
-        let mut others = scene.things.iter().filter(|it| it.id.what.layer() > Layer::Lines);
+    let is_free = |note: &Element| {
+        let mut others = scene.elements.iter().filter(|it| it.id.kind.layer() > Layer::Lines);
         note.rect.right <= scene.width
             && note.rect.bottom <= scene.height
-            && others.all(|it| !it.rect.meets(note.rect))
+            && others.all(|it| !it.rect.intersects(note.rect))
     };
     notes.into_iter().find(is_free).map(|note| note.hue(Hue::You))
 }
@@ -74,24 +105,24 @@ fn note(scene: &Scene, thing: &Thing, text: &str) -> Option<Thing> {
 pub struct Stage<'a> {
     pub scene: &'a Scene,
     pub world: &'a World,
-    /// The member of a close-up, whose things don't name it.
+    /// The member of a close-up, whose elements don't name it.
     pub member: Option<MachineId>,
 }
 
 impl<'a> Stage<'a> {
-    /// Returns the things with this label, at one member or at any.
-    pub fn labelled(&self, member: Option<MachineId>, label: &str) -> Vec<&'a Thing> {
+    /// Returns the elements with this label, at one member or at any.
+    pub fn labelled(&self, member: Option<MachineId>, label: &str) -> Vec<&'a Element> {
         // these only repeat what's beside them
-        let is_aside = |what: &What| {
-            matches!(what, What::ChangeCaption { .. } | What::Inner(Inner::Recipient))
+        let is_aside = |kind: &ElementKind| {
+            matches!(kind, ElementKind::ChangeCaption { .. } | ElementKind::Inner(Inner::Recipient))
         };
-        self.at(member, |thing| says(thing, label) && !is_aside(&thing.id.what))
+        self.at(member, |element| says(element, label) && !is_aside(&element.id.kind))
     }
 
-    /// Returns the things that show what a clause is about. A fold shows nothing, and if one of its members is missing, none count.
-    pub fn about(&self, clause: &Clause) -> Vec<&'a Thing> {
+    /// Returns the elements that show what a clause is about. A fold shows nothing, and if one of its members is missing, none count.
+    pub fn about(&self, clause: &Clause) -> Vec<&'a Element> {
         let circle = |member: Option<MachineId>| {
-            self.at(member, |thing| member.is_some() && thing.id.what == What::Member)
+            self.at(member, |element| member.is_some() && element.id.kind == ElementKind::Member)
         };
         match clause {
             Clause::Leader(member) => circle(member.or(self.world.leader())),
@@ -105,22 +136,25 @@ impl<'a> Stage<'a> {
             Clause::Happened { member, .. } => circle(*member),
             Clause::Figure { figure, value, on, .. } => self.figure(*figure, *value, on),
             Clause::Key { key, value, at } => {
-                let mut all = self.at(*at, |thing| is_value(thing, key, value.as_deref()));
+                let mut all = self.at(*at, |element| is_value(element, key, value.as_deref()));
                 // a close-up also has older rows with the same value
-                if all.iter().all(|thing| is_detail(thing)) {
+                if all.iter().all(|element| is_detail(element)) {
                     Vec::from_iter(all.pop())
                 } else {
                     all
                 }
             }
-            Clause::Version { version, at, .. } => {
-                self.at(*at, |thing| thing.hue == Hue::You && says(thing, &format!("v{version}")))
-            }
-            Clause::Answer(_) | Clause::Says(_) => self.at(None, |thing| {
-                matches!(thing.id.what, What::Request(_) | What::Ring(Ring::Card(TERMINAL)))
+            Clause::Version { version, at, .. } => self.at(*at, |element| {
+                element.hue == Hue::You && says(element, &format!("v{version}"))
             }),
-            Clause::Prints { text, .. } => self.at(None, |thing| is_printed(thing, text)),
-            // no scene has one thing for these
+            Clause::Answer(_) | Clause::Says(_) => self.at(None, |element| {
+                matches!(
+                    element.id.kind,
+                    ElementKind::Request(_) | ElementKind::Ring(Ring::Card(TERMINAL))
+                )
+            }),
+            Clause::Prints { text, .. } => self.at(None, |element| is_printed(element, text)),
+            // no scene has one element for these
             Clause::NoLeader
             | Clause::Leaders(_)
             | Clause::Split(_)
@@ -132,17 +166,16 @@ impl<'a> Stage<'a> {
         }
     }
 
-    fn figure(&self, figure: Figure, value: u64, on: &[MachineId]) -> Vec<&'a Thing> {
-        let is_it = |thing: &Thing| match figure {
-            Figure::Term => thing.id.what == What::Term,
-            Figure::Commit => thing.id.what == What::Committed,
-            Figure::Applied | Figure::Last => {
-                matches!(thing.id.what, What::Entry { index, .. } if index == value)
-                    || is_detail(thing) && says(thing, &format!("entry {value}"))
+    fn figure(&self, figure: Figure, value: u64, on: &[MachineId]) -> Vec<&'a Element> {
+        let is_it = |element: &Element| match figure {
+            Figure::Term => element.id.kind == ElementKind::Term,
+            Figure::Commit | Figure::Applied | Figure::Last => {
+                matches!(element.id.kind, ElementKind::Entry { index, .. } if index == value)
+                    || is_detail(element) && says(element, &format!("entry {value}"))
             }
             Figure::Revision => {
-                thing.id.what == What::Number(Axis::Revision, value as i64)
-                    || is_detail(thing) && says(thing, &format!("{value}.0"))
+                element.id.kind == ElementKind::Number(Axis::Revision, value as i64)
+                    || is_detail(element) && says(element, &format!("{value}.0"))
             }
         };
         if on.is_empty() {
@@ -152,40 +185,45 @@ impl<'a> Stage<'a> {
         if each.iter().any(Vec::is_empty) { Vec::new() } else { each.concat() }
     }
 
-    fn at(&self, member: Option<MachineId>, is_it: impl Fn(&Thing) -> bool) -> Vec<&'a Thing> {
-        let is_there = |thing: &Thing| {
+    fn at(&self, member: Option<MachineId>, is_it: impl Fn(&Element) -> bool) -> Vec<&'a Element> {
+        let is_there = |element: &Element| {
             member
-                .zip(thing.id.member.or(self.member))
+                .zip(element.id.member.or(self.member))
                 .is_none_or(|(wanted, owner)| wanted == owner)
         };
-        let resting = self.scene.things.iter().filter(|thing| thing.flight().is_none());
-        resting.filter(|thing| is_there(thing) && is_it(thing)).collect()
+        let resting = self.scene.elements.iter().filter(|element| element.flight().is_none());
+        resting.filter(|element| is_there(element) && is_it(element)).collect()
     }
 }
 
-/// Returns true if a thing's label has these whole words.
-fn says(thing: &Thing, words: &str) -> bool {
-    let label: Vec<&str> = thing.captions.iter().map(|caption| caption.text.as_str()).collect();
-    format!(" {} ", label.join(" ").replace(['=', ':', ',', '，', '：'], " "))
-        .contains(&format!(" {words} "))
+/// Returns true if an element's label has these whole words.
+fn says(element: &Element, words: &str) -> bool {
+    let label: Vec<&str> = element.captions.iter().map(|caption| caption.text.as_str()).collect();
+    mentions(&label.join(" "), words) || element.aliases.iter().any(|alias| mentions(alias, words))
 }
 
-fn is_detail(thing: &Thing) -> bool {
-    matches!(thing.id.what, What::Detail { .. })
+fn is_detail(element: &Element) -> bool {
+    matches!(element.id.kind, ElementKind::Detail { .. })
 }
 
-/// Returns true if a thing shows a key's value, or that it has none.
-fn is_value(thing: &Thing, key: &str, value: Option<&str>) -> bool {
-    if let What::Value(shown) = &thing.id.what {
+/// Returns true if an element shows a key's value, or that it has none.
+fn is_value(element: &Element, key: &str, value: Option<&str>) -> bool {
+    if let ElementKind::Value(shown) = &element.id.kind {
         return **shown == *key.as_bytes();
     }
-    let is_stored = is_detail(thing)
-        || matches!(thing.id.what, What::Ring(Ring::Held) | What::Inner(Inner::Row(_)));
-    is_stored && says(thing, key) && value.is_some_and(|value| says(thing, value))
+    let is_stored = is_detail(element)
+        || matches!(
+            element.id.kind,
+            ElementKind::Ring(Ring::Held) | ElementKind::Inner(Inner::Row(_))
+        );
+    is_stored && says(element, key) && value.is_some_and(|value| says(element, value))
 }
 
 /// Returns true for an answer or an event that has a line of a client's output.
-fn is_printed(thing: &Thing, output: &str) -> bool {
-    let is_answer = matches!(thing.id.what, What::Request(_) | What::Inner(Inner::Event(_)));
-    is_answer && thing.style == Style::Solid && output.lines().any(|line| says(thing, line))
+fn is_printed(element: &Element, output: &str) -> bool {
+    let is_answer =
+        matches!(element.id.kind, ElementKind::Request(_)) && element.beat == Beat::Answer;
+    let is_event = matches!(element.id.kind, ElementKind::Inner(Inner::Event(_)))
+        && element.style == Style::Solid;
+    (is_answer || is_event) && output.lines().any(|line| says(element, line))
 }

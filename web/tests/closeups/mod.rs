@@ -19,7 +19,7 @@ use model::{
         wal::{FieldValue, RecordKind, Segment, SegmentView},
         wal_index::WalIndex,
     },
-    scene::{Hue, Shape, What},
+    scene::{ElementKind, Hue, Shape},
     state::{
         lab::Lab,
         ui::{level::Part, options::Choice},
@@ -49,18 +49,24 @@ fn newest(timeline: &Timeline, member: MachineId, part: Part) -> Sheet {
 }
 
 fn texts(sheet: &Sheet) -> Vec<&str> {
-    sheet.scene.things.iter().flat_map(|thing| &thing.captions).map(|it| it.text.as_str()).collect()
+    sheet
+        .scene
+        .elements
+        .iter()
+        .flat_map(|element| &element.captions)
+        .map(|it| it.text.as_str())
+        .collect()
 }
 
 fn count(sheet: &Sheet, mark: Mark) -> usize {
-    sheet.scene.things.iter().filter(|it| it.style == mark.style && it.hue == mark.hue).count()
+    sheet.scene.elements.iter().filter(|it| it.style == mark.style && it.hue == mark.hue).count()
 }
 
 fn generations(sheet: &Sheet) -> usize {
-    let things = sheet.scene.things.iter();
-    things
+    let elements = sheet.scene.elements.iter();
+    elements
         .filter(
-            |it| matches!(&it.id.what, What::Detail { name, .. } if name.ends_with("generation")),
+            |it| matches!(&it.id.kind, ElementKind::Detail { name, .. } if name.ends_with("generation")),
         )
         .count()
 }
@@ -302,7 +308,7 @@ fn the_old_tree_and_the_new_one_share_the_leaves_that_a_commit_leaves_alone() {
 
     let sheet = newest(&timeline, leader, Part::Database);
     let ends = |hue| {
-        let edges = sheet.scene.things.iter().filter(move |thing| thing.hue == hue);
+        let edges = sheet.scene.elements.iter().filter(move |element| element.hue == hue);
         edges
             .filter_map(|it| if let Shape::Curve(route) = it.shape { Some(route.to) } else { None })
     };

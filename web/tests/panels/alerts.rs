@@ -39,7 +39,7 @@ use std::{
     collections::{BTreeMap, BTreeSet},
 };
 use web::views::{
-    cluster::member::spoken,
+    parts::member::spoken,
     tools::{Panel, Seen},
 };
 

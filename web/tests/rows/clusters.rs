@@ -36,7 +36,7 @@ fn each_cluster_is_described_by_itself() {
         assert!(format!("{:?}", claim.headline).starts_with(kind), "{lines}: {claim:?}");
 
         let (_, scene) = Viewer::default().look(timeline);
-        let captions = scene.things.iter().flat_map(|thing| &thing.captions);
+        let captions = scene.elements.iter().flat_map(|element| &element.captions);
         let texts: Vec<&str> = captions.map(|caption| &*caption.text).collect();
         assert!(headings.iter().all(|heading| texts.contains(heading)), "{lines}: {texts:?}");
         for word in ["behind", "old", "removed", "too few"] {

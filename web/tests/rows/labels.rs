@@ -73,3 +73,10 @@ fn a_dropped_message_leaves_a_mark_and_has_not_arrived() {
     let bar = offer(Words::EN, &frame, Selection::Packet(packet)).expect("it's selected");
     assert_eq!((frame.lost.len(), &*bar.detail), (1, "You dropped it, so it never arrives."));
 }
+
+#[test]
+fn the_delete_of_a_range_does_not_look_like_that_of_one_key() {
+    let (_, scene) = Viewer::default().look(after("del a --prefix --endpoints=n3").timeline());
+    super::shows(&scene, Some(3), &["a →", "× del"]);
+    super::shows(&scene, None, &["del a →"]);
+}

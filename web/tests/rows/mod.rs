@@ -2,6 +2,7 @@
 
 mod clusters;
 mod labels;
+mod legible;
 mod motion;
 mod opened;
 mod ring;
@@ -22,7 +23,7 @@ use model::{
         member::Disks,
         rows::{Opened, Rows, Source},
     },
-    scene::{Layer, Point, Rect, Scene, Style, Thing, Tone, What},
+    scene::{Element, ElementKind, Layer, Point, Rect, Scene, Shape, Style, Theme},
     state::{
         lab::{Lab, newest},
         ui::options::{Choice, Half},
@@ -30,11 +31,14 @@ use model::{
     text::Words,
 };
 use std::collections::BTreeSet;
-use web::views::rows::{geometry::Geometry, scene, summary, tables, wish};
+use web::views::{
+    parts::LayoutHints,
+    picture::{Picture, summary, tables},
+};
 
-/// The room for the picture at 1280×720 and 1440×900, beside a lesson, at 1024×768, in the hall, and on a phone.
+/// The room for the picture at 1366×657 and 1440×900, beside a lesson, at 1024×768, in the hall, and on a phone.
 const ROOMS: [(i32, i32); 8] = [
-    (882, 556),
+    (994, 558),
     (1042, 736),
     (812, 556),
     (696, 604),
@@ -53,6 +57,7 @@ struct Viewer {
     open: Option<MachineId>,
     choice: Choice,
     followed: Option<MomentId>,
+    is_guided: bool,
 }
 
 impl Default for Viewer {
@@ -64,6 +69,7 @@ impl Default for Viewer {
             open: None,
             choice: Choice::default(),
             followed: None,
+            is_guided: false,
         }
     }
 }
@@ -75,11 +81,12 @@ impl Viewer {
 
     fn look_at(&self, timeline: &Timeline, story: Option<(&Story, usize)>) -> (Rows, Scene) {
         let opened = self.open.map(|member| Opened { member, story });
-        let geometry = match opened {
-            Some(opened) => {
-                Geometry::opened(self.room.0, wish(timeline.world(), opened, self.half, false))
-            }
-            None => Geometry::new(self.room.0, self.half.unwrap_or_default()),
+        let stage = Rect::from_size(self.room.0, self.room.1);
+        let hints = LayoutHints {
+            prompt: Some(Point { x: 0, y: 200 }),
+            half: self.half,
+            is_guided: self.is_guided || story.is_some(),
+            ..LayoutHints::new(Theme::estimated(), stage, timeline.world())
         };
         let source = Source {
             timeline,
@@ -88,11 +95,11 @@ impl Viewer {
             revision: None,
             followed: self.followed,
             opened,
-            capacity: geometry.capacity(),
+            compaction: None,
+            lesson: None,
         };
-        let rows = Rows::read(&source, &mut Disks::default());
-        let scene =
-            scene(self.words, &rows, geometry, self.room.1, Some(Point { x: 0, y: 200 }), None);
+        let Picture { rows, scene, .. } =
+            Picture::draw(self.words, &source, &hints, &mut Disks::default(), None);
         (rows, scene)
     }
 }
@@ -110,10 +117,11 @@ fn after(members: u64, lines: &str) -> Lab {
     lab
 }
 
-/// Returns the texts of the things that a member has, or that none has.
+/// Returns the texts of the elements that a member has, or that none has.
 fn texts(scene: &Scene, member: Option<u64>) -> Vec<&str> {
-    let things = scene.things.iter().filter(|thing| thing.id.member == member.map(MachineId));
-    things.flat_map(|thing| &thing.captions).map(|caption| caption.text.as_str()).collect()
+    let elements =
+        scene.elements.iter().filter(|element| element.id.member == member.map(MachineId));
+    elements.flat_map(|element| &element.captions).map(|caption| caption.text.as_str()).collect()
 }
 
 #[track_caller]
@@ -122,8 +130,8 @@ fn shows(scene: &Scene, member: Option<u64>, wanted: &[&str]) {
     assert!(wanted.iter().all(|text| all.contains(text)), "{wanted:?} in {all:?}");
 }
 
-fn count(scene: &Scene, is_it: impl Fn(&Thing) -> bool) -> usize {
-    scene.things.iter().filter(|thing| is_it(thing)).count()
+fn count(scene: &Scene, is_it: impl Fn(&Element) -> bool) -> usize {
+    scene.elements.iter().filter(|element| is_it(element)).count()
 }
 
 /// Returns a sentence for each identity that isn't unique, and for what overlaps or leaves the scene.
@@ -131,24 +139,25 @@ pub fn faults(scene: &Scene) -> Vec<String> {
     let whole = Rect { left: 0, top: 0, right: scene.width, bottom: scene.height };
     let mut faults = Vec::new();
     let mut ids = BTreeSet::new();
-    for thing in scene.things.iter().filter(|thing| !ids.insert(&thing.id)) {
-        faults.push(format!("{} is there twice", thing.id));
+    for element in scene.elements.iter().filter(|element| !ids.insert(&element.id)) {
+        faults.push(format!("{} is there twice", element.id));
     }
-    let rests = |thing: &&Thing| thing.flight().is_none() && thing.id.what.layer() != Layer::Losses;
-    let resting: Vec<&Thing> = scene.things.iter().filter(rests).collect();
+    let rests =
+        |element: &&Element| element.flight().is_none() && element.id.kind.layer() != Layer::Losses;
+    let resting: Vec<&Element> = scene.elements.iter().filter(rests).collect();
     let places: Vec<Vec<Rect>> = resting.iter().map(|it| it.text_places().collect()).collect();
-    for (at, thing) in resting.iter().enumerate() {
-        let layer = thing.id.what.layer();
+    for (at, element) in resting.iter().enumerate() {
+        let layer = element.id.kind.layer();
         let own = &places[at];
-        if own.iter().chain([&thing.rect]).any(|rect| whole.join(*rect) != whole) {
-            faults.push(format!("{} leaves the scene", thing.id));
+        if own.iter().chain([&element.rect]).any(|rect| whole.union(*rect) != whole) {
+            faults.push(format!("{} leaves the scene", element.id));
         }
         for (other, texts) in resting[..at].iter().zip(&places) {
             let are_siblings =
-                matches!(layer, Layer::Frames | Layer::Things) && other.id.what.layer() == layer;
-            let texts_meet = || own.iter().any(|one| texts.iter().any(|it| it.meets(*one)));
-            if are_siblings && other.rect.meets(thing.rect) || texts_meet() {
-                faults.push(format!("{} overlaps {}", thing.id, other.id));
+                matches!(layer, Layer::Frames | Layer::Elements) && other.id.kind.layer() == layer;
+            let texts_meet = || own.iter().any(|one| texts.iter().any(|it| it.intersects(*one)));
+            if are_siblings && other.rect.intersects(element.rect) || texts_meet() {
+                faults.push(format!("{} overlaps {}", element.id, other.id));
             }
         }
     }
@@ -161,13 +170,16 @@ pub fn random_line(rng: &mut Rng, members: u64) -> String {
         "a",
         "color",
         "/registry/pods/shop/web-7d9f8c6b5-x2k4p",
+        "/registry/pods/blog/web-7d9f8c6b5-x2k4p",
         "/registry/events/shop/web.17c2e9a41b03d",
         "键很长的名字在这里",
     ];
-    let key = keys[rng.below(5) as usize];
+    let key = keys[rng.below(keys.len() as u64) as usize];
     let (member, client, number) = (1 + rng.below(members), 2 + rng.below(12), rng.below(40));
     match rng.below(20) {
-        0..5 => format!("request c1 put {key} {}", "w".repeat(1 + number as usize)),
+        0 => format!(r#"request c1 put {key} '{{"kind":"Pod","restarts":{number}}}'"#),
+        1 => format!("request c1 put {key} 10.0.0.{number}:5432"),
+        2..5 => format!("request c1 put {key} {}", "w".repeat(1 + number as usize)),
         5 => format!("request c1 del {key}"),
         6 => format!("request c1 get {key}"),
         7 => format!("c{client}: watch {key} --rev={}", number % 6),
@@ -239,15 +251,17 @@ fn the_rows_are_whole_and_true_in_random_runs() {
                         ..Choice::default()
                     },
                     followed: None,
+                    is_guided: false,
                 };
                 let (rows, scene) = viewer.look(lab.timeline());
                 let wrong =
                     faults(&scene).into_iter().chain(truth::lies(lab.timeline(), &rows, &scene));
+                let wrong = wrong.chain(legible::flaws(lab.timeline(), &scene));
                 let wrong = wrong.chain(ring::lies(lab.timeline(), &mut layout));
                 let place =
                     format!("seed {seed}, moment {}, {:?}", lab.timeline().cursor(), viewer.room);
                 found.extend(wrong.take(1).map(|fault| format!("{fault} ({place})")));
-                seen.extend(scene.things.iter().map(|thing| kind(&thing.id.what)));
+                seen.extend(scene.elements.iter().map(|element| kind(&element.id.kind)));
             }
         }
     }
@@ -257,9 +271,9 @@ fn the_rows_are_whole_and_true_in_random_runs() {
     }
 }
 
-/// Returns the name of a thing's kind.
-fn kind(what: &What) -> String {
-    format!("{what:?}").chars().take_while(char::is_ascii_alphabetic).collect()
+/// Returns the name of an element's kind.
+fn kind(kind: &ElementKind) -> String {
+    format!("{kind:?}").chars().take_while(char::is_ascii_alphabetic).collect()
 }
 
 #[test]
@@ -268,13 +282,13 @@ fn one_screen_shows_why_a_read_in_the_minority_waits() {
         request c1 get pet --endpoints=n1; run 150ms";
     let (_, scene) = Viewer::default().look(after(5, lines).timeline());
     assert_eq!(scene.height, ROOMS[0].1);
-    shows(&scene, None, &["2 of 5: too few", "3 of 5: a majority", "read index 15?", "waiting"]);
-    shows(&scene, Some(1), &["still leader?", "2 of 3", "since 4"]);
+    shows(&scene, None, &["2 of 5: too few", "3 of 5: a majority", "read index 15?", "get pet"]);
+    shows(&scene, Some(1), &["still leader?", "needs 1 more", "= cat", "× del"]);
     for member in 1..=5 {
-        shows(&scene, Some(member), &["pet=", "cat", "del", "dog", "revision 4"]);
+        shows(&scene, Some(member), &["pet", "cat", "dog"]);
     }
-    assert_eq!(count(&scene, |it| matches!(it.id.what, What::Generation { .. })), 10);
-    assert_eq!(count(&scene, |it| matches!(it.id.what, What::Lost { .. })), 3);
+    assert_eq!(count(&scene, |it| matches!(it.id.kind, ElementKind::Generation { .. })), 10);
+    assert_eq!(count(&scene, |it| matches!(it.id.kind, ElementKind::Lost { .. })), 3);
     assert_eq!(faults(&scene), [""; 0]);
 }
 
@@ -287,11 +301,11 @@ fn a_read_waits_at_its_flag_until_the_follower_has_applied_that_far() {
     for _ in 0..400 {
         let (_, scene) = Viewer::default().look(lab.timeline());
         let shown = scene
-            .things
+            .elements
             .iter()
-            .filter(|it| matches!(it.id.what, What::Flag | What::Status(_) | What::Request(_)));
+            .filter(|it| matches!(it.id.kind, ElementKind::Flag | ElementKind::Request(_)));
         let shown: Vec<_> =
-            shown.filter_map(|thing| Some(thing.captions.last()?.text.clone())).collect();
+            shown.filter_map(|element| Some(element.captions.last()?.text.clone())).collect();
         statuses.push(shown.join(", "));
         lab.forward();
     }
@@ -300,9 +314,9 @@ fn a_read_waits_at_its_flag_until_the_follower_has_applied_that_far() {
     assert_eq!(
         last,
         [
-            "read index 10?, pet, waiting",
-            "read index 10, pet, waiting",
-            "read index 10, pet, waits until 10 is applied",
+            "read index 10?, waiting",
+            "read index 10, waiting",
+            "read index 10, waits until 10 is applied",
             "read index 10, owl"
         ],
         "{statuses:#?}"
@@ -316,7 +330,8 @@ fn a_follower_fills_its_entry_only_when_it_learns_of_the_commit() {
     for _ in 0..60 {
         lab.forward();
         let (_, scene) = Viewer::default().look(lab.timeline());
-        let entry = |member| scene.find(&What::Entry { index: 9, term: 2 }.of(MachineId(member)));
+        let entry =
+            |member| scene.find(&ElementKind::Entry { index: 9, term: 2 }.of(MachineId(member)));
         orders.push([1, 2].map(|member| entry(member).is_some_and(|it| it.style == Style::Solid)));
     }
     orders.dedup();
@@ -328,18 +343,13 @@ fn a_write_that_times_out_may_still_commit() {
     let lines = "rule check-quorum off; pause n2; pause n3; put pet fox --endpoints=n1";
     let (_, scene) = Viewer::default().look(after(3, lines).timeline());
     shows(&scene, None, &["timeout", "may still commit"]);
-    shows(&scene, Some(1), &["on disk", "1 of 2"]);
+    shows(&scene, Some(1), &["on disk", "needs 1 more"]);
 }
 
 #[test]
-fn a_value_that_names_a_colour_has_a_neutral_ground() {
-    let (_, scene) =
-        Viewer::default().look(after(1, "put pet cat; put color red; put color green").timeline());
-    let tones = [5, 6, 7].map(|index| {
-        let entry = scene.find(&What::Entry { index, term: 2 }.of(MachineId(1))).expect("an entry");
-        entry.tone_of(&entry.captions[1])
-    });
-    assert_eq!(tones, [Tone::Ink, Tone::Neutral, Tone::Neutral]);
+fn a_value_that_names_a_colour_is_quoted_on_its_entry() {
+    let (_, scene) = Viewer::default().look(after(1, "put pet cat; put color red").timeline());
+    shows(&scene, Some(1), &["= cat", "\"red\""]);
 }
 
 #[test]
@@ -348,7 +358,7 @@ fn a_one_way_cut_tears_nothing_and_gets_no_verdict() {
     let verdicts: Vec<_> =
         rows.network.sheets.iter().map(|it| (it.members.len(), it.verdict.is_some())).collect();
     assert_eq!(verdicts, [(4, false), (1, true)]);
-    assert_eq!(count(&scene, |it| matches!(it.id.what, What::Arrowhead { .. })), 1);
+    assert_eq!(count(&scene, |it| matches!(it.shape, Shape::Arrow(_))), 1);
 }
 
 #[test]
@@ -362,7 +372,7 @@ fn the_setup_is_folded_until_you_choose_one_of_its_entries() {
     let viewer =
         Viewer { choice: Choice { at: Some(4), ..Choice::default() }, ..Viewer::default() };
     let (rows, scene) = viewer.look(lab.timeline());
-    shows(&scene, Some(1), &["no-op"]);
+    shows(&scene, Some(1), &["term 2", "begins"]);
     assert_eq!(rows.chosen[0].members.len(), 3);
 }
 
@@ -371,8 +381,8 @@ fn logs_that_differ_show_both_entries_also_of_a_member_that_is_down() {
     let lab = after(3, "isolate n1; request c1 put lost 1 --endpoints=n1; run 4s; crash n1");
     let (rows, scene) = Viewer::default().look(lab.timeline());
     assert_eq!(summary(Words::EN, rows.agreement), "The logs differ from index 9 on.");
-    shows(&scene, Some(1), &["lost=", "down", "term 2"]);
-    shows(&scene, Some(2), &["no-op", "term 3"]);
+    shows(&scene, Some(1), &["lost", "down"]);
+    shows(&scene, Some(2), &["term 3"]);
     let table = printed(&tables(Words::EN, &rows, lab.timeline(), &mut Disks::default()));
     assert!(table.contains("9 | n1 | 2 | stored | put lost 1"), "{table}");
 }
@@ -388,7 +398,10 @@ fn the_write_that_a_new_cluster_has_lost_is_still_in_the_old_members_logs() {
     let (rows, scene) = Viewer::default().look(&timeline);
     assert_eq!(summary(Words::EN, rows.agreement), "The logs differ from index 11 on.");
     let all: Vec<_> = (1..=9).flat_map(|member| texts(&scene, Some(member))).collect();
-    assert!(all.contains(&"red") && all.contains(&"member"), "{all:?}");
+    assert!(
+        all.contains(&"\"red\"") && all.contains(&"member") && !all.contains(&"term 0"),
+        "{all:?}"
+    );
 }
 
 #[test]

@@ -4,7 +4,7 @@ use super::{ROOMS, Viewer, after, faults, shows, truth::lies};
 use engine::{base::MachineId, lab::insight::story::Story};
 use model::{
     present::cluster::tally::Topic,
-    scene::{Actor, Clock, Hue, Id, Origin, Pace, Pose, Scene, Shape, Transition, What},
+    scene::{Actor, Clock, ElementKind, Hue, Id, Origin, Pace, Pose, Scene, Shape, Transition},
     state::{
         guide::{
             cluster_story::ClusterStory,
@@ -23,7 +23,7 @@ const FRAME_MS: f64 = 16.0;
 fn scenes(lab: &mut Lab, story: &Story, viewer: &Viewer) -> Vec<Scene> {
     let steps = story.steps.iter().map(|step| {
         lab.seek(step.moment);
-        let (rows, mut scene) = viewer.look(lab.timeline());
+        let (rows, mut scene) = Viewer { is_guided: true, ..viewer.clone() }.look(lab.timeline());
         assert_eq!(faults(&scene), [""; 0], "{}, {:?}", step.title, viewer.room);
         assert_eq!(lies(lab.timeline(), &rows, &scene), [""; 0], "{}", step.title);
         scene.freeze();
@@ -33,7 +33,7 @@ fn scenes(lab: &mut Lab, story: &Story, viewer: &Viewer) -> Vec<Scene> {
 }
 
 fn actor<'a>(transition: &'a Transition, id: &Id) -> Option<&'a Actor> {
-    transition.actors.iter().find(|actor| actor.thing.id == *id)
+    transition.actors.iter().find(|actor| actor.element.id == *id)
 }
 
 /// Returns the first frame in which something is true of an actor's pose.
@@ -51,39 +51,39 @@ pub fn check_step(name: &str, before: &Scene, next: &Scene) {
     let end = transition.end_ms();
     let last = transition.at(end);
     assert_eq!(
-        last.actors.iter().map(|it| (*it.thing).clone()).collect::<Vec<_>>(),
-        next.things,
+        last.actors.iter().map(|it| (*it.element).clone()).collect::<Vec<_>>(),
+        next.elements,
         "{name}"
     );
     for actor in transition.actors.iter().filter(|actor| !actor.is_leaving) {
-        let Pose { x, y, .. } = Pose::of(actor.thing.rect);
+        let Pose { x, y, .. } = Pose::of(actor.element.rect);
         let pose = actor.pose(clock(end));
         assert!(
             (pose.x - x).hypot(pose.y - y) < 1.5 && pose.opacity == 1.0,
             "{name}: {}",
-            actor.thing.id
+            actor.element.id
         );
-        assert_eq!(actor.look(clock(end)), &actor.thing);
+        assert_eq!(actor.look(clock(end)), &actor.element);
     }
-    for copy in transition.actors.iter().filter(|it| before.find(&it.thing.id).is_none()) {
-        let Origin::Copy(source) = &copy.thing.origin else { continue };
-        let is_new = |it: &&Actor| before.find(&it.thing.id).is_none();
+    for copy in transition.actors.iter().filter(|it| before.find(&it.element.id).is_none()) {
+        let Origin::Copy(source) = &copy.element.origin else { continue };
+        let is_new = |it: &&Actor| before.find(&it.element.id).is_none();
         let Some(source) = actor(&transition, source).filter(is_new) else { continue };
         // an answered request shows up with its answer, and is no cause any more
-        if !matches!(source.thing.id.what, What::Request(_) | What::Sheet(_)) {
+        if !matches!(source.element.id.kind, ElementKind::Request(_) | ElementKind::Sheet(_)) {
             let leaves = first_ms(&transition, copy, |pose| pose.opacity > 0.0);
             let arrives = first_ms(&transition, source, |pose| pose.opacity > 0.0);
             assert!(
                 leaves >= arrives,
                 "{name}: {} comes before {}",
-                copy.thing.id,
-                source.thing.id
+                copy.element.id,
+                source.element.id
             );
         }
     }
-    for followed in transition.actors.iter().filter(|actor| actor.thing.hue == Hue::You) {
-        let id = &followed.thing.id;
-        let mut last = before.find(id).map(|thing| Pose::of(thing.rect));
+    for followed in transition.actors.iter().filter(|actor| actor.element.hue == Hue::You) {
+        let id = &followed.element.id;
+        let mut last = before.find(id).map(|element| Pose::of(element.rect));
         for frame in 0..=(end / FRAME_MS) as u32 + 1 {
             let pose = followed.pose(clock(f64::from(frame) * FRAME_MS));
             let jump =
@@ -130,17 +130,17 @@ fn each_step_of_the_partition_ends_on_the_picture_that_proves_it() {
     let scenes = scenes(&mut lab, &story, &Viewer::default());
     let leader = lab.timeline().world().leader().map(|id| id.0);
     let proofs: [(Option<u64>, &[&str]); 11] = [
-        (Some(1), &["cat", "del", "dog", "since 4"]),
+        (Some(1), &["cat", "× del", "dog", "a generation: one life of a key"]),
         (None, &["2 of 5: too few", "3 of 5: a majority"]),
-        (Some(1), &["fox", "0 of 3"]),
-        (Some(1), &["on disk", "2 of 3"]),
-        (leader, &["votes", "3 of 3"]),
-        (leader, &["no-op", "term 3"]),
+        (Some(1), &["= fox", "needs 3 more"]),
+        (Some(1), &["on disk", "needs 1 more"]),
+        (leader, &["votes", "a majority ✓"]),
+        (leader, &["term 3", "begins"]),
         (None, &["timeout", "will never commit"]),
-        (leader, &["owl", "0 of 3"]),
-        (leader, &["owl", "3 of 3", "revision 5"]),
-        (Some(2), &["fox", "rev 4, old"]),
-        (Some(2), &["owl", "revision 5"]),
+        (leader, &["= owl", "needs 3 more"]),
+        (leader, &["owl", "a majority ✓"]),
+        (Some(2), &["fox", "old"]),
+        (Some(2), &["owl"]),
     ];
     assert_eq!(scenes.len(), proofs.len());
     for (scene, (member, texts)) in scenes.iter().zip(proofs) {
@@ -154,14 +154,14 @@ fn each_step_of_the_minority_read_ends_on_the_picture_that_proves_it() {
     let scenes = scenes(&mut lab, &story, &Viewer::default());
     let leader = lab.timeline().world().leader().map(|id| id.0);
     let proofs: [(Option<u64>, &[&str]); 8] = [
-        (None, &["read index 15?", "waiting"]),
-        (Some(1), &["still leader?", "2 of 3"]),
-        (leader, &["votes", "3 of 3"]),
-        (Some(1), &["2 of 3", "rev 4, old"]),
+        (None, &["read index 15?", "get pet"]),
+        (Some(1), &["still leader?", "needs 1 more"]),
+        (leader, &["votes", "a majority ✓"]),
+        (Some(1), &["needs 1 more", "old"]),
         (None, &["timeout", "read index 15?"]),
         (None, &["dog", "serializable, and old"]),
-        (leader, &["still leader?", "1 of 3"]),
-        (leader, &["still leader?", "3 of 3"]),
+        (leader, &["still leader?", "needs 2 more"]),
+        (leader, &["still leader?", "a majority ✓"]),
     ];
     assert_eq!(scenes.len(), 2 + proofs.len());
     for (scene, (member, texts)) in scenes[2..].iter().zip(proofs) {
@@ -173,14 +173,17 @@ fn each_step_of_the_minority_read_ends_on_the_picture_that_proves_it() {
 fn a_replaced_entry_falls_only_when_its_replacement_has_landed() {
     let (transition, _) = to_step(11);
     let entry = |term| {
-        actor(&transition, &What::Entry { index: 16, term }.of(MachineId(2))).expect("an entry")
+        actor(&transition, &ElementKind::Entry { index: 16, term }.of(MachineId(2)))
+            .expect("an entry")
     };
-    let place = Pose::of(entry(3).thing.rect);
+    let place = Pose::of(entry(3).element.rect);
     let lands = first_ms(&transition, entry(3), |pose| pose == place);
     let falls = first_ms(&transition, entry(2), |pose| pose.tilt > 0.0);
     assert!(0.0 < lands && lands <= falls && falls < transition.end_ms(), "{lands} and {falls}");
-    assert_eq!(entry(2).thing.hue, Hue::Alarm);
-    assert!(actor(&transition, &What::Conflict.shared()).is_some_and(|frame| frame.is_leaving));
+    assert_eq!(entry(2).element.hue, Hue::Alarm);
+    assert!(
+        actor(&transition, &ElementKind::Conflict.shared()).is_some_and(|frame| frame.is_leaving)
+    );
 }
 
 /// Returns the way to a step of the partition, counted from 1, and the member that ends as the leader.
@@ -195,15 +198,15 @@ fn to_step(step: usize) -> (Transition, MachineId) {
 #[test]
 fn the_votes_come_first_then_the_count_and_the_crown_and_then_the_winners_entry() {
     let (transition, leader) = to_step(5);
-    let find = |what: What| actor(&transition, &what.of(leader)).expect("it's drawn");
-    let appears = |what| first_ms(&transition, find(what), |pose| pose.opacity > 0.0);
-    let vote = find(What::Yes(Topic::Votes, MachineId(3)));
-    let lands = first_ms(&transition, vote, |pose| pose == Pose::of(vote.thing.rect));
-    let crowned = appears(What::Crown);
-    assert!(lands <= crowned && crowned < appears(What::Entry { index: 16, term: 3 }));
+    let find = |kind: ElementKind| actor(&transition, &kind.of(leader)).expect("it's drawn");
+    let appears = |kind| first_ms(&transition, find(kind), |pose| pose.opacity > 0.0);
+    let vote = find(ElementKind::Yes(Topic::Votes, MachineId(3)));
+    let lands = first_ms(&transition, vote, |pose| pose == Pose::of(vote.element.rect));
+    let crowned = appears(ElementKind::Crown);
+    assert!(lands <= crowned && crowned < appears(ElementKind::Entry { index: 16, term: 3 }));
     let count = |real_ms| {
-        let look = find(What::Tally(Topic::Votes)).look(Clock { real_ms, virtual_us: None });
-        look.captions.iter().any(|caption| caption.text == "3 of 3")
+        let look = find(ElementKind::Tally(Topic::Votes)).look(Clock { real_ms, virtual_us: None });
+        look.captions.iter().any(|caption| caption.text == "a majority ✓")
     };
     assert!(!count(lands - 2.0 * FRAME_MS) && count(crowned));
 }
@@ -212,23 +215,23 @@ fn the_votes_come_first_then_the_count_and_the_crown_and_then_the_winners_entry(
 fn the_fate_of_one_request_never_stands_below_the_next() {
     let (transition, _) = to_step(8);
     let mut actors = transition.actors.iter();
-    let is_fate = |it: &&Actor| it.thing.captions.iter().any(|it| it.text == "will never commit");
+    let is_fate = |it: &&Actor| it.element.captions.iter().any(|it| it.text == "will never commit");
     let fate = actors.find(is_fate).expect("it leaves with its request");
     let last = fate.pose(Clock { real_ms: transition.end_ms(), virtual_us: None });
-    assert_eq!(last, Pose { opacity: 0.0, ..Pose::of(fate.thing.rect) });
+    assert_eq!(last, Pose { opacity: 0.0, ..Pose::of(fate.element.rect) });
 }
 
 #[test]
 fn a_repaired_network_shows_no_lost_messages() {
     let (transition, _) = to_step(10);
-    let mut lost = transition.actors.iter().filter(|it| it.thing.shape == Shape::Lost).peekable();
+    let mut lost = transition.actors.iter().filter(|it| it.element.shape == Shape::Lost).peekable();
     assert!(lost.peek().is_some() && lost.all(|actor| actor.is_leaving));
 }
 
 #[test]
 fn while_the_clock_runs_nothing_queues_and_an_entry_stays_one_thing_from_its_flight_on() {
     let mut lab = after(3, "request c1 put pet cat --endpoints=n1");
-    let copy = What::Entry { index: 9, term: 2 }.of(MachineId(3));
+    let copy = ElementKind::Entry { index: 9, term: 2 }.of(MachineId(3));
     let mut transition = Transition::default();
     let mut heights = Vec::new();
     for _ in 0..60 {

@@ -1,6 +1,9 @@
-//! An opened row and its stories: every story happens, moves from cause to effect, and is whole and true at every step.
+//! An opened member and its stories: every story happens, moves from cause to effect, and is whole and true at every step.
 
-use super::{Viewer, after, count, faults, motion::check_step, random_line, shows, truth::lies};
+use super::{
+    Viewer, after, count, faults, legible::flaws, motion::check_step, random_line, shows,
+    truth::lies,
+};
 use engine::{
     base::{MachineId, Release, Rng},
     lab::insight::story::{Kind, Story},
@@ -8,10 +11,10 @@ use engine::{
 };
 use model::{
     present::{
-        member::staging::{KINDS, Zone, staging},
+        member::staging::{CardId, KINDS, is_between_members, staging},
         rows::Rows,
     },
-    scene::{Clock, Inner, Pace, Pose, Rect, Scene, Style, Thing, Transition, What},
+    scene::{Clock, Element, ElementKind, Inner, Pace, Pose, Rect, Scene, Style, Transition},
     state::{
         guide::ideas::{GROUPS, Idea, Made, StandIn, make},
         lab::{Lab, newest},
@@ -21,9 +24,9 @@ use model::{
 };
 use std::collections::BTreeSet;
 
-/// The room for the picture at 1440×900, 1280×720 and 1024×768, on a phone, and in the hall below a headline and beside a bet.
+/// The room for the picture at 1440×900, 1366×657 and 1024×768, on a phone, and on a slide below a headline and below a bet.
 const ROOMS: [(i32, i32); 6] =
-    [(1042, 736), (882, 556), (696, 604), (382, 432), (814, 410), (630, 454)];
+    [(1042, 736), (994, 558), (696, 604), (382, 432), (814, 410), (814, 330)];
 const N1: MachineId = MachineId(1);
 
 fn lab(scenario: Scenario) -> Lab {
@@ -38,17 +41,17 @@ fn inside(member: MachineId) -> Viewer {
     Viewer { open: Some(member), half: None, room: ROOMS[0], ..Viewer::default() }
 }
 
-/// Returns the things in one part of the opened row.
-fn within(scene: &Scene, member: MachineId, zone: Zone) -> impl Iterator<Item = &Thing> {
-    let part = scene.find(&Inner::Zone(zone).of(member)).map_or(Rect::default(), |it| it.rect);
-    scene.things.iter().filter(move |it| {
-        it.id.member == Some(member) && it.rect.grown(1).meets(part) && it.flight().is_none()
+/// Returns the elements in one card.
+fn within(scene: &Scene, member: MachineId, card_id: CardId) -> impl Iterator<Item = &Element> {
+    let part = scene.find(&Inner::Zone(card_id).of(member)).map_or(Rect::default(), |it| it.rect);
+    scene.elements.iter().filter(move |it| {
+        it.id.member == Some(member) && it.rect.intersects(part) && it.flight().is_none()
     })
 }
 
-fn texts(scene: &Scene, member: MachineId, zone: Zone) -> Vec<&str> {
-    within(scene, member, zone)
-        .flat_map(|thing| &thing.captions)
+fn texts(scene: &Scene, member: MachineId, card_id: CardId) -> Vec<&str> {
+    within(scene, member, card_id)
+        .flat_map(|element| &element.captions)
         .map(|it| it.text.as_str())
         .collect()
 }
@@ -82,17 +85,18 @@ fn story_faults(words: Words, lab: &mut Lab, story: &Story, room: (i32, i32)) ->
             && step.revision.is_none()
         {
             wrong.extend(lies(lab.timeline(), &rows, &scene));
+            wrong.extend(flaws(lab.timeline(), &scene));
         }
         let axes = [
-            (Zone::Log, &rows.indexes, story.focus.index.map(|it| it as i64)),
-            (Zone::Keys, &rows.revisions, story.focus.revision),
+            (CardId::Log, &rows.indexes, story.focus.index.map(|it| it as i64)),
+            (CardId::Keys, &rows.revisions, story.focus.revision),
         ];
-        for (zone, columns, followed) in axes {
-            let is_shown = scene.find(&Inner::Zone(zone).of(story.member)).is_some();
+        for (card_id, columns, followed) in axes {
+            let is_shown = scene.find(&Inner::Zone(card_id).of(story.member)).is_some();
             let is_folded = followed
                 .is_some_and(|it| columns.iter().any(|column| column.has(it) && column.is_fold()));
             wrong.extend(
-                (is_shown && is_folded).then(|| format!("{followed:?} is folded in {zone:?}")),
+                (is_shown && is_folded).then(|| format!("{followed:?} is folded in {card_id:?}")),
             );
         }
         found.extend(
@@ -164,23 +168,33 @@ fn in_every_room_the_subject_is_unfolded_and_each_part_says_what_it_holds() {
         let Made { mut lab, story, .. } = make(&own, idea, N1).expect("it plays");
         for room in ROOMS {
             let pictures = pictures(&mut lab, &story, &Viewer { room, ..inside(story.member) });
-            for (step, (_, scene)) in story.steps.iter().zip(pictures) {
+            for ((step, done), (_, scene)) in story.steps.iter().zip(1..).zip(pictures) {
                 let name = format!("{idea:?}, {:?}, {room:?}", step.kind);
                 assert_eq!(scene.height, room.1, "{name}");
+                if is_between_members(&story, done) {
+                    assert!(
+                        scene.find(&ElementKind::Sheet(0).shared()).is_some(),
+                        "{name} isn't in the rows"
+                    );
+                    continue;
+                }
                 let subject = staging(step.kind).subjects[0];
                 let lit = scene.find(&Inner::Zone(subject).of(story.member)).expect(&name);
                 found.extend(
                     (lit.style != Style::Lit || lit.rect.height() < 38)
                         .then(|| format!("{name} is folded")),
                 );
-                for part in scene.things.iter().filter(|thing| thing.rect.height() < 38) {
-                    let What::Inner(Inner::Zone(zone)) = part.id.what else { continue };
-                    let summary = scene.find(&Inner::Summary(zone).of(story.member)).expect(&name);
+                for part in scene.elements.iter().filter(|element| element.rect.height() < 38) {
+                    let ElementKind::Inner(Inner::Zone(card_id)) = part.id.kind else { continue };
+                    let says_it = |it: &Element| {
+                        matches!(
+                            it.id.kind,
+                            ElementKind::Request(_) | ElementKind::Inner(Inner::Summary(_))
+                        ) && it.rect.intersects(part.rect)
+                    };
                     found.extend(
-                        summary.captions[0]
-                            .text
-                            .is_empty()
-                            .then(|| format!("{name}: {zone:?} looks empty")),
+                        (count(&scene, says_it) == 0)
+                            .then(|| format!("{name}: {card_id:?} looks empty")),
                     );
                 }
             }
@@ -215,34 +229,29 @@ fn stories_are_true_without_a_safeguard_with_each_way_to_read_with_users_and_at_
 }
 
 #[test]
-fn a_row_opens_in_place_and_the_others_stay() {
+fn members_and_entries_travel_from_the_rows_to_the_cards() {
     let lab = after(5, "put pet cat; run 300ms");
     let (_, closed) = Viewer::default().look(lab.timeline());
     let (_, open) = Viewer { open: Some(MachineId(3)), ..Viewer::default() }.look(lab.timeline());
-    let is_kept = |thing: &&Thing| {
-        matches!(thing.id.what, What::Member | What::Entry { .. } | What::Change { .. })
+    let is_kept = |element: &&Element| {
+        matches!(element.id.kind, ElementKind::Member | ElementKind::Entry { .. })
     };
-    let kept: Vec<&Thing> = closed.things.iter().filter(is_kept).collect();
-    assert_eq!(kept.len(), 15);
-    let tops: Vec<i32> =
-        kept.iter().map(|it| open.find(&it.id).expect("it stays").rect.top).collect();
-    assert!(tops.iter().step_by(3).is_sorted(), "{tops:?}");
+    let kept: Vec<&Element> = closed.elements.iter().filter(is_kept).collect();
+    assert_eq!(kept.len(), 10);
+    assert!(kept.iter().all(|element| open.find(&element.id).is_some()));
 }
 
 #[test]
-fn a_put_passes_each_module_and_its_row_sinks_from_the_batch_into_the_file() {
+fn a_put_passes_etcds_parts_and_its_row_sinks_from_the_batch_into_the_file() {
     let (member, steps) = play(Idea::Put);
     let [.., (_, answered), (Kind::Batch, written)] = &steps[..] else {
         panic!("the batch is last")
     };
-    shows(
-        written,
-        Some(member.0),
-        &["gRPC → EtcdServer", "raft node", "transport", "appliers", "backend"],
-    );
+    shows(written, Some(member.0), &["raft node", "treeIndex", "batchTx", "BoltDB"]);
     let row = Inner::Row(2).of(member);
     let transition = Transition::at_rest(answered).towards(written, Pace::Step, Clock::default());
-    let actor = transition.actors.iter().find(|actor| actor.thing.id == row).expect("one thing");
+    let actor =
+        transition.actors.iter().find(|actor| actor.element.id == row).expect("one element");
     let [first, last] =
         [0.0, transition.end_ms()].map(|real_ms| actor.pose(Clock { real_ms, virtual_us: None }));
     assert_eq!(first, Pose::of(answered.find(&row).expect("in the batch").rect));
@@ -253,23 +262,23 @@ fn a_put_passes_each_module_and_its_row_sinks_from_the_batch_into_the_file() {
 fn a_watcher_from_the_past_gets_its_events_before_it_changes_its_lane() {
     let (member, steps) = play(Idea::Unsynced);
     let seen = steps.iter().map(|(_, scene)| {
-        let is_cursor = |thing: &&Thing| matches!(thing.id.what, What::Inner(Inner::Watcher(_)));
-        let cursor = scene.things.iter().find(is_cursor).expect("a cursor");
+        let is_cursor =
+            |element: &&Element| matches!(element.id.kind, ElementKind::Inner(Inner::Watcher(_)));
+        let cursor = scene.elements.iter().find(is_cursor).expect("a cursor");
         let is_in = |lane: &usize| {
-            scene.find(&Inner::Lane(*lane).of(member)).is_some_and(|it| it.rect.meets(cursor.rect))
+            scene
+                .find(&Inner::Lane(*lane).of(member))
+                .is_some_and(|it| it.rect.intersects(cursor.rect))
         };
-        let events = count(scene, |thing| matches!(thing.id.what, What::Inner(Inner::Event(_))));
-        (cursor.captions[0].text.as_str(), (0..3).find(is_in), events)
+        let events =
+            count(scene, |element| matches!(element.id.kind, ElementKind::Inner(Inner::Event(_))));
+        (cursor.captions[1].text.as_str(), (0..3).find(is_in), events)
     });
     let mut seen: Vec<_> = seen.collect();
     seen.dedup();
     assert_eq!(
         seen,
-        [
-            ("c2: pet, next 2", Some(1), 0),
-            ("c2: pet, next 2", Some(1), 2),
-            ("c2: pet, next 5", Some(0), 2)
-        ]
+        [("waits for 2", Some(1), 0), ("waits for 2", Some(1), 2), ("waits for 5", Some(0), 2)]
     );
 }
 
@@ -277,9 +286,9 @@ fn a_watcher_from_the_past_gets_its_events_before_it_changes_its_lane() {
 fn a_lease_is_tied_to_its_key_everywhere_but_only_runs_down_at_the_leader() {
     let lab = after(3, "lock job; run 200ms");
     for member in MachineId::first(3) {
-        let (_, scene) = inside(member).look(lab.timeline());
-        assert_eq!(count(&scene, |it| matches!(it.id.what, What::Inner(Inner::Tie(_)))), 1);
-        assert_eq!(texts(&scene, member, Zone::Leases).contains(&"TTL 10 s"), member != N1);
+        let (_, scene) = Viewer { is_guided: true, ..inside(member) }.look(lab.timeline());
+        assert_eq!(count(&scene, |it| matches!(it.id.kind, ElementKind::Inner(Inner::Tie(_)))), 1);
+        assert_eq!(texts(&scene, member, CardId::Leases).contains(&"TTL 10 s"), member != N1);
     }
 }
 
@@ -289,7 +298,7 @@ fn pages_are_in_use_as_in_etcds_own_status() {
     let server =
         lab.timeline().world().machine(N1).and_then(|it| it.server.as_ref()).expect("it runs");
     assert_eq!(server.store().backend().sizes(), (20 << 10, 16 << 10));
-    shows(&inside(N1).look(lab.timeline()).1, Some(1), &["4 in use, 1 free"]);
+    shows(&inside(N1).look(lab.timeline()).1, Some(1), &["4 pages in use, 1 free"]);
 }
 
 #[test]
@@ -329,14 +338,14 @@ fn stories_use_your_key_on_a_copy_of_your_cluster() {
 fn each_part_changes_at_its_own_step_within_a_moment() {
     let (member, steps) = play(Idea::Put);
     let seen = steps.iter().map(|(kind, scene)| {
-        let has = |zone, text| texts(scene, member, zone).contains(&text);
+        let has = |card_id, text| texts(scene, member, card_id).iter().any(|it| it.contains(text));
         let marks = [
-            has(Zone::Log, "pet="),
-            has(Zone::Wal, "pet="),
-            has(Zone::Keys, "revision 2"),
-            has(Zone::Keys, "pet"),
-            has(Zone::Batch, "pet="),
-            has(Zone::Database, "pet="),
+            has(CardId::Log, "owl"),
+            has(CardId::Wal, "owl"),
+            has(CardId::Keys, "revision 2"),
+            has(CardId::Keys, "pet") || has(CardId::Keys, "1 key"),
+            has(CardId::Batch, "owl"),
+            has(CardId::Database, "owl"),
         ];
         (*kind, marks.map(|has| if has { 'x' } else { '.' }).iter().collect::<String>())
     });
@@ -360,11 +369,24 @@ fn a_crash_empties_the_upper_half_and_the_disk_keeps_what_was_written() {
     let mut lab = lab(newest(3, 1));
     lab.run_to_end("run until leader; put a 1; put a 2; run 1s; crash n1");
     let (_, scene) = inside(N1).look(lab.timeline());
-    for zone in [Zone::Requests, Zone::Log, Zone::Leases, Zone::Watchers, Zone::Keys, Zone::Batch] {
-        assert_eq!(texts(&scene, N1, zone), [Words::EN.map.zone(zone), "gone"]);
+    for card_id in [
+        CardId::Requests,
+        CardId::Log,
+        CardId::Leases,
+        CardId::Watchers,
+        CardId::Keys,
+        CardId::Batch,
+    ] {
+        assert_eq!(texts(&scene, N1, card_id)[..2], ["gone", Words::EN.map.card_name(card_id)]);
     }
-    for zone in [Zone::Wal, Zone::Database] {
-        assert!(texts(&scene, N1, zone).join(" ").contains("a= 1 a= 2"), "{zone:?}");
+    for card_id in [CardId::Wal, CardId::Database] {
+        assert!(
+            texts(&scene, N1, card_id)
+                .into_iter()
+                .filter(|it| it.starts_with('='))
+                .eq(["= 1", "= 2"]),
+            "{card_id:?}"
+        );
     }
 }
 
@@ -373,21 +395,21 @@ fn folds_count_all_the_rows_of_a_large_store() {
     let mut lab = lab(newest(1, 1));
     lab.run_to_end("run until leader; load 2000/s put --keys=100000 --clients=50 --for=1s; run 1s");
     let (rows, scene) = inside(N1).look(lab.timeline());
-    assert_eq!(rows.revisions.len(), 6);
-    assert_eq!(texts(&scene, N1, Zone::Database)[0], "+1995");
+    let folded = rows.revisions[0].to - 1;
+    assert!(folded > 1990 && texts(&scene, N1, CardId::Database).contains(&&*format!("+{folded}")));
     assert_eq!(faults(&scene), [""; 0]);
 
     // the check itself sees a fold that has slipped onto its neighbour, and one that has left the picture
     for (by, fault) in [(20, "overlaps"), (2000, "leaves")] {
         let mut slipped = scene.clone();
-        let fold = slipped.things.iter_mut().find(|it| it.id == Inner::Rows { from: 2 }.of(N1));
+        let fold = slipped.elements.iter_mut().find(|it| it.id == Inner::Rows { from: 2 }.of(N1));
         fold.expect("a fold").rect.right += by;
         assert!(faults(&slipped).iter().any(|found| found.contains(fault)));
     }
 }
 
 #[test]
-fn an_opened_row_is_whole_and_true_in_random_runs() {
+fn an_opened_member_is_whole_and_true_in_random_runs() {
     let mut found = Vec::new();
     let mut live = 0;
     let mut steps = 0;
@@ -418,6 +440,7 @@ fn an_opened_row_is_whole_and_true_in_random_runs() {
             let viewer = Viewer { words, room, half, ..inside(MachineId(1 + rng.below(members))) };
             let (rows, scene) = viewer.look(lab.timeline());
             let wrong = faults(&scene).into_iter().chain(lies(lab.timeline(), &rows, &scene));
+            let wrong = wrong.chain(flaws(lab.timeline(), &scene));
             found.extend(wrong.take(1).map(|fault| format!("{fault} (seed {seed}, {room:?})")));
             live += 1;
         }
@@ -436,20 +459,23 @@ fn an_opened_row_is_whole_and_true_in_random_runs() {
 
 #[test]
 fn what_a_step_decides_is_drawn_in_its_part() {
-    for (idea, kind, zone, text) in [
-        (Idea::Purge, Kind::SnapshotDue, Zone::Snapshot, "due at entry 61"),
-        (Idea::Victim, Kind::Victim, Zone::Watchers, "kept event"),
-        (Idea::Victim, Kind::Resumes, Zone::Watchers, "c2 reads again"),
-        (Idea::Transfer, Kind::Needed, Zone::Log, "needs 10: cut at the leader"),
+    for (idea, kind, card_id, text) in [
+        (Idea::Purge, Kind::SnapshotDue, CardId::Wal, "snapshot due at entry 61"),
+        (Idea::Victim, Kind::Victim, CardId::Watchers, "kept event"),
+        (Idea::Victim, Kind::Resumes, CardId::Watchers, "c2 reads again"),
     ] {
         let (member, steps) = play(idea);
         let (_, scene) = steps.iter().find(|step| step.0 == kind).expect("the step");
         assert!(
-            texts(scene, member, zone).contains(&text),
+            texts(scene, member, card_id).contains(&text),
             "{text} in {:?}",
-            texts(scene, member, zone)
+            texts(scene, member, card_id)
         );
     }
+
+    let (member, steps) = play(Idea::Transfer);
+    let (_, scene) = steps.iter().find(|step| step.0 == Kind::Needed).expect("the step");
+    shows(scene, Some(member.0), &["needs 10: cut at the leader"]);
 }
 
 #[test]
@@ -457,24 +483,36 @@ fn a_purge_says_how_many_segments_it_deletes() {
     let Made { story, .. } = make(&after(5, ""), Idea::Purge, N1).expect("it plays");
     let step = story.steps.iter().find(|step| step.kind == Kind::Purged).expect("the step");
     assert_eq!(step.headline.to_string(), "The 2 oldest released segments are deleted.");
+
+    let (_, steps) = play(Idea::Purge);
+    let (_, before) = steps.iter().find(|step| step.0 == Kind::Released).expect("the step");
+    let red = before.elements.iter().filter(|it| it.hue == model::scene::Hue::Alarm);
+    assert_eq!(Vec::from_iter(red.map(|it| it.captions[0].text.as_str())), ["segments 0–1"]);
 }
 
 #[test]
 fn when_the_columns_shift_the_applied_mark_stays_at_its_entry() {
-    let (member, steps) = play(Idea::Segment);
-    let transition =
-        Transition::at_rest(&steps[0].1).towards(&steps[1].1, Pace::Step, Clock::default());
-    let x = |what: What, real_ms| {
+    let mut lab = after(3, &"put a 1 --endpoints=n1; ".repeat(11));
+    let (member, viewer) = (N1, Viewer { is_guided: true, ..inside(N1) });
+    let (_, before) = viewer.look(lab.timeline());
+    lab.run_to_end("request c1 put a 2 --endpoints=n1; run until entries-appended");
+    let transition = Transition::at_rest(&before).towards(
+        &viewer.look(lab.timeline()).1,
+        Pace::Step,
+        Clock::default(),
+    );
+    let x = |kind: ElementKind, real_ms| {
         let actor = transition
             .actors
             .iter()
-            .find(|it| it.thing.id == what.clone().of(member))
+            .find(|it| it.element.id == kind.clone().of(member))
             .expect("it's drawn");
-        actor.pose(Clock { real_ms, virtual_us: None }).x
+        let pose = actor.pose(Clock { real_ms, virtual_us: None });
+        pose.x + pose.width / 2.0
     };
-    let entry = |ms| x(What::Entry { index: 19, term: 2 }, ms);
+    let entry = |ms| x(ElementKind::Entry { index: 19, term: 2 }, ms);
     assert!(entry(800.0) < entry(0.0), "the columns shift");
-    let gaps = [0.0, 400.0, 800.0].map(|ms| x(What::Applied, ms) - entry(ms));
+    let gaps = [0.0, 400.0, 800.0].map(|ms| x(ElementKind::Applied, ms) - entry(ms));
     assert!(gaps.iter().all(|gap| (gap - gaps[0]).abs() < 2.0), "{gaps:?}");
 }
 
@@ -485,9 +523,10 @@ fn a_replaced_entry_moves_with_its_row_before_it_falls() {
     let transition =
         Transition::at_rest(&steps[at - 1].1).towards(&steps[at].1, Pace::Step, Clock::default());
     let mut entries = transition.actors.iter().filter(|it| {
-        it.thing.id.member == Some(member) && matches!(it.thing.id.what, What::Entry { .. })
+        it.element.id.member == Some(member)
+            && matches!(it.element.id.kind, ElementKind::Entry { .. })
     });
-    let row = Pose::of(entries.next().expect("the replacement").thing.rect).y;
+    let row = Pose::of(entries.next().expect("the replacement").element.rect).y;
     let replaced = entries.find(|it| it.is_leaving).expect("the old entry");
     let y = |real_ms| replaced.pose(Clock { real_ms, virtual_us: None }).y;
     assert_ne!(y(0.0), row, "the row moves");

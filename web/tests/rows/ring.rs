@@ -1,10 +1,10 @@
-//! The ring as a scene: it agrees with the engine, and a read is one blue thing there too.
+//! The ring as a scene: it agrees with the engine, and a read is one blue element there too.
 
 use super::{after, count, shows};
 use engine::sim::{Peer, timeline::Timeline};
 use model::{
     present::cluster::frame,
-    scene::{Clock, Hue, Pose, Ring, Scene, Shape, Style, Thing, Transition, What},
+    scene::{Clock, Element, ElementKind, Hue, Pose, Ring, Scene, Shape, Style, Transition},
     state::ui::Room,
     text::Words,
 };
@@ -23,39 +23,39 @@ fn ring(timeline: &Timeline, layout: &mut Layout) -> Scene {
     Drawing::new(Words::EN, &frame, layout).scene()
 }
 
-/// Returns a sentence for each thing that is there twice, or that the engine contradicts.
+/// Returns a sentence for each element that is there twice, or that the engine contradicts.
 pub(super) fn lies(timeline: &Timeline, layout: &mut Layout) -> Vec<String> {
     let scene = ring(timeline, layout);
     let mut ids = BTreeSet::new();
     let wrong = scene
-        .things
+        .elements
         .iter()
         .filter(|it| !ids.insert(&it.id) || is_true(timeline, layout, it) == Some(false));
-    wrong.map(|thing| format!("{} is wrong on the ring", thing.id)).collect()
+    wrong.map(|element| format!("{} is wrong on the ring", element.id)).collect()
 }
 
-fn is_true(timeline: &Timeline, layout: &Layout, thing: &Thing) -> Option<bool> {
+fn is_true(timeline: &Timeline, layout: &Layout, element: &Element) -> Option<bool> {
     let world = timeline.world();
-    if let What::Message(id) = thing.id.what {
+    if let ElementKind::Message(id) = element.id.kind {
         let packet = world.packets().find(|it| {
             it.id == id && matches!([it.from, it.to], [Peer::Member(_), Peer::Member(_)])
         })?;
-        let (x, y) = thing.flight()?.way.at(1.0);
+        let (x, y) = element.flight()?.way.at(1.0);
         let end = Point { x, y };
         let arrives =
             end.distance(layout.place(packet.to)?) < end.distance(layout.place(packet.from)?);
         return Some(arrives != world.network().is_cut(packet.from, packet.to));
     }
-    let server = world.machine(thing.id.member?)?.server.as_ref()?;
+    let server = world.machine(element.id.member?)?.server.as_ref()?;
     let log = &server.raft().raft.raft_log;
-    if let What::Entry { index, term } = thing.id.what {
+    if let ElementKind::Entry { index, term } = element.id.kind {
         return Some(
             log.term_or_zero(index) == term
-                && (thing.style != Style::Solid || index <= log.committed),
+                && (element.style != Style::Solid || index <= log.committed),
         );
     }
-    (thing.id.what == What::Revision)
-        .then(|| thing.captions[0].text.ends_with(&format!(" {}", server.store().revision())))
+    (element.id.kind == ElementKind::Revision)
+        .then(|| element.captions[0].text.ends_with(&format!(" {}", server.store().revision())))
 }
 
 #[test]
@@ -63,20 +63,24 @@ fn a_read_in_the_minority_shows_its_flag_its_tally_and_its_lost_heartbeats() {
     let lines = "put pet cat; run 300ms; partition n1 n2 | n3 n4 n5; request c1 get pet --endpoints=n1; run 150ms";
     let scene = ring(after(5, lines).timeline(), &mut Layout::default());
     shows(&scene, None, &["get pet", "waiting", "read index 13?"]);
-    shows(&scene, Some(1), &["still leader?", "2 of 3"]);
-    let cards =
-        scene.things.iter().filter(|it| matches!(it.id.what, What::Request(_) | What::Flag));
-    let is_covered = |cross: &Thing| cards.clone().any(|card| card.rect.meets(cross.rect));
+    shows(&scene, Some(1), &["still leader?", "needs 1 more"]);
+    let cards = scene
+        .elements
+        .iter()
+        .filter(|it| matches!(it.id.kind, ElementKind::Request(_) | ElementKind::Flag));
+    let is_covered = |cross: &Element| cards.clone().any(|card| card.rect.intersects(cross.rect));
     assert_eq!(
         count(&scene, |it| it.hue == Hue::You && it.shape == Shape::Lost && is_covered(it)),
         0
     );
     assert_eq!(
-        count(&scene, |it| it.hue == Hue::You && matches!(it.id.what, What::Ring(Ring::Loss(..)))),
+        count(&scene, |it| it.hue == Hue::You
+            && matches!(it.id.kind, ElementKind::Ring(Ring::Loss(..)))),
         3
     );
     assert_eq!(
-        count(&scene, |it| it.hue == Hue::You && matches!(it.id.what, What::Ring(Ring::Wire(..)))),
+        count(&scene, |it| it.hue == Hue::You
+            && matches!(it.id.kind, ElementKind::Ring(Ring::Wire(..)))),
         1
     );
 }
@@ -91,11 +95,11 @@ fn between_two_scenes_a_message_follows_the_engines_time() {
     let request = transition
         .actors
         .iter()
-        .find(|it| it.thing.hue == Hue::You && it.thing.flight().is_some())
+        .find(|it| it.element.hue == Hue::You && it.element.flight().is_some())
         .expect("a request");
     let later =
-        ring(lab.timeline(), layout).find(&request.thing.id).expect("still on its way").rect;
-    assert_ne!(later, request.thing.rect);
+        ring(lab.timeline(), layout).find(&request.element.id).expect("still on its way").rect;
+    assert_ne!(later, request.element.rect);
     let pose = request.pose(clock);
     assert_eq!(Pose { x: pose.x.round(), y: pose.y.round(), ..pose }, Pose::of(later));
     assert!(transition.is_moving(clock) && !transition.is_moving(Clock::default()));
@@ -107,10 +111,10 @@ fn every_message_of_a_read_has_a_star() {
     let layout = &mut Layout::default();
     let mut seen = BTreeSet::new();
     for _ in 0..100 {
-        for thing in ring(lab.timeline(), layout).things {
+        for element in ring(lab.timeline(), layout).elements {
             // only a star has ten corners
-            if matches!(thing.shape, Shape::Sign(path) if path.matches('L').count() == 9) {
-                seen.insert(format!("{} {:?}", thing.hint, thing.style));
+            if matches!(element.shape, Shape::Sign(path) if path.matches('L').count() == 9) {
+                seen.insert(format!("{} {:?}", element.hint, element.style));
             }
         }
         lab.forward();

@@ -11,49 +11,54 @@ use engine::{
 use model::{
     present::{
         cluster::tally::{Tally, Topic},
-        rows::{Rows, log::Agreement},
+        rows::{Rows, log::Agreement, request::Request},
     },
-    scene::{Axis, Inner, Scene, Shape, Style, Thing, What},
+    scene::{Axis, Element, ElementKind, Inner, Scene, Shape, Style},
 };
 use std::{collections::BTreeSet, mem::discriminant};
 
-/// Returns a sentence for each thing that the engine contradicts, and for each entry that is missing.
+/// Returns a sentence for each element that the engine contradicts, and for each entry that is missing.
 pub fn lies(timeline: &Timeline, rows: &Rows, scene: &Scene) -> Vec<String> {
     let world = timeline.world();
     let mut lies = Vec::new();
-    for thing in &scene.things {
-        let machine = thing.id.member.and_then(|id| world.machine(id));
-        let is_true = match (&thing.id.what, machine) {
-            (What::Lost { from, to }, _) => was_lost(timeline, *from, *to),
-            (What::Message(id), _) => world.packets().chain(world.held()).any(|it| it.id == *id),
-            (_, Some(machine)) if thing.flight().is_none() => {
-                is_true_of_log(thing, machine)
-                    && machine.server.as_ref().is_none_or(|it| is_true_of_store(thing, it))
+    for element in &scene.elements {
+        let machine = element.id.member.and_then(|id| world.machine(id));
+        let is_true = match (&element.id.kind, machine) {
+            (ElementKind::Lost { from, to }, _) => was_lost(timeline, *from, *to),
+            (ElementKind::Message(id), _) => {
+                world.packets().chain(world.held()).any(|it| it.id == *id)
+            }
+            (_, Some(machine)) if element.flight().is_none() => {
+                is_true_of_log(element, machine)
+                    && machine.server.as_ref().is_none_or(|it| is_true_of_store(element, it))
             }
             _ => true,
         };
-        lies.extend((!is_true).then(|| format!("{} is false: {thing:?}", thing.id)));
+        lies.extend((!is_true).then(|| format!("{} is false: {element:?}", element.id)));
     }
-    let has_log = scene.things.iter().any(|thing| thing.id.what == What::Committed);
     for row in &rows.rows {
         let id = row.member.id;
         let Some(server) = world.machine(id).and_then(|machine| machine.server.as_ref()) else {
             continue;
         };
-        let has_log = has_log && scene.find(&What::Member.of(id)).is_some();
+        let has_log = scene.find(&ElementKind::Applied.of(id)).is_some();
         let own = rows.indexes.iter().filter(|column| has_log && !column.is_fold());
         let own = own.filter(|it| it.to as Index >= server.raft().raft.raft_log.first_index());
         for entry in own.filter_map(|it| server.raft().raft.raft_log.entry(it.to as Index).ok()) {
-            let entry = What::Entry { index: entry.index, term: entry.term }.of(id);
+            let entry = ElementKind::Entry { index: entry.index, term: entry.term }.of(id);
             lies.extend(scene.find(&entry).is_none().then(|| format!("{entry} is missing")));
         }
         if row.store.as_ref().map(|store| store.revision) != Ok(server.store().revision()) {
             lies.push(format!("{id} has another revision"));
         }
-        if let Some(tally) =
-            row.tally.as_ref().filter(|it| !is_true_tally(timeline, rows, it, server))
+        let second = rows.second_request.as_ref();
+        let second_tally = second.and_then(|it| it.tally.as_ref()).filter(|it| it.member == id);
+        for (tally, request) in
+            [(row.tally.as_ref(), rows.request.as_ref()), (second_tally, second)]
         {
-            lies.push(format!("{tally:?} is false"));
+            if tally.is_some_and(|it| !is_true_tally(timeline, rows, request, it, server)) {
+                lies.push(format!("{tally:?} is false"));
+            }
         }
     }
     lies.extend(
@@ -70,23 +75,23 @@ fn was_lost(timeline: &Timeline, sender: MachineId, receiver: MachineId) -> bool
     })
 }
 
-fn is_true_of_log(thing: &Thing, machine: &Machine) -> bool {
-    let numbers = match (&thing.id.what, &thing.takes) {
-        (What::Entry { index, .. }, _) => *index..=*index,
-        (What::Entries { .. }, Some(takes)) => {
+fn is_true_of_log(element: &Element, machine: &Machine) -> bool {
+    let numbers = match (&element.id.kind, &element.takes) {
+        (ElementKind::Entry { index, .. }, _) => *index..=*index,
+        (ElementKind::Entries { .. }, Some(takes)) => {
             *takes.numbers.start() as Index..=*takes.numbers.end() as Index
         }
         _ => return true,
     };
     let log = MemberLog::up_to(machine, u64::MAX);
     let on_disk = machine.server.as_ref().map_or(log.last(), EtcdServer::stable_index);
-    if let What::Entry { index, term } = thing.id.what
+    if let ElementKind::Entry { index, term } = element.id.kind
         && log.entry(index).map(|entry| entry.term) != Some(term)
     {
         return false;
     }
     // no fold crosses a line, so its style holds for each of its entries
-    numbers.into_iter().all(|index| match thing.style {
+    numbers.into_iter().all(|index| match element.style {
         Style::Hollow => index < log.first(),
         _ if log.entry(index).is_none() => false,
         Style::Dashed => index > on_disk,
@@ -95,25 +100,24 @@ fn is_true_of_log(thing: &Thing, machine: &Machine) -> bool {
     })
 }
 
-fn is_true_of_store(thing: &Thing, server: &EtcdServer) -> bool {
+fn is_true_of_store(element: &Element, server: &EtcdServer) -> bool {
     let store = server.store();
-    match &thing.id.what {
-        What::Change { key, revision } => {
+    match &element.id.kind {
+        ElementKind::Change { key, revision } => {
             let mut rows = (0..20).filter_map(|sub| store.row(Revision { main: *revision, sub }));
-            rows.any(|row| row.kv.key == *key && row.tombstone == (thing.shape == Shape::Cross))
+            rows.any(|row| row.kv.key == *key && row.tombstone == (element.shape == Shape::Cross))
         }
-        What::Changes { .. } => thing.takes.as_ref().is_some_and(|takes| {
+        ElementKind::Changes { .. } => element.takes.as_ref().is_some_and(|takes| {
             let is_compacted = |revision: &i64| *revision < store.compact_revision();
             takes.axis == Axis::Revision
                 && is_compacted(takes.numbers.start()) == is_compacted(takes.numbers.end())
         }),
-        What::Generation { key, created } => store
+        ElementKind::Generation { key, created } => store
             .key_index(key)
             .is_some_and(|index| index.generations().any(|it| it.created().main == *created)),
-        What::Inner(inner) => is_true_inside(inner, thing.style, server),
-        What::Value(key) => {
-            store.key_index(key).is_some_and(|index| index.is_live())
-                == (thing.style != Style::Hollow)
+        ElementKind::Inner(inner) => is_true_inside(inner, element.style, server),
+        ElementKind::Value(key) => {
+            store.key_index(key).is_some_and(|index| index.is_live()) != element.aliases.is_empty()
         }
         _ => true,
     }
@@ -136,12 +140,14 @@ fn is_true_inside(inner: &Inner, style: Style, server: &EtcdServer) -> bool {
         Inner::Row(main) | Inner::Rows { from: main } => {
             *main <= store.revision() && is_pending == (*main > server.revision_in_file())
         }
-        Inner::Segment(seq) if is_pending => {
+        Inner::Segment(seq) if style == Style::Soft => {
             server.wal().segments().iter().any(|it| it.seq == *seq && !it.locked)
         }
+        // the followed watcher is solid in any group, and the test of its lanes checks that group
+        Inner::Watcher(id) if style == Style::Solid => watchers.watcher(*id).is_some(),
         Inner::Watcher(id) => {
-            watchers.synced().contains(*id) == (style == Style::Solid)
-                && watchers.victims().contains_key(id) == is_pending
+            watchers.synced().contains(*id) == (style == Style::Outlined)
+                && watchers.victims().contains_key(id) == (style == Style::Bold)
         }
         Inner::Lease(id) => server.lessor().lookup(*id).is_some(),
         Inner::Tie(key) => {
@@ -152,7 +158,13 @@ fn is_true_inside(inner: &Inner, style: Style, server: &EtcdServer) -> bool {
     }
 }
 
-fn is_true_tally(timeline: &Timeline, rows: &Rows, tally: &Tally, server: &EtcdServer) -> bool {
+fn is_true_tally(
+    timeline: &Timeline,
+    rows: &Rows,
+    request: Option<&Request>,
+    tally: &Tally,
+    server: &EtcdServer,
+) -> bool {
     let world = timeline.world();
     let raft = &server.raft().raft;
     let voters = &raft.tracker.config.voters;
@@ -167,7 +179,6 @@ fn is_true_tally(timeline: &Timeline, rows: &Rows, tally: &Tally, server: &EtcdS
     }
     let is_all_of =
         |all: BTreeSet<u64>| yes.is_subset(&all) && yes.len() == all.len().min(tally.needed);
-    let request = rows.request.as_ref();
     match (tally.topic, raft.role) {
         (Topic::PreVotes, Role::PreCandidate) | (Topic::Votes, Role::Candidate) => {
             is_all_of(raft.tracker.votes.iter().filter(|it| it.1).map(|it| it.0).collect())

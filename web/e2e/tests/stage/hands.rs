@@ -116,10 +116,12 @@ impl Visitor {
         self.browser
             .until("[0, 3, 4].every(at => [1, 4, 5].includes(window.lab.state().members[at].lead))")
             .await?;
+        // the winner's row grows once the election is over
+        self.browser.until("!document.querySelector('[data-thing$=\"Tally(Votes)\"]')").await?;
         self.plug_into("n4").await?;
         self.send("put toy hen --endpoints=n4").await?;
         self.has_revisions("65566").await?;
-        self.browser.sees("[data-row=n3] [data-thing*=Reply]", "put").await?;
+        self.browser.sees("[data-row=n3] [data-thing*=Reply]", "lost").await?;
         self.choose("get").await?;
         self.send("get toy --endpoints=n4").await?;
         self.gets("toy\nhen").await?;
@@ -289,12 +291,12 @@ async fn an_empty_part_fills_itself_and_its_program_can_be_stopped() -> Answer {
     let (_site, browser) = led(3, 7).await?;
     browser.press("2").await?;
     for (selector, text, command) in [
-        (".grip", "Write a key", "put pet cat --endpoints=n2"),
-        (".grip", "Add a watcher", "c2: watch pet --endpoints=n2"),
+        ("[aria-label*='Write a key']", "", "put pet cat --endpoints=n2"),
+        ("[aria-label*='Add a watcher']", "", "c2: watch pet --endpoints=n2"),
         ("[data-thing^='n2/Watcher']", "c2", ""),
         (".pointed button", "Stop reading", "pause c2"),
         (".pointed button", "Read again", "resume c2"),
-        (".grip", "Grant a lease", "lease grant"),
+        ("[aria-label*='Grant a lease']", "", "lease grant"),
         ("[data-thing^='n2/Lease(']", "", ""),
         (".pointed button", "Keep it alive", "c3: lease keep-alive"),
         (".pointed button", "Stop renewing", "pause c3"),

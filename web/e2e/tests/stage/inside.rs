@@ -27,14 +27,14 @@ async fn a_write_is_followed_on_the_map_of_the_member() -> Answer {
     run(&browser, "put greeting hello").await?;
     tap(&browser, ".see-inside").await?;
     browser.until("document.querySelectorAll('.story-steps li').length > 8").await?;
-    // the request has passed every part that it needs; a click on a step goes to that moment
+    // the write has reached the database; a click on a step goes to that moment
     last_step(&browser).await?;
-    let modules = "document.querySelectorAll('[data-open] [data-thing*=Module]').length";
-    browser.until(&format!("{modules} === 5")).await?;
+    let rows = "document.querySelectorAll('[data-open] [data-thing$=\"Row(2)\"]').length";
+    browser.until(&format!("{rows} === 1")).await?;
     browser.shots("write-story").await?;
     let last = moment(&browser).await?;
     tap(&browser, ".story-steps button").await?;
-    browser.until(&format!("window.lab.state().moment < {last} && {modules} === 1")).await?;
+    browser.until(&format!("window.lab.state().moment < {last} && {rows} === 0")).await?;
     browser.assert_quiet().await
 }
 

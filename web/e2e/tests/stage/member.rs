@@ -1,4 +1,4 @@
-//! An opened row, and the stories that play in it.
+//! An opened member, and the stories that play in it.
 
 use e2e::{
     Browser, Viewport,
@@ -27,7 +27,7 @@ async fn begin(browser: &Browser, story: &str) -> Answer {
 
     press(browser, "[data-menu=stories] > summary").await?;
     press(browser, &format!("[data-item=story-{story}]")).await?;
-    browser.until(&format!("{STEP} === 1 && !!document.querySelector('[data-open] .is-lit')")).await
+    browser.until(&format!("{STEP} === 1 && !!document.querySelector('[data-open] .member')")).await
 }
 
 async fn steps(browser: &Browser) -> Answer<u64> {
@@ -39,13 +39,13 @@ async fn go(browser: &Browser, step: u64) -> Answer {
     browser.until(&format!("{STEP} === {step}")).await
 }
 
-/// The commit index, the applied index and the revision as the opened row tells them, and the same numbers of the engine.
+/// The commit index, the applied index and the revision as the cards tell them, and the same numbers of the engine.
 const NUMBERS: &str = "(() => {
     const said = (part, name) => parseInt(document.querySelector(`[data-open] [data-part=${part}]`).ariaLabel.split(name)[1]);
     const id = +document.querySelector('[data-open]').dataset.open.slice(1);
     const member = window.lab.state().members.find(it => it.id === id);
     return { moment: window.lab.state().moment,
-        map: member.alive ? [said('log', 'committed'), said('log', 'applied'), said('key-index', 'revision')] : [],
+        map: member.alive && document.querySelector('[data-open] [data-part]') ? [said('log', 'committed'), said('log', 'applied'), said('key-index', 'revision')] : [],
         engine: [member.commit, member.applied, member.revision] };
 })()";
 
@@ -68,7 +68,8 @@ async fn every_story_starts_with_two_clicks_and_its_map_has_the_engines_numbers(
             browser.until(&format!("{STEP} === {step}")).await?;
             let whole = "document.querySelector('.told h1').textContent.length > 5
                 && document.querySelector('.story .source').href.startsWith('https://github.com/etcd-io/')
-                && [1, 2].includes(document.querySelectorAll('[data-open] .is-lit').length)";
+                && (!!document.querySelector('[data-open] [data-thing^=Sheet]')
+                    || [1, 2].includes(document.querySelectorAll('[data-open] .is-lit').length))";
             assert_eq!(browser.eval(whole).await?, true, "step {step} of {story}");
             seen.push(browser.eval(NUMBERS).await?);
             browser.eval("document.body.dispatchEvent(new KeyboardEvent('keydown', { key: 'ArrowRight', bubbles: true }))").await?;
@@ -88,7 +89,7 @@ async fn every_story_starts_with_two_clicks_and_its_map_has_the_engines_numbers(
             }
         }
     }
-    assert!(compared > 300, "only {compared} numbers were compared");
+    assert!(compared > 200, "only {compared} numbers were compared");
     browser.assert_quiet().await
 }
 

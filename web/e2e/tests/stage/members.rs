@@ -143,7 +143,9 @@ async fn a_read_at_a_leader_that_is_cut_off_waits_and_says_why() -> Answer {
         .until("document.querySelector('.told h1')?.innerText.includes('still the leader')")
         .await?;
     let past = "(it => it.moment < it.head)(window.lab.state())";
-    browser.until(&format!("{past} && !!document.querySelector('[data-open] .is-lit')")).await?;
+    browser
+        .until(&format!("{past} && !!document.querySelector('[data-open] [data-tally]')"))
+        .await?;
     tap(&browser, ".story .forward").await?;
     tap(&browser, ".story .why").await?;
     browser.until("document.querySelector('.story-why').innerText.includes('is lost')").await?;

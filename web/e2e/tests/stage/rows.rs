@@ -30,11 +30,11 @@ async fn in_rows(lines: &str) -> Answer<(Site, Browser)> {
 async fn one_screen_shows_both_sides_and_a_read_that_lacks_its_majority() -> Answer {
     let (_site, browser) = in_rows(MINORITY_READ).await?;
     browser.viewport(Viewport { width: 1280, height: 720, mobile: false }).await?;
-    browser.sees("[data-row=n1] [data-tally]", "still leader?2 of 3").await?;
+    browser.sees("[data-row=n1] [data-tally]", "still leader?needs 1 more").await?;
     browser.sees(".scene", "2 of 5: too few").await?;
     browser.sees(".scene", "3 of 5: a majority").await?;
     for member in 1..=5 {
-        for text in ["pet=cat", "pet=dog", "revision 4"] {
+        for text in ["pet", "cat", "dog"] {
             browser.sees(&format!("[data-row=n{member}]"), text).await?;
         }
         let generations = format!(
@@ -46,7 +46,7 @@ async fn one_screen_shows_both_sides_and_a_read_that_lacks_its_majority() -> Ans
     assert_eq!(browser.eval("document.documentElement.scrollHeight").await?, 720);
     // the ring counts too
     browser.press("s").await?;
-    browser.sees(".at-cluster .stage [data-tally]", "2 of 3").await?;
+    browser.sees(".at-cluster .stage [data-tally]", "needs 1 more").await?;
     browser.assert_quiet().await
 }
 
@@ -57,7 +57,7 @@ async fn the_header_leads_to_each_view() -> Answer {
     browser.sees(".try", "Crash the leader").await?;
     browser.point_and_click(".prompt .run", "").await?;
     browser.point_and_click(".views button", "Side by side").await?;
-    browser.sees("[data-row=n5]", "revision 2").await?;
+    browser.sees("[data-thing^='n5/Value']", "cat").await?;
     assert_eq!(browser.eval("location.hash").await?, "#view=rows");
     browser.assert_no_freeze().await?;
     // a member leads back to where you came from
@@ -82,7 +82,7 @@ async fn an_entry_keeps_its_element_from_the_leader_to_its_place() -> Answer {
             requestAnimationFrame(look); }})(), window.lab.play()"
     );
     browser.eval(&film).await?;
-    browser.sees("[data-row=n5]", "revision 5").await?;
+    browser.sees("[data-thing^='n5/Value']", "owl").await?;
     assert_eq!(browser.eval("elements.size").await?, 1);
     let heights: Vec<i64> = serde_json::from_value(browser.eval("[...new Set(heights)]").await?)?;
     assert!(heights.len() > 1 && heights.is_sorted(), "{heights:?}");
@@ -95,7 +95,7 @@ async fn a_step_plays_to_its_end_and_then_the_page_does_no_work() -> Answer {
     let (_site, browser) = arrive(Viewport::DESKTOP, "#story=partition.10").await?;
     browser.sees("[data-row=n2]", "fox").await?;
     browser.point_and_click(".story .forward", "Next step").await?;
-    browser.sees("[data-row=n2]", "revision 5").await?;
+    browser.sees("[data-thing^='n2/Value']", "owl").await?;
     browser.until("!document.querySelector('.scene').textContent.includes('fox')").await?;
     let is_idle = "new Promise(done => { const real = window.requestAnimationFrame; let asked = 0;
         window.requestAnimationFrame = call => (asked++, real(call));
@@ -118,7 +118,7 @@ async fn the_keyboard_reaches_any_index_and_the_table() -> Answer {
     browser.eval("document.querySelector('.chosen-entry input').focus()").await?;
     browser.press("6").await?;
     browser.sees(".chosen-entry", "a new leader’s first entry").await?;
-    browser.sees("[data-row=n3]", "no-op").await?;
+    browser.sees("[data-row=n3]", "term 2").await?;
     for viewport in [Viewport::PHONE, Viewport::DESKTOP] {
         browser.viewport(viewport).await?;
         browser.assert_no_barriers(&format!("the rows, {viewport:?}")).await?;
@@ -127,7 +127,7 @@ async fn the_keyboard_reaches_any_index_and_the_table() -> Answer {
     browser.until("!document.querySelector('.chosen-entry')").await?;
     enter(&browser, "summary[title=More]").await?;
     enter(&browser, "[data-item=table]").await?;
-    browser.sees(".rows-view .details tr", "still leader? 2 of 3").await?;
+    browser.sees(".rows-view .details tr", "still leader? needs 1 more").await?;
     browser.sees(".rows-view .details tr", "put pet dog").await?;
     browser.assert_no_barriers("the rows as a table").await?;
     browser.assert_quiet().await
@@ -164,4 +164,30 @@ async fn the_saved_picture_is_valid_xml_whatever_the_values_are() -> Answer {
         .then(svg => ['parsererror', '[data-row]'].map(what => svg.querySelectorAll(what).length))";
     assert_eq!(browser.eval(parts).await?, json!([0, 5]));
     Ok(())
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn an_entry_in_flight_can_be_chosen_and_dropped() -> Answer {
+    let lines = "request c1 put pet owl --endpoints=n1; run until entries-appended; run 5ms";
+    let (_site, browser) = in_rows(lines).await?;
+    let copy = "[data-thing='n5/Entry { index: 16, term: 2 }']";
+    tap(&browser, copy).await?;
+    browser.sees(".rows-view .actions", "n5").await?;
+    browser.point_and_click(".rows-view .actions button", "Drop").await?;
+    browser.until(&format!("!document.querySelector(\"{copy}\")")).await?;
+    browser.assert_quiet().await
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn a_card_offers_its_stories() -> Answer {
+    let (_site, browser) = arrive(Viewport::DESKTOP, "#inside=n2").await?;
+    tap(&browser, "[data-open] [data-part=leases]").await?;
+    browser.sees(".close-up [aria-pressed=true]", "Leases").await?;
+    browser.eval(SETTLED).await?;
+    browser.point_and_click("[data-menu=card-stories] summary", "").await?;
+    browser.point_and_click("[data-menu=card-stories] button", "A lease expires").await?;
+    browser.sees(".in-story [data-part=leases] .is-lit", "").await?;
+    browser.assert_quiet().await
 }

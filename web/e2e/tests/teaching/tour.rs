@@ -22,11 +22,11 @@ async fn tour_text(browser: &Browser) -> Answer<String> {
 /// What the six stops show at their end: an element, and a text in it.
 const SEEN: [(&str, &str); 6] = [
     (".at-cluster .stage", "cat"),
-    (".at-rows .scene", "revision 3"),
-    (".at-rows .scene", "since 4"),
+    (".at-rows .scene", "no key"),
+    (".at-rows .scene", "dog"),
     (".at-rows .scene", "read index"),
     (".scene[aria-label^=\"The logs differ from index\"]", "too few"),
-    (".scene[aria-label^=\"All logs end with the same entry\"]", "no-op"),
+    (".scene[aria-label^=\"All logs end with the same entry\"]", "term 3"),
 ];
 
 /// Waits until an element has this text.

@@ -89,6 +89,8 @@ impl Inspection {
                 "document.documentElement.style.setProperty('--sans', '{typeface}, sans-serif')"
             );
             self.browser.eval(&set).await?;
+            // the pictures measure their texts, so they have to be drawn again
+            self.browser.eval("window.lab.pause()").await?;
             let place = format!("{name}&{}-{}-{typeface}", self.rest, viewport.width);
             let faults = self.browser.faults(*least).await?;
             self.found.extend(faults.iter().map(|fault| format!("{place}: {fault}")));

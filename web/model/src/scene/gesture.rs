@@ -1,13 +1,13 @@
-//! What a hand can do in a scene, as plain data. A drag is always judged by the newest scene, so one whose thing or target has gone
+//! What a hand can do in a scene, as plain data. A drag is always judged by the newest scene, so one whose element or target has gone
 //! does nothing.
 
 use super::{
-    Caption, Control, Font, Grip, Hue, Id, Point, Rect, Route, Scene, Shape, Style, Thing, Tone,
-    What,
+    Caption, Control, CubicBezier, Element, ElementKind, Font, HandleId, Hue, Id, Point, Rect,
+    Scene, Shape, Style, Tone,
 };
 use crate::{
     present::play::sides::{Sides, line},
-    state::{lab::composer::Composer, msg::HandMsg, ui::pointed::Subject},
+    state::{lab::composer::Composer, msg::GestureMsg, ui::pointed::Subject},
 };
 use engine::{base::MachineId, lab::script::Command};
 use std::collections::BTreeMap;
@@ -15,7 +15,7 @@ use std::collections::BTreeMap;
 #[derive(Clone, Default, PartialEq, Debug)]
 pub struct Gestures {
     pub handles: BTreeMap<Id, Handle>,
-    /// Things with the same subject light up together.
+    /// Elements with the same subject light up together.
     pub subjects: BTreeMap<Id, Subject>,
     /// The subject that stays lit, because it was clicked.
     pub chosen: Option<Subject>,
@@ -25,12 +25,12 @@ pub struct Gestures {
     pub composer: Composer,
 }
 
-/// The ways to use one thing.
+/// The ways to use one element.
 #[derive(Clone, Default, PartialEq, Debug)]
 pub struct Handle {
     /// For a click, a tap and Enter.
-    pub tap: Option<HandMsg>,
-    pub keys: Vec<(&'static str, HandMsg)>,
+    pub tap: Option<GestureMsg>,
+    pub keys: Vec<(&'static str, GestureMsg)>,
     /// Where it can be dropped. The first one below the pointer counts.
     pub targets: Vec<Target>,
 }
@@ -38,8 +38,8 @@ pub struct Handle {
 #[derive(Clone, Default, PartialEq, Debug)]
 pub struct Target {
     pub rect: Rect,
-    /// `None` for the place that the thing came from.
-    pub msg: Option<HandMsg>,
+    /// `None` for the place that the element came from.
+    pub msg: Option<GestureMsg>,
     /// What the drop stands for in a command.
     pub code: String,
     /// The label of a target that is only there during the drag.
@@ -55,22 +55,22 @@ impl Target {
             [first, second, _, ..] => format!("{first}; {second}; …"),
             all => line(all),
         };
-        Target { rect, code, msg: commands.map(HandMsg::Run), ..Target::default() }
+        Target { rect, code, msg: commands.map(GestureMsg::Run), ..Target::default() }
     }
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Drag {
-    /// Without a thing, it draws a line.
+    /// Without an element, it draws a line.
     pub held: Option<Id>,
     pub from: Point,
     pub to: Point,
 }
 
 impl Gestures {
-    /// Returns the drag that begins with a press on a thing or on the ground.
-    pub fn grab(&self, thing: Option<&Id>, at: Point) -> Option<Drag> {
-        let held = thing.filter(|id| !self.targets(id).is_empty()).cloned();
+    /// Returns the drag that begins with a press on an element or on the ground.
+    pub fn grab(&self, element: Option<&Id>, at: Point) -> Option<Drag> {
+        let held = element.filter(|id| !self.targets(id).is_empty()).cloned();
         (held.is_some() || self.sides.is_some()).then_some(Drag { held, from: at, to: at })
     }
 
@@ -81,7 +81,9 @@ impl Gestures {
     /// Returns what letting go would do now.
     pub fn target(&self, scene: &Scene, drag: &Drag) -> Option<Target> {
         let target = match &drag.held {
-            Some(id) => self.targets(id).iter().find(|target| target.rect.has(drag.to))?.clone(),
+            Some(id) => {
+                self.targets(id).iter().find(|target| target.rect.contains(drag.to))?.clone()
+            }
             None => Target::running(
                 Rect::default(),
                 self.sides.as_ref()?.cut(&left_of_line(scene, drag)?),
@@ -90,25 +92,27 @@ impl Gestures {
         target.msg.is_some().then_some(target)
     }
 
-    /// Returns a halo for each copy of the thing that is pointed at, or else of the chosen one.
-    pub fn halos(&self, scene: &Scene, pointed: Option<&Id>) -> Vec<Thing> {
+    /// Returns a halo for each copy of the element that is pointed at, or else of the chosen one.
+    pub fn halos(&self, scene: &Scene, pointed: Option<&Id>) -> Vec<Element> {
         let subject = pointed.and_then(|id| self.subjects.get(id)).or(self.chosen.as_ref());
-        let is_copy = |thing: &&Thing| subject.is_some() && self.subjects.get(&thing.id) == subject;
-        let copies = scene.things.iter().filter(is_copy).filter(|thing| thing.flight().is_none());
-        let halo = |(at, copy): (usize, &Thing)| {
+        let is_copy =
+            |element: &&Element| subject.is_some() && self.subjects.get(&element.id) == subject;
+        let copies =
+            scene.elements.iter().filter(is_copy).filter(|element| element.flight().is_none());
+        let halo = |(at, copy): (usize, &Element)| {
             let shape = if let Shape::Box(radius) = copy.shape {
                 Shape::Box(radius + 3)
             } else {
                 Shape::Round
             };
-            let rect = copy.rect.grown(if copy.shape == Shape::Cross { 5 } else { 3 });
-            Thing::new(Grip::Halo(at).shared(), rect, shape, Style::Line).hue(Hue::You)
+            let rect = copy.rect.expand(if copy.shape == Shape::Cross { 5 } else { 3 });
+            Element::new(HandleId::Halo(at).shared(), rect, shape, Style::Line).hue(Hue::You)
         };
         copies.enumerate().map(halo).collect()
     }
 
-    /// Returns what is drawn above the scene during a drag: the targets, the thing in your hand, and its command.
-    pub fn trace(&self, scene: &Scene, drag: &Drag) -> Vec<Thing> {
+    /// Returns what is drawn above the scene during a drag: the targets, the element in your hand, and its command.
+    pub fn trace(&self, scene: &Scene, drag: &Drag) -> Vec<Element> {
         let aim = self.target(scene, drag);
         let targets =
             drag.held.iter().flat_map(|id| self.targets(id)).filter(|it| it.msg.is_some());
@@ -119,43 +123,55 @@ impl Gestures {
                 (false, true) => Style::Hollow,
                 (false, false) => Style::Dashed,
             };
-            let outline =
-                Thing::new(Grip::Halo(at).shared(), target.rect.grown(-1), Shape::Box(10), style);
+            let outline = Element::new(
+                HandleId::Halo(at).shared(),
+                target.rect.expand(-1),
+                Shape::Box(10),
+                style,
+            );
             outline.hue(Hue::You).caption(0, target.name, Font::Word, Tone::Ink)
         };
-        let mut things: Vec<Thing> = targets.enumerate().map(outline).collect();
-        things.extend(ghost(scene, drag));
+        let mut elements: Vec<Element> = targets.enumerate().map(outline).collect();
+        elements.extend(ghost(scene, drag));
         if let Some(Target { code, .. }) = aim {
-            let width = Font::Data.width(&code) + 16;
+            let width = Font::Mono.width(&code) + 16;
             let x = drag.to.x.min(scene.width - width / 2).max(width / 2);
             // clear of a finger
             let y = drag.to.y + if drag.to.y < 56 { 56 } else { -42 };
-            let label = Thing::new(
-                Grip::Code.shared(),
+            let label = Element::new(
+                HandleId::Code.shared(),
                 Rect::around(x, y, width, 24),
                 Shape::Box(6),
                 Style::Solid,
             );
-            things.push(label.caption(0, &code, Font::Data, Tone::Inverse));
+            elements.push(label.caption(0, &code, Font::Mono, Tone::Inverse));
         }
-        things
+        elements
     }
 }
 
-fn ghost(scene: &Scene, Drag { held, from, to }: &Drag) -> Option<Thing> {
-    let id = Grip::Ghost.shared();
+fn ghost(scene: &Scene, Drag { held, from, to }: &Drag) -> Option<Element> {
+    let id = HandleId::Ghost.shared();
     let Some(held) = held else {
-        return Some(Thing::curve(id, Route::straight(*from, *to), Style::Heavy).hue(Hue::Alarm));
+        return Some(
+            Element::curve(id, CubicBezier::straight(*from, *to), Style::Heavy).hue(Hue::Alarm),
+        );
     };
-    let thing = scene.find(held)?.clone();
-    let size = if held.what == What::Member { Rect::around(0, 0, 48, 48) } else { thing.rect };
-    Some(Thing {
+    let element = scene.find(held)?.clone();
+    let size =
+        if held.kind == ElementKind::Member { Rect::around(0, 0, 48, 48) } else { element.rect };
+    Some(Element {
         id,
         rect: Rect::around(to.x, to.y, size.width(), size.height()),
-        captions: thing.captions.iter().take(1).map(|it| Caption { y: 0, ..it.clone() }).collect(),
+        captions: element
+            .captions
+            .iter()
+            .take(1)
+            .map(|it| Caption { y: 0, ..it.clone() })
+            .collect(),
         control: Control::None,
-        keywords: String::new(),
-        ..thing
+        classes: String::new(),
+        ..element
     })
 }
 
@@ -164,13 +180,14 @@ fn ghost(scene: &Scene, Drag { held, from, to }: &Drag) -> Option<Thing> {
 fn left_of_line(scene: &Scene, Drag { from, to, .. }: &Drag) -> Option<Vec<MachineId>> {
     let is_left =
         |a: Point, b: Point, it: Point| (b.x - a.x) * (it.y - a.y) < (b.y - a.y) * (it.x - a.x);
-    let members = scene.things.iter().filter(|thing| thing.id.what == What::Member);
-    let (left, right): (Vec<&Thing>, Vec<&Thing>) =
-        members.partition(|it| is_left(*from, *to, it.rect.middle()));
-    let links = left.iter().flat_map(|a| right.iter().map(|b| (a.rect.middle(), b.rect.middle())));
+    let members = scene.elements.iter().filter(|element| element.id.kind == ElementKind::Member);
+    let (left, right): (Vec<&Element>, Vec<&Element>) =
+        members.partition(|it| is_left(*from, *to, it.rect.center()));
+    let links = left.iter().flat_map(|a| right.iter().map(|b| (a.rect.center(), b.rect.center())));
     let crossed = links.filter(|(a, b)| is_left(*a, *b, *from) != is_left(*a, *b, *to)).count();
-    let is_meant = 2 * crossed >= left.len() * right.len() && from.steps_to(*to) >= LINE_MIN;
-    is_meant.then(|| left.iter().filter_map(|thing| thing.id.member).collect())
+    let is_meant =
+        2 * crossed >= left.len() * right.len() && from.manhattan_distance(*to) >= LINE_MIN;
+    is_meant.then(|| left.iter().filter_map(|element| element.id.member).collect())
 }
 
 const LINE_MIN: i32 = 48;

@@ -1,9 +1,9 @@
-//! Identities. A thing with the same one in two scenes is the same thing, and moves from its old place to its new one.
+//! Identities. An element with the same one in two scenes is the same element, and moves from its old place to its new one.
 
 use crate::{
     present::{
         cluster::tally::Topic,
-        member::staging::{Module, Zone},
+        member::staging::{CardId, Link},
     },
     state::lab::composer::Verb,
 };
@@ -18,7 +18,7 @@ use std::fmt::{self, Display};
 pub struct Id {
     /// The member that has it, if one does.
     pub member: Option<MachineId>,
-    pub what: What,
+    pub kind: ElementKind,
 }
 
 impl Display for Id {
@@ -26,32 +26,31 @@ impl Display for Id {
         if let Some(member) = self.member {
             write!(f, "{member}/")?;
         }
-        if let What::Inner(inner) = &self.what {
+        if let ElementKind::Inner(inner) = &self.kind {
             write!(f, "{inner:?}")
-        } else if let What::Ring(part) = &self.what {
+        } else if let ElementKind::Ring(part) = &self.kind {
             write!(f, "{part:?}")
         } else {
-            write!(f, "{:?}", self.what)
+            write!(f, "{:?}", self.kind)
         }
     }
 }
 
-/// The two kinds of numbers that things are lined up by.
+/// The two kinds of numbers that elements are lined up by.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum Axis {
     Index,
     Revision,
 }
 
-/// What a thing stands for.
+/// What an element stands for.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
-pub enum What {
+pub enum ElementKind {
     /// The ground below members that can reach each other, counted from the top.
     Sheet(usize),
     Verdict(usize),
     Divider,
     Title(Axis),
-    ValueTitle,
     /// A number on an axis.
     Number(Axis, i64),
     /// A fold on an axis, by its first number.
@@ -67,21 +66,20 @@ pub enum What {
     /// The requests of other clients.
     Waiting,
 
-    /// Two entries at one index are different things.
+    /// Two entries at one index are different elements.
     Entry {
         index: Index,
         term: Term,
     },
-    EntryTerm {
-        index: Index,
-    },
+    /// The word below the first entry that isn't applied.
+    PendingCaption,
     Entries {
         from: Index,
     },
     Missing,
     /// The first index at which the logs differ.
     Conflict,
-    Committed,
+    ConflictCaption,
     Applied,
     AppliedCaption,
     /// Why a log or a store is blank.
@@ -92,10 +90,16 @@ pub enum What {
         key: Bytes,
         created: i64,
     },
-    GenerationCaption {
+    GenerationCaption,
+    /// The stretch of a generation from one change to the next, if it has a colour of its own.
+    Version {
         key: Bytes,
-        created: i64,
+        revision: i64,
     },
+    /// The word beside a value that another member has replaced.
+    Stale(Bytes),
+    MoreKeys,
+    MoreWatchers,
     /// A put or a tombstone.
     Change {
         key: Bytes,
@@ -114,10 +118,10 @@ pub enum What {
     Revision,
 
     /// Something that is only there while you can play.
-    Grip(Grip),
+    Grip(HandleId),
     /// Something that only the ring has.
     Ring(Ring),
-    /// Something that only an opened row has.
+    /// Something that only the inside of a member has.
     Inner(Inner),
     /// Something in a close-up, and which one it is of those with that name.
     Detail {
@@ -128,8 +132,8 @@ pub enum What {
 
     /// The followed request, by the moment at which it began.
     Request(MomentId),
-    /// What that request waits for, or what its answer doesn't tell.
-    Status(MomentId),
+    /// A part of the tally of the second request that is drawn.
+    Second(Box<ElementKind>),
     Thread,
     Flag,
     Pole,
@@ -139,6 +143,7 @@ pub enum What {
     Yes(Topic, MachineId),
 
     Message(PacketId),
+    Track(PacketId),
     Trail {
         from: MachineId,
         to: MachineId,
@@ -155,19 +160,13 @@ pub enum What {
         from: MachineId,
         to: MachineId,
     },
-    Arrowhead {
-        from: MachineId,
-        to: MachineId,
-    },
     /// The number of cut links, if there are too many to draw.
     Cuts,
-    /// The number of rows that an opened one leaves no room for.
-    MoreRows,
 }
 
 /// The handles, and what they lead to.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
-pub enum Grip {
+pub enum HandleId {
     Plug,
     /// The thread to the plug.
     Cord,
@@ -180,8 +179,7 @@ pub enum Grip {
     Line,
     /// An earlier answer, by the moment of its request.
     Reply(MomentId),
-    /// A watcher and a key's lease in a closed row.
-    Watcher(WatcherId),
+    /// A key's lease.
     Clock(LeaseId, Bytes),
     /// The outline of a copy or a target.
     Halo(usize),
@@ -190,26 +188,26 @@ pub enum Grip {
     Code,
 }
 
-impl Grip {
+impl HandleId {
     pub fn of(self, member: MachineId) -> Id {
-        What::Grip(self).of(member)
+        ElementKind::Grip(self).of(member)
     }
 
     pub fn shared(self) -> Id {
-        What::Grip(self).shared()
+        ElementKind::Grip(self).shared()
     }
 
     fn layer(&self) -> Layer {
-        use Grip::*;
+        use HandleId::*;
         match self {
             Cord | Line => Layer::Lines,
-            Offer(_) | Revision(_) | Reply(_) | Watcher(_) => Layer::Things,
+            Offer(_) | Revision(_) | Reply(_) => Layer::Elements,
             Plug | Seam(_) | Clock(..) | Halo(_) | Ghost | Code => Layer::Handles,
         }
     }
 }
 
-/// The things of the ring.
+/// The elements of the ring.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum Ring {
     /// The mark around what's selected.
@@ -241,11 +239,11 @@ pub enum Ring {
 
 impl Ring {
     pub fn of(self, member: MachineId) -> Id {
-        What::Ring(self).of(member)
+        ElementKind::Ring(self).of(member)
     }
 
     pub fn shared(self) -> Id {
-        What::Ring(self).shared()
+        ElementKind::Ring(self).shared()
     }
 
     fn layer(self) -> Layer {
@@ -254,31 +252,41 @@ impl Ring {
             Halo | Rim | Link(..) | Wire(..) | Tear(..) | Pipeline(..) | Endpoint(_) | Loss(..) => {
                 Layer::Lines
             }
-            Hole(_) | Card(_) => Layer::Things,
+            Hole(_) | Card(_) => Layer::Elements,
             Held | Alarm | CardText(_) | Pile(..) | Cargo(..) => Layer::Badges,
         }
     }
 }
 
-/// The things of an opened row.
+/// The elements inside a member.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum Inner {
     Disk,
     Outline,
+    /// The bar of the other members on one side of the network.
+    Peers(usize),
     MemoryName,
     DiskName,
     /// A part as a button, its name, and its state in a few words.
-    Zone(Zone),
-    Name(Zone),
-    Summary(Zone),
-    Module(Module),
-    /// An arrow, by the number of its step and its own.
-    Way(usize, usize),
-    /// The revision that is being made or looked for.
+    Zone(CardId),
+    Name(CardId),
+    Summary(CardId),
+    /// The line at the foot of a card, and a column in it that is still free.
+    Hint(CardId),
+    Vacant(CardId, usize),
+    Link(Link),
+    LinkName(Link),
+    /// The arrow from a revision in the key index to its row.
+    Pointer,
+    /// The frame or the bracket at what is being read.
     Probe,
     /// The message that a step is about, by the number of the step.
     Errand(usize),
-    Mark(Mark),
+    /// The line at the revision up to which a compaction or a read goes.
+    Limit,
+    LimitName,
+    /// The place on the axis of the revision that isn't written yet.
+    NextRevision,
 
     Record {
         index: Index,
@@ -287,50 +295,34 @@ pub enum Inner {
     Records {
         from: Index,
     },
-    /// The record of an entry that was replaced.
-    Replaced,
     /// A file of the WAL, or several from this one on.
     Segment(u64),
     /// A file's older records.
     Contents(u64),
     Snapshot,
 
-    /// The rows of a revision. They're the same thing in the batch and in the file.
+    /// The rows of a revision. They're the same element in the batch and in the file.
     Row(i64),
     Rows {
         from: i64,
     },
-    LeaseRows(Zone),
-    Page(u64),
+    RowsName,
+    LeaseRows(CardId),
+    Pages,
 
     Lane(usize),
     LaneName(usize),
     Watcher(WatcherId),
-    Stem(WatcherId),
     Cancelled,
     Recipient,
     Event(i64),
 
     Lease(LeaseId),
-    TimeLeft(LeaseId),
     /// The line from a key to its lease.
     Tie(Bytes),
 
     Track(Gauge),
     Level(Gauge),
-}
-
-/// What a story points out.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
-pub enum Mark {
-    /// What a step finds or decides.
-    Decision,
-    /// The revision that a read asks for.
-    Asked,
-    /// The event that a victim keeps.
-    Kept,
-    /// The client behind a buffer.
-    Reader,
 }
 
 /// What a bar measures.
@@ -344,39 +336,40 @@ pub enum Gauge {
 
 impl Inner {
     pub fn of(self, member: MachineId) -> Id {
-        What::Inner(self).of(member)
+        ElementKind::Inner(self).of(member)
     }
 
     fn layer(&self) -> Layer {
         use Inner::*;
         match self {
-            Disk | Outline | Zone(_) => Layer::Ground,
-            Stem(_) | Tie(_) | Lane(_) => Layer::Lines,
+            Disk | Outline | Peers(_) | Zone(_) => Layer::Ground,
+            Link(_) | Tie(_) | Lane(_) | Vacant(..) => Layer::Lines,
             Segment(_) | Lease(_) => Layer::Frames,
-            Way(..) => Layer::Ways,
+            Pointer => Layer::Ways,
             MemoryName
             | DiskName
             | Name(_)
             | Summary(_)
-            | Module(_)
+            | Hint(_)
+            | LinkName(_)
+            | LimitName
+            | NextRevision
             | Record { .. }
             | Records { .. }
-            | Replaced
             | Snapshot
             | Row(_)
             | Rows { .. }
+            | RowsName
             | LeaseRows(_)
-            | Page(_)
+            | Pages
             | LaneName(_)
             | Watcher(_)
             | Cancelled
             | Recipient
             | Event(_)
             | Contents(_)
-            | TimeLeft(_)
-            | Mark(_)
-            | Track(_) => Layer::Things,
-            Probe | Errand(_) | Level(_) => Layer::Badges,
+            | Track(_) => Layer::Elements,
+            Limit | Probe | Errand(_) | Level(_) => Layer::Badges,
         }
     }
 }
@@ -387,50 +380,51 @@ pub enum Layer {
     Ground,
     /// Lines, hatching and messages. They may cross each other, and pass behind what you want to read.
     Lines,
-    /// What holds other things. No two of these overlap.
+    /// What holds other elements. No two of these overlap.
     Frames,
     /// The arrows of a step.
     Ways,
     /// No two of these overlap either, unless one is in flight.
-    Things,
-    /// What is pinned to a thing.
+    Elements,
+    /// What is pinned to an element.
     Badges,
     Losses,
     Handles,
 }
 
-impl What {
+impl ElementKind {
     pub fn of(self, member: MachineId) -> Id {
-        Id { member: Some(member), what: self }
+        Id { member: Some(member), kind: self }
     }
 
-    /// Returns the identity of a thing that belongs to no member.
+    /// Returns the identity of an element that belongs to no member.
     pub fn shared(self) -> Id {
-        Id { member: None, what: self }
+        Id { member: None, kind: self }
     }
 
     pub fn layer(&self) -> Layer {
-        use What::*;
+        use ElementKind::*;
         match self {
             Inner(inner) => inner.layer(),
             Ring(part) => part.layer(),
             Grip(grip) => grip.layer(),
             Detail { layer, .. } => *layer,
+            Second(part) => part.layer(),
             Sheet(_) => Layer::Ground,
+            Version { .. } => Layer::Ways,
             Divider
             | Timer
-            | Committed
             | Compacted
             | Thread
             | Pole
             | Conflict
             | Trail { .. }
             | Cut { .. }
+            | Track(_)
             | Message(_) => Layer::Lines,
             Generation { .. } | Tally(_) => Layer::Frames,
             Verdict(_)
             | Title(_)
-            | ValueTitle
             | Number(..)
             | Span(..)
             | Member
@@ -438,52 +432,51 @@ impl What {
             | Note
             | Waiting
             | Entry { .. }
-            | EntryTerm { .. }
+            | PendingCaption
             | Entries { .. }
             | Missing
             | Applied
             | AppliedCaption
+            | ConflictCaption
+            | MoreKeys
+            | MoreWatchers
             | Blank(_)
             | Key(_)
-            | GenerationCaption { .. }
+            | GenerationCaption
+            | Stale(_)
             | Change { .. }
             | ChangeCaption { .. }
             | Changes { .. }
             | Value(_)
             | Revision
             | Request(_)
-            | Status(_)
             | Flag
             | Socket(..)
-            | MoreRows
-            | Cuts => Layer::Things,
+            | Cuts => Layer::Elements,
             Crown | Term | Yes(..) => Layer::Badges,
-            Lost { .. } | CutMark { .. } | Arrowhead { .. } => Layer::Losses,
+            Lost { .. } | CutMark { .. } => Layer::Losses,
         }
     }
 
-    /// Returns true if the thing's place along its row is what it says. It then moves in its own beat.
+    /// Returns true if the element's place along its row is what it says. It then moves in its own beat.
     pub(super) fn is_marker(&self) -> bool {
-        use What::*;
-        matches!(self, Committed | Applied | AppliedCaption | Generation { .. } | Compacted)
-            || matches!(
-                self,
-                Inner(self::Inner::Watcher(_) | self::Inner::Stem(_) | self::Inner::Level(_))
-            )
+        use ElementKind::*;
+        matches!(self, Applied | AppliedCaption | Generation { .. } | Compacted)
+            || matches!(self, Inner(self::Inner::Watcher(_) | self::Inner::Level(_)))
     }
 
-    /// Returns true if a new style means that the thing has gone to another part. It then travels there in its own beat.
+    /// Returns true if a new style means that the element has gone to another part. It then travels there in its own beat.
     pub(super) fn is_traveller(&self) -> bool {
-        matches!(self, What::Inner(Inner::Row(_) | Inner::Watcher(_)))
+        matches!(self, ElementKind::Inner(Inner::Row(_) | Inner::Watcher(_)))
     }
 
-    /// Returns the thing's place on an axis, if it has one.
-    #[expect(clippy::wildcard_enum_match_arm, reason = "any other thing may simply fade")]
+    /// Returns the element's place on an axis, if it has one.
+    #[expect(clippy::wildcard_enum_match_arm, reason = "any other element may simply fade")]
     pub(super) fn number(&self) -> Option<(Axis, i64)> {
         match *self {
-            What::Number(axis, number) => Some((axis, number)),
-            What::Entry { index, .. } => Some((Axis::Index, index as i64)),
-            What::Change { revision, .. } | What::Inner(Inner::Row(revision)) => {
+            ElementKind::Number(axis, number) => Some((axis, number)),
+            ElementKind::Entry { index, .. } => Some((Axis::Index, index as i64)),
+            ElementKind::Change { revision, .. } | ElementKind::Inner(Inner::Row(revision)) => {
                 Some((Axis::Revision, revision))
             }
             _ => None,

@@ -1,21 +1,29 @@
-//! A picture as a value: things with identities, places and styles. [`Transition`] is the way from one scene to the next, and
+//! A picture as a value: elements with identities, places and styles. [`Transition`] is the way from one scene to the next, and
 //! `views::player` shows it.
 
+mod flex;
 mod geometry;
 mod gesture;
 mod id;
+mod scale;
 mod shape;
 mod style;
+mod text;
+mod theme;
 mod transition;
 
 use crate::text::measure::text_width;
 use engine::base::Time;
-pub use geometry::{Point, Rect, Route, Way};
+pub use flex::{Flex, Frames};
+pub use geometry::{CubicBezier, MotionPath, Point, Rect};
 pub use gesture::{Drag, Gestures, Handle, Target};
-pub use id::{Axis, Gauge, Grip, Id, Inner, Layer, Mark, Ring, What};
+pub use id::{Axis, ElementKind, Gauge, HandleId, Id, Inner, Layer, Ring};
+pub use scale::Scale;
 pub use shape::Shape;
 use std::ops::RangeInclusive;
 pub use style::{Anchor, Font, Hue, Style, Tone, term_class};
+pub use text::Text;
+pub use theme::{Em, MeasureText, TYPE_SIZE, Theme};
 pub use transition::{Actor, Clock, Pace, Pose, Transition};
 
 /// One picture.
@@ -23,53 +31,81 @@ pub use transition::{Actor, Clock, Pace, Pose, Transition};
 pub struct Scene {
     pub width: i32,
     pub height: i32,
-    pub things: Vec<Thing>,
+    pub elements: Vec<Element>,
 }
 
 impl Scene {
-    pub fn add(&mut self, thing: Thing) {
-        self.things.push(thing);
+    pub fn add(&mut self, element: Element) {
+        // a label for which no wording has fitted
+        let is_blank = element.shape == Shape::None
+            && element.captions.is_empty()
+            && element.aliases.is_empty();
+        if !is_blank {
+            self.elements.push(element);
+        }
     }
 
     /// Stops the time. A message that would stand on a text becomes a small mark beside it, and a sign loses its own text.
     pub fn freeze(&mut self) {
-        let is_resting = |thing: &&Thing| thing.flight().is_none();
-        let texts = self.things.iter().filter(is_resting).flat_map(Thing::text_places);
+        self.add_tracks();
+
+        let is_resting = |element: &&Element| element.flight().is_none();
+        let texts = self.elements.iter().filter(is_resting).flat_map(Element::text_places);
         let mut taken: Vec<Rect> = texts.collect();
-        let above = self.things.iter().filter(|thing| thing.id.what.layer() > Layer::Lines);
-        let above: Vec<Rect> = above.map(|thing| thing.rect).collect();
-        for thing in
-            self.things.iter_mut().filter(|it| it.flight().is_some() && !it.captions.is_empty())
+        let above = self.elements.iter().filter(|element| element.id.kind.layer() > Layer::Lines);
+        let above: Vec<Rect> = above.map(|element| element.rect).collect();
+        for element in
+            self.elements.iter_mut().filter(|it| it.flight().is_some() && !it.captions.is_empty())
         {
-            let is_taken = |place: Rect| taken.iter().any(|text| text.meets(place));
-            if matches!(thing.shape, Shape::Sign(_)) {
+            let is_taken = |place: Rect| taken.iter().any(|text| text.intersects(place));
+            if matches!(element.shape, Shape::Sign(_)) {
                 let is_hidden = |place: Rect| {
-                    above.iter().any(|thing| thing.meets(place))
+                    above.iter().any(|element| element.intersects(place))
                         || place.left < 0
                         || place.top < 0
                         || place.right > self.width
                         || place.bottom > self.height
                 };
-                if thing.text_places().any(|place| is_taken(place.grown(1)) || is_hidden(place)) {
-                    thing.captions.clear();
+                if element.text_places().any(|place| is_taken(place.expand(1)) || is_hidden(place))
+                {
+                    element.captions.clear();
                 }
-            } else if is_taken(thing.rect) {
-                thing.rect = Rect::around(thing.rect.right, thing.rect.y(), 8, 12);
-                thing.style = Style::Solid;
-                thing.captions.clear();
+            } else if is_taken(element.rect) {
+                element.rect = Rect::around(element.rect.right, element.rect.center_y(), 8, 12);
+                element.style = Style::Solid;
+                element.captions.clear();
             }
-            taken.extend(thing.text_places());
+            taken.extend(element.text_places());
         }
     }
 
-    pub fn find(&self, id: &Id) -> Option<&Thing> {
-        self.things.iter().find(|thing| thing.id == *id)
+    /// A message that stands still between two rows needs its way, or it would be a stray dot.
+    fn add_tracks(&mut self) {
+        let tracks = self.elements.iter().filter_map(|element| {
+            let (&ElementKind::Message(packet), MotionPath::CubicBezier(way)) =
+                (&element.id.kind, &element.flight()?.way)
+            else {
+                return None;
+            };
+            Some(Element::curve(ElementKind::Track(packet).shared(), *way, Style::Wire))
+        });
+        self.elements.splice(..0, Vec::from_iter(tracks));
+    }
+
+    /// Removes the bare texts that a flag or a handle would cover.
+    pub fn remove_labels_at(&mut self, rect: Rect) {
+        self.elements
+            .retain(|element| element.shape != Shape::None || !element.rect.intersects(rect));
+    }
+
+    pub fn find(&self, id: &Id) -> Option<&Element> {
+        self.elements.iter().find(|element| element.id == *id)
     }
 }
 
 /// Something that can move as a whole: one shape with its texts.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Thing {
+pub struct Element {
     pub id: Id,
     pub rect: Rect,
     pub shape: Shape,
@@ -78,10 +114,15 @@ pub struct Thing {
     pub captions: Vec<Caption>,
     /// The size of their type, in pixels.
     pub type_size: i32,
+    /// Its captions read from the top down.
+    pub is_upright: bool,
+    /// What `picture light:` finds it by, besides its captions: full keys and values, and the labels
+    /// that released lesson files use.
+    pub aliases: Vec<String>,
     /// What the browser shows when the pointer rests on it.
     pub hint: String,
-    /// The words by which a lesson's terms find it, with spaces between them.
-    pub keywords: String,
+    /// Its CSS classes. A lesson's terms find it by these too.
+    pub classes: String,
     /// When it appears within a step, and when it changes if it's already there.
     pub beat: Beat,
     pub change: Beat,
@@ -90,18 +131,20 @@ pub struct Thing {
     pub control: Control,
 }
 
-impl Thing {
-    pub fn new(id: Id, rect: Rect, shape: Shape, style: Style) -> Thing {
-        Thing {
+impl Element {
+    pub fn new(id: Id, rect: Rect, shape: Shape, style: Style) -> Element {
+        Element {
             id,
             rect,
             shape,
             style,
             hue: Hue::Ink,
             captions: Vec::new(),
-            type_size: LINE,
+            type_size: TYPE_SIZE,
+            is_upright: false,
+            aliases: Vec::new(),
             hint: String::new(),
-            keywords: String::new(),
+            classes: String::new(),
             beat: Beat::Room,
             change: Beat::Room,
             origin: Origin::InPlace,
@@ -110,31 +153,48 @@ impl Thing {
         }
     }
 
-    /// Returns a thing that is only a line of text.
-    pub fn text(id: Id, at: Point, anchor: Anchor, text: &str, font: Font, tone: Tone) -> Thing {
+    /// Returns an element that is only a line of text.
+    pub fn text(id: Id, at: Point, anchor: Anchor, text: &str, font: Font, tone: Tone) -> Element {
         let width = font.width(text);
         let left = anchor.left(at.x, width);
-        let rect = Rect::between(left, left + width, at.y, LINE);
-        let caption = Caption { text: text.into(), x: at.x - rect.x(), y: 0, anchor, font, tone };
-        Thing { captions: vec![caption], ..Thing::new(id, rect, Shape::None, Style::Plain) }
+        let rect = Rect::between(left, left + width, at.y, TYPE_SIZE);
+        let caption =
+            Caption { text: text.into(), x: at.x - rect.center_x(), y: 0, anchor, font, tone };
+        Element { captions: vec![caption], ..Element::new(id, rect, Shape::None, Style::Plain) }
     }
 
     /// Returns a line along a route. It lies in the scene's own coordinates, so it's redrawn and never moved.
-    pub fn curve(id: Id, route: Route, style: Style) -> Thing {
-        Thing::new(id, Rect::default(), Shape::Curve(route), style)
+    pub fn curve(id: Id, route: CubicBezier, style: Style) -> Element {
+        Element::new(id, Rect::default(), Shape::Curve(route), style)
+    }
+
+    /// Returns the blue line from the client's card to a member. It turns halfway to the stage.
+    pub fn cable(id: Id, from: Point, to: Point, style: Style) -> Element {
+        let x = from.x / 2;
+        let radius = x.abs().min((to.y - from.y).abs() / 2);
+        let down = radius * (to.y - from.y).signum();
+        let path = format!(
+            "M{} {}H{}q{radius} 0 {radius} {down}V{}q0 {down} {radius} {down}H{}",
+            from.x,
+            from.y,
+            x - radius,
+            to.y - down,
+            to.x
+        );
+        Element::path(id, path, style).hue(Hue::You)
     }
 
     /// Returns any outline in the scene's own coordinates.
-    pub fn path(id: Id, path: String, style: Style) -> Thing {
-        Thing::new(id, Rect::default(), Shape::Path(path), style)
+    pub fn path(id: Id, path: String, style: Style) -> Element {
+        Element::new(id, Rect::default(), Shape::Path(path), style)
     }
 
-    pub fn keywords(self, keywords: &str) -> Thing {
-        Thing { keywords: keywords.into(), ..self }
+    pub fn classes(self, classes: &str) -> Element {
+        Element { classes: classes.into(), ..self }
     }
 
     /// Adds a centred line of text, `y` pixels below the middle.
-    pub fn caption(mut self, y: i32, text: &str, font: Font, tone: Tone) -> Thing {
+    pub fn caption(mut self, y: i32, text: &str, font: Font, tone: Tone) -> Element {
         if !text.is_empty() {
             let anchor = Anchor::Middle;
             self.captions.push(Caption { text: text.into(), x: 0, y, anchor, font, tone });
@@ -142,36 +202,45 @@ impl Thing {
         self
     }
 
-    pub fn hue(self, hue: Hue) -> Thing {
-        Thing { hue, ..self }
+    pub fn aliases(mut self, aliases: impl IntoIterator<Item = String>) -> Element {
+        self.aliases.extend(aliases);
+        self
     }
 
-    pub fn beat(self, beat: Beat) -> Thing {
-        Thing { beat, change: beat, ..self }
+    pub fn shape(self, shape: Shape) -> Element {
+        Element { shape, ..self }
     }
 
-    pub fn changes(self, change: Beat) -> Thing {
-        Thing { change, ..self }
+    pub fn hue(self, hue: Hue) -> Element {
+        Element { hue, ..self }
     }
 
-    pub fn origin(self, origin: Origin) -> Thing {
-        Thing { origin, ..self }
+    pub fn beat(self, beat: Beat) -> Element {
+        Element { beat, change: beat, ..self }
     }
 
-    pub fn takes(self, axis: Axis, numbers: RangeInclusive<i64>, exit: Exit) -> Thing {
-        Thing { takes: Some(Takes { axis, numbers, exit }), ..self }
+    pub fn changes(self, change: Beat) -> Element {
+        Element { change, ..self }
     }
 
-    pub fn control(self, control: Control) -> Thing {
-        Thing { control, ..self }
+    pub fn origin(self, origin: Origin) -> Element {
+        Element { origin, ..self }
     }
 
-    /// Sends the thing on a flight, and puts it where it is at the time `now`.
-    pub fn flying(self, flight: Flight, now: Time) -> Thing {
+    pub fn takes(self, axis: Axis, numbers: RangeInclusive<i64>, exit: Exit) -> Element {
+        Element { takes: Some(Takes { axis, numbers, exit }), ..self }
+    }
+
+    pub fn control(self, control: Control) -> Element {
+        Element { control, ..self }
+    }
+
+    /// Sends the element on a flight, and puts it where it is at the time `now`.
+    pub fn flying(self, flight: Flight, now: Time) -> Element {
         let (x, y) = flight.way.at(flight.part(now.us() as f64));
         let rect =
             Rect::around(x.round() as i32, y.round() as i32, self.rect.width(), self.rect.height());
-        Thing { rect, origin: Origin::Flight(flight), ..self }
+        Element { rect, origin: Origin::Flight(flight), ..self }
     }
 
     pub fn flight(&self) -> Option<&Flight> {
@@ -179,33 +248,30 @@ impl Thing {
     }
 
     /// Returns true if the two differ at most in their place, their size and the way in which they move.
-    fn looks_like(&self, other: &Thing) -> bool {
-        let texts =
-            |thing: &Thing| thing.captions.iter().map(|it| it.text.clone()).collect::<Vec<_>>();
+    fn looks_like(&self, other: &Element) -> bool {
+        let texts = |element: &Element| {
+            element.captions.iter().map(|it| it.text.clone()).collect::<Vec<_>>()
+        };
         self.shape == other.shape
             && self.style == other.style
             && self.hue == other.hue
             && texts(self) == texts(other)
     }
 
-    /// Returns the tone in which a caption is drawn. "red" on a green entry would mislead, so such a value gets a neutral ground.
-    pub fn tone_of(&self, caption: &Caption) -> Tone {
-        let is_coloured = matches!(self.hue, Hue::Term(_) | Hue::You)
-            && (matches!(self.style, Style::Solid | Style::Tinted) || caption.tone == Tone::Hue);
-        if is_coloured && style::names_colour(&caption.text) { Tone::Neutral } else { caption.tone }
-    }
-
     /// Returns the room that each caption needs at most.
     pub fn text_places(&self) -> impl Iterator<Item = Rect> {
         self.captions.iter().map(|caption| {
-            let width = caption.font.width(&caption.text) * self.type_size / LINE;
-            let left = caption.anchor.left(self.rect.x() + caption.x, width);
-            Rect::between(left, left + width, self.rect.y() + caption.y, self.type_size)
+            let width = caption.font.width(&caption.text) * self.type_size / TYPE_SIZE;
+            if self.is_upright {
+                return self.rect.align(self.type_size, width, Anchor::Middle);
+            }
+            let left = caption.anchor.left(self.rect.center_x() + caption.x, width);
+            Rect::between(left, left + width, self.rect.center_y() + caption.y, self.type_size)
         })
     }
 }
 
-/// A line of text. Its place counts from the middle of its thing, so it's never scaled.
+/// A line of text. Its place counts from the middle of its element, so it's never scaled.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Caption {
     pub text: String,
@@ -250,13 +316,13 @@ pub enum Beat {
     Answer,
 }
 
-/// Where a new thing comes from.
+/// Where a new element comes from.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Origin {
     InPlace,
-    /// It's a copy of another thing.
+    /// It's a copy of another element.
     Copy(Id),
-    Along(Route),
+    Along(CubicBezier),
     /// It grows out of this place.
     Within(Rect),
     /// It's a message, whose place follows from the time.
@@ -266,7 +332,7 @@ pub enum Origin {
 /// The way of a message, in the engine's time.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Flight {
-    pub way: Way,
+    pub way: MotionPath,
     pub sent: Time,
     pub due: Time,
 }
@@ -279,7 +345,7 @@ impl Flight {
     }
 }
 
-/// The entries or revisions whose place a thing has taken in its row, and how those leave.
+/// The entries or revisions whose place an element has taken in its row, and how those leave.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Takes {
     pub axis: Axis,
@@ -298,7 +364,7 @@ pub enum Exit {
     Compacted,
 }
 
-/// How a thing can be chosen.
+/// How an element can be chosen.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Control {
     None,
@@ -319,6 +385,3 @@ impl Control {
         }
     }
 }
-
-/// The height of a line of text.
-const LINE: i32 = 12;

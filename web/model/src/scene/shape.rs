@@ -1,6 +1,6 @@
-//! The outlines of things, as SVG paths around their middle.
+//! The outlines of elements, as SVG paths around their middle.
 
-use super::Route;
+use super::{CubicBezier, Point};
 use std::f64::consts::TAU;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -18,8 +18,15 @@ pub enum Shape {
     Cross,
     /// A cross in a circle.
     Lost,
-    /// It points up.
-    Triangle,
+    /// A box with a tip that points down, `tip_x` from its middle.
+    Callout {
+        radius: i32,
+        tip_x: i32,
+    },
+    /// A sheet of paper, and the size of its folded corner.
+    File(i32),
+    /// Straight lines through at least two points, with a head at the end.
+    Connector(Vec<Point>),
     Hatch,
     /// A part of a circle, clockwise from the top.
     Arc {
@@ -34,9 +41,9 @@ pub enum Shape {
     /// A path of a fixed size.
     Sign(&'static str),
     Path(String),
-    Curve(Route),
+    Curve(CubicBezier),
     /// A curve with a head at its end.
-    Arrow(Route),
+    Arrow(CubicBezier),
 }
 
 impl Shape {
@@ -53,7 +60,14 @@ impl Shape {
             }
             Shape::Cross => cross(x, y),
             Shape::Lost => rounded(x, y, f64::MAX) + &cross(x * 0.375, y * 0.375),
-            Shape::Triangle => format!("M0 -{y}L{x} {y}H-{x}Z"),
+            Shape::Callout { radius, tip_x } => {
+                rounded(x, y, radius.into())
+                    + &format!("M{tip_x} {y}h{TIP}l-{TIP} {TIP}l-{TIP} -{TIP}Z")
+            }
+            Shape::File(corner) => {
+                format!("M-{x} -{y}H{}l{corner} {corner}V{y}H-{x}Z", x - f64::from(corner))
+            }
+            Shape::Connector(ref points) => connector(points),
             Shape::Hatch => hatch(x, y),
             Shape::Arc { part, whole } => {
                 // an arc that ends where it begins isn't drawn
@@ -69,7 +83,7 @@ impl Shape {
             Shape::Sign(path) => path.into(),
             Shape::Path(ref path) => path.clone(),
             Shape::Dashes { part, whole } => dashes(x, part, whole),
-            Shape::Curve(Route { from, controls: [one, two], to }) => format!(
+            Shape::Curve(CubicBezier { from, controls: [one, two], to }) => format!(
                 "M{} {}C{} {} {} {} {} {}",
                 from.x, from.y, one.x, one.y, two.x, two.y, to.x, to.y
             ),
@@ -95,16 +109,16 @@ fn rounded(x: f64, y: f64, radius: f64) -> String {
 fn capsule(x: f64, y: f64, is_start_open: bool, is_end_open: bool) -> String {
     let r = x.min(y);
     let left = if is_start_open { -x } else { hundredths(r - x) };
-    let right = if is_end_open { x } else { hundredths(x - r) };
-    let start = format!("A{r} {y} 0 0 1 {left} -{y}");
-    let end = format!("A{r} {y} 0 0 1 {right} {y}");
-    // the line begins at an open end, so that all of the inside is filled
-    match (is_start_open, is_end_open) {
-        (true, true) => format!("M{left} -{y}H{right}M{left} {y}H{right}"),
-        (true, false) => format!("M{left} -{y}H{right}{end}H{left}"),
-        (false, true) => format!("M{right} {y}H{left}{start}H{right}"),
-        (false, false) => format!("M{right} {y}H{left}{start}H{right}{end}"),
-    }
+    let right = hundredths(x - if is_end_open { TIP.min(r) } else { r });
+    let start = if is_start_open { String::new() } else { format!("A{r} {y} 0 0 1 {left} -{y}") };
+    let end = if is_end_open { format!("L{x} 0L") } else { format!("A{r} {y} 0 0 1 ") };
+    format!("M{left} -{y}H{right}{end}{right} {y}H{left}{start}Z")
+}
+
+fn connector(points: &[Point]) -> String {
+    let [.., before, end] = *points else { return String::new() };
+    let corners: Vec<String> = points.iter().map(|Point { x, y }| format!("{x} {y}")).collect();
+    format!("M{}{}", corners.join("L"), arrowhead(CubicBezier::straight(before, end)))
 }
 
 fn dashes(radius: f64, part: u64, whole: u64) -> String {
@@ -120,12 +134,18 @@ fn dashes(radius: f64, part: u64, whole: u64) -> String {
     (0..part.min(whole) * count / whole.max(1)).map(dash).collect()
 }
 
-fn arrowhead(route: Route) -> String {
+fn arrowhead(route: CubicBezier) -> String {
     let (x, y) = route.at(1.0);
     let (near_x, near_y) = route.at(0.95);
     let back = (near_y - y).atan2(near_x - x);
-    let wing = |angle: f64| format!("M{x} {y}l{:.1} {:.1}", 8.0 * angle.cos(), 8.0 * angle.sin());
-    wing(back - 0.55) + &wing(back + 0.55)
+    // lines have no fill, so a smaller triangle within the first makes the head solid
+    let triangle = |length: f64| {
+        let [left, right] = [back - HEAD_ANGLE, back + HEAD_ANGLE].map(|angle| {
+            format!("L{:.1} {:.1}", x + length * angle.cos(), y + length * angle.sin())
+        });
+        format!("M{x} {y}{left}{right}Z")
+    };
+    triangle(TIP) + &triangle(TIP - 1.5)
 }
 
 fn cross(x: f64, y: f64) -> String {
@@ -146,5 +166,9 @@ fn hatch(x: f64, y: f64) -> String {
     path
 }
 
+/// The length of an arrow's head, and of the tip of a callout or a living generation.
+const TIP: f64 = 6.0;
+/// Half the angle of an arrow's head, in radians.
+const HEAD_ANGLE: f64 = 0.45;
 /// The distance between two lines of a hatching, along its edge.
 const HATCH: f64 = 8.0;

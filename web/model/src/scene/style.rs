@@ -1,4 +1,4 @@
-//! How things and texts look. `static/styles/levels/scene.css` has a rule for each class.
+//! How elements and texts look. `static/styles/levels/scene.css` has a rule for each class.
 
 use engine::base::Term;
 
@@ -10,9 +10,20 @@ pub enum Style {
     /// The sheet of members that are too few.
     Stranded,
     Disk,
-    /// A part that can be clicked, and the one that a step is about.
+    Memory,
+    /// An unseen area that can be clicked.
     Clear,
+    /// A card, one that only has its summary, and one in focus.
+    Card,
+    Idle,
     Lit,
+    /// A generation or a row of the database, and a generation that has a watcher.
+    Band,
+    Watched,
+    /// The lightest fill.
+    Soft,
+    /// A fill that lets the ground show through.
+    Wash,
     Solid,
     /// A light fill: committed, and nothing special.
     Tinted,
@@ -30,6 +41,8 @@ pub enum Style {
     Hollow,
     Line,
     Faint,
+    /// A line on a solid element.
+    Inverse,
     /// Lines from the lightest to the strongest, and a broken one.
     Wire,
     Thin,
@@ -46,6 +59,13 @@ impl Style {
             Style::Sheet => "is-sheet",
             Style::Stranded => "is-stranded",
             Style::Disk => "is-disk",
+            Style::Memory => "is-memory",
+            Style::Card => "is-card",
+            Style::Idle => "is-idle",
+            Style::Band => "is-band",
+            Style::Watched => "is-watched",
+            Style::Wash => "is-wash",
+            Style::Soft => "is-soft",
             Style::Clear => "is-clear",
             Style::Lit => "is-lit",
             Style::Solid => "is-solid",
@@ -56,6 +76,7 @@ impl Style {
             Style::Folded => "is-folded",
             Style::Hollow => "is-hollow",
             Style::Line => "is-line",
+            Style::Inverse => "is-inverse",
             Style::Faint => "is-faint",
             Style::Glow => "is-glow",
             Style::Bold => "is-bold",
@@ -98,27 +119,26 @@ pub fn term_class(term: Term) -> &'static str {
     }
 }
 
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum Font {
     Word,
     BoldWord,
-    Number,
-    /// A member's name.
-    Name,
-    /// A key.
-    Data,
-    /// A value.
-    BoldData,
+    /// A key, a value, a number or a name.
+    Literal,
+    BoldLiteral,
+    /// In letters of equal width.
+    Mono,
+    BoldMono,
 }
 
 impl Font {
     pub fn class(self) -> &'static str {
         match self {
-            Font::Word | Font::Number => "",
-            Font::BoldWord | Font::Name => "bold",
+            Font::Word | Font::Literal => "",
+            Font::BoldWord | Font::BoldLiteral => "bold",
 
-            Font::Data => "data",
-            Font::BoldData => "data bold",
+            Font::Mono => "data",
+            Font::BoldMono => "data bold",
         }
     }
 
@@ -132,9 +152,11 @@ impl Font {
 pub enum Tone {
     Ink,
     Muted,
-    /// The hue of its thing.
+    /// The hue of its element.
     Hue,
-    /// For a text on a solid thing.
+    /// For what is lost or stale.
+    Alarm,
+    /// For a text on a solid element.
     Inverse,
     /// It has a plain ground of its own.
     Neutral,
@@ -145,20 +167,13 @@ impl Tone {
         match self {
             Tone::Ink => "",
             Tone::Muted => "in-muted",
+            Tone::Alarm => "in-alarm",
             Tone::Hue => "in-hue",
             Tone::Neutral => "on-neutral",
             Tone::Inverse => "in-inverse",
         }
     }
 }
-
-/// Returns true for a value, or a key with its value, that is the name of a colour.
-pub(super) fn names_colour(text: &str) -> bool {
-    let value = text.rsplit(['=', ' ']).next().unwrap_or(text);
-    COLOURS.split(' ').any(|colour| colour.eq_ignore_ascii_case(value))
-}
-
-const COLOURS: &str = "red orange yellow gold lime green teal cyan blue purple violet pink brown grey gray black white";
 
 /// The point of a text that stays in place if it's narrower than estimated.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

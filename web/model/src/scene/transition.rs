@@ -1,9 +1,9 @@
-//! The way from one scene to the next. The same thing moves, a copy travels from its source, and what's removed leaves in a way
+//! The way from one scene to the next. The same element moves, a copy travels from its source, and what's removed leaves in a way
 //! that says why. Everything here is a function of two scenes and a clock.
 
 use super::{
-    Beat, Control, Exit, Hue, Id, Layer, Origin, Rect, Route, Scene, Shape, Style, Thing, Tone,
-    What,
+    Beat, Control, CubicBezier, Element, ElementKind, Exit, Hue, Id, Layer, Origin, Rect, Scene,
+    Shape, Style, Tone,
 };
 use std::{collections::BTreeMap, rc::Rc};
 
@@ -29,7 +29,7 @@ pub struct Clock {
     pub virtual_us: Option<f64>,
 }
 
-/// Where a thing is in one frame.
+/// Where an element is in one frame.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub struct Pose {
     /// Its middle.
@@ -75,19 +75,19 @@ impl Pose {
     }
 }
 
-/// The things of a scene on their way there, and those that are leaving.
+/// The elements of a scene on their way there, and those that are leaving.
 #[derive(Clone, Default, Debug)]
 pub struct Transition {
     pub actors: Vec<Actor>,
 }
 
-/// A thing with its part in a transition.
+/// An element with its part in a transition.
 #[derive(Clone, Debug)]
 pub struct Actor {
-    pub thing: Rc<Thing>,
+    pub element: Rc<Element>,
     pub is_leaving: bool,
     /// The look that it keeps until its beat has come.
-    earlier: Option<(Rc<Thing>, Cue)>,
+    earlier: Option<(Rc<Element>, Cue)>,
     movement: Option<Movement>,
 }
 
@@ -95,7 +95,7 @@ pub struct Actor {
 struct Movement {
     from: Pose,
     to: Pose,
-    route: Option<Route>,
+    route: Option<CubicBezier>,
     /// It isn't there before its beat.
     is_entering: bool,
     cue: Cue,
@@ -147,14 +147,14 @@ impl Movement {
 }
 
 impl Actor {
-    fn resting(thing: Rc<Thing>) -> Actor {
-        Actor { thing, is_leaving: false, earlier: None, movement: None }
+    fn resting(element: Rc<Element>) -> Actor {
+        Actor { element, is_leaving: false, earlier: None, movement: None }
     }
 
-    /// Returns the thing as it looks at this time.
-    pub fn look(&self, clock: Clock) -> &Rc<Thing> {
+    /// Returns the element as it looks at this time.
+    pub fn look(&self, clock: Clock) -> &Rc<Element> {
         let earlier = self.earlier.as_ref().filter(|(_, cue)| clock.real_ms < cue.start_ms);
-        earlier.map_or(&self.thing, |(thing, _)| thing)
+        earlier.map_or(&self.element, |(element, _)| element)
     }
 
     pub fn pose(&self, clock: Clock) -> Pose {
@@ -175,8 +175,8 @@ impl Actor {
     }
 
     fn rest(&self, clock: Clock) -> Pose {
-        let pose = Pose::of(self.thing.rect);
-        let flight = self.thing.flight().zip(clock.virtual_us);
+        let pose = Pose::of(self.element.rect);
+        let flight = self.element.flight().zip(clock.virtual_us);
         flight.map_or(pose, |(flight, now)| pose.at(flight.way.at(flight.part(now))))
     }
 
@@ -188,54 +188,54 @@ impl Actor {
 
     /// Returns where it sets out from. Unless the clock is running, it's still where its scene had it.
     fn start(&self, pace: Pace, clock: Clock) -> Pose {
-        if pace == Pace::Live { self.pose(clock) } else { Pose::of(self.thing.rect) }
+        if pace == Pace::Live { self.pose(clock) } else { Pose::of(self.element.rect) }
     }
 
-    /// Returns the actor for a thing that was already there.
-    fn continued(&self, thing: Rc<Thing>, pace: Pace, clock: Clock) -> Actor {
-        if self.thing == thing && !self.is_leaving {
+    /// Returns the actor for an element that was already there.
+    fn continued(&self, element: Rc<Element>, pace: Pace, clock: Clock) -> Actor {
+        if self.element == element && !self.is_leaving {
             return self.clone();
         }
         let from = self.start(pace, clock);
-        let to = Pose::of(thing.rect);
-        let what = &thing.id.what;
-        let movement = if thing.flight().is_some() && pace == Pace::Live {
+        let to = Pose::of(element.rect);
+        let kind = &element.id.kind;
+        let movement = if element.flight().is_some() && pace == Pace::Live {
             None
-        } else if self.thing.rect == thing.rect && !self.is_leaving {
+        } else if self.element.rect == element.rect && !self.is_leaving {
             self.movement
-        } else if self.thing.flight().is_some() {
-            Some(Movement::new(from, to, thing.beat))
-        } else if what.is_traveller() && self.thing.style != thing.style {
-            Some(Movement::new(from, to, thing.change))
-        } else if what.is_marker() && from.x < to.x {
+        } else if self.element.flight().is_some() {
+            Some(Movement::new(from, to, element.beat))
+        } else if kind.is_traveller() && self.element.style != element.style {
+            Some(Movement::new(from, to, element.change))
+        } else if kind.is_marker() && from.x < to.x {
             // to the left, it only follows its column
             let lift = (from.y != to.y).then_some(Cue::open(Beat::Room));
-            Some(Movement { lift, ..Movement::new(from, to, thing.change) })
+            Some(Movement { lift, ..Movement::new(from, to, element.change) })
         } else {
             Some(Movement::new(from, to, Beat::Room))
         };
-        let looks_other = !self.thing.looks_like(&thing);
-        let earlier = (pace == Pace::Step && looks_other && thing.change != Beat::Room)
-            .then(|| (self.thing.clone(), Cue::open(thing.change)));
-        Actor { thing, is_leaving: false, earlier, movement }
+        let looks_other = !self.element.looks_like(&element);
+        let earlier = (pace == Pace::Step && looks_other && element.change != Beat::Room)
+            .then(|| (self.element.clone(), Cue::open(element.change)));
+        Actor { element, is_leaving: false, earlier, movement }
     }
 
-    /// Returns the actor for a thing that the next scene doesn't have.
+    /// Returns the actor for an element that the next scene doesn't have.
     fn leaving(&self, next: &Scene, pace: Pace, clock: Clock) -> Actor {
         if self.is_leaving {
             return self.clone();
         }
         let from = self.start(pace, clock);
         let gone = from.unseen();
-        let mut actor = Actor::resting(Rc::new(Thing {
+        let mut actor = Actor::resting(Rc::new(Element {
             control: Control::None,
-            keywords: String::new(),
+            classes: String::new(),
             ..(**self.look(clock)).clone()
         }));
-        let (to, beat) = match taker(next.things.iter(), &self.thing.id) {
+        let (to, beat) = match taker(next.elements.iter(), &self.element.id) {
             // a message never had a place, and only ends its way
-            _ if let Some(flight) = self.thing.flight() => {
-                (gone.at(flight.way.at(1.0)), self.thing.beat)
+            _ if let Some(flight) = self.element.flight() => {
+                (gone.at(flight.way.at(1.0)), self.element.beat)
             }
             None => (gone, Beat::Room),
             Some((fold, Exit::Folded)) => {
@@ -244,9 +244,9 @@ impl Actor {
             Some((_, Exit::Compacted)) => (Pose { width: 0.0, height: 0.0, ..gone }, Beat::Apply),
             Some((replacement, Exit::Replaced)) => {
                 let mut red =
-                    Thing { hue: Hue::Alarm, style: Style::Outlined, ..(*actor.thing).clone() };
+                    Element { hue: Hue::Alarm, style: Style::Outlined, ..(*actor.element).clone() };
                 red.captions.iter_mut().for_each(|caption| caption.tone = Tone::Hue);
-                let earlier = std::mem::replace(&mut actor.thing, Rc::new(red));
+                let earlier = std::mem::replace(&mut actor.element, Rc::new(red));
                 actor.earlier = Some((earlier, Cue::open(Beat::Replace)));
                 let y = Pose::of(replacement.rect).y;
                 let falling =
@@ -279,28 +279,29 @@ impl Transition {
     pub fn towards(&self, next: &Scene, pace: Pace, clock: Clock) -> Transition {
         if pace == Pace::Begin {
             let mut calm = next.clone();
-            calm.things.retain(|thing| thing.beat != Beat::Request);
+            calm.elements.retain(|element| element.beat != Beat::Request);
             return Transition::at_rest(&calm).towards(next, Pace::Step, clock);
         }
         let settled = (pace != Pace::Live).then(|| self.at(f64::INFINITY));
         let before = settled.as_ref().unwrap_or(self);
         let mut old: BTreeMap<&Id, &Actor> =
-            before.actors.iter().map(|actor| (&actor.thing.id, actor)).collect();
+            before.actors.iter().map(|actor| (&actor.element.id, actor)).collect();
         let mut actors = Vec::new();
-        for thing in &next.things {
-            let known = old.remove(&thing.id);
-            let same = known.filter(|actor| *actor.thing == *thing);
-            let thing = same.map_or_else(|| Rc::new(thing.clone()), |actor| actor.thing.clone());
+        for element in &next.elements {
+            let known = old.remove(&element.id);
+            let same = known.filter(|actor| *actor.element == *element);
+            let element =
+                same.map_or_else(|| Rc::new(element.clone()), |actor| actor.element.clone());
             actors.push(match known {
-                _ if pace == Pace::Snap => Actor::resting(thing),
-                Some(actor) => actor.continued(thing, pace, clock),
-                None => before.entering(thing, next, pace),
+                _ if pace == Pace::Snap => Actor::resting(element),
+                Some(actor) => actor.continued(element, pace, clock),
+                None => before.entering(element, next, pace),
             });
         }
         if pace != Pace::Snap {
             // while the clock runs, a message has come to the end of its way by itself
             let has_landed =
-                |actor: &Actor| clock.virtual_us.is_some() && actor.thing.flight().is_some();
+                |actor: &Actor| clock.virtual_us.is_some() && actor.element.flight().is_some();
             let gone = old.values().filter(|actor| !has_landed(actor));
             actors.extend(gone.map(|actor| actor.leaving(next, pace, clock)));
         }
@@ -320,40 +321,39 @@ impl Transition {
         Transition { actors: actors.collect() }
     }
 
-    /// Returns when the last thing comes to rest.
+    /// Returns when the last element comes to rest.
     pub fn end_ms(&self) -> f64 {
         self.actors.iter().map(Actor::end_ms).fold(0.0, f64::max)
     }
 
     /// Returns true if a later frame will differ from this one.
     pub fn is_moving(&self, clock: Clock) -> bool {
-        let flies =
-            clock.virtual_us.is_some() && self.actors.iter().any(|it| it.thing.flight().is_some());
+        let flies = clock.virtual_us.is_some()
+            && self.actors.iter().any(|it| it.element.flight().is_some());
         flies || clock.real_ms < self.end_ms() || self.next_swap_ms().is_finite()
     }
 
-    /// Returns when a thing next changes its look or is gone. Until then, only poses change.
+    /// Returns when an element next changes its look or is gone. Until then, only poses change.
     pub fn next_swap_ms(&self) -> f64 {
         let looks = self.actors.iter().filter_map(|it| Some(it.earlier.as_ref()?.1.start_ms));
         let gone = self.actors.iter().filter(|actor| actor.is_leaving).map(Actor::end_ms);
         looks.chain(gone).fold(f64::INFINITY, f64::min)
     }
 
-    /// Returns the actor for a thing that wasn't there before.
-    fn entering(&self, thing: Rc<Thing>, next: &Scene, pace: Pace) -> Actor {
-        let to = Pose::of(thing.rect);
-        let fade = Movement::new(to.unseen(), to, thing.beat);
-        let shown = || self.actors.iter().map(|actor| &*actor.thing);
-        let movement = match (&thing.origin, taker(shown(), &thing.id)) {
-            // an opened row grows out of the closed one
+    /// Returns the actor for an element that wasn't there before.
+    fn entering(&self, element: Rc<Element>, next: &Scene, pace: Pace) -> Actor {
+        let to = Pose::of(element.rect);
+        let fade = Movement::new(to.unseen(), to, element.beat);
+        let shown = || self.actors.iter().map(|actor| &*actor.element);
+        let movement = match (&element.origin, taker(shown(), &element.id)) {
             (Origin::Within(rect), _) => {
                 return Actor {
                     movement: Some(Movement::new(Pose::of(*rect).unseen(), to, Beat::Room)),
-                    ..Actor::resting(thing)
+                    ..Actor::resting(element)
                 };
             }
             _ if pace == Pace::Unroll => fade,
-            (Origin::Flight(_), _) if pace == Pace::Live => return Actor::resting(thing),
+            (Origin::Flight(_), _) if pace == Pace::Live => return Actor::resting(element),
             (Origin::Flight(flight), _) => Movement { from: to.at(flight.way.at(0.0)), ..fade },
             // it isn't new, only unfolded
             (_, Some((fold, Exit::Folded))) => {
@@ -366,13 +366,13 @@ impl Transition {
             }
             (Origin::Copy(source), _) => {
                 // a sheet tears off while its source is still whole
-                let is_ground = thing.id.what.layer() == Layer::Ground;
+                let is_ground = element.id.kind.layer() == Layer::Ground;
                 let found = next.find(source).filter(|_| !is_ground);
                 let found = found.or_else(|| shown().find(|it| it.id == *source));
                 found.map_or(fade, |source| {
                     let source = Pose::of(source.rect);
                     // a dot as large as its source would be a blot
-                    let from = if thing.shape == Shape::Round {
+                    let from = if element.shape == Shape::Round {
                         to.at((source.x, source.y))
                     } else {
                         source
@@ -383,16 +383,16 @@ impl Transition {
             (Origin::InPlace, _) => fade,
         };
         // a tally has no count before the voters' answers are in
-        let is_counted = pace == Pace::Step && matches!(thing.id.what, What::Tally(_));
+        let is_counted = pace == Pace::Step && matches!(element.id.kind, ElementKind::Tally(_));
         let earlier = is_counted.then(|| {
-            let mut empty = Thing { style: Style::Plain, ..(*thing).clone() };
+            let mut empty = (*element).clone();
             empty.captions.pop();
-            (Rc::new(empty), Cue::open(thing.change))
+            (Rc::new(empty), Cue::open(element.change))
         });
         Actor {
             earlier,
             movement: Some(Movement { is_entering: true, ..movement }),
-            ..Actor::resting(thing)
+            ..Actor::resting(element)
         }
     }
 
@@ -409,7 +409,7 @@ impl Transition {
         for actor in &mut self.actors {
             let is_entering = actor.movement.is_some_and(|movement| movement.is_entering);
             let is_leaving = actor.is_leaving;
-            let across = f64::from(actor.thing.rect.left) / f64::from(width.max(1));
+            let across = f64::from(actor.element.rect.left) / f64::from(width.max(1));
             for cue in actor.cues().filter(|cue| cue.is_open()) {
                 let (delay, length) = match pace {
                     Pace::Step | Pace::Begin => {
@@ -431,12 +431,15 @@ impl Transition {
     }
 }
 
-/// Returns the thing that has the place of an entry or a revision in its row, and why.
-fn taker<'a>(mut things: impl Iterator<Item = &'a Thing>, id: &Id) -> Option<(&'a Thing, Exit)> {
-    let (axis, number) = id.what.number()?;
-    things.find_map(|thing| {
-        let takes = thing.takes.as_ref().filter(|_| thing.id.member == id.member)?;
-        (takes.axis == axis && takes.numbers.contains(&number)).then_some((thing, takes.exit))
+/// Returns the element that has the place of an entry or a revision in its row, and why.
+fn taker<'a>(
+    mut elements: impl Iterator<Item = &'a Element>,
+    id: &Id,
+) -> Option<(&'a Element, Exit)> {
+    let (axis, number) = id.kind.number()?;
+    elements.find_map(|element| {
+        let takes = element.takes.as_ref().filter(|_| element.id.member == id.member)?;
+        (takes.axis == axis && takes.numbers.contains(&number)).then_some((element, takes.exit))
     })
 }
 

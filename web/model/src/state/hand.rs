@@ -10,7 +10,7 @@ use super::{
         scrollback::FIRST,
         survey::{is_removed, recent_acts},
     },
-    msg::{HandMsg, StoryMsg},
+    msg::{GestureMsg, StoryMsg},
     ui::{level::Level, options::Half},
 };
 use engine::{
@@ -20,32 +20,32 @@ use engine::{
 };
 
 impl State {
-    pub(super) fn use_hand(&mut self, msg: HandMsg) {
+    pub(super) fn use_hand(&mut self, msg: GestureMsg) {
         self.ui.member_menu = None;
         match msg {
-            HandMsg::Run(commands) => {
+            GestureMsg::Run(commands) => {
                 self.take_hold();
                 for command in commands {
                     self.run(command);
                 }
             }
-            HandMsg::Compose(composer) => {
+            GestureMsg::Compose(composer) => {
                 self.compose(composer);
                 self.ui.fills += 1;
             }
-            HandMsg::Adjust(composer) => self.compose(composer),
-            HandMsg::Send(composer) => {
+            GestureMsg::Adjust(composer) => self.compose(composer),
+            GestureMsg::Send(composer) => {
                 self.compose(composer);
                 self.type_line(FIRST, &self.composed());
             }
-            HandMsg::Point(pointed) => {
+            GestureMsg::Point(pointed) => {
                 self.ui.pointed = pointed;
                 self.ui.options.choice.at = None;
             }
-            HandMsg::Story { write, otherwise } => self.tell_about(write, otherwise),
-            HandMsg::Skip(wait) => self.without_story().rush(Goal::EndOf(wait)),
-            HandMsg::Replay => _ = self.without_story().replay_request(),
-            HandMsg::Undo => {
+            GestureMsg::Story { write, otherwise } => self.tell_about(write, otherwise),
+            GestureMsg::Skip(wait) => self.without_story().rush(Goal::EndOf(wait)),
+            GestureMsg::Replay => _ = self.without_story().replay_request(),
+            GestureMsg::Undo => {
                 let lab = self.without_story();
                 lab.leave_replay();
                 let resumes = lab.playback.playing || lab.playback.resumes;
@@ -56,7 +56,7 @@ impl State {
                 lab.playback.resumes = resumes;
                 lab.playback.is_slowed = false;
             }
-            HandMsg::Return => self.end_detour(),
+            GestureMsg::Return => self.end_detour(),
         }
     }
 

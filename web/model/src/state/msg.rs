@@ -59,7 +59,7 @@ pub enum Msg {
     Cancel(Block),
     /// Run a command and echo its text in the terminal.
     Run(Command),
-    Hand(HandMsg),
+    Gesture(GestureMsg),
     /// A line typed at the prompt of a terminal.
     Type(TerminalId, String),
     /// The lessons have an answer to the line that begins this block.
@@ -162,7 +162,7 @@ pub enum Msg {
 
 /// What the visitor does in the picture, or with the buttons around the prompt.
 #[derive(Clone, PartialEq, Debug)]
-pub enum HandMsg {
+pub enum GestureMsg {
     /// Run commands in the cluster that is shown, even if that's a story's.
     Run(Vec<Command>),
     /// Put this request into the prompt.

@@ -3,7 +3,7 @@
 use super::{
     State,
     guide::{Guide, Plot, cluster_story::ClusterStory, ideas, reading::Reading},
-    msg::{HandMsg, LessonMsg, Msg, StoryMsg},
+    msg::{GestureMsg, LessonMsg, Msg, StoryMsg},
     ui::level::Level,
 };
 
@@ -26,7 +26,7 @@ impl State {
         };
         match &self.guide {
             _ if self.guide.detour().is_some() && !self.is_embedded => {
-                Some(Msg::Hand(HandMsg::Return))
+                Some(Msg::Gesture(GestureMsg::Return))
             }
             Guide::Lesson { reading, .. } => self.remote_in_lesson(reading, is_forward),
             Guide::Story(_) if can_turn && self.shows_story() => Some(turn),

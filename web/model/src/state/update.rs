@@ -53,7 +53,7 @@ impl State {
             Msg::Escape => self.escape(),
 
             Msg::Run(command) => self.run(command),
-            Msg::Hand(msg) => self.use_hand(msg),
+            Msg::Gesture(msg) => self.use_hand(msg),
             Msg::Type(terminal, line) => self.type_line(terminal, &line),
             Msg::NewCluster(members) => self.new_cluster(members),
             Msg::Cancel(block) => self.act(|lab| lab.cancel(block)),

@@ -9,15 +9,16 @@ pub fn text_width(text: &str, class: &str) -> i32 {
     }
     let tenths = text.chars().map(|sign| match sign {
         'i' | 'j' | 'l' | ' ' | '.' | ',' | ':' | '’' | '\'' | 'I' | '·' => 38,
-        'f' | 'r' | 't' | '(' | ')' | '-' => 48,
+        'f' | 'r' | 't' | '(' | ')' | '-' | '/' => 48,
         'c' | 's' | 'z' | '–' => 64,
-        'm' | 'w' | 'M' | 'W' | '+' => 110,
+        'm' | 'w' | 'M' | 'W' | '+' | '=' | '%' => 110,
         '0'..='9' => 77,
         'A'..='Z' => 86,
         '\0'..='\x7f' => 75,
         _ => 120,
     });
-    let percent = if class.contains("bold") { 112 } else { 100 };
+    // the table is for type of 12 pixels, and the pictures have 13
+    let percent = if class.contains("bold") { 121 } else { 108 };
     (tenths.sum::<u32>() * percent).div_ceil(1000) as i32
 }
 

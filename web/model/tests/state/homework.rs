@@ -4,7 +4,7 @@ use crate::support::tab::Tab;
 use engine::lab::script::{parse, share::open};
 use model::state::{
     lab::scrollback::FIRST,
-    msg::{HandMsg, LessonMsg, Msg},
+    msg::{GestureMsg, LessonMsg, Msg},
 };
 
 const TASK: &str = "lesson=07-taken-back.4";
@@ -67,7 +67,7 @@ fn a_new_cluster_in_a_task_is_a_detour() {
     assert!(shows_homework(&tab.beside(TASK)));
     assert!(tab.beside("").earlier().contains(&1), "the new cluster is kept too");
 
-    tab.send(Msg::Hand(HandMsg::Return));
+    tab.send(Msg::Gesture(GestureMsg::Return));
     assert!(shows_homework(&tab) && tab.state.guide.detour().is_none());
 }
 
@@ -89,7 +89,7 @@ fn an_untouched_step_and_work_that_stays_at_its_step_leave_no_earlier_run() {
 #[test]
 fn after_a_reload_the_detour_of_a_story_is_offered() {
     let mut tab = Tab::open("story=partition.3");
-    tab.send(Msg::Hand(HandMsg::Run(Vec::from_iter(parse(HOMEWORK).expect("a command")))));
+    tab.send(Msg::Gesture(GestureMsg::Run(Vec::from_iter(parse(HOMEWORK).expect("a command")))));
     tab.reload();
     tab.send(Msg::BringBack(tab.state.offered_run()));
     assert!(shows_homework(&tab));

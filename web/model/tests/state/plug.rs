@@ -2,12 +2,12 @@
 
 use crate::support::tab::Tab;
 use engine::{base::MachineId, lab::script::share::open, sim::Action};
-use model::state::msg::{HandMsg, Msg};
+use model::state::msg::{GestureMsg, Msg};
 
 impl Tab {
     fn plug_into(&mut self, member: Option<u64>) {
         let composer = self.state.lab.composer.at_member(member.map(MachineId));
-        self.send(Msg::Hand(HandMsg::Adjust(composer)));
+        self.send(Msg::Gesture(GestureMsg::Adjust(composer)));
     }
 
     /// Returns the endpoints of each request, as a link to the run has them.

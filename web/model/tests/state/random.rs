@@ -11,7 +11,7 @@ use engine::{
 use model::state::{
     guide::{Guide, cluster_story::ClusterStory, ideas::GROUPS, tour::StopState},
     lab::{Lab, Selection, playback::SPEEDS, scrollback::FIRST, wait::Wait},
-    msg::{HandMsg, LessonMsg, Msg, StoryMsg, TourMsg},
+    msg::{GestureMsg, LessonMsg, Msg, StoryMsg, TourMsg},
     storage::{
         device::{Device, Shelf},
         work::Work,
@@ -81,7 +81,8 @@ impl Visitor {
             msg => format!("{msg:?}").chars().take(80).collect(),
         });
 
-        let is_command = matches!(msg, Msg::Run(_) | Msg::Type(..) | Msg::Hand(HandMsg::Run(_)));
+        let is_command =
+            matches!(msg, Msg::Run(_) | Msg::Type(..) | Msg::Gesture(GestureMsg::Run(_)));
         let before = is_command.then(|| self.reachable_actions());
         self.tab.send(msg);
         if let Some(before) = before {
@@ -120,7 +121,7 @@ impl Visitor {
         }
     }
 
-    /// Hands the stage to a guide.
+    /// HandleBuilder the stage to a guide.
     fn entrance(&mut self) -> Msg {
         let lesson = lesson(self.one(&LESSONS));
         let step = self.rng.below(lesson.steps.len().min(6) as u64) as usize;
@@ -167,7 +168,7 @@ impl Visitor {
         match &self.tab.state.guide {
             Guide::Lesson { .. } => {
                 let back = Msg::BringBack(self.tab.state.offered_run());
-                let other = self.one(&[back, Msg::Hand(HandMsg::Return), Msg::NewCluster(3)]);
+                let other = self.one(&[back, Msg::Gesture(GestureMsg::Return), Msg::NewCluster(3)]);
                 if self.rng.chance(200) { other } else { lesson }
             }
             Guide::Story(_) => story,
@@ -215,9 +216,9 @@ impl Visitor {
             Msg::Seek(moment),
             Msg::Explain(moment),
             Msg::Speed(speed),
-            Msg::Hand(HandMsg::Replay),
-            Msg::Hand(HandMsg::Undo),
-            Msg::Hand(HandMsg::Skip(Wait::Election)),
+            Msg::Gesture(GestureMsg::Replay),
+            Msg::Gesture(GestureMsg::Undo),
+            Msg::Gesture(GestureMsg::Skip(Wait::Election)),
         ])
     }
 
@@ -248,7 +249,7 @@ impl Visitor {
         match script::parse(&line) {
             Ok(Some(command)) if self.rng.chance(300) => Msg::Run(command),
             Ok(Some(command)) if is_in_lesson && self.rng.chance(300) => {
-                Msg::Hand(HandMsg::Run(vec![command]))
+                Msg::Gesture(GestureMsg::Run(vec![command]))
             }
             _ => Msg::Type(FIRST, line),
         }

@@ -43,7 +43,7 @@ fn metas(sheet: &mut Sheet, db: &Database, root: Pair, y: i32) {
             MetaState::Writing => Mark::PENDING,
             MetaState::Older => Mark::OLD,
         };
-        sheet.plate(rect, 3, mark, &format!("meta, txid {}", meta.txid), Font::Data);
+        sheet.plate(rect, 3, mark, &format!("meta, txid {}", meta.txid), Font::Mono);
         if first.replaces.as_ref().is_some_and(|old| old.page == meta.root) {
             sheet.edge(rect, root.old, Hue::Grey);
         } else if first.page == Some(meta.root) && meta.txid == db.txid {
@@ -91,7 +91,7 @@ fn level(sheet: &mut Sheet, db: &Database, at: usize, y: i32, above: Option<Pair
     if let Some(old) = &level.replaces {
         sheet.put(
             tier.first,
-            Cell { text: old.page.to_string(), mark: Mark::OLD, to: None },
+            Cell { key: None, text: old.page.to_string(), mark: Mark::OLD, to: None },
             0,
             true,
         );
@@ -119,7 +119,7 @@ fn level(sheet: &mut Sheet, db: &Database, at: usize, y: i32, above: Option<Pair
         }
     }
     // from the root, the way goes on at the chosen bucket
-    let new = if at == 0 { cell.grown(3) } else { tier.open };
+    let new = if at == 0 { cell.expand(3) } else { tier.open };
     Pair { new, old: tier.first }
 }
 
@@ -140,9 +140,9 @@ fn cell(db: &Database, row: &Row, is_chosen: bool) -> Cell {
     };
     let to = |at| Choice { key: Some(row.bucket.as_bytes().into()), at, of: None };
     if row.name.is_empty() {
-        return Cell { text: row.bucket.clone(), mark, to: Some(to(None)) };
+        return Cell { key: None, text: row.bucket.clone(), mark, to: Some(to(None)) };
     }
-    Cell { text: line(row), mark, to: row.page.map(|page| to(Some(page as i64))) }
+    Cell { key: None, text: line(row), mark, to: row.page.map(|page| to(Some(page as i64))) }
 }
 
 /// A row of a bucket in one line.

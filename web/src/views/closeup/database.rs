@@ -49,7 +49,12 @@ pub(super) fn draw(sheet: &mut Sheet, source: &Source) {
         sheet.text(LEFT, top + 10, Anchor::Start, words.map.empty, Pen::NOTE);
     } else {
         let count = db.batch.len();
-        let cell = |at: usize| Cell { text: line(&db.batch[at]), mark: Mark::PENDING, to: None };
+        let cell = |at: usize| Cell {
+            key: None,
+            text: line(&db.batch[at]),
+            mark: Mark::PENDING,
+            to: None,
+        };
         let cells = Cells { count, at: count - 1, pitch: 150, keeps_start: true, cell: &cell };
         sheet.row(Rect::between(LEFT, sheet.right(), top + 11, 22), &cells);
     }
@@ -60,7 +65,7 @@ pub(super) fn draw(sheet: &mut Sheet, source: &Source) {
     let top = sheet.band(heights[2], text.file, &words.pages.pages(db.pages.len() as u64));
     if let Some(alarm) = frame(source.timeline).members.iter().find_map(|member| member.alarm) {
         let rect = Rect::between(sheet.right() - 76, sheet.right(), top - 12, 18);
-        sheet.plate(rect, 4, Mark::DAMAGED, alarm.name(), Font::Name);
+        sheet.plate(rect, 4, Mark::DAMAGED, alarm.name(), Font::BoldLiteral);
     }
     pages(sheet, &db, top);
     sizes(sheet, &db, quota, quota.filter(is_near), top);
@@ -108,7 +113,7 @@ fn pages(sheet: &mut Sheet, db: &Database, top: i32) {
         let mark = kinds[(first..all.min(first + each)).map(kind).min().unwrap_or(1)];
         let name =
             Some(first.to_string()).filter(|it| each == 1 && Font::Word.width(it) < pitch - 2);
-        sheet.plate(rect, 2, mark, &name.unwrap_or_default(), Font::Number);
+        sheet.plate(rect, 2, mark, &name.unwrap_or_default(), Font::Literal);
     }
     let names = sheet.words.closeup.page_marks.iter().copied();
     sheet.legend(top + 29, &kinds.into_iter().zip(names).collect::<Vec<_>>());

@@ -24,7 +24,7 @@ use model::{
             axis::{Column, columns},
         },
     },
-    scene::{Anchor, Font, Hue, Point, Rect},
+    scene::{Anchor, Element, Font, Hue, Layer, Point, Rect, Shape, Style},
     state::ui::options::Choice,
     text::measure::{count, span, tail},
 };
@@ -79,7 +79,7 @@ pub(super) fn draw(sheet: &mut Sheet, source: &Source, store: &Store) {
     let x = |revision| grid.x(columns.iter().position(|it| it.has(revision)).unwrap_or(0));
 
     let top = sheet.band(heights[1], text.find_revision, text.in_generations);
-    sheet.arrow(Point { x: start.x(), y: start.bottom }, Point { x: x(at), y: top });
+    sheet.arrow(Point { x: start.center_x(), y: start.bottom }, Point { x: x(at), y: top });
     for (n, column) in columns.iter().enumerate() {
         let (rect, is_read) = (Rect::around(grid.x(n), top + 38, grid.cell(), 22), column.has(at));
         let mark = match () {
@@ -90,7 +90,7 @@ pub(super) fn draw(sheet: &mut Sheet, source: &Source, store: &Store) {
         };
         let shown = if is_read { Column { from: at, to: at } } else { *column };
         sheet.bead(rect, &shown, true, mark);
-        let whole = Rect { top, bottom: top + 82, ..rect.grown(2) };
+        let whole = Rect { top, bottom: top + 82, ..rect.expand(2) };
         sheet.hit(whole, &text.read_at_revision(column.to), read_at(column.to));
     }
     let width = Font::BoldWord.width(text.read_at) + 8;
@@ -176,6 +176,7 @@ fn tree(sheet: &mut Sheet, path: &[Node], top: i32, pitch: i32, choice: &Choice)
     for (node, level) in path.iter().zip(0..) {
         let cell = |key: &Bytes, mark| Cell {
             text: entry::text(key, 96),
+            key: Some(key.clone()),
             mark,
             to: Some(Choice { key: Some(key.clone()), ..*choice }),
         };
@@ -242,7 +243,9 @@ fn generations(
         let is_over = index.get(column.to).is_none();
         let Some(first) = began.take_if(|_| is_over || n + 1 == columns.len()) else { continue };
         let rect = Rect::between(grid.x(first) - 26, grid.x(n) + 26, y, 28);
-        sheet.boxed("generation", rect, 14, Mark::PLAIN);
+        let id = sheet.id(Layer::Frames, "generation");
+        let band = Shape::Capsule { is_start_open: false, is_end_open: !is_over };
+        sheet.scene.add(Element::new(id, rect, band, Style::Band));
         // a fold can hide several generations
         let mut all = index.generations_within(columns[first].to, column.to);
         let Some(generation) = all.next().filter(|_| all.next().is_none()) else { continue };
@@ -268,7 +271,7 @@ fn generations(
                 let name = tail(&format!("v{version}"), 44);
                 let rect = Rect::around(grid.x(n), y, (Font::Word.width(&name) + 6).max(22), 22);
                 let mark = if Some(*revision) == found { Mark::FOUND } else { Mark::SOLID };
-                sheet.plate(rect, 11, mark, &name, Font::Number);
+                sheet.plate(rect, 11, mark, &name, Font::Literal);
             }
             [(_, None)] => sheet.cross(Rect::around(grid.x(n), y, 11, 11)),
             many => {
@@ -302,7 +305,7 @@ fn rows(
                     None => Mark::FOLD,
                 };
                 let name = tail(&revision.to_string(), rect.width() - 1);
-                sheet.cell(&name, rect, mark, Some((&name, Font::Number)), &Label::of_row(&row));
+                sheet.cell(&name, rect, mark, Some((&name, Font::Literal)), &Label::of_row(&row));
             }
             // revision 1 is the empty store, and has never had a row
             None if column.to == 1 => {}
@@ -311,11 +314,11 @@ fn rows(
             }
             None => {
                 let name = span(column.from, column.to, grid.cell() - 2);
-                sheet.plate(rect, 3, Mark::FOLD, &name, Font::Number);
+                sheet.plate(rect, 3, Mark::FOLD, &name, Font::Literal);
             }
         }
         if found.is_some_and(|it| column.has(it.main)) {
-            sheet.light(rect.grown(4));
+            sheet.light(rect.expand(4));
         }
     }
 }

@@ -12,7 +12,7 @@ use engine::{
 use model::{
     present::{
         entry,
-        member::{Label, label},
+        member::{Label, label, short_names::ShortNames},
     },
     scene::{Anchor, Font, Hue, Rect},
     text::{
@@ -64,8 +64,8 @@ pub(super) fn draw(sheet: &mut Sheet, source: &Source, server: &EtcdServer) {
         let name =
             format!("{} {}", label::lease(lease.id), left(words, lease, clock).unwrap_or_default());
         let mark = if n == 0 { Mark::FOUND } else { Mark::PLAIN };
-        let node = sheet.thing(&lease.id.to_string(), Rect::around(x, y, 120, 22), 6, mark);
-        sheet.scene.add(node.caption(0, &head(&name, 116), Font::Data, mark.tone()));
+        let node = sheet.element(&lease.id.to_string(), Rect::around(x, y, 120, 22), 6, mark);
+        sheet.scene.add(node.caption(0, &head(&name, 116), Font::Mono, mark.tone()));
     }
     let top = sheet.band(heights[1], words.map.leases, &text.with_keys(all.len()));
     for (n, lease) in all.iter().take(rows).enumerate() {
@@ -83,7 +83,7 @@ pub(super) fn draw(sheet: &mut Sheet, source: &Source, server: &EtcdServer) {
     for (n, lease) in all.iter().take(room).enumerate() {
         let rect = Rect::around(grid.x(n), top + 21, grid.cell(), 42);
         if n + 1 == room && all.len() > room {
-            sheet.plate(rect, 3, Mark::FOLD, &count((all.len() - n) as i64), Font::Number);
+            sheet.plate(rect, 3, Mark::FOLD, &count((all.len() - n) as i64), Font::Literal);
             break;
         }
         let mut batch = server.store().backend().batch();
@@ -115,7 +115,12 @@ fn row(sheet: &mut Sheet, lease: &Lease, clock: Time, y: i32) {
     if lease.keys.is_empty() {
         sheet.fit(x, y, right, words.map.no_keys, Pen::NOTE);
     }
-    let keys: Vec<String> = lease.keys.iter().take(12).map(|key| entry::text(key, 40)).collect();
+    let shown = || lease.keys.iter().take(12);
+    let names = ShortNames::of_keys(shown());
+    let mut keys: Vec<String> = shown().map(|key| entry::text(key, 40)).collect();
+    if Font::Mono.width(&keys.join(", ")) > right - x {
+        keys = shown().filter_map(|key| names.key(key).first().cloned()).collect();
+    }
     let more = if lease.keys.len() > keys.len() { ", …" } else { "" };
     sheet.text(x, y, Anchor::Start, &head(&(keys.join(", ") + more), right - x), Pen::VALUE);
 }

@@ -4,6 +4,7 @@
 
 mod bolt_tree;
 pub mod canvas;
+mod cards;
 mod database;
 mod details;
 mod key_index;
@@ -27,7 +28,7 @@ use model::{
     text::Words,
 };
 use sheet::Sheet;
-pub use view::{Placement, detail, facts, headline, room, stage};
+pub use view::{Placement, detail, facts, has_summaries, headline, room, stage};
 
 /// What a close-up is drawn from.
 pub struct Source<'a> {
@@ -73,6 +74,7 @@ impl Source<'_> {
             }
         }
         sheet.command = self.offer(part).or(sheet.command);
+        sheet.shorten_names();
         sheet.outline(self.machine.server.as_ref().map(|server| server.term()));
         sheet
     }

@@ -88,7 +88,7 @@ fn votes(sheet: &mut Sheet, height: i32, tally: &Tally) {
         for (n, (voter, mark)) in answers.take(9).enumerate() {
             let rect = Rect::around(LEFT + 16 + 35 * n as i32, y, 32, 32);
             let name = voter.machine.map_or("?".into(), |id| id.to_string());
-            sheet.plate(rect, 16, mark, &name, Font::Number);
+            sheet.plate(rect, 16, mark, &name, Font::Literal);
             if mark == Mark::PLAIN {
                 sheet.cross(Rect::around(rect.right - 3, rect.top + 3, 8, 8));
             }
@@ -237,16 +237,16 @@ fn ready(sheet: &mut Sheet, source: &Source, server: &EtcdServer, height: i32) {
     if ready.held > 0 {
         jobs.swap(1, 2);
     }
-    for (n, (name, what, mark)) in jobs.into_iter().enumerate() {
+    for (n, (name, kind, mark)) in jobs.into_iter().enumerate() {
         let left = LEFT + half * n as i32;
         let rect = Rect::between(left, left + half - 16, top + 24, 46);
         sheet.boxed(name, rect, 8, mark);
-        sheet.text(rect.x(), rect.y() - 9, Anchor::Middle, name, Pen::BOLD);
-        let what = what.unwrap_or(text.nothing.into());
-        let what = if Font::Word.width(&what) <= rect.width() { &what } else { "…" };
-        sheet.text(rect.x(), rect.y() + 9, Anchor::Middle, what, Pen::WORD);
+        sheet.text(rect.center_x(), rect.center_y() - 9, Anchor::Middle, name, Pen::BOLD);
+        let kind = kind.unwrap_or(text.nothing.into());
+        let kind = if Font::Word.width(&kind) <= rect.width() { &kind } else { "…" };
+        sheet.text(rect.center_x(), rect.center_y() + 9, Anchor::Middle, kind, Pen::WORD);
         if n < 2 {
-            sheet.text(rect.right + 8, rect.y(), Anchor::Middle, "→", Pen::NUMBER);
+            sheet.text(rect.right + 8, rect.center_y(), Anchor::Middle, "→", Pen::NUMBER);
         }
     }
 }

@@ -5,7 +5,9 @@ use crate::views::closeup::canvas::{Canvas, Mark, Pen};
 use engine::base::Term;
 use model::{
     present::member::axis::Column,
-    scene::{Anchor, Control, Font, Hue, Id, Inner, Layer, Rect, Shape, Style, Thing, What},
+    scene::{
+        Anchor, Control, Element, ElementKind, Font, Hue, Id, Inner, Layer, Rect, Shape, Style,
+    },
     state::ui::options::Choice,
     text::{
         Words,
@@ -120,7 +122,7 @@ impl Sheet {
         self.canvas.band += 1;
         let mut end = right;
         if start == 0 || self.ground == Some(start) {
-            let home = self.words.map.bands[usize::from(is_disk)];
+            let home = if is_disk { self.words.map.disk } else { self.words.map.memory };
             end = self.text(right, y, Anchor::End, home, Pen::NOTE).left - 8;
         } else {
             self.rail(LEFT, right, start);
@@ -176,8 +178,8 @@ impl Sheet {
         };
         let mark = if mark == Mark::PLAIN && column.is_fold() { Mark::FOLD } else { mark };
         let width = (Font::Word.width(&name) + 14).clamp(26, rect.width());
-        let rect = Rect::around(rect.x(), rect.y(), width, 22);
-        self.plate(rect, if is_round { 11 } else { 4 }, mark, &name, Font::Number);
+        let rect = Rect::around(rect.center_x(), rect.center_y(), width, 22);
+        self.plate(rect, if is_round { 11 } else { 4 }, mark, &name, Font::Literal);
     }
 
     /// Explains marks in one line, as far as it reaches.
@@ -201,7 +203,7 @@ impl Sheet {
     pub fn hit(&mut self, rect: Rect, name: &str, to: Choice) {
         let id = self.id(Layer::Badges, &format!("choose {name}"));
         self.scene.add(
-            Thing::new(id.clone(), rect, Shape::Box(4), Style::Clear)
+            Element::new(id.clone(), rect, Shape::Box(4), Style::Clear)
                 .control(Control::Handle(name.into())),
         );
         self.hits.push(Hit { id, name: name.into(), to });
@@ -210,23 +212,25 @@ impl Sheet {
     /// Adds memory, disk and the member's outline. A member that is down has no term.
     pub(super) fn outline(&mut self, term: Option<Term>) {
         let whole = Rect { left: 1, top: 1, right: self.width - 1, bottom: self.height - 1 };
-        let ground =
-            |what: What, rect, style| Thing::new(what.shared(), rect, Shape::Box(12), style);
+        let ground = |kind: ElementKind, rect, style| {
+            Element::new(kind.shared(), rect, Shape::Box(12), style)
+        };
         let scene = &mut self.canvas.scene;
         scene.width = self.width;
         scene.height = self.height;
-        scene.add(ground(What::Sheet(0), whole, Style::Sheet));
-        if let Some(top) = self.ground {
-            scene.add(ground(
-                What::Inner(Inner::Disk),
-                Rect { top: top.max(1), ..whole },
-                Style::Disk,
-            ));
+        let hue = term.map_or(Hue::Grey, Hue::Term);
+        scene.add(ground(ElementKind::Inner(Inner::Outline), whole, Style::Memory).hue(hue));
+        let mut memory = whole;
+        let disk =
+            memory.take_bottom(self.ground.map_or(0, |top| whole.bottom - top.max(whole.top)));
+        if disk.height() > 0 {
+            scene.add(ground(ElementKind::Inner(Inner::Disk), disk, Style::Disk));
         }
-        let style = if term.is_some() { Style::Line } else { Style::Hollow };
-        scene.add(
-            ground(What::Inner(Inner::Outline), whole, style).hue(Hue::Term(term.unwrap_or(0))),
-        );
+        for (number, section) in
+            [memory, disk].into_iter().enumerate().filter(|(_, it)| it.height() > 0)
+        {
+            scene.add(ground(ElementKind::Sheet(number), section.expand(-CARD_MARGIN), Style::Lit));
+        }
     }
 }
 
@@ -250,3 +254,5 @@ pub const LEFT: i32 = 14;
 pub const LEAST: (i32, i32) = (344, 336);
 /// The height of a band's name.
 const TITLE: i32 = 25;
+/// How much of the memory or the disk shows around a card.
+const CARD_MARGIN: i32 = 3;

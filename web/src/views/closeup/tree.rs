@@ -4,9 +4,10 @@ use super::{
     canvas::Mark,
     sheet::{LEFT, Sheet},
 };
+use engine::base::Bytes;
 use model::{
     present::member::axis::{Column, columns},
-    scene::{Font, Layer, Rect, Shape, Thing},
+    scene::{Element, Font, Layer, Rect, Shape},
     state::ui::options::Choice,
     text::measure::{count, head, middle},
 };
@@ -14,6 +15,8 @@ use model::{
 /// A key, a row or a closed node.
 pub struct Cell {
     pub text: String,
+    /// The key that the text stands for, if it gets a short name.
+    pub key: Option<Bytes>,
     pub mark: Mark,
     /// What a click chooses.
     pub to: Option<Choice>,
@@ -92,17 +95,24 @@ impl Sheet {
     /// Draws a cell, or the fold of several that a click on it leads into.
     pub fn put(&mut self, rect: Rect, cell: Cell, folded: usize, keeps_start: bool) {
         let (id, text, mark) = if folded > 0 {
-            (self.id(Layer::Things, "fold"), count(folded as i64), Mark::FOLD)
+            (self.id(Layer::Elements, "fold"), count(folded as i64), Mark::FOLD)
         } else {
             let shorten = if keeps_start { head } else { middle };
             (
-                self.travelling_id(Layer::Things, &cell.text),
+                self.travelling_id(Layer::Elements, &cell.text),
                 shorten(&cell.text, rect.width() - 4),
                 cell.mark,
             )
         };
-        let thing = Thing::new(id, rect, Shape::Box(3), mark.style).hue(mark.hue);
-        self.scene.add(thing.caption(0, &text, Font::Data, mark.tone()));
+        let element = Element::new(id, rect, Shape::Box(3), mark.style).hue(mark.hue);
+        let mut element = element.caption(0, &text, Font::Mono, mark.tone());
+        if let Some(key) = &cell.key
+            && folded == 0
+        {
+            self.name_later(&element, key, None);
+            element.aliases.push(cell.text);
+        }
+        self.scene.add(element);
         if let Some(to) = cell.to {
             self.hit(rect, &text, to);
         }

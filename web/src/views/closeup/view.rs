@@ -1,7 +1,7 @@
 //! Shows a close-up: its picture or its tables on the stage, its answer as the headline, and its numbers in the column.
 
 use super::{
-    Detail,
+    Detail, cards,
     sheet::{LEAST, Sheet},
 };
 use crate::{
@@ -11,10 +11,11 @@ use crate::{
     },
     views::{pace::Playing, player::Player},
 };
-use engine::base::MachineId;
+use engine::{base::MachineId, etcd::server::EtcdServer};
 use model::{
-    scene::{Id, Inner, Layer, Rect, Scene, Thing, What},
+    scene::{Element, ElementKind, Id, Inner, Layer, Rect, Scene},
     state::{
+        State,
         msg::{Keep, Msg},
         ui::{
             level::{Level, Part},
@@ -27,11 +28,17 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 /// Returns the size to draw in, and the percentage by which it's enlarged. A large stage gets larger type, not only more room.
-pub fn room((width, height): (u32, u32)) -> ((i32, i32), i32) {
-    let (width, height) = (width as i32, height as i32 - HEAD);
+pub fn room((width, height): (u32, u32), has_summaries: bool) -> ((i32, i32), i32) {
+    let (width, height) =
+        (width as i32 - if has_summaries { SUMMARIES_WIDTH } else { 0 }, height as i32 - HEAD);
     let percent = (width * 100 / 700).min(height * 100 / 450).clamp(100, 130);
     let size = (width * 100 / percent, height * 100 / percent);
     ((size.0.clamp(LEAST.0, 1100), size.1.clamp(LEAST.1, 600)), percent)
+}
+
+/// Returns true if the other cards stand beside the close-up. On a narrow stage they're tabs.
+pub fn has_summaries(state: &State) -> bool {
+    !state.guide.has_text() && state.ui.stage.width >= WIDE_STAGE
 }
 
 pub fn headline(sheet: &Sheet, part: Part) -> Html {
@@ -52,7 +59,9 @@ pub fn facts(sheet: &Sheet) -> Html {
 }
 
 /// Which close-up is on the stage, and how it's shown.
-pub struct Placement {
+pub struct Placement<'a> {
+    pub server: Option<&'a EtcdServer>,
+    pub has_summaries: bool,
     pub part: Part,
     pub member: MachineId,
     pub role: &'static str,
@@ -74,7 +83,7 @@ pub fn stage(
     options: &Options,
     on: &Callback<Msg>,
 ) -> Html {
-    let Placement { part, member, role, is_guided, .. } = *placement;
+    let Placement { part, member, role, is_guided, has_summaries, server, .. } = *placement;
     let (words, is_table) = (sheet.words, details.is_some());
     let name = words.inspect.part(part);
     let options = options.clone();
@@ -88,6 +97,9 @@ pub fn stage(
             <header>
                 if is_guided {
                     <h2>{ format!("{member} · {role} · {name}") }<span>{ &sheet.answer }</span></h2>
+                } else if has_summaries {
+                    <h2>{ format!("{member} · {role} · {name}") }</h2>
+                    { cards::stories(words, part, on) }
                 } else {
                     { tabs(words, part, on) }
                 }
@@ -97,6 +109,7 @@ pub fn stage(
                 }
                 { placement.member_buttons.clone() }
             </header>
+            if has_summaries { { cards::summaries(words, server, part, on) } }
             <div key={format!("{} {is_table}", part.name())} class={if is_table { "details" } else { "drawn" }}
                 role="region" aria-label={name} tabindex={is_table.then_some("0")}>{ body }</div>
         </section>
@@ -153,16 +166,20 @@ fn picture(sheet: &Sheet, placement: &Placement, choose: &Callback<Choice>) -> H
 
 /// Returns the close-up's ground in the place of the part that it grows out of.
 fn opening(Placement { part, percent, playing, previous, .. }: &Placement) -> Option<Rc<Scene>> {
-    let is_part = |it: &&Thing| matches!(it.id.what, What::Inner(Inner::Zone(zone)) if zone.level() == Level::Part(*part));
-    let zones = previous.as_ref().filter(|_| playing.can_move)?.things.iter().filter(is_part);
-    let place = zones.map(|zone| zone.rect).reduce(Rect::join)?;
+    let is_part = |it: &&Element| matches!(it.id.kind, ElementKind::Inner(Inner::Zone(card_id)) if card_id.level() == Level::Part(*part));
+    let card_ids = previous.as_ref().filter(|_| playing.can_move)?.elements.iter().filter(is_part);
+    let place = card_ids.map(|card_id| card_id.rect).reduce(Rect::union)?;
     let [left, top, right, bottom] =
         [place.left, place.top, place.right, place.bottom].map(|it| it * 100 / percent);
-    let ground = playing.scene.things.iter().filter(|thing| thing.id.what.layer() == Layer::Ground);
-    let things =
-        ground.map(|thing| Thing { rect: Rect { left, top, right, bottom }, ..thing.clone() });
-    Some(Rc::new(Scene { things: things.collect(), ..Scene::default() }))
+    let ground =
+        playing.scene.elements.iter().filter(|element| element.id.kind.layer() == Layer::Ground);
+    let elements = ground
+        .map(|element| Element { rect: Rect { left, top, right, bottom }, ..element.clone() });
+    Some(Rc::new(Scene { elements: elements.collect(), ..Scene::default() }))
 }
 
 /// The height of the line above the picture, as in `static/styles/levels/close-up.css`.
 const HEAD: i32 = 42;
+/// The width of the column of summaries, as in the same file, and of a stage that has room for it.
+const SUMMARIES_WIDTH: i32 = 126;
+const WIDE_STAGE: u32 = 720;

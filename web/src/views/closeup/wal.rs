@@ -48,7 +48,7 @@ pub(super) fn draw(sheet: &mut Sheet, source: &Source, index: &mut WalIndex) {
     let top = sheet.band(heights[0], words.wal.segments, text.segments_more);
     let file = files(sheet, source, &all, segment.view, top);
     let top = sheet.band(heights[1], text.records, text.records_more);
-    sheet.light(file.grown(3));
+    sheet.light(file.expand(3));
     let (grid, room) = sheet.columns(LEFT, 76);
     // a segment begins with the three kinds of record that are rare after that
     let mut wanted = vec![at, last, at.saturating_sub(1), 0, 1, 2];
@@ -62,17 +62,17 @@ pub(super) fn draw(sheet: &mut Sheet, source: &Source, index: &mut WalIndex) {
         limit = if is_safe { Some(rect.right + 4) } else { limit };
         sheet.hit(rect, &text.record(column.to as usize), choose(column.to as usize));
         if column.is_fold() {
-            sheet.plate(rect, 3, Mark::FOLD, &count(column.to - column.from + 1), Font::Number);
+            sheet.plate(rect, 3, Mark::FOLD, &count(column.to - column.from + 1), Font::Literal);
         } else {
             self::record(sheet, rect, &record, is_safe);
         }
         if column.has(at as i64) {
-            sheet.light(Rect { bottom: rect.bottom + 16, ..rect }.grown(3));
+            sheet.light(Rect { bottom: rect.bottom + 16, ..rect }.expand(3));
         }
         let crc = if column.is_fold() { "…".into() } else { format!("{:08x}", record.crc) };
-        let crc = sheet.text(rect.x(), top + 65, Anchor::Middle, &crc, Pen::DATA);
+        let crc = sheet.text(rect.center_x(), top + 65, Anchor::Middle, &crc, Pen::DATA);
         if n > 0 {
-            sheet.text(rect.left - 4, crc.y(), Anchor::Middle, "›", Pen::NUMBER);
+            sheet.text(rect.left - 4, crc.center_y(), Anchor::Middle, "›", Pen::NUMBER);
         }
     }
     if let Some(x) = limit {
@@ -141,16 +141,16 @@ fn files(
         sheet.hit(rect, &file.file, to);
         found = if column.has(at) { rect } else { found };
         if column.is_fold() {
-            sheet.plate(rect, 3, Mark::FOLD, &count(column.to - column.from + 1), Font::Number);
+            sheet.plate(rect, 3, Mark::FOLD, &count(column.to - column.from + 1), Font::Literal);
             continue;
         }
         sheet.boxed(&file.file, rect, 3, if file.released { Mark::OLD } else { Mark::PLAIN });
         let room = rect.width() - 6;
-        let name = match Font::Data.width(&file.file) <= room {
+        let name = match Font::Mono.width(&file.file) <= room {
             true => file.file.clone(),
             false => tail(&format!("…{:x}-…{:x}.wal", file.seq, file.index), room),
         };
-        sheet.text(rect.x(), rect.top + 12, Anchor::Middle, &name, Pen::DATA);
+        sheet.text(rect.center_x(), rect.top + 12, Anchor::Middle, &name, Pen::DATA);
         let y = rect.bottom - 12;
         let is_wide = rect.width() > 220 && file.written < file.len;
         let written = if is_wide {
@@ -181,7 +181,7 @@ fn spare(sheet: &mut Sheet, source: &Source, left: i32, y: i32) -> Option<()> {
     let rect =
         Some(Rect::between(left, left + 140, y, 42)).filter(|it| it.right <= sheet.right())?;
     let name = format!("{} {}", path.strip_prefix(DIR)?, size(disk.len(path)));
-    let file = sheet.thing(path, rect, 3, Mark::GONE).caption(-8, &name, Font::Data, Tone::Ink);
+    let file = sheet.element(path, rect, 3, Mark::GONE).caption(-8, &name, Font::Mono, Tone::Ink);
     sheet.scene.add(file.caption(8, source.words.closeup.reserved, Font::Word, Tone::Muted));
     Some(())
 }
@@ -220,9 +220,9 @@ fn fields(sheet: &Sheet, open: &OpenRecord) -> Vec<(Rect, [String; 3])> {
         let bytes = &open.bytes[field.bytes.clone()];
         let hex: Vec<String> = bytes.iter().take(most).map(|byte| format!("{byte:02x}")).collect();
         let hex = hex.join(" ") + if bytes.len() > most { "…" } else { "" };
-        let width = Font::Data.width(&hex).max(Font::Word.width(field.name));
+        let width = Font::Mono.width(&hex).max(Font::Word.width(field.name));
         let value = head(&value(sheet.words, field), width.max(60));
-        let width = width.max(Font::Data.width(&value)) + 8;
+        let width = width.max(Font::Mono.width(&value)) + 8;
         if x + width > sheet.right() {
             (x, y) = (LEFT, y + 50);
         }

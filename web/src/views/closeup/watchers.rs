@@ -57,6 +57,7 @@ pub(super) fn draw(sheet: &mut Sheet, source: &Source, server: &EtcdServer) {
                 format!("{} → {}", middle(&entry::text(keys[n].0, 60), 66), clients(keys[n].1));
             let to = Choice { key: Some(keys[n].0.clone()), ..Choice::default() };
             Cell {
+                key: None,
                 text,
                 mark: if *keys[n].0 == key { Mark::FOUND } else { Mark::PLAIN },
                 to: Some(to),
@@ -79,8 +80,9 @@ pub(super) fn draw(sheet: &mut Sheet, source: &Source, server: &EtcdServer) {
         let rect = Rect::around(x, y, width, 32);
         let range = middle(&watch::range(&node.from, &node.to), width - 4);
         let more = format!("{} · max {}", clients(&node.value), watch::end(&node.max));
-        let thing = sheet.thing(&range, rect, 3, mark).caption(-7, &range, Font::Data, mark.tone());
-        sheet.scene.add(thing.caption(7, &middle(&more, width - 4), Font::Data, mark.tone()));
+        let element =
+            sheet.element(&range, rect, 3, mark).caption(-7, &range, Font::Mono, mark.tone());
+        sheet.scene.add(element.caption(7, &middle(&more, width - 4), Font::Mono, mark.tone()));
         for (side, child) in node.children().into_iter().enumerate() {
             let Some(child) = child else { continue };
             let (number, is_drawn) = (2 * number + side, number < 1 << (levels - 1));
@@ -157,9 +159,13 @@ fn groups(sheet: &mut Sheet, server: &EtcdServer, all: &[WatcherRow], top: i32) 
                 more => format!("×{}", more + 1),
             };
             let name = tail(&name, grid.cell() - 8);
-            let rect =
-                Rect::around(grid.x(n), y, (Font::Name.width(&name) + 12).min(grid.pitch), 19);
-            sheet.plate(rect, 6, mark, &name, Font::Name);
+            let rect = Rect::around(
+                grid.x(n),
+                y,
+                (Font::BoldLiteral.width(&name) + 12).min(grid.pitch),
+                19,
+            );
+            sheet.plate(rect, 6, mark, &name, Font::BoldLiteral);
         }
     }
 }

@@ -1,8 +1,8 @@
 //! What can be done with a thing of the cluster, and the bar that offers it for a link, a message or
 //! a client. Each action is a command of the command language.
 
-use super::member::state_word;
 use crate::ui::{icon, send, translatable};
+use crate::views::parts::member::state_word;
 use engine::{
     base::Time,
     etcd::server::{
@@ -18,7 +18,7 @@ use model::{
     },
     state::{
         lab::Selection,
-        msg::{HandMsg, Msg},
+        msg::{GestureMsg, Msg},
     },
     text::{Span, Words, size},
 };
@@ -49,7 +49,7 @@ impl ActionButton {
         ActionButton {
             label,
             line: sides::line(&commands),
-            msg: Msg::Hand(HandMsg::Run(commands)),
+            msg: Msg::Gesture(GestureMsg::Run(commands)),
             is_rare: false,
         }
     }

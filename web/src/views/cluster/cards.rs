@@ -6,14 +6,16 @@ use super::{
     ring::Drawing,
     seating::Area,
 };
-use crate::views::tally;
+use crate::views::parts::{Painter, TallyBox};
 use engine::{base::MachineId, sim::Peer};
 use model::{
-    present::rows::request::{Progress, Request},
-    scene::{Font, Hue, Origin, Rect, Scene, Shape, Style, Thing, Tone, What},
-    text::measure::head,
+    present::member::short_names::{Drawn, ShortNames, WrittenAt},
+    scene::{Anchor, Control, Element, Em, Origin, Rect, Scene, Theme},
 };
 use std::f64::consts::PI;
+
+/// The widths and heights that are tried for a card, the largest first.
+const CARD_SIZES: [(Em, Em); 3] = [(Em(15.0), Em(4.0)), (Em(12.5), Em(2.8)), (Em(8.0), Em(2.5))];
 
 impl Drawing<'_> {
     pub(super) fn cards(&self, scene: &mut Scene) {
@@ -24,17 +26,28 @@ impl Drawing<'_> {
             taken.push(area);
             Some(area.middle.rect(width.into(), height.into()))
         };
+        let mut drawn = Drawn::default();
+        if let Some(request) = &self.frame.open {
+            drawn.add_label(&request.label, WrittenAt::Unknown);
+        }
+        let theme = Theme::estimated();
+        let painter = Painter { theme, words: self.words, names: &ShortNames::new(&drawn) };
+        let frames =
+            CARD_SIZES.map(|(width, height)| Rect::from_size(theme.px(width), theme.px(height)));
+
         for tally in &self.frame.tallies {
-            let rect = [tally::HEIGHT, 32]
-                .into_iter()
-                .find_map(|height| take(&mut taken, tally.member, tally::WIDTH, height));
-            if let Some((view, rect)) = self.frame.member(tally.member).zip(rect) {
-                tally::draw(scene, self.words, tally, tally::hue(tally, view.term), rect);
+            let Some(view) = self.frame.member(tally.member) else { continue };
+            let boxed = TallyBox::new(tally, view.term);
+            let place = frames.into_iter().find_map(|frame| {
+                let size = painter.tally(&mut Scene::default(), boxed, frame, Anchor::Start);
+                take(&mut taken, tally.member, size.width(), size.height())
+            });
+            if let Some(place) = place {
+                painter.tally(scene, boxed, place, Anchor::Middle);
             }
         }
-        let is_waiting =
-            |it: &&Request| it.has_arrived && matches!(it.progress, Progress::Waiting(_));
-        let Some(request) = self.frame.open.as_ref().filter(is_waiting) else { return };
+
+        let Some(request) = self.frame.open.as_ref().filter(|it| it.is_waiting()) else { return };
         // the crosses say why it waits, so they stay in sight
         let ends = request
             .lost
@@ -42,27 +55,20 @@ impl Drawing<'_> {
             .filter_map(|lost| self.dead_end(Peer::Member(lost.from), Peer::Member(lost.to)));
         taken.extend(ends.map(|line| Area { middle: line.to, half: (10.0, 10.0) }));
         if let Some(flag) = request.flag {
-            let cloth = tally::flag(self.words, flag);
+            let cloth = painter.flag(flag, frames[0]);
             let rect = take(&mut taken, flag.member, cloth.rect.width(), cloth.rect.height());
-            scene.things.extend(rect.map(|rect| Thing { rect, ..cloth }));
+            scene.elements.extend(rect.map(|rect| Element { rect, ..cloth }));
         }
-        let text = head(&request.label.line(), tally::WIDTH);
-        let status =
-            tally::wait(self.words, request).unwrap_or_else(|| self.words.map.waiting.into());
-        let width = Font::Data.width(&text).max(Font::Word.width(&status)) + 10;
-        if let Some(rect) = take(&mut taken, request.member, width, 36) {
-            let chip = self.waiting(request, rect).caption(-7, &text, Font::Data, Tone::Hue);
-            scene.add(chip.caption(8, &status, Font::Word, Tone::Ink));
-        }
-    }
 
-    /// Returns the chip of a request. It grows out of the place at which its message arrived.
-    fn waiting(&self, request: &Request, rect: Rect) -> Thing {
+        // it grows out of the place at which its message arrived
         let line = self.layout.way(Peer::Client(request.client), Peer::Member(request.member));
-        let origin = line.map_or(Origin::InPlace, |line| Origin::Within(line.to.square(12.0)));
-        Thing::new(What::Request(request.began).shared(), rect, Shape::Box(8), Style::Dashed)
-            .hue(Hue::You)
-            .origin(origin)
+        let origin =
+            line.map_or(Origin::InPlace, |line| Origin::Within(line.to.square(theme.dot.into())));
+        let card = painter.request(request, None, frames[0].with_height(theme.tile_height));
+        if let Some(rect) = take(&mut taken, request.member, card.rect.width(), card.rect.height())
+        {
+            scene.add(Element { rect, origin, control: Control::None, ..card });
+        }
     }
 }
 
@@ -90,7 +96,7 @@ pub(super) fn place(
         let Area { middle, half } = *area;
         let is_inside = (half.0..layout.width - half.0).contains(&middle.x)
             && (half.1..layout.height - half.1).contains(&middle.y);
-        is_inside && layout.is_free(*area) && !taken.iter().any(|other| other.meets(*area))
+        is_inside && layout.is_free(*area) && !taken.iter().any(|other| other.intersects(*area))
     })
 }
 

@@ -6,7 +6,8 @@ use engine::sim::Peer;
 use model::{
     present::cluster::frame::{Answer, ClientView},
     scene::{
-        Anchor, Caption, Control, Font, Hue, Rect, Ring, Scene, Shape, Style, Thing, Tone, What,
+        Anchor, Caption, Control, Element, ElementKind, Font, Hue, Rect, Ring, Scene, Shape, Style,
+        Tone,
     },
     state::lab::Selection,
     text::{Words, measure::text_width, size},
@@ -23,31 +24,27 @@ impl Drawing<'_> {
             .filter(|_| has_request)
             .map(|way| way.path());
         if self.layout.has_prompt(view.id) {
-            scene.things.extend(
-                wire.map(|path| {
-                    Thing::path(What::Thread.shared(), path, Style::Line).hue(Hue::You)
-                }),
-            );
+            scene.elements.extend(wire.map(|path| {
+                Element::path(ElementKind::Thread.shared(), path, Style::Line).hue(Hue::You)
+            }));
             return;
         }
         let Some(at) = self.layout.place(me) else { return };
         let style = if view.waits.is_some() { Style::Broken } else { Style::Thin };
-        scene.things.extend(
-            wire.map(|path| {
-                Thing::path(Ring::Endpoint(view.id).shared(), path, style).hue(Hue::Grey)
-            }),
-        );
+        scene.elements.extend(wire.map(|path| {
+            Element::path(Ring::Endpoint(view.id).shared(), path, style).hue(Hue::Grey)
+        }));
         let rect = at.rect(2.0 * self.layout.card.0, 2.0 * self.layout.card.1);
         let state = state(self.words, view);
         let name = format!("{}: {state}", self.words.stage.client(view.id));
-        let card = Thing { hint: name.clone(), ..self.card(view, rect) };
-        scene.add(card.keywords("client").control(Control::Button(name)));
+        let card = Element { hint: name.clone(), ..self.card(view, rect) };
+        scene.add(card.classes("client").control(Control::Button(name)));
         scene.add(self.card_text(view, rect, &state));
     }
 
     /// The outline shows the client's state, because the smallest cards have no room to say it.
-    fn card(&self, view: &ClientView, rect: Rect) -> Thing {
-        let card = |style| Thing::new(Ring::Card(view.id).shared(), rect, Shape::Box(8), style);
+    fn card(&self, view: &ClientView, rect: Rect) -> Element {
+        let card = |style| Element::new(Ring::Card(view.id).shared(), rect, Shape::Box(8), style);
         if self.selection == Selection::Client(view.id) {
             card(Style::Bold).hue(Hue::You)
         } else if view.paused {
@@ -61,16 +58,21 @@ impl Drawing<'_> {
         }
     }
 
-    fn card_text(&self, view: &ClientView, rect: Rect, state: &str) -> Thing {
-        let text = Thing::new(Ring::CardText(view.id).shared(), rect, Shape::None, Style::Plain)
+    fn card_text(&self, view: &ClientView, rect: Rect, state: &str) -> Element {
+        let text = Element::new(Ring::CardText(view.id).shared(), rect, Shape::None, Style::Plain)
             .hue(Hue::Alarm);
         if rect.width() < 80 {
-            return text.caption(0, &Peer::Client(view.id).to_string(), Font::Name, Tone::Ink);
+            return text.caption(
+                0,
+                &Peer::Client(view.id).to_string(),
+                Font::BoldLiteral,
+                Tone::Ink,
+            );
         }
         let lines = fitted(state, rect.width() - 20);
         // text that is too long is a command or an ID, which isn't translated
         let is_cut = lines.concat().replace(' ', "") != state.replace(' ', "");
-        let font = if is_cut { Font::Number } else { Font::Word };
+        let font = if is_cut { Font::Literal } else { Font::Word };
         let tone = if is_refused(view) { Tone::Hue } else { Tone::Muted };
         let heights = if lines.len() > 1 { &[-14, 0, 14][..] } else { &[-8, 9] };
         let line = |text, y, font, tone| Caption {
@@ -86,7 +88,7 @@ impl Drawing<'_> {
         captions.extend(
             lines.into_iter().zip(&heights[1..]).map(|(text, y)| line(text, *y, font, tone)),
         );
-        Thing { captions, ..text }
+        Element { captions, ..text }
     }
 }
 

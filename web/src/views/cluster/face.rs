@@ -1,23 +1,30 @@
 //! What a member's circle says: its name, its value of your key, a word for an unusual role, and its revision. A small
 //! circle leaves out what doesn't fit, because the type never shrinks.
 
-use super::{
-    client::shorten,
-    geometry::Point,
-    member::{body, label, spoken},
-    ring::Drawing,
-    seating::Detail,
+use super::{geometry::Point, ring::Drawing, seating::Detail};
+use crate::{
+    ui::icon::CROWN,
+    views::parts::member::{body, label, spoken},
 };
-use crate::ui::icon::CROWN;
 use model::{
-    present::cluster::frame::{Held, MemberView, Role},
+    present::{
+        cluster::frame::{Held, MemberView, Role},
+        member::{
+            Label,
+            short_names::{Drawn, ShortNames, WrittenAt},
+        },
+    },
     scene::{
-        Anchor, Caption, Control, Font, Hue, Id, Ring, Scene, Shape, Style, Thing, Tone, What,
+        Anchor, Caption, Control, Element, ElementKind, Font, Hue, Id, Ring, Scene, Shape, Style,
+        TYPE_SIZE, Tone,
     },
 };
 
 /// The height of a line of text.
 const LINE: f64 = 15.0;
+/// The widths of a value that leaves room for its key, and of the words for a missing one, in letters.
+const BRIEF_VALUE_CELLS: usize = 8;
+const NO_VALUE_CELLS: usize = 10;
 
 impl Drawing<'_> {
     /// Draws a circle and its inside. `radius` is its own, which is larger for the leader.
@@ -36,17 +43,18 @@ impl Drawing<'_> {
         let top = |lines: usize| -(head + LINE * lines as f64) / 2.0 - lines as f64;
         let fits = |text: &str, before: usize| {
             let base = top(before + 1) + head + LINE * (before + 1) as f64 - 3.0;
-            let half = cells(text) as f64 * 3.1;
+            let half = cells(text) as f64 * 3.3;
             half * half + base * base < radius * radius
         };
         let word = word.filter(|word| held.is_none() || fits(word, 0));
-        let mut lines = Vec::from_iter(word.map(|word| (What::Role, Font::Word, word.to_string())));
+        let mut lines =
+            Vec::from_iter(word.map(|word| (ElementKind::Role, Font::Word, word.to_string())));
         if let Some(revision) =
             view.revision.filter(|_| !(self.layout.is_narrow() && held.is_some()))
         {
             let both = [
-                (What::Revision, Font::Word, self.words.stage.revision(revision)),
-                (What::Revision, Font::Number, format!("rev {revision}")),
+                (ElementKind::Revision, Font::Word, self.words.stage.revision(revision)),
+                (ElementKind::Revision, Font::Literal, format!("rev {revision}")),
             ];
             lines.extend(both.into_iter().find(|(.., text)| fits(text, lines.len())));
         }
@@ -55,14 +63,14 @@ impl Drawing<'_> {
         let circle = body(view, middle.square(side), (top + crown + size / 2.0).round() as i32);
         let is_filled = circle.style == Style::Solid;
         scene.add(
-            Thing { type_size: size as i32, ..circle }
+            Element { type_size: size as i32, ..circle }
                 .control(Control::Button(spoken(self.words, view))),
         );
         if is_crowned {
             let rect = middle.moved(0.0, top + crown - 8.0).rect(18.0, 12.0);
             let style = if is_filled { Style::Sheet } else { Style::Solid };
             scene.add(
-                Thing::new(What::Crown.of(view.id), rect, Shape::Sign(CROWN), style)
+                Element::new(ElementKind::Crown.of(view.id), rect, Shape::Sign(CROWN), style)
                     .hue(Hue::Term(view.term)),
             );
         }
@@ -74,53 +82,69 @@ impl Drawing<'_> {
                 chip - 2.0,
             ));
         }
-        for (n, (what, font, text)) in lines.into_iter().enumerate() {
+        for (n, (kind, font, text)) in lines.into_iter().enumerate() {
             // in a small circle, a long role interrupts the outline
             let tone = if is_filled {
                 Tone::Inverse
-            } else if what == What::Role {
+            } else if kind == ElementKind::Role {
                 Tone::Neutral
             } else {
                 Tone::Muted
             };
             let at = middle.moved(0.0, top + head + LINE * (n + 1) as f64 - 6.0);
-            scene.add(Thing::text(what.of(view.id), at.pixel(), Anchor::Middle, &text, font, tone));
+            scene.add(Element::text(
+                kind.of(view.id),
+                at.pixel(),
+                Anchor::Middle,
+                &text,
+                font,
+                tone,
+            ));
         }
     }
 
     /// Your key and this member's value of it: solid for the newest value, dashed for an older one or for none.
-    fn chip(&self, id: Id, held: &Held, middle: Point, height: f64) -> Thing {
+    fn chip(&self, id: Id, held: &Held, middle: Point, height: f64) -> Element {
         let radius = self.layout.radius;
         // in a small circle it reaches a little over the rim
         let width = (radius * 1.7).max((radius * 2.0 + 2.0).min(86.0));
         let type_size = match radius as u32 {
-            0..56 => 12,
-            56..78 => 13,
+            0..78 => TYPE_SIZE,
             _ => 15,
         };
-        let letter = f64::from(type_size) * 0.61;
-        let (key, value) =
-            shortened(held, ((width - 8.0) / letter) as usize, self.layout.is_narrow());
-        let font = if value.is_some() { Font::BoldData } else { Font::Word };
+        let letter = f64::from(type_size) * 0.56;
+        let mut drawn = Drawn::default();
+        for other in self.frame.members.iter().flat_map(|member| &member.held) {
+            drawn.add_label(&other.label, WrittenAt::Revision(other.revision));
+        }
+        let (key, value) = shortened(
+            &held.label,
+            &ShortNames::new(&drawn),
+            ((width - 8.0) / letter) as usize,
+            self.layout.is_narrow(),
+        );
+        let font = if value.is_some() { Font::BoldMono } else { Font::Word };
         let value = value.unwrap_or_else(|| self.words.stage.no_value.into());
         let style = if held.newest { Style::Solid } else { Style::Dashed };
         let tone = if held.newest { Tone::Inverse } else { Tone::Ink };
-        let chip =
-            Thing { type_size, ..Thing::new(id, middle.rect(width, height), Shape::Box(7), style) };
+        let chip = Element {
+            type_size,
+            aliases: held.label.aliases(),
+            ..Element::new(id, middle.rect(width, height), Shape::Box(7), style)
+        };
         if key.is_empty() {
             return chip.caption(0, &value, font, tone);
         }
-        // the widths are those of type of 12 pixels
-        let x = (Font::Data.width(&key) - font.width(&value)) * type_size / 12 / 2;
+        let x = (Font::Mono.width(&key) - font.width(&value)) * type_size / TYPE_SIZE / 2;
         let key = Caption {
             text: key,
             x: x - letter as i32,
             y: 0,
             anchor: Anchor::End,
-            font: Font::Data,
+            font: Font::Mono,
             tone,
         };
-        Thing {
+        Element {
             captions: vec![
                 key,
                 Caption { text: value, x, y: 0, anchor: Anchor::Start, font, tone },
@@ -131,18 +155,27 @@ impl Drawing<'_> {
 }
 
 /// Returns the key, followed by a space, and the value, together at most `most` letters wide. The key is left out first.
-fn shortened(held: &Held, most: usize, narrow: bool) -> (String, Option<String>) {
-    let cut = |text: &str, most: usize| match cells(text) <= most {
-        true => text.to_string(),
-        false => shorten(text, if text.is_ascii() { most } else { most / 2 }),
+fn shortened(
+    label: &Label,
+    names: &ShortNames,
+    most: usize,
+    narrow: bool,
+) -> (String, Option<String>) {
+    let Some(key) = &label.key else { return Default::default() };
+    let within = |wordings: &[String], most| wordings.iter().find(|it| cells(it) <= most).cloned();
+    let value = |most| {
+        label.value.as_ref().map(|it| within(names.value(key, it), most).unwrap_or_default())
     };
-    // the words for a missing value are as wide as ten letters
-    let wanted = held.value.as_deref().map_or(10, |value| cells(value).min(7));
-    let room = (most - 1).saturating_sub(wanted);
-    let is_shown = !narrow && most >= 10 && room >= cells(&held.key).min(6);
-    let key = if is_shown { cut(&held.key, room) + " " } else { String::new() };
-    let value = held.value.as_deref().map(|value| cut(value, most - cells(&key)));
-    (key, value)
+
+    // a shorter value makes room for the key, unless that cuts a word
+    let is_whole =
+        |text: &String| !text.is_empty() && !text.ends_with('…') && !text.starts_with('…');
+    let brief = value(BRIEF_VALUE_CELLS).filter(is_whole).or_else(|| value(most));
+    let room = (most - 1).saturating_sub(brief.as_deref().map_or(NO_VALUE_CELLS, cells));
+    match within(names.key(key), room).filter(is_whole) {
+        Some(key) if !narrow => (format!("{key} "), value(most - cells(&key) - 1)),
+        _ => (String::new(), value(most)),
+    }
 }
 
 /// The width of a text, in letters. A Chinese character takes two.
@@ -155,8 +188,11 @@ mod tests {
     use super::*;
 
     fn shown(key: &str, value: Option<&str>, most: usize) -> String {
-        let held = Held { key: key.into(), value: value.map(Into::into), newest: true };
-        let (key, value) = shortened(&held, most, false);
+        let label =
+            Label::of_put(&key.as_bytes().into(), value.map(|it| it.as_bytes().into()).as_ref());
+        let mut drawn = Drawn::default();
+        drawn.add_label(&label, WrittenAt::Unknown);
+        let (key, value) = shortened(&label, &ShortNames::new(&drawn), most, false);
         key + &value.unwrap_or_default()
     }
 
@@ -164,11 +200,11 @@ mod tests {
     fn key_and_value_share_the_chip_and_the_value_stays_longest() {
         assert_eq!(shown("color", Some("blue"), 10), "color blue");
         assert_eq!(shown("color", Some("blue"), 7), "blue");
-        assert_eq!(shown("a", Some("a long, long value"), 14), "a a long, lon…");
-        assert_eq!(shown("/registry/pods/web", Some("1"), 14), "/registry/p… 1");
-        assert_eq!(shown("/registry/pods/web", Some("Terminating"), 14), "/regi… Termin…");
+        assert_eq!(shown("a", Some("a long, long value"), 14), "a long, long …");
+        assert_eq!(shown("/registry/pods/web", Some("1"), 14), "web 1");
+        assert_eq!(shown("/registry/pods/web", Some("Terminating"), 14), "Terminating");
         assert_eq!(shown("/registry/pods/web", Some("Running"), 10), "Running");
-        assert_eq!(shown("颜色", Some("很深很深的蓝色"), 14), "颜色 很深很…");
+        assert_eq!(shown("颜色", Some("很深很深的蓝色"), 14), "很深很深的蓝色");
         assert_eq!(shown("color", None, 16), "color ");
         assert_eq!(shown("color", None, 14), "");
         assert_eq!(shown("color", None, 10), "");

@@ -174,7 +174,7 @@ impl Layout {
     /// True if no member, log or card is in this area.
     pub(super) fn is_free(&self, area: Area) -> bool {
         self.members.iter().all(|(_, at)| area.distance(*at) >= self.disc)
-            && !self.taken.iter().any(|taken| taken.meets(area))
+            && !self.taken.iter().any(|taken| taken.intersects(area))
     }
 
     /// The way of a message, from the edge of its sender to the edge of its receiver.

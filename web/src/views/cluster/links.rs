@@ -10,7 +10,10 @@ use model::{
         frame::{GroupView, LinkView},
         message::Class,
     },
-    scene::{Anchor, Control, Font, Hue, Ring, Route, Scene, Shape, Style, Thing, Tone, What},
+    scene::{
+        Anchor, Control, CubicBezier, Element, ElementKind, Font, Hue, Ring, Scene, Shape, Style,
+        Tone,
+    },
     state::lab::Selection,
 };
 use std::{cmp::Reverse, collections::BTreeSet};
@@ -27,8 +30,8 @@ impl Drawing<'_> {
             let middles =
                 group.members.iter().filter_map(|id| self.layout.place(Peer::Member(*id)));
             let style = if group.quorum { Style::Sheet } else { Style::Stranded };
-            scene.add(Thing::path(
-                What::Sheet(at).shared(),
+            scene.add(Element::path(
+                ElementKind::Sheet(at).shared(),
                 sheet(middles.collect(), self.layout.disc + 14.0),
                 style,
             ));
@@ -37,7 +40,7 @@ impl Drawing<'_> {
             if let Some((a, b)) = self.layout.place(link.a).zip(self.layout.place(link.b)) {
                 scene.add(self.link(link, a, b));
                 scene.add(self.wire(link, a, b));
-                scene.things.extend(tear(link, a, b));
+                scene.elements.extend(tear(link, a, b));
             }
         }
         // snapshots have a connection of their own, so they don't delay other messages
@@ -47,9 +50,9 @@ impl Drawing<'_> {
             let Some(line) = self.layout.way_apart(from, to) else { continue };
             self.name_connections(scene, from, to, &line);
             let pipeline =
-                Thing::path(Ring::Pipeline(from, to).shared(), line.path(), Style::Dotted);
+                Element::path(Ring::Pipeline(from, to).shared(), line.path(), Style::Dotted);
             scene.add(
-                Thing { hint: self.words.stage.pipeline.into(), ..pipeline }
+                Element { hint: self.words.stage.pipeline.into(), ..pipeline }
                     .control(Control::Pointer),
             );
         }
@@ -64,7 +67,7 @@ impl Drawing<'_> {
         for (id, distance, text) in names {
             let at = pipeline.at(0.5).beside(pipeline.to, distance).pixel();
             let name =
-                Thing::text(id.shared(), at, Anchor::Middle, text, Font::BoldWord, Tone::Neutral);
+                Element::text(id.shared(), at, Anchor::Middle, text, Font::BoldWord, Tone::Neutral);
             // only a level link has room above and below it
             if (pipeline.to.x - pipeline.from.x).abs()
                 >= f64::from(name.rect.width()).max(2.0 * (pipeline.to.y - pipeline.from.y).abs())
@@ -75,28 +78,28 @@ impl Drawing<'_> {
     }
 
     /// Returns the link as a control. A healthy one is reached through the table, so it isn't a button.
-    fn link(&self, link: &LinkView, a: Point, b: Point) -> Thing {
-        let thing = Thing::path(
+    fn link(&self, link: &LinkView, a: Point, b: Point) -> Element {
+        let element = Element::path(
             Ring::Link(link.a, link.b).shared(),
             LinkLine::straight(a, b).path(),
             Style::Reach,
         );
         let [from, to] = [link.a, link.b].map(|peer| peer.to_string());
         if link.cut_ab || link.cut_ba {
-            thing
-                .keywords("link cut")
+            element
+                .classes("link cut")
                 .control(Control::Button(self.words.stage.link_is_cut(&from, &to)))
         } else if link.held {
-            thing
-                .keywords("link")
+            element
+                .classes("link")
                 .control(Control::Button(self.words.stage.link_is_held(&from, &to)))
         } else {
-            thing.keywords("link").control(Control::Pointer)
+            element.classes("link").control(Control::Pointer)
         }
     }
 
     /// Returns the link's line. The leader's are stronger, and those that your open request has taken are blue.
-    fn wire(&self, link: &LinkView, a: Point, b: Point) -> Thing {
+    fn wire(&self, link: &LinkView, a: Point, b: Point) -> Element {
         let touches = |member| [link.a, link.b].contains(&Peer::Member(member));
         let is_trail = self
             .frame
@@ -131,25 +134,25 @@ impl Drawing<'_> {
         } else {
             LinkLine::straight(a, b).path()
         };
-        Thing::path(Ring::Wire(link.a, link.b).shared(), path, style).hue(hue)
+        Element::path(Ring::Wire(link.a, link.b).shared(), path, style).hue(hue)
     }
 }
 
 /// Returns the mark of a cut: the two loose ends, or an arrow that ends at a cross if only one direction is cut.
-fn tear(link: &LinkView, a: Point, b: Point) -> Option<Thing> {
+fn tear(link: &LinkView, a: Point, b: Point) -> Option<Element> {
     let id = Ring::Tear(link.a, link.b).shared();
     if link.cut_ab && link.cut_ba {
         let dot =
             |Point { x, y }| format!("M{x:.1} {y:.1}m-2.5 0a2.5 2.5 0 0 1 5 0a2.5 2.5 0 0 1 -5 0");
         let ends = dot(a.towards(b, TORN)) + &dot(b.towards(a, TORN));
-        return Some(Thing::path(id, ends, Style::Solid).hue(Hue::Grey));
+        return Some(Element::path(id, ends, Style::Solid).hue(Hue::Grey));
     }
     let (from, to) = link.cut_ab.then_some((a, b)).or(link.cut_ba.then_some((b, a)))?;
     let cross = from.towards(to, 0.54);
     let before = |pixels: f64| cross.towards(from, pixels / cross.distance(from).max(1.0)).pixel();
-    let arrow = Shape::Arrow(Route::straight(before(38.0), before(13.0))).outline(0.0, 0.0);
+    let arrow = Shape::Arrow(CubicBezier::straight(before(38.0), before(13.0))).outline(0.0, 0.0);
     let path = format!("{arrow}M{:.1} {:.1}m-6 -6l12 12m0 -12l-12 12", cross.x, cross.y);
-    Some(Thing::path(id, path, Style::Line).hue(Hue::Alarm))
+    Some(Element::path(id, path, Style::Line).hue(Hue::Alarm))
 }
 
 /// Returns the outline of a band that is stretched around circles.

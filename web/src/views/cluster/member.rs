@@ -3,10 +3,9 @@
 
 use super::{geometry::Point, ring::Drawing, seating::Detail};
 use model::{
-    present::cluster::frame::{EntryState, Held, MemberView, Role, Standing},
-    scene::{Anchor, Control, Font, Hue, Rect, Ring, Scene, Shape, Style, Thing, Tone, What},
+    present::cluster::frame::{EntryState, MemberView, Role},
+    scene::{Anchor, Control, Element, ElementKind, Font, Hue, Ring, Scene, Shape, Style, Tone},
     state::lab::Selection,
-    text::Words,
 };
 
 impl Drawing<'_> {
@@ -15,20 +14,21 @@ impl Drawing<'_> {
         let around = at.square(2.0 * disc);
         if self.selection == Selection::Member(view.id) {
             scene.add(
-                Thing::new(Ring::Halo.of(view.id), around, Shape::Round, Style::Line).hue(Hue::You),
+                Element::new(Ring::Halo.of(view.id), around, Shape::Round, Style::Line)
+                    .hue(Hue::You),
             );
         }
         if let Some((part, whole @ 1..)) = view.timer {
             let dashes = |id, part, style| {
-                Thing::new(id, around.grown(-3), Shape::Dashes { part, whole }, style)
+                Element::new(id, around.expand(-3), Shape::Dashes { part, whole }, style)
             };
             scene.add(
-                dashes(Ring::Rim.of(view.id), whole, Style::Thin).hue(Hue::Grey).keywords("timer"),
+                dashes(Ring::Rim.of(view.id), whole, Style::Thin).hue(Hue::Grey).classes("timer"),
             );
-            scene.add(dashes(What::Timer.of(view.id), part, Style::Heavy));
+            scene.add(dashes(ElementKind::Timer.of(view.id), part, Style::Heavy));
         } else if view.role == Role::Leader {
             scene.add(
-                Thing::new(Ring::Rim.of(view.id), around, Shape::Round, Style::Thin)
+                Element::new(Ring::Rim.of(view.id), around, Shape::Round, Style::Thin)
                     .hue(Hue::Term(view.term)),
             );
         }
@@ -37,13 +37,18 @@ impl Drawing<'_> {
         let radius = if is_larger { disc - 5.0 } else { self.layout.radius };
         self.face(scene, view, at, radius);
         if let Some(alarm) = view.alarm {
-            let tag = Thing::new(
+            let tag = Element::new(
                 Ring::Alarm.of(view.id),
                 at.moved(0.0, radius + 1.0).rect(72.0, 18.0),
                 Shape::Round,
                 Style::Solid,
             );
-            scene.add(tag.hue(Hue::Alarm).caption(0, alarm.name(), Font::Name, Tone::Inverse));
+            scene.add(tag.hue(Hue::Alarm).caption(
+                0,
+                alarm.name(),
+                Font::BoldLiteral,
+                Tone::Inverse,
+            ));
         }
         if view.role != Role::Crashed {
             scene.add(badge(view, at, radius, self.layout.detail));
@@ -65,16 +70,21 @@ impl Drawing<'_> {
             rect.right -= 1;
             let Some(held) = entry(index) else {
                 let style = if index > view.last { Style::Hollow } else { Style::Folded };
-                scene.add(Thing::new(Ring::Hole(index).of(view.id), rect, Shape::Box(3), style));
+                scene.add(Element::new(Ring::Hole(index).of(view.id), rect, Shape::Box(3), style));
                 continue;
             };
             if entry(index - 1).is_some_and(|before| before.term != held.term) {
                 rect.left += GAP;
             }
-            let id = What::Entry { index, term: held.term }.of(view.id);
+            let is_yours =
+                view.held.as_ref().is_some_and(|it| it.newest && it.index == Some(index));
+            let id = ElementKind::Entry { index, term: held.term }.of(view.id);
             scene.add(
-                Thing::new(id, rect, Shape::Box(3), entry_style(held.state))
-                    .hue(Hue::Term(held.term)),
+                Element::new(id, rect, Shape::Box(3), entry_style(held.state)).hue(if is_yours {
+                    Hue::You
+                } else {
+                    Hue::Term(held.term)
+                }),
             );
         }
         let lacks = self
@@ -83,8 +93,8 @@ impl Drawing<'_> {
             .map_or(0, |leader| leader.commit.saturating_sub(view.last));
         if lacks >= LACKS_SHOWN {
             let at = middle.moved(0.0, 18.0).pixel();
-            scene.add(Thing::text(
-                What::Missing.of(view.id),
+            scene.add(Element::text(
+                ElementKind::Missing.of(view.id),
                 at,
                 Anchor::Middle,
                 &self.words.stage.behind(lacks),
@@ -95,91 +105,8 @@ impl Drawing<'_> {
     }
 }
 
-/// Returns a member's circle, with its name `name_y` pixels below the middle. A learner is square.
-pub fn body(view: &MemberView, rect: Rect, name_y: i32) -> Thing {
-    let style = match view.role {
-        _ if view.standing == Standing::Awaited => Style::Dotted,
-        _ if view.paused => Style::Dashed,
-        Role::Leader => Style::Solid,
-        Role::Follower if rect.width() >= 56 => Style::Bold,
-        Role::Follower => Style::Outlined,
-        Role::PreCandidate | Role::Candidate => Style::Dotted,
-        Role::Crashed => Style::Dashed,
-    };
-    let shape = if view.learner { Shape::Box((rect.width() / 8).max(6)) } else { Shape::Round };
-    let is_out = view.role == Role::Crashed || view.standing == Standing::Removed;
-    let tone = if style == Style::Solid { Tone::Inverse } else { Tone::Ink };
-    let learner = if view.learner { " learner" } else { "" };
-    Thing::new(What::Member.of(view.id), rect, shape, style)
-        .hue(if is_out { Hue::Grey } else { Hue::Term(view.term) })
-        .caption(name_y, &view.id.to_string(), Font::Name, tone)
-        .keywords(&format!("member {}{learner}", keyword(view)))
-}
-
-/// The state of a member in a word or two: its standing if that's unusual, else its role.
-pub fn state_word(words: Words, view: &MemberView) -> &'static str {
-    match (view.standing, view.role) {
-        (Standing::Awaited, _) => words.stage.awaited,
-        (Standing::Removed, _) => words.stage.removed,
-        (Standing::Member, _) if view.paused => words.stage.paused,
-        (Standing::Member, Role::Follower) if view.learner => words.stage.learner,
-        (Standing::Member, role) => words.stage.role(role),
-    }
-}
-
-/// The word inside the circle. A plain follower has none: only what differs is labelled.
-pub fn label(words: Words, view: &MemberView) -> Option<&'static str> {
-    match (view.standing, view.role) {
-        (Standing::Awaited, _) => Some(words.stage.awaited_short),
-        (Standing::Member, Role::PreCandidate) if !view.paused => {
-            Some(words.stage.pre_candidate_short)
-        }
-        (Standing::Member, Role::Follower) if !view.paused && !view.learner => None,
-        _ => Some(state_word(words, view)),
-    }
-}
-
-/// A member in one sentence, for screen readers.
-pub fn spoken(words: Words, view: &MemberView) -> String {
-    let state = state_word(words, view);
-    if view.role == Role::Crashed {
-        return words.stage.member_down(view.id, state);
-    }
-    let member =
-        words.stage.member(view.id, state, view.term, view.commit, view.applied, view.last);
-    let member = format!("{member}, {}", stored(words, view));
-    match view.alarm {
-        Some(alarm) => words.stage.with_alarm(&member, alarm.name()),
-        None => member,
-    }
-}
-
-/// A member's revision and its value of your key, in words.
-pub(super) fn stored(words: Words, view: &MemberView) -> String {
-    let text = &words.stage;
-    let revision = view.revision.map(|revision| text.revision(revision)).unwrap_or_default();
-    let Some(Held { key, value, newest }) = &view.held else { return revision };
-    let holds = match value {
-        Some(value) if !newest => text.holds_older(key, value),
-        Some(value) => text.holds(key, value),
-        None => text.holds_none(key),
-    };
-    format!("{revision}, {holds}")
-}
-
-fn keyword(view: &MemberView) -> &'static str {
-    match view.role {
-        _ if view.standing == Standing::Awaited => "awaited",
-        Role::Follower => "follower",
-        Role::PreCandidate => "pre-candidate",
-        Role::Candidate => "candidate",
-        Role::Leader => "leader",
-        Role::Crashed => "crashed",
-    }
-}
-
 /// The term, on the upper right of the rim. During an upgrade it's the release.
-fn badge(view: &MemberView, middle: Point, radius: f64, detail: Detail) -> Thing {
+fn badge(view: &MemberView, middle: Point, radius: f64, detail: Detail) -> Element {
     let term = view.release.map_or(view.term.to_string(), String::from);
     let size = if detail == Detail::Least { 9.0 } else { 11.0 };
     // more than two digits need more room
@@ -192,10 +119,15 @@ fn badge(view: &MemberView, middle: Point, radius: f64, detail: Detail) -> Thing
         middle.moved(radius * 0.71, radius * -0.71)
     };
     let badge = |style, tone| {
-        Thing::new(What::Term.of(view.id), at.rect(2.0 * half, 2.0 * size), Shape::Round, style)
-            .hue(Hue::Term(view.term))
-            .caption(0, &term, Font::Name, tone)
-            .control(Control::Pointer)
+        Element::new(
+            ElementKind::Term.of(view.id),
+            at.rect(2.0 * half, 2.0 * size),
+            Shape::Round,
+            style,
+        )
+        .hue(Hue::Term(view.term))
+        .caption(0, &term, Font::BoldLiteral, tone)
+        .control(Control::Pointer)
     };
     if view.role == Role::Leader || view.term <= 1 {
         badge(Style::Bold, Tone::Ink)

@@ -8,16 +8,16 @@ use crate::{
         popover::{Picker, Popover},
         send,
     },
-    views::hands::Presence,
+    views::handles::Visibility,
 };
 use engine::base::MachineId;
 use model::{
     present::cluster::frame::{Frame, MemberView, Standing},
-    scene::What,
+    scene::ElementKind,
     state::{
         State,
         lab::Selection,
-        msg::{HandMsg, Msg},
+        msg::{GestureMsg, Msg},
         ui::level::Level,
     },
     text::Words,
@@ -34,9 +34,9 @@ pub fn menu(words: Words, state: &State, frame: &Frame, on: &Callback<Msg>) -> O
     for ActionButton { label, line, mut msg, is_rare } in offer.actions {
         // it's for the cluster in the picture, even if that is a story's
         if let Msg::Run(command) = &msg
-            && Presence::of(state).is_some()
+            && Visibility::of(state).is_some()
         {
-            msg = Msg::Hand(HandMsg::Run(vec![command.clone()]));
+            msg = Msg::Gesture(GestureMsg::Run(vec![command.clone()]));
         }
         let items = if is_rare { &mut rare } else { &mut usual };
         items.push(Item::new(on, label, msg).hint(line));
@@ -44,7 +44,7 @@ pub fn menu(words: Words, state: &State, frame: &Frame, on: &Callback<Msg>) -> O
 
     let groups = vec![Group::new(usual), Group::folded(words.page.more, rare)];
     let anchor =
-        format!(".middle :is(.member-menu, [data-thing='{}'])", What::Member.of(member.id));
+        format!(".middle :is(.member-menu, [data-thing='{}'])", ElementKind::Member.of(member.id));
     Some(html! {
         <Popover {anchor} label={words.stage.actions(&offer.title)} {groups} on_close={send(on, Msg::MemberMenu(None))}>
             <p class="about"><b translate="no">{ &offer.title }</b>{ " " }{ offer.detail }{ " " }<code translate="no">{ offer.id }</code></p>
@@ -65,10 +65,11 @@ fn navigation(words: Words, state: &State, member: &MemberView, on: &Callback<Ms
     let mut items = vec![Item::new(on, text.look_inside, open).named("inside")];
 
     let composer = &state.lab.composer;
-    let plug = |label, to| Item::new(on, label, Msg::Hand(HandMsg::Adjust(composer.at_member(to))));
+    let plug =
+        |label, to| Item::new(on, label, Msg::Gesture(GestureMsg::Adjust(composer.at_member(to))));
     if composer.member == Some(id) {
         items.push(plug(text.send_anywhere, None));
-    } else if member.standing == Standing::Member && Presence::of(state).is_some() {
+    } else if member.standing == Standing::Member && Visibility::of(state).is_some() {
         items.push(plug(text.send_here, Some(id)).hint(format!("--endpoints={id}")));
     }
     items

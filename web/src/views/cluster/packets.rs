@@ -5,8 +5,8 @@ use engine::{base::Time, lab::script::TERMINAL, sim::Peer};
 use model::{
     present::cluster::{frame::PacketView, message::Class},
     scene::{
-        Anchor, Caption, Control, Flight, Font, Hue, Ring, Scene, Shape, Style, Thing, Tone, Way,
-        What,
+        Anchor, Caption, Control, Element, ElementKind, Flight, Font, Hue, MotionPath, Ring, Scene,
+        Shape, Style, Tone,
     },
     state::lab::Selection,
 };
@@ -31,9 +31,9 @@ impl Drawing<'_> {
             let Some(line) = self.line(view) else { continue };
             let mut packet = self.packet(view, &line);
             if self.selection == Selection::Packet(view.id) {
-                let halo = Thing::new(
+                let halo = Element::new(
                     Ring::Halo.shared(),
-                    packet.rect.grown(4),
+                    packet.rect.expand(4),
                     Shape::Round,
                     Style::Line,
                 );
@@ -47,7 +47,7 @@ impl Drawing<'_> {
             });
             if !is_close && !view.brief.is_empty() {
                 last_labelled.insert((view.from, view.to), view.sent);
-                let font = if packet.hue == Hue::You { Font::BoldData } else { Font::Data };
+                let font = if packet.hue == Hue::You { Font::BoldMono } else { Font::Mono };
                 packet.captions.push(Caption {
                     text: view.brief.clone(),
                     x: 14,
@@ -85,23 +85,23 @@ impl Drawing<'_> {
         Some(LinkLine::straight(self.layout.way(from, to)?.from, tear))
     }
 
-    fn packet(&self, view: &PacketView, line: &LinkLine) -> Thing {
+    fn packet(&self, view: &PacketView, line: &LinkLine) -> Element {
         let is_yours = self.followed.contains(&view.id)
             || [view.from, view.to].contains(&Peer::Client(TERMINAL));
         let hue = if is_yours { Hue::You } else { view.term.map_or(Hue::Grey, Hue::Term) };
         let sign = sign(view.class, view.refuses || view.reads);
         // a held message waits near its sender
         let mut packet = sign
-            .thing(What::Message(view.id).shared(), line.at(0.22).square(24.0))
+            .element(ElementKind::Message(view.id).shared(), line.at(0.22).square(24.0))
             .hue(hue)
             .control(Control::Pointer);
         let kind = view.name.split(' ').next().filter(|name| name.starts_with("Msg"));
-        packet.keywords = format!("packet {}", kind.unwrap_or_default());
+        packet.classes = format!("packet {}", kind.unwrap_or_default());
         packet.hint.clone_from(&view.name);
         if view.held {
             return packet;
         }
-        let way = Way::Through(line.points.iter().map(|point| point.pixel()).collect());
+        let way = MotionPath::Through(line.points.iter().map(|point| point.pixel()).collect());
         packet.flying(Flight { way, sent: view.sent, due: view.due }, self.frame.now)
     }
 
@@ -117,22 +117,22 @@ impl Drawing<'_> {
             self.dead_end(from, to).map_or(line.at(0.5), |line| line.to)
         };
         let size = if hue == Hue::You { 20.0 } else { 14.0 };
-        scene.add(Thing::new(id, at.square(size), Shape::Lost, Style::Outlined).hue(hue));
+        scene.add(Element::new(id, at.square(size), Shape::Lost, Style::Outlined).hue(hue));
     }
 
     /// Counts the messages of a direction that aren't drawn. Each direction has its own side.
     fn pile(&self, scene: &mut Scene, from: Peer, to: Peer, more: usize) {
         let Some(line) = self.layout.way(from, to) else { return };
         let at = line.at(0.3).beside(line.to, 18.0).pixel();
-        let count = Thing::text(
+        let count = Element::text(
             Ring::Pile(from, to).shared(),
             at,
             Anchor::Middle,
             &format!("+{more}"),
-            Font::BoldData,
+            Font::BoldMono,
             Tone::Neutral,
         );
-        scene.add(Thing { hint: self.words.stage.more_hint(more), ..count });
+        scene.add(Element { hint: self.words.stage.more_hint(more), ..count });
     }
 }
 

@@ -1,11 +1,11 @@
-//! The ring as a scene, and what a click on its things selects.
+//! The ring as a scene, and what a click on its elements selects.
 
 use super::geometry::Layout;
 use crate::views::{pace::Playing, player::Player};
 use engine::sim::{PacketId, Peer};
 use model::{
     present::cluster::frame::Frame,
-    scene::{Id, Ring, Scene, What},
+    scene::{ElementKind, Id, Ring, Scene},
     state::{lab::Selection, msg::Msg},
     text::Words,
 };
@@ -32,7 +32,7 @@ impl<'a> Drawing<'a> {
         let mut scene = Scene {
             width: self.layout.width as i32,
             height: self.layout.height as i32,
-            things: Vec::new(),
+            elements: Vec::new(),
         };
         self.links(&mut scene);
         for client in &self.frame.clients {
@@ -55,7 +55,7 @@ pub fn picture(words: Words, playing: Playing, select: &Callback<Selection>) -> 
     html! { <Player {scene} name={words.stage.title} {pace} {timing} choose={select.reform(selection)} /> }
 }
 
-/// Returns what a click on a thing of the ring does.
+/// Returns what a click on an element of the ring does.
 pub fn click(id: Id) -> Msg {
     let selection = selection(id);
     if let Selection::Member(member) = selection {
@@ -65,12 +65,12 @@ pub fn click(id: Id) -> Msg {
     }
 }
 
-#[expect(clippy::wildcard_enum_match_arm, reason = "only these things are controls")]
-fn selection(Id { member, what }: Id) -> Selection {
-    match what {
-        What::Ring(Ring::Link(a, b) | Ring::Pipeline(a, b)) => Selection::Link(a, b),
-        What::Ring(Ring::Card(client)) => Selection::Client(client),
-        What::Message(packet) => Selection::Packet(packet),
+#[expect(clippy::wildcard_enum_match_arm, reason = "only these elements are controls")]
+fn selection(Id { member, kind }: Id) -> Selection {
+    match kind {
+        ElementKind::Ring(Ring::Link(a, b) | Ring::Pipeline(a, b)) => Selection::Link(a, b),
+        ElementKind::Ring(Ring::Card(client)) => Selection::Client(client),
+        ElementKind::Message(packet) => Selection::Packet(packet),
         _ => member.map_or(Selection::Nothing, Selection::Member),
     }
 }

@@ -110,7 +110,7 @@ pub(super) struct Area {
 }
 
 impl Area {
-    pub fn meets(self, other: Area) -> bool {
+    pub fn intersects(self, other: Area) -> bool {
         (self.middle.x - other.middle.x).abs() < self.half.0 + other.half.0
             && (self.middle.y - other.middle.y).abs() < self.half.1 + other.half.1
     }
@@ -164,7 +164,7 @@ impl Seating {
         let card = (form.card.0 + 3.0, form.card.1 + 3.0);
         let cards = self.clients.iter().enumerate().all(|(n, client)| {
             let mine = Area { middle: *client, half: card };
-            let meets = |other: &Point| mine.meets(Area { middle: *other, half: form.card });
+            let meets = |other: &Point| mine.intersects(Area { middle: *other, half: form.card });
             !self.clients[n + 1..].iter().any(meets)
         });
         if !cards {
@@ -182,11 +182,11 @@ impl Seating {
                     at.distance(*other) >= 2.0 * disc + form.gap
                         && !log.is_some_and(|log| log.meets_disc(*other, disc))
                         && !theirs.is_some_and(|log| log.meets_disc(*at, disc))
-                        && !log.zip(theirs).is_some_and(|(mine, theirs)| mine.meets(theirs))
+                        && !log.zip(theirs).is_some_and(|(mine, theirs)| mine.intersects(theirs))
                 })
                 && self.clients.iter().all(|client| {
                     let card = Area { middle: *client, half: card };
-                    !card.meets_disc(*at, disc) && !log.is_some_and(|log| log.meets(card))
+                    !card.meets_disc(*at, disc) && !log.is_some_and(|log| log.intersects(card))
                 })
         })
     }

@@ -2,7 +2,7 @@
 
 use model::{
     present::cluster::message::Class,
-    scene::{Id, Rect, Shape, Style, Thing},
+    scene::{Element, Id, Rect, Shape, Style},
 };
 
 /// A path, and whether it is filled with the colour of its term or only outlined.
@@ -12,8 +12,8 @@ pub struct Sign {
 }
 
 impl Sign {
-    pub fn thing(self, id: Id, rect: Rect) -> Thing {
-        Thing::new(
+    pub fn element(self, id: Id, rect: Rect) -> Element {
+        Element::new(
             id,
             rect,
             Shape::Sign(self.path),

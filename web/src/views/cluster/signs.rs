@@ -1,13 +1,11 @@
 //! The dialog that explains every symbol of the picture.
 
-use super::{
-    member::{body, entry_style},
-    shape::sign,
-};
+use super::{member::entry_style, shape::sign};
 use crate::{
     ui::icon::CROWN,
     views::{
-        hands::{self, CLOCK, JOIN, PLUG, SCISSORS},
+        handles::{self, CLOCK, JOIN, PLUG, SCISSORS},
+        parts::member::body,
         player::symbol,
     },
 };
@@ -17,7 +15,7 @@ use model::{
         frame::{EntryState, MemberView, Role},
         message::Class,
     },
-    scene::{Font, Hue, Point, Rect, Shape, Style, Thing, Tone, What},
+    scene::{Element, ElementKind, Font, Hue, Point, Rect, Shape, Style, Tone},
     text::Words,
 };
 use yew::prelude::*;
@@ -77,7 +75,10 @@ pub fn signs(words: Words) -> Html {
 
 /// The symbol of a message as a small picture.
 pub fn picture(message: Class, marked: bool, hue: Hue) -> Html {
-    symbol(&[sign(message, marked).thing(What::Note.shared(), Rect::default()).hue(hue)], 20)
+    symbol(
+        &[sign(message, marked).element(ElementKind::Note.shared(), Rect::default()).hue(hue)],
+        20,
+    )
 }
 
 /// Returns the symbol of a message by its name in the protocol, for texts that mention the message.
@@ -93,30 +94,35 @@ fn is_clients(class: Class) -> bool {
 }
 
 /// A small version of a drawing from the stage, and its meaning.
-fn item(things: &[Thing], means: &'static str) -> Html {
-    html! { <li>{ symbol(things, 34) }<span>{ means }</span></li> }
+fn item(elements: &[Element], means: &'static str) -> Html {
+    html! { <li>{ symbol(elements, 34) }<span>{ means }</span></li> }
 }
 
-fn centred(width: i32, height: i32, shape: Shape, style: Style) -> Thing {
-    Thing::new(What::Note.shared(), Rect::around(0, 0, width, height), shape, style)
+fn centred(width: i32, height: i32, shape: Shape, style: Style) -> Element {
+    Element::new(ElementKind::Note.shared(), Rect::around(0, 0, width, height), shape, style)
 }
 
 /// Returns an election timer of which a third has passed.
-pub(super) fn timer(size: i32, whole: u64) -> [Thing; 2] {
+pub(super) fn timer(size: i32, whole: u64) -> [Element; 2] {
     let dashes = |part, style| centred(size, size, Shape::Dashes { part, whole }, style);
     [dashes(whole, Style::Thin).hue(Hue::Grey), dashes(whole / 3, Style::Heavy)]
 }
 
-pub(super) fn entry(x: i32, term: u64, state: EntryState) -> Thing {
-    Thing::new(What::Note.shared(), Rect::around(x, 0, 10, 12), Shape::Box(3), entry_style(state))
-        .hue(Hue::Term(term))
+pub(super) fn entry(x: i32, term: u64, state: EntryState) -> Element {
+    Element::new(
+        ElementKind::Note.shared(),
+        Rect::around(x, 0, 10, 12),
+        Shape::Box(3),
+        entry_style(state),
+    )
+    .hue(Hue::Term(term))
 }
 
 fn members(words: Words) -> Vec<Html> {
     let text = &words.signs;
     let member = |role, learner| {
         let view = MemberView { role, learner, term: 2, ..MemberView::default() };
-        Thing { captions: Vec::new(), ..body(&view, Rect::around(0, 0, 28, 28), 0) }
+        Element { captions: Vec::new(), ..body(&view, Rect::around(0, 0, 28, 28), 0) }
     };
     let crown = centred(18, 12, Shape::Sign(CROWN), Style::Sheet);
     vec![
@@ -157,15 +163,23 @@ fn store(words: Words) -> Vec<Html> {
         item(&[number("4", Shape::Round, Style::Plain)], text.revision),
         item(&[centred(10, 10, Shape::Round, Style::Solid)], text.put),
         item(&[centred(10, 10, Shape::Cross, Style::Line)], text.delete),
-        item(&[centred(32, 14, Shape::Round, Style::Outlined)], text.generation),
-        item(&[handle(CLOCK).hue(Hue::You)], text.lease),
+        item(
+            &[centred(
+                32,
+                16,
+                Shape::Capsule { is_start_open: false, is_end_open: true },
+                Style::Band,
+            )],
+            text.generation,
+        ),
+        item(&[handle(CLOCK).hue(Hue::Ink)], text.lease),
     ]
 }
 
-fn number(digits: &str, shape: Shape, style: Style) -> Thing {
-    centred(24, 24, shape, style).caption(0, digits, Font::Number, Tone::Ink)
+fn number(digits: &str, shape: Shape, style: Style) -> Element {
+    centred(24, 24, shape, style).caption(0, digits, Font::Literal, Tone::Ink)
 }
 
-fn handle(path: &'static str) -> Thing {
-    hands::sign(What::Note.shared(), Point { x: 0, y: 0 }, 24, path)
+fn handle(path: &'static str) -> Element {
+    handles::sign(ElementKind::Note.shared(), Point { x: 0, y: 0 }, 24, path)
 }

@@ -1,15 +1,12 @@
 //! The stage as tables: the same frame, with the same actions.
 
-use super::{
-    actions::offer,
-    member::{state_word, stored},
-    signs::picture,
-};
+use super::{actions::offer, signs::picture};
 use crate::ui::{
     send,
     table::{Column, plain, table},
     translatable,
 };
+use crate::views::parts::member::{state_word, stored};
 use engine::base::{NONE, Name};
 use model::{
     present::cluster::frame::{Frame, MemberView, PacketView, Role},
@@ -19,7 +16,7 @@ use model::{
             Selection,
             composer::{Composer, Verb},
         },
-        msg::{HandMsg, Msg},
+        msg::{GestureMsg, Msg},
     },
     text::{Words, span},
 };
@@ -151,7 +148,7 @@ fn actions(words: Words, frame: &Frame, selection: Selection, on: &Callback<Msg>
     let requests = member.into_iter().flat_map(|view| {
 [(words.stage.write_here, Verb::Put), (words.stage.read_here, Verb::Get)].map(|(label, verb)| {
 let request = Composer::default().with_verb(verb).at_member(Some(view.id));
-html! { <button class="action small" onclick={send(on, Msg::Hand(HandMsg::Send(request)))}>{ label }</button> }
+html! { <button class="action small" onclick={send(on, Msg::Gesture(GestureMsg::Send(request)))}>{ label }</button> }
 })});
     html! { <span class="row">{ for buttons }{ for requests }</span> }
 }

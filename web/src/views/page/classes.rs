@@ -40,6 +40,7 @@ pub(super) fn of_page(view: &View) -> Classes {
         ("walking", reading.is_some_and(|it| it.walked().is_some())),
         ("without-card", !has_card(view.state)),
         ("captioned", is_captioned(view)),
+        ("bet-above", has_bet_above(view)),
     ];
 
     let mut classes = classes!("page", level);
@@ -57,16 +58,46 @@ pub(super) fn is_first_screen(view: &View) -> bool {
     view.fresh && is_alone && view.ui.level == Level::Cluster && !composer::is_shown(view.state)
 }
 
+/// Returns true while the ring explains its marks: on the first screen, and through the first request.
+pub(super) fn has_legend(view: &View) -> bool {
+    let is_alone = matches!(view.state.guide, Guide::Visitor) && view.twin.is_none();
+    let is_first_request =
+        view.state.lab.timeline().acts().len() == 1 && view.frame.request.is_some();
+    is_first_screen(view) || is_alone && is_first_request && view.ui.level == Level::Cluster
+}
+
 /// Returns false where a lesson's text gets the card's room.
 fn has_card(State { guide, ui, .. }: &State) -> bool {
     guide.reading().is_none_or(Reading::needs_prompt) || ui.has_typed || guide.detour().is_some()
 }
 
+/// Returns true for a slide on which nothing needs the column.
+fn can_use_full_width(view: &View) -> bool {
+    let State { ui, library, .. } = view.state;
+    let needs_column =
+        ui.why.is_some() || ui.has_typed || rules::has_line(view) || library.term.is_some();
+    is_presented(view.state) && !needs_column && !ui.panes.is_open(Pane::Terminal)
+}
+
+/// Returns true for a slide with its question and its answers above the picture.
+fn has_bet_above(view: &View) -> bool {
+    let is_bet = |reading: &Reading| {
+        reading.step().predict.is_some() && !reading.needs_prompt() && !has_summary(reading)
+    };
+    can_use_full_width(view)
+        && matches!(view.ui.level, Level::Rows | Level::Member)
+        && view.state.guide.detour().is_none()
+        && view.state.guide.reading().is_some_and(is_bet)
+}
+
+fn has_summary(reading: &Reading) -> bool {
+    reading.step == reading.end() && !reading.notes.learned.is_empty()
+}
+
 /// Returns true for a slide that is only a picture, with one line of words above its whole width.
 fn is_captioned(view: &View) -> bool {
-    let State { guide, ui, library, .. } = view.state;
-    let needs_column = ui.why.is_some() || ui.has_typed || rules::has_line(view);
-    if !is_presented(view.state) || needs_column || ui.panes.is_open(Pane::Terminal) {
+    let State { guide, ui, .. } = view.state;
+    if !can_use_full_width(view) {
         return false;
     }
 
@@ -74,11 +105,9 @@ fn is_captioned(view: &View) -> bool {
         let has_steps = guide.telling().is_some_and(|it| !it.following.shows_why);
         return has_steps && matches!(ui.level, Level::Rows | Level::Member);
     };
-    let has_summary = reading.step == reading.end() && !reading.notes.learned.is_empty();
     let has_more = reading.needs_prompt()
         || reading.has_quotes()
         || reading.step().predict.is_some()
-        || library.term.is_some()
-        || has_summary;
-    !has_more && (ui.level == Level::Cluster || reading.walked().is_some())
+        || has_summary(reading);
+    !has_more && (ui.level.is_overview() || ui.level == Level::Member)
 }

@@ -3,11 +3,11 @@
 use super::{classes, composer, next, rehearsal, say, slots::LevelParts, tour, view::View};
 use crate::{
     ui::{icon, send},
-    views::{hands::Presence, lesson, timeline},
+    views::{handles::Visibility, lesson, timeline},
 };
 use model::state::{
     guide::Guide,
-    msg::{HandMsg, Msg},
+    msg::{GestureMsg, Msg},
     ui::level::Level,
 };
 use yew::prelude::*;
@@ -37,7 +37,7 @@ pub(super) fn column(view: &View, card: Html, level: &LevelParts, on: &Callback<
 
 fn has_suggestions(View { state, ui, .. }: &View) -> bool {
     let has_picture = ui.level.is_overview() || ui.level == Level::Member;
-    has_picture && Presence::of(state).is_some_and(|it| it != Presence::Shy)
+    has_picture && Visibility::of(state).is_some_and(|it| it != Visibility::OnHover)
 }
 
 fn below(view: &View, level: &LevelParts, on: &Callback<Msg>) -> Html {
@@ -71,7 +71,7 @@ fn detour(view: &View, on: &Callback<Msg>) -> Html {
         <section class="detour" aria-label={text.detour}>
             <p>
                 <b>{ text.detour }</b>{ " " }
-                <button class="link" onclick={send(on, Msg::Hand(HandMsg::Return))}>{ text.back_to_step }</button>
+                <button class="link" onclick={send(on, Msg::Gesture(GestureMsg::Return))}>{ text.back_to_step }</button>
             </p>
             if view.state.guide.reading().is_some_and(|reading| reading.answers.has_acted) {
                 <p class="news">{ say::sentences(view.words, &view.claim).0 }</p>
@@ -85,7 +85,7 @@ fn clock_buttons(view: &View, on: &Callback<Msg>) -> Html {
     html! {
         <p class="row clock-buttons">
             if view.can_undo() {
-                <button class="link undo" onclick={send(on, Msg::Hand(HandMsg::Undo))}>{ view.words.play.undo }</button>
+                <button class="link undo" onclick={send(on, Msg::Gesture(GestureMsg::Undo))}>{ view.words.play.undo }</button>
             }
             if let Some(wait) = view.wait() { { timeline::skip(view.words, wait, on) } }
         </p>

@@ -7,7 +7,7 @@ use crate::{
         popover::Picker,
         send, translatable,
     },
-    views::hands::Presence,
+    views::handles::Visibility,
 };
 use engine::{
     base::{Bytes, MachineId},
@@ -16,7 +16,7 @@ use engine::{
 use model::{
     present::{
         cluster::frame::Standing,
-        member::{Label, label},
+        member::{Label, label, short_names::ShortNames},
         play::compaction::Preview,
     },
     state::{
@@ -26,7 +26,7 @@ use model::{
             survey::{foremost, needs_login},
             wait::leader,
         },
-        msg::{HandMsg, Msg},
+        msg::{GestureMsg, Msg},
         ui::level::Level,
     },
     text::{Words, measure::tail},
@@ -47,7 +47,7 @@ pub(super) fn is_shown(state: &State) -> bool {
     let is_used = has_picture && lab.composer != Composer::default();
     (is_wanted || is_used)
         && ui.why.is_none()
-        && Presence::of(state).is_some_and(|it| it != Presence::Shy)
+        && Visibility::of(state).is_some_and(|it| it != Visibility::OnHover)
 }
 
 /// Returns the sentence below the card, about the request in it.
@@ -162,7 +162,7 @@ fn Choices(props: &ChoicesProps) -> Html {
 }
 
 fn compose(request: Composer) -> Msg {
-    Msg::Hand(HandMsg::Compose(request))
+    Msg::Gesture(GestureMsg::Compose(request))
 }
 
 fn put(chosen: &Composer, (key, value): &(Bytes, Bytes)) -> Composer {
@@ -178,6 +178,7 @@ fn key_picker(ChoicesProps { words, chosen, keys, asked, new_key, on, .. }: &Cho
     let asked = asked.iter().map(|wanted @ (key, value)| {
         item(format!("{}={}", label::key(key), label::value(value)), put(chosen, wanted))
     });
+    let names = ShortNames::of_keys(keys.iter().chain(&chosen.key));
     let keys = keys.iter().map(|key| item(label::key(key), with_key(key)));
 
     // there's nothing to read or to delete yet
@@ -187,9 +188,8 @@ fn key_picker(ChoicesProps { words, chosen, keys, asked, new_key, on, .. }: &Cho
     let groups = vec![Group::new(vec![fresh]), Group::new(asked.chain(keys).collect())];
 
     // the prompt has the whole key
-    let key = chosen.key.as_ref().map(|key| label::key(key)).unwrap_or_default();
-    let last = key.rsplit('/').find(|segment| !segment.is_empty()).unwrap_or(&key);
-    let value = if key.len() <= SHORT_KEY { key.clone() } else { last.into() };
+    let mut wordings = chosen.key.iter().flat_map(|key| names.key(key));
+    let value = wordings.find(|it| it.chars().count() <= KEY_LETTERS).cloned().unwrap_or_default();
     html! { <Picker name="key" label={words.play.key} {value} is_verbatim=true {groups} /> }
 }
 
@@ -199,7 +199,7 @@ fn member_picker(ChoicesProps { words, chosen, members, endpoint, on, .. }: &Cho
     };
     let choices = std::iter::once(None).chain(members.iter().copied().map(Some));
     let items = choices.map(|member| {
-        let plug = Msg::Hand(HandMsg::Adjust(chosen.at_member(member)));
+        let plug = Msg::Gesture(GestureMsg::Adjust(chosen.at_member(member)));
         Item::new(on, name(member), plug).chosen(member == *endpoint)
     });
     let groups = vec![Group::new(items.collect())];
@@ -253,7 +253,7 @@ fn removed(words: Words, preview: &Preview) -> String {
 
 /// The most removed changes that are named.
 const NAMED: usize = 4;
-/// A key of up to this length is shown whole.
-const SHORT_KEY: usize = 9;
+/// The picker has room for this many letters.
+const KEY_LETTERS: usize = 9;
 /// How often a put can be sent.
 const PUT_COUNTS: [u32; 4] = [1, 10, 100, 500];

@@ -112,7 +112,7 @@ fn stage(view: &View, places: &Places, picture: Html, on: &Callback<Msg>) -> Htm
     html! {
         <div class="middle" ref={places.stage.clone()}>
             <Stage {words} frame={view.drawn.clone()} selection={view.selection} as_table={view.ui.as_table}
-                notes={classes::is_first_screen(view)} canvas={places.canvas.clone()} picture={ring} {on} />
+                notes={classes::has_legend(view)} canvas={places.canvas.clone()} picture={ring} {on} />
             if is_ring {
                 if let Some(twin) = &view.twin { { twin::beside(words, twin, &view.state.lab, on) } }
                 if let Some(versions) = &view.rehearsal { { ladder(words, versions, on) } }
@@ -145,7 +145,7 @@ fn header(view: &View, answers: Vec<Html>, on: &Callback<Msg>) -> Html {
         <Header words={view.words} members={frame.ids(false)} runs={view.runs.clone()}
             learners={frame.ids(true)} next={(frame.next, awaited)}
             down={down.map(|m| m.id).collect::<Vec<_>>()}
-            leader={view.frame.leader().map(|m| m.id)} more={MoreProps::new(view, on)} level={view.ui.level} {answers}
+            leader={view.frame.leader().map(|m| m.id)} more={MoreProps::new(view, on)} level={crate::views::picture::shown_level(view.state)} {answers}
             fresh={view.fresh && view.state.guide.reading().is_none()} {on} />
     }
 }

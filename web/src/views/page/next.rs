@@ -10,7 +10,7 @@ use model::{
         suggest::{self, Try},
     },
     state::{
-        msg::{HandMsg, LessonMsg, Msg, TourMsg},
+        msg::{GestureMsg, LessonMsg, Msg, TourMsg},
         storage::progress::Progress,
         ui::{Dialog, level::Level},
     },
@@ -56,8 +56,8 @@ fn experiment(view: &View, on: &Callback<Msg>) -> Option<Html> {
     }
 
     let needs_preview = experiment == Experiment::Compact;
-    let msg = if needs_preview { HandMsg::Compose(request) } else { HandMsg::Send(request) };
-    Some(link("experiment", view.words.play.experiment(experiment).into(), Msg::Hand(msg), on))
+    let msg = if needs_preview { GestureMsg::Compose(request) } else { GestureMsg::Send(request) };
+    Some(link("experiment", view.words.play.experiment(experiment).into(), Msg::Gesture(msg), on))
 }
 
 fn link(class: &'static str, label: String, msg: Msg, on: &Callback<Msg>) -> Html {

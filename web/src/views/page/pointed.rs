@@ -1,4 +1,4 @@
-//! The card about the thing that was clicked: what it is, what you can do to it, and its story. For a
+//! The card about the element that was clicked: what it is, what you can do to it, and its story. For a
 //! revision, that's a menu at its number.
 
 use super::view::View;
@@ -18,14 +18,14 @@ use engine::{
 };
 use model::{
     present::{entry::EntryContent, play::subject},
-    scene::{Axis, What},
+    scene::{Axis, ElementKind},
     state::{
         guide::ideas::Idea,
         lab::{
             composer::{Composer, Verb},
             survey::{foremost, new_client, renewer, servers},
         },
-        msg::{HandMsg, Msg},
+        msg::{GestureMsg, Msg},
         ui::pointed::{Form, Pointed, Subject},
     },
     text::Words,
@@ -36,7 +36,7 @@ pub(super) fn card(view: &View, Pointed { subject, form }: Pointed, on: &Callbac
     let words = view.words;
     let timeline = view.state.lab.timeline();
     let world = timeline.world();
-    let emit = |msg| send(on, Msg::Hand(msg));
+    let emit = |msg| send(on, Msg::Gesture(msg));
     let entry =
         subject::entry(world, subject).map(|entry| EntryContent::new(&world.names(), entry));
     let otherwise = match form {
@@ -49,7 +49,7 @@ pub(super) fn card(view: &View, Pointed { subject, form }: Pointed, on: &Callbac
         Form::Lease => Idea::Expiry,
     };
     let write = subject::write(world, subject).filter(|_| otherwise == Idea::Put);
-    let story = HandMsg::Story { write, otherwise };
+    let story = GestureMsg::Story { write, otherwise };
     let about = html! {
         <p class="about">
             <b>{ words.play.form(form) }</b>{ " " }{ facts(words, timeline, subject) }{ " " }
@@ -57,17 +57,17 @@ pub(super) fn card(view: &View, Pointed { subject, form }: Pointed, on: &Callbac
         </p>
     };
     if let (Form::Revision | Form::Change, Subject::Revision(revision)) = (form, subject) {
-        return revision_menu(view, revision, about, story, &on.reform(Msg::Hand));
+        return revision_menu(view, revision, about, story, &on.reform(Msg::Gesture));
     }
 
     html! {
         <div class="pointed" role="status" tabindex="-1">
             { about }
             if let Some((name, command)) = action(words, world, subject) {
-                <button title={command.to_string()} data-verbatim="title" onclick={emit(HandMsg::Run(vec![command.clone()]))}>{ name }</button>
+                <button title={command.to_string()} data-verbatim="title" onclick={emit(GestureMsg::Run(vec![command.clone()]))}>{ name }</button>
             }
             <button onclick={emit(story)}>{ words.play.story }</button>
-            { icon::button(words.page.close, icon::cross(), emit(HandMsg::Point(None))) }
+            { icon::button(words.page.close, icon::cross(), emit(GestureMsg::Point(None))) }
         </div>
     }
 }
@@ -76,8 +76,8 @@ fn revision_menu(
     view: &View,
     revision: i64,
     about: Html,
-    story: HandMsg,
-    on: &Callback<HandMsg>,
+    story: GestureMsg,
+    on: &Callback<GestureMsg>,
 ) -> Html {
     let text = &view.words.play;
     let lab = &view.state.lab;
@@ -89,24 +89,27 @@ fn revision_menu(
         composer.key = row.map(|row| row.kv.key.clone());
     }
 
-    let item = |label, verb, msg: fn(Composer) -> HandMsg| {
+    let item = |label, verb, msg: fn(Composer) -> GestureMsg| {
         let request = composer.at_revision(verb, revision);
         let line = request.at_member(None).command(lab.timeline());
         Item::new(on, label, msg(request)).hint(line)
     };
     let requests = vec![
-        item(text.read_here, Verb::Get, HandMsg::Send),
-        item(text.watch_from_here, Verb::Watch, HandMsg::Send),
+        item(text.read_here, Verb::Get, GestureMsg::Send),
+        item(text.watch_from_here, Verb::Watch, GestureMsg::Send),
         // it first shows what it would remove
-        item(text.compact_to_here, Verb::Compact, HandMsg::Compose),
+        item(text.compact_to_here, Verb::Compact, GestureMsg::Compose),
     ];
     let groups = vec![Group::new(requests), Group::new(vec![Item::new(on, text.story, story)])];
 
-    let columns = [What::Number(Axis::Revision, revision), What::Span(Axis::Revision, revision)];
-    let anchor = columns.map(|what| format!(".middle [data-thing='{}']", what.shared())).join(", ");
+    let columns = [
+        ElementKind::Number(Axis::Revision, revision),
+        ElementKind::Span(Axis::Revision, revision),
+    ];
+    let anchor = columns.map(|kind| format!(".middle [data-thing='{}']", kind.shared())).join(", ");
     html! {
         <Popover {anchor} label={view.words.stage.revision(revision)} {groups}
-            on_close={send(on, HandMsg::Point(None))}>{ about }</Popover>
+            on_close={send(on, GestureMsg::Point(None))}>{ about }</Popover>
     }
 }
 

@@ -4,10 +4,11 @@ use super::{composer, view::View};
 use crate::views::{
     closeup,
     cluster::{menu, ring},
-    hands::Hands,
+    handles::HandleBuilder,
     pace::{Pacer, Playing},
+    picture,
     player::Player,
-    rows, story,
+    story,
     terminal::{Card, Completion, RequestList, Terminals, TerminalsProps},
     tools::{Inspector, Panel, Seen, Subject, beliefs},
 };
@@ -215,22 +216,23 @@ impl Slots {
         drawing.followed = followed.as_deref().unwrap_or(drawing.followed);
         let mut pacer = self.pacer.borrow_mut();
         let mut scene = drawing.scene();
-        let gestures = Hands::new(view.words, view.state, &view.frame).map(|mut hands| {
-            drawing.handles(&mut scene, &mut hands);
-            hands.gestures
-        });
+        let gestures =
+            HandleBuilder::new(view.words, view.state, &view.frame).map(|mut handles| {
+                drawing.handles(&mut scene, &mut handles);
+                handles.gestures
+            });
         let Playing { scene, pace, timing, .. } = pacer.show(view.words, scene, view.state);
         html! {
             <Player {scene} name={view.words.stage.title} {pace} {timing} opening={pacer.circles()}
                 choose={self.on.reform(ring::click)} open={self.on.reform(|member| Msg::Select(Selection::Member(member)))}
-                gestures={Rc::new(gestures.unwrap_or_default())} on_gesture={self.on.reform(Msg::Hand)} />
+                gestures={Rc::new(gestures.unwrap_or_default())} on_gesture={self.on.reform(Msg::Gesture)} />
         }
     }
 
     /// The rows, with the open story.
     fn rows(&self, view: &View, parts: &mut LevelParts) {
         let View { words, state, .. } = *view;
-        parts.stage = rows::stage(
+        parts.stage = picture::stage(
             words,
             state,
             &view.frame,
@@ -255,7 +257,9 @@ impl Slots {
         let Some(machine) = machine else { return };
         let source =
             closeup::Source { words: view.words, timeline, machine, choice: &options.choice };
-        let ((size, percent), index) = (closeup::room(ui.stage.size()), &mut self.read(lab).wal);
+        let has_summaries = closeup::has_summaries(view.state);
+        let ((size, percent), index) =
+            (closeup::room(ui.stage.size(), has_summaries), &mut self.read(lab).wal);
         let sheet = source.draw(part, size, index);
         let details = options.tables.then(|| source.details(part, index));
         let is_guided = guide.has_text();
@@ -264,6 +268,8 @@ impl Slots {
         let previous = pacer.previous.clone();
         let role = view.frame.member(machine.id).map_or("", |it| view.words.stage.role(it.role));
         let placement = closeup::Placement {
+            server: machine.server.as_ref(),
+            has_summaries,
             part,
             member: machine.id,
             role,
@@ -312,7 +318,7 @@ impl Slots {
         let State { lab, ui, guide, .. } = view.state;
         let member = frame.member(view.state.member()?)?;
         let (timeline, marks, study) = (lab.timeline(), &lab.marks(), lab.session.study.as_ref());
-        drop(self.read(lab)); // forgets what was read from another recording
+        drop(self.read(lab)); // forgets kind was read from another recording
         let machine = timeline.world().machine(member.id)?;
         let context =
             Seen { words, timeline, frame, marks, read: &self.read, member, machine, study };

@@ -1,6 +1,6 @@
 //! The value that the page is drawn from.
 
-use crate::views::{cluster::geometry::Layout, files::Opened, hands::Presence};
+use crate::views::{cluster::geometry::Layout, files::Opened, handles::Visibility};
 use engine::sim::check::Violation;
 use model::{
     present::{
@@ -83,7 +83,7 @@ impl View<'_> {
             Some(reading) if guide.detour().is_none() => reading.answers.since,
             _ => 0,
         };
-        Presence::of(self.state) == Some(Presence::Shown)
+        Visibility::of(self.state) == Some(Visibility::Shown)
             && !lab.is_live()
             && recent_acts(lab.timeline()).next().is_some_and(|act| act.moment > since)
     }

@@ -1,10 +1,10 @@
 //! Shows a [`Scene`] as SVG, and plays the way to the next one.
 //!
-//! Yew draws the frame, and the player writes the things into it. Yew lets the browser paint in the middle of its work, which would
-//! show new things beside old ones that haven't moved yet. If nothing moves, the player asks for no frame.
+//! Yew draws the frame, and the player writes the elements into it. Yew lets the browser paint in the middle of its work, which would
+//! show new elements beside old ones that haven't moved yet. If nothing moves, the player asks for no frame.
 
-mod hand;
 mod nodes;
+mod pointer;
 mod tags;
 
 use crate::{
@@ -13,15 +13,14 @@ use crate::{
 };
 use engine::base::{MachineId, Time};
 use gloo_events::EventListener;
-use hand::Hand;
 use model::{
-    scene::{Clock, Control, Gestures, Id, Pace, Scene, Thing, Transition, What},
-    state::msg::HandMsg,
+    scene::{Clock, Control, Element, ElementKind, Gestures, Id, Pace, Scene, Transition},
+    state::msg::GestureMsg,
 };
 use nodes::Nodes;
+use pointer::PointerInput;
 use std::{cell::RefCell, rc::Rc};
 pub use tags::{markup, symbol};
-use web_sys::Element;
 use yew::prelude::*;
 
 /// How the engine's time goes on from when the scene was read.
@@ -56,10 +55,10 @@ pub struct PlayerProps {
     /// How much the scene is enlarged.
     #[prop_or(100)]
     pub percent: i32,
-    /// The attribute that names the member on the group of its things.
+    /// The attribute that names the member on the group of its elements.
     #[prop_or("data-member")]
     pub member_attribute: &'static str,
-    /// A click on a thing also has its default prevented, so that the ground around the picture can tell.
+    /// A click on an element also has its default prevented, so that the ground around the picture can tell.
     #[prop_or_default]
     pub choose: Callback<Id>,
     /// A double click on a member.
@@ -68,7 +67,7 @@ pub struct PlayerProps {
     #[prop_or_default]
     pub gestures: Rc<Gestures>,
     #[prop_or_default]
-    pub on_gesture: Callback<HandMsg>,
+    pub on_gesture: Callback<GestureMsg>,
 }
 
 #[derive(Default)]
@@ -78,14 +77,14 @@ pub struct Player {
     /// The listeners share them, because they have to answer at once.
     nodes: Rc<RefCell<Option<Nodes>>>,
     frame: Option<NextFrame>,
-    hand: Option<(Rc<RefCell<Hand>>, Vec<EventListener>)>,
+    input: Option<(Rc<RefCell<PointerInput>>, Vec<EventListener>)>,
 }
 
 pub enum PlayerMsg {
     Frame,
     Chosen(Id),
     Opened(MachineId),
-    Gesture(HandMsg),
+    Gesture(GestureMsg),
 }
 
 impl Component for Player {
@@ -101,8 +100,8 @@ impl Component for Player {
         let clock = timing.clock(dom::clock_ms());
         let next = (*scene != old.scene).then(|| self.transition.towards(scene, *pace, clock));
         self.play(ctx, next, clock);
-        if let Some((hand, _)) = &self.hand {
-            hand.borrow_mut().show(scene, &ctx.props().gestures);
+        if let Some((input, _)) = &self.input {
+            input.borrow_mut().show(scene, &ctx.props().gestures);
         }
         let is_resized = scene.width != old.scene.width
             || scene.height != old.scene.height
@@ -127,7 +126,7 @@ impl Component for Player {
 
     fn rendered(&mut self, ctx: &Context<Player>, first: bool) {
         let PlayerProps { scene, opening, timing, member_attribute, .. } = ctx.props();
-        let Some(svg) = self.svg.cast::<Element>().filter(|_| first) else { return };
+        let Some(svg) = self.svg.cast::<web_sys::Element>().filter(|_| first) else { return };
         self.nodes.replace(Some(Nodes::new(svg.clone(), member_attribute)));
         let clock = timing.clock(dom::clock_ms());
         let transition = match opening {
@@ -135,26 +134,27 @@ impl Component for Player {
             None => Transition::at_rest(scene),
         };
         self.play(ctx, Some(transition), clock);
-        let hand = Rc::new(RefCell::new(Hand::new(svg, self.nodes.clone())));
-        hand.borrow_mut().show(scene, &ctx.props().gestures);
-        let listeners = Hand::listen(&hand, &ctx.link().callback(PlayerMsg::Gesture));
-        self.hand = Some((hand, listeners));
+        let input = Rc::new(RefCell::new(PointerInput::new(svg, self.nodes.clone())));
+        input.borrow_mut().show(scene, &ctx.props().gestures);
+        let listeners = PointerInput::listen(&input, &ctx.link().callback(PlayerMsg::Gesture));
+        self.input = Some((input, listeners));
     }
 
     fn view(&self, ctx: &Context<Player>) -> Html {
         let PlayerProps { scene, name, pace, percent, .. } = ctx.props();
         let Scene { width, height, .. } = **scene;
-        let onclick = self.listener(ctx, |_: &MouseEvent, thing| thing.control != Control::None);
+        let onclick =
+            self.listener(ctx, |_: &MouseEvent, element| element.control != Control::None);
         let onkeydown = self.listener(ctx, |event: &KeyboardEvent, _| {
             matches!(event.key().as_str(), "Enter" | " ")
         });
-        let onpointerover = self.listener(ctx, |event: &PointerEvent, thing| {
-            event.buttons() == 1 && matches!(thing.control, Control::Handle(_))
+        let onpointerover = self.listener(ctx, |event: &PointerEvent, element| {
+            event.buttons() == 1 && matches!(element.control, Control::Handle(_))
         });
         let nodes = self.nodes.clone();
         let ondblclick = ctx.link().batch_callback(move |event: MouseEvent| {
-            let id = nodes.borrow().as_ref()?.thing_at(&event.target_dyn_into()?)?.id.clone();
-            if id.what == What::Member { id.member.map(PlayerMsg::Opened) } else { None }
+            let id = nodes.borrow().as_ref()?.element_at(&event.target_dyn_into()?)?.id.clone();
+            if id.kind == ElementKind::Member { id.member.map(PlayerMsg::Opened) } else { None }
         });
         translatable(html! {
             <svg ref={self.svg.clone()} class={classes!("scene", (*pace == Pace::Step).then_some("eases"))} role="group"
@@ -179,26 +179,28 @@ impl Player {
         }
     }
 
-    /// Returns a listener that chooses the thing at which an event happens, if `chooses` agrees.
+    /// Returns a listener that chooses the element at which an event happens, if `chooses` agrees.
     fn listener<E: AsRef<Event> + 'static>(
         &self,
         ctx: &Context<Player>,
-        chooses: fn(&E, &Thing) -> bool,
+        chooses: fn(&E, &Element) -> bool,
     ) -> Callback<E> {
         let nodes = self.nodes.clone();
         ctx.link().batch_callback(move |event: E| {
             let nodes = nodes.borrow();
-            let thing = nodes
-                .as_ref()?
-                .thing_at(&event.target_dyn_into()?)
-                .filter(|thing| chooses(&event, thing) && !event.as_ref().default_prevented())?;
+            let element =
+                nodes.as_ref()?.element_at(&event.target_dyn_into()?).filter(|element| {
+                    chooses(&event, element) && !event.as_ref().default_prevented()
+                })?;
             event.as_ref().prevent_default();
-            Some(PlayerMsg::Chosen(thing.id.clone()))
+            Some(PlayerMsg::Chosen(element.id.clone()))
         })
     }
 }
 
 /// A finger is bound to the place that it touched first, and would never be over another one.
 fn release(event: PointerEvent) {
-    _ = event.target_unchecked_into::<Element>().release_pointer_capture(event.pointer_id());
+    _ = event
+        .target_unchecked_into::<web_sys::Element>()
+        .release_pointer_capture(event.pointer_id());
 }

@@ -1,9 +1,9 @@
-//! A thing as SVG tags. The player puts them into the page, a symbol hands them to Yew, and a handout has them as text.
+//! An element as SVG tags. The player puts them into the page, a symbol hands them to Yew, and a handout has them as text.
 
 use crate::{browser::dom, ui::prose::escape};
 use engine::base::MachineId;
 use model::{
-    scene::{Anchor, Caption, Control, Id, Inner, Layer, Pose, Scene, Shape, Thing, What},
+    scene::{Anchor, Caption, Control, Element, ElementKind, Id, Inner, Layer, Pose, Scene, Shape},
     state::ui::level::MapPart,
 };
 use yew::{prelude::*, virtual_dom::VTag};
@@ -51,73 +51,74 @@ impl Tag {
     }
 }
 
-/// The groups of a picture, from the bottom up. A member's things stay together, so a screen reader reads them together.
+/// The groups of a picture, from the bottom up. A member's elements stay together, so a screen reader reads them together.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Shelf {
+pub(super) enum ZGroup {
     Below,
     Member(MachineId),
     Above,
 }
 
-/// Returns what things are sorted by.
-pub(super) fn depth(id: &Id) -> (Shelf, Layer) {
-    let layer = id.what.layer();
-    let shelf = match id.member {
-        _ if layer == Layer::Ground => Shelf::Below,
-        Some(member) => Shelf::Member(member),
-        None if layer == Layer::Lines => Shelf::Below,
-        None => Shelf::Above,
+/// Returns what elements are sorted by.
+pub(super) fn depth(id: &Id) -> (ZGroup, Layer) {
+    let layer = id.kind.layer();
+    let z_group = match id.member {
+        _ if layer == Layer::Ground => ZGroup::Below,
+        Some(member) => ZGroup::Member(member),
+        None if layer == Layer::Lines => ZGroup::Below,
+        None => ZGroup::Above,
     };
-    (shelf, layer)
+    (z_group, layer)
 }
 
-/// Returns the group that holds a thing, without its pose.
-pub(super) fn group(thing: &Thing) -> Tag {
-    let control = if thing.control == Control::None { "" } else { "control" };
-    let class = [thing.hue.class(), control, &thing.keywords].join(" ");
-    let is_tally = matches!(thing.id.what, What::Tally(_));
-    let mut tag = Tag::new("g").with("class", class).with("font-size", thing.type_size).with_if(
+/// Returns the group that holds an element, without its pose.
+pub(super) fn group(element: &Element) -> Tag {
+    let control = if element.control == Control::None { "" } else { "control" };
+    let class = [element.hue.class(), control, &element.classes].join(" ");
+    let is_tally = matches!(element.id.kind, ElementKind::Tally(_))
+        || matches!(&element.id.kind, ElementKind::Second(part) if matches!(**part, ElementKind::Tally(_)));
+    let mut tag = Tag::new("g").with("class", class).with("font-size", element.type_size).with_if(
         is_tally,
         "data-tally",
         "",
     );
-    tag.attributes.extend(part(&thing.id.what).map(|name| ("data-part", name.into())));
-    let Some(label) = label(thing) else { return tag.with("aria-hidden", true) };
+    tag.attributes.extend(part(&element.id.kind).map(|name| ("data-part", name.into())));
+    let Some(label) = label(element) else { return tag.with("aria-hidden", true) };
     tag.with("role", "button")
         .with("tabindex", 0)
         .with("aria-label", label)
         .with("data-verbatim", "aria-label")
 }
 
-/// Returns what's in a thing's group. Its outline comes first.
-pub(super) fn contents(thing: &Thing, pose: Pose) -> Vec<Tag> {
-    let mut tags = Vec::from_iter(outline(thing, pose));
+/// Returns what's in an element's group. Its outline comes first.
+pub(super) fn contents(element: &Element, pose: Pose) -> Vec<Tag> {
+    let mut tags = Vec::from_iter(outline(element, pose));
     // a sign is too small to be hit
-    if thing.control != Control::None && matches!(thing.shape, Shape::Sign(_)) {
+    if element.control != Control::None && matches!(element.shape, Shape::Sign(_)) {
         tags.push(
             Tag::new("circle")
                 .with("r", (pose.width / 2.0).max(MIN_HIT_RADIUS))
                 .with("fill", "none"),
         );
     }
-    for (at, text) in thing.captions.iter().enumerate() {
-        let mut tag = caption(thing, text);
+    for (at, text) in element.captions.iter().enumerate() {
+        let mut tag = caption(element, text);
         // a button's lines are separate words, as in its name
-        if at > 0 && thing.control.name().is_some() {
+        if at > 0 && element.control.name().is_some() {
             tag.text.insert(0, ' ');
         }
         tags.push(tag);
     }
-    if !thing.hint.is_empty() {
-        tags.push(Tag { text: thing.hint.clone(), ..Tag::new("title") });
+    if !element.hint.is_empty() {
+        tags.push(Tag { text: element.hint.clone(), ..Tag::new("title") });
     }
     tags
 }
 
-pub(super) fn outline(thing: &Thing, pose: Pose) -> Option<Tag> {
-    let path = || thing.shape.outline(pose.width, pose.height);
-    (thing.shape != Shape::None)
-        .then(|| Tag::new("path").with("class", thing.style.class()).with("d", path()))
+pub(super) fn outline(element: &Element, pose: Pose) -> Option<Tag> {
+    let path = || element.shape.outline(pose.width, pose.height);
+    (element.shape != Shape::None)
+        .then(|| Tag::new("path").with("class", element.style.class()).with("d", path()))
 }
 
 pub(super) fn transform(Pose { x, y, tilt, .. }: Pose) -> String {
@@ -128,14 +129,14 @@ pub(super) fn transform(Pose { x, y, tilt, .. }: Pose) -> String {
 /// Returns a scene as SVG text, for a figure on paper.
 pub fn markup(scene: &Scene, name: &str) -> String {
     let Scene { width, height, .. } = scene;
-    let mut things: Vec<&Thing> = scene.things.iter().collect();
-    things.sort_by_key(|thing| depth(&thing.id));
-    let groups = things.into_iter().map(|thing| {
-        let pose = Pose::of(thing.rect);
-        let tags: String = contents(thing, pose).iter().map(|tag| tag.markup("")).collect();
+    let mut elements: Vec<&Element> = scene.elements.iter().collect();
+    elements.sort_by_key(|element| depth(&element.id));
+    let groups = elements.into_iter().map(|element| {
+        let pose = Pose::of(element.rect);
+        let tags: String = contents(element, pose).iter().map(|tag| tag.markup("")).collect();
         Tag::new("g")
-            .with("class", thing.hue.class())
-            .with("font-size", thing.type_size)
+            .with("class", element.hue.class())
+            .with("font-size", element.type_size)
             .with("transform", transform(pose))
             .markup(&tags)
     });
@@ -146,34 +147,34 @@ pub fn markup(scene: &Scene, name: &str) -> String {
         .markup(&groups.collect::<String>())
 }
 
-/// Draws things that lie around the origin as a symbol beside a text.
-pub fn symbol(things: &[Thing], size: i32) -> Html {
+/// Draws elements that lie around the origin as a symbol beside a text.
+pub fn symbol(elements: &[Element], size: i32) -> Html {
     let corner = -size / 2;
     html! {
         <svg class="symbol" aria-hidden="true" style={dom::scaled_size(size, size)}
-            viewBox={format!("{corner} {corner} {size} {size}")}>{ for things.iter().map(resting) }</svg>
+            viewBox={format!("{corner} {corner} {size} {size}")}>{ for elements.iter().map(resting) }</svg>
     }
 }
 
-fn resting(thing: &Thing) -> Html {
-    let pose = Pose::of(thing.rect);
+fn resting(element: &Element) -> Html {
+    let pose = Pose::of(element.rect);
     html! {
-        <g class={thing.hue.class()} font-size={thing.type_size.to_string()} transform={transform(pose)}>
-            { for contents(thing, pose).into_iter().map(Tag::html) }
+        <g class={element.hue.class()} font-size={element.type_size.to_string()} transform={transform(pose)}>
+            { for contents(element, pose).into_iter().map(Tag::html) }
         </g>
     }
 }
 
 /// Returns the name by which a lesson's term finds a part of a member.
-fn part(what: &What) -> Option<&'static str> {
-    let What::Inner(Inner::Zone(zone)) = what else { return None };
-    MapPart::opening(zone.level()).map(|part| part.name)
+fn part(kind: &ElementKind) -> Option<&'static str> {
+    let ElementKind::Inner(Inner::Zone(card_id)) = kind else { return None };
+    MapPart::opening(card_id.level()).map(|part| part.name)
 }
 
 /// Returns a button's name. It contains the visible text, because that's what someone with voice control says.
-fn label(thing: &Thing) -> Option<String> {
-    let name = thing.control.name()?;
-    let texts: Vec<&str> = thing.captions.iter().map(|caption| caption.text.as_str()).collect();
+fn label(element: &Element) -> Option<String> {
+    let name = element.control.name()?;
+    let texts: Vec<&str> = element.captions.iter().map(|caption| caption.text.as_str()).collect();
     let visible = texts.join(" ");
     // only whole words count: "n2" doesn't say "2"
     let has_it = visible.is_empty()
@@ -182,17 +183,18 @@ fn label(thing: &Thing) -> Option<String> {
     Some(if has_it { name.into() } else { format!("{visible}: {name}") })
 }
 
-fn caption(thing: &Thing, caption: &Caption) -> Tag {
+fn caption(element: &Element, caption: &Caption) -> Tag {
     let anchor = match caption.anchor {
         Anchor::Start => "start",
         Anchor::Middle => "middle",
         Anchor::End => "end",
     };
-    let baseline = caption.y + thing.type_size / 3;
+    let baseline = caption.y + if element.is_upright { 0 } else { element.type_size / 3 };
     Tag { text: caption.text.clone(), ..Tag::new("text") }
-        .with("class", [caption.font.class(), thing.tone_of(caption).class()].join(" "))
+        .with("class", [caption.font.class(), caption.tone.class()].join(" "))
         .with("x", caption.x)
         .with("y", baseline)
         .with("text-anchor", anchor)
+        .with_if(element.is_upright, "writing-mode", "vertical-rl")
         .with_if(caption.font.is_verbatim(), "translate", "no")
 }

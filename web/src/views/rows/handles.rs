@@ -1,194 +1,112 @@
-//! Where the rows have their handles for members and faults, the answers that stay in the lanes, and the offers of empty parts.
+//! Where the rows have their handles for members, faults and revisions.
 
-use super::{Drawing, geometry::Span, stack::Band};
-use crate::views::hands::{Hands, JOIN, Presence, SCISSORS, Socket, pill, sign};
-use engine::lab::script::TERMINAL;
+use super::Drawing;
+use crate::views::handles::{HandleBuilder, SCISSORS, Socket, Visibility, pill, sign};
 use model::{
-    present::{
-        cluster::tally::Topic,
-        member::staging::Zone,
-        play::reply::{at_member, replies},
-        rows::request::Request,
-    },
-    scene::{Grip, Hue, Layer, Point, Rect, Scene, Style, Target, Thing, What},
-    state::{lab::composer::Verb, msg::HandMsg},
+    scene::{Element, HandleId, Point, Rect, Scene, Style, Target, Text},
+    state::{lab::composer::Verb, msg::GestureMsg, ui::options::Half},
 };
 
-/// The height of the targets below the rows, during a drag.
-const TARGET_HEIGHT: i32 = 32;
-
 impl Drawing<'_> {
-    pub(super) fn handles(&self, scene: &mut Scene, hands: &mut Hands) {
-        let bands = &self.stack.bands;
-        let sheets = bands
-            .iter()
-            .filter(|band| band.is_first)
-            .map(|it| (it.member, self.stack.sheets[it.sheet]));
-        let sheets: Vec<_> = sheets.collect();
-        let bottom = (self.stack.bottom() + TARGET_HEIGHT).min(scene.height);
-        // on a low stage the targets lie over the last row, whose member is a target too
-        let left = self.geometry.lane.left;
-        let away = Rect { left, top: bottom - TARGET_HEIGHT, right: scene.width * 2 / 3, bottom };
-        let bin = Rect { left: away.right + 8, right: scene.width, ..away };
-        let mut sockets = Vec::new();
-        for &band in bands {
-            let Some(row) = self.rows.row(band.member) else { continue };
-            let circle = self.circle(band);
-            // a small circle has its crown beside it
-            let crown = scene.find(&What::Crown.of(band.member)).map_or(circle, |it| it.rect);
-            let x = (circle.left.min(crown.left) - 6).max(7);
-            let area = Rect::between(0, scene.width, band.y(), band.height);
-            sockets.push(Socket { member: band.member, at: Point { x, y: circle.y() }, area });
-            let away = Target { rect: away, name: self.words.play.cut_off, ..Target::default() };
-            hands.movable(&row.member, bin, &sheets, away);
+    pub(super) fn handles(&self, scene: &mut Scene, handles: &mut HandleBuilder) {
+        self.member_handles(scene, handles);
+        for position in 1..self.layout.rows.len() {
+            self.seam(scene, handles, position);
         }
-        hands.plug(scene, sockets, self.prompt);
-        (1..bands.len()).for_each(|at| _ = self.seam(scene, hands, at));
-        if hands.presence == Presence::Shown {
-            self.cord(scene, hands);
-            self.replies(scene, hands);
-            self.offers(scene, hands);
-            self.revisions(scene, hands);
+
+        if handles.visibility == Visibility::Shown {
+            let plugged = handles.endpoint.and_then(|member| self.layout.row(member));
+            if let Some((prompt, row)) = self.hints.prompt.zip(plugged) {
+                scene.add(Element::cable(
+                    HandleId::Cord.shared(),
+                    prompt,
+                    row.circle.left_center(),
+                    Style::Line,
+                ));
+            }
+            if self.columns.shows(Half::Store) {
+                self.store_handles(scene, handles);
+            }
         }
-        hands.subjects(scene);
+        handles.subjects(scene);
     }
 
-    /// Adds the scissors above a row, or *Reconnect* if there's a gap. Both are one thing, which keeps the focus.
-    fn seam(&self, scene: &mut Scene, hands: &mut Hands, at: usize) -> Option<()> {
-        let above = self.stack.bands[at - 1];
-        let below = self.stack.bands[at];
-        let sides = &hands.frame.sides;
-        let id = Grip::Seam(at).shared();
-        let is_roomy = above.height.min(below.height) >= 90;
-        let x = if is_roomy { self.geometry.circle.x() } else { self.geometry.lane.left + 2 };
-        if let Some(y) = self.stack.gap(above, below) {
-            let name = self.words.stage.mend;
-            let button = if self.stack.has_headings {
-                pill(id, Point { x: scene.width - 48, y }, name)
-            } else {
-                sign(id, Point { x, y }, 28, JOIN).hue(Hue::Ink)
-            };
-            let first = |band: Band| self.rows.network.sheets[band.sheet].members[0];
-            hands.button(
+    /// Lets the members and the plug be dragged. The targets that aren't rows lie on the header.
+    fn member_handles(&self, scene: &mut Scene, handles: &mut HandleBuilder) {
+        let mut away =
+            Rect { left: self.columns.log.left, ..self.layout.titles.union(self.layout.axes) };
+        let bin = away.take_right(away.width() / 2);
+        let sides = self.rows.network.sheets.iter().map(|sheet| sheet.members[0]);
+        let sides: Vec<_> = sides.zip(self.layout.sheets.iter().copied()).collect();
+
+        let mut sockets = Vec::new();
+        for (row, frames) in self.placed_rows() {
+            let away =
+                Target { rect: away, name: self.painter.words.play.cut_off, ..Target::default() };
+            handles.movable(&row.member, bin, &sides, away);
+            let at = frames.circle.expand(self.theme.gap).left_center();
+            sockets.push(Socket { member: frames.member, at, area: frames.whole });
+        }
+        handles.plug(scene, sockets, self.hints.prompt);
+    }
+
+    /// Adds the scissors above a row, or *Reconnect* in a tear. Both are one element, which keeps the focus.
+    fn seam(&self, scene: &mut Scene, handles: &mut HandleBuilder, position: usize) {
+        let words = self.painter.words;
+        let (above, below) = (&self.layout.rows[position - 1], &self.layout.rows[position]);
+        let sides = &handles.frame.sides;
+        let id = HandleId::Seam(position).shared();
+
+        if let Some(tear) = self.layout.tear_between(above, below) {
+            let [one, other] =
+                [above, below].map(|row| self.rows.network.sheets[row.sheet].members[0]);
+            let Some(commands) = sides.join(one, other) else { return };
+            let frame = self.reconnect_frame(tear);
+            let button =
+                self.theme.tile(id, &[Text::words(words.stage.mend).bold()], Style::Plain, frame);
+            handles.button(scene, button, words.stage.mend, GestureMsg::Run(commands));
+            return;
+        }
+
+        let upper = self.layout.rows[..position].iter().filter(|row| row.sheet == below.sheet);
+        if sides.side_of(below.member).is_some()
+            && let Some(commands) = sides.cut(&Vec::from_iter(upper.map(|row| row.member)))
+        {
+            let center = Point { x: self.columns.gutter.center_x(), y: below.whole.top };
+            let scissors = sign(id, center, self.theme.button_height, SCISSORS).classes("scissors");
+            handles.button(
+                scene,
+                scissors,
+                &words.play.cut_between(above.member, below.member),
+                GestureMsg::Run(commands),
+            );
+        }
+    }
+
+    fn store_handles(&self, scene: &mut Scene, handles: &mut HandleBuilder) {
+        if self.rows.revisions.is_empty() {
+            let name = self.painter.words.play.add_key;
+            let button = pill(
+                HandleId::Offer(Verb::Put).shared(),
+                self.revisions.span(self.layout.axes).center(),
+                name,
+            );
+            handles.button(
                 scene,
                 button,
                 name,
-                HandMsg::Run(sides.join(first(above), first(below))?),
+                GestureMsg::Send(handles.composer.with_verb(Verb::Put)),
             );
-        } else {
-            let side = &sides.groups[sides.side_of(below.member)?];
-            let commands = sides.cut(&side[..side.partition_point(|id| *id < below.member)])?;
-            let scissors = sign(id, Point { x, y: below.top }, 24, SCISSORS).keywords("scissors");
-            let name = self.words.play.cut_between(above.member, below.member);
-            hands.button(scene, scissors, &name, HandMsg::Run(commands));
         }
-        Some(())
-    }
 
-    /// Draws the thread to the plug, unless a request has drawn it.
-    fn cord(&self, scene: &mut Scene, hands: &Hands) -> Option<()> {
-        let asked = self.rows.request.as_ref().map(|request| request.member);
-        let circle = self.circle(self.stack.band(hands.endpoint.filter(|it| Some(*it) != asked)?)?);
-        let way =
-            super::lane::thread(self.prompt?, circle, Point { x: circle.left, y: circle.y() });
-        scene.add(Thing::curve(Grip::Cord.shared(), way, Style::Faint).hue(Hue::You));
-        Some(())
+        let line = self.layout.titles.with_x_of(self.columns.store);
+        self.painter.revision_handle(
+            scene,
+            handles,
+            self.rows,
+            self.revisions,
+            line,
+            self.layout.bottom(),
+        );
     }
-
-    /// Writes each member's last answers into the free lines of its lane.
-    fn replies(&self, scene: &mut Scene, hands: &Hands) {
-        let mut all = replies(hands.timeline);
-        all.retain(|reply| scene.find(&What::Request(reply.began).shared()).is_none());
-        let lane = self.geometry.lane.inset(3);
-        for band in
-            self.stack.bands.iter().filter(|band| all.iter().any(|it| it.member == band.member))
-        {
-            // these chips say more than the one that counts your waiting requests
-            if self
-                .rows
-                .row(band.member)
-                .is_some_and(|row| row.waiting.iter().all(|client| *client == TERMINAL))
-            {
-                scene.things.retain(|thing| thing.id != What::Waiting.of(band.member));
-            }
-            let band = self.part(*band, Zone::Requests);
-            let mut lines = free_lines(scene, lane, band);
-            if lines.is_empty() {
-                scene
-                    .things
-                    .retain(|it| it.id.member != Some(band.member) || !self.gives_way(&it.id.what));
-                lines = free_lines(scene, lane, band);
-            }
-            for (reply, line) in
-                at_member(&all, band.member, lines.len().min(3)).into_iter().zip(lines)
-            {
-                let chip = hands.reply(reply, lane.width());
-                scene.add(Thing {
-                    rect: Rect::between(line.left, line.left + chip.rect.width(), line.y(), 16),
-                    ..chip
-                });
-            }
-        }
-    }
-
-    /// Returns true for the things of a full lane that say less than an answer.
-    fn gives_way(&self, what: &What) -> bool {
-        let (What::Tally(topic) | What::Socket(topic, _) | What::Yes(topic, _)) = what else {
-            return *what == What::Note;
-        };
-        let has_ended = self.rows.request.as_ref().is_some_and(Request::has_ended);
-        *topic == Topic::PreVotes || *topic != Topic::Votes && has_ended
-    }
-
-    /// Lets each empty part of the opened row offer to fill itself.
-    fn offers(&self, scene: &mut Scene, hands: &mut Hands) -> Option<()> {
-        let text = &self.words.play;
-        let inside =
-            self.rows.inside.as_ref().filter(|it| it.is_running && self.rows.script.is_none())?;
-        let parts = [
-            (Zone::Keys, self.rows.keys.len(), Verb::Put, text.add_key),
-            (Zone::Watchers, inside.watchers.count(), Verb::Watch, text.add_watcher),
-            (Zone::Leases, inside.leases.count, Verb::Lease, text.add_lease),
-        ];
-        for (zone, _, verb, name) in parts.into_iter().filter(|(_, count, ..)| *count == 0) {
-            let Some(room) = self.floor.as_ref()?.zones.get(&zone).filter(|it| it.height() >= 26)
-            else {
-                continue;
-            };
-            let button = pill(
-                Grip::Offer(verb).shared(),
-                Point { x: room.right - 60, y: room.top + 14 },
-                name,
-            );
-            if is_free(scene, button.rect) {
-                let request = hands.composer.with_verb(verb).at_member(Some(inside.member));
-                hands.button(scene, button, name, HandMsg::Send(request));
-            }
-        }
-        Some(())
-    }
-}
-
-fn free_lines(scene: &Scene, lane: Span, band: Band) -> Vec<Rect> {
-    let mut lines: Vec<Rect> = Vec::new();
-    for y in (band.top + 10..=band.top + band.height - 9).step_by(2) {
-        let line = lane.rect(y, 17);
-        if lines.last().is_none_or(|last| !last.meets(line)) && is_free(scene, line) {
-            lines.push(line);
-        }
-    }
-    lines
-}
-
-/// Returns true if nothing that rests is in this place.
-pub(super) fn is_free(scene: &Scene, place: Rect) -> bool {
-    let mut things = scene.things.iter().filter(|it| it.flight().is_none());
-    !things.any(|thing| {
-        let is_solid =
-            matches!(thing.id.what.layer(), Layer::Frames | Layer::Things | Layer::Badges);
-        let is_near = thing.rect.top < place.bottom && place.top < thing.rect.bottom;
-        is_solid
-            && is_near
-            && (thing.rect.meets(place) || thing.text_places().any(|text| text.meets(place)))
-    })
 }

@@ -1,118 +1,75 @@
-//! All members side by side: a row for each, with its log, its generations and its value. One row may be open, and
-//! then shows all of its member's memory and disk.
+//! All members side by side: a row for each, with its log and its store.
 //!
-//! [`model::present::rows`] reads the cluster. A `Drawing` lays that out as a scene, with a file for each part of a row, and
-//! `view` puts the scene on the page.
+//! `plan` chooses each row's level of detail, `layout` places the frames, and the rest draws into them.
 
-mod axes;
-pub mod geometry;
+mod arrows;
+mod gutter;
 mod handles;
-mod inside;
-mod lane;
-mod log;
-mod member;
-mod network;
-mod revisions;
-mod stack;
-mod store;
-mod table;
-mod view;
+mod header;
+pub mod layout;
+mod messages;
+mod plan;
+mod requests;
+mod row;
+mod sheets;
 
-use crate::views::hands::Hands;
-use geometry::Geometry;
-use inside::Floor;
-pub use inside::wish;
-use model::{
-    present::{
-        member::staging::Zone,
-        rows::{Rows, log::Agreement},
-    },
-    scene::{Point, Scene},
-    text::Words,
+use crate::views::{
+    handles::HandleBuilder,
+    parts::{LayoutHints, Painter},
 };
-use stack::{Band, Stack};
-pub use table::tables;
-pub use view::{Picture, stage};
+use layout::{Columns, Layout};
+use model::{
+    present::rows::Rows,
+    scene::{Scale, Scene, Theme},
+};
 
-/// What a scene is laid out from.
 struct Drawing<'a> {
-    words: Words,
+    painter: Painter<'a>,
+    theme: Theme,
     rows: &'a Rows,
-    geometry: Geometry,
-    stack: Stack,
-    /// The parts of the opened row.
-    floor: Option<Floor>,
-    /// Where your requests come from, if the prompt is beside the picture.
-    prompt: Option<Point>,
+    columns: &'a Columns,
+    layout: Layout,
+    /// `None` if a narrow stage shows the stores.
+    indexes: Option<Scale<'a>>,
+    revisions: Scale<'a>,
+    hints: &'a LayoutHints,
 }
 
-/// Lays the rows out. If they need more than `height`, the scene is higher.
+/// Draws the rows. If even thin ones don't fit, the scene is higher than the stage.
 pub fn scene(
-    words: Words,
+    painter: Painter,
     rows: &Rows,
-    geometry: Geometry,
-    height: i32,
-    prompt: Option<Point>,
-    hands: Option<&mut Hands>,
+    columns: &Columns,
+    hints: &LayoutHints,
+    handles: Option<&mut HandleBuilder>,
 ) -> Scene {
-    let stack = Stack::new(rows, geometry.width, height);
-    let floor = Floor::new(rows, geometry, &stack);
-    let mut scene =
-        Scene { width: geometry.width, height: height.max(stack.bottom()), things: Vec::new() };
-    let drawing = Drawing { words, rows, geometry, stack, floor, prompt };
-    drawing.sheets(&mut scene);
-    drawing.axes(&mut scene);
-    for band in &drawing.stack.bands {
-        let Some(row) = rows.row(band.member) else { continue };
-        drawing.member(&mut scene, row, *band);
-        drawing.lane(&mut scene, row, *band);
-        // a closed row shows its disk instead of an empty memory, but an opened one has both
-        let inside = rows.inside.as_ref().filter(|inside| inside.member == band.member);
-        if inside.is_none_or(|inside| inside.is_running) {
-            drawing.log(&mut scene, row, drawing.part(*band, Zone::Log));
-        }
-        if inside.is_none_or(|inside| inside.has_key_index) {
-            drawing.store(&mut scene, row, drawing.part(*band, Zone::Keys));
-        }
+    let layout = Layout::new(rows, columns, hints);
+    let mut scene = Scene {
+        width: hints.stage.width(),
+        height: hints.stage.height().max(layout.bottom()),
+        elements: Vec::new(),
+    };
+    let drawing = Drawing {
+        painter,
+        theme: painter.theme,
+        rows,
+        columns,
+        layout,
+        indexes: columns.index_scale(rows, hints),
+        revisions: columns.revision_scale(rows, hints),
+        hints,
+    };
+
+    drawing.header(&mut scene);
+    drawing.sheets(&mut scene, handles.is_some());
+    for (row, frames) in drawing.placed_rows() {
+        drawing.row(&mut scene, row, frames);
+        drawing.requests(&mut scene, row, frames);
     }
-    drawing.traffic(&mut scene);
-    drawing.inside(&mut scene);
-    if let Some(hands) = hands {
-        drawing.handles(&mut scene, hands);
+    drawing.gutters(&mut scene, handles.as_deref());
+    drawing.messages(&mut scene);
+    if let Some(handles) = handles {
+        drawing.handles(&mut scene, handles);
     }
     scene
-}
-
-impl Drawing<'_> {
-    /// Returns true for the rows that say everything. The others would only repeat it.
-    fn has_captions(&self, band: Band) -> bool {
-        if self.floor.is_some() {
-            return self.floor_of(band).is_some();
-        }
-        band.is_first || self.rows.request.as_ref().is_some_and(|it| it.member == band.member)
-    }
-
-    /// Returns the parts of a row, if it's open.
-    fn floor_of(&self, band: Band) -> Option<&Floor> {
-        self.floor.as_ref().filter(|floor| floor.band.member == band.member)
-    }
-
-    /// Returns the heights of one part of an opened row, or the whole of a closed one.
-    fn part(&self, band: Band, zone: Zone) -> Band {
-        let room = self.floor_of(band).and_then(|floor| floor.room(zone));
-        room.map_or(band, |room| Band { top: room.top, height: room.height(), ..band })
-    }
-}
-
-/// Returns in one sentence how far the logs agree.
-pub fn summary(words: Words, agreement: Agreement) -> String {
-    let text = &words.rows;
-    match agreement {
-        Agreement::Separate => text.separate.into(),
-        Agreement::Differ(index) => text.logs_differ(index),
-        Agreement::Shorter { member, entries } => text.shorter(entries, member),
-        Agreement::Uncommitted(entries) => text.uncommitted(entries),
-        Agreement::Equal => text.logs_equal.into(),
-        Agreement::KnownEqual => text.known_equal.into(),
-    }
 }

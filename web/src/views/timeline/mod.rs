@@ -23,7 +23,7 @@ use model::{
             playback::{PauseWhen, Playback, SPEEDS, Speed},
             wait::Wait,
         },
-        msg::{HandMsg, Msg},
+        msg::{GestureMsg, Msg},
         ui::panes::{self, Pane, Panes, Width},
     },
     text::{Span, Words, span},
@@ -85,7 +85,7 @@ pub fn Transport(props: &TransportProps) -> Html {
                 <a class="way-out" href={way_out} target="_blank" rel="noopener" title={time.way_out}>{ icon::logo() }<span>{ time.way_out }</span></a>
             } else {
                 <button class={classes!("quiet", "undo", (!props.can_undo).then_some("unused"))}
-                    aria-label={words.play.undo} onclick={emit(Msg::Hand(HandMsg::Undo))}>
+                    aria-label={words.play.undo} onclick={emit(Msg::Gesture(GestureMsg::Undo))}>
                     { icon::undo() }<span class="word">{ words.play.undo }</span>
                 </button>
                 { speeds(props) }
@@ -146,7 +146,7 @@ fn speeds(props: &TransportProps) -> Html {
         once.push(Item::new(on, words.play.end_slowed, Msg::Speed(props.playback.speed)));
     }
     if props.can_undo && props.can_replay {
-        once.push(Item::new(on, words.play.replay_hint, Msg::Hand(HandMsg::Replay)));
+        once.push(Item::new(on, words.play.replay_hint, Msg::Gesture(GestureMsg::Replay)));
     }
     let groups = vec![
         Group::titled(time.speed, speeds.collect()),
@@ -171,7 +171,7 @@ pub fn skip(words: Words, wait: Wait, on: &Callback<Msg>) -> Html {
         Wait::Timeout(_) => (words.play.to_timeout, Some("to-timeout")),
         Wait::Expiry(_) => (words.play.to_expiry, None),
     };
-    html! { <button class={classes!("skip-wait", class)} onclick={send(on, Msg::Hand(HandMsg::Skip(wait)))}>{ label }</button> }
+    html! { <button class={classes!("skip-wait", class)} onclick={send(on, Msg::Gesture(GestureMsg::Skip(wait)))}>{ label }</button> }
 }
 
 /// Describes an event in a sentence.

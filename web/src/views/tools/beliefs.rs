@@ -6,7 +6,9 @@ use engine::{
 };
 use model::{
     present::tools::beliefs::{Lane, Sample},
-    scene::{Anchor, Font, Hue, Id, Layer, Point, Rect, Scene, Shape, Style, Thing, Tone, What},
+    scene::{
+        Anchor, Element, ElementKind, Font, Hue, Id, Layer, Point, Rect, Scene, Shape, Style, Tone,
+    },
     text::{Words, measure::head},
 };
 
@@ -84,11 +86,12 @@ impl Axis<'_> {
     }
 
     fn id(&self, layer: Layer) -> Id {
-        What::Detail { layer, name: "belief".into(), nth: self.scene.things.len() }.shared()
+        ElementKind::Detail { layer, name: "belief".into(), nth: self.scene.elements.len() }
+            .shared()
     }
 
     fn write(&mut self, at: Point, text: &str, font: Font, tone: Tone) {
-        let text = Thing::text(self.id(Layer::Things), at, Anchor::Start, text, font, tone);
+        let text = Element::text(self.id(Layer::Elements), at, Anchor::Start, text, font, tone);
         self.scene.add(text.hue(Hue::Alarm));
     }
 
@@ -114,8 +117,8 @@ impl Axis<'_> {
             } else {
                 (format!("↓ {name}"), Anchor::Start, x - 4)
             };
-            let mark = Thing::text(
-                self.id(Layer::Things),
+            let mark = Element::text(
+                self.id(Layer::Elements),
                 Point { x, y: 8 },
                 anchor,
                 &text,
@@ -130,7 +133,7 @@ impl Axis<'_> {
             let x = self.x(Time::from_ms(second * 1000));
             if second % every == 0 && x + 44 < self.right && !taken.iter().any(|it| it.contains(&x))
             {
-                self.write(Point { x, y: 8 }, &format!("{second} s"), Font::Number, Tone::Muted);
+                self.write(Point { x, y: 8 }, &format!("{second} s"), Font::Literal, Tone::Muted);
                 taken.push(x..x + 48);
             }
         }
@@ -181,9 +184,9 @@ impl Axis<'_> {
                 .chain(start.as_deref());
             let label = forms.find(|it| Font::Word.width(it) <= rect.width()).unwrap_or_default();
             let tone = if style == Style::Solid { Tone::Inverse } else { Tone::Ink };
-            let bar = Thing::new(self.id(Layer::Frames), rect, Shape::Box(3), style).hue(hue);
+            let bar = Element::new(self.id(Layer::Frames), rect, Shape::Box(3), style).hue(hue);
             self.scene
-                .add(Thing { hint: whole.clone(), ..bar.caption(0, label, Font::Word, tone) });
+                .add(Element { hint: whole.clone(), ..bar.caption(0, label, Font::Word, tone) });
         }
         match (self.samples.last().and_then(|now| now.entry(lane)), lane) {
             (Some(entry), _) => self.now(y, &words.engine(&entry.text), entry.is_wrong),
@@ -204,7 +207,7 @@ impl Axis<'_> {
             let top = ground - height * percent(sample).unwrap_or(0) as i32 / 100;
             path += &format!("L{} {top}", self.x(sample.at));
         }
-        self.scene.add(Thing::path(
+        self.scene.add(Element::path(
             self.id(Layer::Lines),
             format!("{path}V{ground}Z"),
             Style::Tinted,
@@ -216,7 +219,8 @@ impl Axis<'_> {
         {
             let rect = Rect::around(self.x(pair[1].at), y, 9, 9);
             self.scene.add(
-                Thing::new(self.id(Layer::Badges), rect, Shape::Cross, Style::Line).hue(Hue::Alarm),
+                Element::new(self.id(Layer::Badges), rect, Shape::Cross, Style::Line)
+                    .hue(Hue::Alarm),
             );
         }
         if self.samples.last().and_then(percent).is_none() {

@@ -20,6 +20,19 @@ pub enum Group {
     Victim,
 }
 
+impl Group {
+    pub fn of(server: &EtcdServer, id: WatcherId) -> Group {
+        let all = server.watches().watchable();
+        if all.victims().contains_key(&id) {
+            Group::Victim
+        } else if all.synced().contains(id) {
+            Group::Synced
+        } else {
+            Group::Unsynced
+        }
+    }
+}
+
 /// One watcher.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct WatcherRow {
@@ -41,11 +54,6 @@ const TEXT: usize = 24;
 pub fn watchers(server: &EtcdServer) -> Vec<WatcherRow> {
     let (store, watches) = (server.store(), server.watches());
     let watchable = watches.watchable();
-    let group = |id: WatcherId, watcher: &Watcher| match watcher.is_victim {
-        true => Group::Victim,
-        false if watchable.synced().contains(id) => Group::Synced,
-        false => Group::Unsynced,
-    };
     let streams: Vec<_> = watches.streams().collect();
     let client = |watcher: &Watcher| {
         let of =
@@ -68,8 +76,8 @@ pub fn watchers(server: &EtcdServer) -> Vec<WatcherRow> {
         client: client(watcher),
         watch_id: watcher.watch_id,
         keys: keys(&watcher.watched),
-        group: group(id, watcher),
-        next: next(group(id, watcher), watcher),
+        group: Group::of(server, id),
+        next: next(Group::of(server, id), watcher),
         queued: queued(watcher),
     };
     watchable.watchers().map(row).collect()

@@ -2,6 +2,7 @@
 //! drawn only from a [`Frame`].
 
 use super::{message::Class, tally::Tally};
+use crate::present::member::Label;
 use crate::present::{play::sides::Sides, rows::request::Request};
 use engine::{
     base::{Index, MachineId, Name, NodeId, Term, Time},
@@ -189,6 +190,11 @@ pub struct MemberView {
 /// A member's value of one key. Long keys and values are cut.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Held {
+    /// The same key and value in full, for their short names.
+    pub label: Label,
+    pub revision: i64,
+    /// The entry that wrote the value.
+    pub index: Option<Index>,
     pub key: String,
     /// None if the key hasn't arrived there, or is deleted.
     pub value: Option<String>,

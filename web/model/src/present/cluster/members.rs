@@ -2,6 +2,7 @@
 //! started, and those that were removed.
 
 use super::frame::{EntryState, EntryView, Held, MemberView, Role, Standing};
+use crate::present::member::Label;
 use crate::state::{
     guide::following::has_story,
     lab::survey::{best_informed, cluster_of, foremost_peer, is_removed},
@@ -105,7 +106,16 @@ fn held(world: &World, machine: &Machine, key: &[u8]) -> Option<Held> {
     let foremost = foremost_peer(world, machine.id)?;
     let row = changed(server).and_then(|revision| server.store().row(revision));
     let newest = row.is_some() && changed(server) == changed(foremost);
-    Some(Held { key: text(key), value: row.map(|row| text(&row.kv.value)), newest })
+    let label = Label::of_put(&key.into(), row.as_ref().map(|row| &row.kv.value));
+    let revision = changed(server).map_or(0, |it| it.main);
+    Some(Held {
+        label,
+        revision,
+        index: changed(server).and_then(|it| server.index_of_revision(it.main)),
+        key: text(key),
+        value: row.map(|row| text(&row.kv.value)),
+        newest,
+    })
 }
 
 /// Returns the beginning of a key or a value.

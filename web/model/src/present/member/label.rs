@@ -2,7 +2,7 @@
 
 use crate::present::entry::{EntryContent, text};
 use engine::{
-    base::Names,
+    base::{Bytes, Names},
     etcd::{
         etcdctl::parse::kv::prefix_end,
         mvcc::{interval_tree::End, store::Row, watcher::Watched},
@@ -20,6 +20,11 @@ pub struct Label {
     /// The value or another detail. `None` for a tombstone.
     pub bottom: Option<String>,
     pub purpose: Purpose,
+    /// The whole key and value, from which a picture makes its short names.
+    pub key: Option<Bytes>,
+    pub value: Option<Bytes>,
+    /// The request is about more keys, from that one on.
+    pub is_range: bool,
 }
 
 /// What an entry is there for.
@@ -44,12 +49,48 @@ impl Label {
     }
 
     pub fn new(top: &str, bottom: impl ToString) -> Label {
-        Label { top: top.into(), bottom: Some(bottom.to_string()), purpose: Purpose::Request }
+        Label {
+            top: top.into(),
+            bottom: Some(bottom.to_string()),
+            purpose: Purpose::Request,
+            key: None,
+            value: None,
+            is_range: false,
+        }
+    }
+
+    pub fn of_put(key: &Bytes, value: Option<&Bytes>) -> Label {
+        Label {
+            top: self::key(key),
+            bottom: value.map(|it| self::value(it)),
+            purpose: Purpose::Put,
+            key: Some(key.clone()),
+            value: value.cloned(),
+            is_range: false,
+        }
+    }
+
+    fn of_verb(verb: &str, key: &Bytes, range_end: &[u8]) -> Label {
+        Label {
+            key: Some(key.clone()),
+            is_range: !range_end.is_empty(),
+            ..Label::new(verb, self::key(key))
+        }
+    }
+
+    /// Returns what follows its key.
+    pub fn range_mark(&self) -> &'static str {
+        if self.is_range { " →" } else { "" }
+    }
+
+    /// Returns the texts that a lesson may call it by.
+    pub fn aliases(&self) -> Vec<String> {
+        let whole = self.key.iter().chain(&self.value).filter(|it| it.len() <= ALIAS_MAX);
+        whole.map(|it| String::from_utf8_lossy(it).into_owned()).chain([self.line()]).collect()
     }
 
     pub fn of_row(row: &Row) -> Label {
-        let bottom = (!row.tombstone).then(|| value(&row.kv.value));
-        Label { top: key(&row.kv.key), bottom, purpose: Purpose::Put }
+        Label::of_put(&row.kv.key, (!row.tombstone).then_some(&row.kv.value))
     }
 
     pub fn of_entry(names: &Names, entry: &Entry) -> Label {
@@ -77,15 +118,13 @@ impl Label {
     pub fn of_request(request: &Request) -> Label {
         match request {
             Request::Put(put) if put.ignore_value => Label::new(&key(&put.key), "--ignore-value"),
-            Request::Put(put) => {
-                Label { purpose: Purpose::Put, ..Label::new(&key(&put.key), value(&put.value)) }
-            }
+            Request::Put(put) => Label::of_put(&put.key, Some(&put.value)),
             // that's how a client says "all keys"
             Request::DeleteRange(delete) if *delete.key == [0] && *delete.range_end == [0] => {
                 Label::new("del", "*")
             }
-            Request::DeleteRange(delete) => Label::new("del", key(&delete.key)),
-            Request::Range(range) => Label::new("get", key(&range.key)),
+            Request::DeleteRange(delete) => Label::of_verb("del", &delete.key, &delete.range_end),
+            Request::Range(range) => Label::of_verb("get", &range.key, &range.range_end),
             Request::Txn(txn) => {
                 let object = |op: &RequestOp| {
                     if let RequestOp::Put(put) = op { Object::read(&put.value) } else { None }
@@ -140,5 +179,15 @@ pub fn lease(id: i64) -> String {
     format!("{:02x}…{:02x}", id as u64 >> 56, id & 0xff)
 }
 
+/// Returns true if a text has the whole words of a lesson's `picture light:`. An ellipsis at one of
+/// their ends stands for anything.
+pub fn mentions(text: &str, light: &str) -> bool {
+    let spaced =
+        |text: &str| format!(" {} ", text.replace(['=', ':', ',', '，', '：'], " ").trim());
+    spaced(text).contains(spaced(light).trim_start_matches(" …").trim_end_matches("… "))
+}
+
+/// No lesson spells out a longer key or value, in bytes.
+const ALIAS_MAX: usize = 1024;
 const KEY_MAX: usize = 96;
 const VALUE_MAX: usize = 16;

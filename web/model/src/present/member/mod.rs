@@ -3,6 +3,7 @@
 pub mod axis;
 mod disks;
 pub mod label;
+pub mod short_names;
 pub mod staging;
 
 pub use disks::{Disks, Stopped};

@@ -4,81 +4,95 @@ use crate::state::ui::{
     level::{Level, Part},
     options::Half,
 };
-use engine::lab::insight::story::Kind;
+use engine::lab::insight::story::{Kind, Story};
 
-/// A part of an opened member: the log's half from top to bottom, and then the store's.
+/// A card inside a member: the log's half from top to bottom, and then the store's.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
-pub enum Zone {
+pub enum CardId {
     Requests,
     Log,
-    Leases,
     Wal,
-    Snapshot,
     Watchers,
+    Leases,
     Keys,
     Batch,
     Database,
-    Pages,
 }
 
-impl Zone {
+impl CardId {
     /// Returns what a click on it opens.
     pub fn level(self) -> Level {
         match self {
-            Zone::Requests => Level::Part(Part::Raft),
-            Zone::Log => Level::Rows,
-            Zone::Leases => Level::Part(Part::Leases),
-            Zone::Wal | Zone::Snapshot => Level::Part(Part::Wal),
-            Zone::Watchers => Level::Part(Part::Watchers),
-            Zone::Keys => Level::Part(Part::KeyIndex),
-            Zone::Batch | Zone::Database | Zone::Pages => Level::Part(Part::Database),
+            CardId::Requests => Level::Part(Part::Raft),
+            CardId::Log => Level::Rows,
+            CardId::Leases => Level::Part(Part::Leases),
+            CardId::Wal => Level::Part(Part::Wal),
+            CardId::Watchers => Level::Part(Part::Watchers),
+            CardId::Keys => Level::Part(Part::KeyIndex),
+            CardId::Batch | CardId::Database => Level::Part(Part::Database),
         }
     }
 
     pub fn half(self) -> Half {
-        if self < Zone::Watchers { Half::Log } else { Half::Store }
+        match self {
+            CardId::Requests | CardId::Log | CardId::Wal => Half::Log,
+            CardId::Watchers | CardId::Leases | CardId::Keys | CardId::Batch | CardId::Database => {
+                Half::Store
+            }
+        }
     }
 
     pub fn is_on_disk(self) -> bool {
-        matches!(self, Zone::Wal | Zone::Snapshot | Zone::Database | Zone::Pages)
+        match self {
+            CardId::Wal | CardId::Database => true,
+            CardId::Requests
+            | CardId::Log
+            | CardId::Watchers
+            | CardId::Leases
+            | CardId::Keys
+            | CardId::Batch => false,
+        }
     }
 }
 
-/// Where a way begins or ends: the followed thing of this kind.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Stop {
-    Request,
-    Leader,
-    LeaderEntry,
-    LeaderValue,
-    Entry,
-    Record,
-    Snapshot,
+/// An arrow that data takes between two cards.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub enum Link {
+    /// From the requests to the log.
+    Propose,
+    /// From the log to the WAL, and back.
+    Persist,
+    Replay,
+    /// From the log to the other members.
+    Send,
+    /// From the log to the key index, the batch, the watchers and the leases.
+    Index,
+    Write,
+    Notify,
     Lease,
-    /// The revision that is being made or looked for.
-    Probe,
-    Key,
-    Change,
-    /// What a member asks the leader, or is told by it.
-    Errand,
-    /// The entry's copy in the row above.
-    Above,
-    /// The row that a read has found.
-    Found,
-    Row,
-    Watcher,
-    Event,
+    /// From the batch to the database.
+    Flush,
+    /// From the requests to the key index.
+    Read,
 }
 
-/// A module of etcd that a request passes.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
-pub enum Module {
-    /// gRPC, and `EtcdServer` behind it.
-    Server,
-    RaftNode,
-    Transport,
-    Appliers,
-    Backend,
+/// Where a step happens.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Scope {
+    /// Between members, so it needs the rows.
+    Between,
+    /// Within one, so it needs the cards.
+    Within,
+    /// Both pictures show it.
+    Either,
+}
+
+/// Returns true if a story is shown in the rows once `done` steps have happened. A step that fits
+/// both pictures keeps the one before it, so the view changes as seldom as it can.
+pub fn is_between_members(story: &Story, done: usize) -> bool {
+    let (past, later) = story.steps.split_at(done);
+    let mut scopes = past.iter().rev().chain(later).map(|step| staging(step.kind).scope);
+    scopes.find(|scope| *scope != Scope::Either) == Some(Scope::Between)
 }
 
 /// What a step can change by itself. The engine only has the states before and after a moment, so each facet switches from one to
@@ -108,10 +122,10 @@ pub enum Facet {
 /// How a step is shown.
 pub struct Staging {
     /// The parts that get the room, the more important one first.
-    pub subjects: &'static [Zone],
-    /// Each from where to where.
-    pub ways: &'static [(Stop, Stop)],
-    pub modules: &'static [Module],
+    pub subjects: &'static [CardId],
+    pub scope: Scope,
+    /// The arrows that light up.
+    pub links: &'static [Link],
     pub changes: &'static [Facet],
     /// The name of the rule in `text/en/rules.txt` that says why.
     pub rule: &'static str,
@@ -120,7 +134,7 @@ pub struct Staging {
 }
 
 macro_rules! stagings {
-    ($($kind:ident: $($zone:ident)*, $($from:ident>$to:ident)*, $($module:ident)*, $($facet:ident)*, $rule:ident, $source:ident;)*) => {
+    ($($kind:ident: $scope:ident, $($card_id:ident)+, $($link:ident)*, $($facet:ident)*, $rule:ident, $source:ident;)*) => {
         /// Every kind of step.
         pub const KINDS: &[Kind] = &[$(Kind::$kind),*];
 
@@ -128,9 +142,9 @@ macro_rules! stagings {
         pub fn staging(kind: Kind) -> &'static Staging {
             match kind {
                 $(Kind::$kind => &Staging {
-                    subjects: &[$(Zone::$zone),*],
-                    ways: &[$((Stop::$from, Stop::$to)),*],
-                    modules: &[$(Module::$module),*],
+                    subjects: &[$(CardId::$card_id),*],
+                    scope: Scope::$scope,
+                    links: &[$(Link::$link),*],
                     changes: &[$(Facet::$facet),*],
                     rule: stringify!($rule),
                     source: concat!("Step", stringify!($source)),
@@ -141,85 +155,85 @@ macro_rules! stagings {
 }
 
 stagings! {
-    Arrives: Requests, , Server, , Proposed, WriteArrives;
-    Waits: Requests, , Server, , ProposalWaits, WriteArrives;
-    Refused: Requests, , , Answer, Handled, WriteArrives;
-    PassedToLeader: Requests, Request>LeaderEntry, Transport, , ProposalForwarded, PassedToLeader;
-    Appended: Log, Request>Entry Lease>Entry, RaftNode, Log, EntriesAppended, Appended;
-    Ready: Wal, Entry>Record Entry>Above, Transport, Sent Wal Segments, SentBeforeFsync, Ready;
-    Replicated: Log Wal, LeaderEntry>Entry Entry>Record, Transport, Log Wal, AppendAccepted, Replicated;
-    Synced: Wal, , , Wal, ReleasedByFsync, Synced;
-    Committed: Log, , RaftNode, Committed, CommitAdvanced, Committed;
-    Learned: Log, Leader>Errand, RaftNode, Committed, CommitLearned, Learned;
-    Unheard: Log, , , , CommitAdvanced, Committed;
-    Elected: Log, , , , BecameLeader, Appended;
-    Dropped: Log Wal, LeaderEntry>Entry, RaftNode, Log Wal, ConflictFound, Dropped;
-    Compared: Keys, Entry>Key, Appliers, , TxnSucceeds, Txn;
-    Applied: Keys, Entry>Probe, Appliers, Applied Revision, Applied, Applied;
-    Unchanged: Log, , Appliers, Applied, Applied, Applied;
-    Put: Keys Batch, Change>Row, Backend, Keys Batch, KeyChanged, Put;
-    Deleted: Keys Batch, Change>Row, Backend, Keys Batch, Tombstoned, Delete;
-    Notified: Watchers, Change>Event, , Watchers Events, EventsSent, Notify;
-    Answered: Requests, Found>Request, Server, Answer, Handled, Reply;
-    GaveUp: Requests, , , Answer, RequestTimedOut, Retry;
-    Batch: Database, , Backend, Batch Database, BatchCommitted, Batch;
+    Arrives: Either, Requests, , , Proposed, WriteArrives;
+    Waits: Either, Requests, , , ProposalWaits, WriteArrives;
+    Refused: Either, Requests, , Answer, Handled, WriteArrives;
+    PassedToLeader: Between, Requests, , , ProposalForwarded, PassedToLeader;
+    Appended: Either, Log, Propose, Log, EntriesAppended, Appended;
+    Ready: Either, Wal Log, Persist Send, Sent Wal Segments, SentBeforeFsync, Ready;
+    Replicated: Between, Log Wal, , Log Wal, AppendAccepted, Replicated;
+    Synced: Either, Wal, Persist, Wal, ReleasedByFsync, Synced;
+    Committed: Either, Log, , Committed, CommitAdvanced, Committed;
+    Learned: Between, Log, , Committed, CommitLearned, Learned;
+    Unheard: Between, Log, , , CommitAdvanced, Committed;
+    Elected: Between, Log, , , BecameLeader, Appended;
+    Dropped: Between, Log Wal, , Log Wal, ConflictFound, Dropped;
+    Compared: Within, Keys, Index, , TxnSucceeds, Txn;
+    Applied: Within, Keys, Index, Applied Revision, Applied, Applied;
+    Unchanged: Either, Log, , Applied, Applied, Applied;
+    Put: Within, Keys Batch, Index Write, Keys Batch, KeyChanged, Put;
+    Deleted: Within, Keys Batch, Index Write, Keys Batch, Tombstoned, Delete;
+    Notified: Within, Watchers Keys, Notify, Watchers Events, EventsSent, Notify;
+    Answered: Either, Requests, , Answer, Handled, Reply;
+    GaveUp: Either, Requests, , Answer, RequestTimedOut, Retry;
+    Batch: Within, Database Batch, Flush, Batch Database, BatchCommitted, Batch;
 
-    ReadArrives: Requests, , Server, , ReadIndexAsked, ReadArrives;
-    ReadIndex: Requests, Request>Errand, Transport, , ReadIndexAsked, ReadIndex;
-    Heartbeats: Log, , RaftNode, Sent, ReadRequested, ReadNoted;
-    Confirmed: Log, , , , ReadConfirmed, ReadConfirmed;
-    Trusted: Log, , , Sent, ReadTrusted, ReadNoted;
-    IndexKnown: Log Requests, Leader>Errand, , , ReadAnswered, ReadWaits;
-    Behind: Log Requests, Leader>Errand, , , ReadAnswered, ReadWaits;
-    CaughtUp: Log Requests, , , Applied Revision Keys Batch, ReadAnswered, ReadWaits;
-    PassedOn: Requests, Request>Errand, Transport, , Forwarded, ReadArrives;
-    HandedBack: Requests, Leader>Errand, Transport, , ForwardAnswered, ReadArrives;
-    Lookup: Keys, Request>Probe, , , RangeAt, Lookup;
-    Fetch: Database Batch, Change>Probe, Backend, , RangeAt, Fetch;
-    TooOld: Keys, Request>Probe Watcher>Probe, , , CompactedRevision, Fetch;
+    ReadArrives: Either, Requests, , , ReadIndexAsked, ReadArrives;
+    ReadIndex: Between, Requests, , , ReadIndexAsked, ReadIndex;
+    Heartbeats: Between, Log, , Sent, ReadRequested, ReadNoted;
+    Confirmed: Between, Log, , , ReadConfirmed, ReadConfirmed;
+    Trusted: Between, Log, , Sent, ReadTrusted, ReadNoted;
+    IndexKnown: Between, Log Requests, , , ReadAnswered, ReadWaits;
+    Behind: Between, Log Requests, , , ReadAnswered, ReadWaits;
+    CaughtUp: Either, Log Requests, , Applied Revision Keys Batch, ReadAnswered, ReadWaits;
+    PassedOn: Between, Requests, , , Forwarded, ReadArrives;
+    HandedBack: Between, Requests, , , ForwardAnswered, ReadArrives;
+    Lookup: Within, Keys, Read, , RangeAt, Lookup;
+    Fetch: Within, Database Keys, , , RangeAt, Fetch;
+    TooOld: Within, Keys, , , CompactedRevision, Fetch;
 
-    Watching: Watchers, , , Watchers Events, EventsSent, Watch;
-    Unsynced: Watchers, , , Watchers Events, CaughtUp, Watch;
-    Scan: Database Watchers, Watcher>Probe, Backend, , CaughtUp, SyncWatchers;
-    Missed: Watchers, Row>Event, , Events, EventsSent, SyncWatchers;
-    Resynced: Watchers, , , Watchers Buffer, CaughtUp, SyncWatchers;
-    Received: Watchers, , , Events, EventsSent, WatchSend;
-    Stalls: Watchers, , , , ClientTooSlow, WatchSend;
-    Full: Watchers, , , Buffer, ClientTooSlow, Notify;
-    Victim: Watchers, , , Watchers, ClientTooSlow, Notify;
-    Resumes: Watchers, , , , ClientTooSlow, WatchSend;
-    Retried: Watchers, , , Watchers, ClientTooSlow, Victims;
-    Cancelled: Watchers, , , Watchers Events, WatcherCompacted, ChooseWatchers;
+    Watching: Within, Watchers, , Watchers Events, EventsSent, Watch;
+    Unsynced: Within, Watchers Database, , Watchers Events, CaughtUp, Watch;
+    Scan: Within, Database Watchers, , , CaughtUp, SyncWatchers;
+    Missed: Within, Watchers Database, , Events, EventsSent, SyncWatchers;
+    Resynced: Within, Watchers, , Watchers Buffer, CaughtUp, SyncWatchers;
+    Received: Within, Watchers, , Events, EventsSent, WatchSend;
+    Stalls: Within, Watchers, , , ClientTooSlow, WatchSend;
+    Full: Within, Watchers, , Buffer, ClientTooSlow, Notify;
+    Victim: Within, Watchers, , Watchers, ClientTooSlow, Notify;
+    Resumes: Within, Watchers, , , ClientTooSlow, WatchSend;
+    Retried: Within, Watchers, , Watchers, ClientTooSlow, Victims;
+    Cancelled: Within, Watchers, , Watchers Events, WatcherCompacted, ChooseWatchers;
 
-    Granted: Leases, Entry>Lease, Appliers, Applied Leases, Granted, Grant;
-    Countdown: Leases, , , , Granted, Attach;
-    Renewed: Leases, Request>Lease, , Leases Answer, Renewed, Renew;
-    Expired: Leases Keys, , , , Expired, Expire;
-    Revoked: Leases, , , Leases, Revoked, Revoke;
+    Granted: Within, Leases, Lease, Applied Leases, Granted, Grant;
+    Countdown: Within, Leases Keys, , , Granted, Attach;
+    Renewed: Within, Leases, , Leases Answer, Renewed, Renew;
+    Expired: Within, Leases Keys, , , Expired, Expire;
+    Revoked: Within, Leases, Lease, Leases, Revoked, Revoke;
 
-    Line: Keys, , Appliers, Applied Compacted, CompactionScheduled, Compact;
-    Trimmed: Keys, , , Keys, CompactionScheduled, CompactIndex;
-    Swept: Database, , Backend, Database Batch, RowsCompacted, CompactRows;
-    Pages: Pages, , , , CompactionFinished, FreePages;
+    Line: Within, Keys Database, Index, Applied Compacted, CompactionScheduled, Compact;
+    Trimmed: Within, Keys Database, , Keys, CompactionScheduled, CompactIndex;
+    Swept: Within, Database Keys, , Database Batch, RowsCompacted, CompactRows;
+    Pages: Within, Database, , , CompactionFinished, FreePages;
 
-    Filling: Wal, Entry>Record, , , Cut, Synced;
-    Cut: Wal, Entry>Record, , Log Wal, Cut, Cut;
-    NextSegment: Wal, , , Segments, Cut, Cut;
-    SnapshotDue: Log Snapshot, , , , SnapshotTriggered, SnapshotDue;
-    Flushed: Database, , Backend, Batch Database, BatchCommitted, Batch;
-    SnapshotSaved: Snapshot, , , , SnapshotTaken, SnapshotSaved;
-    Released: Wal, , , Locks, SnapshotTaken, Release;
-    Purged: Wal, , , Segments, Purged, Purge;
-    LogCut: Log, , , Log, RaftLogCompacted, LogCut;
-    Needed: Log, , , , SnapshotSent, SnapshotNeeded;
-    Sent: Snapshot, Leader>Snapshot, Transport, , SnapshotSending, SnapshotSend;
-    Installed: Database Keys, Row>Change, Backend, , SnapshotApplied, SnapshotApply;
+    Filling: Within, Wal, Persist, , Cut, Synced;
+    Cut: Within, Wal, Persist, Log Wal, Cut, Cut;
+    NextSegment: Within, Wal, , Segments, Cut, Cut;
+    SnapshotDue: Within, Wal Log, , , SnapshotTriggered, SnapshotDue;
+    Flushed: Within, Database, Flush, Batch Database, BatchCommitted, Batch;
+    SnapshotSaved: Within, Wal, , , SnapshotTaken, SnapshotSaved;
+    Released: Within, Wal, , Locks, SnapshotTaken, Release;
+    Purged: Within, Wal, , Segments, Purged, Purge;
+    LogCut: Within, Log, , Log, RaftLogCompacted, LogCut;
+    Needed: Between, Log, , , SnapshotSent, SnapshotNeeded;
+    Sent: Between, Wal, , , SnapshotSending, SnapshotSend;
+    Installed: Within, Database Keys, , , SnapshotApplied, SnapshotApply;
 
-    AtRisk: Batch, , , , BatchCommitting, Batch;
-    Crashed: Wal Database, , , , CrashLost, Crash;
-    Replayed: Log Wal, Record>Entry, , Log Committed, Opened, ReplayWal;
-    Restored: Keys Database, Row>Change, , Applied Revision Keys Leases, Restarted, RestoreIndex;
-    Reapplied: Keys Batch, Entry>Change Change>Row, Appliers, Applied Batch, Applied, Applied;
+    AtRisk: Within, Batch, , , BatchCommitting, Batch;
+    Crashed: Within, Wal Database, , , CrashLost, Crash;
+    Replayed: Within, Log Wal, Replay, Log Committed, Opened, ReplayWal;
+    Restored: Within, Keys Database, , Applied Revision Keys Leases, Restarted, RestoreIndex;
+    Reapplied: Within, Keys Batch, Index Write, Applied Batch, Applied, Applied;
 
-    Other: Requests, , , , Handled, WriteArrives;
+    Other: Either, Requests, , , Handled, WriteArrives;
 }

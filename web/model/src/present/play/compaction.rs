@@ -41,12 +41,6 @@ impl<'a> Preview<'a> {
     pub fn is_too_old(&self) -> bool {
         self.at <= self.store.compact_revision()
     }
-
-    /// Returns true if a key's change at this revision would go.
-    pub fn removes(&self, key: &[u8], revision: i64) -> bool {
-        let kept = self.store.key_index(key).and_then(|index| index.kept(self.at));
-        !self.is_too_old() && revision <= self.at && kept.is_none_or(|kept| kept.main != revision)
-    }
 }
 
 const SEARCHED: usize = 1000;

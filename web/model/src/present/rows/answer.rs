@@ -1,8 +1,8 @@
 //! The answer to a request, as short as a chip needs it.
 
 use super::store::last_put;
-use crate::present::member::label;
 use engine::{
+    base::Bytes,
     etcd::{
         mvcc::{Revision, Store},
         server::{RangeRequest, RangeResponse, Request, Response},
@@ -30,7 +30,7 @@ pub enum Answer {
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum ReadResult {
-    Value(String),
+    Value(Bytes),
     /// The number of keys, if the answer doesn't have exactly one value.
     Keys(u64),
 }
@@ -42,7 +42,7 @@ impl Answer {
             (Request::Range(asked), Ok(Response::Range(found))) => {
                 let result = match &found.kvs[..] {
                     _ if asked.count_only => ReadResult::Keys(found.count.unsigned_abs()),
-                    [only] if !asked.keys_only => ReadResult::Value(label::value(&only.value)),
+                    [only] if !asked.keys_only => ReadResult::Value(only.value.clone()),
                     all => ReadResult::Keys(all.len() as u64),
                 };
                 Answer::Found { result, is_old: false }

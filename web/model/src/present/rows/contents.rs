@@ -6,12 +6,15 @@ use crate::present::{
     member::{Disks, Stopped, staging::Facet},
 };
 use engine::{
-    base::Index,
+    base::{Index, Time},
     etcd::{mvcc::Store, server::EtcdServer},
-    lab::insight::member_log::MemberLog,
+    lab::insight::{member_log::MemberLog, story::Kind},
     sim::{Machine, World},
 };
 use std::rc::Rc;
+
+/// An fsync of a whole heartbeat interval.
+const SLOW_FSYNC: Time = Time::from_ms(100);
 
 /// One member.
 pub(super) struct Contents<'a> {
@@ -101,6 +104,16 @@ impl<'a> Contents<'a> {
 
     pub fn compacted(&self) -> i64 {
         self.at(Facet::Compacted).store().map_or(0, Store::compact_revision)
+    }
+
+    /// Returns the revision of the compaction that is previewed, or that a story is carrying out.
+    pub fn compaction(&self, source: &Source) -> Option<i64> {
+        let is_under_way = self.script.is_some_and(|script| script.has_passed(Kind::Line));
+        if is_under_way { Some(self.compacted()) } else { source.compaction }
+    }
+
+    pub fn has_slow_disk(&self) -> bool {
+        self.machine.and_then(|it| it.fsync).is_some_and(|(least, _)| least >= SLOW_FSYNC)
     }
 
     /// Returns true if this member's indexes and revisions can be compared with another's.

@@ -1,6 +1,6 @@
 //! The members' logs: which entries get a column, what each member has there, and where the logs disagree.
 
-use super::{Blank, Contents, Piece, columns_after, pieces};
+use super::{Blank, Capacity, Contents, Piece, Pins, columns_after, fold_end, pieces};
 use crate::{
     present::{
         entry::EntryContent,
@@ -21,6 +21,8 @@ pub struct Log {
     pub cells: Vec<Cell>,
     pub last: Index,
     pub committed: Index,
+    /// The last entry with which the cluster has set itself up.
+    pub setup_end: Index,
     /// How many committed entries of its cluster it lacks.
     pub behind: u64,
     /// `None` while the member is down.
@@ -100,6 +102,7 @@ impl Log {
         member: &Contents,
         members: &[Contents],
         columns: &[Column],
+        setup_end: Index,
         describe: &dyn Fn(&raft::Entry) -> Entry,
     ) -> Result<Log, Blank> {
         let log = member.log();
@@ -125,7 +128,7 @@ impl Log {
 
         let peers = members.iter().filter(|peer| peer.shares_history(member));
         let behind = peers.map(Contents::committed).max().unwrap_or(0).saturating_sub(log.last());
-        Ok(Log { cells: cells.collect(), last: log.last(), committed, behind, applied })
+        Ok(Log { cells: cells.collect(), last: log.last(), committed, setup_end, behind, applied })
     }
 }
 
@@ -206,23 +209,31 @@ pub(super) fn first_difference(one: &Contents, other: &Contents) -> Option<Index
 pub(super) fn axis(
     members: &[Contents],
     choice: &Choice,
+    pins: &Pins,
     focus: &Focus,
     agreement: Agreement,
-    room: usize,
+    setup_end: Index,
+    capacity: Capacity,
 ) -> Vec<Column> {
-    let Some(longest) = members.iter().map(Contents::log).max_by_key(|log| log.last()) else {
-        return Vec::new();
-    };
     let others = [focus.index, agreement.conflict()].map(|index| index.map(|index| index as i64));
-    let wanted: Vec<i64> = [choice.at].into_iter().chain(others).flatten().collect();
+    let wanted: Vec<i64> =
+        choice.at.iter().chain(&pins.indexes).chain(others.iter().flatten()).copied().collect();
     // a visitor who looks into the setup gets the entries around theirs
-    let setup = setup_end(longest) as i64;
-    let folded = if choice.at.is_some_and(|at| at <= setup) { 0 } else { setup };
-    columns_after(1, folded, longest.last() as i64, &wanted, room)
+    let setup = setup_end as i64;
+    let last = members.iter().map(|member| member.log().last()).max().unwrap_or(0) as i64;
+    let folded = if choice.at.is_some_and(|at| at <= setup) {
+        0
+    } else {
+        fold_end(setup, last, capacity.indexes - 1, capacity.fold_step)
+    };
+    columns_after(1, folded, last, &wanted, capacity.indexes)
 }
 
 /// Returns the last of the entries with which a new cluster sets itself up. No client has asked for those.
-fn setup_end(log: &MemberLog) -> Index {
+pub(super) fn setup_end(members: &[Contents]) -> Index {
+    let Some(log) = members.iter().map(Contents::log).max_by_key(|log| log.last()) else {
+        return 0;
+    };
     let names = Names::default();
     let first = (1..=SETUP_MAX).map_while(|index| log.entry(index));
     let purposes = first.map(|entry| (entry.index, Label::of_entry(&names, entry).purpose));

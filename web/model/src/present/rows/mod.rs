@@ -7,7 +7,9 @@ mod answer;
 mod contents;
 pub mod inside;
 pub mod log;
+mod names;
 pub mod network;
+mod pins;
 pub mod request;
 pub mod script;
 pub mod store;
@@ -21,20 +23,22 @@ use crate::{
         member::{
             Disks,
             axis::{Column, columns},
+            staging::CardId,
         },
     },
-    state::ui::options::Choice,
+    state::{guide::reading::Reading, ui::options::Choice},
 };
 use contents::Contents;
 use engine::{
     base::{Bytes, MachineId, Time},
     etcd::raft,
-    lab::insight::story::{Focus, Story},
+    lab::insight::story::{Focus, Kind, Story},
     sim::{ClientId, MomentId, Peer, timeline::Timeline},
 };
-use inside::{Inside, Reader};
+use inside::{Inside, Reader, watchers::Watchers};
 use log::{Agreement, Chosen, Entry, Log};
 use network::Network;
+use pins::Pins;
 use request::Request;
 use script::Script;
 use store::Keys;
@@ -52,6 +56,8 @@ pub struct Rows {
     pub network: Network,
     /// The request that is followed.
     pub request: Option<Request>,
+    /// The newest other request that is waiting.
+    pub second_request: Option<Request>,
     /// The entry, the revision and the keys that are followed.
     pub focus: Focus,
     /// What else the opened member has, and the story that plays there.
@@ -69,6 +75,7 @@ pub struct Row {
     pub log: Result<Log, Blank>,
     pub store: Result<Keys, Blank>,
     pub tally: Option<Tally>,
+    pub watchers: Watchers,
     pub has_slow_disk: bool,
     pub has_wrong_clock: bool,
     /// The clients of other requests that wait here.
@@ -88,6 +95,8 @@ pub enum Blank {
 pub struct Capacity {
     pub indexes: usize,
     pub revisions: usize,
+    /// How many columns fold at once, so that the others seldom have to move.
+    pub fold_step: usize,
 }
 
 /// What the rows are read from.
@@ -100,7 +109,9 @@ pub struct Source<'a> {
     /// The moment at which the request of an open story began.
     pub followed: Option<MomentId>,
     pub opened: Option<Opened<'a>>,
-    pub capacity: Capacity,
+    /// The revision of a compaction that is being previewed.
+    pub compaction: Option<i64>,
+    pub lesson: Option<&'a Reading>,
 }
 
 /// The member whose row is open.
@@ -112,38 +123,37 @@ pub struct Opened<'a> {
 }
 
 impl Rows {
-    pub fn read(source: &Source, disks: &mut Disks) -> Rows {
-        let Source { timeline, frame, choice, capacity, opened, .. } = *source;
+    pub fn read(source: &Source, capacity: Capacity, disks: &mut Disks) -> Rows {
+        let Source { timeline, frame, choice, opened, .. } = *source;
         let script = opened.and_then(|opened| Script::new(opened, timeline.cursor()));
         let pending = script.as_ref().map_or(&[][..], |script| &script.pending);
         let before = (!pending.is_empty()).then(|| timeline.world_at(timeline.cursor() - 1));
         let members = Contents::all(source, script.as_ref(), before.as_ref(), disks);
+        let pins = source.lesson.map(|it| Pins::find(it, &members)).unwrap_or_default();
         let request = match &script {
             Some(script) => Request::of_story(timeline, script),
-            None => Request::followed(timeline, source.followed),
+            None => Request::followed(timeline, source.followed)
+                .filter(|request| !source.lesson.is_some_and(|it| pins.outshine(it, request))),
         };
         let focus = focus(script.as_ref(), request.as_ref());
         let agreement = log::agreement(&members);
-        let indexes = log::axis(&members, choice, &focus, agreement, capacity.indexes);
-        let revisions = store::axis(&members, source.revision, &focus, capacity.revisions);
-        let keys = store::keys(&members, choice, &focus);
+        let setup_end = log::setup_end(&members);
+        let indexes = log::axis(&members, choice, &pins, &focus, agreement, setup_end, capacity);
+        let revisions = store::axis(&members, source.revision, &pins, &focus, capacity);
+        let keys = store::keys(&members, choice, &pins, &focus);
+
         let names = timeline.world().names();
-        let is_followed = |entry: &raft::Entry| match (&request, &script) {
-            (Some(request), _) => request.is_in(entry),
-            (None, Some(script)) => script.follows_entry() && focus.index == Some(entry.index),
-            (None, None) => false,
+        let describe = |entry: &raft::Entry| {
+            Entry::new(entry, &names, is_followed(entry, request.as_ref(), script.as_ref()))
         };
-        let describe = |entry: &raft::Entry| Entry::new(entry, &names, is_followed(entry));
         let row = |member: &Contents| Row {
             member: member.view.clone(),
-            log: Log::read(member, &members, &indexes, &describe),
-            store: Keys::read(member, &members, &keys, &revisions),
+            log: Log::read(member, &members, &indexes, setup_end, &describe),
+            store: Keys::read(source, member, &members, &keys, &revisions),
+            watchers: Watchers::read(member, &focus),
             tally: tally_at(timeline, member.view.id, request.as_ref())
                 .or_else(|| member.script?.tally(member.world)),
-            has_slow_disk: member
-                .machine
-                .and_then(|it| it.fsync)
-                .is_some_and(|(least, _)| least >= SLOW_FSYNC),
+            has_slow_disk: member.has_slow_disk(),
             has_wrong_clock: member.machine.is_some_and(|it| !it.keeps_time() && !it.is_paused()),
             waiting: waiting(member, request.as_ref()),
         };
@@ -155,15 +165,10 @@ impl Rows {
         }
         let open = members.iter().find(|it| Some(it.view.id) == opened.map(|it| it.member));
         let inside = open.map(|member| {
-            let reader = Reader {
-                member,
-                now: timeline.now(),
-                focus: &focus,
-                indexes: &indexes,
-                revisions: &revisions,
-                describe: &describe,
-            };
-            reader.inside()
+            let (now, compaction) = (timeline.now(), member.compaction(source));
+            let (focus, indexes, revisions) = (&focus, &indexes[..], &revisions[..]);
+            Reader { member, now, compaction, focus, indexes, revisions, describe: &describe }
+                .inside()
         });
         Rows {
             now: timeline.now(),
@@ -173,6 +178,11 @@ impl Rows {
             revisions,
             keys,
             rows,
+            second_request: if is_flood || script.is_some() {
+                None
+            } else {
+                Request::second(timeline, request.as_ref())
+            },
             request,
             focus,
             inside,
@@ -181,8 +191,53 @@ impl Rows {
         }
     }
 
+    /// Returns the requests that are drawn, the followed one first.
+    pub fn requests(&self) -> impl Iterator<Item = &Request> {
+        self.request.iter().chain(&self.second_request)
+    }
+
+    /// Returns how many requests wait at a member.
+    pub fn waiting_at(&self, row: &Row) -> usize {
+        let followed =
+            self.request.iter().filter(|it| it.member == row.member.id && it.is_waiting());
+        row.waiting.len() + followed.count()
+    }
+
+    /// Returns the kind of the story's step that is shown.
+    pub fn step(&self) -> Option<Kind> {
+        self.script.as_ref().map(|script| script.step.kind)
+    }
+
+    /// Returns true if the story has come to a step of this kind.
+    pub fn has_passed(&self, kind: Kind) -> bool {
+        self.script.as_ref().is_some_and(|script| script.has_passed(kind))
+    }
+
+    /// Returns the revision that is written or read, once the story has got to the store.
+    pub fn followed_revision(&self) -> Option<i64> {
+        let is_reached =
+            |it: &Script| it.has_reached(CardId::Keys) || it.has_reached(CardId::Batch);
+        if self.script.as_ref().is_none_or(is_reached) { self.focus.revision } else { None }
+    }
+
+    /// Returns the same for one member. A write reaches all of them, but a read only its own.
+    pub fn followed_revision_at(&self, member: MachineId) -> Option<i64> {
+        let is_elsewhere =
+            self.request.as_ref().is_some_and(|it| it.read.is_some() && it.member != member);
+        let is_limit = self.has_passed(Kind::Line) || self.has_passed(Kind::TooOld);
+        if is_elsewhere || is_limit { None } else { self.followed_revision() }
+    }
+
     pub fn row(&self, member: MachineId) -> Option<&Row> {
         self.rows.iter().find(|row| row.member.id == member)
+    }
+}
+
+fn is_followed(entry: &raft::Entry, request: Option<&Request>, script: Option<&Script>) -> bool {
+    match (request, script) {
+        (Some(request), _) => request.is_in(entry),
+        (None, Some(script)) => script.follows_entry() && script.focus.index == Some(entry.index),
+        (None, None) => false,
     }
 }
 
@@ -277,8 +332,15 @@ fn columns_after(first: i64, folded: i64, last: i64, wanted: &[i64], room: usize
     merged
 }
 
+/// Returns the last number that is folded if the numbers after `folded` fill `room` columns, and
+/// `step` of them fold whenever they don't fit.
+fn fold_end(folded: i64, last: i64, room: usize, step: usize) -> i64 {
+    // about half of the columns stay
+    let step = step.min(room.div_ceil(2));
+    let excess = ((last - folded).max(0) as usize).saturating_sub(room);
+    folded + excess.next_multiple_of(step) as i64
+}
+
 /// This many moments within this time are a flood. At the usual pace, that's about five writes in a real second.
 const FLOOD_MOMENTS: MomentId = 300;
 const FLOOD_SPAN: Time = Time::from_ms(100);
-/// An fsync of a whole heartbeat interval.
-const SLOW_FSYNC: Time = Time::from_ms(100);

@@ -7,7 +7,7 @@ use crate::present::{
 };
 use crate::state::lab::survey::is_majority;
 use engine::{
-    base::{Index, MachineId, Time},
+    base::{MachineId, Time},
     etcd::raft::MessageType,
     sim::{Body, Machine, Peer, World},
 };
@@ -68,8 +68,6 @@ pub struct Lost {
     /// It reached the machine, but no process took it.
     pub is_at_door: bool,
     pub is_followed: bool,
-    /// The followed entry, if it carried that.
-    pub index: Option<Index>,
 }
 
 impl Network {
@@ -102,7 +100,7 @@ impl Network {
                 && !lost.iter().any(|known| known.from == from && known.to == to)
             {
                 let is_at_door = view.at_door;
-                lost.push(Lost { from, to, is_at_door, is_followed: false, index: None });
+                lost.push(Lost { from, to, is_at_door, is_followed: false });
             }
         }
         let messages = if is_flood { Vec::new() } else { messages(world, frame, rows, request) };

@@ -132,6 +132,23 @@ impl Request {
         (!is_done || recent_acts(timeline).next()?.moment <= ended).then_some(request)
     }
 
+    /// Returns the newest request besides the followed one that is waiting at its member.
+    pub(super) fn second(timeline: &Timeline, followed: Option<&Request>) -> Option<Request> {
+        let is_open = |(client, number)| {
+            timeline.world().client(client).is_some_and(|it| it.requests.contains_key(&number))
+        };
+        let act = recent_acts(timeline).find(|act| {
+            followed.is_none_or(|it| it.began != act.moment)
+                && act.action.request().is_some_and(has_story)
+                && timeline
+                    .moment(act.moment)
+                    .and_then(|it| it.event.request())
+                    .is_some_and(is_open)
+        })?;
+        Request::read(timeline, &follow(timeline, begun_at(timeline, act.moment)?))
+            .filter(Request::is_waiting)
+    }
+
     /// Returns a story's request, as far as it has come at the step that is shown.
     pub(super) fn of_story(timeline: &Timeline, script: &Script) -> Option<Request> {
         let asked = script.focus.request.as_ref()?;
@@ -156,6 +173,10 @@ impl Request {
             request.flag = None;
             request.trails.clear();
             request.lost.clear();
+        }
+        // once the read index is back, its round of heartbeats would only distract
+        if script.has_passed(Kind::IndexKnown) || script.has_passed(Kind::Behind) {
+            request.tally = None;
         }
         if let Progress::Returning(_, answer) | Progress::Ended(answer) = &request.progress
             && script.awaits_answer()
@@ -189,6 +210,26 @@ impl Request {
             trails: Vec::new(),
             lost: Vec::new(),
         }
+    }
+
+    /// Returns true while its member owes it an answer.
+    pub fn is_waiting(&self) -> bool {
+        self.has_arrived && matches!(self.progress, Progress::Waiting(_))
+    }
+
+    /// Returns the answer, once its member has given it.
+    pub fn given_answer(&self) -> Option<&Answer> {
+        match &self.progress {
+            Progress::Returning(_, answer) | Progress::Ended(answer) => Some(answer),
+            Progress::Sent(_) | Progress::Waiting(_) => None,
+        }
+    }
+
+    pub fn found_value(&self) -> Option<&Bytes> {
+        let Answer::Found { result: ReadResult::Value(value), .. } = self.given_answer()? else {
+            return None;
+        };
+        Some(value)
     }
 
     pub fn has_ended(&self) -> bool {
@@ -272,7 +313,7 @@ impl Request {
                     let is_confirmed = flag.is_none_or(|flag| flag.is_confirmed);
                     *flag = Some(Flag { index, member, is_confirmed });
                 }
-                (&StepKind::Lost { from, to, why }, Some(_), _) => self.lose(from, to, why, None),
+                (&StepKind::Lost { from, to, why }, Some(_), _) => self.lose(from, to, why),
                 _ => {}
             }
         }
@@ -326,17 +367,17 @@ impl Request {
                 && moment.cause >= since
                 && holder.is_some()
             {
-                self.lose(from, to, why, Some(index));
+                self.lose(from, to, why);
             }
         }
     }
 
-    fn lose(&mut self, from: Peer, to: Peer, why: Loss, index: Option<Index>) {
+    fn lose(&mut self, from: Peer, to: Peer, why: Loss) {
         if let (Peer::Member(from), Peer::Member(to)) = (from, to)
             && !self.lost.iter().any(|lost| lost.from == from && lost.to == to)
         {
             let is_at_door = why == Loss::Down;
-            self.lost.push(Lost { from, to, is_at_door, is_followed: true, index });
+            self.lost.push(Lost { from, to, is_at_door, is_followed: true });
         }
     }
 

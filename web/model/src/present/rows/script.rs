@@ -3,7 +3,7 @@
 use super::Opened;
 use crate::present::{
     cluster::tally::{Tally, Topic},
-    member::staging::{Facet, Zone, staging},
+    member::staging::{CardId, Facet, staging},
 };
 use engine::{
     base::MachineId,
@@ -60,13 +60,13 @@ impl Script {
     }
 
     /// Returns true if a step so far has been about this part.
-    pub fn has_reached(&self, zone: Zone) -> bool {
-        self.past().iter().any(|kind| staging(*kind).subjects.contains(&zone))
+    pub fn has_reached(&self, card_id: CardId) -> bool {
+        self.past().iter().any(|kind| staging(*kind).subjects.contains(&card_id))
     }
 
     /// Returns true if any step is about this part.
-    pub fn visits(&self, zone: Zone) -> bool {
-        self.kinds.iter().any(|kind| staging(*kind).subjects.contains(&zone))
+    pub fn visits(&self, card_id: CardId) -> bool {
+        self.kinds.iter().any(|kind| staging(*kind).subjects.contains(&card_id))
     }
 
     /// Returns true if the answer has a later step of its own. Until then, it isn't given away.

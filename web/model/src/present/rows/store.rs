@@ -1,18 +1,17 @@
 //! The members' stores: which revisions and keys are shown, and each key's generations at each member.
 
-use super::{Blank, Contents, Piece, pieces};
+use super::{
+    Blank, Capacity, Contents, Piece, Pins, Source, columns_after, fold_end, inside::leases::Lease,
+    pieces,
+};
 use crate::{
-    present::member::{
-        Label,
-        axis::{Column, columns},
-        staging::Facet,
-    },
+    present::member::{axis::Column, staging::Facet},
     state::ui::options::Choice,
 };
 use engine::{
     base::{Bytes, Index},
     etcd::{
-        mvcc::{KeyIndex, Revision, Store},
+        mvcc::{KeyIndex, Revision, Store, store::Row},
         snap,
     },
     lab::insight::story::Focus,
@@ -38,7 +37,12 @@ pub struct History {
     pub changes: Vec<(Piece, Change)>,
     pub generations: Vec<Generation>,
     /// `None` if the key doesn't exist there.
-    pub value: Option<String>,
+    pub value: Option<Bytes>,
+    /// The revision of its last change.
+    pub modified: i64,
+    pub lease: Option<Lease>,
+    /// While a compaction is previewed or under way, the changes before this revision go.
+    pub kept_from: Option<i64>,
     /// Another member of its cluster has applied a later change of the key.
     pub is_old: bool,
 }
@@ -46,7 +50,7 @@ pub struct History {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Change {
     /// With its value.
-    Put(String),
+    Put(Bytes),
     Tombstone,
     /// This many changes in a fold.
     Folded(usize),
@@ -65,6 +69,7 @@ pub struct Generation {
 
 impl Keys {
     pub(super) fn read(
+        source: &Source,
         member: &Contents,
         members: &[Contents],
         keys: &[Bytes],
@@ -78,11 +83,22 @@ impl Keys {
         let pieces = pieces(columns, &[compacted - 1], indexed);
         let newest =
             foremost(members.iter().filter(|it| it.shares_history(member))).unwrap_or(store);
+        let history = |key: &Bytes| {
+            let kept = |at| newest.key_index(key).and_then(|index| index.kept(at));
+            let lease = last_put(store, key).and_then(|put| store.row(put)).map(|row| row.kv.lease);
+            History {
+                lease: lease.and_then(|id| Lease::read(member, id, source.timeline.now())),
+                kept_from: member
+                    .compaction(source)
+                    .map(|at| kept(at).map_or(at + 1, |it| it.main)),
+                ..History::read(store, newest, key, &pieces)
+            }
+        };
         Ok(Keys {
             revision: member.revision(Facet::Revision),
             compacted,
             count: store.tree().len(),
-            histories: keys.iter().map(|key| History::read(store, newest, key, &pieces)).collect(),
+            histories: keys.iter().map(history).collect(),
             pieces,
             newest_index: member.server().and_then(|server| server.index_of_revision(indexed)),
         })
@@ -95,7 +111,7 @@ impl History {
         let Some(index) = store.key_index(key) else {
             return History { is_old, ..History::default() };
         };
-        let value_at = |revision| Label::of_row(&store.row(index.get(revision)?.modified)?).bottom;
+        let value_at = |revision| Some(store.row(index.get(revision)?.modified)?.kv.value);
         let changes = pieces.iter().filter_map(|piece| {
             let change = match count_changes(index, *piece) {
                 0 => return None,
@@ -110,8 +126,10 @@ impl History {
         History {
             changes: changes.collect(),
             generations: generations(index, pieces),
-            value: value_at(store.revision()),
+            value: value_at(pieces.last().map_or(0, |piece| piece.to)),
+            modified: index.modified().main,
             is_old,
+            ..History::default()
         }
     }
 }
@@ -164,25 +182,30 @@ fn foremost<'a>(members: impl IntoIterator<Item = &'a Contents<'a>>) -> Option<&
 pub(super) fn axis(
     members: &[Contents],
     chosen: Option<i64>,
+    pins: &Pins,
     focus: &Focus,
-    room: usize,
+    capacity: Capacity,
 ) -> Vec<Column> {
     let newest = members.iter().map(|member| member.revision(Facet::Revision)).max().unwrap_or(0);
     let compacted = foremost(members).map(Store::compact_revision);
+    let others = [focus.revision, Some(newest), compacted];
     let wanted: Vec<i64> =
-        [chosen, focus.revision, Some(newest), compacted].into_iter().flatten().collect();
-    columns(FIRST_CHANGE, newest, &wanted, room)
+        chosen.iter().chain(&pins.revisions).chain(others.iter().flatten()).copied().collect();
+    let folded = fold_end(FIRST_CHANGE, newest, capacity.revisions - 1, capacity.fold_step);
+    columns_after(FIRST_CHANGE, folded, newest, &wanted, capacity.revisions)
 }
 
 /// Returns the chosen key, the followed ones, those that changed last, and then the first of all.
-pub(super) fn keys(members: &[Contents], choice: &Choice, focus: &Focus) -> Vec<Bytes> {
+pub(super) fn keys(
+    members: &[Contents],
+    choice: &Choice,
+    pins: &Pins,
+    focus: &Focus,
+) -> Vec<Bytes> {
     let Some(store) = foremost(members) else { return Vec::new() };
-    let revisions = (FIRST_CHANGE..=store.revision()).rev().take(RECENT);
-    let recent = revisions.flat_map(|main| {
-        (0..KEYS as i64).map_while(move |sub| Some(store.row(Revision { main, sub })?.kv.key))
-    });
+    let recent = newest_rows(store, RECENT).map(|row| row.kv.key);
     let first = store.key_indices().take(KEYS).map(|(key, _)| key.clone());
-    let wanted = choice.key.clone().into_iter().chain(focus.keys.iter().cloned());
+    let wanted = pins.keys.iter().chain(&choice.key).chain(&focus.keys).cloned();
     let mut keys = Vec::new();
     for key in wanted.chain(recent).chain(first) {
         if keys.len() < KEYS && !keys.contains(&key) {
@@ -190,6 +213,14 @@ pub(super) fn keys(members: &[Contents], choice: &Choice, focus: &Focus) -> Vec<
         }
     }
     keys
+}
+
+/// Returns the first rows of each of the last revisions, the newest revision first.
+pub(super) fn newest_rows(store: &Store, revisions: usize) -> impl Iterator<Item = Row> {
+    let revisions = (FIRST_CHANGE..=store.revision()).rev().take(revisions);
+    revisions.flat_map(move |main| {
+        (0..KEYS as i64).map_while(move |sub| store.row(Revision { main, sub }))
+    })
 }
 
 /// An empty store is at revision 1.

@@ -50,9 +50,10 @@ recipes! {
             "isolate {L}\n*request c1 put {k} {v} @{L}\nrun until became-leader\nrun 200ms\nheal\nrun 5s";
     ]
     [
-        Get: Fetch, None, "?put {k} {v} @{L}\n*get {k} @{F}";
+        Get: Fetch, None, "?put {k} cat @{L}; put size 9 @{L}; put {k} {v} @{L}\n*get {k} @{F}";
         Behind: Behind, None,
-            "cut {L} -> {F}\nput {k} {v} @{L}\n*request c1 get {k} @{F}\nrun 20ms\nmend {L} {F}";
+            "?put {k} cat @{L}; del {k} @{L}; put {k} dog @{L}\n\
+             cut {L} -> {F}\nput {k} {v} @{L}\n*request c1 get {k} @{F}\nrun 20ms\nmend {L} {F}";
         Serializable: Fetch, None, "?put {k} {v} @{L}\n*get {k} --consistency=s @{M}";
         Past: Fetch, None, "put {k} {v} @{L}\n=put size 9 @{L}\nput {k} {v} @{L}\nrun 200ms\n*get {k} --rev={r} @{M}";
         ThroughLog: Committed, None, "?put {k} {v} @{L}\nreads log\n*get {k} @{L}\nreads read-index";

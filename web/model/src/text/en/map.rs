@@ -1,53 +1,69 @@
 //! The map of a member, and the stories that play on it. The steps' own sentences are the engine's.
 
 use crate::{
-    present::member::staging::{Module, Zone},
+    present::{closeup::watch::Group, member::staging::CardId},
     state::guide::{cluster_story::ClusterStory, ideas::Idea},
     words,
 };
 use engine::base::MachineId;
 
 words! {
-    /// The words in an opened row. A part's summary is left out if it doesn't fit.
+    /// The words on the cards inside a member.
     pub struct MapWords {
         name(member: MachineId): "The inside of {member}";
         open(part: &str): "Open the close-up: {part}";
-        zone(Zone): {
+        card_name(CardId): {
             Requests => "Requests",
             Log => "Raft log",
             Leases => "Leases",
             Wal => "WAL",
-            Snapshot => "Snapshot",
             Watchers => "Watchers",
             Keys => "Key index",
             Batch => "Batch",
             Database => "Database",
-            Pages => "Pages",
         };
         /// For screen readers.
         spoken(zone: &str, summary: &str, action: &str): "{zone}: {summary}. {action}";
-        module(Module): {
-            Server => "gRPC → EtcdServer",
-            RaftNode => "raft node",
-            Transport => "transport",
-            Appliers => "appliers",
-            Backend => "backend",
+        purpose(CardId): {
+            Requests => "Your request waits here for its answer.",
+            Log => "Every write, in the order that the members agree on.",
+            Wal => "The log’s copy that survives a crash.",
+            Watchers => "Clients that hear of changes.",
+            Leases => "Timers that delete keys.",
+            Keys => "For each key, the revisions at which it changed.",
+            Batch => "Collects changes for the database.",
+            Database => "For each revision, its key and value.",
         };
-        gates: "appliers: alarms, permissions, quota";
-        bands: ["memory", "disk"];
+        memory: "memory";
+        disk: "disk";
+        apply: "apply";
+        add: "+ add";
+        none_waiting: "none waiting";
+        readable: "readable, not on disk yet";
+        segment(seq: u64): "segment {seq}";
+        covers(index: u64): "the snapshot covers entries up to {index}";
+        snapshot_at(index: u64): "snapshot at {index}";
+        snapshot_of(index: i64): "cut up to {index}: in a snapshot";
+        to_all: "to all";
+        unseen(client: u64): "c{client} is behind by these revisions";
+        segments(first: i64, last: i64): "segments {first}–{last}";
+        buffer_name: "buffer";
+        group(Group): { Synced => "synced", Unsynced => "unsynced", Victim => "victim" };
+        ended: "ended";
+        no_reads_before(revision: i64): "no reads before {revision}";
+        next(revision: i64): "waits for {revision}";
         none: "none";
         gone: "gone";
         requests_waiting(n: usize): "{n} waiting";
         committed_to(index: u64): "committed {index}";
         applied_to(index: u64): "applied {index}";
-        synced_to(index: u64): "on disk up to {index}";
         syncing(index: u64): "writing {index}";
         replaced: "replaced";
         files(n: usize): { 1 => "{n} file", _ => "{n} files" };
         bookmark(index: u64): "bookmark at {index}, no keys";
         free: "free";
         filled(percent: u64): "{percent}% full";
-        due(index: u64): "due at entry {index}";
+        due(index: u64): "snapshot due at entry {index}";
         wanted(index: u64): "needs {index}: cut at the leader";
         kept_event: "kept event";
         file_size(size: &str): "the file stays {size}";
@@ -55,22 +71,19 @@ words! {
         needed: "needed";
         rows(n: usize): { 1 => "{n} row", _ => "{n} rows" };
         many_rows: "many rows";
-        no_revisions: "no new revision";
+        row_name: "rows";
+        no_rows: "no new rows";
         sent_to(client: u64): "to c{client}";
         reading(client: u64): "c{client} reads again";
-        asks_no_one: "asks no one";
         on_its_way: "sent, not yet received";
-        next(client: u64, revision: i64): "c{client}: next {revision}";
-        next_of(client: u64, key: &str, revision: i64): "c{client}: {key}, next {revision}";
-        cancelled(client: u64): "c{client}: cancelled";
         leader: "leader";
         waiting: "waiting";
         index: "Index";
         log: "Raft log";
+        peer_log: "log";
         term(term: u64): "term {term}";
         committed: "committed";
         applied: "applied";
-        committed_and_applied: "committed, applied";
         leases: "Leases";
         in_all(n: usize): "{n} in all";
         expired: "expired";
@@ -82,11 +95,15 @@ words! {
         on_disk: "on disk";
         entries(span: &str): "entries {span}";
         released: "released";
+        released_goes: "released, and goes";
+        released_kept: "released, but kept";
+        locked: "locked: a restart needs it";
+        being_written(percent: u64): "being written: {percent}% full";
+        entries_name: "entries";
         deleted: "deleted";
         empty: "empty";
         snapshot: "Snapshot";
         up_to(index: u64): "up to entry {index}";
-        database_at(index: u64): "database at {index}";
         received: "received";
         not_reading(client: u64): "c{client} isn’t reading";
         watchers: "Watchers";
@@ -97,7 +114,7 @@ words! {
         since(revision: i64): "since {revision}";
         batch: "Batch";
         compacted_at(revision: i64): "compacted at {revision}";
-        pages_used(used: u64, free: u64): "{used} in use, {free} free";
+        pages_used(used: u64, free: u64): "{used} pages in use, {free} free";
     }
 }
 
@@ -112,6 +129,7 @@ words! {
         removed: "It was removed from the cluster, so it can’t join again.";
         decided(member: MachineId, decision: &str): "{member}: {decision}";
         choose: "Stories";
+        of_card: "See it in a story";
         groups: ["Write", "Read", "Watch", "Lease", "Compaction", "Segments and snapshots", "Crash"];
         network: "Network";
         idea(Idea): {

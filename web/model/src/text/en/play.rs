@@ -64,7 +64,6 @@ words! {
         add_watcher: "Add a watcher";
         add_lease: "Grant a lease";
         watcher(client: u64): "watcher c{client}";
-        watches(client: u64, key: &str): "c{client} watches {key}";
         lease: "A lease";
         lost: "lost";
         any_member: "any member";

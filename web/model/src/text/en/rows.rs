@@ -2,8 +2,12 @@
 
 use crate::{
     present::{
-        cluster::tally::Topic,
-        rows::{log::Safety, request::ReadResult},
+        cluster::tally::{Tally, Topic},
+        member::label,
+        rows::{
+            log::Safety,
+            request::{Answer, ReadResult},
+        },
     },
     state::ui::options::Half,
     words,
@@ -11,7 +15,7 @@ use crate::{
 use engine::base::{Index, MachineId, Term};
 
 words! {
-    /// A text in the picture is left out if it doesn't fit. A request's chip has room for nine letters, and a tally for thirteen.
+    /// Where a text has a short form, the picture takes that if the long one doesn't fit.
     pub struct RowsWords {
         name: "Side by side";
         ring: "Ring";
@@ -33,25 +37,42 @@ words! {
         logs_equal: "All logs end with the same entry.";
         known_equal: "The logs that can be read end with the same entry.";
         separate: "The logs come from separate clusters.";
+        by_index: "by index";
+        by_revision: "by revision";
+        setup: "setup";
+        snapshot: "snapshot";
+        begins: "begins";
+        in_memory: "in memory";
+        not_committed: "not committed";
+        on_its_disk: "on its disk, which may not know the last commit";
+        differ: "≠ differ";
+        not_yet: "not yet";
+        behind(entries: u64): "{entries} entries behind";
+        is_cut: "the network is cut";
+        old: "old";
+        other_keys(n: usize): { 1 => "+{n} key", _ => "+{n} keys" };
+        generation: "a generation: one life of a key";
+        generation_begins: "a generation begins";
+        goes: "goes";
+        stays: "stays";
+        generation_goes: "this generation goes";
+        stays_readable: "stays: it’s the value at the line";
+        watches: "watches";
+        answered: "answered";
+        on_its_way: "on its way";
 
-        log: "The log, by index";
-        store: "The store, by revision";
-        store_compacted(revision: i64): "The store, compacted at {revision}";
-        value: "value now";
         verdict(running: usize, voters: usize, side: &str): "{running} of {voters}: {side}";
         cluster(number: usize): "cluster {number}";
         sides: ["too few", "a majority"];
-        more_rows(n: usize): "+{n} more";
-        cuts(n: usize): "{n} cut links: see the ring";
+        cuts(n: usize): "{n} cut links";
         safety(Safety): { Committed => "committed", Stored => "stored", NotOnDisk => "not on disk", Cut => "cut" };
-        behind(entries: u64): "{entries} behind";
         no_file: "no file";
         unread: "damaged, or too large";
         no_key: "no key";
         keys(count: u64): { 1 => "{count} key", _ => "{count} keys" };
-        old_revision(revision: i64): "rev {revision}, old";
 
-        tallies: "Tallies";
+        needs_more(n: usize): "needs {n} more";
+        majority: "a majority ✓";
         topic(Topic): {
             OnDisk => "on disk",
             Confirmed => "confirmed",
@@ -59,7 +80,6 @@ words! {
             PreVotes => "pre-votes",
             StillLeader => "still leader?",
         };
-        count(yes: usize, needed: usize): "{yes} of {needed}";
         /// For screen readers.
         with_tally(member: &str, topic: &str, count: &str): "{member}. {topic}: {count}";
         read_index(index: Index): "read index {index}";
@@ -75,8 +95,10 @@ words! {
         serializable: "serializable";
         old_serializable: "serializable, and old";
         heartbeat: "heartbeat";
+        yes: "yes";
+        waits_for_index: "waits for the read index";
         nothing_new: "no new entry";
-        waits_as(id: &str): "waiting, with ID …{id}";
+        waits_as(id: &str): "waiting, with ID … {id}";
         slow_disk: "slow disk";
         wrong_clock: "clock is off";
         old_answer: "an old answer";
@@ -91,11 +113,31 @@ words! {
 }
 
 impl RowsWords {
+    /// Says what a tally still needs.
+    pub fn outcome(&self, tally: &Tally) -> String {
+        if tally.is_full() {
+            self.majority.into()
+        } else {
+            self.needs_more(tally.needed - tally.yes.len())
+        }
+    }
+
+    /// Returns an answer in a word or two.
+    pub fn answer(&self, answer: &Answer) -> String {
+        match answer {
+            Answer::Ok => "OK".into(),
+            Answer::Failure => "FAILURE".into(),
+            Answer::Found { result, .. } => self.found(result),
+            Answer::Failed { is_timeout: true, .. } => self.timed_out.into(),
+            Answer::Failed { .. } => self.failed.into(),
+        }
+    }
+
     /// Returns what a read has found.
     pub fn found(&self, result: &ReadResult) -> String {
         match result {
             ReadResult::Value(value) if value.is_empty() => "\"\"".into(),
-            ReadResult::Value(value) => value.clone(),
+            ReadResult::Value(value) => label::value(value),
             ReadResult::Keys(0) => self.no_key.into(),
             ReadResult::Keys(count) => self.keys(*count),
         }

@@ -6,8 +6,9 @@ use crate::{
     views::{
         closeup,
         cluster::{geometry::Layout, ring},
+        parts::LayoutHints,
+        picture::{Picture, subjects_of_lesson},
         player::markup,
-        rows::{self, geometry::Geometry},
         spotlight,
         tools::beliefs,
     },
@@ -19,17 +20,16 @@ use model::{
         closeup::wal_index::WalIndex,
         cluster,
         member::Disks,
-        rows::{Opened, Rows},
+        rows::Opened,
         tools::{beliefs::Beliefs, programs::ProgramsView},
     },
-    scene::Scene,
+    scene::{Rect, Scene, Theme},
     state::{
         guide::reading::Reading,
         lab::{self, Lab},
         ui::{
             Room, UiState,
             level::{Level, Tool},
-            options::Half,
         },
     },
     text::Words,
@@ -107,9 +107,12 @@ impl Figure {
 
     fn rows(&self, words: Words, opened: Option<Opened>) -> Scene {
         let timeline = self.timeline();
-        let geometry = opened.map_or(Geometry::new(ROWS.0, Half::Log), |opened| {
-            Geometry::opened(ROWS.0, rows::wish(timeline.world(), opened, None, true))
-        });
+        let world = timeline.world();
+        let hints = LayoutHints {
+            subjects: opened.map_or(&[], |opened| subjects_of_lesson(world, opened.member)),
+            is_guided: true,
+            ..LayoutHints::new(Theme::estimated(), Rect::from_size(ROWS.0, ROWS.1), world)
+        };
         let source = present::rows::Source {
             timeline,
             frame: &cluster::frame(timeline),
@@ -117,16 +120,10 @@ impl Figure {
             revision: None,
             followed: None,
             opened,
-            capacity: geometry.capacity(),
+            compaction: None,
+            lesson: Some(&self.reading),
         };
-        rows::scene(
-            words,
-            &Rows::read(&source, &mut Disks::default()),
-            geometry,
-            ROWS.1,
-            None,
-            None,
-        )
+        Picture::draw(words, &source, &hints, &mut Disks::default(), None).scene
     }
 }
 

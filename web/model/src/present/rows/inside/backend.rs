@@ -39,6 +39,8 @@ pub struct Tile {
     pub count: Option<usize>,
     /// The first rows of a single revision, each with its sub revision.
     pub rows: Vec<(i64, Label)>,
+    /// A compaction that is previewed or under way removes all of these.
+    pub is_doomed: bool,
 }
 
 impl Reader<'_> {
@@ -53,8 +55,10 @@ impl Reader<'_> {
                 .into_iter()
                 .partition(|piece| piece.to <= in_file);
         let waiting = self.member.at(Facet::Batch).store().unwrap_or(store);
-        let batch: Vec<Tile> = batch.into_iter().map(|piece| Tile::read(waiting, piece)).collect();
-        let mut file: Vec<Tile> = file.into_iter().map(|piece| Tile::read(store, piece)).collect();
+        let batch: Vec<Tile> =
+            batch.into_iter().map(|piece| Tile::read(waiting, piece, self.compaction)).collect();
+        let mut file: Vec<Tile> =
+            file.into_iter().map(|piece| Tile::read(store, piece, self.compaction)).collect();
         count_large_fold(store, &mut file, &batch);
         let index = match owner.server() {
             Some(server) => server.commits().committed.max(server.consistent_index()),
@@ -81,11 +85,17 @@ impl Reader<'_> {
 }
 
 impl Tile {
-    fn read(store: &Store, piece: Piece) -> Tile {
+    fn read(store: &Store, piece: Piece, compaction: Option<i64>) -> Tile {
         let [from, to] = [piece.from, piece.to + 1].map(row_key);
         let count = store.backend().range(Bucket::Key, &from, &to).take(COUNTED).count();
         let rows = rows(store, piece.from, piece.to, if piece.is_folded { 0 } else { SUBS });
+        let goes = |row: &Row, at: i64| {
+            piece.to <= at
+                && store.key_index(&row.kv.key).and_then(|it| it.kept(at)) != Some(row.revision)
+        };
         Tile {
+            is_doomed: compaction
+                .is_some_and(|at| rows.len() == count && rows.iter().all(|row| goes(row, at))),
             piece,
             count: (count < COUNTED).then_some(count),
             rows: rows.iter().map(|row| (row.revision.sub, Label::of_row(row))).collect(),

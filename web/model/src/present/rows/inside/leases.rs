@@ -1,8 +1,14 @@
 //! The opened member's leases.
 
 use super::Reader;
-use crate::present::{member::staging::Facet, rows::store::KEYS};
-use engine::{base::Bytes, etcd::lease::LeaseId};
+use crate::present::{
+    member::staging::Facet,
+    rows::{Contents, store::KEYS},
+};
+use engine::{
+    base::{Bytes, Time},
+    etcd::lease::LeaseId,
+};
 
 #[derive(Clone, Default, PartialEq, Eq, Debug)]
 pub struct Leases {
@@ -15,27 +21,46 @@ pub struct Leases {
 pub struct Lease {
     pub id: LeaseId,
     pub ttl: i64,
-    /// In tenths of a second. Only the leader knows it.
-    pub left: Option<i64>,
+    /// Only the leader knows it.
+    pub left: Option<Time>,
     /// Its first keys.
     pub keys: Vec<Bytes>,
 }
 
+impl Lease {
+    pub(in crate::present::rows) fn read(
+        member: &Contents,
+        id: LeaseId,
+        now: Time,
+    ) -> Option<Lease> {
+        let member = member.at(Facet::Leases);
+        let lease = member.server()?.lessor().lookup(id)?;
+        let clock = member.machine?.clock(now);
+        Some(Lease {
+            id,
+            ttl: lease.ttl,
+            left: lease.expiry.map(|expiry| expiry.since(clock)),
+            keys: lease.keys.iter().take(KEYS).cloned().collect(),
+        })
+    }
+
+    /// Returns the seconds that have begun and aren't over.
+    pub fn seconds_left(&self) -> Option<i64> {
+        self.left.map(|left| left.us().div_ceil(1_000_000) as i64)
+    }
+}
+
 impl Reader<'_> {
     pub(super) fn leases(&self) -> Option<Leases> {
-        let member = self.member.at(Facet::Leases);
-        let lessor = member.server()?.lessor();
-        let clock = member.machine?.clock(self.now);
+        let lessor = self.member.at(Facet::Leases).server()?.lessor();
         let followed = self.focus.lease;
-        let others = lessor.leases().into_iter().filter(|lease| Some(lease.id) != followed);
-        let shown = followed.and_then(|id| lessor.lookup(id)).into_iter().chain(others).take(SHOWN);
-        let shown = shown.map(|lease| Lease {
-            id: lease.id,
-            ttl: lease.ttl,
-            left: lease.expiry.map(|expiry| expiry.since(clock).us().div_ceil(100_000) as i64),
-            keys: lease.keys.iter().take(KEYS).cloned().collect(),
-        });
-        Some(Leases { count: lessor.len(), shown: shown.collect() })
+        let others =
+            lessor.leases().into_iter().map(|lease| lease.id).filter(|id| Some(*id) != followed);
+        let shown = followed
+            .into_iter()
+            .chain(others)
+            .filter_map(|id| Lease::read(self.member, id, self.now));
+        Some(Leases { count: lessor.len(), shown: shown.take(SHOWN).collect() })
     }
 }
 

@@ -1,4 +1,4 @@
-//! What an opened row has beyond its log and its key index: the WAL, the batch and the database, watchers and leases.
+//! What an opened member has beyond its log and its key index: the WAL, the batch and the database, watchers and leases.
 
 pub mod backend;
 pub mod leases;
@@ -8,7 +8,7 @@ pub mod watchers;
 use super::{Blank, Contents, log::Entry};
 use crate::present::member::{axis::Column, staging::Facet};
 use engine::{
-    base::{MachineId, Time},
+    base::{Index, MachineId, Time},
     etcd::raft,
     lab::insight::story::Focus,
 };
@@ -21,9 +21,11 @@ pub struct Inside {
     /// False while the member is down, and until a restart has rebuilt it.
     pub has_key_index: bool,
     pub wal: Result<wal::Wal, Blank>,
-    pub snapshot: Option<wal::Snapshot>,
+    /// The last entry of its newest snapshot.
+    pub snapshot: Option<Index>,
     pub backend: Result<backend::Backend, Blank>,
-    pub watchers: watchers::Watchers,
+    /// What goes to the followed client, or else to one that is behind.
+    pub stream: Option<watchers::Stream>,
     pub leases: leases::Leases,
 }
 
@@ -31,6 +33,7 @@ pub struct Inside {
 pub(super) struct Reader<'a> {
     pub member: &'a Contents<'a>,
     pub now: Time,
+    pub compaction: Option<i64>,
     pub focus: &'a Focus,
     pub indexes: &'a [Column],
     pub revisions: &'a [Column],
@@ -46,7 +49,7 @@ impl Reader<'_> {
             wal: self.wal(),
             snapshot: self.member.machine.and_then(wal::snapshot),
             backend: self.backend(),
-            watchers: self.watchers().unwrap_or_default(),
+            stream: self.stream(),
             leases: self.leases().unwrap_or_default(),
         }
     }

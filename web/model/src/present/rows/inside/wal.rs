@@ -39,6 +39,42 @@ pub struct Segment {
     pub bytes: u64,
 }
 
+/// etcd's default for `--max-wals`. It deletes released segments while it has more files than this.
+const MAX_WALS: usize = 5;
+
+/// What becomes of a segment.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum SegmentState {
+    /// It's released, and the next purge deletes it.
+    Doomed,
+    Released,
+    Needed,
+    Written,
+}
+
+impl Wal {
+    pub fn state(&self, segment: &Segment) -> SegmentState {
+        let newer = self.segments.iter().filter(|other| other.seq > segment.seq).count();
+        match newer {
+            0 => SegmentState::Written,
+            _ if segment.seq >= self.locked => SegmentState::Needed,
+            MAX_WALS.. => SegmentState::Doomed,
+            _ => SegmentState::Released,
+        }
+    }
+
+    pub fn percent_full(&self, segment: &Segment) -> u64 {
+        (segment.bytes * 100 / self.segment_bytes.max(1)).min(100)
+    }
+}
+
+impl Segment {
+    /// A real name has sixteen hex digits for this number, and as many for the first index.
+    pub fn file_name(&self) -> String {
+        format!("{:x}.wal", self.seq)
+    }
+}
+
 impl Reader<'_> {
     pub(super) fn wal(&self) -> Result<Wal, Blank> {
         let member = self.member;
@@ -87,21 +123,12 @@ fn segments(machine: &Machine) -> Vec<Segment> {
     segments.collect()
 }
 
-/// The newest snapshot on the disk.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Snapshot {
-    pub index: Index,
-    /// It's a leader's whole database, which hasn't replaced the member's own yet.
-    pub is_database: bool,
-}
-
-pub(super) fn snapshot(machine: &Machine) -> Option<Snapshot> {
-    let files = machine.disk.paths(snap::DIR).filter_map(|path| {
-        let name = &path[snap::DIR.len()..];
-        // a snapshot that is still being written doesn't count yet
-        let own = snap::parse_name(name).filter(|_| machine.disk.durable(path) > 0);
-        let own = own.map(|(_, index)| (index, false));
-        own.or(snap::parse_db_name(name).map(|index| (index, true)))
-    });
-    files.max().map(|(index, is_database)| Snapshot { index, is_database })
+/// Returns the index of the newest snapshot on a disk.
+pub(super) fn snapshot(machine: &Machine) -> Option<Index> {
+    // a snapshot that is still being written doesn't count yet
+    let files = machine.disk.paths(snap::DIR).filter(|path| machine.disk.durable(path) > 0);
+    files
+        .filter_map(|path| snap::parse_name(&path[snap::DIR.len()..]))
+        .map(|(_, index)| index)
+        .max()
 }

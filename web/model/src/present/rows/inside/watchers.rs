@@ -1,9 +1,10 @@
-//! The opened member's watchers, and the events that one of their clients was sent.
+//! A member's watchers, and the events that one of their clients was sent.
 
 use super::{Reader, backend::rows};
 use crate::present::{
+    closeup::watch::Group,
     member::{Label, label, staging::Facet},
-    rows::{Piece, pieces},
+    rows::{Contents, Piece, pieces},
 };
 use engine::{
     base::{Bytes, Peer},
@@ -11,28 +12,47 @@ use engine::{
         mvcc::watcher::{Watched, Watcher, WatcherId},
         server::EtcdServer,
     },
+    lab::insight::story::Focus,
     sim::ClientId,
 };
+use std::collections::BTreeMap;
 
 #[derive(Clone, Default, PartialEq, Eq, Debug)]
 pub struct Watchers {
-    /// Synced, unsynced, victims.
-    pub groups: [Group; 3],
-    /// That of the followed client, or else of one that is behind.
-    pub stream: Option<Stream>,
+    pub counts: BTreeMap<Group, usize>,
+    /// The followed watcher, and then the oldest of each group, from the slowest group on.
+    pub cursors: Vec<Cursor>,
 }
 
 impl Watchers {
-    pub fn count(&self) -> usize {
-        self.groups.iter().map(|group| group.count).sum()
-    }
-}
+    pub(in crate::present::rows) fn read(member: &Contents, focus: &Focus) -> Watchers {
+        let Some(server) = member.at(Facet::Watchers).server() else { return Watchers::default() };
+        let all = server.watches().watchable();
+        let counts = [
+            (Group::Synced, all.synced().len()),
+            (Group::Unsynced, all.unsynced().len()),
+            (Group::Victim, all.victims().len()),
+        ];
 
-#[derive(Clone, Default, PartialEq, Eq, Debug)]
-pub struct Group {
-    pub count: usize,
-    /// The followed watcher, and then the oldest ones.
-    pub cursors: Vec<Cursor>,
+        let followed = focus.watcher.and_then(|it| server.watches().newest_of(Peer::Client(it)));
+        let followed = followed.map(|(id, _)| id);
+        let victims = all.victims().keys().copied().take(CURSORS);
+        let others = victims
+            .chain(all.unsynced().iter().take(CURSORS))
+            .chain(all.synced().iter().take(CURSORS));
+        let ids = followed.into_iter().chain(others.filter(|id| Some(*id) != followed));
+        let cursor =
+            |id| Some(Cursor { is_followed: Some(id) == followed, ..Cursor::new(server, id)? });
+        Watchers { counts: counts.into(), cursors: ids.filter_map(cursor).collect() }
+    }
+
+    pub fn count(&self) -> usize {
+        self.counts.values().sum()
+    }
+
+    pub fn count_of(&self, group: Group) -> usize {
+        self.counts.get(&group).copied().unwrap_or(0)
+    }
 }
 
 /// One watcher.
@@ -41,6 +61,8 @@ pub struct Cursor {
     pub id: WatcherId,
     pub client: ClientId,
     pub key: String,
+    pub watched: Watched,
+    pub group: Group,
     /// The first revision that it hasn't been given.
     pub next: i64,
     pub is_followed: bool,
@@ -55,7 +77,15 @@ impl Cursor {
         let key = label::watched(&watcher.watched);
         let client = client_of(server, watcher)?;
         let next = watcher.min_revision.max(least);
-        Some(Cursor { id, client, key, next, is_followed: false })
+        Some(Cursor {
+            id,
+            client,
+            key,
+            watched: watcher.watched.clone(),
+            group: Group::of(server, id),
+            next,
+            is_followed: false,
+        })
     }
 }
 
@@ -73,36 +103,14 @@ pub struct Stream {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Event {
     pub piece: Piece,
-    pub key: Bytes,
-    /// `None` for a delete.
-    pub value: Option<String>,
+    pub label: Label,
     pub has_arrived: bool,
 }
 
 impl Reader<'_> {
-    pub(super) fn watchers(&self) -> Option<Watchers> {
-        let server = self.member.at(Facet::Watchers).server()?;
-        let all = server.watches().watchable();
-        let followed =
-            self.focus.watcher.and_then(|it| server.watches().newest_of(Peer::Client(it)));
-        let followed = followed.map(|(id, _)| id);
-        let cursor =
-            |id| Some(Cursor { is_followed: Some(id) == followed, ..Cursor::new(server, id)? });
-        let group = |count, first: Option<WatcherId>, ids: &mut dyn Iterator<Item = WatcherId>| {
-            let ids = first.into_iter().chain(ids.filter(|id| Some(*id) != first));
-            Group { count, cursors: ids.take(CURSORS).filter_map(cursor).collect() }
-        };
-        let [synced, unsynced] = [all.synced(), all.unsynced()]
-            .map(|it| group(it.len(), followed.filter(|id| it.contains(*id)), &mut it.iter()));
-        let victims = all.victims();
-        let first = followed.filter(|id| victims.contains_key(id));
-        let groups = [synced, unsynced, group(victims.len(), first, &mut victims.keys().copied())];
-        let slowest = groups.iter().rev().find_map(|group| Some(group.cursors.first()?.client));
-        let stream = self.focus.watcher.or(slowest).and_then(|client| self.stream(client));
-        Some(Watchers { groups, stream })
-    }
-
-    fn stream(&self, client: ClientId) -> Option<Stream> {
+    pub(super) fn stream(&self) -> Option<Stream> {
+        let slowest = || Some(Watchers::read(self.member, self.focus).cursors.first()?.client);
+        let client = self.focus.watcher.or_else(slowest)?;
         let member = self.member.at(Facet::Events);
         let server = member.server()?;
         let (_, watcher) = server.watches().newest_of(Peer::Client(client))?;
@@ -113,9 +121,8 @@ impl Reader<'_> {
         let events = sent.into_iter().filter_map(|piece| {
             let rows =
                 rows(server.store(), piece.from.max(watcher.first_revision.0), piece.to, SEARCHED);
-            let row = rows.into_iter().find(|row| is_watched(watcher, &row.kv.key))?;
-            let value = Label::of_row(&row).bottom;
-            Some(Event { piece, key: row.kv.key, value, has_arrived: piece.to <= heard })
+            let row = rows.into_iter().find(|row| is_watched(&watcher.watched, &row.kv.key))?;
+            Some(Event { piece, label: Label::of_row(&row), has_arrived: piece.to <= heard })
         });
         let buffer =
             self.member.at(Facet::Buffer).server()?.watches().watchable().stream(watcher.stream);
@@ -125,8 +132,8 @@ impl Reader<'_> {
     }
 }
 
-pub fn is_watched(watcher: &Watcher, key: &Bytes) -> bool {
-    match &watcher.watched {
+pub fn is_watched(watched: &Watched, key: &Bytes) -> bool {
+    match watched {
         Watched::Key(watched) => key == watched,
         Watched::Range(from, to) => key >= from && to.is_behind(key),
     }

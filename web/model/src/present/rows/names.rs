@@ -1,0 +1,44 @@
+//! Collects the keys and values of a picture, for their short names.
+
+use super::{Rows, store::Change};
+use crate::present::member::short_names::{Drawn, ShortNames, WrittenAt};
+
+impl Rows {
+    pub fn short_names(&self) -> ShortNames {
+        let mut drawn = Drawn::default();
+        for request in self.requests() {
+            drawn.add_label(&request.label, WrittenAt::Unknown);
+            if let Some(key) = &request.key {
+                drawn.add(key, request.found_value(), WrittenAt::Unknown);
+            }
+        }
+
+        let cells = self.rows.iter().flat_map(|row| &row.log).flat_map(|log| &log.cells);
+        let records = self.inside.iter().flat_map(|it| &it.wal).flat_map(|wal| &wal.records);
+        for entry in cells.flat_map(|cell| &cell.entry).chain(records.flat_map(|(_, it)| it)) {
+            drawn.add_label(&entry.label, WrittenAt::Index(entry.index));
+        }
+
+        let stores = self.rows.iter().flat_map(|row| &row.store);
+        for (key, history) in stores.flat_map(|store| self.keys.iter().zip(&store.histories)) {
+            drawn.add(key, history.value.as_ref(), WrittenAt::Revision(history.modified));
+            for (piece, change) in &history.changes {
+                if let Change::Put(value) = change {
+                    drawn.add(key, Some(value), WrittenAt::Revision(piece.to));
+                }
+            }
+        }
+
+        if let Some(inside) = &self.inside {
+            for tile in inside.backend.iter().flat_map(|it| it.file.iter().chain(&it.batch)) {
+                for (_, label) in &tile.rows {
+                    drawn.add_label(label, WrittenAt::Revision(tile.piece.to));
+                }
+            }
+            for event in inside.stream.iter().flat_map(|stream| &stream.events) {
+                drawn.add_label(&event.label, WrittenAt::Unknown);
+            }
+        }
+        ShortNames::new(&drawn)
+    }
+}

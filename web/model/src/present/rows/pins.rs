@@ -1,0 +1,81 @@
+//! What a lesson lights. It's never folded.
+
+use super::{
+    Contents,
+    request::{Answer, Request},
+    store,
+};
+use crate::{
+    present::member::{Label, label::mentions},
+    state::guide::reading::Reading,
+};
+use engine::{
+    base::Bytes,
+    lab::script::{Clause, clause::Figure},
+};
+
+/// How many of the newest entries and revisions are searched for a label.
+const SEARCHED: usize = 200;
+
+#[derive(Default)]
+pub(super) struct Pins {
+    pub indexes: Vec<i64>,
+    pub revisions: Vec<i64>,
+    pub keys: Vec<Bytes>,
+}
+
+impl Pins {
+    /// Returns true if a step lights other entries than that of a write which has succeeded. In blue,
+    /// that write would look like the subject.
+    pub fn outshine(&self, reading: &Reading, request: &Request) -> bool {
+        let is_other_entry = request.index.is_some_and(|it| !self.indexes.contains(&(it as i64)));
+        let is_answer_lit = reading.proven().is_some()
+            || reading.picture().lights.iter().any(|(_, light)| light == "OK");
+        request.given_answer() == Some(&Answer::Ok)
+            && is_other_entry
+            && !self.indexes.is_empty()
+            && !is_answer_lit
+            && !reading.needs_prompt()
+    }
+
+    pub fn find(reading: &Reading, members: &[Contents]) -> Pins {
+        let mut pins = Pins::default();
+        if let Some(Clause::Key { key, .. }) = reading.proven() {
+            pins.keys.push(key.as_bytes().into());
+        }
+        if let Some(Clause::Figure { figure, value, .. }) = reading.proven() {
+            match figure {
+                Figure::Commit | Figure::Applied | Figure::Last => pins.indexes.push(*value as i64),
+                Figure::Revision => pins.revisions.push(*value as i64),
+                Figure::Term => {}
+            }
+        }
+
+        for (at, light) in &reading.picture().lights {
+            let named = members.iter().filter(|member| at.is_none_or(|id| id == member.view.id));
+            pins.add_newest(&Vec::from_iter(named), light);
+        }
+        pins
+    }
+
+    /// Adds the newest entry and the newest revision with a label that any of these members has.
+    fn add_newest(&mut self, members: &[&Contents], light: &str) {
+        let is_lit = |label: Label| label.aliases().iter().any(|alias| mentions(alias, light));
+
+        let entries = members.iter().filter_map(|member| {
+            let (log, names) = (member.log(), member.world.names());
+            let mut newest =
+                (1..=log.last()).rev().take(SEARCHED).map_while(|index| log.entry(index));
+            newest.find(|entry| is_lit(Label::of_entry(&names, entry)))
+        });
+        self.indexes.extend(entries.map(|entry| entry.index as i64).max());
+
+        let rows = members.iter().filter_map(|member| {
+            store::newest_rows(member.store()?, SEARCHED).find(|row| is_lit(Label::of_row(row)))
+        });
+        if let Some(row) = rows.max_by_key(|row| row.revision) {
+            self.revisions.push(row.revision.main);
+            self.keys.push(row.kv.key);
+        }
+    }
+}

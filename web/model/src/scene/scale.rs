@@ -1,0 +1,83 @@
+//! Where indexes or revisions are, from left to right. Columns that are still free keep their room,
+//! so a new number moves no other.
+
+use super::Rect;
+use crate::present::{member::axis::Column, rows::Piece};
+
+#[derive(Clone, Copy)]
+pub struct Scale<'a> {
+    pub columns: &'a [Column],
+    /// The number of columns that there's room for.
+    pub capacity: usize,
+    pub left: i32,
+    pub right: i32,
+    first_width: i32,
+    pitch: i32,
+}
+
+impl<'a> Scale<'a> {
+    /// Returns columns of equal width.
+    pub fn new(columns: &'a [Column], capacity: usize, frame: Rect) -> Scale<'a> {
+        let pitch = frame.width() / capacity as i32;
+        Scale { columns, capacity, left: frame.left, right: frame.right, first_width: pitch, pitch }
+    }
+
+    /// Narrows the first column, if it's a fold, and shares out what that saves.
+    pub fn with_fold_width(self, width: i32) -> Scale<'a> {
+        if width < self.pitch && self.columns.first().is_some_and(Column::is_fold) {
+            Scale { first_width: width, pitch: self.pitch_beside(width), ..self }
+        } else {
+            self
+        }
+    }
+
+    /// Keeps at least this much room from the start of the last column on.
+    pub fn with_last_width(self, width: i32) -> Scale<'a> {
+        let pitch = self.pitch.min(self.pitch_beside(width));
+        Scale { first_width: pitch, pitch, ..self }
+    }
+
+    /// Returns the part of a line that a column has, counted from 0.
+    pub fn column(&self, position: usize, line: Rect) -> Rect {
+        Rect { left: self.edge(position), right: self.edge(position + 1), ..line }
+    }
+
+    pub fn piece(&self, piece: Piece, line: Rect) -> Rect {
+        let column = self.column(piece.column, line);
+        let edge = |part: usize| column.left + column.width() * part as i32 / piece.parts as i32;
+        Rect { left: edge(piece.part), right: edge(piece.part + 1), ..line }
+    }
+
+    /// Returns the column or the fold that has a number.
+    pub fn around(&self, number: i64, line: Rect) -> Option<Rect> {
+        Some(self.column(self.columns.iter().position(|column| column.has(number))?, line))
+    }
+
+    /// Returns where a number begins. Within a fold, that's its middle.
+    pub fn start_of(&self, number: i64) -> i32 {
+        match self.columns.iter().position(|column| number <= column.to) {
+            Some(fold) if number > self.columns[fold].from => {
+                self.edge(fold).midpoint(self.edge(fold + 1))
+            }
+            position => self.edge(position.unwrap_or(self.columns.len())),
+        }
+    }
+
+    /// Returns the part of a line that all columns have.
+    pub fn span(&self, line: Rect) -> Rect {
+        Rect { left: self.left, right: self.right, ..line }
+    }
+
+    fn edge(&self, position: usize) -> i32 {
+        if position == 0 {
+            self.left
+        } else {
+            self.left + self.first_width + self.pitch * (position as i32 - 1)
+        }
+    }
+
+    /// Returns the width of the other columns if one has this width.
+    fn pitch_beside(&self, width: i32) -> i32 {
+        (self.right - self.left - width) / (self.capacity as i32 - 1).max(1)
+    }
+}

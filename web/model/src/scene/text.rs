@@ -1,0 +1,126 @@
+//! Lines of text: how wide they are, which wording fits, and how they're put on an element.
+
+use super::{Anchor, Caption, Element, Font, Id, Rect, Shape, Style, TYPE_SIZE, Theme, Tone};
+use std::ops::Add;
+
+/// One line of text. `a + b` has a space between the two.
+#[derive(Clone, Default, PartialEq, Eq, Debug)]
+pub struct Text(Vec<Span>);
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+struct Span {
+    text: String,
+    font: Font,
+    tone: Tone,
+}
+
+impl Text {
+    /// Words in the reader's language.
+    pub fn words(text: impl Into<String>) -> Text {
+        Text::new(text.into(), Font::Word)
+    }
+
+    /// Words that stay in the background.
+    pub fn note(text: impl Into<String>) -> Text {
+        Text::words(text).tone(Tone::Muted)
+    }
+
+    /// A key, a value, a number or a name. It's the same in every language.
+    pub fn literal(text: impl ToString) -> Text {
+        Text::new(text.to_string(), Font::Literal)
+    }
+
+    fn new(text: String, font: Font) -> Text {
+        if text.is_empty() {
+            Text::default()
+        } else {
+            Text(vec![Span { text, font, tone: Tone::Ink }])
+        }
+    }
+
+    pub fn bold(mut self) -> Text {
+        for span in &mut self.0 {
+            span.font = if span.font.is_verbatim() { Font::BoldLiteral } else { Font::BoldWord };
+        }
+        self
+    }
+
+    pub fn tone(mut self, tone: Tone) -> Text {
+        for span in &mut self.0 {
+            span.tone = tone;
+        }
+        self
+    }
+
+    pub fn is_empty(&self) -> bool {
+        self.0.is_empty()
+    }
+}
+
+impl Add for Text {
+    type Output = Text;
+
+    fn add(mut self, other: Text) -> Text {
+        self.0.extend(other.0);
+        self
+    }
+}
+
+impl Theme {
+    pub fn width(&self, text: &Text) -> i32 {
+        let spaced: i32 = text.0.iter().map(|span| self.span_width(span) + self.gap).sum();
+        (spaced - self.gap).max(0)
+    }
+
+    /// Returns the first wording that fits, or an empty text.
+    pub fn fit(&self, wordings: impl IntoIterator<Item = Text>, width: i32) -> Text {
+        wordings.into_iter().find(|text| self.width(text) <= width).unwrap_or_default()
+    }
+
+    /// Returns an element that is only a text, halfway down a frame.
+    pub fn label(&self, id: Id, text: &Text, frame: Rect, anchor: Anchor) -> Element {
+        let rect = frame.align(self.width(text), self.type_size, anchor);
+        self.write(Element::new(id, rect, Shape::None, Style::Plain), text, rect, anchor)
+    }
+
+    /// Returns a box that is as wide as its text needs, halfway down a frame.
+    pub fn chip(&self, id: Id, text: Text, style: Style, frame: Rect, anchor: Anchor) -> Element {
+        let width = (self.width(&text) + 2 * self.padding).min(frame.width());
+        let rect = frame.align(width, self.chip_height.min(frame.height()), anchor);
+        self.tile(id, &[text], style, rect)
+    }
+
+    /// Returns a box with lines of text in its middle.
+    pub fn tile(&self, id: Id, lines: &[Text], style: Style, rect: Rect) -> Element {
+        let lines: Vec<&Text> = lines.iter().filter(|line| !line.is_empty()).collect();
+        let mut block = rect.with_height(self.line_height * lines.len() as i32);
+        let mut tile = Element::new(id, rect, Shape::Box(self.radius), style);
+        for line in lines {
+            tile = self.write(tile, line, block.take_top(self.line_height), Anchor::Middle);
+        }
+        tile
+    }
+
+    /// Adds a text to an element, halfway down a frame. On a solid element it's inverse.
+    pub fn write(&self, mut element: Element, text: &Text, frame: Rect, anchor: Anchor) -> Element {
+        element.type_size = self.type_size;
+        let mut line = frame.align(self.width(text), 0, anchor);
+        for span in &text.0 {
+            let place = line.take_left(self.span_width(span));
+            line.take_left(self.gap);
+            element.captions.push(Caption {
+                text: span.text.clone(),
+                x: place.anchor_x(anchor) - element.rect.center_x(),
+                y: frame.center_y() - element.rect.center_y(),
+                anchor,
+                font: span.font,
+                tone: if element.style == Style::Solid { Tone::Inverse } else { span.tone },
+            });
+        }
+        element
+    }
+
+    fn span_width(&self, span: &Span) -> i32 {
+        (self.measure)(span.font, &span.text) * self.type_size / TYPE_SIZE
+    }
+}

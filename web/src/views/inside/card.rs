@@ -1,0 +1,358 @@
+//! What all cards have: a ground, a name, and their state in a few words. A card without room for
+//! its contents still has those, so folded never looks like empty.
+
+use super::{
+    Drawing,
+    layout::{CardFrames, Detail},
+};
+use engine::lab::insight::story::Kind;
+use model::{
+    present::{member::staging::CardId, rows::Blank},
+    scene::{
+        Anchor, Beat, Control, Element, ElementKind, Gauge, Hue, Inner, Rect, Scale, Scene, Shape,
+        Style, Text, Tone,
+    },
+    state::ui::level::Level,
+    text::size,
+};
+
+impl Drawing<'_> {
+    /// Draws the memory and the disk, on which the cards lie.
+    pub(super) fn machine(&self, scene: &mut Scene) {
+        let (theme, text) = (&self.theme, &self.painter.words.map);
+        let (memory, disk) = (self.layout.memory, self.layout.disk);
+        let hue = if self.inside.is_running { Hue::Term(self.row.member.term) } else { Hue::Grey };
+
+        // these belong to no member, so they stay when another one opens
+        let ground = |inner, rect, style| {
+            Element::new(
+                ElementKind::Inner(inner).shared(),
+                rect,
+                Shape::Box(theme.card_radius),
+                style,
+            )
+        };
+        scene.add(ground(Inner::Outline, memory.union(disk), Style::Memory).hue(hue));
+        scene.add(ground(Inner::Disk, disk, Style::Disk));
+
+        // on a slide, the member's circle is in the corner
+        let mut memory = memory;
+        if self.halves.is_cropped {
+            memory.take_top(theme.tile_height - theme.gap);
+        }
+        for (inner, name, section) in
+            [(Inner::MemoryName, text.memory, memory), (Inner::DiskName, text.disk, disk)]
+        {
+            let rect =
+                section.with_x_of(self.halves.margin).with_height(theme.width(&Text::note(name)));
+            let name = theme.tile(self.id(inner), &[Text::note(name)], Style::Clear, rect);
+            scene.add(Element { is_upright: true, ..name });
+        }
+    }
+
+    pub(super) fn card(&self, scene: &mut Scene, frames: &CardFrames) {
+        let (theme, words, card_id) = (&self.theme, self.painter.words, frames.card_id);
+        let facts = self
+            .facts(scene, card_id)
+            .unwrap_or_else(|blank| vec![self.painter.why_blank(blank).into()]);
+
+        let style = if self.halves.subjects.contains(&card_id) {
+            Style::Lit
+        } else if frames.detail == Detail::Summary
+            || self.rows.script.is_some()
+            || self.is_gone(card_id)
+        {
+            Style::Idle
+        } else {
+            Style::Card
+        };
+        let action = if let Level::Part(part) = card_id.level() {
+            words.map.open(words.inspect.part(part))
+        } else {
+            words.rows.name.into()
+        };
+        let spoken = words.map.spoken(words.map.card_name(card_id), &facts.join(" · "), &action);
+        let ground = Element::new(
+            self.id(Inner::Zone(card_id)),
+            frames.whole,
+            Shape::Box(theme.card_radius),
+            style,
+        );
+        scene.add(ground.control(Control::Button(spoken)));
+
+        self.title(
+            scene,
+            frames,
+            &facts,
+            if style == Style::Idle { Tone::Muted } else { Tone::Ink },
+        );
+    }
+
+    fn title(&self, scene: &mut Scene, frames: &CardFrames, facts: &[String], tone: Tone) {
+        let (theme, words, card_id) = (&self.theme.heading(), self.painter.words, frames.card_id);
+        let facts = if frames.detail == Detail::Summary || self.is_gone(card_id) {
+            facts
+        } else {
+            self.beyond_contents(card_id, facts)
+        };
+
+        // in a summary, your request stands in the place of the words
+        let mut frame = self.summary_frame(frames);
+        let request = scene.elements.iter().find(|it| {
+            matches!(it.id.kind, ElementKind::Request(_))
+                && it.flight().is_none()
+                && it.rect.intersects(frame)
+        });
+        if let Some(request) = request {
+            frame = request.rect;
+        } else {
+            let summary = self.summary(
+                card_id,
+                facts,
+                frame,
+                if frame.top < frames.body.top { Anchor::End } else { Anchor::Start },
+            );
+            frame = summary.rect;
+            scene.add(summary);
+        }
+
+        let name = Text::words(words.map.card_name(card_id)).bold().tone(tone);
+        let right = if frame.intersects(frames.title) {
+            frame.left - theme.margin
+        } else {
+            frames.title.right
+        };
+        let long = name.clone() + Text::literal(name_in_etcd(card_id)).tone(Tone::Muted);
+        let name =
+            if frames.detail > Detail::Summary && theme.width(&long) <= right - frames.title.left {
+                long
+            } else {
+                name
+            };
+        scene.add(theme.label(self.id(Inner::Name(card_id)), &name, frames.title, Anchor::Start));
+    }
+
+    /// Returns the facts that an open card's contents don't show.
+    fn beyond_contents<'f>(&self, card_id: CardId, facts: &'f [String]) -> &'f [String] {
+        let shows_all = match card_id {
+            CardId::Requests => self.row.waiting.is_empty(),
+            CardId::Log => self.row.log.is_ok(),
+            CardId::Watchers => self.row.watchers.count() <= 1 && facts.len() == 1,
+            CardId::Leases => self.inside.leases.count <= 1,
+            CardId::Wal | CardId::Keys | CardId::Batch | CardId::Database => false,
+        };
+        if shows_all { &[] } else { facts }
+    }
+
+    /// Returns the place of a card's state: beside its name, or below that if nothing else is there.
+    pub(super) fn summary_frame(&self, frames: &CardFrames) -> Rect {
+        let theme = &self.theme;
+        let CardFrames { mut title, mut body, .. } = *frames;
+        if frames.detail == Detail::Summary && body.height() >= theme.line_height {
+            return body.take_top(body.height().min(theme.chip_height));
+        }
+        title.take_left(
+            theme
+                .heading()
+                .width(&Text::words(self.painter.words.map.card_name(frames.card_id)).bold())
+                + theme.gap,
+        );
+        title.with_height(theme.chip_height)
+    }
+
+    fn summary(&self, card_id: CardId, facts: &[String], frame: Rect, anchor: Anchor) -> Element {
+        let theme = &self.theme;
+        let id = self.id(Inner::Summary(card_id));
+        let decision =
+            if self.halves.subjects.first() == Some(&card_id) { self.decision() } else { None };
+        let decision = theme.fit(decision.map(Text::words), frame.width() - theme.padding);
+        if !decision.is_empty() {
+            return theme
+                .chip(id, decision, Style::Solid, frame, anchor)
+                .hue(Hue::You)
+                .changes(Beat::Apply);
+        }
+
+        // it changes with the elements that it's about
+        let beat = match card_id {
+            CardId::Requests => Beat::Request,
+            CardId::Wal => Beat::Send,
+            CardId::Log => Beat::Commit,
+            CardId::Keys | CardId::Leases => Beat::Apply,
+            CardId::Watchers | CardId::Batch | CardId::Database => Beat::Notify,
+        };
+        let joined = (1..=facts.len()).rev().map(|count| facts[..count].join(" · "));
+        let text = theme.fit(joined.chain(facts.iter().cloned()).map(Text::note), frame.width());
+        theme.label(id, &text, frame, anchor).changes(beat)
+    }
+
+    /// Returns what a step finds or decides, if no card's contents show that.
+    #[expect(clippy::wildcard_enum_match_arm, reason = "any other step changes what a card holds")]
+    fn decision(&self) -> Option<String> {
+        let words = self.painter.words;
+        let script = self.rows.script.as_ref()?;
+        Some(match script.step.kind {
+            Kind::Compared => words.title(&script.step).replace('`', ""),
+            Kind::SnapshotDue => words.map.due(script.focus.index?),
+            Kind::Applied if script.focus.changes > 1 => {
+                let revision = script.focus.revision?;
+                format!("{revision}.0 – {revision}.{}", script.focus.changes - 1)
+            }
+            Kind::Pages => words.map.file_size(&size(self.inside.backend.as_ref().ok()?.bytes)),
+            Kind::Victim | Kind::Retried => words.map.kept_event.into(),
+            Kind::Resumes => words.map.reading(script.focus.watcher?),
+            _ => return None,
+        })
+    }
+
+    /// Returns what there is to say about a card, the most important first.
+    fn facts(&self, scene: &Scene, card_id: CardId) -> Result<Vec<String>, Blank> {
+        let words = self.painter.words;
+        let (text, inside) = (&words.map, self.inside);
+        let backend = inside.backend.as_ref().map_err(|blank| *blank);
+        Ok(match card_id {
+            _ if self.is_gone(card_id) => vec![text.gone.into()],
+            CardId::Requests => match self.rows.waiting_at(self.row) {
+                0 => vec![text.none_waiting.into()],
+                count => vec![text.requests_waiting(count)],
+            },
+            CardId::Log => {
+                let log = self.row.log.as_ref().map_err(|blank| *blank)?;
+                [text.committed_to(log.committed)]
+                    .into_iter()
+                    .chain(log.applied.map(|it| text.applied_to(it)))
+                    .collect()
+            }
+            CardId::Wal => {
+                let wal = inside.wal.as_ref().map_err(|blank| *blank)?;
+                let syncing = (wal.written > wal.synced).then(|| text.syncing(wal.written));
+                let slow = self.row.has_slow_disk.then(|| words.rows.slow_disk.into());
+                let snapshot = inside.snapshot.map(|it| text.snapshot_at(it));
+                [syncing, Some(text.up_to(wal.synced)), slow, snapshot]
+                    .into_iter()
+                    .flatten()
+                    .collect()
+            }
+            CardId::Watchers => self.watcher_facts(),
+            CardId::Leases => vec![self.in_all(inside.leases.count)],
+            CardId::Keys => {
+                let store = self.row.store.as_ref().map_err(|blank| *blank)?;
+                let drawn = scene
+                    .elements
+                    .iter()
+                    .filter(|it| matches!(it.id.kind, ElementKind::Key(_)))
+                    .count();
+                let folded = match store.count.saturating_sub(drawn) {
+                    0 => None,
+                    all if drawn == 0 => Some(words.rows.keys(all as u64)),
+                    more => Some(text.more_keys(more)),
+                };
+                let compacted = (store.compacted > 0).then(|| text.compacted_at(store.compacted));
+                [folded, compacted, Some(words.stage.revision(store.revision))]
+                    .into_iter()
+                    .flatten()
+                    .collect()
+            }
+            CardId::Batch => {
+                match backend?.batch.iter().map(|tile| tile.count).sum::<Option<usize>>() {
+                    Some(0) if backend?.leases_in_batch == 0 => vec![text.no_rows.into()],
+                    Some(rows) => {
+                        vec![text.rows(rows + backend?.leases_in_batch), text.readable.into()]
+                    }
+                    None => vec![text.many_rows.into(), text.readable.into()],
+                }
+            }
+            CardId::Database => vec![text.up_to(backend?.index)],
+        })
+    }
+
+    pub(super) fn in_all(&self, count: usize) -> String {
+        let text = &self.painter.words.map;
+        if count == 0 { text.none.into() } else { text.in_all(count) }
+    }
+
+    /// Names a line, to the left of its scale.
+    pub(super) fn line_name(
+        &self,
+        scene: &mut Scene,
+        inner: Inner,
+        name: &str,
+        scale: Scale,
+        line: Rect,
+    ) {
+        let frame = Rect { right: scale.left - self.theme.padding, ..line };
+        let name = self.theme.fit([Text::words(name)], frame.width());
+        scene.add(self.theme.label(self.id(inner), &name, frame, Anchor::End));
+    }
+
+    /// Says what an empty card is for.
+    pub(super) fn purpose(&self, scene: &mut Scene, card_id: CardId, frame: Rect) {
+        let theme = &self.hints.theme;
+        let text = theme.fit([Text::note(self.painter.words.map.purpose(card_id))], frame.width());
+        scene.add(theme.label(self.id(Inner::Hint(card_id)), &text, frame, Anchor::Middle));
+    }
+
+    /// Outlines the columns from `first` on, which are still free.
+    pub(super) fn vacant_columns(
+        &self,
+        scene: &mut Scene,
+        card_id: CardId,
+        scale: Scale,
+        first: usize,
+        line: Rect,
+    ) {
+        if self.hints.is_guided && first > 0 {
+            return;
+        }
+        for position in first..scale.capacity {
+            let rect = self.painter.in_column(scale.column(position, line));
+            scene.add(self.theme.tile(
+                self.id(Inner::Vacant(card_id, position)),
+                &[],
+                Style::Hollow,
+                rect,
+            ));
+        }
+    }
+
+    /// Draws a bar halfway down a frame, filled to `part` of `whole`.
+    pub(super) fn gauge(
+        &self,
+        scene: &mut Scene,
+        gauge: Gauge,
+        frame: Rect,
+        part: u64,
+        whole: u64,
+    ) {
+        if frame.width() < self.theme.chip_height {
+            return;
+        }
+        let mut bar = frame.with_height(self.theme.gauge_height);
+        scene.add(
+            Element::new(self.id(Inner::Track(gauge)), bar, Shape::Round, Style::Tinted)
+                .hue(Hue::Grey)
+                .beat(Beat::Store),
+        );
+        let filled = f64::from(bar.width()) * part.min(whole) as f64 / whole.max(1) as f64;
+        let level = bar.take_left(filled.ceil() as i32);
+        scene.add(
+            Element::new(self.id(Inner::Level(gauge)), level, Shape::Round, Style::Solid)
+                .hue(Hue::Grey)
+                .beat(Beat::Store),
+        );
+    }
+}
+
+/// Returns what to look for in etcd's source.
+fn name_in_etcd(card_id: CardId) -> &'static str {
+    match card_id {
+        CardId::Requests => "gRPC",
+        CardId::Log => "raft node",
+        CardId::Wal => "write-ahead log",
+        CardId::Watchers => "mvcc",
+        CardId::Leases => "lessor",
+        CardId::Keys => "treeIndex",
+        CardId::Batch => "batchTx",
+        CardId::Database => "BoltDB",
+    }
+}

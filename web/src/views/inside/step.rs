@@ -1,0 +1,136 @@
+//! What a story's step adds to the cards: where new elements come from, the arrow from a revision to
+//! its row, and a frame around what is being read.
+
+use super::Drawing;
+use engine::lab::insight::story::Kind;
+use model::{
+    present::member::staging::CardId,
+    scene::{
+        Anchor, Axis, Beat, CubicBezier, Element, ElementKind, Hue, Id, Inner, Origin, Point, Rect,
+        Scene, Shape, Style, Text, Tone,
+    },
+};
+
+impl Drawing<'_> {
+    pub(super) fn step(&self, scene: &mut Scene) {
+        let Some(kind) = self.rows.step() else { return };
+        for position in 0..scene.elements.len() {
+            if let Some(source) = self.source(kind, &scene.elements[position].id) {
+                let element = &mut scene.elements[position];
+                element.origin = Origin::Copy(source);
+                if kind == Kind::Applied {
+                    element.beat = Beat::Apply;
+                }
+            }
+        }
+
+        let Some(revision) = self.rows.focus.revision else { return };
+        let change = scene.elements.iter().rfind(
+            |it| matches!(it.id.kind, ElementKind::Change { revision: own, .. } if own == revision),
+        );
+        let row = scene.find(&self.id(Inner::Row(revision)));
+        if matches!(kind, Kind::Put | Kind::Deleted | Kind::Fetch | Kind::Reapplied)
+            && let Some((change, row)) = change.zip(row)
+        {
+            let target = row.rect.expand(self.theme.stroke);
+            let x = change.rect.clamp_x(target.shrink_x(self.theme.gap)).center_x();
+            let route =
+                CubicBezier::vertical(change.rect.center_bottom(), Point { x, y: target.top });
+            let arrow = Element::new(
+                self.id(Inner::Pointer),
+                Rect::default(),
+                Shape::Arrow(route),
+                Style::Line,
+            );
+            scene.add(arrow.hue(Hue::You).beat(Beat::Store));
+        }
+
+        let is_read = |element: &&Element| {
+            let what = &element.id.kind;
+            matches!(kind, Kind::Unsynced | Kind::Scan)
+                && matches!(*what, ElementKind::Inner(Inner::Row(from) | Inner::Rows { from }) if from >= revision)
+                || kind == Kind::TooOld && *what == ElementKind::Number(Axis::Revision, revision)
+        };
+        if let Some(rect) =
+            scene.elements.iter().filter(is_read).map(|element| element.rect).reduce(Rect::union)
+        {
+            self.mark_read(scene, kind, rect.expand(self.theme.stroke));
+        }
+    }
+
+    /// Frames what is being read. The rows that a watcher still has to read get a bracket and a word.
+    fn mark_read(&self, scene: &mut Scene, kind: Kind, rect: Rect) {
+        let (theme, id) = (&self.theme, self.id(Inner::Probe));
+        if kind != Kind::Unsynced {
+            let frame = Element::new(id, rect, Shape::Box(theme.padding), Style::Line);
+            return scene.add(
+                frame
+                    .hue(if kind == Kind::TooOld { Hue::Alarm } else { Hue::You })
+                    .beat(Beat::Apply),
+            );
+        }
+
+        let Rect { left, right, bottom, .. } = rect.shrink_x(theme.gap);
+        let bracket = format!("M{left} {bottom}v{}H{right}V{bottom}", theme.gap);
+        scene.add(Element::path(id, bracket, Style::Line).hue(Hue::You).beat(Beat::Apply));
+
+        let Some((card, client)) = self.layout.card(CardId::Database).zip(self.rows.focus.watcher)
+        else {
+            return;
+        };
+        let line = Rect {
+            top: bottom + theme.gap,
+            bottom: bottom + theme.gap + theme.chip_height,
+            ..rect
+        };
+        let text = theme.fit(
+            [Text::words(self.painter.words.map.unseen(client)).bold().tone(Tone::Hue)],
+            line.width(),
+        );
+        if line.bottom <= card.whole.bottom {
+            scene.add(
+                theme
+                    .label(self.id(Inner::LimitName), &text, line, Anchor::Middle)
+                    .hue(Hue::You)
+                    .beat(Beat::Apply),
+            );
+        }
+    }
+
+    /// Returns where an element comes from in this step, if that isn't where it usually does.
+    fn source(&self, kind: Kind, id: &Id) -> Option<Id> {
+        let member = self.inside.member;
+        if id.member.is_some_and(|owner| owner != member) {
+            return None;
+        }
+
+        let followed_entry = || {
+            let mut entries =
+                self.row.log.iter().flat_map(|log| &log.cells).flat_map(|cell| &cell.entry);
+            let entry = entries.find(|entry| entry.is_followed)?;
+            Some(ElementKind::Entry { index: entry.index, term: entry.term }.of(member))
+        };
+        match (kind, &id.kind) {
+            (Kind::Applied, ElementKind::Number(Axis::Revision, revision))
+                if self.rows.focus.revision == Some(*revision) =>
+            {
+                followed_entry()
+            }
+            (Kind::Granted, ElementKind::Inner(Inner::Lease(_))) => followed_entry(),
+            (Kind::Replayed, &ElementKind::Entry { index, term }) => {
+                Some(self.id(Inner::Record { index, term }))
+            }
+            (Kind::Restored | Kind::Installed, ElementKind::Change { revision, .. })
+            | (Kind::Missed, ElementKind::Inner(Inner::Event(revision))) => {
+                Some(self.id(Inner::Row(*revision)))
+            }
+            (Kind::Installed, ElementKind::Inner(Inner::Row(_) | Inner::Rows { .. })) => {
+                Some(ElementKind::Member.of(self.row.member.lead.machine?))
+            }
+            (Kind::Appended, ElementKind::Entry { .. }) if self.rows.has_passed(Kind::Expired) => {
+                Some(self.id(Inner::Lease(self.rows.focus.lease?)))
+            }
+            _ => None,
+        }
+    }
+}

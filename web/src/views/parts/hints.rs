@@ -1,0 +1,135 @@
+//! What a layout depends on, besides the members and their faults. Traffic changes none of it,
+//! except for the number of columns, once keys, values or numbers get long.
+
+use engine::{base::MachineId, lab::script::TERMINAL, sim::World};
+use model::{
+    present::{member::staging::CardId, rows::request::Request},
+    scene::{Em, Point, Rect, Text, Theme},
+    state::{lab::survey::foremost, ui::options::Half},
+};
+
+/// Below this width, only the log or the store fits.
+const BOTH_HALVES_WIDTH: Em = Em(48.0);
+/// The least width of an entry, and the width of a key's name, for short keys and for long ones.
+const SHORT_ENTRY_WIDTH: Em = Em(4.9);
+const LONG_ENTRY_WIDTH: Em = Em(6.2);
+const SHORT_KEY_WIDTH: Em = Em(5.8);
+const LONG_KEY_WIDTH: Em = Em(10.0);
+/// A key or a value of more bytes is long.
+const SHORT_BYTES: usize = 7;
+/// The first keys of a store seldom change, so only this many are looked at.
+const SAMPLED_KEYS: usize = 8;
+/// What's followed needs a column between two folds.
+const MIN_COLUMNS: i32 = 3;
+const MAX_COLUMNS: i32 = 8;
+/// A story or a lesson takes the first of these that has room for its columns.
+const GUIDED_COLUMN_COUNTS: [usize; 3] = [3, 4, 6];
+/// How many columns fold at once while the visitor plays.
+const FOLD_STEP: usize = 2;
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum FormFactor {
+    Wide,
+    /// Only this half has room.
+    Narrow(Half),
+}
+
+#[derive(Clone, Copy)]
+pub struct LayoutHints {
+    pub theme: Theme,
+    pub stage: Rect,
+    /// Where your requests come from, if the client's card is beside the stage.
+    pub prompt: Option<Point>,
+    /// The half that is chosen for a narrow stage.
+    pub half: Option<Half>,
+    /// The member that has the plug.
+    pub endpoint: Option<MachineId>,
+    /// The cards that a lesson or the composed request is about. A story has its own.
+    pub subjects: &'static [CardId],
+    /// A story or a lesson shows one moment at a time.
+    pub is_guided: bool,
+    pub has_long_keys: bool,
+    pub has_long_values: bool,
+    /// Counted up to `SAMPLED_KEYS`.
+    pub key_count: usize,
+    /// The digits of the newest index.
+    pub digits: usize,
+}
+
+impl LayoutHints {
+    pub fn new(theme: Theme, stage: Rect, world: &World) -> LayoutHints {
+        let server = foremost(world);
+        let keys = server.iter().flat_map(|it| it.store().key_indices()).take(SAMPLED_KEYS);
+        let keys = Vec::from_iter(keys);
+        let mut oldest_values = keys.iter().filter_map(|(_, index)| {
+            let (revision, _) = index.generations().next()?.versions().next()?;
+            server?.store().row(revision)
+        });
+        LayoutHints {
+            theme,
+            stage,
+            prompt: None,
+            half: None,
+            endpoint: None,
+            subjects: &[],
+            is_guided: false,
+            has_long_keys: keys.iter().any(|(key, _)| key.len() > SHORT_BYTES),
+            has_long_values: oldest_values.any(|row| row.kv.value.len() > SHORT_BYTES),
+            key_count: keys.len(),
+            digits: server.map_or(0, |it| it.applied()).to_string().len(),
+        }
+    }
+
+    /// `usual` is the half that a narrow stage shows until one is chosen.
+    pub fn form_factor(&self, usual: Half) -> FormFactor {
+        if self.stage.width() >= self.theme.px(BOTH_HALVES_WIDTH) {
+            FormFactor::Wide
+        } else {
+            FormFactor::Narrow(self.half.unwrap_or(usual))
+        }
+    }
+
+    pub fn entry_width(&self) -> Em {
+        if self.has_long_keys || self.has_long_values {
+            LONG_ENTRY_WIDTH
+        } else {
+            SHORT_ENTRY_WIDTH
+        }
+    }
+
+    /// Returns what the keys' names leave of a frame. They get at most a third.
+    pub fn beside_keys(&self, theme: &Theme, mut frame: Rect) -> Rect {
+        let names = theme.px(if self.has_long_keys { LONG_KEY_WIDTH } else { SHORT_KEY_WIDTH });
+        frame.take_left(names.min(frame.width() / 3));
+        frame
+    }
+
+    /// Returns how many columns a scale has, if one of them has a width of its own, and the
+    /// others share `width`.
+    pub fn columns(&self, theme: &Theme, width: i32, pitch: Em) -> usize {
+        let number = theme.width(&Text::literal("0".repeat(self.digits)).bold()) + theme.padding;
+        (1 + width / theme.px(pitch).max(number)).clamp(MIN_COLUMNS, MAX_COLUMNS) as usize
+    }
+
+    /// Returns how many columns get room. In a story or a lesson, a few columns are wider.
+    pub fn reserved(&self, used: usize, capacity: usize) -> usize {
+        let sizes = if self.is_guided { &GUIDED_COLUMN_COUNTS[..] } else { &[] };
+        sizes
+            .iter()
+            .copied()
+            .find(|size| (used..capacity).contains(size))
+            .unwrap_or(capacity.max(used))
+    }
+
+    /// Returns where a request comes from: your card, or the edge of the stage at the height `y`.
+    pub fn origin_of(&self, request: &Request, y: i32) -> Point {
+        match self.prompt {
+            Some(prompt) if request.client == TERMINAL => prompt,
+            _ => Point { x: 0, y },
+        }
+    }
+
+    pub fn fold_step(&self) -> usize {
+        if self.is_guided { 1 } else { FOLD_STEP }
+    }
+}

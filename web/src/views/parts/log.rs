@@ -1,0 +1,255 @@
+//! A member's log: its entries, the hole where it lacks some, and a line below those it has applied.
+
+use super::Painter;
+use engine::{base::Index, lab::insight::story::Kind};
+use model::{
+    present::{
+        cluster::frame::Role,
+        rows::{
+            Piece, Row, Rows,
+            log::{Cell, Entry, Log, Safety},
+        },
+    },
+    scene::{
+        Anchor, Axis, Beat, Control, Element, ElementKind, Em, Exit, Hue, Inner, Origin, Rect,
+        Scale, Scene, Shape, Style, Text, Tone,
+    },
+};
+
+/// The width of the fold with which a log begins.
+pub const FOLD_WIDTH: Em = Em(3.7);
+
+impl Painter<'_> {
+    /// Draws the entries into a line. The mark of the applied ones lies in the padding below it.
+    pub fn log(&self, scene: &mut Scene, rows: &Rows, row: &Row, scale: Scale, line: Rect) {
+        let theme = &self.theme;
+        let member = row.member.id;
+        let log = match &row.log {
+            Ok(log) => log,
+            Err(blank) => {
+                let rect = scale.span(line);
+                let text = theme.fit([Text::note(self.why_blank(*blank))], rect.width());
+                return scene.add(theme.tile(
+                    ElementKind::Blank(Axis::Index).of(member),
+                    &[text],
+                    Style::Hollow,
+                    rect,
+                ));
+            }
+        };
+
+        // one snapshot stands for all entries that are cut
+        let (cut, kept) =
+            log.cells.split_at(log.cells.partition_point(|it| it.safety == Safety::Cut));
+        if let Some((first, last)) = cut.first().zip(cut.last()) {
+            let all = Cell { piece: Piece { to: last.piece.to, ..first.piece }, ..last.clone() };
+            let rect = scale.piece(first.piece, line).union(scale.piece(last.piece, line));
+            let mut snapshot = self.fold(row, &all, self.in_column(rect));
+            if let Some(leader) = row.member.lead.machine
+                && rows
+                    .script
+                    .as_ref()
+                    .is_some_and(|it| it.member == member && it.step.kind == Kind::Sent)
+            {
+                snapshot.id = Inner::Snapshot.of(member);
+                snapshot.style = Style::Outlined;
+                let original = ElementKind::Entries { from: all.piece.from as Index }.of(leader);
+                snapshot = snapshot.hue(Hue::You).origin(Origin::Copy(original)).beat(Beat::Send);
+            }
+            scene.add(snapshot);
+        }
+        for cell in kept {
+            scene.add(self.cell(rows, row, cell, self.in_column(scale.piece(cell.piece, line))));
+        }
+        // where the logs differ, that matters more than one entry after it
+        let conflict_hides_hole = rows.agreement.conflict() == Some(log.last) && log.behind == 1;
+        if log.behind > 0
+            && !conflict_hides_hole
+            && let Some(end) = scale.around((log.last + log.behind) as i64, line)
+        {
+            let rect = self.in_column(Rect { left: end_of(log.last, log, scale), ..end });
+            scene.add(self.hole(rows, row, log, rect));
+        }
+
+        if let Some(applied) = log.applied {
+            let y = line.bottom + theme.gap;
+            let rect = self.in_column(Rect::between(
+                scale.left,
+                end_of(applied, log, scale),
+                y,
+                theme.stroke,
+            ));
+            let style = if self.holds_two_lines(line) { Style::Solid } else { Style::Tinted };
+            scene.add(
+                Element::new(ElementKind::Applied.of(member), rect, Shape::Round, style)
+                    .beat(Beat::Apply),
+            );
+        }
+    }
+
+    /// Names the mark of the applied entries, and the state of the first entry beyond it.
+    pub fn log_captions(
+        &self,
+        scene: &mut Scene,
+        rows: &Rows,
+        row: &Row,
+        scale: Scale,
+        line: Rect,
+    ) {
+        let (theme, text) = (&self.theme, &self.words.rows);
+        let Ok(log) = &row.log else { return };
+        let mut caption = |kind: ElementKind, wordings: &[&str], frame: Rect, anchor| {
+            let text = theme.fit(wordings.iter().copied().map(Text::note), frame.width());
+            scene.add(theme.label(kind.of(row.member.id), &text, frame, anchor).beat(Beat::Apply));
+        };
+
+        let mut rest = scale.span(line);
+        let Some(applied) = log.applied else {
+            return caption(
+                ElementKind::PendingCaption,
+                &[text.on_its_disk, self.words.map.on_disk],
+                rest,
+                Anchor::Start,
+            );
+        };
+        let frame = rest.take_left(end_of(applied, log, scale) - scale.left).shrink_x(theme.gap);
+        caption(ElementKind::AppliedCaption, &[self.words.map.applied], frame, Anchor::End);
+
+        let Some(cell) = log.cells.iter().find(|cell| cell.piece.from > applied as i64) else {
+            return;
+        };
+        // where two logs differ, colour alone isn't enough
+        if rows.agreement.conflict() == Some(cell.piece.to as Index) {
+            let frame = scale.piece(cell.piece, line);
+            let term = theme.fit(
+                [Text::words(self.words.map.term(cell.term)).bold().tone(Tone::Hue)],
+                frame.width(),
+            );
+            let label = theme.label(
+                ElementKind::PendingCaption.of(row.member.id),
+                &term,
+                frame,
+                Anchor::Middle,
+            );
+            return scene.add(label.hue(Hue::Term(cell.term)).beat(Beat::Apply));
+        }
+
+        let wordings: &[&str] = match cell.safety {
+            Safety::NotOnDisk => &[text.in_memory],
+            Safety::Stored => &[text.not_committed, self.words.map.on_disk],
+            Safety::Committed => &[text.safety(cell.safety)],
+            Safety::Cut => &[],
+        };
+        rest.take_left(theme.padding);
+        caption(ElementKind::PendingCaption, wordings, rest, Anchor::Start);
+    }
+
+    /// Returns the frame of a box in a column, which leaves a gap to the next one.
+    pub fn in_column(&self, column: Rect) -> Rect {
+        column.shrink_x(self.theme.gap / 2)
+    }
+
+    /// Returns an entry or a fold, with the way in which it comes and goes.
+    pub fn cell(&self, rows: &Rows, row: &Row, cell: &Cell, rect: Rect) -> Element {
+        let Some(entry) = &cell.entry else { return self.fold(row, cell, rect) };
+        let id = ElementKind::Entry { index: entry.index, term: entry.term }.of(row.member.id);
+        let element = self.entry(id, entry, cell.safety, rect).control(Control::Pointer);
+        if row.member.role == Role::Crashed {
+            return element.hue(Hue::Grey);
+        }
+
+        // a conflict also removes every later entry
+        let index = entry.index as i64;
+        let is_last = row.log.as_ref().is_ok_and(|log| log.last == entry.index);
+        let replaced = index..=if is_last { i64::MAX } else { index };
+
+        let (origin, beat) = arrival(rows, row, entry);
+        let element =
+            element.takes(Axis::Index, replaced, Exit::Replaced).origin(origin).beat(beat);
+        if cell.safety == Safety::Committed { element.changes(Beat::Commit) } else { element }
+    }
+
+    /// Returns entries that are folded, or that a snapshot has replaced. The axis counts them.
+    fn fold(&self, row: &Row, cell: &Cell, rect: Rect) -> Element {
+        let text = &self.words.rows;
+        let (style, exit) = match cell.safety {
+            Safety::Committed => (Style::Folded, Exit::Folded),
+            Safety::Stored => (Style::Outlined, Exit::Folded),
+            Safety::NotOnDisk => (Style::Dashed, Exit::Folded),
+            Safety::Cut => (Style::Hollow, Exit::Compacted),
+        };
+        let is_setup = row.log.as_ref().is_ok_and(|log| cell.piece.to as Index <= log.setup_end);
+        let wordings = if cell.safety == Safety::Cut {
+            vec![
+                Text::note(self.words.map.snapshot_of(cell.piece.to)),
+                Text::note(text.snapshot),
+                Text::note(text.safety(Safety::Cut)),
+            ]
+        } else if is_setup && self.holds_two_lines(rect) {
+            vec![Text::note(text.setup)]
+        } else if self.holds_two_lines(rect) || cell.safety != Safety::Committed {
+            vec![Text::literal("…").tone(Tone::Muted)]
+        } else {
+            Vec::new()
+        };
+
+        let id = ElementKind::Entries { from: cell.piece.from as Index }.of(row.member.id);
+        let fold = self.theme.tile(id, &[self.theme.fit(wordings, rect.width())], style, rect);
+        fold.hue(if row.member.is_down() { Hue::Grey } else { Hue::Term(cell.term) })
+            .takes(Axis::Index, cell.piece.from..=cell.piece.to, exit)
+            .control(Control::Pointer)
+    }
+
+    /// Returns the place of the committed entries that a member lacks.
+    fn hole(&self, rows: &Rows, row: &Row, log: &Log, rect: Rect) -> Element {
+        let text = &self.words.rows;
+        let mut wordings = Vec::new();
+        if rows
+            .script
+            .as_ref()
+            .is_some_and(|it| it.step.kind == Kind::Needed && it.member == row.member.id)
+        {
+            wordings.push(Text::words(self.words.map.wanted(log.last + 1)).tone(Tone::Alarm));
+        }
+        wordings.push(if log.behind == 1 {
+            Text::note(text.not_yet)
+        } else {
+            Text::words(text.behind(log.behind)).tone(Tone::Alarm)
+        });
+        wordings.push(Text::literal(format!("−{}", log.behind)).tone(Tone::Alarm));
+
+        let text = self.theme.fit(wordings, rect.width());
+        let hole =
+            self.theme.tile(ElementKind::Missing.of(row.member.id), &[text], Style::Hollow, rect);
+        hole.aliases([format!("{} behind", log.behind)]).beat(Beat::Commit)
+    }
+}
+
+/// A follower's entry is a copy of its leader's, and the leader's comes from the request.
+fn arrival(rows: &Rows, row: &Row, entry: &Entry) -> (Origin, Beat) {
+    let leads_with_it = |row: &&Row| {
+        let mut cells = row.log.iter().flat_map(|log| &log.cells);
+        row.member.role == Role::Leader && cells.any(|cell| cell.entry.as_ref() == Some(entry))
+    };
+    let leader = rows.rows.iter().filter(leads_with_it).max_by_key(|row| row.member.term);
+
+    if let Some(leader) = leader
+        && leader.member.id != row.member.id
+    {
+        let original =
+            ElementKind::Entry { index: entry.index, term: entry.term }.of(leader.member.id);
+        (Origin::Copy(original), Beat::Send)
+    } else if let Some(request) = &rows.request
+        && entry.is_followed
+    {
+        (Origin::Copy(ElementKind::Request(request.began).shared()), Beat::Append)
+    } else {
+        (Origin::InPlace, Beat::Append)
+    }
+}
+
+/// Returns the right edge of the cell that ends with an index.
+fn end_of(index: Index, log: &Log, scale: Scale) -> i32 {
+    let cell = log.cells.iter().rfind(|cell| cell.piece.to <= index as i64);
+    cell.map_or(scale.left, |cell| scale.piece(cell.piece, Rect::default()).right)
+}

@@ -1,0 +1,225 @@
+//! Turns the pointer and the keys into [`Gestures`]. Halos and drags are drawn above the scene, without a message to the page.
+
+use super::nodes::Nodes;
+use crate::browser::dom;
+use gloo_events::{EventListener, EventListenerOptions, EventListenerPhase};
+use model::{
+    scene::{Clock, Drag, Gestures, Id, Point, Scene, Transition},
+    state::{lab::composer::Composer, msg::GestureMsg},
+};
+use std::{cell::RefCell, rc::Rc};
+use wasm_bindgen::JsCast;
+use web_sys::{Event, EventTarget, KeyboardEvent, PointerEvent};
+use yew::Callback;
+
+pub(super) struct PointerInput {
+    svg: web_sys::Element,
+    nodes: Rc<RefCell<Option<Nodes>>>,
+    scene: Rc<Scene>,
+    gestures: Rc<Gestures>,
+    pointed: Option<Id>,
+    press: Option<Press>,
+    /// The pointer has left the place at which it was pressed, so letting go isn't a click.
+    has_moved: bool,
+    overlay: Option<(web_sys::Element, Nodes)>,
+}
+
+struct Press {
+    pointer: i32,
+    drag: Drag,
+    before: Composer,
+    previewed: Option<GestureMsg>,
+}
+
+type Handler = fn(&mut PointerInput, &Event) -> Option<GestureMsg>;
+
+impl PointerInput {
+    pub fn new(svg: web_sys::Element, nodes: Rc<RefCell<Option<Nodes>>>) -> PointerInput {
+        let (scene, gestures) = Default::default();
+        PointerInput {
+            svg,
+            nodes,
+            scene,
+            gestures,
+            pointed: None,
+            press: None,
+            has_moved: false,
+            overlay: None,
+        }
+    }
+
+    /// Listens at the window for whatever Yew must not see first.
+    pub fn listen(
+        input: &Rc<RefCell<PointerInput>>,
+        on: &Callback<GestureMsg>,
+    ) -> Vec<EventListener> {
+        let svg = input.borrow().svg.clone();
+        let window = dom::window();
+        let handlers: [(&EventTarget, &str, Handler); 14] = [
+            (&svg, "pointerdown", PointerInput::press),
+            (&window, "pointermove", PointerInput::pull),
+            (&window, "pointerup", PointerInput::let_go),
+            (&window, "pointercancel", |input, _| input.cancel()),
+            (&window, "keydown", PointerInput::escape),
+            (&svg, "touchmove", PointerInput::keep_from_scrolling),
+            (&window, "click", PointerInput::click),
+            (&window, "keydown", PointerInput::key),
+            (&svg, "pointermove", PointerInput::hover),
+            (&svg, "pointerleave", PointerInput::hover),
+            (&svg, "pointerover", PointerInput::point),
+            (&svg, "pointerout", PointerInput::point),
+            // an SVG that listens for the focus would take it
+            (&window, "focusin", PointerInput::point),
+            (&window, "focusout", PointerInput::point),
+        ];
+        let options = EventListenerOptions { phase: EventListenerPhase::Capture, passive: false };
+        let listeners = handlers.map(|(target, name, handler)| {
+            let input = input.clone();
+            let on = on.clone();
+            EventListener::new_with_options(target, name, options, move |event| {
+                let msg = handler(&mut input.borrow_mut(), event);
+                msg.into_iter().for_each(|msg| on.emit(msg));
+            })
+        });
+        listeners.into()
+    }
+
+    pub fn show(&mut self, scene: &Rc<Scene>, gestures: &Rc<Gestures>) {
+        self.scene = scene.clone();
+        self.gestures = gestures.clone();
+        self.draw();
+    }
+
+    fn draw(&mut self) {
+        let elements = match self.press.as_ref().filter(|_| self.has_moved) {
+            Some(press) => self.gestures.trace(&self.scene, &press.drag),
+            None => self.gestures.halos(&self.scene, self.pointed.as_ref()),
+        };
+        if elements.is_empty() {
+            return self.overlay.take().into_iter().for_each(|(group, _)| group.remove());
+        }
+        let (_, nodes) = self.overlay.get_or_insert_with(|| {
+            let group = dom::svg("g");
+            dom::put(&self.svg, group.clone());
+            (group.clone(), Nodes::new(group, "data-member"))
+        });
+        let Transition { actors } = Transition::at_rest(&Scene { elements, ..Scene::default() });
+        nodes.cast(&actors, Clock::default());
+        nodes.pose(&actors, Clock::default());
+    }
+
+    fn element_at(&self, event: &Event) -> Option<Id> {
+        let nodes = self.nodes.borrow();
+        Some(nodes.as_ref()?.element_at(event.target()?.dyn_ref()?)?.id.clone())
+    }
+
+    /// Returns where the pointer is in the scene, which grows with the window.
+    fn place(&self, event: &PointerEvent) -> Point {
+        let frame = self.svg.get_bounding_client_rect();
+        let scale = f64::from(self.scene.width) / frame.width().max(1.0);
+        let within = |at: i32, edge: f64| ((f64::from(at) - edge) * scale).clamp(-FAR, FAR) as i32;
+        Point {
+            x: within(event.client_x(), frame.left()),
+            y: within(event.client_y(), frame.top()),
+        }
+    }
+
+    fn point(&mut self, event: &Event) -> Option<GestureMsg> {
+        self.pointed = if event.type_().ends_with("out") { None } else { self.element_at(event) };
+        self.draw();
+        None
+    }
+
+    fn hover(&mut self, event: &Event) -> Option<GestureMsg> {
+        let event: &PointerEvent = event.dyn_ref()?;
+        let is_hovering = event.type_() == "pointermove" && event.buttons() == 0;
+        self.nodes.borrow().as_ref()?.mark_near(is_hovering.then(|| self.place(event)));
+        None
+    }
+
+    fn press(&mut self, event: &Event) -> Option<GestureMsg> {
+        let event: &PointerEvent = event.dyn_ref()?;
+        // a second finger wants to zoom
+        if !event.is_primary() || event.button() != 0 {
+            return self.cancel();
+        }
+        self.has_moved = false;
+        let drag = self.gestures.grab(self.element_at(event).as_ref(), self.place(event))?;
+        let before = self.gestures.composer.clone();
+        self.press = Some(Press { pointer: event.pointer_id(), drag, before, previewed: None });
+        None
+    }
+
+    fn pull(&mut self, event: &Event) -> Option<GestureMsg> {
+        let pointer = self.press.as_ref()?.pointer;
+        let to =
+            self.place(event.dyn_ref().filter(|it: &&PointerEvent| it.pointer_id() == pointer)?);
+        let drag = &mut self.press.as_mut()?.drag;
+        drag.to = to;
+        if !self.has_moved && drag.from.manhattan_distance(to) < TREMBLE {
+            return None;
+        }
+        self.has_moved = true;
+        _ = self.svg.set_pointer_capture(pointer);
+        self.draw();
+        let press = self.press.as_mut()?;
+        let msg =
+            self.gestures.target(&self.scene, &press.drag).filter(|it| it.is_previewed)?.msg?;
+        (press.previewed.replace(msg.clone()).as_ref() != Some(&msg)).then_some(msg)
+    }
+
+    fn let_go(&mut self, _: &Event) -> Option<GestureMsg> {
+        let target = self
+            .gestures
+            .target(&self.scene, &self.press.as_ref()?.drag)
+            .filter(|_| self.has_moved);
+        let back = self.cancel();
+        target.and_then(|target| target.msg).or(back)
+    }
+
+    /// Ends the drag, and returns the message that takes its preview back.
+    fn cancel(&mut self) -> Option<GestureMsg> {
+        let Press { before, previewed, .. } = self.press.take()?;
+        self.draw();
+        previewed.map(|_| GestureMsg::Adjust(before))
+    }
+
+    fn escape(&mut self, event: &Event) -> Option<GestureMsg> {
+        event
+            .dyn_ref::<KeyboardEvent>()
+            .filter(|it| self.press.is_some() && it.key() == "Escape")?;
+        event.prevent_default();
+        self.cancel()
+    }
+
+    /// Browsers ignore `touch-action` on the parts of an SVG.
+    fn keep_from_scrolling(&mut self, event: &Event) -> Option<GestureMsg> {
+        if self.press.is_some() && event.cancelable() {
+            event.prevent_default();
+        }
+        None
+    }
+
+    fn click(&mut self, event: &Event) -> Option<GestureMsg> {
+        let msg = self.gestures.handles.get(&self.element_at(event)?)?.tap.clone()?;
+        event.prevent_default();
+        Some(msg)
+    }
+
+    fn key(&mut self, event: &Event) -> Option<GestureMsg> {
+        let pressed =
+            event.dyn_ref::<KeyboardEvent>().filter(|it| !it.alt_key() && !it.meta_key())?.key();
+        if matches!(pressed.as_str(), "Enter" | " ") {
+            return self.click(event);
+        }
+        let handle = self.gestures.handles.get(&self.element_at(event)?)?;
+        let (_, msg) = handle.keys.iter().find(|(key, _)| *key == pressed)?;
+        event.prevent_default();
+        Some(msg.clone())
+    }
+}
+
+/// A click may move this many pixels.
+const TREMBLE: i32 = 10;
+/// No scene is larger, and products of such distances still fit their type.
+const FAR: f64 = 10_000.0;

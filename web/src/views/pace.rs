@@ -7,7 +7,7 @@ use crate::{
 use engine::sim::MomentId;
 use model::{
     present::rows::is_flood,
-    scene::{Element, ElementKind, Pace, Rect, Scene},
+    scene::{Element, ElementKind, Inner, Pace, Rect, Scene},
     state::{
         State,
         lab::Lab,
@@ -67,6 +67,8 @@ struct Place {
     is_playing: bool,
     size: (u32, u32),
     sight: Sight,
+    /// A story changes between the cards and the rows without leaving its member.
+    has_cards: bool,
 }
 
 impl Place {
@@ -81,7 +83,7 @@ impl Place {
             Pace::Begin
         } else if !is_same_run || self.moment < before.moment || self.done < before.done {
             Pace::Snap
-        } else if self.sight != before.sight {
+        } else if self.sight != before.sight || self.has_cards != before.has_cards {
             Pace::Unroll
         } else if is_next_step && !is_running {
             Pace::Step
@@ -116,6 +118,7 @@ impl Pacer {
                 ui.stage.size()
             },
             sight: ui.sight(),
+            has_cards: scene.find(&ElementKind::Inner(Inner::Outline).shared()).is_some(),
         };
         let mut playing = Playing::new(scene, lab);
         let Playing { timing, can_move, .. } = playing;

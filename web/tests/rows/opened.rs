@@ -14,7 +14,9 @@ use model::{
         member::staging::{CardId, KINDS, is_between_members, staging},
         rows::Rows,
     },
-    scene::{Clock, Element, ElementKind, Inner, Pace, Pose, Rect, Scene, Style, Transition},
+    scene::{
+        Clock, Element, ElementKind, Hue, Inner, Origin, Pace, Pose, Rect, Scene, Style, Transition,
+    },
     state::{
         guide::ideas::{GROUPS, Idea, Made, StandIn, make},
         lab::{Lab, newest},
@@ -486,7 +488,7 @@ fn a_purge_says_how_many_segments_it_deletes() {
 
     let (_, steps) = play(Idea::Purge);
     let (_, before) = steps.iter().find(|step| step.0 == Kind::Released).expect("the step");
-    let red = before.elements.iter().filter(|it| it.hue == model::scene::Hue::Alarm);
+    let red = before.elements.iter().filter(|it| it.hue == Hue::Alarm);
     assert_eq!(Vec::from_iter(red.map(|it| it.captions[0].text.as_str())), ["segments 0–1"]);
 }
 
@@ -531,4 +533,12 @@ fn a_replaced_entry_moves_with_its_row_before_it_falls() {
     let y = |real_ms| replaced.pose(Clock { real_ms, virtual_us: None }).y;
     assert_ne!(y(0.0), row, "the row moves");
     assert_eq!(y(800.0), row);
+}
+
+#[test]
+fn a_record_that_was_written_earlier_does_not_fly_in_when_the_cards_open() {
+    let (member, steps) = play(Idea::PutAtFollower);
+    let (_, scene) = steps.iter().find(|step| step.0 == Kind::Applied).expect("the step");
+    let record = scene.find(&Inner::Record { index: 13, term: 2 }.of(member)).expect("a record");
+    assert_eq!(record.origin, Origin::InPlace);
 }

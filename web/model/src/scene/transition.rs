@@ -214,7 +214,9 @@ impl Actor {
         } else {
             Some(Movement::new(from, to, Beat::Room))
         };
-        let looks_other = !self.element.looks_like(&element);
+        // the old captions wouldn't fit a box of another height
+        let looks_other = !self.element.looks_like(&element)
+            && self.element.rect.height() == element.rect.height();
         let earlier = (pace == Pace::Step && looks_other && element.change != Beat::Room)
             .then(|| (self.element.clone(), Cue::open(element.change)));
         Actor { element, is_leaving: false, earlier, movement }

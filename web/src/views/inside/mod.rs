@@ -2,7 +2,7 @@
 //! the left of the store's.
 //!
 //! `layout` chooses each card's level of detail and places it, `card` draws what all cards have, and
-//! [`Drawing::body`] leads to the file of each card's contents.
+//! `Drawing::body` leads to the file of each card's contents.
 
 mod backend;
 mod card;

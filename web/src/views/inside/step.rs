@@ -4,7 +4,7 @@
 use super::Drawing;
 use engine::lab::insight::story::Kind;
 use model::{
-    present::member::staging::CardId,
+    present::member::staging::{CardId, Facet, Link, staging},
     scene::{
         Anchor, Axis, Beat, CubicBezier, Element, ElementKind, Hue, Id, Inner, Origin, Point, Rect,
         Scene, Shape, Style, Text, Tone,
@@ -14,13 +14,15 @@ use model::{
 impl Drawing<'_> {
     pub(super) fn step(&self, scene: &mut Scene) {
         let Some(kind) = self.rows.step() else { return };
-        for position in 0..scene.elements.len() {
-            if let Some(source) = self.source(kind, &scene.elements[position].id) {
-                let element = &mut scene.elements[position];
+        for element in &mut scene.elements {
+            if let Some(source) = self.source(kind, &element.id) {
                 element.origin = Origin::Copy(source);
                 if kind == Kind::Applied {
                     element.beat = Beat::Apply;
                 }
+            } else if is_only_revealed(kind, &element.id.kind) {
+                element.origin = Origin::InPlace;
+                element.beat = Beat::Room;
             }
         }
 
@@ -132,5 +134,18 @@ impl Drawing<'_> {
             }
             _ => None,
         }
+    }
+}
+
+/// Returns true for what a step doesn't write. If it appears, its card has opened, and a flight from
+/// the log would say that it's new.
+#[expect(clippy::wildcard_enum_match_arm, reason = "nothing else flies in from the log")]
+fn is_only_revealed(step: Kind, element: &ElementKind) -> bool {
+    match element {
+        ElementKind::Inner(Inner::Record { .. }) => !staging(step).changes.contains(&Facet::Wal),
+        ElementKind::Inner(Inner::Row(_)) | ElementKind::Change { .. } => {
+            !staging(step).links.contains(&Link::Write)
+        }
+        _ => false,
     }
 }

@@ -160,6 +160,8 @@ impl Painter<'_> {
         card: Element,
         start: Point,
     ) {
+        // it sets out beside the client's card, and not on top of it
+        let start = Point { x: start.x + card.rect.width() / 2, ..start };
         let route = CubicBezier::via_x(start, start.x.max(0), card.rect.center());
         let flight = |route, trip: &Trip| Flight {
             way: MotionPath::CubicBezier(route),

@@ -117,8 +117,10 @@ impl Drawing<'_> {
             return painter.key_line(scene, &first, &self.folded_keys(store, 1));
         }
 
-        let keys = store.count.max(self.rows.keys.len());
-        let has_footer = row.watchers.count() > 0 || keys > lines.min(self.rows.keys.len());
+        // a member that lags may lack a key that is drawn, and have others instead
+        let held = store.histories.iter().filter(|history| history.modified > 0).count();
+        let folds_keys = store.count > held || self.rows.keys.len() > lines;
+        let has_footer = row.watchers.count() > 0 || folds_keys;
         let footer = has_footer.then(|| {
             // it stays close to the keys
             let needed =

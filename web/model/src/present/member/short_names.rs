@@ -59,7 +59,10 @@ pub struct ShortNames {
 
 impl ShortNames {
     pub fn new(Drawn(drawn): &Drawn) -> ShortNames {
-        let keys = distinct_wordings(drawn.keys(), |_, own, others| key_wordings(own, others));
+        let keys = distinct_wordings(drawn.keys(), |key, own, others| {
+            let number = drawn.keys().take_while(|it| *it <= key).count();
+            [key_wordings(own, others), numbered(own, number)].concat()
+        });
         let mut values = BTreeMap::new();
         for (key, written) in drawn {
             let wordings = distinct_wordings(written.keys(), |value, own, others| {
@@ -130,6 +133,13 @@ fn key_wordings(key: &str, others: &[&str]) -> Vec<String> {
     wordings.extend(cut_at_separators(&core));
     wordings.extend(stumps(&core));
     wordings
+}
+
+/// Numbers a key whose short parts all belong to other keys too.
+fn numbered(key: &str, number: usize) -> Vec<String> {
+    let last = key.rsplit('/').next().unwrap_or(key);
+    let named = stumps(last).into_iter().map(|stump| format!("{stump} ({number})"));
+    named.chain([format!("({number})")]).collect()
 }
 
 /// A value keeps the part that differs from the key's other values.
@@ -287,6 +297,14 @@ mod tests {
             ["… x2k4p", "… abcde"]
         );
         assert_eq!(keys(["a", "/a", "a/"], 8), ["a", "/a", "a/"]);
+    }
+
+    #[test]
+    fn keys_without_a_short_difference_are_numbered() {
+        assert_eq!(
+            keys(["/longerthan1thatroom", "/longerthan2thatroom"], 7),
+            ["lo… (1)", "lo… (2)"]
+        );
     }
 
     #[test]

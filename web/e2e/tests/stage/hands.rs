@@ -95,7 +95,10 @@ impl Visitor {
         self.has_revisions("44444").await?;
         self.choose("put").await?;
         self.send("put toy owl").await?;
-        self.has_revisions("55555").await
+        self.has_revisions("55555").await?;
+        // the asked member's row grows, and on a busy machine the picture is behind the engine
+        self.browser.sees("[data-thing^=Request]", "owl").await?;
+        self.gets("OK").await
     }
 
     async fn write_and_read_on_both_sides(&mut self) -> Answer {

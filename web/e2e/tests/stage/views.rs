@@ -2,6 +2,7 @@
 
 use e2e::lab::{led, run};
 use e2e::level::{self, act, why};
+use e2e::sight::SETTLED;
 use e2e::story::choose;
 use e2e::{Browser, Scheme, Viewport, browser::Answer};
 use serde_json::{Value, json};
@@ -133,7 +134,15 @@ async fn without_motion_packets_stand_and_the_table_lists_them() -> Answer {
     // an animated packet would be between two pixels
     let standing = "[...document.querySelectorAll('.packet')].every(it => !/\\.[1-9]/.test(it.getAttribute('transform')))";
     assert_eq!(browser.eval(standing).await?, true);
-    browser.eval("window.lab.pause()").await?;
+
+    // on a busy machine, those packets have arrived before the clock stops
+    let stop_at_a_packet = format!(
+        "(async () => {{ do {{
+            window.lab.play(); await {SETTLED};
+            window.lab.pause(); await {SETTLED};
+        }} while (!document.querySelector('.packet')); }})()"
+    );
+    browser.eval(&stop_at_a_packet).await?;
     choose(&browser, "Show as a table").await?;
     browser.until("!!document.querySelector('.as-table table')").await?;
     let listed = text(&browser, ".as-table").await?;

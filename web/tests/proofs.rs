@@ -21,7 +21,7 @@ use model::{
 use std::collections::BTreeMap;
 use web::views::{
     closeup,
-    cluster::{geometry::Layout, ring},
+    cluster::{layout::Layout, ring},
     picture::Picture,
     spotlight::{self, Stage},
 };

@@ -4,7 +4,7 @@ use super::App;
 use crate::{
     browser::{device, dom, loaded},
     views::{
-        cluster::geometry::Layout,
+        cluster::layout::Layout,
         lanes::{Lanes, Scene},
         page::{self, PageParts, view::View},
     },

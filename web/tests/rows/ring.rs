@@ -9,10 +9,7 @@ use model::{
     text::Words,
 };
 use std::collections::BTreeSet;
-use web::views::cluster::{
-    geometry::{Layout, Point},
-    ring::Drawing,
-};
+use web::views::cluster::{layout::Layout, ring::Drawing};
 
 fn ring(timeline: &Timeline, layout: &mut Layout) -> Scene {
     let frame = frame(timeline);
@@ -40,8 +37,7 @@ fn is_true(timeline: &Timeline, layout: &Layout, element: &Element) -> Option<bo
         let packet = world.packets().find(|it| {
             it.id == id && matches!([it.from, it.to], [Peer::Member(_), Peer::Member(_)])
         })?;
-        let (x, y) = element.flight()?.way.at(1.0);
-        let end = Point { x, y };
+        let end = element.flight()?.way.at(1.0);
         let arrives =
             end.distance(layout.place(packet.to)?) < end.distance(layout.place(packet.from)?);
         return Some(arrives != world.network().is_cut(packet.from, packet.to));

@@ -1,4 +1,4 @@
-//! Rectangles and curves, in CSS pixels from the top left corner of a scene.
+//! Points and rectangles, in pixels from the top left corner of a scene.
 
 use super::Anchor;
 
@@ -155,6 +155,17 @@ impl Rect {
         (self.left..self.right).contains(&point.x) && (self.top..self.bottom).contains(&point.y)
     }
 
+    /// Returns 0 for a point inside.
+    pub fn distance_to(self, point: PointF) -> f64 {
+        let x = point.x.clamp(self.left.into(), self.right.into());
+        let y = point.y.clamp(self.top.into(), self.bottom.into());
+        point.distance(PointF { x, y })
+    }
+
+    pub fn contains_rect(self, other: Rect) -> bool {
+        self.union(other) == self
+    }
+
     pub fn intersects(self, other: Rect) -> bool {
         self.left < other.right
             && other.left < self.right
@@ -176,93 +187,56 @@ impl Point {
     }
 }
 
-/// The way of a message.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub enum MotionPath {
-    CubicBezier(CubicBezier),
-    /// Straight from each of these points to the next. There are at least two.
-    Through(Vec<Point>),
+/// A point between pixels, for curves and for movement.
+#[derive(Clone, Copy, Default, PartialEq, Debug)]
+pub struct PointF {
+    pub x: f64,
+    pub y: f64,
 }
 
-impl MotionPath {
-    /// Returns x and y at a part of the way, from 0 to 1.
-    pub fn at(&self, part: f64) -> (f64, f64) {
-        match self {
-            MotionPath::CubicBezier(route) => route.at(part),
-            MotionPath::Through(points) => {
-                let along = part * (points.len() - 1) as f64;
-                let piece = (along as usize).min(points.len() - 2);
-                let mix = |from: i32, to: i32| {
-                    f64::from(from) + f64::from(to - from) * (along - piece as f64)
-                };
-                (
-                    mix(points[piece].x, points[piece + 1].x),
-                    mix(points[piece].y, points[piece + 1].y),
-                )
-            }
-        }
+impl From<Point> for PointF {
+    fn from(Point { x, y }: Point) -> PointF {
+        PointF { x: x.into(), y: y.into() }
     }
 }
 
-/// The way along which something travels: a cubic Bézier curve.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct CubicBezier {
-    pub from: Point,
-    pub controls: [Point; 2],
-    pub to: Point,
-}
-
-impl CubicBezier {
-    pub fn straight(from: Point, to: Point) -> CubicBezier {
-        let third = |n: i32| Point {
-            x: from.x + (to.x - from.x) * n / 3,
-            y: from.y + (to.y - from.y) * n / 3,
-        };
-        CubicBezier { from, controls: [third(1), third(2)], to }
+impl PointF {
+    /// Returns `self` for a progress of 0, and `other` for 1.
+    pub fn lerp(self, other: PointF, progress: f64) -> PointF {
+        self.offset((other.x - self.x) * progress, (other.y - self.y) * progress)
     }
 
-    /// Returns a curve that leaves and arrives sideways, and turns at `x`.
-    pub fn via_x(from: Point, x: i32, to: Point) -> CubicBezier {
-        CubicBezier { from, controls: [Point { x, ..from }, Point { x, ..to }], to }
+    pub fn midpoint(self, other: PointF) -> PointF {
+        self.lerp(other, 0.5)
     }
 
-    /// Returns a curve that leaves and arrives upright.
-    pub fn vertical(from: Point, to: Point) -> CubicBezier {
-        let y = from.y.midpoint(to.y);
-        CubicBezier { from, controls: [Point { y, ..from }, Point { y, ..to }], to }
+    /// Returns the point that is this far to the right of `self`, if you look at `other`.
+    pub fn beside(self, other: PointF, pixels: f64) -> PointF {
+        let scale = pixels / self.distance(other).max(1.0);
+        self.offset((self.y - other.y) * scale, (other.x - self.x) * scale)
     }
 
-    /// Returns the curve up to a part of its way, by de Casteljau's construction.
-    pub fn until(self, part: f64) -> CubicBezier {
-        let mix = |from, to| CubicBezier::straight(from, to).point(part);
-        let [one, two] = self.controls;
-        let first = mix(self.from, one);
-        CubicBezier {
-            from: self.from,
-            controls: [first, mix(first, mix(one, two))],
-            to: self.point(part),
-        }
+    pub fn offset(self, dx: f64, dy: f64) -> PointF {
+        PointF { x: self.x + dx, y: self.y + dy }
     }
 
-    pub fn reversed(self) -> CubicBezier {
-        CubicBezier { from: self.to, controls: [self.controls[1], self.controls[0]], to: self.from }
+    pub fn round(self) -> Point {
+        Point { x: self.x.round() as i32, y: self.y.round() as i32 }
     }
 
-    /// Returns x and y at a part of the way, from 0 to 1.
-    pub fn at(self, part: f64) -> (f64, f64) {
-        let rest = 1.0 - part;
-        let weights =
-            [rest.powi(3), 3.0 * rest * rest * part, 3.0 * rest * part * part, part.powi(3)];
-        let points = [self.from, self.controls[0], self.controls[1], self.to];
-        let sum = |of: fn(&Point) -> i32| {
-            points.iter().zip(weights).map(|(point, weight)| f64::from(of(point)) * weight).sum()
-        };
-        (sum(|point| point.x), sum(|point| point.y))
+    /// Returns the rectangle around it. Its sides are even, so that its middle is a whole pixel.
+    pub fn rect(self, width: f64, height: f64) -> Rect {
+        let Point { x, y } = self.round();
+        Rect::around(x, y, width as i32 / 2 * 2, height as i32 / 2 * 2)
     }
 
-    /// Returns the pixel at a part of the way.
-    pub fn point(self, part: f64) -> Point {
-        let (x, y) = self.at(part);
-        Point { x: x.round() as i32, y: y.round() as i32 }
+    pub fn square(self, side: f64) -> Rect {
+        self.rect(side, side)
+    }
+
+    pub fn distance(self, other: PointF) -> f64 {
+        // `hypot` is several times slower, and the ring's layout measures a lot
+        let (dx, dy) = (self.x - other.x, self.y - other.y);
+        (dx * dx + dy * dy).sqrt()
     }
 }

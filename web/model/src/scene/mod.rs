@@ -1,6 +1,7 @@
 //! A picture as a value: elements with identities, places and styles. [`Transition`] is the way from one scene to the next, and
 //! `views::player` shows it.
 
+mod curve;
 mod flex;
 mod geometry;
 mod gesture;
@@ -13,9 +14,10 @@ mod theme;
 mod transition;
 
 use crate::text::measure::text_width;
+pub use curve::{CubicBezier, MotionPath, Polyline};
 use engine::base::Time;
 pub use flex::{Flex, Frames};
-pub use geometry::{CubicBezier, MotionPath, Point, Rect};
+pub use geometry::{Point, PointF, Rect};
 pub use gesture::{Drag, Gestures, Handle, Target};
 pub use id::{Axis, ElementKind, Gauge, HandleId, Id, Inner, Layer, Ring};
 pub use scale::Scale;
@@ -237,9 +239,8 @@ impl Element {
 
     /// Sends the element on a flight, and puts it where it is at the time `now`.
     pub fn flying(self, flight: Flight, now: Time) -> Element {
-        let (x, y) = flight.way.at(flight.part(now.us() as f64));
-        let rect =
-            Rect::around(x.round() as i32, y.round() as i32, self.rect.width(), self.rect.height());
+        let Point { x, y } = flight.way.at(flight.progress(now.us() as f64)).round();
+        let rect = Rect::around(x, y, self.rect.width(), self.rect.height());
         Element { rect, origin: Origin::Flight(flight), ..self }
     }
 
@@ -339,7 +340,7 @@ pub struct Flight {
 
 impl Flight {
     /// Returns how much of the way lies behind the message, from 0 to 1.
-    pub fn part(&self, now_us: f64) -> f64 {
+    pub fn progress(&self, now_us: f64) -> f64 {
         let whole = self.due.since(self.sent).us().max(1) as f64;
         ((now_us - self.sent.us() as f64) / whole).clamp(0.0, 1.0)
     }

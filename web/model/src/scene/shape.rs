@@ -1,6 +1,6 @@
 //! The outlines of elements, as SVG paths around their middle.
 
-use super::{CubicBezier, Point};
+use super::{CubicBezier, Point, PointF};
 use std::f64::consts::TAU;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -135,8 +135,8 @@ fn dashes(radius: f64, part: u64, whole: u64) -> String {
 }
 
 fn arrowhead(route: CubicBezier) -> String {
-    let (x, y) = route.at(1.0);
-    let (near_x, near_y) = route.at(0.95);
+    let PointF { x, y } = route.at(1.0);
+    let PointF { x: near_x, y: near_y } = route.at(0.95);
     let back = (near_y - y).atan2(near_x - x);
     // lines have no fill, so a smaller triangle within the first makes the head solid
     let triangle = |length: f64| {

@@ -2,8 +2,8 @@
 //! that says why. Everything here is a function of two scenes and a clock.
 
 use super::{
-    Beat, Control, CubicBezier, Element, ElementKind, Exit, Hue, Id, Layer, Origin, Rect, Scene,
-    Shape, Style, Tone,
+    Beat, Control, CubicBezier, Element, ElementKind, Exit, Hue, Id, Layer, Origin, PointF, Rect,
+    Scene, Shape, Style, Tone,
 };
 use std::{collections::BTreeMap, rc::Rc};
 
@@ -54,7 +54,7 @@ impl Pose {
         }
     }
 
-    fn at(self, (x, y): (f64, f64)) -> Pose {
+    fn at(self, PointF { x, y }: PointF) -> Pose {
         Pose { x, y, ..self }
     }
 
@@ -62,8 +62,8 @@ impl Pose {
         Pose { opacity: 0.0, ..self }
     }
 
-    fn towards(self, to: Pose, part: f64) -> Pose {
-        let mix = |from: f64, to: f64| from + (to - from) * part;
+    fn lerp(self, to: Pose, progress: f64) -> Pose {
+        let mix = |from: f64, to: f64| from + (to - from) * progress;
         Pose {
             x: mix(self.x, to.x),
             y: mix(self.y, to.y),
@@ -119,7 +119,7 @@ impl Cue {
     }
 
     /// Returns how much of the way is done, from 0 to 1.
-    fn part(self, real_ms: f64) -> f64 {
+    fn progress(self, real_ms: f64) -> f64 {
         ease(((real_ms - self.start_ms) / (self.end_ms - self.start_ms)).clamp(0.0, 1.0))
     }
 
@@ -165,19 +165,19 @@ impl Actor {
             return if self.is_leaving { to } else { self.rest(clock) };
         }
         let lifted = Pose { y: to.y - fall, height: to.height, ..from };
-        let from = lift.map_or(from, |lift| from.towards(lifted, lift.part(clock.real_ms)));
+        let from = lift.map_or(from, |lift| from.lerp(lifted, lift.progress(clock.real_ms)));
         if clock.real_ms < cue.start_ms {
             return if is_entering { from.unseen() } else { from };
         }
-        let part = cue.part(clock.real_ms);
-        let pose = from.towards(to, part);
-        route.map_or(pose, |route| pose.at(route.at(part)))
+        let progress = cue.progress(clock.real_ms);
+        let pose = from.lerp(to, progress);
+        route.map_or(pose, |route| pose.at(route.at(progress)))
     }
 
     fn rest(&self, clock: Clock) -> Pose {
         let pose = Pose::of(self.element.rect);
         let flight = self.element.flight().zip(clock.virtual_us);
-        flight.map_or(pose, |(flight, now)| pose.at(flight.way.at(flight.part(now))))
+        flight.map_or(pose, |(flight, now)| pose.at(flight.way.at(flight.progress(now))))
     }
 
     /// Returns when it stops changing, by the real clock. A flight doesn't count, because that follows the engine's time.
@@ -375,7 +375,7 @@ impl Transition {
                     let source = Pose::of(source.rect);
                     // a dot as large as its source would be a blot
                     let from = if element.shape == Shape::Round {
-                        to.at((source.x, source.y))
+                        Pose { x: source.x, y: source.y, ..to }
                     } else {
                         source
                     };
@@ -446,8 +446,8 @@ fn taker<'a>(
 }
 
 /// Starts and ends softly.
-fn ease(part: f64) -> f64 {
-    part * part * (3.0 - 2.0 * part)
+fn ease(progress: f64) -> f64 {
+    progress * progress * (3.0 - 2.0 * progress)
 }
 
 /// The length of a beat in which something travels, and of any other change.

@@ -1,16 +1,12 @@
 //! What lies beside a member of the ring, towards the middle if there's room: its tally, the request that waits there, and the
 //! read index.
 
-use super::{
-    geometry::{Layout, Point},
-    ring::Drawing,
-    seating::Area,
-};
+use super::{layout::Layout, packets::FOLLOWED_CROSS, ring::Drawing};
 use crate::views::parts::{Painter, TallyBox};
 use engine::{base::MachineId, sim::Peer};
 use model::{
     present::member::short_names::{Drawn, ShortNames, WrittenAt},
-    scene::{Anchor, Control, Element, Em, Origin, Rect, Scene, Theme},
+    scene::{Anchor, Control, Element, Em, Origin, PointF, Rect, Scene, Theme},
 };
 use std::f64::consts::PI;
 
@@ -19,12 +15,11 @@ const CARD_SIZES: [(Em, Em); 3] = [(Em(15.0), Em(4.0)), (Em(12.5), Em(2.8)), (Em
 
 impl Drawing<'_> {
     pub(super) fn cards(&self, scene: &mut Scene) {
-        let mut taken: Vec<Area> = Vec::new();
-        let take = |taken: &mut Vec<Area>, member: MachineId, width: i32, height: i32| {
-            let half = (f64::from(width) / 2.0 + 2.0, f64::from(height) / 2.0 + 2.0);
-            let area = place(self.layout, self.layout.place(Peer::Member(member))?, half, taken)?;
-            taken.push(area);
-            Some(area.middle.rect(width.into(), height.into()))
+        let mut taken: Vec<Rect> = Vec::new();
+        let take = |taken: &mut Vec<Rect>, member: MachineId, size: Rect| {
+            let rect = place(self.layout, self.layout.place(Peer::Member(member))?, size, taken)?;
+            taken.push(rect);
+            Some(rect)
         };
         let mut drawn = Drawn::default();
         if let Some(request) = &self.frame.open {
@@ -40,7 +35,7 @@ impl Drawing<'_> {
             let boxed = TallyBox::new(tally, view.term);
             let place = frames.into_iter().find_map(|frame| {
                 let size = painter.tally(&mut Scene::default(), boxed, frame, Anchor::Start);
-                take(&mut taken, tally.member, size.width(), size.height())
+                take(&mut taken, tally.member, size)
             });
             if let Some(place) = place {
                 painter.tally(scene, boxed, place, Anchor::Middle);
@@ -53,52 +48,50 @@ impl Drawing<'_> {
             .lost
             .iter()
             .filter_map(|lost| self.dead_end(Peer::Member(lost.from), Peer::Member(lost.to)));
-        taken.extend(ends.map(|line| Area { middle: line.to, half: (10.0, 10.0) }));
+        taken.extend(ends.map(|line| line.end().square(FOLLOWED_CROSS)));
         if let Some(flag) = request.flag {
             let cloth = painter.flag(flag, frames[0]);
-            let rect = take(&mut taken, flag.member, cloth.rect.width(), cloth.rect.height());
+            let rect = take(&mut taken, flag.member, cloth.rect);
             scene.elements.extend(rect.map(|rect| Element { rect, ..cloth }));
         }
 
         // it grows out of the place at which its message arrived
         let line = self.layout.way(Peer::Client(request.client), Peer::Member(request.member));
-        let origin =
-            line.map_or(Origin::InPlace, |line| Origin::Within(line.to.square(theme.dot.into())));
+        let origin = line
+            .map_or(Origin::InPlace, |line| Origin::Within(line.end().square(theme.dot.into())));
         let card = painter.request(request, None, frames[0].with_height(theme.tile_height));
-        if let Some(rect) = take(&mut taken, request.member, card.rect.width(), card.rect.height())
-        {
+        if let Some(rect) = take(&mut taken, request.member, card.rect) {
             scene.add(Element { rect, origin, control: Control::None, ..card });
         }
     }
 }
 
-/// Returns a free place that touches a member.
-pub(super) fn place(
-    layout: &Layout,
-    member: Point,
-    half: (f64, f64),
-    taken: &[Area],
-) -> Option<Area> {
+/// Returns a free place of this size that touches a member.
+pub(super) fn place(layout: &Layout, member: PointF, size: Rect, taken: &[Rect]) -> Option<Rect> {
+    let stage = Rect::from_size(layout.width as i32, layout.height as i32);
     let inwards = (layout.height / 2.0 - member.y).atan2(layout.width / 2.0 - member.x);
-    let turns = (0..TURNS)
-        .flat_map(|turn| [turn, -turn])
-        .map(|turn| f64::from(turn) * PI / f64::from(TURNS));
+    let turns = (0..TURNS).flat_map(|turn| [turn, -turn]);
     let mut places = turns.filter_map(|turn| {
-        let (down, across) = (inwards + turn).sin_cos();
-        let outwards = (0..30).map(|step| layout.disc + f64::from(step) * 4.0);
-        let areas =
-            outwards.map(|far| Point { x: member.x + across * far, y: member.y + down * far });
-        areas
-            .map(|middle| Area { middle, half })
-            .find(|area| area.distance(member) > layout.disc + 4.0)
+        let (down, across) = (inwards + f64::from(turn) * PI / f64::from(TURNS)).sin_cos();
+        let distances = (0..MAX_STEPS).map(|steps| layout.disc + f64::from(steps) * STEP);
+        distances
+            .map(|distance| member.offset(across * distance, down * distance).round())
+            .map(|middle| Rect::around(middle.x, middle.y, size.width(), size.height()))
+            .find(|rect| rect.expand(MARGIN).distance_to(member) > layout.disc + STEP)
     });
-    places.find(|area| {
-        let Area { middle, half } = *area;
-        let is_inside = (half.0..layout.width - half.0).contains(&middle.x)
-            && (half.1..layout.height - half.1).contains(&middle.y);
-        is_inside && layout.is_free(*area) && !taken.iter().any(|other| other.intersects(*area))
+
+    places.find(|rect| {
+        let needed = rect.expand(MARGIN);
+        stage.contains_rect(needed)
+            && layout.is_free(needed)
+            && !taken.iter().any(|other| other.intersects(needed))
     })
 }
 
 /// The directions that are tried on each side.
 const TURNS: i32 = 12;
+/// A card moves outwards by this many pixels at a time, until it's clear of its member.
+const STEP: f64 = 4.0;
+const MAX_STEPS: i32 = 30;
+/// The free pixels around a card.
+const MARGIN: i32 = 2;

@@ -1,7 +1,7 @@
 //! What a member's circle says: its name, its value of your key, a word for an unusual role, and its revision. A small
 //! circle leaves out what doesn't fit, because the type never shrinks.
 
-use super::{geometry::Point, ring::Drawing, seating::Detail};
+use super::{ring::Drawing, seating::Detail};
 use crate::{
     ui::icon::CROWN,
     views::parts::member::{body, label, spoken},
@@ -15,8 +15,8 @@ use model::{
         },
     },
     scene::{
-        Anchor, Caption, Control, Element, ElementKind, Font, Hue, Id, Ring, Scene, Shape, Style,
-        TYPE_SIZE, Tone,
+        Anchor, Caption, Control, Element, ElementKind, Font, Hue, Id, PointF, Ring, Scene, Shape,
+        Style, TYPE_SIZE, Tone,
     },
 };
 
@@ -28,7 +28,7 @@ const NO_VALUE_CELLS: usize = 10;
 
 impl Drawing<'_> {
     /// Draws a circle and its inside. `radius` is its own, which is larger for the leader.
-    pub(super) fn face(&self, scene: &mut Scene, view: &MemberView, middle: Point, radius: f64) {
+    pub(super) fn face(&self, scene: &mut Scene, view: &MemberView, middle: PointF, radius: f64) {
         let usual = self.layout.radius;
         let held = view.held.as_ref();
         let is_crowned = view.role == Role::Leader && radius >= 34.0;
@@ -67,7 +67,7 @@ impl Drawing<'_> {
                 .control(Control::Button(spoken(self.words, view))),
         );
         if is_crowned {
-            let rect = middle.moved(0.0, top + crown - 8.0).rect(18.0, 12.0);
+            let rect = middle.offset(0.0, top + crown - 8.0).rect(18.0, 12.0);
             let style = if is_filled { Style::Sheet } else { Style::Solid };
             scene.add(
                 Element::new(ElementKind::Crown.of(view.id), rect, Shape::Sign(CROWN), style)
@@ -78,7 +78,7 @@ impl Drawing<'_> {
             scene.add(self.chip(
                 Ring::Held.of(view.id),
                 held,
-                middle.moved(0.0, top + head - air - chip / 2.0),
+                middle.offset(0.0, top + head - air - chip / 2.0),
                 chip - 2.0,
             ));
         }
@@ -91,10 +91,10 @@ impl Drawing<'_> {
             } else {
                 Tone::Muted
             };
-            let at = middle.moved(0.0, top + head + LINE * (n + 1) as f64 - 6.0);
+            let at = middle.offset(0.0, top + head + LINE * (n + 1) as f64 - 6.0);
             scene.add(Element::text(
                 kind.of(view.id),
-                at.pixel(),
+                at.round(),
                 Anchor::Middle,
                 &text,
                 font,
@@ -104,7 +104,7 @@ impl Drawing<'_> {
     }
 
     /// Your key and this member's value of it: solid for the newest value, dashed for an older one or for none.
-    fn chip(&self, id: Id, held: &Held, middle: Point, height: f64) -> Element {
+    fn chip(&self, id: Id, held: &Held, middle: PointF, height: f64) -> Element {
         let radius = self.layout.radius;
         // in a small circle it reaches a little over the rim
         let width = (radius * 1.7).max((radius * 2.0 + 2.0).min(86.0));

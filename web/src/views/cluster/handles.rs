@@ -1,11 +1,11 @@
 //! Where the ring has its handles, and the answers that stay beside its members.
 
-use super::{cards, geometry::Point, ring::Drawing, seating::Area, thread::is_below};
+use super::{cards, ring::Drawing, thread::is_below};
 use crate::views::handles::{HandleBuilder, JOIN, Socket, Visibility, sign};
 use engine::{base::MachineId, lab::script::TERMINAL, sim::Peer};
 use model::{
     present::play::reply::{at_member, replies},
-    scene::{Element, ElementKind, HandleId, Hue, Rect, Scene, Style, Target},
+    scene::{Element, ElementKind, HandleId, Hue, PointF, Rect, Scene, Style, Target},
     state::msg::GestureMsg,
 };
 
@@ -33,11 +33,11 @@ impl Drawing<'_> {
         let mut sockets = Vec::new();
         for (&(member, middle), (_, area)) in layout.members.iter().zip(places) {
             let way = layout.way(Peer::Client(TERMINAL), Peer::Member(member));
-            let socket = way.map_or(middle.moved(-layout.disc, 0.0), |way| way.to);
-            sockets.push(Socket { member, at: socket.pixel(), area });
+            let socket = way.map_or(middle.offset(-layout.disc, 0.0), |way| way.end());
+            sockets.push(Socket { member, at: socket.round(), area });
         }
         let card = layout.place(Peer::Client(TERMINAL)).filter(|at| !is_below(*at));
-        handles.plug(scene, sockets, card.map(|at| Point { x: 0.0, ..at }.pixel()));
+        handles.plug(scene, sockets, card.map(|at| PointF { x: 0.0, ..at }.round()));
         self.seams(scene, handles);
         if handles.visibility == Visibility::Shown {
             self.cord(scene, handles);
@@ -46,13 +46,15 @@ impl Drawing<'_> {
     }
 
     /// Leads the thread to the plug.
-    fn cord(&self, scene: &mut Scene, handles: &HandleBuilder) -> Option<()> {
-        let way = self.layout.way(Peer::Client(TERMINAL), Peer::Member(handles.endpoint?))?;
+    fn cord(&self, scene: &mut Scene, handles: &HandleBuilder) {
+        let Some(member) = handles.endpoint else { return };
+        let Some(way) = self.layout.way(Peer::Client(TERMINAL), Peer::Member(member)) else {
+            return;
+        };
         scene.elements.retain(|element| element.id.kind != ElementKind::Thread);
         scene.add(
             Element::path(ElementKind::Thread.shared(), way.path(), Style::Line).hue(Hue::You),
         );
-        Some(())
     }
 
     /// Puts a button into the shortest torn link between each side and the next.
@@ -65,7 +67,7 @@ impl Drawing<'_> {
                 .flat_map(|a| pair[1].iter().filter_map(move |b| place(a).zip(place(b))));
             let shortest = links.min_by_key(|(a, b)| a.distance(*b) as i32);
             if let Some(((a, b), commands)) = shortest.zip(sides.join(pair[0][0], pair[1][0])) {
-                let button = sign(HandleId::Seam(at).shared(), a.towards(b, 0.5).pixel(), 32, JOIN)
+                let button = sign(HandleId::Seam(at).shared(), a.midpoint(b).round(), 32, JOIN)
                     .hue(Hue::Ink);
                 handles.button(scene, button, self.words.stage.mend, GestureMsg::Run(commands));
             }
@@ -84,15 +86,11 @@ impl Drawing<'_> {
                 at_member(&all, *member, count).into_iter().map(|reply| handles.reply(reply, room))
             };
             let width = chips(STACKED).map(|chip| chip.rect.width()).max().unwrap_or(0);
-            let taken: Vec<Area> = scene
-                .elements
-                .iter()
-                .filter(|it| is_obstacle(it))
-                .map(|it| area(it.rect))
-                .collect();
+            let taken: Vec<Rect> =
+                scene.elements.iter().filter(|it| is_obstacle(it)).map(|it| it.rect).collect();
             let stack = (1..=chips(STACKED).len()).rev().find_map(|count| {
-                let half = area(Rect::around(0, 0, width + 4, PITCH * count as i32 + 4)).half;
-                Some((count, cards::place(self.layout, *middle, half, &taken)?.middle.pixel()))
+                let size = Rect::from_size(width, PITCH * count as i32);
+                Some((count, cards::place(self.layout, *middle, size, &taken)?.center()))
             });
             let Some((count, at)) = stack else { continue };
             for (chip, line) in chips(count).zip(0..) {
@@ -112,11 +110,6 @@ fn is_obstacle(element: &Element) -> bool {
         && element.flight().is_none()
         && element.id.kind != ElementKind::Member;
     has_text || matches!(element.id.kind, ElementKind::Grip(_) | ElementKind::Tally(_))
-}
-
-fn area(rect: Rect) -> Area {
-    let middle = Point { x: rect.center_x().into(), y: rect.center_y().into() };
-    Area { middle, half: (f64::from(rect.width()) / 2.0, f64::from(rect.height()) / 2.0) }
 }
 
 const PITCH: i32 = 18;

@@ -1,9 +1,6 @@
 //! What connects the members: wires, and the sheets under groups that can't reach each other.
 
-use super::{
-    geometry::{LinkLine, Point},
-    ring::Drawing,
-};
+use super::ring::Drawing;
 use engine::sim::Peer;
 use model::{
     present::cluster::{
@@ -11,8 +8,8 @@ use model::{
         message::Class,
     },
     scene::{
-        Anchor, Control, CubicBezier, Element, ElementKind, Font, Hue, Ring, Scene, Shape, Style,
-        Tone,
+        Anchor, Control, CubicBezier, Element, ElementKind, Font, Hue, PointF, Polyline, Ring,
+        Scene, Shape, Style, Tone,
     },
     state::lab::Selection,
 };
@@ -59,18 +56,19 @@ impl Drawing<'_> {
     }
 
     /// Says what the pipeline carries, and what the link beside it still does.
-    fn name_connections(&self, scene: &mut Scene, from: Peer, to: Peer, pipeline: &LinkLine) {
+    fn name_connections(&self, scene: &mut Scene, from: Peer, to: Peer, pipeline: &Polyline) {
         let names = [
             (Ring::Cargo(from, to), 20.0, self.words.stage.cargo),
             (Ring::Cargo(to, from), -38.0, self.words.rows.heartbeat),
         ];
         for (id, distance, text) in names {
-            let at = pipeline.at(0.5).beside(pipeline.to, distance).pixel();
+            let at = pipeline.at(0.5).beside(pipeline.end(), distance).round();
             let name =
                 Element::text(id.shared(), at, Anchor::Middle, text, Font::BoldWord, Tone::Neutral);
             // only a level link has room above and below it
-            if (pipeline.to.x - pipeline.from.x).abs()
-                >= f64::from(name.rect.width()).max(2.0 * (pipeline.to.y - pipeline.from.y).abs())
+            if (pipeline.end().x - pipeline.start().x).abs()
+                >= f64::from(name.rect.width())
+                    .max(2.0 * (pipeline.end().y - pipeline.start().y).abs())
             {
                 scene.add(name);
             }
@@ -78,10 +76,10 @@ impl Drawing<'_> {
     }
 
     /// Returns the link as a control. A healthy one is reached through the table, so it isn't a button.
-    fn link(&self, link: &LinkView, a: Point, b: Point) -> Element {
+    fn link(&self, link: &LinkView, a: PointF, b: PointF) -> Element {
         let element = Element::path(
             Ring::Link(link.a, link.b).shared(),
-            LinkLine::straight(a, b).path(),
+            Polyline::straight(a, b).path(),
             Style::Reach,
         );
         let [from, to] = [link.a, link.b].map(|peer| peer.to_string());
@@ -99,7 +97,7 @@ impl Drawing<'_> {
     }
 
     /// Returns the link's line. The leader's are stronger, and those that your open request has taken are blue.
-    fn wire(&self, link: &LinkView, a: Point, b: Point) -> Element {
+    fn wire(&self, link: &LinkView, a: PointF, b: PointF) -> Element {
         let touches = |member| [link.a, link.b].contains(&Peer::Member(member));
         let is_trail = self
             .frame
@@ -128,40 +126,40 @@ impl Drawing<'_> {
         } else {
             Style::Wire
         };
-        let stub = |from: Point, to| LinkLine::straight(from, from.towards(to, TORN)).path();
+        let stub = |from: PointF, to| Polyline::straight(from, from.lerp(to, TORN)).path();
         let path = if link.cut_ab && link.cut_ba {
             stub(a, b) + &stub(b, a)
         } else {
-            LinkLine::straight(a, b).path()
+            Polyline::straight(a, b).path()
         };
         Element::path(Ring::Wire(link.a, link.b).shared(), path, style).hue(hue)
     }
 }
 
 /// Returns the mark of a cut: the two loose ends, or an arrow that ends at a cross if only one direction is cut.
-fn tear(link: &LinkView, a: Point, b: Point) -> Option<Element> {
+fn tear(link: &LinkView, a: PointF, b: PointF) -> Option<Element> {
     let id = Ring::Tear(link.a, link.b).shared();
     if link.cut_ab && link.cut_ba {
         let dot =
-            |Point { x, y }| format!("M{x:.1} {y:.1}m-2.5 0a2.5 2.5 0 0 1 5 0a2.5 2.5 0 0 1 -5 0");
-        let ends = dot(a.towards(b, TORN)) + &dot(b.towards(a, TORN));
+            |PointF { x, y }| format!("M{x:.1} {y:.1}m-2.5 0a2.5 2.5 0 0 1 5 0a2.5 2.5 0 0 1 -5 0");
+        let ends = dot(a.lerp(b, TORN)) + &dot(b.lerp(a, TORN));
         return Some(Element::path(id, ends, Style::Solid).hue(Hue::Grey));
     }
     let (from, to) = link.cut_ab.then_some((a, b)).or(link.cut_ba.then_some((b, a)))?;
-    let cross = from.towards(to, 0.54);
-    let before = |pixels: f64| cross.towards(from, pixels / cross.distance(from).max(1.0)).pixel();
+    let cross = from.lerp(to, 0.54);
+    let before = |pixels: f64| cross.lerp(from, pixels / cross.distance(from).max(1.0)).round();
     let arrow = Shape::Arrow(CubicBezier::straight(before(38.0), before(13.0))).outline(0.0, 0.0);
     let path = format!("{arrow}M{:.1} {:.1}m-6 -6l12 12m0 -12l-12 12", cross.x, cross.y);
     Some(Element::path(id, path, Style::Line).hue(Hue::Alarm))
 }
 
 /// Returns the outline of a band that is stretched around circles.
-fn sheet(mut middles: Vec<Point>, radius: f64) -> String {
+fn sheet(mut middles: Vec<PointF>, radius: f64) -> String {
     if let [lone] = middles[..] {
-        middles.push(Point { x: lone.x + 1.0, ..lone });
+        middles.push(PointF { x: lone.x + 1.0, ..lone });
     }
     // clockwise, every other middle is to the right of a side, or on it
-    let is_side = |(a, b): &(Point, Point)| {
+    let is_side = |(a, b): &(PointF, PointF)| {
         a != b
             && middles.iter().all(|other| {
                 let right = (b.x - a.x) * (other.y - a.y) - (b.y - a.y) * (other.x - a.x);
@@ -170,8 +168,8 @@ fn sheet(mut middles: Vec<Point>, radius: f64) -> String {
             })
     };
     let pairs = middles.iter().flat_map(|a| middles.iter().map(|b| (*a, *b)));
-    let mut sides: Vec<(Point, Point)> = pairs.filter(is_side).collect();
-    let heading = |(a, b): &(Point, Point)| (b.y - a.y).atan2(b.x - a.x);
+    let mut sides: Vec<(PointF, PointF)> = pairs.filter(is_side).collect();
+    let heading = |(a, b): &(PointF, PointF)| (b.y - a.y).atan2(b.x - a.x);
     sides.sort_by(|one, other| heading(one).total_cmp(&heading(other)));
     let Some(end) = sides.last().map(|(a, b)| b.beside(*a, radius)) else { return String::new() };
     sides.iter().fold(format!("M{:.2} {:.2}", end.x, end.y), |path, (a, b)| {
@@ -186,11 +184,11 @@ fn sheet(mut middles: Vec<Point>, radius: f64) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::{Point, sheet};
+    use super::{PointF, sheet};
 
     #[test]
     fn a_sheet_is_stretched_around_its_outer_members() {
-        let middles = [0.0, 100.0, 50.0].map(|x| Point { x, y: 20.0 });
+        let middles = [0.0, 100.0, 50.0].map(|x| PointF { x, y: 20.0 });
         let capsule =
             "M0.00 30.00A10 10 0 0 1 0.00 10.00L100.00 10.00A10 10 0 0 1 100.00 30.00L0.00 30.00";
         assert_eq!(sheet(middles.to_vec(), 10.0), capsule);

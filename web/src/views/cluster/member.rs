@@ -1,15 +1,17 @@
 //! One member of the picture. The leader is a filled circle with a crown, a follower an outline. The colour and the number
 //! on the rim are its term, the dashes around it its election timer, the squares below it the end of its log.
 
-use super::{geometry::Point, ring::Drawing, seating::Detail};
+use super::{ring::Drawing, seating::Detail};
 use model::{
     present::cluster::frame::{EntryState, MemberView, Role},
-    scene::{Anchor, Control, Element, ElementKind, Font, Hue, Ring, Scene, Shape, Style, Tone},
+    scene::{
+        Anchor, Control, Element, ElementKind, Font, Hue, PointF, Ring, Scene, Shape, Style, Tone,
+    },
     state::lab::Selection,
 };
 
 impl Drawing<'_> {
-    pub(super) fn member(&self, scene: &mut Scene, view: &MemberView, at: Point) {
+    pub(super) fn member(&self, scene: &mut Scene, view: &MemberView, at: PointF) {
         let disc = self.layout.disc;
         let around = at.square(2.0 * disc);
         if self.selection == Selection::Member(view.id) {
@@ -39,7 +41,7 @@ impl Drawing<'_> {
         if let Some(alarm) = view.alarm {
             let tag = Element::new(
                 Ring::Alarm.of(view.id),
-                at.moved(0.0, radius + 1.0).rect(72.0, 18.0),
+                at.offset(0.0, radius + 1.0).rect(72.0, 18.0),
                 Shape::Round,
                 Style::Solid,
             );
@@ -52,12 +54,12 @@ impl Drawing<'_> {
         }
         if view.role != Role::Crashed {
             scene.add(badge(view, at, radius, self.layout.detail));
-            self.strip(scene, view, at.moved(0.0, disc + 11.0));
+            self.strip(scene, view, at.offset(0.0, disc + 11.0));
         }
     }
 
     /// The newest entries. All strips show the same indexes, so a member that lags has a hole.
-    fn strip(&self, scene: &mut Scene, view: &MemberView, middle: Point) {
+    fn strip(&self, scene: &mut Scene, view: &MemberView, middle: PointF) {
         let count = view.window_end.min(match self.layout.detail {
             Detail::Full => 8,
             Detail::Short => 6,
@@ -66,7 +68,7 @@ impl Drawing<'_> {
         let entry = |index: u64| view.log.iter().find(|entry| entry.index == index);
         for (at, index) in (view.window_end + 1 - count..=view.window_end).enumerate() {
             let mut rect =
-                middle.moved((at as f64 + 0.5 - count as f64 / 2.0) * PITCH, 0.0).square(12.0);
+                middle.offset((at as f64 + 0.5 - count as f64 / 2.0) * PITCH, 0.0).square(12.0);
             rect.right -= 1;
             let Some(held) = entry(index) else {
                 let style = if index > view.last { Style::Hollow } else { Style::Folded };
@@ -92,7 +94,7 @@ impl Drawing<'_> {
             .leader_of(view.id)
             .map_or(0, |leader| leader.commit.saturating_sub(view.last));
         if lacks >= LACKS_SHOWN {
-            let at = middle.moved(0.0, 18.0).pixel();
+            let at = middle.offset(0.0, 18.0).round();
             scene.add(Element::text(
                 ElementKind::Missing.of(view.id),
                 at,
@@ -106,7 +108,7 @@ impl Drawing<'_> {
 }
 
 /// The term, on the upper right of the rim. During an upgrade it's the release.
-fn badge(view: &MemberView, middle: Point, radius: f64, detail: Detail) -> Element {
+fn badge(view: &MemberView, middle: PointF, radius: f64, detail: Detail) -> Element {
     let term = view.release.map_or(view.term.to_string(), String::from);
     let size = if detail == Detail::Least { 9.0 } else { 11.0 };
     // more than two digits need more room
@@ -114,9 +116,9 @@ fn badge(view: &MemberView, middle: Point, radius: f64, detail: Detail) -> Eleme
     // a wide badge would cover the name of a small member
     let above = if detail == Detail::Least { radius } else { radius + size / 2.0 };
     let at = if half > size.max(radius / 2.0) {
-        middle.moved(0.0, -above)
+        middle.offset(0.0, -above)
     } else {
-        middle.moved(radius * 0.71, radius * -0.71)
+        middle.offset(radius * 0.71, radius * -0.71)
     };
     let badge = |style, tone| {
         Element::new(

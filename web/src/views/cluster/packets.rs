@@ -1,12 +1,12 @@
 //! Messages on their way around the ring. One that can't arrive dies where its wire is torn.
 
-use super::{geometry::LinkLine, links::TORN, ring::Drawing, shape::sign};
+use super::{links::TORN, ring::Drawing, shape::sign};
 use engine::{base::Time, lab::script::TERMINAL, sim::Peer};
 use model::{
     present::cluster::{frame::PacketView, message::Class},
     scene::{
-        Anchor, Caption, Control, Element, ElementKind, Flight, Font, Hue, MotionPath, Ring, Scene,
-        Shape, Style, Tone,
+        Anchor, Caption, Control, Element, ElementKind, Flight, Font, Hue, MotionPath, Polyline,
+        Ring, Scene, Shape, Style, Tone,
     },
     state::lab::Selection,
 };
@@ -43,7 +43,7 @@ impl Drawing<'_> {
             let is_close = last_labelled.get(&(view.from, view.to)).is_some_and(|before| {
                 let part = view.sent.since(*before).us() as f64
                     / view.due.since(view.sent).us().max(1) as f64;
-                view.held || line.from.distance(line.to) * part < TEXT
+                view.held || line.start().distance(line.end()) * part < TEXT
             });
             if !is_close && !view.brief.is_empty() {
                 last_labelled.insert((view.from, view.to), view.sent);
@@ -64,7 +64,7 @@ impl Drawing<'_> {
         }
     }
 
-    fn line(&self, view: &PacketView) -> Option<LinkLine> {
+    fn line(&self, view: &PacketView) -> Option<Polyline> {
         if !view.held
             && let Some(line) = self.dead_end(view.from, view.to)
         {
@@ -77,15 +77,15 @@ impl Drawing<'_> {
     }
 
     /// Returns the way up to the tear, if nothing passes in this direction.
-    pub(super) fn dead_end(&self, from: Peer, to: Peer) -> Option<LinkLine> {
+    pub(super) fn dead_end(&self, from: Peer, to: Peer) -> Option<Polyline> {
         self.frame
             .link(from, to)
             .filter(|link| if link.a == from { link.cut_ab } else { link.cut_ba })?;
-        let tear = self.layout.place(from)?.towards(self.layout.place(to)?, TORN);
-        Some(LinkLine::straight(self.layout.way(from, to)?.from, tear))
+        let tear = self.layout.place(from)?.lerp(self.layout.place(to)?, TORN);
+        Some(Polyline::straight(self.layout.way(from, to)?.start(), tear))
     }
 
-    fn packet(&self, view: &PacketView, line: &LinkLine) -> Element {
+    fn packet(&self, view: &PacketView, line: &Polyline) -> Element {
         let is_yours = self.followed.contains(&view.id)
             || [view.from, view.to].contains(&Peer::Client(TERMINAL));
         let hue = if is_yours { Hue::You } else { view.term.map_or(Hue::Grey, Hue::Term) };
@@ -101,7 +101,7 @@ impl Drawing<'_> {
         if view.held {
             return packet;
         }
-        let way = MotionPath::Through(line.points.iter().map(|point| point.pixel()).collect());
+        let way = MotionPath::Polyline(line.0.iter().map(|point| point.round()).collect());
         packet.flying(Flight { way, sent: view.sent, due: view.due }, self.frame.now)
     }
 
@@ -114,16 +114,16 @@ impl Drawing<'_> {
         let at = if is_at_door {
             line.at(0.97)
         } else {
-            self.dead_end(from, to).map_or(line.at(0.5), |line| line.to)
+            self.dead_end(from, to).map_or(line.at(0.5), |line| line.end())
         };
-        let size = if hue == Hue::You { 20.0 } else { 14.0 };
+        let size = if hue == Hue::You { FOLLOWED_CROSS } else { CROSS };
         scene.add(Element::new(id, at.square(size), Shape::Lost, Style::Outlined).hue(hue));
     }
 
     /// Counts the messages of a direction that aren't drawn. Each direction has its own side.
     fn pile(&self, scene: &mut Scene, from: Peer, to: Peer, more: usize) {
         let Some(line) = self.layout.way(from, to) else { return };
-        let at = line.at(0.3).beside(line.to, 18.0).pixel();
+        let at = line.at(0.3).beside(line.end(), 18.0).round();
         let count = Element::text(
             Ring::Pile(from, to).shared(),
             at,
@@ -138,3 +138,6 @@ impl Drawing<'_> {
 
 /// The approximate width of the text next to a message, in pixels.
 const TEXT: f64 = 48.0;
+/// The sides of the cross where a message was lost.
+const CROSS: f64 = 14.0;
+pub(super) const FOLLOWED_CROSS: f64 = 20.0;

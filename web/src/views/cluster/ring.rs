@@ -1,6 +1,6 @@
 //! The ring as a scene, and what a click on its elements selects.
 
-use super::geometry::Layout;
+use super::layout::Layout;
 use crate::views::{pace::Playing, player::Player};
 use engine::sim::{PacketId, Peer};
 use model::{

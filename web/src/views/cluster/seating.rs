@@ -4,16 +4,19 @@
 //! the corners, turned or made smaller, then the members shrink, and at last they're drawn with less [`Detail`].
 //! Names, roles and terms always stay.
 
-use super::{
-    geometry::Point,
-    thread::{is_below, spread},
-};
+use super::thread::{is_below, spread};
 use engine::base::MachineId;
-use model::present::cluster::frame::Seat;
+use model::{
+    present::cluster::frame::Seat,
+    scene::{PointF, Rect},
+};
 use std::{
     f64::consts::{FRAC_PI_2, TAU},
     sync::LazyLock,
 };
+
+/// The free pixels around a client's card.
+const CARD_MARGIN: i32 = 3;
 
 /// How much is drawn.
 #[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord, Debug)]
@@ -82,15 +85,18 @@ impl Form {
     }
 
     /// The area of a member's log.
-    pub(super) fn log(self, at: Point) -> Option<Area> {
+    pub(super) fn log(self, at: PointF) -> Option<Rect> {
         let (top, bottom) = self.below();
-        let middle = Point { x: at.x, y: at.y + (top + bottom) / 2.0 };
-        let half = (self.foot(), (bottom - top) / 2.0);
-        (self.foot() > 0.0).then_some(Area { middle, half })
+        let middle = at.offset(0.0, top.midpoint(bottom));
+        (self.foot() > 0.0).then(|| middle.rect(2.0 * self.foot(), bottom - top))
+    }
+
+    pub(super) fn card_at(self, middle: PointF) -> Rect {
+        middle.rect(2.0 * self.card.0, 2.0 * self.card.1)
     }
 
     /// The middle of a client's card: each corner in turn, then above or below the card there.
-    fn client(self, (width, height): (f64, f64), at: usize) -> Point {
+    fn client(self, (width, height): (f64, f64), at: usize) -> PointF {
         let (half_width, half_height) = self.card;
         let edge = if self.detail == Detail::Least { 4.0 } else { 10.0 };
         let (left, right) = (half_width + edge, width - half_width - edge);
@@ -98,32 +104,7 @@ impl Form {
         let corners = [(left, high), (right, low), (right, high), (left, low)];
         let (x, y) = corners[at % corners.len()];
         let shift = (at / corners.len()) as f64 * (half_height * 2.0 + 8.0);
-        Point { x, y: if y < height / 2.0 { y + shift } else { y - shift } }
-    }
-}
-
-/// A rectangle, by its middle and half its sides.
-#[derive(Clone, Copy, PartialEq, Debug)]
-pub(super) struct Area {
-    pub middle: Point,
-    pub half: (f64, f64),
-}
-
-impl Area {
-    pub fn intersects(self, other: Area) -> bool {
-        (self.middle.x - other.middle.x).abs() < self.half.0 + other.half.0
-            && (self.middle.y - other.middle.y).abs() < self.half.1 + other.half.1
-    }
-
-    fn meets_disc(self, middle: Point, radius: f64) -> bool {
-        self.distance(middle) < radius
-    }
-
-    /// The distance of a point from the rectangle's edge; 0 inside it.
-    pub fn distance(self, middle: Point) -> f64 {
-        let across = ((self.middle.x - middle.x).abs() - self.half.0).max(0.0);
-        let down = ((self.middle.y - middle.y).abs() - self.half.1).max(0.0);
-        Point { x: across, y: down }.distance(Point::default())
+        PointF { x, y: if y < height / 2.0 { y + shift } else { y - shift } }
     }
 }
 
@@ -131,15 +112,20 @@ impl Area {
 #[derive(Clone, PartialEq, Debug)]
 pub struct Seating {
     pub form: Form,
-    pub members: Vec<(MachineId, Point)>,
-    pub clients: Vec<Point>,
+    pub members: Vec<(MachineId, PointF)>,
+    pub clients: Vec<PointF>,
 }
 
 impl Seating {
     /// The largest picture that fits the stage. If the stage is too small for any, things overlap.
-    pub fn new(size: (f64, f64), seats: &[Seat], clients: usize, prompt: Option<Point>) -> Seating {
+    pub fn new(
+        size: (f64, f64),
+        seats: &[Seat],
+        clients: usize,
+        prompt: Option<PointF>,
+    ) -> Seating {
         let all = FORMS.into_iter().flat_map(|form| {
-            let clients: Vec<Point> = (0..clients).map(|at| form.client(size, at)).collect();
+            let clients: Vec<PointF> = (0..clients).map(|at| form.client(size, at)).collect();
             let rings = Ring::all(size, form, seats.len(), prompt);
             rings.map(move |ring| Seating {
                 form,
@@ -161,10 +147,10 @@ impl Seating {
     fn fits(&self, (width, height): (f64, f64)) -> bool {
         let (form, disc) = (self.form, self.form.disc());
         let aside = disc.max(form.foot());
-        let card = (form.card.0 + 3.0, form.card.1 + 3.0);
+
         let cards = self.clients.iter().enumerate().all(|(n, client)| {
-            let mine = Area { middle: *client, half: card };
-            let meets = |other: &Point| mine.intersects(Area { middle: *other, half: form.card });
+            let mine = form.card_at(*client).expand(CARD_MARGIN);
+            let meets = |other: &PointF| mine.intersects(form.card_at(*other));
             !self.clients[n + 1..].iter().any(meets)
         });
         if !cards {
@@ -180,13 +166,13 @@ impl Seating {
                 && self.members[n + 1..].iter().all(|(_, other)| {
                     let theirs = form.log(*other);
                     at.distance(*other) >= 2.0 * disc + form.gap
-                        && !log.is_some_and(|log| log.meets_disc(*other, disc))
-                        && !theirs.is_some_and(|log| log.meets_disc(*at, disc))
+                        && !log.is_some_and(|log| log.distance_to(*other) < disc)
+                        && !theirs.is_some_and(|log| log.distance_to(*at) < disc)
                         && !log.zip(theirs).is_some_and(|(mine, theirs)| mine.intersects(theirs))
                 })
                 && self.clients.iter().all(|client| {
-                    let card = Area { middle: *client, half: card };
-                    !card.meets_disc(*at, disc) && !log.is_some_and(|log| log.intersects(card))
+                    let card = form.card_at(*client).expand(CARD_MARGIN);
+                    card.distance_to(*at) >= disc && !log.is_some_and(|log| log.intersects(card))
                 })
         })
     }
@@ -195,10 +181,10 @@ impl Seating {
 /// The curve on which members are placed.
 #[derive(Clone, Copy)]
 struct Ring {
-    centre: Point,
+    centre: PointF,
     half: (f64, f64),
     /// One of [`OUTLINES`].
-    outline: &'static [Point],
+    outline: &'static [PointF],
     /// The corner of the outline that faces the prompt. Without a prompt it's 0, the top.
     start: usize,
     /// How far the first member is from there, as a part of the distance between two members.
@@ -211,14 +197,14 @@ impl Ring {
         (width, height): (f64, f64),
         form: Form,
         members: usize,
-        prompt: Option<Point>,
+        prompt: Option<PointF>,
     ) -> impl Iterator<Item = Ring> {
         // a large picture has a margin
         let margin = if form.gap > 100.0 { form.radius * 0.6 } else { 0.0 };
         let aside = form.disc().max(form.foot()) + 1.0 + margin;
         let edge = if form.detail == Detail::Least { 1.0 } else { 6.0 + margin / 2.0 };
         let (top, bottom) = (form.disc() + edge, height - form.below().1 - 1.0);
-        let centre = Point { x: width / 2.0, y: (top + bottom) / 2.0 };
+        let centre = PointF { x: width / 2.0, y: (top + bottom) / 2.0 };
         let down = ((bottom - top) / 2.0).clamp(0.0, 420.0);
         let across = (width / 2.0 - aside).max(0.0);
         let round = across.min((down * 1.25).max(190.0));
@@ -241,7 +227,7 @@ impl Ring {
     }
 
     /// Places the members. Learners stand on the ring too, because the thread needs the centre.
-    fn stand(self, seats: &[Seat]) -> Vec<(MachineId, Point)> {
+    fn stand(self, seats: &[Seat]) -> Vec<(MachineId, PointF)> {
         let mut places = self.places(seats.len());
         if self.start == 0 && !places.is_empty() {
             // n1 receives your requests first, so it's on the side of your card
@@ -251,26 +237,26 @@ impl Ring {
     }
 
     /// Returns `count` points at equal distances along the curve, clockwise.
-    fn places(self, count: usize) -> Vec<Point> {
+    fn places(self, count: usize) -> Vec<PointF> {
         if count == 1 {
             return vec![self.centre];
         }
-        let corner = |at: &Point| Point {
+        let corner = |at: &PointF| PointF {
             x: self.centre.x + self.half.0 * at.x,
             y: self.centre.y + self.half.1 * at.y,
         };
         let around = (0..=STEPS).map(|n| corner(&self.outline[(self.start + n) % STEPS]));
-        spread(&around.collect::<Vec<Point>>(), count, self.turn)
+        spread(&around.collect::<Vec<PointF>>(), count, self.turn)
     }
 }
 
 /// The corners of the curves around (0, 0), by their exponent: 2 is a circle, and larger ones reach further into the corners.
-static OUTLINES: LazyLock<[Vec<Point>; 4]> = LazyLock::new(|| [2.0, 2.6, 3.4, 5.0].map(outline));
+static OUTLINES: LazyLock<[Vec<PointF>; 4]> = LazyLock::new(|| [2.0, 2.6, 3.4, 5.0].map(outline));
 
-fn outline(exponent: f64) -> Vec<Point> {
+fn outline(exponent: f64) -> Vec<PointF> {
     let bent = |part: f64| part.abs().powf(2.0 / exponent).copysign(part);
     let angles = (0..=STEPS).map(|n| n as f64 / STEPS as f64 * TAU - FRAC_PI_2);
-    angles.map(|angle| Point { x: bent(angle.cos()), y: bent(angle.sin()) }).collect()
+    angles.map(|angle| PointF { x: bent(angle.cos()), y: bent(angle.sin()) }).collect()
 }
 
 /// The parts of the width and the height that a smaller ring keeps, the smallest change first.
@@ -323,14 +309,14 @@ pub(super) mod tests {
         (1920.0, 1000.0),
     ];
 
-    const BESIDE: Option<Point> = Some(Point { x: -16.0, y: 200.0 });
+    const BESIDE: Option<PointF> = Some(PointF { x: -16.0, y: 200.0 });
 
     #[test]
     fn members_and_clients_neither_overlap_nor_leave_the_stage() {
         for size in STAGES {
             for members in 1..=9 {
                 for clients in 0..=4 {
-                    let prompts = [None, BESIDE, Some(Point { x: 36.0, y: size.1 })];
+                    let prompts = [None, BESIDE, Some(PointF { x: 36.0, y: size.1 })];
                     for &prompt in sweep::rotate(&prompts, members as usize + clients) {
                         let seating = Seating::new(size, &seats(members, 0), clients, prompt);
                         assert!(seating.fits(size), "{members}, {clients}, {size:?}, {prompt:?}");

@@ -1,45 +1,44 @@
 //! The thread from the prompt to a member. It enters the ring through the gap that faces the prompt and bends through the
 //! empty centre. It starts as straight pieces, and is then smoothed like an elastic band that the other members push away.
 
-use super::geometry::Point;
+use model::scene::PointF;
 
 /// How many straight pieces a thread has. They're too short to be seen.
 const PIECES: usize = 64;
 
 /// Returns the thread to each member. The gap lies between the last member and the first, and `disc` is their radius.
-pub(super) fn threads(prompt: Point, members: &[Point], disc: f64) -> Vec<Vec<Point>> {
+pub(super) fn threads(prompt: PointF, members: &[PointF], disc: f64) -> Vec<Vec<PointF>> {
     let (Some(first), Some(last)) = (members.first(), members.last()) else { return Vec::new() };
     let (mut centre, mut keep) = (*first, disc + 24.0);
     for (n, member) in members.iter().enumerate() {
-        centre = centre.towards(*member, 1.0 / (n + 1) as f64);
+        centre = centre.lerp(*member, 1.0 / (n + 1) as f64);
         // a wider berth would close the way between two members
         members[..n].iter().for_each(|other| keep = keep.min(member.distance(*other) / 2.0));
     }
-    let gap = first.towards(*last, 0.5);
+    let gap = first.midpoint(*last);
     // `door` is in front of the gap, and `leave` is straight ahead of the prompt
     let (door, leave) = match is_below(prompt) {
-        true => (Point { x: gap.x, ..prompt }, Point { y: prompt.y - 16.0, ..prompt }),
-        false => (Point { y: gap.y, ..prompt }, Point { x: prompt.x + 16.0, ..prompt }),
+        true => (PointF { x: gap.x, ..prompt }, PointF { y: prompt.y - 16.0, ..prompt }),
+        false => (PointF { y: gap.y, ..prompt }, PointF { x: prompt.x + 16.0, ..prompt }),
     };
-    let thread = |member: &Point| {
-        let is_near = |other: &Point| prompt.distance(*member) <= prompt.distance(*other);
+    let thread = |member: &PointF| {
+        let is_near = |other: &PointF| prompt.distance(*member) <= prompt.distance(*other);
         let corners = match members.iter().all(is_near) {
-            true => &[prompt, leave.towards(door.towards(gap, 0.5), 0.3), *member][..],
+            true => &[prompt, leave.lerp(door.midpoint(gap), 0.3), *member][..],
             false if member == first || member == last => {
-                &[prompt, leave, door.towards(gap, 0.3), door.towards(gap, 0.7), *member][..]
+                &[prompt, leave, door.lerp(gap, 0.3), door.lerp(gap, 0.7), *member][..]
             }
-            false => &[prompt, leave, door.towards(gap, 0.3), gap, centre, *member][..],
+            false => &[prompt, leave, door.lerp(gap, 0.3), gap, centre, *member][..],
         };
         let mut points = spread(corners, PIECES, 0.0);
         points.push(*member);
         for _ in 0..90 {
             for at in 1..PIECES {
-                let mut point =
-                    points[at].towards(points[at - 1].towards(points[at + 1], 0.5), 0.5);
+                let mut point = points[at].lerp(points[at - 1].lerp(points[at + 1], 0.5), 0.5);
                 for other in members.iter().filter(|other| *other != member) {
                     let distance = other.distance(point).max(1.0);
                     if distance < keep {
-                        point = other.towards(point, keep / distance);
+                        point = other.lerp(point, keep / distance);
                     }
                 }
                 points[at] = point;
@@ -49,19 +48,19 @@ pub(super) fn threads(prompt: Point, members: &[Point], disc: f64) -> Vec<Vec<Po
         let outside = points.iter().take_while(|at| at.distance(*member) > disc + 2.0).count();
         points.truncate(outside.max(1));
         let end = points[points.len() - 1];
-        points.push(member.towards(end, (disc + 2.0) / member.distance(end).max(1.0)));
+        points.push(member.lerp(end, (disc + 2.0) / member.distance(end).max(1.0)));
         points
     };
     members.iter().map(thread).collect()
 }
 
 /// True if the prompt is below the stage, false if it's to the left of it.
-pub(super) fn is_below(prompt: Point) -> bool {
+pub(super) fn is_below(prompt: PointF) -> bool {
     prompt.x > 0.0
 }
 
 /// Returns `count` points at equal distances along a line with corners. The first is `turn` of that distance from its start.
-pub(super) fn spread(corners: &[Point], count: usize, turn: f64) -> Vec<Point> {
+pub(super) fn spread(corners: &[PointF], count: usize, turn: f64) -> Vec<PointF> {
     let sides = corners.windows(2).map(|side| side[0].distance(side[1]));
     let whole: f64 = sides.clone().sum();
     let (mut sides, mut passed) = (sides.enumerate(), 0.0);
@@ -74,7 +73,7 @@ pub(super) fn spread(corners: &[Point], count: usize, turn: f64) -> Vec<Point> {
             side = next;
         }
         let part = (wanted - passed) / side.1.max(1e-9);
-        corners[side.0].towards(corners[side.0 + 1], part)
+        corners[side.0].lerp(corners[side.0 + 1], part)
     };
     (0..count).map(place).collect()
 }
@@ -82,7 +81,7 @@ pub(super) fn spread(corners: &[Point], count: usize, turn: f64) -> Vec<Point> {
 #[cfg(test)]
 mod tests {
     use crate::views::cluster::{
-        geometry::Layout,
+        layout::Layout,
         seating::tests::{STAGES, seats},
     };
     use engine::{lab::script::TERMINAL, sim::Peer};
@@ -109,8 +108,8 @@ mod tests {
         for layout in layouts(sweep::size(9, 3)) {
             for (id, member) in &layout.members {
                 let way = layout.way(Peer::Client(TERMINAL), Peer::Member(*id)).unwrap();
-                let place = (layout.width, layout.height, way.from, layout.members.len());
-                assert!((way.to.distance(*member) - layout.disc).abs() < 3.0, "{id} {place:?}");
+                let place = (layout.width, layout.height, way.start(), layout.members.len());
+                assert!((way.end().distance(*member) - layout.disc).abs() < 3.0, "{id} {place:?}");
                 for at in (0..=250).map(|step| way.at(f64::from(step) / 250.0)) {
                     for (other, middle) in &layout.members {
                         let is_clear = at.distance(*middle) > layout.disc - 2.0;

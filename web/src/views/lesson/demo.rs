@@ -5,7 +5,7 @@ use crate::{
     browser::dom,
     ui::translatable,
     views::{
-        cluster::{geometry::Layout, ring},
+        cluster::{layout::Layout, ring},
         pace::Playing,
     },
 };

@@ -3,7 +3,7 @@
 use crate::{
     ui::{icon, send},
     views::{
-        cluster::{geometry::Layout, ring},
+        cluster::{layout::Layout, ring},
         pace::Playing,
         timeline::name,
     },

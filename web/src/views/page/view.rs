@@ -1,6 +1,6 @@
 //! The value that the page is drawn from.
 
-use crate::views::{cluster::geometry::Layout, files::Opened, handles::Visibility};
+use crate::views::{cluster::layout::Layout, files::Opened, handles::Visibility};
 use engine::sim::check::Violation;
 use model::{
     present::{

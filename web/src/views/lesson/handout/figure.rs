@@ -5,7 +5,7 @@ use crate::{
     ui::prose::escape,
     views::{
         closeup,
-        cluster::{geometry::Layout, ring},
+        cluster::{layout::Layout, ring},
         parts::LayoutHints,
         picture::{Picture, subjects_of_lesson},
         player::markup,

@@ -1,7 +1,7 @@
 //! The layout of the stage in CSS pixels, without drawing anything.
 
 use super::{
-    seating::{Area, Detail, Seating},
+    seating::{Detail, Seating},
     thread,
 };
 use engine::{
@@ -11,85 +11,9 @@ use engine::{
 };
 use model::{
     present::cluster::frame::Seat,
-    scene::{self, Rect},
+    scene::{PointF, Polyline, Rect},
     state::ui::Room,
 };
-
-/// A point on the stage, in CSS pixels from its top left corner.
-#[derive(Clone, Copy, Default, PartialEq, Debug)]
-pub struct Point {
-    pub x: f64,
-    pub y: f64,
-}
-
-impl Point {
-    /// The point `part` of the way from `self` to `other`: 0 is `self`, 1 is `other`.
-    pub fn towards(self, other: Point, part: f64) -> Point {
-        Point { x: self.x + (other.x - self.x) * part, y: self.y + (other.y - self.y) * part }
-    }
-
-    /// A point beside the line from `self` to `other`, this many pixels to its right.
-    pub fn beside(self, other: Point, pixels: f64) -> Point {
-        let part = pixels / self.distance(other).max(1.0);
-        Point { x: self.x - (other.y - self.y) * part, y: self.y + (other.x - self.x) * part }
-    }
-
-    pub fn pixel(self) -> scene::Point {
-        scene::Point { x: self.x.round() as i32, y: self.y.round() as i32 }
-    }
-
-    pub fn moved(self, right: f64, down: f64) -> Point {
-        Point { x: self.x + right, y: self.y + down }
-    }
-
-    /// Returns the rectangle around the point. Its sides are even, so that its middle is a whole pixel.
-    pub fn rect(self, width: f64, height: f64) -> Rect {
-        let scene::Point { x, y } = self.pixel();
-        Rect::around(x, y, width as i32 / 2 * 2, height as i32 / 2 * 2)
-    }
-
-    pub fn square(self, side: f64) -> Rect {
-        self.rect(side, side)
-    }
-
-    pub fn distance(self, other: Point) -> f64 {
-        // `hypot` is several times slower, and a layout measures a lot
-        let (across, down) = (self.x - other.x, self.y - other.y);
-        (across * across + down * down).sqrt()
-    }
-}
-
-/// The line along which messages travel: straight between members, curved from the prompt.
-#[derive(Clone, PartialEq, Debug)]
-pub struct LinkLine {
-    pub from: Point,
-    pub to: Point,
-    /// Points that a message passes, the ends included: two for a straight line, more for a curve.
-    pub points: Vec<Point>,
-}
-
-impl LinkLine {
-    pub fn straight(from: Point, to: Point) -> LinkLine {
-        LinkLine { from, to, points: vec![from, to] }
-    }
-
-    fn reversed(mut self) -> LinkLine {
-        self.points.reverse();
-        LinkLine { from: self.to, to: self.from, points: self.points }
-    }
-
-    /// The point `part` of the way along the line.
-    pub fn at(&self, part: f64) -> Point {
-        let along = part * (self.points.len() - 1) as f64;
-        let piece = (along as usize).min(self.points.len() - 2);
-        self.points[piece].towards(self.points[piece + 1], along - piece as f64)
-    }
-
-    /// The `d` attribute of an SVG path.
-    pub fn path(&self) -> String {
-        self.points.iter().fold("M".into(), |path, at| path + &format!("{:.1} {:.1} ", at.x, at.y))
-    }
-}
 
 /// Where members and clients are drawn. It depends on the stage's size and on how many there are.
 #[derive(Clone, Default, PartialEq, Debug)]
@@ -103,16 +27,16 @@ pub struct Layout {
     pub radius: f64,
     pub disc: f64,
     /// Sorted by ID: clockwise on the ring.
-    pub members: Vec<(MachineId, Point)>,
+    pub members: Vec<(MachineId, PointF)>,
     /// The middle of each client's card. With a prompt beside the stage, client 1 has no card.
-    pub clients: Vec<Point>,
+    pub clients: Vec<PointF>,
     /// Half the width and half the height of a client's card.
     pub card: (f64, f64),
     pub detail: Detail,
     /// The way from the prompt to each member.
-    pub(super) threads: Vec<Vec<Point>>,
+    pub(super) threads: Vec<Vec<PointF>>,
     /// Where logs and clients' cards are.
-    taken: Vec<Area>,
+    taken: Vec<Rect>,
 }
 
 impl Layout {
@@ -122,9 +46,9 @@ impl Layout {
         let prompt = prompt(room);
         let Seating { form, members, clients: places } =
             Seating::new((width, height), seats, cards, prompt);
-        let middles: Vec<Point> = members.iter().map(|(_, at)| *at).collect();
+        let middles: Vec<PointF> = members.iter().map(|(_, at)| *at).collect();
         let logs = middles.iter().filter_map(|at| form.log(*at));
-        let cards = places.iter().map(|at| Area { middle: *at, half: form.card });
+        let cards = places.iter().map(|at| form.card_at(*at));
         Layout {
             threads: prompt.map_or(Vec::new(), |at| thread::threads(at, &middles, form.disc())),
             taken: logs.chain(cards).collect(),
@@ -148,7 +72,7 @@ impl Layout {
     }
 
     /// The middle of a member or client; for client 1, the edge of the prompt.
-    pub fn place(&self, peer: Peer) -> Option<Point> {
+    pub fn place(&self, peer: Peer) -> Option<PointF> {
         match (peer, prompt(self.room)) {
             (Peer::Member(id), _) => {
                 self.members.iter().find(|(member, _)| *member == id).map(|(_, at)| *at)
@@ -172,65 +96,62 @@ impl Layout {
     }
 
     /// True if no member, log or card is in this area.
-    pub(super) fn is_free(&self, area: Area) -> bool {
-        self.members.iter().all(|(_, at)| area.distance(*at) >= self.disc)
+    pub(super) fn is_free(&self, area: Rect) -> bool {
+        self.members.iter().all(|(_, at)| area.distance_to(*at) >= self.disc)
             && !self.taken.iter().any(|taken| taken.intersects(area))
     }
 
     /// The way of a message, from the edge of its sender to the edge of its receiver.
-    pub fn way(&self, from: Peer, to: Peer) -> Option<LinkLine> {
+    pub fn way(&self, from: Peer, to: Peer) -> Option<Polyline> {
         let (a, b) = (self.place(from)?, self.place(to)?);
         let is_prompt = |peer| peer == Peer::Client(TERMINAL) && self.room.prompt.is_some();
         if !is_prompt(from) && !is_prompt(to) {
             return Some(match (from, to) {
                 (Peer::Client(_), _) => self.wire((from, a), (to, b)),
                 (_, Peer::Client(_)) => self.wire((to, b), (from, a)).reversed(),
-                _ => LinkLine::straight(self.rim(from, a, b), self.rim(to, b, a)),
+                _ => Polyline::straight(self.rim(from, a, b), self.rim(to, b, a)),
             });
         }
         let seat = self.members.iter().position(|(id, _)| [from, to].contains(&Peer::Member(*id)));
-        let mut points = self.threads[seat?].clone();
-        if is_prompt(to) {
-            points.reverse();
-        }
-        Some(LinkLine { from: points[0], to: points[points.len() - 1], points })
+        let thread = Polyline(self.threads[seat?].clone());
+        Some(if is_prompt(to) { thread.reversed() } else { thread })
     }
 
     /// The line from a client's card to a member. It bends around other members, or it would seem to end at one of them.
-    fn wire(&self, (client, card): (Peer, Point), (member, seat): (Peer, Point)) -> LinkLine {
+    fn wire(&self, (client, card): (Peer, PointF), (member, seat): (Peer, PointF)) -> Polyline {
         let bent = |pixels: f64| {
-            let pull = card.towards(seat, 0.5).beside(seat, pixels);
-            let from = self.rim(client, card, card.towards(pull, 2.0));
-            let to = self.rim(member, seat, seat.towards(pull, 2.0));
+            let pull = card.midpoint(seat).beside(seat, pixels);
+            let from = self.rim(client, card, card.lerp(pull, 2.0));
+            let to = self.rim(member, seat, seat.lerp(pull, 2.0));
             let parts = (0..=WIRE_PIECES).map(|piece| f64::from(piece) / f64::from(WIRE_PIECES));
-            let points =
-                parts.map(|part| from.towards(pull, part).towards(pull.towards(to, part), part));
-            LinkLine { from, to, points: points.collect() }
+            let points = parts.map(|part| from.lerp(pull, part).lerp(pull.lerp(to, part), part));
+            Polyline(points.collect())
         };
-        let is_clear = |at: &Point| {
+        let is_clear = |at: &PointF| {
             let mut others = self.members.iter().filter(|(_, other)| *other != seat);
             (0.0..self.width).contains(&at.x)
                 && (0.0..self.height).contains(&at.y)
                 && others.all(|(_, other)| at.distance(*other) > self.disc + 2.0 * OFF)
         };
         let straight =
-            LinkLine::straight(self.rim(client, card, seat), self.rim(member, seat, card));
-        if bent(0.0).points.iter().all(is_clear) {
+            Polyline::straight(self.rim(client, card, seat), self.rim(member, seat, card));
+        if bent(0.0).0.iter().all(is_clear) {
             return straight;
         }
         let bends =
             (1..=12).flat_map(|step| [step, -step]).map(|step| f64::from(step) * self.disc / 2.0);
-        bends.map(bent).find(|line| line.points.iter().all(is_clear)).unwrap_or(straight)
+        bends.map(bent).find(|line| line.0.iter().all(is_clear)).unwrap_or(straight)
     }
 
     /// The way of a snapshot: beside the other messages, because it has its own connection.
-    pub fn way_apart(&self, from: Peer, to: Peer) -> Option<LinkLine> {
-        let LinkLine { from: a, to: b, .. } = self.way(from, to)?;
-        Some(LinkLine::straight(a.beside(b, APART), b.beside(a, -APART)))
+    pub fn way_apart(&self, from: Peer, to: Peer) -> Option<Polyline> {
+        let way = self.way(from, to)?;
+        let (a, b) = (way.start(), way.end());
+        Some(Polyline::straight(a.beside(b, APART), b.beside(a, -APART)))
     }
 
     /// The point on the outline of `peer` that faces `other`.
-    fn rim(&self, peer: Peer, at: Point, other: Point) -> Point {
+    fn rim(&self, peer: Peer, at: PointF, other: PointF) -> PointF {
         let distance = at.distance(other).max(1.0);
         let part = match peer {
             Peer::Member(_) => (self.disc + OFF) / distance,
@@ -241,7 +162,7 @@ impl Layout {
                 across.min(down)
             }
         };
-        at.towards(other, part.min(0.42))
+        at.lerp(other, part.min(0.42))
     }
 }
 
@@ -252,8 +173,8 @@ const APART: f64 = 16.0;
 /// How many straight pieces a bent wire has.
 const WIRE_PIECES: u32 = 24;
 
-fn prompt(room: Room) -> Option<Point> {
-    room.prompt.map(|(x, y)| Point { x: f64::from(x), y: f64::from(y) })
+fn prompt(room: Room) -> Option<PointF> {
+    room.prompt.map(|(x, y)| PointF { x: f64::from(x), y: f64::from(y) })
 }
 
 #[cfg(test)]
@@ -268,10 +189,10 @@ mod tests {
     fn a_message_travels_from_edge_to_edge() {
         let layout = Layout::new(Room::new(680, 640), &ring(5), 1);
         let way = layout.way(Peer::Member(MachineId(1)), Peer::Member(MachineId(2))).unwrap();
-        assert!((way.from.distance(layout.members[0].1) - layout.disc - OFF).abs() < 1e-9);
-        assert!((way.to.distance(layout.members[1].1) - layout.disc - OFF).abs() < 1e-9);
+        assert!((way.start().distance(layout.members[0].1) - layout.disc - OFF).abs() < 1e-9);
+        assert!((way.end().distance(layout.members[1].1) - layout.disc - OFF).abs() < 1e-9);
         let way = layout.way(Peer::Client(1), Peer::Member(MachineId(1))).unwrap();
-        assert!((way.from.x - layout.clients[0].x).abs() <= layout.card.0 + 1e-9);
+        assert!((way.start().x - layout.clients[0].x).abs() <= layout.card.0 + 1e-9);
         assert_eq!(layout.way(Peer::Client(1), Peer::Member(MachineId(99))), None);
     }
 
@@ -299,9 +220,9 @@ mod tests {
         let layout = Layout::new(room, &ring(5), 2);
         assert_eq!(layout.clients.len(), 1, "only client 2 has a card");
         let ask = layout.way(Peer::Client(1), Peer::Member(MachineId(3))).unwrap();
-        assert_eq!(ask.from, Point { x: -16.0, y: 300.0 });
+        assert_eq!(ask.start(), PointF { x: -16.0, y: 300.0 });
         let answer = layout.way(Peer::Member(MachineId(3)), Peer::Client(1)).unwrap();
-        assert_eq!((answer.from, answer.to), (ask.to, ask.from));
+        assert_eq!((answer.start(), answer.end()), (ask.end(), ask.start()));
         assert!(ask.at(0.3).distance(answer.at(0.7)) < 1e-9, "both follow the same curve");
         assert_eq!(layout.place(Peer::Client(2)), Some(layout.clients[0]));
     }

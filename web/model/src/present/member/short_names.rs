@@ -12,7 +12,10 @@
 use super::label::{self, Label};
 use crate::present::entry::text;
 use engine::base::Bytes;
-use std::collections::BTreeMap;
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    mem::discriminant,
+};
 
 /// A key of this many letters stays whole.
 const WHOLE_KEY_LETTERS: usize = 12;
@@ -23,7 +26,7 @@ const COMPARED_LETTERS: usize = 2048;
 /// The letters that are kept of a word that has to be cut.
 const STUMP_LETTERS: [usize; 5] = [12, 8, 6, 4, 2];
 
-/// Where a value was first written, of what is drawn. It tells two values apart if no readable part does.
+/// Where a value was written. It tells two values apart if no readable part does.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum WrittenAt {
     Revision(i64),
@@ -33,14 +36,13 @@ pub enum WrittenAt {
 
 /// Collects what a picture draws.
 #[derive(Default)]
-pub struct Drawn(BTreeMap<Bytes, BTreeMap<Bytes, WrittenAt>>);
+pub struct Drawn(BTreeMap<Bytes, BTreeMap<Bytes, BTreeSet<WrittenAt>>>);
 
 impl Drawn {
     pub fn add(&mut self, key: &Bytes, value: Option<&Bytes>, at: WrittenAt) {
         let values = self.0.entry(key.clone()).or_default();
         if let Some(value) = value {
-            let known = values.entry(value.clone()).or_insert(at);
-            *known = at.min(*known);
+            values.entry(value.clone()).or_default().insert(at);
         }
     }
 
@@ -68,7 +70,7 @@ impl ShortNames {
             let wordings = distinct_wordings(written.keys(), |value, own, others| {
                 let mut wordings =
                     if is_readable(value) { value_wordings(own, others) } else { Vec::new() };
-                wordings.extend(last_resorts(value, written[value]));
+                wordings.extend(last_resorts(value, &written[value]));
                 wordings
             });
             values.extend(wordings.into_iter().map(|(value, it)| ((key.clone(), value), it)));
@@ -182,11 +184,15 @@ fn value_wordings(value: &str, others: &[&str]) -> Vec<String> {
 }
 
 /// Returns a value's size or kind, and then where it was written.
-fn last_resorts(value: &[u8], at: WrittenAt) -> Vec<String> {
+fn last_resorts(value: &[u8], places: &BTreeSet<WrittenAt>) -> Vec<String> {
     let brief = label::value(value);
-    let place = match at {
-        WrittenAt::Revision(revision) => format!("rev {revision}"),
-        WrittenAt::Index(index) => format!("#{index}"),
+    let first = places.first().unwrap_or(&WrittenAt::Unknown);
+    // at a later write of the same value, the first one's number alone would be wrong
+    let is_repeated = places.iter().skip(1).any(|it| discriminant(it) == discriminant(first));
+    let sign = if is_repeated { "=" } else { "" };
+    let place = match first {
+        WrittenAt::Revision(revision) => format!("{sign}rev {revision}"),
+        WrittenAt::Index(index) => format!("{sign}#{index}"),
         WrittenAt::Unknown => return vec![brief],
     };
     vec![brief.clone(), format!("{brief}, {place}"), place]
@@ -323,5 +329,6 @@ mod tests {
         let [one, other] = ["1", "2"].map(|end| "\0".repeat(40) + end);
         assert_eq!(values([&one], 12), ["41 B"]);
         assert_eq!(values([&one, &other], 12), ["41 B, rev 2", "41 B, rev 3"]);
+        assert_eq!(values([&one, &other, &one], 6), ["=rev 2", "rev 3", "=rev 2"]);
     }
 }

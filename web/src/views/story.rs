@@ -70,7 +70,20 @@ pub fn headline(words: Words, state: &State, on: &Callback<Msg>) -> Html {
             <div class="told" aria-live={open.map(|_| "polite")}>
                 <h1>{ sentence(&title) }</h1><p class="more">{ sentence(&more) }</p>
             </div>
+            if let Some(open) = open { { reasons(words, &state.lab, open, on) } }
         </>
+    }
+}
+
+/// The links to the step's rule and to its source.
+fn reasons(words: Words, lab: &Lab, open: &Following, on: &Callback<Msg>) -> Html {
+    let step = open.story.steps[..open.done].last();
+    html! {
+        <p class="reasons">
+            <button class="link why" disabled={step.is_none()} aria-expanded={open.shows_why.to_string()}
+                onclick={send(on, Msg::Story(StoryMsg::Why))}>{ words.story.why }</button>
+            { for step.map(|step| source(words, lab, open, step)) }
+        </p>
     }
 }
 
@@ -151,11 +164,7 @@ pub fn steps(words: Words, state: &State, open: &Following, on: &Callback<Msg>) 
             if is_at_end || !lab.timeline().in_the_past() {
                 { for story.fate.iter().map(|fate| html! { <p class="fate">{ words.fate(fate) }</p> }) }
             }
-            <p class="reasons">
-                <button class="link why" disabled={step.is_none()} aria-expanded={open.shows_why.to_string()}
-                    onclick={emit(StoryMsg::Why)}>{ text.why }</button>
-                { for step.map(|step| source(words, lab, open, step)) }
-            </p>
+            if !is_free { { reasons(words, lab, open, on) } }
             <div class="turn">
                 <button class="back" disabled={done < 2} onclick={emit(StoryMsg::Back)}>{ text.back }</button>
                 <button class={classes!("forward", is_free.then_some("primary"))} onclick={emit(if is_at_end { StoryMsg::Go(0) } else { StoryMsg::Next })}>

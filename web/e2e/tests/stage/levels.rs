@@ -174,7 +174,7 @@ async fn on_every_level(browser: &Browser, check: impl AsyncFn(&str) -> Answer) 
     tap(browser, "[data-item=story-Put]").await?;
     tap(browser, ".story-steps li:nth-child(4) button").await?;
     check("story").await?;
-    tap(browser, ".story .why").await?;
+    tap(browser, ".reasons .why").await?;
     check("the reason for a step").await?;
     for name in PARTS.into_iter().chain(TOOLS).chain(["rows"]) {
         show(browser, name).await?;

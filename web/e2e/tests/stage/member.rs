@@ -67,7 +67,7 @@ async fn every_story_starts_with_two_clicks_and_its_map_has_the_engines_numbers(
         for step in 1..=steps(&browser).await? {
             browser.until(&format!("{STEP} === {step}")).await?;
             let whole = "document.querySelector('.told h1').textContent.length > 5
-                && document.querySelector('.story .source').href.startsWith('https://github.com/etcd-io/')
+                && document.querySelector('.reasons .source').href.startsWith('https://github.com/etcd-io/')
                 && (!!document.querySelector('[data-open] [data-thing^=Sheet]')
                     || [1, 2].includes(document.querySelectorAll('[data-open] .is-lit').length))";
             assert_eq!(browser.eval(whole).await?, true, "step {step} of {story}");

@@ -147,7 +147,7 @@ async fn a_read_at_a_leader_that_is_cut_off_waits_and_says_why() -> Answer {
         .until(&format!("{past} && !!document.querySelector('[data-open] [data-tally]')"))
         .await?;
     tap(&browser, ".story .forward").await?;
-    tap(&browser, ".story .why").await?;
+    tap(&browser, ".reasons .why").await?;
     browser.until("document.querySelector('.story-why').innerText.includes('is lost')").await?;
     no_barriers(&browser, "read-path").await?;
     browser.assert_quiet().await

@@ -207,7 +207,7 @@ impl Plain<'_> {
         self.press("[data-item=story-Put]").await?;
         let steps = self.browser.eval("+document.querySelector('.story').dataset.steps").await?;
         for step in 1..=steps.as_u64().unwrap_or_default() {
-            for button in [".story .why", ".story .why", ".story .forward"] {
+            for button in [".reasons .why", ".reasons .why", ".story .forward"] {
                 self.look(&format!("step {step} of a story")).await?;
                 self.press(button).await?;
             }

@@ -68,12 +68,14 @@ pub fn Card(props: &CardProps) -> Html {
     })
 }
 
-/// Scrolls to the newest answer. Its command stays in sight if that leaves most of the room to it.
+/// Scrolls to the newest answer. If that has to be scrolled anyway, a short command stays in sight.
 fn show_answer(answers: &Element) {
     log::show_newest(answers, log::COMMAND);
     let at_command = answers.scroll_top();
     log::show_newest(answers, ANSWER);
-    if (0..answers.client_height() / 4).contains(&(answers.scroll_top() - at_command)) {
+    let is_whole = answers.scroll_height() - answers.scroll_top() <= answers.client_height() + 1;
+    if !is_whole && (0..answers.client_height() / 4).contains(&(answers.scroll_top() - at_command))
+    {
         answers.set_scroll_top(at_command);
     }
 }

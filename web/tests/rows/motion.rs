@@ -83,11 +83,18 @@ pub fn check_step(name: &str, before: &Scene, next: &Scene) {
     }
     for followed in transition.actors.iter().filter(|actor| actor.element.hue == Hue::You) {
         let id = &followed.element.id;
-        let mut last = before.find(id).map(|element| Pose::of(element.rect));
+        let mut last = before.find(id).map(|element| (element, Pose::of(element.rect)));
         for frame in 0..=(end / FRAME_MS) as u32 + 1 {
-            let pose = followed.pose(clock(f64::from(frame) * FRAME_MS));
-            let jump =
-                last.replace(pose).map_or(0.0, |last| (pose.x - last.x).hypot(pose.y - last.y));
+            let now = clock(f64::from(frame) * FRAME_MS);
+            let (look, pose) = (&**followed.look(now), followed.pose(now));
+            let Some((last_look, last)) = last.replace((look, pose)) else { continue };
+            // a longer text has another middle
+            if pose.opacity == 0.0
+                || !look.texts().eq(last_look.texts()) && (pose.y - last.y).abs() < 1.0
+            {
+                continue;
+            }
+            let jump = (pose.x - last.x).hypot(pose.y - last.y);
             assert!(jump < 30.0, "{name}: {id} jumps by {jump} in frame {frame}");
         }
     }

@@ -489,7 +489,10 @@ fn a_purge_says_how_many_segments_it_deletes() {
     let (_, steps) = play(Idea::Purge);
     let (_, before) = steps.iter().find(|step| step.0 == Kind::Released).expect("the step");
     let red = before.elements.iter().filter(|it| it.hue == Hue::Alarm);
-    assert_eq!(Vec::from_iter(red.map(|it| it.captions[0].text.as_str())), ["segments 0–1"]);
+    assert_eq!(
+        Vec::from_iter(red.map(|it| it.captions[0].text.as_str())),
+        ["segment 0", "segment 1"]
+    );
 }
 
 #[test]
@@ -541,4 +544,40 @@ fn a_record_that_was_written_earlier_does_not_fly_in_when_the_cards_open() {
     let (_, scene) = steps.iter().find(|step| step.0 == Kind::Applied).expect("the step");
     let record = scene.find(&Inner::Record { index: 13, term: 2 }.of(member)).expect("a record");
     assert_eq!(record.origin, Origin::InPlace);
+}
+
+#[test]
+fn a_cancelled_watcher_no_longer_waits_in_its_lane() {
+    let (member, steps) = play(Idea::Cancelled);
+    let (_, last) = steps.last().expect("a story has steps");
+    let texts = texts(last, member, CardId::Watchers);
+    assert!(texts.contains(&"ended") && !texts.iter().any(|it| it.contains("waits")), "{texts:?}");
+}
+
+#[test]
+fn a_tally_has_no_majority_before_the_answers_have_arrived() {
+    let (_, steps) = play(Idea::PutAtFollower);
+    let at = steps.iter().position(|(kind, _)| *kind == Kind::Committed).expect("it commits");
+    let has_majority = |element: &Element| element.texts().any(|text| text == "a majority ✓");
+    let start = Clock::default();
+    let step = Transition::at_rest(&steps[at - 1].1).towards(&steps[at].1, Pace::Step, start);
+
+    let tally = step.actors.iter().find(|it| has_majority(&it.element)).expect("a full tally");
+    assert!(!has_majority(tally.look(start)));
+}
+
+#[test]
+fn a_request_keeps_its_box_as_long_as_its_text() {
+    let (_, steps) = play(Idea::PutAtFollower);
+    let step = Transition::at_rest(&steps[0].1).towards(&steps[1].1, Pace::Step, Clock::default());
+    let mut actors = step.actors.iter();
+    let request =
+        actors.find(|it| matches!(it.element.id.kind, ElementKind::Request(_))).expect("it waits");
+
+    for ms in (0..=step.end_ms() as u32).step_by(50) {
+        let clock = Clock { real_ms: ms.into(), virtual_us: None };
+        let is_same = |it: &&Element| it.texts().eq(request.look(clock).texts());
+        let drawn = steps.iter().flat_map(|(_, scene)| &scene.elements).find(is_same);
+        assert_eq!(drawn.map(|it| it.rect.width().into()), Some(request.pose(clock).width));
+    }
 }

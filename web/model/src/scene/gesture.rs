@@ -3,7 +3,7 @@
 
 use super::{
     Caption, Control, CubicBezier, Element, ElementKind, Font, HandleId, Hue, Id, Point, Rect,
-    Scene, Shape, Style, Tone,
+    Scene, Shape, Style, Theme, Tone,
 };
 use crate::{
     present::play::sides::{Sides, line},
@@ -49,7 +49,7 @@ pub struct Target {
 }
 
 impl Target {
-    pub fn running(rect: Rect, commands: Option<Vec<Command>>) -> Target {
+    pub fn from_commands(rect: Rect, commands: Option<Vec<Command>>) -> Target {
         let code = match commands.as_deref().unwrap_or_default() {
             // the label has to fit on a phone
             [first, second, _, ..] => format!("{first}; {second}; …"),
@@ -84,7 +84,7 @@ impl Gestures {
             Some(id) => {
                 self.targets(id).iter().find(|target| target.rect.contains(drag.to))?.clone()
             }
-            None => Target::running(
+            None => Target::from_commands(
                 Rect::default(),
                 self.sides.as_ref()?.cut(&left_of_line(scene, drag)?),
             ),
@@ -101,11 +101,15 @@ impl Gestures {
             scene.elements.iter().filter(is_copy).filter(|element| element.flight().is_none());
         let halo = |(at, copy): (usize, &Element)| {
             let shape = if let Shape::Box(radius) = copy.shape {
-                Shape::Box(radius + 3)
+                Shape::Box(radius + HALO_OUTSET)
             } else {
                 Shape::Round
             };
-            let rect = copy.rect.expand(if copy.shape == Shape::Cross { 5 } else { 3 });
+            let rect = copy.rect.expand(if copy.shape == Shape::Cross {
+                CROSS_HALO_OUTSET
+            } else {
+                HALO_OUTSET
+            });
             Element::new(HandleId::Halo(at).shared(), rect, shape, Style::Line).hue(Hue::You)
         };
         copies.enumerate().map(halo).collect()
@@ -113,6 +117,7 @@ impl Gestures {
 
     /// Returns what is drawn above the scene during a drag: the targets, the element in your hand, and its command.
     pub fn trace(&self, scene: &Scene, drag: &Drag) -> Vec<Element> {
+        let theme = Theme::estimated();
         let aim = self.target(scene, drag);
         let targets =
             drag.held.iter().flat_map(|id| self.targets(id)).filter(|it| it.msg.is_some());
@@ -126,7 +131,7 @@ impl Gestures {
             let outline = Element::new(
                 HandleId::Halo(at).shared(),
                 target.rect.expand(-1),
-                Shape::Box(10),
+                Shape::Box(theme.card_radius),
                 style,
             );
             outline.hue(Hue::You).caption(0, target.name, Font::Word, Tone::Ink)
@@ -134,14 +139,14 @@ impl Gestures {
         let mut elements: Vec<Element> = targets.enumerate().map(outline).collect();
         elements.extend(ghost(scene, drag));
         if let Some(Target { code, .. }) = aim {
-            let width = Font::Mono.width(&code) + 16;
+            let width = Font::Mono.width(&code) + 2 * theme.padding;
             let x = drag.to.x.min(scene.width - width / 2).max(width / 2);
-            // clear of a finger
-            let y = drag.to.y + if drag.to.y < 56 { 56 } else { -42 };
+            let fits_above = drag.to.y >= FINGER_CLEARANCE + theme.button_height / 2;
+            let y = drag.to.y + if fits_above { -FINGER_CLEARANCE } else { FINGER_CLEARANCE };
             let label = Element::new(
                 HandleId::Code.shared(),
-                Rect::around(x, y, width, 24),
-                Shape::Box(6),
+                Rect::around(x, y, width, theme.button_height),
+                Shape::Box(theme.radius),
                 Style::Solid,
             );
             elements.push(label.caption(0, &code, Font::Mono, Tone::Inverse));
@@ -158,8 +163,11 @@ fn ghost(scene: &Scene, Drag { held, from, to }: &Drag) -> Option<Element> {
         );
     };
     let element = scene.find(held)?.clone();
-    let size =
-        if held.kind == ElementKind::Member { Rect::around(0, 0, 48, 48) } else { element.rect };
+    let size = if held.kind == ElementKind::Member {
+        Rect::square(*to, DRAGGED_MEMBER)
+    } else {
+        element.rect
+    };
     Some(Element {
         id,
         rect: Rect::around(to.x, to.y, size.width(), size.height()),
@@ -186,8 +194,15 @@ fn left_of_line(scene: &Scene, Drag { from, to, .. }: &Drag) -> Option<Vec<Machi
     let links = left.iter().flat_map(|a| right.iter().map(|b| (a.rect.center(), b.rect.center())));
     let crossed = links.filter(|(a, b)| is_left(*a, *b, *from) != is_left(*a, *b, *to)).count();
     let is_meant =
-        2 * crossed >= left.len() * right.len() && from.manhattan_distance(*to) >= LINE_MIN;
+        2 * crossed >= left.len() * right.len() && from.manhattan_distance(*to) >= MIN_CUT_LENGTH;
     is_meant.then(|| left.iter().filter_map(|element| element.id.member).collect())
 }
 
-const LINE_MIN: i32 = 48;
+/// In pixels: how far a halo lies outside its element, how far a command stays from the finger, and
+/// the diameter of a dragged member.
+const HALO_OUTSET: i32 = 3;
+const CROSS_HALO_OUTSET: i32 = 5;
+const FINGER_CLEARANCE: i32 = 48;
+const DRAGGED_MEMBER: i32 = 48;
+/// A shorter line cuts nothing.
+const MIN_CUT_LENGTH: i32 = 48;

@@ -48,6 +48,7 @@ pub enum Axis {
 pub enum ElementKind {
     /// The ground below members that can reach each other, counted from the top.
     Sheet(usize),
+    /// Whether a sheet has a majority.
     Verdict(usize),
     Divider,
     Title(Axis),
@@ -76,6 +77,7 @@ pub enum ElementKind {
     Entries {
         from: Index,
     },
+    /// The entries that a member lacks.
     Missing,
     /// The first index at which the logs differ.
     Conflict,
@@ -117,11 +119,11 @@ pub enum ElementKind {
     Value(Bytes),
     Revision,
 
-    /// Something that is only there while you can play.
+    /// Something to press or to drag, or what that leads to.
     Grip(HandleId),
     /// Something that only the ring has.
     Ring(Ring),
-    /// Something that only the inside of a member has.
+    /// Something of the inside of a member. The rows have a few of these too.
     Inner(Inner),
     /// Something in a close-up, and which one it is of those with that name.
     Detail {
@@ -134,16 +136,21 @@ pub enum ElementKind {
     Request(MomentId),
     /// A part of the tally of the second request that is drawn.
     Second(Box<ElementKind>),
+    /// The cable from the client's card to the member that has its request.
     Thread,
+    /// The read index, and the line that leads down from it.
     Flag,
     Pole,
     Tally(Topic),
+    /// The place for a yes.
     Socket(Topic, usize),
     /// A voter's yes in a tally.
     Yes(Topic, MachineId),
 
     Message(PacketId),
+    /// The way of a message that stands still.
     Track(PacketId),
+    /// The way that a message of the followed request has taken.
     Trail {
         from: MachineId,
         to: MachineId,
@@ -168,7 +175,7 @@ pub enum ElementKind {
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum HandleId {
     Plug,
-    /// The thread to the plug.
+    /// The cable from the client's card to the plug.
     Cord,
     /// The place at which the network is cut or reconnected.
     Seam(usize),
@@ -261,6 +268,7 @@ impl Ring {
 /// The elements inside a member.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum Inner {
+    /// The backgrounds of the cards on the disk, and of the whole member.
     Disk,
     Outline,
     /// The bar of the other members on one side of the network.
@@ -280,7 +288,8 @@ pub enum Inner {
     Pointer,
     /// The frame or the bracket at what is being read.
     Probe,
-    /// The message that a step is about, by the number of the step.
+    ProbeName,
+    /// The message that a step is about, in its sender's name and by the number of the step.
     Errand(usize),
     /// The line at the revision up to which a compaction or a read goes.
     Limit,
@@ -297,6 +306,8 @@ pub enum Inner {
     },
     /// A file of the WAL, or several from this one on.
     Segment(u64),
+    /// What becomes of the files from this one on.
+    SegmentState(u64),
     /// A file's older records.
     Contents(u64),
     Snapshot,
@@ -314,6 +325,7 @@ pub enum Inner {
     LaneName(usize),
     Watcher(WatcherId),
     Cancelled,
+    /// The name of the line of events.
     Recipient,
     Event(i64),
 
@@ -321,6 +333,7 @@ pub enum Inner {
     /// The line from a key to its lease.
     Tie(Bytes),
 
+    /// A whole bar, and its filled part.
     Track(Gauge),
     Level(Gauge),
 }
@@ -353,6 +366,8 @@ impl Inner {
             | Hint(_)
             | LinkName(_)
             | LimitName
+            | ProbeName
+            | SegmentState(_)
             | NextRevision
             | Record { .. }
             | Records { .. }
@@ -374,7 +389,7 @@ impl Inner {
     }
 }
 
-/// What lies above what, from the bottom up.
+/// What lies above what among the elements of one member, from the bottom up.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum Layer {
     Ground,
@@ -382,12 +397,13 @@ pub enum Layer {
     Lines,
     /// What holds other elements. No two of these overlap.
     Frames,
-    /// The arrows of a step.
+    /// What lies on a frame: a generation's coloured stretches, and the arrow to a row.
     Ways,
     /// No two of these overlap either, unless one is in flight.
     Elements,
     /// What is pinned to an element.
     Badges,
+    /// The crosses where messages were lost.
     Losses,
     Handles,
 }
@@ -465,9 +481,17 @@ impl ElementKind {
             || matches!(self, Inner(self::Inner::Watcher(_) | self::Inner::Level(_)))
     }
 
-    /// Returns true if a new style means that the element has gone to another part. It then travels there in its own beat.
-    pub(super) fn is_traveller(&self) -> bool {
-        matches!(self, ElementKind::Inner(Inner::Row(_) | Inner::Watcher(_)))
+    pub(super) fn lies_on_band(&self) -> bool {
+        use ElementKind::*;
+        matches!(self, Value(_) | Change { .. } | ChangeCaption { .. })
+    }
+
+    pub fn is_tally(&self) -> bool {
+        if let ElementKind::Second(part) = self {
+            part.is_tally()
+        } else {
+            matches!(self, ElementKind::Tally(_))
+        }
     }
 
     /// Returns the element's place on an axis, if it has one.

@@ -1,11 +1,13 @@
 //! A picture as a value: elements with identities, places and styles. [`Transition`] is the way from one scene to the next, and
 //! `views::player` shows it.
 
+mod actor;
 mod curve;
 mod flex;
 mod geometry;
 mod gesture;
 mod id;
+mod motion;
 mod scale;
 mod shape;
 mod style;
@@ -14,6 +16,7 @@ mod theme;
 mod transition;
 
 use crate::text::measure::text_width;
+pub use actor::{Actor, Clock, Pose};
 pub use curve::{CubicBezier, MotionPath, Polyline};
 use engine::base::Time;
 pub use flex::{Flex, Frames};
@@ -26,7 +29,11 @@ use std::ops::RangeInclusive;
 pub use style::{Anchor, Font, Hue, Style, Tone, term_class};
 pub use text::Text;
 pub use theme::{Em, MeasureText, TYPE_SIZE, Theme};
-pub use transition::{Actor, Clock, Pace, Pose, Transition};
+pub use transition::{Pace, Transition};
+
+/// The size of a message that stands still beside a text.
+const MARK_WIDTH: i32 = 8;
+const MARK_HEIGHT: i32 = 12;
 
 /// One picture.
 #[derive(Clone, Default, PartialEq, Eq, Debug)]
@@ -73,7 +80,12 @@ impl Scene {
                     element.captions.clear();
                 }
             } else if is_taken(element.rect) {
-                element.rect = Rect::around(element.rect.right, element.rect.center_y(), 8, 12);
+                element.rect = Rect::around(
+                    element.rect.right,
+                    element.rect.center_y(),
+                    MARK_WIDTH,
+                    MARK_HEIGHT,
+                );
                 element.style = Style::Solid;
                 element.captions.clear();
             }
@@ -117,7 +129,7 @@ pub struct Element {
     /// The size of their type, in pixels.
     pub type_size: i32,
     /// Its captions read from the top down.
-    pub is_upright: bool,
+    pub is_vertical: bool,
     /// What `picture light:` finds it by, besides its captions: full keys and values, and the labels
     /// that released lesson files use.
     pub aliases: Vec<String>,
@@ -143,7 +155,7 @@ impl Element {
             hue: Hue::Ink,
             captions: Vec::new(),
             type_size: TYPE_SIZE,
-            is_upright: false,
+            is_vertical: false,
             aliases: Vec::new(),
             hint: String::new(),
             classes: String::new(),
@@ -172,14 +184,15 @@ impl Element {
 
     /// Returns the blue line from the client's card to a member. It turns halfway to the stage.
     pub fn cable(id: Id, from: Point, to: Point, style: Style) -> Element {
-        let x = from.x / 2;
-        let radius = x.abs().min((to.y - from.y).abs() / 2);
+        // the card lies left of the stage, whose edge is at 0
+        let elbow_x = from.x.midpoint(0);
+        let radius = elbow_x.abs().min((to.y - from.y).abs() / 2);
         let down = radius * (to.y - from.y).signum();
         let path = format!(
             "M{} {}H{}q{radius} 0 {radius} {down}V{}q0 {down} {radius} {down}H{}",
             from.x,
             from.y,
-            x - radius,
+            elbow_x - radius,
             to.y - down,
             to.x
         );
@@ -250,20 +263,21 @@ impl Element {
 
     /// Returns true if the two differ at most in their place, their size and the way in which they move.
     fn looks_like(&self, other: &Element) -> bool {
-        let texts = |element: &Element| {
-            element.captions.iter().map(|it| it.text.clone()).collect::<Vec<_>>()
-        };
         self.shape == other.shape
             && self.style == other.style
             && self.hue == other.hue
-            && texts(self) == texts(other)
+            && self.texts().eq(other.texts())
+    }
+
+    pub fn texts(&self) -> impl Iterator<Item = &str> {
+        self.captions.iter().map(|caption| caption.text.as_str())
     }
 
     /// Returns the room that each caption needs at most.
     pub fn text_places(&self) -> impl Iterator<Item = Rect> {
         self.captions.iter().map(|caption| {
             let width = caption.font.width(&caption.text) * self.type_size / TYPE_SIZE;
-            if self.is_upright {
+            if self.is_vertical {
                 return self.rect.align(self.type_size, width, Anchor::Middle);
             }
             let left = caption.anchor.left(self.rect.center_x() + caption.x, width);
@@ -304,7 +318,7 @@ pub enum Beat {
     Append,
     /// Entries and heartbeats go to the other members, or are lost.
     Send,
-    /// Entries that have been replaced fall.
+    /// A follower takes what was sent, and the entries that this replaces fall.
     Replace,
     Acknowledge,
     Count,

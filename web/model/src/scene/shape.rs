@@ -1,4 +1,5 @@
-//! The outlines of elements, as SVG paths around their middle.
+//! The outlines of elements, as SVG paths around their middle. In the formulas, `x` and `y` are
+//! the lower right corner, which is half the width and half the height.
 
 use super::{CubicBezier, Point, PointF};
 use std::f64::consts::TAU;
@@ -59,7 +60,9 @@ impl Shape {
                 capsule(x, y, is_start_open, is_end_open)
             }
             Shape::Cross => cross(x, y),
-            Shape::Lost => rounded(x, y, f64::MAX) + &cross(x * 0.375, y * 0.375),
+            Shape::Lost => {
+                rounded(x, y, f64::MAX) + &cross(x * CROSS_IN_CIRCLE, y * CROSS_IN_CIRCLE)
+            }
             Shape::Callout { radius, tip_x } => {
                 rounded(x, y, radius.into())
                     + &format!("M{tip_x} {y}h{TIP}l-{TIP} {TIP}l-{TIP} -{TIP}Z")
@@ -122,21 +125,24 @@ fn connector(points: &[Point]) -> String {
 }
 
 fn dashes(radius: f64, part: u64, whole: u64) -> String {
-    // more dashes couldn't be told apart
-    let count = whole.clamp(2, 60);
+    let count = whole.clamp(2, MAX_DASHES);
     let point = |step: f64| {
         let angle = TAU * step / count as f64;
         format!("{:.1} {:.1}", radius * angle.sin(), -radius * angle.cos())
     };
     let dash = |step: u64| {
-        format!("M{}A{radius} {radius} 0 0 1 {}", point(step as f64), point(step as f64 + 0.8))
+        format!(
+            "M{}A{radius} {radius} 0 0 1 {}",
+            point(step as f64),
+            point(step as f64 + DASH_FILL)
+        )
     };
     (0..part.min(whole) * count / whole.max(1)).map(dash).collect()
 }
 
 fn arrowhead(route: CubicBezier) -> String {
     let PointF { x, y } = route.at(1.0);
-    let PointF { x: near_x, y: near_y } = route.at(0.95);
+    let PointF { x: near_x, y: near_y } = route.at(NEAR_END);
     let back = (near_y - y).atan2(near_x - x);
     // lines have no fill, so a smaller triangle within the first makes the head solid
     let triangle = |length: f64| {
@@ -145,7 +151,7 @@ fn arrowhead(route: CubicBezier) -> String {
         });
         format!("M{x} {y}{left}{right}Z")
     };
-    triangle(TIP) + &triangle(TIP - 1.5)
+    triangle(TIP) + &triangle(INNER_TIP)
 }
 
 fn cross(x: f64, y: f64) -> String {
@@ -172,3 +178,13 @@ const TIP: f64 = 6.0;
 const HEAD_ANGLE: f64 = 0.45;
 /// The distance between two lines of a hatching, along its edge.
 const HATCH: f64 = 8.0;
+/// The length of the triangle that fills an arrow's head.
+const INNER_TIP: f64 = 4.5;
+/// An arrow's head points away from the place at this progress.
+const NEAR_END: f64 = 0.95;
+/// The width of a cross, as a part of its circle's.
+const CROSS_IN_CIRCLE: f64 = 0.375;
+/// How much of its step a dash fills.
+const DASH_FILL: f64 = 0.8;
+/// More dashes couldn't be told apart.
+const MAX_DASHES: u64 = 60;

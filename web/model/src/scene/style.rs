@@ -4,7 +4,7 @@ use engine::base::Term;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Style {
-    /// A thin outline.
+    /// A thin grey outline.
     Plain,
     Sheet,
     /// The sheet of members that are too few.
@@ -27,6 +27,7 @@ pub enum Style {
     Solid,
     /// A light fill: committed, and nothing special.
     Tinted,
+    /// An outline in the element's hue.
     Outlined,
     /// A strong outline, and a soft one.
     Bold,
@@ -34,16 +35,18 @@ pub enum Style {
 
     /// Not safe yet, or not new any more.
     Dashed,
+    /// An outline or a line of round dots.
     Dotted,
     /// Several entries or revisions in one.
     Folded,
     /// The place of something that isn't there.
     Hollow,
+    /// The usual line in the element's hue, and a half transparent one.
     Line,
     Faint,
     /// A line on a solid element.
     Inverse,
-    /// Lines from the lightest to the strongest, and a broken one.
+    /// A grey hairline, and lines that are thinner than usual, thicker, or dashed.
     Wire,
     Thin,
     Heavy,

@@ -1,10 +1,7 @@
-//! The way from one scene to the next. The same element moves, a copy travels from its source, and what's removed leaves in a way
-//! that says why. Everything here is a function of two scenes and a clock.
+//! The way from one scene to the next, and the times of its beats. Everything here is a function of
+//! two scenes and a clock.
 
-use super::{
-    Beat, Control, CubicBezier, Element, ElementKind, Exit, Hue, Id, Layer, Origin, PointF, Rect,
-    Scene, Shape, Style, Tone,
-};
+use super::{Actor, Beat, Clock, Id, Layer, Scene, actor::Movement};
 use std::{collections::BTreeMap, rc::Rc};
 
 /// How long a transition takes.
@@ -22,253 +19,10 @@ pub enum Pace {
     Unroll,
 }
 
-#[derive(Clone, Copy, Default, PartialEq, Debug)]
-pub struct Clock {
-    pub real_ms: f64,
-    /// The engine's time, which messages follow. While that stands still, they're where their scene has them.
-    pub virtual_us: Option<f64>,
-}
-
-/// Where an element is in one frame.
-#[derive(Clone, Copy, PartialEq, Debug)]
-pub struct Pose {
-    /// Its middle.
-    pub x: f64,
-    pub y: f64,
-    pub width: f64,
-    pub height: f64,
-    pub opacity: f64,
-    /// In degrees.
-    pub tilt: f64,
-}
-
-impl Pose {
-    pub fn of(rect: Rect) -> Pose {
-        Pose {
-            x: f64::from(rect.left + rect.right) / 2.0,
-            y: f64::from(rect.top + rect.bottom) / 2.0,
-            width: rect.width().into(),
-            height: rect.height().into(),
-            opacity: 1.0,
-            tilt: 0.0,
-        }
-    }
-
-    fn at(self, PointF { x, y }: PointF) -> Pose {
-        Pose { x, y, ..self }
-    }
-
-    fn unseen(self) -> Pose {
-        Pose { opacity: 0.0, ..self }
-    }
-
-    fn lerp(self, to: Pose, progress: f64) -> Pose {
-        let mix = |from: f64, to: f64| from + (to - from) * progress;
-        Pose {
-            x: mix(self.x, to.x),
-            y: mix(self.y, to.y),
-            width: mix(self.width, to.width),
-            height: mix(self.height, to.height),
-            opacity: mix(self.opacity, to.opacity),
-            tilt: mix(self.tilt, to.tilt),
-        }
-    }
-}
-
 /// The elements of a scene on their way there, and those that are leaving.
 #[derive(Clone, Default, Debug)]
 pub struct Transition {
     pub actors: Vec<Actor>,
-}
-
-/// An element with its part in a transition.
-#[derive(Clone, Debug)]
-pub struct Actor {
-    pub element: Rc<Element>,
-    pub is_leaving: bool,
-    /// The look that it keeps until its beat has come.
-    earlier: Option<(Rc<Element>, Cue)>,
-    movement: Option<Movement>,
-}
-
-#[derive(Clone, Copy, Debug)]
-struct Movement {
-    from: Pose,
-    to: Pose,
-    route: Option<CubicBezier>,
-    /// It isn't there before its beat.
-    is_entering: bool,
-    cue: Cue,
-    /// It first follows its row up or down, and only moves along it in its own beat.
-    lift: Option<Cue>,
-    /// How far below its row it ends.
-    fall: f64,
-}
-
-/// A beat, and its time once all beats of the transition are known.
-#[derive(Clone, Copy, Debug)]
-struct Cue {
-    beat: Beat,
-    start_ms: f64,
-    end_ms: f64,
-}
-
-impl Cue {
-    fn open(beat: Beat) -> Cue {
-        Cue { beat, start_ms: f64::INFINITY, end_ms: f64::INFINITY }
-    }
-
-    /// Returns how much of the way is done, from 0 to 1.
-    fn progress(self, real_ms: f64) -> f64 {
-        ease(((real_ms - self.start_ms) / (self.end_ms - self.start_ms)).clamp(0.0, 1.0))
-    }
-
-    fn is_open(self) -> bool {
-        self.start_ms.is_infinite()
-    }
-}
-
-impl Movement {
-    fn new(from: Pose, to: Pose, beat: Beat) -> Movement {
-        Movement {
-            from,
-            to,
-            route: None,
-            is_entering: false,
-            cue: Cue::open(beat),
-            lift: None,
-            fall: 0.0,
-        }
-    }
-
-    fn travels(&self) -> bool {
-        Pose { opacity: self.to.opacity, ..self.from } != self.to
-    }
-}
-
-impl Actor {
-    fn resting(element: Rc<Element>) -> Actor {
-        Actor { element, is_leaving: false, earlier: None, movement: None }
-    }
-
-    /// Returns the element as it looks at this time.
-    pub fn look(&self, clock: Clock) -> &Rc<Element> {
-        let earlier = self.earlier.as_ref().filter(|(_, cue)| clock.real_ms < cue.start_ms);
-        earlier.map_or(&self.element, |(element, _)| element)
-    }
-
-    pub fn pose(&self, clock: Clock) -> Pose {
-        let Some(Movement { from, to, route, is_entering, cue, lift, fall }) = self.movement else {
-            return self.rest(clock);
-        };
-        if clock.real_ms >= cue.end_ms {
-            return if self.is_leaving { to } else { self.rest(clock) };
-        }
-        let lifted = Pose { y: to.y - fall, height: to.height, ..from };
-        let from = lift.map_or(from, |lift| from.lerp(lifted, lift.progress(clock.real_ms)));
-        if clock.real_ms < cue.start_ms {
-            return if is_entering { from.unseen() } else { from };
-        }
-        let progress = cue.progress(clock.real_ms);
-        let pose = from.lerp(to, progress);
-        route.map_or(pose, |route| pose.at(route.at(progress)))
-    }
-
-    fn rest(&self, clock: Clock) -> Pose {
-        let pose = Pose::of(self.element.rect);
-        let flight = self.element.flight().zip(clock.virtual_us);
-        flight.map_or(pose, |(flight, now)| pose.at(flight.way.at(flight.progress(now))))
-    }
-
-    /// Returns when it stops changing, by the real clock. A flight doesn't count, because that follows the engine's time.
-    pub fn end_ms(&self) -> f64 {
-        let moved = self.movement.map_or(0.0, |movement| movement.cue.end_ms);
-        moved.max(self.earlier.as_ref().map_or(0.0, |(_, cue)| cue.start_ms))
-    }
-
-    /// Returns where it sets out from. Unless the clock is running, it's still where its scene had it.
-    fn start(&self, pace: Pace, clock: Clock) -> Pose {
-        if pace == Pace::Live { self.pose(clock) } else { Pose::of(self.element.rect) }
-    }
-
-    /// Returns the actor for an element that was already there.
-    fn continued(&self, element: Rc<Element>, pace: Pace, clock: Clock) -> Actor {
-        if self.element == element && !self.is_leaving {
-            return self.clone();
-        }
-        let from = self.start(pace, clock);
-        let to = Pose::of(element.rect);
-        let kind = &element.id.kind;
-        let movement = if element.flight().is_some() && pace == Pace::Live {
-            None
-        } else if self.element.rect == element.rect && !self.is_leaving {
-            self.movement
-        } else if self.element.flight().is_some() {
-            Some(Movement::new(from, to, element.beat))
-        } else if kind.is_traveller() && self.element.style != element.style {
-            Some(Movement::new(from, to, element.change))
-        } else if kind.is_marker() && from.x < to.x {
-            // to the left, it only follows its column
-            let lift = (from.y != to.y).then_some(Cue::open(Beat::Room));
-            Some(Movement { lift, ..Movement::new(from, to, element.change) })
-        } else {
-            Some(Movement::new(from, to, Beat::Room))
-        };
-        // the old captions wouldn't fit a box of another height
-        let looks_other = !self.element.looks_like(&element)
-            && self.element.rect.height() == element.rect.height();
-        let earlier = (pace == Pace::Step && looks_other && element.change != Beat::Room)
-            .then(|| (self.element.clone(), Cue::open(element.change)));
-        Actor { element, is_leaving: false, earlier, movement }
-    }
-
-    /// Returns the actor for an element that the next scene doesn't have.
-    fn leaving(&self, next: &Scene, pace: Pace, clock: Clock) -> Actor {
-        if self.is_leaving {
-            return self.clone();
-        }
-        let from = self.start(pace, clock);
-        let gone = from.unseen();
-        let mut actor = Actor::resting(Rc::new(Element {
-            control: Control::None,
-            classes: String::new(),
-            ..(**self.look(clock)).clone()
-        }));
-        let (to, beat) = match taker(next.elements.iter(), &self.element.id) {
-            // a message never had a place, and only ends its way
-            _ if let Some(flight) = self.element.flight() => {
-                (gone.at(flight.way.at(1.0)), self.element.beat)
-            }
-            None => (gone, Beat::Room),
-            Some((fold, Exit::Folded)) => {
-                (Pose { y: from.y, ..Pose::of(fold.rect).unseen() }, Beat::Room)
-            }
-            Some((_, Exit::Compacted)) => (Pose { width: 0.0, height: 0.0, ..gone }, Beat::Apply),
-            Some((replacement, Exit::Replaced)) => {
-                let mut red =
-                    Element { hue: Hue::Alarm, style: Style::Outlined, ..(*actor.element).clone() };
-                red.captions.iter_mut().for_each(|caption| caption.tone = Tone::Hue);
-                let earlier = std::mem::replace(&mut actor.element, Rc::new(red));
-                actor.earlier = Some((earlier, Cue::open(Beat::Replace)));
-                let y = Pose::of(replacement.rect).y;
-                let falling =
-                    Movement::new(from, Pose { y: y + FALL, tilt: TILT, ..gone }, Beat::Replace);
-                let lift = (from.y != y).then_some(Cue::open(Beat::Room));
-                return Actor {
-                    is_leaving: true,
-                    movement: Some(Movement { lift, fall: FALL, ..falling }),
-                    ..actor
-                };
-            }
-        };
-        Actor { is_leaving: true, movement: Some(Movement::new(from, to, beat)), ..actor }
-    }
-
-    fn cues(&mut self) -> impl Iterator<Item = &mut Cue> {
-        let look = self.earlier.as_mut().map(|(_, cue)| cue);
-        let moves = self.movement.iter_mut().flat_map(|it| it.lift.iter_mut().chain([&mut it.cue]));
-        look.into_iter().chain(moves)
-    }
 }
 
 impl Transition {
@@ -342,89 +96,42 @@ impl Transition {
         looks.chain(gone).fold(f64::INFINITY, f64::min)
     }
 
-    /// Returns the actor for an element that wasn't there before.
-    fn entering(&self, element: Rc<Element>, next: &Scene, pace: Pace) -> Actor {
-        let to = Pose::of(element.rect);
-        let fade = Movement::new(to.unseen(), to, element.beat);
-        let shown = || self.actors.iter().map(|actor| &*actor.element);
-        let movement = match (&element.origin, taker(shown(), &element.id)) {
-            (Origin::Within(rect), _) => {
-                return Actor {
-                    movement: Some(Movement::new(Pose::of(*rect).unseen(), to, Beat::Room)),
-                    ..Actor::resting(element)
-                };
-            }
-            _ if pace == Pace::Unroll => fade,
-            (Origin::Flight(_), _) if pace == Pace::Live => return Actor::resting(element),
-            (Origin::Flight(flight), _) => Movement { from: to.at(flight.way.at(0.0)), ..fade },
-            // it isn't new, only unfolded
-            (_, Some((fold, Exit::Folded))) => {
-                Movement::new(Pose { y: to.y, ..Pose::of(fold.rect).unseen() }, to, Beat::Room)
-            }
-            // while the clock runs, its message has already come that way
-            (Origin::Along(_), _) if pace == Pace::Live => fade,
-            (Origin::Along(route), _) => {
-                Movement { from: to.at(route.at(0.0)), route: Some(*route), ..fade }
-            }
-            (Origin::Copy(source), _) => {
-                // a sheet tears off while its source is still whole
-                let is_ground = element.id.kind.layer() == Layer::Ground;
-                let found = next.find(source).filter(|_| !is_ground);
-                let found = found.or_else(|| shown().find(|it| it.id == *source));
-                found.map_or(fade, |source| {
-                    let source = Pose::of(source.rect);
-                    // a dot as large as its source would be a blot
-                    let from = if element.shape == Shape::Round {
-                        Pose { x: source.x, y: source.y, ..to }
-                    } else {
-                        source
-                    };
-                    Movement { from, ..fade }
-                })
-            }
-            (Origin::InPlace, _) => fade,
-        };
-        // a tally has no count before the voters' answers are in
-        let is_counted = pace == Pace::Step && matches!(element.id.kind, ElementKind::Tally(_));
-        let earlier = is_counted.then(|| {
-            let mut empty = (*element).clone();
-            empty.captions.pop();
-            (Rc::new(empty), Cue::open(element.change))
-        });
-        Actor {
-            earlier,
-            movement: Some(Movement { is_entering: true, ..movement }),
-            ..Actor::resting(element)
-        }
-    }
-
     /// Gives every new cue its time.
     fn schedule(&mut self, pace: Pace, now_ms: f64, width: i32) {
         let mut lengths: BTreeMap<Beat, f64> = BTreeMap::new();
         for actor in &mut self.actors {
             let travel = actor.movement.filter(Movement::travels).map(|it| it.cue.beat);
-            for cue in actor.cues().filter(|cue| cue.is_open()) {
+            for cue in actor.cues().filter(|cue| cue.is_unscheduled()) {
                 let length = lengths.entry(cue.beat).or_default();
-                *length = length.max(if travel == Some(cue.beat) { TRAVEL_MS } else { EASE_MS });
+                *length = length.max(if travel == Some(cue.beat) { TRAVEL_MS } else { FADE_MS });
             }
         }
         for actor in &mut self.actors {
             let is_entering = actor.movement.is_some_and(|movement| movement.is_entering);
             let is_leaving = actor.is_leaving;
+            let only_fades = actor.movement.is_some_and(|movement| !movement.travels());
+            let is_ground = actor.element.id.kind.layer() == Layer::Ground;
             let across = f64::from(actor.element.rect.left) / f64::from(width.max(1));
-            for cue in actor.cues().filter(|cue| cue.is_open()) {
+            for cue in actor.cues().filter(|cue| cue.is_unscheduled()) {
                 let (delay, length) = match pace {
+                    // what fades is out of the way of what moves
+                    Pace::Step | Pace::Begin if only_fades && cue.beat == Beat::Room => {
+                        (if is_leaving { 0.0 } else { lengths[&cue.beat] - FADE_MS }, FADE_MS)
+                    }
                     Pace::Step | Pace::Begin => {
                         (lengths.range(..cue.beat).map(|it| it.1).sum(), lengths[&cue.beat])
                     }
-                    Pace::Unroll if is_entering => (TRAVEL_MS * (0.7 + across / 2.0), EASE_MS),
-                    Pace::Unroll if is_leaving => (0.0, EASE_MS),
+                    Pace::Unroll if is_ground => (0.0, TRAVEL_MS),
+                    Pace::Unroll if is_entering => {
+                        (UNROLL_DELAY_MS + UNROLL_STAGGER_MS * across, FADE_MS)
+                    }
+                    Pace::Unroll if is_leaving => (0.0, FADE_MS),
                     Pace::Unroll => (0.0, TRAVEL_MS),
                     // a fall is too rare and too important to miss
                     Pace::Live | Pace::Snap if is_leaving && cue.beat == Beat::Replace => {
                         (0.0, TRAVEL_MS)
                     }
-                    Pace::Live | Pace::Snap => (0.0, EASE_MS),
+                    Pace::Live | Pace::Snap => (0.0, FADE_MS),
                 };
                 cue.start_ms = now_ms + delay;
                 cue.end_ms = cue.start_ms + length;
@@ -433,26 +140,9 @@ impl Transition {
     }
 }
 
-/// Returns the element that has the place of an entry or a revision in its row, and why.
-fn taker<'a>(
-    mut elements: impl Iterator<Item = &'a Element>,
-    id: &Id,
-) -> Option<(&'a Element, Exit)> {
-    let (axis, number) = id.kind.number()?;
-    elements.find_map(|element| {
-        let takes = element.takes.as_ref().filter(|_| element.id.member == id.member)?;
-        (takes.axis == axis && takes.numbers.contains(&number)).then_some((element, takes.exit))
-    })
-}
-
-/// Starts and ends softly.
-fn ease(progress: f64) -> f64 {
-    progress * progress * (3.0 - 2.0 * progress)
-}
-
 /// The length of a beat in which something travels, and of any other change.
 const TRAVEL_MS: f64 = 800.0;
-const EASE_MS: f64 = 300.0;
-/// How far a replaced entry falls, in pixels, and by how many degrees it tips.
-const FALL: f64 = 56.0;
-const TILT: f64 = 24.0;
+const FADE_MS: f64 = 300.0;
+/// In a new view, the leftmost element appears after the delay, and the rightmost this much later.
+const UNROLL_DELAY_MS: f64 = 560.0;
+const UNROLL_STAGGER_MS: f64 = 400.0;

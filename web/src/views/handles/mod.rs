@@ -160,18 +160,18 @@ impl<'a> HandleBuilder<'a> {
         let remove = Command::send(Request::MemberRemove(MemberRemoveRequest { id: view.member }));
         let mut targets = vec![Target {
             name: self.words.stage.remove,
-            ..Target::running(bin, Some(vec![remove]))
+            ..Target::from_commands(bin, Some(vec![remove]))
         }];
         targets.extend(
             places
                 .iter()
-                .map(|(other, rect)| Target::running(*rect, sides.take(&[view.id], *other))),
+                .map(|(other, rect)| Target::from_commands(*rect, sides.take(&[view.id], *other))),
         );
         // a labelled target lies above the picture
         let order = if away.name.is_empty() { targets.len() } else { 0 };
         targets.insert(
             order,
-            Target { name: away.name, ..Target::running(away.rect, sides.cut(&[view.id])) },
+            Target { name: away.name, ..Target::from_commands(away.rect, sides.cut(&[view.id])) },
         );
         let keys = [("ArrowUp", -1), ("ArrowDown", 1)].into_iter();
         let keys =

@@ -46,7 +46,7 @@ impl Drawing<'_> {
             let rect =
                 section.with_x_of(self.halves.margin).with_height(theme.width(&Text::note(name)));
             let name = theme.tile(self.id(inner), &[Text::note(name)], Style::Clear, rect);
-            scene.add(Element { is_upright: true, ..name });
+            scene.add(Element { is_vertical: true, ..name });
         }
     }
 

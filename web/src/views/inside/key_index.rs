@@ -48,6 +48,7 @@ impl Drawing<'_> {
         let read = rows.request.as_ref().and_then(|request| request.reads_at);
         let limit = match read {
             Some(revision) if rows.has_passed(Kind::Lookup) => revision + 1,
+            // at this step, a compaction sets the revision before which nothing can be read
             _ if rows.has_passed(Kind::Line) => store.compacted,
             _ => return,
         };

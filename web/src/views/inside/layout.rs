@@ -21,7 +21,7 @@ const SUMMARY_WIDTH: Em = Em(10.5);
 /// How the halves share the width if both matter.
 const LOG_SHARE: i32 = 5;
 const STORE_SHARE: i32 = 6;
-/// A slide is lower than this.
+/// A slide, which is the stage in presentation mode, is lower than this.
 const LOW_STAGE: Em = Em(33.0);
 /// A narrower stage has no room for larger type.
 const ENLARGING_WIDTH: Em = Em(66.0);
@@ -291,7 +291,8 @@ fn choose_plan(halves: &Halves, hints: &LayoutHints) -> Plan {
 
 /// Returns true for one of the pair if the other is the subject.
 fn gives_way(card_id: CardId, halves: &Halves) -> bool {
-    PAIR.contains(&card_id) && halves.subjects.iter().any(|it| PAIR.contains(it) && *it != card_id)
+    let is_subject = |it: &CardId| halves.subjects.contains(it);
+    PAIR.contains(&card_id) && !is_subject(&card_id) && PAIR.iter().any(is_subject)
 }
 
 fn tree(plan: &Plan, halves: &Halves, hints: &LayoutHints) -> Flex<Slot> {

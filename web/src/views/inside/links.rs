@@ -168,9 +168,6 @@ impl Drawing<'_> {
             Link::Notify => applied_to(card(CardId::Watchers)?.left_center()),
             Link::Lease => {
                 let leases = card(CardId::Leases)?;
-                if leases.left == card(CardId::Keys)?.left {
-                    return applied_to(leases.left_center());
-                }
                 let end = Point { x: leases.left + theme.chip_height, y: leases.bottom };
                 let mut corners = applied_to(Point { y: end.y + theme.dot, ..end })?;
                 corners.push(end);

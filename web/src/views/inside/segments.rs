@@ -5,25 +5,36 @@ use engine::lab::insight::story::Kind;
 use model::{
     present::rows::inside::wal::{Segment, SegmentState, Wal},
     scene::{
-        Anchor, Beat, Element, Gauge, Hue, Inner, Origin, Rect, Scene, Shape, Style, Text, Theme,
-        Tone,
+        Anchor, Beat, Element, Em, Gauge, Hue, Inner, Origin, Rect, Scene, Shape, Style, Text,
+        Theme, Tone,
     },
 };
 
-/// With more files than this, neighbours in the same state are drawn as one.
-const SEPARATE_FILES: usize = 3;
+/// Fewer files than this don't get wider.
+const MIN_COLUMNS: usize = 3;
+/// If a file would be narrower, neighbours in the same state are drawn as one.
+const MIN_FILE_WIDTH: Em = Em(5.5);
 
 impl Drawing<'_> {
     pub(super) fn segments(&self, scene: &mut Scene, wal: &Wal, body: Rect) {
         let theme = &self.theme;
-        let is_crowded = wal.segments.len() > SEPARATE_FILES;
-        let groups = Vec::from_iter(
-            wal.segments.chunk_by(|one, next| is_crowded && wal.state(one) == wal.state(next)),
-        );
+        let groups =
+            Vec::from_iter(wal.segments.chunk_by(|one, next| wal.state(one) == wal.state(next)));
+
         // deleted files keep their place, so that the others don't move
-        let has_deleted = self.rows.has_passed(Kind::Purged);
-        let width =
-            body.width() / (groups.len() + usize::from(has_deleted)).max(SEPARATE_FILES) as i32;
+        let oldest = self.rows.focus.segment.unwrap_or(0);
+        let mut deleted = if self.rows.has_passed(Kind::Purged) {
+            wal.segments[0].seq.saturating_sub(oldest).max(1) as usize
+        } else {
+            0
+        };
+        let mut columns = deleted + wal.segments.len();
+        let is_crowded = body.width() < theme.px(MIN_FILE_WIDTH) * columns as i32;
+        if is_crowded {
+            deleted = deleted.min(1);
+            columns = deleted + groups.len();
+        }
+        let width = body.width() / columns.max(MIN_COLUMNS) as i32;
 
         let snapshot_height = theme.chip_height + theme.padding;
         let least = segment_frame_height(theme) + theme.line_height;
@@ -32,51 +43,69 @@ impl Drawing<'_> {
         let mut above =
             (line.height() >= snapshot_height + least).then(|| line.take_top(snapshot_height));
 
-        if has_deleted {
-            let rect = line.take_left(width).shrink_x(theme.gap);
+        let states = line.take_bottom(theme.chip_height + theme.gap);
+
+        if deleted > 0 {
+            let rect = line.take_left(width * deleted as i32).shrink_x(theme.gap);
             let word = theme
                 .fit([Text::words(self.painter.words.map.deleted).tone(Tone::Alarm)], rect.width());
-            let id = self.id(Inner::Segment(self.rows.focus.segment.unwrap_or(0)));
-            scene
-                .add(theme.tile(id, &[word], Style::Hollow, rect).shape(Shape::File(theme.margin)));
+            let id = self.id(Inner::Segment(oldest));
+            scene.add(
+                theme.tile(id, &[word], Style::Hollow, rect).shape(Shape::File(theme.padding)),
+            );
         }
         for group in groups {
-            let column = line.take_left(width);
-            self.file(scene, wal, group, column.shrink_x(theme.gap));
-            if let Some(above) = &mut above
-                && self.inside.snapshot.is_some_and(|it| group[0].index <= it)
-            {
-                above.right = column.right;
+            let left = line.left;
+            for files in group.chunks(if is_crowded { group.len() } else { 1 }) {
+                let column = line.take_left(width);
+                self.file(scene, wal, files, column.shrink_x(theme.stroke));
+                if let Some(above) = &mut above
+                    && self.inside.snapshot.is_some_and(|it| files[0].index <= it)
+                {
+                    above.right = column.right;
+                }
             }
+            self.file_state(scene, wal, &group[0], Rect { left, right: line.left, ..states });
         }
         if let Some(mut above) = above {
             self.snapshot(scene, above.take_top(theme.chip_height).shrink_x(theme.gap));
         }
     }
 
-    /// Draws a segment, or several as one: name, entries, how full it is, and what becomes of it.
+    fn percent_full(&self, wal: &Wal, segment: &Segment) -> u64 {
+        let is_full =
+            wal.state(segment) != SegmentState::Written || self.rows.step() == Some(Kind::Cut);
+        if is_full { 100 } else { wal.percent_full(segment) }
+    }
+
+    /// Says what becomes of a file and of its neighbours in the same state.
+    fn file_state(&self, scene: &mut Scene, wal: &Wal, first: &Segment, frame: Rect) {
+        let (theme, text) = (&self.theme, &self.painter.words.map);
+        let percent = self.percent_full(wal, first);
+        let (written, filled) = (text.being_written(percent), text.filled(percent));
+        let (wordings, tone) = match wal.state(first) {
+            SegmentState::Doomed => ([text.released_goes, text.released], Tone::Alarm),
+            SegmentState::Released => ([text.released_kept, text.released], Tone::Muted),
+            SegmentState::Needed => ([text.locked, text.needed], Tone::Ink),
+            SegmentState::Written if percent == 100 => ([text.full; 2], Tone::Ink),
+            SegmentState::Written => ([written.as_str(), filled.as_str()], Tone::Ink),
+        };
+        let state = theme.fit(wordings.map(Text::words), frame.width() - theme.gap).tone(tone);
+        let id = self.id(Inner::SegmentState(first.seq));
+        scene.add(theme.label(id, &state, frame, Anchor::Middle).beat(Beat::Store));
+    }
+
+    /// Draws a segment, or several as one: name, entries, and how full it is.
     fn file(&self, scene: &mut Scene, wal: &Wal, group: &[Segment], rect: Rect) {
         let (theme, text) = (&self.theme, &self.painter.words.map);
         let (first, last) = (&group[0], &group[group.len() - 1]);
-        let state = wal.state(last);
-        let is_full = state != SegmentState::Written || self.rows.step() == Some(Kind::Cut);
-        let percent = if is_full { 100 } else { wal.percent_full(last) };
-        let (written, filled) = (text.being_written(percent), text.filled(percent));
-        let (wordings, style, hue, tone) = match state {
-            SegmentState::Doomed => {
-                ([text.released_goes, text.released], Style::Soft, Hue::Alarm, Tone::Alarm)
-            }
-            SegmentState::Released => {
-                ([text.released_kept, text.released], Style::Soft, Hue::Grey, Tone::Muted)
-            }
-            SegmentState::Needed => ([text.locked, text.needed], Style::Band, Hue::Ink, Tone::Ink),
-            SegmentState::Written if is_full => ([text.full; 2], Style::Band, Hue::Ink, Tone::Ink),
-            SegmentState::Written => {
-                ([written.as_str(), filled.as_str()], Style::Band, Hue::Ink, Tone::Ink)
-            }
+        let (style, hue, tone) = match wal.state(last) {
+            SegmentState::Doomed => (Style::Soft, Hue::Alarm, Tone::Alarm),
+            SegmentState::Released => (Style::Soft, Hue::Grey, Tone::Muted),
+            SegmentState::Needed | SegmentState::Written => (Style::Band, Hue::Ink, Tone::Ink),
         };
 
-        let mut inner = rect.shrink_x(theme.padding);
+        let mut inner = rect.shrink_x(theme.gap);
         let line_height = theme.chip_height + theme.gap;
         let (from, to) = (first.seq as i64, last.seq as i64);
         let name = if from == to { text.segment(first.seq) } else { text.segments(from, to) };
@@ -84,15 +113,15 @@ impl Drawing<'_> {
             [Text::words(name).bold(), self.painter.range(from, to, inner.width())],
             inner.width(),
         );
-        let fate = theme.fit(wordings.map(Text::words), inner.width());
+
         let mut file = Element::new(
             self.id(Inner::Segment(first.seq)),
             rect,
-            Shape::File(theme.margin),
+            Shape::File(theme.padding),
             style,
         );
         file = theme.write(file, &name.tone(tone), inner.take_top(line_height), Anchor::Start);
-        file = theme.write(file, &fate.tone(tone), inner.take_bottom(line_height), Anchor::Start);
+
         let previous = Origin::Copy(self.id(Inner::Segment(first.seq.saturating_sub(1))));
         scene.add(
             file.hue(hue)
@@ -102,6 +131,7 @@ impl Drawing<'_> {
                 .changes(Beat::Store),
         );
 
+        let percent = self.percent_full(wal, last);
         self.gauge(scene, Gauge::Segment(first.seq), inner.take_bottom(theme.margin), percent, 100);
         self.file_contents(scene, wal, first, last, inner);
     }
@@ -143,8 +173,12 @@ impl Drawing<'_> {
         let text = self
             .theme
             .fit(wordings.map(|it| Text::words(it).bold()), rect.width() - self.theme.padding);
-        let bar =
-            self.theme.tile(self.id(Inner::Snapshot), &[text.tone(Tone::Hue)], Style::Wash, rect);
+        let bar = self.theme.tile(
+            self.id(Inner::Snapshot),
+            &[text.tone(Tone::Inverse)],
+            Style::Solid,
+            rect,
+        );
         scene.add(bar.hue(Hue::You).beat(Beat::Send));
     }
 }

@@ -92,7 +92,7 @@ impl Drawing<'_> {
         if line.bottom <= card.whole.bottom {
             scene.add(
                 theme
-                    .label(self.id(Inner::LimitName), &text, line, Anchor::Middle)
+                    .label(self.id(Inner::ProbeName), &text, line, Anchor::Middle)
                     .hue(Hue::You)
                     .beat(Beat::Apply),
             );

@@ -1,5 +1,5 @@
 //! What a layout depends on, besides the members and their faults. Traffic changes none of it,
-//! except for the number of columns, once keys, values or numbers get long.
+//! except by adding the first few keys, or once keys, values or numbers get long.
 
 use engine::{base::MachineId, lab::script::TERMINAL, sim::World};
 use model::{
@@ -52,7 +52,7 @@ pub struct LayoutHints {
     pub has_long_values: bool,
     /// Counted up to `SAMPLED_KEYS`.
     pub key_count: usize,
-    /// The digits of the newest index.
+    /// The digits of the newest applied index.
     pub digits: usize,
 }
 

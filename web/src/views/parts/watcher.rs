@@ -3,6 +3,7 @@
 use super::{Painter, blue_if};
 use engine::base::MachineId;
 use model::{
+    present::member::short_names::WHOLE_KEY_LETTERS,
     present::{
         closeup::watch::Group,
         rows::{Row, inside::watchers::Cursor},
@@ -71,16 +72,19 @@ impl Painter<'_> {
         let tag = theme.chip(Inner::Watcher(cursor.id).of(member), text, style, frame, anchor);
         let aliases = [cursor.key.clone(), format!("next {}", cursor.next)];
         tag.hue(blue_if(cursor.is_followed))
+            .classes(&format!("{:?}", cursor.group).to_lowercase())
             .aliases(aliases)
             .beat(Beat::Request)
             .changes(Beat::Answer)
     }
 }
 
-/// Returns `pods/*` for `/registry/pods/*`. A range stays whole.
+/// Returns `pods/*` for `/registry/pods/*`. A range and a short key stay whole.
 fn last_segment(keys: &str) -> &str {
     match keys.trim_end_matches(['*', '/']).rfind('/') {
-        Some(slash) if !keys.starts_with('[') => &keys[slash + 1..],
+        Some(slash) if !keys.starts_with('[') && keys.chars().count() > WHOLE_KEY_LETTERS => {
+            &keys[slash + 1..]
+        }
         _ => keys,
     }
 }

@@ -56,21 +56,21 @@ impl PointerInput {
         let svg = input.borrow().svg.clone();
         let window = dom::window();
         let handlers: [(&EventTarget, &str, Handler); 14] = [
-            (&svg, "pointerdown", PointerInput::press),
-            (&window, "pointermove", PointerInput::pull),
-            (&window, "pointerup", PointerInput::let_go),
+            (&svg, "pointerdown", PointerInput::on_press),
+            (&window, "pointermove", PointerInput::on_drag),
+            (&window, "pointerup", PointerInput::on_release),
             (&window, "pointercancel", |input, _| input.cancel()),
             (&window, "keydown", PointerInput::escape),
             (&svg, "touchmove", PointerInput::keep_from_scrolling),
             (&window, "click", PointerInput::click),
             (&window, "keydown", PointerInput::key),
-            (&svg, "pointermove", PointerInput::hover),
-            (&svg, "pointerleave", PointerInput::hover),
-            (&svg, "pointerover", PointerInput::point),
-            (&svg, "pointerout", PointerInput::point),
+            (&svg, "pointermove", PointerInput::on_move),
+            (&svg, "pointerleave", PointerInput::on_move),
+            (&svg, "pointerover", PointerInput::on_hover_or_focus),
+            (&svg, "pointerout", PointerInput::on_hover_or_focus),
             // an SVG that listens for the focus would take it
-            (&window, "focusin", PointerInput::point),
-            (&window, "focusout", PointerInput::point),
+            (&window, "focusin", PointerInput::on_hover_or_focus),
+            (&window, "focusout", PointerInput::on_hover_or_focus),
         ];
         let options = EventListenerOptions { phase: EventListenerPhase::Capture, passive: false };
         let listeners = handlers.map(|(target, name, handler)| {
@@ -124,20 +124,20 @@ impl PointerInput {
         }
     }
 
-    fn point(&mut self, event: &Event) -> Option<GestureMsg> {
+    fn on_hover_or_focus(&mut self, event: &Event) -> Option<GestureMsg> {
         self.pointed = if event.type_().ends_with("out") { None } else { self.element_at(event) };
         self.draw();
         None
     }
 
-    fn hover(&mut self, event: &Event) -> Option<GestureMsg> {
+    fn on_move(&mut self, event: &Event) -> Option<GestureMsg> {
         let event: &PointerEvent = event.dyn_ref()?;
         let is_hovering = event.type_() == "pointermove" && event.buttons() == 0;
         self.nodes.borrow().as_ref()?.mark_near(is_hovering.then(|| self.place(event)));
         None
     }
 
-    fn press(&mut self, event: &Event) -> Option<GestureMsg> {
+    fn on_press(&mut self, event: &Event) -> Option<GestureMsg> {
         let event: &PointerEvent = event.dyn_ref()?;
         // a second finger wants to zoom
         if !event.is_primary() || event.button() != 0 {
@@ -150,13 +150,13 @@ impl PointerInput {
         None
     }
 
-    fn pull(&mut self, event: &Event) -> Option<GestureMsg> {
+    fn on_drag(&mut self, event: &Event) -> Option<GestureMsg> {
         let pointer = self.press.as_ref()?.pointer;
         let to =
             self.place(event.dyn_ref().filter(|it: &&PointerEvent| it.pointer_id() == pointer)?);
         let drag = &mut self.press.as_mut()?.drag;
         drag.to = to;
-        if !self.has_moved && drag.from.manhattan_distance(to) < TREMBLE {
+        if !self.has_moved && drag.from.manhattan_distance(to) < DRAG_THRESHOLD {
             return None;
         }
         self.has_moved = true;
@@ -168,7 +168,12 @@ impl PointerInput {
         (press.previewed.replace(msg.clone()).as_ref() != Some(&msg)).then_some(msg)
     }
 
-    fn let_go(&mut self, _: &Event) -> Option<GestureMsg> {
+    fn on_release(&mut self, event: &Event) -> Option<GestureMsg> {
+        // another finger may have touched the page beside the picture
+        if event.dyn_ref::<PointerEvent>()?.pointer_id() != self.press.as_ref()?.pointer {
+            return None;
+        }
+
         let target = self
             .gestures
             .target(&self.scene, &self.press.as_ref()?.drag)
@@ -220,6 +225,6 @@ impl PointerInput {
 }
 
 /// A click may move this many pixels.
-const TREMBLE: i32 = 10;
+const DRAG_THRESHOLD: i32 = 10;
 /// No scene is larger, and products of such distances still fit their type.
 const FAR: f64 = 10_000.0;

@@ -75,10 +75,8 @@ pub(super) fn depth(id: &Id) -> (ZGroup, Layer) {
 pub(super) fn group(element: &Element) -> Tag {
     let control = if element.control == Control::None { "" } else { "control" };
     let class = [element.hue.class(), control, &element.classes].join(" ");
-    let is_tally = matches!(element.id.kind, ElementKind::Tally(_))
-        || matches!(&element.id.kind, ElementKind::Second(part) if matches!(**part, ElementKind::Tally(_)));
     let mut tag = Tag::new("g").with("class", class).with("font-size", element.type_size).with_if(
-        is_tally,
+        element.id.kind.is_tally(),
         "data-tally",
         "",
     );
@@ -174,7 +172,7 @@ fn part(kind: &ElementKind) -> Option<&'static str> {
 /// Returns a button's name. It contains the visible text, because that's what someone with voice control says.
 fn label(element: &Element) -> Option<String> {
     let name = element.control.name()?;
-    let texts: Vec<&str> = element.captions.iter().map(|caption| caption.text.as_str()).collect();
+    let texts: Vec<&str> = element.texts().collect();
     let visible = texts.join(" ");
     // only whole words count: "n2" doesn't say "2"
     let has_it = visible.is_empty()
@@ -189,12 +187,14 @@ fn caption(element: &Element, caption: &Caption) -> Tag {
         Anchor::Middle => "middle",
         Anchor::End => "end",
     };
-    let baseline = caption.y + if element.is_upright { 0 } else { element.type_size / 3 };
+    // a capital letter is about two thirds of its type size high
+    let half_cap_height = element.type_size / 3;
+    let baseline = caption.y + if element.is_vertical { 0 } else { half_cap_height };
     Tag { text: caption.text.clone(), ..Tag::new("text") }
         .with("class", [caption.font.class(), caption.tone.class()].join(" "))
         .with("x", caption.x)
         .with("y", baseline)
         .with("text-anchor", anchor)
-        .with_if(element.is_upright, "writing-mode", "vertical-rl")
+        .with_if(element.is_vertical, "writing-mode", "vertical-rl")
         .with_if(caption.font.is_verbatim(), "translate", "no")
 }

@@ -13,8 +13,6 @@ use model::{
     },
 };
 
-const HALFWAY: f64 = 0.5;
-
 impl Drawing<'_> {
     pub(super) fn arrows(&self, scene: &mut Scene) {
         let ends = self.step_arrows().into_iter().chain(self.reached_voters());
@@ -40,29 +38,22 @@ impl Drawing<'_> {
                     .hue(Hue::You)
                     .beat(Beat::Send),
             );
-            if nesting == 0 {
-                self.name_arrow(scene, from.member, arc);
-            }
+            self.name_arrow(scene, from.member, arc.from.y);
         }
     }
 
-    /// Writes what an arrow carries on its middle. The words travel there from the sender.
-    fn name_arrow(&self, scene: &mut Scene, sender: MachineId, arc: CubicBezier) {
+    /// Writes what an arrow carries beside its sender. Further along, it would seem to come from
+    /// the row that it passes.
+    fn name_arrow(&self, scene: &mut Scene, sender: MachineId, y: i32) {
         let Some((script, text)) = self.rows.script.as_ref().zip(self.step_message()) else {
             return;
         };
-        let middle = arc.point(HALFWAY);
-        let frame = Rect::between(
-            self.columns.gutter.left - self.theme.line_height,
-            self.columns.gutter.right,
-            middle.y,
-            self.theme.chip_height,
-        );
+        let gutter = self.columns.gutter;
+        let frame =
+            Rect::between(gutter.left - self.theme.margin, gutter.right, y, self.theme.chip_height);
         let text = self.theme.fit([text], frame.width() - self.theme.stroke);
-        let id = Inner::Errand(script.done).of(script.member);
-        let mut chip = self.theme.chip(id, text, Style::Solid, frame, Anchor::Middle);
-        chip.rect =
-            chip.rect.translate(Point { x: middle.x - frame.center_x(), y: 0 }).clamp_x(frame);
+        let id = Inner::Errand(script.done).of(sender);
+        let chip = self.theme.chip(id, text, Style::Solid, frame, Anchor::Middle);
 
         let is_free = !scene
             .elements

@@ -33,17 +33,20 @@ impl Drawing<'_> {
 
     /// Lets the members and the plug be dragged. The targets that aren't rows lie on the header.
     fn member_handles(&self, scene: &mut Scene, handles: &mut HandleBuilder) {
-        let mut away =
+        let mut cut_off =
             Rect { left: self.columns.log.left, ..self.layout.titles.union(self.layout.axes) };
-        let bin = away.take_right(away.width() / 2);
+        let remove = cut_off.take_right(cut_off.width() / 2);
         let sides = self.rows.network.sheets.iter().map(|sheet| sheet.members[0]);
         let sides: Vec<_> = sides.zip(self.layout.sheets.iter().copied()).collect();
 
         let mut sockets = Vec::new();
         for (row, frames) in self.placed_rows() {
-            let away =
-                Target { rect: away, name: self.painter.words.play.cut_off, ..Target::default() };
-            handles.movable(&row.member, bin, &sides, away);
+            let cut_off = Target {
+                rect: cut_off,
+                name: self.painter.words.play.cut_off,
+                ..Target::default()
+            };
+            handles.movable(&row.member, remove, &sides, cut_off);
             let at = frames.circle.expand(self.theme.gap).left_center();
             sockets.push(Socket { member: frames.member, at, area: frames.whole });
         }

@@ -20,7 +20,7 @@ const STORE_SHARE: i32 = 15;
 /// The room for the newest revision, which has the present values.
 const PRESENT_WIDTH: Em = Em(6.6);
 const LONG_PRESENT_WIDTH: Em = Em(10.0);
-const WIDE_STORE: Em = Em(30.0);
+const MIN_STORE_FOR_LONG_VALUES: Em = Em(30.0);
 const SHORT_REVISION_WIDTH: Em = Em(4.0);
 /// From this many keys on, a value seldom has the next change of its key right beside it.
 const MANY_KEYS: usize = 3;
@@ -79,7 +79,7 @@ impl Columns {
         // long keys have already taken the room that long values would get
         let has_room = form_factor == FormFactor::Wide
             && !hints.has_long_keys
-            && store.width() >= theme.px(WIDE_STORE);
+            && store.width() >= theme.px(MIN_STORE_FOR_LONG_VALUES);
         let present_width = theme.px(if hints.has_long_values && has_room {
             LONG_PRESENT_WIDTH
         } else {

@@ -73,7 +73,8 @@ impl Drawing<'_> {
         )
     }
 
-    /// Returns the way of a message that won't arrive. Each receiver has its own place in the tear.
+    /// Returns the way of a message that won't arrive. Receivers have their own places in the tear, as
+    /// far as there is room.
     fn dead_end(&self, from: &RowFrames, to: &RowFrames, is_at_door: bool) -> CubicBezier {
         let arc = self.arc(from, to);
         if is_at_door {
@@ -85,9 +86,11 @@ impl Drawing<'_> {
             self.layout.rows.iter().filter(|row| row.sheet != from.sheet).collect();
         let position = beyond.iter().position(|row| row.member == to.member).unwrap_or(0) as i32;
         let gutter = self.columns.gutter;
-        let pitch =
-            (gutter.width() / beyond.len() as i32).min(self.theme.line_height + self.theme.gap);
-        let end = Point { x: gutter.left + pitch * position + pitch / 2, y: tear.center_y() };
+        let pitch = self.theme.line_height + self.theme.stroke;
+        // from the right, to stay clear of the arcs that arrive
+        let places = (gutter.width() / pitch).min(beyond.len() as i32);
+        let from_right = (places - 1 - position).max(0);
+        let end = Point { x: gutter.right - pitch * from_right - pitch / 2, y: tear.center_y() };
         CubicBezier::via_x(arc.from, end.x, end)
     }
 

@@ -65,7 +65,7 @@ pub fn choose_plan(rows: &Rows, columns: &Columns, hints: &LayoutHints) -> Plan 
             continue;
         }
         // a second full row isn't worth squeezing the thin ones
-        let wanted = if details[0] == Detail::Full
+        let min_spare_height = if details[0] == Detail::Full
             && !details[1].is_thin()
             && main.len() > 1
             && columns.form_factor == FormFactor::Wide
@@ -75,7 +75,7 @@ pub fn choose_plan(rows: &Rows, columns: &Columns, hints: &LayoutHints) -> Plan 
             0
         };
         let plan = plan(details, Detail::Thin);
-        if spare_height(&plan) >= wanted {
+        if spare_height(&plan) >= min_spare_height {
             return plan;
         }
     }
@@ -113,8 +113,9 @@ fn plan(
     let sheets = rows.network.sheets.iter().map(|sheet| {
         let mut members: Vec<&Row> = sheet.members.iter().filter_map(|id| rows.row(*id)).collect();
         // a story's follower comes last, so that the leader's voters are next to it
-        let is_told = |row: &Row| rows.script.as_ref().is_some_and(|it| it.member == row.member.id);
-        members.sort_by_key(|row| (is_about_leaders && !heads_its_side(row), is_told(row)));
+        let is_story_member =
+            |row: &Row| rows.script.as_ref().is_some_and(|it| it.member == row.member.id);
+        members.sort_by_key(|row| (is_about_leaders && !heads_its_side(row), is_story_member(row)));
         members.into_iter().map(|row| (row.member.id, detail(row, sheet))).collect()
     });
     sheets.collect()

@@ -123,8 +123,8 @@ impl Drawing<'_> {
         let has_footer = row.watchers.count() > 0 || folds_keys;
         let footer = has_footer.then(|| {
             // it stays close to the keys
-            let needed =
-                (pitch + theme.gap) * (self.rows.keys.len() as i32 + 1) + theme.line_height;
+            let lines_with_footer = self.rows.keys.len() as i32 + 1;
+            let needed = (pitch + theme.gap) * lines_with_footer + theme.line_height;
             frame = frame.with_height(frame.height().min(needed));
             frame.take_bottom(pitch)
         });

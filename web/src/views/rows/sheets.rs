@@ -59,7 +59,7 @@ impl Drawing<'_> {
                 ElementKind::Conflict.shared(),
                 rect,
                 Shape::Box(theme.padding),
-                Style::Wash,
+                Style::Thin,
             );
             scene.add(frame.hue(Hue::Alarm).beat(Beat::Replace));
         }

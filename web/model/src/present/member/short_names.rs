@@ -18,7 +18,7 @@ use std::{
 };
 
 /// A key of this many letters stays whole.
-const WHOLE_KEY_LETTERS: usize = 12;
+pub const WHOLE_KEY_LETTERS: usize = 12;
 /// No wording of a value has more letters than this.
 const LONGEST_VALUE: usize = 28;
 /// Differences after this many letters aren't looked for.

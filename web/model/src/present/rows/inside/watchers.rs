@@ -35,7 +35,13 @@ impl Watchers {
         ];
 
         let followed = focus.watcher.and_then(|it| server.watches().newest_of(Peer::Client(it)));
-        let followed = followed.map(|(id, _)| id);
+        // a cancelled watcher is in no group, though its stream still knows it
+        let is_active = |id: &WatcherId| {
+            all.synced().contains(*id)
+                || all.unsynced().contains(*id)
+                || all.victims().contains_key(id)
+        };
+        let followed = followed.map(|(id, _)| id).filter(is_active);
         let victims = all.victims().keys().copied().take(CURSORS);
         let others = victims
             .chain(all.unsynced().iter().take(CURSORS))

@@ -58,6 +58,14 @@ impl Drawing<'_> {
             ];
             lines.extend(both.into_iter().find(|(.., text)| fits(text, lines.len())));
         }
+        // the chip has one key, and the others would seem to be gone
+        if let Some(count @ 1..) = held.map(|held| held.other_keys) {
+            let text = self.words.rows.other_keys(count);
+
+            if fits(&text, lines.len()) {
+                lines.push((ElementKind::MoreKeys, Font::Word, text));
+            }
+        }
         let top = top(lines.len());
         let side = radius * if view.learner { 1.84 } else { 2.0 };
         let circle = body(view, middle.square(side), (top + crown + size / 2.0).round() as i32);

@@ -37,6 +37,8 @@ pub struct StageProps {
     /// Explains timers, heartbeats and logs in the corners of the picture.
     #[prop_or_default]
     pub notes: bool,
+    #[prop_or_default]
+    pub detail: seating::Detail,
     /// The element whose size is the picture's.
     pub canvas: NodeRef,
     /// The ring, while it can be seen.
@@ -59,7 +61,7 @@ pub fn Stage(props: &StageProps) -> Html {
                     <table::StageTable words={*words} frame={frame.clone()} {on} />
                 } else {
                     { props.picture.clone() }
-                    if props.notes { { notes::notes(*words) } }
+                    if props.notes { { notes::notes(*words, props.detail != seating::Detail::Least) } }
                 }
             </div>
             { offer(*words, frame, *selection, on) }

@@ -10,7 +10,7 @@ use model::{
 use yew::prelude::*;
 
 /// The notes. CSS puts each one into its corner.
-pub(super) fn notes(words: Words) -> Html {
+pub(super) fn notes(words: Words, has_logs: bool) -> Html {
     let text = &words.stage;
     let timer = symbol(&timer(14, 6), 20);
     let log = symbol(&[-6, 6].map(|x| entry(x, 2, EntryState::Committed)), 20);
@@ -21,7 +21,7 @@ pub(super) fn notes(words: Words) -> Html {
         <>
             { note("heartbeat-note", picture(Class::Heartbeat, false, Hue::Term(2)), text.notes[0]) }
             { note("timer-note", timer, text.notes[1]) }
-            { note("log-note", log, text.notes[2]) }
+            if has_logs { { note("log-note", log, text.notes[2]) } }
         </>
     }
 }

@@ -51,7 +51,7 @@ fn below(view: &View, level: &LevelParts, on: &Callback<Msg>) -> Html {
         };
     }
 
-    let is_card_full = state.lab.owed().len() > 1;
+    let is_card_full = state.lab.owed().len() > 1 || state.lab.scrollback.current(&[]).len() > 2;
     let has_tips = matches!(state.guide, Guide::Visitor) && !state.is_embedded && !is_card_full;
     html! {
         <div class="below">

@@ -112,7 +112,8 @@ fn stage(view: &View, places: &Places, picture: Html, on: &Callback<Msg>) -> Htm
     html! {
         <div class="middle" ref={places.stage.clone()}>
             <Stage {words} frame={view.drawn.clone()} selection={view.selection} as_table={view.ui.as_table}
-                notes={classes::has_legend(view)} canvas={places.canvas.clone()} picture={ring} {on} />
+                notes={classes::has_legend(view)} detail={view.layout.detail}
+                canvas={places.canvas.clone()} picture={ring} {on} />
             if is_ring {
                 if let Some(twin) = &view.twin { { twin::beside(words, twin, &view.state.lab, on) } }
                 if let Some(versions) = &view.rehearsal { { ladder(words, versions, on) } }

@@ -200,6 +200,8 @@ pub struct Held {
     pub value: Option<String>,
     /// There is a value, and no running member has changed it since.
     pub newest: bool,
+    /// How many more keys the member has.
+    pub other_keys: usize,
 }
 
 impl MemberView {

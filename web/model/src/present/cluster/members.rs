@@ -112,6 +112,8 @@ fn held(world: &World, machine: &Machine, key: &[u8]) -> Option<Held> {
         label,
         revision,
         index: changed(server).and_then(|it| server.index_of_revision(it.main)),
+        other_keys: server.store().tree().len()
+            - usize::from(server.store().key_index(key).is_some()),
         key: text(key),
         value: row.map(|row| text(&row.kv.value)),
         newest,

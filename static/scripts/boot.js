@@ -97,7 +97,10 @@
    * @param {string} code The program as gzip in base64.
    */
   async function unpack(code) {
-    const packed = Uint8Array.from(atob(code), (sign) => sign.charCodeAt(0));
+    const signs = atob(code);
+    const packed = new Uint8Array(signs.length);
+    // `Uint8Array.from` takes ten times as long
+    for (let at = 0; at < signs.length; at++) packed[at] = signs.charCodeAt(at);
     const program = new Blob([packed]).stream().pipeThrough(new DecompressionStream('gzip'));
     await wasm_bindgen({ module_or_path: new Response(program).arrayBuffer() });
   }

@@ -64,7 +64,10 @@ fn printed(what: &str, program: &mut Command) -> Result<Vec<String>> {
 fn node_program(tools: &Tools) -> Result<std::path::PathBuf> {
     let mut build = cargo();
     build.args(["build", "--locked", "--profile", "page", "--package", "bench", "--target", WASM]);
-    run("compile the figures to WebAssembly", build.envs(page::without_home()))?;
+    run(
+        "compile the figures to WebAssembly",
+        build.envs(page::compiler_variables(page::Build::Published)),
+    )?;
     let target = target_dir();
     let out = target.join("bench-node");
     let mut bindgen = Command::new(tools.bin.join("wasm-bindgen"));

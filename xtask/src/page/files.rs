@@ -83,7 +83,7 @@ pub fn compile_shell(build: Build) -> Result<PathBuf> {
 
     // in a folder of its own, because cargo locks a folder, and the page is compiled at the same time
     let folder = target_dir().join("shell");
-    rustc.arg("--target-dir").arg(&folder).envs(super::without_home());
+    rustc.arg("--target-dir").arg(&folder).envs(super::compiler_variables(build));
     run("compile the shell", rustc.args(["--target", WASM, "--profile", profile]))?;
     Ok(folder.join(WASM).join(profile).join("shell.wasm"))
 }

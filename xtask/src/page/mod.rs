@@ -125,11 +125,18 @@ fn variables(build: Build) -> Vec<(&'static str, String)> {
     if build == Build::Debug {
         return Vec::new();
     }
-    build_id().into_iter().chain(without_home()).collect()
+    build_id().into_iter().chain(compiler_variables(build)).collect()
+}
+
+/// Returns the variables that the page shares with the other programs in WebAssembly.
+pub fn compiler_variables(build: Build) -> Vec<(&'static str, String)> {
+    let (name, value) = setup::wasm_opt::KEEP_NAMES;
+    let names = (build == Build::Published).then(|| (name, value.into()));
+    without_home().into_iter().chain(names).collect()
 }
 
 /// Returns the variable that keeps this machine's paths of libraries out of the messages of panics.
-pub fn without_home() -> Option<(&'static str, String)> {
+fn without_home() -> Option<(&'static str, String)> {
     let home = env::var("CARGO_HOME").ok()?;
     // cargo splits this variable at spaces
     if home.contains(' ') {

@@ -7,9 +7,21 @@ use std::{path::Path, process::Command};
 
 const BINARYEN: &str = "121";
 
+/// The variable with which cargo leaves the functions' names in a program, for [`shrink`].
+pub const KEEP_NAMES: (&str, &str) = ("CARGO_PROFILE_PAGE_STRIP", "debuginfo");
+
+const OPTIONS: [&str; 4] = [
+    "-Oz",
+    // the browser compiles a function when it's first called, with everything that was inlined
+    "--one-caller-inline-max-function-size=20",
+    // the copies of a generic function then stand together, where gzip finds them
+    "--reorder-functions-by-name",
+    "--strip-debug",
+];
+
 /// Rewrites a program.
 pub fn shrink(program: &Path) -> Result<()> {
-    run("wasm-opt", command()?.arg("-Oz").arg(program).arg("-o").arg(program))
+    run("wasm-opt", command()?.args(OPTIONS).arg(program).arg("-o").arg(program))
 }
 
 /// Installs the tool from conda-forge. Without a conda client it comes from npm, whose build is slower.

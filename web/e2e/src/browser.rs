@@ -75,8 +75,12 @@ impl Browser {
 
     /// Starts the browser of an engine with a desktop window. Only Chromium has [`Browser::cdp`] and the functions that use it.
     pub async fn start_engine(engine: Engine) -> Answer<Browser> {
+        Browser::start_with(engine, engine.capabilities()?).await
+    }
+
+    pub(crate) async fn start_with(engine: Engine, capabilities: Capabilities) -> Answer<Browser> {
         let process = Driver::start(engine);
-        let driver = WebDriver::new(&process.url, engine.capabilities()?).await?;
+        let driver = WebDriver::new(&process.url, capabilities).await?;
         let browser = Browser { driver, process };
         browser.driver.set_script_timeout(Duration::from_secs(60)).await?;
         browser.viewport(Viewport::DESKTOP).await?;
@@ -195,18 +199,6 @@ impl Browser {
         let after = self.metrics().await?;
         let passed = |name: &str| metric(&after, name) - metric(&before, name);
         Ok(passed("RecalcStyleCount") / passed("Timestamp"))
-    }
-
-    /// Returns how many frames per second the page could draw during `time`, by `requestAnimationFrame`.
-    pub async fn frames_a_second(&self, time: Duration) -> Answer<f64> {
-        let count = format!(
-            "new Promise(done => {{ let n = 0, start; const frame = now => {{
-                start ??= now;
-                if (now - start >= {}) return done(1000 * n / (now - start));
-                n++; requestAnimationFrame(frame); }}; requestAnimationFrame(frame); }})",
-            time.as_millis()
-        );
-        Ok(self.eval(&count).await?.as_f64().unwrap_or(0.0))
     }
 
     /// Returns the names and values of `Performance.getMetrics`.

@@ -2,7 +2,7 @@
 
 use serde_json::json;
 use std::{env, ffi::OsString, process::Command};
-use thirtyfour::{error::WebDriverResult, prelude::*};
+use thirtyfour::{ChromeCapabilities, error::WebDriverResult, prelude::*};
 
 /// A browser engine.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -28,7 +28,7 @@ impl Engine {
     /// Returns the settings of a session. The browser runs without a visible window.
     pub fn capabilities(self) -> WebDriverResult<Capabilities> {
         match self {
-            Engine::Chromium => chromium(),
+            Engine::Chromium => Ok(chromium()?.into()),
             Engine::Firefox => {
                 let mut firefox = DesiredCapabilities::firefox();
                 firefox.set_headless()?;
@@ -39,7 +39,7 @@ impl Engine {
     }
 }
 
-fn chromium() -> WebDriverResult<Capabilities> {
+pub(crate) fn chromium() -> WebDriverResult<ChromeCapabilities> {
     let mut capabilities = DesiredCapabilities::chrome();
     for flag in FLAGS {
         capabilities.add_arg(flag)?;
@@ -53,7 +53,7 @@ fn chromium() -> WebDriverResult<Capabilities> {
     }
     // records the console and all requests from the start
     capabilities.set("goog:loggingPrefs", json!({ "browser": "ALL", "performance": "ALL" }))?;
-    Ok(capabilities.into())
+    Ok(capabilities)
 }
 
 /// Flags for a browser without a window that connects to no server of its own.

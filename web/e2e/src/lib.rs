@@ -23,6 +23,7 @@ pub mod sight;
 pub mod site;
 pub mod story;
 pub mod visitor;
+pub mod work;
 
 pub use browser::{Browser, Scheme, Viewport};
 pub use engine::Engine;

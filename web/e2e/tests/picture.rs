@@ -30,8 +30,7 @@ async fn a_put_and_a_read_wait_in_a_minority() -> Answer {
     let file = File::create(e2e::root().join("docs/partition.gif"))?;
     let mut gif = gif::Encoder::new(file, WINDOW.width as u16, WINDOW.height as u16, &[])?;
     gif.set_repeat(gif::Repeat::Infinite)?;
-    // the page's clock only moves between two screenshots
-    browser.eval("window.now = performance.now(), performance.now = () => window.now, 0").await?;
+    browser.eval(STOP_CLOCK).await?;
     let mut shown = Vec::new();
     for (story, steps) in STEPS {
         browser.eval(&format!("location.hash = '#story={story}.{}'", steps.start())).await?;
@@ -56,13 +55,27 @@ async fn a_put_and_a_read_wait_in_a_minority() -> Answer {
     Ok(())
 }
 
-/// Moves the clock on, and returns true if the page then still asks for frames.
-const NEXT_FRAME: &str = "async ms => { const real = window.requestAnimationFrame; let asked = 0;
-    document.activeElement.blur(); window.now += ms;
-    for (let n = 0; n < 4; n++) await new Promise(real);
-    window.requestAnimationFrame = call => (asked++, real(call));
-    for (let n = 0; n < 2; n++) await new Promise(real);
-    window.requestAnimationFrame = real; return asked > 0; }";
+/// Lets the page's clock and its animations move only between two screenshots. A timer looks at
+/// that clock, so it has to look often.
+const STOP_CLOCK: &str = "{
+    window.now = performance.now();
+    performance.now = () => window.now;
+    Object.defineProperty(Animation.prototype, 'startTime', { set(ms) { this.pause(); this.begun = ms; } });
+    const real = setTimeout;
+    window.setTimeout = (call, ms) => real(call, Math.min(ms, 20));
+}";
+
+/// Moves the clock on, and returns true if anything has moved within the last beat.
+const NEXT_FRAME: &str = "async ms => {
+    document.activeElement.blur();
+    window.now += ms;
+    for (let n = 0; n < 4; n++) await new Promise(requestAnimationFrame);
+    for (const it of document.getAnimations().filter(it => it.begun)) {
+        it.currentTime = window.now - it.begun;
+        window.moved = window.now;
+    }
+    return window.now - window.moved < 800;
+}";
 
 /// Returns what the window shows, as red, green and blue.
 async fn pixels(browser: &Browser) -> Answer<Vec<[u8; 3]>> {

@@ -14,7 +14,7 @@ const SETTLED: Duration = Duration::from_secs(3);
 #[tokio::test]
 #[ignore = "measures for some seconds: cargo xtask bench"]
 async fn figures_of_the_page() -> Answer {
-    let (site, browser) = (Site::start(), Browser::start().await?);
+    let (site, browser) = (Site::start(), Browser::start_traced().await?);
     browser.open(&site.url).await?;
     browser.until("typeof window.lab === 'object'").await?;
     browser.until("window.lab.state().members.some(m => m.role === 'leader')").await?;
@@ -23,8 +23,7 @@ async fn figures_of_the_page() -> Answer {
     let load = browser.main_thread_load(SPAN).await?;
     println!("page_main_thread: {load:.3} s/s");
     browser.slow_down(4).await?;
-    let frames = browser.frames_a_second(SPAN).await?;
-    println!("page_frames_slowed_4x: {frames:.1} /s");
+
     let load = browser.main_thread_load(SPAN).await?;
     println!("page_main_thread_slowed_4x: {load:.3} s/s");
     browser.slow_down(1).await?;
@@ -32,7 +31,57 @@ async fn figures_of_the_page() -> Answer {
     crowded(&browser).await
 }
 
-/// Measures the rows, closed and with one opened: while things move, under a flood, and on a large store.
+/// In a simulated second. A put then begins before the last one has ended, so something always moves.
+const PUT_RATE: f64 = 25.0;
+
+fn steady_puts() -> String {
+    format!("request c2 load {PUT_RATE}/s put --keys=2 --for=60s; run 1s")
+}
+
+/// Measures the three views while things move, and once they stand still.
+#[tokio::test]
+#[ignore = "measures for some seconds: cargo xtask bench"]
+async fn figures_of_motion() -> Answer {
+    let site = Site::start();
+    for (view, address) in [("ring", ""), ("rows", "view=rows"), ("member", "inside=n4")] {
+        let play = async |browser: Browser| -> Answer<Browser> {
+            browser.prefers(Scheme::Light, false).await?;
+            lead(&browser, &site, 5, 7).await?;
+            run(&browser, &format!("run 2s; {}", steady_puts())).await?;
+            browser.eval(&format!("location.hash = '{address}', {}", e2e::sight::SETTLED)).await?;
+            browser.eval("window.lab.play()").await?;
+            tokio::time::sleep(SETTLED).await;
+            Ok(browser)
+        };
+
+        // tracing takes time too, so it gets a browser of its own
+        let browser = play(Browser::start().await?).await?;
+        println!("{view}_cpu_per_put: {:.0} ms", cpu_per_put(&browser).await?);
+        browser.eval("window.lab.pause()").await?;
+        tokio::time::sleep(SETTLED).await;
+        println!("{view}_main_thread_paused: {:.3} s/s", browser.main_thread_load(SETTLED).await?);
+        drop(browser);
+
+        let browser = play(Browser::start_traced().await?).await?;
+        for (times, name) in [(1, ""), (4, "_slowed_4x")] {
+            browser.slow_down(times).await?;
+            println!("{view}_frames{name}: {:.1} /s", browser.frames_a_second(SPAN).await?);
+        }
+    }
+    Ok(())
+}
+
+async fn cpu_per_put(browser: &Browser) -> Answer<f64> {
+    let puts = async || -> Answer<f64> {
+        let seconds = browser.eval("window.lab.state().time_us / 1e6").await?;
+        Ok(seconds.as_f64().unwrap_or_default() * PUT_RATE)
+    };
+    let (puts_before, ms_before) = (puts().await?, browser.main_thread_ms().await?);
+    tokio::time::sleep(SPAN).await;
+    Ok((browser.main_thread_ms().await? - ms_before) / (puts().await? - puts_before))
+}
+
+/// Measures the rows and the inside of a member under a flood, and on a large store.
 #[tokio::test]
 #[ignore = "measures for some seconds: cargo xtask bench"]
 async fn figures_of_the_rows() -> Answer {
@@ -50,21 +99,6 @@ async fn rows(
     view: &str,
     show: impl AsyncFn(&Browser) -> Answer<f64>,
 ) -> Answer {
-    lead(browser, site, 5, 7).await?;
-    // a put begins before the one before it has ended, so something is always on its way
-    run(browser, "run 2s; request c2 load 25/s put --keys=2 --for=10s; run 1s").await?;
-    show(browser).await?;
-    browser.eval("window.lab.play()").await?;
-    for (times, name) in [(1, ""), (4, "_slowed_4x")] {
-        browser.slow_down(times).await?;
-        let frames = changed_frames(browser).await?.len() as f64 / SPAN.as_secs_f64();
-        println!("{view}_frames{name}: {frames:.1} /s");
-    }
-    browser.slow_down(1).await?;
-    browser.eval("window.lab.pause()").await?;
-    tokio::time::sleep(SETTLED).await;
-    println!("{view}_main_thread_paused: {:.3} s/s", browser.main_thread_load(SPAN).await?);
-
     lead(browser, site, 9, 7).await?;
     run(browser, FLOOD).await?;
     show(browser).await?;
@@ -181,7 +215,7 @@ async fn open(browser: &Browser, key: &str, element: &str) -> Answer<f64> {
 #[tokio::test]
 #[ignore = "measures for some seconds: cargo xtask bench"]
 async fn figures_of_the_odds() -> Answer {
-    let (site, browser) = (Site::start(), Browser::start().await?);
+    let (site, browser) = (Site::start(), Browser::start_traced().await?);
     lead(&browser, &site, 5, 7).await?;
     run(&browser, "put color red; crash leader").await?;
     let watch = "document.querySelector('.prompt input').addEventListener('keydown', () => window.began = performance.now()); \
@@ -194,7 +228,10 @@ async fn figures_of_the_odds() -> Answer {
         "odds_500_page: {:.0} ms",
         browser.eval("window.took").await?.as_f64().unwrap_or_default()
     );
+    // a frame is only drawn if something moves
+    run(&browser, &format!("run 3s; {}", steady_puts())).await?;
     e2e::story::type_line(&browser, "odds 10000 --for=60s leader n1").await?;
+    browser.point_and_click(".views button", "Ring").await?;
     browser.eval("window.lab.play()").await?;
     println!("odds_frames: {:.1} /s", browser.frames_a_second(SETTLED).await?);
     Ok(())

@@ -21,12 +21,12 @@ use model::{
     },
     state::{
         State,
-        lab::news::News,
+        lab::{Selection, news::News, scrollback::Scrollback},
         ui::{Dialog, Room, Why, level::Level},
     },
     text::Words,
 };
-use std::rc::Rc;
+use std::{cell::RefCell, rc::Rc};
 use yew::prelude::*;
 
 /// The values of the last picture.
@@ -49,6 +49,26 @@ pub(super) struct Drawn {
     /// What screen readers announce, and when the next announcement may come.
     spoken: Option<News>,
     calm_until_ms: f64,
+    /// When the whole page was last drawn, and what it said.
+    page: RefCell<Option<(f64, PageWords)>>,
+}
+
+/// What the page has to show as soon as the picture does.
+#[derive(PartialEq)]
+struct PageWords {
+    level: Level,
+    claim: Claim,
+    scrollback: Scrollback,
+}
+
+impl PageWords {
+    fn of(view: &View) -> PageWords {
+        PageWords {
+            level: view.ui.level,
+            claim: view.claim.clone(),
+            scrollback: view.state.lab.scrollback.clone(),
+        }
+    }
 }
 
 impl Drawn {
@@ -107,8 +127,30 @@ fn excused(state: &State) -> MomentId {
 }
 
 impl App {
+    /// Draws only the picture and returns true, if the rest of the page can wait for the next wake.
+    pub(super) fn draw_only_picture(&self, state: &State, next_ms: f64) -> bool {
+        let State { lab, ui, .. } = state;
+        let has_picture = (ui.level.is_overview() || ui.level == Level::Member) && !ui.as_table;
+        let has_more_motion = self.drawn.twin.is_some()
+            || self.drawn.scene.is_some()
+            || matches!(lab.selection, Selection::Packet(_));
+        let Some((drawn_ms, words)) = &*self.drawn.page.borrow() else { return false };
+        let is_due = self.drawn.at_ms + next_ms > drawn_ms + PAGE_MS;
+        if !has_picture || has_more_motion || is_due || !lab.playback.playing {
+            return false;
+        }
+
+        let view = self.view_of(state);
+        let is_same = *words == PageWords::of(&view);
+        if is_same {
+            self.slots.redraw_picture(&view);
+        }
+        is_same
+    }
+
     pub(super) fn draw(&self, state: &State) -> Html {
         let view = self.view_of(state);
+        self.drawn.page.replace(Some((self.drawn.at_ms, PageWords::of(&view))));
         let level = self.slots.level(&view);
         let advised = view.rehearsal.as_ref().map(|it| it.advice.command());
         let terminal = self.slots.terminal(&view);
@@ -164,3 +206,5 @@ impl App {
 
 /// The least time between two announcements while time passes, in milliseconds.
 const CALM_MS: f64 = 1000.0;
+/// The clock's digits and whatever else stands around the picture are at most this old.
+const PAGE_MS: f64 = 300.0;

@@ -125,7 +125,7 @@ impl App {
         } else if let Some(what) = link.end.take_if(|_| lab.timeline().is_full()) {
             lab.leave_live();
             state.ui.warn(what);
-        } else if link.end.is_none() && !link.is_asking {
+        } else if link.end.is_none() && !link.is_asking && !dom::document().hidden() {
             let on = self.on.clone();
             link.timer.get_or_insert_with(|| {
                 Timeout::new(ASK_MS, move || on.emit(Msg::Live(LiveMsg::Ask)))

@@ -1,5 +1,5 @@
 //! The application: the one component with state. It hands each [`Msg`] to the [`State`], does what needs a browser, and draws.
-//! Between two moments it does nothing: the player moves the messages, and a timer wakes it when the next event is due.
+//! Between two moments it does nothing: the browser moves the messages, and a timer wakes it when the next event is due.
 
 mod draw;
 mod effects;
@@ -94,6 +94,7 @@ impl Component for App {
         let state = Rc::new(RefCell::new(state));
         let on = ctx.link().callback(|msg| msg);
         js::install(&state, &on);
+        let link = ctx.link().clone();
         let mut app = App {
             words,
             drawn: Drawn::default(),
@@ -112,6 +113,7 @@ impl Component for App {
             _listeners: browser::listen(&state, &on)
                 .into_iter()
                 .chain(window::listen(&state))
+                .chain([dom::on_visibility(move || link.send_message(Msg::Refresh))])
                 .collect(),
             _observers: [None, None],
             state,
@@ -137,6 +139,7 @@ impl Component for App {
         if !is_wake {
             let focus = FocusMove::before(&msg, state);
             state.ui.width = browser::width();
+            browser::measure::check_typeface();
             let msg = self.carry_out(msg, state);
             state.update(msg, dom::clock_ms());
             self.focus = focus.and_then(|focus| focus.target(state)).or(self.focus.take());
@@ -148,7 +151,8 @@ impl Component for App {
         self.words = language::known(state.language).unwrap_or(Words::EN);
         self.serve(state);
         self.drawn.update(self.words, state);
-        true
+        let is_drawn = is_wake && next_ms.is_some_and(|ms| self.draw_only_picture(state, ms));
+        !is_drawn
     }
 
     fn rendered(&mut self, _ctx: &Context<App>, first: bool) {
@@ -173,6 +177,9 @@ impl App {
     fn advance(&mut self, state: &mut State) -> Option<f64> {
         let start = dom::clock_ms();
         let next_ms = state.advance(start, || dom::clock_ms() - start > BUSY_MS);
+        // A hidden page only finishes what it's computing, and wakes when it's shown again.
+        let sleeps = dom::document().hidden() && !state.is_computing();
+        let next_ms = if sleeps { None } else { next_ms };
         self.timer = next_ms.map(|ms| self.after(ms.min(MOST_MS) as u32, Msg::Wake));
         next_ms
     }

@@ -1,5 +1,6 @@
 //! Small helpers for the browser's own interfaces.
 
+use gloo_events::EventListener;
 use std::{cell::Cell, fmt::Display, rc::Rc};
 use wasm_bindgen::{JsCast, JsValue, prelude::Closure};
 use web_sys::{Document, Element, HtmlElement, Storage, SvgElement, Window};
@@ -25,6 +26,11 @@ pub fn has_handouts() -> bool {
 /// Returns the milliseconds since the page was opened.
 pub fn clock_ms() -> f64 {
     window().performance().map_or(0.0, |performance| performance.now())
+}
+
+/// Calls back when the page is hidden or shown again.
+pub fn on_visibility(call: impl Fn() + 'static) -> EventListener {
+    EventListener::new(&window(), "visibilitychange", move |_| call())
 }
 
 /// Creates an SVG element.
@@ -186,25 +192,5 @@ pub fn copy(text: &str, on: impl FnOnce(bool) + 'static) {
     let then = js_sys::Reflect::get(&copied, &"then".into());
     if let Some(then) = then.ok().and_then(|then| then.dyn_into::<js_sys::Function>().ok()) {
         let _ = then.call2(&copied, &callback(true), &callback(false));
-    }
-}
-
-/// A call before the next frame is painted. Dropping this cancels it.
-pub struct NextFrame {
-    id: i32,
-    _call: Closure<dyn FnMut()>,
-}
-
-impl NextFrame {
-    pub fn new(call: impl FnMut() + 'static) -> Option<NextFrame> {
-        let call = Closure::<dyn FnMut()>::new(call);
-        let id = window().request_animation_frame(call.as_ref().unchecked_ref()).ok()?;
-        Some(NextFrame { id, _call: call })
-    }
-}
-
-impl Drop for NextFrame {
-    fn drop(&mut self) {
-        let _ = window().cancel_animation_frame(self.id);
     }
 }

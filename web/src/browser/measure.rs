@@ -22,8 +22,13 @@ struct Measurer {
     widths: BTreeMap<Font, BTreeMap<String, i32>>,
 }
 
-/// Returns the theme for the typeface that the page has now.
 pub fn theme() -> Theme {
+    Theme::new(text_width)
+}
+
+/// Looks whether the page has another typeface. That makes the browser compute its styles, which is
+/// too slow for every picture.
+pub fn check_typeface() {
     MEASURER.with_borrow_mut(|measurer| {
         if let (Some(measurer), Some(family)) = (measurer, family())
             && measurer.family != family
@@ -32,7 +37,6 @@ pub fn theme() -> Theme {
             measurer.widths.clear();
         }
     });
-    Theme::new(text_width)
 }
 
 fn family() -> Option<String> {

@@ -5,6 +5,7 @@ pub mod dialog;
 mod event;
 pub mod icon;
 pub mod menu;
+pub mod outlet;
 pub mod pager;
 pub mod popover;
 pub mod prose;

@@ -64,6 +64,7 @@ pub fn check_step(name: &str, before: &Scene, next: &Scene) {
             actor.element.id
         );
         assert_eq!(actor.look(clock(end)), &actor.element);
+        check_keyframes(name, actor);
     }
     for copy in transition.actors.iter().filter(|it| before.find(&it.element.id).is_none()) {
         let Origin::Copy(source) = &copy.element.origin else { continue };
@@ -97,6 +98,20 @@ pub fn check_step(name: &str, before: &Scene, next: &Scene) {
             let jump = (pose.x - last.x).hypot(pose.y - last.y);
             assert!(jump < 30.0, "{name}: {id} jumps by {jump} in frame {frame}");
         }
+    }
+}
+
+/// The browser rejects offsets that are out of order, and must get the poses that these tests see.
+fn check_keyframes(name: &str, actor: &Actor) {
+    let Some(keyframes) = actor.keyframes(Clock::default(), 0.0) else { return };
+    let offsets = Vec::from_iter(keyframes.poses.iter().map(|(offset, _)| *offset));
+    assert!(offsets.is_sorted() && offsets.starts_with(&[0.0]) && offsets.ends_with(&[1.0]));
+
+    for (offset, played) in keyframes.poses {
+        // just before, because the look may change at the very end
+        let real_ms = keyframes.start_ms + keyframes.duration_ms * offset - 0.01;
+        let pose = actor.pose(Clock { real_ms, virtual_us: None });
+        assert!((pose.x - played.x).hypot(pose.y - played.y) < 1.5, "{name}: {}", actor.element.id);
     }
 }
 

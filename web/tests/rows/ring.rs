@@ -98,7 +98,11 @@ fn between_two_scenes_a_message_follows_the_engines_time() {
     assert_ne!(later, request.element.rect);
     let pose = request.pose(clock);
     assert_eq!(Pose { x: pose.x.round(), y: pose.y.round(), ..pose }, Pose::of(later));
-    assert!(transition.is_moving(clock) && !transition.is_moving(Clock::default()));
+
+    // twenty times slower, it was sent a hundred real milliseconds ago
+    let keyframes = request.keyframes(clock, 0.05).expect("it flies");
+    assert_eq!(keyframes.start_ms.round(), -100.0);
+    assert_eq!(request.keyframes(Clock::default(), 0.0), None);
 }
 
 #[test]
@@ -122,4 +126,23 @@ fn every_message_of_a_read_has_a_star() {
         "MsgReadIndexResp Solid",
     ];
     assert_eq!(Vec::from_iter(seen), all);
+}
+
+#[test]
+fn only_one_put_in_four_slides_the_entries_below_a_member() {
+    let mut lab = after(3, "put pet cat; run 300ms");
+    let layout = &mut Layout::default();
+    let mut slides = 0;
+    for _ in 0..8 {
+        let before = ring(lab.timeline(), layout);
+        lab.run_to_end("put pet cat; run 300ms");
+        let scene = ring(lab.timeline(), layout);
+        let mut entries =
+            scene.elements.iter().filter(|it| matches!(it.id.kind, ElementKind::Entry { .. }));
+        slides +=
+            usize::from(entries.any(|new| {
+                before.find(&new.id).is_some_and(|old| old.rect.right != new.rect.right)
+            }));
+    }
+    assert_eq!(slides, 2);
 }

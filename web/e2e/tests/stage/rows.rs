@@ -78,7 +78,7 @@ async fn an_entry_keeps_its_element_from_the_leader_to_its_place() -> Answer {
     let copy = "document.querySelector('[data-thing=\"n5/Entry { index: 16, term: 2 }\"]')";
     let film = format!(
         "window.elements = new Set(), window.heights = [], (function look() {{ const it = {copy};
-            if (it) {{ elements.add(it); heights.push(Math.round(it.transform.baseVal[0].matrix.f)); }}
+            if (it) {{ elements.add(it); heights.push(Math.round(it.getCTM().f)); }}
             requestAnimationFrame(look); }})(), window.lab.play()"
     );
     browser.eval(&film).await?;
@@ -97,10 +97,7 @@ async fn a_step_plays_to_its_end_and_then_the_page_does_no_work() -> Answer {
     browser.point_and_click(".story .forward", "Next step").await?;
     browser.sees("[data-thing^='n2/Value']", "owl").await?;
     browser.until("!document.querySelector('.scene').textContent.includes('fox')").await?;
-    let is_idle = "new Promise(done => { const real = window.requestAnimationFrame; let asked = 0;
-        window.requestAnimationFrame = call => (asked++, real(call));
-        setTimeout(() => { window.requestAnimationFrame = real; done(asked === 0); }, 1000); })";
-    browser.until(is_idle).await?;
+    browser.until(e2e::work::IS_IDLE).await?;
     // going back snaps
     browser.press("ArrowLeft").await?;
     let shows_fox = "document.querySelector('[data-row=n2]').textContent.includes('fox')";

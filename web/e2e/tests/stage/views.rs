@@ -131,8 +131,8 @@ async fn without_motion_packets_stand_and_the_table_lists_them() -> Answer {
     run(&browser, "cut n1 n2").await?;
     browser.eval("window.lab.play()").await?;
     browser.until("document.querySelectorAll('.packet').length > 0").await?;
-    // an animated packet would be between two pixels
-    let standing = "[...document.querySelectorAll('.packet')].every(it => !/\\.[1-9]/.test(it.getAttribute('transform')))";
+    let standing =
+        "[...document.querySelectorAll('.packet')].every(it => !it.getAnimations().length)";
     assert_eq!(browser.eval(standing).await?, true);
 
     // on a busy machine, those packets have arrived before the clock stops

@@ -116,6 +116,23 @@ impl Movement {
         }
     }
 
+    pub(super) fn pose(&self, real_ms: f64) -> Pose {
+        let Movement { from, to, route, is_entering, cue, lift, fall } = *self;
+        if real_ms >= cue.end_ms {
+            return to;
+        }
+
+        let lifted = Pose { y: to.y - fall, height: to.height, ..from };
+        let from = lift.map_or(from, |lift| from.lerp(lifted, lift.progress(real_ms)));
+        if real_ms < cue.start_ms {
+            return if is_entering { from.transparent() } else { from };
+        }
+
+        let progress = cue.progress(real_ms);
+        let pose = from.lerp(to, progress);
+        route.map_or(pose, |route| pose.at(route.at(progress)))
+    }
+
     pub(super) fn travels(&self) -> bool {
         Pose { opacity: self.to.opacity, ..self.from } != self.to
     }
@@ -133,20 +150,22 @@ impl Actor {
     }
 
     pub fn pose(&self, clock: Clock) -> Pose {
-        let Some(Movement { from, to, route, is_entering, cue, lift, fall }) = self.movement else {
-            return self.rest(clock);
-        };
-        if clock.real_ms >= cue.end_ms {
-            return if self.is_leaving { to } else { self.rest(clock) };
+        match self.movement {
+            Some(movement) if self.is_leaving || clock.real_ms < movement.cue.end_ms => {
+                movement.pose(clock.real_ms)
+            }
+            _ => self.rest(clock),
         }
-        let lifted = Pose { y: to.y - fall, height: to.height, ..from };
-        let from = lift.map_or(from, |lift| from.lerp(lifted, lift.progress(clock.real_ms)));
-        if clock.real_ms < cue.start_ms {
-            return if is_entering { from.transparent() } else { from };
+    }
+
+    /// Returns where it is once its movement or its flight is over, if it still looks as it does now.
+    pub fn destination(&self, clock: Clock) -> Pose {
+        match self.movement {
+            Some(movement) if self.is_leaving => movement.to,
+            _ => {
+                self.rest(Clock { virtual_us: clock.virtual_us.and(Some(f64::INFINITY)), ..clock })
+            }
         }
-        let progress = cue.progress(clock.real_ms);
-        let pose = from.lerp(to, progress);
-        route.map_or(pose, |route| pose.at(route.at(progress)))
     }
 
     fn rest(&self, clock: Clock) -> Pose {

@@ -47,6 +47,10 @@ impl Rect {
         self.bottom - self.top
     }
 
+    pub fn size(self) -> (i32, i32) {
+        (self.width(), self.height())
+    }
+
     pub fn center(self) -> Point {
         Point { x: self.center_x(), y: self.center_y() }
     }

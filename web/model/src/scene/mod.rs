@@ -7,6 +7,7 @@ mod flex;
 mod geometry;
 mod gesture;
 mod id;
+mod keyframes;
 mod motion;
 mod scale;
 mod shape;
@@ -23,6 +24,7 @@ pub use flex::{Flex, Frames};
 pub use geometry::{Point, PointF, Rect};
 pub use gesture::{Drag, Gestures, Handle, Target};
 pub use id::{Axis, ElementKind, Gauge, HandleId, Id, Inner, Layer, Ring};
+pub use keyframes::Keyframes;
 pub use scale::Scale;
 pub use shape::Shape;
 use std::ops::RangeInclusive;
@@ -267,6 +269,11 @@ impl Element {
             && self.style == other.style
             && self.hue == other.hue
             && self.texts().eq(other.texts())
+    }
+
+    pub fn has_only_moved_to(&self, other: &Element) -> bool {
+        self.rect.size() == other.rect.size()
+            && Element { rect: other.rect, ..self.clone() } == *other
     }
 
     pub fn texts(&self) -> impl Iterator<Item = &str> {

@@ -41,7 +41,13 @@ impl Actor {
         let mut to = Pose::of(element.rect);
 
         // A box changes its width along with its text, or one wouldn't fit the other for a while.
-        if own_beat.is_none() && is_reworded(old, &element) {
+        // While the clock runs, bars and bands grow too often to be worth a movement.
+        let has_same_height = old.rect.height() == element.rect.height();
+        let is_reworded = own_beat.is_none() && !old.texts().eq(element.texts());
+        let grows = pace == Pace::Live
+            && old.flight().is_none()
+            && old.rect.width() != element.rect.width();
+        if has_same_height && (is_reworded || grows) {
             if let Some(earlier) = &mut earlier {
                 earlier.rect = in_place_of(old, &element);
                 to = Pose::of(earlier.rect);
@@ -189,10 +195,6 @@ fn advances(old: &Element, new: &Element) -> bool {
 /// Returns true for a line that takes another way. It can't bend, so it fades in again.
 fn is_rerouted(old: &Element, new: &Element) -> bool {
     old.shape != new.shape && [old.rect, new.rect].contains(&Rect::default())
-}
-
-fn is_reworded(old: &Element, new: &Element) -> bool {
-    old.rect.height() == new.rect.height() && !old.texts().eq(new.texts())
 }
 
 /// Returns the rectangle of one wording at the place of another, along the edge that they share.

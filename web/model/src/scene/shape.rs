@@ -48,6 +48,12 @@ pub enum Shape {
 }
 
 impl Shape {
+    /// Returns false if its outline is the same in any rectangle.
+    pub fn has_size(&self) -> bool {
+        use Shape::*;
+        !matches!(self, None | Connector(_) | Sign(_) | Path(_) | Curve(_) | Arrow(_))
+    }
+
     /// Returns the `d` attribute for this size.
     pub fn outline(&self, width: f64, height: f64) -> String {
         let x = hundredths(width / 2.0);

@@ -1,7 +1,7 @@
 //! The way from one scene to the next, and the times of its beats. Everything here is a function of
 //! two scenes and a clock.
 
-use super::{Actor, Beat, Clock, Id, Layer, Scene, actor::Movement};
+use super::{Actor, Beat, Clock, Hue, Id, Layer, Scene, actor::Movement};
 use std::{collections::BTreeMap, rc::Rc};
 
 /// How long a transition takes.
@@ -38,8 +38,7 @@ impl Transition {
             calm.elements.retain(|element| element.beat != Beat::Request);
             return Transition::at_rest(&calm).towards(next, Pace::Step, clock);
         }
-        let settled = (pace != Pace::Live).then(|| self.at(f64::INFINITY));
-        let before = settled.as_ref().unwrap_or(self);
+        let before = self.at(if pace == Pace::Live { clock.real_ms } else { f64::INFINITY });
         let mut old: BTreeMap<&Id, &Actor> =
             before.actors.iter().map(|actor| (&actor.element.id, actor)).collect();
         let mut actors = Vec::new();
@@ -61,6 +60,9 @@ impl Transition {
             let gone = old.values().filter(|actor| !has_landed(actor));
             actors.extend(gone.map(|actor| actor.leaving(next, pace, clock)));
         }
+        if pace == Pace::Live {
+            drop_minor_fades(&mut actors);
+        }
         let mut transition = Transition { actors };
         transition.schedule(pace, clock.real_ms, next.width);
         transition
@@ -80,13 +82,6 @@ impl Transition {
     /// Returns when the last element comes to rest.
     pub fn end_ms(&self) -> f64 {
         self.actors.iter().map(Actor::end_ms).fold(0.0, f64::max)
-    }
-
-    /// Returns true if a later frame will differ from this one.
-    pub fn is_moving(&self, clock: Clock) -> bool {
-        let flies = clock.virtual_us.is_some()
-            && self.actors.iter().any(|it| it.element.flight().is_some());
-        flies || clock.real_ms < self.end_ms() || self.next_swap_ms().is_finite()
     }
 
     /// Returns when an element next changes its look or is gone. Until then, only poses change.
@@ -138,6 +133,17 @@ impl Transition {
             }
         }
     }
+}
+
+/// While the clock runs, dozens of labels come and go in a second. Only what you follow fades, and
+/// the ground.
+fn drop_minor_fades(actors: &mut Vec<Actor>) {
+    actors.retain_mut(|actor| {
+        let is_minor =
+            actor.element.hue != Hue::You && actor.element.id.kind.layer() != Layer::Ground;
+        actor.movement.take_if(|it| is_minor && it.cue.is_unscheduled() && !it.travels());
+        actor.movement.is_some() || !actor.is_leaving
+    });
 }
 
 /// The length of a beat in which something travels, and of any other change.

@@ -109,6 +109,11 @@ impl State {
         [opening, story, cluster].into_iter().flatten().reduce(f64::min)
     }
 
+    /// Returns true while a run is being opened, or a long command is at work.
+    pub fn is_computing(&self) -> bool {
+        self.arrival.is_some() || self.lab.is_computing()
+    }
+
     /// Lets the guide see what has happened in its run. It may stop the clock, and never starts it.
     fn keep_up(&mut self) {
         if std::mem::take(&mut self.lab.has_new_cluster) {

@@ -46,26 +46,8 @@ impl Drawing<'_> {
             let half = cells(text) as f64 * 3.3;
             half * half + base * base < radius * radius
         };
-        let word = word.filter(|word| held.is_none() || fits(word, 0));
-        let mut lines =
-            Vec::from_iter(word.map(|word| (ElementKind::Role, Font::Word, word.to_string())));
-        if let Some(revision) =
-            view.revision.filter(|_| !(self.layout.is_narrow() && held.is_some()))
-        {
-            let both = [
-                (ElementKind::Revision, Font::Word, self.words.stage.revision(revision)),
-                (ElementKind::Revision, Font::Literal, format!("rev {revision}")),
-            ];
-            lines.extend(both.into_iter().find(|(.., text)| fits(text, lines.len())));
-        }
-        // the chip has one key, and the others would seem to be gone
-        if let Some(count @ 1..) = held.map(|held| held.other_keys) {
-            let text = self.words.rows.other_keys(count);
+        let lines = self.lines(view, word, fits);
 
-            if fits(&text, lines.len()) {
-                lines.push((ElementKind::MoreKeys, Font::Word, text));
-            }
-        }
         let top = top(lines.len());
         let side = radius * if view.learner { 1.84 } else { 2.0 };
         let circle = body(view, middle.square(side), (top + crown + size / 2.0).round() as i32);
@@ -109,6 +91,38 @@ impl Drawing<'_> {
                 tone,
             ));
         }
+    }
+
+    /// Returns the lines below the chip. `fits` gets a text and the number of lines above it.
+    fn lines(
+        &self,
+        view: &MemberView,
+        word: Option<&str>,
+        fits: impl Fn(&str, usize) -> bool,
+    ) -> Vec<(ElementKind, Font, String)> {
+        let held = view.held.as_ref();
+        let word = word.filter(|word| held.is_none() || fits(word, 0));
+        let mut lines =
+            Vec::from_iter(word.map(|word| (ElementKind::Role, Font::Word, word.to_string())));
+        if let Some(revision) =
+            view.revision.filter(|_| !(self.layout.is_narrow() && held.is_some()))
+        {
+            let both = [
+                (ElementKind::Revision, Font::Word, self.words.stage.revision(revision)),
+                (ElementKind::Revision, Font::Literal, format!("rev {revision}")),
+            ];
+            lines.extend(both.into_iter().find(|(.., text)| fits(text, lines.len())));
+        }
+
+        // the chip has one key, and the others would seem to be gone
+        if let Some(count @ 1..) = held.map(|held| held.other_keys) {
+            let text = self.words.rows.other_keys(count);
+
+            if fits(&text, lines.len()) {
+                lines.push((ElementKind::MoreKeys, Font::Word, text));
+            }
+        }
+        lines
     }
 
     /// Your key and this member's value of it: solid for the newest value, dashed for an older one or for none.

@@ -122,7 +122,10 @@ impl Drawing<'_> {
             scene.add(theme.label(ElementKind::Note.of(member), &name, place, Anchor::Start));
         }
 
-        let skipped = self.rows.indexes.len().saturating_sub(PEER_COLUMNS);
+        // every other entry finds a free column, so the squares move half as often
+        let newest = self.rows.indexes.last().map_or(0, |column| column.to);
+        let free = usize::from(!self.hints.is_guided && newest % 2 == 1);
+        let skipped = self.rows.indexes.len().saturating_sub(PEER_COLUMNS - free);
         let strip = frame.take_left(width).with_height(theme.type_size);
         let scale = Scale::new(&self.rows.indexes[skipped..], PEER_COLUMNS, strip);
         for cell in row.log.iter().flat_map(|log| &log.cells) {
@@ -136,7 +139,9 @@ impl Drawing<'_> {
 
         self.entries_in_flight(scene, member, scale, strip);
 
-        frame.left = scale.start_of(i64::MAX);
+        if skipped == 0 {
+            frame.left = scale.start_of(i64::MAX);
+        }
         let Ok(store) = &row.store else { return };
         let frame = frame.shrink_x(theme.gap);
         let wordings = [

@@ -16,6 +16,7 @@ use engine::{
     },
     sim::Action,
 };
+use gloo_events::EventListener;
 use gloo_timers::callback::Timeout;
 use model::{
     present::cluster::{
@@ -60,6 +61,7 @@ pub struct Demo {
     place: NodeRef,
     timer: Option<Timeout>,
     watch: Option<VisibilityObserver>,
+    _visibility: Option<EventListener>,
 }
 
 struct Figure {
@@ -94,6 +96,7 @@ impl Component for Demo {
         }
         let link = ctx.link().clone();
         let again = move || link.send_message(Happened::Wake);
+        let next = if dom::document().hidden() { None } else { next };
         self.timer = next.map(|ms| Timeout::new(ms.max(REST_MS) as u32, again));
         figure.redraw();
         true
@@ -101,6 +104,8 @@ impl Component for Demo {
 
     fn rendered(&mut self, ctx: &Context<Demo>, first: bool) {
         if first {
+            let link = ctx.link().clone();
+            self._visibility = Some(dom::on_visibility(move || link.send_message(Happened::Wake)));
             self.watch =
                 VisibilityObserver::new(&self.place, ctx.link().callback(Happened::Visible));
         }

@@ -1,6 +1,7 @@
 //! Creates the terminals and the parts of the open level from the lab's values.
 
 use super::{composer, view::View};
+use crate::ui::outlet::OutletHandle;
 use crate::views::{
     closeup,
     cluster::{menu, ring},
@@ -73,6 +74,7 @@ pub struct Slots {
 
     disks: RefCell<Disks>,
     pacer: RefCell<Pacer>,
+    picture: OutletHandle,
 }
 
 /// The requests of real programs in the recording with this ID.
@@ -110,6 +112,7 @@ impl Slots {
 
             disks: RefCell::default(),
             pacer: RefCell::default(),
+            picture: OutletHandle::default(),
         }
     }
 
@@ -196,12 +199,21 @@ impl Slots {
             parts = self.panels(view).unwrap_or_default();
         }
         match ui.level {
-            Level::Cluster if !ui.as_table => parts.stage = self.ring(view),
-            Level::Rows | Level::Member => self.rows(view, &mut parts),
+            Level::Cluster if !ui.as_table => parts.stage = self.picture.around(self.ring(view)),
+            Level::Rows | Level::Member => {
+                parts.stage = self.picture.around(self.rows(view));
+                self.story(view, &mut parts);
+            }
             Level::Part(part) => self.close_up(part, view, &mut parts),
             Level::Cluster | Level::Tool(_) => drop(self.pacer.take()),
         }
         parts
+    }
+
+    /// Draws the ring, the rows or the cards again, and leaves the rest of the page as it is.
+    pub fn redraw_picture(&self, view: &View) {
+        let is_ring = view.ui.level == Level::Cluster;
+        self.picture.replace(if is_ring { self.ring(view) } else { self.rows(view) });
     }
 
     fn ring(&self, view: &View) -> Html {
@@ -229,17 +241,13 @@ impl Slots {
         }
     }
 
-    /// The rows, with the open story.
-    fn rows(&self, view: &View, parts: &mut LevelParts) {
+    fn rows(&self, View { words, state, frame, .. }: &View) -> Html {
+        let (disks, pacer) = (&mut self.disks.borrow_mut(), &mut self.pacer.borrow_mut());
+        picture::stage(*words, state, frame, disks, pacer, &self.on)
+    }
+
+    fn story(&self, view: &View, parts: &mut LevelParts) {
         let View { words, state, .. } = *view;
-        parts.stage = picture::stage(
-            words,
-            state,
-            &view.frame,
-            &mut self.disks.borrow_mut(),
-            &mut self.pacer.borrow_mut(),
-            &self.on,
-        );
         parts.headline = story::headline(words, state, &self.on);
         // a lesson's own buttons lead through the story that it tells
         if let Some(open) = state.guide.following()
@@ -318,7 +326,7 @@ impl Slots {
         let State { lab, ui, guide, .. } = view.state;
         let member = frame.member(view.state.member()?)?;
         let (timeline, marks, study) = (lab.timeline(), &lab.marks(), lab.session.study.as_ref());
-        drop(self.read(lab)); // forgets kind was read from another recording
+        drop(self.read(lab)); // forgets what was read from another recording
         let machine = timeline.world().machine(member.id)?;
         let context =
             Seen { words, timeline, frame, marks, read: &self.read, member, machine, study };

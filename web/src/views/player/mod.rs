@@ -1,18 +1,18 @@
 //! Shows a [`Scene`] as SVG, and plays the way to the next one.
 //!
 //! Yew draws the frame, and the player writes the elements into it. Yew lets the browser paint in the middle of its work, which would
-//! show new elements beside old ones that haven't moved yet. If nothing moves, the player asks for no frame.
+//! show new elements beside old ones that haven't moved yet. The player starts each movement once, and the
+//! browser draws its frames.
 
+mod animation;
 mod nodes;
 mod pointer;
 mod tags;
 
-use crate::{
-    browser::dom::{self, NextFrame},
-    ui::translatable,
-};
+use crate::{browser::dom, ui::translatable};
 use engine::base::{MachineId, Time};
 use gloo_events::EventListener;
+use gloo_timers::callback::Timeout;
 use model::{
     scene::{Clock, Control, Element, ElementKind, Gestures, Id, Pace, Scene, Transition},
     state::msg::GestureMsg,
@@ -76,12 +76,13 @@ pub struct Player {
     svg: NodeRef,
     /// The listeners share them, because they have to answer at once.
     nodes: Rc<RefCell<Option<Nodes>>>,
-    frame: Option<NextFrame>,
+    next_swap: Option<Timeout>,
     input: Option<(Rc<RefCell<PointerInput>>, Vec<EventListener>)>,
 }
 
 pub enum PlayerMsg {
-    Frame,
+    /// An element changes its look, or is gone.
+    Swap,
     Chosen(Id),
     Opened(MachineId),
     Gesture(GestureMsg),
@@ -98,7 +99,11 @@ impl Component for Player {
     fn changed(&mut self, ctx: &Context<Player>, old: &PlayerProps) -> bool {
         let PlayerProps { scene, pace, timing, name, percent, .. } = ctx.props();
         let clock = timing.clock(dom::clock_ms());
-        let next = (*scene != old.scene).then(|| self.transition.towards(scene, *pace, clock));
+        let next = if *scene == old.scene {
+            self.transition.at(clock.real_ms)
+        } else {
+            self.transition.towards(scene, *pace, clock)
+        };
         self.play(ctx, next, clock);
         if let Some((input, _)) = &self.input {
             input.borrow_mut().show(scene, &ctx.props().gestures);
@@ -114,11 +119,9 @@ impl Component for Player {
             PlayerMsg::Chosen(id) => ctx.props().choose.emit(id),
             PlayerMsg::Opened(member) => ctx.props().open.emit(member),
             PlayerMsg::Gesture(msg) => ctx.props().on_gesture.emit(msg),
-            PlayerMsg::Frame => {
-                self.frame = None;
+            PlayerMsg::Swap => {
                 let clock = ctx.props().timing.clock(dom::clock_ms());
-                let is_due = clock.real_ms >= self.transition.next_swap_ms();
-                self.play(ctx, is_due.then(|| self.transition.at(clock.real_ms)), clock);
+                self.play(ctx, self.transition.at(clock.real_ms), clock);
             }
         }
         false
@@ -133,7 +136,7 @@ impl Component for Player {
             Some(opening) => Transition::at_rest(opening).towards(scene, Pace::Unroll, clock),
             None => Transition::at_rest(scene),
         };
-        self.play(ctx, Some(transition), clock);
+        self.play(ctx, transition, clock);
         let input = Rc::new(RefCell::new(PointerInput::new(svg, self.nodes.clone())));
         input.borrow_mut().show(scene, &ctx.props().gestures);
         let listeners = PointerInput::listen(&input, &ctx.link().callback(PlayerMsg::Gesture));
@@ -165,18 +168,17 @@ impl Component for Player {
 }
 
 impl Player {
-    /// Draws one frame, of a new transition if there is one, and asks for the next frame if that will differ.
-    fn play(&mut self, ctx: &Context<Player>, next: Option<Transition>, clock: Clock) {
+    fn play(&mut self, ctx: &Context<Player>, transition: Transition, clock: Clock) {
         let Some(nodes) = &mut *self.nodes.borrow_mut() else { return };
-        if let Some(next) = next {
-            self.transition = next;
-            nodes.cast(&self.transition.actors, clock);
-        }
-        nodes.pose(&self.transition.actors, clock);
-        if self.frame.is_none() && self.transition.is_moving(clock) {
-            let link = ctx.link().clone();
-            self.frame = NextFrame::new(move || link.send_message(PlayerMsg::Frame));
-        }
+        nodes.update(&transition.actors, clock, ctx.props().timing.rate);
+
+        // while the clock runs, no look waits, and the next scene removes what has faded
+        let wait_ms = transition.next_swap_ms() - clock.real_ms;
+        let link = ctx.link().clone();
+        self.next_swap = (wait_ms.is_finite() && clock.virtual_us.is_none()).then(|| {
+            Timeout::new(wait_ms.ceil() as u32, move || link.send_message(PlayerMsg::Swap))
+        });
+        self.transition = transition;
     }
 
     /// Returns a listener that chooses the element at which an event happens, if `chooses` agrees.

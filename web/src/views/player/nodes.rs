@@ -1,12 +1,20 @@
-//! The elements of a picture. Only what differs is written, because the browser lays a text out again whenever it's touched.
+//! The DOM nodes of a picture. Only what differs is written, because the browser lays a text out again whenever it's touched.
 
-use super::tags::{self, Tag, ZGroup};
+use super::{
+    animation::Animation,
+    tags::{self, Tag, ZGroup},
+};
 use crate::browser::dom;
-use model::scene::{Actor, Clock, Element, ElementKind, HandleId, Id, Point, Pose};
+use model::scene::{Actor, Clock, Element, ElementKind, HandleId, Id, Keyframes, Point, Pose};
 use std::{collections::BTreeMap, rc::Rc};
 
 /// How far above or below a handle the pointer may be.
 const NEAR: i32 = 13;
+/// A flight starts again if the engine's time has drifted from it by more than this.
+const MAX_DRIFT_MS: f64 = 40.0;
+/// Chromium draws the last frames of each animation on the main thread. While the clock runs, an
+/// animation lasts this much longer, so that the next scene usually ends it before that.
+const HOLD_MS: f64 = 400.0;
 
 pub(super) struct Nodes {
     svg: web_sys::Element,
@@ -17,17 +25,20 @@ pub(super) struct Nodes {
     nodes: Vec<Node>,
 }
 
-/// The elements of one element.
+/// The DOM nodes of one element.
 struct Node {
     element: Rc<Element>,
     group: Written,
     contents: Vec<Written>,
+    /// Where its attributes put it.
     pose: Option<Pose>,
+    keyframes: Option<Keyframes>,
+    animations: Vec<Animation>,
     /// Its place among all elements, counted from the top.
     rank: Option<usize>,
 }
 
-/// An element, and what was last written to it.
+/// A DOM node, and what was last written to it.
 struct Written {
     dom: web_sys::Element,
     tag: Tag,
@@ -38,16 +49,17 @@ impl Nodes {
         Nodes { svg, member_attribute, z_groups: BTreeMap::new(), nodes: Vec::new() }
     }
 
-    /// Gives each actor its elements. Elements that stay keep theirs.
-    pub fn cast(&mut self, actors: &[Actor], clock: Clock) {
+    /// Gives each actor its nodes, and starts what moves. `rate` is the speed of the engine's time.
+    pub fn update(&mut self, actors: &[Actor], clock: Clock, rate: f64) {
         let mut known: BTreeMap<Id, Node> =
             self.nodes.drain(..).map(|node| (node.element.id.clone(), node)).collect();
         for actor in actors {
             let element = actor.look(clock);
             let mut node = known.remove(&element.id).unwrap_or_else(|| Node::new(element));
-            if !Rc::ptr_eq(&node.element, element) {
-                node.dress(element);
+            if !Rc::ptr_eq(&node.element, element) && !node.element.has_only_moved_to(element) {
+                node.restyle(element);
             }
+            node.element = element.clone();
             self.nodes.push(node);
         }
         known.values().for_each(|gone| gone.group.dom.remove());
@@ -55,16 +67,15 @@ impl Nodes {
         for (_, empty) in self.z_groups.extract_if(.., |_, z_group| !z_group.has_child_nodes()) {
             empty.remove();
         }
-    }
 
-    /// Puts each element where it is at this time.
-    pub fn pose(&mut self, actors: &[Actor], clock: Clock) {
         for (actor, node) in actors.iter().zip(&mut self.nodes) {
-            node.place(actor.pose(clock));
+            node.place(actor.destination(clock));
+            let hold_ms = if rate > 0.0 { HOLD_MS } else { 0.0 };
+            node.animate(actor.keyframes(clock, rate).map(|it| it.held_for(hold_ms)));
         }
     }
 
-    /// Returns the element that an element is a part of.
+    /// Returns the element that a DOM node is a part of.
     pub fn element_at(&self, target: &web_sys::Element) -> Option<&Element> {
         let group = target.closest("[data-thing]").ok()??;
         self.nodes.iter().find(|node| node.group.dom == group).map(|node| &*node.element)
@@ -126,17 +137,27 @@ impl Node {
     fn new(element: &Rc<Element>) -> Node {
         let group = Written::new("g");
         _ = group.dom.set_attribute("data-thing", &element.id.to_string());
-        let mut node =
-            Node { element: element.clone(), group, contents: Vec::new(), pose: None, rank: None };
-        node.dress(element);
+        let mut node = Node {
+            element: element.clone(),
+            group,
+            contents: Vec::new(),
+            pose: None,
+            keyframes: None,
+            animations: Vec::new(),
+            rank: None,
+        };
+        node.restyle(element);
         node
     }
 
     /// Writes how an element looks.
-    fn dress(&mut self, element: &Rc<Element>) {
-        self.element = element.clone();
+    fn restyle(&mut self, element: &Rc<Element>) {
+        if self.element.rect.size() != element.rect.size() {
+            // they stretch the old outline
+            self.animate(None);
+        }
         self.group.write(tags::group(element));
-        let contents = tags::contents(element, self.pose.unwrap_or(Pose::of(element.rect)));
+        let contents = tags::contents(element, Pose::of(element.rect));
         let kept = self
             .contents
             .iter()
@@ -163,10 +184,25 @@ impl Node {
         if old.opacity != pose.opacity {
             _ = dom.set_attribute("opacity", &format!("{:.2}", pose.opacity));
         }
-        if (old.width != pose.width || old.height != pose.height)
-            && let Some(outline) = tags::outline(&self.element, pose)
+    }
+
+    /// Leaves an animation alone if it's already on that way.
+    fn animate(&mut self, keyframes: Option<Keyframes>) {
+        if let Some((old, new)) = self.keyframes.as_ref().zip(keyframes.as_ref())
+            && old.poses == new.poses
+            && old.duration_ms == new.duration_ms
+            && (old.start_ms - new.start_ms).abs() <= MAX_DRIFT_MS
         {
-            self.contents[0].write(outline);
+            return;
+        }
+
+        self.animations.clear();
+        self.keyframes = keyframes;
+        let Some((keyframes, rest)) = self.keyframes.as_ref().zip(self.pose) else { return };
+        self.animations.extend(Animation::of_group(&self.group.dom, keyframes, rest));
+        if self.element.shape.has_size() {
+            let drawn = Pose::of(self.element.rect);
+            self.animations.extend(Animation::of_outline(&self.contents[0].dom, keyframes, drawn));
         }
     }
 }

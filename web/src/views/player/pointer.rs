@@ -104,8 +104,7 @@ impl PointerInput {
             (group.clone(), Nodes::new(group, "data-member"))
         });
         let Transition { actors } = Transition::at_rest(&Scene { elements, ..Scene::default() });
-        nodes.cast(&actors, Clock::default());
-        nodes.pose(&actors, Clock::default());
+        nodes.update(&actors, Clock::default(), 0.0);
     }
 
     fn element_at(&self, event: &Event) -> Option<Id> {

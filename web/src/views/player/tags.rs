@@ -113,7 +113,7 @@ pub(super) fn contents(element: &Element, pose: Pose) -> Vec<Tag> {
     tags
 }
 
-pub(super) fn outline(element: &Element, pose: Pose) -> Option<Tag> {
+fn outline(element: &Element, pose: Pose) -> Option<Tag> {
     let path = || element.shape.outline(pose.width, pose.height);
     (element.shape != Shape::None)
         .then(|| Tag::new("path").with("class", element.style.class()).with("d", path()))

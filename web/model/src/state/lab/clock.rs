@@ -17,10 +17,15 @@ impl Lab {
     /// the number is then 0.
     pub fn wake(&mut self, room_ms: f64, busy: impl Fn() -> bool) -> Option<f64> {
         let played = self.play_until(room_ms, &busy);
-        let was_waiting = !self.pending.parked.is_empty();
+        let was_waiting = self.is_computing();
         // a line that has continued may have started a request, which is due before the time that we had
         let worked = self.work(&busy).or(was_waiting.then_some(FRAME_MS));
         played.into_iter().chain(worked).reduce(f64::min)
+    }
+
+    /// Returns true if a long command still has work to do.
+    pub fn is_computing(&self) -> bool {
+        !self.pending.parked.is_empty()
     }
 
     fn play_until(&mut self, room_ms: f64, busy: &dyn Fn() -> bool) -> Option<f64> {
@@ -65,7 +70,8 @@ impl Lab {
             return None;
         }
         let due = self.timeline.next_at().unwrap_or_default();
-        Some(if late { 0.0 } else { self.playback.until(room_ms, due).max(FRAME_MS) })
+        let gap_ms = (SAME_PICTURE_MS / self.playback.rate()).clamp(FRAME_MS, LONGEST_GAP_MS);
+        Some(if late { 0.0 } else { self.playback.until(room_ms, due).max(gap_ms) })
     }
 
     /// Advances virtual time to now, so that an action applies to what the visitor sees, not to the state when the page last
@@ -277,8 +283,12 @@ impl Lab {
     }
 }
 
-/// The shortest time between two frames.
+/// The shortest time between two pictures.
 pub const FRAME_MS: f64 = 40.0;
+/// Events within this many virtual milliseconds may share a picture, because a message takes
+/// several times as long. None waits for more real milliseconds than the gap.
+const SAME_PICTURE_MS: f64 = 4.0;
+const LONGEST_GAP_MS: f64 = 80.0;
 /// After a delay, such as a slow frame, time catches up by at most this many real milliseconds.
 const OWED_MS: f64 = 200.0;
 /// The lowest replay speed. A replay of no time at all still needs a speed above zero.

@@ -258,6 +258,18 @@ fn turned(page: &NodeRef, came: bool, is_goal: bool) {
 fn reveal(selector: &str) {
     if let Some(element) = dom::find(selector) {
         dom::reveal(&element);
+        scroll_past_cut_title();
+    }
+}
+
+/// Half a title looks like a fault, and none at all like a text that is scrolled.
+fn scroll_past_cut_title() {
+    let Some((page, title)) = dom::find(".lesson-text").zip(dom::find(".lesson-text h2")) else {
+        return;
+    };
+    let (edge, title) = (page.get_bounding_client_rect().top(), title.get_bounding_client_rect());
+    if title.top() < edge && edge < title.bottom() {
+        page.scroll_by_with_x_and_y(0.0, title.bottom() - edge);
     }
 }
 

@@ -48,7 +48,10 @@ impl Painter<'_> {
         let name = Text::words(format!("{name} {revision}"));
         let mut knob =
             theme.chip(HandleId::Revision(verb).shared(), name, Style::Solid, line, Anchor::Middle);
-        knob.rect = knob.rect.translate(Point { x: x - line.center_x(), y: 0 }).clamp_x(line);
+        // the line of a read is next to the following number, so its name hangs back over its own
+        let stem_x =
+            if verb == Verb::Get { knob.rect.right - theme.margin } else { line.center_x() };
+        knob.rect = knob.rect.translate(Point { x: x - stem_x, y: 0 }).clamp_x(line);
         scene.remove_labels_at(knob.rect);
 
         let stem = Rect { left: x, top: knob.rect.bottom, right: x + theme.stroke, bottom };

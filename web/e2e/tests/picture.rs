@@ -40,6 +40,8 @@ async fn a_put_and_a_read_wait_in_a_minority() -> Answer {
                 steps.start()
             ))
             .await?;
+        // the first frame is also the still picture, so it has to be whole
+        browser.eval(&format!("({NEXT_FRAME})({REST_MS} * 2)")).await?;
         for _ in steps {
             let mut is_moving = true;
             while is_moving {

@@ -48,7 +48,7 @@ fn drawn(of: &str) -> Option<Drawn> {
             "<g class=\"{class}\"><svg class=\"{}\" x=\"{x:.1}\" y=\"{y:.1}\" width=\"{wide:.1}\" height=\"{high:.1}\" viewBox=\"{}\">{}</svg></g>",
             part.get_attribute("class").unwrap_or_default(),
             part.get_attribute("viewBox").unwrap_or(format!("0 0 {wide:.1} {high:.1}")),
-            as_xml(&part.inner_html()),
+            as_xml(&still_copy(part)?.inner_html()),
         );
     }
     let text = format!(
@@ -57,6 +57,26 @@ fn drawn(of: &str) -> Option<Drawn> {
         styles().replace('&', "&amp;").replace('<', "&lt;"),
     );
     Some(Drawn { text, width, height })
+}
+
+/// Copies a drawing with everything where it is now. The attributes only say where it's going.
+fn still_copy(part: &Element) -> Option<Element> {
+    let copy: Element = part.clone_node_with_deep(true).ok()?.unchecked_into();
+    let [originals, copies] = [part, &copy].map(|it| it.query_selector_all("[data-thing]").ok());
+    let (originals, copies) = originals.zip(copies)?;
+    for at in 0..originals.length() {
+        let style =
+            dom::window().get_computed_style(originals.item(at)?.unchecked_ref()).ok()??;
+        let transform = style.get_property_value("transform").ok()?;
+        if transform.starts_with("matrix(") {
+            copies
+                .item(at)?
+                .unchecked_ref::<Element>()
+                .set_attribute("transform", &transform)
+                .ok()?;
+        }
+    }
+    Some(copy)
 }
 
 /// Replaces what HTML allows and XML doesn't. With one such character, no program could open the picture.

@@ -4,7 +4,7 @@ use super::{after, count, shows};
 use engine::sim::{Peer, timeline::Timeline};
 use model::{
     present::cluster::frame,
-    scene::{Clock, Element, ElementKind, Hue, Pose, Ring, Scene, Shape, Style, Transition},
+    scene::{Clock, Element, ElementKind, Hue, Pace, Pose, Ring, Scene, Shape, Style, Transition},
     state::ui::Room,
     text::Words,
 };
@@ -129,20 +129,18 @@ fn every_message_of_a_read_has_a_star() {
 }
 
 #[test]
-fn only_one_put_in_four_slides_the_entries_below_a_member() {
+fn while_the_clock_runs_a_put_slides_no_entry() {
     let mut lab = after(3, "put pet cat; run 300ms");
     let layout = &mut Layout::default();
-    let mut slides = 0;
-    for _ in 0..8 {
-        let before = ring(lab.timeline(), layout);
-        lab.run_to_end("put pet cat; run 300ms");
-        let scene = ring(lab.timeline(), layout);
-        let mut entries =
-            scene.elements.iter().filter(|it| matches!(it.id.kind, ElementKind::Entry { .. }));
-        slides +=
-            usize::from(entries.any(|new| {
-                before.find(&new.id).is_some_and(|old| old.rect.right != new.rect.right)
-            }));
-    }
-    assert_eq!(slides, 2);
+    let before = Transition::at_rest(&ring(lab.timeline(), layout));
+    lab.run_to_end("put pet dog; run 300ms");
+    let start = Clock::default();
+    let transition = before.towards(&ring(lab.timeline(), layout), Pace::Live, start);
+
+    let entries = transition
+        .actors
+        .iter()
+        .filter(|it| matches!(it.element.id.kind, ElementKind::Entry { .. }));
+    let shifts = Vec::from_iter(entries.map(|it| it.pose(start).x - it.destination(start).x));
+    assert_eq!(shifts, [0.0; 24]);
 }

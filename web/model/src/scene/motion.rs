@@ -3,7 +3,7 @@
 
 use super::{
     Actor, Anchor, Beat, Clock, Control, Element, ElementKind, Exit, Hue, Id, Inner, Layer, Origin,
-    Pace, Pose, Rect, Scene, Shape, Style, Tone, Transition,
+    Pace, Pose, Rect, Ring, Scene, Shape, Style, Tone, Transition,
     actor::{Cue, Movement},
 };
 use std::rc::Rc;
@@ -25,7 +25,9 @@ impl Actor {
         }
 
         let old = &self.element;
-        if pace != Pace::Live && is_rerouted(old, &element) {
+        let is_other_handle =
+            element.id.kind.layer() == Layer::Handles && old.shape != element.shape;
+        if is_other_handle || pace != Pace::Live && is_rerouted(old, &element) {
             let to = Pose::of(element.rect);
             let fade = Movement {
                 is_entering: true,
@@ -57,7 +59,9 @@ impl Actor {
             }
         }
 
-        let movement = if element.flight().is_some() && pace == Pace::Live {
+        let movement = if pace == Pace::Live
+            && (element.flight().is_some() || shifts_in_strip(old, &element))
+        {
             None
         } else if old.rect == element.rect && !self.is_leaving {
             self.movement
@@ -140,6 +144,7 @@ impl Transition {
             }
             // while the clock runs, its message has already come that way
             (Origin::Along(_), _) if pace == Pace::Live => fade,
+            _ if pace == Pace::Live && matches!(element.id.kind, ElementKind::Yes(..)) => fade,
             (Origin::Along(route), _) => {
                 Movement { from: to.at(route.at(0.0)), route: Some(*route), ..fade }
             }
@@ -190,6 +195,14 @@ fn changes_part(old: &Element, new: &Element) -> bool {
 /// To the left, a marker only follows its column.
 fn advances(old: &Element, new: &Element) -> bool {
     new.id.kind.is_marker() && old.rect.center_x() < new.rect.center_x()
+}
+
+/// Returns true for a small square at the end of a log. Every put would slide all of them.
+fn shifts_in_strip(old: &Element, new: &Element) -> bool {
+    let is_square =
+        matches!(new.id.kind, ElementKind::Entry { .. } | ElementKind::Ring(Ring::Hole(_)))
+            && new.captions.is_empty();
+    is_square && old.flight().is_none() && old.rect.top == new.rect.top && old.rect != new.rect
 }
 
 /// Returns true for a line that takes another way. It can't bend, so it fades in again.

@@ -57,7 +57,9 @@ impl Transition {
             // while the clock runs, a message has come to the end of its way by itself
             let has_landed =
                 |actor: &Actor| clock.virtual_us.is_some() && actor.element.flight().is_some();
-            let gone = old.values().filter(|actor| !has_landed(actor));
+            // a handle may have been hidden, and would show as it fades
+            let is_handle = |actor: &Actor| actor.element.id.kind.layer() == Layer::Handles;
+            let gone = old.values().filter(|actor| !has_landed(actor) && !is_handle(actor));
             actors.extend(gone.map(|actor| actor.leaving(next, pace, clock)));
         }
         if pace == Pace::Live {

@@ -65,10 +65,8 @@ impl Drawing<'_> {
             Detail::Short => 6,
             Detail::Least => return,
         });
-        // it moves on by several entries at a time, so that a put doesn't slide all of them
-        let hidden = (view.window_end - count).next_multiple_of(STRIP_STEP);
         let entry = |index: u64| view.log.iter().find(|entry| entry.index == index);
-        for (at, index) in (hidden + 1..=view.window_end).enumerate() {
+        for (at, index) in (view.window_end + 1 - count..=view.window_end).enumerate() {
             let mut rect =
                 middle.offset((at as f64 + 0.5 - count as f64 / 2.0) * PITCH, 0.0).square(12.0);
             rect.right -= 1;
@@ -154,4 +152,3 @@ const LACKS_SHOWN: u64 = 5;
 const PITCH: f64 = 13.0;
 /// A wider gap where the term changes, because colour alone isn't enough.
 const GAP: i32 = 4;
-const STRIP_STEP: u64 = 4;

@@ -122,10 +122,7 @@ impl Drawing<'_> {
             scene.add(theme.label(ElementKind::Note.of(member), &name, place, Anchor::Start));
         }
 
-        // every other entry finds a free column, so the squares move half as often
-        let newest = self.rows.indexes.last().map_or(0, |column| column.to);
-        let free = usize::from(!self.hints.is_guided && newest % 2 == 1);
-        let skipped = self.rows.indexes.len().saturating_sub(PEER_COLUMNS - free);
+        let skipped = self.rows.indexes.len().saturating_sub(PEER_COLUMNS);
         let strip = frame.take_left(width).with_height(theme.type_size);
         let scale = Scale::new(&self.rows.indexes[skipped..], PEER_COLUMNS, strip);
         for cell in row.log.iter().flat_map(|log| &log.cells) {
@@ -139,9 +136,7 @@ impl Drawing<'_> {
 
         self.entries_in_flight(scene, member, scale, strip);
 
-        if skipped == 0 {
-            frame.left = scale.start_of(i64::MAX);
-        }
+        frame.left = scale.start_of(i64::MAX);
         let Ok(store) = &row.store else { return };
         let frame = frame.shrink_x(theme.gap);
         let wordings = [

@@ -24,9 +24,11 @@ pub fn add(words: Words, scene: &mut Scene, reading: &Reading, world: &World) {
         matches!(clause, Clause::Figure { figure: Figure::Last, .. })
             && reading.step().expect.contains(clause)
     });
+    // the bar of peers has no room for words, and a phone has its switch beside it
+    let has_peers = scene.find(&ElementKind::Inner(Inner::Outline).shared()).is_some();
     let notes: Vec<Element> = lit
         .iter()
-        .filter(|_| is_old)
+        .filter(|entry| is_old && (!has_peers || entry.id.member == stage.member))
         .filter_map(|entry| note(scene, entry, words.rows.nothing_new))
         .collect();
     for (member, label) in &reading.picture().lights {

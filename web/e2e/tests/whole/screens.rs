@@ -80,15 +80,16 @@ impl Inspection {
     /// Looks at the screen in every size of the sweep.
     async fn look(&mut self, name: &str) -> Answer {
         let typefaces = sweep::rotate(&TYPEFACES, self.turn);
-        let sizes = sweep::rotate(&self.sizes, self.turn).iter();
-        for ((viewport, least), typeface) in
-            sizes.flat_map(|size| typefaces.iter().map(move |it| (size, it)))
+        let sizes = sweep::rotate(&self.sizes, self.turn);
+        // a visitor has their typeface before their window changes, and the page scrolls for that window
+        for (typeface, (viewport, least)) in
+            typefaces.iter().flat_map(|it| sizes.iter().map(move |size| (it, size)))
         {
-            self.browser.viewport(*viewport).await?;
             let set = format!(
                 "document.documentElement.style.setProperty('--sans', '{typeface}, sans-serif')"
             );
             self.browser.eval(&set).await?;
+            self.browser.viewport(*viewport).await?;
             // the pictures measure their texts, so they have to be drawn again
             self.browser.eval("window.lab.pause()").await?;
             let place = format!("{name}&{}-{}-{typeface}", self.rest, viewport.width);

@@ -68,13 +68,16 @@ pub fn Card(props: &CardProps) -> Html {
     })
 }
 
-/// Scrolls to the newest answer. If that has to be scrolled anyway, a short command stays in sight.
+/// Scrolls to the newest answer. Its command stays in sight if that leaves most of the room to it,
+/// and doesn't cut the link below an error.
 fn show_answer(answers: &Element) {
     log::show_newest(answers, log::COMMAND);
     let at_command = answers.scroll_top();
     log::show_newest(answers, ANSWER);
-    let is_whole = answers.scroll_height() - answers.scroll_top() <= answers.client_height() + 1;
-    if !is_whole && (0..answers.client_height() / 4).contains(&(answers.scroll_top() - at_command))
+    let ends_in_link =
+        answers.query_selector(".output:last-child .exit").is_ok_and(|it| it.is_some());
+    if !ends_in_link
+        && (0..answers.client_height() / 4).contains(&(answers.scroll_top() - at_command))
     {
         answers.set_scroll_top(at_command);
     }

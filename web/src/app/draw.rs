@@ -42,8 +42,8 @@ pub(super) struct Drawn {
     twin: Option<Rc<TwinView>>,
     twin_layout: Rc<Layout>,
     /// The space-time diagram, or `None` while it's hidden.
-    scene: Option<Rc<Scene>>,
-    /// What the headline has looked up in the recording with this ID.
+    lanes: Option<Rc<Scene>>,
+    /// What the headline has looked up in a recording, and the ID of that recording.
     recalled: Recalled,
     record_id: u32,
     /// What screen readers announce, and when the next announcement may come.
@@ -93,7 +93,7 @@ impl Drawn {
             // the second stage has the same room as the first, so the members sit in the same places
             fit(&mut self.twin_layout, ui.room, &twin.frame);
         }
-        self.scene = Scene::new(words, state, self.scene.as_deref()).map(Rc::new);
+        self.lanes = Scene::new(words, state, self.lanes.as_deref()).map(Rc::new);
         if self.spoken != lab.news && (!lab.playback.playing || self.at_ms >= self.calm_until_ms) {
             self.spoken = lab.news.clone();
             self.calm_until_ms = self.at_ms + CALM_MS;
@@ -130,9 +130,13 @@ impl App {
     /// Draws only the picture and returns true, if the rest of the page can wait for the next wake.
     pub(super) fn draw_only_picture(&self, state: &State, next_ms: f64) -> bool {
         let State { lab, ui, .. } = state;
-        let has_picture = (ui.level.is_overview() || ui.level == Level::Member) && !ui.as_table;
+        let has_picture = match ui.level {
+            Level::Cluster => !ui.as_table,
+            Level::Rows | Level::Member => !ui.options.tables,
+            Level::Part(_) | Level::Tool(_) => false,
+        };
         let has_more_motion = self.drawn.twin.is_some()
-            || self.drawn.scene.is_some()
+            || self.drawn.lanes.is_some()
             || matches!(lab.selection, Selection::Packet(_));
         let Some((drawn_ms, words)) = &*self.drawn.page.borrow() else { return false };
         let is_due = self.drawn.at_ms + next_ms > drawn_ms + PAGE_MS;
@@ -156,7 +160,7 @@ impl App {
         let terminal = self.slots.terminal(&view);
         let card = self.slots.card(&view, advised.or(level.command.clone()));
         let lanes = html! {
-            <Lanes words={self.words} scene={self.drawn.scene.clone()} size={state.ui.lanes.size}
+            <Lanes words={self.words} scene={self.drawn.lanes.clone()} size={state.ui.lanes.size}
                 table={state.ui.lanes.table} on={self.on.clone()} />
         };
         page::draw(&view, &self.places, PageParts { card, terminal, lanes }, level, &self.on)
@@ -206,5 +210,5 @@ impl App {
 
 /// The least time between two announcements while time passes, in milliseconds.
 const CALM_MS: f64 = 1000.0;
-/// The clock's digits and whatever else stands around the picture are at most this old.
+/// The clock's digits and whatever else stands around the picture may lag about this far behind it.
 const PAGE_MS: f64 = 300.0;

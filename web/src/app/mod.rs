@@ -124,12 +124,16 @@ impl Component for App {
         app
     }
 
-    fn update(&mut self, _ctx: &Context<App>, msg: Msg) -> bool {
+    fn update(&mut self, ctx: &Context<App>, msg: Msg) -> bool {
         let shared = self.state.clone();
         let state = &mut *shared.borrow_mut();
-        // these two come many times a second, and change neither the place nor the clock
+        // these two come many times a second, and mostly change nothing
         if let Msg::Worker(msg) = msg {
-            return self.workers.handle(msg, state.studying_lab(), &self.on);
+            if self.workers.handle(msg, state.studying_lab(), &self.on) {
+                // a picture needs the present time, or its messages would jump back
+                ctx.link().send_message(Msg::Refresh);
+            }
+            return false;
         }
         if matches!(msg, Msg::Live(LiveMsg::Ask)) {
             self.change_live(LiveMsg::Ask, state);
@@ -180,7 +184,7 @@ impl App {
         // A hidden page only finishes what it's computing, and wakes when it's shown again.
         let sleeps = dom::document().hidden() && !state.is_computing();
         let next_ms = if sleeps { None } else { next_ms };
-        self.timer = next_ms.map(|ms| self.after(ms.min(MOST_MS) as u32, Msg::Wake));
+        self.timer = next_ms.map(|ms| self.after(ms.min(MAX_SLEEP_MS) as u32, Msg::Wake));
         next_ms
     }
 
@@ -189,7 +193,8 @@ impl App {
     fn can_draw_later(&self, state: &State, next_ms: Option<f64>) -> bool {
         let level = state.ui.level;
         let soon = if level.is_overview() || level == Level::Member { 0.0 } else { FRAME_MS };
-        dom::clock_ms() - self.drawn.at_ms < UNSEEN_MS && next_ms.is_some_and(|ms| ms <= soon)
+        dom::clock_ms() - self.drawn.at_ms < MAX_PICTURE_GAP_MS
+            && next_ms.is_some_and(|ms| ms <= soon)
     }
 
     /// Sends a message later, unless the timer is dropped.
@@ -202,6 +207,6 @@ impl App {
 /// How long the page may compute without a pause for the browser.
 const BUSY_MS: f64 = 6.0;
 /// The longest time between two pictures of a busy cluster.
-const UNSEEN_MS: f64 = 160.0;
+const MAX_PICTURE_GAP_MS: f64 = 160.0;
 /// The longest sleep, so that the time shown doesn't stand still.
-const MOST_MS: f64 = 1000.0;
+const MAX_SLEEP_MS: f64 = 1000.0;

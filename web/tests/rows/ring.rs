@@ -144,3 +144,16 @@ fn while_the_clock_runs_a_put_slides_no_entry() {
     let shifts = Vec::from_iter(entries.map(|it| it.pose(start).x - it.destination(start).x));
     assert_eq!(shifts, [0.0; 24]);
 }
+
+#[test]
+fn a_message_keeps_flying_while_the_view_changes() {
+    let lab = after(3, "request c1 put pet cat --endpoints=n1; run 1ms");
+    let clock = Clock { real_ms: 0.0, virtual_us: Some(lab.timeline().now().us() as f64) };
+    let scene = ring(lab.timeline(), &mut Layout::default());
+    let unrolling = Transition::default().towards(&scene, Pace::Unroll, clock);
+
+    let message =
+        unrolling.actors.iter().find(|it| it.element.flight().is_some()).expect("a request");
+    let keyframes = message.keyframes(clock, 0.05).expect("it flies");
+    assert_eq!(keyframes.poses.last(), Some(&(1.0, message.destination(clock))));
+}

@@ -271,7 +271,7 @@ pub enum Inner {
     /// The backgrounds of the cards on the disk, and of the whole member.
     Disk,
     Outline,
-    /// The bar of the other members on one side of the network.
+    /// The bar of the other members on one side of the network. The member's own side is 0.
     Peers(usize),
     MemoryName,
     DiskName,
@@ -279,7 +279,7 @@ pub enum Inner {
     Zone(CardId),
     Name(CardId),
     Summary(CardId),
-    /// The line at the foot of a card, and a column in it that is still free.
+    /// What an empty card is for, and a column in it that is still free.
     Hint(CardId),
     Vacant(CardId, usize),
     Link(Link),
@@ -317,6 +317,7 @@ pub enum Inner {
     Rows {
         from: i64,
     },
+    /// The word before the database's rows.
     RowsName,
     LeaseRows(CardId),
     Pages,
@@ -324,6 +325,7 @@ pub enum Inner {
     Lane(usize),
     LaneName(usize),
     Watcher(WatcherId),
+    /// A watcher that a compaction has ended.
     Cancelled,
     /// The name of the line of events.
     Recipient,
@@ -343,6 +345,7 @@ pub enum Inner {
 pub enum Gauge {
     Segment(u64),
     Lease(LeaseId),
+    /// The responses that wait for a slow watcher.
     Buffer,
     Pages,
 }
@@ -487,11 +490,15 @@ impl ElementKind {
     }
 
     pub fn is_tally(&self) -> bool {
-        if let ElementKind::Second(part) = self {
-            part.is_tally()
-        } else {
-            matches!(self, ElementKind::Tally(_))
-        }
+        matches!(self.of_any_request(), ElementKind::Tally(_))
+    }
+
+    pub(super) fn is_yes(&self) -> bool {
+        matches!(self.of_any_request(), ElementKind::Yes(..))
+    }
+
+    fn of_any_request(&self) -> &ElementKind {
+        if let ElementKind::Second(part) = self { part } else { self }
     }
 
     /// Returns the element's place on an axis, if it has one.

@@ -263,7 +263,7 @@ impl Element {
         if let Origin::Flight(flight) = &self.origin { Some(flight) } else { None }
     }
 
-    /// Returns true if the two differ at most in their place, their size and the way in which they move.
+    /// Returns true if the two have the same shape, style, hue and words.
     fn looks_like(&self, other: &Element) -> bool {
         self.shape == other.shape
             && self.style == other.style

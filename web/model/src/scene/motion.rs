@@ -21,7 +21,7 @@ impl Actor {
     /// Returns the actor for an element that was already there.
     pub(super) fn continued(&self, element: Rc<Element>, pace: Pace, clock: Clock) -> Actor {
         if self.element == element && !self.is_leaving {
-            return self.clone();
+            return Actor { earlier: None, ..self.clone() };
         }
 
         let old = &self.element;
@@ -55,7 +55,8 @@ impl Actor {
                 to = Pose::of(earlier.rect);
             } else {
                 let start = Pose::of(in_place_of(&element, old));
-                from = Pose { x: start.x, width: start.width, ..from };
+                let shift = start.x - Pose::of(old.rect).x;
+                from = Pose { x: from.x + shift, width: start.width, ..from };
             }
         }
 
@@ -144,7 +145,7 @@ impl Transition {
             }
             // while the clock runs, its message has already come that way
             (Origin::Along(_), _) if pace == Pace::Live => fade,
-            _ if pace == Pace::Live && matches!(element.id.kind, ElementKind::Yes(..)) => fade,
+            _ if pace == Pace::Live && element.id.kind.is_yes() => fade,
             (Origin::Along(route), _) => {
                 Movement { from: to.at(route.at(0.0)), route: Some(*route), ..fade }
             }

@@ -13,7 +13,7 @@ pub enum Style {
     Memory,
     /// An unseen area that can be clicked.
     Clear,
-    /// A card, one that only has its summary, and one in focus.
+    /// A card, one that matters less now, and one in focus.
     Card,
     Idle,
     Lit,

@@ -9,7 +9,7 @@ use std::{collections::BTreeMap, rc::Rc};
 pub enum Pace {
     /// No time at all: for seeking, for a flood, and for reduced motion.
     Snap,
-    /// The clock is running, so everything changes at once and nothing waits.
+    /// The clock is running or makes a single step, so everything changes at once and nothing waits.
     Live,
     /// A story's step, one beat after the other.
     Step,
@@ -34,9 +34,9 @@ impl Transition {
     /// Returns the way from where everything is now to the next scene. A step first finishes the one before it.
     pub fn towards(&self, next: &Scene, pace: Pace, clock: Clock) -> Transition {
         if pace == Pace::Begin {
-            let mut calm = next.clone();
-            calm.elements.retain(|element| element.beat != Beat::Request);
-            return Transition::at_rest(&calm).towards(next, Pace::Step, clock);
+            let mut without_request = next.clone();
+            without_request.elements.retain(|element| element.beat != Beat::Request);
+            return Transition::at_rest(&without_request).towards(next, Pace::Step, clock);
         }
         let before = self.at(if pace == Pace::Live { clock.real_ms } else { f64::INFINITY });
         let mut old: BTreeMap<&Id, &Actor> =
@@ -49,6 +49,10 @@ impl Transition {
                 same.map_or_else(|| Rc::new(element.clone()), |actor| actor.element.clone());
             actors.push(match known {
                 _ if pace == Pace::Snap => Actor::resting(element),
+                // the engine's time moves it, whatever the others do
+                _ if clock.virtual_us.is_some() && element.flight().is_some() => {
+                    Actor::resting(element)
+                }
                 Some(actor) => actor.continued(element, pace, clock),
                 None => before.entering(element, next, pace),
             });

@@ -19,7 +19,7 @@ impl Drawing<'_> {
                 scene,
                 Peer::Member(lost.from),
                 Peer::Member(lost.to),
-                lost.is_at_door,
+                lost.is_lost_at_receiver,
                 Hue::You,
             );
         }
@@ -106,12 +106,12 @@ impl Drawing<'_> {
     }
 
     /// Draws a cross where a message was lost, unless that way has one.
-    fn loss(&self, scene: &mut Scene, from: Peer, to: Peer, is_at_door: bool, hue: Hue) {
+    fn loss(&self, scene: &mut Scene, from: Peer, to: Peer, is_lost_at_receiver: bool, hue: Hue) {
         let id = Ring::Loss(from, to).shared();
         let Some(line) = self.layout.way(from, to).filter(|_| scene.find(&id).is_none()) else {
             return;
         };
-        let at = if is_at_door {
+        let at = if is_lost_at_receiver {
             line.at(0.97)
         } else {
             self.dead_end(from, to).map_or(line.at(0.5), |line| line.end())

@@ -38,7 +38,8 @@ impl Drawing<'_> {
         // on a slide, the member's circle is in the corner
         let mut memory = memory;
         if self.halves.is_cropped {
-            memory.take_top(theme.tile_height - theme.gap);
+            let circle_height = theme.tile_height - theme.gap;
+            memory.take_top(circle_height);
         }
         for (inner, name, section) in
             [(Inner::MemoryName, text.memory, memory), (Inner::DiskName, text.disk, disk)]

@@ -167,6 +167,7 @@ fn minor_half(story: &[Kind], subjects: &[CardId], hints: &LayoutHints) -> Optio
     let has = |kinds: &[Kind]| story.iter().any(|kind| kinds.contains(kind));
     let is_about_watchers =
         hints.is_guided && story.is_empty() && subjects.contains(&CardId::Watchers);
+    // stories about the WAL's files, and those about a compaction or a watcher
     let minor = if has(&[Kind::Filling, Kind::SnapshotDue]) {
         Half::Store
     } else if has(&[Kind::Line, Kind::Watching, Kind::Unsynced]) || is_about_watchers {
@@ -271,7 +272,7 @@ fn choose_plan(halves: &Halves, hints: &LayoutHints) -> Plan {
         (&halves.others, Detail::Compact),
         (if halves.can_enlarge { halves.subjects } else { &[] }, Detail::Enlarged),
         (if halves.is_story { &[] } else { &halves.others }, Detail::Usual),
-        // the log is where a balanced story comes from, and its half has the room
+        // without a minor half, a story comes from the log, and its half has the room
         (
             if halves.can_enlarge && halves.minor.is_none() { &[CardId::Log] } else { &[] },
             Detail::Enlarged,
@@ -297,6 +298,7 @@ fn gives_way(card_id: CardId, halves: &Halves) -> bool {
 
 fn tree(plan: &Plan, halves: &Halves, hints: &LayoutHints) -> Flex<Slot> {
     let theme = &hints.theme;
+    // a card gets one share of the spare height for each reason that it has to grow
     let share = |card_id: CardId| match plan[&card_id] {
         // the cards of a half fill its height
         Detail::Summary => i32::from(

@@ -168,7 +168,8 @@ impl Drawing<'_> {
             Link::Notify => applied_to(card(CardId::Watchers)?.left_center()),
             Link::Lease => {
                 let leases = card(CardId::Leases)?;
-                let end = Point { x: leases.left + theme.chip_height, y: leases.bottom };
+                let inset = theme.chip_height;
+                let end = Point { x: leases.left + inset, y: leases.bottom };
                 let mut corners = applied_to(Point { y: end.y + theme.dot, ..end })?;
                 corners.push(end);
                 Some(corners)

@@ -36,7 +36,7 @@ use std::rc::Rc;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-/// The rows, in the room that the stage has.
+/// The rows, the cards or their tables, in the room that the stage has.
 pub fn stage(
     words: Words,
     state: &State,

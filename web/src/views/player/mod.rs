@@ -160,7 +160,7 @@ impl Component for Player {
             if id.kind == ElementKind::Member { id.member.map(PlayerMsg::Opened) } else { None }
         });
         translatable(html! {
-            <svg ref={self.svg.clone()} class={classes!("scene", (*pace == Pace::Step).then_some("eases"))} role="group"
+            <svg ref={self.svg.clone()} class={classes!("scene", (*pace == Pace::Step).then_some("fades-fill"))} role="group"
                 aria-label={name.clone()} style={dom::scaled_size(width * percent / 100, height * percent / 100)}
                 viewBox={format!("0 0 {width} {height}")} {onclick} {ondblclick} {onkeydown} {onpointerover} onpointerdown={release} />
         })
@@ -174,8 +174,9 @@ impl Player {
 
         // while the clock runs, no look waits, and the next scene removes what has faded
         let wait_ms = transition.next_swap_ms() - clock.real_ms;
+        let is_running = clock.virtual_us.is_some() && ctx.props().pace == Pace::Live;
         let link = ctx.link().clone();
-        self.next_swap = (wait_ms.is_finite() && clock.virtual_us.is_none()).then(|| {
+        self.next_swap = (wait_ms.is_finite() && !is_running).then(|| {
             Timeout::new(wait_ms.ceil() as u32, move || link.send_message(PlayerMsg::Swap))
         });
         self.transition = transition;

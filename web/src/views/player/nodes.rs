@@ -9,7 +9,7 @@ use model::scene::{Actor, Clock, Element, ElementKind, HandleId, Id, Keyframes, 
 use std::{collections::BTreeMap, rc::Rc};
 
 /// How far above or below a handle the pointer may be.
-const NEAR: i32 = 13;
+const SEAM_HOVER_DISTANCE: i32 = 13;
 /// A flight starts again if the engine's time has drifted from it by more than this.
 const MAX_DRIFT_MS: f64 = 40.0;
 /// Chromium draws the last frames of each animation on the main thread. While the clock runs, an
@@ -85,8 +85,9 @@ impl Nodes {
     pub fn mark_near(&self, pointer: Option<Point>) {
         for node in &self.nodes {
             if let ElementKind::Grip(HandleId::Seam(_)) = node.element.id.kind {
-                let is_near =
-                    pointer.is_some_and(|it| (it.y - node.element.rect.center_y()).abs() <= NEAR);
+                let is_near = pointer.is_some_and(|it| {
+                    (it.y - node.element.rect.center_y()).abs() <= SEAM_HOVER_DISTANCE
+                });
                 _ = node.group.dom.toggle_attribute_with_force("data-near", is_near);
             }
         }

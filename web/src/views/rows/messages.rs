@@ -75,9 +75,9 @@ impl Drawing<'_> {
 
     /// Returns the way of a message that won't arrive. Receivers have their own places in the tear, as
     /// far as there is room.
-    fn dead_end(&self, from: &RowFrames, to: &RowFrames, is_at_door: bool) -> CubicBezier {
+    fn dead_end(&self, from: &RowFrames, to: &RowFrames, is_lost_at_receiver: bool) -> CubicBezier {
         let arc = self.arc(from, to);
-        if is_at_door {
+        if is_lost_at_receiver {
             return arc.until(LOST_AT_RECEIVER);
         }
         let Some(tear) = self.layout.tear_between(from, to) else { return arc.until(CUT_AT) };
@@ -96,7 +96,7 @@ impl Drawing<'_> {
 
     fn lost(&self, scene: &mut Scene, lost: Lost) {
         let Some((from, to)) = self.ends(lost.from, lost.to) else { return };
-        let route = self.dead_end(from, to, lost.is_at_door);
+        let route = self.dead_end(from, to, lost.is_lost_at_receiver);
         if lost.is_followed {
             trail(scene, lost.from, lost.to, route);
         }
@@ -139,8 +139,9 @@ impl Drawing<'_> {
 
         let route =
             if message.is_doomed { self.dead_end(from, to, false) } else { self.arc(from, to) };
-        let is_open = self.rows.request.as_ref().is_some_and(|request| request.is_waiting());
-        if message.is_followed && is_open {
+        let is_request_waiting =
+            self.rows.request.as_ref().is_some_and(|request| request.is_waiting());
+        if message.is_followed && is_request_waiting {
             trail(scene, message.from, message.to, route);
         }
 
@@ -158,11 +159,11 @@ impl Drawing<'_> {
         // a lesson is about logs and keys, and the ring has its heartbeats
         if self.hints.is_guided
             && is_routine
-            && !(message.is_followed && is_open || packet.refuses || packet.held)
+            && !(message.is_followed && is_request_waiting || packet.refuses || packet.held)
         {
             return;
         }
-        let mark = if message.is_followed && is_open {
+        let mark = if message.is_followed && is_request_waiting {
             Element::new(id, rect, Shape::Sign(LARGE_DOT), Style::Solid).hue(Hue::You)
         } else if is_routine && !packet.refuses {
             Element::new(id, rect, Shape::Sign(SMALL_DOT), Style::Outlined).hue(hue)

@@ -62,6 +62,7 @@ pub struct Rows {
     pub focus: Focus,
     /// What else the opened member has, and the story that plays there.
     pub inside: Option<Inside>,
+    /// The open story of a member, and how far it has come.
     pub script: Option<Script>,
     pub agreement: Agreement,
     /// The different entries at the index that the visitor has chosen.

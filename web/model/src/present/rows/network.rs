@@ -66,7 +66,7 @@ pub struct Lost {
     pub from: MachineId,
     pub to: MachineId,
     /// It reached the machine, but no process took it.
-    pub is_at_door: bool,
+    pub is_lost_at_receiver: bool,
     pub is_followed: bool,
 }
 
@@ -99,8 +99,8 @@ impl Network {
             if let (Peer::Member(from), Peer::Member(to)) = (view.from, view.to)
                 && !lost.iter().any(|known| known.from == from && known.to == to)
             {
-                let is_at_door = view.at_door;
-                lost.push(Lost { from, to, is_at_door, is_followed: false });
+                let is_lost_at_receiver = view.at_door;
+                lost.push(Lost { from, to, is_lost_at_receiver, is_followed: false });
             }
         }
         let messages = if is_flood { Vec::new() } else { messages(world, frame, rows, request) };

@@ -376,8 +376,8 @@ impl Request {
         if let (Peer::Member(from), Peer::Member(to)) = (from, to)
             && !self.lost.iter().any(|lost| lost.from == from && lost.to == to)
         {
-            let is_at_door = why == Loss::Down;
-            self.lost.push(Lost { from, to, is_at_door, is_followed: true });
+            let is_lost_at_receiver = why == Loss::Down;
+            self.lost.push(Lost { from, to, is_lost_at_receiver, is_followed: true });
         }
     }
 
@@ -458,7 +458,7 @@ fn has_new_disk(world: &World, tally: &Tally, since: MomentId) -> bool {
 
 /// Returns true if the same message would be lost again.
 fn still_fails(world: &World, lost: &Lost) -> bool {
-    if lost.is_at_door {
+    if lost.is_lost_at_receiver {
         return world.machine(lost.to).is_some_and(|machine| !machine.is_up());
     }
     world.network().is_cut(Peer::Member(lost.from), Peer::Member(lost.to))

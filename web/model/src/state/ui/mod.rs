@@ -47,6 +47,7 @@ pub struct UiState {
     pub pointed: Option<pointed::Pointed>,
     pub options: Options,
     pub panes: Panes,
+    /// The ring is shown as tables. The other pictures have that in their options.
     pub as_table: bool,
     pub lanes: LanesState,
     pub theme: Theme,

@@ -119,6 +119,7 @@ async fn members_are_reached_and_chosen_by_the_keyboard() -> Answer {
     browser.until("document.activeElement.innerText === 'Look inside'").await?;
     browser.press("Enter").await?;
     browser.sees("[data-open=n1]", "").await?;
+    browser.until("document.activeElement.matches('.say')").await?;
     browser.press("Escape").await?;
     browser.until(&format!("{at}.startsWith('n1,')")).await
 }

@@ -56,7 +56,11 @@ pub fn picture() -> Result<()> {
 /// Runs a program and returns the figures that it prints.
 fn printed(what: &str, program: &mut Command) -> Result<Vec<String>> {
     let mut figures = Vec::new();
-    run_lines(what, program, |line| figures.extend(is_figure(line).then(|| line.to_string())))?;
+    run_lines(what, program, |line| {
+        // a test's first figure follows its name
+        let line = line.rsplit_once(" ... ").map_or(line, |(_, figure)| figure);
+        figures.extend(is_figure(line).then(|| line.to_string()));
+    })?;
     Ok(figures)
 }
 

@@ -1,5 +1,5 @@
 //! Hands keyframes to the browser's Web Animations API. Only transforms and opacity change, so the
-//! browser needs neither a layout nor the page's main thread for a frame.
+//! browser can usually draw a frame without the page's main thread.
 
 use crate::browser::dom;
 use js_sys::{Array, Object};

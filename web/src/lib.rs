@@ -5,6 +5,8 @@
 //! - **Views change nothing.** A view gets values and a `Callback<Msg>`. A click carries a `Command`, and the terminal echoes that
 //!   command's own text.
 //! - **The visitor's run has only their own actions.** Every other `state::guide::Guide` has a run of its own.
+//! - **Input doesn't depend on drawing.** *Run* sends what the state holds, `browser::render` finishes
+//!   the drawing around each click and key, and only `browser::focus` moves the focus.
 //! - **No run gets lost.** `Lab::replace` is the way to another cluster, and it keeps the run before.
 //! - **The first screen** is one sentence, one picture and one prompt. A colour stands for a term, for the visitor, or for an
 //!   error. `static/styles/tokens.css` has every colour, once for light and dark.

@@ -5,11 +5,11 @@ use crate::{
     browser::{
         self, dom,
         embed::{self, LessonPlace},
+        focus::{self, When},
         language, panic,
     },
     views::{files, lesson, page},
 };
-use gloo_timers::callback::Timeout;
 use model::{
     present::tools::because::Because,
     state::{
@@ -81,10 +81,10 @@ impl App {
                 );
                 self.because = Some(Rc::new(because));
             }
-            Msg::Prompt => {
-                // at once, or as soon as nothing covers the prompt
-                dom::focus("#terminal input");
-                Timeout::new(0, || _ = dom::focus("#terminal input")).forget();
+            Msg::Prompt | Msg::CloseTerminal(_) => focus::request(focus::PROMPT, When::Always),
+            // visitors open another terminal to type in it
+            Msg::OpenTerminal => {
+                focus::request(".terminals .terminal:last-of-type input", When::Always);
             }
             _ => {}
         }

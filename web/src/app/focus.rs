@@ -1,6 +1,6 @@
 //! Where the keyboard's focus goes when the element that had it disappears.
 
-use crate::browser::dom;
+use crate::browser::{dom, focus::TEXT};
 use engine::base::MachineId;
 use model::state::{
     State,
@@ -52,7 +52,7 @@ impl FocusMove {
             _ if uses_keys && state.ui.pointed.is_some() => ".pointed",
             _ if has_why && !self.had_why => ".why-place .panel-body",
             level if level == self.level && plot == self.plot => {
-                (self.had_why && !has_why).then_some(".say, .lesson-text")?
+                (self.had_why && !has_why).then_some(TEXT)?
             }
             Level::Cluster => {
                 let member = self.member.filter(|_| uses_keys)?;
@@ -61,7 +61,7 @@ impl FocusMove {
             Level::Member | Level::Rows if uses_keys && plot.is_some() && plot != self.plot => {
                 ".story .forward"
             }
-            Level::Rows | Level::Member | Level::Part(_) | Level::Tool(_) => ".say, .lesson-text",
+            Level::Rows | Level::Member | Level::Part(_) | Level::Tool(_) => TEXT,
         };
         Some(selector.into())
     }

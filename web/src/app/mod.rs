@@ -10,7 +10,8 @@ mod window;
 
 use crate::{
     browser::{
-        self, device, dom, embed::LessonPlace, js, language, shell_module, workers::Workers,
+        self, device, dom, embed::LessonPlace, focus::When, js, language, shell_module,
+        workers::Workers,
     },
     ui::translatable,
     views::{
@@ -73,8 +74,6 @@ pub struct App {
     fading: Option<(Notice, Timeout)>,
     /// What the page around this one was last told.
     posted_place: LessonPlace,
-    /// The selector of the element that gets the focus once it's drawn.
-    focus: Option<String>,
     _listeners: Vec<EventListener>,
     _observers: [Option<browser::SizeObserver>; 2],
 }
@@ -109,7 +108,6 @@ impl Component for App {
             saving: None,
             fading: None,
             posted_place: LessonPlace::default(),
-            focus: None,
             _listeners: browser::listen(&state, &on)
                 .into_iter()
                 .chain(window::listen(&state))
@@ -139,6 +137,12 @@ impl Component for App {
             self.change_live(LiveMsg::Ask, state);
             return false;
         }
+        // the field already shows what was typed, and drawing the page would slow down each key
+        if let Msg::Draft(text) = msg {
+            state.ui.draft.edit(text);
+            return false;
+        }
+
         let is_wake = matches!(msg, Msg::Wake);
         if !is_wake {
             let focus = FocusMove::before(&msg, state);
@@ -146,7 +150,9 @@ impl Component for App {
             browser::measure::check_typeface();
             let msg = self.carry_out(msg, state);
             state.update(msg, dom::clock_ms());
-            self.focus = focus.and_then(|focus| focus.target(state)).or(self.focus.take());
+            if let Some(selector) = focus.and_then(|focus| focus.target(state)) {
+                browser::focus::request(&selector, When::Always);
+            }
         }
         let next_ms = self.advance(state);
         if is_wake && self.can_draw_later(state, next_ms) {
@@ -165,9 +171,6 @@ impl Component for App {
                 browser::watch_stage(&self.places.canvas, self.on.reform(Msg::Resize)),
                 browser::watch_stage(&self.places.stage, self.on.reform(Msg::ResizeStage)),
             ];
-        }
-        if let Some(selector) = self.focus.take() {
-            dom::focus(&selector);
         }
     }
 

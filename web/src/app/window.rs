@@ -7,8 +7,6 @@ use crate::{
 use gloo_events::EventListener;
 use model::state::State;
 use std::{cell::RefCell, rc::Rc};
-use wasm_bindgen::JsCast;
-use web_sys::HtmlInputElement;
 
 pub(super) fn listen(state: &Rc<RefCell<State>>) -> [EventListener; 4] {
     let listen = |name: &'static str, handle: fn(&mut State)| {
@@ -20,18 +18,12 @@ pub(super) fn listen(state: &Rc<RefCell<State>>) -> [EventListener; 4] {
         })
     };
     [
-        listen("pagehide", save),
+        listen("pagehide", State::save),
         // a phone may drop a hidden page without notice
-        listen("visibilitychange", save),
+        listen("visibilitychange", State::save),
         listen("beforeprint", |state| _ = add_handout(state)),
         listen("afterprint", |_| remove_handout()),
     ]
-}
-
-fn save(state: &mut State) {
-    let prompt = dom::find(".prompt input").and_then(|it| it.dyn_into::<HtmlInputElement>().ok());
-    state.ui.draft = prompt.map(|prompt| prompt.value()).unwrap_or_default();
-    state.save();
 }
 
 /// Lets the browser print the whole of an open lesson instead of the page.

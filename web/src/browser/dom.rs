@@ -3,7 +3,7 @@
 use gloo_events::EventListener;
 use std::{cell::Cell, fmt::Display, rc::Rc};
 use wasm_bindgen::{JsCast, JsValue, prelude::Closure};
-use web_sys::{Document, Element, HtmlElement, Storage, SvgElement, Window};
+use web_sys::{Document, Element, HtmlElement, Storage, Window};
 
 pub fn window() -> Window {
     web_sys::window().expect("the page runs in a window")
@@ -135,15 +135,6 @@ pub fn reveal(element: &Element) {
         let top = parent.get_bounding_client_rect().top().max(0.0);
         let below = (inner.bottom() - top - f64::from(parent.client_height())).max(0.0);
         parent.scroll_by_with_x_and_y(0.0, below.ceil().min(inner.top() - top));
-    }
-}
-
-/// Moves the focus to the first element that matches a selector. Returns false if that fails.
-pub fn focus(selector: &str) -> bool {
-    let Some(element) = find(selector) else { return false };
-    match element.dyn_into::<HtmlElement>() {
-        Ok(element) => element.focus().is_ok(),
-        Err(element) => element.dyn_into::<SvgElement>().is_ok_and(|it| it.focus().is_ok()),
     }
 }
 

@@ -83,6 +83,7 @@ pub fn install(state: &Rc<RefCell<State>>, on: &Callback<Msg>) {
     set("text", |state, _| share_text(state.lab.timeline()).unwrap_or_default().into(), None);
     set("play", |_, _| JsValue::UNDEFINED, Some(Msg::Play));
     set("pause", |_, _| JsValue::UNDEFINED, Some(Msg::Pause));
+    set("drawn", drawn, None);
     let _ = js_sys::Reflect::set(&crate::browser::dom::window(), &"lab".into(), &face);
 }
 
@@ -96,6 +97,14 @@ fn seek(state: &mut State, moment: JsValue) -> JsValue {
     // as elsewhere in JavaScript, a text may stand for a number
     state.hold().seek(f64::try_from(&moment).unwrap_or_default() as u32);
     state.lab.timeline().cursor().into()
+}
+
+fn drawn(_: &mut State, _: JsValue) -> JsValue {
+    let promise = wasm_bindgen_futures::future_to_promise(async {
+        super::render::drawn().await;
+        Ok(JsValue::UNDEFINED)
+    });
+    promise.into()
 }
 
 fn value<T: Serialize>(value: &T) -> JsValue {

@@ -1,6 +1,6 @@
 //! The keyboard. Its keys work everywhere except where the visitor is typing.
 
-use super::{dom, intercept};
+use super::{dom, focus, intercept};
 use engine::etcd::etcdctl::parse::value::node;
 use gloo_events::{EventListener, EventListenerOptions};
 use model::state::{
@@ -23,14 +23,14 @@ pub(super) fn listen(state: &Rc<RefCell<State>>, on: &Callback<Msg>) -> EventLis
             && dom::find(".prompt input:focus").is_some()
             && state.borrow().guide.has_text();
         // here, the first Esc gives the keys back to the lesson or the tour, and doesn't end it
-        if leaves_prompt && dom::focus(TEXT) {
+        if leaves_prompt && focus::move_to(focus::TEXT) {
             return;
         }
         // the hall shows its menus for as long as they have the focus
         if is_remote(event)
             && dom::find("[data-present] :is(header.top, .transport) :focus").is_some()
         {
-            dom::focus(TEXT);
+            focus::move_to(focus::TEXT);
         }
         let msg = key(event, &state.borrow());
         if let Some(msg) = msg {
@@ -56,9 +56,6 @@ pub(super) fn hide_composition() -> EventListener {
 
 /// The `keyCode` of every key that an input method has handled.
 const INPUT_METHOD_KEY: u32 = 229;
-
-/// The column's text.
-const TEXT: &str = ".say, .lesson-text";
 
 /// Returns true for a remote's two main keys. They also work after a command, while the prompt still has the focus.
 fn is_remote(event: &web_sys::KeyboardEvent) -> bool {

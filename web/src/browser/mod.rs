@@ -1,18 +1,23 @@
-//! Connects the page to the browser: keys, pasted and dropped files, the stage's size, the theme, the language, the address and
+//! Connects the page to the browser: keys, pasted and dropped files, the theme, the language, the address and
 //! the clipboard.
 
 pub mod device;
 pub mod dom;
 pub(crate) mod embed;
 pub mod files;
+pub mod focus;
 pub mod js;
 mod keys;
 pub mod language;
 pub(crate) mod loaded;
 pub mod measure;
 pub mod panic;
+mod render;
 pub(crate) mod shell_module;
+mod size;
 pub mod workers;
+
+pub use size::{SizeObserver, watch, watch_stage};
 
 use crate::browser::files::Given;
 use engine::{
@@ -20,7 +25,7 @@ use engine::{
     sim::timeline::Timeline,
 };
 use files::text::only_text;
-use gloo_events::EventListener;
+use gloo_events::{EventListener, EventListenerPhase};
 use model::{
     present::tools::journal::whole,
     state::{
@@ -30,7 +35,7 @@ use model::{
         library,
         msg::{Keep, Msg},
         ui::{
-            Room, Theme,
+            Theme,
             notice::{Notice, Noticed},
             options::JournalOptions,
             panes::Width,
@@ -38,16 +43,14 @@ use model::{
     },
     text::Words,
 };
-use std::{
-    cell::{Cell, RefCell},
-    rc::Rc,
-};
-use wasm_bindgen::{JsCast, prelude::Closure};
+use std::{cell::RefCell, rc::Rc};
+use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
 /// Listens to the browser's events.
 pub fn listen(state: &Rc<RefCell<State>>, on: &Callback<Msg>) -> Vec<EventListener> {
-    let mut all = vec![
+    let mut all = render::finish_at_input(EventListenerPhase::Capture);
+    all.extend([
         keys::hide_composition(),
         keys::listen(state, on),
         over(),
@@ -57,10 +60,11 @@ pub fn listen(state: &Rc<RefCell<State>>, on: &Callback<Msg>) -> Vec<EventListen
         twice(),
         pointing("pointermove", true),
         pointing("keydown", false),
-    ];
+    ]);
     all.extend(device::listen(on));
     all.push(before_leaving(state));
     all.extend(embed::listen(on));
+    all.extend(render::finish_at_input(EventListenerPhase::Bubble));
     all
 }
 
@@ -157,10 +161,8 @@ fn dropped(on: &Callback<Msg>) -> EventListener {
 /// focus, and so does a single line of a log.
 fn pasted(on: &Callback<Msg>) -> EventListener {
     let on = on.clone();
-    let options = gloo_events::EventListenerOptions {
-        phase: gloo_events::EventListenerPhase::Capture,
-        passive: false,
-    };
+    let options =
+        gloo_events::EventListenerOptions { phase: EventListenerPhase::Capture, passive: false };
     EventListener::new_with_options(&dom::window(), "paste", options, move |event| {
         let data = event.dyn_ref::<web_sys::ClipboardEvent>().and_then(|it| it.clipboard_data());
         let Some(data) = data else { return };
@@ -203,79 +205,6 @@ fn opened(given: Given) -> Msg {
             Msg::Files(FilesMsg::Chosen(files))
         }
     }
-}
-
-/// Reports the size of the stage and where the prompt touches it, whenever one of them changes.
-pub fn watch_stage(canvas: &NodeRef, on: Callback<Room>) -> Option<SizeObserver> {
-    let place = canvas.clone();
-    let watch = watch(canvas, move |width, height| {
-        let canvas = place.cast::<web_sys::Element>();
-        let prompt = canvas.and_then(|canvas| prompt_beside(&canvas));
-        on.emit(Room { width, height, prompt });
-    })?;
-    // these move the prompt
-    for element in dom::all(".words, #terminal") {
-        watch.observer.observe(&element);
-    }
-    Some(watch)
-}
-
-/// Returns the point on the prompt's edge from which requests leave, or `None` if the prompt isn't at the edge of the stage.
-fn prompt_beside(canvas: &web_sys::Element) -> Option<(i32, i32)> {
-    let prompt = dom::find("#terminal .prompt")?.get_bounding_client_rect();
-    let card = dom::find("#terminal")?.get_bounding_client_rect();
-    let stage = canvas.get_bounding_client_rect();
-    let scale = dom::scale();
-    let middle = prompt.top() + prompt.height() / 2.0;
-    let is_beside = card.right() <= stage.left() + 1.0;
-    let (x, y) = match () {
-        () if prompt.width() == 0.0 || stage.width() == 0.0 => return None,
-        // beside the lanes, which are below the stage
-        () if is_beside && middle > stage.bottom() => return None,
-        () if is_beside => (card.right(), middle),
-        () if prompt.top() >= stage.bottom() - 1.0 => (prompt.left() + PROMPT_SIGN, card.top()),
-        () => return None,
-    };
-    Some((((x - stage.left()) / scale) as i32, ((y - stage.top()) / scale).ceil() as i32))
-}
-
-/// The distance from the prompt's left edge to where its requests leave, in CSS pixels.
-const PROMPT_SIGN: f64 = 26.0;
-
-/// Reports an element's size whenever it changes, until this is dropped.
-pub struct SizeObserver {
-    observer: web_sys::ResizeObserver,
-    /// The ID of the last requested animation frame.
-    frame: Rc<Cell<i32>>,
-    _called: [Closure<dyn FnMut()>; 2],
-}
-
-impl Drop for SizeObserver {
-    fn drop(&mut self) {
-        self.observer.disconnect();
-        let _ = dom::window().cancel_animation_frame(self.frame.get());
-    }
-}
-
-/// Reports an element's inner width and height in the units of a scene; both are 0 while it's hidden. The report waits for the next frame,
-/// because an immediate redraw may change the size again, which Firefox reports as an error.
-pub fn watch(place: &NodeRef, on: impl Fn(u32, u32) + 'static) -> Option<SizeObserver> {
-    let element = place.cast::<web_sys::Element>()?;
-    let watched = element.clone();
-    let on_resize = Closure::<dyn FnMut()>::new(move || {
-        let scale = dom::scale();
-        let units = |pixels: i32| (f64::from(pixels) / scale) as u32;
-        on(units(watched.client_width()), units(watched.client_height()));
-    });
-    let (callback, frame) = (on_resize.as_ref().clone(), Rc::new(Cell::new(0)));
-    let next_frame = frame.clone();
-    let soon = Closure::<dyn FnMut()>::new(move || {
-        next_frame
-            .set(dom::window().request_animation_frame(callback.unchecked_ref()).unwrap_or(0));
-    });
-    let observer = web_sys::ResizeObserver::new(soon.as_ref().unchecked_ref()).ok()?;
-    observer.observe(&element);
-    Some(SizeObserver { observer, frame, _called: [on_resize, soon] })
 }
 
 /// Returns the theme that the visitor chose last time.

@@ -1,6 +1,9 @@
 //! A selected text for the visitor to copy.
 
-use crate::ui::{translatable, use_element};
+use crate::{
+    browser::focus::{self, When},
+    ui::{translatable, use_element},
+};
 use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
@@ -14,7 +17,7 @@ pub struct ByHandProps {
 pub fn ByHand(ByHandProps { name, url }: &ByHandProps) -> Html {
     let field = use_element(url.clone(), |field, _| {
         let field: web_sys::HtmlInputElement = field.unchecked_into();
-        let _ = field.focus();
+        focus::request(".by-hand", When::Always);
         field.select();
     });
     translatable(

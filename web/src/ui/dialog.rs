@@ -1,7 +1,7 @@
 //! A dialog over the page. The browser's own `dialog` element keeps the focus inside and closes on Escape.
 
 use crate::{
-    browser::dom,
+    browser::focus::{self, When},
     ui::{icon, translatable},
 };
 use yew::prelude::*;
@@ -22,9 +22,8 @@ pub fn Dialog(props: &DialogProps) -> Html {
         if let Some(dialog) = &dialog {
             let _ = dialog.show_modal();
             // the browser would focus the close button, and the first key that's typed would press it
-            if !dom::focus("dialog[open] .seek") {
-                dom::focus("dialog[open] .dialog-body");
-            }
+            focus::request("dialog[open] .seek", When::Always);
+            focus::request("dialog[open] .dialog-body", When::Always);
         }
         // close the dialog instead of only removing it, so that the browser restores the focus
         move || dialog.into_iter().for_each(|dialog| dialog.close())

@@ -2,12 +2,12 @@
 //! opens, closes and supports the Tab key without a script.
 
 use crate::{
-    browser::dom,
+    browser::{dom, focus},
     ui::{send, translatable},
 };
 use gloo_events::EventListener;
 use wasm_bindgen::JsCast;
-use web_sys::{Element, HtmlElement, Node};
+use web_sys::{Element, Node};
 use yew::prelude::*;
 
 /// Menu lines that belong together, with an optional title above them.
@@ -101,23 +101,31 @@ pub fn Menu(props: &MenuProps) -> Html {
     });
     let button = format!("[data-menu={name}] > summary");
     let onfocusout = use_dismissal(&whole, &button, &dismiss);
-    let close = dismiss.reform(move |()| _ = dom::focus(&button));
+    let close = dismiss.reform(move |()| _ = focus::move_to(&button));
 
-    let ontoggle = on_toggle.reform(|event: Event| {
-        let is_open = event.target_unchecked_into::<Element>().has_attribute("open");
-        if is_open {
-            dom::focus(".menu[open] > .list button");
-        }
-        is_open
-    });
+    let onclick = Callback::from(toggle);
+    let ontoggle = on_toggle
+        .reform(|event: Event| event.target_unchecked_into::<Element>().has_attribute("open"));
     translatable(html! {
         <details class="menu" data-menu={*name} ref={whole} onkeydown={keys(&close)} {onfocusout} {ontoggle}>
-            <summary class="pill" aria-label={label.clone()} title={label.clone()}>
+            <summary class="pill" aria-label={label.clone()} title={label.clone()} {onclick}>
                 { face.clone().unwrap_or_else(|| label.clone().into()) }
             </summary>
             <div class="list"><div>{ list(groups, &close) }</div></div>
         </details>
     })
+}
+
+/// Opens or closes a menu within the click. The browser's `toggle` event may come after the next
+/// key, which is too late to move the focus.
+fn toggle(event: MouseEvent) {
+    let Ok(Some(menu)) = event.target_unchecked_into::<Element>().closest(".menu") else { return };
+    event.prevent_default();
+    if menu.toggle_attribute("open") == Ok(true)
+        && let Ok(Some(first)) = menu.query_selector(".list button")
+    {
+        focus::move_to_element(&first);
+    }
 }
 
 /// The lines of a menu. Each one closes it first.
@@ -164,7 +172,7 @@ pub(super) fn keys(close: &Callback<()>) -> Callback<KeyboardEvent> {
         }
         let target: Element = event.target_unchecked_into();
         let here = lines.iter().position(|line| *line == target);
-        let focus = |at: usize| _ = lines[at % lines.len()].unchecked_ref::<HtmlElement>().focus();
+        let focus = |at: usize| _ = focus::move_to_element(&lines[at % lines.len()]);
 
         match event.key().as_str() {
             "Escape" => close.emit(()),

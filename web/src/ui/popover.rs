@@ -5,7 +5,10 @@ use super::{
     menu::{Group, keys, list, use_dismissal},
     set, translatable,
 };
-use crate::browser::{self, dom};
+use crate::browser::{
+    self, dom,
+    focus::{self, When},
+};
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -28,9 +31,8 @@ pub fn Popover(props: &PopoverProps) -> Html {
     let whole = use_node_ref();
     use_effect_with((whole.clone(), anchor.clone()), |(whole, anchor)| {
         place(whole, anchor);
-        if !dom::focus(".popover [aria-pressed=true]") {
-            dom::focus(".popover button");
-        }
+        focus::request(".popover [aria-pressed=true]", When::Always);
+        focus::request(".popover button", When::Always);
 
         // unfolding a group makes it higher
         let popover = whole.clone();
@@ -44,7 +46,7 @@ pub fn Popover(props: &PopoverProps) -> Html {
     let close = on_close.reform(move |()| {
         // after a click, Space must still play and pause
         if dom::find(":focus-visible").is_some() {
-            dom::focus(&anchor);
+            focus::move_to(&anchor);
         }
     });
     translatable(html! {

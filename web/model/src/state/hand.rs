@@ -31,7 +31,7 @@ impl State {
             }
             GestureMsg::Compose(composer) => {
                 self.compose(composer);
-                self.ui.fills += 1;
+                self.ui.draft.compose(self.composed());
             }
             GestureMsg::Adjust(composer) => self.compose(composer),
             GestureMsg::Send(composer) => {

@@ -19,6 +19,7 @@ mod history;
 mod homework;
 mod lesson;
 mod open;
+mod prompt;
 mod remote;
 mod save;
 mod story;
@@ -132,6 +133,7 @@ impl State {
             self.ui.member = self.likely_member();
         }
         self.ui.lanes.keep_up(self.lab.timeline());
+        self.drop_outdated_draft();
     }
 
     /// The visitor's own run, on the stage or waiting.

@@ -63,6 +63,12 @@ pub enum Msg {
     Gesture(GestureMsg),
     /// A line typed at the prompt of a terminal.
     Type(TerminalId, String),
+    /// The visitor has changed the text at the card's prompt.
+    Draft(String),
+    /// Run that text, or else the suggestion. A close-up or a rehearsal may have `advised` one.
+    Submit {
+        advised: Option<String>,
+    },
     /// The lessons have an answer to the line that begins this block.
     Found(Block, Option<Vec<Found>>),
     /// Clear a terminal.

@@ -67,7 +67,7 @@ impl State {
         place.story.take_if(|_| last.run.is_none() && place.venue == Venue::FreePlay);
         self.read_fragment(fragment);
         self.wants_live = last.is_live;
-        self.ui.draft.clone_from(&last.draft);
+        self.ui.draft.replace(last.draft.clone());
         let text = last.run.as_ref().and_then(|run| run.text());
         let run = text.and_then(|text| Some((Source::Reload, Opening::parse(&text).ok()?)));
         self.set_out(Arrival {

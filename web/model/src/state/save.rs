@@ -148,7 +148,11 @@ impl State {
                 || interrupted.is_some()
                     && self.guide.detour().is_some()
                     && self.lab.is_worth_keeping(),
-            draft: if own.timeline().has_files() { String::new() } else { self.ui.draft.clone() },
+            draft: if own.timeline().has_files() {
+                String::new()
+            } else {
+                self.ui.draft.text().into()
+            },
             step: guide
                 .reading()
                 .and_then(|reading| Work::new(&*self.device, reading, lab, playhead)),

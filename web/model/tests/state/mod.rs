@@ -5,6 +5,7 @@ mod homework;
 mod lessons;
 mod plug;
 mod programs;
+mod prompt;
 mod random;
 mod runs;
 mod stories;

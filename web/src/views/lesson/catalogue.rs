@@ -5,7 +5,11 @@ use super::{
     results::{entry, results},
 };
 use crate::{
-    browser::{dom, language},
+    browser::{
+        dom,
+        focus::{self, When},
+        language,
+    },
     ui::{send, set, translatable},
 };
 use engine::lab::lesson::{Lesson, course::LECTURE};
@@ -32,12 +36,13 @@ pub fn catalogue(words: Words, lessons: &Library, asks: bool, on: &Callback<Msg>
         };
     }
     let query = if asks { lessons.query.clone() } else { String::new() };
-    match lessons.course.as_ref().map(|course| &course.lessons) {
-        None => html! { <p role="status">{ text.loading }</p> },
-        Some(all) => {
-            html! { <Catalogue {words} all={all.clone()} progress={lessons.progress.clone()} {asks} {query} {on} /> }
-        }
-    }
+    let all = match &lessons.course {
+        Some(course) => course.lessons.clone(),
+        // the visitor starts typing while the lessons are still on their way
+        None if asks => Rc::default(),
+        None => return html! { <p role="status">{ text.loading }</p> },
+    };
+    html! { <Catalogue {words} {all} progress={lessons.progress.clone()} {asks} {query} {on} /> }
 }
 
 #[derive(Properties, PartialEq)]
@@ -56,7 +61,7 @@ fn Catalogue(CatalogueProps { words, all, progress, asks, query, on }: &Catalogu
     let (text, sought) = (&words.lesson, use_state(|| query.clone()));
     use_effect_with(*asks, |asks| {
         if *asks {
-            dom::focus("dialog .seek");
+            focus::request("dialog .seek", When::Always);
         }
     });
     let oninput = {

@@ -7,7 +7,10 @@ use super::{
     pieces::{paragraph, still},
 };
 use crate::{
-    browser::{self, dom, embed},
+    browser::{
+        self, dom, embed,
+        focus::{self, When},
+    },
     ui::{icon, send, translatable},
     views::story::sentence,
 };
@@ -56,10 +59,7 @@ fn Panel(props: &PanelProps) -> Html {
             move |(_, came, done, hint)| turned(&page, *came, *done || *hint)
         },
     );
-    use_effect_with(term.is_some(), {
-        let page = page.clone();
-        move |_| page.cast().iter().for_each(keep_keyboard)
-    });
+    use_effect_with(term.is_some(), |_| focus::request(".lesson-text", When::Lost));
     use_effect_with(page.clone(), |page| {
         let observer = browser::watch(page, |_, _| reveal(RIGHT_ANSWER));
         move || drop(observer)
@@ -250,9 +250,9 @@ fn turned(page: &NodeRef, came: bool, is_goal: bool) {
         reveal(RIGHT_ANSWER);
     } else {
         page.set_scroll_top(0);
-        let _ = page.focus();
+        focus::request(".lesson-text", When::Idle);
     }
-    keep_keyboard(&page);
+    focus::request(".lesson-text", When::Lost);
 }
 
 fn reveal(selector: &str) {
@@ -274,14 +274,6 @@ fn scroll_past_cut_title() {
 }
 
 const RIGHT_ANSWER: &str = ".choice-row.true";
-
-/// Moves the focus to the text if the focused element has disappeared.
-fn keep_keyboard(page: &HtmlElement) {
-    let lost = dom::document().active_element().is_none_or(|element| element.tag_name() == "BODY");
-    if lost {
-        let _ = page.focus();
-    }
-}
 
 fn predict(words: Words, reading: &Reading, predict: &Predict, on: &Callback<Msg>) -> Html {
     let text = &words.lesson;

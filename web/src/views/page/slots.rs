@@ -164,18 +164,15 @@ impl Slots {
         let State { guide, ui, .. } = view.state;
         let is_composing = composer::is_shown(view.state);
         let is_story = guide.telling().is_some() && guide.detour().is_none();
-        let suggestion = match advised {
-            Some(advised) if !is_composing => Some(advised),
-            _ if is_story => None,
-            _ => Some(view.state.composed()),
-        };
+        let advised = if is_composing { None } else { advised };
+        let suggestion = view.state.suggestion(advised.clone());
         let quoted = if is_story { story::command(view.state) } else { None };
 
         let is_guided = is_story || guide.reading().is_some_and(|it| !it.answers.has_acted);
         let composer =
             if is_composing { composer::composer(view, &self.on) } else { Html::default() };
         html! {
-            <Card terminals={self.terminals(view)} {suggestion} {quoted} draft={ui.draft.clone()} fills={ui.fills}
+            <Card terminals={self.terminals(view)} {suggestion} {quoted} draft={ui.draft.clone()} {advised}
                 shows_answers={ui.has_typed || !is_guided} {composer} />
         }
     }

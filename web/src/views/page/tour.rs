@@ -1,7 +1,7 @@
 //! The tour's text in place of the headline: what to do or what to look at, and the button to continue.
 
 use crate::{
-    browser::dom,
+    browser::focus::{self, When},
     ui::{icon, send},
 };
 use model::{
@@ -38,7 +38,7 @@ struct FocusProps {
 /// Moves the focus to the button with which the tour continues.
 #[component]
 fn Focus(props: &FocusProps) -> Html {
-    use_effect_with((props.stop, props.state), |_| _ = dom::focus(".tour .forward"));
+    use_effect_with((props.stop, props.state), |_| focus::request(".tour .forward", When::Idle));
     Html::default()
 }
 

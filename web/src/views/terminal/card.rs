@@ -5,7 +5,10 @@ use crate::{
     browser::{self, dom},
     ui::{translatable, use_element},
 };
-use model::state::lab::scrollback::{FIRST, Line};
+use model::state::{
+    lab::scrollback::{FIRST, Line},
+    ui::draft::Draft,
+};
 use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
@@ -17,10 +20,9 @@ pub struct CardProps {
     pub suggestion: Option<String>,
     /// A story's command, which the prompt shows instead.
     pub quoted: Option<String>,
-    /// The text that the prompt begins with.
-    pub draft: String,
-    /// Whenever this changes, the suggestion becomes the prompt's text.
-    pub fills: u32,
+    /// The suggestion, if it comes from a close-up or a rehearsal.
+    pub advised: Option<String>,
+    pub draft: Draft,
     /// False while they belong to a story or a lesson, whose result they would give away.
     pub shows_answers: bool,
     pub composer: Html,
@@ -58,7 +60,7 @@ pub fn Card(props: &CardProps) -> Html {
         <>
             <Prompt back={back.clone()} words={*words} terminal={FIRST} newest={running.last().copied()}
                 suggestion={props.suggestion.clone()} quoted={props.quoted.clone()}
-                draft={props.draft.clone()} fills={props.fills} {complete} {on} />
+                draft={props.draft.clone()} advised={props.advised.clone()} {complete} {on} />
             { props.composer.clone() }
             <div class={classes!("lines", lines.is_empty().then_some("unused"))} ref={answers} role="log"
                 aria-label={words.terminal.log} tabindex={(!lines.is_empty()).then_some("0")}>

@@ -1,5 +1,6 @@
 //! Edits the text at the prompt: recalling old commands and completing words. These are plain functions on plain values.
 
+use model::state::ui::draft::LINE_END;
 use std::ops::Range;
 
 /// What can be completed at the cursor.
@@ -46,7 +47,10 @@ impl Edit {
     /// Pastes several lines over a range of characters. The range is counted in UTF-16 units, as browsers do. [`LINE_END`] stands
     /// for the line ends.
     pub fn pasted(&self, over: Range<usize>, lines: &str) -> Edit {
-        let lines = lines.trim_end().replace("\r\n", "\n").replace(['\n', '\r'], LINE_END);
+        let lines = lines.replace("\r\n", "\n").replace(['\n', '\r'], LINE_END);
+        // Enter ends the last line. Empty lines before it stay, because they end a transaction.
+        let lines = lines.strip_suffix(LINE_END).unwrap_or(&lines);
+
         let (mut before, mut after, mut at) = (String::new(), String::new(), 0);
         for c in self.text.chars() {
             if at < over.start {
@@ -184,9 +188,6 @@ impl Edit {
     }
 }
 
-/// Stands for a line end, because the input field has only one line.
-pub const LINE_END: &str = "␊";
-
 fn common_prefix(words: &[String]) -> String {
     let mut common = words.first().cloned().unwrap_or_default();
     for word in words {
@@ -253,6 +254,7 @@ mod tests {
         assert_eq!(edit.text, "xput a 1␊put b 2␊put c 3y");
         assert_eq!(edit.lines(), "xput a 1\nput b 2\nput c 3y");
         assert_eq!(Edit::typed("ab").pasted(9..9, "1\n2").lines(), "ab1\n2");
+        assert_eq!(Edit::default().pasted(0..0, "put a 1\n\n\n").lines(), "put a 1\n\n");
     }
 
     #[test]

@@ -5,19 +5,20 @@ use super::{
     edit::{Completion, Edit},
     line::with_whole_flags,
 };
-use crate::ui::{translatable, use_element};
+use crate::{browser::focus, ui::translatable};
 use model::{
     state::{
-        lab::scrollback::{Block, FIRST, Scrollback, TerminalId},
+        lab::scrollback::{Block, Scrollback, TerminalId},
         msg::Msg,
+        ui::draft::Draft,
     },
     text::Words,
 };
-use std::ops::Range;
+use std::{cell::RefCell, ops::Range, rc::Rc};
 use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
-#[derive(Properties, PartialEq)]
+#[derive(Clone, Properties, PartialEq)]
 pub(super) struct PromptProps {
     pub back: Scrollback,
     pub words: Words,
@@ -33,47 +34,84 @@ pub(super) struct PromptProps {
     /// A story's command, which is only there to be read.
     #[prop_or_default]
     pub quoted: Option<String>,
-    /// The text to begin with. Only the card's prompt has one.
+    /// The suggestion, if it comes from a close-up or a rehearsal.
     #[prop_or_default]
-    pub draft: Option<String>,
+    pub advised: Option<String>,
+    /// The state's text. Only the card's prompt has one, because the composer writes there too.
     #[prop_or_default]
-    pub fills: u32,
+    pub draft: Option<Draft>,
+}
+
+/// What the prompt's listeners share.
+#[derive(Clone)]
+struct Editor {
+    edit: Rc<RefCell<Edit>>,
+    redraw: UseForceUpdateHandle,
+    props: PromptProps,
+}
+
+impl Editor {
+    fn get(&self) -> Edit {
+        self.edit.borrow().clone()
+    }
+
+    fn set(&self, edit: Edit) {
+        if self.props.draft.is_some() {
+            self.props.on.emit(Msg::Draft(edit.text.clone()));
+        }
+        self.edit.replace(edit);
+        self.redraw.force_update();
+    }
+
+    fn submit(&self) {
+        let PromptProps { draft, advised, terminal, on, .. } = &self.props;
+        let typed = self.edit.take();
+        if draft.is_some() {
+            on.emit(Msg::Submit { advised: advised.clone() });
+        } else if !typed.text.trim().is_empty() {
+            on.emit(Msg::Type(*terminal, typed.lines()));
+        }
+        self.redraw.force_update();
+    }
+}
+
+#[hook]
+fn use_editor(props: &PromptProps) -> Editor {
+    let draft = props.draft.clone().unwrap_or_default();
+    let edit = use_memo(draft.replacements(), move |_| RefCell::new(Edit::typed(draft.text())));
+    Editor { edit, redraw: use_force_update(), props: props.clone() }
 }
 
 #[component]
 pub(super) fn Prompt(props: &PromptProps) -> Html {
-    let edit = use_state(|| Edit::typed(props.draft.clone().unwrap_or_default()));
-    use_filling(&edit, props);
-    // visitors open another terminal to type in it
-    let field = use_element(props.terminal != FIRST, |field, is_another| {
-        if *is_another {
-            let _ = field.unchecked_into::<web_sys::HtmlElement>().focus();
-        }
-    });
+    let editor = use_editor(props);
+    let edit = editor.get();
+    let field = use_node_ref();
+
     let place = if props.draft.is_some() { "card" } else { "pane" };
     let list = format!("{place}-options-{}", props.terminal);
     let option = |at: usize| format!("{list}-{at}");
     let words = props.words;
     let oninput = {
-        let edit = edit.clone();
+        let editor = editor.clone();
         Callback::from(move |event: InputEvent| {
             let input: web_sys::HtmlInputElement = event.target_unchecked_into();
             crate::browser::shell_module::prepare_for(&input.value());
-            edit.set(Edit::typed(input.value()));
+            editor.set(Edit::typed(input.value()));
         })
     };
-    let onkeydown = on_key(&edit, props);
-    let onpaste = on_paste(&edit);
+    let onkeydown = on_key(&editor);
+    let onpaste = on_paste(&editor);
     let offer = edit.offer.as_ref();
     let options = offer.map(|offer| {
         offer.candidates.iter().enumerate().map(|(at, word)| {
-            let (edit, input) = (edit.clone(), field.clone());
+            let (editor, input) = (editor.clone(), field.clone());
             let onclick = Callback::from(move |_| {
-                let mut next = (*edit).clone();
+                let mut next = editor.get();
                 next.take(at);
-                edit.set(next);
-                if let Some(input) = input.cast::<web_sys::HtmlElement>() {
-                    let _ = input.focus();
+                editor.set(next);
+                if let Some(input) = input.cast() {
+                    focus::move_to_element(&input);
                 }
             });
             let taken = offer.taken == Some(at);
@@ -101,26 +139,9 @@ pub(super) fn Prompt(props: &PromptProps) -> Html {
                 autocapitalize="off" autocomplete="off" autocorrect="off" spellcheck="false"
                 value={edit.text.clone()} {oninput} {onkeydown} {onpaste} />
             { wrapped(&edit, props).unwrap_or_default() }
-            { run(&edit, props) }
+            { run(&editor) }
         </div>
     })
-}
-
-/// Makes the suggestion the prompt's text when the composer asks for that. If the suggestion changes before it's edited, it's a
-/// placeholder again.
-#[hook]
-fn use_filling(edit: &UseStateHandle<Edit>, props: &PromptProps) {
-    let seen = use_mut_ref(|| props.fills);
-    let filled = use_mut_ref(|| None);
-    let edit = edit.clone();
-    use_effect_with((props.fills, props.suggestion.clone()), move |(fills, suggestion)| {
-        if let Some(line) = suggestion.clone().filter(|_| seen.replace(*fills) != *fills) {
-            edit.set(Edit::typed(&line));
-            filled.replace(Some(line));
-        } else if filled.take().is_some_and(|line| line == edit.text) {
-            edit.set(Edit::default());
-        }
-    });
 }
 
 /// A suggestion may be too long for the field, so this covers it while it doesn't have the focus.
@@ -136,31 +157,27 @@ fn wrapped(edit: &Edit, props: &PromptProps) -> Option<Html> {
 }
 
 /// The button that runs what was typed, or else the suggestion.
-fn run(edit: &UseStateHandle<Edit>, props: &PromptProps) -> Html {
-    if props.suggestion.is_none() && edit.text.trim().is_empty() {
+fn run(editor: &Editor) -> Html {
+    let props = &editor.props;
+    if props.suggestion.is_none() && editor.get().text.trim().is_empty() {
         return Html::default();
     }
 
-    let suggestion = props.suggestion.clone().unwrap_or_default();
-    let (edit, on, terminal) = (edit.clone(), props.on.clone(), props.terminal);
-    let onclick = Callback::from(move |_: MouseEvent| {
-        let typed = Some(edit.lines()).filter(|line| !line.trim().is_empty());
-        on.emit(Msg::Type(terminal, typed.unwrap_or_else(|| suggestion.clone())));
-        edit.set(Edit::default());
-    });
+    let editor = editor.clone();
+    let onclick = Callback::from(move |_| editor.submit());
     html! { <button class="run" {onclick}>{ props.words.terminal.run }</button> }
 }
 
 /// Keeps the line ends of pasted text. An input field would drop them and turn several commands into one.
-fn on_paste(edit: &UseStateHandle<Edit>) -> Callback<Event> {
-    let edit = edit.clone();
+fn on_paste(editor: &Editor) -> Callback<Event> {
+    let editor = editor.clone();
     Callback::from(move |event: Event| {
         let event: web_sys::ClipboardEvent = event.unchecked_into();
         let text = event.clipboard_data().and_then(|data| data.get_data("text").ok());
-        let Some(text) = text.filter(|text| text.trim_end().contains(['\n', '\r'])) else { return };
+        let Some(text) = text.filter(|text| text.contains(['\n', '\r'])) else { return };
         event.prevent_default();
         crate::browser::shell_module::prepare_for(&text);
-        edit.set(edit.pasted(selection(&event.target_unchecked_into()), &text));
+        editor.set(editor.get().pasted(selection(&event.target_unchecked_into()), &text));
     })
 }
 
@@ -171,33 +188,31 @@ fn selection(input: &web_sys::HtmlInputElement) -> Range<usize> {
 }
 
 /// Handles the keys that aren't letters.
-fn on_key(edit: &UseStateHandle<Edit>, props: &PromptProps) -> Callback<KeyboardEvent> {
-    let (edit, back) = (edit.clone(), props.back.clone());
-    let (complete, on, suggestion) =
-        (props.complete.clone(), props.on.clone(), props.suggestion.clone());
-    let (terminal, newest) = (props.terminal, props.newest);
+fn on_key(editor: &Editor) -> Callback<KeyboardEvent> {
+    let editor = editor.clone();
     Callback::from(move |event: KeyboardEvent| {
+        let PromptProps { back, complete, on, suggestion, terminal, newest, .. } = &editor.props;
         if event.ctrl_key() && event.key() == "l" {
             event.prevent_default();
-            on.emit(Msg::Clear(terminal));
+            on.emit(Msg::Clear(*terminal));
             return;
         }
-        let mut next = (*edit).clone();
+        let mut next = editor.get();
         if event.ctrl_key() && !event.alt_key() && !event.meta_key() {
             if event.key() == "c" && next.text.is_empty() {
-                newest.into_iter().for_each(|block| on.emit(Msg::Cancel(block)));
+                if let Some(block) = newest {
+                    on.emit(Msg::Cancel(*block));
+                }
             } else if shell_key(&event, &mut next, &back.commands()) {
                 event.prevent_default();
-                edit.set(next);
+                editor.set(next);
             }
             return;
         }
         match event.key().as_str() {
-            "Enter" if !next.text.trim().is_empty() => {
-                on.emit(Msg::Type(terminal, std::mem::take(&mut next).lines()));
-            }
-            "Enter" if suggestion.is_some() => {
-                on.emit(Msg::Type(terminal, suggestion.clone().unwrap_or_default()));
+            "Enter" => {
+                event.prevent_default();
+                return editor.submit();
             }
             "ArrowRight" if next.text.is_empty() => {
                 next = Edit::typed(suggestion.clone().unwrap_or_default())
@@ -214,7 +229,7 @@ fn on_key(edit: &UseStateHandle<Edit>, props: &PromptProps) -> Callback<Keyboard
             _ => return,
         }
         event.prevent_default();
-        edit.set(next);
+        editor.set(next);
     })
 }
 

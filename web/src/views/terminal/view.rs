@@ -19,13 +19,6 @@ use yew::prelude::*;
 #[component]
 pub fn Terminals(props: &TerminalsProps) -> Html {
     let text = &props.words.terminal;
-    let before = use_mut_ref(|| 0);
-    use_effect_with(props.open.len(), move |now| {
-        // after a terminal is closed, the focus moves to the first one
-        if *now < before.replace(*now) {
-            dom::focus("#terminal input");
-        }
-    });
     let each = props.open.iter().map(|number| {
         html! { <Terminal key={*number} number={*number} all={props.clone()} /> }
     });

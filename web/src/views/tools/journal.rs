@@ -85,7 +85,7 @@ pub(crate) fn move_focus(event: &KeyboardEvent) -> Option<()> {
     };
     event.prevent_default();
     let button = to?.query_selector("button").ok()??;
-    button.dyn_into::<web_sys::HtmlElement>().ok()?.focus().ok()
+    crate::browser::focus::move_to_element(&button).then_some(())
 }
 
 struct LineStyle {

@@ -1,5 +1,6 @@
 //! What the visitor has opened, chosen and set on the page. Nothing here changes a cluster.
 
+pub mod draft;
 pub mod lanes;
 pub mod level;
 pub mod notice;
@@ -38,10 +39,7 @@ pub struct UiState {
     pub has_typed: bool,
     /// The visitor has acted on the cluster since they last chose what to look at, so the outcome comes first.
     pub has_acted_here: bool,
-    /// The text that was at the prompt when the page was last hidden or closed.
-    pub draft: String,
-    /// How often the composer has filled the prompt.
-    pub fills: u32,
+    pub draft: draft::Draft,
     /// An earlier cluster of this visit had a write, so the composer is no longer new.
     pub knows_composer: bool,
     /// The member whose menu is open.
@@ -98,6 +96,7 @@ impl UiState {
         self.has_acted_here = false;
         self.pointed = None;
         self.member_menu = None;
+        self.draft.drop_composed();
         self.options.choice = Default::default();
         self.options.tables = false;
         self.options.half = Default::default();

@@ -1,0 +1,24 @@
+//! What *Run* sends. The state decides that, because the screen may be a click behind.
+
+use super::{State, lab::scrollback::FIRST};
+
+impl State {
+    /// Returns the command that the empty prompt offers.
+    pub fn suggestion(&self, advised: Option<String>) -> Option<String> {
+        let is_story = self.guide.telling().is_some() && self.guide.detour().is_none();
+        if is_story { advised } else { advised.or_else(|| Some(self.composed())) }
+    }
+
+    pub(super) fn submit(&mut self, advised: Option<String>) {
+        if let Some(line) = self.ui.draft.take().or_else(|| self.suggestion(advised)) {
+            self.type_line(FIRST, &line);
+        }
+    }
+
+    /// Removes a composed command from the prompt once the composer would write another one.
+    pub(super) fn drop_outdated_draft(&mut self) {
+        if self.ui.draft.is_composed() && self.ui.draft.text() != self.composed() {
+            self.ui.draft.drop_composed();
+        }
+    }
+}

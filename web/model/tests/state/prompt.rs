@@ -1,0 +1,69 @@
+//! *Run* sends what the state holds. Nothing is drawn between these messages.
+
+use crate::support::tab::Tab;
+use model::state::{
+    lab::composer::Verb,
+    msg::{GestureMsg, Msg},
+};
+
+impl Tab {
+    fn click_verb(&mut self, verb: Verb) {
+        self.send(Msg::Gesture(GestureMsg::Compose(self.state.lab.composer.with_verb(verb))));
+    }
+
+    /// Returns the newest command of the terminal.
+    fn click_run(&mut self) -> String {
+        self.send(Msg::Submit { advised: None });
+        self.state.lab.scrollback.commands().last().expect("a command").to_string()
+    }
+}
+
+fn with_a_key() -> Tab {
+    let mut tab = Tab::led();
+    tab.script("put a 1");
+    tab
+}
+
+#[test]
+fn run_sends_the_verb_that_was_clicked_last() {
+    let mut tab = with_a_key();
+    tab.send(Msg::Draft("put b".into()));
+    tab.click_verb(Verb::Delete);
+    tab.click_verb(Verb::Get);
+    assert_eq!(tab.click_run(), "get a");
+    assert_eq!(tab.state.ui.draft.text(), "");
+}
+
+#[test]
+fn a_composed_command_follows_the_composer_until_it_is_edited() {
+    let plug = |tab: &mut Tab, member| {
+        let composer = tab.state.lab.composer.at_member(Some(engine::base::MachineId(member)));
+        tab.send(Msg::Gesture(GestureMsg::Adjust(composer)));
+    };
+    let mut tab = with_a_key();
+    tab.click_verb(Verb::Get);
+    plug(&mut tab, 2);
+    assert_eq!(tab.click_run(), "get a --endpoints=n2");
+
+    tab.click_verb(Verb::Get);
+    tab.send(Msg::Draft("get b --endpoints=n2".into()));
+    plug(&mut tab, 3);
+    assert_eq!(tab.click_run(), "get b --endpoints=n2");
+}
+
+#[test]
+fn a_typed_text_survives_a_reload() {
+    let mut tab = with_a_key();
+    tab.send(Msg::Draft("put b 2".into()));
+    tab.reload();
+    assert_eq!(tab.click_run(), "put b 2");
+}
+
+#[test]
+fn pasted_empty_lines_run_no_suggestion() {
+    let mut tab = with_a_key();
+    let before = tab.state.lab.timeline().acts_in_all();
+    tab.send(Msg::Draft("␊␊".into()));
+    tab.click_run();
+    assert_eq!(tab.state.lab.timeline().acts_in_all(), before);
+}

@@ -1,6 +1,6 @@
-//! A browser with an empty profile, and the functions with which tests drive it.
+//! A browser, and the functions with which tests drive it.
 
-use crate::{driver::Driver, engine::Engine};
+use crate::{engine::Engine, pool::Loan};
 use base64::{Engine as _, prelude::BASE64_STANDARD};
 use serde_json::{Value, json};
 use std::{
@@ -10,23 +10,15 @@ use std::{
 };
 use thirtyfour::prelude::*;
 
-impl Drop for Browser {
-    /// Ends the session, even during a panic. thirtyfour's own way sends the last request through a client whose runtime may be
-    /// gone, and waits two minutes for the answer.
-    fn drop(&mut self) {
-        let _ = self.driver.clone().leak();
-        self.process.end_session(&self.driver.session_id().to_string());
-    }
-}
-
 /// A result whose error is the WebDriver's.
 pub type Answer<T = ()> = WebDriverResult<T>;
 
-/// A browser for a single test. Dropping it closes it.
+/// A browser that one test has for itself.
 pub struct Browser {
-    /// The WebDriver session, with `find`, `execute` and everything else. It ends before the driver's process.
+    /// The WebDriver session, with `find`, `execute` and everything else.
     pub driver: WebDriver,
-    process: Driver,
+    engine: Engine,
+    _loan: Loan,
 }
 
 /// A window, in CSS pixels.
@@ -68,20 +60,18 @@ impl Scheme {
 }
 
 impl Browser {
-    /// Starts a Chromium with a desktop window.
+    /// Opens a new tab of a Chromium, with a desktop window.
     pub async fn start() -> Answer<Browser> {
-        Browser::start_engine(Engine::Chromium).await
+        Browser::start_with(Engine::Chromium, Loan::shared().await?).await
     }
 
-    /// Starts the browser of an engine with a desktop window. Only Chromium has [`Browser::cdp`] and the functions that use it.
+    /// Starts a new browser of an engine. Only Chromium has [`Browser::cdp`] and the functions that use it.
     pub async fn start_engine(engine: Engine) -> Answer<Browser> {
-        Browser::start_with(engine, engine.capabilities()?).await
+        Browser::start_with(engine, Loan::exclusive(engine, engine.capabilities()?).await?).await
     }
 
-    pub(crate) async fn start_with(engine: Engine, capabilities: Capabilities) -> Answer<Browser> {
-        let process = Driver::start(engine);
-        let driver = WebDriver::new(&process.url, capabilities).await?;
-        let browser = Browser { driver, process };
+    pub(crate) async fn start_with(engine: Engine, loan: Loan) -> Answer<Browser> {
+        let browser = Browser { driver: loan.driver(), engine, _loan: loan };
         browser.driver.set_script_timeout(Duration::from_secs(60)).await?;
         browser.viewport(Viewport::DESKTOP).await?;
         Ok(browser)
@@ -116,7 +106,7 @@ impl Browser {
     /// Returns the value of a JavaScript expression, and awaits it if it's a promise. The expression runs through the debugger,
     /// so the page's own policy doesn't forbid it. An exception becomes an error with its text.
     pub async fn eval(&self, expression: &str) -> Answer<Value> {
-        if self.process.engine != Engine::Chromium {
+        if self.engine != Engine::Chromium {
             return self.eval_anywhere(expression).await;
         }
         let answer = self.cdp(
@@ -152,7 +142,7 @@ impl Browser {
     /// Sets the size of the window's content. Only Chromium can emulate a phone.
     pub async fn viewport(&self, viewport: Viewport) -> Answer {
         let Viewport { width, height, mobile } = viewport;
-        if self.process.engine != Engine::Chromium {
+        if self.engine != Engine::Chromium {
             let frame = self.eval("[outerWidth - innerWidth, outerHeight - innerHeight]").await?;
             let [beside, above]: [u32; 2] = serde_json::from_value(frame)?;
             return self.driver.set_window_rect(0, 0, width + beside, height + above).await;
@@ -209,12 +199,6 @@ impl Browser {
         Ok(list.iter().filter_map(pair).collect())
     }
 
-    /// Waits for two frames, because the first lays out the page and the second paints it.
-    async fn painted(&self) -> Answer {
-        let frames = "new Promise(f => requestAnimationFrame(() => requestAnimationFrame(f)))";
-        self.eval(frames).await.map(drop)
-    }
-
     /// Saves a screenshot as `target/shots/<name>.png` if the environment has `SHOTS`. Tests don't need the pictures, which take
     /// a fifth of their time.
     pub async fn shot(&self, name: &str) -> Answer<Option<PathBuf>> {
@@ -229,15 +213,15 @@ impl Browser {
     }
 
     async fn picture(&self) -> Answer<Vec<u8>> {
-        if self.process.engine == Engine::Chromium {
+        if self.engine == Engine::Chromium {
             let fast = json!({ "optimizeForSpeed": true });
             let picture = self.cdp("Page.captureScreenshot", fast).await?;
             let picture = BASE64_STANDARD.decode(picture["data"].as_str().unwrap_or_default());
             return picture.map_err(|e| WebDriverError::FatalError(e.to_string()));
         }
-        if self.process.engine == Engine::WebKit {
+        if self.engine == Engine::WebKit {
             // its driver returns the last painted frame
-            self.painted().await?;
+            self.drawn().await?;
         }
         self.driver.screenshot_as_png().await
     }
@@ -251,7 +235,7 @@ impl Browser {
             for scheme in Scheme::ALL {
                 self.viewport(viewport).await?;
                 self.prefers(scheme, false).await?;
-                self.painted().await?;
+                self.drawn().await?;
                 let Viewport { width, height, .. } = viewport;
                 self.shot(&format!("{name}-{width}x{height}-{}", scheme.name())).await?;
             }
@@ -264,7 +248,7 @@ impl Browser {
     ///
     /// [`Site::heard`]: crate::Site::heard
     pub async fn console(&self) -> Answer<Vec<(String, String)>> {
-        if self.process.engine != Engine::Chromium {
+        if self.engine != Engine::Chromium {
             return Ok(serde_json::from_value(self.eval("window.heard.splice(0)").await?)?);
         }
         let entries = self.driver.browser_log().await?;

@@ -15,8 +15,6 @@ pub struct Driver {
     port: u16,
     /// The driver's address.
     pub url: String,
-    /// The engine of the driver's browser.
-    pub engine: Engine,
     /// The display of a browser that has no headless mode. It ends after the driver.
     _display: Option<Display>,
     /// Holds the browser's profile, because the driver is killed before it can delete that.
@@ -77,24 +75,26 @@ impl Driver {
             return Err(format!("{program:?} named no port and ended with {status:?}"));
         };
         let url = format!("http://127.0.0.1:{port}");
-        Ok(Driver { process, port, url, engine, _display: display, _scratch: scratch })
+        Ok(Driver { process, port, url, _display: display, _scratch: scratch })
     }
 
-    /// Closes the browser of a session. An error is only printed, because the test is over.
-    pub fn end_session(&self, session: &str) {
+    /// Sends a command without a runtime, so it also works while a test ends or panics. Returns
+    /// false if it has failed.
+    pub fn send(&self, method: &str, path: &str, body: &str) -> bool {
         let request = format!(
-            "DELETE /session/{session} HTTP/1.1\r\nHost: 127.0.0.1:{}\r\nConnection: close\r\n\r\n",
-            self.port
+            "{method} {path} HTTP/1.1\r\nHost: 127.0.0.1:{}\r\nConnection: close\r\n\
+             Content-Length: {}\r\n\r\n{body}",
+            self.port,
+            body.len()
         );
+        let mut status = [0; "HTTP/1.1 200".len()];
         let answer = TcpStream::connect(("127.0.0.1", self.port)).and_then(|mut stream| {
             stream.set_read_timeout(Some(Duration::from_secs(10)))?;
             stream.write_all(request.as_bytes())?;
-            // the driver answers when the browser is gone, and keeps the connection open
-            stream.read(&mut [0; 512])
+            // the driver answers when it's done, and keeps the connection open
+            stream.read_exact(&mut status)
         });
-        if let Err(e) = answer {
-            eprintln!("the browser could not be closed: {e}");
-        }
+        answer.is_ok() && status.ends_with(b" 200")
     }
 }
 

@@ -1,6 +1,6 @@
 //! Real presses and drags, with a mouse, a finger or the keys.
 
-use crate::{Browser, browser::Answer, sight::SETTLED, visitor::find};
+use crate::{Browser, browser::Answer, visitor::find};
 use serde_json::json;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -40,7 +40,7 @@ impl Browser {
                     json!({ "type": kind, "x": x, "y": y, "button": "left", "clickCount": count });
                 self.cdp("Input.dispatchMouseEvent", event).await?;
             }
-            self.eval(SETTLED).await?;
+            self.drawn().await?;
         }
         Ok(())
     }
@@ -53,8 +53,8 @@ impl Browser {
         for _ in 0..150 {
             match self.eval(&order).await?.as_u64() {
                 Some(0) => return Ok(()),
-                Some(PRECEDING) => self.press("Shift+Tab").await?,
-                _ => self.press("Tab").await?,
+                Some(PRECEDING) => self.press_without_waiting("Shift+Tab").await?,
+                _ => self.press_without_waiting("Tab").await?,
             }
         }
         panic!("Tab doesn't reach {selector} “{text}”");
@@ -84,13 +84,14 @@ impl Browser {
         self.pointer(hand, ["mousePressed", "touchStart"], way[0]).await?;
         for at in &way[1..] {
             self.pointer(hand, ["mouseMoved", "touchMove"], *at).await?;
-            self.eval(SETTLED).await?;
+            self.drawn().await?;
         }
         Ok(())
     }
 
     pub async fn let_go(&self, hand: Hand, at: [i64; 2]) -> Answer {
-        self.pointer(hand, ["mouseReleased", "touchEnd"], at).await
+        self.pointer(hand, ["mouseReleased", "touchEnd"], at).await?;
+        self.drawn().await
     }
 
     async fn pointer(&self, hand: Hand, [mouse, touch]: [&str; 2], [x, y]: [i64; 2]) -> Answer {

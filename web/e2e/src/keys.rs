@@ -6,6 +6,12 @@ use serde_json::json;
 impl Browser {
     /// Presses and releases a key, such as `Tab`, `Shift+Tab` or `+`. It works only in Chromium.
     pub async fn press(&self, keys: &str) -> Answer {
+        self.press_without_waiting(keys).await?;
+        self.drawn().await
+    }
+
+    /// Does the same, but returns before the page is drawn.
+    pub async fn press_without_waiting(&self, keys: &str) -> Answer {
         let key = keys.strip_prefix("Shift+").unwrap_or(keys);
         let (code, text) = code(key);
         // 8 is Shift's bit
@@ -17,6 +23,16 @@ impl Browser {
             });
             self.cdp("Input.dispatchKeyEvent", event).await?;
         }
+        Ok(())
+    }
+
+    /// Panics unless the focus is on such an element now.
+    pub async fn assert_focus(&self, selector: &str) -> Answer {
+        let other = format!(
+            "(it => it.matches({}) ? null : it.cloneNode().outerHTML)(document.activeElement)",
+            json!(selector)
+        );
+        assert_eq!(self.eval(&other).await?, json!(null), "the focus should be on {selector}");
         Ok(())
     }
 }

@@ -26,7 +26,7 @@ pub async fn lead(browser: &Browser, site: &Site, members: u32, seed: u32) -> An
 pub async fn run(browser: &Browser, command: &str) -> Answer {
     let answer = browser.eval(&format!("window.lab.run({})", Value::from(command))).await?;
     assert_eq!(answer["ok"], true, "{command}: {answer}");
-    Ok(())
+    browser.drawn().await
 }
 
 /// Opens a link to a run, given as its share text, as a person does who has received the link.
@@ -42,5 +42,5 @@ pub async fn open_link(browser: &Browser, site: &Site, text: &str) -> Answer {
 pub async fn clear_terminal(browser: &Browser) -> Answer {
     let press = "document.querySelector('.prompt :is(input, textarea)')
         .dispatchEvent(new KeyboardEvent('keydown', { key: 'l', ctrlKey: true, bubbles: true }))";
-    browser.eval(press).await.map(drop)
+    browser.act(press).await
 }

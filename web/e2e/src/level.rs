@@ -23,9 +23,9 @@ pub const TOOLS: [&str; 9] =
 pub async fn tap(browser: &Browser, selector: &str) -> Answer {
     let element = format!("document.querySelector({})", Value::from(selector));
     browser.until(&format!("!!{element}")).await?;
-    let click = format!("{element}.dispatchEvent(new MouseEvent('click', {{ bubbles: true }}))");
-    let frames = "new Promise(f => requestAnimationFrame(() => requestAnimationFrame(f)))";
-    browser.eval(&format!("{click}, {frames}")).await.map(drop)
+    browser
+        .act(&format!("{element}.dispatchEvent(new MouseEvent('click', {{ bubbles: true }}))"))
+        .await
 }
 
 async fn there_is(browser: &Browser, selector: &str) -> Answer<bool> {
@@ -104,7 +104,7 @@ pub async fn act(browser: &Browser, id: u64, command: &str) -> Answer {
         Value::from(command)
     );
     browser.until(&format!("!!{line}")).await?;
-    browser.eval(&format!("{line}.closest('button').click()")).await.map(drop)
+    browser.act(&format!("{line}.closest('button').click()")).await
 }
 
 /// Goes to the last step of the open story.
@@ -119,7 +119,7 @@ pub async fn enter(browser: &Browser, selector: &str) -> Answer {
         if browser.eval(&format!("document.activeElement.matches('{selector}')")).await? == true {
             return browser.press("Enter").await;
         }
-        browser.press("Tab").await?;
+        browser.press_without_waiting("Tab").await?;
     }
     panic!("the Tab key doesn't reach {selector}")
 }

@@ -1,6 +1,6 @@
 //! The tools of the tests in `tests/`, which run the whole page in real browsers.
 //!
-//! [`Site`] serves `dist/` on this machine as a strict web server would. [`Browser`] is a Chromium with an empty profile, driven
+//! [`Site`] serves `dist/` on this machine as a strict web server would. [`Browser`] is a new tab of a Chromium, driven
 //! through its WebDriver, that records every request and every message in the console. `tests/whole/engines.rs` starts Firefox and
 //! WebKitGTK instead.
 //!
@@ -17,6 +17,7 @@ pub mod hand;
 pub mod keys;
 pub mod lab;
 pub mod level;
+mod pool;
 pub mod pseudo;
 pub mod scratch;
 pub mod sight;

@@ -12,19 +12,23 @@ pub fn faults(least: u32) -> String {
     format!("(\n{})({least})", include_str!("faults.js"))
 }
 
-/// Waits until the page has measured its stage and has drawn it again.
-pub const SETTLED: &str =
-    "(async () => { for (let n = 0; n < 4; n++) await new Promise(requestAnimationFrame); })()";
+/// A promise that the page has drawn its state. Any other document has nothing to wait for.
+pub const DRAWN: &str = "Promise.resolve(window.lab?.drawn())";
 
 impl Browser {
-    /// Returns the faults of the screen. It looks a second time if there are any, because the layout may still have been moving.
+    /// Waits until the page has drawn its state. Every helper that acts ends with this.
+    pub async fn drawn(&self) -> Answer {
+        self.eval(DRAWN).await.map(drop)
+    }
+
+    /// Runs a script that changes the page, and waits until that's drawn.
+    pub async fn act(&self, expression: &str) -> Answer {
+        self.eval(&format!("{expression}, {DRAWN}")).await.map(drop)
+    }
+
+    /// Returns the faults of the screen.
     pub async fn faults(&self, least: u32) -> Answer<Vec<String>> {
-        let look = format!("{SETTLED}.then(() => {})", faults(least));
-        let found: Vec<String> = serde_json::from_value(self.eval(&look).await?)?;
-        if found.is_empty() {
-            Ok(found)
-        } else {
-            Ok(serde_json::from_value(self.eval(&look).await?)?)
-        }
+        let look = format!("{DRAWN}.then(() => {})", faults(least));
+        Ok(serde_json::from_value(self.eval(&look).await?)?)
     }
 }

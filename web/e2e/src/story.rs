@@ -23,7 +23,8 @@ pub async fn click_in(browser: &Browser, part: &str, says: &str) -> Answer {
     let found = browser.driver.execute(format!("return {find}"), Vec::new()).await?;
     let button = found.element()?;
     button.scroll_into_view().await?;
-    button.click().await
+    button.click().await?;
+    browser.drawn().await
 }
 
 /// Presses `key` until the focused element begins with this line, then presses Enter.
@@ -33,7 +34,7 @@ pub async fn reach(browser: &Browser, says: &str, key: &str) -> Answer {
         if browser.eval(here).await? == says {
             return browser.press("Enter").await;
         }
-        browser.press(key).await?;
+        browser.press_without_waiting(key).await?;
     }
     panic!("{says} is not reached; {} is", browser.eval(here).await?)
 }
@@ -55,12 +56,8 @@ pub async fn cluster(browser: &Browser) -> Answer {
 
 /// Presses a switch if it's there, and waits until the page is drawn.
 async fn press_switch(browser: &Browser, selector: &str) -> Answer {
-    browser.eval(&format!("document.querySelector('{selector}')?.click()")).await?;
-    browser.eval(TWO_FRAMES).await.map(drop)
+    browser.act(&format!("document.querySelector('{selector}')?.click()")).await
 }
-
-const TWO_FRAMES: &str =
-    "new Promise(f => requestAnimationFrame(() => requestAnimationFrame(() => f(true))))";
 
 /// Chooses a menu item by its text.
 pub async fn choose(browser: &Browser, says: &str) -> Answer {
@@ -69,21 +66,20 @@ pub async fn choose(browser: &Browser, says: &str) -> Answer {
         "[...document.querySelectorAll('.menu li button')].find(it => it.textContent.includes({says}))"
     );
     browser.until(&format!("!!{line}")).await?;
-    browser.eval(&format!("{line}.click()")).await?;
-    browser.eval(TWO_FRAMES).await.map(drop)
+    browser.act(&format!("{line}.click()")).await
 }
 
 /// Chooses the speed of time by its position in the list.
 pub async fn speed(browser: &Browser, at: usize) -> Answer {
-    browser.eval(&format!("document.querySelectorAll('.speeds li button')[{at}].click()")).await?;
-    browser.eval(TWO_FRAMES).await.map(drop)
+    browser.act(&format!("document.querySelectorAll('.speeds li button')[{at}].click()")).await
 }
 
 /// Types a command at the prompt.
 pub async fn type_line(browser: &Browser, line: &str) -> Answer {
     let prompt = browser.driver.find(By::Css(".prompt input")).await?;
     prompt.send_keys(line).await?;
-    prompt.send_keys(Key::Enter + "").await
+    prompt.send_keys(Key::Enter + "").await?;
+    browser.drawn().await
 }
 
 /// What the open story says about the fate of its write.

@@ -1,6 +1,6 @@
 //! Uses the page as a visitor does: with a real pointer, a running clock and motion switched on. `window.lab` is only for looking.
 
-use crate::{Browser, Scheme, Site, Viewport, browser::Answer, lab::READY, sight::SETTLED};
+use crate::{Browser, Scheme, Site, Viewport, browser::Answer, lab::READY, sight::DRAWN};
 use serde_json::{Value, json};
 use std::time::Duration;
 
@@ -35,7 +35,7 @@ impl Browser {
         self.sees(selector, text).await?;
         let middle = "it => [it.x + it.width / 2, it.y + it.height / 2].map(Math.round)";
         let found = format!(
-            "{SETTLED}.then(() => {}.getClientRects()[0]).then({middle})",
+            "{DRAWN}.then(() => {}.getClientRects()[0]).then({middle})",
             find(selector, text)
         );
         Ok(serde_json::from_value(self.eval(&found).await?)?)
@@ -62,7 +62,7 @@ impl Browser {
             let event = json!({ "type": kind, "x": x, "y": y, "button": button, "clickCount": 1 });
             self.cdp("Input.dispatchMouseEvent", event).await?;
         }
-        Ok(())
+        self.drawn().await
     }
 
     /// Panics if the page says that it's playing, and neither the time nor a story moves on.

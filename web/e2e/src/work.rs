@@ -4,6 +4,7 @@ use crate::{
     Browser, Engine,
     browser::{Answer, metric},
     engine::chromium,
+    pool::Loan,
 };
 use serde_json::{Value, json};
 use std::time::Duration;
@@ -30,7 +31,8 @@ impl Browser {
             "perfLoggingPrefs",
             json!({ "traceCategories": categories }),
         )?;
-        Browser::start_with(Engine::Chromium, capabilities.into()).await
+        let loan = Loan::exclusive(Engine::Chromium, capabilities.into()).await?;
+        Browser::start_with(Engine::Chromium, loan).await
     }
 
     /// Counts the drawn frames in the browser's trace. A script wouldn't see those that the

@@ -107,7 +107,7 @@ const STOP_CLOCK: &str = "{
 const NEXT_FRAME: &str = "async ms => {
     document.activeElement.blur();
     window.now += ms;
-    for (let n = 0; n < 4; n++) await new Promise(requestAnimationFrame);
+    await window.lab.drawn();
     for (const it of document.getAnimations().filter(it => it.begun)) {
         it.currentTime = window.now - it.begun;
         window.moved = window.now;

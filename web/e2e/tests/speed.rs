@@ -48,7 +48,7 @@ async fn figures_of_motion() -> Answer {
             browser.prefers(Scheme::Light, false).await?;
             lead(&browser, &site, 5, 7).await?;
             run(&browser, &format!("run 2s; {}", steady_puts())).await?;
-            browser.eval(&format!("location.hash = '{address}', {}", e2e::sight::SETTLED)).await?;
+            browser.act(&format!("location.hash = '{address}'")).await?;
             browser.eval("window.lab.play()").await?;
             tokio::time::sleep(SETTLED).await;
             Ok(browser)

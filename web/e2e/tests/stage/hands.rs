@@ -5,7 +5,7 @@ use e2e::{
     browser::Answer,
     hand::{Hand, thing},
     lab::{READY, led, run},
-    sight::{HALL, LEAST, SETTLED},
+    sight::{HALL, LEAST},
     visitor::arrive,
 };
 use serde_json::json;
@@ -41,7 +41,7 @@ impl Visitor {
         self.browser.tab_to(&thing(from), "").await?;
         for key in keys {
             self.browser.press(key).await?;
-            self.browser.eval(SETTLED).await?;
+            self.browser.drawn().await?;
         }
         Ok(())
     }

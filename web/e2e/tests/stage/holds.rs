@@ -51,9 +51,7 @@ async fn every_message_of_a_read_is_blue() -> Answer {
     let seen = "(async () => {
         const seen = new Set();
         for (let moment = window.before; window.lab.seek(moment) === moment; moment++) {
-            const isDrawn = () => document.querySelector('.scrubber input').value == moment;
-            for (let frames = 0; frames < 600 && !isDrawn(); frames++) await new Promise(requestAnimationFrame);
-            await new Promise(requestAnimationFrame);
+            await window.lab.drawn();
             for (const title of document.querySelectorAll('.packet.hue-you[class*=Msg] title')) seen.add(title.textContent);
         }
         return [...seen].join(', ');

@@ -122,13 +122,13 @@ async fn the_keyboard_reaches_every_level_and_comes_back() -> Answer {
     let (_site, browser) = led(3, 40).await?;
     let start = browser.eval("window.lab.state().moment").await?;
     enter(&browser, "[data-member=n2] .member").await?;
-    browser.until("document.activeElement.matches('[data-item=inside]')").await?;
+    browser.assert_focus("[data-item=inside]").await?;
     browser.press("Enter").await?;
     for (part, name) in PARTS.iter().zip(PART_NAMES) {
         is_at(&browser, "member", "n2").await?;
         enter(&browser, &format!("[data-open] [data-part={part}]")).await?;
         is_at(&browser, "part", &format!("n2 {name}")).await?;
-        browser.until("document.activeElement.matches('.say')").await?;
+        browser.assert_focus(".say").await?;
         // a digit keeps the close-up and changes the member
         for id in ["3", "2"] {
             browser.press(id).await?;
@@ -137,10 +137,10 @@ async fn the_keyboard_reaches_every_level_and_comes_back() -> Answer {
         browser.press("Escape").await?;
     }
     browser.press("Escape").await?;
-    browser.until("document.activeElement.matches('.at-cluster [data-member=n2] .member')").await?;
+    browser.assert_focus(".at-cluster [data-member=n2] .member").await?;
     for (at, tool) in TOOL_MENU.map(|halves| halves[0]).iter().enumerate() {
         enter(&browser, "summary[title=Tools]").await?;
-        browser.until("document.activeElement.matches('.menu[open] li button')").await?;
+        browser.assert_focus(".menu[open] li button").await?;
         for _ in 0..at {
             browser.press("ArrowDown").await?;
         }
@@ -158,7 +158,7 @@ async fn the_keyboard_reaches_every_level_and_comes_back() -> Answer {
     enter(&browser, "summary[title=Stories]").await?;
     enter(&browser, "[data-item=story-Put]").await?;
     browser.until("!!document.querySelector('.story[data-step=\"1\"]')").await?;
-    browser.until("document.activeElement.matches('.story .forward')").await?;
+    browser.assert_focus(".story .forward").await?;
     browser.press("Enter").await?;
     browser.until("!!document.querySelector('.story[data-step=\"2\"]')").await?;
     browser.press("i").await?;

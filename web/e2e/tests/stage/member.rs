@@ -23,7 +23,7 @@ async fn begin(browser: &Browser, story: &str) -> Answer {
     browser.press("2").await?;
     // the opened member takes the focus once it's drawn, which would close the menu
     browser.sees("[data-open=n2]", "").await?;
-    browser.eval(e2e::sight::SETTLED).await?;
+    browser.drawn().await?;
 
     press(browser, "[data-menu=stories] > summary").await?;
     press(browser, &format!("[data-item=story-{story}]")).await?;

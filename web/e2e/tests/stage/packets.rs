@@ -4,7 +4,6 @@ use e2e::{
     Browser, Engine, Scheme, Site, Viewport,
     browser::Answer,
     lab::{lead, led, run},
-    sight::SETTLED,
     story::choose,
     work::IS_IDLE,
 };
@@ -121,7 +120,7 @@ async fn a_slow_machine_never_shows_half_of_a_picture() -> Answer {
     browser.slow_down(6).await?;
     for _ in 0..5 {
         run(&browser, "put a 1; put a 2; run 200ms").await?;
-        browser.eval(SETTLED).await?;
+        browser.drawn().await?;
     }
     browser.until("window.doubles?.length >= 2").await?;
     assert_eq!(browser.eval("Math.max(...window.doubles)").await?, 0);

@@ -5,7 +5,7 @@ use e2e::{
     browser::Answer,
     lab::{READY, led, run},
     level::{enter, show, tap},
-    sight::{LEAST, SETTLED},
+    sight::{DRAWN, LEAST},
     story::choose,
     visitor::arrive,
 };
@@ -102,7 +102,7 @@ async fn a_step_plays_to_its_end_and_then_the_page_does_no_work() -> Answer {
     browser.until(e2e::work::IS_IDLE).await?;
     // going back snaps
     browser.press("ArrowLeft").await?;
-    assert_eq!(browser.eval(&format!("{SETTLED}.then(() => {shows_fox})")).await?, true);
+    assert_eq!(browser.eval(&format!("{DRAWN}.then(() => {shows_fox})")).await?, true);
     browser.assert_quiet().await
 }
 
@@ -183,7 +183,7 @@ async fn a_card_offers_its_stories() -> Answer {
     let (_site, browser) = arrive(Viewport::DESKTOP, "#inside=n2").await?;
     tap(&browser, "[data-open] [data-part=leases]").await?;
     browser.sees(".close-up [aria-pressed=true]", "Leases").await?;
-    browser.eval(SETTLED).await?;
+    browser.drawn().await?;
     browser.point_and_click("[data-menu=card-stories] summary", "").await?;
     browser.point_and_click("[data-menu=card-stories] button", "A lease expires").await?;
     browser.sees(".in-story [data-part=leases] .is-lit", "").await?;

@@ -34,7 +34,7 @@ async fn a_write_after_a_leader_crash_is_explained_by_keyboard() -> Answer {
         .await?;
     let body = browser.driver.find(By::Css("body")).await?;
     body.send_keys("/").await?;
-    browser.until("!!document.activeElement?.matches('#terminal input')").await?;
+    browser.assert_focus("#terminal input").await?;
     for line in [format!("crash n{leader}"), "put color blue".into()] {
         let typing = browser.driver.active_element().await?;
         typing.send_keys(line).await?;
@@ -54,7 +54,7 @@ async fn a_write_after_a_leader_crash_is_explained_by_keyboard() -> Answer {
 /// Types lines at the prompt, which `/` focuses.
 async fn typed(browser: &Browser, lines: &[&str]) -> Answer {
     browser.driver.active_element().await?.send_keys("/").await?;
-    browser.until("!!document.activeElement?.matches('#terminal input')").await?;
+    browser.assert_focus("#terminal input").await?;
     for line in lines {
         let before = browser.eval("window.lab.state().head").await?;
         browser

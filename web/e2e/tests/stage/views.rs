@@ -2,11 +2,10 @@
 
 use e2e::lab::{led, run};
 use e2e::level::{self, act, why};
-use e2e::sight::SETTLED;
+use e2e::sight::DRAWN;
 use e2e::story::choose;
 use e2e::{Browser, Scheme, Viewport, browser::Answer};
 use serde_json::{Value, json};
-use std::time::Duration;
 
 async fn click(browser: &Browser, selector: &str) -> Answer {
     let selector = Value::from(selector);
@@ -36,9 +35,7 @@ async fn go_back_until(browser: &Browser, what: &str) -> Answer {
         let before = moment(browser).await?;
         click(browser, ".steps button:first-child").await?;
         browser.until(&format!("window.lab.state().moment < {before}")).await?;
-        browser
-            .eval("new Promise(f => requestAnimationFrame(() => requestAnimationFrame(f)))")
-            .await?;
+        browser.drawn().await?;
     }
     panic!("at no decision: {what}")
 }
@@ -119,7 +116,7 @@ async fn members_are_reached_and_chosen_by_the_keyboard() -> Answer {
     browser.until("document.activeElement.innerText === 'Look inside'").await?;
     browser.press("Enter").await?;
     browser.sees("[data-open=n1]", "").await?;
-    browser.until("document.activeElement.matches('.say')").await?;
+    browser.assert_focus(".say").await?;
     browser.press("Escape").await?;
     browser.until(&format!("{at}.startsWith('n1,')")).await
 }
@@ -139,8 +136,8 @@ async fn without_motion_packets_stand_and_the_table_lists_them() -> Answer {
     // on a busy machine, those packets have arrived before the clock stops
     let stop_at_a_packet = format!(
         "(async () => {{ do {{
-            window.lab.play(); await {SETTLED};
-            window.lab.pause(); await {SETTLED};
+            window.lab.play(); await {DRAWN};
+            window.lab.pause(); await {DRAWN};
         }} while (!document.querySelector('.packet')); }})()"
     );
     browser.eval(&stop_at_a_packet).await?;
@@ -164,16 +161,9 @@ const OVERLAPS: &str = "(() => {
         found: [...out.map(b => b.innerText), ...over.map(([b, c]) => b.innerText + ' over ' + c.getAttribute('aria-label'))] };
 })()";
 
-/// Returns the overlaps on the page. The browser reports a new size to the page a moment later, and only then is the cluster map
-/// laid out again. So only overlaps that are still there after two seconds count.
+/// Returns the overlaps on the page.
 async fn laid_out(browser: &Browser) -> Answer<Value> {
-    for _ in 0..40 {
-        let laid = browser.eval(OVERLAPS).await?;
-        if laid["found"] == json!([]) {
-            return Ok(laid);
-        }
-        tokio::time::sleep(Duration::from_millis(50)).await;
-    }
+    browser.drawn().await?;
     browser.eval(OVERLAPS).await
 }
 

@@ -5,7 +5,7 @@ use e2e::{
     browser::Answer,
     lab::{READY, led, run},
     level::show,
-    sight::{HALL, SETTLED},
+    sight::HALL,
     story::click,
 };
 use serde_json::Value;
@@ -25,7 +25,7 @@ fn has_text(what: &str, text: &str) -> String {
 pub(super) async fn page_down(browser: &Browser) -> Answer {
     browser.press("PageDown").await?;
     let skip = "document.querySelector('.lesson:has(.choice-row button:disabled) .see')?.click()";
-    browser.eval(&format!("{SETTLED}.then(() => {skip})")).await.map(drop)
+    browser.act(skip).await
 }
 
 async fn opened(site: &Site, address: &str) -> Answer<Browser> {
@@ -52,7 +52,7 @@ async fn a_remote_control_steps_through_the_lecture_and_shows_every_result() -> 
         !!document.querySelector('.see'), !!document.querySelector('.choice-row.true')]";
     let (mut seen, mut bets, mut results) = (vec![], vec![], vec![]);
     for _ in 0..5 * steps {
-        let now = browser.eval(&format!("{SETTLED}.then(() => {place})")).await?;
+        let now = browser.eval(place).await?;
         let (step, is_bet, is_result): (usize, bool, bool) = serde_json::from_value(now)?;
 
         assert_eq!(browser.faults(HALL.1).await?, [""; 0], "step {step}");
@@ -149,7 +149,7 @@ async fn the_course_continues_where_you_stopped_and_a_search_opens_the_step() ->
     browser.until("location.hash === '#lesson=04-deleted.3'").await?;
     click(&browser, "Lessons").await?;
     // Yew may let the browser run between drawing a dialog and opening it
-    browser.until("!!document.activeElement?.matches('dialog .seek')").await?;
+    browser.assert_focus("dialog .seek").await?;
     browser.driver.active_element().await?.send_keys("when is a WAL segment deleted").await?;
     browser.until(&has_text(".catalogue li:first-child", "When a segment is deleted")).await?;
     browser.eval("document.querySelector('.catalogue button').click()").await?;

@@ -197,7 +197,7 @@ async fn no_dialog_menu_or_notice_covers_a_control() -> Answer {
 async fn the_cursor_is_in_the_field_of_a_question() -> Answer {
     let (_site, browser) = led(3, 7).await?;
     choose(&browser, "Got an error?").await?;
-    browser.until("!!document.activeElement?.matches('dialog .seek')").await?;
+    browser.assert_focus("dialog .seek").await?;
     browser.driver.active_element().await?.send_keys("what is a term").await?;
     browser.until("document.querySelectorAll('dialog .catalogue button').length > 0").await?;
     // a confirmation disappears by itself

@@ -5,7 +5,7 @@ use e2e::{
     browser::Answer,
     course::written,
     lab::{READY, run},
-    sight::{HALL, SETTLED},
+    sight::HALL,
     story::{choose, type_line},
 };
 use serde_json::Value;
@@ -26,7 +26,7 @@ async fn opened(address: &str) -> Answer<(Site, Browser)> {
 /// Presses a key, and returns [`PLACE`].
 async fn press(browser: &Browser, key: &str) -> Answer<(usize, String, u64, u64)> {
     browser.press(key).await?;
-    Ok(serde_json::from_value(browser.eval(&format!("{SETTLED}.then(() => {PLACE})")).await?)?)
+    Ok(serde_json::from_value(browser.eval(PLACE).await?)?)
 }
 
 /// Returns true if an element is there, and all of it is in sight.
@@ -54,7 +54,7 @@ async fn a_remote_control_steps_through_a_lesson_and_shows_every_result() -> Ans
     let (mut bets, mut results, mut solved) = (vec![], vec![], vec![]);
     for _ in 0..100 {
         super::class::page_down(&browser).await?;
-        let step = browser.eval(&format!("{SETTLED}.then(() => {PLACE}[0])")).await?;
+        let step = browser.eval(&format!("{PLACE}[0]")).await?;
         let step: usize = serde_json::from_value(step)?;
         if step == 0 {
             break;

@@ -29,7 +29,7 @@ async fn every_lesson_is_read_by_keyboard_alone() -> Answer {
     reach(&browser, "Lessons", "Tab").await?;
     let titles = titles(&browser).await?;
     for (index, title) in titles.iter().enumerate() {
-        browser.until("!!document.activeElement?.closest('dialog[open]')").await?;
+        browser.assert_focus("dialog[open] *").await?;
         reach(&browser, title, "Tab").await?;
         browser.until("!!document.querySelector('.lesson')").await?;
         let mut steps = 0;
@@ -39,7 +39,7 @@ async fn every_lesson_is_read_by_keyboard_alone() -> Answer {
                 "document.querySelector('.lesson small').innerText.startsWith('{steps} of')"
             );
             browser.until(&place).await?;
-            browser.until("document.activeElement.matches('.lesson-text')").await?;
+            browser.assert_focus(".lesson-text").await?;
             if there_is(&browser, ".predict").await? {
                 let answer = "document.querySelector('.choice-row button span').innerText";
                 let answer = browser.eval(answer).await?;

@@ -43,16 +43,13 @@ async fn tour(browser: &Browser, press: impl AsyncFn(&Browser) -> Answer) -> Ans
         sentences.push(tour_text(browser).await?);
         press(browser).await?;
         // passing time can be skipped; on a busy machine the result may be there already
-        browser.eval("window.lab.pause()").await?;
+        browser.act("window.lab.pause()").await?;
         if browser.eval(&format!("{GO_ON}.innerText === 'Skip ahead'")).await? == true {
             press(browser).await?;
         }
         sentences.push(tour_text(browser).await?);
         shows(browser, element, shown).await?;
         press(browser).await?;
-        // on a busy machine, the next stop isn't drawn at once
-        let (last, now) = (sentences.last(), "document.querySelector('.tour .more')?.innerText");
-        browser.until(&format!("{now} !== {}", serde_json::json!(last))).await?;
     }
     let count = sentences.len();
     sentences.sort();
@@ -71,15 +68,7 @@ async fn the_tour_ends_at_six_pictures_at_every_size() -> Answer {
         run(&browser, "put precious work").await?;
         choose(&browser, "Keys and help").await?;
         click_in(&browser, "dialog[open]", "Take the tour").await?;
-        tour(&browser, async |browser| {
-            browser
-                .eval(&format!(
-                    "{GO_ON}.dispatchEvent(new MouseEvent('click', {{ bubbles: true }}))"
-                ))
-                .await
-                .map(drop)
-        })
-        .await?;
+        tour(&browser, async |browser| browser.act(&format!("{GO_ON}.click()")).await).await?;
         assert_eq!(
             browser.eval("window.lab.run('get \"\" --prefix').text").await?,
             "precious\nwork"
@@ -129,7 +118,7 @@ async fn the_tour_can_be_taken_by_keyboard_alone() -> Answer {
     let (_site, browser) = led(5, 7).await?;
     let body = browser.driver.find(By::Css("body")).await?;
     body.send_keys("?").await?;
-    browser.until("!!document.activeElement?.closest('dialog[open]')").await?;
+    browser.assert_focus("dialog[open] *").await?;
     let here = "document.activeElement.innerText";
     for _ in 0..6 {
         if browser.eval(here).await? == "Take the tour" {
@@ -139,7 +128,8 @@ async fn the_tour_can_be_taken_by_keyboard_alone() -> Answer {
     }
     browser.press("Enter").await?;
     tour(&browser, async |browser| {
-        browser.until(&format!("document.activeElement === {GO_ON}")).await?;
+        browser.drawn().await?;
+        browser.assert_focus(".tour .forward").await?;
         browser.press("Enter").await
     })
     .await?;
@@ -203,7 +193,7 @@ async fn dialogs_and_fallback_screens_have_no_accessibility_barrier() -> Answer 
 /// Screen reader users hear what matters, at a pace that they can follow.
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn screen_readers_get_few_announcements() -> Answer {
+async fn screen_readers_hear_of_elections_at_a_calm_pace() -> Answer {
     let (_site, browser) = led(5, 7).await?;
     browser
         .eval(
@@ -222,7 +212,7 @@ async fn screen_readers_get_few_announcements() -> Answer {
     speed(&browser, 7).await?;
     browser.eval("window.heard = []").await?;
     browser.eval("window.lab.play()").await?;
-    browser.eval("new Promise(done => setTimeout(() => done(true), 6000))").await?;
+    browser.until("window.heard.filter(([, text]) => /n\\d/.test(text)).length >= 4").await?;
     let soon = "window.heard.filter(([at], n) => n && at - window.heard[n - 1][0] < 900).length";
     assert_eq!(browser.eval(soon).await?, 0, "{}", browser.eval("window.heard").await?);
     browser.assert_quiet().await

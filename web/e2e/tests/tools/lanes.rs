@@ -5,9 +5,6 @@ use e2e::story::{pane, speed};
 use e2e::{Browser, Scheme, Site, Viewport, browser::Answer};
 use serde_json::{Value, json};
 
-const TWO_FRAMES: &str =
-    "new Promise(f => requestAnimationFrame(() => requestAnimationFrame(() => f(true))))";
-
 /// Opens the page with its clock stopped, a cluster of this size and seed, a leader, and a put.
 async fn paused_after_a_put(members: u32, seed: u32) -> Answer<(Site, Browser)> {
     let (site, browser) = (Site::start(), Browser::start().await?);
@@ -27,14 +24,13 @@ async fn paused_after_a_put(members: u32, seed: u32) -> Answer<(Site, Browser)> 
 async fn run(browser: &Browser, command: &str) -> Answer {
     let answer = browser.eval(&format!("window.lab.run({})", Value::from(command))).await?;
     assert_eq!(answer["ok"], true, "{command}: {answer}");
-    browser.eval(TWO_FRAMES).await.map(drop)
+    browser.drawn().await
 }
 
 async fn click(browser: &Browser, selector: &str) -> Answer {
     let selector = Value::from(selector);
     browser.until(&format!("!!document.querySelector({selector})")).await?;
-    browser.eval(&format!("document.querySelector({selector}).click()")).await?;
-    browser.eval(TWO_FRAMES).await.map(drop)
+    browser.act(&format!("document.querySelector({selector}).click()")).await
 }
 
 async fn number(browser: &Browser, expression: &str) -> Answer<f64> {
@@ -54,7 +50,7 @@ async fn texts(browser: &Browser, selector: &str) -> Answer<Vec<String>> {
 
 async fn key(browser: &Browser, key: &str) -> Answer {
     browser.press(key).await?;
-    browser.eval(TWO_FRAMES).await.map(drop)
+    browser.drawn().await
 }
 
 /// Sends a mouse event at a position in the window.
@@ -64,7 +60,7 @@ async fn mouse(browser: &Browser, kind: &str, (x, y): (f64, f64)) -> Answer {
         "type": kind, "x": x, "y": y, "button": "left", "buttons": down, "clickCount": 1,
     });
     browser.cdp("Input.dispatchMouseEvent", event).await?;
-    browser.eval(TWO_FRAMES).await.map(drop)
+    browser.drawn().await
 }
 
 /// Returns a point halfway along the first append that is drawn, in the window's pixels.
@@ -255,12 +251,12 @@ async fn lanes_fit_every_size_and_follow_the_playhead() -> Answer {
              .every(e => e.scrollWidth <= e.clientWidth)";
     for viewport in Viewport::ALL {
         browser.viewport(viewport).await?;
-        browser.eval(TWO_FRAMES).await?;
+        browser.drawn().await?;
         pane(&browser, "lanes").await?;
         browser.until("!!document.querySelector('.chart svg .line')").await?;
         for scheme in Scheme::ALL {
             browser.prefers(scheme, false).await?;
-            browser.eval(TWO_FRAMES).await?;
+            browser.drawn().await?;
             let name = format!("lanes-{}x{}-{}", viewport.width, viewport.height, scheme.name());
             browser.shot(&name).await?;
             assert_eq!(browser.eval(aside).await?, true, "{viewport:?} scrolls sideways");

@@ -34,3 +34,23 @@ async fn a_browser_that_a_script_starts_ends_with_its_test() -> Answer {
     }
     panic!("the browser is still running")
 }
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn a_reused_browser_keeps_nothing_of_the_test_before() -> Answer {
+    let _keeps_the_pool = Browser::start().await?;
+    for _ in 0..3 {
+        let browser = Browser::start().await?;
+        browser.open(&e2e::single_file()).await?;
+        let traces = "[localStorage.trace, sessionStorage.trace, window.trace].join('')";
+        assert_eq!(browser.eval(traces).await?, "");
+        browser.assert_quiet().await?;
+
+        browser
+            .eval("localStorage.trace = sessionStorage.trace = 1, console.error('trace')")
+            .await?;
+        let script = json!({ "source": "window.trace = 1" });
+        browser.cdp("Page.addScriptToEvaluateOnNewDocument", script).await?;
+    }
+    Ok(())
+}

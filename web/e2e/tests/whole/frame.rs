@@ -5,7 +5,7 @@ use e2e::{
     browser::Answer,
     hand::{Hand, thing},
     lab::{led, run},
-    sight::{LEAST, SETTLED},
+    sight::LEAST,
     story::type_line,
 };
 use serde_json::Value;
@@ -19,7 +19,7 @@ async fn laptop() -> Answer<(Site, Browser)> {
 }
 
 async fn go(browser: &Browser, address: &str) -> Answer {
-    browser.eval(&format!("location.hash = '{address}', {SETTLED}")).await.map(drop)
+    browser.act(&format!("location.hash = '{address}'")).await
 }
 
 async fn count_visible(browser: &Browser, selector: &str) -> Answer<u64> {

@@ -235,12 +235,10 @@ async fn everything_that_872ccacf_stored_comes_back() -> Answer {
     browser.sees(".chapters li:has(.read)", "Two machines are down").await
 }
 
-#[tokio::test]
-#[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn everything_that_fca0bebe_stored_comes_back() -> Answer {
+/// Reloads a tab in which an earlier release has left its storage and its entry of the history.
+async fn reload_with(stored: &str) -> Answer<(Site, Browser)> {
     let (site, browser) = (Site::start(), Browser::start().await?);
     browser.open(&format!("{}lessons/en/teachers.html", site.url)).await?;
-    let stored = include_str!("../given/stored-by-fca0bebe.json");
     let restore = "stored => {
         Object.assign(localStorage, stored.localStorage);
         Object.assign(sessionStorage, stored.sessionStorage);
@@ -248,6 +246,13 @@ async fn everything_that_fca0bebe_stored_comes_back() -> Answer {
     }";
     browser.eval(&format!("({restore})({stored})")).await?;
     browser.reload().await?;
+    Ok((site, browser))
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn everything_that_fca0bebe_stored_comes_back() -> Answer {
+    let (_site, browser) = reload_with(include_str!("../given/stored-by-fca0bebe.json")).await?;
 
     // the open run had a put on its way, and another one typed behind it
     browser.sees(".at-rows .terminal", "put first 1").await?;
@@ -259,6 +264,26 @@ async fn everything_that_fca0bebe_stored_comes_back() -> Answer {
     assert_eq!(browser.eval("window.lab.run('get color').text").await?, "color\ngold");
 
     browser.eval("location.hash = 'lesson=01-three-machines.4'").await?;
+    browser.sees(".goal.done", "").await
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn everything_that_adf0f144_stored_comes_back() -> Answer {
+    let (_site, browser) = reload_with(include_str!("../given/stored-by-adf0f144.json")).await?;
+
+    // one put was on its way, one was waiting behind it, and one was still at the prompt
+    browser.sees(".at-rows .terminal", "put first 1").await?;
+    browser.point_and_click(".prompt .run", "").await?;
+    run(&browser, "run 1s; run 1s").await?;
+    let values = "window.lab.run(`get '' --prefix --print-value-only`).text";
+    assert_eq!(browser.eval(values).await?, "1\nfox\n2\n3");
+
+    browser.point_and_click(".notice.before button", "Bring it back").await?;
+    opened(&browser, "your cluster").await?;
+    assert_eq!(browser.eval(values).await?, "owl");
+
+    browser.eval("location.hash = 'lesson=07-taken-back.4'").await?;
     browser.sees(".goal.done", "").await
 }
 

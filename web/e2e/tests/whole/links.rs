@@ -5,7 +5,6 @@ use e2e::{
     browser::Answer,
     changed::changed,
     lab::READY,
-    sight::SETTLED,
     story::{choose, click},
 };
 use serde_json::Value;
@@ -83,7 +82,7 @@ async fn assert_lessons_open(browser: &Browser, places: &[&str]) -> Answer {
     for (name, step) in highest {
         let place = format!("#lesson={name}.{step}");
         browser.eval(&format!("location.hash = '{place}'")).await?;
-        browser.eval(SETTLED).await?;
+        browser.drawn().await?;
         browser.until(&format!("location.hash.split('&')[0] === '{place}' && !document.querySelector('dialog[open]')")).await?;
     }
     Ok(())

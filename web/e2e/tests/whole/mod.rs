@@ -1,10 +1,11 @@
 //! What holds for the whole page, whatever it shows.
 
-#[cfg(unix)]
 mod browsers;
+#[cfg(unix)]
 mod cleanup;
 mod engines;
 mod frame;
+mod hurry;
 mod kept;
 mod links;
 mod live;

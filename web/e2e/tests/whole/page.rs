@@ -89,7 +89,7 @@ async fn dragged_text_opens_no_dialog() -> Answer {
         "{ const dataTransfer = new DataTransfer(); dataTransfer.setData('text/plain', 'n1');
         dispatchEvent(new DragEvent('drop', { dataTransfer })); }";
     browser.eval(drop).await?;
-    browser.eval(e2e::sight::SETTLED).await?;
+    browser.drawn().await?;
     assert_eq!(browser.eval("!document.querySelector('dialog[open]')").await?, true);
     Ok(())
 }

@@ -10,7 +10,7 @@ use e2e::{
     course::written,
     lab::{READY, clear_terminal, run},
     level::{PARTS, TOOLS, tap, up, why},
-    sight::{HALL, LEAST, SETTLED},
+    sight::{DRAWN, HALL, LEAST},
 };
 use serde_json::Value;
 
@@ -72,7 +72,7 @@ impl Inspection {
 
     /// Goes to an address, and waits until an expression is true.
     async fn go(&self, address: &str, is_there: &str) -> Answer {
-        self.browser.eval(&format!("location.hash = '{address}&{}', {SETTLED}", self.rest)).await?;
+        self.browser.act(&format!("location.hash = '{address}&{}'", self.rest)).await?;
         self.browser.until(is_there).await?;
         self.browser.eval("window.lab.pause()").await.map(drop)
     }
@@ -126,7 +126,7 @@ impl Inspection {
                 if self.browser.eval("!!document.querySelector('.see')").await? == true {
                     // the second click skips to the result
                     let see = "document.querySelector('.see')?.click()";
-                    self.browser.eval(&format!("{see}, {SETTLED}.then(() => {see})")).await?;
+                    self.browser.eval(&format!("{see}, {DRAWN}.then(() => {see})")).await?;
                     self.browser.until("!!document.querySelector('.choice-row.true')").await?;
                     self.look(&format!("{address}-result")).await?;
                 }

@@ -257,7 +257,7 @@ async fn notices_do_not_shift_the_cluster_on_the_screen() -> Answer {
     };
     for viewport in Viewport::ALL {
         browser.viewport(viewport).await?;
-        browser.eval("new Promise(done => setTimeout(() => done(true), 300))").await?;
+        browser.drawn().await?;
         let before = browser.eval(places).await?;
         member(&browser, 1).await?;
         up(&browser).await?;

@@ -222,8 +222,7 @@ impl Plain<'_> {
         let is_there = !self.browser.eval(&format!("{element}{click}")).await?.is_null();
         if is_there {
             self.pressed.insert(selector.to_string());
-            let frames = "new Promise(f => requestAnimationFrame(() => requestAnimationFrame(f)))";
-            self.browser.eval(frames).await?;
+            self.browser.drawn().await?;
         }
         Ok(is_there)
     }

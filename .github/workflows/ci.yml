@@ -1,5 +1,5 @@
 # Runs .ci/run for every pull request and every push to main. If it passes on main, the page that it tested goes to GitHub Pages.
-# A tag runs the full sweeps. If those and the other systems pass, the release gets
+# Only --full builds the published page, so every run that may publish uses it. If a tag passes on all systems, the release gets
 # the single file, and the live cluster with that file inside.
 # Before the first run, choose "GitHub Actions" as the source in the repository's Settings → Pages.
 name: CI
@@ -37,13 +37,13 @@ jobs:
       # Firefox refuses a home that belongs to another user. Go keeps the folders that setup-go caches.
       - run: |
           GOCACHE="$(go env GOCACHE)" GOMODCACHE="$(go env GOMODCACHE)" HOME=/root \
-            .ci/run ${{ github.ref_type == 'tag' && '--full' || '' }}
+            .ci/run ${{ github.event_name != 'pull_request' && '--full' || '' }}
       - if: github.ref == 'refs/heads/main'
-        uses: actions/upload-pages-artifact@v4
+        uses: actions/upload-pages-artifact@v5
         with:
           path: dist
       - if: github.ref_type == 'tag'
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v6
         with:
           name: page
           path: dist/etcdscope.html
@@ -79,6 +79,7 @@ jobs:
     if: github.ref == 'refs/heads/main'
     needs: test
     runs-on: ubuntu-latest
+    timeout-minutes: 15
     permissions:
       pages: write
       id-token: write
@@ -87,7 +88,7 @@ jobs:
       url: ${{ steps.deploy.outputs.page_url }}
     steps:
       - id: deploy
-        uses: actions/deploy-pages@v4
+        uses: actions/deploy-pages@v5
 
   package:
     if: github.ref_type == 'tag'
@@ -105,7 +106,7 @@ jobs:
     steps:
       - uses: actions/checkout@v5
       - uses: ./.github/actions/prepare
-      - uses: actions/download-artifact@v5
+      - uses: actions/download-artifact@v7
         with:
           name: page
           path: dist
@@ -115,7 +116,7 @@ jobs:
           ETCDSCOPE_PAGE="$GITHUB_WORKSPACE/dist/etcdscope.html" cargo build --locked --release --package cluster
           cp static/licenses/cluster.txt licenses.txt
           tar -czf etcdscope-cluster-${{ matrix.name }}.tar.gz LICENSE NOTICE licenses.txt -C target/release etcdscope-cluster${{ matrix.suffix }}
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v6
         with:
           name: ${{ matrix.name }}
           path: etcdscope-cluster-*.tar.gz
@@ -123,13 +124,14 @@ jobs:
   release:
     needs: package
     runs-on: ubuntu-latest
+    timeout-minutes: 15
     permissions:
       contents: write
     env:
       GH_TOKEN: ${{ github.token }}
       GH_REPO: ${{ github.repository }}
     steps:
-      - uses: actions/download-artifact@v5
+      - uses: actions/download-artifact@v7
         with:
           merge-multiple: true
       - run: |

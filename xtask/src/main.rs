@@ -57,7 +57,8 @@ enum Task {
     },
     /// Run every test that this system can run, or only some: `cargo xtask test page tour`
     Test {
-        /// Run each sweep whole, instead of a fixed sample of its seeds, visits and sizes
+        /// Run each sweep whole, instead of a fixed sample of its seeds, visits and sizes, and
+        /// test the published build
         #[arg(long)]
         full: bool,
         part: Option<test::Part>,

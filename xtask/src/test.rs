@@ -54,7 +54,8 @@ pub fn run_all(is_full: bool) -> Result<()> {
             part.run(tests, &[], is_full, &mut report);
         }
     };
-    let ((), built) = both(run_others, || in_browser.map(|tests| page::dist(&[]).map(|()| tests)));
+    let ((), built) =
+        both(run_others, || in_browser.map(|tests| build_page(is_full).map(|()| tests)));
 
     // the other tests use the program too, so it only gets its page after them
     match built.map(|tests| tests.and_then(|tests| build_cluster().map(|()| tests))) {
@@ -73,7 +74,7 @@ pub fn run_part(part: Part, names: &[String], is_full: bool) -> Result<()> {
     let mut report = Report::new(is_ci());
     let tests = part.tests(&mut report)?;
     if part == Part::Page {
-        page::dist(&[])?;
+        build_page(is_full)?;
         build_cluster()?;
     }
 
@@ -100,6 +101,11 @@ fn end(mut report: Report, is_full: bool) -> Result<()> {
         report.leave_out(what, task);
     }
     report.end()
+}
+
+/// Only a full run tests the published build, which takes minutes longer to compile.
+fn build_page(is_full: bool) -> Result<()> {
+    if is_full { page::dist(&[]) } else { page::build(page::Build::Tested, &[]) }
 }
 
 /// Builds the live cluster that some of the page's tests start, with the page inside.

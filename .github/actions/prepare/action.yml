@@ -13,7 +13,7 @@ runs:
     - shell: bash
       run: rustup toolchain install
     - uses: Swatinem/rust-cache@v2
-    - uses: actions/cache@v4
+    - uses: actions/cache@v5
       with:
         path: |
           .tools/bin

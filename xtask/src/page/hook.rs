@@ -20,7 +20,7 @@ pub fn run() -> Result<()> {
     let build = choose_build(env::var(BUILD).ok().as_deref(), is_release);
 
     paper::write_guide(&folder.join("lessons"))?;
-    if build.is_release() {
+    if build.has_handouts() {
         paper::write_handouts(&folder.join("lessons"))?;
         // without this, the page prints lessons itself instead of linking to them
         add_meta(&folder, "handouts", "lessons/")?;
@@ -43,7 +43,7 @@ pub fn run() -> Result<()> {
     for file in &files {
         add_meta(&folder, &format!("sum-{}", file.name), &files::sum(&file.bytes))?;
     }
-    if build == Build::Published {
+    if build.has_service_worker() {
         add_meta(&folder, "deployment", &offline::write(&folder, &files)?)?;
     }
     Ok(())

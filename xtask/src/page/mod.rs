@@ -30,6 +30,8 @@ pub enum Build {
     Debug,
     /// For using the page on this machine: optimised, but quick to compile.
     Local,
+    /// For the tests: compiled like `Local`, but with every file of `Published`.
+    Tested,
     /// What trunk's `--release` makes: fully optimised, and with the printed lessons.
     Release,
     /// For a web server: a release that's smaller, and has a service worker.
@@ -41,11 +43,19 @@ impl Build {
         matches!(self, Build::Release | Build::Published)
     }
 
+    fn has_handouts(self) -> bool {
+        self.is_release() || self == Build::Tested
+    }
+
+    fn has_service_worker(self) -> bool {
+        matches!(self, Build::Tested | Build::Published)
+    }
+
     /// Returns Cargo's profile. `index.html` tells trunk that of a release.
     fn profile(self) -> &'static str {
         match self {
             Build::Debug => "dev",
-            Build::Local => "local",
+            Build::Local | Build::Tested => "local",
             Build::Release | Build::Published => "page",
         }
     }
@@ -85,7 +95,7 @@ fn trunk(verb: &str, mut build: Build, flags: &[String]) -> Result<Command> {
 
     let mut trunk = compile(build)?.trunk();
     trunk.arg(verb).envs(variables(build)).env(hook::BUILD, format!("{build:?}"));
-    if build == Build::Local {
+    if matches!(build, Build::Local | Build::Tested) {
         trunk.args(["--cargo-profile", build.profile()]);
     }
     if build.is_release() && !has_release_flag {
@@ -110,7 +120,7 @@ fn compile(build: Build) -> Result<Tools> {
     let others = || {
         let tools = Tools::ready(build == Build::Debug)?;
         files::compile_shell(build)?;
-        if build.is_release() {
+        if build.has_handouts() {
             example("print")?;
         }
         Ok(tools)

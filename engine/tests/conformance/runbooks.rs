@@ -113,5 +113,5 @@ pub fn facts(timeline: &Timeline) -> Lab {
         len: file.len as usize,
         allocated: file.allocated as usize,
     });
-    Lab { running, verbs, requests, versions, files: files.collect() }
+    Lab { running, verbs, requests, versions, files: files.collect(), ..Lab::default() }
 }

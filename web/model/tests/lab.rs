@@ -105,22 +105,20 @@ fn lines_after(lab: &Lab, before: Option<u64>) -> Vec<String> {
 }
 
 #[test]
-fn a_request_waits_for_earlier_commands_and_an_action_does_not() {
+fn a_new_line_finishes_the_one_before_and_an_action_meets_a_single_request() {
     let mut lab = led();
     let before = lab.scrollback.lines().last().map(|line| line.id);
     lab.play();
     lab.type_line(FIRST, "put a 1; put a 2; put a 3");
     lab.type_line(FIRST, "get a");
     lab.type_line(FIRST, "latency 10ms");
-    assert_eq!(
-        lab.owed().first().map(|owed| owed.then.clone()).unwrap_or_default(),
-        ["put a 2", "put a 3", "get a"]
-    );
+    let waiting: Vec<usize> = lab.owed().iter().map(|owed| owed.then.len()).collect();
+    assert_eq!(waiting, [0], "only the get is on its way");
     play_to_the_answers(&mut lab);
     let said = lines_after(&lab, before);
     let commands: Vec<&str> =
         said.iter().map(String::as_str).filter(|line| !["OK", ""].contains(line)).collect();
-    assert_eq!(commands, ["put a 1", "latency 10ms", "put a 2", "put a 3", "get a", "a\n3"]);
+    assert_eq!(commands, ["put a 1", "put a 2", "put a 3", "get a", "a\n3", "latency 10ms"]);
 }
 
 #[test]

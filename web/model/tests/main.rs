@@ -17,3 +17,4 @@ mod rules;
 mod search;
 mod shell;
 mod state;
+mod tutorials;

@@ -6,15 +6,21 @@ use std::collections::BTreeMap;
 pub const FLAGS: [&str; 4] =
     ["--endpoints", "--peer-urls", "--initial-advertise-peer-urls", "--initial-cluster"];
 
+/// The client ports in etcd's guide to a local cluster, with their members. Its first member is at
+/// 2379, which the lab forwards by itself.
+const GUIDE_PORTS: [(&str, usize); 2] = [("22379", 2), ("32379", 3)];
+
 /// An address that no member has.
 pub struct Foreign<'a> {
     /// The `name=` of `--initial-cluster`.
     pub label: &'a str,
     pub host: &'a str,
     pub path: &'a str,
+    /// The member that the port stands for. Without one, the host decides.
+    pub member: Option<usize>,
 }
 
-/// Returns the parts of an address, unless it's on this machine or is a member's name.
+/// Returns the parts of an address, if it's on another machine or has one of the guide's ports.
 pub fn foreign(address: &str) -> Option<Foreign<'_>> {
     let (before, rest) = address.split_once("://").unwrap_or(("", address));
     let label = before.find('=').map_or("", |at| &before[..=at]);
@@ -23,7 +29,11 @@ pub fn foreign(address: &str) -> Option<Foreign<'_>> {
     let is_local =
         ["", "localhost", "0.0.0.0", "[::1]"].contains(&host) || host.starts_with("127.");
     let is_host = host.chars().all(|c| c.is_ascii_alphanumeric() || ".-_[]:".contains(c));
-    (is_host && !is_local && port.parse::<u16>().is_ok()).then_some(Foreign { label, host, path })
+    if is_local {
+        let (_, member) = GUIDE_PORTS.into_iter().find(|(known, _)| *known == port)?;
+        return Some(Foreign { label, host, path, member: Some(member) });
+    }
+    (is_host && port.parse::<u16>().is_ok()).then_some(Foreign { label, host, path, member: None })
 }
 
 /// Returns the number of the member whose name is a part of `name`, as in `etcd-n2`.

@@ -21,6 +21,8 @@ pub mod pasted;
 mod run;
 #[cfg(feature = "interpreter")]
 mod syntax;
+pub mod tutorial;
+pub mod txn;
 pub mod wanted;
 #[cfg(feature = "interpreter")]
 mod work;

@@ -26,6 +26,12 @@ pub enum Step {
 pub struct Lab {
     /// For each machine, from n1 on: true if etcd is running on it.
     pub running: Vec<bool>,
+    /// The numbers of the members whose process is paused.
+    pub paused: Vec<usize>,
+    /// The numbers of the members whose links to all others are cut.
+    pub isolated: Vec<usize>,
+    /// True if the terminal's client has no command running.
+    pub is_idle: bool,
     /// The first words of the lab's own commands.
     pub verbs: Vec<String>,
     /// The first words of etcdctl's commands.
@@ -178,7 +184,7 @@ macro_rules! variants {
 
 structs! {
     Request { job, lab, step }
-    Lab { running, verbs, requests, versions, files }
+    Lab { running, paused, isolated, is_idle, verbs, requests, versions, files }
     File { path, len, allocated }
     Answer { stdout, stderr, code }
     Captured { stdout, stderr }

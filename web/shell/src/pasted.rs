@@ -11,57 +11,76 @@ pub struct Cleaned {
     pub removed: Vec<char>,
     /// The invisible characters that stay, because they're part of a value.
     pub kept: Vec<char>,
+    /// The text's syntax, byte for byte: quoted characters are `_`, and comments, here-documents
+    /// and escaped line ends are spaces.
+    pub outline: String,
 }
 
 /// What is open at the end of a line.
 #[derive(Default)]
-struct Open {
+pub(crate) struct Open {
     /// The quote, with `$` for `$'…'`.
     quote: Option<char>,
     /// The word that ends a here-document.
     document: Option<String>,
     is_continued: bool,
+    /// bash prints its second prompt right below the first, which tells it from a redirection.
+    prompt_column: Option<usize>,
 }
 
 pub fn clean(text: &str) -> Cleaned {
     let (mut cleaned, mut open) = (Cleaned::default(), Open::default());
-    // bash prints its second prompt right below the first, which tells it from a redirection
-    let mut prompt_column = None;
     for whole in text.split_inclusive('\n') {
-        let is_value = open.quote.is_some() || open.document.is_some();
-        let is_start = !is_value && !open.is_continued;
+        cleaned.add(open.strip_prompt(whole), &mut open);
+    }
+    cleaned
+}
+
+/// Returns true if a line begins with a shell's first prompt.
+pub(crate) fn has_prompt(line: &str) -> bool {
+    Open::default().strip_prompt(line) != line
+}
+
+impl Open {
+    /// Returns true if the next line belongs to the same command.
+    pub(crate) fn continues(&self) -> bool {
+        self.quote.is_some() || self.document.is_some() || self.is_continued
+    }
+
+    /// Returns the next line without its first or second prompt.
+    pub(crate) fn strip_prompt<'a>(&mut self, whole: &'a str) -> &'a str {
         // a prompt can have invisible characters too, and it can only be at the start
         let head = whole.chars().take(HEAD_MAX).filter(|c| !is_empty(*c));
         let head: String = head.map(|c| if is_space(c) { ' ' } else { c }).collect();
         let bare = head.trim_start_matches([' ', '\t']);
         let column = head.len() - bare.len();
-        let rest = match bare.strip_prefix('>').filter(|_| prompt_column == Some(column)) {
+        let rest = match bare.strip_prefix('>').filter(|_| self.prompt_column == Some(column)) {
             Some(rest) if rest.trim().is_empty() || rest.starts_with(' ') => {
                 rest.strip_prefix(' ').unwrap_or(rest)
             }
-            _ if is_start => {
+            _ if !self.continues() => {
                 let rest = if bare.trim_end() == "$" { &bare[1..] } else { without_prompt(bare) };
-                prompt_column = (rest != bare).then_some(column);
+                self.prompt_column = (rest != bare).then_some(column);
                 if rest == bare { &head } else { rest }
             }
             _ => &head,
         };
+
         let mut line = whole;
         for _ in head[..head.len() - rest.len()].chars() {
             let mut signs = line.trim_start_matches(is_empty).chars();
             signs.next();
             line = signs.as_str();
         }
-        cleaned.add(line, &mut open);
+        line
     }
-    cleaned
 }
 
 /// A prompt ends within this many characters.
 const HEAD_MAX: usize = 200;
 
 impl Cleaned {
-    fn add(&mut self, line: &str, open: &mut Open) {
+    pub(crate) fn add(&mut self, line: &str, open: &mut Open) {
         let is_document = open.document.is_some();
         open.document.take_if(|end| line.trim() == end);
         let (mut before, mut is_escaped, mut is_comment) = (' ', false, false);
@@ -85,8 +104,11 @@ impl Cleaned {
             }
             self.text.push(c);
             if c == '\r' || c == '\n' || is_document || is_comment {
+                let ends_command = c == '\n' && !is_escaped && open.quote.is_none();
+                self.fill_outline(if ends_command { c } else { ' ' });
                 continue;
             }
+            let is_quoted = is_escaped || open.quote.is_some() || !c.is_ascii();
             match (open.quote, c) {
                 _ if std::mem::take(&mut is_escaped) => {}
                 (None | Some('"' | '$'), '\\') => is_escaped = true,
@@ -100,6 +122,11 @@ impl Cleaned {
                 }
                 _ => {}
             }
+            self.fill_outline(match c {
+                _ if is_quoted => '_',
+                _ if is_comment || is_escaped => ' ',
+                _ => c,
+            });
             before = c;
         }
         open.is_continued = is_escaped;
@@ -108,6 +135,11 @@ impl Cleaned {
             let end = word.split(|c: char| c.is_whitespace() || "'\";|&<>)".contains(c)).next();
             open.document = end.filter(|end| !end.is_empty()).map(String::from);
         }
+    }
+
+    /// Makes the outline as long as the text.
+    fn fill_outline(&mut self, sign: char) {
+        self.outline.extend(std::iter::repeat_n(sign, self.text.len() - self.outline.len()));
     }
 }
 

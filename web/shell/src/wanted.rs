@@ -6,23 +6,64 @@ use crate::address;
 const NAMES: &str = "! [ [[ { awk base64 bash case cat cd chmod chown cp crictl date dd docker du echo \
     egrep env etcd false fgrep for function grep head hostname if journalctl jq kubectl ls mkdir \
     mv nerdctl oc paste podman printenv printf pwd sed seq service sh sleep sort source ssh sudo \
-    systemctl tail tee test time timeout touch tr true uniq until wait wc while xargs alias";
+    systemctl tail tee test time timeout touch tr true uniq until wait wc while xargs alias \
+    docker-compose goreman";
+
+/// The flags that can come before the value of a `put` and take the next word.
+const VALUED: &str = "--endpoints --cacert --cert --key --user --password -w --write-out --lease \
+    --command-timeout --dial-timeout";
 
 /// Returns a line without the prompt that was copied with it, such as `sh-4.4# ` or `[root@cp1 ~]# `.
 pub fn without_prompt(line: &str) -> &str {
+    if let Some(rest) = line.strip_prefix("➜ ") {
+        return after_arrow(rest);
+    }
+
     let first = line.split('\n').next().unwrap_or_default();
-    let Some(end) = ["$ ", "# "].iter().filter_map(|sign| first.find(sign)).min() else {
+    let signs = ["$ ", "# ", "% ", "❯ "].into_iter();
+    let Some((end, sign)) = signs.filter_map(|sign| Some((first.find(sign)?, sign))).min() else {
         return line;
     };
-    let prompt = &line[..end];
-    let is_word = !prompt.contains([' ', '=', '"', '\'']);
-    let is_prompt = match prompt {
-        "" => line.starts_with('$'),
-        "/ " | "~ " => true,
+    let (prompt, rest) = (&line[..end], &line[end + sign.len()..]);
+    let is_word = |word: &str| !word.contains(['=', '"', '\'']);
+    let is_prompt = match prompt.split(' ').collect::<Vec<_>>()[..] {
+        // curl's progress meter begins with `% Total`
+        [""] => sign != "# " && !rest.starts_with("Total "),
         _ if prompt.starts_with('[') => prompt.ends_with(']') && prompt.contains('@'),
-        _ => is_word && (prompt.contains('@') || prompt.contains("sh-")),
+        [word] => is_word(word) && (word.contains('@') || word.contains("sh-")),
+        [path, ""] => is_folder(path),
+        [user, _folder, ""] => sign == "% " && is_word(user) && user.contains('@'),
+        _ => false,
     };
-    if is_prompt { &line[end + 2..] } else { line }
+    if is_prompt { rest } else { line }
+}
+
+/// Skips what Oh My Zsh prints after its arrow, as in `➜  etcd git:(main) ✗ `.
+fn after_arrow(rest: &str) -> &str {
+    let Some(folder) = rest.strip_prefix(' ') else { return rest };
+    let after_word =
+        |text| str::trim_start_matches(text, |c: char| !c.is_whitespace()).trim_start_matches(' ');
+    let mut rest = after_word(folder);
+    while rest.starts_with("git:(") || rest.starts_with('✗') {
+        rest = after_word(rest);
+    }
+    rest
+}
+
+/// Tells the folder in `/usr/bin # ls` from the program in `/usr/bin/etcd # start it`.
+fn is_folder(path: &str) -> bool {
+    let name = path.rsplit('/').next().unwrap_or(path);
+    let mut programs = NAMES.split(' ').chain(["etcdctl", "etcdutl"]);
+    path.starts_with(['/', '~']) && !name.ends_with(".sh") && !programs.any(|it| it == name)
+}
+
+/// Returns the words of etcdctl that are neither flags nor their values.
+pub(crate) fn operands<'a>(args: &[&'a str]) -> Vec<&'a str> {
+    let pairs = args.iter().zip([&""].into_iter().chain(args));
+    let is_operand = |(word, before): &(&&str, &&str)| {
+        **before == "--" || !(word.starts_with('-') || VALUED.split(' ').any(|it| it == **before))
+    };
+    pairs.filter(is_operand).map(|(word, _)| *word).collect()
 }
 
 /// Returns the name and the value if a word sets a variable.

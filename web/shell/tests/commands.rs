@@ -35,7 +35,7 @@ fn wrappers_choose_a_machine_and_have_their_own_variables() {
             "oc rsh etcd-3\nsh-4.4# etcdctl get a\n[root@a ~]# exit\nget a",
             &["n3: etcdctl get a", "etcdctl get a"],
         ),
-        ("root@cp1:~# ssh -i key root@node2 sudo systemctl stop etcd", &["crash n2"]),
+        ("root@cp1:~# ssh -i key root@node2 sudo systemctl stop etcd", &["shutdown n2"]),
         (
             "journalctl -u etcd -n 5; kubectl -n x logs etcd-n2 --tail=7",
             &["journal n1 --last=5", "journal n2 --last=7"],

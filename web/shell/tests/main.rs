@@ -35,12 +35,13 @@ fn run(text: &str) -> Ran {
 fn run_with(text: &str, files: Vec<File>) -> Ran {
     let words = |text: &str| text.split(' ').map(String::from).collect();
     let (verbs, requests) = (words("partition cut expect export run"), words("put get watch"));
-    let lab = Lab {
+    let mut lab = Lab {
         running: vec![true; 3],
         verbs,
         requests,
         versions: words("3.7.4 3.6.17 3.6.17"),
         files,
+        ..Lab::default()
     };
     let (mut shells, mut ran) = (Shells::default(), Ran::default());
     let mut step = Step::Start { terminal: 0, is_new: true, text: text.into() };
@@ -55,7 +56,12 @@ fn run_with(text: &str, files: Vec<File>) -> Ran {
                 Event::Stdout(text) => ran.stdout += &text,
                 Event::Note(text) => ran.notes.push(text.to_string()),
                 Event::Refused(text) => ran.refusals.push(text.to_string()),
-                Event::Run(line, _) => ran.lines.push(line),
+                Event::Run(line, _) => {
+                    for (at, is_running) in lab.running.iter_mut().enumerate() {
+                        *is_running &= line != format!("shutdown n{}", at + 1);
+                    }
+                    ran.lines.push(line);
+                }
                 Event::Done(code) => return Ran { code, ..ran },
             }
         }

@@ -91,7 +91,16 @@ fn the_terminal_tells_commands_clicks_answers_and_mistakes_apart() {
     let owed = |block, member| {
         let left = Some(("4.2 s".to_string(), Some("84.0 s".to_string())));
         let then = vec!["put c 3".to_string()];
-        Owed { block, member, left, load: None, keeps_running: false, has_turn: None, then }
+        Owed {
+            block,
+            member,
+            left,
+            load: None,
+            keeps_running: false,
+            has_turn: None,
+            reads: None,
+            then,
+        }
     };
     let props = TerminalsProps {
         words: Words::EN,

@@ -4,12 +4,7 @@
 use super::{
     State,
     guide::{Guide, following::has_story, tour::Tour},
-    lab::{
-        self, Lab, Owner,
-        composer::has_write,
-        experiment::Classic,
-        scrollback::{FIRST, TerminalId},
-    },
+    lab::{self, Lab, Owner, composer::has_write, experiment::Classic, scrollback::TerminalId},
     msg::TourMsg,
     ui::{
         Sight,
@@ -41,31 +36,45 @@ impl State {
         self.lab.playback.is_slowed |= cuts && !self.lab.is_live() && self.guide.tour().is_none();
     }
 
-    /// Runs what was typed.
+    /// Runs what was typed, or gives it to the transaction that is waiting for its lines.
     pub(super) fn type_line(&mut self, terminal: TerminalId, line: &str) {
+        if self.lab.is_reading_input(terminal) {
+            self.prepare_for_command();
+            self.act_and_show(|lab| lab.type_input(terminal, line));
+            self.answer_if_guided();
+        } else if !line.trim().is_empty() {
+            self.run_line(terminal, line);
+        }
+    }
+
+    /// Runs a line as commands. An open transaction stays open.
+    pub(super) fn run_line(&mut self, terminal: TerminalId, line: &str) {
         if lab::is_help(line) {
             self.ui.panes.show(Pane::Terminal); // the list is too long for the room below the prompt
         }
-        if self.lab.is_question(line) || self.only_looks(terminal, line) {
+        if self.lab.is_question(line) || only_looks(self.lab.commands_in(terminal, line)) {
             self.hold().type_line(terminal, line);
         } else {
             self.prepare_for_command();
             let endpoint = self.default_endpoint(terminal, line);
             self.compose_next(line);
             self.act_and_show(|lab| lab.type_line_at(endpoint, terminal, line));
-            // the tour and a lesson's text stop the clock, which mustn't keep an answer from you
-            if self.guide.tour().is_some()
-                || self.guide.reading().is_some_and(|it| !it.needs_prompt())
-            {
-                self.lab.pass_to_answers();
-            }
+            self.answer_if_guided();
         }
         self.ui.has_typed = true;
     }
 
+    /// The tour and a lesson's text stop the clock, which mustn't keep an answer from you.
+    fn answer_if_guided(&mut self) {
+        if self.guide.tour().is_some() || self.guide.reading().is_some_and(|it| !it.needs_prompt())
+        {
+            self.lab.pass_to_answers();
+        }
+    }
+
     /// Runs the commands of a script, and lets virtual time pass until their answers are there.
     pub fn run_script(&mut self, text: &str) -> Output {
-        if self.only_looks(FIRST, text) {
+        if only_looks(self.lab.commands_in_script(text)) {
             return self.hold().run_to_end(text);
         }
         self.act(|lab| lab.run_to_end(text))
@@ -144,22 +153,6 @@ impl State {
         }
     }
 
-    /// Returns true if a text changes nothing: it has only questions, moves of the playhead, and mistakes.
-    fn only_looks(&self, terminal: TerminalId, text: &str) -> bool {
-        let changes = |command: &Command| {
-            command.is_action()
-                || matches!(
-                    command,
-                    Command::Cluster(_)
-                        | Command::Run(_)
-                        | Command::RunUntil { .. }
-                        | Command::PauseWhen(_)
-                        | Command::WhatIf(_)
-                )
-        };
-        self.lab.commands_in(terminal, text).is_some_and(|commands| !commands.iter().any(changes))
-    }
-
     /// Returns the member for a line's requests that name none. The plug counts for all of them, and
     /// the open member only for a single one that has a story.
     fn default_endpoint(&self, terminal: TerminalId, line: &str) -> Option<MachineId> {
@@ -174,4 +167,20 @@ impl State {
         (is_plain && has_story(&call.request) && script::commands(line).len() == 1)
             .then_some(member)
     }
+}
+
+/// Returns true if a text changes nothing: it has only questions, moves of the playhead, and mistakes.
+fn only_looks(commands: Option<Vec<Command>>) -> bool {
+    let changes = |command: &Command| {
+        command.is_action()
+            || matches!(
+                command,
+                Command::Cluster(_)
+                    | Command::Run(_)
+                    | Command::RunUntil { .. }
+                    | Command::PauseWhen(_)
+                    | Command::WhatIf(_)
+            )
+    };
+    commands.is_some_and(|commands| !commands.iter().any(changes))
 }

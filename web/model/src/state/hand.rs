@@ -36,7 +36,7 @@ impl State {
             GestureMsg::Adjust(composer) => self.compose(composer),
             GestureMsg::Send(composer) => {
                 self.compose(composer);
-                self.type_line(FIRST, &self.composed());
+                self.run_line(FIRST, &self.composed());
             }
             GestureMsg::Point(pointed) => {
                 self.ui.pointed = pointed;

@@ -213,7 +213,11 @@ impl Shell {
             return Ok(code);
         }
         self.sleep(time, io).await?;
-        self.ask("cancel c1".into(), io).await.map(|_| 124)
+        // the server may have ended a watch in the meantime
+        if !self.lab.borrow().is_idle {
+            self.ask("cancel c1".into(), io).await?;
+        }
+        Ok(124)
     }
 
     async fn xargs(&self, args: &[&str], io: &Io) -> Status {

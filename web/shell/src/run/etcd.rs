@@ -4,7 +4,7 @@ use super::io::{Io, Sink};
 use super::{Session, Shell, Status, too_many, wrappers::values};
 use crate::address::{self, named_member};
 use crate::messages::{Captured, Event};
-use crate::syntax::own_signs;
+use crate::{syntax::own_signs, wanted::operands};
 use std::{future::poll_fn, task::Poll};
 
 /// The most commands of the lab in one line.
@@ -16,10 +16,6 @@ const WRAPPER_WORDS: usize = 32;
 /// Member N listens on these ports plus N.
 const CLIENT_PORTS: usize = 23_790;
 const PEER_PORTS: usize = 23_800;
-
-/// The flags that can come before the value of a `put` and take the next word.
-const VALUED: &str = "--endpoints --cacert --cert --key --user --password -w --write-out --lease \
-    --command-timeout --dial-timeout";
 
 /// Returns a word in a form that both the lab and the shell read back. `signs` need no quotes.
 pub fn quote(word: &str, signs: &str) -> String {
@@ -41,15 +37,6 @@ pub fn quote(word: &str, signs: &str) -> String {
         }
     }
     quoted + "'"
-}
-
-/// Returns the words of etcdctl that are neither flags nor their values.
-fn operands<'a>(args: &[&'a str]) -> Vec<&'a str> {
-    let pairs = args.iter().zip([&""].into_iter().chain(args));
-    let is_operand = |(word, before): &(&&str, &&str)| {
-        **before == "--" || !(word.starts_with('-') || VALUED.split(' ').any(|it| it == **before))
-    };
-    pairs.filter(is_operand).map(|(word, _)| *word).collect()
 }
 
 impl Shell {
@@ -89,6 +76,16 @@ impl Shell {
             "etcdctl" => self.etcdctl(None, args, io).await,
             "etcdutl" => self.etcdctl(None, &words, io).await,
             "curl" => self.curl(args, io).await,
+            _ if matches!(
+                words[..],
+                ["json_pp"]
+                    | ["python" | "python3", "-m", "json.tool"]
+                    | ["python" | "python3", "-mjson.tool"]
+            ) =>
+            {
+                self.note(text!("the lab uses {} in place of {}", "jq .", words.join(" ")))?;
+                self.call(&["jq", "."], io).await
+            }
             _ if name.ends_with(':') && !args.is_empty() => {
                 self.etcdctl(Some(name), args, io).await
             }
@@ -231,12 +228,13 @@ impl Shell {
     fn mapped(&self, list: &str, ports: usize) -> String {
         let (mut all, mut old, mut new) = (Vec::new(), Vec::new(), Vec::new());
         for one in list.split(',') {
-            let Some(address::Foreign { label, host, path }) = address::foreign(one) else {
+            let Some(address::Foreign { label, host, path, member }) = address::foreign(one) else {
                 all.push(one.to_string());
                 continue;
             };
             let members = self.lab.borrow().running.len();
-            let member = self.session.borrow_mut().hosts.member(host, members);
+            let member =
+                member.unwrap_or_else(|| self.session.borrow_mut().hosts.member(host, members));
             all.push(format!("{label}http://127.0.0.1:{}{path}", ports + member));
             old.push(&one[label.len()..one.len() - path.len()]);
             new.push(format!("n{member}"));

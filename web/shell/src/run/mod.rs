@@ -3,6 +3,7 @@
 mod arithmetic;
 mod braces;
 mod builtins;
+mod control;
 mod etcd;
 mod expand;
 mod folders;
@@ -38,6 +39,8 @@ pub struct Session {
     hosts: Hosts,
     /// The foreign addresses with which members were added.
     peer_urls: BTreeMap<usize, String>,
+    /// The members that `docker network disconnect` has cut off.
+    disconnected: Vec<usize>,
     /// The exit code of the last command: `$?`.
     status: u8,
     random: u32,

@@ -35,7 +35,7 @@ impl Shell {
         match name {
             "sudo" | "env" => self.subshell(self.with_settings(name, args, io)).await,
             "sh" | "bash" | "source" | "." => self.inner_shell(name, args, io).await,
-            "kubectl" | "oc" | "docker" | "podman" | "nerdctl" | "crictl" => {
+            "kubectl" | "oc" | "docker" | "docker-compose" | "podman" | "nerdctl" | "crictl" => {
                 self.container(name, args, io).await
             }
             "ssh" => {
@@ -49,6 +49,7 @@ impl Shell {
                 self.on_host(host, &[], &words[..if command.is_empty() { 1 } else { 3 }], io).await
             }
             "systemctl" | "service" => self.service(name, args, io).await,
+            "goreman" => self.goreman(args, io).await,
             "journalctl" => {
                 let switches = LOG_SWITCHES.replace("p=previous t=timestamps", "");
                 let flags = Flags::parse(
@@ -180,7 +181,7 @@ impl Shell {
             Ok::<_, crate::Text>(&args[args.len() - flags.words.len()..])
         };
         let mut rest = after_flags(args)?;
-        if let ["compose", after @ ..] = rest {
+        if let ["compose" | "container", after @ ..] = rest {
             rest = after_flags(after)?;
         }
         let (verb, rest) = rest.split_first().unwrap_or((&"", &[]));
@@ -199,15 +200,12 @@ impl Shell {
                 let short = flags.value('n').filter(|_| !["kubectl", "oc"].contains(&name));
                 self.journal(name, self.member_of(host), &flags, flags.value('3').or(short), io).await
             }
-            ("stop" | "start" | "restart", [_, ..]) => {
-                let mut code = 0;
-                for host in Flags::parse(name, rest, "", "t=time=timeout")?.words {
-                    code = code.max(self.control(verb, self.member_of(host), io).await?);
-                }
-                Ok(code)
+            ("stop" | "start" | "restart" | "kill" | "pause" | "unpause", [_, ..]) => {
+                self.control_containers(name, verb, rest, io).await
             }
+            ("network", _) => self.network(name, rest, io).await,
             _ => Err(text!(
-                "{} only has exec and logs here: type status to see the members, then {} exec n1 etcdctl …",
+                "{} can only reach the members that the lab already has: type status to see the members, then {} exec n1 etcdctl …",
                 name,
                 name
             )
@@ -254,48 +252,6 @@ impl Shell {
             self.call(command, &io.apart()).await
         })
         .await
-    }
-
-    async fn service(&self, name: &str, args: &[&str], io: &Io) -> Status {
-        let flags = Flags::parse(name, args, "q=quiet l=full 1=no-pager=now=no-block", "")?;
-        let (mut words, silent) = (flags.words.clone(), super::io::Sink::Null);
-        let stdout = if flags.has('q') { &silent } else { &io.stdout };
-        if name == "service" {
-            words.reverse();
-        }
-        let member = self.machine();
-        let is_etcd = words.iter().any(|word| word.starts_with("etcd"));
-        match words.first().copied().filter(|_| is_etcd) {
-            Some(verb @ ("stop" | "start" | "restart")) => self.control(verb, member, io).await,
-            Some("status" | "is-active") if self.is_running(member) => {
-                self.write(stdout, "active\n")
-            }
-            Some("status" | "is-active") => self.write(stdout, "inactive\n").map(|_| 3),
-            _ => self.note(text!(
-                "the lab only stops, starts and restarts etcd, so {} changed nothing",
-                name
-            )),
-        }
-    }
-
-    pub(super) fn is_running(&self, member: usize) -> bool {
-        self.lab.borrow().running.get(member - 1) == Some(&true)
-    }
-
-    /// Stops, starts or restarts a member.
-    async fn control(&self, verb: &str, member: usize, io: &Io) -> Status {
-        let mut code = 0;
-        if verb != "start" && self.is_running(member) {
-            code = self.ask(format!("crash n{member}"), io).await?;
-        }
-        if verb != "stop" && !self.is_running(member) {
-            code = self.ask(format!("start n{member}"), io).await?;
-        }
-        self.note(match self.is_running(member) {
-            true => text!("etcd is running on n{} now", member),
-            false => text!("etcd isn't running on n{} now", member),
-        })?;
-        Ok(code)
     }
 
     async fn files(&self, name: &str, args: &[&str], io: &Io) -> Status {

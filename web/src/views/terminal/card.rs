@@ -1,11 +1,15 @@
 //! What is in the client's card: the first terminal's prompt, the composer, and the newest answers.
 
-use super::{TerminalsProps, log, prompt::Prompt};
+use super::{TerminalsProps, line::has_table, log, prompt::Prompt};
 use crate::{
     browser::{self, dom},
-    ui::{translatable, use_element},
+    ui::{send, translatable, use_element},
 };
-use model::state::lab::scrollback::{FIRST, Line};
+use model::state::{
+    lab::scrollback::{FIRST, Line},
+    msg::Msg,
+    ui::panes::Pane,
+};
 use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
@@ -37,6 +41,9 @@ pub fn Card(props: &CardProps) -> Html {
         }
     }
 
+    let needs_room = props.shows_answers && back.batch().len() > 1
+        || lines.iter().any(|line| has_table(&line.text));
+
     let newest = lines.last().map(|line| Rc::clone(line));
     let answers = use_element((newest, running.len()), |answers, (newest, _)| {
         show_answer(&answers);
@@ -63,6 +70,11 @@ pub fn Card(props: &CardProps) -> Html {
             <div class={classes!("lines", lines.is_empty().then_some("unused"))} ref={answers} role="log"
                 aria-label={words.terminal.log} tabindex={(!lines.is_empty()).then_some("0")}>
                 if props.shows_answers { { log::lines(&props.terminals, FIRST, &lines) } }
+                if needs_room && running.is_empty() {
+                    <div class="line see-all">
+                        <button onclick={send(on, Msg::Pane(Pane::Terminal))}>{ words.terminal.see_all }</button>
+                    </div>
+                }
             </div>
         </>
     })

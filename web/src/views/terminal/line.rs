@@ -277,13 +277,17 @@ fn printed(text: &str) -> Html {
     }
 }
 
-/// Returns true if the text has a table by etcdctl, which begins with a line like one of these.
-fn has_table(text: &str) -> bool {
-    text.lines().any(|line| {
-        [("+--", "--+"), ("┌──", "──┐")]
-            .iter()
-            .any(|(left, right)| line.starts_with(left) && line.ends_with(right))
-    })
+/// Returns true if the text has a table. etcdctl's have a frame, and the lab's have columns with at
+/// least two spaces between them.
+pub(super) fn has_table(text: &str) -> bool {
+    let is_row = |line: &str| line.split("  ").filter(|cell| !cell.is_empty()).count() > 4;
+    let has_columns = text.lines().zip(text.lines().skip(1)).any(|(a, b)| is_row(a) && is_row(b));
+    has_columns
+        || text.lines().any(|line| {
+            [("+--", "--+"), ("┌──", "──┐")]
+                .iter()
+                .any(|(left, right)| line.starts_with(left) && line.ends_with(right))
+        })
 }
 
 #[cfg(test)]
@@ -295,5 +299,20 @@ mod tests {
         assert!(has_table("Failed to get the status\n+----+----+\n| ID | NAME |"));
         assert!(has_table("┌────┬────┐\n│ ID │ NAME │"));
         assert!(!has_table("a\n+1\n-----"));
+    }
+
+    #[test]
+    fn the_columns_of_status_are_not_wrapped() {
+        use engine::{
+            lab::script::run_line,
+            sim::{Scenario, timeline::Timeline},
+        };
+
+        let mut timeline = Timeline::new(Scenario::new(3, 7));
+        for (line, is_table) in
+            [("status", true), ("why", false), ("help", false), ("get -h", false)]
+        {
+            assert_eq!(has_table(&run_line(&mut timeline, line).text), is_table, "{line}");
+        }
     }
 }

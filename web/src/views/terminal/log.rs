@@ -4,7 +4,7 @@ use super::{edit::Completion, line::LineRow};
 use crate::ui::send;
 use model::{
     state::{
-        lab::scrollback::{Block, Line, Owed, Scrollback, TerminalId},
+        lab::scrollback::{Block, Line, Owed, Scrollback, TerminalId, TxnPart},
         msg::Msg,
     },
     text::Words,
@@ -92,6 +92,11 @@ fn waiting(props: &TerminalsProps, owed: &Owed) -> Html {
     let text = &props.words.terminal;
     let (paused, block) = (props.paused, owed.block);
     let whom = match (owed.load, owed.member, paused) {
+        _ if let Some(part) = owed.reads => match part {
+            TxnPart::Compares => text.reads_compares.to_string(),
+            TxnPart::Success => text.reads_success.to_string(),
+            TxnPart::Failure => text.reads_failure.to_string(),
+        },
         _ if owed.has_turn == Some(true) => text.has_turn.to_string(),
         _ if owed.has_turn == Some(false) => text.waits_for_turn.to_string(),
         _ if owed.keeps_running => text.keeps_running.to_string(),
@@ -106,7 +111,7 @@ fn waiting(props: &TerminalsProps, owed: &Owed) -> Html {
         None => text.gives_up(left),
     });
     html! {
-        <div class="line pending" aria-live="off">
+        <div class="line pending" aria-live={if owed.reads.is_some() { "polite" } else { "off" }}>
             <span class={classes!("dots", paused.then_some("still"))} aria-hidden="true">
                 { "…" }
             </span>
@@ -121,7 +126,7 @@ fn waiting(props: &TerminalsProps, owed: &Owed) -> Html {
                 </button>
             }
             <button class="cancel" onclick={send(&props.on, Msg::Cancel(block))}>
-                { if owed.keeps_running { text.end } else { text.cancel } }
+                { if owed.keeps_running && owed.reads.is_none() { text.end } else { text.cancel } }
             </button>
         </div>
     }

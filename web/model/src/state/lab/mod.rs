@@ -335,6 +335,7 @@ impl Lab {
 
     /// Runs a command that was clicked.
     pub fn run(&mut self, command: Command) {
+        self.scrollback.end_batch();
         let line = command.to_string();
         self.carry_out(NextCommand { command, line, typed: false, then: Typed::default() });
     }
@@ -357,26 +358,14 @@ impl Lab {
             line if self.is_question(line) => return self.printer().ask(terminal, line),
             _ => text,
         };
-        let mut commands = Typed::split(terminal, text, &self.shells, &mut self.scrollback);
-        commands.set_endpoint(endpoint);
-        if commands.lines.is_empty() && !text.trim().is_empty() {
-            let _ = self.printer().echo(terminal, text.trim(), true);
-        }
-        if !self.pending.enqueue(
-            &mut commands,
-            &self.shells,
-            &self.timeline,
-            !self.playback.playing,
-        ) {
-            self.run_typed(commands);
-        }
-        self.pass_to_run();
+        self.type_commands(endpoint, terminal, text);
     }
 
     /// Runs the commands of a text one after the other and lets virtual time pass until their answers are there. This is for
     /// scripts.
     pub fn run_to_end(&mut self, text: &str) -> Output {
-        let commands = Typed::split(FIRST, text, &self.shells, &mut self.scrollback);
+        self.scrollback.end_batch();
+        let commands = Typed::split(FIRST, typed::clean(text), &self.shells, &mut self.scrollback);
         let sent_before = self.live.count;
         let outputs = commands.lines.into_iter().map(|line| match line.text {
             Ok(line) if self.shells.is_needed(self.timeline.world(), FIRST, &line) => {
@@ -412,6 +401,9 @@ impl Lab {
     }
 
     fn run_command_to_end(&mut self, command: Option<Command>, block: Block) -> Output {
+        if let Some(command) = &command {
+            self.printer().note_unknown_endpoints(command, block);
+        }
         match command {
             Some(Command::Cluster(scenario)) => {
                 self.start_cluster(Timeline::new(scenario), self.playback.playing);
@@ -445,10 +437,13 @@ impl Lab {
             None => (self.printer().echo(then.terminal, &line, typed), line),
         };
         self.printer().note_undo(&line, block);
+        self.printer().note_unknown_endpoints(&command, block);
         if let Command::Cluster(scenario) = command {
             // a typed command must be repeatable, so a paused clock stays paused
             let playing = !typed || self.playback.playing;
+            let old_release = self.timeline.scenario().release;
             self.start_cluster(before_first_election(scenario), playing);
+            self.printer().note_default_release(then.terminal, &line, old_release);
             then.set_endpoint(None); // the plug was in a member of the old cluster
             let members = self.timeline.world().members();
             self.news = Some(News::Cluster { members });

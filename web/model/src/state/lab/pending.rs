@@ -1,12 +1,12 @@
-//! The commands that have begun and aren't over. Some wait for the cluster's answer, and some have given way to the page. Each
-//! holds the commands that were typed behind it.
+//! The commands that have begun and aren't over. They wait for the cluster's answer or for typed
+//! input, or have given way to the page. Each holds the commands that were typed behind it.
 
 use super::{
     playback::Playback,
     shell::Shells,
-    typed::{Typed, TypedLine, is_run, parse},
+    typed::{OpenTxn, Typed, TypedLine, is_ordered, parse},
 };
-use crate::state::lab::scrollback::{Block, Owed};
+use crate::state::lab::scrollback::{Block, Owed, TerminalId, TxnPart};
 use engine::{
     base::{NOWHERE, Time},
     etcd::etcdctl::Task,
@@ -19,6 +19,7 @@ use engine::{
 pub(super) struct Pending {
     pub waiting: Vec<UnderWay>,
     pub parked: Vec<Parked>,
+    pub reading: Vec<OpenTxn>,
 }
 
 /// A command that waits for its answer.
@@ -60,22 +61,29 @@ impl UnderWay {
     }
 }
 
-impl Parked {
-    fn owed(&self) -> Owed {
-        let (block, then) = (self.block, self.then.texts().cloned().collect());
-        Owed {
-            block,
-            member: None,
-            left: None,
-            load: None,
-            keeps_running: true,
-            has_turn: None,
-            then,
-        }
+/// Describes a command that isn't waiting for the cluster.
+fn owed_by_terminal(block: Block, then: &Typed, reads: Option<TxnPart>) -> Owed {
+    let then = then.texts().cloned().collect();
+    Owed {
+        block,
+        member: None,
+        left: None,
+        load: None,
+        keeps_running: true,
+        has_turn: None,
+        reads,
+        then,
     }
 }
 
 impl Pending {
+    /// Returns true if a line in this terminal has commands that haven't begun, and will end.
+    pub fn has_rest(&self, terminal: TerminalId) -> bool {
+        let waiting = self.waiting.iter().map(|it| &it.then);
+        let mut all = waiting.chain(self.parked.iter().map(|it| &it.then));
+        all.any(|then| then.terminal == terminal && then.has_rest())
+    }
+
     /// Appends commands to the last ones in the same terminal that they have to wait for. Returns false if they may start now.
     pub fn enqueue(
         &mut self,
@@ -86,13 +94,14 @@ impl Pending {
     ) -> bool {
         let needs_shell =
             |line: &String| shells.is_needed(timeline.world(), commands.terminal, line);
-        // a parked shell lets actions on the cluster pass, because it may never end
+        // a parked shell that may never end lets actions on the cluster pass
+        let acts = commands.acts(shells, timeline);
         let waits = commands.texts().any(needs_shell);
         let mut parked = self.parked.iter_mut().map(|parked| &mut parked.then);
-        if let Some(ahead) =
-            parked.rfind(|it| it.terminal == commands.terminal && (waits || it.job.is_none()))
-        {
-            ahead.lines.append(&mut commands.lines);
+        if let Some(ahead) = parked.rfind(|it| {
+            it.terminal == commands.terminal && (waits || it.job.is_none() || acts && it.has_rest())
+        }) {
+            ahead.append(commands);
             return true;
         }
         // another client is another program, so it doesn't wait for this one's answer
@@ -114,9 +123,8 @@ impl Pending {
             let Ok(line) = &line.text else { return false };
             needs_shell(line)
                 || parse(timeline, line).ok().flatten().is_some_and(|command| {
-                    let is_cancel = matches!(command, Command::Act(Action::Cancel { .. }));
                     matches!(command, Command::Call { .. } | Command::Load { .. })
-                        || is_strict && (command.is_action() && !is_cancel || is_run(&command))
+                        || is_strict && is_ordered(&command)
                 })
         };
         let waits = match is_paused {
@@ -124,7 +132,7 @@ impl Pending {
             false => !commands.lines.is_empty() && commands.lines.iter().all(waits),
         };
         if waits {
-            self.waiting[ahead].then.lines.append(&mut commands.lines);
+            self.waiting[ahead].then.append(commands);
         }
         waits
     }
@@ -132,7 +140,8 @@ impl Pending {
     /// Returns the block in which the line of this block is working now. A loop may have moved on since the page was drawn.
     pub fn current_block(&self, drawn: Block) -> Block {
         let waiting = self.waiting.iter().map(|it| (it.block, it.then.job.is_some()));
-        let all = waiting.chain(self.parked.iter().map(|it| (it.block, true)));
+        let reading = self.reading.iter().map(|it| (it.block, false));
+        let all = waiting.chain(reading).chain(self.parked.iter().map(|it| (it.block, true)));
         let mut current = drawn;
         for (block, is_long) in all {
             if block == drawn {
@@ -175,10 +184,15 @@ impl Pending {
                     .map(|left| playback.countdown(left)),
                 keeps_running,
                 has_turn,
+                reads: None,
                 then: then.texts().cloned().collect(),
             }
         });
-        owed.chain(self.parked.iter().map(Parked::owed)).collect()
+        let parked = self.parked.iter().map(|it| owed_by_terminal(it.block, &it.then, None));
+        // an open transaction is last, so that Ctrl+C ends it
+        let reading =
+            self.reading.iter().map(|it| owed_by_terminal(it.block, &it.then, it.input.part()));
+        owed.chain(parked).chain(reading).collect()
     }
 }
 

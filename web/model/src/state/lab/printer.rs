@@ -11,10 +11,10 @@ use crate::state::lab::{
     scrollback::{Block, LineKind, Scrollback, TerminalId},
 };
 use engine::{
-    base::{Text, ToText},
+    base::{NOWHERE, Release, Text, ToText},
     etcd::{
         etcdctl::Stream,
-        server::{RangeRequest, Request, Response},
+        server::{RangeRequest, Request, Response, api::address::client_url},
     },
     lab::{
         insight::path::begun_at,
@@ -46,6 +46,7 @@ impl Printer<'_> {
 
     /// Prints a question, and leaves it for the page to look up.
     pub fn ask(&mut self, terminal: TerminalId, line: &str) {
+        self.scrollback.end_batch();
         let block = self.echo(terminal, line, true);
         self.questions.push(Question { block, text: line.into(), has_error: false });
     }
@@ -175,6 +176,44 @@ impl Printer<'_> {
                 "this cuts nothing, because all members are on one side. Put a | between the sides: partition n1 | n2 n3"
             );
             self.scrollback.answer(block, LineKind::Error, note, None);
+        }
+    }
+
+    /// Says so if no member has the address of an endpoint, because etcdctl only times out.
+    pub fn note_unknown_endpoints(&mut self, command: &script::Command, block: Block) {
+        let script::Command::Call { call, .. } = command else { return };
+        let world = self.timeline.world();
+        let Some(example) = world.machines().min_by_key(|it| !it.is_up()) else { return };
+        let port = |url: &str| url.rsplit(':').next()?.split('/').next()?.parse::<u16>().ok();
+
+        for (address, member) in call.named.iter().zip(&call.endpoints) {
+            // an unknown name gets an error, and a member's own port may only have refused TLS
+            let is_name = *member != NOWHERE && port(address).is_none();
+            let is_known = world
+                .machines()
+                .any(|it| it.id == *member || port(&client_url(it.id)) == port(address));
+            if !is_name && !is_known {
+                let note = text!(
+                    "# no member listens for clients at {}. Use a name such as {}, or its address, {}",
+                    address.as_str(),
+                    example.id,
+                    client_url(example.id)
+                );
+                self.scrollback.answer(block, LineKind::Output, note, None);
+            }
+        }
+    }
+
+    /// Says so if a `cluster` without a version has changed the release.
+    pub fn note_default_release(&mut self, terminal: TerminalId, line: &str, old: &Release) {
+        let new = self.timeline.scenario().release;
+        if new != old && !line.contains("--version") {
+            let note = text!(
+                "# this cluster runs etcd {}. For the release that you had before, add --version={}",
+                new.version,
+                old.version
+            );
+            self.scrollback.push_in(terminal, LineKind::Output, note, None);
         }
     }
 

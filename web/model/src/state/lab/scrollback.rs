@@ -7,6 +7,7 @@ use engine::{
     etcd::etcdctl::Stream,
     lab::{lesson::Lesson, script::hint::Hint},
 };
+pub use shell::txn::TxnPart;
 use std::{ops::Range, rc::Rc};
 
 /// The kind of a line, which decides how the line looks and how it is read out.
@@ -85,6 +86,12 @@ pub struct Line {
     pub dropped: bool,
 }
 
+impl Line {
+    fn is_answer(&self) -> bool {
+        !matches!(self.kind, LineKind::Command { .. } | LineKind::Echo)
+    }
+}
+
 /// An answer that a terminal waits for.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Owed {
@@ -100,6 +107,8 @@ pub struct Owed {
     pub keeps_running: bool,
     /// For a lock or an election: whether the client has won it.
     pub has_turn: Option<bool>,
+    /// For a transaction that waits for its lines: the part that they belong to.
+    pub reads: Option<TxnPart>,
     /// Commands that were typed after this one. They start when it's over.
     pub then: Vec<String>,
 }
@@ -111,6 +120,9 @@ pub struct Scrollback {
     next: u64,
     /// The ID of the first line about the current cluster.
     first_of_cluster: u64,
+    /// The ID of the first line of the current batch: the commands that were typed or pasted
+    /// together in the first terminal.
+    first_of_batch: Option<u64>,
 }
 
 /// The most lines that are kept. The oldest are dropped first.
@@ -246,19 +258,41 @@ impl Scrollback {
         late
     }
 
-    /// Returns the blocks that the client's card shows: the last one with an answer, those that are
-    /// `running`, the newest one, and then any answer that has come since.
+    /// Returns the ID that the next line will get.
+    pub(super) fn next_id(&self) -> u64 {
+        self.next
+    }
+
+    /// From now on, the card keeps every answer.
+    pub(super) fn begin_batch(&mut self) {
+        self.first_of_batch = Some(self.next);
+    }
+
+    pub(super) fn end_batch(&mut self) {
+        self.first_of_batch = None;
+    }
+
+    /// Returns the blocks of the current batch that have an answer, oldest first.
+    pub fn batch(&self) -> Vec<Block> {
+        let Some(first) = self.first_of_batch else { return Vec::new() };
+        let answers = self.lines_of_cluster().filter(|line| line.is_answer());
+        let mut blocks: Vec<Block> = answers.map(|line| line.block).collect();
+        blocks.retain(|block| block.terminal == FIRST && block.line >= first);
+        blocks.dedup();
+        blocks
+    }
+
+    /// Returns the blocks that the client's card shows: those of the batch, the last one with an
+    /// answer, those that are `running`, the newest one, and then any answer that has come since.
     pub fn current(&self, running: &[Block]) -> Vec<Block> {
         let mut lines = self.lines_of_cluster().rev().filter(|line| line.block.terminal == FIRST);
         let Some(last) = lines.next() else { return running.to_vec() };
-        let is_answer =
-            |line: &Line| !matches!(line.kind, LineKind::Command { .. } | LineKind::Echo);
 
-        let mut blocks = running.to_vec();
+        let mut blocks = [running, &self.batch()].concat();
         if !running.contains(&last.block) {
             // a command that prints nothing, such as `run 1s`, mustn't take an answer away
-            if !is_answer(last) {
-                let before = lines.find(|line| is_answer(line) || running.contains(&line.block));
+            if !last.is_answer() {
+                let before = lines.find(|line| line.is_answer() || running.contains(&line.block));
                 blocks.extend(before.map(|line| line.block));
             }
             blocks.push(last.block);

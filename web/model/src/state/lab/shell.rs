@@ -7,12 +7,12 @@ use engine::{
     base::{MachineId, Text, ToText},
     etcd::etcdctl::{Printed, Stream, commands::COMMANDS},
     lab::script::{self, Command, ParseError, help, run::Output, syntax::token},
-    sim::World,
+    sim::{Peer, World},
     text,
 };
 use shell::{
     messages::{self, Answer, Captured, Event, Request, Step, Wire},
-    pasted, wanted,
+    pasted, tutorial, wanted,
 };
 
 /// The most characters of an expanded command that the terminal shows.
@@ -71,11 +71,39 @@ pub(super) struct Job {
     pub endpoint: Option<MachineId>,
     /// The typed line, until its first command has run.
     line: String,
+    pub length: JobLength,
+    /// The `txn` that the shell has asked for, once its input has been typed.
+    pub completed: Option<String>,
+}
+
+/// How much a text for the shell has to do, as far as its syntax tells.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(super) enum JobLength {
+    /// One command or pipe.
+    Single,
+    Several,
+    /// It has a loop that may only end when something is done to the cluster.
+    Unbounded,
+}
+
+impl JobLength {
+    fn of_text(text: &str) -> JobLength {
+        let outline = pasted::clean(text).outline;
+        let words: Vec<&str> = tutorial::command_words(&outline).collect();
+        // `while read` ends with its input
+        if words.windows(2).any(|pair| ["while", "until"].contains(&pair[0]) && pair[1] != "read") {
+            JobLength::Unbounded
+        } else if [";", "\n", "&&", "||", "xargs"].iter().any(|it| outline.trim().contains(it)) {
+            JobLength::Several
+        } else {
+            JobLength::Single
+        }
+    }
 }
 
 /// Returns true if a text that is being typed looks as if it will need the shell.
 pub fn may_need_shell(text: &str) -> bool {
-    is_wanted(&pasted::clean(text).text, false)
+    is_wanted(&tutorial::read(text).commands.text, false)
 }
 
 /// Returns true if a text has something that only the shell understands.
@@ -137,10 +165,21 @@ impl Shells {
         if text.contains("set -") && !self.guarded.contains(&terminal) {
             self.guarded.push(terminal);
         }
+        let length = JobLength::of_text(&text);
         let step = Step::Start { terminal: terminal as usize, is_new, text };
         self.jobs += 1;
         let (captured, line) = Default::default();
-        Job { id: self.jobs, terminal, step, captured, block: None, endpoint, line }
+        Job {
+            id: self.jobs,
+            terminal,
+            step,
+            captured,
+            block: None,
+            endpoint,
+            line,
+            length,
+            completed: None,
+        }
     }
 
     /// Ends a job, so that its terminal leaves the subshells that the job was in.
@@ -234,7 +273,23 @@ fn facts(world: &World) -> messages::Lab {
         len: file.len as usize,
         allocated: file.allocated as usize,
     });
-    messages::Lab { running, verbs, requests, versions, files: files.collect() }
+
+    let paused = world.machines().filter(|it| it.is_paused()).map(|it| it.id.0 as usize).collect();
+    let members = || world.machines().map(|machine| machine.id);
+    let is_cut = |from, to| world.network().is_cut(Peer::Member(from), Peer::Member(to));
+    let isolated = members().filter(|from| members().all(|to| to == *from || is_cut(*from, to)));
+    let isolated = isolated.map(|id| id.0 as usize).collect();
+    let is_idle = world.client(script::TERMINAL).is_none_or(|it| it.commands().next().is_none());
+    messages::Lab {
+        running,
+        paused,
+        isolated,
+        is_idle,
+        verbs,
+        requests,
+        versions,
+        files: files.collect(),
+    }
 }
 
 // the commands that the shell asks for
@@ -289,6 +344,10 @@ impl Lab {
         job: &mut Job,
         mut outputs: Option<&mut Vec<Output>>,
     ) -> Resumed {
+        if let Some(line) = job.completed.take() {
+            return Resumed::Asks(line);
+        }
+
         let step = std::mem::replace(&mut job.step, Step::Resume(Answer::default()));
         let request = Request { job: job.id, lab: facts(self.timeline.world()), step };
         let mut print = |lab: &mut Lab, job: &mut Job, output: Output| {

@@ -95,6 +95,9 @@ impl Lab {
         if under_way.and_then(|it| it.live).is_some_and(|(id, _)| id == line.id) {
             return None; // a running command prints its output again
         }
+        if self.pending.reading.iter().any(|txn| txn.block == line.block) {
+            return None; // after a reload, nothing would be waiting behind its prompts
+        }
         let kind = match &line.kind {
             LineKind::Command { .. } => StoredKind::Command,
             LineKind::Echo => StoredKind::Echo,
@@ -150,7 +153,7 @@ impl Lab {
                         endpoint: endpoints.next().flatten().map(MachineId),
                     });
                     let lines = lines.collect();
-                    let then = Typed { terminal, lines, job: None };
+                    let then = Typed { terminal, lines, ..Typed::default() };
                     let under_way =
                         UnderWay { waiting, then, block, line: text, typed, live: None };
                     self.pending.waiting.push(under_way);

@@ -45,6 +45,12 @@ words! {
         /// Below a lock or an election: once it's won, and while the client is waiting for it.
         has_turn: "has it until you end this; you can type other commands";
         waits_for_turn: "waiting for its turn";
+        /// Below a transaction that waits for the lines of one of its parts.
+        reads_compares: "Type comparisons such as value(\"a\") = \"1\", then an empty line.";
+        reads_success: "Type the requests to run if all comparisons hold, then an empty line.";
+        reads_failure: "Type the requests to run otherwise. An empty line sends the transaction.";
+        /// Below answers that need more room than the card has.
+        see_all: "See it all in the terminal";
         /// In front of the commands that were typed after this one.
         then: "next:";
         end: "end it";

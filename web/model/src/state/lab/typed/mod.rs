@@ -1,28 +1,37 @@
-//! Commands that were typed or pasted together. As in a shell, each one starts when the previous one is over. Requests to etcd
-//! that are typed in the same terminal in the meantime wait behind them. Actions on the cluster don't wait, because they may be
-//! needed to fix what the others wait for. While the clock is paused, you can't wait for an answer before you type on, so a
-//! client's requests wait for each other, and everything else waits behind those.
+//! Commands that were typed or pasted together. As in a shell, each one starts when the previous
+//! one is over, and a new line first finishes the rest of the line before, at once. A single
+//! request has no rest, so a fault still meets it on its way.
+//!
+//! If the rest doesn't end, requests wait behind it. Actions on the cluster don't, because they may
+//! fix what it waits for. While the clock is paused, no time passes without a `run`: a client's
+//! requests wait for each other, and everything else waits behind those.
 
 mod plug;
+mod txn;
 
 use super::{
     Lab,
     pending::Rest,
-    shell::{Job, Resumed, Shells},
+    shell::{Job, JobLength, Resumed, Shells},
     slices::MOMENTS_AT_ONCE,
 };
-use crate::state::lab::scrollback::{LineKind, Scrollback, TerminalId};
+use crate::state::lab::scrollback::{FIRST, LineKind, Scrollback, TerminalId};
 use engine::{
     base::MachineId,
-    lab::script::{self, Command, ParseError},
+    lab::script::{self, Command, ParseError, syntax::parse::LINE_MAX},
     sim::{
-        MomentId,
+        Action, MomentId,
         timeline::{Act, Timeline},
     },
     text,
 };
-use shell::pasted::{self, Cleaned};
+use shell::{
+    pasted::{self, Cleaned},
+    tutorial::{self, Tutorial},
+    txn::TxnInput,
+};
 use std::collections::VecDeque;
+pub(super) use txn::OpenTxn;
 
 /// A command that hasn't run yet.
 #[derive(Clone, PartialEq, Debug)]
@@ -42,6 +51,8 @@ pub(super) struct Typed {
     pub lines: VecDeque<TypedLine>,
     /// A text that the shell is running. The lines start when it's over.
     pub job: Option<Job>,
+    /// The first lines of a transaction, which were pasted below the last command.
+    pub input: Option<TxnInput>,
 }
 
 /// A command, or a text for the shell.
@@ -57,15 +68,10 @@ impl Typed {
     /// Splits text that was typed or pasted into commands. A text that needs the shell stays in one piece.
     pub fn split(
         terminal: TerminalId,
-        text: &str,
+        Cleaned { text: bare, removed, kept, .. }: Cleaned,
         shells: &Shells,
         scrollback: &mut Scrollback,
     ) -> Typed {
-        let Cleaned { text: bare, removed, kept } =
-            match text.len() > script::syntax::parse::LINE_MAX {
-                true => Cleaned { text: text.into(), ..Cleaned::default() },
-                false => pasted::clean(text),
-            };
         let names = |signs: &[char]| {
             signs
                 .iter()
@@ -90,7 +96,7 @@ impl Typed {
             false => script::commands(&bare).into_iter().map(|it| it.map(str::to_string)).collect(),
         };
         let lines = texts.into_iter().map(|text| TypedLine { text, endpoint: None }).collect();
-        Typed { terminal, lines, job: None }
+        Typed { terminal, lines, ..Typed::default() }
     }
 
     /// Returns the lines without a mistake.
@@ -111,7 +117,31 @@ impl Typed {
     /// Moves the remaining lines out.
     pub fn take(&mut self) -> Typed {
         let (lines, job) = (std::mem::take(&mut self.lines), self.job.take());
-        Typed { terminal: self.terminal, lines, job }
+        Typed { terminal: self.terminal, lines, job, input: self.input.take() }
+    }
+
+    /// Moves the lines of `later` to the end.
+    pub fn append(&mut self, later: &mut Typed) {
+        self.lines.append(&mut later.lines);
+        self.input = self.input.take().or(later.input.take());
+    }
+
+    /// Returns true if commands are left that a new line has to finish first.
+    pub fn has_rest(&self) -> bool {
+        match self.job.as_ref().map(|job| job.length) {
+            None | Some(JobLength::Single) => !self.lines.is_empty(),
+            Some(JobLength::Several) => true,
+            Some(JobLength::Unbounded) => false,
+        }
+    }
+
+    /// Returns true if the order of these commands and earlier ones matters. `why`, `undo` and
+    /// `cancel` are about the earlier ones as they are now.
+    pub fn acts(&self, shells: &Shells, timeline: &Timeline) -> bool {
+        self.texts().any(|line| {
+            shells.must_read(self.terminal, line)
+                || parse(timeline, line).ok().flatten().is_some_and(|it| is_ordered(&it))
+        })
     }
 
     pub fn is_empty(&self) -> bool {
@@ -131,6 +161,28 @@ pub(super) fn is_run(command: &Command) -> bool {
     matches!(command, Command::Run(_) | Command::RunUntil { .. })
 }
 
+/// Returns true if a command mustn't overtake those that were typed before it.
+pub(super) fn is_ordered(command: &Command) -> bool {
+    let is_cancel = matches!(command, Command::Act(Action::Cancel { .. }));
+    command.is_action() && !is_cancel || is_run(command)
+}
+
+/// Removes prompts and invisible characters. A text that is too long is left for the parser to refuse.
+pub(super) fn clean(text: &str) -> Cleaned {
+    if text.len() > LINE_MAX {
+        return Cleaned { text: text.into(), ..Cleaned::default() };
+    }
+    pasted::clean(text)
+}
+
+/// Does the same, and also takes out what a tutorial prints between its commands.
+fn read(text: &str) -> Tutorial {
+    if text.len() > LINE_MAX {
+        return Tutorial { commands: clean(text), ..Tutorial::default() };
+    }
+    tutorial::read(text)
+}
+
 /// Parses a line. `undo` goes to the moment before the last action.
 pub(super) fn parse(timeline: &Timeline, line: &str) -> Result<Option<Command>, ParseError> {
     if line.trim() != UNDO {
@@ -146,8 +198,98 @@ pub(super) fn last_act(timeline: &Timeline) -> Option<&Act> {
 }
 
 impl Lab {
+    /// Runs the commands of a typed or pasted text.
+    pub(super) fn type_commands(
+        &mut self,
+        endpoint: Option<MachineId>,
+        terminal: TerminalId,
+        text: &str,
+    ) {
+        // the answers that the line before still owes have to stay in the card too
+        if terminal == FIRST && !self.pending.has_rest(terminal) {
+            self.scrollback.begin_batch();
+        }
+        let commands = self.read_commands(endpoint, terminal, text);
+        if commands.lines.is_empty() && !text.trim().is_empty() {
+            let _ = self.printer().echo(terminal, text.trim(), true);
+        }
+
+        let asks = commands.input.is_some();
+        if asks || self.playback.playing && commands.acts(&self.shells, &self.timeline) {
+            self.finish_rest(terminal);
+        }
+        self.run_or_enqueue(commands);
+        // the next line is meant for the transaction, so that has to be open by then
+        if asks {
+            self.finish_rest(terminal);
+        }
+    }
+
+    fn read_commands(
+        &mut self,
+        endpoint: Option<MachineId>,
+        terminal: TerminalId,
+        text: &str,
+    ) -> Typed {
+        let Tutorial { commands, skipped, open_txn } = read(text);
+        if skipped > 0 {
+            let note = match skipped {
+                1 => text!("# skipped 1 line as output, because it has no prompt"),
+                _ => text!("# skipped {} lines as output, because they have no prompt", skipped),
+            };
+            self.scrollback.push_in(terminal, LineKind::Output, note, None);
+        }
+
+        let mut commands = Typed::split(terminal, commands, &self.shells, &mut self.scrollback);
+        commands.set_endpoint(endpoint);
+        Typed { input: open_txn, ..commands }
+    }
+
+    fn run_or_enqueue(&mut self, mut commands: Typed) {
+        let is_paused = !self.playback.playing;
+        if !self.pending.enqueue(&mut commands, &self.shells, &self.timeline, is_paused) {
+            self.run_typed(commands);
+        }
+        self.pass_to_run();
+    }
+
+    /// Lets time pass until the commands that wait in a terminal have run and have their answers.
+    fn finish_rest(&mut self, terminal: TerminalId) {
+        // a live cluster keeps its own time
+        if self.is_live() || !self.pending.has_rest(terminal) {
+            return;
+        }
+
+        let first_line = self.scrollback.next_id();
+        let last_moment = self.timeline.cursor().saturating_add(MOMENTS_AHEAD);
+        let mut slices = 0..SLICES_AHEAD;
+        for _ in 0..MOMENTS_AHEAD {
+            let is_owed = self.pending.waiting.iter().any(|it| {
+                let is_new = it.block.terminal == terminal && it.block.line >= first_line;
+                is_new && !it.waiting.keeps_running
+            });
+            if !is_owed && !self.pending.has_rest(terminal) || self.timeline.cursor() >= last_moment
+            {
+                break;
+            }
+            if self.pending.parked.iter().any(|it| it.block.terminal == terminal) {
+                if slices.next().is_none() {
+                    break;
+                }
+                self.work(&|| true);
+            } else if !self.step_or_stop() {
+                // without a next event, nothing has asked for a pause
+                if self.timeline.next_at().is_some() {
+                    self.pause();
+                }
+                break;
+            }
+        }
+        self.playback.jump();
+    }
+
     /// While the clock is paused, lets time pass for the commands in front of a `run`, as a lesson does.
-    pub(super) fn pass_to_run(&mut self) {
+    fn pass_to_run(&mut self) {
         let is_due = |lab: &Lab| {
             let mut lines = lab.pending.waiting.iter().flat_map(|it| it.then.texts());
             lines.any(|line| {
@@ -172,17 +314,33 @@ impl Lab {
         }
     }
 
-    /// Returns the commands of a text without its mistakes, or `None` if only the shell can tell what they are.
+    /// Returns the commands of a typed text without its mistakes, or `None` if only the shell can
+    /// tell what they are. A transaction that has yet to be typed counts as an empty one.
     pub fn commands_in(&self, terminal: TerminalId, text: &str) -> Option<Vec<Command>> {
-        if text.len() > script::syntax::parse::LINE_MAX {
+        let text = read(text).commands.text;
+        let parsed = self.parse_all(terminal, &text)?;
+        Some(
+            parsed
+                .filter_map(|it| it.unwrap_or_else(|why| txn::empty(&self.timeline, &why)))
+                .collect(),
+        )
+    }
+
+    /// Does the same for a script, in which every line is a command.
+    pub fn commands_in_script(&self, text: &str) -> Option<Vec<Command>> {
+        let text = clean(text).text;
+        Some(self.parse_all(FIRST, &text)?.flatten().flatten().collect())
+    }
+
+    fn parse_all(
+        &self,
+        terminal: TerminalId,
+        text: &str,
+    ) -> Option<impl Iterator<Item = Result<Option<Command>, ParseError>>> {
+        if text.len() > LINE_MAX || self.shells.must_read(terminal, text) {
             return None;
         }
-        let text = pasted::clean(text).text;
-        if self.shells.must_read(terminal, &text) {
-            return None;
-        }
-        let lines = script::commands(&text).into_iter().flatten();
-        Some(lines.filter_map(|line| parse(&self.timeline, line).ok()?).collect())
+        Some(script::commands(text).into_iter().map(|line| parse(&self.timeline, line?)))
     }
 
     /// Runs typed commands until one has to wait for its answer, or until it's time to give way.
@@ -221,6 +379,9 @@ impl Lab {
                     work += if is_run { self.timeline.cursor().saturating_sub(before) } else { 0 };
                 }
                 Ok((None, line)) => _ = self.printer().echo(terminal, &line, true),
+                Err(mistake) if txn::lacks_input(&mistake) => {
+                    return self.open_txn(mistake.line, endpoint, commands);
+                }
                 Err(mistake) => match &mut commands.job {
                     Some(job) => drop(self.printer().refuse_expanded(job, &mistake)),
                     None => self.printer().point_at(terminal, &mistake),
@@ -279,5 +440,8 @@ impl Lab {
 const TYPED_WORK: MomentId = 50;
 const EXPANDED_WORK: MomentId = 1_000;
 
-/// The most moments that pass in front of a `run`. A command may wait for ever.
+/// The most slices of a long line that a new line finishes at once. It waits behind the others.
+const SLICES_AHEAD: u32 = 20;
+
+/// The most moments that pass in front of a `run` or a new line. A command may wait for ever.
 const MOMENTS_AHEAD: u32 = 20_000;

@@ -1,0 +1,162 @@
+//! Programs that stop, start and disconnect members: `systemctl`, `docker` and `goreman`. To stop a
+//! process, they send SIGTERM or SIGINT, so a leader hands over first.
+
+use super::{Shell, Status, io::Io};
+use crate::filters::{Flags, unsupported};
+
+/// How many seconds a process gets to end before it's killed, as in Docker and goreman.
+const GRACE_SECONDS: usize = 10;
+
+impl Shell {
+    pub(super) async fn service(&self, name: &str, args: &[&str], io: &Io) -> Status {
+        let flags = Flags::parse(name, args, "q=quiet l=full 1=no-pager=now=no-block", "")?;
+        let (mut words, silent) = (flags.words.clone(), super::io::Sink::Null);
+        let stdout = if flags.has('q') { &silent } else { &io.stdout };
+        if name == "service" {
+            words.reverse();
+        }
+        let member = self.machine();
+        let is_etcd = words.iter().any(|word| word.starts_with("etcd"));
+        match words.first().copied().filter(|_| is_etcd) {
+            Some(verb @ ("stop" | "start" | "restart")) => self.control(verb, member, io).await,
+            Some("status" | "is-active") if self.is_running(member) => {
+                self.write(stdout, "active\n")
+            }
+            Some("status" | "is-active") => self.write(stdout, "inactive\n").map(|_| 3),
+            _ => self.note(text!(
+                "the lab only stops, starts and restarts etcd, so {} changed nothing",
+                name
+            )),
+        }
+    }
+
+    pub(super) fn is_running(&self, member: usize) -> bool {
+        self.lab.borrow().running.get(member - 1) == Some(&true)
+    }
+
+    /// `docker stop` and its like, for each container that is named.
+    pub(super) async fn control_containers(
+        &self,
+        name: &str,
+        verb: &str,
+        args: &[&str],
+        io: &Io,
+    ) -> Status {
+        let valued = if verb == "kill" { "s=signal" } else { "t=time=timeout" };
+        let flags = Flags::parse(name, args, "", valued)?;
+        let verb = match flags.value('s').map(|signal| signal.trim_start_matches("SIG")) {
+            None | Some("KILL" | "9") => verb,
+            Some("TERM" | "15" | "INT" | "2") => "stop",
+            Some("STOP") => "pause",
+            Some("CONT") => "unpause",
+            Some(other) => return Err(unsupported(name, other, "docker kill -s TERM n2").into()),
+        };
+        let has_no_grace = ["stop", "restart"].contains(&verb) && flags.value('t') == Some("0");
+
+        let mut code = 0;
+        for host in &flags.words {
+            let member = self.member_of(host);
+            if has_no_grace && self.is_running(member) {
+                self.ask(format!("crash n{member}"), io).await?;
+            }
+            code = code.max(match verb {
+                "kill" => self.ask(format!("crash n{member}"), io).await?,
+                "pause" => self.ask(format!("pause n{member}"), io).await?,
+                "unpause" => self.ask(format!("resume n{member}"), io).await?,
+                _ => self.control(verb, member, io).await?,
+            });
+        }
+        Ok(code)
+    }
+
+    /// `docker network disconnect` and `connect`. Any name means the network between the members.
+    pub(super) async fn network(&self, name: &str, args: &[&str], io: &Io) -> Status {
+        let flags = Flags::parse(name, args, "f=force", "1=ip=alias")?;
+        let [verb @ ("connect" | "disconnect"), _, host] = flags.words[..] else {
+            let what = format!("network {}", args.join(" "));
+            return Err(unsupported(name, &what, "docker network disconnect NETWORK n2").into());
+        };
+        let member = self.member_of(host);
+        // `heal` may have reconnected some in the meantime
+        let is_still_off =
+            |other: &usize| *other != member && self.lab.borrow().isolated.contains(other);
+        self.session.borrow_mut().disconnected.retain(is_still_off);
+
+        if verb == "disconnect" {
+            let code = self.ask(format!("isolate n{member}"), io).await?;
+            if code == 0 {
+                self.session.borrow_mut().disconnected.push(member);
+                self.note(text!("this only cuts the links between n{} and the other members, and none to a client", member))?;
+            }
+            return Ok(code);
+        }
+
+        let (members, mut code) = (self.lab.borrow().running.len(), 0);
+        let disconnected = self.session.borrow().disconnected.clone();
+        for other in (1..=members).filter(|it| *it != member && !disconnected.contains(it)) {
+            code = code.max(self.ask(format!("mend n{member} n{other}"), io).await?);
+        }
+        Ok(code)
+    }
+
+    /// Runs the members of etcd's guide to a local cluster.
+    pub(super) async fn goreman(&self, args: &[&str], io: &Io) -> Status {
+        let flags = Flags::leading("goreman", args, "", "f")?;
+        let (verb, members): (&str, Vec<usize>) = match &flags.words[..] {
+            ["start"] => ("start", (1..=self.lab.borrow().running.len()).collect()),
+            [verb @ "start", names @ ..]
+            | ["run", verb @ ("stop" | "start" | "restart"), names @ ..]
+                if !names.is_empty() =>
+            {
+                (verb, names.iter().map(|name| self.member_of(name)).collect())
+            }
+            _ => {
+                return Err(
+                    unsupported("goreman", &args.join(" "), "goreman run stop etcd2").into()
+                );
+            }
+        };
+
+        let mut code = 0;
+        for member in members {
+            code = code.max(self.control(verb, member, io).await?);
+        }
+        Ok(code)
+    }
+
+    /// Stops, starts or restarts a member.
+    pub(super) async fn control(&self, verb: &str, member: usize, io: &Io) -> Status {
+        let mut code = 0;
+        if verb != "start" && self.is_running(member) {
+            code = self.shut_down(member, io).await?;
+        }
+        if verb != "stop" && !self.is_running(member) {
+            code = self.ask(format!("start n{member}"), io).await?;
+        }
+        self.note(if self.is_running(member) {
+            text!("etcd is running on n{} now", member)
+        } else {
+            text!("etcd isn't running on n{} now", member)
+        })?;
+        Ok(code)
+    }
+
+    async fn shut_down(&self, member: usize, io: &Io) -> Status {
+        // a paused process can't handle the signal
+        if self.lab.borrow().paused.contains(&member) {
+            self.ask(format!("resume n{member}"), io).await?;
+        }
+        let code = self.ask(format!("shutdown n{member}"), io).await?;
+
+        // in a live cluster, the command returns before the process has ended
+        let mut seconds = 0;
+        while code == 0 && self.is_running(member) {
+            if seconds == GRACE_SECONDS {
+                return self.ask(format!("crash n{member}"), io).await;
+            }
+            self.ask("run 1s".into(), io).await?;
+            seconds += 1;
+        }
+        Ok(code)
+    }
+}

@@ -2,6 +2,7 @@
 //! that can be opened in a browser.
 
 mod alerts;
+mod branches;
 mod clients;
 mod journal;
 mod live;

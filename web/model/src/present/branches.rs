@@ -50,6 +50,9 @@ pub struct Row {
 #[derive(Clone, PartialEq, Debug)]
 pub struct BranchesView {
     pub rows: Vec<Row>,
+    /// The index of the open branch, and the number of branches.
+    pub open: usize,
+    pub count: usize,
     pub now: Time,
     pub end: Time,
 }
@@ -95,7 +98,13 @@ impl BranchesView {
             });
         }
         let end = rows.iter().map(|row| row.span.1).max().unwrap_or_default();
-        Some(BranchesView { rows, now: timeline.now(), end })
+        Some(BranchesView {
+            rows,
+            open: timeline.branch(),
+            count: all.len(),
+            now: timeline.now(),
+            end,
+        })
     }
 }
 

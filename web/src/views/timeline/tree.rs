@@ -12,12 +12,14 @@ use model::{
 };
 use yew::prelude::*;
 
-/// Draws the tree. A click on a branch switches to it.
+/// Draws the tree, folded into one line so that the picture keeps its room. A click on a branch
+/// switches to it.
 pub fn tree(words: Words, view: &BranchesView, on: &Callback<Msg>) -> Html {
     html! {
-        <section class="branches" aria-label={words.time.branches}>
-            <ul>{ for view.rows.iter().map(|it| row(words, view, it, on)) }</ul>
-        </section>
+        <details class="branches">
+            <summary>{ words.time.open_branch(view.open + 1, view.count) }</summary>
+            <ul aria-label={words.time.branches}>{ for view.rows.iter().map(|it| row(words, view, it, on)) }</ul>
+        </details>
     }
 }
 

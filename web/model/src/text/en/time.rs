@@ -26,6 +26,7 @@ words! {
         };
         breakpoint(number: usize): "breakpoint {number}";
         branches: "Branches";
+        open_branch(number: usize, count: usize): "Branch {number} of {count}";
         first_run: "the first run";
         compare: "compare";
         /// When etcdscope is embedded in another page.

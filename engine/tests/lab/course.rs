@@ -115,12 +115,26 @@ fn changed_steps(kept: &str) -> (usize, Vec<String>) {
 
 #[test]
 fn every_released_step_has_its_address_its_commands_and_its_clauses() {
+    assert_eq!(changed_steps(include_str!("../kept_lessons/adf0f144.md")), (195, Vec::new()));
     assert_eq!(changed_steps(include_str!("../kept_lessons/fca0bebe.md")), (195, Vec::new()));
 
     let (count, changed) = changed_steps(include_str!("../kept_lessons/872ccacf.md"));
     assert_eq!(count, 187);
     // these two crashed a member that didn't have the watcher
     assert_eq!(changed, ["15-watch.2", "15-watch.3"]);
+}
+
+#[test]
+fn the_released_lecture_and_short_course_have_their_steps_in_the_same_places() {
+    let all = written("en");
+    let steps = |lesson: &Lesson| {
+        Vec::from_iter(lesson.steps.iter().map(|step| (step.made_of.clone(), task(step))))
+    };
+    for name in [LECTURE, SHORT_COURSE] {
+        let mut files = include_str!("../kept_lessons/adf0f144.md").split("=== ");
+        let text = files.find_map(|file| file.strip_prefix(name)?.strip_prefix('\n')).expect(name);
+        assert_eq!(steps(named(&all, name)), steps(&read(name, text).expect(name)), "{name}");
+    }
 }
 
 /// A step is the same if 872ccacf had its title there, or if it names its old address.

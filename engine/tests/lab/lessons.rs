@@ -46,13 +46,14 @@ fn lessons_of_earlier_releases_open_without_a_warning() {
         include_str!("../kept_lessons/5ee817bf.md"),
         include_str!("../kept_lessons/872ccacf.md"),
         include_str!("../kept_lessons/fca0bebe.md"),
+        include_str!("../kept_lessons/adf0f144.md"),
     ];
     let files =
         kept.iter().flat_map(|all| all.split("=== ").filter_map(|file| file.split_once('\n')));
     let found: Vec<_> =
         files.map(|(name, text)| (name, play::untrue(&read(name, text).expect(name)))).collect();
     let warned: Vec<_> = found.iter().filter(|(_, untrue)| !untrue.is_empty()).collect();
-    assert!(found.len() == 105 && warned.is_empty(), "{} lessons: {warned:#?}", found.len());
+    assert!(found.len() == 139 && warned.is_empty(), "{} lessons: {warned:#?}", found.len());
 }
 
 #[test]

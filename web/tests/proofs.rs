@@ -1,6 +1,9 @@
 //! Every bet ends on the picture that proves it.
 
-use crate::support::tab::{LESSONS, Tab};
+use crate::{
+    render::inspector,
+    support::tab::{LESSONS, Tab},
+};
 use engine::{
     base::{MachineId, Time},
     lab::{
@@ -17,6 +20,7 @@ use model::{
         member::Disks,
         quote::Quote,
         time_axis::{Milestone, TimeAxis},
+        tools::inspect::Read,
     },
     scene::{Scene, Style, Theme},
     state::{
@@ -33,6 +37,7 @@ use web::views::{
     cluster::{layout::Layout, ring},
     picture::Picture,
     spotlight::{self, Stage},
+    tools::{Panel, Subject},
 };
 
 /// Where the subject of the right answer's clause is.
@@ -138,7 +143,11 @@ fn proof(tab: &mut Tab) -> Result<Proof, String> {
     if !reading.is_at_rest(&state.lab) || !clause.holds(timeline, since) {
         return Err(format!("it stops before `{clause}`"));
     }
-    let Some(scene) = scene(state) else { return Ok(Proof::Tool) };
+    if tool_shows(state, clause) {
+        return Ok(Proof::Tool);
+    }
+
+    let scene = scene(state).unwrap_or_default();
     let stage = Stage { scene: &scene, world: timeline.world(), member: reading.sight().member };
     let elements = stage.about(clause);
     let glows: Vec<_> = scene.elements.iter().filter(|it| it.style == Style::Glow).collect();
@@ -151,10 +160,46 @@ fn proof(tab: &mut Tab) -> Result<Proof, String> {
     {
         return Ok(Proof::Scene);
     }
-    let quotes = reading.picture().quotes.iter();
-    let mut quotes = quotes.filter_map(|(speaker, part)| Quote::find(timeline, *speaker, part));
-    let is_quoted = quotes.any(|quote| is_about(&quote, clause));
+    let is_quoted = quotes(state).any(|quote| is_about(&quote, clause));
     is_quoted.then_some(Proof::Quote).ok_or(format!("nothing shows `{clause}`"))
+}
+
+/// Returns true if a tool is open, and shows what a clause says.
+fn tool_shows(state: &State, clause: &Clause) -> bool {
+    let Some((tab, member)) = state.ui.level.tab().zip(state.member()) else { return false };
+    let (timeline, options) = (state.lab.timeline(), &state.ui.options);
+    let panel =
+        Panel::new(timeline, member, tab, options, Subject::default(), &mut Read::default());
+    let Some(panel) = panel else { return false };
+
+    if let (Panel::Programs(view), Clause::Fails { example, fails }) = (&panel, clause) {
+        let copies: Vec<_> = view.running.iter().filter(|it| it.example == *example).collect();
+        return !copies.is_empty() && copies.iter().any(|it| it.fails) == *fails;
+    }
+
+    let html = inspector(tab, panel, options.clone());
+    let texts = html.split('<').filter_map(|part| Some(part.split_once('>')?.1));
+    let text = texts.flat_map(str::split_whitespace).collect::<Vec<_>>().join(" ");
+    let text = quotes(state).fold(text, |text, quote| text + " " + &quote.text);
+    IN_TOOLS.iter().any(|(known, words)| *known == clause.to_string() && text.contains(words))
+}
+
+/// A tool has no element to light, so these are the words that prove a clause, in it or below it.
+const IN_TOOLS: [(&str, &str); 9] = [
+    ("key job-done = 1", "0 done so far 1 is written"),
+    ("key job-done = 2", "0 done so far 1 is refused"),
+    ("happened watcher-created n1", "c4 after c2"),
+    ("key order gone", "FAILURE"),
+    ("happened transfer-started n1", "starts to transfer"),
+    ("role n3 down", "doesn’t start: the cluster is newer n3"),
+    ("runs n1 3.5", "n1 wouldn’t start: too many learners"),
+    ("happened row-rewritten n1", "learners in its database: n3 n1"),
+    ("happened row-corrected n1", "Forcibly apply"),
+];
+
+fn quotes(state: &State) -> impl Iterator<Item = Quote> {
+    let quotes = state.guide.reading().expect("a lesson").picture().quotes.iter();
+    quotes.filter_map(|(speaker, part)| Quote::find(state.lab.timeline(), *speaker, part))
 }
 
 fn is_about(quote: &Quote, clause: &Clause) -> bool {
@@ -199,7 +244,7 @@ fn every_bet_ends_with_its_subject_lit() {
         }
     }
     assert!(faults.is_empty(), "{}\n{counts:?}", faults.join("\n"));
-    assert_eq!(Vec::from_iter(counts), [(Proof::Scene, 70), (Proof::Quote, 21), (Proof::Tool, 19)]);
+    assert_eq!(Vec::from_iter(counts), [(Proof::Scene, 70), (Proof::Quote, 23), (Proof::Tool, 17)]);
 }
 
 /// Returns the events on the axis of a bet that has played.
@@ -308,6 +353,10 @@ fn a_picture_that_stops_early_or_shows_another_member_proves_nothing() {
     assert_eq!(proof_with("picture view: key-index n2"), Ok(Proof::Scene));
     assert_eq!(
         proof_with("picture view: key-index n3"),
+        Err("nothing shows `key pet = cat at n2`".into())
+    );
+    assert_eq!(
+        proof_with("picture view: alerts"),
         Err("nothing shows `key pet = cat at n2`".into())
     );
     assert_eq!(

@@ -5,6 +5,7 @@ use engine::{base::MachineId, sim::timeline::Timeline};
 use model::{
     present::{
         cluster::frame,
+        member::short_names::{Drawn, ShortNames, WrittenAt},
         rows::{
             inside::watchers::Cursor,
             request::{Answer, Progress},
@@ -79,4 +80,19 @@ fn the_delete_of_a_range_does_not_look_like_that_of_one_key() {
     let (_, scene) = Viewer::default().look(after("del a --prefix --endpoints=n3").timeline());
     super::shows(&scene, Some(3), &["a →", "× del"]);
     super::shows(&scene, None, &["del a →"]);
+}
+
+#[test]
+fn a_piece_of_a_json_field_never_stands_for_its_value() {
+    let key = "price".into();
+    let values = [r#"{"price":1.25}"#.into(), r#"{"price":1.75}"#.into()];
+    let mut drawn = Drawn::default();
+    for value in &values {
+        drawn.add(&key, Some(value), WrittenAt::Unknown);
+    }
+
+    let names = ShortNames::new(&drawn);
+    let wordings = names.value(&key, &values[0]).iter();
+    let numbers: Vec<&String> = wordings.filter(|it| it.parse::<f64>().is_ok()).collect();
+    assert_eq!(numbers, ["1.25"]);
 }

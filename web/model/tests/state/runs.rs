@@ -99,3 +99,21 @@ fn a_run_on_your_own_files_is_never_stored() {
     let stored = format!("{:?}", tab.window.storage);
     assert!(stored.contains("crash n1") && !stored.contains("secret"), "{stored}");
 }
+
+#[test]
+fn continuing_or_removing_a_run_spares_the_newer_version_of_another_tab() {
+    for (continues, expected) in [(true, vec![2, 3]), (false, vec![3])] {
+        let mut first = Tab::led();
+        first.script("put a 1");
+        let mut second = first.beside("");
+        first.script("put b 2; put c 3");
+
+        if continues {
+            bring_back_oldest(&mut second);
+            second.script("crash n1");
+        } else {
+            second.send(Msg::RemoveRun(second.state.earlier_runs()[0].id));
+        }
+        assert_eq!(first.beside("").earlier(), expected);
+    }
+}

@@ -167,9 +167,8 @@ impl App {
     }
 
     fn post_place(&mut self, state: &State) {
-        let reading = state.guide.below_story().reading();
         let place = LessonPlace {
-            lesson: reading.map(|it| (it.lesson.name.clone(), it.step + 1, it.lesson.steps.len())),
+            lesson: state.reported_step(),
             moment: state.lab.timeline().cursor(),
             last: state.lab.timeline().head(),
         };

@@ -49,7 +49,7 @@ fn wanted(data: &JsValue) -> Option<Msg> {
         (number >= 0.0 && number < f64::from(u32::MAX)).then_some(number as u32)
     };
     if let Some(step) = number("step") {
-        return Some(Msg::Lesson(LessonMsg::Go(step.checked_sub(1)? as usize)));
+        return Some(Msg::Lesson(LessonMsg::Posted(step.checked_sub(1)? as usize)));
     }
     if let Some(moment) = number("seek") {
         return Some(Msg::Seek(moment));

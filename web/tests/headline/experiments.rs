@@ -149,6 +149,9 @@ fn a_vote_is_split() {
         visitor.tab.wait(5000.0);
         visitor.reads("The vote is split.");
         visitor.click("next try");
+        assert!(
+            visitor.world().leader().is_none() && visitor.tab.state.lab.playback.rush.is_none()
+        );
         visitor.reads("new leader");
     });
 }

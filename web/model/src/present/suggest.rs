@@ -65,3 +65,8 @@ mod tests {
         );
     }
 }
+
+/// Returns the commands that restart these members.
+pub fn restarts(down: &[MachineId]) -> Vec<Command> {
+    down.iter().map(|&member| Command::Act(Action::Restart { member })).collect()
+}

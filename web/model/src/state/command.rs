@@ -7,7 +7,6 @@ use super::{
     lab::{
         self, Lab, Owner,
         composer::has_write,
-        experiment::Classic,
         scrollback::{FIRST, TerminalId},
     },
     msg::TourMsg,
@@ -82,20 +81,8 @@ impl State {
         self.act(|lab| lab.run(Command::Cluster(scenario)));
     }
 
-    /// Sets up an experiment in the visitor's own run, and opens the picture that shows it.
-    pub(super) fn set_up(&mut self, classic: Classic) {
-        self.go_home();
-        self.prepare_for_command();
-        self.ui.why = None;
-
-        let seed = self.new_seed();
-        let sight = self.act(|lab| lab.set_up(classic, seed));
-        self.ui.choose(sight);
-        self.ui.has_acted_here = true;
-    }
-
     /// Returns a seed that is short enough to read aloud.
-    fn new_seed(&self) -> u64 {
+    pub(super) fn new_seed(&self) -> u64 {
         u64::from(self.device.random() % 99_999) + 1
     }
 
@@ -115,6 +102,7 @@ impl State {
         self.ui.leave_headline();
         self.ui.has_acted_here = true;
         self.ui.knows_composer |= has_write(self.lab.timeline());
+        self.lab.end_click();
         let result = action(&mut self.lab);
         if !had_twin && self.lab.session.twin.is_some() {
             self.show(Level::Cluster); // only this level has room for both runs

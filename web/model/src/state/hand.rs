@@ -4,8 +4,9 @@ use super::{
     State,
     guide::{Guide, ideas::Idea},
     lab::{
-        UNDO,
+        Lab, UNDO,
         composer::{Composer, Verb},
+        experiment::Classic,
         playback::Goal,
         scrollback::FIRST,
         survey::{is_removed, recent_acts},
@@ -16,7 +17,6 @@ use super::{
 use engine::{
     base::MachineId,
     lab::insight::path::{begun_at, follow},
-    sim::{Action, MomentId, timeline::Timeline},
 };
 
 impl State {
@@ -25,9 +25,12 @@ impl State {
         match msg {
             GestureMsg::Run(commands) => {
                 self.take_hold();
+                self.without_story().leave_replay();
+                let before = self.lab.timeline().cursor();
                 for command in commands {
                     self.run(command);
                 }
+                self.lab.note_click(before);
             }
             GestureMsg::Compose(composer) => {
                 self.compose(composer);
@@ -47,22 +50,78 @@ impl State {
             GestureMsg::Shortcut(shortcut) => {
                 self.take_hold();
                 self.prepare_for_command();
+                let before = self.lab.timeline().cursor();
                 self.act(|lab| lab.take_shortcut(shortcut));
+                self.lab.note_click(before);
             }
             GestureMsg::Replay => _ = self.without_story().replay_request(),
-            GestureMsg::Undo => {
-                let lab = self.without_story();
-                lab.leave_replay();
-                let resumes = lab.playback.playing || lab.playback.resumes;
-                if let Some(first) = start_of_gesture(lab.timeline()) {
-                    lab.seek(first);
-                }
-                lab.type_line(FIRST, UNDO);
-                lab.playback.resumes = resumes;
-                lab.playback.is_slowed = false;
-            }
+            GestureMsg::Undo => self.undo(),
             GestureMsg::Return => self.end_detour(),
         }
+    }
+
+    /// Returns the run that an experiment would begin in: the lesson's, or else the visitor's own.
+    pub fn lab_for_experiment(&self) -> &Lab {
+        if self.guide.below_story().reading().is_none() {
+            return self.own_run();
+        }
+        self.guide.telling().and_then(|telling| telling.back.lab.as_ref()).unwrap_or(&self.lab)
+    }
+
+    /// Sets up an experiment, and opens the picture that shows it.
+    pub(super) fn set_up(&mut self, classic: Classic) {
+        self.close_story();
+        let is_in_lesson = self.guide.reading().is_some();
+        let was_on_detour = self.guide.detour().is_some();
+        if is_in_lesson {
+            self.leave_task();
+            self.take_hold();
+        } else {
+            self.go_home();
+        }
+        self.prepare_for_command();
+        self.ui.why = None;
+
+        let before = self.lab.timeline().cursor();
+        let composer = self.lab.composer.clone();
+        let seed = self.new_seed();
+        let sight = self.act(|lab| lab.set_up(classic, seed));
+        let has_new_cluster = self.lab.has_new_cluster;
+        let has_replaced_run = !self.lab.replaced.is_empty();
+        self.keep_up();
+
+        let click = self.lab.note_click(if has_new_cluster { 0 } else { before });
+        click.has_left_step = is_in_lesson && (has_new_cluster || !was_on_detour);
+        click.replaced = if has_replaced_run { self.runs.offered } else { None };
+        click.composer = Some(composer);
+
+        self.ui.choose(sight);
+        self.ui.has_acted_here = true;
+    }
+
+    /// Takes back the last click or command.
+    fn undo(&mut self) {
+        self.without_story().leave_replay();
+        if let Some(click) = self.lab.last_click().cloned() {
+            if click.has_left_step {
+                return self.end_detour();
+            }
+            if let Some(id) = click.replaced.filter(|id| self.runs.get(*id).is_some()) {
+                return self.bring_back(id);
+            }
+            if let Some(composer) = click.composer {
+                self.lab.composer = composer;
+            }
+        }
+
+        let lab = &mut self.lab;
+        let resumes = lab.playback.playing || lab.playback.resumes;
+        if let Some(first) = lab.start_of_click() {
+            lab.seek(first);
+        }
+        lab.type_line(FIRST, UNDO);
+        lab.playback.resumes = resumes;
+        lab.playback.is_slowed = false;
     }
 
     /// Returns the member that your requests go to: the one with the plug, or else the open one. Lessons and the tour count on
@@ -182,13 +241,4 @@ impl State {
             None => self.change_story(StoryMsg::Begin(otherwise)),
         }
     }
-}
-
-/// Returns the first of the last actions that changed single links at one instant, as a gesture does.
-fn start_of_gesture(timeline: &Timeline) -> Option<MomentId> {
-    let instant = recent_acts(timeline).next()?.at;
-    let links = recent_acts(timeline).take_while(|act| {
-        act.at == instant && matches!(act.action, Action::Cut { .. } | Action::Mend { .. })
-    });
-    links.last().map(|act| act.moment)
 }

@@ -5,8 +5,7 @@ use super::{
     address::{self, EMBED, OWN, Place, SHOWN, StoryStep, Venue, link},
     guide::{Guide, Plot},
     lab::Edition,
-    lesson::name_in_address,
-    storage::device::Entry,
+    storage::{device::Entry, work::name_in_address},
     ui::{Dialog, level::Level, notice::Noticed},
 };
 

@@ -1,16 +1,31 @@
-//! A reader's work on a step. It's stored with that step, and joins their earlier runs if a solution,
-//! a bet's result or a new cluster takes its place.
+//! A reader's work on a step. It's stored with that step, and joins their earlier runs if something
+//! takes its place. From there it can return to its step.
 
 use super::{
     State,
-    guide::{Guide, reading::Answers},
+    address::link::share_text,
+    guide::{
+        Guide,
+        reading::{Answers, Reading},
+    },
     lab::Owner,
     storage::{
         device::Shelf,
-        work::{self, Work},
+        runs::Run,
+        work::{self, Origin, Work},
     },
 };
-use engine::lab::script::share::open;
+use engine::sim::timeline::Timeline;
+use std::borrow::Cow;
+
+/// Why work leaves its step.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Removal {
+    /// Something else takes its place, so the step says so and offers to bring it back.
+    Replaced,
+    /// The reader has started again or moved on, or the step has changed.
+    Abandoned,
+}
 
 impl State {
     /// Stores the work on the open step. Returns false if the step doesn't keep the run on the
@@ -36,7 +51,7 @@ impl State {
         if reading.is_linked {
             // the link may take the place of own work that the browser has refused
             let own = self.visit.work.insert(name, work).filter(|old| old.stamp.is_some());
-            self.add_to_runs(own);
+            self.add_to_runs(own, Removal::Replaced);
             return true;
         }
 
@@ -45,7 +60,7 @@ impl State {
             if !is_changed && !was_refused {
                 return true; // another tab has gone on with this step, or the reader had it forgotten
             }
-            self.retire_work(&name);
+            self.retire_work(&name, Removal::Replaced);
         }
         if let Err(why) = work.store(&*self.device, &name) {
             self.saved.refusal = Some(why);
@@ -58,8 +73,9 @@ impl State {
     pub(super) fn stored_work(&mut self) -> Option<Work> {
         // a step that has moved has other commands, so what was done there joins the earlier runs
         for name in self.guide.reading().map(work::old_names).unwrap_or_default() {
-            self.retire_work(&name);
+            self.retire_work(&name, Removal::Abandoned);
         }
+        self.runs.load_new_work();
 
         let reading = self.guide.reading().filter(|_| !self.ui.presenting)?;
         let name = work::name(reading);
@@ -68,60 +84,124 @@ impl State {
         if work.fits(reading) {
             return Some(work);
         }
-        self.retire_work(&name);
+        self.retire_work(&name, Removal::Abandoned);
         None
     }
 
     /// Takes the work off its step. If it has commands of the reader, it stays among their earlier runs.
-    pub(super) fn retire_work(&mut self, name: &str) {
+    pub(super) fn retire_work(&mut self, name: &str, removal: Removal) {
         let unstored = self.visit.work.remove(name);
         let stored = Work::load(&*self.device, name);
         self.device.remove(Shelf::Lasting, name);
-        self.add_to_runs(unstored);
-        self.add_to_runs(stored);
+        self.add_to_runs(unstored, removal);
+        self.add_to_runs(stored, removal);
     }
 
-    fn add_to_runs(&mut self, work: Option<Work>) {
-        if let Some(text) = work.filter(|it| it.answers.has_acted).and_then(|it| it.bookmark.text())
-        {
-            self.runs.add(&text);
+    fn add_to_runs(&mut self, work: Option<Work>, removal: Removal) {
+        let Some(reading) = self.guide.reading() else { return };
+        let Some(work) = work.filter(|work| work.answers.has_acted) else { return };
+        let Some(text) = work.bookmark.text() else { return };
+
+        let run = Run::Text(text.into());
+        if work.fits(reading) {
+            self.keep_with_origin(run, work.answers, removal);
+        } else {
+            self.runs.add_work(run, reading, None);
         }
+    }
+
+    fn keep_with_origin(&mut self, run: Run, answers: Answers, removal: Removal) {
+        let Some(reading) = self.guide.reading() else { return };
+        let is_offered = removal == Removal::Replaced && !self.ui.presenting;
+        let origin = Origin::new(reading, answers, &self.visit, is_offered);
+        self.runs.add_work(run, reading, Some(origin));
+    }
+
+    /// Keeps the work on the open step before its run leaves the stage: with the step, or else among
+    /// the earlier runs.
+    pub(super) fn leave_work(&mut self) {
+        let Some(reading) = self.guide.reading().filter(|it| !it.is_off_task()) else { return };
+        let answers = reading.answers.clone();
+        if !self.store_work() && self.lab.is_worth_keeping() {
+            let run = Run::new(Cow::Borrowed(self.lab.timeline()));
+            self.keep_with_origin(run, answers, Removal::Abandoned);
+        }
+        self.lab.keeping.owner = Owner::Guide;
     }
 
     /// If the reader's run has just been replaced, offers to bring it back with these answers.
     pub(super) fn set_homework_aside(&mut self, answers: Answers) {
-        let Guide::Lesson { reading, .. } = &mut self.guide else { return };
         if !self.lab.replaced.is_empty() {
-            self.runs.put_away(std::mem::take(&mut self.lab.replaced));
-            reading.set_aside = self.runs.offered.map(|id| (id, answers));
+            let (timeline, _) = self.lab.replaced.remove(0);
+            self.keep_with_origin(Run::new(Cow::Owned(timeline)), answers, Removal::Replaced);
         }
     }
 
-    /// Returns to the work that was set aside. Returns false if this earlier run is another one.
-    pub(super) fn resume_homework(&mut self, id: u32, text: &str) -> bool {
-        let Guide::Lesson { reading, .. } = &mut self.guide else { return false };
-        let Some((_, answers)) = reading.set_aside.take_if(|(run, _)| *run == id) else {
-            return false;
-        };
-        let Ok(timeline) = open::read(text) else { return false };
+    /// Stops offering work that is on the stage again, as it is after a detour in a new cluster.
+    pub(super) fn withdraw_offer_of_open_work(&mut self) {
+        if let Some(reading) = self.guide.reading()
+            && self.runs.offered_at(reading).is_some()
+            && let Ok(text) = share_text(self.lab.timeline())
+            && Work::load(&*self.device, &work::name(reading))
+                .is_none_or(|stored| stored.stamp == reading.stamp)
+        {
+            self.runs.withdraw_offers(|kept| kept.is_from(reading) && kept.has_actions_of(&text));
+        }
+    }
+
+    /// Returns the step that a kept run comes from, with its answers then, unless it has changed.
+    pub(super) fn step_of_run(&self, id: u32) -> Option<Reading> {
+        let origin = self.runs.get(id)?.origin.as_ref()?;
+        let reading = self.find_step(&origin.lesson, origin.step).filter(|it| origin.fits(it))?;
+        // the run opens paused, so the reader's next command starts the clock
+        Some(Reading { answers: Answers { waits: true, ..origin.answers.clone() }, ..reading })
+    }
+
+    /// Opens a step with a kept run, which changes places with the step's work. `id` is the kept
+    /// run, if the timeline has all of it.
+    pub(super) fn resume_homework(
+        &mut self,
+        reading: Reading,
+        timeline: Timeline,
+        id: Option<u32>,
+    ) {
+        let name = work::name(&reading);
+        self.runs.withdraw_offers(|kept| kept.is_from(&reading));
+        self.enter_step(Reading { is_changed: true, ..reading });
+        if !self.ui.presenting {
+            self.retire_work(&name, Removal::Replaced);
+        }
 
         self.lab.put(timeline);
+        self.lab.clear_terminals();
         self.lab.recall();
         self.lab.keeping.owner = Owner::Reader;
-        self.runs.recognize(&mut self.lab, Some(id));
+        self.show_sight(None);
 
-        // the run opens paused, so the reader's next command starts the clock
-        reading.answers = Answers { waits: true, ..answers };
-        reading.following = None;
-        reading.is_changed = true;
-        reading.show(&mut self.ui);
-        true
+        let is_stored = self.store_work() && !self.visit.work.contains_key(&name);
+        if is_stored && let Some(id) = id {
+            self.runs.remove(id);
+        }
+    }
+
+    /// Begins a detour at a step whose cluster is for the reader's own work. That work stays as it is.
+    pub(super) fn leave_task(&mut self) {
+        if self.guide.reading().is_some_and(Reading::needs_prompt) {
+            self.leave_work();
+            if let Guide::Lesson { reading, .. } = &mut self.guide {
+                reading.answers.detour = Some(0);
+            }
+        }
     }
 
     /// Handles a cluster that the reader has started. In a task that doesn't ask for one, it's a
     /// detour, and the step keeps the work from before.
     pub(super) fn note_new_cluster(&mut self) {
         let Guide::Lesson { reading, .. } = &mut self.guide else { return };
+        if reading.is_off_task() {
+            return;
+        }
+
         let before = reading.answers.clone();
         if let Some(goal) = &reading.step().goal
             && !goal.solution.iter().any(|line| line.starts_with("cluster"))

@@ -4,13 +4,14 @@ use super::{
     State,
     address::{Address, OWN, StoryStep},
     guide::{Guide, Plot, following::Following, reading::Reading},
+    homework::Removal,
     lab::Owner,
     library,
     msg::LessonMsg,
     storage::{
         progress,
         visit::OwnLesson,
-        work::{self, Work},
+        work::{self, Work, name_in_address},
     },
     ui::{
         Dialog,
@@ -25,6 +26,11 @@ use engine::{
 use std::rc::Rc;
 
 impl State {
+    /// Returns true if a task's clock is stopped until the reader acts.
+    pub fn waits_for_reader(&self) -> bool {
+        self.guide.reading().is_some_and(|reading| reading.answers.waits) && !self.is_playing()
+    }
+
     pub(super) fn change_lesson(&mut self, msg: LessonMsg) {
         match msg {
             LessonMsg::Load => {
@@ -53,6 +59,7 @@ impl State {
             LessonMsg::Visit(name, step) => self.visit_step(name, step),
             LessonMsg::Own(name, text) => self.open_own_lesson(OwnLesson { name, text }),
             LessonMsg::Go(step) => self.turn(|_| Some(step)),
+            LessonMsg::Posted(step) => self.open_posted_step(step),
             LessonMsg::Back if self.walk(false) => {}
             LessonMsg::On if self.walk(true) => {}
             LessonMsg::Back => self.turn_back(),
@@ -94,6 +101,7 @@ impl State {
     fn answer(&mut self, msg: &LessonMsg) {
         let Guide::Lesson { reading, .. } = &mut self.guide else { return };
         let before = reading.answers.clone();
+        let was_off_task = reading.is_off_task();
         reading.is_changed = true;
         reading.answers.hint |= *msg == LessonMsg::Hint;
         if let LessonMsg::Bet(choice) = msg
@@ -106,7 +114,14 @@ impl State {
         } else if *msg == LessonMsg::Solve {
             reading.solve(&mut self.lab, &mut self.ui);
         }
-        self.set_homework_aside(before);
+
+        if !was_off_task {
+            self.set_homework_aside(before);
+        } else if !reading.is_off_task() && !self.ui.presenting {
+            // the stage had the detour, and the reader's work was waiting at its step
+            let name = work::name(reading);
+            self.retire_work(&name, Removal::Replaced);
+        }
     }
 
     fn receive_lessons(&mut self, all: Option<Rc<library::Course>>) {
@@ -187,6 +202,7 @@ impl State {
             }
         }
         reading.show(&mut self.ui);
+        self.withdraw_offer_of_open_work();
     }
 
     /// Opens a step beside the run that came with it in a link. A goal that was reached in that run stays reached.
@@ -230,7 +246,7 @@ impl State {
     }
 
     /// Puts a step in charge, still without its cluster. Returns the step that was open before.
-    fn enter_step(&mut self, mut next: Reading) -> Option<Reading> {
+    pub(super) fn enter_step(&mut self, mut next: Reading) -> Option<Reading> {
         self.stop_arrival();
         self.close_story();
         self.leave_guided_run();
@@ -268,7 +284,7 @@ impl State {
         reading.show(&mut self.ui);
         self.library.term = None;
         if !self.ui.presenting {
-            self.retire_work(&name);
+            self.retire_work(&name, Removal::Abandoned);
         }
     }
 
@@ -318,11 +334,7 @@ impl State {
         progress::forget(&*self.device);
         work::forget(&*self.device);
         self.visit.work.clear();
+        self.runs.withdraw_offers(|_| true);
         self.library.progress = Default::default();
     }
-}
-
-/// Returns the name that a lesson has in addresses.
-pub(super) fn name_in_address(reading: &Reading) -> &str {
-    if reading.is_ours { &reading.lesson.name } else { OWN }
 }

@@ -13,6 +13,7 @@ pub mod storage;
 pub mod ui;
 
 mod command;
+mod embed;
 mod hand;
 mod handover;
 mod history;

@@ -264,6 +264,8 @@ pub enum LessonMsg {
     Term(Option<String>),
     /// Go to a step of the lesson, if it exists.
     Go(usize),
+    /// The same from the page around a frame, which may count as an earlier release did.
+    Posted(usize),
     /// Go to the next step. After the last one, the lesson is over.
     On,
     Back,

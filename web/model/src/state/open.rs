@@ -136,6 +136,10 @@ impl State {
                 None => {}
             }
         }
+        if let Venue::Lesson { name, .. } = &address.place.venue {
+            self.visit.linked_lesson = Some(name.clone());
+        }
+
         let is_hall = address.place.is_hall;
         let is_only_settings = address.place == Place { is_hall, ..Place::default() }
             && run.is_none()
@@ -149,15 +153,10 @@ impl State {
 
     /// Restores an earlier run.
     pub(super) fn bring_back(&mut self, id: u32) {
-        let Some(run) =
-            self.runs.all.iter().find(|kept| kept.id == id).map(|kept| kept.run.clone())
-        else {
-            return;
-        };
+        let Some(run) = self.runs.get(id).map(|kept| kept.run.clone()) else { return };
         self.ui.dialog = None;
         match run {
             _ if self.own_run().keeping.id == Some(id) => self.go_home(),
-            Run::Text(text) if self.resume_homework(id, &text) => {}
             Run::Text(text) => self.open_run(Source::Before(id), &text),
             Run::Here(timeline) => self.take_run(Rc::unwrap_or_clone(timeline), Some(id)),
         }
@@ -165,13 +164,20 @@ impl State {
 
     pub(super) fn open_run(&mut self, source: Source, text: &str) {
         self.ui.dialog = None;
-        let place = Place { is_hall: self.ui.presenting, ..Place::default() };
+        let mut address = Address::default();
+        address.place.is_hall = self.ui.presenting;
+        if let Source::Before(id) = source
+            && let Some(origin) = self.runs.get(id).and_then(|kept| kept.origin.as_ref())
+        {
+            address.place.venue = Venue::Lesson { name: origin.lesson.clone(), step: origin.step };
+            // a teacher's lesson that is open may have newer words for the same task
+            if self.step_of_run(id).is_none() {
+                address.own_lesson.clone_from(&origin.own_lesson);
+            }
+        }
+
         match parse_run(source, text) {
-            Ok(run) => self.set_out(Arrival {
-                address: Address { place, ..Address::default() },
-                run: Some(run),
-                cause: Cause::Choice,
-            }),
+            Ok(run) => self.set_out(Arrival { address, run: Some(run), cause: Cause::Choice }),
             Err(why) => self.ui.warn(why),
         }
     }
@@ -280,15 +286,12 @@ impl State {
         }
     }
 
-    /// Gives a replayed run to the lesson that its link names, or else to the visitor.
+    /// Gives a replayed run to the step that it comes from, or else to the visitor.
     fn finish_run(&mut self, source: Source, opening: Opening, address: &mut Address) {
         let (timeline, drift) = opening.finish();
+        let kept = if let Source::Before(id) = source { Some(id) } else { None };
         // a run that has lost actions doesn't replace the kept one
-        let id = if let Source::Before(id) = source {
-            drift.skipped.is_empty().then_some(id)
-        } else {
-            None
-        };
+        let id = if drift.skipped.is_empty() { kept } else { None };
         let is_link = source == Source::Link;
         if drift != Drift::default() {
             let has_corrected_program = has_corrected_program(&timeline);
@@ -304,7 +307,16 @@ impl State {
             address.place.venue = self.place().venue;
             return;
         }
-        self.take_run(timeline, id);
+        if let Some(kept) = kept {
+            match self.step_of_run(kept) {
+                Some(reading) => self.resume_homework(reading, timeline, id),
+                None => self.take_run(timeline, id),
+            }
+            address.place.venue = self.place().venue;
+            return;
+        }
+
+        self.take_run(timeline, None);
         if is_link && address.place.story.is_some() {
             // time may have gone on after the story's step
             let moment = self.lab.timeline().cursor();

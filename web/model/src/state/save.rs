@@ -10,9 +10,9 @@ use super::{
     lab::{Edition, Owner},
     storage::{
         device::NotStored,
-        runs::{EarlierRun, Kept, Run},
+        runs::{EarlierRun, Kept, Run, StepLabel},
         visit::{Details, LastSeen},
-        work::{Bookmark, Work},
+        work::{Bookmark, Origin, Work},
     },
     ui::notice::Noticed,
 };
@@ -61,22 +61,43 @@ impl State {
     /// Returns the runs that can be restored, newest first.
     pub fn earlier_runs(&self) -> Vec<EarlierRun> {
         let open = [self.lab.keeping.id, self.own_run().keeping.id];
-        self.runs
-            .all
-            .iter()
-            .filter(|kept| !open.contains(&Some(kept.id)))
-            .map(Kept::entry)
-            .collect()
+        let earlier = self.runs.all.iter().filter(|kept| !open.contains(&Some(kept.id)));
+        let entries = earlier.map(|kept| EarlierRun {
+            id: kept.id,
+            at: kept.at,
+            actions: kept.actions,
+            step: kept.origin.as_ref().map(|origin| self.step_label(origin)),
+        });
+        entries.collect()
+    }
+
+    fn step_label(&self, origin: &Origin) -> StepLabel {
+        // the stored title may be in another language
+        let lesson = self.library.lessons().iter().find(|lesson| lesson.name == origin.lesson);
+        StepLabel {
+            lesson_title: lesson.map_or(&origin.title, |lesson| &lesson.title).clone(),
+            number: origin.step + 1,
+            is_solved: origin.answers.reached_at.is_some() && !origin.answers.is_solved,
+        }
     }
 
     /// Returns the earlier run that the page offers to restore. Beside a text, that's only the
     /// reader's work on the open step.
     pub fn offered_run(&self) -> Option<u32> {
-        let offered = self.runs.offered?;
-        let guide = self.guide.below_story();
-        let set_aside = guide.reading().and_then(|reading| reading.set_aside.as_ref());
-        let is_homework = !self.ui.presenting && set_aside.is_some_and(|(id, _)| *id == offered);
-        ((is_homework || !guide.has_text()) && !self.is_arriving()).then_some(offered)
+        match self.guide.below_story() {
+            _ if self.is_arriving() => None,
+            Guide::Visitor | Guide::Story(_) => self.runs.offered,
+            Guide::Lesson { reading, .. } if !self.ui.presenting => self.runs.offered_at(reading),
+            Guide::Lesson { .. } | Guide::Tour { .. } | Guide::Rehearsal { .. } => None,
+        }
+    }
+
+    pub(super) fn decline_offer(&mut self) {
+        self.runs.offered = None;
+        if let Some(reading) = self.guide.below_story().reading() {
+            self.runs.withdraw_offers(|kept| kept.is_from(reading));
+            self.save();
+        }
     }
 
     /// Stores the visitor's runs, their work on the open step, and what a reload needs.
@@ -180,12 +201,12 @@ impl State {
         }
     }
 
-    /// Does the same before that run leaves the stage. Work that its step has needs no second copy.
+    /// Does the same before that run leaves the stage.
     pub(super) fn leave_guided_run(&mut self) {
         if self.guide.reading().is_none() {
             self.keep_guided_run();
-        } else if self.store_work() {
-            self.lab.keeping.owner = Owner::Guide;
+        } else {
+            self.leave_work();
         }
     }
 }

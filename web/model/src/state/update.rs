@@ -121,7 +121,7 @@ impl State {
             Msg::Navigate(entry) => self.navigate(&entry),
             Msg::Load(name, text) => self.open_run(Source::File(name), &text),
             Msg::BringBack(Some(id)) => self.bring_back(id),
-            Msg::BringBack(None) => self.runs.offered = None,
+            Msg::BringBack(None) => self.decline_offer(),
             Msg::RemoveRun(id) => {
                 self.runs.remove(id);
                 self.save();
@@ -197,6 +197,7 @@ impl State {
             Some(Dialog::Lessons) => {
                 self.library.progress = storage::progress::Progress::load(&*self.device)
             }
+            Some(Dialog::Runs) => self.runs.load_new_work(),
             None if self.library.is_lost() => self.arrive_without_lesson(),
             Some(_) | None => {}
         }

@@ -1,12 +1,12 @@
 //! Whatever replaces a run in a lesson or a story keeps the reader's work.
 
-use crate::support::tab::Tab;
+use crate::support::tab::{EXAM, Tab, lesson};
 use engine::lab::script::{parse, share::open};
 use model::state::{
     guide::tour::StopState,
     lab::scrollback::FIRST,
     msg::{GestureMsg, LessonMsg, Msg},
-    storage::device::{Device, Shelf},
+    storage::device::{Device, NotStored, Shelf},
 };
 
 const TASK: &str = "lesson=07-taken-back.4";
@@ -45,6 +45,7 @@ fn replaced_homework_is_among_the_earlier_runs_of_the_next_visit() {
         assert_eq!(later.earlier().len(), 1, "{replacement:?}");
         later.send(Msg::BringBack(Some(later.state.earlier_runs()[0].id)));
         assert!(shows_homework(&later), "{replacement:?}");
+        assert_eq!(later.address(), address.trim_end_matches("&hall"));
     }
 }
 
@@ -61,6 +62,99 @@ fn replaced_homework_is_offered_and_comes_back_at_its_step() {
     }
 }
 
+fn is_done(tab: &Tab) -> bool {
+    tab.state.guide.reading().is_some_and(|it| it.is_done() && !it.answers.is_solved)
+}
+
+fn bring_back_newest(tab: &mut Tab) {
+    tab.send(Msg::BringBack(Some(tab.state.earlier_runs()[0].id)));
+}
+
+#[test]
+fn the_offer_of_replaced_homework_outlasts_a_reload_until_it_is_declined() {
+    for (address, replacement) in replacements() {
+        let mut tab = at_work(address);
+        tab.send(replacement.clone());
+        tab.reload();
+        assert!(tab.state.offered_run().is_some(), "{replacement:?}");
+
+        tab.send(Msg::BringBack(None));
+        tab.reload();
+        assert_eq!((tab.state.offered_run(), tab.earlier().len()), (None, 1), "{replacement:?}");
+
+        bring_back_newest(&mut tab);
+        assert!(shows_homework(&tab) && tab.address() == address, "{replacement:?}");
+        assert_eq!(tab.beside("").earlier(), [0; 0], "its step has it: {replacement:?}");
+    }
+}
+
+#[test]
+fn a_solved_task_that_another_tab_replaces_is_offered_in_both_and_can_be_handed_in() {
+    let mut first = Tab::open(TASK);
+    let mut second = first.beside(TASK);
+    first.script(&format!("isolate n3; {HOMEWORK} --endpoints=n3; run 6s; heal; run 2s"));
+    assert!(is_done(&first));
+    second.script("get color");
+    assert!(second.state.offered_run().is_some());
+
+    first.lesson(LessonMsg::On);
+    first.lesson(LessonMsg::Back);
+    first.send(Msg::BringBack(first.state.offered_run()));
+    assert!(is_done(&first) && is_done(&first.beside(TASK)));
+    assert!(is_done(&Tab::open(&first.share())));
+    assert_eq!(first.beside("").earlier(), [second.state.lab.timeline().acts_in_all()]);
+}
+
+#[test]
+fn kept_homework_is_named_after_its_step_before_the_lessons_are_loaded() {
+    let mut tab = at_work(TASK);
+    tab.script("run 6s; heal; run 2s");
+    tab.lesson(LessonMsg::Again);
+    assert_eq!(tab.state.offered_run(), None, "the reader has asked for a fresh start");
+
+    let later = tab.beside("");
+    let step = later.state.earlier_runs()[0].step.clone().expect("it has a step");
+    assert!(later.state.library.course.is_none());
+    assert_eq!(step.lesson_title, lesson("07-taken-back").title);
+    assert_eq!((step.number, step.is_solved), (4, true));
+}
+
+#[test]
+fn homework_on_a_teachers_lesson_brings_that_lesson_back() {
+    let mut tab = Tab::open("");
+    tab.lesson(LessonMsg::Own("exam.md".into(), EXAM.into()));
+    tab.lesson(LessonMsg::On);
+    tab.script("partition n1 | n2 | n3; run 4s");
+    tab.lesson(LessonMsg::Again);
+
+    let mut later = tab.beside("");
+    bring_back_newest(&mut later);
+    assert!(is_done(&later) && is_done(&Tab::open(&later.share())));
+}
+
+#[test]
+fn homework_whose_step_is_another_one_by_now_opens_outside_the_lesson() {
+    let mut tab = at_work(TASK);
+    tab.lesson(LessonMsg::Solve);
+    for text in tab.window.profile.storage.borrow_mut().values_mut() {
+        *text = text.replace("07-taken-back", "06-reading");
+    }
+
+    let mut later = tab.beside("");
+    bring_back_newest(&mut later);
+    assert!(shows_homework(&later) && later.state.guide.reading().is_none());
+}
+
+#[test]
+fn homework_stays_among_the_earlier_runs_if_its_step_cannot_store_it() {
+    let mut tab = at_work(TASK);
+    tab.lesson(LessonMsg::Again);
+    tab.window.profile.refusal.set(Some(NotStored::Full));
+    bring_back_newest(&mut tab);
+    assert!(shows_homework(&tab));
+    assert_eq!(tab.beside("").earlier().len(), 1);
+}
+
 #[test]
 fn a_new_cluster_in_a_task_is_a_detour() {
     let mut tab = at_work(TASK);
@@ -71,6 +165,7 @@ fn a_new_cluster_in_a_task_is_a_detour() {
 
     tab.send(Msg::Gesture(GestureMsg::Return));
     assert!(shows_homework(&tab) && tab.state.guide.detour().is_none());
+    assert_eq!(tab.state.offered_run(), None);
 }
 
 #[test]

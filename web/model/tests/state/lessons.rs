@@ -2,6 +2,7 @@
 
 use crate::support::tab::{EXAM, Tab, lesson};
 use engine::lab::lesson::{
+    Piece,
     course::{LECTURE, SHORT_COURSE},
     play,
     read::read,
@@ -232,7 +233,8 @@ fn the_course_goes_on_after_the_lesson_that_was_read_last() {
 fn a_link_to_any_task_that_was_solved_in_a_release_is_still_solved() {
     let kept = concat!(
         include_str!("../../../../engine/tests/kept_lessons/872ccacf.md"),
-        include_str!("../../../../engine/tests/kept_lessons/fca0bebe.md")
+        include_str!("../../../../engine/tests/kept_lessons/fca0bebe.md"),
+        include_str!("../../../../engine/tests/kept_lessons/adf0f144.md")
     );
     let files = kept.split("=== ").filter_map(|file| file.split_once('\n'));
     let mut count = 0;
@@ -256,5 +258,50 @@ fn a_link_to_any_task_that_was_solved_in_a_release_is_still_solved() {
             count += 1;
         }
     }
-    assert_eq!(count, 60);
+    assert_eq!(count, 90);
+}
+
+#[test]
+fn answers_that_were_copied_in_a_release_open_in_their_tasks_with_all_ticks() {
+    let answers = include_str!("../saved_runs/adf0f144-answers.json");
+    let answers: [serde_json::Value; 3] = serde_json::from_str(answers).expect("three answers");
+    for answer in answers {
+        let tab = Tab::open(answer["hash"].as_str().expect("a link"));
+        let Reading { lesson, step, answers, .. } = reading(&tab);
+        let ticks = answers.reached.iter().filter(|is_reached| **is_reached).count();
+
+        assert_eq!(answer["name"], format!("{}.{}", lesson.name, step + 1));
+        assert_eq!(answer["ticks"], format!("{ticks} of {}", answers.reached.len()));
+        assert!(reading(&tab).is_done() && !answers.is_solved);
+    }
+}
+
+#[test]
+fn the_last_write_of_the_short_course_needs_no_crashed_follower() {
+    // the reader may go on before, during or after the election
+    for (wait, follower) in [("10ms", 0), ("1500ms", 1), ("6s", 0), ("6s", 1)] {
+        let mut tab = Tab::open("lesson=half-an-hour.15");
+        for piece in reading(&tab).step().text.concat() {
+            if let Piece::Code(line) = piece {
+                tab.script(&format!("{line}; run {wait}"));
+            }
+        }
+
+        let world = tab.state.lab.timeline().world();
+        let followers: Vec<_> =
+            world.machine_ids().filter(|id| Some(*id) != world.leader()).collect();
+        tab.script(&format!("crash {}", followers[follower]));
+        assert_eq!(tab.script("put color pink --command-timeout=500ms").trim(), "OK", "{wait}");
+    }
+}
+
+#[test]
+fn a_task_only_says_that_the_clock_is_stopped_while_it_is() {
+    for start in [Msg::NewCluster(3), Msg::Play] {
+        let mut tab = Tab::open(TASK);
+        assert!(tab.state.waits_for_reader());
+
+        tab.send(start);
+        assert!(tab.state.is_playing() && !tab.state.waits_for_reader());
+    }
 }

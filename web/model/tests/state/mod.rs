@@ -1,5 +1,7 @@
 //! The page's state, used as a visitor does, in a browser that is only a few maps and a list.
 
+mod embed;
+mod experiments;
 mod history;
 mod homework;
 mod lessons;

@@ -10,7 +10,7 @@ use engine::{
 };
 use model::state::{
     guide::{Guide, cluster_story::ClusterStory, ideas::GROUPS, tour::StopState},
-    lab::{Lab, Selection, playback::SPEEDS, scrollback::FIRST, wait::Wait},
+    lab::{Lab, Selection, experiment::Classic, playback::SPEEDS, scrollback::FIRST, wait::Wait},
     msg::{GestureMsg, LessonMsg, Msg, StoryMsg, TourMsg},
     storage::{
         device::{Device, Shelf},
@@ -168,7 +168,12 @@ impl Visitor {
         match &self.tab.state.guide {
             Guide::Lesson { .. } => {
                 let back = Msg::BringBack(self.tab.state.offered_run());
-                let other = self.one(&[back, Msg::Gesture(GestureMsg::Return), Msg::NewCluster(3)]);
+                let other = self.one(&[
+                    back,
+                    Msg::Gesture(GestureMsg::Return),
+                    Msg::NewCluster(3),
+                    Msg::Classic(Classic::SplitVote),
+                ]);
                 if self.rng.chance(200) { other } else { lesson }
             }
             Guide::Story(_) => story,

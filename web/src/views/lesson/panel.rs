@@ -33,6 +33,8 @@ struct PanelProps {
     term: Option<(Rc<Lesson>, usize)>,
     /// The title of the next lesson.
     next: Option<String>,
+    /// The clock is stopped until the reader acts.
+    waits: bool,
     on: Callback<Msg>,
 }
 
@@ -41,12 +43,13 @@ pub fn panel(words: Words, state: &State, on: &Callback<Msg>) -> Html {
     let Some(reading) = state.guide.reading().cloned() else { return Html::default() };
     let term = state.library.term.clone();
     let next = state.library.after(&reading.lesson.name).map(|lesson| lesson.title.clone());
-    html! { <Panel {words} {reading} {term} {next} {on} /> }
+    let waits = state.waits_for_reader();
+    html! { <Panel {words} {reading} {term} {next} {waits} {on} /> }
 }
 
 #[component]
 fn Panel(props: &PanelProps) -> Html {
-    let PanelProps { words, reading, term, next, on } = props;
+    let PanelProps { words, reading, term, next, waits, on } = props;
     let (text, step, lesson) = (&words.lesson, reading.step(), &reading.lesson);
     let page = use_node_ref();
     use_effect_with(
@@ -88,7 +91,7 @@ fn Panel(props: &PanelProps) -> Html {
                     // absent parts still take their place in the list, so that Yew keeps the others as they are
                     { step.demo.clone().map(|script| figure(*words, reading, script, on)).unwrap_or_default() }
                     { step.predict.as_ref().map(|it| predict(*words, reading, it, on)).unwrap_or_default() }
-                    { step.goal.as_ref().map(|it| goal(*words, reading, it, on)).unwrap_or_default() }
+                    { step.goal.as_ref().map(|it| goal(*words, reading, it, *waits, on)).unwrap_or_default() }
                     { step.advice.as_ref().map(|it| super::results::advice(*words, it)).unwrap_or_default() }
                     { step.real_life.as_ref().map(|it| real_life(*words, it, on)).unwrap_or_default() }
                     if is_end && !reading.notes.newest_release.is_empty() {
@@ -321,7 +324,7 @@ fn predict(words: Words, reading: &Reading, predict: &Predict, on: &Callback<Msg
     }
 }
 
-fn goal(words: Words, reading: &Reading, goal: &Goal, on: &Callback<Msg>) -> Html {
+fn goal(words: Words, reading: &Reading, goal: &Goal, waits: bool, on: &Callback<Msg>) -> Html {
     let text = &words.lesson;
     let reached = reading.answers.reached.iter().filter(|reached| **reached).count();
     let done = reading.is_done();
@@ -343,7 +346,7 @@ fn goal(words: Words, reading: &Reading, goal: &Goal, on: &Callback<Msg>) -> Htm
             <ul>{ for marks }</ul>
             <p role="status">{ text.done(reached, all) }</p>
             if reading.answers.is_solved { <p class="waits shown">{ text.was_shown }</p> }
-            if reading.answers.waits { <p class="waits">{ text.stopped }</p> }
+            if waits { <p class="waits">{ text.stopped }</p> }
             if !done {
                 // a copy for an exam has neither hint nor solution
                 if reading.answers.hint { <div class="hint">{ paragraph(words, &goal.hint, on) }</div> }

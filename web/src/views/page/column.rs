@@ -64,9 +64,12 @@ fn below(view: &View, level: &LevelParts, on: &Callback<Msg>) -> Html {
     }
 }
 
-/// The way back, once you've acted in a lesson or a story. A lesson has no headline, so this has it.
+/// The way back, once you've acted in a lesson or a story. A lesson has no headline, so this has it,
+/// with the shortcut that leads an experiment on.
 fn detour(view: &View, on: &Callback<Msg>) -> Html {
     let text = &view.words.play;
+    // a slide has no room for it
+    let shortcut = if view.ui.presenting { None } else { view.claim.shortcut(&view.state.lab) };
     html! {
         <section class="detour" aria-label={text.detour}>
             <p>
@@ -75,6 +78,11 @@ fn detour(view: &View, on: &Callback<Msg>) -> Html {
             </p>
             if view.state.guide.reading().is_some_and(|reading| reading.answers.has_acted) {
                 <p class="news">{ story::sentence(&view.words.claim(&view.claim).title) }</p>
+                if let Some(shortcut) = shortcut {
+                    <button class="link shortcut" onclick={send(on, Msg::Gesture(GestureMsg::Shortcut(shortcut)))}>
+                        { view.words.shortcut(shortcut) }
+                    </button>
+                }
             }
         </section>
     }

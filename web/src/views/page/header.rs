@@ -16,10 +16,13 @@ use engine::{
     sim::{Action, Peer, Scenario},
 };
 use model::{
-    present::suggest::partition,
+    present::{
+        play::sides,
+        suggest::{partition, restarts},
+    },
     state::{
         lab::experiment::Classic,
-        msg::{LessonMsg, Msg},
+        msg::{GestureMsg, LessonMsg, Msg},
         storage::runs::EarlierRun,
         ui::{
             Dialog,
@@ -152,9 +155,15 @@ fn sizes(props: &HeaderProps) -> Vec<Group> {
 /// How many of the earlier runs are in the menu itself.
 const RUNS_LISTED: usize = 5;
 
-/// Returns what an earlier run is called: its time and its number of actions.
+/// Returns what an earlier run is called: its lesson and step, its time and its number of actions.
 pub(crate) fn run_name(words: Words, run: &EarlierRun) -> String {
-    words.page.earlier_run(run.actions, &date(words, run.at))
+    let page = &words.page;
+    let name = page.earlier_run(run.actions, &date(words, run.at));
+    match &run.step {
+        Some(step) if step.is_solved => page.earlier_answer(&step.lesson_title, step.number, &name),
+        Some(step) => page.earlier_work(&step.lesson_title, step.number, &name),
+        None => name,
+    }
 }
 
 /// Formats day and time as usual in the page's language; `at` is in milliseconds since 1970.
@@ -190,9 +199,11 @@ fn faults(props: &HeaderProps) -> Vec<Item> {
         items.push(act(page.fault_crash, Action::Crash { member: leader }));
         items.push(act(page.fault_pause, Action::Pause { member: leader }));
     }
-    if let Some(first) = down.first() {
-        let restart = Action::Restart { member: *first };
-        items.push(command(on, page.fault_restart, Command::Act(restart)));
+    if !down.is_empty() {
+        let commands = restarts(down);
+        let line = sides::line(&commands);
+        let restart = Msg::Gesture(GestureMsg::Run(commands));
+        items.push(Item::new(on, page.fault_restart, restart).hint(line));
     }
     items.push(command(on, page.fault_heal, Command::Act(Action::Heal)).named("heal"));
     items.push(Item::new(on, words.page.disks, Msg::Dialog(Some(Dialog::Disks))).named("disks"));

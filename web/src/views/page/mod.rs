@@ -149,7 +149,7 @@ fn header(view: &View, answers: Vec<Html>, on: &Callback<Msg>) -> Html {
     let down = frame.members.iter().filter(|view| MemberView::is_down(view));
     let awaited = frame.members.iter().any(|member| member.standing == Standing::Awaited);
     let elsewhere =
-        Classic::ALL.into_iter().filter(|it| it.needs_new_cluster(view.state.own_run()));
+        Classic::ALL.into_iter().filter(|it| it.needs_new_cluster(view.state.lab_for_experiment()));
     html! {
         <Header elsewhere={elsewhere.collect::<Vec<_>>()} words={view.words} members={frame.ids(false)} runs={view.runs.clone()}
             learners={frame.ids(true)} next={(frame.next, awaited)}

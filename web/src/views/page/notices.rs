@@ -48,12 +48,13 @@ pub(super) fn notice(view: &View, Notice { what, bad }: &Notice, on: &Callback<M
     }
 }
 
-/// Offers to restore the visitor's previous run.
+/// Offers to restore the visitor's previous run, or their work on the open step.
 pub(super) fn before(view: &View, run: u32, on: &Callback<Msg>) -> Html {
     let page = &view.words.page;
+    let is_in_lesson = view.state.guide.below_story().reading().is_some();
     html! {
         <div class="notice before">
-            <span>{ page.kept }</span>
+            <span>{ if is_in_lesson { page.kept_work } else { page.kept } }</span>
             <button onclick={on.reform(move |_| Msg::BringBack(Some(run)))}>{ page.bring_back }</button>
             <button class="quiet icon" aria-label={page.dismiss} title={page.dismiss}
                 onclick={on.reform(|_| Msg::BringBack(None))}>{ icon::cross() }</button>

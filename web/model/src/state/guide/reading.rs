@@ -43,8 +43,6 @@ pub struct Reading {
     pub is_linked: bool,
     /// The lesson's name and the step at which the reader was before they looked this up.
     pub looked_up_from: Option<(String, usize)>,
-    /// The earlier run that has the reader's replaced work on this step, and their answers then.
-    pub set_aside: Option<(u32, Answers)>,
 }
 
 /// Two readings are equal if the column shows the same for both.
@@ -113,7 +111,6 @@ impl Reading {
             stamp: None,
             is_linked: false,
             looked_up_from: None,
-            set_aside: None,
         }
     }
 
@@ -187,9 +184,9 @@ impl Reading {
         }
     }
 
-    /// Returns true while the reader plays with a new cluster in place of the task's.
+    /// Returns true while a new cluster or an experiment stands in for the reader's work.
     pub fn is_off_task(&self) -> bool {
-        self.step().goal.is_some() && self.answers.detour.is_some()
+        self.answers.detour.is_some() && self.needs_prompt()
     }
 
     /// Returns true if `next` continues with the reader's cluster. That's the case after a solved exercise, if `next` has no

@@ -92,6 +92,8 @@ pub struct Lab {
     /// Typed lines that may be questions. The page looks them up in the lessons.
     pub questions: Vec<question::Question>,
     pub keeping: Keeping,
+    /// The last clicks that Undo takes back as a whole.
+    pub clicks: Vec<experiment::Click>,
     /// The runs that other clusters have replaced, until the page has put them among the earlier ones.
     pub replaced: Vec<(Timeline, Keeping)>,
     /// A command has started a new cluster, and the guide hasn't seen that yet.
@@ -140,6 +142,7 @@ impl Lab {
             exported: None,
             questions: Vec::new(),
             keeping: Keeping::default(),
+            clicks: Vec::new(),
             replaced: Vec::new(),
             has_new_cluster: false,
             excused: 0,

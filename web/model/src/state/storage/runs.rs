@@ -1,15 +1,20 @@
-//! The visitor's runs: the open one, and all that were replaced. Only the visitor removes a run.
+//! The visitor's runs: the open one, and all that were replaced. A run stays until the visitor
+//! removes it, or brings it back to its step of a lesson.
 //!
 //! Each run has its own name in the storage, and a tab only writes names that it made up. When it goes on with a run that it found,
 //! the run moves to a new name. If another tab still works on the old one, that tab stores it again, and there are two runs.
 
-use super::device::{Device, NotStored, Shelf};
+use super::{
+    device::{Device, NotStored, Shelf},
+    work::Origin,
+};
 use crate::state::{
     address::link::{pack_to_keep, share_text, unpack_kept},
+    guide::reading::Reading,
     lab::{Keeping, Lab},
 };
 use engine::{lab::script::share::is_same_work, sim::timeline::Timeline};
-use std::{cmp::Reverse, rc::Rc};
+use std::{borrow::Cow, cmp::Reverse, rc::Rc};
 
 /// A run that can be restored, with all its branches.
 #[derive(Clone, Debug)]
@@ -27,14 +32,27 @@ pub struct Kept {
     pub is_stored: bool,
     /// The run has something that its lesson, link or file doesn't have.
     pub is_work: bool,
+    /// For a reader's work on the step of a lesson.
+    pub origin: Option<Origin>,
 }
 
 /// What a menu shows of a [`Kept`] run.
-#[derive(Clone, Copy, PartialEq, Debug)]
+#[derive(Clone, PartialEq, Debug)]
 pub struct EarlierRun {
     pub id: u32,
     pub at: f64,
     pub actions: usize,
+    pub step: Option<StepLabel>,
+}
+
+/// What a menu shows of a run's [`Origin`].
+#[derive(Clone, PartialEq, Debug)]
+pub struct StepLabel {
+    pub lesson_title: String,
+    /// Counted from 1.
+    pub number: usize,
+    /// The reader has reached the step's goal without its solution.
+    pub is_solved: bool,
 }
 
 /// How a run is kept.
@@ -46,9 +64,23 @@ pub enum Run {
     Here(Rc<Timeline>),
 }
 
+impl Run {
+    pub fn new(timeline: Cow<Timeline>) -> Run {
+        match share_text(&timeline) {
+            Ok(text) => Run::Text(text.into()),
+            Err(_) => Run::Here(Rc::new(timeline.into_owned())),
+        }
+    }
+}
+
 impl Kept {
-    pub fn entry(&self) -> EarlierRun {
-        EarlierRun { id: self.id, at: self.at, actions: self.actions }
+    pub fn is_from(&self, reading: &Reading) -> bool {
+        self.origin.as_ref().is_some_and(|origin| origin.fits(reading))
+    }
+
+    /// Returns true if a share text has the same actions.
+    pub fn has_actions_of(&self, text: &str) -> bool {
+        self.text().is_some_and(|known| is_same_work(known, text))
     }
 
     /// The run's share text, if it has one.
@@ -63,14 +95,16 @@ impl Kept {
 
     fn read(device: &dyn Device, name: String) -> Option<Kept> {
         let stored = device.get(Shelf::Lasting, &name)?;
-        let (at, actions, text) = if name == OLD {
+        let (at, actions, text, origin) = if name == OLD {
             // an older version of the page kept only one run
-            (0, count_actions(&stored), stored)
+            (0, count_actions(&stored), stored, None)
         } else {
             let (head, text) = stored.split_once('\n').filter(|_| name.starts_with(RUN))?;
             let (at, actions) = head.split_once(' ')?;
+            let (text, origin) = text.split_once('\n').unwrap_or((text, ""));
+            let origin = serde_json::from_str(origin).ok();
             // whole milliseconds
-            (at.parse::<u64>().ok()?, actions.parse().ok()?, unpack_kept(text)?)
+            (at.parse::<u64>().ok()?, actions.parse().ok()?, unpack_kept(text)?, origin)
         };
         let text: Rc<str> = text.into();
         Some(Kept {
@@ -81,12 +115,18 @@ impl Kept {
             found: Some((name, text)),
             is_stored: true,
             is_work: false,
+            origin,
         })
     }
 
     fn store(&mut self, device: &dyn Device) -> Result<(), NotStored> {
         let Some(text) = self.text().filter(|_| !self.is_stored) else { return Ok(()) };
-        let text = format!("{} {}\n{}", self.at, self.actions, pack_to_keep(text));
+        let mut text = format!("{} {}\n{}", self.at, self.actions, pack_to_keep(text));
+        if let Some(origin) = &self.origin {
+            text.push('\n');
+            text += &serde_json::to_string(origin).expect("it's plain data");
+        }
+
         // the run contains the one that was found, and there may not be room for both
         let found = self.take_found(device);
         let stored = device.set(Shelf::Lasting, &format!("{RUN}{}", self.id), &text);
@@ -127,6 +167,32 @@ impl Runs {
         let is_own = |kept: &Kept| kept.found.as_ref().map(|(name, _)| name) == own.as_ref();
         all.sort_by_key(|kept| Reverse((is_own(kept), kept.at as u64)));
         Runs { device, offered: all.first().map(|kept| kept.id), all }
+    }
+
+    /// Adds the work on lessons that other tabs have put among the runs since this one was opened.
+    pub fn load_new_work(&mut self) {
+        for name in self.device.names(Shelf::Lasting) {
+            let has_name = |kept: &Kept| match &kept.found {
+                Some((found, _)) => *found == name,
+                None => name == format!("{RUN}{}", kept.id),
+            };
+            if !name.starts_with(RUN) || self.all.iter().any(has_name) {
+                continue;
+            }
+
+            // a run that another tab has moved to a new name is still the same run
+            if let Some(new) = Kept::read(&*self.device, name)
+                && new.origin.is_some()
+                && !self.all.iter().any(|kept| kept.at == new.at && kept.text() == new.text())
+            {
+                let older = self.all.iter().position(|kept| kept.at <= new.at);
+                self.all.insert(older.unwrap_or(self.all.len()), new);
+            }
+        }
+    }
+
+    pub fn get(&self, id: u32) -> Option<&Kept> {
+        self.all.iter().find(|kept| kept.id == id)
     }
 
     /// Stores every run that has changed. `own` is the ID of the visitor's open one.
@@ -170,6 +236,7 @@ impl Runs {
             found: None,
             is_stored: false,
             is_work: actions > keeping.given,
+            origin: None,
         };
         if let Some(old) = keeping.id.and_then(|id| self.take(id)) {
             kept.is_stored = old.is_stored && old.text() == kept.text();
@@ -181,20 +248,45 @@ impl Runs {
         self.all[0].id
     }
 
-    /// Keeps a run of which there's only the text.
-    pub fn add(&mut self, text: &str) {
-        self.note(Run::Text(text.into()), count_actions(text), Keeping::default());
+    /// Keeps work that has left the open step, in place of an earlier copy. Without an `origin`, it
+    /// opens outside the lesson.
+    pub fn add_work(&mut self, run: Run, reading: &Reading, origin: Option<Origin>) {
+        let (actions, copy, origin) = match &run {
+            Run::Text(text) => {
+                let copy =
+                    self.all.iter().find(|it| it.is_from(reading) && it.has_actions_of(text));
+                (count_actions(text), copy.map(|kept| kept.id), origin)
+            }
+            // a step can't store such a run
+            Run::Here(timeline) => (timeline.acts_in_all(), None, None),
+        };
+
+        self.note(run, actions, Keeping { id: copy, ..Keeping::default() });
+        self.all[0].origin = origin;
+        self.all[0].is_stored = false;
+    }
+
+    /// Returns the newest run that a step offers to bring back.
+    pub fn offered_at(&self, reading: &Reading) -> Option<u32> {
+        let is_offered = |kept: &Kept| kept.origin.as_ref().is_some_and(|it| it.is_offered);
+        self.all.iter().find(|kept| is_offered(kept) && kept.is_from(reading)).map(|kept| kept.id)
+    }
+
+    /// Stops offering some runs at their steps.
+    pub fn withdraw_offers(&mut self, is_withdrawn: impl Fn(&Kept) -> bool) {
+        for kept in self.all.iter_mut().filter(|kept| is_withdrawn(kept)) {
+            if let Some(origin) = kept.origin.as_mut().filter(|origin| origin.is_offered) {
+                origin.is_offered = false;
+                kept.is_stored = false;
+            }
+        }
     }
 
     /// Keeps runs that have left the stage, and offers to restore the last one.
     pub fn put_away(&mut self, runs: Vec<(Timeline, Keeping)>) {
         for (timeline, keeping) in runs {
             let actions = timeline.acts_in_all();
-            let run = match share_text(&timeline) {
-                Ok(text) => Run::Text(text.into()),
-                Err(_) => Run::Here(Rc::new(timeline)),
-            };
-            self.offered = Some(self.note(run, actions, keeping));
+            self.offered = Some(self.note(Run::new(Cow::Owned(timeline)), actions, keeping));
         }
     }
 
@@ -205,10 +297,11 @@ impl Runs {
         let text = share_text(lab.timeline()).unwrap_or_default();
         let is_it = |kept: &&mut Kept| match id {
             Some(id) => kept.id == id,
-            None => kept.text().is_some_and(|known| is_same_work(known, &text)),
+            None => kept.has_actions_of(&text),
         };
         lab.keeping.given = lab.timeline().acts_in_all();
-        if let Some(kept) = self.all.iter_mut().find(is_it) {
+        // outside its lesson, work is only copied, so that it can still return to its step
+        if let Some(kept) = self.all.iter_mut().filter(|kept| kept.origin.is_none()).find(is_it) {
             lab.keeping.id = Some(kept.id);
             kept.is_stored = false;
             self.offered.take_if(|offered| *offered == kept.id);

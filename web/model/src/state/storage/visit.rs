@@ -21,6 +21,8 @@ pub struct Visit {
     pub id: u32,
     /// The teacher's own lesson that was opened last.
     pub own_lesson: Option<OwnLesson>,
+    /// What the last link to a lesson has called it, which may be its name in an earlier release.
+    pub linked_lesson: Option<String>,
     /// The stops of the tour as the visitor left them, by number.
     pub stops: BTreeMap<usize, (Tour, Bookmark)>,
     /// The rehearsals as the visitor left them, by address.

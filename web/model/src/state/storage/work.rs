@@ -1,6 +1,9 @@
 //! A reader's work on the step of a lesson, as the browser stores it.
 
-use super::device::{Device, NotStored, Shelf};
+use super::{
+    device::{Device, NotStored, Shelf},
+    visit::Visit,
+};
 use crate::state::{
     address::{
         OWN,
@@ -10,7 +13,7 @@ use crate::state::{
         following::Following,
         reading::{Answers, Reading},
     },
-    lab::{Lab, Owner, playback::Playhead, transcript::Transcript},
+    lab::{Lab, Owner, experiment::Click, playback::Playhead, transcript::Transcript},
 };
 use engine::{
     base::{MachineId, hash::sum::fnv1a},
@@ -33,6 +36,8 @@ pub struct Bookmark {
     /// The member with the plug.
     #[serde(default)]
     plug: Option<u64>,
+    #[serde(default)]
+    clicks: Vec<Click>,
 }
 
 impl Bookmark {
@@ -53,6 +58,7 @@ impl Bookmark {
             excused: lab.excused,
             transcript: lab.transcript(&|text| device.translate(text)),
             plug: lab.composer.member.map(|id| id.0),
+            clicks: lab.clicks.clone(),
         })
     }
 
@@ -71,11 +77,12 @@ impl Bookmark {
         true
     }
 
-    /// Restores the playhead, the terminals and the plug in a lab that has the run.
+    /// Restores the playhead, the terminals, the plug and the clicks in a lab that has the run.
     pub fn restore(&self, lab: &mut Lab) {
         lab.return_to(self.playhead);
         lab.restore(&self.transcript);
         lab.composer.member = self.plug.map(MachineId);
+        lab.clicks.clone_from(&self.clicks);
     }
 
     pub fn following(&self, lab: &Lab) -> Option<Following> {
@@ -143,6 +150,50 @@ impl Work {
         }
         true
     }
+}
+
+/// The step that a kept run comes from, and returns to.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct Origin {
+    /// The lesson's name in addresses, and its step counted from 0.
+    pub lesson: String,
+    pub step: usize,
+    /// The lesson's title, because the earlier runs are listed before the lessons are loaded.
+    pub title: String,
+    /// The text of a teacher's own lesson, which a later visit doesn't have.
+    pub own_lesson: Option<String>,
+    /// The [`task`] that the run was made for.
+    task: u64,
+    pub answers: Answers,
+    /// The step offers to bring the run back.
+    pub is_offered: bool,
+}
+
+impl Origin {
+    pub fn new(reading: &Reading, answers: Answers, visit: &Visit, is_offered: bool) -> Origin {
+        let own_lesson = if reading.is_ours { None } else { visit.own_lesson.clone() };
+        Origin {
+            lesson: name_in_address(reading).into(),
+            step: reading.step,
+            title: reading.lesson.title.clone(),
+            own_lesson: own_lesson.map(|own| own.text),
+            task: task(reading),
+            answers,
+            is_offered,
+        }
+    }
+
+    /// Returns true if this is the step, and it still has the same commands and questions.
+    pub fn fits(&self, reading: &Reading) -> bool {
+        self.step == reading.step
+            && self.lesson == name_in_address(reading)
+            && self.task == task(reading)
+    }
+}
+
+/// Returns the name that a lesson has in addresses.
+pub fn name_in_address(reading: &Reading) -> &str {
+    if reading.is_ours { &reading.lesson.name } else { OWN }
 }
 
 /// Returns the name under which the work on a step is stored. A teacher's lesson has no name that lasts from its file to its

@@ -126,6 +126,7 @@ words! {
         nearly_too_long: "This run will soon be too long to save. Save it as a file now and continue in a new cluster.";
         no_link: "This run is too long for a link. Save it as a file and send that.";
         kept: "Your previous cluster is still here.";
+        kept_work: "Your work on this step was replaced, but it isn’t lost.";
         bring_back: "Bring it back";
         record_full: "The recording is full, so the clock has stopped. Go back to an earlier moment and act \
             there, or start a new cluster.";
@@ -154,6 +155,8 @@ words! {
             1 => "{when}, {actions} command",
             _ => "{when}, {actions} commands",
         };
+        earlier_work(lesson: &str, step: usize, run: &str): "Step {step} of “{lesson}” · {run}";
+        earlier_answer(lesson: &str, step: usize, run: &str): "Step {step} of “{lesson}”, solved · {run}";
         save: "Save as a file";
         open: "Open…";
         more: "More";

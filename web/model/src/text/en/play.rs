@@ -93,7 +93,7 @@ words! {
         slowed: "Time is slowed until your next request.";
         end_slowed: "End the slow motion";
 
-        to_election: "Skip to the election";
+        to_election: "Skip the election";
         to_timeout: "Skip to the timeout";
         to_expiry: "Skip to the expiry";
         undo: "Undo";

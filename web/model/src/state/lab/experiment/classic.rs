@@ -95,8 +95,16 @@ impl Lab {
         };
         let followers: Vec<MachineId> =
             voters(self.timeline.world()).into_iter().filter(|id| *id != leader).collect();
-        self.composer =
-            Composer { key: Some(self.composer.key(&self.timeline)), ..Composer::default() };
+        let key = match classic {
+            // these would overwrite the visitor's key, and the lease would even delete it
+            Classic::LaggingFollower | Classic::SlowWatcher | Classic::LeaseFailover => {
+                self.composer.new_key(&self.timeline)
+            }
+            Classic::SplitVote | Classic::SegmentEnd | Classic::Snapshot => {
+                self.composer.key(&self.timeline)
+            }
+        };
+        self.composer = Composer { key: Some(key), ..Composer::default() };
         self.playback.is_slowed = false;
         self.play();
 

@@ -1,7 +1,9 @@
 //! Experiments that take a click: the [`Classic`] ones of the menu, and the [`Shortcut`] that leads on from a headline.
 
 mod classic;
+mod click;
 mod shortcut;
 
 pub use classic::Classic;
+pub use click::Click;
 pub use shortcut::Shortcut;

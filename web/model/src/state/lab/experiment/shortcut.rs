@@ -3,7 +3,6 @@
 use crate::state::lab::{
     Lab,
     composer::{Composer, Verb, command_line, word},
-    playback::Goal,
     scrollback::FIRST,
     survey::{is_majority, needs_login, recent_acts},
     wait::{Wait, leader},
@@ -24,7 +23,7 @@ pub enum Shortcut {
     SkipHealthInterval,
     CampaignWithoutLease(MachineId),
     CampaignAfterHeartbeat(MachineId),
-    /// Skips the time until a split vote is followed by a leader.
+    /// Skips the time until a member asks for votes again after a split vote.
     NextElection,
     /// Skips the time until a follower that's cut off asks for votes.
     NextTimeout(MachineId),
@@ -89,7 +88,7 @@ impl Lab {
             }
             Shortcut::CampaignAfterHeartbeat(member) => self.campaign_after_heartbeat(member),
             Shortcut::ReadBehind(member) => self.read_behind(member),
-            Shortcut::NextElection => self.rush(Goal::EndOf(Wait::Election)),
+            Shortcut::NextElection => _ = self.run_to_end("run until election-started --limit=1m"),
             Shortcut::NextTimeout(member) => {
                 _ = self.run_to_end(&format!("run until election-started {member} --limit=1m"));
             }

@@ -1,0 +1,89 @@
+//! Which actions belong to one click, so that one Undo takes all of them back.
+
+use crate::state::lab::{Lab, composer::Composer, survey::recent_acts};
+use engine::sim::{Action, MomentId, timeline::Timeline};
+use serde::{Deserialize, Serialize};
+
+/// A click that may have given several commands.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct Click {
+    /// Its actions are on this branch, after this moment.
+    branch: usize,
+    after: MomentId,
+    /// Its last moment. That's open until the visitor acts again, because a loop takes a while.
+    end: Option<MomentId>,
+    /// It has begun a lesson's detour, or a new cluster on one.
+    pub has_left_step: bool,
+    /// The kept run that its new cluster has replaced. Runs get new IDs with a reload.
+    #[serde(skip)]
+    pub replaced: Option<u32>,
+    /// The composer before an experiment gave it another key and member.
+    #[serde(skip)]
+    pub composer: Option<Composer>,
+}
+
+impl Lab {
+    /// Notes that one click has caused all actions after a moment.
+    pub fn note_click(&mut self, after: MomentId) -> &mut Click {
+        if self.clicks.len() == CLICKS_MAX {
+            self.clicks.remove(0);
+        }
+        self.clicks.push(Click {
+            branch: self.timeline.branch(),
+            after,
+            // a future that is already recorded isn't this click's
+            end: self.timeline.in_the_past().then_some(self.timeline.cursor()),
+            has_left_step: false,
+            replaced: None,
+            composer: None,
+        });
+        self.clicks.last_mut().expect("it was just added")
+    }
+
+    /// Notes that the actions from now on are no longer the last click's.
+    pub fn end_click(&mut self) {
+        if let Some(click) = self.clicks.last_mut() {
+            click.end.get_or_insert(self.timeline.head());
+        }
+    }
+
+    /// Returns the click that has caused the last action up to the playhead.
+    pub fn last_click(&self) -> Option<&Click> {
+        let moment = recent_acts(&self.timeline).next()?.moment;
+        let branch = branch_of(&self.timeline, moment);
+        self.clicks.iter().rfind(|click| {
+            click.branch == branch
+                && click.after < moment
+                && click.end.is_none_or(|end| moment <= end)
+        })
+    }
+
+    /// Returns the first of the actions that Undo takes back together.
+    pub fn start_of_click(&self) -> Option<MomentId> {
+        if let Some(click) = self.last_click() {
+            return self.timeline.acts().iter().map(|act| act.moment).find(|it| *it > click.after);
+        }
+
+        // A run from a link or a file has no clicks, but a gesture changes its links at one instant.
+        let instant = recent_acts(&self.timeline).next()?.at;
+        let links = recent_acts(&self.timeline).take_while(|act| {
+            act.at == instant && matches!(act.action, Action::Cut { .. } | Action::Mend { .. })
+        });
+        links.last().map(|act| act.moment)
+    }
+}
+
+/// Returns the branch on which a moment of the open one was recorded.
+fn branch_of(timeline: &Timeline, moment: MomentId) -> usize {
+    let branches = timeline.branches();
+    let mut branch = timeline.branch();
+    while let Some((parent, first)) = &branches[branch].origin
+        && moment < first.moment
+    {
+        branch = *parent;
+    }
+    branch
+}
+
+/// The clicks are stored with their run, and a browser has little room.
+const CLICKS_MAX: usize = 100;

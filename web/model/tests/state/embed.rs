@@ -1,0 +1,47 @@
+//! A frame takes and reports the name and the step numbers that its address has used.
+
+use crate::support::tab::{Tab, Window, lesson};
+use engine::lab::lesson::course::LECTURE;
+use model::state::msg::LessonMsg;
+
+fn frame(lesson: &str) -> Tab {
+    let window = Window { is_framed: true, ..Window::default() };
+    Tab::open_in(window, &format!("lesson={lesson}&embed"))
+}
+
+#[test]
+fn a_frame_with_an_old_name_takes_and_reports_the_old_numbers() {
+    for (name, count) in
+        [("lecture", 31), ("16-leases", 5), ("21-raft-in-2013", 7), ("28-the-upgrade", 6)]
+    {
+        let mut tab = frame(name);
+        for number in 1..=count {
+            tab.lesson(LessonMsg::Posted(number - 1));
+            let step = tab.state.guide.reading().expect("a lesson").step();
+            assert_eq!(step.old_addresses, [format!("{name}.{number}")]);
+            assert_eq!(tab.state.reported_step(), Some((name.into(), number, count)));
+        }
+
+        // that number is out of range
+        tab.lesson(LessonMsg::Posted(count));
+        tab.reload();
+        assert_eq!(tab.state.reported_step(), Some((name.into(), count, count)));
+    }
+}
+
+#[test]
+fn a_slide_that_the_old_lecture_did_not_have_counts_as_the_one_before_it() {
+    let mut tab = frame("lecture");
+    tab.lesson(LessonMsg::Go(10));
+    assert!(tab.state.guide.reading().is_some_and(|it| it.step().old_addresses.is_empty()));
+    assert_eq!(tab.state.reported_step(), Some(("lecture".into(), 10, 31)));
+}
+
+#[test]
+fn a_frame_with_todays_name_has_todays_numbers() {
+    let mut tab = frame("lecture.21");
+    tab.visit(&format!("lesson={LECTURE}&embed"));
+    tab.lesson(LessonMsg::Posted(20));
+    assert_eq!(tab.state.guide.reading().map(|it| it.step), Some(20));
+    assert_eq!(tab.state.reported_step(), Some((LECTURE.into(), 21, lesson(LECTURE).steps.len())));
+}

@@ -15,3 +15,4 @@ mod snapshot_files;
 mod snapshots;
 mod timers;
 mod transport_lines;
+mod victims;

@@ -3,7 +3,10 @@
 
 use engine::{
     base::{MachineId, Time},
-    etcd::server::{PutRequest, Request},
+    etcd::{
+        server::{Failpoint, PutRequest, Request},
+        snap,
+    },
     sim::{
         Action, Moment, Scenario, World,
         check::{Checks, states::fingerprint},
@@ -37,6 +40,36 @@ fn a_crash_at_any_moment_of_a_snapshot_loses_nothing() {
     }
     assert!(crashes > 100 && snapshots > 20, "{crashes} crashes, {snapshots} decisions");
     println!("{crashes} crash points, {snapshots} decisions about snapshots");
+}
+
+#[test]
+fn a_received_database_replaces_the_old_file_after_a_crash_in_between() {
+    let mut story =
+        Story::begin(Scenario { snapshot_count: 3, catch_up_entries: 0, ..Scenario::new(3, 7) });
+    story.run(4_000);
+    let member = story.world.leader().expect("one was elected").next_of(3);
+    story.act(Action::Crash { member });
+    for n in 0..8 {
+        story.put(n);
+    }
+
+    // The WAL has the snapshot's record, but its database still lies beside the old one.
+    story.act(Action::Restart { member });
+    story.act(Action::Failpoint { member, at: Some(Failpoint::RaftBeforeApplySnap) });
+    story.run(2_000);
+    let machine = story.world.machine(member).expect("a member");
+    let received = machine.disk.paths("").find(|path| path.ends_with(".snap.db"));
+    let received = received.expect("the database has arrived").to_string();
+    assert!(!machine.is_up() && machine.disk.read(&received) != machine.disk.read(snap::DB));
+
+    story.act(Action::Restart { member });
+    story.run(2_000);
+    let machine = story.world.machine(member).expect("a member");
+    assert!(machine.is_up() && !machine.disk.exists(&received));
+
+    // Only the next start reads the file to which later batches are written.
+    story.put(8);
+    story.crashes(member, 2);
 }
 
 #[derive(Clone)]

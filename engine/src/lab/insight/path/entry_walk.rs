@@ -25,7 +25,9 @@ use crate::{
         fate::{PendingWrite, fate},
         why::answer::answer,
     },
-    sim::{Event, Moment, MomentId, PacketKind, Peer, Trace, What, timeline::Timeline},
+    sim::{
+        Event, Moment, MomentId, PacketKind, Peer, Trace, What, timeline::Timeline, trace::Client,
+    },
 };
 use std::ops::RangeInclusive;
 
@@ -61,6 +63,9 @@ pub(crate) fn follow(timeline: &Timeline, begun: Begun) -> Path {
         if walk.trail.over {
             break;
         }
+    }
+    if walk.member.is_none() && walk.shown.proposed.is_none() {
+        walk.shown.proposed = walk.late_proposal();
     }
     let waits = walk.waits();
     let handed = walk.shown.proposed.and_then(|id| walk.handed(id));
@@ -102,6 +107,35 @@ impl EntryWalk<'_> {
         let (member, proposed) = (self.member.unwrap_or_default(), self.request_id);
         let entry = self.leader.and(self.index);
         Round { member, proposed, entry, ..Round::default() }
+    }
+
+    /// Returns the ID of a write that reached its member after the client had given up. The path has
+    /// ended by then, but the member proposes the write anyway, so it isn't lost.
+    fn late_proposal(&self) -> Option<u64> {
+        use of::Propose::{ProposalWaits, Proposed};
+        let Trail { timeline, sent, .. } = self.trail;
+        let client = Peer::Client(self.sender?.client);
+        // without a connection, nothing was sent, and the search would never end early
+        timeline
+            .moment(sent)?
+            .traces
+            .iter()
+            .find(|it| matches!(it.what, What::Client(Client::RequestSent { .. })))?;
+
+        let since = timeline.moments().get(sent as usize..=timeline.cursor() as usize)?;
+        let end_of_trip = since.iter().find(|moment| {
+            let (Event::Deliver { from, kind, .. } | Event::Lost { from, kind, .. }) = moment.event
+            else {
+                return false;
+            };
+            moment.cause == sent && from == client && matches!(kind, PacketKind::Request)
+        })?;
+        end_of_trip.traces.iter().find_map(|trace| match *trace.server()? {
+            server::Trace::Propose(Proposed { request_id, .. } | ProposalWaits { request_id }) => {
+                Some(request_id)
+            }
+            _ => None,
+        })
     }
 
     /// Returns why the entry isn't committed yet. None if it is, if no leader has appended it, or if the playhead is in the past.

@@ -12,10 +12,14 @@ use crate::{
     etcd::{
         raft::{self, MessageType},
         server::{self, trace as of},
+        wal,
     },
     lab::insight::why::voters::halves,
-    sim::{Event, Moment, MomentId, PacketKind, Peer, What, timeline::Timeline},
+    sim::{Event, Moment, MomentId, PacketKind, Peer, Trace, What, timeline::Timeline},
 };
+
+/// Ten times the usual.
+const SLOW_FSYNC: Time = Time::from_ms(100);
 
 /// Returns the path of a read.
 pub(super) fn follow(timeline: &Timeline, begun: Begun, sender: Sender) -> Path {
@@ -116,6 +120,7 @@ impl ReadWalk<'_> {
             } if to == me && member == self.now.member => {
                 self.trail.after_cause(id, StepKind::Refused { client, member });
             }
+            Event::DiskDone { member } if member == self.now.member => self.synced(id, moment),
             Event::Lost { from, to, kind: PacketKind::Raft(kind), why, .. } => {
                 self.lost(id, cause, kind, StepKind::Lost { from, to, why });
             }
@@ -123,6 +128,21 @@ impl ReadWalk<'_> {
         }
         if self.trail.timer(id, &moment.event, self.sender) {
             self.start_over();
+        }
+    }
+
+    /// Adds a slow write to the WAL that the read has waited for. The path would have a gap there.
+    fn synced(&mut self, id: MomentId, moment: &Moment) {
+        let Some(cause) = self.trail.timeline.moment(moment.cause) else { return };
+        let is_save = |trace: &&Trace| {
+            matches!(trace.server(), Some(server::Trace::Wal(wal::Trace::Saved { .. })))
+        };
+        let since = cause.at.max(self.trail.before());
+        if self.replying.is_none()
+            && moment.at.since(since) >= SLOW_FSYNC
+            && let Some(save) = cause.traces.iter().find(is_save)
+        {
+            self.trail.step(id, since, StepKind::Link { trace: Box::new(save.clone()) });
         }
     }
 

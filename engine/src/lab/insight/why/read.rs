@@ -152,8 +152,14 @@ fn asking(world: &World, at: &EtcdServer, context: u64, answer: &mut Answer) {
         Missing::OnTheWay { ms }
     } else if let Some(ms) = on_the_way(world, leader, member, is_it) {
         Missing::AnswerOnTheWay { ms }
+    } else if let Some(why) = stands_between(world, member, leader) {
+        why
+    } else if let Some(busy) = [at, server].into_iter().find(|it| it.in_fsync().is_some()) {
+        // raft's loop passes on neither the question nor its answer during an fsync
+        let member = world.name(busy.id());
+        return answer.facts.push(Fact::Missing { member, why: Missing::Fsync });
     } else {
-        stands_between(world, member, leader).unwrap_or(Missing::NotYet)
+        Missing::NotYet
     };
     answer.facts.push(asks(world, member, leader, why));
 }

@@ -3,6 +3,7 @@
 use super::{Viewer, faults, truth};
 use crate::support::random_run::{at_moments_of_recovery, runs};
 use engine::{
+    base::MachineId,
     etcd::server::EtcdServer,
     sim::{World, timeline::Timeline},
 };
@@ -38,7 +39,10 @@ fn each_cluster_is_described_by_itself() {
         let said = Words::EN.claim(&claim(&lab, &frame(timeline), &Default::default(), 0));
         assert_eq!(said.title, title, "{lines}");
 
-        let (_, scene) = Viewer::default().look(timeline);
+        let (rows, scene) = Viewer::default().look(timeline);
+        let is_marked = |id| rows.followed_revision_at(MachineId(id)).is_some();
+        assert_eq!([1, 2, 3].map(is_marked), [true, false, false], "{lines}");
+
         let captions = scene.elements.iter().flat_map(|element| &element.captions);
         let texts: Vec<&str> = captions.map(|caption| &*caption.text).collect();
         assert!(headings.iter().all(|heading| texts.contains(heading)), "{lines}: {texts:?}");

@@ -414,3 +414,35 @@ fn the_strips_of_the_ring_share_one_window_of_indexes() {
     let strips = frame.members.iter().map(|it| (it.log[0].index, it.log.len(), it.window_end));
     assert_eq!(strips.collect::<Vec<_>>(), [(4, 8, 11), (4, 8, 11), (4, 5, 11)]);
 }
+
+#[test]
+fn a_write_that_will_never_commit_has_no_tally() {
+    let lab = after(3, "isolate n1; put a 1 --endpoints=n1");
+    let (rows, scene) = Viewer::default().look(lab.timeline());
+    shows(&scene, None, &["will never commit"]);
+    assert_eq!(rows.request.expect("it's followed").tally, None);
+}
+
+#[test]
+fn a_refused_put_does_not_show_its_value_as_written() {
+    let mut lab = after(3, "put seat taken; put seat never --lease=7b");
+    lab.run_to_end("put seat free; run 300ms; heal");
+    let (_, scene) = Viewer::default().look(lab.timeline());
+    shows(&scene, Some(1), &["refused"]);
+    let has = |value| texts(&scene, Some(1)).iter().any(|text| text.contains(value));
+    assert!(has("taken") && has("= free") && !has("never"), "{:?}", texts(&scene, Some(1)));
+}
+
+#[test]
+fn an_entry_is_committed_even_if_its_member_forgot_that() {
+    let lab = after(
+        3,
+        "put x b --endpoints=n2; run 300ms; isolate n2; crash n2; restart n2; run 300ms; \
+         get x --endpoints=n2 --command-timeout=10ms",
+    );
+    let (rows, scene) = Viewer::default().look(lab.timeline());
+    let log = rows.row(MachineId(2)).and_then(|row| row.log.as_ref().ok()).expect("it runs");
+    assert!(log.has_forgotten_commit);
+    let texts = texts(&scene, Some(2));
+    assert!(texts.iter().any(|text| text.starts_with("committed, but")), "{texts:?}");
+}

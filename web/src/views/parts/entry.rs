@@ -41,6 +41,12 @@ impl Painter<'_> {
             vec![self.label_word(&entry.label, width)]
         };
 
+        // its value never reached the store
+        if entry.is_refused
+            && let Some(value) = lines.last_mut()
+        {
+            *value = theme.fit([self.words.rows.refused, "×"].map(Text::words), width);
+        }
         if entry.is_followed {
             lines = lines.into_iter().map(|line| line.tone(Tone::Hue)).collect();
         }

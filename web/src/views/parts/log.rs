@@ -146,6 +146,15 @@ impl Painter<'_> {
                 &[text.committed_in_memory, text.safety(Safety::Committed)]
             }
             Safety::NotOnDisk => &[text.in_memory],
+            Safety::Stored if cell.entry.as_ref().is_some_and(|it| it.is_applied_anywhere) => &[
+                if log.has_forgotten_commit {
+                    text.committed_forgotten
+                } else {
+                    text.committed_unknown
+                },
+                text.committed_unknown,
+                self.words.map.on_disk,
+            ],
             Safety::Stored => &[text.not_committed, self.words.map.on_disk],
             Safety::Committed => &[text.safety(cell.safety)],
             Safety::Cut => &[],

@@ -6,11 +6,14 @@ use crate::{
         entry::EntryContent,
         member::{Label, axis::Column, label::Purpose, staging::Facet},
     },
-    state::{lab::survey::revision_of, ui::options::Choice},
+    state::{
+        lab::survey::{has_one_history, revision_of},
+        ui::options::Choice,
+    },
 };
 use engine::{
     base::{Index, MachineId, Names, Term},
-    etcd::raft,
+    etcd::{raft, server::api::codec::written_id},
     lab::insight::{member_log::MemberLog, story::Focus},
     sim::{Machine, timeline::Timeline},
 };
@@ -27,6 +30,8 @@ pub struct Log {
     pub behind: u64,
     /// `None` while the member is down.
     pub applied: Option<Index>,
+    /// Its database is ahead of its commit index, which wasn't synced before a crash.
+    pub has_forgotten_commit: bool,
 }
 
 /// An entry, or folded entries that are all equally safe.
@@ -46,6 +51,10 @@ pub struct Entry {
     pub term: Term,
     pub label: Label,
     pub is_followed: bool,
+    /// It's a write that some member has applied, so it's committed, whatever this one knows.
+    pub is_applied_anywhere: bool,
+    /// It's a put that was applied, but made no revision.
+    pub is_refused: bool,
 }
 
 impl Entry {
@@ -55,7 +64,23 @@ impl Entry {
             term: entry.term,
             label: Label::of_entry(names, entry),
             is_followed,
+            is_applied_anywhere: false,
+            is_refused: false,
         }
+    }
+
+    pub(super) fn with_result(self, timeline: &Timeline, entry: &raft::Entry) -> Entry {
+        let is_applied_anywhere = has_one_history(timeline.world())
+            && written_id(entry).and_then(|id| timeline.carried_out(id)) == Some(entry.index);
+        // entries in imported files were applied before the recording began, and after a broken
+        // rule, two entries can make the same revision
+        let knows_revisions = !timeline.has_files() && timeline.violations().is_empty();
+        let is_put = self.label.purpose == Purpose::Put && self.label.value.is_some();
+        let is_refused = is_applied_anywhere
+            && is_put
+            && knows_revisions
+            && timeline.revision_of(entry.index).is_none();
+        Entry { is_applied_anywhere, is_refused, ..self }
     }
 }
 
@@ -128,7 +153,17 @@ impl Log {
 
         let peers = members.iter().filter(|peer| peer.shares_history(member));
         let behind = peers.map(Contents::committed).max().unwrap_or(0).saturating_sub(log.last());
-        Ok(Log { cells: cells.collect(), last: log.last(), committed, setup_end, behind, applied })
+        let has_forgotten_commit =
+            member.server().is_some_and(|it| it.consistent_index() > committed);
+        Ok(Log {
+            cells: cells.collect(),
+            last: log.last(),
+            committed,
+            setup_end,
+            behind,
+            applied,
+            has_forgotten_commit,
+        })
     }
 }
 

@@ -80,6 +80,8 @@ pub struct Row {
     pub store: Result<Keys, Blank>,
     pub tally: Option<Tally>,
     pub watchers: Watchers,
+    /// It isn't in the followed request's cluster, so its revisions are unrelated to that.
+    pub is_in_other_cluster: bool,
     pub has_slow_disk: bool,
     pub has_wrong_clock: bool,
     /// The clients of other requests that wait here.
@@ -148,7 +150,10 @@ impl Rows {
 
         let names = timeline.world().names();
         let describe = |entry: &raft::Entry| {
-            Entry::new(entry, &names, is_followed(entry, request.as_ref(), script.as_ref()))
+            let described =
+                Entry::new(entry, &names, is_followed(entry, request.as_ref(), script.as_ref()));
+            // a story tells the result in a step of its own
+            if script.is_some() { described } else { described.with_result(timeline, entry) }
         };
         let row = |member: &Contents| Row {
             member: member.view.clone(),
@@ -158,6 +163,9 @@ impl Rows {
             watchers: Watchers::read(member, &focus),
             tally: tally_at(timeline, member.view.id, request.as_ref())
                 .or_else(|| member.script?.tally(member.world)),
+            is_in_other_cluster: request
+                .as_ref()
+                .is_some_and(|it| !timeline.world().is_same_history(it.member, member.view.id)),
             has_slow_disk: member.has_slow_disk(),
             has_wrong_clock: member.machine.is_some_and(|it| !it.keeps_time() && !it.is_paused()),
             waiting: waiting(member, request.as_ref()),
@@ -228,7 +236,8 @@ impl Rows {
     /// Returns the same for one member. A write reaches all of them, but a read only its own.
     pub fn followed_revision_at(&self, member: MachineId) -> Option<i64> {
         let is_elsewhere =
-            self.request.as_ref().is_some_and(|it| it.read.is_some() && it.member != member);
+            self.request.as_ref().is_some_and(|it| it.read.is_some() && it.member != member)
+                || self.row(member).is_some_and(|row| row.is_in_other_cluster);
         let is_limit = self.has_passed(Kind::Line) || self.has_passed(Kind::TooOld);
         if is_elsewhere || is_limit { None } else { self.followed_revision() }
     }

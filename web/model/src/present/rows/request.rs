@@ -23,6 +23,7 @@ use engine::{
     },
     lab::{
         insight::{
+            fate::Fate,
             path::{Followed, Path, PathStep, StepKind, begun_at, follow},
             story::Kind,
         },
@@ -268,7 +269,9 @@ impl Request {
         let steps = if followed.has_arrived { steps } else { &[] };
         followed.follow_read(world, steps);
         followed.follow_write(timeline, steps);
-        followed.tally.take_if(|tally| has_new_disk(world, tally, path.id));
+        // no further confirmation can help an entry that will never commit
+        let is_lost = matches!(path.fate, Some(Fate::Doomed { .. } | Fate::Lost { .. }));
+        followed.tally.take_if(|tally| is_lost || has_new_disk(world, tally, path.id));
         followed.lost.retain(|lost| still_fails(world, lost));
         if followed.has_arrived {
             followed.progress = Progress::Waiting(followed.wait(world));

@@ -45,6 +45,9 @@ words! {
         in_memory: "in memory";
         committed_in_memory: "committed, in memory";
         not_committed: "not committed";
+        committed_unknown: "committed, but it doesn’t know";
+        committed_forgotten: "committed, but it forgot that in its crash";
+        refused: "refused";
         on_its_disk: "on its disk, which may not know the last commit";
         differ: "≠ differ";
         dropped: "dropped";

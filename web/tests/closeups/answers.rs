@@ -11,7 +11,10 @@ use engine::{
     lab::script::commands::dump::dump,
     sim::{Machine, Scenario, timeline::Timeline},
 };
-use model::state::ui::{level::Part, options::Choice};
+use model::state::{
+    lab::{Lab, scrollback::FIRST},
+    ui::{level::Part, options::Choice},
+};
 
 /// Returns the numbers in a sentence, and the sentence with `#` in their places.
 fn numbers(sentence: &str) -> (String, Vec<u64>) {
@@ -185,14 +188,22 @@ fn no_answer_is_false_in_random_runs_with_faults() {
             }
         });
     }
+
+    // a watcher catches up within 100 ms, which a sample of moments seldom meets
+    let mut lab = Lab::new(Scenario::new(3, 7));
+    lab.run_to_end("run until leader; run 1s; put a 1; put a 2; run 300ms");
+    lab.type_line(FIRST, "c2: watch a --rev=2 --endpoints=n1");
+    lab.run_to_end("run until watcher-created");
+    let machine = lab.timeline().world().machine(MachineId(1)).expect("the first member");
+    forms.extend(check_answers(lab.timeline(), machine, 0));
+
     // the others have tests of their own, in `mod.rs`
     let kinds = "is the leader|follows|knows no leader|could win|asks for votes|wouldn’t lose|\
         could lose|still there|in the file yet|being written|are in use|was v|didn’t exist|can’t be read|no keys|no watchers|synced|\
         catching up|no leases|ends in|has expired|no countdown|isn’t running";
     let missing: Vec<_> =
         kinds.split('|').filter(|kind| !forms.iter().any(|form| form.contains(kind))).collect();
-    let too_rare = sweep::size(vec!["catching up"], vec![]);
-    assert!(missing.iter().all(|kind| too_rare.contains(kind)), "no {missing:?} in {forms:?}");
+    assert!(missing.is_empty(), "no {missing:?} in {forms:?}");
 }
 
 #[test]

@@ -216,7 +216,7 @@ fn a_watcher_is_unsynced_and_then_a_victim() {
 
         visitor.click("buffer is full");
         assert!(has_watcher(
-            &visitor.reads("c2’s watcher is a victim. Its buffer is full."),
+            &visitor.reads("c2’s watcher is a victim. Its buffer was full"),
             "victim"
         ));
         assert_eq!(groups(visitor), [0, 0, 1]);
@@ -227,9 +227,9 @@ fn a_watcher_is_unsynced_and_then_a_victim() {
 fn a_lease_starts_again_at_the_next_leader() {
     in_each_cluster(|visitor| {
         visitor.choose(Msg::Classic(Classic::LeaseFailover));
-        assert!(has_text(&visitor.reads("The key ends with its lease."), "10 s"));
+        assert!(has_text(&visitor.reads("It tied the key to a lease."), "10 s"));
         visitor.click("Crash the leader");
-        visitor.reads("Without a leader, no lease runs out.");
+        visitor.reads("Without a leader, no member times the leases.");
 
         visitor.clicks += 1;
         visitor.tab.skip();
@@ -331,7 +331,7 @@ fn a_watch_whose_member_crashes_resumes_where_the_headline_said() {
             let watch = format!("c2: watch pet --endpoints={member}");
             visitor.tab.script(&format!("run 300ms; {watch}; run 300ms; {events} run 300ms"));
             visitor.choose(Msg::Run(Command::Act(Action::Crash { member })));
-            visitor.reads(&format!("Its client keeps trying. It will resume at revision {start},"));
+            visitor.reads(&format!("noted revision {start} as the point to resume from"));
 
             visitor.tab.type_line("put pet dog");
             visitor.tab.wait(5000.0);
@@ -362,7 +362,7 @@ fn a_follower_behind_a_cut_link_says_why_it_gets_no_votes() {
         let (leader, follower) = (visitor.leader(), visitor.follower());
         visitor.tab.script(&format!("cut {leader} {follower}; run 3s"));
 
-        visitor.reads(&format!("Members that still hear {leader} ignore the request"));
+        visitor.reads(&format!("members that still hear {leader} to ignore that"));
         assert!(visitor.has_decided("VoteIgnored") && visitor.leader() == leader);
     });
 }

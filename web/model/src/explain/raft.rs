@@ -32,6 +32,12 @@ pub(super) fn explain(trace: &Trace) -> Parts {
     }
 }
 
+/// Shows how many of the voters count. A decision doesn't record whether the configuration was
+/// joint, and then no single number is the quorum.
+fn share(name: Operand, count: usize, voters: usize) -> Compared {
+    one(name, format!("{count} / {voters}"))
+}
+
 fn role(trace: &Role) -> Parts {
     use Role::*;
     let compared = match trace {
@@ -64,10 +70,8 @@ fn role(trace: &Role) -> Parts {
         QuorumChecked { active, .. } => {
             let answering: Vec<NodeId> =
                 active.iter().filter(|(_, a)| *a).map(|(id, _)| *id).collect();
-            let (count, quorum) = (answering.len(), active.len() / 2 + 1);
-            let relation = if count >= quorum { "≥" } else { "<" };
             vec![
-                two(Operand::HeardFrom, count, relation, quorum, Operand::Quorum),
+                share(Operand::HeardFrom, answering.len(), active.len()),
                 several(Operand::Members, &answering),
             ]
         }
@@ -199,11 +203,10 @@ fn log(trace: &Log) -> Parts {
             vec![two(Operand::TermMessage, theirs, "<", term, Operand::TermHere)]
         }
         CommitAdvanced { from, to, matches, .. } => {
-            let quorum = matches.len() / 2 + 1;
             let have = matches.iter().filter(|(_, matched)| matched >= to).count();
             let all = matches.iter().map(|(id, matched)| (*id, matched.to_string()));
             vec![
-                two(Operand::HaveIt, have, "≥", quorum, Operand::Quorum),
+                share(Operand::HaveIt, have, matches.len()),
                 two(Operand::CommitBefore, from, "<", to, Operand::CommitNow),
                 each(Operand::MatchIndex, all.collect()),
             ]

@@ -1,6 +1,8 @@
 //! A headline and “13 rules hold” are claims about the engine. They're checked over random runs with faults.
 
+mod forecasts;
 mod oracle;
+mod sentences;
 
 use crate::support::random_run::{at_moments_of_recovery, at_moments_of_run, runs};
 use engine::{
@@ -11,7 +13,7 @@ use model::{
     present::{
         cluster,
         headline::{
-            self, Claim, Headline, Outcome, Report, Writes,
+            self, Claim, Headline, Outcome, Report,
             answer::{Answer, Freshness},
             change::{Change, ChangeKind},
             obstacle::Obstacle,
@@ -19,7 +21,7 @@ use model::{
         },
         tools::because::{Because, Principle},
     },
-    state::lab::Lab,
+    state::lab::{Lab, newest},
     text::Words,
 };
 use oracle::{elections, judge};
@@ -92,6 +94,9 @@ fn check_run(number: u64) -> (Vec<String>, Vec<String>) {
     (kinds, wrong)
 }
 
+/// Runs with the headlines that a small sample lacks: `Dropped false`, `Joint` and `Stale`.
+const RARE_RUNS: [u64; 2] = [63, 85];
+
 #[test]
 fn no_headline_is_false_in_random_runs_with_faults() {
     let halves = std::thread::scope(|scope| {
@@ -100,7 +105,8 @@ fn no_headline_is_false_in_random_runs_with_faults() {
         };
         [half(0), half(runs() / 2)].map(|half| half.join().expect("no run panics"))
     });
-    let (kinds, wrong): (Vec<_>, Vec<_>) = halves.into_iter().flatten().unzip();
+    let all = halves.into_iter().flatten().chain(RARE_RUNS.map(check_run));
+    let (kinds, wrong): (Vec<_>, Vec<_>) = all.unzip();
     let mut counts = BTreeMap::new();
     kinds.into_iter().flatten().for_each(|kind| *counts.entry(kind).or_insert(0) += 1);
     println!("{counts:?}");
@@ -111,8 +117,7 @@ fn no_headline_is_false_in_random_runs_with_faults() {
         SteppedDown, Stranded false, Stranded true, TooFew, TwoLeaders, Violated, Waiting, Waiting CutOff, Waiting Down, \
         Waiting Minority, Waiting NoLeader, Watcher";
     let missing: Vec<_> = expected.split(", ").filter(|kind| !counts.contains_key(*kind)).collect();
-    let too_rare = sweep::size(vec!["Dropped false", "Joint", "Stale"], vec![]);
-    assert!(missing.iter().all(|kind| too_rare.contains(kind)), "no {missing:?} in {counts:?}");
+    assert!(missing.is_empty(), "no {missing:?} in {counts:?}");
 }
 
 /// Five members after these commands. n4 is their first leader.
@@ -120,6 +125,14 @@ fn after(lines: &str) -> Lab {
     let mut lab = Lab::new(Scenario::new(5, 7));
     lab.run_to_end("run until leader; run 1s");
     lab.run_to_end(lines);
+    lab
+}
+
+/// Three members that have been connected for long enough to take a new one. n1 leads.
+fn three() -> Lab {
+    let mut lab = Lab::paused(Timeline::new(newest(3, 7)));
+    lab.run_to_end("run until leader; run 6s");
+    assert_eq!(lab.timeline().world().leader(), Some(MachineId(1)));
     lab
 }
 
@@ -139,7 +152,12 @@ fn true_headline(lab: &Lab) -> Headline {
 /// Returns the sentences after these commands.
 #[track_caller]
 fn said_after(lines: &str) -> String {
-    let sentences = Words::EN.claim(&true_claim(&after(lines)));
+    said(&after(lines))
+}
+
+#[track_caller]
+fn said(lab: &Lab) -> String {
+    let sentences = Words::EN.claim(&true_claim(lab));
     format!("{} {}", sentences.title, sentences.reason)
 }
 
@@ -160,17 +178,17 @@ fn planted_false_claims_are_caught() {
         report
     }
 
-    // the majority has a leader, but n1 can't write because it doesn't hear that leader
-    let can_write = |claim: &mut Claim| {
+    // n3 still reaches the leader, so it can write
+    let cannot_write = |claim: &mut Claim| {
         claim.headline = Headline::Split {
             sides: 2,
             loner: None,
             most: ids(&[1, 2, 4]),
             rest: ids(&[3, 5]),
-            writes: Writes::Now,
+            has_leader: true,
         };
     };
-    assert!(caught("partition n1 n2 n4 | n3 n5; cut n4 -> n1", &can_write).contains("writers"));
+    assert!(caught("partition n1 n2 n4 | n3 n5; mend n4 n3", &cannot_write).contains("writers"));
 
     // n1 was cut off before the write
     let has_it = |claim: &mut Claim| {
@@ -206,16 +224,16 @@ fn planted_false_claims_are_caught() {
 #[test]
 fn a_majority_can_write_only_once_it_has_a_leader() {
     let mut lab = after("partition n3 n4 | n1 n2 n5");
-    let split = |writes| Headline::Split {
+    let split = |has_leader| Headline::Split {
         sides: 2,
         most: ids(&[1, 2, 5]),
         rest: ids(&[3, 4]),
-        writes,
+        has_leader,
         loner: None,
     };
-    assert_eq!(true_headline(&lab), split(Writes::AfterElection));
+    assert_eq!(true_headline(&lab), split(false));
     lab.run_to_end("run 12s");
-    assert_eq!(true_headline(&lab), split(Writes::Now));
+    assert_eq!(true_headline(&lab), split(true));
 }
 
 #[test]
@@ -246,7 +264,7 @@ fn surprises_are_explained() {
     for (lines, expected) in [
         (
             "campaign n2; run 300ms",
-            "n2’s election was ignored. Members that have just heard from a leader, here n4,",
+            "n2’s election was ignored. A voter that still took n4 for the leader",
         ),
         ("crash n4; run 50ms; campaign n1; campaign n5; run 200ms", "n5’s election was ignored."),
         (
@@ -268,7 +286,7 @@ fn surprises_are_explained() {
         ),
         (
             &format!("{lease}; crash n1; crash n2; crash n3; run 15s"),
-            "Without a leader, no lease runs out.",
+            "Without a leader, no member times the leases.",
         ),
         (
             &format!("{lease}; crash n4; run 3s"),
@@ -291,7 +309,7 @@ fn surprises_are_explained() {
             &format!("{two_lives}; compaction 5; get a --rev=2"),
             "You asked for revision 2, but a compaction",
         ),
-        ("crash n1; crash n1", "That isn’t possible. n1 is already down"),
+        ("crash n1; crash n1", "That command didn’t run. n1 is already down"),
     ] {
         let said = said_after(lines);
         assert!(said.contains(expected), "{lines}: {said}");
@@ -391,4 +409,9 @@ fn a_member_that_a_higher_term_has_deposed_doesnt_crash_as_the_leader() {
         matches!(report, Some(Report::Change(Change { kind: ChangeKind::Crashed, .. }))),
         "{report:?}"
     );
+}
+
+#[test]
+fn the_headlines_stay_true_if_restored_machines_share_an_id() {
+    assert_eq!(check_run(360).1, Vec::<String>::new());
 }

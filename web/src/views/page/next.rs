@@ -36,7 +36,12 @@ pub(super) fn suggestions(view: &View, on: &Callback<Msg>) -> Html {
         .partition(|(what, _)| matches!(what, Try::Restart(_) | Try::Heal));
     let request = match view.frame.request {
         Some((moment, member)) if view.ui.level == Level::Cluster && repairs.is_empty() => {
-            Some(link("see-inside", view.words.stage.see_inside(member), Msg::Follow(moment), on))
+            Some(link(
+                "see-inside",
+                view.words.see_inside(&view.claim, moment, member),
+                Msg::Follow(moment),
+                on,
+            ))
         }
         _ if view.fresh => None,
         _ => experiment(view, on),

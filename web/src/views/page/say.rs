@@ -7,7 +7,7 @@ use crate::{
     views::{page::view::View, story::sentence},
 };
 use model::{
-    present::headline::Headline,
+    present::headline::{Headline, Report},
     state::{
         msg::Msg,
         ui::level::{Level, Tool},
@@ -35,6 +35,7 @@ pub(super) fn share(View { state, ui, claim, frame, .. }: &View) -> Share {
         Level::Cluster => Share::Whole,
         Level::Rows | Level::Member if state.guide.following().is_some() => Share::Nothing,
         Level::Rows => Share::Whole,
+        Level::Member if matches!(claim.headline, Headline::Past { .. }) => Share::Paragraph,
         // of a member that's down, its own words say more
         Level::Member if is_asked_for || claim.is_trouble() && !is_down() => Share::Whole,
         Level::Part(_) | Level::Tool(_) if is_asked_for => Share::Paragraph,
@@ -91,7 +92,10 @@ fn way_on(view: &View, title: &str, on: &Callback<Msg>) -> Html {
     } else {
         (text.why, Msg::Because(title.into()))
     };
-    let why = (!matches!(headline, Headline::Full { .. })).then(|| button(label, msg));
+    // a command that didn't run has left no decision to explain
+    let has_run =
+        !view.claim.outcome.as_ref().is_some_and(|it| matches!(it.report, Report::Impossible(_)));
+    let why = (has_run && !matches!(headline, Headline::Full { .. })).then(|| button(label, msg));
     let is_past = matches!(headline, Headline::Past { .. });
     html! { <>{ why }{ " " }{ is_past.then(|| button(words.page.to_now, Msg::Seek(head))) }</> }
 }

@@ -2,6 +2,7 @@
 //! answers so far (to a vote, or to the heartbeats of a read), and, at a leader, its Progress for
 //! each peer. A joint configuration has two halves, and both must agree.
 
+use crate::state::lab::survey::quorum_size;
 use engine::{
     base::{Index, Name, Names, NodeId},
     etcd::raft::{self, ProgressState, Raft, tracker::quorum::Majority},
@@ -100,7 +101,7 @@ impl Group {
         let matched = |id| raft.tracker.get(id).map(|progress| progress.matched);
         let half = |voters: &Majority| VoterHalf {
             voters: named(names, voters),
-            quorum: voters.len() / 2 + 1,
+            quorum: quorum_size(voters.len()),
             agreed: leads.then(|| voters.committed_index(matched)),
         };
         Group {
@@ -185,7 +186,7 @@ pub(super) fn count(
     answer: impl Fn(NodeId) -> Option<bool>,
 ) -> Vec<Count> {
     let half = |voters: &Majority| {
-        let mut count = Count { quorum: voters.len() / 2 + 1, ..Count::default() };
+        let mut count = Count { quorum: quorum_size(voters.len()), ..Count::default() };
         for id in voters.ids() {
             match answer(*id) {
                 Some(true) => count.yes.push(names.name(*id)),

@@ -1,6 +1,6 @@
 //! What an answer means: what a request did to revisions, generations, leases and members.
 
-use super::{Situation, record::Record};
+use super::{Situation, effect::Mismatch, record::Record};
 use crate::{
     present::entry::text,
     state::lab::{survey::foremost_peer, wait::leader},
@@ -17,7 +17,7 @@ use engine::{
         },
     },
     lab::insight::why::answer::is_linearizable,
-    sim::{Action, Machine, ReadMode, What},
+    sim::{Action, Machine, ReadMode, Trace, What},
 };
 
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -27,6 +27,8 @@ pub enum Answer {
         revision: i64,
         change: KeyChange,
         lease: Option<LeaseId>,
+        /// The key had a lease, and the put named none.
+        has_left_lease: bool,
         /// The entry, and the voters that have it on disk. `None` unless that makes it safe.
         on_disk: Option<(Index, Vec<MachineId>)>,
     },
@@ -55,6 +57,8 @@ pub enum Answer {
     /// `revision` is the one that it has made.
     Txn {
         has_held: bool,
+        has_compares: bool,
+        mismatch: Option<Mismatch>,
         revision: Option<i64>,
     },
     Granted {
@@ -98,6 +102,11 @@ pub enum KeyChange {
 pub enum Found {
     Value(String),
     Keys(i64),
+    /// A filter or a limit has left out some of the `count` keys in the range.
+    Part {
+        returned: usize,
+        count: i64,
+    },
 }
 
 /// Why a read's answer is as new as it is.
@@ -136,12 +145,15 @@ pub enum Plain {
     Updated,
     MembersListed,
     LeaderMoved,
+    LeaderStayed,
     Reported,
     Hashed,
     Saved,
     AlarmsListed,
     AlarmsChanged,
     Downgrade,
+    DowngradeValid,
+    DowngradeCancelled,
     AuthEnabled,
     AuthDisabled,
     AuthChanged,
@@ -161,7 +173,7 @@ pub(super) fn new(
     let (request, revision) = (record.act.action.request(), response.header().revision);
     let call = if let Action::Call { call, .. } = &record.act.action { Some(call) } else { None };
     let answer = match response {
-        Response::Put(_) => put(record, member, revision),
+        Response::Put(_) => put(situation, record, member, revision),
         &Response::DeleteRange(DeleteRangeResponse { deleted, .. }) => {
             Some(Answer::Deleted { keys: deleted, revision })
         }
@@ -173,7 +185,18 @@ pub(super) fn new(
         Response::Range(found) => read(situation, record, member, found),
         Response::Txn(txn) => {
             let revision = txn.responses.iter().any(is_write).then_some(revision);
-            Some(Answer::Txn { has_held: txn.succeeded, revision })
+            let compares = if let Some(Request::Txn(it)) = request { &it.compare[..] } else { &[] };
+            let mismatch = if txn.succeeded {
+                None
+            } else {
+                record.decided(member, |it| Mismatch::new(it, compares))
+            };
+            Some(Answer::Txn {
+                has_held: txn.succeeded,
+                has_compares: !compares.is_empty(),
+                mismatch,
+                revision,
+            })
         }
 
         Response::LeaseGrant(lease) => Some(Answer::Granted { lease: lease.id, ttl: lease.ttl }),
@@ -204,7 +227,11 @@ pub(super) fn new(
         Response::MemberPromote(_) => Some(Answer::Plain(Plain::Promoted)),
         Response::MemberUpdate(_) => Some(Answer::Plain(Plain::Updated)),
         Response::MemberList(_) => Some(Answer::Plain(Plain::MembersListed)),
-        Response::MoveLeader(_) => Some(Answer::Plain(Plain::LeaderMoved)),
+        Response::MoveLeader(_) => {
+            let leader = situation.world.member_at(member);
+            let stays = matches!(request, Some(Request::MoveLeader(it)) if it.target_id == leader);
+            Some(Answer::Plain(if stays { Plain::LeaderStayed } else { Plain::LeaderMoved }))
+        }
 
         Response::Defragment(_) => record.decided(member, |decision| {
             let &server::Trace::Database(Database::DefragFinished { before, size, .. }) = decision
@@ -219,8 +246,9 @@ pub(super) fn new(
         Response::Alarm(_) if call.is_some_and(|call| call.disarms) => {
             Some(Answer::Plain(Plain::AlarmsChanged))
         }
-        Response::Alarm(_) => Some(Answer::Plain(Plain::AlarmsListed)),
-        Response::Downgrade(_) => Some(Answer::Plain(Plain::Downgrade)),
+        Response::Alarm(_) | Response::Downgrade(_) => {
+            request.and_then(by_action).map(Answer::Plain)
+        }
 
         Response::AuthEnable(_) => Some(Answer::Plain(Plain::AuthEnabled)),
         Response::AuthDisable(_) => Some(Answer::Plain(Plain::AuthDisabled)),
@@ -245,6 +273,18 @@ pub(super) fn new(
     answer.unwrap_or(Answer::Plain(Plain::Other))
 }
 
+/// Returns what a request has done whose `action` field chooses between several things.
+fn by_action(request: &Request) -> Option<Plain> {
+    let (action, answers) = if let Request::Alarm(alarm) = request {
+        (alarm.action, [Plain::AlarmsListed, Plain::Other, Plain::AlarmsChanged])
+    } else if let Request::Downgrade(downgrade) = request {
+        (downgrade.action, [Plain::DowngradeValid, Plain::Downgrade, Plain::DowngradeCancelled])
+    } else {
+        return None;
+    };
+    answers.get(usize::try_from(action).ok()?).copied()
+}
+
 fn is_write(response: &ResponseOp) -> bool {
     match response {
         ResponseOp::Range(_) => false,
@@ -254,7 +294,7 @@ fn is_write(response: &ResponseOp) -> bool {
     }
 }
 
-fn put(record: &Record, member: MachineId, made: i64) -> Option<Answer> {
+fn put(situation: &Situation, record: &Record, member: MachineId, made: i64) -> Option<Answer> {
     let Request::Put(put) = record.act.action.request()? else { return None };
     let change = record.decided(member, |decision| {
         let &server::Trace::Mvcc(mvcc::Trace::KeyPut { revision, version, generation, .. }) =
@@ -268,12 +308,26 @@ fn put(record: &Record, member: MachineId, made: i64) -> Option<Answer> {
             _ => KeyChange::Version(version),
         })
     })?;
+    let old_lease = || {
+        let store = situation.world.machine(member)?.server.as_ref()?.store();
+        let life = store
+            .key_index(&put.key)?
+            .generations()
+            .filter(|it| it.created().main <= made)
+            .last()?;
+        let (before, _) = life.versions().filter(|(at, _)| at.main < made).last()?;
+        Some(store.row(before)?.kv.lease)
+    };
+    let has_left_lease =
+        put.lease == 0 && !put.ignore_lease && old_lease().is_some_and(|it| it != 0);
+
     let key = text(&put.key, KEY_MAX);
     Some(Answer::Put {
         key,
         revision: made,
         change,
         lease: (put.lease != 0).then_some(put.lease),
+        has_left_lease,
         on_disk: None,
     })
 }
@@ -293,7 +347,7 @@ pub(super) fn on_disk(situation: &Situation, revision: i64) -> Option<(Index, Ve
         situation.running.iter().filter(has_it).map(|it| it.0.id).collect();
 
     let is_promised = situation.is_sound() && situation.frame.rules.persist_before_answer;
-    (is_promised && !situation.is_joint && situation.is_majority(members.len()))
+    (is_promised && situation.is_majority(|it, _| members.contains(&it.id)))
         .then_some((index, members))
 }
 
@@ -307,6 +361,19 @@ fn compacted(situation: &Situation, record: &Record, member: MachineId) -> Optio
             && matches!(decision, mvcc::Trace::CompactionScheduled { revision: at, .. } if *at == revision)
     })?;
     let before = situation.timeline.world_at(moment - 1);
+    let store = before.machine(member)?.server.as_ref()?.store();
+    // entries that were applied in the same moment would make the counts wrong
+    let is_compaction = |it: &&Trace| {
+        matches!(
+            it.what,
+            What::Server(server::Trace::Mvcc(mvcc::Trace::CompactionScheduled { .. }))
+        )
+    };
+    let compactions =
+        situation.timeline.moment(*moment)?.traces.iter().filter(is_compaction).count();
+    if store.revision() < revision || compactions > 1 {
+        return None;
+    }
 
     let count = |index: &KeyIndex| -> usize {
         index
@@ -315,7 +382,7 @@ fn compacted(situation: &Situation, record: &Record, member: MachineId) -> Optio
             .sum()
     };
     let (mut changes, mut generations) = (0, 0);
-    for (_, old) in before.machine(member)?.server.as_ref()?.store().key_indices() {
+    for (_, old) in store.key_indices() {
         let mut new = old.clone();
         new.compact(revision);
         changes += count(old) - count(&new);
@@ -340,8 +407,10 @@ fn read(
     let request = record.act.action.request()?;
     let Request::Range(range) = request else { return None };
     let revision = response.header.revision;
-    // a forwarded read is answered from the leader's store
-    let member = situation.world.machine_of(response.header.member_id).unwrap_or(member);
+    // a forwarded read is answered from the leader's store, but restored machines can share an ID
+    let (world, id) = (situation.world, response.header.member_id);
+    let member =
+        if world.member_at(member) == id { member } else { world.machine_of(id).unwrap_or(member) };
     let caught_up = record.decided(member, |decision| {
         let &server::Trace::Read(Read::ReadIndexKnown { index, applied, .. }) = decision else {
             return None;
@@ -372,6 +441,9 @@ fn found(request: &RangeRequest, response: &RangeResponse) -> Found {
     match &response.kvs[..] {
         [only] if response.count == 1 && !request.keys_only && !only.value.is_empty() => {
             Found::Value(text(&only.value, VALUE_MAX))
+        }
+        some if !request.count_only && (some.len() as i64) < response.count => {
+            Found::Part { returned: some.len(), count: response.count }
         }
         _ => Found::Keys(response.count),
     }

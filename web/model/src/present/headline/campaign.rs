@@ -1,14 +1,14 @@
 //! What became of an election that you started.
 
 use super::{Headline, Outcome, Report, Situation};
+use crate::state::lab::{news::News, survey::reaches};
 use engine::{
-    base::{MachineId, NodeId, Time},
+    base::{MachineId, NodeId, Term, Time},
     etcd::raft::{
-        self, Role,
+        self, MessageType, Role,
         trace::{Ballot, Election},
     },
-    lab::insight::why::between::stands_between,
-    sim::{MomentId, timeline::Act},
+    sim::{Event, MomentId, PacketKind, Peer, timeline::Act},
 };
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -19,6 +19,10 @@ pub enum Campaign {
     Split,
     /// Voters still heard from this leader (vote lease).
     Ignored {
+        leader: MachineId,
+    },
+    /// It hasn't won, but its higher term has made this leader step down.
+    Deposed {
         leader: MachineId,
     },
     /// This voter has a newer log.
@@ -49,16 +53,28 @@ struct Votes {
     end: Option<(MomentId, Campaign)>,
     /// The voters that have ignored or rejected it, the first one first.
     refusals: Vec<(MomentId, NodeId, Campaign)>,
+    /// The leader that it has deposed, or that it has gone back to.
+    deposed: Option<(MomentId, Campaign)>,
+    outrun: Option<Campaign>,
+    /// The candidate's timer has begun another election.
+    is_over: bool,
 }
 
 impl Situation<'_> {
-    pub(super) fn campaign(&self, act: &Act, member: MachineId, state: &Headline) -> Outcome {
-        let Votes { end, refusals } = self.votes(act, member);
-        let outcome = |(decided, campaign)| Outcome {
-            action: act.moment,
-            settled: (campaign != Campaign::Asking).then_some(decided),
-            decided,
-            report: Report::Campaign(member, campaign),
+    /// Returns `None` if it's no longer known, or no longer matters, how that election went.
+    pub(super) fn campaign(
+        &self,
+        act: &Act,
+        member: MachineId,
+        state: &Headline,
+    ) -> Option<Outcome> {
+        let Votes { end, refusals, deposed, outrun, is_over } = self.votes(act, member);
+        let outcome = |(decided, campaign)| {
+            Some(Outcome {
+                settled: (campaign != Campaign::Asking).then_some(decided),
+                decided,
+                ..Outcome::at_once(act.moment, Report::Campaign(member, campaign))
+            })
         };
         if let Some(end) = end {
             return outcome(end);
@@ -67,46 +83,56 @@ impl Situation<'_> {
             return outcome((refusals.first().map_or(act.moment, |it| it.0), Campaign::Split));
         }
 
-        let id = self.world.member_at(member);
-        let raft = self.running.iter().map(|(_, raft)| *raft).find(|raft| raft.id == id);
-        let is_young = self.age(act.moment) < ROUND;
-        let is_asking = is_young
-            && raft.is_some_and(|it| matches!(it.role, Role::Candidate | Role::PreCandidate));
-        let reached = self.running.iter().map(|(_, voter)| voter.id);
-        let reached: Vec<NodeId> = reached
-            .filter(|voter| *voter == id || stands_between(self.world, id, *voter).is_none())
-            .collect();
-        let undecided = reached.iter().filter(|voter| refusals.iter().all(|it| it.1 != **voter));
-        let can_win = is_asking && self.is_majority(undecided.count());
+        let machine = self.world.machine(member)?;
+        let role = machine.server.as_ref()?.raft().raft.role;
+        if role == Role::Leader || self.frame.moment - act.moment >= MOMENTS_MAX {
+            return None;
+        }
+        let can_win = !is_over
+            && role != Role::Follower
+            && self.is_majority(|voter, raft| {
+                reaches(self.world, machine, voter) && refusals.iter().all(|it| it.1 != raft.id)
+            });
 
         let ignored = refusals.iter().find(|it| matches!(it.2, Campaign::Ignored { .. }));
-        let leader = raft.and_then(|raft| self.world.machine_of(raft.lead));
-        outcome(match (ignored.or(refusals.first()), leader) {
+        outcome(match (deposed, ignored.or(refusals.first())) {
             _ if can_win => (act.moment, Campaign::Asking),
-            _ if !self.is_joint && !self.is_majority(reached.len()) => {
-                (act.moment, Campaign::Unheard)
-            }
-            (Some(&(moment, _, refusal)), _) => (moment, refusal),
+            (Some(deposed), _) => deposed,
+            _ if !self.has_support(machine, Term::MAX) => (act.moment, Campaign::Unheard),
+            (None, Some(&(moment, _, refusal))) => (moment, refusal),
             // a heartbeat can end it before its requests have arrived anywhere
-            (None, _) if self.age(act.moment) < ONE_WAY => (act.moment, Campaign::Asking),
-            (None, Some(leader)) if leader != member => (act.moment, Campaign::Outrun { leader }),
-            (None, _) => (act.moment, Campaign::Over),
+            (None, None) if self.age(act.moment) < ONE_WAY => (act.moment, Campaign::Asking),
+            (None, None) => (act.moment, outrun.unwrap_or(Campaign::Over)),
         })
     }
 
     fn votes(&self, act: &Act, member: MachineId) -> Votes {
+        use raft::trace::Role::{BecameFollower, HigherTerm};
         let moments =
             (act.moment..=self.frame.moment).zip(&self.timeline.moments()[act.moment as usize..]);
-        let round = moments.take(MOMENTS_MAX).take_while(|(_, it)| it.at.since(act.at) < ROUND);
+        let traces = moments
+            .take(MOMENTS_MAX as usize)
+            .flat_map(|(id, it)| it.traces.iter().map(move |trace| (id, trace)));
         let id = self.world.member_at(member);
 
         let mut votes = Votes::default();
-        for (moment, trace) in
-            round.flat_map(|(id, it)| it.traces.iter().map(move |trace| (id, trace)))
-        {
+        for (moment, trace) in traces {
             let Some(decision) = trace.raft() else { continue };
             if trace.member == member {
+                if let raft::Trace::Election(Election::ElectionTimeout { .. }) = decision {
+                    votes.is_over = true;
+                    break;
+                }
+                if let raft::Trace::Role(BecameFollower { .. }) = decision {
+                    votes.outrun = votes
+                        .outrun
+                        .or(self.sending_leader(moment).map(|leader| Campaign::Outrun { leader }));
+                }
                 votes.end = votes.end.or(own_end(decision).map(|end| (moment, end)));
+            } else if let raft::Trace::Role(HigherTerm { from, term, .. }) = *decision {
+                if from == id && self.was_leading(trace.member, term, moment) {
+                    votes.deposed = Some((moment, Campaign::Deposed { leader: trace.member }));
+                }
             } else if let Some((ballot, refusal)) = self.refusal(decision, trace.member)
                 && ballot.from == id
             {
@@ -114,6 +140,22 @@ impl Situation<'_> {
             }
         }
         votes
+    }
+
+    /// Returns the leader whose heartbeat or entries arrive at a moment.
+    fn sending_leader(&self, moment: MomentId) -> Option<MachineId> {
+        let Event::Deliver { from: Peer::Member(leader), kind: PacketKind::Raft(kind), .. } =
+            self.timeline.moment(moment)?.event
+        else {
+            return None;
+        };
+        matches!(kind, MessageType::Heartbeat | MessageType::App).then_some(leader)
+    }
+
+    /// Returns true if a member had won a term before a moment, and hadn't given it up.
+    fn was_leading(&self, member: MachineId, term: Term, moment: MomentId) -> bool {
+        let won = News::Elected { member, term };
+        self.marks.iter().any(|mark| mark.what == won) && self.has_led(member, moment)
     }
 
     fn refusal(&self, decision: &raft::Trace, voter: MachineId) -> Option<(Ballot, Campaign)> {
@@ -148,9 +190,7 @@ fn own_end(decision: &raft::Trace) -> Option<Campaign> {
     }
 }
 
-/// After this time, an election timer may have started another election.
-const ROUND: Time = Time::from_ms(900);
 /// A request for a vote usually arrives within this time.
 const ONE_WAY: Time = Time::from_ms(50);
 /// Every picture asks, so a round in a busy cluster isn't read to its end.
-const MOMENTS_MAX: usize = 3000;
+const MOMENTS_MAX: MomentId = 3000;

@@ -4,10 +4,14 @@ use super::{
     Headline, Situation,
     watcher::{Watcher, WatcherState},
 };
+use crate::state::lab::survey::{is_isolated, is_open};
 use engine::{
     base::MachineId,
     etcd::server::{self, trace::Boot},
-    sim::{Action, Certificate, Peer, RIGHT_CLOCK, Reach, ReadMode, Rule, What, timeline::Act},
+    sim::{
+        Action, Certificate, MomentId, Peer, RIGHT_CLOCK, Reach, ReadMode, Rule, What,
+        timeline::Act,
+    },
 };
 
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -32,6 +36,7 @@ pub enum ChangeKind {
     Crashed,
     LeaderCrashed,
     Stopped,
+    LeaderStopping,
     Paused,
     Resumed,
     Restarted,
@@ -44,9 +49,12 @@ pub enum ChangeKind {
     Cut,
     CutOneWay,
     Mended,
+    /// The link was mended or released, but it has another fault.
+    StillBlocked,
     Partitioned,
     NotPartitioned,
     Isolated,
+    ClientIsolated,
     Healed,
     Held,
     Released,
@@ -169,6 +177,20 @@ pub(super) fn change(situation: &Situation, act: &Act) -> Option<Change> {
         peers.sort();
     }
 
+    if let [from, to] = peers[..] {
+        let world = situation.world;
+        let is_cut_off = |end: &Peer| matches!(*end, Peer::Client(id) if is_isolated(world, id));
+        if kind == ChangeKind::Cut
+            && let Some(client) = [from, to].into_iter().find(is_cut_off)
+        {
+            (kind, peers) = (ChangeKind::ClientIsolated, vec![client]);
+        } else if kind.is_repair() && !is_open(world, from, to) {
+            kind = ChangeKind::StillBlocked;
+        } else if kind == ChangeKind::Mended && !is_open(world, to, from) {
+            (kind, peers) = (ChangeKind::StillBlocked, vec![to, from]);
+        }
+    }
+
     let mut detail = None;
     if let Action::Rule { rule, .. } = act.action {
         detail = Some(Detail::Rule(rule));
@@ -182,9 +204,11 @@ pub(super) fn change(situation: &Situation, act: &Act) -> Option<Change> {
     Some(Change { kind, peers, detail })
 }
 
+#[expect(clippy::too_many_lines, reason = "one table is easier to read than two halves")]
 fn kind(situation: &Situation, act: &Act) -> Option<ChangeKind> {
     use ChangeKind::*;
     let network = situation.world.network();
+    let is_up = |member| situation.world.machine(member).is_some_and(|it| it.is_up());
     Some(match act.action {
         Action::Call { .. }
         | Action::Request { .. }
@@ -194,15 +218,20 @@ fn kind(situation: &Situation, act: &Act) -> Option<ChangeKind> {
         }
 
         Action::Crash { member } | Action::Tear { member, .. }
-            if has_led(situation, act, member) =>
+            if situation.has_led(member, act.moment) =>
         {
             LeaderCrashed
         }
         Action::Crash { .. } | Action::Tear { .. } => Crashed,
+        Action::Shutdown { member } if is_up(member) && situation.has_led(member, act.moment) => {
+            LeaderStopping
+        }
         Action::Shutdown { .. } => Stopped,
         Action::Pause { .. } => Paused,
         Action::Resume { .. } => Resumed,
-        Action::Restart { .. } if has_read_its_log(situation, act) => Restarted,
+        Action::Restart { .. } | Action::Start { .. } if has_read_its_log(situation, act) => {
+            Restarted
+        }
         Action::Restart { .. } | Action::Start { .. } => Joined,
         Action::RestartAlone { .. } => StartedAlone,
         Action::RestartFrom { .. } => StartedFromBackup,
@@ -211,7 +240,9 @@ fn kind(situation: &Situation, act: &Act) -> Option<ChangeKind> {
         Action::Cut { from, to } if network.is_cut(to, from) => Cut,
         Action::Cut { .. } => CutOneWay,
         Action::Mend { .. } => Mended,
-        Action::Partition { .. } if network.cuts().next().is_none() => NotPartitioned,
+        Action::Partition { .. } if network.groups().is_none_or(|sides| sides.len() < 2) => {
+            NotPartitioned
+        }
         Action::Partition { .. } => Partitioned,
         Action::Isolate { .. } => Isolated,
         Action::Heal => Healed,
@@ -266,12 +297,17 @@ fn started(action: &Action) -> Option<MachineId> {
     Some(*member)
 }
 
-/// Returns true if the member was a leader just before an action.
-fn has_led(situation: &Situation, act: &Act, member: MachineId) -> bool {
-    situation.recalled.has_led.get(act.moment, || {
-        let before = situation.timeline.world_at(act.moment - 1);
-        before.machine(member).and_then(|it| it.server.as_ref()).is_some_and(|it| it.is_leader())
-    })
+impl Situation<'_> {
+    /// Returns true if the member that a moment is about was a leader just before it.
+    pub(super) fn has_led(&self, member: MachineId, moment: MomentId) -> bool {
+        self.recalled.has_led.get(moment, || {
+            let before = self.timeline.world_at(moment - 1);
+            before
+                .machine(member)
+                .and_then(|it| it.server.as_ref())
+                .is_some_and(|it| it.is_leader())
+        })
+    }
 }
 
 fn has_read_its_log(situation: &Situation, act: &Act) -> bool {

@@ -1,35 +1,27 @@
 //! How the cluster is doing: why it can't write, or what else is unusual about it.
 
-use super::{Headline, Recalled, USUAL, watcher};
+use super::{Headline, Recalled, watcher};
 use crate::{
     present::cluster::frame::{Frame, MemberView, Standing},
     state::lab::{
         Lab,
         marks::Mark,
         news::News,
-        survey::{needs_login, servers},
+        survey::{is_isolated, is_quorum, reaches, servers},
     },
 };
 use engine::{
-    base::{MachineId, NONE, Term, Time},
+    base::{MachineId, NONE, NodeId, Term},
     etcd::{
         lease::LeaseId,
-        raft::{ProgressState, Raft, Role},
+        raft::{
+            Raft, Role,
+            tracker::quorum::{Joint, Majority},
+        },
         server::EtcdServer,
     },
-    lab::insight::why::between::stands_between,
     sim::{Machine, Peer, World, check::Property, timeline::Timeline},
 };
-
-/// Whether the majority of a split network can write.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Writes {
-    Now,
-    /// None of them leads.
-    AfterElection,
-    /// One of them leads, but something else may be in the way.
-    Perhaps,
-}
 
 /// What a follower does that is cut off alone.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -53,6 +45,8 @@ pub struct CutLink {
     pub is_both_ways: bool,
     /// Its messages wait, and aren't lost.
     pub is_held: bool,
+    /// The client at one end, if all its other links are cut too.
+    pub isolated: Option<Peer>,
     /// `to` asks for pre-votes, and the vote lease holds off those who still hear the leader.
     pub is_pre_vote_ignored: bool,
     pub leader: MachineId,
@@ -69,7 +63,8 @@ pub(super) struct Situation<'a> {
     pub voters: Vec<MachineId>,
     /// The voters that are running, and not paused.
     pub running: Vec<(&'a Machine, &'a Raft)>,
-    pub is_joint: bool,
+    /// The newest configuration that a running member has applied.
+    config: Joint,
 }
 
 /// Returns the machines of the voters that a member knows.
@@ -103,21 +98,37 @@ impl<'a> Situation<'a> {
             Some((machine, &server?.raft().raft))
         });
         let running = running.collect();
-        let is_joint = config.is_some_and(|config| config.is_joint());
-        Situation { lab, timeline, world, frame, marks, recalled, voters, running, is_joint }
-    }
-
-    pub fn is_majority(&self, count: usize) -> bool {
-        count > self.voters.len() / 2
-    }
-
-    /// Returns true if a member exchanges messages with a majority of running voters whose term is at most `term`.
-    fn reaches_majority(&self, raft: &Raft, term: u64) -> bool {
-        let near = self.running.iter().filter(|(_, other)| {
-            other.term <= term
-                && (raft.id == other.id || stands_between(self.world, raft.id, other.id).is_none())
+        let config = config.cloned().unwrap_or_else(|| Joint {
+            incoming: voters.iter().map(|id| world.member_at(*id)).collect(),
+            ..Joint::default()
         });
-        self.is_majority(near.count())
+        Situation { lab, timeline, world, frame, marks, recalled, voters, running, config }
+    }
+
+    /// Returns true if the running voters that count are a majority.
+    pub fn is_majority(&self, counts: impl Fn(&Machine, &Raft) -> bool) -> bool {
+        let counts = |voter| {
+            self.running.iter().any(|(machine, raft)| raft.id == voter && counts(machine, raft))
+        };
+        !self.running.is_empty() && is_quorum(&self.config, counts)
+    }
+
+    /// Returns the old and the new voters, if the configuration is joint.
+    pub fn joint(&self) -> Option<(Vec<MachineId>, Vec<MachineId>)> {
+        let machines = |half: &Majority| {
+            let machine = |id: &NodeId| self.world.machine_of(*id);
+            let mut machines: Vec<MachineId> = half.ids().iter().filter_map(machine).collect();
+            machines.sort();
+            machines
+        };
+        self.config
+            .is_joint()
+            .then(|| (machines(&self.config.outgoing), machines(&self.config.incoming)))
+    }
+
+    /// Returns true if a member reaches a majority of voters whose term is at most `term`.
+    pub fn has_support(&self, member: &Machine, term: Term) -> bool {
+        self.is_majority(|other, raft| raft.term <= term && reaches(self.world, member, other))
     }
 
     /// Returns how many elections there have been, up to two.
@@ -140,19 +151,19 @@ impl<'a> Situation<'a> {
     }
 
     pub fn state(&self) -> Headline {
-        if self.is_joint {
+        if self.config.is_joint() {
             return Headline::Joint;
         }
         let running = self.running.len();
-        if !self.is_majority(running) {
+        if !self.is_majority(|_, _| true) {
             return Headline::TooFew { running };
         }
-        let able = self.running.iter().filter(|(_, raft)| self.reaches_majority(raft, u64::MAX));
+        let able = self.running.iter().filter(|(machine, _)| self.has_support(machine, Term::MAX));
         if able.clone().next().is_none() {
             return Headline::NoMajority;
         }
-        let mut leaders = able.clone().filter(|(_, raft)| {
-            raft.role == Role::Leader && self.reaches_majority(raft, raft.term)
+        let mut leaders = able.clone().filter(|(machine, raft)| {
+            raft.role == Role::Leader && self.has_support(machine, raft.term)
         });
         match (leaders.next(), leaders.next()) {
             (Some((_, one)), Some((_, other))) if one.term == other.term => {
@@ -170,7 +181,7 @@ impl<'a> Situation<'a> {
         if let Some((machine, _)) = candidates.rev().max_by_key(|(_, raft)| wanted_term(raft)) {
             return Headline::AsksForVotes { member: machine.id };
         }
-        self.split(None).unwrap_or_else(|| match self.frame.leader() {
+        self.split(false).unwrap_or_else(|| match self.frame.leader() {
             Some(view) => Headline::Stranded { leader: view.id, is_paused: view.paused },
             None => Headline::NoLeader { is_first: self.elections() == 0 },
         })
@@ -187,10 +198,9 @@ impl<'a> Situation<'a> {
         let can_win = |candidate: &Raft| {
             let may_vote =
                 |voter: &Raft| voter.term < term || [NONE, candidate.id].contains(&voter.vote);
-            let possible = self.running.iter().filter(|(_, voter)| may_vote(voter)).count();
             // the vote of a member that has stopped since still counts
             let mut votes = candidate.tracker.votes.iter();
-            self.is_majority(possible)
+            self.is_majority(|_, voter| may_vote(voter))
                 || votes.any(|(voter, is_granted)| *is_granted && !is_running(*voter))
         };
         // its winner may be among those that have stopped
@@ -215,14 +225,16 @@ impl<'a> Situation<'a> {
         let leader = machine.id;
         let is_deposed = |other: &Raft| other.role == Role::Leader && other.term < raft.term;
         // one that's connected will hear of the new term in a moment
-        let is_apart = |other: &Raft| stands_between(self.world, raft.id, other.id).is_some();
-        if let Some((old, _)) = self.running.iter().find(|(_, it)| is_deposed(it) && is_apart(it)) {
+        let is_apart = |other: &Machine| !reaches(self.world, machine, other);
+        if let Some((old, _)) =
+            self.running.iter().find(|(other, it)| is_deposed(it) && is_apart(other))
+        {
             return Headline::TwoLeaders { leader, term: raft.term, old: old.id };
         }
 
         watcher::in_trouble(self.world)
             .map(Headline::Watcher)
-            .or_else(|| self.split(machine.server.as_ref()))
+            .or_else(|| self.split(true))
             .or_else(|| self.cut_link(leader).map(Headline::Cut))
             .or_else(|| self.absent())
             .unwrap_or(Headline::Leads { leader })
@@ -250,7 +262,10 @@ impl<'a> Situation<'a> {
             let has_vote_lease = raft.config.check_quorum && raft.config.rules.vote_lease;
             Peer::Member(machine.id) == to && raft.role == Role::PreCandidate && has_vote_lease
         });
-        Some(CutLink { from, to, is_both_ways, is_held, is_pre_vote_ignored, leader })
+        let isolated = [from, to]
+            .into_iter()
+            .find(|end| matches!(*end, Peer::Client(id) if is_isolated(self.world, id)));
+        Some(CutLink { from, to, is_both_ways, is_held, isolated, is_pre_vote_ignored, leader })
     }
 
     /// Returns the members that are down, or else paused, or else not started yet.
@@ -272,7 +287,7 @@ impl<'a> Situation<'a> {
     }
 
     /// Returns the sides of the network, if one has a majority and nothing passes between that and the others.
-    fn split(&self, leader: Option<&EtcdServer>) -> Option<Headline> {
+    fn split(&self, has_leader: bool) -> Option<Headline> {
         let side = self.frame.groups.iter().find(|group| group.quorum)?;
         let (mut most, mut rest) = (Vec::new(), Vec::new());
         for (machine, _) in &self.running {
@@ -281,25 +296,19 @@ impl<'a> Situation<'a> {
         let is_cut = |a, b| self.world.network().is_cut(Peer::Member(a), Peer::Member(b));
         let is_apart = |a: &MachineId| most.iter().all(|b| is_cut(*a, *b) && is_cut(*b, *a));
         let mut inside = self.running.iter().filter(|(machine, _)| most.contains(&machine.id));
-        let writes = match leader {
-            Some(leader)
-                if !needs_login(self.world)
-                    && inside.clone().all(|it| self.is_ready(it.0, leader)) =>
-            {
-                Writes::Now
-            }
-            Some(_) => Writes::Perhaps,
-            None if inside.any(|(_, raft)| raft.role == Role::Leader) => return None,
-            None => Writes::AfterElection,
-        };
-        let is_split =
-            !rest.is_empty() && rest.iter().all(is_apart) && self.is_majority(most.len());
+        if inside.any(|(_, raft)| raft.role == Role::Leader) != has_leader {
+            return None;
+        }
+
+        let is_split = !rest.is_empty()
+            && rest.iter().all(is_apart)
+            && self.is_majority(|it, _| most.contains(&it.id));
         let loner = self.loner(&rest);
         is_split.then_some(Headline::Split {
             sides: self.frame.groups.len(),
             most,
             rest,
-            writes,
+            has_leader,
             loner,
         })
     }
@@ -312,22 +321,5 @@ impl<'a> Situation<'a> {
             Role::Candidate if !raft.config.pre_vote => Some(Loner::Campaigns { term: raft.term }),
             Role::Candidate | Role::Leader => None,
         }
-    }
-
-    /// Returns true if nothing that the page knows of would stop a write at this member.
-    fn is_ready(&self, machine: &Machine, leader: &EtcdServer) -> bool {
-        let Some(server) = &machine.server else { return false };
-        let (own, lead, network) = (&server.raft().raft, &leader.raft().raft, self.world.network());
-        let is_well = machine.serves() && machine.keeps_time() && !machine.is_stopping();
-        let is_on_time = |due: Time| due.since(self.frame.now) < USUAL;
-        let has_disk = machine.fsync.is_some_and(|(_, most)| most < USUAL) && !machine.full;
-        let follows = (own.lead, own.term) == (lead.id, lead.term)
-            && (server.is_leader() || own.election_elapsed * 2 < own.config.election_tick)
-            && lead.tracker.get(own.id).is_some_and(|it| it.state == ProgressState::Replicate);
-        let is_near = stands_between(self.world, lead.id, own.id).is_none()
-            && network.loss_per_mille == 0
-            && self.world.packets().all(|packet| is_on_time(packet.due));
-        let is_calm = lead.lead_transferee == NONE && lead.pending_conf_index <= leader.applied();
-        is_well && has_disk && machine.failpoint.is_none() && follows && is_near && is_calm
     }
 }

@@ -6,13 +6,20 @@ use super::{
 };
 use crate::state::lab::{marks::Mark, news::News, survey::recent_acts};
 use engine::{
-    base::{Index, MachineId, NONE},
-    etcd::raft::{self, trace::Role},
+    base::{Index, MachineId, NONE, Term},
+    etcd::{
+        lease,
+        raft::{
+            self,
+            trace::{Role, Transfer},
+        },
+        server,
+    },
     lab::{
         insight::dropped::{asker, dropped},
         script::{TERMINAL, syntax::print},
     },
-    sim::MomentId,
+    sim::{MomentId, What},
 };
 
 pub(super) struct Event {
@@ -36,6 +43,7 @@ impl Weight {
         if let Headline::SegmentCut { .. } | Headline::WatchResumed { .. } = headline {
             Weight::Routine
         } else if let Headline::Elected { .. }
+        | Headline::HandedOver { .. }
         | Headline::SteppedDown { .. }
         | Headline::Left { .. } = headline
         {
@@ -88,24 +96,22 @@ impl Situation<'_> {
             News::Elected { member, term } => {
                 let is_first = self.elections() == 1 && self.running.len() == self.voters.len();
                 let is_current = is_leading(member) && server(member)?.term() == term;
-                is_current.then_some(Headline::Elected { leader: member, is_first })
+                is_current.then(|| match self.handed_over(mark.moment, member, term) {
+                    Some(from) => Headline::HandedOver { from, leader: member },
+                    None => Headline::Elected { leader: member, is_first },
+                })
             }
             News::SteppedDown { member } => {
                 (!server(member)?.is_leader()).then_some(Headline::SteppedDown { member })
             }
-            News::Dropped { member, index } => self.is_sound().then(|| Headline::Dropped {
-                member,
-                yours: self.recalled.dropped.get(mark.moment, || self.yours(mark, member, index)),
-            }),
-            News::Crashed { member } => {
-                let machine = self.world.machine(member).filter(|it| !it.is_up())?;
-                if machine.died.as_ref().is_some_and(|error| error.contains(REMOVED)) {
-                    return Some(Headline::Left { member });
-                }
-                Some(Headline::Died { member, error: machine.died.clone() })
-            }
-            News::LeaseExpired { member } => Some(Headline::LeaseExpired { leader: member }),
-            News::LeasesRestarted { member } if is_leading(member) => {
+            News::Dropped { member, index } => self
+                .is_sound()
+                .then(|| Headline::Dropped { member, yours: self.yours(mark, member, index) }),
+            News::Crashed { member } => self.ended(member),
+            News::LeaseExpired { member } => self.expired(mark.moment, member),
+            News::LeasesRestarted { member }
+                if is_leading(member) && self.world.rules().lease_full_ttl =>
+            {
                 let leases = server(member)?.lessor().leases();
                 let has_checkpoint = leases.iter().any(|lease| lease.remaining_ttl > 0);
                 Some(Headline::LeaseRestarted {
@@ -165,18 +171,63 @@ impl Situation<'_> {
         })
     }
 
+    /// Returns the headline for a process that has ended by itself, while its machine is down.
+    fn ended(&self, member: MachineId) -> Option<Headline> {
+        let machine = self.world.machine(member).filter(|it| !it.is_up())?;
+        if machine.died.as_ref().is_some_and(|error| error.contains(REMOVED)) {
+            return Some(Headline::Left { member });
+        }
+        Some(Headline::Died { member, error: machine.died.clone() })
+    }
+
+    /// Returns the member that told `leader` to campaign for the term that it has won at a moment.
+    fn handed_over(&self, moment: MomentId, leader: MachineId, won: Term) -> Option<MachineId> {
+        let before =
+            self.timeline.moments()[..=moment as usize].iter().rev().take(ELECTION_MOMENTS);
+        before.flat_map(|it| &it.traces).find_map(|trace| {
+            let raft::Trace::Transfer(Transfer::TimeoutNowReceived { term, from, .. }) =
+                *trace.raft()?
+            else {
+                return None;
+            };
+            if trace.member == leader && term + 1 == won {
+                self.world.machine_of(from)
+            } else {
+                None
+            }
+        })
+    }
+
+    /// Returns the headline for a lease that a leader found expired, once it's gone. Without a
+    /// majority that never happens, and the next leader gives the lease its time again.
+    fn expired(&self, moment: MomentId, leader: MachineId) -> Option<Headline> {
+        let lessor = self.world.machine(leader)?.server.as_ref()?.lessor();
+        let is_gone = self.timeline.moment(moment)?.traces.iter().any(|trace| {
+            let What::Server(server::Trace::Lease(lease::Trace::Expired { id, .. })) = trace.what
+            else {
+                return false;
+            };
+            lessor.lookup(id).is_none()
+        });
+        is_gone.then_some(Headline::LeaseExpired { leader })
+    }
+
     /// Returns your command, if its entry is among those that a member has dropped from an index on.
     fn yours(&self, mark: &Mark, member: MachineId, index: Index) -> Option<String> {
-        let (entries, _) = dropped(self.timeline, mark.moment, member, index, DROPPED_MAX);
-        let entry = entries.iter().find(|it| it.client == Some(TERMINAL))?;
-        let request = asker(self.timeline, &entry.entry, mark.moment)?;
+        let began = self.recalled.dropped.get(mark.moment, || {
+            let (entries, _) = dropped(self.timeline, mark.moment, member, index, DROPPED_MAX);
+            let entry = entries.iter().find(|it| it.client == Some(TERMINAL))?;
+            Some(self.act_of(asker(self.timeline, &entry.entry, mark.moment)?)?.moment)
+        })?;
 
-        let sent = |moment| self.timeline.moment(moment)?.event.request();
-        let act = recent_acts(self.timeline).find(|act| sent(act.moment) == Some(request))?;
-        Some(print::readable(&act.action))
+        // as in Figure 8 of the Raft paper, another member's copy may still be committed
+        let act = recent_acts(self.timeline).find(|act| act.moment == began)?;
+        self.follow_write(act).is_lost().then(|| print::readable(&act.action))
     }
 }
 
+/// How far back the beginning of an election is searched.
+const ELECTION_MOMENTS: usize = 500;
 /// A part of etcd's last words after a removal.
 const REMOVED: &str = "permanently removed";
 /// Every picture asks, so older marks aren't looked at.

@@ -1,14 +1,13 @@
 //! A request that has ended with an error, and the member's grounds for it.
 
-use super::{Situation, obstacle::Obstacle, record::Record, request::Asked};
-use crate::present::rows::request::has_no_verdict;
+use super::{Situation, effect::WriteStatus, obstacle::Obstacle, record::Record, request::Asked};
+use crate::{present::rows::request::has_no_verdict, state::lab::survey::reaches};
 use engine::{
-    base::{Index, MachineId},
+    base::MachineId,
     etcd::{
         mvcc,
         server::{self, RpcError, trace::Membership},
     },
-    lab::insight::{fate::Fate, why::between::stands_between},
     sim::ClientError,
 };
 
@@ -22,7 +21,9 @@ pub struct Failure {
     pub grounds: Option<Grounds>,
     /// What would still stop such a request.
     pub obstacle: Option<Obstacle>,
-    pub fate: Option<Fate>,
+    pub write: WriteStatus,
+    /// The command asks each endpoint separately, so others may have answered.
+    pub is_per_endpoint: bool,
 }
 
 /// The values that a member compared before it refused.
@@ -45,12 +46,6 @@ pub enum Grounds {
 }
 
 impl Failure {
-    /// Returns the index of a write that is committed although its client got an error.
-    pub fn committed_write(&self) -> Option<Index> {
-        let Some(Fate::Committed { index }) = self.fate else { return None };
-        (self.asked == Asked::Write).then_some(index)
-    }
-
     pub fn has_no_verdict(&self) -> bool {
         has_no_verdict(&self.error)
     }
@@ -77,10 +72,12 @@ pub(super) fn grounds(
             RpcError::ClusterUnhealthy,
             &server::Trace::Membership(Membership::Unhealthy { active, needed, .. }),
         ) => {
-            let id = situation.world.member_at(member);
-            let is_near =
-                |voter| voter == id || stands_between(situation.world, id, voter).is_none();
-            let connected = situation.running.iter().filter(|(_, raft)| is_near(raft.id)).count();
+            let machine = situation.world.machine(member)?;
+            let connected = situation
+                .running
+                .iter()
+                .filter(|(it, _)| reaches(situation.world, machine, it))
+                .count();
             Some(Grounds::Unhealthy { active, needed, is_too_soon: connected as u64 >= needed })
         }
         _ => None,

@@ -6,11 +6,15 @@
 //!
 //! Each sentence is a claim about the engine, and `tests/claims` checks it. Where the page can't be sure, it chooses one that
 //! says less. The words are in `text/headline`.
+//!
+//! A sentence reports what has happened, and why. A second fault can make almost any forecast false,
+//! so the only ones say what can't happen, and `tests/claims/forecasts.rs` plays those out.
 
 pub mod answer;
 pub mod campaign;
 pub mod change;
 mod cluster;
+pub mod effect;
 mod event;
 pub mod failure;
 pub mod obstacle;
@@ -21,9 +25,9 @@ mod subject;
 pub mod watcher;
 
 use super::cluster::frame::Frame;
-use crate::state::lab::{Lab, marks::Mark, news::News};
+use crate::state::lab::{Lab, marks::Mark, news::News, survey::quorum_size};
 use cluster::Situation;
-pub use cluster::{CutLink, Loner, Writes};
+pub use cluster::{CutLink, Loner};
 use engine::{
     base::{Index, MachineId, Term, Time},
     etcd::{lease::LeaseId, server::AlarmType},
@@ -43,6 +47,10 @@ pub struct Claim {
     pub headline: Headline,
     /// The number of voters that the words count with.
     pub voters: usize,
+    /// The old and the new voters of a joint configuration. No single number is a majority then.
+    pub joint: Option<(Vec<MachineId>, Vec<MachineId>)>,
+    /// Members only confirm what's on their disks. That rule can be switched off.
+    pub needs_disks: bool,
     /// A lease whose time no member counts.
     pub uncounted_lease: Option<LeaseId>,
 }
@@ -75,6 +83,11 @@ pub enum Headline {
         leader: MachineId,
         is_first: bool,
     },
+    /// `leader` has won the election that `from` told it to start.
+    HandedOver {
+        from: MachineId,
+        leader: MachineId,
+    },
     /// CheckQuorum has ended a member's leadership.
     SteppedDown {
         member: MachineId,
@@ -93,6 +106,7 @@ pub enum Headline {
     Left {
         member: MachineId,
     },
+    /// A lease's time has run out at this member, which has applied its revocation since.
     LeaseExpired {
         leader: MachineId,
     },
@@ -159,7 +173,7 @@ pub enum Headline {
         sides: usize,
         most: Vec<MachineId>,
         rest: Vec<MachineId>,
-        writes: Writes,
+        has_leader: bool,
         loner: Option<Loner>,
     },
     Cut(CutLink),
@@ -183,7 +197,7 @@ pub enum Headline {
 impl Claim {
     /// Returns how many votes or copies make a majority.
     pub fn majority(&self) -> usize {
-        self.voters / 2 + 1
+        quorum_size(self.voters)
     }
 
     /// Returns true if the visitor should know this even while they look at something else.
@@ -221,7 +235,7 @@ impl Headline {
                 | Headline::SplitVote { .. }
                 | Headline::NoLeader { .. }
                 | Headline::Stranded { .. }
-                | Headline::Split { writes: Writes::AfterElection, .. }
+                | Headline::Split { has_leader: false, .. }
         )
     }
 }
@@ -231,21 +245,30 @@ impl Headline {
 pub struct Recalled {
     /// How the request that began at a moment has ended.
     ending: Memo<Option<request::Ending>>,
-    /// Your command whose entry was dropped at a moment.
-    dropped: Memo<Option<String>>,
-    /// The member that crashed at a moment was a leader.
+    /// Your action whose entry was dropped at a moment.
+    dropped: Memo<Option<MomentId>>,
+    /// The member that stopped or saw a higher term at a moment was a leader.
     has_led: Memo<bool>,
 }
 
-/// The last value that was computed for a moment.
+/// The last few values that were computed, each for its moment.
 #[derive(Default)]
-struct Memo<T>(RefCell<Option<(MomentId, T)>>);
+struct Memo<T>(RefCell<Vec<(MomentId, T)>>);
 
 impl<T: Clone> Memo<T> {
+    /// One claim looks at up to three requests.
+    const KEPT: usize = 4;
+
     fn get(&self, moment: MomentId, compute: impl FnOnce() -> T) -> T {
         let mut known = self.0.borrow_mut();
-        known.take_if(|(of, _)| *of != moment);
-        known.get_or_insert_with(|| (moment, compute())).1.clone()
+        if let Some((_, value)) = known.iter().find(|(of, _)| *of == moment) {
+            return value.clone();
+        }
+
+        let value = compute();
+        known.insert(0, (moment, value.clone()));
+        known.truncate(Self::KEPT);
+        value
     }
 }
 
@@ -254,18 +277,26 @@ pub fn claim(lab: &Lab, frame: &Frame, recalled: &Recalled, excused: MomentId) -
     let marks = lab.marks();
     let marks = &marks[..marks.partition_point(|mark| mark.moment <= frame.moment)];
     let situation = Situation::new(lab, frame, marks, recalled);
-    let voters = situation.voters.len();
 
-    match situation.emergency(excused) {
-        Some(headline) => Claim { outcome: None, headline, voters, uncounted_lease: None },
+    let mut uncounted_lease = None;
+    let (outcome, headline) = match situation.emergency(excused) {
+        Some(headline) => (None, headline),
         None => {
             let state = situation.state();
             // a new leader needs a moment before it counts
-            let uncounted_lease =
-                state.is_leaderless().then(|| situation.uncounted_lease()).flatten();
-            let (outcome, headline) = situation.newest(state);
-            Claim { outcome, headline, voters, uncounted_lease }
+            if state.is_leaderless() {
+                uncounted_lease = situation.uncounted_lease();
+            }
+            situation.newest(state)
         }
+    };
+    Claim {
+        outcome,
+        headline,
+        voters: situation.voters.len(),
+        joint: situation.joint(),
+        needs_disks: frame.rules.persist_before_answer,
+        uncounted_lease,
     }
 }
 
@@ -318,9 +349,18 @@ impl Situation<'_> {
     fn overtakes(&self, event: &Event, outcome: &Outcome) -> bool {
         let Some(settled) = outcome.settled else { return false };
         if event.moment > settled {
+            let Report::Change(change) = &outcome.report else {
+                return self.has_been_read(settled);
+            };
             // a snapshot or a dropped entry is what the repair has led to
-            let is_repair = matches!(&outcome.report, Report::Change(it) if it.kind.is_repair());
-            return is_repair && event.weight == Weight::Rare || self.has_been_read(settled);
+            let is_result = change.kind.is_repair() && event.weight == Weight::Rare;
+            // what a change says about a process ends with that process, or with its leadership
+            let is_outdated = change.kind != change::ChangeKind::NotStarted
+                && matches!(
+                    event.headline,
+                    Headline::Died { .. } | Headline::Left { .. } | Headline::HandedOver { .. }
+                );
+            return is_result || is_outdated || self.has_been_read(settled);
         }
 
         // it happened on the request's way, so it may be the more interesting result

@@ -1,16 +1,23 @@
 //! What keeps a request from its answer. Messages and disks that only take their usual time don't count.
 
-use crate::state::lab::{survey::is_majority, wait};
+use crate::state::lab::{
+    survey::{is_majority, is_open, reaches, reaches_majority},
+    wait,
+};
 use engine::{
     base::{Index, MachineId, Time},
     etcd::server::{EtcdServer, Request},
-    lab::insight::{self, Fact, Missing, Question, why::between::stands_between},
-    sim::{ClientId, Machine, Outstanding, Peer, World},
+    lab::insight::{self, Fact, Missing, Question, why::answer::is_linearizable},
+    sim::{Certificate, ClientId, Machine, Outstanding, Peer, ReadMode, World},
 };
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Obstacle {
     ClientPaused(ClientId),
+    /// None of the endpoints leads to a machine.
+    NoListener,
+    /// The client can't connect, because of this end's certificate.
+    BadCertificate(Peer),
     /// Nothing passes between the client and this member.
     ClientCut(MachineId),
     Down(MachineId),
@@ -49,8 +56,11 @@ impl Obstacle {
     /// Returns the member to look at.
     pub fn member(&self) -> Option<MachineId> {
         match *self {
-            Obstacle::ClientPaused(_) => None,
-            Obstacle::ClientCut(member)
+            Obstacle::ClientPaused(_)
+            | Obstacle::NoListener
+            | Obstacle::BadCertificate(Peer::Client(_)) => None,
+            Obstacle::BadCertificate(Peer::Member(member))
+            | Obstacle::ClientCut(member)
             | Obstacle::Down(member)
             | Obstacle::Paused(member)
             | Obstacle::NotReady(member)
@@ -74,7 +84,9 @@ enum Needs {
 }
 
 #[expect(clippy::wildcard_enum_match_arm, reason = "any other request goes through the log")]
-fn needs(request: &Request) -> Needs {
+fn needs(world: &World, request: &Request) -> Needs {
+    let trusts_leader = world.reads() == ReadMode::Lease
+        || world.reads() != ReadMode::Log && !world.rules().read_index;
     match request {
         Request::Range(range) if range.serializable => Needs::Member,
         Request::Txn(txn) if txn.is_read_only() && txn.is_serializable() => Needs::Member,
@@ -88,6 +100,7 @@ fn needs(request: &Request) -> Needs {
         | Request::Watch(_)
         | Request::LeaseLeases(_) => Needs::Member,
         Request::LeaseKeepAlive(_) | Request::LeaseTimeToLive(_) => Needs::Leader,
+        _ if trusts_leader && is_linearizable(request) => Needs::Leader,
         _ => Needs::Majority,
     }
 }
@@ -100,7 +113,7 @@ pub(super) fn of_open(
     endpoints: &[MachineId],
 ) -> Option<Obstacle> {
     if world.machine(open.member).is_none() {
-        return in_the_way(world, client, &open.request, endpoints);
+        return of_unsent(world, client, &open.request, endpoints);
     }
 
     let question = Question::Read { client, id: open.id, request: open.request.clone() };
@@ -131,6 +144,28 @@ fn passing(world: &World, fact: &Fact) -> Option<Obstacle> {
     slow_disk(machine).filter(|_| is_needed)
 }
 
+/// Returns what stops a request that has no connection to any of its endpoints yet.
+pub(super) fn of_unsent(
+    world: &World,
+    client: ClientId,
+    request: &Request,
+    endpoints: &[MachineId],
+) -> Option<Obstacle> {
+    let members: Vec<MachineId> =
+        endpoints.iter().copied().filter(|id| world.machine(*id).is_some()).collect();
+    let Some(&first) = members.first() else { return Some(Obstacle::NoListener) };
+
+    let certificate = |peer| world.network().certificate(peer);
+    // a member doesn't check the name in a client's certificate
+    if let Certificate::Expired | Certificate::Missing = certificate(Peer::Client(client)) {
+        Some(Obstacle::BadCertificate(Peer::Client(client)))
+    } else if members.iter().all(|id| certificate(Peer::Member(*id)) != Certificate::Valid) {
+        Some(Obstacle::BadCertificate(Peer::Member(first)))
+    } else {
+        in_the_way(world, client, request, &members)
+    }
+}
+
 /// Returns what would stop such a request now, at every one of these members.
 pub(super) fn in_the_way(
     world: &World,
@@ -144,23 +179,22 @@ pub(super) fn in_the_way(
     let at = |member: &MachineId| {
         let machine = world.machine(*member)?;
         at_member(world, client, machine)
-            .or_else(|| towards_majority(world, machine, needs(request)))
+            .or_else(|| towards_majority(world, machine, needs(world, request)))
     };
     members.iter().map(at).collect::<Option<Vec<_>>>()?.into_iter().next()
 }
 
 fn at_member(world: &World, client: ClientId, machine: &Machine) -> Option<Obstacle> {
-    let (network, member) = (world.network(), machine.id);
-    let ends = [Peer::Client(client), Peer::Member(member)];
-    let is_blocked = |[from, to]: [Peer; 2]| network.is_cut(from, to) || network.is_held(from, to);
+    let member = machine.id;
+    let (here, there) = (Peer::Client(client), Peer::Member(member));
 
     if !machine.is_up() {
         Some(Obstacle::Down(member))
     } else if machine.is_paused() {
         Some(Obstacle::Paused(member))
-    } else if is_blocked(ends) || is_blocked([ends[1], ends[0]]) {
+    } else if !is_open(world, here, there) || !is_open(world, there, here) {
         Some(Obstacle::ClientCut(member))
-    } else if !machine.serves() {
+    } else if !machine.serves() && !machine.is_stopping() {
         Some(Obstacle::NotReady(member))
     } else {
         None
@@ -181,25 +215,23 @@ fn towards_majority(world: &World, machine: &Machine, needs: Needs) -> Option<Ob
     let Some(lead) = &leading.server else { return Some(Obstacle::LeaderDown { member, leader }) };
     if leading.is_paused() {
         Some(Obstacle::Paused(leader))
-    } else if leader != member && stands_between(world, server.id(), lead.id()).is_some() {
+    } else if !reaches(world, machine, leading) {
         Some(Obstacle::CutOff { member, leader })
     } else if needs == Needs::Majority && lead.is_leader() {
-        minority(world, leader, lead).or_else(|| slow_disk(machine)).or_else(|| slow_disk(leading))
+        minority(world, leading, lead).or_else(|| slow_disk(machine)).or_else(|| slow_disk(leading))
     } else {
         None
     }
 }
 
-fn minority(world: &World, leader: MachineId, lead: &EtcdServer) -> Option<Obstacle> {
-    let answers = |it: &Machine| {
-        it.id == leader
-            || !it.is_paused() && stands_between(world, lead.id(), it.member()).is_none()
-    };
-    if is_majority(world, leader, answers) {
+fn minority(world: &World, leading: &Machine, lead: &EtcdServer) -> Option<Obstacle> {
+    let leader = leading.id;
+    if reaches_majority(world, leading) {
         return None;
     }
     let votes = |it: &Machine| lead.raft().raft.tracker.config.voters.contains(it.member());
-    let others = world.machines().filter(|it| it.id != leader && votes(it) && answers(it));
+    let others =
+        world.machines().filter(|it| it.id != leader && votes(it) && reaches(world, leading, it));
     Some(Obstacle::Minority { leader, reached: others.map(|it| it.id).collect() })
 }
 

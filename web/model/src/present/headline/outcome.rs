@@ -5,16 +5,17 @@ use super::{
     answer::Answer,
     campaign::Campaign,
     change::{Change, change},
+    effect::FOLLOWED_MOMENTS,
     failure::Failure,
     obstacle::Obstacle,
-    request::{Program, Waiting},
+    request::{Program, Waiting, is_program},
     watcher::{self, Watcher, WatcherState},
 };
 use crate::state::lab::survey::recent_acts;
 use engine::{
     base::{MachineId, Text},
-    lab::script::TERMINAL,
-    sim::{Action, Meaning, MomentId, timeline::Act},
+    lab::script::{TERMINAL, syntax::print},
+    sim::{Action, ClientId, Meaning, MomentId, RequestId, What, timeline::Act, trace::Client},
 };
 
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -26,6 +27,8 @@ pub struct Outcome {
     /// The moment of the decision that explains it.
     pub decided: MomentId,
     pub report: Report,
+    /// The command, if you've given another one since that could be taken for it.
+    pub earlier: Option<String>,
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -44,7 +47,7 @@ pub enum Report {
 impl Outcome {
     /// Returns an outcome that the action itself has decided.
     pub(super) fn at_once(action: MomentId, report: Report) -> Outcome {
-        Outcome { action, settled: Some(action), decided: action, report }
+        Outcome { action, settled: Some(action), decided: action, report, earlier: None }
     }
 }
 
@@ -55,7 +58,9 @@ impl Report {
             Report::Impossible(_) | Report::Failed(_) => true,
             Report::Campaign(_, campaign) => !matches!(campaign, Campaign::Asking | Campaign::Won),
             Report::Waiting(waiting) => waiting.is_late || waiting.obstacle.is_some(),
-            Report::Watcher(watcher) => !matches!(watcher.state, WatcherState::Synced { .. }),
+            Report::Watcher(watcher) => {
+                !matches!(watcher.state, WatcherState::Synced { .. } | WatcherState::FromNow { .. })
+            }
             Report::Change(change) => change.kind.is_fault(),
             Report::Answered(answer) => matches!(answer, Answer::Stale { .. }),
             Report::Program(_) => false,
@@ -74,24 +79,70 @@ impl<'a> Situation<'a> {
 
     pub(super) fn outcome(&self, state: &Headline) -> Option<Outcome> {
         let last = self.last_action();
-        if let Some((moment, why)) = &self.lab.impossible
-            && last.is_none_or(|act| act.moment <= *moment)
-            && self.is_news(*moment)
-        {
-            return Some(Outcome::at_once(*moment, Report::Impossible(why.clone())));
+        let outcome = last.and_then(|act| self.newest_outcome(act, state));
+        let Some((moment, why)) = &self.lab.impossible else { return outcome };
+        if !(last.map_or(0, |act| act.moment)..=self.frame.moment).contains(moment) {
+            return outcome;
         }
 
-        let act = last?;
-        let outcome = self.outcome_of(act, state)?;
-        if act.action.client().is_some() && !matches!(act.action, Action::Cancel { .. }) {
+        // an answer from before the command that didn't run mustn't come back above its error
+        let is_news = self.is_news(*moment);
+        match outcome {
+            Some(outcome) if outcome.settled.map_or(!is_news, |settled| settled > *moment) => {
+                Some(self.with_command(outcome))
+            }
+            _ => is_news.then(|| Outcome::at_once(*moment, Report::Impossible(why.clone()))),
+        }
+    }
+
+    /// Returns the outcome of the last action, or of a request that has outlasted it.
+    fn newest_outcome(&self, act: &Act, state: &Headline) -> Option<Outcome> {
+        let mut outcome = self.outcome_of(act, state)?;
+        if act.action.client().is_none() || matches!(act.action, Action::Cancel { .. }) {
+            outcome = self.interrupted_request(act).unwrap_or(outcome);
+        }
+
+        let is_unread = matches!(outcome.report, Report::Change(_) | Report::Campaign(..))
+            && !self.has_been_read(act.moment);
+        if is_unread {
             return Some(outcome);
         }
-        Some(self.interrupted_request(act).unwrap_or(outcome))
+        Some(self.late_answer(&outcome).unwrap_or(outcome))
+    }
+
+    /// Returns the outcome of your command that has ended last, if that was after `newer`. Its
+    /// answer is the one at the end of the terminal.
+    fn late_answer(&self, newer: &Outcome) -> Option<Outcome> {
+        let since = (newer.settled? + 1..=self.frame.moment).take(FOLLOWED_MOMENTS as usize);
+        let traces = since.filter_map(|id| self.timeline.moment(id)).flat_map(|it| &it.traces);
+        let ended = traces.filter_map(|trace| {
+            let What::Client(Client::CommandEnded { client: TERMINAL, command, .. }) = trace.what
+            else {
+                return None;
+            };
+            self.act_of((TERMINAL, command))
+        });
+        let act = ended
+            .filter(|act| act.action.request().is_some() && !is_program(&act.action))
+            .last()?;
+        Some(self.with_command(self.request(act)?))
+    }
+
+    /// Returns the recent action that began a client's request or command.
+    pub(super) fn act_of(&self, request: (ClientId, RequestId)) -> Option<&'a Act> {
+        let begun = |act: &Act| self.timeline.moment(act.moment)?.event.request();
+        recent_acts(self.timeline).find(|act| begun(act) == Some(request))
+    }
+
+    /// Names the command, because “your write” would be taken for the last one.
+    fn with_command(&self, outcome: Outcome) -> Outcome {
+        let act = recent_acts(self.timeline).find(|act| act.moment == outcome.action);
+        Outcome { earlier: act.map(|act| print::readable(&act.action)), ..outcome }
     }
 
     fn outcome_of(&self, act: &Act, state: &Headline) -> Option<Outcome> {
         if let Action::Campaign { member } = act.action {
-            return Some(self.campaign(act, member, state));
+            return self.campaign(act, member, state);
         }
         if let Action::PauseClient { client } | Action::ResumeClient { client } = act.action
             && let Some(watcher) = watcher::of_client(self.world, client)

@@ -73,6 +73,24 @@ impl<'a> Record<'a> {
         record
     }
 
+    /// Returns the error that has ended the command, and the member that the request was sent to.
+    pub fn error(&self) -> Option<(MachineId, &ClientError)> {
+        let ends = self.exchanges.iter().filter_map(|it| Some((it.member, it.end.as_ref()?)));
+        // curl exits with 0 whatever the answer is, and so does a command whose second try has worked
+        let (_, (_, last)) = ends.clone().max_by_key(|(_, (moment, _))| *moment)?;
+        if self.code == Some(0) && !matches!(last, Some(ClientError::Rpc(_))) {
+            return None;
+        }
+
+        // An earlier error may have been got over, such as an old token. But a login that fails
+        // cancels the request behind it, at the same moment.
+        let errors =
+            ends.filter_map(|(member, (moment, error))| Some((*moment, member, error.as_ref()?)));
+        let (_, member, error) =
+            errors.max_by_key(|(moment, _, error)| (*moment, **error != ClientError::Canceled))?;
+        Some((member, error))
+    }
+
     /// Returns the last of a member's decisions for which `pick` returns something.
     pub fn decided<T>(
         &self,

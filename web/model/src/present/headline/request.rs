@@ -3,26 +3,26 @@
 use super::{
     Outcome, Report, Situation, USUAL,
     answer::{self, Answer},
+    effect::WriteStatus,
     failure::{self, Failure},
     obstacle::{self, Obstacle},
-    record::{Exchange, Record},
+    record::Record,
     watcher::{self, Watcher, WatcherState},
 };
-use crate::state::lab::news::News;
+use crate::state::lab::{
+    news::News,
+    survey::{is_removed, recent_acts},
+};
 use engine::{
-    base::{Index, MachineId, NOWHERE},
+    base::{MachineId, NOWHERE},
     etcd::{
-        etcdctl::Task,
-        server::{self, Request, trace::Apply},
+        etcdctl::{Task, send_to::SendTo},
+        server::{
+            self, Request, RpcError,
+            trace::{Propose, Watch},
+        },
     },
-    lab::insight::{
-        fate::Fate,
-        path::{begun_at, follow},
-    },
-    sim::{
-        Action, Client, ClientError, ClientId, Event, MomentId, RequestId, Trace, What,
-        timeline::Act,
-    },
+    sim::{Action, Client, ClientError, ClientId, Event, MomentId, RequestId, timeline::Act},
 };
 
 /// What a sentence calls a request.
@@ -35,6 +35,15 @@ pub enum Asked {
 }
 
 impl Asked {
+    /// A program or a health check isn't named after its first request.
+    fn of_action(action: &Action, request: &Request) -> Asked {
+        if (is_program(action) || is_per_endpoint(action)) && !request.is_stream() {
+            Asked::Other
+        } else {
+            Asked::new(request)
+        }
+    }
+
     #[expect(clippy::wildcard_enum_match_arm, reason = "any other request is just a request")]
     fn new(request: &Request) -> Asked {
         match request {
@@ -47,6 +56,14 @@ impl Asked {
     }
 }
 
+pub(super) fn is_program(action: &Action) -> bool {
+    matches!(action, Action::Call { call, .. } if call.task.is_some())
+}
+
+fn is_per_endpoint(action: &Action) -> bool {
+    matches!(action, Action::Call { call, .. } if matches!(call.how, SendTo::Each { .. }))
+}
+
 /// A request without an answer yet.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Waiting {
@@ -57,8 +74,7 @@ pub struct Waiting {
     /// A read and a write of the client are both waiting at one member.
     pub has_company: bool,
     pub obstacle: Option<Obstacle>,
-    /// What has become of a write, which its client can't know.
-    pub fate: Option<Fate>,
+    pub write: WriteStatus,
 }
 
 /// A command that keeps running, or that has ended without one answer to tell.
@@ -80,6 +96,9 @@ pub enum ProgramState {
     LoadFailed,
     Finished,
     Exited,
+    WatchRefused,
+    /// The watch was refused for its negative revision.
+    WatchNegative,
 }
 
 /// How a request has ended, as far as that can't change any more.
@@ -107,15 +126,20 @@ impl Situation<'_> {
         } else if let Report::Failed(failure) = &mut report
             && failure.has_no_verdict()
         {
-            let members = failure.member.map_or_else(|| self.endpoints(act), |member| vec![member]);
-            failure.obstacle =
-                obstacle::in_the_way(self.world, client, act.action.request()?, &members);
-            failure.fate = self.fate(act);
-            if let Some(Fate::Committed { index }) = failure.fate {
-                settled = settled.max(self.first_applied(act, index).unwrap_or(settled));
+            let request = act.action.request()?;
+            failure.obstacle = match failure.member {
+                Some(member) if !failure.is_per_endpoint => {
+                    obstacle::in_the_way(self.world, client, request, &[member])
+                }
+                Some(member) => obstacle::of_unsent(self.world, client, request, &[member]),
+                None => obstacle::of_unsent(self.world, client, request, &self.endpoints(act)),
+            };
+            failure.write = self.write_status(act);
+            if let Some(effect) = &failure.write.effect {
+                settled = settled.max(effect.moment);
             }
         }
-        Some(Outcome { action: act.moment, settled: Some(settled), decided, report })
+        Some(Outcome { settled: Some(settled), decided, ..Outcome::at_once(act.moment, report) })
     }
 
     fn under_way(&self, act: &Act, client: &Client, id: RequestId) -> Report {
@@ -125,7 +149,7 @@ impl Situation<'_> {
             && let Some(watcher) = watcher::of_client(self.world, client.id)
             && client.requests_of(id).all(|stream| stream.member == watcher.member)
         {
-            return Report::Watcher(watcher.asked_for(watch));
+            return Report::Watcher(watcher.asked_for(self.timeline, act.moment, watch));
         }
 
         let task =
@@ -152,8 +176,7 @@ impl Situation<'_> {
             Some(_) => {}
         }
 
-        let asked =
-            if task.is_some() && !request.is_stream() { Asked::Other } else { Asked::new(request) };
+        let asked = Asked::of_action(&act.action, request);
         let is_late = self.frame.now.since(act.at) > USUAL;
         let is_stuck = is_late || obstacle.is_some();
         let has_company = is_stuck
@@ -166,8 +189,8 @@ impl Situation<'_> {
                 })
             });
         let is_confirmed = answer::is_confirmed(self, request);
-        let fate = if is_stuck { self.fate(act) } else { None };
-        Report::Waiting(Waiting { asked, is_late, is_confirmed, has_company, obstacle, fate })
+        let write = if is_stuck { self.write_status(act) } else { WriteStatus::default() };
+        Report::Waiting(Waiting { asked, is_late, is_confirmed, has_company, obstacle, write })
     }
 
     /// Returns the members that an action's request may go to.
@@ -179,29 +202,22 @@ impl Situation<'_> {
         } else {
             &[]
         };
-        if named.is_empty() { self.world.machine_ids().collect() } else { named.to_vec() }
-    }
-
-    fn fate(&self, act: &Act) -> Option<Fate> {
-        // following a write reads every moment since it began
-        let is_near = self.frame.moment - act.moment < FOLLOWED_MOMENTS;
-        let begun = begun_at(self.timeline, act.moment).filter(|_| is_near && self.is_sound())?;
-        follow(self.timeline, begun).fate
-    }
-
-    /// Returns the moment after an action at which a member first applied the entry with this index.
-    fn first_applied(&self, act: &Act, index: Index) -> Option<MomentId> {
-        let is_it = |trace: &Trace| matches!(trace.what, What::Server(server::Trace::Apply(Apply::Applied { index: at, .. })) if at == index);
-        (act.moment..=self.frame.moment)
-            .find(|id| self.timeline.moment(*id).is_some_and(|it| it.traces.iter().any(is_it)))
+        if named.is_empty() {
+            self.world.machine_ids().filter(|id| !is_removed(self.world, *id)).collect()
+        } else {
+            named.to_vec()
+        }
     }
 
     fn ending(&self, act: &Act, client: ClientId, id: RequestId) -> Option<Ending> {
-        let record = Record::read(self.timeline, act, client, id);
-        let (exchanges, code) = (&record.exchanges, record.code);
+        let mut record = Record::read(self.timeline, act, client, id);
         let &(ended, _) = record.traces.last()?;
-        let ending =
-            |settled, report| Some(Ending { settled, decided: self.decided(ended), report });
+        // what a member decided after it had answered is about other requests
+        let decided = self.decided(ended);
+        record.traces.retain(|(moment, _)| *moment <= decided);
+
+        let (exchanges, code) = (&record.exchanges, record.code);
+        let ending = |settled, report| Some(Ending { settled, decided, report });
         let program = |state| Report::Program(Program { client, state });
 
         let Some(request) = act.action.request() else {
@@ -214,25 +230,13 @@ impl Situation<'_> {
             return ending(ended, Report::Watcher(watcher));
         }
 
-        // a login that fails cancels the request behind it
-        let errors = exchanges.iter().filter_map(|it| Some((it.member, it.end.clone()?.1?)));
-        let failed = errors.min_by_key(|(_, error)| *error == ClientError::Canceled);
-        // curl exits with 0 whatever the answer is, and so does a command whose second try has worked
-        let is_refused = matches!(
-            exchanges.last(),
-            Some(Exchange { end: Some((_, Some(ClientError::Rpc(_)))), .. })
-        );
-        if let Some((member, error)) = failed.filter(|_| code != Some(0) || is_refused) {
-            let grounds = failure::grounds(self, &record, member, &error);
-            let member = (member != NOWHERE).then_some(member);
-            let failure = Failure {
-                asked: Asked::new(request),
-                member,
-                error,
-                grounds,
-                obstacle: None,
-                fate: None,
-            };
+        if let Request::Watch(_) = request
+            && !self.was_interrupted(act, ended)
+            && let Some(state) = refused_watch(&record)
+        {
+            return ending(ended, program(state));
+        }
+        if let Some(failure) = self.failure(&record, request, ended) {
             return ending(ended, Report::Failed(failure));
         }
 
@@ -243,10 +247,11 @@ impl Situation<'_> {
         let kind = request.name().trim_end_matches("Request");
         let answer = answers
             .max_by_key(|(_, response)| response.name().trim_end_matches("Response") == kind);
-        let is_program = matches!(&act.action, Action::Call { call, .. } if call.task.is_some());
+        // etcdctl also fails if it can't print the answer, but the write has happened
+        let is_done = code.is_none_or(|code| code == 0) || Asked::new(request) == Asked::Write;
         let report = match answer {
             Some((member, response))
-                if !is_program && code.is_none_or(|code| code == 0)
+                if !is_program(&act.action) && is_done
                     || request.is_stream() && !matches!(request, Request::Watch(_)) =>
             {
                 Report::Answered(answer::new(self, &record, member, response))
@@ -255,6 +260,48 @@ impl Situation<'_> {
             _ => program(ProgramState::Exited),
         };
         ending(ended, report)
+    }
+
+    fn failure(&self, record: &Record, request: &Request, ended: MomentId) -> Option<Failure> {
+        let (act, (sent_to, error)) = (record.act, record.error()?);
+        // a program that ends by itself cancels its streams
+        if *error == ClientError::Canceled
+            && is_program(&act.action)
+            && !self.was_interrupted(act, ended)
+        {
+            return None;
+        }
+
+        let is_per_endpoint = is_per_endpoint(&act.action);
+        let mut member = (sent_to != NOWHERE).then_some(sent_to);
+        if is_per_endpoint && member.is_none() {
+            let is_unasked = |id: &MachineId| {
+                self.world.machine(*id).is_some()
+                    && record.exchanges.iter().all(|it| it.member != *id)
+            };
+            member = self.endpoints(act).into_iter().find(is_unasked);
+        }
+
+        // this is the one refusal that can come after the request was carried out
+        let is_over_quota = *error == ClientError::Rpc(RpcError::NoSpace);
+        Some(Failure {
+            asked: Asked::of_action(&act.action, request),
+            member,
+            error: error.clone(),
+            grounds: failure::grounds(self, record, sent_to, error),
+            obstacle: None,
+            write: if is_over_quota { self.follow_write(act) } else { WriteStatus::default() },
+            is_per_endpoint,
+        })
+    }
+
+    /// Returns true if the visitor cancelled something of a command's client while it ran.
+    fn was_interrupted(&self, act: &Act, ended: MomentId) -> bool {
+        recent_acts(self.timeline).any(|later| {
+            matches!(later.action, Action::Cancel { .. })
+                && later.action.client() == act.action.client()
+                && (act.moment..=ended).contains(&later.moment)
+        })
     }
 
     /// Returns the moment at which the answer was sent that arrived at this one.
@@ -279,5 +326,21 @@ impl Situation<'_> {
     }
 }
 
-/// A write that began longer ago has no known fate.
-const FOLLOWED_MOMENTS: MomentId = 10_000;
+/// Returns why a member has answered a watch without creating a watcher, if it has.
+fn refused_watch(record: &Record) -> Option<ProgramState> {
+    // any other error has its own sentence
+    let (member, ClientError::Canceled) = record.error()? else { return None };
+    record.decided(member, |decision| {
+        if let server::Trace::Watch(Watch::WatcherCreated { start, refused: Some(_), .. }) =
+            decision
+        {
+            return Some(if *start < 0 {
+                ProgramState::WatchNegative
+            } else {
+                ProgramState::WatchRefused
+            });
+        }
+        matches!(decision, server::Trace::Propose(Propose::Refused { .. }))
+            .then_some(ProgramState::WatchRefused)
+    })
+}

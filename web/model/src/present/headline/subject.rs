@@ -61,6 +61,7 @@ fn of_headline(headline: &Headline) -> Vec<Subject> {
         | Headline::Awaited { member }
         | Headline::AsksForVotes { member }
         | Headline::Stranded { leader: member, .. }
+        | Headline::HandedOver { leader: member, .. }
         | Headline::LeaseExpired { leader: member }
         | Headline::SnapshotSent { to: member, .. }
         | Headline::Elected { leader: member, is_first: false } => members(&[member]),
@@ -184,6 +185,7 @@ fn after_watcher(&Watcher { client, member, state }: &Watcher) -> Option<Shortcu
         WatcherState::Unread => Some(Shortcut::FillBuffer(client, member)),
         WatcherState::Victim => Some(Shortcut::ReadAgain(client)),
         WatcherState::Synced { .. }
+        | WatcherState::FromNow { .. }
         | WatcherState::Early { .. }
         | WatcherState::Stranded { .. }
         | WatcherState::Unconnected { .. }

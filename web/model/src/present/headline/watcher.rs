@@ -3,8 +3,9 @@
 use crate::{
     present::rows::inside::watchers::Cursor,
     state::lab::{
-        survey::foremost_peer,
-        wait::{leader, reaches_majority},
+        marks::new_watcher,
+        survey::{foremost_peer, hears},
+        wait::leader,
     },
 };
 use engine::{
@@ -13,7 +14,7 @@ use engine::{
         mvcc::watcher::WatcherId,
         server::{EtcdServer, WatchRequest, WatchSay},
     },
-    sim::{Client, ClientId, Machine, Peer, World},
+    sim::{Client, ClientId, Machine, MomentId, Peer, World, timeline::Timeline},
 };
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -29,15 +30,21 @@ pub enum WatcherState {
     Synced {
         start: Option<i64>,
     },
-    /// It's synced, and starts at a revision that doesn't exist yet.
+    /// It's synced, and named no revision, so it began at `start`. The history begins at `oldest`.
+    FromNow {
+        start: i64,
+        oldest: i64,
+    },
+    /// It's synced, and starts at a revision that its member doesn't have yet.
     Early {
         start: i64,
     },
     /// It's synced although its client doesn't read, because the buffers have room.
     Unread,
-    /// It's synced with a member that is cut off, and whose store is behind.
+    /// It's synced with a member that doesn't hear the leader, and whose store is behind.
     Stranded {
         revision: i64,
+        is_frozen: bool,
     },
     Unsynced {
         next: i64,
@@ -54,16 +61,43 @@ pub enum WatcherState {
 }
 
 impl Watcher {
-    /// Adds where the request that created it asked it to start.
-    pub(super) fn asked_for(mut self, request: &WatchRequest) -> Watcher {
-        if let (WatcherState::Synced { start }, [WatchSay::Create(create)]) =
-            (&mut self.state, &request.says[..])
-        {
-            *start = (create.start_revision > 0).then_some(create.start_revision);
-        }
-        self
+    /// Adds where it has started, by the request that a client made at the moment `began`.
+    pub(super) fn asked_for(
+        self,
+        timeline: &Timeline,
+        began: MomentId,
+        request: &WatchRequest,
+    ) -> Watcher {
+        let (WatcherState::Synced { .. }, [WatchSay::Create(create)]) =
+            (self.state, &request.says[..])
+        else {
+            return self;
+        };
+        let state = match create.start_revision {
+            0 => self.first_revision(timeline, began),
+            start @ 1.. if timeline.world().rules().watch_catch_up => {
+                Some(WatcherState::Synced { start: Some(start) })
+            }
+            _ => None,
+        };
+        Watcher { state: state.unwrap_or(self.state), ..self }
+    }
+
+    /// Returns where a watcher without a revision has begun, if there were changes before it.
+    fn first_revision(self, timeline: &Timeline, began: MomentId) -> Option<WatcherState> {
+        let moments = timeline.moments()[began as usize..].iter().take(CREATED_WITHIN);
+        let created = moments
+            .filter_map(|it| new_watcher(timeline, it))
+            .find(|it| it.client == self.client && it.start == 0)?;
+        let store = timeline.world().machine(self.member)?.server.as_ref()?.store();
+        let oldest = store.compact_revision().max(1);
+        (created.revision > 1 && oldest <= created.revision)
+            .then_some(WatcherState::FromNow { start: created.revision + 1, oldest })
     }
 }
+
+/// How many moments after a watch are searched for its watcher.
+const CREATED_WITHIN: usize = 1000;
 
 fn servers(world: &World) -> impl Iterator<Item = (MachineId, &EtcdServer)> {
     world.machines().filter_map(|machine| Some((machine.id, machine.server.as_ref()?)))
@@ -101,10 +135,6 @@ pub(super) fn in_trouble(world: &World) -> Option<Watcher> {
 
 /// Returns a watch that a member has served before, if its client has no running member now.
 fn unconnected(world: &World, client: &Client) -> Option<Watcher> {
-    // without this rule, the headline can't promise that the watch misses nothing
-    if !world.rules().watch_catch_up {
-        return None;
-    }
     client.requests.values().find_map(|open| {
         let watch = open.stream.watches().iter().find(|watch| watch.heard.is_some())?;
         // until its first event, that's the revision at which it was created, and not the next
@@ -135,10 +165,10 @@ fn read(world: &World, member: MachineId, id: WatcherId) -> Option<Watcher> {
         return None; // a compaction has ended it, and its client is about to hear that
     } else if world.client(client)?.is_paused() {
         WatcherState::Unread
+    } else if is_behind() && leader(world).is_some_and(|leader| !hears(world, machine, leader)) {
+        WatcherState::Stranded { revision, is_frozen: machine.is_paused() }
     } else if next > revision + 1 {
         WatcherState::Early { start: next }
-    } else if is_behind() && !reaches_majority(world, machine) && leader(world).is_some() {
-        WatcherState::Stranded { revision }
     } else {
         WatcherState::Synced { start: None }
     };

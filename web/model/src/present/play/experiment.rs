@@ -3,8 +3,8 @@
 use super::reply::endpoint;
 use crate::state::lab::{
     composer::{Composer, Verb, unused_lease},
-    survey::{foremost, needs_login, recent_acts},
-    wait::{HANGS_AFTER, leader, reaches_majority},
+    survey::{foremost, needs_login, reaches_majority, recent_acts},
+    wait::{HANGS_AFTER, leader},
 };
 use engine::{
     base::MachineId,

@@ -2,10 +2,13 @@
 
 use super::why::WhyView;
 use crate::{
+    explain::rule::Rule,
     present::headline::{
-        Claim, Headline, Outcome, Report, Writes,
+        Claim, Headline, Outcome, Report,
         answer::{self, Freshness},
         campaign::Campaign,
+        effect::WriteStatus,
+        failure::Failure,
         request::{Asked, Waiting},
         watcher::{Watcher, WatcherState},
     },
@@ -67,12 +70,22 @@ impl Because {
             None => finder.of_headline(&claim.headline),
         };
 
-        let event = event.map(|id| Rc::new(WhyView::new(timeline, id, NOWHERE)));
+        let event = event.map(|id| {
+            let mut view = WhyView::new(timeline, id, NOWHERE);
+            // a member that starts also reads its configuration, but that isn't what you asked about
+            view.decisions.sort_by_key(|it| {
+                STARTS.iter().position(|name| it.rule == Rule::Of(name)).unwrap_or(STARTS.len())
+            });
+            Rc::new(view)
+        });
         let answer =
             |question: Question| (question.clone(), insight::answer(timeline.world(), &question));
         Because { sentence, rule, event, asked: question.map(answer) }
     }
 }
+
+/// The decisions that say how a member has started, the most specific first.
+const STARTS: [&str; 3] = ["ForcedAlone", "Restarted", "Joining"];
 
 /// A headline's rule, the moment that made it true, and the question about what is missing.
 type Reason = (Option<Principle>, Option<MomentId>, Option<Question>);
@@ -111,7 +124,7 @@ impl Finder<'_> {
             Headline::TooFew { .. }
             | Headline::NoMajority
             | Headline::Stranded { .. }
-            | Headline::Split { writes: Writes::AfterElection, .. } => {
+            | Headline::Split { has_leader: false, .. } => {
                 (Some(Principle::Majority), None, self.no_leader())
             }
             Headline::Split { .. } | Headline::Cut(_) | Headline::Awaited { .. } => (
@@ -125,6 +138,7 @@ impl Finder<'_> {
                 (Some(Principle::Majority), crash, None)
             }
             Headline::Elected { leader, .. }
+            | Headline::HandedOver { leader, .. }
             | Headline::Leads { leader }
             | Headline::TwoLeaders { leader, .. } => {
                 let vote =
@@ -193,6 +207,9 @@ impl Finder<'_> {
                 freshness: Freshness::Confirmed { .. } | Freshness::CaughtUp { .. },
                 ..
             }) => (Some(Principle::Read), decided, None),
+            Report::Failed(Failure { write: WriteStatus { effect: Some(effect), .. }, .. }) => {
+                (None, Some(effect.moment), None)
+            }
             Report::Failed(failure) if failure.has_no_verdict() => {
                 (Some(Principle::Waits), decided, self.no_leader())
             }

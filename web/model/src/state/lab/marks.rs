@@ -140,30 +140,34 @@ fn new_victim(moment: &Moment, cause: &Moment) -> Option<News> {
 }
 
 /// A watcher that a member has created for a client's request.
-struct NewWatcher {
-    client: ClientId,
+pub(crate) struct NewWatcher {
+    pub client: ClientId,
     request: RequestId,
     member: MachineId,
     /// The revision that the client asked for, or 0.
-    start: i64,
+    pub start: i64,
+    /// The revision of the member's store then.
+    pub revision: i64,
 }
 
-fn new_watcher(timeline: &Timeline, moment: &Moment) -> Option<NewWatcher> {
-    let (member, start) = watch_decisions(moment).find_map(|(member, decision)| {
-        let Watch::WatcherCreated { start, refused: None, .. } = *decision else { return None };
-        Some((member, start))
+pub(crate) fn new_watcher(timeline: &Timeline, moment: &Moment) -> Option<NewWatcher> {
+    let (member, start, revision) = watch_decisions(moment).find_map(|(member, decision)| {
+        let Watch::WatcherCreated { start, revision, refused: None, .. } = *decision else {
+            return None;
+        };
+        Some((member, start, revision))
     })?;
     timeline.moment(moment.cause)?.traces.iter().find_map(|trace| {
         let What::Client(Client::RequestSent { client, request, .. }) = trace.what else {
             return None;
         };
-        Some(NewWatcher { client, request, member, start })
+        Some(NewWatcher { client, request, member, start, revision })
     })
 }
 
 /// Returns news if a request gets its second watcher. To the member, it's a watch like any other.
 fn resumption(timeline: &Timeline, moment: &Moment) -> Option<News> {
-    let NewWatcher { client, request, member, start } = new_watcher(timeline, moment)?;
+    let NewWatcher { client, request, member, start, .. } = new_watcher(timeline, moment)?;
     let begins = |trace: &Trace| {
         matches!(trace.what, What::Client(Client::RequestBegun { client: by, request: begun, .. })
             if (by, begun) == (client, request))

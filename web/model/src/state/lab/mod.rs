@@ -261,8 +261,8 @@ impl Lab {
     }
 
     fn printer(&mut self) -> Printer<'_> {
-        let Lab { timeline, scrollback, questions, .. } = self;
-        Printer { timeline, scrollback, questions }
+        let Lab { timeline, scrollback, questions, impossible, .. } = self;
+        Printer { timeline, scrollback, questions, impossible }
     }
 
     /// Updates the marks, the news and the terminal after time has passed since the moment `before`.
@@ -422,15 +422,17 @@ impl Lab {
                 self.send_live(NextCommand { command, line, typed: true, then }, block);
                 Output { ok: true, ..Output::default() }
             }
-            Some(command) => memory::refuse(&command, self.timeline.world()).unwrap_or_else(|| {
-                self.session.has_workers = false;
+            Some(command) => {
                 let before = self.edition();
-                let output = self.watched(block, &command, |session, timeline| {
-                    script::run::run_in(session, timeline, &command)
+                let output = memory::refuse(&command, self.timeline.world()).unwrap_or_else(|| {
+                    self.session.has_workers = false;
+                    self.watched(block, &command, |session, timeline| {
+                        script::run::run_in(session, timeline, &command)
+                    })
                 });
                 self.note_if_impossible(&command, before, &output);
                 output
-            }),
+            }
             None => Output { ok: true, ..Output::default() },
         }
     }
@@ -455,6 +457,7 @@ impl Lab {
             return Some(then);
         }
         if let Some(refusal) = memory::refuse(&command, self.timeline.world()) {
+            self.note_if_impossible(&command, self.edition(), &refusal);
             self.printer().deliver(&refusal, block, then.job.as_mut());
             return Some(then);
         }
@@ -515,6 +518,9 @@ impl Lab {
         let (before, branch) = (self.timeline.cursor(), self.timeline.branch());
         if let Command::WhatIf(WhatIf::Branch(_)) = command {
             return self.on_other_branch(go);
+        }
+        if command.is_action() {
+            self.impossible = None;
         }
         let result = go(&mut self.session, &mut self.timeline);
         if self.timeline.branch() != branch {

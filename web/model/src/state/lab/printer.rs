@@ -29,12 +29,17 @@ use engine::{
 };
 use std::collections::BTreeSet;
 
+/// The headline quotes this many characters of a line.
+const QUOTED_MAX: usize = 40;
+
 /// Writes into the terminals. It reads the run, and can't change it.
 pub(super) struct Printer<'a> {
     pub timeline: &'a Timeline,
     pub scrollback: &'a mut Scrollback,
     /// Typed lines that may be questions.
     pub questions: &'a mut Vec<Question>,
+    /// The last command that didn't run, for the headline.
+    pub impossible: &'a mut Option<(MomentId, Text)>,
 }
 
 impl Printer<'_> {
@@ -50,10 +55,22 @@ impl Printer<'_> {
         self.questions.push(Question { block, text: line.into(), has_error: false });
     }
 
+    /// Keeps the last command's headline from standing above this one's error.
+    pub fn note_mistake(&mut self, mistake: &script::ParseError) {
+        let line = mistake.line.trim().replace('`', "'");
+        let line = match line.char_indices().nth(QUOTED_MAX) {
+            Some((end, _)) => format!("{}…", &line[..end]),
+            None => line,
+        };
+        let why = text!("`{}` has a mistake.", line);
+        *self.impossible = Some((self.timeline.cursor(), why));
+    }
+
     /// Prints what was typed and marks the mistake in it.
     pub fn point_at(&mut self, terminal: TerminalId, mistake: &script::ParseError) {
         let block = self.echo(terminal, &mistake.line, true);
         self.scrollback.mark(block, mistake.span.clone());
+        self.note_mistake(mistake);
         let instead = mistake.instead();
         // a mistyped command has its correction, but a single word may also be a term
         let is_word = instead.is_none() || !mistake.line.trim().contains(' ');

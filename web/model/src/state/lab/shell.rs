@@ -267,6 +267,7 @@ impl Printer<'_> {
     /// Prints the mistake in a command that the shell asks for, and returns what is shown of it.
     pub fn refuse_expanded(&mut self, job: &mut Job, mistake: &ParseError) -> Output {
         let (block, _) = self.echo_expanded(job, &mistake.line);
+        self.note_mistake(mistake);
         let output = match mistake.printed() {
             Some(printed) => printed_output(Printed { parts: mistake.parts(), ..printed }),
             None => Output { text: mistake.explain(), ..Output::default() },

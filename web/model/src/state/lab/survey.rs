@@ -1,14 +1,15 @@
-//! Questions about a run that both the state and the pictures ask.
+//! Questions about a run that both the state and the pictures ask. What “reaches” and “a majority”
+//! mean is defined here, for the whole page.
 
 use engine::{
-    base::{Index, MachineId},
+    base::{Index, MachineId, NodeId},
     etcd::{
         lease::LeaseId,
-        raft::tracker::quorum::VoteResult,
+        raft::tracker::quorum::{Joint, VoteResult},
         server::{EtcdServer, Request},
     },
     sim::{
-        Client, ClientId, Machine, Outstanding, World,
+        Client, ClientId, Machine, Outstanding, Peer, World,
         timeline::{Act, Timeline},
     },
 };
@@ -53,12 +54,58 @@ pub fn is_removed(world: &World, id: MachineId) -> bool {
     best_informed(world, id).is_some_and(|it| it.cluster().is_removed(world.member_at(id)))
 }
 
+/// Returns true if a machine's process is up and isn't frozen.
+pub fn runs(machine: &Machine) -> bool {
+    machine.is_up() && !machine.is_paused()
+}
+
+/// Returns true if messages pass a link in this direction.
+pub fn is_open(world: &World, from: Peer, to: Peer) -> bool {
+    let network = world.network();
+    let loses_all =
+        network.loss_per_mille >= 1000 && matches!((from, to), (Peer::Member(_), Peer::Member(_)));
+    from == to || !(network.is_cut(from, to) || network.is_held(from, to) || loses_all)
+}
+
+/// Returns true if all links of a client are cut.
+pub fn is_isolated(world: &World, client: ClientId) -> bool {
+    let (network, client) = (world.network(), Peer::Client(client));
+    world
+        .machine_ids()
+        .map(Peer::Member)
+        .all(|it| network.is_cut(client, it) && network.is_cut(it, client))
+}
+
+/// Returns true if a member gets the messages of another one.
+pub fn hears(world: &World, member: &Machine, sender: &Machine) -> bool {
+    runs(member) && runs(sender) && is_open(world, Peer::Member(sender.id), Peer::Member(member.id))
+}
+
+/// Returns true if a member can ask another one and get its answer. If it runs, it reaches itself.
+pub fn reaches(world: &World, member: &Machine, other: &Machine) -> bool {
+    hears(world, member, other) && hears(world, other, member)
+}
+
+pub fn reaches_majority(world: &World, member: &Machine) -> bool {
+    is_majority(world, member.id, |other| reaches(world, member, other))
+}
+
+/// Returns the size of a majority, for showing it. A joint configuration has one for each half.
+pub fn quorum_size(voters: usize) -> usize {
+    voters / 2 + 1
+}
+
+/// Returns true if the voters that count are a majority, of both halves if there are two.
+pub fn is_quorum(voters: &Joint, counts: impl Fn(NodeId) -> bool) -> bool {
+    voters.vote_result(|voter| Some(counts(voter))) == VoteResult::Won
+}
+
 /// Returns true if the machines that count are a majority of a member's cluster.
 pub fn is_majority(world: &World, member: MachineId, counts: impl Fn(&Machine) -> bool) -> bool {
     let Some(server) = world.most_applied(member) else { return false };
     let peers = || world.machines().filter(|it| world.is_same_cluster(it.id, member));
-    let vote = |voter| Some(peers().any(|it| it.member() == voter && counts(it)));
-    server.raft().raft.tracker.config.voters.vote_result(vote) == VoteResult::Won
+    let voters = &server.raft().raft.tracker.config.voters;
+    is_quorum(voters, |voter| peers().any(|it| it.member() == voter && counts(it)))
 }
 
 /// Returns true unless a restore or `--force-new-cluster` has given an index a second meaning.

@@ -3,7 +3,7 @@
 use super::{
     Lab,
     playback::{Goal, Rush},
-    survey::{is_majority, recent_acts, renewer},
+    survey::{reaches_majority, recent_acts, renewer},
 };
 use engine::{
     base::Time,
@@ -12,7 +12,7 @@ use engine::{
         insight::path::{begun_at, follow},
         script::TERMINAL,
     },
-    sim::{Machine, MomentId, Peer, RequestId, World, timeline::Timeline},
+    sim::{Machine, MomentId, RequestId, World, timeline::Timeline},
 };
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -54,17 +54,6 @@ impl Wait {
             }
         }
     }
-}
-
-/// Returns true if a member runs, and can talk with a majority that runs too.
-pub fn reaches_majority(world: &World, machine: &Machine) -> bool {
-    let runs = |machine: &Machine| machine.is_up() && !machine.is_paused();
-    let is_cut = |from: &Machine, to: &Machine| {
-        world.network().is_cut(Peer::Member(from.id), Peer::Member(to.id))
-    };
-    let reaches =
-        |other: &Machine| runs(other) && !is_cut(machine, other) && !is_cut(other, machine);
-    runs(machine) && is_majority(world, machine.id, reaches)
 }
 
 /// Returns a leader that can commit.

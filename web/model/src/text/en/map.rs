@@ -123,7 +123,8 @@ words! {
     /// The column beside the map.
     pub struct StoryWords {
         holds(member: MachineId, revision: i64): "{member}’s store is at revision {revision}.";
-        holds_more: "The members agree on a log. Each of them then applies its entries to its own store.";
+        holds_more:
+            "Each member has its own log, and applies the committed entries to its own store.";
         down(member: MachineId): "{member} isn’t running.";
         down_more: "Its memory is gone. A restart fills it again from the disk.";
         no_disk: "Its disk has no log, so it has nothing to restart from.";

@@ -23,8 +23,8 @@ words! {
         rule(Rule): {
             PreVote => (
                 "PreVote",
-                "A member asks whether it could win before it raises its term. So a member that was cut off \
-                 doesn’t depose a healthy leader when it comes back."
+                "A member asks whether it could win before it raises its term. So being cut off doesn’t \
+                 give it a higher term, with which it would depose a healthy leader."
             ),
             CheckQuorum => (
                 "CheckQuorum",
@@ -33,7 +33,7 @@ words! {
             ),
             VoteLease => (
                 "Vote lease",
-                "A member that still hears from a leader ignores candidates, so a working leader can’t be deposed."
+                "With CheckQuorum on, a member that still hears from a leader ignores requests for votes."
             ),
             CommitCurrentTerm => (
                 "Commit in the current term",
@@ -66,16 +66,20 @@ words! {
         };
         /// What breaks without the rule.
         without(Rule): {
-            PreVote => "Without it, a member that was cut off comes back with a higher term and deposes a working leader.",
+            PreVote =>
+                "Without it, a member that was cut off can come back with a higher term and \
+                    depose a working leader.",
             CheckQuorum => "Without it, a leader that’s cut off keeps leading, and its clients keep waiting.",
             VoteLease => "Without it, a member that misses a few heartbeats can depose a working leader.",
             CommitCurrentTerm => "Without it, a committed entry can be replaced (Figure 8 in the Raft paper).",
             PersistBeforeAnswer => "Without it, a crash at the wrong moment loses a vote or a confirmed write.",
             LeaseFullTtl => "Without it, a lease can end although its owner kept it alive, and its keys are deleted.",
             WatchCatchUp => "Without it, a watcher misses the events from before it started.",
-            LockFencing => "Without it, a client that was paused for longer than its lease overwrites the next \
-                owner’s work.",
-            ReadIndex => "Without it, a leader that was replaced without noticing returns old data.",
+            LockFencing =>
+                "Without it, a client that was paused for longer than its lease can overwrite \
+                    the next owner’s work.",
+            ReadIndex =>
+                "Without it, a leader that was replaced without noticing can return old data.",
         };
         /// How a way of reading works, and what it costs.
         how(ReadMode): {

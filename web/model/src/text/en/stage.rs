@@ -82,6 +82,7 @@ words! {
         read_here: "Read here";
         /// Opens the member that took your write, and plays that write.
         see_inside(member: MachineId): "See it inside {member}";
+        see_last_inside(member: MachineId): "See your last request inside {member}";
         /// The revision of a member's store.
         revision(revision: i64): "revision {revision}";
         /// In place of the value, on a member that doesn't have your key.

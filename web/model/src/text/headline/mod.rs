@@ -6,13 +6,13 @@ use super::{Words, names};
 use crate::{
     present::{
         entry::short,
-        headline::{Claim, CutLink, Headline, Loner, change::ChangeKind},
+        headline::{Claim, CutLink, Headline, Loner, change::ChangeKind, request::Asked},
     },
     state::lab::experiment::Shortcut,
 };
 use engine::{
     base::MachineId,
-    sim::{Peer, check::Property},
+    sim::{MomentId, Peer, check::Property},
 };
 
 /// Longer commands and errors are cut to this many characters.
@@ -34,6 +34,11 @@ fn quotable(text: &str, max: usize) -> String {
     short(text, max).replace('`', "'")
 }
 
+/// Returns a command without its flags.
+fn command(line: &str) -> String {
+    quotable(line.split(" --").next().unwrap_or(line), COMMAND_MAX)
+}
+
 /// A claim, in one language.
 struct Speaker<'a> {
     words: Words,
@@ -49,8 +54,22 @@ impl Words {
         let (all, quorum) = (text.number(claim.voters), text.number(claim.majority()));
         let speaker = Speaker { words: self, claim, all, quorum };
         match &claim.outcome {
-            Some(outcome) => speaker.report(&outcome.report),
+            Some(outcome) => {
+                let Sentences { title, reason } = speaker.report(&outcome.report);
+                let earlier =
+                    outcome.earlier.as_ref().map(|line| self.outcome.earlier(&command(line)));
+                say(title, speaker.join([&earlier.unwrap_or_default(), &reason]))
+            }
             None => speaker.with_lease(speaker.headline()),
+        }
+    }
+
+    /// Labels the way into the request that began at a moment. “It” is what the headline is about.
+    pub fn see_inside(self, claim: &Claim, began: MomentId, member: MachineId) -> String {
+        if claim.outcome.as_ref().is_some_and(|it| it.action == began) {
+            self.stage.see_inside(member)
+        } else {
+            self.stage.see_last_inside(member)
         }
     }
 
@@ -82,6 +101,24 @@ impl Speaker<'_> {
             .unwrap_or_default()
     }
 
+    /// Names the two majorities of a joint configuration.
+    fn joint(&self) -> Option<String> {
+        let (old, new) = self.claim.joint.as_ref()?;
+        Some(self.words.headline.joint_more(&names(self.words, old), &names(self.words, new)))
+    }
+
+    /// Says which majority a request needs.
+    fn majority(&self, asked: Asked) -> String {
+        let asked =
+            if asked == Asked::Write && !self.claim.needs_disks { Asked::Other } else { asked };
+        self.joint().unwrap_or_else(|| self.words.outcome.majority(asked, &self.quorum, &self.all))
+    }
+
+    /// Says which majority a candidate needs.
+    fn votes(&self) -> String {
+        self.joint().unwrap_or_else(|| self.words.headline.asks_more(&self.quorum, &self.all))
+    }
+
     /// Adds that no member counts the leases, if that's so.
     fn with_lease(&self, Sentences { title, reason }: Sentences) -> Sentences {
         let lease = self.claim.uncounted_lease.map_or("", |_| self.words.headline.uncounted_lease);
@@ -106,11 +143,15 @@ impl Speaker<'_> {
             Headline::Clusters { ref clusters, broken } => self.clusters(clusters, broken),
 
             Headline::Elected { .. } if claim.voters <= 1 => say(text.alone, text.alone_more),
-            Headline::Elected { leader, is_first: true } => {
-                say(text.first_leader(&first_all), text.first_leader_more(leader, quorum, all))
-            }
+            Headline::Elected { leader, is_first: true } => say(
+                text.first_leader(&first_all),
+                self.join([&text.first_leader_more(leader), &self.majority(Asked::Write)]),
+            ),
             Headline::Elected { leader, .. } => {
                 say(text.next_leader(leader), text.next_leader_more)
+            }
+            Headline::HandedOver { from, leader } => {
+                say(text.handed_over(from, leader), text.handed_over_more(leader))
             }
             Headline::SteppedDown { member } => {
                 say(text.stepped_down(member), text.stepped_down_more)
@@ -119,8 +160,7 @@ impl Speaker<'_> {
                 say(text.dropped(member), text.dropped_more)
             }
             Headline::Dropped { member, yours: Some(ref line) } => {
-                let command = quotable(line.split(" --").next().unwrap_or(line), COMMAND_MAX);
-                say(text.dropped_yours, text.dropped_yours_more(&command, member))
+                say(text.dropped_yours, text.dropped_yours_more(&command(line), member))
             }
             Headline::Died { member, error: Some(ref error) } => {
                 say(text.died(member), text.died_more(&quotable(error, ERROR_MAX)))
@@ -144,15 +184,13 @@ impl Speaker<'_> {
                 say(text.snapshot_sent(leader, to), text.snapshot_sent_more(to, index))
             }
 
-            Headline::TooFew { running: 0 } => say(text.none_runs, text.too_few_more(quorum)),
+            Headline::TooFew { running: 0 } => say(text.none_runs, text.none_runs_more),
             Headline::TooFew { running: 1 } => say(text.one_runs(all), text.too_few_more(quorum)),
             Headline::TooFew { running } => {
                 say(text.too_few(&text.number(running), all), text.too_few_more(quorum))
             }
             Headline::NoMajority => say(text.no_majority, text.no_majority_more(quorum, all)),
-            Headline::AsksForVotes { member } => {
-                say(text.asks(member), text.asks_more(quorum, all))
-            }
+            Headline::AsksForVotes { member } => say(text.asks(member), self.votes()),
             Headline::SplitVote { ref candidates, term } => {
                 say(text.split_vote, text.split_vote_more(&names(words, candidates), term, quorum))
             }
@@ -166,17 +204,22 @@ impl Speaker<'_> {
             ),
             Headline::Alarm(alarm) => say(text.alarm(alarm).0, text.alarm(alarm).1),
 
-            Headline::Joint => say(text.joint, text.joint_more),
+            Headline::Joint => say(text.joint, self.joint().unwrap_or_default()),
             Headline::TwoLeaders { leader, term, old } => {
                 say(text.two_leaders, text.two_leaders_more(leader, term, old))
             }
-            Headline::Split { sides, ref most, ref rest, writes, loner } => say(
-                if sides == 2 { text.cut_in_two } else { text.split },
-                self.join([
-                    &text.split_more(writes, &names(words, most), &names(words, rest)),
-                    &self.loner(loner),
-                ]),
-            ),
+            Headline::Split { sides, ref most, ref rest, has_leader, loner } => {
+                let (most, rest) = (names(words, most), names(words, rest));
+                let reason = if has_leader {
+                    text.split_led(&most, &rest)
+                } else {
+                    text.split_leaderless(&most, &rest)
+                };
+                say(
+                    if sides == 2 { text.cut_in_two } else { text.split },
+                    self.join([&reason, &self.loner(loner)]),
+                )
+            }
             Headline::Cut(link) => self.cut_link(link),
             Headline::Watcher(watcher) => self.watcher(watcher),
             Headline::Down { ref members, are_paused, running } => {
@@ -215,8 +258,15 @@ impl Speaker<'_> {
     }
 
     fn cut_link(&self, link: CutLink) -> Sentences {
-        let CutLink { from, to, is_both_ways, is_held, is_pre_vote_ignored, leader } = link;
+        let CutLink { from, to, is_both_ways, is_held, isolated, is_pre_vote_ignored, leader } =
+            link;
         let text = &self.words.headline;
+        if let Some(client) = isolated {
+            let title =
+                self.words.change.title(ChangeKind::ClientIsolated, &client.to_string(), "");
+            return say(title, text.client_link);
+        }
+
         let kind = if is_held {
             ChangeKind::Held
         } else if is_both_ways {

@@ -1,12 +1,13 @@
 //! Finds the words for what became of an action.
 
-use super::{ERROR_MAX, Sentences, Speaker, quotable, say};
+use super::{COMMAND_MAX, ERROR_MAX, Sentences, Speaker, quotable, say};
 use crate::{
     present::headline::{
         Headline, Report,
         answer::{Answer, Found, Freshness, KeyChange},
         campaign::Campaign,
         change::{Bearing, Change, ChangeKind, Detail},
+        effect::{Effect, Mismatch},
         failure::{Failure, Grounds, unwrapped},
         obstacle::Obstacle,
         request::{Asked, Program, Waiting},
@@ -56,8 +57,7 @@ impl Speaker<'_> {
             }
             Some(Detail::Reads(mode)) => (mode.name().into(), words.safety.how(mode).into()),
         };
-        let own =
-            say(words.change.title(kind, &who, &other), words.change.reason(kind, &who, &other));
+        let own = say(words.change.title(kind, &who, &other), words.change.reason(kind, &other));
 
         // what a fault means, and whether a repair was enough, is the state of the cluster
         let state = self.headline();
@@ -71,20 +71,21 @@ impl Speaker<'_> {
     }
 
     fn campaign(&self, member: MachineId, campaign: Campaign) -> Sentences {
-        let (text, Speaker { all, quorum, .. }) = (&self.words.outcome, self);
+        let text = &self.words.outcome;
         let lost = |reason: String| say(text.not_elected(member), reason);
         match campaign {
-            Campaign::Asking => {
-                say(text.campaigns(member), self.words.headline.asks_more(quorum, all))
-            }
+            Campaign::Asking => say(text.campaigns(member), self.votes()),
             Campaign::Won => say(text.won(member), text.won_more),
             Campaign::Split => self.headline(),
             Campaign::Ignored { leader } => say(text.ignored(member), text.ignored_more(leader)),
+            Campaign::Deposed { leader } => {
+                say(text.deposes(member, leader), text.deposes_more(member, leader))
+            }
             Campaign::LogBehind { voter } => lost(text.log_behind(voter)),
             Campaign::Rejected { voter } => lost(text.vote_gone(voter)),
             Campaign::Outrun { leader } => lost(text.outrun(leader)),
             Campaign::Over => lost(text.over.into()),
-            Campaign::Unheard => say(text.unheard(member), text.unheard_more(quorum, all)),
+            Campaign::Unheard => say(text.unheard(member), self.votes()),
             Campaign::AlreadyLeads => say(text.no_election(member), text.already_leads),
             Campaign::NotVoter => say(text.no_election(member), text.not_voter),
             Campaign::ChangePending => say(text.no_election(member), text.change_pending),
@@ -94,13 +95,16 @@ impl Speaker<'_> {
     fn waiting(&self, waiting: &Waiting) -> Sentences {
         let (text, asked) = (&self.words.outcome, waiting.asked);
         let obstacle = self.obstacle(waiting.obstacle.as_ref(), asked);
-        match waiting.fate {
+        if let Some(effect) = &waiting.write.effect {
+            return say(text.no_answer(asked), self.join([&self.effect(effect), &obstacle]));
+        }
+        match waiting.write.fate {
             Some(ref fate @ (Fate::Doomed { .. } | Fate::Lost { was: Some(_) })) => {
                 return say(text.lost(asked), self.join([&self.fate(fate), text.still_waits]));
             }
             Some(ref fate @ Fate::Lost { was: None }) => {
                 let cause = if obstacle.is_empty() { self.fate(fate) } else { obstacle };
-                return say(text.lost(asked), self.join([&cause, text.waits_in_vain]));
+                return say(text.lost(asked), self.join([&cause, text.still_waits]));
             }
             Some(ref fate @ Fate::Committed { .. }) if !obstacle.is_empty() => {
                 return say(text.no_answer(asked), self.join([&obstacle, &self.fate(fate)]));
@@ -117,11 +121,9 @@ impl Speaker<'_> {
         let reason = match asked {
             _ if !obstacle.is_empty() => obstacle,
             Asked::Write if waiting.is_late => text.late_write_more.into(),
-            Asked::Write if self.claim.headline != Headline::Joint => {
-                text.write_more(&self.quorum, &self.all)
-            }
+            Asked::Write => self.majority(asked),
             Asked::Read if waiting.is_confirmed => text.read_more.into(),
-            Asked::Write | Asked::Read | Asked::Watch | Asked::Other => text.other_more.into(),
+            Asked::Read | Asked::Watch | Asked::Other => text.other_more.into(),
         };
         say(title, reason)
     }
@@ -132,6 +134,8 @@ impl Speaker<'_> {
         let Some(obstacle) = obstacle else { return String::new() };
         match *obstacle {
             Obstacle::ClientPaused(client) => text.client_paused(client),
+            Obstacle::NoListener => text.no_listener.into(),
+            Obstacle::BadCertificate(peer) => text.bad_certificate(&peer.to_string()),
             Obstacle::ClientCut(member) => text.client_cut(member),
             Obstacle::Down(member) => text.down(member),
             Obstacle::Paused(member) => text.paused(member),
@@ -153,7 +157,7 @@ impl Speaker<'_> {
                     [] => text.reaches_none(leader),
                     _ => text.only_reaches(leader, &names(self.words, reached)),
                 };
-                self.join([&text.majority(asked, &self.quorum, &self.all), &reach])
+                self.join([&self.majority(asked), &reach])
             }
             Obstacle::SlowDisk(member) => text.slow_disk(member),
             Obstacle::Behind { member, index, applied } => text.behind(member, index, applied),
@@ -173,10 +177,51 @@ impl Speaker<'_> {
         }
     }
 
+    fn effect(&self, effect: &Effect) -> String {
+        let text = &self.words.outcome;
+        if let Some(error) = &effect.refusal {
+            return self.join([&text.refused_entry(effect.index), &self.refusal(error, None)]);
+        }
+        let applied = match effect.revision {
+            Some(revision) => text.made_revision(effect.index, revision),
+            None => text.made_no_revision(effect.index),
+        };
+        self.join([&applied, &self.mismatch(effect.mismatch.as_ref())])
+    }
+
+    /// Returns an empty text if no comparison was false.
+    fn mismatch(&self, mismatch: Option<&Mismatch>) -> String {
+        let text = &self.words.outcome;
+        let Some(Mismatch { compare, found, looks_numeric }) = mismatch else {
+            return String::new();
+        };
+        let mismatch = text.mismatch(&quotable(compare, COMMAND_MAX), &self.words.engine(found));
+        self.join([&mismatch, if *looks_numeric { text.as_bytes } else { "" }])
+    }
+
+    /// Tells of a request that was applied, if that says more than its client's error.
+    fn despite_error(&self, failure: &Failure) -> Option<Sentences> {
+        let (text, effect) = (&self.words.outcome, failure.write.effect.as_ref()?);
+        let is_over_quota = !failure.has_no_verdict();
+        if is_over_quota && effect.refusal.is_some() {
+            return None;
+        }
+
+        let error = if is_over_quota { text.over_quota } else { text.error_undoes_nothing };
+        let (title, error) = match (failure.asked, effect.revision) {
+            (Asked::Write, None) => (text.unwritten, ""),
+            (Asked::Write, Some(_)) if effect.mismatch.is_some() => (text.else_after_all, ""),
+            (Asked::Write, Some(_)) => (text.after_all, error),
+            _ if is_over_quota => (text.over_quota_title, error),
+            _ => return None,
+        };
+        Some(say(title, self.join([&self.effect(effect), error])))
+    }
+
     fn failure(&self, failure: &Failure) -> Sentences {
         let (text, asked) = (&self.words.outcome, failure.asked);
-        if let Some(index) = failure.committed_write() {
-            return say(text.after_all, text.after_all_more(index));
+        if let Some(sentences) = self.despite_error(failure) {
+            return sentences;
         }
 
         let Sentences { title, reason } = match failure.error {
@@ -188,6 +233,10 @@ impl Speaker<'_> {
                 say(text.disconnected(asked), self.refusal(error, None))
             }
             ClientError::Rpc(ref error) => say(text.timed_out(asked), self.refusal(error, None)),
+            ClientError::DeadlineExceeded if failure.is_per_endpoint => say(
+                failure.member.map_or(text.failed_at_endpoint.into(), |it| text.failed_at(it)),
+                text.deadline_more,
+            ),
             ClientError::DeadlineExceeded => say(text.timed_out(asked), text.deadline_more),
             ClientError::Canceled => say(text.cancelled(asked), text.cancelled_more),
             ClientError::ConnectionLost | ClientError::Silent => {
@@ -196,15 +245,22 @@ impl Speaker<'_> {
         };
 
         // the page knows more than the client's error says
+        let write = &failure.write;
         let is_replaced =
-            matches!(failure.fate, Some(Fate::Doomed { .. } | Fate::Lost { was: Some(_) }));
+            matches!(write.fate, Some(Fate::Doomed { .. } | Fate::Lost { was: Some(_) }));
         let obstacle = if is_replaced {
             String::new()
         } else {
             self.obstacle(failure.obstacle.as_ref(), asked)
         };
-        let fate = failure.fate.as_ref().map(|fate| self.fate(fate)).unwrap_or_default();
-        let is_unexplained = obstacle.is_empty() && failure.fate == Some(Fate::Lost { was: None });
+        let fate = match (&write.effect, &write.fate) {
+            (Some(effect), _) => self.effect(effect),
+            (None, Some(fate)) => self.fate(fate),
+            (None, None) => String::new(),
+        };
+        let is_unexplained = obstacle.is_empty()
+            && write.was_forwarded
+            && write.fate == Some(Fate::Lost { was: None });
         let known =
             self.join([&obstacle, &fate, if is_unexplained { text.passed_once } else { "" }]);
         say(title, if known.is_empty() { reason } else { known })
@@ -228,7 +284,7 @@ impl Speaker<'_> {
     fn answer(&self, answer: &Answer) -> Sentences {
         let text = &self.words.outcome;
         match *answer {
-            Answer::Put { ref key, revision, change, lease, ref on_disk } => {
+            Answer::Put { ref key, revision, change, lease, has_left_lease, ref on_disk } => {
                 let key = &quotable(key, usize::MAX);
                 let change = match change {
                     KeyChange::Created => text.created(key, revision),
@@ -236,6 +292,7 @@ impl Speaker<'_> {
                     KeyChange::Version(version) => text.updated(key, revision, version),
                 };
                 let more = match (self.claim.headline.watcher(), on_disk) {
+                    _ if has_left_lease => text.left_lease.into(),
                     // it's why a watcher doesn't show the write
                     (Some(watcher), _) => self.watcher(watcher).title,
                     _ if lease.is_some() => text.leased.into(),
@@ -269,14 +326,8 @@ impl Speaker<'_> {
             Answer::Stale { member, revision, newest } => {
                 say(text.stale(member), text.stale_more(revision, newest))
             }
-            Answer::Txn { has_held, revision } => {
-                let (title, branch) = if has_held {
-                    (text.txn_held, text.then_branch)
-                } else {
-                    (text.txn_failed, text.else_branch)
-                };
-                let wrote = revision.map_or(text.txn_wrote_nothing.into(), |it| text.txn_wrote(it));
-                say(title, self.join([branch, &wrote]))
+            Answer::Txn { has_held, has_compares, ref mismatch, revision } => {
+                self.txn(has_held, has_compares, mismatch.as_ref(), revision)
             }
 
             Answer::Granted { ttl, .. } => say(text.granted(ttl), text.granted_more),
@@ -294,10 +345,31 @@ impl Speaker<'_> {
         }
     }
 
+    fn txn(
+        &self,
+        has_held: bool,
+        has_compares: bool,
+        mismatch: Option<&Mismatch>,
+        revision: Option<i64>,
+    ) -> Sentences {
+        let text = &self.words.outcome;
+        let wrote = revision.map_or(text.txn_wrote_nothing.into(), |it| text.txn_wrote(it));
+        if !has_held {
+            return say(
+                text.txn_failed,
+                self.join([&self.mismatch(mismatch), text.else_branch, &wrote]),
+            );
+        }
+        let title = if has_compares { text.txn_held } else { text.txn_unconditional };
+        say(title, self.join([text.then_branch, &wrote]))
+    }
+
     fn read(&self, member: MachineId, found: &Found, freshness: Freshness) -> Sentences {
         let text = &self.words.outcome;
         let title = match found {
             Found::Value(value) => text.returned(member, &quotable(value, usize::MAX)),
+            Found::Part { returned: 0, .. } => text.none_matched(member),
+            Found::Part { returned, count } => text.returned_some(member, *returned, *count),
             Found::Keys(count) => text.found(*count, member),
         };
         let reason = match freshness {
@@ -319,9 +391,17 @@ impl Speaker<'_> {
             WatcherState::Synced { start: Some(start) } => {
                 say(text.synced(client), text.caught_up_more(member, start))
             }
-            WatcherState::Early { start } => say(text.synced(client), text.early_more(start)),
+            WatcherState::Early { start } => {
+                say(text.synced(client), text.early_more(member, start))
+            }
+            WatcherState::FromNow { start, oldest } => {
+                say(text.synced(client), text.from_now_more(start, oldest))
+            }
             WatcherState::Unread => say(text.unread(client), text.unread_more(QUEUE_MAX)),
-            WatcherState::Stranded { revision } => {
+            WatcherState::Stranded { revision, is_frozen: true } => {
+                say(text.stranded(client), text.frozen_more(member, revision))
+            }
+            WatcherState::Stranded { revision, is_frozen: false } => {
                 say(text.stranded(client), text.stranded_more(member, revision))
             }
             WatcherState::Unsynced { next, revision } => {

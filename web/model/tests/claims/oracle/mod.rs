@@ -17,7 +17,7 @@ use engine::{
         timeline::{Act, Timeline},
     },
 };
-use model::present::headline::{Claim, CutLink, Headline, Loner, Writes, watcher::Watcher};
+use model::present::headline::{Claim, CutLink, Headline, Loner, watcher::Watcher};
 
 /// Returns early with the condition that doesn't hold.
 macro_rules! ensure {
@@ -162,12 +162,11 @@ fn of_one_cluster(timeline: &Timeline, claim: &Claim) -> Verdict {
             ensure!(leads(world, *leader) && newest.is_some_and(|(member, _)| member == *leader));
         }
         Headline::Dropped { member, yours } => return dropped(timeline, *member, yours.as_deref()),
-        Headline::Split { most, rest, writes, loner, .. } => {
+        Headline::Split { most, rest, has_leader, loner, .. } => {
             loner.map_or(Ok(()), |loner| alone(world, rest, loner))?;
             ensure!(is_majority(most));
-            ensure!(most.iter().any(|id| leads(world, *id)) == (*writes != Writes::AfterElection));
+            ensure!(most.iter().any(|id| leads(world, *id)) == *has_leader);
             ensure!(writers(timeline, rest).is_empty());
-            ensure!(*writes != Writes::Now || writers(timeline, most) == *most);
         }
         Headline::Down { members, are_paused, running: said } => {
             let is_absent = |id: &MachineId| match are_paused {
@@ -206,7 +205,14 @@ fn of_detail(timeline: &Timeline, headline: &Headline) -> Verdict {
                 timeline.acts().iter().any(|act| matches!(act.action, Action::RestartAlone { .. }));
             ensure!(server(world, member).is_none() && (is_forced || is_removed));
         }
-        Headline::LeaseExpired { leader } => ensure!(has(leader, "Expired")),
+        Headline::LeaseExpired { leader } => {
+            ensure!(has(leader, "Expired") && has(leader, "Revoked"))
+        }
+        Headline::HandedOver { from, leader } => ensure!(
+            has(from, "TransferStarted")
+                && has(leader, "TimeoutNowReceived")
+                && leads(world, leader)
+        ),
         Headline::LeaseRestarted { leader, lease, .. } => {
             let lease = server(world, leader).and_then(|it| it.lessor().lookup(lease));
             ensure!(
@@ -229,26 +235,30 @@ fn of_detail(timeline: &Timeline, headline: &Headline) -> Verdict {
             );
             return stranded(timeline, old, false);
         }
-        Headline::Cut(CutLink { from, to, is_both_ways, is_held, is_pre_vote_ignored, leader }) => {
-            let network = world.network();
-            let is_blocked = |from, to| {
-                if is_held { network.is_held(from, to) } else { network.is_cut(from, to) }
-            };
-            ensure!(
-                is_blocked(from, to)
-                    && is_blocked(to, from) == is_both_ways
-                    && leads(world, leader)
-            );
-            let role = |id| server(world, id).map(|it| it.raft().raft.role);
-            let asks = matches!(to, Peer::Member(id) if role(id) == Some(Role::PreCandidate));
-            ensure!(!is_pre_vote_ignored || asks && world.rules().vote_lease);
-        }
+        Headline::Cut(link) => return cut(world, link),
         Headline::Watcher(watcher) => return outcome::watcher(timeline, watcher),
         Headline::Awaited { member } => {
             ensure!(world.awaited().is_some_and(|(id, _)| id == member))
         }
         _ => return Err("no check knows this headline"),
     }
+    Ok(())
+}
+
+fn cut(world: &World, link: CutLink) -> Verdict {
+    let CutLink { from, to, is_both_ways, is_held, isolated, is_pre_vote_ignored, leader } = link;
+    let network = world.network();
+    let is_blocked = |from, to| {
+        if is_held { network.is_held(from, to) } else { network.is_cut(from, to) }
+    };
+    ensure!(is_blocked(from, to) && is_blocked(to, from) == is_both_ways && leads(world, leader));
+    ensure!(isolated.is_none_or(|client| {
+        world.machine_ids().all(|id| network.is_cut(client, Peer::Member(id)))
+    }));
+
+    let role = |id| server(world, id).map(|it| it.raft().raft.role);
+    let asks = matches!(to, Peer::Member(id) if role(id) == Some(Role::PreCandidate));
+    ensure!(!is_pre_vote_ignored || asks && world.rules().vote_lease);
     Ok(())
 }
 

@@ -4,12 +4,12 @@ use super::{PATIENCE, Verdict, contains, has_decided, leads, server, traces};
 use engine::{
     base::{Index, MachineId},
     etcd::{
-        mvcc::Revision,
-        server::{PutRequest, RangeResponse, Request, Response, trace::Apply},
+        mvcc::{Revision, Trace::CompactionScheduled},
+        server::{PutRequest, RangeResponse, Request, Response, Trace as Decision, trace::Apply},
     },
     lab::insight::{fate::Fate, member_log::MemberLog},
     sim::{
-        Action, ClientId, MomentId, Peer, RequestId, Trace, What, World,
+        Action, Certificate, ClientId, MomentId, Peer, RequestId, Trace, What, World,
         timeline::{Act, Timeline},
         trace::Client,
     },
@@ -52,6 +52,13 @@ pub(super) fn judge(timeline: &Timeline, claim: &Claim, outcome: &Outcome) -> Ve
     }
 }
 
+/// Returns true if nothing passes in at least one direction.
+fn is_blocked(world: &World, a: Peer, b: Peer) -> bool {
+    let network = world.network();
+    network.loss_per_mille == 1000 && matches!((a, b), (Peer::Member(_), Peer::Member(_)))
+        || [(a, b), (b, a)].iter().any(|&(a, b)| network.is_cut(a, b) || network.is_held(a, b))
+}
+
 fn change(timeline: &Timeline, act: &Act, Change { kind, peers, .. }: &Change) -> Verdict {
     use ChangeKind::*;
     let (world, network) = (timeline.world(), timeline.world().network());
@@ -78,14 +85,24 @@ fn change(timeline: &Timeline, act: &Act, Change { kind, peers, .. }: &Change) -
         Resumed => ensure!(!member()?.is_paused()),
         Cut => ensure!(is_cut(link()?) == [true, true]),
         CutOneWay => ensure!(is_cut(link()?) == [true, false]),
-        Mended => ensure!(!is_cut(link()?)[0]),
+        Mended => ensure!(!is_blocked(world, link()?[0], link()?[1])),
+        StillBlocked => ensure!(is_blocked(world, link()?[0], link()?[1])),
+        ClientIsolated => ensure!(
+            world.machine_ids().all(|id| is_cut([peers[0], Peer::Member(id)]) == [true, true])
+        ),
+        LeaderStopping => ensure!(leads(&timeline.world_at(act.moment - 1), member()?.id)),
         Isolated => {
             let id = member()?.id;
             let mut others = world.machine_ids().filter(|other| *other != id);
             ensure!(others.all(|other| is_cut([id, other].map(Peer::Member)) == [true, true]));
         }
         Partitioned => ensure!(network.cuts().count() > 0),
-        NotPartitioned | Healed => ensure!(network.cuts().count() == 0),
+        NotPartitioned => ensure!(
+            network
+                .cuts()
+                .all(|link| timeline.world_at(act.moment - 1).network().is_cut(link.0, link.1))
+        ),
+        Healed => ensure!(network.cuts().count() == 0),
         Held => ensure!(network.is_held(link()?[0], link()?[1])),
         Released => ensure!(!network.is_held(link()?[0], link()?[1])),
         DiskFull => ensure!(member()?.full),
@@ -108,6 +125,7 @@ fn campaign(
     ensure!(act.action == Action::Campaign { member });
     match campaign {
         Campaign::Won => ensure!(has(member, "BecameLeader")),
+        Campaign::Deposed { leader } => ensure!(has(leader, "HigherTerm") && !leads(world, member)),
         Campaign::Split => ensure!(matches!(claim.headline, Headline::SplitVote { .. })),
         Campaign::Ignored { .. } => ensure!(world.machine_ids().any(|id| has(id, "VoteIgnored"))),
         Campaign::LogBehind { voter } | Campaign::Rejected { voter } => {
@@ -157,8 +175,11 @@ pub(super) fn watcher(timeline: &Timeline, Watcher { client, member, state }: Wa
             all.unsynced().contains(id) && (next, said) == (watcher.min_revision, revision)
         }
         WatcherState::Unread => all.synced().contains(id) && is_paused,
-        WatcherState::Stranded { revision: said } => all.synced().contains(id) && said == revision,
+        WatcherState::Stranded { revision: said, .. } =>
+            all.synced().contains(id) && said == revision,
         WatcherState::Early { start } => start == watcher.min_revision && start > revision,
+        WatcherState::FromNow { start, .. } =>
+            all.synced().contains(id) && start <= watcher.min_revision.max(revision) + 1,
         WatcherState::Synced { .. } => all.synced().contains(id),
         WatcherState::Cancelled { .. } | WatcherState::Unconnected { .. } =>
             unreachable!("it was judged above"),
@@ -214,7 +235,7 @@ impl<'a> Sent<'a> {
 
     fn waiting(&self, claim: &Claim, waiting: &Waiting) -> Verdict {
         ensure!(!self.is_over() && self.is_called(waiting.asked));
-        if let Some(Fate::Doomed { .. } | Fate::Lost { .. }) = waiting.fate {
+        if let Some(Fate::Doomed { .. } | Fate::Lost { .. }) = waiting.write.fate {
             let (mut world, now) = (self.world.clone(), self.timeline.now());
             world.act(now, Action::Heal).expect("a network can always heal");
             while world.advance(now + PATIENCE).is_some() {}
@@ -254,15 +275,23 @@ impl<'a> Sent<'a> {
     fn obstacle(&self, claim: &Claim, obstacle: &Obstacle) -> Verdict {
         let (world, network) = (self.world, self.world.network());
         let machine = |id| world.machine(id).expect("it names a machine");
-        let is_blocked = |a, b| {
-            [(a, b), (b, a)].iter().any(|&(a, b)| network.is_cut(a, b) || network.is_held(a, b))
-        };
+        let is_blocked = |a, b| is_blocked(world, a, b);
         match *obstacle {
             Obstacle::ClientPaused(client) => {
                 ensure!(world.client(client).is_some_and(|it| it.is_paused()))
             }
             Obstacle::ClientCut(member) => {
                 ensure!(is_blocked(Peer::Client(self.client), Peer::Member(member)))
+            }
+            Obstacle::NoListener => {
+                let is_connected = self.decisions().any(|it| {
+                    let Client::Connected { client, command, .. } = *it else { return false };
+                    (client, command) == (self.client, self.id)
+                });
+                ensure!(!is_connected);
+            }
+            Obstacle::BadCertificate(peer) => {
+                ensure!(network.certificate(peer) != Certificate::Valid)
             }
             Obstacle::Down(member) => ensure!(!machine(member).is_up()),
             Obstacle::Paused(member) => ensure!(machine(member).is_paused()),
@@ -311,7 +340,13 @@ impl<'a> Sent<'a> {
     fn program(&self, Program { client, state }: Program) -> Verdict {
         use ProgramState::*;
         ensure!(client == self.client);
-        ensure!(self.is_over() == matches!(state, LoadEnded | LoadFailed | Finished | Exited));
+        ensure!(
+            self.is_over()
+                == matches!(
+                    state,
+                    LoadEnded | LoadFailed | Finished | Exited | WatchRefused | WatchNegative
+                )
+        );
         let code = self.world.client(client).and_then(|it| it.printed(self.id)).map(|it| it.code);
         ensure!(state != Finished || code == Some(0));
         ensure!(state != Exited || code != Some(0));
@@ -337,7 +372,16 @@ impl<'a> Sent<'a> {
                 ensure!(response!(Put).header.revision == revision);
                 self.key_change(revision, change)?;
                 if let Some((index, by)) = on_disk {
-                    ensure!(by.len() >= claim.majority());
+                    let has_half = |half: &Vec<MachineId>| {
+                        2 * half.iter().filter(|id| by.contains(id)).count() > half.len()
+                    };
+                    ensure!(
+                        claim
+                            .joint
+                            .as_ref()
+                            .map_or(by.len() >= claim.majority(), |(old, new)| has_half(old)
+                                && has_half(new))
+                    );
                     return self::on_disk(self.timeline, self.act, revision, *index, by);
                 }
             }
@@ -398,6 +442,9 @@ impl<'a> Sent<'a> {
             Found::Value(value) => {
                 ensure!(range.kvs[0].value.starts_with(value.trim_end_matches('…').as_bytes()))
             }
+            Found::Part { returned, count } => {
+                ensure!((*returned, *count) == (range.kvs.len(), range.count))
+            }
             Found::Keys(count) => ensure!(*count == range.count),
         }
         let is_newest =
@@ -425,11 +472,19 @@ impl<'a> Sent<'a> {
 
     /// Compares the member's key index before and after.
     fn compacted(&self, member: u64, revision: i64, changes: usize, generations: usize) -> Verdict {
-        let member = self.world.machine_of(member).ok_or("no member has answered")?;
+        let is_it = |decision: &Decision| {
+            let Decision::Mvcc(CompactionScheduled { revision: at, .. }) = *decision else {
+                return false;
+            };
+            at == revision
+        };
         let mut own = traces(self.timeline).take_while(|(id, _)| *id >= self.act.moment);
-        let compaction =
-            own.find(|(_, it)| it.member == member && it.what.variant() == "CompactionScheduled");
-        let (moment, _) = compaction.ok_or("nothing was compacted")?;
+        // restored machines can share an ID
+        let compaction = own.find(|(_, it)| {
+            matches!(&it.what, What::Server(decision) if is_it(decision))
+                && self.world.member_at(it.member) == member
+        });
+        let (moment, &Trace { member, .. }) = compaction.ok_or("nothing was compacted")?;
 
         let [before, after] = [moment - 1, moment].map(|id| {
             let world = self.timeline.world_at(id);

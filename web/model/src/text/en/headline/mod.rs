@@ -4,7 +4,7 @@ pub mod change;
 pub mod outcome;
 pub mod refusal;
 
-use crate::{present::headline::Writes, text::Span, words};
+use crate::{text::Span, words};
 use engine::{
     base::{Index, MachineId, Term},
     etcd::server::AlarmType,
@@ -42,42 +42,48 @@ words! {
         violated_more(name: &str, means: &str): "The rule “{name}” says: {means}";
         deposed(leader: MachineId): "{leader} was deposed although it had a majority.";
         deposed_more(by: MachineId, term: Term):
-            "{by} sent it a message with a higher term, {term}. A leader that sees a higher term steps down, so writes \
-                wait for an election.";
+            "{by} sent it a message with a higher term, {term}. That made it step down.";
         full: "The recording is full.";
         full_more(moments: MomentId): "It holds {moments} moments. Go back, or start a new cluster.";
         clusters(count: &str): "There are {count} separate clusters now.";
         first_cluster(members: &str): "One runs on {members}";
         next_cluster(members: &str): ", another on {members}";
-        clusters_more(list: &str): "{list}. Each has its own majority and its own data.";
+        clusters_more(list: &str): "{list}. Each has its own log and its own data.";
         clusters_broken(list: &str, rule: &str): "{list}. The rule “{rule}” is broken.";
         joint: "The membership is changing.";
-        joint_more: "For now, every decision needs a majority of the old members and of the new ones.";
+        joint_more(old: &str, new: &str):
+            "A decision needs two majorities now: of the old voters ({old}) and of the new \
+                ones ({new}).";
         none_runs: "No voting member is running.";
-        one_runs(all: &str): "Only one of {all} members is running.";
-        too_few(running: &str, all: &str): "Only {running} of {all} members are running.";
+        none_runs_more: "It takes a majority of them to elect a leader or to write.";
+        one_runs(all: &str): "Only one of {all} voters is running.";
+        too_few(running: &str, all: &str): "Only {running} of {all} voters are running.";
         too_few_more(quorum: &str): "It takes {quorum} to elect a leader or to write.";
-        no_majority: "No member reaches a majority.";
+        no_majority: "No voter reaches a majority.";
         no_majority_more(quorum: &str, all: &str):
-            "It takes {quorum} of {all} connected members to elect a leader or to write.";
+            "It takes {quorum} of {all} voters, linked in both directions, to elect a leader \
+                or to write.";
         asks(member: MachineId): "{member} asks for votes.";
         asks_more(quorum: &str, all: &str): "To lead, it needs {quorum} of {all} votes, counting its own.";
         no_leader_yet(all: &str): "{all} machines, and no leader yet.";
         no_leader_yet_more: "Each one waits for a random time. The first whose timer runs out asks the others for votes.";
         no_leader: "There’s no leader now.";
-        no_leader_more: "When a member’s election timer runs out, it asks for votes.";
+        no_leader_more: "An election begins when a voter’s election timer runs out.";
         paused(leader: MachineId): "{leader}, the leader, is paused.";
         stranded(leader: MachineId): "{leader} has lost its majority.";
         stranded_more: "It still thinks that it leads, but it can’t commit a new write.";
         first_leader(all: &str): "{all} machines have just elected a leader.";
-        first_leader_more(leader: MachineId, quorum: &str, all: &str):
-            "{leader} now takes every write. A write counts once {quorum} of the {all} have it on disk.";
+        first_leader_more(leader: MachineId): "The others pass writes on to {leader}.";
         next_leader(leader: MachineId): "{leader} is the new leader.";
         next_leader_more: "A majority voted for it.";
+        handed_over(from: MachineId, leader: MachineId): "{from} has handed over to {leader}.";
+        handed_over_more(leader: MachineId):
+            "It told {leader} to start an election at once, so no election timer had to run \
+                out.";
         alone: "One voter, so it leads.";
-        alone_more: "A write counts as soon as its own disk has it. If the machine fails, nothing takes over.";
+        alone_more: "It’s a majority by itself, and there’s no other voter to take over.";
         dropped(member: MachineId): "{member} dropped an entry.";
-        dropped_more: "It was never committed, and a newer leader put another entry at its index.";
+        dropped_more: "It wasn’t committed, and a newer leader had another entry at its index.";
         dropped_yours: "Your write was dropped.";
         dropped_yours_more(command: &str, member: MachineId):
             "`{command}` was never committed, so {member} has replaced it with a newer leader’s entries.";
@@ -86,30 +92,35 @@ words! {
         died(member: MachineId): "{member} has stopped by itself.";
         died_more(error: &str): "Its process ended with `{error}`.";
         left(member: MachineId): "{member} was removed and has shut down.";
-        left_more: "A member’s process ends once it learns that it no longer belongs to the cluster.";
+        left_more: "It learned that it no longer belongs to the cluster.";
         power_failed: "Its power failed at the point that you chose.";
         lease_expired: "A lease has expired.";
         lease_expired_more(leader: MachineId):
-            "No renewal reached {leader} in time, so it proposed to revoke the lease. That entry deletes the lease’s \
-                keys.";
+            "Its time ran out at {leader}. It was revoked through the log, along with any keys \
+                that it had.";
         lease_restarted(leader: MachineId): "{leader} is the new leader, and the lease starts again.";
         lease_restarted_more:
-            "Only the old leader knew the time that was left. So every lease gets its whole TTL, plus one election \
-                timeout.";
-        lease_checkpoint_more: "A lease gets the time that was left at its last checkpoint, plus one election timeout.";
-        uncounted_lease: "Without a leader, no lease runs out.";
+            "Only the old leader knew the time that was left. So every lease got its whole \
+                TTL, plus one election timeout.";
+        lease_checkpoint_more:
+            "Each lease got its TTL, or what was left at its last checkpoint, plus one \
+                election timeout.";
+        uncounted_lease: "Without a leader, no member times the leases.";
         resumed(client: u64, member: MachineId): "c{client}’s watch has resumed at {member}.";
         resumed_more(start: i64):
-            "Its client connected again and asked for all changes from revision {start} on, so it doesn’t miss any.";
+            "Its client connected again and asked for all changes from revision {start} on.";
         segment_cut: "A WAL segment is full.";
         segment_cut_more(members: &str):
-            "{members} started a new one. A full segment stays at least until a snapshot covers it.";
+            "{members} started a new one. The WAL comes in segments so that old ones can be \
+                deleted.";
         snapshot_sent(leader: MachineId, to: MachineId): "{leader} has sent {to} a snapshot.";
         snapshot_sent_more(to: MachineId, index: Index):
-            "{to} needed entries that the leader’s log no longer had. So it gets the whole store, up to entry {index}.";
+            "{to} needed entries that the leader’s log no longer had. So the leader sent its \
+                whole store, up to entry {index}.";
         split_vote: "The vote is split.";
         split_vote_more(candidates: &str, term: Term, quorum: &str):
-            "In term {term}, {candidates} voted for themselves, so none can get {quorum} votes. The first member to time out tries again.";
+            "In term {term}, {candidates} voted for themselves, so none can get {quorum} \
+                votes. Another try needs a new term.";
         two_leaders: "Two members think that they lead.";
         two_leaders_more(leader: MachineId, term: Term, old: MachineId):
             "{leader} is the new leader, of term {term}. {old} hasn’t heard of that, but without a majority it can’t \
@@ -117,14 +128,16 @@ words! {
         unheard_leader(member: MachineId, leader: MachineId):
             "{member} doesn’t hear {leader}, the leader, so it misses new writes. {leader} still has its majority.";
         ignored_behind_link(member: MachineId, leader: MachineId):
-            "{member} doesn’t hear {leader}, so it misses new writes and asks for votes. Members that still hear \
-                {leader} ignore the request, so {leader} stays the leader.";
+            "{member} doesn’t hear {leader}, so it misses new writes and asks for votes. The \
+                vote lease tells members that still hear {leader} to ignore that.";
         unheard_follower(member: MachineId, leader: MachineId):
-            "{leader}, the leader, doesn’t hear {member}, so a write or a linearizable read at {member} hangs. {leader} \
-                still has its majority.";
+            "{leader}, the leader, doesn’t hear {member}, so {member} can’t pass requests on \
+                to it. {leader} still has its majority.";
         between_followers(leader: MachineId):
-            "Followers only need each other in an election, so nothing changes while {leader} leads.";
-        client_link: "That doesn’t affect the members. The client can only get answers from another endpoint.";
+            "Entries and heartbeats don’t take that link, because they come from {leader}, the \
+                leader.";
+        client_link:
+            "A client’s links carry its requests and answers, but none of Raft’s messages.";
         one_paused(member: &str): "{member} is frozen.";
         many_paused(members: &str): "{members} are frozen.";
         awaited(member: MachineId): "{member} is added, but hasn’t started.";
@@ -133,29 +146,34 @@ words! {
         then(first: &str, second: &str): "{first} {second}";
         cut_in_two: "The network is cut in two.";
         split: "The network is cut into parts.";
-        split_more(Writes; most: &str, rest: &str): {
-            Now => "{most} are a majority with a leader, so they can write. {rest} can’t.",
-            AfterElection => "{most} are a majority, but they need a leader before they can write. {rest} can’t write.",
-            Perhaps => "{most} are a majority, and one of them leads. {rest} can’t write.",
-        };
+        split_led(most: &str, rest: &str):
+            "{most} are a majority with a leader. {rest} can’t write.";
+        split_leaderless(most: &str, rest: &str):
+            "{most} are a majority, but they need a leader before they can write. {rest} can’t \
+                write.";
         asks_in_vain(term: Term):
-            "It can’t get enough votes. With PreVote it’s only a trial, so its term stays at {term}.";
-        campaigns_in_vain(term: Term): "It can’t get enough votes. Without PreVote, each try raises its term, now {term}.";
+            "It asks for votes in vain. With PreVote it’s only a trial, so its term stays at \
+                {term}.";
+        campaigns_in_vain(term: Term):
+            "It asks for votes in vain. Without PreVote, each try raises its term, now \
+                {term}.";
         one_down(member: &str): "{member} is down.";
         many_down(members: &str): "{members} are down.";
-        down_more(running: &str, all: &str): "{running} of {all} members are running. Writes need a majority, not everyone.";
+        down_more(running: &str, all: &str):
+            "{running} of {all} voters are running. Writes need a majority, not everyone.";
         alarm(AlarmType): {
             NoSpace => (
-                "The cluster is out of space.",
-                "A database has reached its quota, so every put is refused. Reads and deletes still work."
+                "The NOSPACE alarm is on.",
+                "etcd raises it to stop puts when a database reaches its quota."
             ),
             Corrupt => (
-                "The members’ data differs.",
-                "Their hashes don’t match, so every change is refused. Reads still work."
+                "The CORRUPT alarm is on.",
+                "etcd raises it to stop changes when the members’ hashes differ."
             ),
         };
         leads(leader: MachineId): "{leader} is the leader.";
-        leads_more: "As long as its heartbeats arrive, no other member starts an election.";
+        leads_more:
+            "Each heartbeat that reaches a follower resets that follower’s election timer.";
         /// While two runs are compared.
         two_runs: "Two runs, side by side.";
         runs_differ(at: Span): "The two runs first differ at {at}.";

@@ -28,9 +28,10 @@ words! {
             Other => "Your request has no answer yet.",
         };
         both_wait: "Your write and your read both wait.";
-        write_more(quorum: &str, all: &str): "A write commits when {quorum} of {all} members have it on disk.";
-        late_write_more: "It may be slow, or it may be lost. A client can’t tell which.";
-        read_more: "Before a member answers, the leader checks that a majority still follows it.";
+        late_write_more: "Your client can’t tell a slow write from a lost one.";
+        read_more:
+            "Before a member may answer, the leader has to check that a majority still follows \
+                it.";
         other_more: "Your client is waiting for a member’s answer.";
         lost(Asked): {
             Write => "Your write is lost.",
@@ -38,9 +39,9 @@ words! {
             Watch => "Your watch is lost.",
             Other => "Your request is lost.",
         };
-        still_waits: "Your client can’t know that, so it waits until its timeout.";
-        waits_in_vain: "etcd doesn’t send it again, so your client waits until its timeout.";
+        still_waits: "Your client doesn’t know that, so it’s still waiting.";
         catches_up(member: MachineId): "Your read is waiting for {member} to catch up.";
+        earlier(command: &str): "That’s your earlier `{command}`.";
 
         timed_out(Asked): {
             Write => "Your write has timed out.",
@@ -66,22 +67,37 @@ words! {
             Watch => "{member} refused your watch.",
             Other => "{member} refused your request.",
         };
+        failed_at(member: MachineId): "Your command got no answer from {member}.";
+        failed_at_endpoint: "An endpoint didn’t answer your command.";
         after_all: "Your write went through after all.";
-        after_all_more(index: Index):
-            "Your client gave up, but that cancels nothing. The write is committed as entry {index}.";
+        error_undoes_nothing: "Your client got an error, but that undoes nothing.";
+        over_quota:
+            "etcd carried it out, and only then reported that it didn’t fit into the quota.";
+        over_quota_title: "Your request was applied despite its error.";
+        unwritten: "Your write changed nothing.";
+        else_after_all: "Your transaction took its second branch.";
+        made_revision(index: Index, revision: i64):
+            "It was applied as entry {index}, and made revision {revision}.";
+        made_no_revision(index: Index): "It was applied as entry {index}, and made no revision.";
+        refused_entry(index: Index):
+            "It was committed as entry {index}, but refused when that was applied.";
         deadline_more: "Your client gave up. That doesn’t tell it what the cluster has done.";
         cancelled_more: "That doesn’t take back what a member has already begun.";
         disconnected_more: "Your client can’t know whether the member had carried it out.";
 
-        under_way: "No log has it yet, but that may change.";
-        open(index: Index): "As entry {index}, it may still be committed or replaced.";
+        under_way: "It’s still on its way, and no log has it.";
+        open(index: Index): "It’s in a log as entry {index}, which isn’t known to be committed.";
         doomed(index: Index):
-            "It’s entry {index} in an old leader’s log, but a newer leader has committed another entry {index}.";
+            "It became entry {index}, but another leader has committed a different entry \
+                {index}.";
         committed(index: Index): "It’s committed as entry {index}, but your client doesn’t know that.";
         replaced(index: Index): "It was entry {index}, but it was never committed, and no log has it any more.";
-        never_logged: "No leader has it in its log.";
+        never_logged: "No log has it.";
 
-        passed_once: "A member forwards it only once, even if that leader is gone.";
+        passed_once:
+            "Its member forwarded it to the leader that it knew, and only does that once.";
+        no_listener: "No member serves that endpoint. Check its port, host and scheme.";
+        bad_certificate(peer: &str): "{peer} has no valid certificate for the TLS handshake.";
         client_paused(client: ClientId): "c{client} is frozen, so it doesn’t send or read.";
         client_cut(member: MachineId): "The link between the client and {member} is blocked.";
         down(member: MachineId): "{member} isn’t running.";
@@ -93,11 +109,12 @@ words! {
             "The request needs the leader, but the link between {member} and {leader} is blocked.";
         majority(Asked; quorum: &str, all: &str): {
             Write => "A write has to be on {quorum} of {all} disks.",
-            Read => "First, {quorum} of {all} members have to confirm the leader.",
-            Watch => "It needs {quorum} of {all} members.",
-            Other => "It needs {quorum} of {all} members.",
+            Read => "First, {quorum} of {all} voters have to confirm the leader.",
+            Watch => "A decision needs {quorum} of {all} voters.",
+            Other => "A decision needs {quorum} of {all} voters.",
         };
-        only_reaches(leader: MachineId, members: &str): "{leader} can only reach {members}.";
+        only_reaches(leader: MachineId, members: &str):
+            "Of the other voters, {leader} can only reach {members}.";
         reaches_none(leader: MachineId): "{leader} can’t reach any other voter.";
         slow_disk(member: MachineId): "{member}’s disk is slow, and it’s still writing.";
         behind(member: MachineId, index: Index, applied: Index):
@@ -107,13 +124,14 @@ words! {
         written: "Your write is safe.";
         confirmed: "Your write got its OK.";
         created(key: &str, revision: i64):
-            "Revision {revision} creates `{key}`. That begins a generation, which a delete will end.";
+            "Revision {revision} creates `{key}`. That begins a generation: one life of a key.";
         recreated(key: &str, revision: i64): "Revision {revision} creates `{key}` again, in a new generation.";
         updated(key: &str, revision: i64, version: i64):
             "Revision {revision} is version {version} of `{key}`, in the same generation.";
         on_disks(members: &str): "A majority has it on disk: {members}.";
         on_all_disks: "Every voter has it on disk.";
-        leased: "The key ends with its lease.";
+        leased: "It tied the key to a lease.";
+        left_lease: "The put named no lease, so the key has left the one that it had.";
         deleted(keys: i64): {
             0 => "There was nothing to delete.",
             1 => "The key is deleted.",
@@ -122,11 +140,12 @@ words! {
         nothing_deleted(revision: i64):
             "The request went through the log, but no key matched. So the store stayed at revision {revision}.";
         tombstone(revision: i64):
-            "A tombstone at revision {revision} ends its generation. Its old versions stay until a compaction.";
+            "A tombstone at revision {revision} ends its generation. It takes a compaction to \
+                remove old versions.";
         tombstones(revision: i64):
-            "Each gets a tombstone at revision {revision}, which ends its generation. Old versions stay until a \
-                compaction.";
-        compacted(revision: i64): "The history now begins at revision {revision}.";
+            "Each got a tombstone at revision {revision}, which ends its generation. It takes \
+                a compaction to remove old versions.";
+        compacted(revision: i64): "The history before revision {revision} is compacted.";
         changes_gone(n: usize): {
             0 => "There was nothing to remove.",
             1 => "One old change is gone.",
@@ -139,9 +158,12 @@ words! {
         };
         values_stay: "Each key keeps its value.";
         txn_held: "The transaction’s comparisons were true.";
+        txn_unconditional: "The transaction had no comparisons.";
         txn_failed: "One of the transaction’s comparisons was false.";
+        mismatch(compare: &str, found: &str): "`{compare}` was false: {found}.";
+        as_bytes: "Values are compared as bytes, not as numbers.";
         then_branch: "So it took its first branch.";
-        else_branch: "So it took its second branch, which isn’t an error.";
+        else_branch: "The transaction took its second branch.";
         txn_wrote(revision: i64): "All its changes share revision {revision}.";
         txn_wrote_nothing: "It changed no key, so it made no revision.";
 
@@ -151,6 +173,9 @@ words! {
             1 => "{member} found one key.",
             _ => "{member} found {keys} keys.",
         };
+        none_matched(member: MachineId): "No key at {member} matched your filters.";
+        returned_some(member: MachineId, returned: usize, count: i64):
+            "{member} returned {returned} of {count} keys.";
         read_confirmed(revision: i64):
             "A majority first confirmed the leader, so the answer was up to date. The store was at revision {revision}.";
         read_caught_up(index: Index, applied: Index):
@@ -174,28 +199,36 @@ words! {
             _ => "The same entry has deleted its {keys} keys, in one revision.",
         };
         renewed(ttl: i64): "The lease got its {ttl} seconds again.";
-        renewed_more: "The leader has reset its own timer. No other member counts.";
+        renewed_more: "The leader has reset its own timer. Followers don’t time leases.";
         time_left(left: i64): "The lease had {left} seconds left.";
-        time_left_more(ttl: i64): "Its TTL is {ttl} seconds. Only the leader times it, and a new leader resets it.";
+        time_left_more(ttl: i64): "Its TTL is {ttl} seconds. Only the leader times it.";
         added: "The member is added.";
         added_voter: "It counts for the majority at once, even before its machine has started.";
-        added_learner: "It’s a learner, so it gets the log but doesn’t count for the majority.";
+        added_learner: "It’s a learner, so it doesn’t count for the majority.";
         defragmented: "The database is defragmented.";
         defragmented_more(member: MachineId, before: &str, after: &str):
-            "{member}’s file was {before} and is now {after}. The WAL is untouched and still holds deleted values.";
+            "{member}’s file went from {before} to {after}. A defragmentation doesn’t touch \
+                the WAL.";
         plain(Plain): {
             LeaseGone => ("There’s no such lease.", "It has expired, was revoked, or never existed."),
             LeasesListed => (
                 "The leases are listed.",
-                "Every member knows which leases exist. Only the leader knows how long they have left."
+                "The member answered from its own list, which is only as new as its store."
             ),
             Removed => ("The member is removed.", "That went through the log, and its ID can never be used again."),
             Promoted => ("The learner is a voter now.", "It had caught up, so it now counts for the majority."),
-            Updated => ("The member’s peer URLs have changed.", "That went through the log, so every member learns of it."),
+            Updated => (
+                "The member’s peer URLs are set.",
+                "That went through the log, like any change of members."
+            ),
             MembersListed => ("The members are listed.", "The list says who belongs to the cluster, and not who is running."),
             LeaderMoved => (
                 "The leadership has moved.",
                 "Once the new leader had the whole log, it started an election, bypassing the vote lease."
+            ),
+            LeaderStayed => (
+                "The leadership hasn’t moved.",
+                "The member that you named was the leader already."
             ),
             Reported => ("The report is in.", "Each member reports its own state. See the terminal."),
             Hashed => (
@@ -204,16 +237,30 @@ words! {
             ),
             Saved => ("The backup is saved.", "It’s a copy of one member’s database, without the log."),
             AlarmsListed => ("The alarms are listed.", "An empty answer means that none is raised."),
-            AlarmsChanged => ("The alarms are disarmed.", "If its cause is still there, an alarm comes back."),
+            AlarmsChanged => (
+                "Your request to disarm is done.",
+                "Disarming an alarm doesn’t remove its cause."
+            ),
             Downgrade => (
-                "The downgrade request is accepted.",
+                "The downgrade is enabled.",
                 "It doesn’t replace any process. You restart each member yourself."
             ),
-            AuthEnabled => ("Authentication is on.", "From now on, a request for keys needs `--user=NAME:PASSWORD`."),
+            DowngradeValid => (
+                "The downgrade’s target is valid.",
+                "That was only a check, and has changed nothing."
+            ),
+            DowngradeCancelled => (
+                "Your request to cancel the downgrade is accepted.",
+                "It doesn’t replace any process."
+            ),
+            AuthEnabled => (
+                "Authentication is on.",
+                "To log in, add `--user=NAME:PASSWORD` to your requests."
+            ),
             AuthDisabled => ("Authentication is off.", "Users and roles are kept, but nothing checks them."),
             AuthChanged => (
-                "Users and roles have changed.",
-                "That went through the log like a write, but it makes no revision."
+                "Your change of users or roles is applied.",
+                "That went through the log like a write, but it made no revision."
             ),
             AuthRead => ("That’s what etcd knows about its users.", "Even this question went through the log."),
             LoggedIn => ("You’re logged in.", "The answer has a token for your next requests."),
@@ -221,74 +268,95 @@ words! {
         };
         program(ProgramState; client: ClientId): {
             Running => "c{client}’s program is running.",
-            Renewing => "c{client} is keeping the lease alive.",
-            HasTurn => "It’s c{client}’s turn.",
+            Renewing => "c{client} is running a keepalive.",
+            HasTurn => "c{client} got its turn.",
             Queued => "c{client} is waiting for its turn.",
             Loading => "c{client} is generating load.",
             LoadEnded => "c{client}’s load is over.",
             LoadFailed => "c{client}’s load is over.",
             Finished => "c{client}’s command has finished.",
             Exited => "c{client}’s command has failed.",
+            WatchNegative => "c{client}’s watch was refused.",
+            WatchRefused => "c{client}’s watch was refused.",
         };
         program_more(ProgramState): {
-            Running => "It sends its requests one after the other, and `jobs` shows what it prints.",
-            Renewing => "After a third of the TTL, it asks the leader for the whole TTL again.",
-            HasTurn => "Its key was the oldest with this prefix. The key goes when the program or its lease ends.",
-            Queued => "It has written its key, and watches the one before it.",
+            Running => "`jobs` shows what it prints.",
+            Renewing =>
+                "A third of the TTL after each renewal, it’s time to ask the leader for the \
+                    next.",
+            HasTurn =>
+                "Its key was the oldest with this prefix. A turn only lasts as long as that \
+                    key.",
+            Queued => "When it wrote its key, there was an older one with this prefix.",
             Loading => "It sends requests on schedule and doesn’t wait for earlier answers.",
             LoadEnded => "Every request got its answer.",
             LoadFailed => "Requests have failed. The terminal or `jobs` counts them by their error.",
             Finished => "Its output is in the terminal.",
             Exited => "The terminal has its error.",
+            WatchNegative => "A watch can’t begin at a negative revision.",
+            WatchRefused => "The member created no watcher. The terminal has its reason.",
         };
 
         synced(client: ClientId): "c{client}’s watcher is synced.";
-        synced_more(member: MachineId): "{member} sends it each matching change as it’s applied.";
+        synced_more(member: MachineId):
+            "It’s among the watchers that {member} notifies when it applies a change.";
+        from_now_more(start: i64, oldest: i64):
+            "It begins at revision {start}, because `--rev=0`, the default, means “from now \
+                on”. To ask for older changes, use `--rev={oldest}`.";
         caught_up_more(member: MachineId, start: i64):
-            "It started at revision {start}, and {member} has sent it all changes since. New ones go out as they’re \
-                applied.";
-        early_more(start: i64): "It starts at revision {start}, which doesn’t exist yet.";
+            "It started at revision {start}, and has come as far as {member}’s own store.";
+        early_more(member: MachineId, start: i64):
+            "It starts at revision {start}, which {member}’s store hasn’t reached.";
         unread(client: ClientId): "c{client} isn’t reading, but its watcher is still synced.";
         unread_more(slots: usize):
-            "Its events fill the connection’s 64 KiB first, and then a buffer of {slots} slots. Only then does it fall \
-                behind.";
-        stranded(client: ClientId): "c{client}’s watcher gets nothing new.";
+            "There’s room for unread events: the connection’s 64 KiB, and then a buffer of \
+                {slots} slots.";
+        stranded(client: ClientId): "c{client}’s watcher is at a member that’s behind.";
         stranded_more(member: MachineId, revision: i64):
-            "It’s synced with {member}, but {member} is cut off, and its store is stuck at revision {revision}.";
+            "It’s synced with {member}, but {member} doesn’t hear the leader, and its store is \
+                only at revision {revision}.";
+        frozen_more(member: MachineId, revision: i64):
+            "{member} is frozen, and its store is only at revision {revision}.";
         unsynced(client: ClientId): "c{client}’s watcher is unsynced.";
         unsynced_more(next: i64, revision: i64):
-            "It needs revision {next} next, and the store is at {revision}. Every 100 ms, a loop reads the history for \
-                it.";
+            "It needs revision {next} next, and the store is at {revision}. It waits for a \
+                loop that reads the history, set to every 100 ms.";
         unconnected(client: ClientId): "c{client}’s watch has lost its connection.";
         unconnected_more(next: i64):
-            "Its client keeps trying. It will resume at revision {next}, so it misses nothing unless a compaction \
-                comes first.";
+            "Its client has noted revision {next} as the point to resume from.";
         victim(client: ClientId): "c{client}’s watcher is a victim.";
         victim_more(member: MachineId):
-            "Its buffer is full. {member} sets it aside and retries, so writes don’t wait. It loses no \
-                event unless a compaction comes first.";
+            "Its buffer was full, so {member} set it aside instead of making writes wait.";
         watcher_cancelled(client: ClientId): "c{client}’s watcher was cancelled.";
         watcher_cancelled_more(revision: i64):
-            "It asked for changes from before revision {revision}, which a compaction has removed. Its client has to \
-                read the keys again.";
+            "It needed the history before revision {revision}, which a compaction has removed. \
+                Its client has to read the keys again.";
         /// Beside the member in the picture.
         watcher_cancelled_note(client: ClientId): "c{client} cancelled";
 
         campaigns(member: MachineId): "{member} has started an election.";
         won(member: MachineId): "{member} has won its election.";
-        won_more: "A majority voted for it, so it’s the new leader.";
+        won_more: "A majority voted for it, which made it the new leader.";
         ignored(member: MachineId): "{member}’s election was ignored.";
         ignored_more(leader: MachineId):
-            "Members that have just heard from a leader, here {leader}, ignore candidates for one election timeout. \
-                That’s the vote lease.";
+            "A voter that still took {leader} for the leader didn’t answer. That’s the vote \
+                lease.";
+        deposes(member: MachineId, leader: MachineId): "{member}’s election has deposed {leader}.";
+        deposes_more(member: MachineId, leader: MachineId):
+            "{member} didn’t get a majority, but its higher term made {leader} step down. \
+                PreVote is there to prevent that.";
         not_elected(member: MachineId): "{member} didn’t win its election.";
         log_behind(voter: MachineId):
-            "{voter} refused, because its own log is newer. A leader must have every committed entry.";
-        vote_gone(voter: MachineId): "{voter} refused, because it had already voted in that term, or was in a later one.";
-        outrun(leader: MachineId): "It heard from {leader}, the leader, before it had a majority. So it follows again.";
+            "{voter} refused, because its own log was newer. A leader must have every \
+                committed entry.";
+        vote_gone(voter: MachineId):
+            "{voter} refused, because it already had a vote or a leader in that term, or was \
+                in a later one.";
+        outrun(leader: MachineId):
+            "It heard from {leader}, the leader, before it had a majority. So it went back to \
+                following.";
         over: "It didn’t get a majority in time.";
-        unheard(member: MachineId): "{member} can’t win its election.";
-        unheard_more(quorum: &str, all: &str): "It needs {quorum} of {all} votes, and it can’t reach that many members.";
+        unheard(member: MachineId): "{member} reaches too few voters to win.";
         no_election(member: MachineId): "{member} started no election.";
         already_leads: "It was the leader already.";
         not_voter: "Only a voter with no pending snapshot can be a candidate.";

@@ -18,21 +18,29 @@ words! {
             LeaseExist => "A lease with this ID already exists.",
             LeaseTtlTooLarge => "A TTL can be at most 9,000,000,000 seconds.",
             NotPrimary => "Only a leader counts the time of leases, and this member has stopped counting.",
-            TooManyOps => "A transaction can have at most 128 comparisons, and 128 requests per branch.",
-            DuplicateKey => "A transaction makes only one revision, so it can’t change the same key twice.",
+            TooManyOps =>
+                "It has more comparisons or requests than `--max-txn-ops` allows, which is 128 \
+                    by default.",
+            DuplicateKey =>
+                "A transaction makes only one revision, so it can’t put a key and change it \
+                    again.",
             InvalidSortOption => "etcd doesn’t know this way of sorting.",
             NoRangeStream => "Only etcd 3.7 and later can stream a read.",
             StreamCannotSort => "A streamed read only returns keys in their own order.",
             StreamCannotFilter => "A streamed read can’t filter by revision.",
             Compacted => "The store has already been compacted that far.",
-            FutureRev => "This member’s store doesn’t have that revision yet.",
-            TooManyRequests => "It has more than 5,000 committed entries to apply first.",
+            FutureRev => "This member’s store didn’t have that revision.",
+            TooManyRequests => "It had more than 5,000 committed entries to apply first.",
             NoLeader => "This request needs a leader, but the member had none.",
-            LeaderChanged => "The leader changed while the request was waiting. It’s safe to try again.",
+            LeaderChanged => "The leader changed while the request was waiting.",
             Stopped => "The member was shutting down.",
-            ProposalDropped => "Raft dropped it, perhaps during a leader transfer. It’s safe to try again.",
-            Timeout => "The member stopped waiting for it after seven seconds.",
-            TimeoutDueToLeaderFail => "The leader changed soon after the member had passed it on.",
+            ProposalDropped =>
+                "Raft didn’t take it into the log. That happens during a leader transfer, for \
+                    example.",
+            Timeout =>
+                "The member stopped waiting. Its limit is five seconds plus two election \
+                    timeouts.",
+            TimeoutDueToLeaderFail => "The member stopped waiting, and blames a change of leader.",
             TimeoutDueToConnectionLost => "The member lost its connection to the leader or to a majority while it waited.",
             TimeoutWaitAppliedIndex => "The member took too long to apply what’s committed.",
             TimeoutLeaderTransfer => "The new leader has to catch up and win an election, and that took too long.",
@@ -49,8 +57,10 @@ words! {
             ClusterUnhealthy => "Too few members have been connected for the last five seconds.",
             NotLeader => "Only the leader can do that.",
             BadLeaderTransferee => "Only a voting member of this cluster can become its leader.",
-            RefusedByLearner => "A learner only answers serializable reads and requests for its status.",
-            NotSupportedForLearner => "A learner only answers serializable reads and requests for its status.",
+            RefusedByLearner =>
+                "A learner serves only a few requests, such as serializable reads.",
+            NotSupportedForLearner =>
+                "A learner serves only a few requests, such as serializable reads.",
             WrongDowngradeVersionFormat => "The target isn’t a version such as 3.6.",
             InvalidDowngradeTargetVersion => "A cluster can only go back by one minor version.",
             ClusterVersionUnavailable => "The members haven’t agreed on a cluster version yet.",
@@ -59,8 +69,10 @@ words! {
             UnknownMethod => "A downgrade can only be validated, enabled or cancelled.",
             NoSpaceLeft => "A defragmentation writes a second file, and the disk has no room for it.",
             NotCapable => "This member doesn’t take such a request from a client.",
-            NoSpace => "A database has reached its quota. Compact, defragment, and then disarm the alarm.",
-            Corrupt => "The members’ hashes differ, so the CORRUPT alarm blocks this request.",
+            NoSpace =>
+                "It didn’t fit into the quota, or the NOSPACE alarm was on. Compact, \
+                    defragment, and then disarm the alarm.",
+            Corrupt => "The CORRUPT alarm has blocked this request.",
             RootUserNotExist => "Authentication needs a user called root first, or no one could manage it.",
             RootRoleNotExist => "The user root needs the role root first.",
             UserAlreadyExist => "A user with this name already exists.",
@@ -72,7 +84,9 @@ words! {
             AuthFailed => "The user doesn’t exist, or the password is wrong. etcd doesn’t say which.",
             NoPasswordUser => "This user has no password, so it can’t log in with one.",
             PermissionNotGiven => "The request names no permission to grant.",
-            PermissionDenied => "The user’s roles don’t allow it. Together, they must cover the whole range of keys.",
+            PermissionDenied =>
+                "The user’s roles don’t allow it. Keys need a permission for their whole \
+                    range, and administration needs the root role.",
             RoleNotGranted => "The user doesn’t have this role.",
             PermissionNotGranted => "The role has no permission for exactly this range.",
             AuthNotEnabled => "Authentication is off, so there’s nothing to log in to.",

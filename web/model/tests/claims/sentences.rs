@@ -1,0 +1,250 @@
+//! States in which the obvious sentence would be false.
+
+use super::{said, three, true_claim};
+use engine::base::MachineId;
+use model::{
+    explain::rule::Rule,
+    present::tools::because::Because,
+    state::lab::{
+        Lab,
+        composer::unused_lease,
+        scrollback::FIRST,
+        survey::servers,
+        wait::{Wait, leader},
+    },
+    text::Words,
+};
+
+/// Three members after these commands, some of which may fail.
+fn after(lines: &str) -> Lab {
+    let mut lab = three();
+    for line in lines.split("; ") {
+        let lease = unused_lease(lab.timeline().world()).unwrap_or_default();
+        lab.run_to_end(&line.replace("LEASE", &format!("{lease:x}")));
+    }
+    lab
+}
+
+#[track_caller]
+fn says(lines: &str, expected: &str) {
+    let said = said(&after(lines));
+    assert!(said.contains(expected), "{said}");
+}
+
+#[test]
+fn a_write_without_an_answer_is_told_by_what_it_did() {
+    says(
+        "cut n1 -> n2; put a 1 --endpoints=n2",
+        "went through after all. It was applied as entry 9, and made revision 2.",
+    );
+    says(
+        "put a 1; cut n1 -> n2; only-if mod a = 9 then put a 3 --endpoints=n2",
+        "Your write changed nothing.",
+    );
+    says(
+        "cut n1 -> n2; only-if mod a = 9 then put a 3 else put b 1 --endpoints=n2",
+        "Your transaction took its second branch.",
+    );
+    says(
+        "cut n1 -> n2; put a 1 --lease=7b --endpoints=n2",
+        "refused when that was applied. There’s no such lease.",
+    );
+    says("cut n1 -> n2; del a --endpoints=n2", "Your write changed nothing.");
+    says("put a 1; cut n1 -> n2; del a --endpoints=n2", "went through after all");
+}
+
+#[test]
+fn a_write_that_arrives_after_its_timeout_is_not_lost() {
+    says("slow c1 300ms; put a 1 --command-timeout=700ms; run 2s", "went through after all");
+    says(
+        "hold c1 -> n2; request c1 put a 1 --endpoints=n2; run 9s; heal; run 1s",
+        "went through after all",
+    );
+}
+
+#[test]
+fn a_write_has_happened_even_if_its_answer_cannot_be_printed() {
+    says("put a 1 -w table", "Your write is safe.");
+}
+
+#[test]
+fn a_login_does_not_decide_the_outcome_of_the_write_behind_it() {
+    says("put a 1 --user=ann:secret", "Your write is safe.");
+    says(
+        "fsync n1 700ms; put a 1 --user=ann:secret --endpoints=n2 --command-timeout=500ms; run 2s",
+        "went through after all",
+    );
+    says(
+        "user add root:secret; user grant-role root root; user add ann:secret; auth enable; \
+         put a 1 --user=ann:wrong",
+        "the password is wrong",
+    );
+}
+
+#[test]
+fn a_command_that_did_not_run_ends_the_headline_before_it() {
+    says("put pet cat; put pet", "That command didn’t run. `put pet` has a mistake");
+    says("put pet cat; put pet; run 20s", "n1 is the leader.");
+    says("crash n3; run 1s; crash n3; undo; put a 1", "Your write is safe.");
+}
+
+#[test]
+fn a_watcher_is_only_as_far_as_its_member() {
+    says(
+        "cut n1 n2; put a 1 --endpoints=n1; c2: watch a --rev=2 --endpoints=n2; run 300ms",
+        "n2 doesn’t hear the leader, and its store is only at revision 1.",
+    );
+    says(
+        "isolate n2; put a 1 --endpoints=n1; put a 2 --endpoints=n1; c2: watch a --rev=3 \
+         --endpoints=n2",
+        "n2 doesn’t hear the leader",
+    );
+    says(
+        "c2: watch a --endpoints=n2; pause n2; put a 1 --endpoints=n1; pause c2; resume c2",
+        "n2 is frozen",
+    );
+}
+
+#[test]
+fn a_watch_says_where_it_begins() {
+    says("put a 1; put a 2; run 500ms; watch a --rev=0; run 300ms", "It begins at revision 4,");
+    says("put a 1; put a 2; compaction 3; run 500ms; watch a; run 300ms", "use `--rev=3`");
+    says("watch a --rev=-1; run 300ms", "A watch can’t begin at a negative revision.");
+}
+
+#[test]
+fn a_change_of_leader_is_told_as_it_happened() {
+    says("rule pre-vote off; campaign n2; run 350ms", "n2’s election has deposed n1.");
+    says("shutdown n1; run 300ms", "n1 has handed over to");
+    says("move-leader bdae9bbc11dd390d --endpoints=n1", "The leadership hasn’t moved.");
+}
+
+#[test]
+fn a_lease_has_only_expired_once_it_is_revoked() {
+    says("lease grant 3; run 2500ms; crash n2; crash n3; run 1200ms", "Only one of three voters");
+    says("lease grant 3; run 4s", "A lease has expired.");
+}
+
+#[test]
+fn a_link_is_told_with_all_its_faults() {
+    says("isolate c1", "c1 is cut off.");
+    says("isolate c1; run 6s", "c1 is cut off.");
+    says("hold n1 -> n2; mend n1 n2", "Still nothing gets from n1 to n2.");
+    says("cut n1 n2; mend n1 -> n2", "Still nothing gets from n2 to n1.");
+    says("hold n1 -> n2; cut n1 n2; release n1 -> n2", "Still nothing gets from n1 to n2.");
+    says("cut n1 n2; mend n1 n2", "open in both directions");
+    says("loss 100%; run 9s", "No voter reaches a majority.");
+}
+
+#[test]
+fn a_joint_configuration_names_both_majorities() {
+    says(
+        "cluster 5 --seed=7; run until leader; run 6s; crash n1; crash n2; \
+         propose-conf-change n4 r3 r5; run 300ms; put a 1 --endpoints=n4 \
+         --command-timeout=300ms",
+        "and of the new ones (n1, n2 and n4)",
+    );
+    says(
+        "cluster 5 --seed=7; run until leader; run 6s; crash n1; crash n2; \
+         propose-conf-change n4 r3 r5; run 300ms; run 10s; campaign n4",
+        "reaches too few voters to win. A decision needs two majorities",
+    );
+}
+
+#[test]
+fn a_request_that_reached_no_member_says_why() {
+    says("get a --endpoints=localhost:4001", "No member serves that endpoint.");
+    says("cert c1 missing; put a 1", "c1 has no valid certificate");
+    says("crash n3; endpoint health", "no answer from n3. n3 isn’t running.");
+}
+
+#[test]
+fn an_answer_is_told_with_its_surprise() {
+    says("put a 1; get a --min-mod-rev=9", "matched your filters");
+    says("put a 1; put ab 1; get a --prefix --limit=1", "returned 1 of 2 keys");
+    says(
+        "put score 8; only-if value score \"<\" 12 then put score 12",
+        "was false: its value is \"8\". Values are compared as bytes",
+    );
+    says("lease grant 600; put a 1 --lease=LEASE; put a 2", "the key has left the one that it had");
+    says("downgrade enable 3.6; downgrade cancel", "cancel the downgrade");
+    says(
+        "user add root:secret; user grant-role root root; user add ann:secret; auth enable; \
+         user list --user=ann:secret",
+        "needs the root role",
+    );
+}
+
+#[test]
+fn a_write_over_the_quota_is_only_called_refused_if_it_was_not_written() {
+    let mut outcomes = Vec::new();
+    let put = format!("request c2 put a {}", "x".repeat(30_000));
+    for wait_ms in (0..400).step_by(20) {
+        let lab = after(&format!(
+            "cluster 3 --quota-backend-bytes=80000; run until leader; run 1s; \
+             {put}; run {wait_ms}ms; put b {}",
+            "x".repeat(30_000)
+        ));
+        let is_written =
+            servers(lab.timeline().world()).any(|it| it.store().key_index(b"b").is_some());
+        let said = said(&lab);
+        assert_eq!(said.contains("refused"), !is_written, "{said}");
+        outcomes.push(said);
+    }
+    assert!(outcomes.iter().any(|it| it.contains("only then reported")), "{outcomes:#?}");
+}
+
+#[test]
+fn the_late_error_of_an_earlier_write_gets_its_own_headline() {
+    let mut lab = after("isolate n2");
+    lab.play();
+    lab.type_line(FIRST, "put a 1 --endpoints=n2");
+    lab.type_line(FIRST, "put b 2 --endpoints=n1");
+    lab.run_to_end("run 1s");
+    assert!(said(&lab).starts_with("Your write is safe."));
+
+    lab.run_to_end("run 4100ms");
+    assert!(said(&lab).starts_with("Your write has timed out. That’s your earlier `put a 1`."));
+}
+
+#[test]
+fn a_leader_whose_links_are_held_has_no_majority_anywhere_on_the_page() {
+    let lab = after("hold n1 -> n2; hold n3 -> n1");
+    assert!(said(&lab).contains("n1 has lost its majority."));
+    assert!(leader(lab.timeline().world()).is_none());
+    assert_eq!(Wait::of(lab.timeline()), Some(Wait::Election));
+}
+
+#[test]
+fn why_explains_a_restart_first() {
+    let lab = after("crash n2; restart n2");
+    let because = Because::new(lab.timeline(), &lab.marks(), String::new(), &true_claim(&lab));
+    assert_eq!(because.event.expect("the restart").decisions[0].rule, Rule::Of("Restarted"));
+}
+
+#[test]
+fn why_and_path_name_the_disk_that_holds_up_a_read() {
+    let mut lab = after("fsync n2 800ms 800ms; put k 2 --endpoints=n1");
+    lab.type_line(FIRST, "get k --endpoints=n2");
+    lab.run_to_end("run 250ms");
+    let why = lab.run_to_end("why").to_string();
+    assert!(
+        why.contains("n2: its disk is still writing") && !why.contains("next heartbeat"),
+        "{why}"
+    );
+
+    lab.run_to_end("run 2s");
+    let path = lab.run_to_end("path").to_string();
+    assert!(path.contains("n2: saved"), "{path}");
+}
+
+#[test]
+fn the_way_inside_only_says_it_below_the_headline_of_that_request() {
+    for (lines, label) in
+        [("put a 1", "See it inside n1"), ("put a 1; heal", "See your last request inside n1")]
+    {
+        let lab = after(lines);
+        let began = lab.last_request().expect("the put");
+        assert_eq!(Words::EN.see_inside(&true_claim(&lab), began, MachineId(1)), label);
+    }
+}

@@ -60,7 +60,7 @@ impl App {
 /// Returns the message that restores all members from a snapshot that a client has saved. The terminal shows the commands.
 pub(super) fn restore(client: ClientId, path: &str, lab: &Lab) -> Msg {
     let members: Vec<_> = lab.timeline().world().serving().collect();
-    Msg::Type(FIRST, restore_all(client, path, &members))
+    Msg::RunLine(FIRST, restore_all(client, path, &members))
 }
 
 /// Creates a cluster with one member, which has these files on its disk.

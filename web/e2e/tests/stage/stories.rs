@@ -225,7 +225,7 @@ async fn a_new_cluster_keeps_the_old_one_and_idle_time_can_be_skipped() -> Answe
     let (_site, browser) = led(5, 7).await?;
     run(&browser, "put precious work").await?;
     choose(&browser, "Crash the leader").await?;
-    click(&browser, "Skip to the election").await?;
+    click(&browser, "Skip the election").await?;
     let leads = "window.lab.state().members.some(member => member.role === 'leader')";
     browser.until(leads).await?;
     type_line(&browser, "cluster 3").await?;

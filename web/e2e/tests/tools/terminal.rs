@@ -1,12 +1,12 @@
 //! The terminal with several commands running, in a real browser.
 
-use e2e::{Browser, Site, browser::Answer, lab::led, story::pane};
+use e2e::{
+    Browser, Site,
+    browser::Answer,
+    lab::led,
+    story::{pane, type_line},
+};
 use thirtyfour::{By, Key, TypingData};
-
-async fn type_line(browser: &Browser, line: &str) -> Answer {
-    keys(browser, line).await?;
-    keys(browser, Key::Enter + "").await
-}
 
 /// Sends keys to the prompt.
 async fn keys(browser: &Browser, keys: impl Into<TypingData>) -> Answer {
@@ -140,5 +140,22 @@ async fn a_question_gets_an_answer_in_its_language_and_no_error() -> Answer {
     }
     type_line(&browser, "who's the king of Spain?").await?;
     browser.until("document.querySelector('.rows > .found:last-child')?.innerText.startsWith('I don’t know')").await?;
+    browser.assert_quiet().await
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn a_transaction_asks_for_its_parts_at_the_prompt() -> Answer {
+    let (_site, browser) = led(3, 7).await?;
+    type_line(&browser, "etcdctl txn -i").await?;
+    browser.sees("#terminal", "compares:").await?;
+    for line in ["", "put left 1", "put right 2", "", ""] {
+        type_line(&browser, line).await?;
+    }
+
+    browser.point_and_click(".pending .answer", "").await?;
+    browser.sees("#terminal", "SUCCESS").await?;
+    let stored = browser.eval("window.lab.run(`get '' --prefix`).text").await?;
+    assert_eq!(stored, "left\n1\nright\n2");
     browser.assert_quiet().await
 }

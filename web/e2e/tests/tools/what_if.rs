@@ -109,6 +109,7 @@ async fn acting_in_the_past_keeps_the_future_and_a_click_brings_it_back() -> Ans
     type_line(&browser, "crash n2").await?;
     until_text(&browser, ".branch[aria-current]", "2 crash n2").await?;
     run(&browser, "run 1s").await?;
+    press(&browser, ".branches summary").await?;
     press(&browser, ".branches .compare").await?;
     until_text(&browser, ".difference", "only happens in your run").await?;
     press(&browser, ".branch").await?;

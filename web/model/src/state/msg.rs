@@ -63,6 +63,8 @@ pub enum Msg {
     Gesture(GestureMsg),
     /// A line typed at the prompt of a terminal.
     Type(TerminalId, String),
+    /// A line that a button offers. It doesn't become part of an open transaction.
+    RunLine(TerminalId, String),
     /// The visitor has changed the text at the card's prompt.
     Draft(String),
     /// Run that text, or else the suggestion. A close-up or a rehearsal may have `advised` one.

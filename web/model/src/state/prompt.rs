@@ -5,14 +5,18 @@ use super::{State, lab::scrollback::FIRST};
 impl State {
     /// Returns the command that the empty prompt offers.
     pub fn suggestion(&self, advised: Option<String>) -> Option<String> {
+        // an empty line ends a part of the transaction
+        if self.lab.is_reading_input(FIRST) {
+            return None;
+        }
+
         let is_story = self.guide.telling().is_some() && self.guide.detour().is_none();
         if is_story { advised } else { advised.or_else(|| Some(self.composed())) }
     }
 
     pub(super) fn submit(&mut self, advised: Option<String>) {
-        if let Some(line) = self.ui.draft.take().or_else(|| self.suggestion(advised)) {
-            self.type_line(FIRST, &line);
-        }
+        let line = self.ui.draft.take().or_else(|| self.suggestion(advised));
+        self.type_line(FIRST, &line.unwrap_or_default());
     }
 
     /// Removes a composed command from the prompt once the composer would write another one.

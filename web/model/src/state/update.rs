@@ -55,6 +55,7 @@ impl State {
             Msg::Run(command) => self.run(command),
             Msg::Gesture(msg) => self.use_hand(msg),
             Msg::Type(terminal, line) => self.type_line(terminal, &line),
+            Msg::RunLine(terminal, line) => self.run_line(terminal, &line),
             Msg::Draft(text) => self.ui.draft.edit(text),
             Msg::Submit { advised } => self.submit(advised),
             Msg::NewCluster(members) => self.new_cluster(members),

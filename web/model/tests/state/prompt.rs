@@ -2,7 +2,7 @@
 
 use crate::support::tab::Tab;
 use model::state::{
-    lab::composer::Verb,
+    lab::{composer::Verb, scrollback::FIRST},
     msg::{GestureMsg, Msg},
 };
 
@@ -66,4 +66,18 @@ fn pasted_empty_lines_run_no_suggestion() {
     tab.send(Msg::Draft("␊␊".into()));
     tab.click_run();
     assert_eq!(tab.state.lab.timeline().acts_in_all(), before);
+}
+
+#[test]
+fn a_transaction_takes_empty_lines_but_no_suggestion_and_no_clicked_command() {
+    let mut tab = with_a_key();
+    for line in ["etcdctl txn -i", "", "put left 1", "put right 2", "", ""] {
+        tab.send(Msg::RunLine(FIRST, "status".into()));
+        tab.send(Msg::Draft(line.into()));
+        tab.click_run();
+    }
+
+    tab.script("run 1s");
+    assert_eq!(tab.script("get '' --prefix"), "a\n1\nleft\n1\nright\n2");
+    assert_eq!(tab.script("get right --rev=3"), "right\n2");
 }

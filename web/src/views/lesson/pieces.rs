@@ -37,7 +37,7 @@ fn piece(words: Words, piece: &Piece, on: &Callback<Msg>) -> Html {
         Piece::Strong(text) => html! { <strong>{ text.clone() }</strong> },
         Piece::Code(text) => match parse_for_any(text) {
             Ok(Some(_)) => {
-                let (title, msg) = (words.lesson.run, Msg::Type(FIRST, text.clone()));
+                let (title, msg) = (words.lesson.run, Msg::RunLine(FIRST, text.clone()));
                 html! {
                     <a class="command" href="#" {title} onclick={inline(on, msg)}>{ code(text) }</a>
                 }

@@ -64,6 +64,7 @@ pub fn Card(props: &CardProps) -> Html {
         <>
             <Prompt back={back.clone()} words={*words} terminal={FIRST} newest={running.last().copied()}
                 suggestion={props.suggestion.clone()} quoted={props.quoted.clone()}
+                is_reading_input={props.terminals.is_reading_input(FIRST)}
                 draft={props.draft.clone()} advised={props.advised.clone()} {complete} {on} />
             { props.composer.clone() }
             <div class={classes!("lines", lines.is_empty().then_some("unused"))} ref={answers} role="log"

@@ -60,7 +60,7 @@ pub(super) fn LineRow(props: &LineProps) -> Html {
 
 /// Suggests the command that was probably meant. A click runs it.
 fn instead(words: Words, line: &Line, on: &Callback<Msg>) -> Html {
-    let typed = Msg::Type(line.block.terminal, line.text.to_string());
+    let typed = Msg::RunLine(line.block.terminal, line.text.to_string());
     let onclick = on.reform(move |_| typed.clone());
     html! {
         <div class="line note">

@@ -41,6 +41,10 @@ impl TerminalsProps {
     pub(super) fn running(&self, terminal: TerminalId) -> Vec<Block> {
         self.pending.iter().map(|owed| owed.block).filter(|it| it.terminal == terminal).collect()
     }
+
+    pub(super) fn is_reading_input(&self, terminal: TerminalId) -> bool {
+        self.pending.iter().any(|owed| owed.block.terminal == terminal && owed.reads.is_some())
+    }
 }
 
 /// These lines of a terminal, and what each running command waits for.

@@ -28,6 +28,8 @@ pub(super) struct PromptProps {
     pub newest: Option<Block>,
     /// The terminal that this prompt belongs to.
     pub terminal: TerminalId,
+    /// A transaction is waiting for its lines.
+    pub is_reading_input: bool,
     /// The command that runs if nothing was typed.
     #[prop_or_default]
     pub suggestion: Option<String>,
@@ -68,7 +70,7 @@ impl Editor {
         let typed = self.edit.take();
         if draft.is_some() {
             on.emit(Msg::Submit { advised: advised.clone() });
-        } else if !typed.text.trim().is_empty() {
+        } else {
             on.emit(Msg::Type(*terminal, typed.lines()));
         }
         self.redraw.force_update();
@@ -122,8 +124,9 @@ pub(super) fn Prompt(props: &PromptProps) -> Html {
         })
     });
     let active = offer.and_then(|offer| offer.taken).map(option);
-    let placeholder = props.suggestion.clone().or(props.quoted.clone());
-    let placeholder = placeholder.unwrap_or_else(|| words.terminal.placeholder.to_string());
+    let (sign, hint) =
+        if props.is_reading_input { (">", "") } else { ("$", words.terminal.placeholder) };
+    let placeholder = props.suggestion.clone().or(props.quoted.clone()).unwrap_or(hint.into());
     translatable(html! {
         <div class="prompt">
             if let Some(options) = options {
@@ -131,7 +134,7 @@ pub(super) fn Prompt(props: &PromptProps) -> Html {
                     { for options }
                 </ul>
             }
-            if props.suggestion.is_none() { <span class="sign" aria-hidden="true">{ "$" }</span> }
+            if props.suggestion.is_none() { <span class="sign" aria-hidden="true">{ sign }</span> }
             <input ref={field.clone()} type="text" role="combobox"
                 aria-label={words.terminal.input} aria-autocomplete="list"
                 aria-expanded={offer.is_some().to_string()} aria-controls={list.clone()}
@@ -159,7 +162,8 @@ fn wrapped(edit: &Edit, props: &PromptProps) -> Option<Html> {
 /// The button that runs what was typed, or else the suggestion.
 fn run(editor: &Editor) -> Html {
     let props = &editor.props;
-    if props.suggestion.is_none() && editor.get().text.trim().is_empty() {
+    let has_line = props.suggestion.is_some() || !editor.get().text.trim().is_empty();
+    if !has_line && !props.is_reading_input {
         return Html::default();
     }
 

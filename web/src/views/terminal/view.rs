@@ -73,7 +73,7 @@ fn Terminal(TerminalProps { number, all: props }: &TerminalProps) -> Html {
                 </div>
             </div>
             <Prompt back={props.back.clone()} {words} terminal={number}
-                newest={running.last().copied()}
+                newest={running.last().copied()} is_reading_input={props.is_reading_input(number)}
                 complete={props.complete.clone()} on={props.on.clone()} />
         </section>
     })
@@ -104,7 +104,7 @@ fn Maximize(props: &MaximizeProps) -> Html {
 
 fn welcome(words: Words, on: &Callback<Msg>) -> Html {
     let examples = EXAMPLES.iter().map(|example| {
-        let onclick = send(on, Msg::Type(FIRST, example.to_string()));
+        let onclick = send(on, Msg::RunLine(FIRST, example.to_string()));
         html! { <li><button {onclick}><code translate="no">{ *example }</code></button></li> }
     });
     html! {

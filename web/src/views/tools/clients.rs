@@ -56,7 +56,7 @@ pub(super) fn ClientsPanel(props: &PanelProps<ClientsView>) -> Html {
 }
 
 fn button(label: &'static str, line: String, on: &Callback<Msg>) -> Html {
-    let onclick = send(on, Msg::Type(FIRST, line.clone()));
+    let onclick = send(on, Msg::RunLine(FIRST, line.clone()));
     html! { <button class="quiet" title={line} data-verbatim="title" {onclick}>{ label }</button> }
 }
 

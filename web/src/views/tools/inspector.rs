@@ -116,7 +116,7 @@ pub(super) fn select(
 
 /// A command that is typed into the terminal on a click.
 pub(super) fn command_button(line: &str, on: &Callback<Msg>) -> Html {
-    let onclick = send(on, Msg::Type(FIRST, line.to_string()));
+    let onclick = send(on, Msg::RunLine(FIRST, line.to_string()));
     html! { <button {onclick}><code translate="no">{ line.to_string() }</code></button> }
 }
 

@@ -37,7 +37,7 @@ pub(super) fn OddsPanel(props: &PanelProps<OddsView>) -> Html {
     let PanelProps { words, view, on, .. } = props;
     let text = &words.what_if;
     let examples = text.examples.iter().zip(EXAMPLES).map(|(question, line)| {
-        html! { <button onclick={send(on, Msg::Type(FIRST, line.into()))}>{ *question }<code translate="no">{ line }</code></button> }
+        html! { <button onclick={send(on, Msg::RunLine(FIRST, line.into()))}>{ *question }<code translate="no">{ line }</code></button> }
     });
     translatable(html! {
         <>
@@ -68,7 +68,7 @@ fn form(props: &PanelProps<OddsView>) -> Html {
     });
     let outcome =
         if options.outcome.trim().is_empty() { &view.suggested } else { &options.outcome };
-    let ask = |verb: &str| send(on, Msg::Type(FIRST, format!("{verb} {outcome}")));
+    let ask = |verb: &str| send(on, Msg::RunLine(FIRST, format!("{verb} {outcome}")));
     html! {
         <div class="outcome">
             <label for="outcome">{ text.outcome }</label>

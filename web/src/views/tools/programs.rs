@@ -46,7 +46,7 @@ pub(super) fn ProgramsPanel(props: &PanelProps<ProgramsView>) -> Html {
     });
     let steps = [text.set_up, text.fault(view.recipe)].into_iter().zip(&view.commands);
     let steps = steps.map(|(label, line)| {
-        html! { <button class="free" onclick={send(on, Msg::Type(FIRST, line.clone()))}>{ label }</button> }
+        html! { <button class="free" onclick={send(on, Msg::RunLine(FIRST, line.clone()))}>{ label }</button> }
     });
     let whole = send(go, Options { tables: !options.tables, ..options.clone() });
     let sides = [Side::A, Side::B].map(|side| version(*words, view, side, &files));

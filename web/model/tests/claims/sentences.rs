@@ -54,6 +54,82 @@ fn a_write_without_an_answer_is_told_by_what_it_did() {
 }
 
 #[test]
+fn a_transaction_that_only_its_own_member_refused_has_happened() {
+    let txn = r"txn --endpoints=n2 <<<$'\nput a 1\nget a --rev=99\n\n\n'";
+    let old = format!("cluster 3 --seed=7 --version=3.5; run until leader; run 6s; {txn}");
+    says(&old, "went through after all");
+    assert_eq!(after(&old).run_to_end("get a --endpoints=n1").to_string(), "a\n1");
+
+    says(txn, "n2 refused your write.");
+    assert_eq!(after(txn).run_to_end("get a --endpoints=n1").to_string(), "");
+}
+
+#[test]
+fn a_duplicated_write_is_told_with_both_entries() {
+    says("duplicate 100%; put a 1 --endpoints=n2; run 1s", "entries 9 and 10 were both applied");
+    says(
+        "cluster 3 --seed=7; run until leader; run 6s; reseed 1; duplicate 100%; reorder 100%; \
+         cut n1 -> n2; request c2 put a 1 --endpoints=n2; request c1 del a --endpoints=n2; \
+         run 5100ms",
+        "went through after all",
+    );
+}
+
+#[test]
+fn a_write_that_a_new_cluster_has_discarded_is_not_safe() {
+    says(
+        "isolate n3; hold n1 -> c1; request c1 put a 1 --endpoints=n1; run 200ms; crash all; \
+         restart n3 --force-new-cluster; c2: put b 2; heal; run 100ms",
+        "Your write got its OK. That’s your earlier",
+    );
+}
+
+#[test]
+fn a_read_is_not_confirmed_by_a_later_setting() {
+    says(
+        "put a 1; run 1s; reads lease; slow c1 300ms; request c1 get a --endpoints=n1; run 400ms; \
+         reads read-index; run 1s",
+        "n1 returned `1`. The store was at revision 2.",
+    );
+}
+
+#[test]
+fn a_command_that_the_shell_refuses_ends_the_headline_before_it() {
+    says("put a 1; ptu a $HOME", "That command didn’t run.");
+}
+
+#[test]
+fn a_refused_retry_says_nothing_about_the_first_try() {
+    says(
+        "lease grant 60; cut n1 -> n2; request c1 lease revoke LEASE --endpoints=n2; run 200ms; \
+         crash n2; restart n2; heal; run 3s",
+        "An earlier try may have worked.",
+    );
+}
+
+#[test]
+fn a_blocked_change_of_members_may_have_happened() {
+    says(
+        "cut n1 -> n2; member add n4 --learner --peer-urls=http://127.0.0.1:23804 --endpoints=n2",
+        "That doesn’t tell it what the cluster has done.",
+    );
+}
+
+#[test]
+fn a_leader_that_has_become_a_learner_keeps_its_majority() {
+    says("propose-conf-change n1 l1; run 1s; put a 1; run 6s", "Your write is safe.");
+}
+
+#[test]
+fn a_removed_member_is_not_counted_as_a_candidate() {
+    let lab = after(
+        "isolate n3; member remove 3760a4ec3b84f7fa --endpoints=n1; run 1s; campaign n3; run 100ms",
+    );
+    let claim = true_claim(&lab);
+    assert_eq!((claim.voters, claim.outcome), (2, None));
+}
+
+#[test]
 fn a_write_that_arrives_after_its_timeout_is_not_lost() {
     says("slow c1 300ms; put a 1 --command-timeout=700ms; run 2s", "went through after all");
     says(

@@ -17,7 +17,7 @@ use engine::{
         },
     },
     lab::insight::why::answer::is_linearizable,
-    sim::{Action, Machine, ReadMode, Trace, What},
+    sim::{Action, Machine, ReadMode, Trace, What, timeline::Act},
 };
 
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -392,10 +392,19 @@ fn compacted(situation: &Situation, record: &Record, member: MachineId) -> Optio
 }
 
 /// Returns true if the leader confirms itself with a majority before this request is answered.
-pub(super) fn is_confirmed(situation: &Situation, request: &Request) -> bool {
+pub(super) fn is_confirmed(situation: &Situation, act: &Act) -> bool {
+    // the frame only has the settings of now
+    let is_setting = |it: &Action| matches!(it, Action::Reads { .. } | Action::Rule { .. });
+    if situation.actions_since(act).any(is_setting) {
+        return false;
+    }
+
     let frame = situation.frame;
     let asks_majority = matches!(frame.reads, ReadMode::ReadIndex | ReadMode::Forward);
-    is_linearizable(request) && asks_majority && frame.rules.read_index && situation.is_sound()
+    act.action.request().is_some_and(is_linearizable)
+        && asks_majority
+        && frame.rules.read_index
+        && situation.is_sound()
 }
 
 fn read(
@@ -420,7 +429,7 @@ fn read(
 
     let freshness = if (1..revision).contains(&range.revision) {
         Freshness::Past { asked: range.revision, revision }
-    } else if is_confirmed(situation, request) {
+    } else if is_confirmed(situation, record.act) {
         caught_up.flatten().unwrap_or(Freshness::Confirmed { revision })
     } else {
         let then = situation.timeline.world_at(record.act.moment);

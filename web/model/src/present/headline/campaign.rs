@@ -1,7 +1,10 @@
 //! What became of an election that you started.
 
 use super::{Headline, Outcome, Report, Situation};
-use crate::state::lab::{news::News, survey::reaches};
+use crate::state::lab::{
+    news::News,
+    survey::{is_removed, reaches},
+};
 use engine::{
     base::{MachineId, NodeId, Term, Time},
     etcd::raft::{
@@ -85,7 +88,11 @@ impl Situation<'_> {
 
         let machine = self.world.machine(member)?;
         let role = machine.server.as_ref()?.raft().raft.role;
-        if role == Role::Leader || self.frame.moment - act.moment >= MOMENTS_MAX {
+        // a removed member counts other voters than the cluster does
+        if role == Role::Leader
+            || is_removed(self.world, member)
+            || self.frame.moment - act.moment >= MOMENTS_MAX
+        {
             return None;
         }
         let can_win = !is_over

@@ -173,6 +173,15 @@ impl<'a> Situation<'a> {
             (None, _) => {}
         }
 
+        // a leader that has made itself a learner goes on leading
+        if let Some(machine) = self.frame.leader().and_then(|view| self.world.machine(view.id))
+            && let Some(raft) = machine.server.as_ref().map(|server| &server.raft().raft)
+            && raft.tracker.config.learners.contains(raft.id)
+            && self.has_support(machine, raft.term)
+        {
+            return self.led(machine, raft);
+        }
+
         if let Some(split) = self.split_vote() {
             return split;
         }

@@ -2,7 +2,10 @@
 //! refused when it's applied, a comparison can be false, and a delete can match no key.
 
 use super::Situation;
-use crate::present::entry::short;
+use crate::{
+    present::entry::short,
+    state::lab::survey::{has_one_history, recent_acts},
+};
 use engine::{
     base::{Index, Text},
     etcd::{
@@ -14,7 +17,7 @@ use engine::{
         fate::Fate,
         path::{Path, StepKind, begun_at, follow},
     },
-    sim::{Moment, MomentId, Trace, What, timeline::Act, trace::Client},
+    sim::{Action, MomentId, Trace, What, timeline::Act, trace::Client},
 };
 
 /// What the page knows about a write, and its client doesn't.
@@ -26,7 +29,7 @@ pub struct WriteStatus {
     pub was_forwarded: bool,
 }
 
-/// What an entry did when a member first applied it.
+/// What an entry did when a member applied it.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Effect {
     pub moment: MomentId,
@@ -75,12 +78,58 @@ impl Mismatch {
 
 impl Situation<'_> {
     pub(super) fn write_status(&self, act: &Act) -> WriteStatus {
-        // following a write reads every moment since it began
-        if self.frame.moment - act.moment < FOLLOWED_MOMENTS && self.is_sound() {
+        if self.can_follow(act) && self.is_sound() && self.has_history_of(act) {
             self.follow_write(act)
         } else {
             WriteStatus::default()
         }
+    }
+
+    /// Following a write reads every moment since it began.
+    pub(super) fn can_follow(&self, act: &Act) -> bool {
+        self.frame.moment - act.moment < FOLLOWED_MOMENTS
+    }
+
+    pub(super) fn actions_since(&self, act: &Act) -> impl Iterator<Item = &Action> {
+        recent_acts(self.timeline).take_while(|it| it.moment > act.moment).map(|it| &it.action)
+    }
+
+    /// Returns false if a restore or `--force-new-cluster` may have come after an action. Its index
+    /// and its revision could then belong to another write.
+    pub(super) fn has_history_of(&self, act: &Act) -> bool {
+        has_one_history(self.world) || self.actions_since(act).all(|it| it.client().is_some())
+    }
+
+    /// Returns the first two entries of a request that the network has duplicated.
+    pub(super) fn duplicates(&self, act: &Act) -> Option<(Index, Index)> {
+        let is_possible = self.world.network().duplicate_per_mille > 0
+            || recent_acts(self.timeline).any(|it| matches!(it.action, Action::Duplicate { .. }));
+        if !is_possible || !self.can_follow(act) {
+            return None;
+        }
+
+        let path = follow(self.timeline, begun_at(self.timeline, act.moment)?);
+        let mut indexes = self.effects(act, &path).into_iter().map(|effect| effect.index);
+        let first = indexes.next()?;
+        Some((first, indexes.find(|index| *index != first)?))
+    }
+
+    /// Returns what a request did each time that a member applied it.
+    fn effects(&self, act: &Act, path: &Path) -> Vec<Effect> {
+        let Some(write) = path.round.proposed else { return Vec::new() };
+        let compares = match act.action.request() {
+            Some(server::Request::Txn(txn)) => &txn.compare[..],
+            Some(_) | None => &[],
+        };
+
+        let mut effects = Vec::new();
+        for id in act.moment..=self.frame.moment {
+            let Some(moment) = self.timeline.moment(id) else { continue };
+            for at in 0..moment.traces.len() {
+                effects.extend(Effect::read(id, &moment.traces[at..], write, compares));
+            }
+        }
+        effects
     }
 
     pub(super) fn follow_write(&self, act: &Act) -> WriteStatus {
@@ -89,18 +138,13 @@ impl Situation<'_> {
             return WriteStatus::default();
         };
         let path = follow(self.timeline, begun);
-        let is_committed = matches!(path.fate, Some(Fate::Committed { .. }));
         if !self.is_whole(&path, request) {
             return WriteStatus::default();
         }
 
-        let mut effect = None;
-        if is_committed && let Some(id) = path.round.proposed {
-            let compares =
-                if let server::Request::Txn(txn) = request { &txn.compare[..] } else { &[] };
-            effect = (act.moment..=self.frame.moment)
-                .find_map(|at| Effect::read(at, self.timeline.moment(at)?, id, compares));
-        }
+        // if it was applied with different results, a change of the store counts most
+        let effects = self.effects(act, &path);
+        let effect = effects.iter().find(|it| it.revision.is_some()).or(effects.first()).cloned();
 
         let handed = path.steps.iter().rfind(|it| matches!(it.what, StepKind::Handed { .. }));
         let forwards = |it: &Trace| {
@@ -138,20 +182,26 @@ impl Situation<'_> {
 }
 
 impl Effect {
-    /// Reads a moment, if the request with the ID `write` was applied in it.
-    fn read(id: MomentId, moment: &Moment, write: u64, compares: &[Compare]) -> Option<Effect> {
-        let mut decisions = moment.traces.iter().filter_map(|trace| {
+    /// Reads the rest of a moment, if it begins by applying the request with the ID `write`.
+    fn read(id: MomentId, traces: &[Trace], write: u64, compares: &[Compare]) -> Option<Effect> {
+        let (first, rest) = traces.split_first()?;
+        let What::Server(server::Trace::Apply(Apply::Applied {
+            index,
+            request_id,
+            revision,
+            gates,
+            ..
+        })) = first.what
+        else {
+            return None;
+        };
+        if request_id != write {
+            return None;
+        }
+
+        let decisions = rest.iter().filter_map(|trace| {
             if let What::Server(decision) = &trace.what { Some(decision) } else { None }
         });
-        let (index, revision, gates) = decisions.find_map(|decision| {
-            let &server::Trace::Apply(Apply::Applied {
-                index, request_id, revision, gates, ..
-            }) = decision
-            else {
-                return None;
-            };
-            (request_id == write).then_some((index, revision, gates))
-        })?;
 
         // an entry's own decisions follow, up to the next entry or a read that has waited for it
         let mut effect =

@@ -24,6 +24,8 @@ pub struct Failure {
     pub write: WriteStatus,
     /// The command asks each endpoint separately, so others may have answered.
     pub is_per_endpoint: bool,
+    /// The client sent it again by itself, without knowing what the try before had done.
+    pub was_repeated: bool,
 }
 
 /// The values that a member compared before it refused.

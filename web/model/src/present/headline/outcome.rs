@@ -13,7 +13,7 @@ use super::{
 };
 use crate::state::lab::survey::recent_acts;
 use engine::{
-    base::{MachineId, Text},
+    base::{Index, MachineId, Text},
     lab::script::{TERMINAL, syntax::print},
     sim::{Action, ClientId, Meaning, MomentId, RequestId, What, timeline::Act, trace::Client},
 };
@@ -29,6 +29,8 @@ pub struct Outcome {
     pub report: Report,
     /// The command, if you've given another one since that could be taken for it.
     pub earlier: Option<String>,
+    /// Two entries that were applied for the same request.
+    pub duplicates: Option<(Index, Index)>,
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -47,7 +49,14 @@ pub enum Report {
 impl Outcome {
     /// Returns an outcome that the action itself has decided.
     pub(super) fn at_once(action: MomentId, report: Report) -> Outcome {
-        Outcome { action, settled: Some(action), decided: action, report, earlier: None }
+        Outcome {
+            action,
+            settled: Some(action),
+            decided: action,
+            report,
+            earlier: None,
+            duplicates: None,
+        }
     }
 }
 
@@ -174,6 +183,7 @@ impl<'a> Situation<'a> {
                 settled >= later.moment && (!is_fault || self.has_been_read(later.moment))
             }
         };
-        is_due.then_some(outcome)
+        let has_newer = self.actions_since(act).any(|it| it.request().is_some());
+        is_due.then(|| if has_newer { self.with_command(outcome) } else { outcome })
     }
 }

@@ -23,6 +23,8 @@ pub(super) struct Record<'a> {
 pub(super) struct Exchange {
     pub id: RequestId,
     pub member: MachineId,
+    /// How often it was sent.
+    pub attempts: u32,
     /// When it ended, and with which error.
     pub end: Option<(MomentId, Option<ClientError>)>,
 }
@@ -48,11 +50,17 @@ impl<'a> Record<'a> {
                 RequestBegun { client, request, command }
                     if client == own && command.unwrap_or(request) == id =>
                 {
-                    exchanges.push(Exchange { id: request, member: NOWHERE, end: None });
+                    exchanges.push(Exchange {
+                        id: request,
+                        member: NOWHERE,
+                        attempts: 0,
+                        end: None,
+                    });
                 }
                 RequestSent { client, request, member } if client == own => {
                     if let Some(exchange) = exchanges.iter_mut().rfind(|it| it.id == request) {
                         exchange.member = member;
+                        exchange.attempts += 1;
                     }
                 }
                 RequestEnded { client, request, ref error } if client == own => {

@@ -113,16 +113,19 @@ impl Situation<'_> {
     pub(super) fn request(&self, act: &Act) -> Option<Outcome> {
         let (client, id) = self.timeline.moment(act.moment)?.event.request()?;
         let state = self.world.client(client)?;
+        let duplicates = self.duplicates(act);
         if state.is_running(id) || state.requests.contains_key(&id) {
             let report = self.under_way(act, state, id);
             let settled = (!matches!(report, Report::Waiting(_))).then_some(act.moment);
-            return Some(Outcome { settled, ..Outcome::at_once(act.moment, report) });
+            return Some(Outcome { settled, duplicates, ..Outcome::at_once(act.moment, report) });
         }
 
         let ending = self.recalled.ending.get(act.moment, || self.ending(act, client, id));
         let Ending { mut settled, decided, mut report } = ending?;
         if let Report::Answered(Answer::Put { revision, on_disk, .. }) = &mut report {
-            *on_disk = answer::on_disk(self, *revision);
+            if self.has_history_of(act) {
+                *on_disk = answer::on_disk(self, *revision);
+            }
         } else if let Report::Failed(failure) = &mut report
             && failure.has_no_verdict()
         {
@@ -138,8 +141,20 @@ impl Situation<'_> {
             if let Some(effect) = &failure.write.effect {
                 settled = settled.max(effect.moment);
             }
+        } else if let Report::Failed(failure) = &mut report
+            && (duplicates.is_some() || !self.is_sound())
+            && self.can_follow(act)
+        {
+            // In older releases, only the member that answers checks a transaction's reads. If one
+            // of those fails, the other members still write. So may a second copy of the request.
+            failure.write = self.follow_write(act);
         }
-        Some(Outcome { settled: Some(settled), decided, ..Outcome::at_once(act.moment, report) })
+        Some(Outcome {
+            settled: Some(settled),
+            decided,
+            duplicates,
+            ..Outcome::at_once(act.moment, report)
+        })
     }
 
     fn under_way(&self, act: &Act, client: &Client, id: RequestId) -> Report {
@@ -188,7 +203,7 @@ impl Situation<'_> {
                         && both.contains(&Asked::Read)
                 })
             });
-        let is_confirmed = answer::is_confirmed(self, request);
+        let is_confirmed = answer::is_confirmed(self, act);
         let write = if is_stuck { self.write_status(act) } else { WriteStatus::default() };
         Report::Waiting(Waiting { asked, is_late, is_confirmed, has_company, obstacle, write })
     }
@@ -282,7 +297,7 @@ impl Situation<'_> {
             member = self.endpoints(act).into_iter().find(is_unasked);
         }
 
-        // this is the one refusal that can come after the request was carried out
+        // the quota only complains after the request was carried out
         let is_over_quota = *error == ClientError::Rpc(RpcError::NoSpace);
         Some(Failure {
             asked: Asked::of_action(&act.action, request),
@@ -292,6 +307,8 @@ impl Situation<'_> {
             obstacle: None,
             write: if is_over_quota { self.follow_write(act) } else { WriteStatus::default() },
             is_per_endpoint,
+            was_repeated: request.is_repeatable()
+                && record.exchanges.iter().any(|it| it.attempts > 1),
         })
     }
 

@@ -376,8 +376,9 @@ impl Lab {
                 Event::Stderr(text) => (Stream::Err, text.into()),
                 Event::Note(note) => (Stream::Lab, self.shells.text(note) + "\n"),
                 Event::Refused(why) => {
-                    let refusal = Output::failed(self.shells.text(why));
-                    print(self, job, refusal);
+                    let why = self.shells.text(why);
+                    self.impossible = Some((self.timeline.cursor(), why.clone()));
+                    print(self, job, Output::failed(why));
                     continue;
                 }
                 Event::Run(line, captured) => {

@@ -65,7 +65,7 @@ words! {
             ),
             StateMachineSafety => (
                 "state machine safety",
-                "No two members apply different entries at the same index."
+                "At each index, all members apply the same entry, with the same result."
             ),
             AcknowledgedMeansDurable => (
                 "acknowledged means durable",

@@ -58,7 +58,17 @@ impl Words {
                 let Sentences { title, reason } = speaker.report(&outcome.report);
                 let earlier =
                     outcome.earlier.as_ref().map(|line| self.outcome.earlier(&command(line)));
-                say(title, speaker.join([&earlier.unwrap_or_default(), &reason]))
+                let duplicated = outcome
+                    .duplicates
+                    .map(|(first, second)| self.outcome.duplicated(first, second));
+                say(
+                    title,
+                    speaker.join([
+                        &earlier.unwrap_or_default(),
+                        &reason,
+                        &duplicated.unwrap_or_default(),
+                    ]),
+                )
             }
             None => speaker.with_lease(speaker.headline()),
         }

@@ -192,9 +192,8 @@ impl Speaker<'_> {
     /// Returns an empty text if no comparison was false.
     fn mismatch(&self, mismatch: Option<&Mismatch>) -> String {
         let text = &self.words.outcome;
-        let Some(Mismatch { compare, found, looks_numeric }) = mismatch else {
-            return String::new();
-        };
+        let Some(mismatch) = mismatch else { return String::new() };
+        let Mismatch { compare, found, looks_numeric } = mismatch;
         let mismatch = text.mismatch(&quotable(compare, COMMAND_MAX), &self.words.engine(found));
         self.join([&mismatch, if *looks_numeric { text.as_bytes } else { "" }])
     }
@@ -202,8 +201,10 @@ impl Speaker<'_> {
     /// Tells of a request that was applied, if that says more than its client's error.
     fn despite_error(&self, failure: &Failure) -> Option<Sentences> {
         let (text, effect) = (&self.words.outcome, failure.write.effect.as_ref()?);
-        let is_over_quota = !failure.has_no_verdict();
-        if is_over_quota && effect.refusal.is_some() {
+        let is_over_quota = failure.error == ClientError::Rpc(RpcError::NoSpace);
+        let was_carried_out =
+            effect.revision.is_some() || is_over_quota && effect.refusal.is_none();
+        if !failure.has_no_verdict() && !was_carried_out {
             return None;
         }
 
@@ -213,7 +214,7 @@ impl Speaker<'_> {
             (Asked::Write, Some(_)) if effect.mismatch.is_some() => (text.else_after_all, ""),
             (Asked::Write, Some(_)) => (text.after_all, error),
             _ if is_over_quota => (text.over_quota_title, error),
-            _ => return None,
+            (Asked::Read | Asked::Watch | Asked::Other, _) => return None,
         };
         Some(say(title, self.join([&self.effect(effect), error])))
     }
@@ -227,7 +228,14 @@ impl Speaker<'_> {
         let Sentences { title, reason } = match failure.error {
             ClientError::Rpc(ref error) if !failure.has_no_verdict() => {
                 let member = failure.member.map_or("etcd".into(), |member| member.to_string());
-                return say(text.refused(asked, &member), self.refusal(error, failure.grounds));
+                let refusal = self.refusal(error, failure.grounds);
+                if failure.was_repeated && asked == Asked::Other {
+                    return say(
+                        text.refused_retry(&member),
+                        self.join([&refusal, text.earlier_try]),
+                    );
+                }
+                return say(text.refused(asked, &member), refusal);
             }
             ClientError::Rpc(ref error) if *error == RpcError::Stopped => {
                 say(text.disconnected(asked), self.refusal(error, None))
@@ -263,7 +271,13 @@ impl Speaker<'_> {
             && write.fate == Some(Fate::Lost { was: None });
         let known =
             self.join([&obstacle, &fate, if is_unexplained { text.passed_once } else { "" }]);
-        say(title, if known.is_empty() { reason } else { known })
+
+        // an obstacle alone would sound as if nothing had happened
+        let is_open = fate.is_empty()
+            && failure.member.is_some()
+            && !failure.is_per_endpoint
+            && matches!(asked, Asked::Write | Asked::Other);
+        say(title, if known.is_empty() || is_open { self.join([&known, &reason]) } else { known })
     }
 
     fn refusal(&self, error: &RpcError, grounds: Option<Grounds>) -> String {

@@ -67,6 +67,8 @@ words! {
             Watch => "{member} refused your watch.",
             Other => "{member} refused your request.",
         };
+        refused_retry(member: &str): "{member} refused your client’s retry.";
+        earlier_try: "An earlier try may have worked.";
         failed_at(member: MachineId): "Your command got no answer from {member}.";
         failed_at_endpoint: "An endpoint didn’t answer your command.";
         after_all: "Your write went through after all.";
@@ -78,6 +80,9 @@ words! {
         else_after_all: "Your transaction took its second branch.";
         made_revision(index: Index, revision: i64):
             "It was applied as entry {index}, and made revision {revision}.";
+        duplicated(first: Index, second: Index):
+            "The network duplicated it: entries {first} and {second} were both applied, each \
+                with its own result.";
         made_no_revision(index: Index): "It was applied as entry {index}, and made no revision.";
         refused_entry(index: Index):
             "It was committed as entry {index}, but refused when that was applied.";
@@ -91,7 +96,7 @@ words! {
             "It became entry {index}, but another leader has committed a different entry \
                 {index}.";
         committed(index: Index): "It’s committed as entry {index}, but your client doesn’t know that.";
-        replaced(index: Index): "It was entry {index}, but it was never committed, and no log has it any more.";
+        replaced(index: Index): "It was entry {index}, but no log has it any more.";
         never_logged: "No log has it.";
 
         passed_once:

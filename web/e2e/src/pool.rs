@@ -1,7 +1,7 @@
 //! Hands a running Chromium from test to test, because starting one takes longer than many tests.
 //!
 //! Tests still don't see each other. Each gets a new tab, which has its own emulation, scripts and
-//! history. And each [`Site`](crate::Site) has its own port, and so its own storage.
+//! history, and all storage is cleared.
 
 use crate::{Engine, browser::Answer, driver::Driver};
 use serde_json::json;
@@ -47,9 +47,8 @@ impl Session {
         }
         driver.switch_to_window(new_tab).await?;
 
-        // the single file has the same origin in every test
-        let files = json!({ "origin": "file://", "storageTypes": "local_storage" });
-        driver.cdp().send_raw("Storage.clearDataForOrigin", files).await?;
+        let everything = json!({ "origin": "*", "storageTypes": "all" });
+        driver.cdp().send_raw("Storage.clearDataForOrigin", everything).await?;
         driver.cdp().send_raw("Browser.resetPermissions", json!({})).await?;
 
         // reading a log empties it

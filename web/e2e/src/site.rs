@@ -43,42 +43,47 @@ struct Served {
     heard: bool,
     /// True if the server sends the policy, which also forbids frames.
     strict: bool,
+    /// True if the page may install its service worker.
+    has_worker: bool,
+}
+
+impl Served {
+    fn new(folder: PathBuf) -> Served {
+        Served { folder, path: "/".into(), heard: false, strict: true, has_worker: true }
+    }
 }
 
 impl Site {
-    /// Serves `dist/` at the root.
+    /// Serves `dist/` at the root. The service worker has tests of its own, and would download
+    /// every file again in each of the others. So here, only a full run has it.
     pub fn start() -> Site {
-        Site::below("/")
+        Site::serve(Served { has_worker: sweep::is_full(), ..Served::new(super::dist()) })
     }
 
     /// Serves `dist/` below a path such as `/some/sub/path/`, and nothing elsewhere.
     pub fn below(path: &str) -> Site {
-        Site::under(super::dist(), path)
+        assert!(path.starts_with('/') && path.ends_with('/'), "a path between slashes, not {path}");
+        Site::serve(Served { path: path.into(), ..Served::new(super::dist()) })
     }
 
     /// Serves another build of the page at the root.
     pub fn at_root(folder: PathBuf) -> Site {
-        Site::under(folder, "/")
+        Site::serve(Served::new(folder))
     }
 
     /// Serves `dist/` with an extra script that records in `window.heard` what the console would print.
     pub fn heard() -> Site {
-        Site::serve(Served { folder: super::dist(), path: "/".into(), heard: true, strict: true })
+        Site::serve(Served { heard: true, ..Served::new(super::dist()) })
     }
 
     /// Serves a folder without a policy header, as most hosts do.
     pub fn plain(folder: PathBuf) -> Site {
-        Site::serve(Served { folder, path: "/".into(), heard: false, strict: false })
+        Site::serve(Served { strict: false, ..Served::new(folder) })
     }
 
     /// Lets later requests fail, or succeed again.
     pub fn set_fault(&self, fault: Option<Fault>) {
         *self.fault.lock().expect("no holder panics") = fault;
-    }
-
-    fn under(folder: PathBuf, path: &str) -> Site {
-        assert!(path.starts_with('/') && path.ends_with('/'), "a path between slashes, not {path}");
-        Site::serve(Served { folder, path: path.into(), heard: false, strict: true })
     }
 
     fn serve(served: Served) -> Site {
@@ -124,6 +129,9 @@ fn answer(mut stream: TcpStream, served: &Served, fault: &Mutex<Option<Fault>>) 
     if served.heard && kind.starts_with("text/html") {
         let html = String::from_utf8_lossy(&body);
         body = html.replacen("<script", "<script src=\"ear.js\"></script><script", 1).into_bytes();
+    }
+    if !served.has_worker && kind.starts_with("text/html") {
+        body = String::from_utf8_lossy(&body).replace("\"deployment\"", "\"local\"").into_bytes();
     }
     let mut length = body.len();
     match *fault.lock().expect("no holder panics") {

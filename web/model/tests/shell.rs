@@ -1,5 +1,6 @@
 //! Lines that need the shell, typed into a terminal and sent by a script.
 
+use crate::support::tab::Tab;
 use engine::sim::{Scenario, timeline::Timeline};
 use model::state::{
     address::link::share_text,
@@ -216,4 +217,35 @@ fn a_guard_also_holds_for_the_text_that_is_pasted_next() {
     paste(&mut lab, "set -e");
     paste(&mut lab, "put a 1\nlease revoke 1\nput b 2");
     assert_eq!(keys(&mut lab), "a");
+}
+
+#[test]
+fn a_full_database_is_shown_everywhere_and_the_runbook_repairs_it() {
+    let runbook = include_str!("../../../engine/tests/recorded/runbooks/6-no-space.txt");
+    let lines: Vec<&str> = runbook.lines().collect();
+    let mut tab = Tab::open("");
+    // The database grows by whole MiB, and may stop at 15. The alert needs 95% of the quota, so
+    // that's 15.5 MiB here, not 16.
+    tab.script("cluster 1 --quota-backend-bytes=16252928; run until leader");
+
+    assert!(tab.script(lines[1]).contains("mvcc: database space exceeded"));
+    for (line, sign) in [
+        ("put a 1", "mvcc: database space exceeded"),
+        ("alarm list", "alarm:NOSPACE"),
+        ("endpoint status -w table", "alarm:NOSPACE"),
+        ("endpoint health", "NOSPACE"),
+        ("curl -s http://127.0.0.1:2379/health", "NOSPACE"),
+        ("journal n1 --last=all", "NOSPACE"),
+        ("metrics n1 | grep quota", "etcd_server_quota_backend_bytes"),
+        // alerts only see the full database after the next scrape
+        ("run 3s; alerts", "QuotaLowSpace"),
+    ] {
+        let output = tab.script(line);
+        assert!(output.contains(sign), "{line}: {output}");
+    }
+
+    tab.type_line(&lines[2..].join("\n"));
+    tab.wait(120_000.0);
+    assert_eq!(tab.script("alarm list"), "");
+    assert_eq!(tab.script("get newkey --print-value-only"), "123");
 }

@@ -1,8 +1,8 @@
 //! The cluster on the page, driven by typed commands and by buttons.
 
 use e2e::changed::with_memory;
-use e2e::lab::{READY, lead, open_link};
-use e2e::{Browser, Site, browser::Answer};
+use e2e::lab::{READY, lead, led, open_link};
+use e2e::{Browser, Site, browser::Answer, story::type_line};
 use serde_json::Value;
 
 const LEADER: &str = "window.lab.state().members.some(m => m.role === 'leader')";
@@ -11,15 +11,6 @@ async fn page() -> Answer<(Site, Browser)> {
     let (site, browser) = (Site::start(), Browser::start().await?);
     browser.open(&site.url).await?;
     browser.until(READY).await?;
-    Ok((site, browser))
-}
-
-/// Opens the page with its clock stopped, a cluster of this size and seed, and a leader.
-async fn led(members: u32, seed: u32) -> Answer<(Site, Browser)> {
-    let (site, browser) = page().await?;
-    browser.eval("window.lab.pause()").await?;
-    ok(&browser, &format!("cluster {members} --seed {seed}")).await?;
-    ok(&browser, "run until leader").await?;
     Ok((site, browser))
 }
 
@@ -68,13 +59,6 @@ async fn the_terminal_answers_typed_commands() -> Answer {
     type_line(&browser, "get colour").await?;
     browser.until("/colour\\s+blue/.test(document.querySelector('[role=log]').innerText)").await?;
     browser.assert_quiet().await
-}
-
-async fn type_line(browser: &Browser, line: &str) -> Answer {
-    let input = browser.driver.find(thirtyfour::By::Css(".prompt input")).await?;
-    input.send_keys(line).await?;
-    input.send_keys(thirtyfour::Key::Enter + "").await?;
-    Ok(())
 }
 
 #[tokio::test]

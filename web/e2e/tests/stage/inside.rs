@@ -6,15 +6,10 @@ use e2e::{
     browser::Answer,
     lab::{led, run},
     level::{last_step, show, tap},
+    story::type_line,
 };
 use serde_json::Value;
-use thirtyfour::{By, Key};
-
-async fn type_line(browser: &Browser, line: &str) -> Answer {
-    let input = browser.driver.find(By::Css(".prompt input")).await?;
-    input.send_keys(line).await?;
-    input.send_keys(Key::Enter + "").await
-}
+use thirtyfour::By;
 
 async fn moment(browser: &Browser) -> Answer<Value> {
     browser.eval("window.lab.state().moment").await
@@ -112,7 +107,6 @@ async fn fencing_protects_the_work_when_a_lock_is_held_twice() -> Answer {
         run(&browser, "run until leader; run 3s").await?;
         for line in ["work job --ttl=3 --takes=1s", "c2: work job --ttl=3 --takes=1s"] {
             type_line(&browser, line).await?;
-            browser.until("document.querySelector('.prompt input').value === ''").await?;
             run(&browser, "run 400ms").await?;
         }
         // the first client is paused for longer than its lease, the second works meanwhile, and then both believe that they have

@@ -9,7 +9,7 @@ async fn click(browser: &Browser, selector: &str) -> Answer {
     let selector = Value::from(selector);
     browser.until(&format!("!!document.querySelector({selector})")).await?;
     let click = "dispatchEvent(new MouseEvent('click', { bubbles: true }))";
-    browser.eval(&format!("document.querySelector({selector}).{click}")).await.map(drop)
+    browser.act(&format!("document.querySelector({selector}).{click}")).await
 }
 
 /// Clicks a menu item in the header, by its text.

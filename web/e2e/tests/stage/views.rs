@@ -2,7 +2,6 @@
 
 use e2e::lab::{led, run};
 use e2e::level::{self, act, why};
-use e2e::sight::DRAWN;
 use e2e::story::choose;
 use e2e::{Browser, Scheme, Viewport, browser::Answer};
 use serde_json::{Value, json};
@@ -134,13 +133,8 @@ async fn without_motion_packets_stand_and_the_table_lists_them() -> Answer {
     assert_eq!(browser.eval(standing).await?, true);
 
     // on a busy machine, those packets have arrived before the clock stops
-    let stop_at_a_packet = format!(
-        "(async () => {{ do {{
-            window.lab.play(); await {DRAWN};
-            window.lab.pause(); await {DRAWN};
-        }} while (!document.querySelector('.packet')); }})()"
-    );
-    browser.eval(&stop_at_a_packet).await?;
+    browser.act("window.lab.pause()").await?;
+    browser.until("(!!document.querySelector('.packet[class*=Msg]') || (window.lab.run('run 5ms'), window.lab.drawn()))").await?;
     choose(&browser, "Show as a table").await?;
     browser.until("!!document.querySelector('.as-table table')").await?;
     let listed = text(&browser, ".as-table").await?;

@@ -1,18 +1,11 @@
 //! Watches, leases, locks and compaction on the page, in a real browser.
 
 use e2e::{
-    Browser,
     browser::Answer,
     lab::{led, run},
-    story::pane,
+    story::{pane, type_line},
 };
 use thirtyfour::{By, Key};
-
-async fn type_line(browser: &Browser, line: &str) -> Answer {
-    let input = browser.driver.find(By::Css(".prompt input")).await?;
-    input.send_keys(line).await?;
-    input.send_keys(Key::Enter + "").await
-}
 
 /// Returns the output below the first command that contains `command`.
 fn under(command: &str) -> String {

@@ -148,7 +148,6 @@ async fn the_course_continues_where_you_stopped_and_a_search_opens_the_step() ->
     browser.point_and_click(".way-on button", "Continue").await?;
     browser.until("location.hash === '#lesson=04-deleted.3'").await?;
     click(&browser, "Lessons").await?;
-    // Yew may let the browser run between drawing a dialog and opening it
     browser.assert_focus("dialog .seek").await?;
     browser.driver.active_element().await?.send_keys("when is a WAL segment deleted").await?;
     browser.until(&has_text(".catalogue li:first-child", "When a segment is deleted")).await?;

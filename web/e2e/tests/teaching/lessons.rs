@@ -195,43 +195,6 @@ async fn a_lesson_can_be_left_and_found_again() -> Answer {
     browser.assert_quiet().await
 }
 
-/// Opening two lessons in a row doesn't replace the reader's saved work with the first lesson's cluster.
-#[tokio::test]
-#[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn the_readers_own_run_survives_opening_several_lessons() -> Answer {
-    let (_site, browser) = led(5, 7).await?;
-    run(&browser, "put precious work").await?;
-    for lesson in [0, 2] {
-        click(&browser, "Lessons").await?;
-        titles(&browser).await?;
-        let open =
-            format!("document.querySelectorAll('.chapters details button')[{lesson}].click()");
-        browser.eval(&open).await?;
-        browser.until("!!document.querySelector('.lesson')").await?;
-        // a new cluster within a lesson doesn't replace it either
-        run(&browser, "cluster 3").await?;
-        run(&browser, "isolate n1").await?;
-        browser
-            .eval("document.querySelector('.lesson header > button:last-child').click()")
-            .await?;
-        browser.until("!document.querySelector('.lesson')").await?;
-    }
-    // and neither do changes within a lesson, when the page is reloaded
-    click(&browser, "Lessons").await?;
-    browser.eval("document.querySelector('.chapters details button').click()").await?;
-    browser.until("!!document.querySelector('.lesson')").await?;
-    run(&browser, "isolate n1").await?;
-    browser.eval("{ delete window.lab; location.reload() }").await?;
-    browser.until(READY).await?;
-    // the lesson is open again, at the same step
-    browser.until("!!document.querySelector('.lesson')").await?;
-    browser.eval("document.querySelector('.lesson header > button:last-child').click()").await?;
-    browser.until("!document.querySelector('.lesson')").await?;
-    let answer = browser.eval("window.lab.run('get precious')").await?.to_string();
-    assert!(answer.contains("work"), "{answer}");
-    browser.assert_quiet().await
-}
-
 /// The glossary uses a cluster of its own, and the reader's work is there again afterwards. The step also survives a reload, in
 /// every language.
 #[tokio::test]
@@ -273,24 +236,6 @@ async fn a_reader_returns_to_their_work_after_looking_something_up() -> Answer {
     browser.assert_quiet().await
 }
 
-/// A reached goal stays reached, unless that part of history is dropped.
-#[tokio::test]
-#[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn a_goal_is_not_reached_any_more_when_its_history_is_gone() -> Answer {
-    let (site, browser) = (Site::start(), Browser::start().await?);
-    browser.open(&format!("{}#lesson=07-taken-back.4", site.url)).await?;
-    browser.until("!!document.querySelector('.lesson .goal')").await?;
-    let begun = browser.eval("window.lab.pause() ?? window.lab.state().moment").await?;
-    click(&browser, "Show me").await?;
-    browser.until("!!document.querySelector('.goal.done')").await?;
-    browser.eval(&format!("window.lab.pause() ?? window.lab.seek({begun})")).await?;
-    browser.until(&format!("window.lab.state().moment === {begun}")).await?;
-    assert_eq!(browser.eval("!!document.querySelector('.goal.done')").await?, true);
-    run(&browser, "crash n1").await?;
-    browser.until("!document.querySelector('.goal.done')").await?;
-    browser.assert_quiet().await
-}
-
 /// If readers go to the next page while another language is loading, they continue there in the new language.
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
@@ -325,18 +270,6 @@ async fn lessons_that_fail_to_load_are_requested_again() -> Answer {
     browser.cdp("Network.setBlockedURLs", json!({ "urls": [] })).await?;
     browser.eval("document.querySelector('dialog [role=alert] button').click()").await?;
     browser.until("document.querySelectorAll('dialog[open] .chapters li b').length > 5").await
-}
-
-/// A link to a missing step opens the lesson's last step, and a link to a missing lesson opens the catalogue.
-#[tokio::test]
-#[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn a_link_to_a_missing_step_or_lesson_opens_the_nearest_page() -> Answer {
-    let (site, browser) = (Site::start(), Browser::start().await?);
-    browser.open(&format!("{}#lesson=07-taken-back.99", site.url)).await?;
-    browser.until("!!document.querySelector('.lesson .dot:last-child[aria-current]')").await?;
-    browser.eval("location.hash = '#lesson=no-such-lesson.1'").await?;
-    browser.until("!!document.querySelector('dialog[open] .chapters')").await?;
-    browser.assert_quiet().await
 }
 
 /// Browsers limit how often a page may change its address. Our Chromium has that limit switched off, so this test counts.

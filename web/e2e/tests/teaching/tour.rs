@@ -5,7 +5,7 @@ use e2e::{
     Browser, Scheme, Viewport,
     browser::Answer,
     lab::{led, run},
-    story::{choose, click_in, pane, speed},
+    story::{choose, click_in, pane},
 };
 use thirtyfour::By;
 
@@ -76,40 +76,6 @@ async fn the_tour_ends_at_six_pictures_at_every_size() -> Answer {
         browser.assert_quiet().await?;
     }
     Ok(())
-}
-
-/// Commands that visitors may type instead of pressing the tour's button. `*` stands for the leader.
-const OTHERWISE: [&str; 6] = [
-    "put shape round; run 1s",
-    "del shape; run 1s",
-    "put shape flat; run 1s",
-    "get shape",
-    "isolate *; put shape square --endpoints=* --command-timeout=1s; run until leader; run 1s",
-    "heal; run 3s",
-];
-
-/// The tour notices if the visitor does something in another way, and never stays at a stop that's been reached.
-#[tokio::test]
-#[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn the_tour_continues_after_unexpected_actions() -> Answer {
-    let (_site, browser) = led(5, 7).await?;
-    run(&browser, "cluster 5 --seed=7").await?;
-    browser.eval("document.querySelector('.door:last-child').click()").await?;
-    for (lines, (element, _)) in OTHERWISE.into_iter().zip(SEEN) {
-        tour_text(&browser).await?;
-        let leader = "window.lab.state().members.filter(m => m.role === 'leader').map(m => 'n' + m.id).at(-1) ?? ''";
-        let leader = browser.eval(leader).await?;
-        for line in lines.replace('*', leader.as_str().unwrap_or_default()).split("; ") {
-            // a write to a member that's cut off fails, as expected
-            browser.eval(&format!("window.lab.run({})", serde_json::Value::from(line))).await?;
-        }
-        let next = "['Continue the tour', 'Back to your cluster'].includes(document.querySelector('.tour .forward')?.innerText)";
-        browser.until(next).await?;
-        shows(&browser, element, "").await?;
-        browser.eval("document.querySelector('.tour .forward').click()").await?;
-    }
-    browser.until("!document.querySelector('.tour')").await?;
-    browser.assert_quiet().await
 }
 
 #[tokio::test]
@@ -207,12 +173,14 @@ async fn screen_readers_hear_of_elections_at_a_calm_pace() -> Answer {
     browser.eval("new Promise(done => setTimeout(() => done(true), 6000))").await?;
     let idle = browser.eval("window.heard.length").await?;
     assert!(idle.as_u64() <= Some(1), "{}", browser.eval("window.heard").await?);
-    // and then a storm: elections and lost packets at a hundred times the normal speed
-    run(&browser, "loss 40%").await?;
-    speed(&browser, 7).await?;
-    browser.eval("window.heard = []").await?;
-    browser.eval("window.lab.play()").await?;
-    browser.until("window.heard.filter(([, text]) => /n\\d/.test(text)).length >= 4").await?;
+
+    // and then a storm of four elections a second
+    let storm = "window.heard = [], void setInterval(() =>
+        ['restart all', 'run 1s', 'crash leader', 'run until leader'].forEach(window.lab.run), 250)";
+    browser.eval(storm).await?;
+    browser
+        .until("window.heard.filter(([, text]) => text.includes('is elected')).length >= 4")
+        .await?;
     let soon = "window.heard.filter(([at], n) => n && at - window.heard[n - 1][0] < 900).length";
     assert_eq!(browser.eval(soon).await?, 0, "{}", browser.eval("window.heard").await?);
     browser.assert_quiet().await

@@ -195,8 +195,9 @@ async fn an_answer_shows_although_you_did_something_else_while_it_was_owed() -> 
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn a_closing_page_saves_the_prompt_before_its_event_returns() -> Answer {
     let (_site, browser) = arrive(Viewport::LAPTOP, "").await?;
-    let is_saved = "(document.querySelector('.prompt input').value = 'put half', \
-        dispatchEvent(new Event('pagehide')), JSON.stringify(sessionStorage).includes('put half'))";
+    browser.press("/").await?;
+    browser.driver.active_element().await?.send_keys("put half").await?;
+    let is_saved = "(dispatchEvent(new Event('pagehide')), JSON.stringify(sessionStorage).includes('put half'))";
     assert_eq!(browser.eval(is_saved).await?, true);
     browser.assert_quiet().await
 }

@@ -5,13 +5,10 @@ use e2e::{
     browser::Answer,
     changed::changed,
     lab::{lead, led},
-    story::pane,
+    story::{pane, type_line},
 };
 use serde_json::json;
-use std::time::Duration;
 use thirtyfour::{By, Key};
-
-const NO_SPACE: &str = include_str!("../../../../engine/tests/recorded/runbooks/6-no-space.txt");
 
 /// Runs a line as a script does, and returns its output.
 async fn run(browser: &Browser, line: &str) -> Answer<String> {
@@ -19,19 +16,16 @@ async fn run(browser: &Browser, line: &str) -> Answer<String> {
     Ok(text.as_str().unwrap_or_default().to_string())
 }
 
-/// Pastes lines at the prompt, runs them, and waits until they're over.
-async fn paste(browser: &Browser, lines: &[&str], marker: &str) -> Answer {
-    // the typed line has the quotes and the output doesn't, so only the output matches
-    let text = json!(format!("{}\necho 'over:' {marker}", lines.join("\n")));
+/// Pastes a text at the prompt, and presses Enter.
+async fn paste(browser: &Browser, text: &str) -> Answer {
+    let text = json!(text);
     let paste = format!(
         "(() => {{ const data = new DataTransfer(); data.setData('text', {text}); \
          return document.querySelector('.prompt input').dispatchEvent( \
          new ClipboardEvent('paste', {{ clipboardData: data, bubbles: true, cancelable: true }})); }})()"
     );
-    browser.eval(&paste).await?;
-    browser.until("document.querySelector('.prompt input').value.includes('over:')").await?;
-    browser.driver.find(By::Css(".prompt input")).await?.send_keys(Key::Enter + "").await?;
-    browser.until_within(&shows(&format!("over: {marker}")), Duration::from_secs(120)).await
+    browser.act(&paste).await?;
+    type_line(browser, "").await
 }
 
 fn shows(text: &str) -> String {
@@ -43,36 +37,16 @@ fn shows(text: &str) -> String {
 
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn a_full_database_is_shown_everywhere_and_the_runbook_repairs_it() -> Answer {
+async fn a_pasted_tutorial_skips_its_output_and_keeps_every_answer() -> Answer {
     let (_site, browser) = led(3, 7).await?;
-    pane(&browser, "terminal").await?;
-    let lines: Vec<&str> = NO_SPACE.lines().collect();
-    // The database grows by whole MiB, and may stop at 15. The alert needs 95% of the quota, so that's 15.5 MiB here, not 16.
-    run(&browser, "cluster 1 --quota-backend-bytes=16252928").await?;
-    run(&browser, "run until leader").await?;
-    browser.eval("window.lab.play()").await?;
+    browser.act("window.lab.play()").await?;
 
-    paste(&browser, &lines[1..2], "filled").await?;
-    browser.until(&shows("mvcc: database space exceeded")).await?;
-    for (line, sign) in [
-        ("put a 1", "mvcc: database space exceeded"),
-        ("alarm list", "alarm:NOSPACE"),
-        ("endpoint status -w table", "alarm:NOSPACE"),
-        ("endpoint health", "NOSPACE"),
-        ("curl -s http://127.0.0.1:2379/health", "NOSPACE"),
-        ("journal n1 --last=all", "NOSPACE"),
-        ("metrics n1 | grep quota", "etcd_server_quota_backend_bytes"),
-        // alerts only see the full database after the next scrape
-        ("run 3s; alerts", "QuotaLowSpace"),
-    ] {
-        let output = run(&browser, line).await?;
-        assert!(output.contains(sign), "{line}: {output}");
-    }
-
-    browser.eval("window.lab.play()").await?;
-    paste(&browser, &lines[2..], "repaired").await?;
-    assert_eq!(run(&browser, "alarm list").await?, "");
-    assert_eq!(run(&browser, "get newkey --print-value-only").await?, "123");
+    paste(&browser, "$ etcdctl put boat red\nOK\n$ etcdctl get boat\nboat\nred\n").await?;
+    browser.sees(".see-all", "").await?;
+    let answers = "[...document.querySelectorAll('#terminal :is(.stdout, .stderr, .error)')].map(it => it.textContent.trim())";
+    assert_eq!(browser.eval(answers).await?, json!(["OK", "boat\nred"]));
+    browser.point_and_click(".see-all button", "").await?;
+    browser.sees(".terminals", "put boat red").await?;
     browser.assert_quiet().await
 }
 

@@ -1,6 +1,6 @@
 //! A test leaves no browser behind. One that goes on playing the page would slow down every later test and figure.
 
-use e2e::{Browser, browser::Answer, scratch::Scratch};
+use e2e::{Browser, Site, browser::Answer, scratch::Scratch};
 use serde_json::json;
 use std::{env, fs, os::unix::fs::PermissionsExt, process::Command, time::Duration};
 
@@ -39,9 +39,10 @@ async fn a_browser_that_a_script_starts_ends_with_its_test() -> Answer {
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn a_reused_browser_keeps_nothing_of_the_test_before() -> Answer {
     let _keeps_the_pool = Browser::start().await?;
-    for _ in 0..3 {
+    let site = Site::start();
+    for address in [&site.url, &site.url, &e2e::single_file(), &e2e::single_file()] {
         let browser = Browser::start().await?;
-        browser.open(&e2e::single_file()).await?;
+        browser.open(address).await?;
         let traces = "[localStorage.trace, sessionStorage.trace, window.trace].join('')";
         assert_eq!(browser.eval(traces).await?, "");
         browser.assert_quiet().await?;

@@ -5,7 +5,6 @@ use e2e::{
     browser::Answer,
     changed::changed,
     lab::{READY, led, open_link, run},
-    level::show,
     story::{choose, type_line},
 };
 use serde_json::{Value, json};
@@ -119,78 +118,6 @@ async fn opened(browser: &Browser, what: &str) -> Answer {
     browser.eval(&format!("{notice}?.querySelector('button').click()")).await.map(drop)
 }
 
-/// Takes one step of random work in the open tab.
-async fn work_on(browser: &Browser, site: &Site, step: u64, dice: u64) -> Answer {
-    let (what, which) = (dice % 10, dice / 10);
-    let line = match what {
-        0 | 1 => format!("run until leader; put k{step} 1"),
-        2 | 3 => format!("seek {}; loss {}%; run 300ms", which % 40, step % 9),
-        4 => format!("branch {}", 1 + which % 3),
-        5 => format!("cluster 3 --seed={step}; run until leader; put k{step} 1"),
-        6 => {
-            run(browser, "odds 3 --for=1s leader n1").await?;
-            show(browser, "odds").await?;
-            browser.until("!!document.querySelector('.bars button:enabled')").await?;
-            browser.eval("document.querySelector('.bars button:enabled').click()").await?;
-            return browser.until("!!document.querySelector('.at-cluster')").await;
-        }
-        7 => {
-            let text = browser.eval("window.lab.text()").await?;
-            let before = work(browser).await?;
-            open_link(browser, site, text.as_str().unwrap_or_default()).await?;
-            opened(browser, "the link").await?;
-            assert_eq!(work(browser).await?, before, "a link has every branch");
-            return Ok(());
-        }
-        _ => {
-            reopen(browser, site).await?;
-            let all = list(browser).await?;
-            return bring_back(browser, if what == 8 { 0 } else { which % all }).await;
-        }
-    };
-    browser.eval(&format!("window.lab.run({})", Value::from(line))).await.map(drop)
-}
-
-#[tokio::test]
-#[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn after_random_work_in_two_tabs_every_run_is_still_there() -> Answer {
-    let (site, browser) = led(3, 7).await?;
-    run(&browser, "put base 1").await?;
-    let tabs = [browser.driver.window().await?, browser.driver.new_tab().await?];
-    browser.driver.switch_to_window(tabs[1].clone()).await?;
-    reopen(&browser, &site).await?;
-    list(&browser).await?;
-    bring_back(&browser, 0).await?;
-    let (mut state, mut done) = (7_u64, BTreeSet::new());
-    for step in 0..70 {
-        state = state.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1);
-        browser.driver.switch_to_window(tabs[(state >> 63) as usize].clone()).await?;
-        work_on(&browser, &site, step, (state >> 33) % 10_000).await?;
-        done.insert(work(&browser).await?);
-    }
-    browser.driver.switch_to_window(tabs[0].clone()).await?;
-    browser.driver.close_window().await?;
-    browser.driver.switch_to_window(tabs[1].clone()).await?;
-    reopen(&browser, &site).await?;
-    // a run that was brought back goes to the top, so the last one is always one that wasn't seen yet
-    let (all, mut kept) = (list(&browser).await?, Vec::new());
-    bring_back(&browser, all - 1).await?;
-    kept.push(work(&browser).await?);
-    for _ in 1..all {
-        bring_back(&browser, list(&browser).await? - 1).await?;
-        kept.push(work(&browser).await?);
-    }
-    let has = |run: &BTreeSet<String>, line: &str| run.iter().any(|it| it.contains(line));
-    assert!(
-        all > 5 && kept.iter().any(|run| has(run, "branch 3") && has(run, "reseed")),
-        "{kept:?}"
-    );
-    for work in done {
-        assert!(kept.iter().any(|run| run.is_superset(&work)), "it's gone: {work:?}");
-    }
-    browser.assert_quiet().await
-}
-
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn a_run_that_an_earlier_release_stored_comes_back() -> Answer {
@@ -275,7 +202,7 @@ async fn everything_that_adf0f144_stored_comes_back() -> Answer {
     // one put was on its way, one was waiting behind it, and one was still at the prompt
     browser.sees(".at-rows .terminal", "put first 1").await?;
     browser.point_and_click(".prompt .run", "").await?;
-    run(&browser, "run 1s; run 1s").await?;
+    run(&browser, "run 1s; run 1s; run 1s").await?;
     let values = "window.lab.run(`get '' --prefix --print-value-only`).text";
     assert_eq!(browser.eval(values).await?, "1\nfox\n2\n3");
 

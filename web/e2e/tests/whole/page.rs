@@ -9,7 +9,7 @@ const RUNS: &str =
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn the_page_starts_with_an_empty_console_and_no_request_to_another_site() -> Answer {
-    let (site, browser) = (Site::start(), Browser::start().await?);
+    let (site, browser) = (Site::at_root(e2e::dist()), Browser::start().await?);
     browser.open(&site.url).await?;
     browser.until(RUNS).await?;
     assert_eq!(browser.driver.title().await?, "etcdscope");

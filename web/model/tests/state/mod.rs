@@ -11,3 +11,4 @@ mod prompt;
 mod random;
 mod runs;
 mod stories;
+mod straying;

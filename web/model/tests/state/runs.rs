@@ -2,14 +2,17 @@
 
 use crate::support::tab::Tab;
 use engine::{
+    base::Rng,
     lab::{insight::rehearsal::Setup, script::commands::state_output::data_dir},
     sim::{FoundDisk, Scenario, timeline::Timeline},
 };
 use model::state::{
+    address::link::share_text,
     guide::ideas::Idea,
     msg::{Msg, StoryMsg, TourMsg},
     storage::device::NotStored,
 };
+use std::collections::BTreeSet;
 
 fn bring_back_oldest(tab: &mut Tab) {
     let oldest = tab.state.earlier_runs().pop().expect("it is there");
@@ -115,5 +118,65 @@ fn continuing_or_removing_a_run_spares_the_newer_version_of_another_tab() {
             second.send(Msg::RemoveRun(second.state.earlier_runs()[0].id));
         }
         assert_eq!(first.beside("").earlier(), expected);
+    }
+}
+
+/// Returns the lines of the open run's text that have its cluster, its actions and its branches.
+fn work(tab: &Tab) -> BTreeSet<String> {
+    let text = share_text(tab.state.lab.timeline()).expect("it can be shared");
+    text.lines().filter(|line| line.starts_with(['@', 'b', 'c'])).map(String::from).collect()
+}
+
+fn work_at_random(tab: &mut Tab, step: u64, dice: u64) {
+    let (what, which) = (dice % 10, dice / 10);
+    match what {
+        0 | 1 => _ = tab.script(&format!("run until leader; put k{step} 1")),
+        2 | 3 => _ = tab.script(&format!("seek {}; loss {}%; run 300ms", which % 40, step % 9)),
+        4 => _ = tab.script(&format!("branch {}", 1 + which % 3)),
+        5 => _ = tab.script(&format!("cluster 3 --seed={step}; run until leader; put k{step} 1")),
+        6 => {
+            tab.script("odds 3 --for=1s leader n1");
+            tab.send(Msg::OpenRun(tab.state.lab.timeline().cursor(), 1));
+        }
+        7 => {
+            let (before, link) = (work(tab), tab.share());
+            *tab = tab.beside(&link);
+            assert_eq!(work(tab), before, "a link has every branch");
+        }
+        _ => {
+            *tab = tab.beside("");
+            let runs = tab.state.earlier_runs();
+            let at = if what == 8 { 0 } else { which as usize % runs.len() };
+            tab.send(Msg::BringBack(Some(runs[at].id)));
+        }
+    }
+}
+
+#[test]
+fn after_random_work_in_two_tabs_every_run_is_still_there() {
+    let mut first = Tab::led();
+    first.script("put base 1");
+    let mut second = first.beside("");
+    bring_back_oldest(&mut second);
+
+    let mut tabs = [first, second];
+    let mut dice = Rng::stream(7, "work", 0);
+    let mut done = BTreeSet::new();
+    for step in 0..70 {
+        let tab = &mut tabs[dice.next_u64() as usize % 2];
+        work_at_random(tab, step, dice.next_u64());
+        done.insert(work(tab));
+    }
+
+    let mut later = tabs[0].beside("");
+    let mut kept = Vec::new();
+    for run in later.state.earlier_runs() {
+        later.send(Msg::BringBack(Some(run.id)));
+        kept.push(work(&later));
+    }
+    let has = |run: &BTreeSet<String>, line: &str| run.iter().any(|it| it.contains(line));
+    assert!(kept.len() > 5 && kept.iter().any(|run| has(run, "branch 3") && has(run, "reseed")));
+    for work in done {
+        assert!(kept.iter().any(|run| run.is_superset(&work)), "it's gone: {work:?}");
     }
 }

@@ -45,6 +45,11 @@ pub fn partition(leader: MachineId, members: &[MachineId], learners: &[MachineId
     Command::Act(Action::Partition { groups })
 }
 
+/// Returns the commands that restart these members.
+pub fn restarts(down: &[MachineId]) -> Vec<Command> {
+    down.iter().map(|&member| Command::Act(Action::Restart { member })).collect()
+}
+
 #[cfg(test)]
 mod tests {
     use super::{Command, partition};
@@ -64,9 +69,4 @@ mod tests {
             "partition n1 n2 n7 | n3 n4 n5 n6"
         );
     }
-}
-
-/// Returns the commands that restart these members.
-pub fn restarts(down: &[MachineId]) -> Vec<Command> {
-    down.iter().map(|&member| Command::Act(Action::Restart { member })).collect()
 }

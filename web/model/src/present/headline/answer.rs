@@ -310,12 +310,9 @@ fn put(situation: &Situation, record: &Record, member: MachineId, made: i64) -> 
     })?;
     let old_lease = || {
         let store = situation.world.machine(member)?.server.as_ref()?.store();
-        let life = store
-            .key_index(&put.key)?
-            .generations()
-            .filter(|it| it.created().main <= made)
-            .last()?;
-        let (before, _) = life.versions().filter(|(at, _)| at.main < made).last()?;
+        let life =
+            store.key_index(&put.key)?.generations().rfind(|it| it.created().main <= made)?;
+        let (before, _) = life.versions().rfind(|(at, _)| at.main < made)?;
         Some(store.row(before)?.kv.lease)
     };
     let has_left_lease =

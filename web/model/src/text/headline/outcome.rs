@@ -409,7 +409,7 @@ impl Speaker<'_> {
                 say(text.synced(client), text.early_more(member, start))
             }
             WatcherState::FromNow { start, oldest } => {
-                say(text.synced(client), text.from_now_more(start, oldest))
+                say(text.synced(client), text.no_past_more(start, oldest))
             }
             WatcherState::Unread => say(text.unread(client), text.unread_more(QUEUE_MAX)),
             WatcherState::Stranded { revision, is_frozen: true } => {

@@ -305,7 +305,7 @@ words! {
         synced(client: ClientId): "c{client}’s watcher is synced.";
         synced_more(member: MachineId):
             "It’s among the watchers that {member} notifies when it applies a change.";
-        from_now_more(start: i64, oldest: i64):
+        no_past_more(start: i64, oldest: i64):
             "It begins at revision {start}, because `--rev=0`, the default, means “from now \
                 on”. To ask for older changes, use `--rev={oldest}`.";
         caught_up_more(member: MachineId, start: i64):

@@ -65,6 +65,22 @@ fn a_transaction_that_only_its_own_member_refused_has_happened() {
 }
 
 #[test]
+fn a_failed_read_at_the_leader_is_not_the_last_word_on_a_transaction() {
+    let start = "cluster 3 --seed=7 --version=3.5; run until leader; run 6s";
+    let txn = r"txn --endpoints=n1 <<<$'\nput b 2\nget a --rev=99\n\n\n'";
+    says(&format!("{start}; {txn}"), "may still write");
+
+    let mut lab = after(&format!(
+        "{start}; put a 0; latency 300ms 300ms; request c1 {txn}; run 500ms; cut n1 -> c1; \
+         hold n1 -> n2; hold n1 -> n3; pause n2; pause n3; run 8s"
+    ));
+    let said = said(&lab);
+    assert!(said.contains("may still write") && !said.contains("changed nothing"), "{said}");
+    lab.run_to_end("heal; resume n2; resume n3; run 8s");
+    assert!(servers(lab.timeline().world()).any(|server| server.store().revision() == 3));
+}
+
+#[test]
 fn a_duplicated_write_is_told_with_both_entries() {
     says("duplicate 100%; put a 1 --endpoints=n2; run 1s", "entries 9 and 10 were both applied");
     says(

@@ -51,6 +51,10 @@ pub struct Mismatch {
 }
 
 impl WriteStatus {
+    pub fn refusal(&self) -> Option<&RpcError> {
+        self.effect.as_ref()?.refusal.as_ref()
+    }
+
     /// Returns true if no member can ever apply the write.
     pub fn is_lost(&self) -> bool {
         matches!(self.fate, Some(Fate::Doomed { .. } | Fate::Lost { .. }))

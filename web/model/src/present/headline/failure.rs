@@ -48,6 +48,14 @@ pub enum Grounds {
 }
 
 impl Failure {
+    /// Returns the error of the applied entry if that's known, and otherwise the member's answer.
+    pub fn refusal(&self) -> Option<&RpcError> {
+        if self.write.effect.is_some() {
+            return self.write.refusal();
+        }
+        if let ClientError::Rpc(error) = &self.error { Some(error) } else { None }
+    }
+
     pub fn has_no_verdict(&self) -> bool {
         has_no_verdict(&self.error)
     }

@@ -32,13 +32,36 @@ impl Speaker<'_> {
             }
             Report::Change(ref change) => self.change(change),
             Report::Campaign(member, campaign) => self.campaign(member, campaign),
-            Report::Waiting(ref waiting) => self.waiting(waiting),
+            Report::Waiting(ref waiting) => self.with_other_members(
+                self.waiting(waiting),
+                waiting.asked,
+                waiting.write.refusal(),
+            ),
             Report::Answered(ref answer) => self.answer(answer),
-            Report::Failed(ref failure) => self.failure(failure),
+            Report::Failed(ref failure) => {
+                self.with_other_members(self.failure(failure), failure.asked, failure.refusal())
+            }
             Report::Watcher(watcher) => self.watcher(watcher),
             Report::Program(Program { client, state }) => {
                 say(text.program(state, client), text.program_more(state))
             }
+        }
+    }
+
+    /// Adds that one member's refusal of a transaction may not be the last word.
+    fn with_other_members(
+        &self,
+        sentences: Sentences,
+        asked: Asked,
+        refusal: Option<&RpcError>,
+    ) -> Sentences {
+        if asked == Asked::Write && refusal.is_some_and(is_failed_read) {
+            say(
+                sentences.title,
+                self.join([&sentences.reason, self.words.outcome.others_may_write]),
+            )
+        } else {
+            sentences
         }
     }
 
@@ -210,6 +233,9 @@ impl Speaker<'_> {
 
         let error = if is_over_quota { text.over_quota } else { text.error_undoes_nothing };
         let (title, error) = match (failure.asked, effect.revision) {
+            (Asked::Write, None) if effect.refusal.as_ref().is_some_and(is_failed_read) => {
+                return None;
+            }
             (Asked::Write, None) => (text.unwritten, ""),
             (Asked::Write, Some(_)) if effect.mismatch.is_some() => (text.else_after_all, ""),
             (Asked::Write, Some(_)) => (text.after_all, error),
@@ -430,4 +456,8 @@ impl Speaker<'_> {
             }
         }
     }
+}
+
+fn is_failed_read(error: &RpcError) -> bool {
+    matches!(unwrapped(error), RpcError::FutureRev | RpcError::Compacted)
 }

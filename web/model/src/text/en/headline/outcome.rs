@@ -68,6 +68,7 @@ words! {
             Other => "{member} refused your request.",
         };
         refused_retry(member: &str): "{member} refused your client’s retry.";
+        others_may_write: "Before etcd 3.7, the other members skip that read, and may still write.";
         earlier_try: "An earlier try may have worked.";
         failed_at(member: MachineId): "Your command got no answer from {member}.";
         failed_at_endpoint: "An endpoint didn’t answer your command.";

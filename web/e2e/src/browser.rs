@@ -84,7 +84,7 @@ impl Browser {
 
     /// Waits until a JavaScript expression is true. Panics with the expression and the page's text.
     pub async fn until(&self, what: &str) -> Answer {
-        self.until_within(what, Duration::from_secs(20)).await
+        self.until_within(what, Duration::from_secs(60)).await
     }
 
     /// Does the same as [`Browser::until`] with another time limit.

@@ -24,7 +24,7 @@ pub async fn tap(browser: &Browser, selector: &str) -> Answer {
     let element = format!("document.querySelector({})", Value::from(selector));
     browser.until(&format!("!!{element}")).await?;
     browser
-        .act(&format!("{element}.dispatchEvent(new MouseEvent('click', {{ bubbles: true, cancelable: true }}))"))
+        .act(&format!("{element}.dispatchEvent(new MouseEvent('click', {{ bubbles: true }}))"))
         .await
 }
 

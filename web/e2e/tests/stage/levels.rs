@@ -281,7 +281,7 @@ async fn with_forced_colours_every_level_can_be_read() -> Answer {
 async fn each_half_of_a_tool_has_an_address_and_opens_at_its_top() -> Answer {
     let (_site, browser) = led(3, 7).await?;
     run(&browser, "c2: lock job; run 300ms; c3: lock job; run 300ms").await?;
-    tap(&browser, "summary[title=Tools]").await?;
+    browser.point_and_click("summary[title=Tools]", "").await?;
     browser.until("document.querySelectorAll('.menu .unused').length === 2").await?;
     let body = "document.querySelector('.middle .panel-body')";
     for (half, says) in [

@@ -1,7 +1,9 @@
 //! Gestures, the composer, the clock's help, and detours.
 
-use crate::rows::{faults, random_line};
-use crate::support::tab::Tab;
+use crate::{
+    rows::{faults, random_line},
+    support::tab::Tab,
+};
 use engine::{
     base::{MachineId, Rng, Time},
     etcd::mvcc::Revision,
@@ -32,9 +34,9 @@ use model::{
     text::Words,
 };
 use std::collections::BTreeSet;
-use web::views::{
-    cluster::actions::{ActionButton, offer},
-    picture::Picture,
+use web::views::pictures::{
+    menus::actions::{ActionButton, offer},
+    stage::Picture,
 };
 
 impl Tab {

@@ -17,7 +17,7 @@ use model::{
     state::ui::window::Window,
     text::Words,
 };
-use web::views::lanes::{
+use web::views::pictures::lanes::{
     Lanes, LanesProps, Scene,
     detail::Detail,
     picture::{Geometry, Shape, breadth, draw},

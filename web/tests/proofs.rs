@@ -33,10 +33,12 @@ use model::{
 };
 use std::collections::BTreeMap;
 use web::views::{
-    closeup,
-    cluster::{layout::Layout, ring},
-    picture::Picture,
-    spotlight::{self, Stage},
+    pictures::{
+        closeup,
+        ring::{drawing, layout::Layout},
+        spotlight::{self, Stage},
+        stage::Picture,
+    },
     tools::{Panel, Subject},
 };
 
@@ -59,7 +61,7 @@ fn scene(state: &State) -> Option<Scene> {
     let mut scene = match state.ui.level {
         Level::Cluster => {
             let layout = Layout::new(state.ui.stage, &frame.seats(), frame.clients.len());
-            ring::Drawing::new(words, &frame, &layout).scene()
+            drawing::Drawing::new(words, &frame, &layout).scene()
         }
         Level::Rows | Level::Member => {
             Picture::new(words, Theme::estimated(), state, &frame, &mut Disks::default()).scene

@@ -4,9 +4,11 @@ use super::App;
 use crate::{
     browser::{device, dom, loaded},
     views::{
-        cluster::layout::Layout,
-        lanes::{Lanes, Scene},
         page::{self, PageParts, view::View},
+        pictures::{
+            lanes::{Lanes, Scene},
+            ring::layout::Layout,
+        },
     },
 };
 use engine::sim::MomentId;

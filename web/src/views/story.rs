@@ -6,10 +6,9 @@ use crate::{
         menu::{Group, Item},
         prose, send, translatable,
     },
-    views::tools,
+    views::{pictures::parts::member::why_down, tools},
 };
 use engine::{
-    base::MachineId,
     etcd::etcdctl::Call,
     lab::{
         insight::{
@@ -19,14 +18,10 @@ use engine::{
         },
         script::syntax::print,
     },
-    sim::World,
 };
 use model::{
     explain::{self, rule::Rule},
-    present::{
-        cluster::{frame::Standing, members::standing},
-        member::staging::staging,
-    },
+    present::member::staging::staging,
     state::{
         State,
         guide::{
@@ -84,15 +79,6 @@ fn reasons(words: Words, lab: &Lab, open: &Following, on: &Callback<Msg>) -> Htm
                 onclick={send(on, Msg::Story(StoryMsg::Why))}>{ words.story.why }</button>
             { for step.map(|step| source(words, lab, open, step)) }
         </p>
-    }
-}
-
-/// Returns what a restart would do to a member that isn't running.
-pub fn why_down(words: Words, world: &World, member: MachineId) -> &'static str {
-    match world.machine(member) {
-        Some(machine) if standing(world, machine) == Standing::Removed => words.story.removed,
-        Some(machine) if !machine.has_log() => words.story.no_disk,
-        _ => words.story.down_more,
     }
 }
 

@@ -26,7 +26,7 @@ use model::{
     },
     text::Words,
 };
-use web::views::closeup::{
+use web::views::pictures::closeup::{
     Detail, Source,
     canvas::Mark,
     sheet::{LEAST, Sheet},

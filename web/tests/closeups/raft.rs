@@ -13,7 +13,7 @@ use engine::{
 };
 use model::text::Words;
 use std::rc::Rc;
-use web::views::closeup::raft_details;
+use web::views::pictures::closeup::raft_details;
 
 /// A group of raft members without servers. Members in `cut` neither get nor send messages.
 struct Group {

@@ -26,7 +26,7 @@ use model::{
     text::Words,
 };
 use std::{collections::BTreeSet, fs};
-use web::views::cluster::actions::offer;
+use web::views::pictures::menus::actions::offer;
 
 /// What is done to the cluster between an action's preparation and the action.
 const FAULTS: [&str; 3] =

@@ -21,7 +21,7 @@ use model::{
     },
     text::Words,
 };
-use web::views::{cluster::actions::cut_direction, spotlight};
+use web::views::pictures::{menus::actions::cut_direction, spotlight};
 
 /// The most clicks for an experiment. Its line in a menu takes two.
 const CLICKS_MAX: u32 = 5;

@@ -37,7 +37,7 @@ use std::{
     collections::{BTreeMap, BTreeSet},
 };
 use web::views::{
-    parts::member::spoken,
+    pictures::parts::member::spoken,
     tools::{Panel, Seen},
 };
 

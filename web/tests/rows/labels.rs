@@ -14,7 +14,7 @@ use model::{
     state::lab::{Lab, Selection, newest},
     text::Words,
 };
-use web::views::cluster::actions::offer;
+use web::views::pictures::menus::actions::offer;
 
 /// Returns three members with the keys `a`, `ab` and `b`, after these commands. n3 leads.
 fn after(lines: &str) -> Lab {

@@ -31,9 +31,9 @@ use model::{
     text::Words,
 };
 use std::collections::BTreeSet;
-use web::views::{
+use web::views::pictures::{
     parts::LayoutHints,
-    picture::{Picture, summary, tables},
+    stage::{Picture, summary, tables},
 };
 
 /// The room for the picture at 1366×657 and 1440×900, beside a lesson, at 1024×768, in the hall, and on a phone.

@@ -9,7 +9,7 @@ use model::{
     text::Words,
 };
 use std::collections::BTreeSet;
-use web::views::cluster::{layout::Layout, ring::Drawing};
+use web::views::pictures::ring::{drawing::Drawing, layout::Layout};
 
 fn ring(timeline: &Timeline, layout: &mut Layout) -> Scene {
     let frame = frame(timeline);

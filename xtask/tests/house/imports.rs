@@ -115,21 +115,22 @@ const FLOORS: &[&str] = &[
     "scene",
     "browser",
     "ui",
-    "views::player",
-    "views::spotlight",
-    "views::pace",
-    "views::handles",
-    "views::parts",
-    "views::cluster",
+    "views::pictures::player",
+    "views::pictures::spotlight",
+    "views::pictures::pace",
+    "views::pictures::handles",
+    "views::pictures::parts",
+    "views::pictures::menus",
+    "views::pictures::ring",
+    "views::pictures::lanes",
+    "views::pictures::closeup",
+    "views::pictures::rows",
+    "views::pictures::inside",
+    "views::pictures::stage",
     "views::timeline",
     "views::terminal",
-    "views::lanes",
     "views::tools",
     "views::story",
-    "views::closeup",
-    "views::rows",
-    "views::inside",
-    "views::picture",
     "views::lesson",
     "views::files",
     "views::page",
@@ -147,7 +148,9 @@ fn upward_imports(facts: &Facts) -> Vec<&str> {
     let own = floor_of(&facts.source.module().join("::"))
         .unwrap_or_else(|| panic!("{name} isn't on any floor"));
     // `use crate::views;` would hide where its later paths lead
-    below(facts, "crate").filter(|path| *path == "views" || floor_of(path) > Some(own)).collect()
+    below(facts, "crate")
+        .filter(|path| ["views", "views::pictures"].contains(path) || floor_of(path) > Some(own))
+        .collect()
 }
 
 fn is_within(path: &str, module: &str) -> bool {
@@ -300,7 +303,8 @@ fn imports_of_the_page_go_one_way() {
     let mut wrong = vec![];
     for facts in ["web/model/src/", "web/src/"].into_iter().flat_map(sources) {
         let name = facts.source.name.as_str();
-        let has_no_code = name.ends_with("/lib.rs") || name == "web/src/views/mod.rs";
+        let has_no_code = name.ends_with("/lib.rs")
+            || ["web/src/views/mod.rs", "web/src/views/pictures/mod.rs"].contains(&name);
         if !has_no_code {
             wrong.extend(
                 upward_imports(facts)

@@ -2,7 +2,7 @@
 //! mark for each warning. Positions are percentages, so the picture fits any width.
 
 use super::incident::Shown;
-use crate::views::lanes::symbols::state_class;
+use crate::views::pictures::lanes::symbols::state_class;
 use engine::{
     base::Time,
     lab::{

@@ -4,9 +4,9 @@
 use crate::{
     browser::dom,
     ui::translatable,
-    views::{
-        cluster::{layout::Layout, ring},
+    views::pictures::{
         pace::Playing,
+        ring::{drawing, layout::Layout},
     },
 };
 use engine::{
@@ -114,8 +114,8 @@ impl Component for Demo {
     fn view(&self, ctx: &Context<Demo>) -> Html {
         let words = ctx.props().words;
         let picture = self.figure.as_ref().map(|Figure { lab, frame, layout }| {
-            let playing = Playing::new(ring::Drawing::new(words, frame, layout).scene(), lab);
-            ring::picture(words, playing, &ctx.link().callback(Happened::Clicked))
+            let playing = Playing::new(drawing::Drawing::new(words, frame, layout).scene(), lab);
+            drawing::picture(words, playing, &ctx.link().callback(Happened::Clicked))
         });
         translatable(html! {
             <div class="stage demo" ref={self.place.clone()}>{ picture }</div>

@@ -1,7 +1,7 @@
 //! The pieces of a lesson's text. Some can be clicked, and some light up their meaning on the stage.
 
 use super::light;
-use crate::{ui::prose::code, views::cluster::signs::message};
+use crate::{ui::prose::code, views::pictures::ring::signs::message};
 use engine::{
     etcd::etcdctl::parse::value::node,
     lab::{lesson::Piece, script::syntax::parse::parse_for_any},

@@ -3,7 +3,7 @@
 use super::{classes, composer, next, rehearsal, say, slots::LevelParts, tour, view::View};
 use crate::{
     ui::{icon, send},
-    views::{handles::Visibility, lesson, story, timeline},
+    views::{lesson, pictures::handles::Visibility, story, timeline},
 };
 use model::state::{
     guide::Guide,

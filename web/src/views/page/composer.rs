@@ -7,7 +7,7 @@ use crate::{
         popover::Picker,
         send, translatable,
     },
-    views::handles::Visibility,
+    views::pictures::handles::Visibility,
 };
 use engine::{
     base::{Bytes, MachineId},

@@ -5,13 +5,13 @@ use crate::{
     browser::{self, dom},
     ui::{self, icon, send},
     views::{
-        cluster::signs,
         files, lesson,
         page::{
             disks::{Disks, DisksProps},
             header, rules,
             view::View,
         },
+        pictures::ring::signs,
     },
 };
 use engine::sim::check::Property;

@@ -22,9 +22,9 @@ use crate::{
     browser::embed,
     ui::splitter::Splitter,
     views::{
-        cluster::{Stage, menu},
         lesson,
         page::{header::Header, more::MoreProps, slots::LevelParts, view::View},
+        pictures::{menus, ring::Stage},
         timeline::{self, Transport},
         tools::versions::ladder,
     },
@@ -127,7 +127,7 @@ fn stage(view: &View, places: &Places, picture: Html, on: &Callback<Msg>) -> Htm
                 { picture }
             }
             if let Some(it) = view.ui.pointed { { pointed::card(view, it, on) } }
-            if let Some(menu) = menu::menu(words, view.state, &view.frame, on) { { menu } }
+            if let Some(menu) = menus::member::menu(words, view.state, &view.frame, on) { { menu } }
         </div>
     }
 }
@@ -154,7 +154,7 @@ fn header(view: &View, answers: Vec<Html>, on: &Callback<Msg>) -> Html {
         <Header elsewhere={elsewhere.collect::<Vec<_>>()} words={view.words} members={frame.ids(false)} runs={view.runs.clone()}
             learners={frame.ids(true)} next={(frame.next, awaited)}
             down={down.map(|m| m.id).collect::<Vec<_>>()}
-            leader={view.frame.leader().map(|m| m.id)} more={MoreProps::new(view, on)} level={crate::views::picture::shown_level(view.state)} {answers}
+            leader={view.frame.leader().map(|m| m.id)} more={MoreProps::new(view, on)} level={crate::views::pictures::stage::shown_level(view.state)} {answers}
             fresh={view.fresh && view.state.guide.reading().is_none()} {on} />
     }
 }

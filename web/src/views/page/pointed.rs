@@ -9,7 +9,7 @@ use crate::{
         popover::Popover,
         send,
     },
-    views::tools::content,
+    views::pictures::parts::content,
 };
 use engine::{
     etcd::mvcc::Revision,

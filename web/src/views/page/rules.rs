@@ -3,7 +3,7 @@
 
 use crate::{
     ui::{icon, send},
-    views::{cluster::actions::command_button, page::view::View},
+    views::{page::view::View, pictures::menus::actions::command_button},
 };
 use engine::{
     lab::script::Command,

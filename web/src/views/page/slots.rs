@@ -5,18 +5,23 @@ use super::{
     say::{self, Share},
     view::View,
 };
-use crate::ui::outlet::OutletHandle;
-use crate::views::{
-    closeup,
-    cluster::{menu, ring},
-    handles::HandleBuilder,
-    pace::{Pacer, Playing},
-    parts::member::state_word,
-    picture,
-    player::Player,
-    story,
-    terminal::{Card, Completion, RequestList, Terminals, TerminalsProps},
-    tools::{Inspector, Panel, Seen, Subject, beliefs},
+use crate::{
+    ui::outlet::OutletHandle,
+    views::{
+        pictures::{
+            closeup,
+            handles::HandleBuilder,
+            menus,
+            pace::{Pacer, Playing},
+            parts::member::state_word,
+            player::Player,
+            ring::drawing,
+            stage,
+        },
+        story,
+        terminal::{Card, Completion, RequestList, Terminals, TerminalsProps},
+        tools::{Inspector, Panel, Seen, Subject, beliefs},
+    },
 };
 use engine::lab::script::complete;
 use model::{
@@ -230,7 +235,7 @@ impl Slots {
 
     fn ring(&self, view: &View) -> Html {
         let timeline = view.state.lab.timeline();
-        let mut drawing = ring::Drawing::new(view.words, &view.frame, &view.layout);
+        let mut drawing = drawing::Drawing::new(view.words, &view.frame, &view.layout);
         drawing.selection = view.ui.member_menu.map_or(view.selection, Selection::Member);
         let followed = view
             .state
@@ -248,14 +253,14 @@ impl Slots {
         let Playing { scene, pace, timing, .. } = pacer.show(view.words, scene, view.state);
         html! {
             <Player {scene} name={view.words.stage.title} {pace} {timing} opening={pacer.circles()}
-                choose={self.on.reform(ring::click)} open={self.on.reform(|member| Msg::Select(Selection::Member(member)))}
+                choose={self.on.reform(drawing::click)} open={self.on.reform(|member| Msg::Select(Selection::Member(member)))}
                 gestures={Rc::new(gestures.unwrap_or_default())} on_gesture={self.on.reform(Msg::Gesture)} />
         }
     }
 
     fn rows(&self, View { words, state, frame, .. }: &View) -> Html {
         let (disks, pacer) = (&mut self.disks.borrow_mut(), &mut self.pacer.borrow_mut());
-        picture::stage(*words, state, frame, disks, pacer, &self.on)
+        stage::stage(*words, state, frame, disks, pacer, &self.on)
     }
 
     fn story(&self, view: &View, parts: &mut LevelParts) {
@@ -293,7 +298,7 @@ impl Slots {
             part,
             member: machine.id,
             role,
-            member_buttons: menu::buttons(view.words, &view.frame, machine.id, &self.on),
+            member_buttons: menus::member::buttons(view.words, &view.frame, machine.id, &self.on),
             percent,
             is_guided,
             playing,
@@ -359,7 +364,7 @@ impl Slots {
             // Why may explain another moment, and then the panel itself says what happened
             let is_other = matches!(&panel, Some(Panel::Why(view)) if Some(view.moment) != event);
             let answer = answer.filter(|_| has_first_line && !is_other);
-            let member_buttons = html! { if header.is_some() { { menu::buttons(words, frame, member.id, &self.on) } } };
+            let member_buttons = html! { if header.is_some() { { menus::member::buttons(words, frame, member.id, &self.on) } } };
             html! {
                 <Inspector {words} {header} {member_buttons} {tab} {panel} {figure} {options} go={self.go.clone()}
                     first_line={answer.map(|it| it.sentence())} on={self.on.clone()} />

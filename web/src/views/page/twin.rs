@@ -3,8 +3,10 @@
 use crate::{
     ui::{icon, send},
     views::{
-        cluster::{layout::Layout, ring},
-        pace::Playing,
+        pictures::{
+            pace::Playing,
+            ring::{drawing, layout::Layout},
+        },
         timeline::name,
     },
 };
@@ -31,8 +33,8 @@ pub(super) fn beside(
     on: &Callback<Msg>,
 ) -> Html {
     let text = &words.what_if;
-    let playing = Playing::new(ring::Drawing::new(words, &twin.frame, layout).scene(), lab);
-    let picture = ring::picture(words, playing, &Callback::noop());
+    let playing = Playing::new(drawing::Drawing::new(words, &twin.frame, layout).scene(), lab);
+    let picture = drawing::picture(words, playing, &Callback::noop());
     let able = twin.frame.groups.is_empty() && twin.frame.leader().is_some();
     let end = send(on, Msg::Run(Command::WhatIf(WhatIf::Compare(None))));
     let caption = |side: usize| {

@@ -1,6 +1,9 @@
 //! The value that the page is drawn from.
 
-use crate::views::{cluster::layout::Layout, files::Opened, handles::Visibility};
+use crate::views::{
+    files::Opened,
+    pictures::{handles::Visibility, ring::layout::Layout},
+};
 use engine::sim::check::Violation;
 use model::{
     present::{

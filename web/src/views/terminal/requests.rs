@@ -6,7 +6,7 @@ use crate::{
         pager::{PagerButton, pager},
         send, set, translatable,
     },
-    views::cluster::answer_text,
+    views::pictures::parts::content::answer_text,
 };
 use engine::sim::{MomentId, Peer};
 use gloo_timers::callback::Timeout;

@@ -7,7 +7,6 @@ mod alerts;
 mod ask;
 pub mod beliefs;
 mod clients;
-pub(crate) mod content;
 mod curve;
 mod history;
 mod inspector;

@@ -7,7 +7,7 @@ use crate::{
         table::{plain, table},
         translatable,
     },
-    views::cluster::actions::command_button,
+    views::pictures::menus::actions::command_button,
 };
 use engine::{
     base::Release,

@@ -1,8 +1,11 @@
 //! The Why panel: the rule first, then what happened, with which values and through which causes. It also shows what the cluster is
 //! still waiting for.
 
-use super::{Answer, PanelProps, Seen, breakpoint_button, content};
-use crate::ui::{icon, prose, send, translatable};
+use super::{Answer, PanelProps, Seen, breakpoint_button};
+use crate::{
+    ui::{icon, prose, send, translatable},
+    views::pictures::parts::content,
+};
 use engine::{
     base::{NONE, NOWHERE, Names, NodeId},
     lab::insight::{

@@ -4,12 +4,14 @@ use super::super::quotes;
 use crate::{
     ui::prose::escape,
     views::{
-        closeup,
-        cluster::{layout::Layout, ring},
-        parts::LayoutHints,
-        picture::{Picture, subjects_of_lesson},
-        player::markup,
-        spotlight,
+        pictures::{
+            closeup,
+            parts::LayoutHints,
+            player::markup,
+            ring::{drawing, layout::Layout},
+            spotlight,
+            stage::{Picture, subjects_of_lesson},
+        },
         tools::beliefs,
     },
 };
@@ -130,7 +132,7 @@ impl Figure {
 pub fn ring(words: Words, timeline: &Timeline) -> Scene {
     let frame = cluster::frame(timeline);
     let layout = Layout::new(Room::new(RING.0, RING.1), &frame.seats(), frame.clients.len());
-    ring::Drawing::new(words, &frame, &layout).scene()
+    drawing::Drawing::new(words, &frame, &layout).scene()
 }
 
 /// The sizes of the pictures, in pixels.

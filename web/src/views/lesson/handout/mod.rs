@@ -5,7 +5,7 @@ mod figure;
 
 use crate::{
     ui::prose::{escape, inline_code},
-    views::player::markup,
+    views::pictures::player::markup,
 };
 use engine::{
     lab::lesson::{Goal, Piece, Predict, RealLife, play},

@@ -1,0 +1,115 @@
+//! One member as cards, joined by the way that data takes: memory above disk, and the log's half to
+//! the left of the store's.
+//!
+//! `layout` chooses each card's level of detail and places it, `card` draws what all cards have, and
+//! `Drawing::body` leads to the file of each card's contents.
+
+mod backend;
+mod card;
+mod handles;
+mod key_index;
+pub mod layout;
+mod leases;
+mod links;
+mod peers;
+mod raft;
+mod segments;
+mod step;
+mod wal;
+mod watchers;
+
+use crate::views::pictures::{
+    handles::HandleBuilder,
+    parts::{LayoutHints, Painter},
+};
+use layout::{CardFrames, Detail, Halves, Layout};
+use model::{
+    present::{
+        member::staging::CardId,
+        rows::{Row, Rows, inside::Inside},
+    },
+    scene::{Id, Inner, Scene, Theme},
+};
+
+#[derive(Clone, Copy)]
+struct Drawing<'a> {
+    painter: Painter<'a>,
+    theme: Theme,
+    hints: &'a LayoutHints,
+    rows: &'a Rows,
+    /// The opened member.
+    row: &'a Row,
+    inside: &'a Inside,
+    halves: &'a Halves,
+    layout: &'a Layout,
+}
+
+pub fn scene(
+    painter: Painter,
+    rows: &Rows,
+    halves: &Halves,
+    hints: &LayoutHints,
+    handles: Option<&mut HandleBuilder>,
+) -> Scene {
+    let layout = &Layout::new(halves, hints);
+    let mut scene =
+        Scene { width: hints.stage.width(), height: layout.disk.bottom, elements: Vec::new() };
+    let Some(inside) = &rows.inside else { return scene };
+    let Some(row) = rows.row(inside.member) else { return scene };
+    let drawing =
+        Drawing { painter, theme: painter.theme, hints, rows, row, inside, halves, layout };
+
+    drawing.machine(&mut scene);
+    drawing.peers(&mut scene);
+    for frames in &layout.cards {
+        if !drawing.is_gone(frames.card_id) {
+            drawing.within(frames).body(&mut scene, frames);
+        }
+        drawing.card(&mut scene, frames);
+    }
+    if hints.is_guided {
+        drawing.ties(&mut scene);
+    }
+    drawing.links(&mut scene);
+    drawing.step(&mut scene);
+    if let Some(handles) = handles {
+        drawing.handles(&mut scene, handles);
+    }
+    scene
+}
+
+impl<'a> Drawing<'a> {
+    /// Draws a card's contents.
+    fn body(&self, scene: &mut Scene, frames: &CardFrames) {
+        let body = frames.body;
+        match frames.card_id {
+            // your request is always in sight, also in a summary
+            CardId::Requests => self.requests(scene, frames),
+            _ if frames.detail == Detail::Summary => {}
+            CardId::Log => self.log(scene, body),
+            CardId::Wal => self.wal(scene, body),
+            CardId::Watchers => self.watchers(scene, body),
+            CardId::Leases => self.leases(scene, body),
+            CardId::Keys => self.key_index(scene, body),
+            CardId::Batch => self.batch(scene, body),
+            CardId::Database => self.database(scene, body),
+        }
+    }
+
+    /// Returns the drawing with the type size of a card.
+    fn within(&self, frames: &CardFrames) -> Drawing<'a> {
+        let theme = frames.detail.theme(self.hints);
+        Drawing { theme, painter: Painter { theme, ..self.painter }, ..*self }
+    }
+
+    /// Returns true for a card that a crash has emptied, and that no restart has filled yet.
+    fn is_gone(&self, card_id: CardId) -> bool {
+        let is_rebuilt =
+            self.inside.has_key_index || !matches!(card_id, CardId::Keys | CardId::Leases);
+        !(card_id.is_on_disk() || self.inside.is_running && is_rebuilt)
+    }
+
+    fn id(&self, inner: Inner) -> Id {
+        inner.of(self.inside.member)
+    }
+}

@@ -1,0 +1,187 @@
+//! The line above the cards: the opened member, and a bar with the end of each other member's log.
+//! A partition is a gap in that bar.
+
+use super::Drawing;
+use crate::views::pictures::parts::{FormFactor, member::state_word};
+use engine::base::MachineId;
+use model::{
+    present::{
+        member::staging::CardId,
+        rows::{Piece, Row},
+    },
+    scene::{
+        Anchor, Beat, CubicBezier, Element, ElementKind, Em, Flight, Hue, Inner, MotionPath,
+        Origin, Rect, Scale, Scene, Shape, Style, Text, Tone,
+    },
+};
+
+/// The room for the opened member's circle, role and term.
+const OWN_WIDTH: Em = Em(14.0);
+/// On a narrow stage, the switch between the halves lies at the end of the line.
+const SWITCH_WIDTH: Em = Em(8.0);
+/// With this much room beside its circle, a peer says that its squares are a log.
+const NAMED_PEER_WIDTH: Em = Em(10.0);
+/// How many of the newest columns a peer shows.
+const PEER_COLUMNS: usize = 3;
+
+impl Drawing<'_> {
+    pub(super) fn peers(&self, scene: &mut Scene) {
+        let theme = &self.theme;
+        if self.halves.is_cropped {
+            let mut margin = self.layout.memory.with_x_of(self.halves.margin);
+            let corner = margin.take_top(theme.tile_height + theme.gap).center();
+            return self.painter.member(
+                scene,
+                self.row,
+                Rect::square(corner, theme.button_height + theme.stroke),
+            );
+        }
+
+        let mut line = self.layout.peers;
+        if self.halves.form_factor == FormFactor::Wide {
+            self.own(scene, line.take_left(theme.px(OWN_WIDTH)));
+        } else {
+            self.own(scene, line.take_left(line.height() + theme.gap));
+            line.take_right(theme.px(SWITCH_WIDTH));
+        }
+
+        // its own side comes first
+        let member = self.inside.member;
+        let mut sides: Vec<_> = self.rows.network.sheets.iter().collect();
+        sides.sort_by_key(|side| !side.members.contains(&member));
+        let gaps = theme.padding * (sides.len() as i32 - 1);
+        let width = (line.width() - gaps) / (self.rows.rows.len() as i32 - 1).max(1);
+
+        for (number, side) in sides.into_iter().enumerate() {
+            let peers: Vec<&Row> = side
+                .members
+                .iter()
+                .filter(|id| **id != member)
+                .filter_map(|id| self.rows.row(*id))
+                .collect();
+            let mut bar = line.take_left(width * peers.len() as i32);
+            line.take_left(theme.padding);
+            if !peers.is_empty() {
+                let style = if side.verdict.is_some_and(|it| !it.is_majority) {
+                    Style::Stranded
+                } else {
+                    Style::Sheet
+                };
+                scene.add(Element::new(
+                    ElementKind::Inner(Inner::Peers(number)).shared(),
+                    bar,
+                    Shape::Round,
+                    style,
+                ));
+            }
+            for peer in peers {
+                self.peer(scene, peer, bar.take_left(width));
+            }
+        }
+    }
+
+    fn own(&self, scene: &mut Scene, mut frame: Rect) {
+        let (theme, words, view) = (&self.theme, self.painter.words, &self.row.member);
+        self.painter.member(scene, self.row, frame.take_left(frame.height()).expand(-theme.stroke));
+        frame.take_left(theme.gap);
+
+        let role = match view.alarm {
+            Some(alarm) => Text::literal(alarm.name()).tone(Tone::Alarm),
+            None => Text::words(state_word(words, view)),
+        };
+        let term = if !self.inside.is_running {
+            Text::default()
+        } else {
+            Text::note(words.map.term(view.term))
+        };
+        for (kind, text) in [(ElementKind::Role, role.bold()), (ElementKind::Term, term)] {
+            let text = theme.fit([text], frame.width());
+            scene.add(theme.label(kind.of(view.id), &text, frame, Anchor::Start));
+            frame.take_left(theme.width(&text) + theme.padding);
+        }
+    }
+
+    /// Draws a circle, and with room for them its newest entries and its revision.
+    fn peer(&self, scene: &mut Scene, row: &Row, mut frame: Rect) {
+        let (theme, member) = (&self.theme, row.member.id);
+        let place = frame.take_left(frame.height().min(frame.width()));
+        self.painter.member(
+            scene,
+            row,
+            Rect::square(place.center(), (theme.button_height + theme.stroke).min(place.width())),
+        );
+        frame.take_left(theme.gap);
+
+        let width = (theme.line_height + theme.stroke) * PEER_COLUMNS as i32;
+        if frame.width() < width {
+            return;
+        }
+        let name = Text::note(self.painter.words.map.peer_log);
+        if frame.width() >= theme.px(NAMED_PEER_WIDTH) {
+            let place = frame.take_left(theme.width(&name) + theme.gap);
+            scene.add(theme.label(ElementKind::Note.of(member), &name, place, Anchor::Start));
+        }
+
+        let skipped = self.rows.indexes.len().saturating_sub(PEER_COLUMNS);
+        let strip = frame.take_left(width).with_height(theme.type_size);
+        let scale = Scale::new(&self.rows.indexes[skipped..], PEER_COLUMNS, strip);
+        for cell in row.log.iter().flat_map(|log| &log.cells) {
+            let Some(column) = cell.piece.column.checked_sub(skipped) else { continue };
+            let rect = self.painter.in_column(scale.piece(Piece { column, ..cell.piece }, strip));
+            let square = self.painter.cell(self.rows, row, cell, rect).shape(Shape::Box(theme.gap));
+            let origin =
+                if square.hue == Hue::You { square.origin.clone() } else { Origin::InPlace };
+            scene.add(Element { captions: Vec::new(), origin, ..square });
+        }
+
+        self.entries_in_flight(scene, member, scale, strip);
+
+        frame.left = scale.start_of(i64::MAX);
+        let Ok(store) = &row.store else { return };
+        let frame = frame.shrink_x(theme.gap);
+        let wordings = [
+            Text::words(self.painter.words.stage.revision(store.revision)),
+            Text::literal(format!("rev {}", store.revision)),
+        ];
+        let text = theme.fit(wordings, frame.width()).tone(Tone::Muted);
+        scene.add(
+            theme
+                .label(ElementKind::Revision.of(member), &text, frame, Anchor::Start)
+                .beat(Beat::Store),
+        );
+    }
+
+    /// Draws the entries that the opened member is sending to a peer.
+    fn entries_in_flight(&self, scene: &mut Scene, member: MachineId, scale: Scale, strip: Rect) {
+        // a step holds the clock as an entry leaves, so it shows where the entry is going
+        for message in self.rows.network.messages.iter().filter(|it| {
+            it.from == self.inside.member && it.to == member && !it.is_doomed && !it.packet.held
+        }) {
+            for entry in &message.entries {
+                let Some(rect) = scale.around(entry.index as i64, strip) else { continue };
+                let kind = ElementKind::Entry { index: entry.index, term: entry.term };
+                let copy = Element::new(
+                    kind.of(member),
+                    self.painter.in_column(rect),
+                    Shape::Round,
+                    Style::Dashed,
+                );
+                let start =
+                    self.layout.card(CardId::Log).map_or(self.layout.memory, |card| card.body);
+                let way = MotionPath::CubicBezier(CubicBezier::vertical(
+                    start.right_center(),
+                    rect.center(),
+                ));
+                let flight = Flight { way, sent: message.packet.sent, due: message.packet.due };
+                let copy = copy
+                    .hue(if entry.is_followed { Hue::You } else { Hue::Term(entry.term) })
+                    .beat(Beat::Send);
+                scene.add(if self.rows.script.is_some() {
+                    copy.origin(Origin::Flight(flight))
+                } else {
+                    copy.flying(flight, self.rows.now)
+                });
+            }
+        }
+    }
+}

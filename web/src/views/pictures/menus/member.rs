@@ -1,0 +1,102 @@
+//! A member's menu, which is the same in every view.
+
+use super::actions::{ActionButton, cut_direction, offer};
+use crate::{
+    ui::{
+        icon,
+        menu::{Group, Item},
+        popover::{Picker, Popover},
+        send,
+    },
+    views::pictures::handles::Visibility,
+};
+use engine::{base::MachineId, sim::Peer};
+use model::{
+    present::cluster::frame::{Frame, MemberView, Standing},
+    scene::ElementKind,
+    state::{
+        State,
+        lab::Selection,
+        msg::{GestureMsg, Msg},
+        ui::level::Level,
+    },
+    text::Words,
+};
+use yew::prelude::*;
+
+/// The menu, if it's open.
+pub fn menu(words: Words, state: &State, frame: &Frame, on: &Callback<Msg>) -> Option<Html> {
+    let member = frame.member(state.ui.member_menu?)?;
+    let offer = offer(words, frame, Selection::Member(member.id))?;
+
+    let item = |ActionButton { label, line, mut msg, .. }| {
+        // it's for the cluster in the picture, even if that is a story's
+        if let Msg::Run(command) = &msg
+            && Visibility::of(state).is_some()
+        {
+            msg = Msg::Gesture(GestureMsg::Run(vec![command.clone()]));
+        }
+        Item::new(on, label, msg).hint(line)
+    };
+    let (rare, usual): (Vec<_>, Vec<_>) = offer.actions.into_iter().partition(|it| it.is_rare);
+    let others = frame.members.iter().filter(|it| it.id != member.id && it.has_seat());
+    let cuts = others
+        .filter_map(|it| cut_direction(words, frame, Peer::Member(member.id), Peer::Member(it.id)));
+
+    let usual = navigation(words, state, member, on).into_iter().chain(usual.into_iter().map(item));
+    let groups = vec![
+        Group::new(usual.collect()),
+        Group::folded(words.page.more, rare.into_iter().map(item).collect()),
+        Group::folded(
+            words.stage.cut_directions,
+            cuts.map(|it| item(it).hint(String::new())).collect(),
+        ),
+    ];
+    let anchor =
+        format!(".middle :is(.member-menu, [data-thing='{}'])", ElementKind::Member.of(member.id));
+    Some(html! {
+        <Popover {anchor} label={words.stage.actions(&offer.title)} {groups} on_close={send(on, Msg::MemberMenu(None))}>
+            <p class="about"><b translate="no">{ &offer.title }</b>{ " " }{ offer.detail }{ " " }<code translate="no">{ offer.id }</code></p>
+        </Popover>
+    })
+}
+
+/// The lines that change nothing in the cluster.
+fn navigation(words: Words, state: &State, member: &MemberView, on: &Callback<Msg>) -> Vec<Item> {
+    let text = &words.play;
+    let id = member.id;
+    if member.standing == Standing::Awaited {
+        return Vec::new();
+    }
+
+    let is_open = state.ui.level.has_member() && state.member() == Some(id);
+    let open = if is_open { Msg::Show(Level::Member) } else { Msg::Select(Selection::Member(id)) };
+    let mut items = vec![Item::new(on, text.look_inside, open).named("inside")];
+
+    let composer = &state.lab.composer;
+    let plug =
+        |label, to| Item::new(on, label, Msg::Gesture(GestureMsg::Adjust(composer.at_member(to))));
+    if composer.member == Some(id) {
+        items.push(plug(text.send_anywhere, None));
+    } else if member.standing == Standing::Member && Visibility::of(state).is_some() {
+        items.push(plug(text.send_here, Some(id)).hint(format!("--endpoints={id}")));
+    }
+    items
+}
+
+/// Stands for the member in a view that doesn't draw it: the choice of another one, and its menu.
+pub fn buttons(words: Words, frame: &Frame, member: MachineId, on: &Callback<Msg>) -> Html {
+    let started = frame.members.iter().filter(|it| it.standing != Standing::Awaited);
+    let items = started.map(|it| {
+        let item = Item::new(on, it.id.to_string(), Msg::Select(Selection::Member(it.id)));
+        item.chosen(it.id == member).hint(format!("{:x}", it.member))
+    });
+    let label = words.stage.actions(&member.to_string());
+    html! {
+        <span class="member-buttons">
+            <Picker name="shown" label={words.play.member} value={member.to_string()} groups={vec![Group::new(items.collect())]} />
+            <button class="quiet icon member-menu" title={label.clone()} aria-label={label} aria-haspopup="dialog"
+                onclick={send(on, Msg::MemberMenu(Some(member)))}>{ icon::more() }</button>
+        </span>
+    }
+}

@@ -1,0 +1,21 @@
+//! The pictures of a cluster, and what they share.
+//!
+//! ```text
+//! stage                                     chooses a picture, and puts it on the page
+//! ring   rows   lanes   inside   closeup    each draws values
+//! parts   handles   menus   spotlight       what looks and works the same in all of them
+//! pace   player                             show a scene, and the way to the next one
+//! ```
+
+pub mod closeup;
+pub mod handles;
+pub mod inside;
+pub mod lanes;
+pub mod menus;
+pub mod pace;
+pub mod parts;
+pub mod player;
+pub mod ring;
+pub mod rows;
+pub mod spotlight;
+pub mod stage;

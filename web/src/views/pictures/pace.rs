@@ -1,0 +1,173 @@
+//! Chooses how the stage gets from one scene to the next: at once, in the engine's time, or beat by beat.
+
+use crate::{
+    browser::dom,
+    views::pictures::{player::Timing, spotlight},
+};
+use engine::sim::MomentId;
+use model::{
+    present::{headline::Subject, rows::is_flood},
+    scene::{Element, ElementKind, Inner, Pace, Rect, Scene},
+    state::{
+        State,
+        lab::Lab,
+        ui::{Sight, level::Level},
+    },
+    text::Words,
+};
+use std::rc::Rc;
+
+/// Remembers what is on the stage.
+#[derive(Default)]
+pub struct Pacer {
+    shown: Option<(Playing, Place)>,
+    /// What the headline names.
+    pub subjects: Vec<Subject>,
+    /// The last scene of the level before this one.
+    pub previous: Option<Rc<Scene>>,
+    /// When the ring took the place of another level, or that of the ring, by the real clock.
+    rolled_ms: Option<f64>,
+}
+
+/// What a player needs.
+#[derive(Clone)]
+pub struct Playing {
+    pub scene: Rc<Scene>,
+    pub pace: Pace,
+    pub timing: Timing,
+    pub can_move: bool,
+}
+
+impl Playing {
+    /// Returns a scene that moves while a lab's clock runs, and else snaps.
+    pub fn new(mut scene: Scene, lab: &Lab) -> Playing {
+        let is_playing = lab.playback.playing;
+        // beyond real time, a message would arrive within one frame
+        let is_too_fast = is_playing && (lab.playback.rate() > 1.0 || is_flood(lab.timeline()));
+        let can_move = !is_too_fast && !dom::media("(prefers-reduced-motion: reduce)");
+        let is_live = is_playing && can_move;
+        if !is_live {
+            scene.freeze();
+        }
+        let rate = if is_live { lab.playback.rate() } else { 0.0 };
+        let timing = Timing { now: lab.timeline().now(), real_ms: dom::clock_ms(), rate };
+        Playing {
+            scene: Rc::new(scene),
+            pace: if is_live { Pace::Live } else { Pace::Snap },
+            timing,
+            can_move,
+        }
+    }
+}
+
+/// What a scene was drawn for.
+struct Place {
+    record_id: u32,
+    moment: MomentId,
+    /// The steps of the open story that have happened.
+    done: Option<usize>,
+    is_playing: bool,
+    size: (u32, u32),
+    sight: Sight,
+    /// A story changes between the cards and the rows without leaving its member.
+    has_cards: bool,
+}
+
+impl Place {
+    /// Returns how to get here from another place.
+    fn pace(&self, before: &Place) -> Pace {
+        let is_same_run = self.record_id == before.record_id;
+        let is_next_step = self.done.is_some() && self.done == before.done.map(|done| done + 1);
+        let is_running = self.is_playing || before.is_playing;
+        if self.size != before.size {
+            Pace::Snap
+        } else if self.done == Some(1) && (before.done.is_none() || !is_same_run) {
+            Pace::Begin
+        } else if !is_same_run || self.moment < before.moment || self.done < before.done {
+            Pace::Snap
+        } else if self.sight != before.sight || self.has_cards != before.has_cards {
+            Pace::Unroll
+        } else if is_next_step && !is_running {
+            Pace::Step
+        } else if is_running || self.moment <= before.moment + 1 {
+            Pace::Live
+        } else {
+            Pace::Snap
+        }
+    }
+}
+
+impl Pacer {
+    /// Takes the next scene. One that hasn't changed keeps its pace, so that a step plays to its end.
+    pub fn show(
+        &mut self,
+        words: Words,
+        mut scene: Scene,
+        State { lab, ui, guide, .. }: &State,
+    ) -> Playing {
+        if let Some(reading) = guide.reading().filter(|it| it.is_at_rest(lab) && !ui.is_chosen) {
+            spotlight::add(words, &mut scene, reading, lab.timeline().world());
+        }
+        spotlight::mark(words, &mut scene, &self.subjects, lab.timeline().world());
+        let place = Place {
+            record_id: lab.record_id,
+            moment: lab.timeline().cursor(),
+            done: guide.following().map(|following| following.done),
+            is_playing: lab.playback.playing,
+            // the ring has its own room, which it keeps while it's hidden
+            size: if ui.level == Level::Cluster {
+                (scene.width as u32, scene.height as u32)
+            } else {
+                ui.stage.size()
+            },
+            sight: ui.sight(),
+            has_cards: scene.find(&ElementKind::Inner(Inner::Outline).shared()).is_some(),
+        };
+        let mut playing = Playing::new(scene, lab);
+        let Playing { timing, can_move, .. } = playing;
+        if let Some((old, before)) = self.shown.take() {
+            if before.sight.level != place.sight.level {
+                self.previous = Some(old.scene.clone());
+                self.rolled_ms = [before.sight.level, ui.level]
+                    .contains(&Level::Cluster)
+                    .then_some(timing.real_ms);
+            }
+            if old.scene == playing.scene {
+                playing = Playing { timing, can_move, ..old };
+            } else if can_move {
+                playing.pace = place.pace(&before);
+            }
+        }
+        self.shown = Some((playing.clone(), place));
+        playing
+    }
+
+    /// Returns the circles from which the ring rolls up or unrolls, where they were on the screen. Both pictures end at the stage's
+    /// right edge.
+    pub fn circles(&self) -> Option<Rc<Scene>> {
+        let (playing, _) = self.shown.as_ref()?;
+        let is_recent = playing.timing.real_ms - self.rolled_ms? < SETTLING_MS;
+        let old = self.previous.as_ref().filter(|_| is_recent && playing.can_move)?;
+        let circles =
+            old.elements.iter().filter(|element| element.id.kind == ElementKind::Member).map(
+                |element| {
+                    let x = (element.rect.center_x() + playing.scene.width - old.width)
+                        .max(element.rect.width() / 2);
+                    Element {
+                        rect: Rect::around(
+                            x,
+                            element.rect.center_y(),
+                            element.rect.width(),
+                            element.rect.height(),
+                        ),
+                        ..element.clone()
+                    }
+                },
+            );
+        let elements: Vec<Element> = circles.collect();
+        (!elements.is_empty()).then(|| Rc::new(Scene { elements, ..Scene::default() }))
+    }
+}
+
+/// How long it may take until the stage has been measured again.
+const SETTLING_MS: f64 = 500.0;

@@ -1,0 +1,100 @@
+//! Log entries, WAL records and answers in words. Commands, errors and field names are etcd's own in every language.
+
+use model::{
+    present::{
+        closeup::wal::RecordContent,
+        cluster::frame::Answer,
+        entry::{EntryContent, Through},
+    },
+    text::{Words, size},
+};
+
+/// An entry in one line.
+pub(crate) fn entry(words: Words, content: &EntryContent) -> String {
+    let text = &words.raft;
+    match content {
+        EntryContent::Empty => text.no_op.to_string(),
+        EntryContent::Command(command) => command.clone(),
+        EntryContent::Publish(name) => text.publish(name),
+        EntryContent::Version(version) => text.version(version),
+        EntryContent::LeaveJoint => text.leave_joint.to_string(),
+        EntryContent::Change { through, changes } => {
+            let changes: Vec<String> =
+                changes.iter().map(|(change, member)| text.change(*change, *member)).collect();
+            let changes = changes.join(words.inspect.comma);
+            match through {
+                Through::Simple => changes,
+                Through::JointLeft => text.joint_left(&changes),
+                Through::JointKept => text.joint_kept(&changes),
+            }
+        }
+        EntryContent::Unreadable(error) => error.clone(),
+    }
+}
+
+/// Explains what an entry is for, because clients didn't ask for most of the first ones.
+pub(crate) fn purpose(
+    words: Words,
+    content: &EntryContent,
+    revision: Option<i64>,
+) -> Option<String> {
+    let text = &words.raft;
+    match content {
+        EntryContent::Command(_) | EntryContent::Unreadable(_) => revision.map(|it| text.made(it)),
+        EntryContent::Empty => Some(text.empty_why.into()),
+        EntryContent::Publish(_) => Some(text.publish_why.into()),
+        EntryContent::Version(_) => Some(text.version_why.into()),
+        EntryContent::Change { .. } | EntryContent::LeaveJoint => Some(text.change_why.into()),
+    }
+}
+
+/// A record in one line.
+pub(crate) fn record(words: Words, content: &RecordContent) -> String {
+    let (own, held) = parts(content);
+    held.map_or(own.clone(), |held| own + &entry(words, held))
+}
+
+/// Returns a record's fields under the names that the file format uses, and the entry in the record.
+fn parts(content: &RecordContent) -> (String, Option<&EntryContent>) {
+    let own = match content {
+        RecordContent::Metadata(m) => {
+            format!("node_id {:x}, cluster_id {:x}", m.node_id, m.cluster_id)
+        }
+        RecordContent::Entry { index, term, content, .. } => {
+            return (format!("index {index}, term {term}: "), Some(content));
+        }
+        RecordContent::State(s) => format!("term {}, vote {}, commit {}", s.term, s.vote, s.commit),
+        RecordContent::Crc(crc) => format!("{crc:08x}"),
+        RecordContent::Snapshot { index, term } => format!("index {index}, term {term}"),
+        RecordContent::Unknown(number) => format!("type {number}"),
+        RecordContent::Damaged(error) => error.clone(),
+    };
+    (own, None)
+}
+
+/// Describes an answer in a few words.
+pub fn answer_text(words: Words, answer: &Answer) -> String {
+    let stage = &words.stage;
+    match answer {
+        Answer::Written { revision } => stage.written(*revision),
+        Answer::Deleted(n) => stage.deleted(*n),
+        Answer::Counted(n) => stage.counted(*n),
+        Answer::Found { key, value, more: false } => format!("{key} = {value}"),
+        Answer::Found { key, value, more: true } => format!("{key} = {value}, …"),
+        Answer::Added(id) => stage.added(*id),
+        Answer::Members(ids) => ids.iter().map(|id| id.to_string()).collect::<Vec<_>>().join(" "),
+        Answer::Decided { succeeded: true, revision } => stage.txn_succeeded(*revision),
+        Answer::Decided { succeeded: false, revision } => stage.txn_failed(*revision),
+        Answer::Compacted => stage.compacted.to_string(),
+        Answer::Defragmented => stage.defragmented.to_string(),
+        Answer::Saved(bytes) => size(*bytes as u64),
+        Answer::Lease { id, ttl } => stage.lease(*ttl, &format!("{id:x}")),
+        Answer::Leases(n) => stage.leases(*n),
+        Answer::Events { events, revision } => stage.heard(*events, *revision),
+        Answer::Moved => stage.moved.to_string(),
+        Answer::Status { member, term, index } => stage.status(*member, *term, *index),
+        Answer::Hash(hash) => stage.hash(*hash),
+        Answer::Plain(fields) => fields.clone(),
+        Answer::Refused(error) => error.clone(),
+    }
+}

@@ -1,0 +1,199 @@
+//! A member: a circle in the colour of its term. The leader's is filled and has a crown.
+
+use super::Painter;
+use crate::ui::icon::CROWN;
+use engine::{base::MachineId, sim::World};
+use model::{
+    present::{
+        cluster::{
+            frame::{Held, MemberView, Role, Standing},
+            members::standing,
+        },
+        rows::Row,
+    },
+    scene::{
+        Beat, Control, Element, ElementKind, Font, Hue, Point, Rect, Scene, Shape, Style, Text,
+        Tone,
+    },
+    text::Words,
+};
+
+/// From this diameter on, a follower has a strong outline.
+const BOLD_DIAMETER: i32 = 56;
+const OVERDUE_TICKS: u64 = 2;
+/// The corners of a learner's square.
+const LEARNER_WIDTH_PER_RADIUS: i32 = 8;
+const LEARNER_MIN_RADIUS: i32 = 6;
+
+impl Painter<'_> {
+    /// Draws a member's circle with its election timer.
+    pub fn member(&self, scene: &mut Scene, row: &Row, circle: Rect) {
+        let (view, text) = (&row.member, &self.words.rows);
+        let mut name = spoken(self.words, view);
+        if let Some(tally) = &row.tally {
+            name = text.with_tally(&name, text.topic(tally.topic), &text.outcome(tally));
+        }
+
+        let theme = if circle.height() >= self.theme.tile_height {
+            self.theme.enlarged()
+        } else {
+            self.theme
+        };
+        let body = Element { type_size: theme.type_size, ..body(view, circle, 0) };
+        let states =
+            [state_word(self.words, view)].into_iter().chain(view.alarm.map(|it| it.name()));
+        let revision = view.revision.map(|revision| format!("revision {revision}"));
+        scene.add(
+            body.aliases(states.map(String::from).chain(revision))
+                .control(Control::Button(name))
+                .changes(Beat::Win),
+        );
+
+        // a heartbeat resets the timer at every tick, so it only shows once one is missing
+        if let Some((part @ OVERDUE_TICKS.., whole)) = view.timer {
+            let rect = circle.expand(self.theme.stroke);
+            let timer = Element::new(
+                ElementKind::Timer.of(view.id),
+                rect,
+                Shape::Arc { part, whole },
+                Style::Line,
+            );
+            scene.add(timer.hue(Hue::Term(view.term)).classes("timer"));
+        }
+    }
+
+    /// Pins the term to a circle, and the crown above it, or beside it if `frame` is low.
+    pub fn member_badges(&self, scene: &mut Scene, view: &MemberView, circle: Rect, frame: Rect) {
+        let theme = &self.theme;
+        let hue = Hue::Term(view.term);
+        if view.role == Role::Leader && !view.paused {
+            let around = circle.expand(theme.padding);
+            let is_above = circle.top - frame.top >= theme.line_height;
+            let center = if is_above {
+                around.center_top()
+            } else {
+                Point { x: circle.right + theme.stroke, y: circle.top + theme.gap }
+            };
+            let crown = Element::new(
+                ElementKind::Crown.of(view.id),
+                Rect::square(center, theme.dot),
+                Shape::Sign(CROWN),
+                Style::Solid,
+            );
+            scene.add(crown.hue(hue).beat(Beat::Win));
+        }
+
+        if view.role != Role::Crashed {
+            let right = circle.left + theme.stroke;
+            let term =
+                theme.fit([Text::literal(view.term), Text::literal("…")], right - frame.left);
+            let width =
+                (theme.width(&term) + theme.gap).max(theme.line_height).min(right - frame.left);
+            let y = (circle.top + theme.gap).max(frame.top + theme.line_height / 2);
+            let rect = Rect::between(right - width, right, y, theme.line_height);
+            scene.add(
+                theme
+                    .tile(ElementKind::Term.of(view.id), &[term], Style::Tinted, rect)
+                    .shape(Shape::Round)
+                    .hue(hue),
+            );
+        }
+    }
+}
+
+/// Returns a member's circle, with its name `name_y` pixels below the middle. A learner is square.
+pub fn body(view: &MemberView, rect: Rect, name_y: i32) -> Element {
+    let style = match view.role {
+        _ if view.standing == Standing::Awaited => Style::Dotted,
+        _ if view.paused => Style::Dashed,
+        Role::Leader => Style::Solid,
+        Role::Follower if rect.width() >= BOLD_DIAMETER => Style::Bold,
+        Role::Follower => Style::Outlined,
+        Role::PreCandidate | Role::Candidate => Style::Dotted,
+        Role::Crashed => Style::Dashed,
+    };
+    let shape = if view.learner {
+        Shape::Box((rect.width() / LEARNER_WIDTH_PER_RADIUS).max(LEARNER_MIN_RADIUS))
+    } else {
+        Shape::Round
+    };
+    let is_out = view.role == Role::Crashed || view.standing == Standing::Removed;
+    let tone = if style == Style::Solid { Tone::Inverse } else { Tone::Ink };
+    let learner = if view.learner { " learner" } else { "" };
+    Element::new(ElementKind::Member.of(view.id), rect, shape, style)
+        .hue(if is_out { Hue::Grey } else { Hue::Term(view.term) })
+        .caption(name_y, &view.id.to_string(), Font::BoldLiteral, tone)
+        .classes(&format!("member {}{learner}", keyword(view)))
+}
+
+/// The state of a member in a word or two: its standing if that's unusual, else its role.
+pub fn state_word(words: Words, view: &MemberView) -> &'static str {
+    match (view.standing, view.role) {
+        (Standing::Awaited, _) => words.stage.awaited,
+        (Standing::Removed, _) => words.stage.removed,
+        (Standing::Member, _) if view.paused => words.stage.paused,
+        (Standing::Member, Role::Crashed) if view.crash.is_some() => words.stage.fatal_error,
+        (Standing::Member, Role::Follower) if view.learner => words.stage.learner,
+        (Standing::Member, role) => words.stage.role(role),
+    }
+}
+
+/// The word inside the circle. A plain follower has none: only what differs is labelled.
+pub fn label(words: Words, view: &MemberView) -> Option<&'static str> {
+    match (view.standing, view.role) {
+        (Standing::Awaited, _) => Some(words.stage.awaited_short),
+        (Standing::Member, Role::PreCandidate) if !view.paused => {
+            Some(words.stage.pre_candidate_short)
+        }
+        (Standing::Member, Role::Follower) if !view.paused && !view.learner => None,
+        _ => Some(state_word(words, view)),
+    }
+}
+
+/// A member in one sentence, for screen readers.
+pub fn spoken(words: Words, view: &MemberView) -> String {
+    let state = state_word(words, view);
+    if view.role == Role::Crashed {
+        return words.stage.member_down(view.id, state);
+    }
+    let member =
+        words.stage.member(view.id, state, view.term, view.commit, view.applied, view.last);
+    let member = format!("{member}, {}", stored(words, view));
+    match view.alarm {
+        Some(alarm) => words.stage.with_alarm(&member, alarm.name()),
+        None => member,
+    }
+}
+
+/// A member's revision and its value of your key, in words.
+pub fn stored(words: Words, view: &MemberView) -> String {
+    let text = &words.stage;
+    let revision = view.revision.map(|revision| text.revision(revision)).unwrap_or_default();
+    let Some(Held { key, value, newest, .. }) = &view.held else { return revision };
+    let holds = match value {
+        Some(value) if !newest => text.holds_older(key, value),
+        Some(value) => text.holds(key, value),
+        None => text.holds_none(key),
+    };
+    format!("{revision}, {holds}")
+}
+
+fn keyword(view: &MemberView) -> &'static str {
+    match view.role {
+        _ if view.standing == Standing::Awaited => "awaited",
+        Role::Follower => "follower",
+        Role::PreCandidate => "pre-candidate",
+        Role::Candidate => "candidate",
+        Role::Leader => "leader",
+        Role::Crashed => "crashed",
+    }
+}
+
+/// Returns what a restart would do to a member that isn't running.
+pub fn why_down(words: Words, world: &World, member: MachineId) -> &'static str {
+    match world.machine(member) {
+        Some(machine) if standing(world, machine) == Standing::Removed => words.story.removed,
+        Some(machine) if !machine.has_log() => words.story.no_disk,
+        _ => words.story.down_more,
+    }
+}

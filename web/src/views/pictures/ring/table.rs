@@ -1,0 +1,159 @@
+//! The stage as tables: the same frame, with the same actions.
+
+use super::signs::picture;
+use crate::{
+    ui::{
+        send,
+        table::{Column, plain, table},
+        translatable,
+    },
+    views::pictures::{
+        menus::actions::offer,
+        parts::member::{state_word, stored},
+    },
+};
+use engine::base::{NONE, Name};
+use model::{
+    present::cluster::frame::{Frame, MemberView, PacketView, Role},
+    scene::{Hue, term_class},
+    state::{
+        lab::{
+            Selection,
+            composer::{Composer, Verb},
+        },
+        msg::{GestureMsg, Msg},
+    },
+    text::{Words, span},
+};
+use std::rc::Rc;
+use yew::prelude::*;
+
+#[derive(Properties, PartialEq)]
+pub struct TableProps {
+    pub words: Words,
+    pub frame: Rc<Frame>,
+    pub on: Callback<Msg>,
+}
+
+#[component]
+pub fn StageTable(props: &TableProps) -> Html {
+    let TableProps { words, frame, on } = props;
+    let stage = &words.stage;
+    let members = frame.members.iter().map(|view| member_row(*words, frame, view, on));
+    let packets = frame.packets.iter().map(|packet| packet_row(*words, frame, packet, on));
+    let piles = frame.piles.iter().map(|(from, to, more)| {
+        html! {
+            <tr>
+                <th scope="row">{ stage.more(*more) }</th>
+                <td>{ from.to_string() }</td><td>{ to.to_string() }</td><td></td><td></td><td></td>
+            </tr>
+        }
+    });
+    let packets = packets.chain(piles);
+    let links = frame.links.iter().filter(|link| link.cut_ab || link.cut_ba || link.held);
+    let links: Vec<Html> = links
+        .map(|link| {
+            let cut = link.cut_ab || link.cut_ba;
+            let state = if cut { stage.cut_state } else { stage.held_state };
+            let selection = Selection::Link(link.a, link.b);
+            html! {
+                <tr>
+                    <th scope="row">{ link.a.to_string() }</th><td>{ link.b.to_string() }</td>
+                    <td>{ state }</td><td>{ actions(*words, frame, selection, on) }</td>
+                </tr>
+            }
+        })
+        .collect();
+    translatable(html! {
+        <div class="as-table" tabindex="0" role="region" aria-label={stage.table_members}>
+            <h3>{ stage.table_members }</h3>
+            { table("members", &plain(stage.columns_member), members) }
+            <h3>{ stage.table_messages }</h3>
+            if frame.packets.is_empty() {
+                <p class="none">{ stage.no_messages }</p>
+            } else {
+                { table("", &columns(stage.columns_message), packets) }
+            }
+            <h3>{ stage.table_links }</h3>
+            if links.is_empty() {
+                <p class="none">{ stage.no_links }</p>
+            } else {
+                { table("", &columns(stage.columns_link), links.into_iter()) }
+            }
+        </div>
+    })
+}
+
+/// The message and link columns. The last one is for actions.
+fn columns(names: &'static [&'static str]) -> Vec<Column<'static>> {
+    plain(&[names, &[""]].concat())
+}
+
+fn member_row(words: Words, frame: &Frame, view: &MemberView, on: &Callback<Msg>) -> Html {
+    let nobody = |of: Name| if of.id == NONE { "–".to_string() } else { of.to_string() };
+    let selection = Selection::Member(view.id);
+    let cells = if view.role == Role::Crashed {
+        vec!["–".to_string(); 6]
+    } else {
+        vec![
+            view.term.to_string(),
+            nobody(view.vote),
+            nobody(view.lead),
+            view.commit.to_string(),
+            view.applied.to_string(),
+            view.last.to_string(),
+        ]
+    };
+    let select = send(on, Msg::Select(selection));
+    let all = (cells.len() + 1).to_string();
+    html! {
+        <>
+            <tr class={term_class(view.term)}>
+                <th scope="row" rowspan="2">
+                    <button class="quiet" onclick={select}>{ view.id.to_string() }</button>
+                </th>
+                <td>{ state_word(words, view) }</td>
+                { for cells.into_iter().map(|cell| html! { <td class="mono">{ cell }</td> }) }
+            </tr>
+            <tr class="deeds">
+                <td colspan={all}><p>{ stored(words, view) }</p>{ actions(words, frame, selection, on) }</td>
+            </tr>
+        </>
+    }
+}
+
+fn packet_row(words: Words, frame: &Frame, packet: &PacketView, on: &Callback<Msg>) -> Html {
+    let hue = packet.term.map_or(Hue::You, Hue::Term);
+    let term = packet.term.map_or("–".to_string(), |term| term.to_string());
+    let left = match packet.held {
+        true => words.stage.held_state.to_string(),
+        false => span(packet.due.since(frame.now)),
+    };
+    html! {
+        <tr>
+            <th scope="row" translate="no">
+                { picture(packet.class, packet.refuses || packet.reads, hue) }
+                { &packet.name }
+                if !packet.name.ends_with(&packet.brief) { { " " }{ &packet.brief } }
+            </th>
+            <td>{ packet.from.to_string() }</td><td>{ packet.to.to_string() }</td>
+            <td class="mono">{ term }</td><td class="mono">{ left }</td>
+            <td>{ actions(words, frame, Selection::Packet(packet.id), on) }</td>
+        </tr>
+    }
+}
+
+fn actions(words: Words, frame: &Frame, selection: Selection, on: &Callback<Msg>) -> Html {
+    let all = offer(words, frame, selection).map(|offer| offer.actions).unwrap_or_default();
+    let buttons = all.iter().map(|action| action.view("action small", on));
+    let member = frame
+        .members
+        .iter()
+        .find(|it| selection == Selection::Member(it.id) && it.revision.is_some());
+    let requests = member.into_iter().flat_map(|view| {
+[(words.stage.write_here, Verb::Put), (words.stage.read_here, Verb::Get)].map(|(label, verb)| {
+let request = Composer::default().with_verb(verb).at_member(Some(view.id));
+html! { <button class="action small" onclick={send(on, Msg::Gesture(GestureMsg::Send(request)))}>{ label }</button> }
+})});
+    html! { <span class="row">{ for buttons }{ for requests }</span> }
+}

@@ -1,0 +1,266 @@
+//! What passes between the rows. A message that can't cross a tear dies in it.
+
+use super::{Drawing, layout::RowFrames};
+use crate::views::pictures::parts::sign::sign;
+use engine::base::MachineId;
+use model::{
+    present::{
+        cluster::message::Class,
+        rows::{
+            log::Entry,
+            network::{Cut, Lost, Message},
+        },
+    },
+    scene::{
+        Anchor, Beat, Control, CubicBezier, Element, ElementKind, Em, Flight, Hue, MotionPath,
+        Origin, Point, Rect, Scene, Shape, Style, Text, Tone,
+    },
+};
+
+/// More cut links than this would be a tangle.
+const MAX_CUTS: usize = 3;
+/// An arc bulges by one pixel more for this many that it spans.
+const HEIGHT_PER_BULGE: i32 = 5;
+const MAX_BULGE: Em = Em(3.4);
+/// How far a message gets, from 0 to 1: if it's held, on a cut link, and to a member that is down.
+const HELD_AT: f64 = 0.25;
+const CUT_AT: f64 = 0.5;
+const LOST_AT_RECEIVER: f64 = 0.9;
+/// The dot of a routine message, and of a followed one.
+const SMALL_DOT: &str = "M-3 0a3 3 0 0 1 6 0a3 3 0 0 1 -6 0Z";
+const LARGE_DOT: &str = "M-6 0a6 6 0 0 1 12 0a6 6 0 0 1 -12 0Z";
+
+impl Drawing<'_> {
+    pub(super) fn messages(&self, scene: &mut Scene) {
+        let network = &self.rows.network;
+        if network.cuts.len() > MAX_CUTS {
+            scene.add(self.count_of_cuts(network.cuts.len()));
+        } else {
+            for cut in &network.cuts {
+                self.cut(scene, *cut);
+            }
+        }
+
+        self.arrows(scene);
+        if self.rows.script.is_none() {
+            for &(from, to) in self.rows.request.iter().flat_map(|request| &request.trails) {
+                let Some((sender, receiver)) = self.ends(from, to) else { continue };
+                trail(scene, from, to, self.arc(sender, receiver));
+            }
+        }
+        for lost in &network.lost {
+            self.lost(scene, *lost);
+        }
+        for message in &network.messages {
+            self.message(scene, message);
+        }
+    }
+
+    pub(super) fn ends(&self, from: MachineId, to: MachineId) -> Option<(&RowFrames, &RowFrames)> {
+        self.layout.row(from).zip(self.layout.row(to))
+    }
+
+    /// Returns the way through the gutter from one circle to another.
+    pub(super) fn arc(&self, from: &RowFrames, to: &RowFrames) -> CubicBezier {
+        let [start, end] = [from, to].map(|row| row.circle.expand(self.theme.gap).right_center());
+        let bulge = (end.y - start.y).abs() / HEIGHT_PER_BULGE;
+        CubicBezier::via_x(
+            start,
+            (self.columns.gutter.left + bulge)
+                .min(self.columns.gutter.left + self.theme.px(MAX_BULGE))
+                .min(self.columns.gutter.right),
+            end,
+        )
+    }
+
+    /// Returns the way of a message that won't arrive. Receivers have their own places in the tear, as
+    /// far as there is room.
+    fn dead_end(&self, from: &RowFrames, to: &RowFrames, is_lost_at_receiver: bool) -> CubicBezier {
+        let arc = self.arc(from, to);
+        if is_lost_at_receiver {
+            return arc.until(LOST_AT_RECEIVER);
+        }
+        let Some(tear) = self.layout.tear_between(from, to) else { return arc.until(CUT_AT) };
+
+        let beyond: Vec<&RowFrames> =
+            self.layout.rows.iter().filter(|row| row.sheet != from.sheet).collect();
+        let position = beyond.iter().position(|row| row.member == to.member).unwrap_or(0) as i32;
+        let gutter = self.columns.gutter;
+        let pitch = self.theme.line_height + self.theme.stroke;
+        // from the right, to stay clear of the arcs that arrive
+        let places = (gutter.width() / pitch).min(beyond.len() as i32);
+        let from_right = (places - 1 - position).max(0);
+        let end = Point { x: gutter.right - pitch * from_right - pitch / 2, y: tear.center_y() };
+        CubicBezier::via_x(arc.from, end.x, end)
+    }
+
+    fn lost(&self, scene: &mut Scene, lost: Lost) {
+        let Some((from, to)) = self.ends(lost.from, lost.to) else { return };
+        let route = self.dead_end(from, to, lost.is_lost_at_receiver);
+        if lost.is_followed {
+            trail(scene, lost.from, lost.to, route);
+        }
+
+        let (style, hue) = if lost.is_followed {
+            (Style::Outlined, Hue::Alarm)
+        } else {
+            (Style::Plain, Hue::Grey)
+        };
+        let rect = Rect::square(route.to, self.theme.line_height);
+        let is_covering = scene
+            .elements
+            .iter()
+            .any(|it| matches!(it.shape, Shape::Lost | Shape::None) && it.rect.intersects(rect));
+        if lost.is_followed
+            || !is_covering && (!self.hints.is_guided || self.rows.request.is_some())
+        {
+            let mark = Element::new(
+                ElementKind::Lost { from: lost.from, to: lost.to }.shared(),
+                rect,
+                Shape::Lost,
+                style,
+            );
+            scene.add(mark.hue(hue).origin(Origin::Along(route)).beat(Beat::Send));
+        }
+    }
+
+    fn message(&self, scene: &mut Scene, message: &Message) {
+        let packet = &message.packet;
+        let Some((from, to)) = self.ends(message.from, message.to) else { return };
+        let copies: Vec<Element> =
+            message.entries.iter().filter_map(|it| self.entry_in_flight(message, it)).collect();
+        if !copies.is_empty() && !packet.held && !message.is_doomed {
+            return scene.elements.extend(copies);
+        }
+        // a story has arrows for the messages that arrive
+        if self.rows.script.is_some() && !message.is_doomed && !packet.held {
+            return;
+        }
+
+        let route =
+            if message.is_doomed { self.dead_end(from, to, false) } else { self.arc(from, to) };
+        let is_request_waiting =
+            self.rows.request.as_ref().is_some_and(|request| request.is_waiting());
+        if message.is_followed && is_request_waiting {
+            trail(scene, message.from, message.to, route);
+        }
+
+        let id = ElementKind::Message(packet.id).shared();
+        let rect = Rect::square(route.point(HELD_AT), self.theme.line_height);
+        let hue = packet.term.map_or(Hue::Grey, Hue::Term);
+        let is_answer = matches!(
+            packet.class,
+            Class::AppendAnswer | Class::HeartbeatAnswer | Class::VoteAnswer
+        );
+        let is_routine = matches!(
+            packet.class,
+            Class::Heartbeat | Class::HeartbeatAnswer | Class::Append | Class::AppendAnswer
+        );
+        // a lesson is about logs and keys, and the ring has its heartbeats
+        if self.hints.is_guided
+            && is_routine
+            && !(message.is_followed && is_request_waiting || packet.refuses || packet.held)
+        {
+            return;
+        }
+        let mark = if message.is_followed && is_request_waiting {
+            Element::new(id, rect, Shape::Sign(LARGE_DOT), Style::Solid).hue(Hue::You)
+        } else if is_routine && !packet.refuses {
+            Element::new(id, rect, Shape::Sign(SMALL_DOT), Style::Outlined).hue(hue)
+        } else {
+            sign(packet.class, packet.refuses).element(id, rect).hue(hue)
+        };
+        let mark = mark.control(Control::Pointer).beat(if is_answer {
+            Beat::Acknowledge
+        } else {
+            Beat::Send
+        });
+        scene.add(if packet.held {
+            mark
+        } else {
+            mark.flying(flight(message, route), self.rows.now)
+        });
+    }
+
+    /// Returns an entry on its way along its column. It names its receiver, so that it can't be
+    /// taken for the entry of a row that it passes.
+    fn entry_in_flight(&self, message: &Message, entry: &Entry) -> Option<Element> {
+        let (from, to) = self.ends(message.from, message.to)?;
+        let start = self.indexes?.around(entry.index as i64, from.entries)?;
+        let end = to.entries.with_x_of(start);
+
+        // it's the receiver's entry already, so it stays the same element when it lands
+        let id = ElementKind::Entry { index: entry.index, term: entry.term }.of(message.to);
+        let text = Text::literal(format!("→ {}", message.to)).tone(Tone::Hue);
+        let copy =
+            self.theme.chip(id, text, Style::Dashed, end, Anchor::Middle).shape(Shape::Round);
+        let copy = copy
+            .hue(if entry.is_followed { Hue::You } else { Hue::Term(entry.term) })
+            .control(Control::Pointer)
+            .beat(Beat::Send);
+
+        // a step holds the clock as the message leaves, so it shows where the message is going
+        let flight = flight(message, CubicBezier::straight(start.center(), end.center()));
+        Some(if self.rows.script.is_some() {
+            copy.origin(Origin::Flight(flight))
+        } else {
+            copy.flying(flight, self.rows.now)
+        })
+    }
+
+    /// Draws a crossed line, which is an arrow if only one direction is cut.
+    fn cut(&self, scene: &mut Scene, Cut { from, to, is_one_way }: Cut) {
+        let Some((sender, receiver)) = self.ends(from, to) else { return };
+        let route = self.arc(sender, receiver);
+        let shape = if is_one_way { Shape::Arrow(route) } else { Shape::Curve(route) };
+        scene.add(
+            Element::new(
+                ElementKind::Cut { from, to }.shared(),
+                Rect::default(),
+                shape,
+                Style::Thin,
+            )
+            .hue(Hue::Alarm),
+        );
+
+        let rect = Rect::square(route.point(CUT_AT), self.theme.line_height);
+        scene.add(
+            Element::new(
+                ElementKind::CutMark { from, to }.shared(),
+                rect,
+                Shape::Lost,
+                Style::Outlined,
+            )
+            .hue(Hue::Alarm),
+        );
+    }
+
+    /// Returns a button in the free corner of the header, which leads to the ring.
+    fn count_of_cuts(&self, count: usize) -> Element {
+        let frame = Rect { right: self.columns.gutter.right, ..self.layout.titles };
+        let name = self.painter.words.rows.cuts(count);
+        let text = self
+            .theme
+            .fit([Text::words(&name), Text::literal(format!("{count} ×"))], frame.width());
+        self.theme
+            .label(ElementKind::Cuts.shared(), &text.tone(Tone::Alarm), frame, Anchor::Start)
+            .control(Control::Button(name))
+    }
+}
+
+fn flight(message: &Message, route: CubicBezier) -> Flight {
+    Flight {
+        way: MotionPath::CubicBezier(route),
+        sent: message.packet.sent,
+        due: message.packet.due,
+    }
+}
+
+/// Draws the way that a message of the followed request has taken. Both directions share it.
+fn trail(scene: &mut Scene, from: MachineId, to: MachineId, route: CubicBezier) {
+    let [there, back] =
+        [(from, to), (to, from)].map(|(from, to)| ElementKind::Trail { from, to }.shared());
+    if scene.find(&there).or(scene.find(&back)).is_none() {
+        scene.add(Element::curve(there, route, Style::Faint).hue(Hue::You).beat(Beat::Send));
+    }
+}

@@ -1,0 +1,75 @@
+//! All members side by side: a row for each, with its log and its store.
+//!
+//! `plan` chooses each row's level of detail, `layout` places the frames, and the rest draws into them.
+
+mod arrows;
+mod gutter;
+mod handles;
+mod header;
+pub mod layout;
+mod messages;
+mod plan;
+mod requests;
+mod row;
+mod sheets;
+
+use crate::views::pictures::{
+    handles::HandleBuilder,
+    parts::{LayoutHints, Painter},
+};
+use layout::{Columns, Layout};
+use model::{
+    present::rows::Rows,
+    scene::{Scale, Scene, Theme},
+};
+
+struct Drawing<'a> {
+    painter: Painter<'a>,
+    theme: Theme,
+    rows: &'a Rows,
+    columns: &'a Columns,
+    layout: Layout,
+    /// `None` if a narrow stage shows the stores.
+    indexes: Option<Scale<'a>>,
+    revisions: Scale<'a>,
+    hints: &'a LayoutHints,
+}
+
+/// Draws the rows. If even thin ones don't fit, the scene is higher than the stage.
+pub fn scene(
+    painter: Painter,
+    rows: &Rows,
+    columns: &Columns,
+    hints: &LayoutHints,
+    handles: Option<&mut HandleBuilder>,
+) -> Scene {
+    let layout = Layout::new(rows, columns, hints);
+    let mut scene = Scene {
+        width: hints.stage.width(),
+        height: hints.stage.height().max(layout.bottom()),
+        elements: Vec::new(),
+    };
+    let drawing = Drawing {
+        painter,
+        theme: painter.theme,
+        rows,
+        columns,
+        layout,
+        indexes: columns.index_scale(rows, hints),
+        revisions: columns.revision_scale(rows, hints),
+        hints,
+    };
+
+    drawing.header(&mut scene);
+    drawing.sheets(&mut scene, handles.is_some());
+    for (row, frames) in drawing.placed_rows() {
+        drawing.row(&mut scene, row, frames);
+        drawing.requests(&mut scene, row, frames);
+    }
+    drawing.gutters(&mut scene, handles.as_deref());
+    drawing.messages(&mut scene);
+    if let Some(handles) = handles {
+        drawing.handles(&mut scene, handles);
+    }
+    scene
+}

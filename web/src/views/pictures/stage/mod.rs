@@ -1,0 +1,187 @@
+//! The picture of the members: side by side, or one of them from the inside. The two share their
+//! elements and one player, so what you follow travels from one to the other.
+
+mod table;
+mod view;
+
+use crate::views::pictures::{
+    handles::HandleBuilder,
+    inside::{self, layout::Halves},
+    parts::{FormFactor, LayoutHints, Painter},
+    rows::{self, layout::Columns},
+};
+use engine::{base::MachineId, sim::World};
+use model::{
+    present::{
+        cluster::frame::Frame,
+        member::{
+            Disks,
+            staging::{CardId, is_between_members},
+        },
+        play::{compaction::Preview, subject},
+        rows::{
+            Opened, Rows, Source,
+            log::{Agreement, Chosen},
+        },
+    },
+    scene::{Em, Gestures, Point, Rect, Scene, Theme},
+    state::{
+        State,
+        lab::composer::Verb,
+        ui::{level::Level, options::Choice},
+    },
+    text::Words,
+};
+pub use table::tables;
+pub use view::stage;
+
+/// A narrower stage scrolls.
+const MIN_WIDTH: Em = Em(26.0);
+
+pub struct Picture {
+    pub rows: Rows,
+    pub scene: Scene,
+    pub gestures: Gestures,
+    form_factor: FormFactor,
+}
+
+impl Picture {
+    /// Returns the picture that the page's state asks for.
+    pub fn new(
+        words: Words,
+        theme: Theme,
+        state: &State,
+        frame: &Frame,
+        disks: &mut Disks,
+    ) -> Picture {
+        let State { lab, ui, guide, .. } = state;
+        let (timeline, world) = (lab.timeline(), lab.timeline().world());
+        let key = ui.options.choice.key.clone().or(lab.composer.key.clone());
+        let source = Source {
+            timeline,
+            frame,
+            choice: &Choice { key, ..ui.options.choice },
+            revision: lab.composer.revision(world),
+            followed: guide.followed(),
+            opened: opened(state),
+            compaction: Preview::new(world, &lab.composer)
+                .filter(|it| !it.is_too_old())
+                .map(|it| it.at),
+            lesson: guide.reading(),
+        };
+
+        let stage = Rect::from_size(
+            (ui.stage.width as i32).max(theme.px(MIN_WIDTH)),
+            ui.stage.height as i32,
+        );
+        let subjects = match state.member() {
+            Some(member) if guide.reading().is_some() => subjects_of_lesson(world, member),
+            _ if lab.composer.verb == Some(Verb::Watch) => &[CardId::Watchers],
+            _ => &[],
+        };
+        let is_left_of_stage = |(x, _): &(i32, i32)| *x <= 0;
+        let hints = LayoutHints {
+            prompt: ui.stage.prompt.filter(is_left_of_stage).map(|(x, y)| Point { x, y }),
+            half: ui.options.half,
+            endpoint: state.endpoint(),
+            subjects,
+            is_guided: guide.detour().is_none()
+                && (guide.following().is_some() || guide.reading().is_some()),
+            ..LayoutHints::new(theme, stage, world)
+        };
+        Picture::draw(
+            words,
+            &source,
+            &hints,
+            disks.of_record(lab.record_id),
+            HandleBuilder::new(words, state, frame),
+        )
+    }
+
+    /// Decides how many columns fit, reads that much of the members, and draws it.
+    pub fn draw(
+        words: Words,
+        source: &Source,
+        hints: &LayoutHints,
+        disks: &mut Disks,
+        mut handles: Option<HandleBuilder>,
+    ) -> Picture {
+        let theme = hints.theme;
+        let (scene, rows, form_factor) = if let Some(opened) = source.opened.filter(shows_cards) {
+            let halves = Halves::new(hints, opened);
+            let rows = Rows::read(source, halves.capacity, disks);
+            let painter = Painter { theme, words, names: &rows.short_names() };
+            (
+                inside::scene(painter, &rows, &halves, hints, handles.as_mut()),
+                rows,
+                halves.form_factor,
+            )
+        } else {
+            let columns = Columns::new(hints);
+            let rows = Rows::read(source, columns.capacity, disks);
+            let painter = Painter { theme, words, names: &rows.short_names() };
+            (
+                rows::scene(painter, &rows, &columns, hints, handles.as_mut()),
+                rows,
+                columns.form_factor,
+            )
+        };
+
+        let mut gestures = handles.map(|handles| handles.gestures).unwrap_or_default();
+        if let [Chosen { index, term, .. }] = rows.chosen[..] {
+            gestures.chosen = Some(subject::of_entry(source.timeline, index, term));
+        }
+        Picture { rows, scene, gestures, form_factor }
+    }
+}
+
+/// Returns the level that is on the stage. A member's story is in the rows while it's between members.
+pub fn shown_level(state: &State) -> Level {
+    if opened(state).is_some_and(|opened| !shows_cards(&opened)) {
+        Level::Rows
+    } else {
+        state.ui.level
+    }
+}
+
+fn shows_cards(opened: &Opened) -> bool {
+    opened.story.is_none_or(|(story, done)| !is_between_members(story, done))
+}
+
+fn opened(state: &State) -> Option<Opened<'_>> {
+    if state.ui.level != Level::Member {
+        return None;
+    }
+    let member = state.member()?;
+    let following =
+        state.guide.following().filter(|it| it.level == Level::Member && it.story.member == member);
+    Some(Opened { member, story: following.map(|it| (&it.story, it.done)) })
+}
+
+/// Returns the cards that a lesson opens a member for, if it tells no story. For the logs it would
+/// show the rows, and it only sets up watchers or leases in order to talk about them.
+pub fn subjects_of_lesson(world: &World, member: MachineId) -> &'static [CardId] {
+    let Some(server) = world.machine(member).and_then(|machine| machine.server.as_ref()) else {
+        return &[CardId::Database, CardId::Wal];
+    };
+    if server.watches().watchable().watchers().next().is_some() {
+        &[CardId::Watchers, CardId::Database]
+    } else if !server.lessor().is_empty() {
+        &[CardId::Leases, CardId::Keys]
+    } else {
+        &[CardId::Keys, CardId::Database]
+    }
+}
+
+/// Returns in one sentence how far the logs agree.
+pub fn summary(words: Words, agreement: Agreement) -> String {
+    let text = &words.rows;
+    match agreement {
+        Agreement::Separate => text.separate.into(),
+        Agreement::Differ(index) => text.logs_differ(index),
+        Agreement::Shorter { member, entries } => text.shorter(entries, member),
+        Agreement::Uncommitted(entries) => text.uncommitted(entries),
+        Agreement::Equal => text.logs_equal.into(),
+        Agreement::KnownEqual => text.known_equal.into(),
+    }
+}

@@ -1,0 +1,171 @@
+//! Puts the picture on the page: the player with the right pace, and the entry that you've chosen.
+
+use super::{Picture, shown_level, summary, tables};
+use crate::{
+    browser::measure,
+    ui::{icon, send},
+    views::pictures::{
+        closeup,
+        menus::actions,
+        pace::{Pacer, Playing},
+        parts::{FormFactor, content},
+        player::Player,
+    },
+};
+use model::{
+    present::{
+        cluster::frame::Frame,
+        member::Disks,
+        play::subject,
+        rows::{Rows, log::Chosen},
+    },
+    scene::{Axis, ElementKind, Id, Inner},
+    state::{
+        State,
+        guide::ideas::Idea,
+        lab::Selection,
+        msg::{GestureMsg, Msg},
+        ui::{
+            level::Level,
+            options::{Choice, Half, Options},
+        },
+    },
+    text::{Words, names},
+};
+use std::rc::Rc;
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+/// The rows, the cards or their tables, in the room that the stage has.
+pub fn stage(
+    words: Words,
+    state: &State,
+    frame: &Frame,
+    disks: &mut Disks,
+    pacer: &mut Pacer,
+    on: &Callback<Msg>,
+) -> Html {
+    let State { lab, ui, .. } = state;
+    let Options { choice, tables: is_table, .. } = &ui.options;
+    if ui.stage.width == 0 {
+        return Html::default();
+    }
+    let Picture { rows, scene, gestures, form_factor } =
+        Picture::new(words, measure::theme(), state, frame, disks);
+    let open = rows.inside.as_ref().map(|inside| inside.member);
+    let body = if *is_table {
+        let tables = tables(words, &rows, lab.timeline(), disks);
+        html! {
+            <div class="details" role="region" aria-label={words.rows.name} tabindex="0">
+                { for tables.iter().map(|table| closeup::detail(table, words.rows.name)) }
+            </div>
+        }
+    } else {
+        let Playing { scene, pace, timing, .. } = pacer.show(words, scene, state);
+        let name =
+            open.map_or_else(|| summary(words, rows.agreement), |member| words.map.name(member));
+        html! {
+            <div class={classes!("drawn", (scene.height > ui.stage.height as i32 || scene.width > ui.stage.width as i32).then_some("scrolls"))}>
+                // in a presentation the column narrows as the rows open, so the player for the new size unrolls the ring
+                <Player key={ui.stage.width} {scene} {name} {pace} opening={pacer.circles()} {timing} member_attribute="data-row"
+                    open={on.reform(|member| Msg::Select(Selection::Member(member)))}
+                    choose={choose(&rows, &ui.options, on)} gestures={Rc::new(gestures)} on_gesture={on.reform(Msg::Gesture)} />
+            </div>
+        }
+    };
+    html! {
+        <section class="rows-view" aria-label={words.rows.name} data-open={open.map(|member| member.to_string())}>
+            if let (FormFactor::Narrow(shown), false) = (form_factor, is_table) { { halves(words, state, shown, on) } }
+            { body }
+            if let Selection::Packet(_) = lab.selection { { actions::bar(words, frame, lab.selection, on) } }
+            if let Some(at) = choice.at.filter(|_| !is_table) { { chosen_entries(words, &rows, at, state, on) } }
+        </section>
+    }
+}
+
+/// Returns what a click on an element does.
+fn choose(rows: &Rows, options: &Options, on: &Callback<Msg>) -> Callback<Id> {
+    let indexes = rows.indexes.clone();
+    let messages = rows.network.messages.clone();
+    let options = options.clone();
+    on.reform(move |Id { member, kind }| {
+        let carrier = |index, term| {
+            let mut coming = messages.iter().filter(|message| Some(message.to) == member);
+            coming.find(|it| {
+                it.entries.iter().any(|entry| entry.index == index && entry.term == term)
+            })
+        };
+        let last_of = |index: i64| indexes.iter().find(|column| column.has(index)).map(|it| it.to);
+        #[expect(clippy::wildcard_enum_match_arm, reason = "only these elements are controls")]
+        let at = match kind {
+            ElementKind::Message(packet) => return Msg::Select(Selection::Packet(packet)),
+            ElementKind::Entry { index, term } if let Some(message) = carrier(index, term) => {
+                return Msg::Select(Selection::Packet(message.packet.id));
+            }
+            ElementKind::Inner(Inner::Zone(card_id)) => return Msg::Show(card_id.level()),
+            ElementKind::Member => return Msg::MemberMenu(member),
+            ElementKind::Request(began) => return Msg::Follow(began),
+            ElementKind::Cuts => return Msg::Show(Level::Cluster),
+            ElementKind::Number(Axis::Index, index) | ElementKind::Span(Axis::Index, index) => {
+                last_of(index)
+            }
+            ElementKind::Entry { index, .. } | ElementKind::Entries { from: index } => {
+                last_of(index as i64)
+            }
+            _ => None,
+        };
+        at_index(&options, at)
+    })
+}
+
+fn at_index(options: &Options, at: Option<i64>) -> Msg {
+    Msg::InspectAt(Options { choice: Choice { at, ..options.choice.clone() }, ..options.clone() })
+}
+
+/// The choice between log and store, if only one fits.
+fn halves(words: Words, state: &State, shown: Half, on: &Callback<Msg>) -> Html {
+    let options = &state.ui.options;
+    let halves = [Half::Log, Half::Store].map(|half| {
+        let onclick = send(on, Msg::InspectAt(Options { half: Some(half), ..options.clone() }));
+        html! { <button aria-pressed={(half == shown).to_string()} {onclick}>{ words.rows.half(half) }</button> }
+    });
+    let place = if shown_level(state) == Level::Member { "beside-peers" } else { "beside-axis" };
+    html! { <span class={classes!("switch", "halves", place)}>{ for halves }</span> }
+}
+
+/// The whole of each entry at the chosen index, and a field for any other index.
+fn chosen_entries(words: Words, rows: &Rows, at: i64, state: &State, on: &Callback<Msg>) -> Html {
+    let options = &state.ui.options;
+    let timeline = state.lab.timeline();
+    let last = rows.indexes.last().map_or(1, |column| column.to);
+    let typed = options.clone();
+    let show = on.clone();
+    let oninput = move |event: InputEvent| {
+        if let Ok(index) = event.target_unchecked_into::<HtmlInputElement>().value().parse::<i64>()
+        {
+            show.emit(at_index(&typed, Some(index.clamp(1, last))));
+        }
+    };
+    let entries = rows.chosen.iter().map(|Chosen { index, term, members, content, revision }| {
+        let write = subject::write(timeline.world(), subject::of_entry(timeline, *index, *term));
+        let story = send(on, Msg::Gesture(GestureMsg::Story { write, otherwise: Idea::Put }));
+        html! {
+            <li>
+                <span>{ words.rows.held_by(*term, &names(words, members)) }</span>{ " " }
+                <code translate="no">{ content::entry(words, content) }</code>{ " " }
+                <span>{ content::purpose(words, content, *revision) }</span>{ " " }
+                if write.is_some() { <button class="link" onclick={story}>{ words.play.story }</button> }
+            </li>
+        }
+    });
+    html! {
+        <div class="chosen-entry">
+            <label>{ words.map.index }<input type="number" min="1" max={last.to_string()} value={at.to_string()} {oninput} /></label>
+            <ul aria-live="polite">
+                { for entries }
+                if rows.chosen.is_empty() { <li>{ words.rows.no_entry }</li> }
+            </ul>
+            { icon::button(words.page.close, icon::cross(), send(on, at_index(options, None))) }
+        </div>
+    }
+}

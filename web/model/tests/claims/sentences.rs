@@ -15,6 +15,8 @@ use model::{
     text::Words,
 };
 
+const START: &str = "cluster 3 --seed=7; run until leader; run 6s";
+
 /// Three members after these commands, some of which may fail.
 fn after(lines: &str) -> Lab {
     let mut lab = three();
@@ -124,6 +126,16 @@ fn a_refused_retry_says_nothing_about_the_first_try() {
 }
 
 #[test]
+fn a_dropped_write_is_not_taken_for_its_retry() {
+    let first = format!("{START}; isolate n1; put a 1 --endpoints=n1");
+    says(
+        &format!("{first}; put a 1 --endpoints=n2; heal; run 1s"),
+        "Your earlier write was dropped. That try of `put a 1` was never committed",
+    );
+    says(&format!("{first}; get a --endpoints=n2; heal; run 1s"), "Your write was dropped.");
+}
+
+#[test]
 fn a_blocked_change_of_members_may_have_happened() {
     says(
         "cut n1 -> n2; member add n4 --learner --peer-urls=http://127.0.0.1:23804 --endpoints=n2",
@@ -134,6 +146,19 @@ fn a_blocked_change_of_members_may_have_happened() {
 #[test]
 fn a_leader_that_has_become_a_learner_keeps_its_majority() {
     says("propose-conf-change n1 l1; run 1s; put a 1; run 6s", "Your write is safe.");
+}
+
+#[test]
+fn a_voter_without_a_machine_is_counted() {
+    let added = format!("{START}; propose-conf-change n1 v4 v5; run 1s");
+    says(
+        &format!("{added}; crash n3; run 200ms"),
+        "two of five voters are running. It takes three",
+    );
+    says(
+        &format!("{START}; crash n3; propose-conf-change n1 v4 v5; run 10s"),
+        "and of the new ones (n1, n2, n3, n4 and n5)",
+    );
 }
 
 #[test]
@@ -202,6 +227,23 @@ fn a_watch_says_where_it_begins() {
     says("put a 1; put a 2; run 500ms; watch a --rev=0; run 300ms", "It begins at revision 4,");
     says("put a 1; put a 2; compaction 3; run 500ms; watch a; run 300ms", "use `--rev=3`");
     says("watch a --rev=-1; run 300ms", "A watch can’t begin at a negative revision.");
+}
+
+#[test]
+fn a_cancelled_watch_is_not_taken_for_a_newer_one() {
+    let compacted = format!("{START}; put a 1; put a 2; compaction 3");
+    for (watches, expected) in [
+        ("watch a --rev=1; watch a --rev=3", "An earlier watcher of c1 was cancelled."),
+        ("watch a --rev=3; watch a --rev=1", "c1’s watcher was cancelled."),
+        ("watch a --rev=1; c2: watch a --rev=3", "c1’s watcher was cancelled."),
+    ] {
+        says(&format!("{compacted}; {watches}; run 300ms"), expected);
+    }
+    says(
+        "put a 1; put a 2; compaction 3; run 1s; hold n2 -> c1; watch a --rev=1 --endpoints=n2; \
+         run 300ms; watch a --rev=3 --endpoints=n1; run 300ms; heal; run 20s",
+        "An earlier watcher of c1 was cancelled.",
+    );
 }
 
 #[test]

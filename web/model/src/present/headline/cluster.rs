@@ -60,7 +60,8 @@ pub(super) struct Situation<'a> {
     pub frame: &'a Frame,
     pub marks: &'a [Mark],
     pub recalled: &'a Recalled,
-    pub voters: Vec<MachineId>,
+    /// The voters that the frame shows. One that was never started may be missing.
+    voters: Vec<MachineId>,
     /// The voters that are running, and not paused.
     pub running: Vec<(&'a Machine, &'a Raft)>,
     /// The newest configuration that a running member has applied.
@@ -103,6 +104,12 @@ impl<'a> Situation<'a> {
             ..Joint::default()
         });
         Situation { lab, timeline, world, frame, marks, recalled, voters, running, config }
+    }
+
+    /// Returns the number of voters, including those that have no machine yet.
+    pub fn voter_count(&self) -> usize {
+        // if no member runs, the IDs come from the disks, and an empty disk has none
+        self.config.ids().len().max(self.voters.len())
     }
 
     /// Returns true if the running voters that count are a majority.

@@ -2,6 +2,7 @@
 
 use super::{
     Headline, NEWS, Situation,
+    request::Asked,
     watcher::{self, Watcher, WatcherState},
 };
 use crate::state::lab::{marks::Mark, news::News, survey::recent_acts};
@@ -19,7 +20,7 @@ use engine::{
         insight::dropped::{asker, dropped},
         script::{TERMINAL, syntax::print},
     },
-    sim::{MomentId, What},
+    sim::{MomentId, What, timeline::Act},
 };
 
 pub(super) struct Event {
@@ -94,7 +95,7 @@ impl Situation<'_> {
         };
         match mark.what {
             News::Elected { member, term } => {
-                let is_first = self.elections() == 1 && self.running.len() == self.voters.len();
+                let is_first = self.elections() == 1 && self.running.len() == self.voter_count();
                 let is_current = is_leading(member) && server(member)?.term() == term;
                 is_current.then(|| match self.handed_over(mark.moment, member, term) {
                     Some(from) => Headline::HandedOver { from, leader: member },
@@ -104,9 +105,9 @@ impl Situation<'_> {
             News::SteppedDown { member } => {
                 (!server(member)?.is_leader()).then_some(Headline::SteppedDown { member })
             }
-            News::Dropped { member, index } => self
-                .is_sound()
-                .then(|| Headline::Dropped { member, yours: self.yours(mark, member, index) }),
+            News::Dropped { member, index } => {
+                self.is_sound().then(|| self.dropped(mark, member, index))
+            }
             News::Crashed { member } => self.ended(member),
             News::LeaseExpired { member } => self.expired(mark.moment, member),
             News::LeasesRestarted { member }
@@ -121,7 +122,10 @@ impl Situation<'_> {
                 })
             }
             News::WatcherCancelled { member, client, compact_revision } => {
-                let state = WatcherState::Cancelled { compact_revision };
+                let is_earlier = self.ended_at(mark.moment).is_some_and(|act| {
+                    self.asked_since(act, Asked::Watch).any(|it| it.client() == Some(client))
+                });
+                let state = WatcherState::Cancelled { compact_revision, is_earlier };
                 Some(Headline::Watcher(Watcher { client, member, state }))
             }
             // a cluster without a leader is the bigger news, and without the rule, events are missed
@@ -212,8 +216,18 @@ impl Situation<'_> {
         is_gone.then_some(Headline::LeaseExpired { leader })
     }
 
+    /// Returns the headline for the entries that a member has dropped from an index on.
+    fn dropped(&self, mark: &Mark, member: MachineId, index: Index) -> Headline {
+        let act = self.yours(mark, member, index);
+        Headline::Dropped {
+            member,
+            yours: act.map(|act| print::readable(&act.action)),
+            is_earlier: act.is_some_and(|act| self.asked_since(act, Asked::Write).next().is_some()),
+        }
+    }
+
     /// Returns your command, if its entry is among those that a member has dropped from an index on.
-    fn yours(&self, mark: &Mark, member: MachineId, index: Index) -> Option<String> {
+    fn yours(&self, mark: &Mark, member: MachineId, index: Index) -> Option<&Act> {
         let began = self.recalled.dropped.get(mark.moment, || {
             let (entries, _) = dropped(self.timeline, mark.moment, member, index, DROPPED_MAX);
             let entry = entries.iter().find(|it| it.client == Some(TERMINAL))?;
@@ -222,7 +236,7 @@ impl Situation<'_> {
 
         // as in Figure 8 of the Raft paper, another member's copy may still be committed
         let act = recent_acts(self.timeline).find(|act| act.moment == began)?;
-        self.follow_write(act).is_lost().then(|| print::readable(&act.action))
+        self.follow_write(act).is_lost().then_some(act)
     }
 }
 

@@ -96,6 +96,8 @@ pub enum Headline {
     Dropped {
         member: MachineId,
         yours: Option<String>,
+        /// There's a newer write, such as a retry, that could be taken for yours.
+        is_earlier: bool,
     },
     /// A process has ended by itself, with these last words.
     Died {
@@ -293,7 +295,7 @@ pub fn claim(lab: &Lab, frame: &Frame, recalled: &Recalled, excused: MomentId) -
     Claim {
         outcome,
         headline,
-        voters: situation.voters.len(),
+        voters: situation.voter_count(),
         joint: situation.joint(),
         needs_disks: frame.rules.persist_before_answer,
         uncounted_lease,

@@ -22,7 +22,10 @@ use engine::{
             trace::{Propose, Watch},
         },
     },
-    sim::{Action, Client, ClientError, ClientId, Event, MomentId, RequestId, timeline::Act},
+    sim::{
+        Action, Client, ClientError, ClientId, Event, MomentId, RequestId, What, timeline::Act,
+        trace::Client::CommandEnded,
+    },
 };
 
 /// What a sentence calls a request.
@@ -328,16 +331,33 @@ impl Situation<'_> {
         arrival.map_or(ended, |moment| moment.cause)
     }
 
+    /// Returns the actions after `act` that have sent this kind of request.
+    pub(super) fn asked_since(&self, act: &Act, asked: Asked) -> impl Iterator<Item = &Action> {
+        self.actions_since(act).filter(move |it| it.request().map(Asked::new) == Some(asked))
+    }
+
+    /// Returns the recent action whose command has ended at a moment.
+    pub(super) fn ended_at(&self, moment: MomentId) -> Option<&Act> {
+        self.timeline.moment(moment)?.traces.iter().find_map(|trace| {
+            let What::Client(CommandEnded { client, command, .. }) = trace.what else {
+                return None;
+            };
+            self.act_of((client, command))
+        })
+    }
+
     fn cancelled_watcher(&self, act: &Act, own: ClientId) -> Option<Watcher> {
         let mut later = self.marks.iter().rev().take_while(|mark| mark.moment > act.moment);
         later.find_map(|mark| {
             let News::WatcherCancelled { member, client, compact_revision } = mark.what else {
                 return None;
             };
-            (client == own).then_some(Watcher {
+            // the client may have other watches
+            let is_other = self.ended_at(mark.moment).is_some_and(|it| it.moment != act.moment);
+            (client == own && !is_other).then_some(Watcher {
                 client,
                 member,
-                state: WatcherState::Cancelled { compact_revision },
+                state: WatcherState::Cancelled { compact_revision, is_earlier: false },
             })
         })
     }

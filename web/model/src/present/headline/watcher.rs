@@ -57,6 +57,8 @@ pub enum WatcherState {
     },
     Cancelled {
         compact_revision: i64,
+        /// Its client has begun a newer watch, which could be taken for this one.
+        is_earlier: bool,
     },
 }
 

@@ -166,10 +166,13 @@ impl Speaker<'_> {
             Headline::SteppedDown { member } => {
                 say(text.stepped_down(member), text.stepped_down_more)
             }
-            Headline::Dropped { member, yours: None } => {
+            Headline::Dropped { member, yours: None, .. } => {
                 say(text.dropped(member), text.dropped_more)
             }
-            Headline::Dropped { member, yours: Some(ref line) } => {
+            Headline::Dropped { member, yours: Some(ref line), is_earlier: true } => {
+                say(text.dropped_earlier, text.dropped_earlier_more(&command(line), member))
+            }
+            Headline::Dropped { member, yours: Some(ref line), is_earlier: false } => {
                 say(text.dropped_yours, text.dropped_yours_more(&command(line), member))
             }
             Headline::Died { member, error: Some(ref error) } => {

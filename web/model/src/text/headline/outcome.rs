@@ -451,8 +451,13 @@ impl Speaker<'_> {
                 say(text.unconnected(client), text.unconnected_more(next))
             }
             WatcherState::Victim => say(text.victim(client), text.victim_more(member)),
-            WatcherState::Cancelled { compact_revision } => {
-                say(text.watcher_cancelled(client), text.watcher_cancelled_more(compact_revision))
+            WatcherState::Cancelled { compact_revision, is_earlier } => {
+                let title = if is_earlier {
+                    text.earlier_watcher_cancelled(client)
+                } else {
+                    text.watcher_cancelled(client)
+                };
+                say(title, text.watcher_cancelled_more(compact_revision))
             }
         }
     }

@@ -161,7 +161,9 @@ fn of_one_cluster(timeline: &Timeline, claim: &Claim) -> Verdict {
             let newest = elections_in_cluster(timeline, *leader).max_by_key(|(_, term)| *term);
             ensure!(leads(world, *leader) && newest.is_some_and(|(member, _)| member == *leader));
         }
-        Headline::Dropped { member, yours } => return dropped(timeline, *member, yours.as_deref()),
+        Headline::Dropped { member, yours, .. } => {
+            return dropped(timeline, *member, yours.as_deref());
+        }
         Headline::Split { most, rest, has_leader, loner, .. } => {
             loner.map_or(Ok(()), |loner| alone(world, rest, loner))?;
             ensure!(is_majority(most));

@@ -87,6 +87,10 @@ words! {
         dropped_yours: "Your write was dropped.";
         dropped_yours_more(command: &str, member: MachineId):
             "`{command}` was never committed, so {member} has replaced it with a newer leader’s entries.";
+        dropped_earlier: "Your earlier write was dropped.";
+        dropped_earlier_more(command: &str, member: MachineId):
+            "That try of `{command}` was never committed, so {member} has replaced it. A later \
+                write has its own result.";
         stepped_down(member: MachineId): "{member} has stepped down.";
         stepped_down_more: "It heard from no majority for a whole election timeout. That check is called CheckQuorum.";
         died(member: MachineId): "{member} has stopped by itself.";

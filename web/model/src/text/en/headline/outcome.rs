@@ -334,6 +334,7 @@ words! {
         victim_more(member: MachineId):
             "Its buffer was full, so {member} set it aside instead of making writes wait.";
         watcher_cancelled(client: ClientId): "c{client}’s watcher was cancelled.";
+        earlier_watcher_cancelled(client: ClientId): "An earlier watcher of c{client} was cancelled.";
         watcher_cancelled_more(revision: i64):
             "It needed the history before revision {revision}, which a compaction has removed. \
                 Its client has to read the keys again.";

@@ -12,11 +12,10 @@ use engine::{
 use model::{
     present::{
         cluster::frame,
-        member::Disks,
-        play::{
-            compaction::Preview,
-            experiment::{self, Experiment},
-            subject,
+        experiment::{self, Experiment},
+        pictures::{
+            handles::{compaction::Preview, subject},
+            parts::Disks,
         },
     },
     scene::{Drag, ElementKind, HandleId, Hue, Id, Inner, Point, Theme},

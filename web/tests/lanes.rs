@@ -12,7 +12,7 @@ use engine::{
 use model::{
     present::{
         cluster::path::path,
-        lanes::{Asks, End, LINES_MAX, LanesView, Line},
+        pictures::lanes::{Asks, End, LINES_MAX, LanesView, Line},
     },
     state::ui::window::Window,
     text::Words,

@@ -15,9 +15,8 @@ use engine::{
 use model::{
     explain::rule::Rule,
     present::{
-        closeup::wal_index::WalIndex,
         cluster::frame,
-        member::Disks,
+        pictures::{closeup::wal_index::WalIndex, parts::Disks},
         quote::Quote,
         time_axis::{Milestone, TimeAxis},
         tools::inspect::Read,

@@ -21,7 +21,7 @@ use engine::{
 };
 use model::{
     explain::{self, rule::Rule},
-    present::member::staging::staging,
+    present::pictures::parts::staging::staging,
     state::{
         State,
         guide::{

@@ -14,7 +14,7 @@ use engine::{
     sim::{Scenario, timeline::Timeline},
 };
 use model::{
-    present::closeup::{
+    present::pictures::closeup::{
         pages::{CrashState, Database, MetaState},
         wal::{FieldValue, RecordKind, Segment, SegmentView},
         wal_index::WalIndex,

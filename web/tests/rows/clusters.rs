@@ -8,7 +8,7 @@ use engine::{
     sim::{World, timeline::Timeline},
 };
 use model::{
-    present::{cluster::frame, headline::claim, rows::Rows},
+    present::{cluster::frame, headline::claim, pictures::rows::Rows},
     state::lab::{Lab, newest},
     text::Words,
 };

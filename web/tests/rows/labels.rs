@@ -5,10 +5,10 @@ use engine::{base::MachineId, sim::timeline::Timeline};
 use model::{
     present::{
         cluster::frame,
-        member::short_names::{Drawn, ShortNames, WrittenAt},
-        rows::{
+        pictures::{
             inside::watchers::Cursor,
-            request::{Answer, Progress},
+            parts::short_names::{Drawn, ShortNames, WrittenAt},
+            rows::request::{Answer, Progress},
         },
     },
     state::lab::{Lab, Selection, newest},

@@ -20,8 +20,10 @@ use engine::{
 use model::{
     present::{
         cluster::frame,
-        member::Disks,
-        rows::{Opened, Rows, Source},
+        pictures::{
+            parts::Disks,
+            rows::{Opened, Rows, Source},
+        },
     },
     scene::{Element, ElementKind, Layer, Point, Rect, Scene, Shape, Style, Theme},
     state::{

@@ -10,8 +10,8 @@ use engine::{
     sim::{Scenario, timeline::Timeline},
 };
 use model::{
-    present::{
-        member::staging::{CardId, KINDS, is_between_members, staging},
+    present::pictures::{
+        parts::staging::{CardId, KINDS, is_between_members, staging},
         rows::Rows,
     },
     scene::{

@@ -11,7 +11,7 @@ use engine::{
 use model::{
     present::{
         cluster::tally::{Tally, Topic},
-        rows::{Rows, log::Agreement, request::Request},
+        pictures::rows::{Rows, log::Agreement, request::Request},
     },
     scene::{Axis, Element, ElementKind, Inner, Scene, Shape, Style},
 };

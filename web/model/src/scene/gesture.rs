@@ -6,7 +6,7 @@ use super::{
     Scene, Shape, Style, Theme, Tone,
 };
 use crate::{
-    present::play::sides::{Sides, line},
+    present::pictures::handles::sides::{Sides, line},
     state::{lab::composer::Composer, msg::GestureMsg, ui::pointed::Subject},
 };
 use engine::{base::MachineId, lab::script::Command};

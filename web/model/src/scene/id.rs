@@ -3,7 +3,7 @@
 use crate::{
     present::{
         cluster::tally::Topic,
-        member::staging::{CardId, Link},
+        pictures::parts::staging::{CardId, Link},
     },
     state::lab::composer::Verb,
 };

@@ -2,7 +2,7 @@
 //! so a new number moves no other.
 
 use super::Rect;
-use crate::present::{member::axis::Column, rows::Piece};
+use crate::present::pictures::{parts::axis::Column, rows::Piece};
 
 #[derive(Clone, Copy)]
 pub struct Scale<'a> {

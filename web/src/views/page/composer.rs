@@ -16,8 +16,10 @@ use engine::{
 use model::{
     present::{
         cluster::frame::Standing,
-        member::{Label, label, short_names::ShortNames},
-        play::compaction::Preview,
+        pictures::{
+            handles::compaction::Preview,
+            parts::{Label, label, short_names::ShortNames},
+        },
     },
     state::{
         State,

@@ -17,7 +17,7 @@ use engine::{
 };
 use model::{
     present::{
-        play::sides,
+        pictures::handles::sides,
         suggest::{partition, restarts},
     },
     state::{

@@ -11,7 +11,7 @@ use crate::{
 };
 use engine::{base::Bytes, lab::script::study::Question, sim::check::Property};
 use model::{
-    present::member::label,
+    present::pictures::parts::label,
     state::{
         State,
         msg::Msg,

@@ -8,7 +8,7 @@ use crate::{
 use engine::lab::script::Command;
 use model::{
     present::{
-        play::experiment::{self, Experiment},
+        experiment::{self, Experiment},
         suggest::{self, Try},
     },
     state::{

@@ -17,7 +17,7 @@ use engine::{
     sim::{Action, Client, Outstanding, World, timeline::Timeline},
 };
 use model::{
-    present::{entry::EntryContent, play::subject},
+    present::{entry::EntryContent, pictures::handles::subject},
     scene::{Axis, ElementKind},
     state::{
         guide::ideas::Idea,

@@ -27,7 +27,7 @@ use engine::lab::script::complete;
 use model::{
     present::{
         cluster::path::path,
-        member::Disks,
+        pictures::parts::Disks,
         requests::{List, Page, Requests},
         tools::{
             inspect::{Header, Read},

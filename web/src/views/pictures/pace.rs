@@ -6,7 +6,7 @@ use crate::{
 };
 use engine::sim::MomentId;
 use model::{
-    present::{headline::Subject, rows::is_flood},
+    present::{headline::Subject, pictures::rows::is_flood},
     scene::{Element, ElementKind, Inner, Pace, Rect, Scene},
     state::{
         State,

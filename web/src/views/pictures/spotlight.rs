@@ -12,8 +12,7 @@ use model::{
             Subject,
             watcher::{Watcher, WatcherState},
         },
-        member::label::mentions,
-        rows::inside::watchers::Cursor,
+        pictures::{inside::watchers::Cursor, parts::label::mentions},
     },
     scene::{
         Anchor, Axis, Beat, Element, ElementKind, Font, HandleId, Hue, Id, Inner, Layer, Point,

@@ -9,7 +9,7 @@ use engine::{
 };
 use model::{
     present::{
-        closeup::queues::{Place, Queue},
+        pictures::closeup::queues::{Place, Queue},
         tools::clients::{ClientRow, ClientsView, Job, Work},
     },
     state::{lab::scrollback::FIRST, msg::Msg},

@@ -2,8 +2,7 @@
 //! drawn only from a [`Frame`].
 
 use super::{message::Class, tally::Tally};
-use crate::present::member::Label;
-use crate::present::{play::sides::Sides, rows::request::Request};
+use crate::present::pictures::{handles::sides::Sides, parts::Label, rows::request::Request};
 use engine::{
     base::{Index, MachineId, Name, NodeId, Term, Time},
     etcd::{raft, server::AlarmType},

@@ -2,10 +2,12 @@
 //! started, and those that were removed.
 
 use super::frame::{EntryState, EntryView, Held, MemberView, Role, Standing};
-use crate::present::member::Label;
-use crate::state::{
-    guide::following::has_story,
-    lab::survey::{best_informed, cluster_of, foremost_peer, is_removed},
+use crate::{
+    present::pictures::parts::Label,
+    state::{
+        guide::following::has_story,
+        lab::survey::{best_informed, cluster_of, foremost_peer, is_removed},
+    },
 };
 use engine::{
     base::{Index, MachineId, NodeId},

@@ -7,8 +7,8 @@ pub mod message;
 pub mod path;
 pub mod tally;
 
-use super::{
-    play::sides::Sides,
+use super::pictures::{
+    handles::sides::Sides,
     rows::{request::Request, tally_at},
 };
 use crate::state::lab::survey::{is_majority, recent_acts};

@@ -1,7 +1,7 @@
 //! A request that has ended with an error, and the member's grounds for it.
 
 use super::{Situation, effect::WriteStatus, obstacle::Obstacle, record::Record, request::Asked};
-use crate::{present::rows::request::has_no_verdict, state::lab::survey::reaches};
+use crate::{present::pictures::rows::request::has_no_verdict, state::lab::survey::reaches};
 use engine::{
     base::MachineId,
     etcd::{

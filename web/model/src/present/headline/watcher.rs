@@ -1,7 +1,7 @@
 //! How far a client's watcher is.
 
 use crate::{
-    present::rows::inside::watchers::Cursor,
+    present::pictures::inside::watchers::Cursor,
     state::lab::{
         marks::new_watcher,
         survey::{foremost_peer, hears},

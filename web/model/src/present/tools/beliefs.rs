@@ -1,7 +1,7 @@
 //! What each program has believed over time, with its lease, what etcd has held, and the faults.
 
 use crate::{
-    present::member::label,
+    present::pictures::parts::label,
     state::lab::survey::{foremost, servers},
 };
 use engine::{

@@ -1,8 +1,8 @@
 //! The clients of the cluster: what each one does, what hinders it, and the command lines that change that.
 
 use crate::present::{
-    closeup::queues::{Queue, queues},
     entry::short,
+    pictures::closeup::queues::{Queue, queues},
 };
 use engine::{
     base::{MachineId, Time},

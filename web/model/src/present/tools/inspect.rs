@@ -1,7 +1,7 @@
 //! What the panels share: their member, and what the visitor has chosen in them.
 
 use super::journal_index::JournalIndex;
-use crate::present::{closeup::wal_index::WalIndex, cluster::frame::Role};
+use crate::present::{cluster::frame::Role, pictures::closeup::wal_index::WalIndex};
 use engine::{lab::insight::monitor::Monitor, sim::timeline::Timeline};
 
 /// What was read for the last picture. It's kept only to avoid reading it again.

@@ -1,7 +1,7 @@
 //! The map of a member, and the stories that play on it. The steps' own sentences are the engine's.
 
 use crate::{
-    present::{closeup::watch::Group, member::staging::CardId},
+    present::pictures::{closeup::watch::Group, parts::staging::CardId},
     state::guide::{cluster_story::ClusterStory, ideas::Idea},
     words,
 };

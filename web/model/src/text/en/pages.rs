@@ -1,6 +1,6 @@
 //! The Pages panel.
 
-use crate::{present::closeup::pages::MetaState, words};
+use crate::{present::pictures::closeup::pages::MetaState, words};
 use engine::{base::Index, etcd::bolt::PageKind};
 
 words! {

@@ -1,7 +1,7 @@
 //! Playing without typing: the composer, the handles, what a click explains, and what to try next.
 
 use crate::{
-    present::play::experiment::Experiment,
+    present::experiment::Experiment,
     state::{lab::composer::Verb, ui::pointed::Form},
     words,
 };

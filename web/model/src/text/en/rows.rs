@@ -3,10 +3,12 @@
 use crate::{
     present::{
         cluster::tally::{Tally, Topic},
-        member::label,
-        rows::{
-            log::Safety,
-            request::{Answer, ReadResult},
+        pictures::{
+            parts::label,
+            rows::{
+                log::Safety,
+                request::{Answer, ReadResult},
+            },
         },
     },
     state::ui::options::Half,

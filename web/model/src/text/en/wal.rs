@@ -1,6 +1,6 @@
 //! The WAL panel.
 
-use crate::{present::closeup::wal::RecordKind, text::Span, words};
+use crate::{present::pictures::closeup::wal::RecordKind, text::Span, words};
 use engine::base::{Index, Term};
 
 words! {

@@ -1,6 +1,6 @@
 //! The Watch panel and the Leases panel.
 
-use crate::{present::closeup::watch::Group, words};
+use crate::{present::pictures::closeup::watch::Group, words};
 
 words! {
     /// The Watch panel.

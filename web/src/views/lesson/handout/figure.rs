@@ -18,11 +18,8 @@ use crate::{
 use engine::sim::timeline::Timeline;
 use model::{
     present::{
-        self,
-        closeup::wal_index::WalIndex,
-        cluster,
-        member::Disks,
-        rows::Opened,
+        self, cluster,
+        pictures::{closeup::wal_index::WalIndex, parts::Disks, rows::Opened},
         tools::{beliefs::Beliefs, programs::ProgramsView},
     },
     scene::{Rect, Scene, Theme},
@@ -115,7 +112,7 @@ impl Figure {
             is_guided: true,
             ..LayoutHints::new(Theme::estimated(), Rect::from_size(ROWS.0, ROWS.1), world)
         };
-        let source = present::rows::Source {
+        let source = present::pictures::rows::Source {
             timeline,
             frame: &cluster::frame(timeline),
             choice: &self.ui.options.choice,

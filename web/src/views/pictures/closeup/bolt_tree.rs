@@ -7,8 +7,8 @@ use super::{
 };
 use model::{
     present::{
-        closeup::pages::{Database, Level, MetaState, Row},
         entry,
+        pictures::closeup::pages::{Database, Level, MetaState, Row},
     },
     scene::{Anchor, Font, Hue, Rect},
     state::ui::options::Choice,

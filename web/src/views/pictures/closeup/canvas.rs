@@ -3,7 +3,7 @@
 
 use engine::base::Bytes;
 use model::{
-    present::member::{
+    present::pictures::parts::{
         Label,
         label::Purpose,
         short_names::{Drawn, ShortNames, WrittenAt},

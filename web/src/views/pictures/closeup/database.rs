@@ -10,8 +10,8 @@ use super::{
 use engine::{base::Index, etcd::bolt::PageKind};
 use model::{
     present::{
-        closeup::pages::{CrashState, Database},
         cluster::frame,
+        pictures::closeup::pages::{CrashState, Database},
     },
     scene::{Anchor, Font, Rect},
     text::{Words, size},

@@ -9,15 +9,15 @@ use engine::{
 };
 use model::{
     present::{
-        closeup::{
+        cluster::group::{self, Count, Group},
+        entry,
+        pictures::closeup::{
             pages::Database,
             start::{StartStep, StartView},
             wal::{Segment, SegmentView},
             wal_index::WalIndex,
             watch,
         },
-        cluster::group::{self, Count, Group},
-        entry,
     },
     state::ui::level::Part,
     text::{Span, Words},
@@ -92,7 +92,7 @@ impl Source<'_> {
         let end = segment.total.min(at + ROWS / 2);
         let shown = segment.views(end.saturating_sub(ROWS)..end);
         let rows = shown.iter().rev().map(|view| {
-            let record = model::present::closeup::wal::Record::new(view, names);
+            let record = model::present::pictures::closeup::wal::Record::new(view, names);
             let is_safe = record.offset + record.len <= segment.view.durable;
             let (crc, what) =
                 (format!("{:08x}", record.crc), content::record(words, &record.content));

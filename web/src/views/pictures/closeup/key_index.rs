@@ -19,7 +19,7 @@ use engine::{
 use model::{
     present::{
         entry,
-        member::{
+        pictures::parts::{
             Label,
             axis::{Column, columns},
         },

@@ -12,7 +12,7 @@ use engine::{
 use model::{
     present::{
         entry,
-        member::{Label, label, short_names::ShortNames},
+        pictures::parts::{Label, label, short_names::ShortNames},
     },
     scene::{Anchor, Font, Hue, Rect},
     text::{

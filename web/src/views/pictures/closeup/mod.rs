@@ -20,7 +20,7 @@ use crate::views::pictures::parts::member::why_down;
 pub use details::{Detail, of_raft as raft_details};
 use engine::sim::{Machine, timeline::Timeline};
 use model::{
-    present::closeup::wal_index::WalIndex,
+    present::pictures::closeup::wal_index::WalIndex,
     state::{
         lab::composer::{Composer, Verb},
         ui::{level::Part, options::Choice},

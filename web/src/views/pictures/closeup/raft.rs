@@ -20,7 +20,7 @@ use engine::{
 use model::{
     present::{
         cluster::group::{self, Tally},
-        member::axis::columns,
+        pictures::parts::axis::columns,
     },
     scene::{Anchor, Font, Hue, Rect, Style},
     text::{Span, measure::span},
@@ -225,7 +225,11 @@ fn ready(sheet: &mut Sheet, source: &Source, server: &EtcdServer, height: i32) {
     let pending = |is_waiting| if is_waiting && is_writing { Mark::PENDING } else { Mark::PLAIN };
     let messages = Some(ready.sent + ready.held).filter(|n| *n > 0).map(|n| text.messages(n));
     let saved = ready.saved.map_or(
-        source.words.wal.kinds_short(model::present::closeup::wal::RecordKind::State).into(),
+        source
+            .words
+            .wal
+            .kinds_short(model::present::pictures::closeup::wal::RecordKind::State)
+            .into(),
         entries,
     );
     let mut jobs = [

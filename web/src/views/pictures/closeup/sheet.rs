@@ -4,7 +4,7 @@
 use crate::views::pictures::closeup::canvas::{Canvas, Mark, Pen};
 use engine::base::Term;
 use model::{
-    present::member::axis::Column,
+    present::pictures::parts::axis::Column,
     scene::{
         Anchor, Control, Element, ElementKind, Font, Hue, Id, Inner, Layer, Rect, Shape, Style,
     },

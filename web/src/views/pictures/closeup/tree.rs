@@ -6,7 +6,7 @@ use super::{
 };
 use engine::base::Bytes;
 use model::{
-    present::member::axis::{Column, columns},
+    present::pictures::parts::axis::{Column, columns},
     scene::{Element, Font, Layer, Rect, Shape},
     state::ui::options::Choice,
     text::measure::{count, head, middle},

@@ -8,7 +8,7 @@ use super::{
 use crate::views::pictures::parts::content;
 use engine::{base::Names, etcd::wal::DIR, sim::Machine};
 use model::{
-    present::{
+    present::pictures::{
         closeup::{
             wal::{
                 Field, FieldValue, OpenRecord, Record, RecordContent, RecordKind, Segment,
@@ -16,7 +16,7 @@ use model::{
             },
             wal_index::WalIndex,
         },
-        member::{Label, axis::columns},
+        parts::{Label, axis::columns},
     },
     scene::{Anchor, Font, Rect, Tone},
     state::ui::options::Choice,

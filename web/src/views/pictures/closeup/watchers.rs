@@ -16,9 +16,11 @@ use engine::{
 };
 use model::{
     present::{
-        closeup::watch::{self, Group, WatcherRow},
         entry,
-        member::axis::columns,
+        pictures::{
+            closeup::watch::{self, Group, WatcherRow},
+            parts::axis::columns,
+        },
     },
     scene::{Anchor, Font, Hue, Rect},
     state::ui::options::Choice,

@@ -11,9 +11,7 @@ use engine::{
 use model::{
     present::{
         cluster::frame::{Frame, MemberView},
-        member::label::Purpose,
-        play::reply::Reply,
-        rows::request::Answer,
+        pictures::{handles::reply::Reply, parts::label::Purpose, rows::request::Answer},
     },
     scene::{
         Control, Element, ElementKind, Font, Gestures, Handle, HandleId, Hue, Id, Point, Rect,

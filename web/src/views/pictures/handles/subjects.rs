@@ -2,7 +2,7 @@
 
 use super::HandleBuilder;
 use model::{
-    present::{play::subject::of_entry, rows::inside::watchers::Cursor},
+    present::pictures::{handles::subject::of_entry, inside::watchers::Cursor},
     scene::{Axis, Control, ElementKind, HandleId, Id, Inner, Ring, Scene},
     state::{
         lab::survey::has_one_history,

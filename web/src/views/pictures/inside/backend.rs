@@ -5,9 +5,9 @@ use super::{Drawing, layout::rows_frame};
 use crate::views::pictures::parts::{blue_if, origin_of_revision};
 use engine::lab::insight::story::Kind;
 use model::{
-    present::{
-        member::staging::CardId,
-        rows::inside::backend::{Backend, Tile},
+    present::pictures::{
+        inside::backend::{Backend, Tile},
+        parts::staging::CardId,
     },
     scene::{
         Anchor, Beat, Element, Gauge, Hue, Inner, Origin, Rect, Scale, Scene, Style, Text, Tone,

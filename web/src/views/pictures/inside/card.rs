@@ -7,7 +7,7 @@ use super::{
 };
 use engine::lab::insight::story::Kind;
 use model::{
-    present::{member::staging::CardId, rows::Blank},
+    present::pictures::{parts::staging::CardId, rows::Blank},
     scene::{
         Anchor, Beat, Control, Element, ElementKind, Gauge, Hue, Inner, Rect, Scale, Scene, Shape,
         Style, Text, Tone,

@@ -3,7 +3,7 @@
 use super::{Drawing, layout::Detail};
 use crate::views::pictures::handles::{HandleBuilder, Socket, Visibility};
 use model::{
-    present::member::staging::CardId,
+    present::pictures::parts::staging::CardId,
     scene::{Anchor, Element, ElementKind, HandleId, Hue, Inner, Scene, Style, Text, Tone},
     state::{lab::composer::Verb, msg::GestureMsg},
 };

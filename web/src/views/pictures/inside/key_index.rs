@@ -4,7 +4,7 @@ use super::Drawing;
 use crate::views::pictures::parts::{KeyLine, Values};
 use engine::lab::insight::story::Kind;
 use model::{
-    present::{member::staging::CardId, rows::store::KEYS},
+    present::pictures::{parts::staging::CardId, rows::store::KEYS},
     scene::{
         Anchor, Axis, Beat, Element, ElementKind, Hue, Inner, Rect, Scale, Scene, Shape, Style,
         Text, Tone,

@@ -5,8 +5,8 @@ use super::{segments::segment_frame_height, watchers::lanes};
 use crate::views::pictures::parts::{FOLD_WIDTH, FormFactor, LayoutHints};
 use engine::lab::insight::story::Kind;
 use model::{
-    present::{
-        member::staging::{CardId, staging},
+    present::pictures::{
+        parts::staging::{CardId, staging},
         rows::{Capacity, Opened, store::KEYS},
     },
     scene::{Em, Flex, Rect, Theme},

@@ -3,9 +3,9 @@
 use super::Drawing;
 use crate::views::pictures::parts::blue_if;
 use model::{
-    present::{
-        member::{label, staging::CardId},
-        rows::inside::leases::Lease,
+    present::pictures::{
+        inside::leases::Lease,
+        parts::{label, staging::CardId},
     },
     scene::{
         Anchor, Beat, CubicBezier, Element, ElementKind, Gauge, Hue, Inner, Point, Rect, Scene,

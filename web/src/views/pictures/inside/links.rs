@@ -5,7 +5,7 @@ use engine::lab::{insight::story::Kind, script::TERMINAL};
 use model::{
     present::{
         cluster::frame::Role,
-        member::staging::{CardId, Link, staging},
+        pictures::parts::staging::{CardId, Link, staging},
     },
     scene::{
         Anchor, Beat, Element, ElementKind, Hue, Inner, Point, Rect, Scene, Shape, Style, Text,

@@ -24,9 +24,10 @@ use crate::views::pictures::{
 };
 use layout::{CardFrames, Detail, Halves, Layout};
 use model::{
-    present::{
-        member::staging::CardId,
-        rows::{Row, Rows, inside::Inside},
+    present::pictures::{
+        inside::Inside,
+        parts::staging::CardId,
+        rows::{Row, Rows},
     },
     scene::{Id, Inner, Scene, Theme},
 };

@@ -5,8 +5,8 @@ use super::Drawing;
 use crate::views::pictures::parts::{FormFactor, member::state_word};
 use engine::base::MachineId;
 use model::{
-    present::{
-        member::staging::CardId,
+    present::pictures::{
+        parts::staging::CardId,
         rows::{Piece, Row},
     },
     scene::{

@@ -6,7 +6,10 @@ use super::{
 };
 use crate::views::pictures::parts::{FOLD_WIDTH, TallyBox};
 use model::{
-    present::{cluster::tally::Topic, member::staging::CardId, rows::request::Progress},
+    present::{
+        cluster::tally::Topic,
+        pictures::{parts::staging::CardId, rows::request::Progress},
+    },
     scene::{Anchor, Axis, Point, Rect, Scale, Scene},
     state::ui::options::Half,
 };

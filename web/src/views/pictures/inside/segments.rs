@@ -3,7 +3,7 @@
 use super::Drawing;
 use engine::lab::insight::story::Kind;
 use model::{
-    present::rows::inside::wal::{Segment, SegmentState, Wal},
+    present::pictures::inside::wal::{Segment, SegmentState, Wal},
     scene::{
         Anchor, Beat, Element, Em, Gauge, Hue, Inner, Origin, Rect, Scene, Shape, Style, Text,
         Theme, Tone,

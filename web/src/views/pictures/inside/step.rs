@@ -4,7 +4,7 @@
 use super::Drawing;
 use engine::lab::insight::story::Kind;
 use model::{
-    present::member::staging::{CardId, Facet, Link, staging},
+    present::pictures::parts::staging::{CardId, Facet, Link, staging},
     scene::{
         Anchor, Axis, Beat, CubicBezier, Element, ElementKind, Hue, Id, Inner, Origin, Point, Rect,
         Scene, Shape, Style, Text, Tone,

@@ -3,12 +3,10 @@
 use super::Drawing;
 use engine::{base::Index, lab::insight::story::Kind};
 use model::{
-    present::{
-        member::staging::CardId,
-        rows::{
-            inside::wal::Wal,
-            log::{Entry, Safety},
-        },
+    present::pictures::{
+        inside::wal::Wal,
+        parts::staging::CardId,
+        rows::log::{Entry, Safety},
     },
     scene::{
         Anchor, Beat, Element, ElementKind, Gauge, Inner, Origin, Rect, Scene, Style, Text, Tone,

@@ -5,7 +5,7 @@ use super::{Drawing, layout::Detail};
 use crate::views::pictures::parts::blue_if;
 use engine::{etcd::mvcc::watcher::QUEUE_MAX, lab::insight::story::Kind};
 use model::{
-    present::{closeup::watch::Group, member::staging::CardId, rows::inside::watchers::Stream},
+    present::pictures::{closeup::watch::Group, inside::watchers::Stream, parts::staging::CardId},
     scene::{
         Anchor, Beat, Element, ElementKind, Em, Gauge, Hue, Inner, Origin, Point, Rect, Scale,
         Scene, Shape, Style, Text, Tone,

@@ -7,7 +7,7 @@ use engine::{
 use model::{
     explain,
     present::{
-        lanes::{End, Line},
+        pictures::lanes::{End, Line},
         tools::why::Happened,
     },
     text::{Exact, Words, span},

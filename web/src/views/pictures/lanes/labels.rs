@@ -1,7 +1,7 @@
 //! The words on the diagram: a label for each kind of arrow, and the rule that no word covers another.
 
 use super::picture::{Geometry, Layer, Shape, breadth};
-use model::{present::lanes::LanesView, text::Words};
+use model::{present::pictures::lanes::LanesView, text::Words};
 
 /// The box of a word: left, right, and its baseline.
 type Taken = (f64, f64, f64);

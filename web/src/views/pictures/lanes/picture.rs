@@ -17,7 +17,7 @@ use model::{
     present::{
         cluster::message::Class,
         entry::short,
-        lanes::{Band, End, FaultSpan, LanesView, Line, RequestSpan},
+        pictures::lanes::{Band, End, FaultSpan, LanesView, Line, RequestSpan},
     },
     scene::term_class,
     state::ui::window::Window,

@@ -4,7 +4,7 @@ use super::{Scene, picture::Geometry};
 use crate::browser::dom;
 use gloo_events::{EventListener, EventListenerOptions};
 use model::{
-    present::lanes::Line,
+    present::pictures::lanes::Line,
     state::{
         msg::Msg,
         ui::{lanes::LanesMsg, window::Window},

@@ -5,7 +5,7 @@ use crate::browser::dom;
 use model::{
     present::{
         cluster::path,
-        lanes::{Asks, LanesView, Line},
+        pictures::lanes::{Asks, LanesView, Line},
     },
     state::{State, ui::window::Window},
     text::Words,

@@ -8,7 +8,7 @@ use super::{
 use crate::ui::save::Drawn;
 use engine::sim::Peer;
 use model::{
-    present::lanes::LanesView,
+    present::pictures::lanes::LanesView,
     text::{Exact, Words},
 };
 use std::fmt::Write;

@@ -4,7 +4,7 @@
 use super::picture::Shape;
 use engine::{lab::insight::spans::MemberState, sim::PacketKind};
 use model::{
-    present::{cluster::message::Class, lanes::Line},
+    present::{cluster::message::Class, pictures::lanes::Line},
     text::Words,
 };
 

@@ -8,7 +8,7 @@ use crate::ui::{
 };
 use engine::{base::Time, lab::insight::spans::Answered, sim::Peer};
 use model::{
-    present::lanes::{FaultSpan, Line, RequestSpan},
+    present::pictures::lanes::{FaultSpan, Line, RequestSpan},
     state::{msg::Msg, ui::lanes::LanesMsg},
     text::{Exact, Words},
 };

@@ -16,7 +16,7 @@ use engine::{
 use model::{
     present::{
         cluster::frame::{Frame, MemberView, PacketView, Role, Standing},
-        play::sides,
+        pictures::handles::sides,
     },
     state::{
         lab::Selection,

@@ -3,7 +3,7 @@
 use super::Painter;
 use engine::base::Index;
 use model::{
-    present::rows::Rows,
+    present::pictures::rows::Rows,
     scene::{
         Anchor, Axis, Control, ElementKind, Exit, Hue, Rect, Scale, Scene, Shape, Style, Text, Tone,
     },

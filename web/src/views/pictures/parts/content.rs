@@ -2,9 +2,9 @@
 
 use model::{
     present::{
-        closeup::wal::RecordContent,
         cluster::frame::Answer,
         entry::{EntryContent, Through},
+        pictures::closeup::wal::RecordContent,
     },
     text::{Words, size},
 };

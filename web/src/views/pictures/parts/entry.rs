@@ -4,8 +4,8 @@
 use super::{Painter, whole_or_cut};
 use engine::base::Bytes;
 use model::{
-    present::{
-        member::{Label, label::Purpose},
+    present::pictures::{
+        parts::{Label, label::Purpose},
         rows::log::{Entry, Safety},
     },
     scene::{Element, Hue, Id, Rect, Style, Text, Tone},

@@ -7,11 +7,11 @@
 use super::Painter;
 use engine::base::Bytes;
 use model::{
-    present::{
-        member::Label,
+    present::pictures::{
+        inside::{leases::Lease, watchers::is_watched},
+        parts::Label,
         rows::{
             Piece, Row, Rows,
-            inside::{leases::Lease, watchers::is_watched},
             store::{COUNTED, Change, Generation, History},
         },
     },

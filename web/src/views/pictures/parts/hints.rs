@@ -3,7 +3,7 @@
 
 use engine::{base::MachineId, lab::script::TERMINAL, sim::World};
 use model::{
-    present::{member::staging::CardId, rows::request::Request},
+    present::pictures::{parts::staging::CardId, rows::request::Request},
     scene::{Em, Point, Rect, Text, Theme},
     state::{lab::survey::foremost, ui::options::Half},
 };

@@ -3,7 +3,7 @@
 use super::Painter;
 use crate::views::pictures::handles::CLOCK;
 use model::{
-    present::rows::inside::leases::Lease,
+    present::pictures::inside::leases::Lease,
     scene::{Anchor, Beat, Element, Id, Rect, Shape, Style, Text, Tone},
 };
 

@@ -5,11 +5,13 @@ use engine::{base::Index, lab::insight::story::Kind};
 use model::{
     present::{
         cluster::frame::Role,
-        member::Label,
-        rows::{
-            Piece, Row, Rows,
-            dropped::Dropped,
-            log::{Cell, Entry, Log, Safety},
+        pictures::{
+            parts::Label,
+            rows::{
+                Piece, Row, Rows,
+                dropped::Dropped,
+                log::{Cell, Entry, Log, Safety},
+            },
         },
     },
     scene::{

@@ -9,7 +9,7 @@ use model::{
             frame::{Held, MemberView, Role, Standing},
             members::standing,
         },
-        rows::Row,
+        pictures::rows::Row,
     },
     scene::{
         Beat, Control, Element, ElementKind, Font, Hue, Point, Rect, Scene, Shape, Style, Text,

@@ -20,8 +20,8 @@ pub use generation::{KeyLine, Values, origin_of_revision};
 pub use hints::{FormFactor, LayoutHints};
 pub use log::FOLD_WIDTH;
 use model::{
-    present::{
-        member::short_names::{ShortNames, stumps},
+    present::pictures::{
+        parts::short_names::{ShortNames, stumps},
         rows::Blank,
     },
     scene::{Hue, Text, Theme},

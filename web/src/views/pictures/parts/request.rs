@@ -3,7 +3,7 @@
 use super::{Painter, entry::verb, whole_or_cut};
 use engine::lab::insight::{fate::Fate, story::Kind};
 use model::{
-    present::rows::{
+    present::pictures::rows::{
         Rows,
         request::{Answer, Flag, Progress, Request, Trip, Wait},
         script::Script,

@@ -3,7 +3,7 @@
 use super::Painter;
 use crate::views::pictures::handles::HandleBuilder;
 use model::{
-    present::rows::Rows,
+    present::pictures::rows::Rows,
     scene::{
         Anchor, Element, Handle, HandleId, Hue, Point, Rect, Scale, Scene, Shape, Style, Target,
         Text,

@@ -10,7 +10,7 @@ use engine::base::Term;
 use model::{
     present::{
         cluster::tally::{Tally, Topic},
-        rows::request::Request,
+        pictures::rows::request::Request,
     },
     scene::{
         Anchor, Beat, Element, ElementKind, Hue, Id, Origin, Point, Rect, Scene, Shape, Style, Text,

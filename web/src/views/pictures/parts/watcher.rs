@@ -3,10 +3,9 @@
 use super::{Painter, blue_if};
 use engine::base::MachineId;
 use model::{
-    present::member::short_names::WHOLE_KEY_LETTERS,
-    present::{
-        closeup::watch::Group,
-        rows::{Row, inside::watchers::Cursor},
+    present::pictures::{
+        closeup::watch::Group, inside::watchers::Cursor, parts::short_names::WHOLE_KEY_LETTERS,
+        rows::Row,
     },
     scene::{Anchor, Beat, Element, ElementKind, Em, Inner, Rect, Scene, Style, Text, Tone},
 };

@@ -5,7 +5,7 @@ use super::{drawing::Drawing, layout::Layout, packets::FOLLOWED_CROSS};
 use crate::views::pictures::parts::{Painter, TallyBox};
 use engine::{base::MachineId, sim::Peer};
 use model::{
-    present::member::short_names::{Drawn, ShortNames, WrittenAt},
+    present::pictures::parts::short_names::{Drawn, ShortNames, WrittenAt},
     scene::{Anchor, Control, Element, Em, Origin, PointF, Rect, Scene, Theme},
 };
 use std::f64::consts::PI;

@@ -9,7 +9,7 @@ use crate::{
 use model::{
     present::{
         cluster::frame::{Held, MemberView, Role},
-        member::{
+        pictures::parts::{
             Label,
             short_names::{Drawn, ShortNames, WrittenAt},
         },

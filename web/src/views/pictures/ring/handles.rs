@@ -4,7 +4,7 @@ use super::{cards, drawing::Drawing, thread::is_below};
 use crate::views::pictures::handles::{HandleBuilder, JOIN, Socket, Visibility, sign};
 use engine::{base::MachineId, lab::script::TERMINAL, sim::Peer};
 use model::{
-    present::play::reply::{at_member, replies},
+    present::pictures::handles::reply::{at_member, replies},
     scene::{Element, ElementKind, HandleId, Hue, PointF, Rect, Scene, Style, Target},
     state::msg::GestureMsg,
 };

@@ -5,7 +5,7 @@ use engine::{base::MachineId, lab::insight::story::Kind};
 use model::{
     present::{
         cluster::{frame::Role, message::Class},
-        rows::request::{Progress, Request, Wait},
+        pictures::rows::request::{Progress, Request, Wait},
     },
     scene::{
         Anchor, Beat, CubicBezier, Element, ElementKind, Hue, Inner, Layer, Origin, Point, Rect,

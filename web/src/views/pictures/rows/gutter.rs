@@ -12,8 +12,10 @@ use model::{
             frame::Role,
             tally::{Tally, Topic},
         },
-        play::reply::{Reply, at_member, replies},
-        rows::{Row, request::Answer},
+        pictures::{
+            handles::reply::{Reply, at_member, replies},
+            rows::{Row, request::Answer},
+        },
     },
     scene::{Anchor, Element, ElementKind, Em, Inner, Layer, Rect, Scene, Text, Tone},
 };

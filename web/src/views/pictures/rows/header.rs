@@ -2,7 +2,7 @@
 
 use super::Drawing;
 use model::{
-    present::rows::request::Flag,
+    present::pictures::rows::request::Flag,
     scene::{
         Anchor, Axis, Beat, Element, ElementKind, Hue, Point, Rect, Scale, Scene, Shape, Style,
         Text,

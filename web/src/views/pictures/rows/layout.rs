@@ -5,7 +5,7 @@ use super::plan::{Detail, Plan, choose_plan};
 use crate::views::pictures::parts::{FOLD_WIDTH, FormFactor, LayoutHints};
 use engine::base::MachineId;
 use model::{
-    present::rows::{Capacity, Rows},
+    present::pictures::rows::{Capacity, Rows},
     scene::{Anchor, Em, Flex, Point, Rect, Scale, Theme},
     state::ui::options::Half,
 };

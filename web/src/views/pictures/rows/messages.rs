@@ -6,7 +6,7 @@ use engine::base::MachineId;
 use model::{
     present::{
         cluster::message::Class,
-        rows::{
+        pictures::rows::{
             log::Entry,
             network::{Cut, Lost, Message},
         },

@@ -19,7 +19,7 @@ use crate::views::pictures::{
 };
 use layout::{Columns, Layout};
 use model::{
-    present::rows::Rows,
+    present::pictures::rows::Rows,
     scene::{Scale, Scene, Theme},
 };
 

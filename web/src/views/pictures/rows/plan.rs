@@ -5,7 +5,7 @@ use crate::views::pictures::parts::{FormFactor, LayoutHints};
 use engine::{base::MachineId, lab::script::TERMINAL};
 use model::present::{
     cluster::{frame::Role, tally::Topic},
-    rows::{Row, Rows, network::Sheet},
+    pictures::rows::{Row, Rows, network::Sheet},
 };
 
 /// The member that you talk to, and the newest leader.

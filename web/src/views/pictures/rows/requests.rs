@@ -6,7 +6,7 @@ use engine::lab::{insight::story::Kind, script::TERMINAL};
 use model::{
     present::{
         cluster::tally::Topic,
-        rows::{
+        pictures::rows::{
             Row,
             request::{Progress, Request, Wait},
         },

@@ -9,7 +9,7 @@ use crate::views::pictures::parts::{
 use model::{
     present::{
         cluster::frame::Role,
-        rows::{Row, store::Keys},
+        pictures::rows::{Row, store::Keys},
     },
     scene::{Anchor, Axis, Beat, ElementKind, Rect, Scene, Style, Text, Tone},
     state::ui::options::Half,

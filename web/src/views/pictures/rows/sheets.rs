@@ -3,7 +3,7 @@
 use super::Drawing;
 use crate::views::pictures::parts::FormFactor;
 use model::{
-    present::rows::network::Sheet,
+    present::pictures::rows::network::Sheet,
     scene::{
         Anchor, Beat, Element, ElementKind, Hue, Origin, Rect, Scene, Shape, Style, Text, Tone,
     },

@@ -14,14 +14,16 @@ use engine::{base::MachineId, sim::World};
 use model::{
     present::{
         cluster::frame::Frame,
-        member::{
-            Disks,
-            staging::{CardId, is_between_members},
-        },
-        play::{compaction::Preview, subject},
-        rows::{
-            Opened, Rows, Source,
-            log::{Agreement, Chosen},
+        pictures::{
+            handles::{compaction::Preview, subject},
+            parts::{
+                Disks,
+                staging::{CardId, is_between_members},
+            },
+            rows::{
+                Opened, Rows, Source,
+                log::{Agreement, Chosen},
+            },
         },
     },
     scene::{Em, Gestures, Point, Rect, Scene, Theme},

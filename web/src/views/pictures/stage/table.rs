@@ -8,8 +8,10 @@ use engine::{base::Index, lab::insight::member_log::MemberLog, sim::timeline::Ti
 use model::{
     present::{
         entry::EntryContent,
-        member::{Disks, label},
-        rows::{Row, Rows, log::Safety},
+        pictures::{
+            parts::{Disks, label},
+            rows::{Row, Rows, log::Safety},
+        },
     },
     text::Words,
 };

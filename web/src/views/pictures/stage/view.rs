@@ -15,9 +15,11 @@ use crate::{
 use model::{
     present::{
         cluster::frame::Frame,
-        member::Disks,
-        play::subject,
-        rows::{Rows, log::Chosen},
+        pictures::{
+            handles::subject,
+            parts::Disks,
+            rows::{Rows, log::Chosen},
+        },
     },
     scene::{Axis, ElementKind, Id, Inner},
     state::{

@@ -1,6 +1,6 @@
 //! The one thing that is worth trying now.
 
-use super::reply::endpoint;
+use super::pictures::handles::reply::endpoint;
 use crate::state::lab::{
     composer::{Composer, Verb, unused_lease},
     survey::{foremost, needs_login, reaches_majority, recent_acts},

@@ -5,8 +5,8 @@ pub mod leases;
 pub mod wal;
 pub mod watchers;
 
-use super::{Blank, Contents, log::Entry};
-use crate::present::member::{axis::Column, staging::Facet};
+use super::rows::{Blank, Contents, log::Entry};
+use crate::present::pictures::parts::{axis::Column, staging::Facet};
 use engine::{
     base::{Index, MachineId, Time},
     etcd::raft,

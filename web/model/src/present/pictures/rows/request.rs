@@ -5,7 +5,7 @@ use super::{answer::is_outdated, network::Lost, script::Script};
 use crate::{
     present::{
         cluster::tally::{Tally, Topic},
-        member::Label,
+        pictures::parts::Label,
     },
     state::{
         guide::following::has_story,

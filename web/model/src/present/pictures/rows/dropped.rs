@@ -1,6 +1,6 @@
 //! The trace of the entries that a member has just dropped, because its leader has others at those indexes.
 
-use crate::present::member::Label;
+use crate::present::pictures::parts::Label;
 use engine::{
     base::{Index, MachineId},
     etcd::raft::{self, trace::Log},

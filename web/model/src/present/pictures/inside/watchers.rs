@@ -1,9 +1,9 @@
 //! A member's watchers, and the events that one of their clients was sent.
 
 use super::{Reader, backend::rows};
-use crate::present::{
+use crate::present::pictures::{
     closeup::watch::Group,
-    member::{Label, label, staging::Facet},
+    parts::{Label, label, staging::Facet},
     rows::{Contents, Piece, pieces},
 };
 use engine::{
@@ -25,7 +25,7 @@ pub struct Watchers {
 }
 
 impl Watchers {
-    pub(in crate::present::rows) fn read(member: &Contents, focus: &Focus) -> Watchers {
+    pub(crate) fn read(member: &Contents, focus: &Focus) -> Watchers {
         let Some(server) = member.at(Facet::Watchers).server() else { return Watchers::default() };
         let all = server.watches().watchable();
         let counts = [

@@ -1,8 +1,8 @@
 //! The opened member's backend: the rows that wait in the batch, and those in the database file.
 
 use super::Reader;
-use crate::present::{
-    member::{Label, staging::Facet},
+use crate::present::pictures::{
+    parts::{Label, staging::Facet},
     rows::{Blank, Piece, pieces, store::COUNTED},
 };
 use engine::{

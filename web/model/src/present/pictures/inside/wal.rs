@@ -1,8 +1,8 @@
 //! The opened member's WAL: its records, the files that hold them, and the newest snapshot.
 
 use super::Reader;
-use crate::present::{
-    member::staging::Facet,
+use crate::present::pictures::{
+    parts::staging::Facet,
     rows::{
         Blank, Piece,
         log::{Entry, entry, on_disk},

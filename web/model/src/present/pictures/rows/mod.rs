@@ -6,7 +6,6 @@
 mod answer;
 mod contents;
 pub mod dropped;
-pub mod inside;
 pub mod log;
 mod names;
 pub mod network;
@@ -21,15 +20,18 @@ use crate::{
             frame::{Frame, MemberView},
             tally::{self, Tally, Topic},
         },
-        member::{
-            Disks,
-            axis::{Column, columns},
-            staging::CardId,
+        pictures::{
+            inside::{Inside, Reader, watchers::Watchers},
+            parts::{
+                Disks,
+                axis::{Column, columns},
+                staging::CardId,
+            },
         },
     },
     state::{guide::reading::Reading, ui::options::Choice},
 };
-use contents::Contents;
+pub(super) use contents::Contents;
 use dropped::Dropped;
 use engine::{
     base::{Bytes, MachineId, Time},
@@ -37,7 +39,6 @@ use engine::{
     lab::insight::story::{Focus, Kind, Story},
     sim::{ClientId, MomentId, Peer, timeline::Timeline},
 };
-use inside::{Inside, Reader, watchers::Watchers};
 use log::{Agreement, Chosen, Entry, Log};
 use network::Network;
 use pins::Pins;
@@ -315,7 +316,7 @@ pub struct Piece {
 }
 
 /// Returns the pieces up to the number `last`. One ends at each of `ends`.
-fn pieces(columns: &[Column], ends: &[i64], last: i64) -> Vec<Piece> {
+pub(super) fn pieces(columns: &[Column], ends: &[i64], last: i64) -> Vec<Piece> {
     let mut pieces = Vec::new();
     for (at, column) in columns.iter().enumerate() {
         let within = ends.iter().chain([&last]).filter(|end| column.has(**end) && **end <= last);

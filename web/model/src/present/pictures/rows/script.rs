@@ -3,7 +3,7 @@
 use super::Opened;
 use crate::present::{
     cluster::tally::{Tally, Topic},
-    member::staging::{CardId, Facet, staging},
+    pictures::parts::staging::{CardId, Facet, staging},
 };
 use engine::{
     base::MachineId,

@@ -1,8 +1,8 @@
 //! What each member has answered you, so that the two sides of a partition can be compared.
 
 use crate::{
-    present::{
-        member::{Label, label::Purpose},
+    present::pictures::{
+        parts::{Label, label::Purpose},
         rows::request::Answer,
     },
     state::{guide::following::has_story, lab::survey::recent_acts},

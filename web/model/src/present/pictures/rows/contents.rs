@@ -3,7 +3,7 @@
 use super::{Source, log::first_difference, script::Script};
 use crate::present::{
     cluster::frame::{MemberView, Role, Standing},
-    member::{Disks, Stopped, staging::Facet},
+    pictures::parts::{Disks, Stopped, staging::Facet},
 };
 use engine::{
     base::{Index, Time},
@@ -17,7 +17,7 @@ use std::rc::Rc;
 const SLOW_FSYNC: Time = Time::from_ms(100);
 
 /// One member.
-pub(super) struct Contents<'a> {
+pub(crate) struct Contents<'a> {
     pub view: &'a MemberView,
     pub world: &'a World,
     pub machine: Option<&'a Machine>,

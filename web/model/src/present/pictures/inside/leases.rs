@@ -1,8 +1,8 @@
 //! The opened member's leases.
 
 use super::Reader;
-use crate::present::{
-    member::staging::Facet,
+use crate::present::pictures::{
+    parts::staging::Facet,
     rows::{Contents, store::KEYS},
 };
 use engine::{
@@ -28,11 +28,7 @@ pub struct Lease {
 }
 
 impl Lease {
-    pub(in crate::present::rows) fn read(
-        member: &Contents,
-        id: LeaseId,
-        now: Time,
-    ) -> Option<Lease> {
+    pub(crate) fn read(member: &Contents, id: LeaseId, now: Time) -> Option<Lease> {
         let member = member.at(Facet::Leases);
         let lease = member.server()?.lessor().lookup(id)?;
         let clock = member.machine?.clock(now);

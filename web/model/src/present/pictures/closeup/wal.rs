@@ -2,7 +2,7 @@
 //! safe on disk, and the bytes of one of them.
 
 use super::wal_index::WalIndex;
-use crate::present::{entry::EntryContent, member::Label};
+use crate::present::{entry::EntryContent, pictures::parts::Label};
 use engine::{
     base::{Index, Names, Term, encoding::wire},
     etcd::{

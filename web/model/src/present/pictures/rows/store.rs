@@ -1,11 +1,11 @@
 //! The members' stores: which revisions and keys are shown, and each key's generations at each member.
 
-use super::{
-    Blank, Capacity, Contents, Piece, Pins, Source, columns_after, fold_end, inside::leases::Lease,
-    pieces,
-};
+use super::{Blank, Capacity, Contents, Piece, Pins, Source, columns_after, fold_end, pieces};
 use crate::{
-    present::member::{axis::Column, staging::Facet},
+    present::pictures::{
+        inside::leases::Lease,
+        parts::{axis::Column, staging::Facet},
+    },
     state::ui::options::Choice,
 };
 use engine::{

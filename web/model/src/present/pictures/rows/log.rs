@@ -4,7 +4,7 @@ use super::{Blank, Capacity, Contents, Piece, Pins, columns_after, fold_end, pie
 use crate::{
     present::{
         entry::EntryContent,
-        member::{Label, axis::Column, label::Purpose, staging::Facet},
+        pictures::parts::{Label, axis::Column, label::Purpose, staging::Facet},
     },
     state::{
         lab::survey::{has_one_history, revision_of},
@@ -114,11 +114,11 @@ impl Safety {
 }
 
 /// Returns an entry, unless a snapshot has taken its place. Raft's storage keeps those until the snapshot is on disk.
-pub(super) fn entry<'a>(log: &'a MemberLog, index: Index) -> Option<&'a raft::Entry> {
+pub(crate) fn entry<'a>(log: &'a MemberLog, index: Index) -> Option<&'a raft::Entry> {
     log.entry(index).filter(|_| index >= log.first())
 }
 
-pub(super) fn on_disk(log: &MemberLog) -> Index {
+pub(crate) fn on_disk(log: &MemberLog) -> Index {
     if let MemberLog::Live(server) = log { server.stable_index() } else { log.last() }
 }
 

@@ -2,8 +2,7 @@
 //! happens in one window of time. Only the moments of that window are read. What came before it is
 //! taken from [`Spans`], so a recording of a million moments costs no more than one of a thousand.
 
-use super::cluster::message::Class;
-use crate::state::ui::window::Window;
+use crate::{present::cluster::message::Class, state::ui::window::Window};
 use engine::{
     base::{Term, Time},
     etcd::{

@@ -6,7 +6,7 @@ use super::{
     store,
 };
 use crate::{
-    present::member::{Label, label::mentions},
+    present::pictures::parts::{Label, label::mentions},
     state::guide::reading::Reading,
 };
 use engine::{

@@ -1,7 +1,7 @@
 //! Collects the keys and values of a picture, for their short names.
 
 use super::{Rows, store::Change};
-use crate::present::member::short_names::{Drawn, ShortNames, WrittenAt};
+use crate::present::pictures::parts::short_names::{Drawn, ShortNames, WrittenAt};
 
 impl Rows {
     pub fn short_names(&self) -> ShortNames {

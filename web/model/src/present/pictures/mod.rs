@@ -1,0 +1,8 @@
+//! The values of the pictures. Each folder has the name of the view that draws it.
+
+pub mod closeup;
+pub mod handles;
+pub mod inside;
+pub mod lanes;
+pub mod parts;
+pub mod rows;

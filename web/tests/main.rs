@@ -15,4 +15,5 @@ mod incident;
 mod lanes;
 mod panels;
 mod proofs;
+mod ring;
 mod rows;

@@ -34,7 +34,6 @@ use std::collections::BTreeMap;
 use web::views::{
     pictures::{
         closeup,
-        ring::{drawing, layout::Layout},
         spotlight::{self, Stage},
         stage::Picture,
     },
@@ -58,11 +57,7 @@ fn scene(state: &State) -> Option<Scene> {
     let timeline = state.lab.timeline();
     let frame = frame(timeline);
     let mut scene = match state.ui.level {
-        Level::Cluster => {
-            let layout = Layout::new(state.ui.stage, &frame.seats(), frame.clients.len());
-            drawing::Drawing::new(words, &frame, &layout).scene()
-        }
-        Level::Rows | Level::Member => {
+        Level::Cluster | Level::Rows | Level::Member => {
             Picture::new(words, Theme::estimated(), state, &frame, &mut Disks::default()).scene
         }
         Level::Part(part) => {
@@ -213,6 +208,7 @@ fn is_about(quote: &Quote, clause: &Clause) -> bool {
 
 fn open(address: &str) -> Tab {
     let mut tab = Tab::open(address);
+    tab.send(Msg::Resize(Room::new(STAGE.0, STAGE.1)));
     tab.send(Msg::ResizeStage(Room::new(STAGE.0, STAGE.1)));
     tab
 }

@@ -18,6 +18,7 @@ pub fn thing(id: &str) -> String {
 impl Browser {
     /// Presses a control, which must be in sight.
     pub async fn tap(&self, hand: Hand, selector: &str, text: &str) -> Answer {
+        self.unfold(selector).await?;
         if hand == Hand::Keys {
             self.tab_to(selector, text).await?;
             return self.press("Enter").await;

@@ -50,8 +50,23 @@ impl Browser {
         Ok(())
     }
 
+    /// Unfolds a small window's menus or its composer, if a control is in there.
+    pub(crate) async fn unfold(&self, selector: &str) -> Answer {
+        let folded = format!(
+            "document.querySelector({})?.closest('.menus, .share, .composer')",
+            Value::from(selector)
+        );
+        let button = "it.parentElement.querySelector('.unfold[aria-expanded=false]')";
+        self.eval(&format!(
+            "void (it => it?.checkVisibility() === false && {button}?.click())({folded})"
+        ))
+        .await
+        .map(drop)
+    }
+
     /// Moves the pointer to an element and clicks whatever is there.
     pub async fn point_and_click(&self, selector: &str, text: &str) -> Answer {
+        self.unfold(selector).await?;
         self.sees(selector, text).await?;
         self.eval(&format!("{}.scrollIntoView({{ block: 'nearest' }})", find(selector, text)))
             .await?;

@@ -5,10 +5,7 @@ use crate::{
     browser::{device, dom, loaded},
     views::{
         page::{self, PageParts, view::View},
-        pictures::{
-            lanes::{Lanes, Scene},
-            ring::layout::Layout,
-        },
+        pictures::lanes::{Lanes, Scene},
     },
 };
 use engine::sim::MomentId;
@@ -16,12 +13,12 @@ use model::{
     present::{
         branches::{BranchesView, TwinView},
         cluster::{self, frame::Frame},
-        headline::{self, Claim, Recalled},
+        headline::{self, Claim, HeadlineCache},
     },
     state::{
         State,
         lab::{Selection, news::News, scrollback::Scrollback},
-        ui::{Dialog, Room, Why, level::Level},
+        ui::{Dialog, Why, level::Level},
     },
     text::Words,
 };
@@ -30,20 +27,16 @@ use yew::prelude::*;
 
 /// The values of the last picture.
 #[derive(Default)]
-pub(super) struct Drawn {
+pub(super) struct RenderCache {
     /// When it was drawn, by the real clock.
     pub at_ms: f64,
     frame: Rc<Frame>,
-    /// The frame of the cluster's picture. It stands still while that's hidden, so nothing is drawn.
-    ring: Rc<Frame>,
-    layout: Rc<Layout>,
     /// The run beside yours.
     twin: Option<Rc<TwinView>>,
-    twin_layout: Rc<Layout>,
     /// The space-time diagram, or `None` while it's hidden.
     lanes: Option<Rc<Scene>>,
     /// What the headline has looked up in a recording, and the ID of that recording.
-    recalled: Recalled,
+    recalled: HeadlineCache,
     record_id: u32,
     /// What screen readers announce, and when the next announcement may come.
     spoken: Option<News>,
@@ -70,28 +63,20 @@ impl PageWords {
     }
 }
 
-impl Drawn {
+impl RenderCache {
     pub(super) fn update(&mut self, words: Words, state: &mut State) {
         state.lab.follow_with_twin();
-        let State { lab, ui, .. } = &*state;
+        let lab = &state.lab;
         self.at_ms = dom::clock_ms();
         if std::mem::replace(&mut self.record_id, lab.record_id) != lab.record_id {
-            self.recalled = Recalled::default();
+            self.recalled = HeadlineCache::default();
         }
         let frame = cluster::frame(lab.timeline());
         if *self.frame != frame {
             self.frame = Rc::new(frame);
         }
-        if ui.level == Level::Cluster {
-            self.ring = self.frame.clone();
-        }
-        fit(&mut self.layout, ui.room, &self.frame);
         self.twin =
             lab.session.twin.as_ref().map(|twin| Rc::new(TwinView::new(lab.timeline(), twin)));
-        if let Some(twin) = &self.twin {
-            // the second stage has the same room as the first, so the members sit in the same places
-            fit(&mut self.twin_layout, ui.room, &twin.frame);
-        }
         self.lanes = Scene::new(words, state, self.lanes.as_deref()).map(Rc::new);
         if self.spoken != lab.news && (!lab.playback.playing || self.at_ms >= self.calm_until_ms) {
             self.spoken = lab.news.clone();
@@ -102,15 +87,6 @@ impl Drawn {
     /// The sentence above the cluster.
     pub(super) fn claim(&self, state: &State) -> Claim {
         headline::claim(&state.lab, &self.frame, &self.recalled, excused(state))
-    }
-}
-
-/// Lays the stage out again if its room or its seats have changed. Before it's measured, and while it's hidden, it has no room.
-fn fit(layout: &mut Rc<Layout>, room: Room, frame: &Frame) {
-    let seats = frame.seats();
-    let clients = frame.clients.len();
-    if room.width > 0 && room.height > 0 && !layout.is_for(room, &seats, clients) {
-        *layout = Rc::new(Layout::new(room, &seats, clients));
     }
 }
 
@@ -175,8 +151,6 @@ impl App {
             files: self.files.as_deref(),
             spoken: drawn.spoken.as_ref(),
             frame: drawn.frame.clone(),
-            drawn: drawn.ring.clone(),
-            layout: drawn.layout.clone(),
             selection: lab.selection,
             playback: lab.playback.shown_as(state.is_playing()),
             marks: lab.marks(),
@@ -191,7 +165,7 @@ impl App {
             requests: self.slots.request_count(state),
             outdated: loaded::is_outdated().then(|| state.is_fleeting()),
             branches: BranchesView::new(timeline, lab.session.twin.as_ref()),
-            twin: drawn.twin.clone().map(|twin| (twin, drawn.twin_layout.clone())),
+            twin: drawn.twin.clone(),
             breakpoints: lab.session.breakpoints.clauses().map(ToString::to_string).collect(),
             claim: drawn.claim(state),
             because: self.because.as_ref().filter(|_| ui.why == Some(Why::Headline)),

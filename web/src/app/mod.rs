@@ -19,7 +19,7 @@ use crate::{
         page::{Places, slots::Slots},
     },
 };
-use draw::Drawn;
+use draw::RenderCache;
 use focus::FocusMove;
 use gloo_events::EventListener;
 use gloo_timers::callback::Timeout;
@@ -55,7 +55,7 @@ pub struct App {
     state: Rc<RefCell<State>>,
     words: Words,
     on: Callback<Msg>,
-    drawn: Drawn,
+    drawn: RenderCache,
     places: Places,
     slots: Slots,
     /// The files that were opened last.
@@ -96,7 +96,7 @@ impl Component for App {
         let link = ctx.link().clone();
         let mut app = App {
             words,
-            drawn: Drawn::default(),
+            drawn: RenderCache::default(),
             places: Places::default(),
             slots: Slots::new(&state, &on),
             files: None,

@@ -36,10 +36,7 @@ use std::{
     cell::RefCell,
     collections::{BTreeMap, BTreeSet},
 };
-use web::views::{
-    pictures::parts::member::spoken,
-    tools::{Panel, Seen},
-};
+use web::views::tools::{Panel, Seen};
 
 fn panel(timeline: &Timeline) -> String {
     let (member, options) = (MachineId(1), Options::default());
@@ -91,7 +88,13 @@ fn an_alarm_is_in_the_panel_the_headline_and_the_picture() {
         claim(&Lab::paused(timeline.clone()), &full, &Default::default(), 0).headline,
         Headline::Alarm(AlarmType::NoSpace)
     );
-    assert!(full.members.iter().any(|view| spoken(Words::EN, view).ends_with("NOSPACE alarm")));
+    let ring = crate::ring::ring(&Lab::paused(timeline.clone()));
+    assert!(
+        ring.elements
+            .iter()
+            .filter_map(|it| it.control.name())
+            .any(|it| it.contains("NOSPACE alarm"))
+    );
     timeline.seek(before);
     assert!(frame(&timeline).alarms.is_empty() && !panel(&timeline).contains("NOSPACE"));
 }

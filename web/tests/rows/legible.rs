@@ -136,7 +136,7 @@ fn columns_fold_several_at_a_time() {
 #[test]
 fn each_of_two_waiting_requests_has_its_tally() {
     let (_, scene) = Viewer::default().look(after(5, TWO_WAITING).timeline());
-    shows(&scene, None, &["put pet fox", "get pet"]);
+    shows(&scene, None, &["put pet fox", "c2: get pet"]);
     assert_eq!(count(&scene, |element| text(element).ends_with("needs 1 more")), 2);
 }
 

@@ -5,8 +5,7 @@ mod labels;
 mod legible;
 mod motion;
 mod opened;
-mod ring;
-mod truth;
+pub mod truth;
 
 use crate::closeups::printed;
 use engine::{
@@ -107,7 +106,7 @@ impl Viewer {
 }
 
 /// Returns a cluster that n1 leads, after these commands.
-fn after(members: u64, lines: &str) -> Lab {
+pub fn after(members: u64, lines: &str) -> Lab {
     let mut labs = (1..100).map(|seed| {
         let mut lab = Lab::paused(Timeline::new(newest(members, seed)));
         lab.run_to_end("run until leader; run 1s");
@@ -120,19 +119,19 @@ fn after(members: u64, lines: &str) -> Lab {
 }
 
 /// Returns the texts of the elements that a member has, or that none has.
-fn texts(scene: &Scene, member: Option<u64>) -> Vec<&str> {
+pub fn texts(scene: &Scene, member: Option<u64>) -> Vec<&str> {
     let elements =
         scene.elements.iter().filter(|element| element.id.member == member.map(MachineId));
     elements.flat_map(|element| &element.captions).map(|caption| caption.text.as_str()).collect()
 }
 
 #[track_caller]
-fn shows(scene: &Scene, member: Option<u64>, wanted: &[&str]) {
+pub fn shows(scene: &Scene, member: Option<u64>, wanted: &[&str]) {
     let all = texts(scene, member);
     assert!(wanted.iter().all(|text| all.contains(text)), "{wanted:?} in {all:?}");
 }
 
-fn count(scene: &Scene, is_it: impl Fn(&Element) -> bool) -> usize {
+pub fn count(scene: &Scene, is_it: impl Fn(&Element) -> bool) -> usize {
     scene.elements.iter().filter(|element| is_it(element)).count()
 }
 
@@ -202,7 +201,7 @@ pub fn random_line(rng: &mut Rng, members: u64) -> String {
 }
 
 /// Returns a command of a visitor who also cuts the network in every way.
-fn random_fault_or_line(rng: &mut Rng, members: u64) -> String {
+pub fn random_fault_or_line(rng: &mut Rng, members: u64) -> String {
     let one = 1 + rng.below(members);
     let other = 1 + rng.below(members);
     let side = |side: &[u64]| side.iter().map(|id| format!("n{id} ")).collect::<String>();
@@ -238,7 +237,6 @@ fn the_rows_are_whole_and_true_in_random_runs() {
         };
         let mut lab = Lab::paused(Timeline::new(if seed % 2 == 0 { tiny } else { usual }));
         lab.run_to_end("run until leader");
-        let mut layout = Default::default();
         for _ in 0..28 {
             lab.run_to_end(&random_fault_or_line(&mut rng, members));
             for most_ms in [80, 900] {
@@ -259,7 +257,6 @@ fn the_rows_are_whole_and_true_in_random_runs() {
                 let wrong =
                     faults(&scene).into_iter().chain(truth::lies(lab.timeline(), &rows, &scene));
                 let wrong = wrong.chain(legible::flaws(lab.timeline(), &scene));
-                let wrong = wrong.chain(ring::lies(lab.timeline(), &mut layout));
                 let place =
                     format!("seed {seed}, moment {}, {:?}", lab.timeline().cursor(), viewer.room);
                 found.extend(wrong.take(1).map(|fault| format!("{fault} ({place})")));
@@ -316,8 +313,8 @@ fn a_read_waits_at_its_flag_until_the_follower_has_applied_that_far() {
     assert_eq!(
         last,
         [
-            "read index 10?, waiting",
-            "read index 10, waiting",
+            "read index 10?, asked n1 for the read index",
+            "read index 10, asked n1 for the read index",
             "read index 10, waits until 10 is applied",
             "read index 10, owl"
         ],
@@ -404,17 +401,6 @@ fn the_write_that_a_new_cluster_has_lost_is_still_in_the_old_members_logs() {
         all.contains(&"\"red\"") && all.contains(&"member") && !all.contains(&"term 0"),
         "{all:?}"
     );
-}
-
-#[test]
-fn the_strips_of_the_ring_share_one_window_of_indexes() {
-    let lab = after(
-        3,
-        "isolate n3; put a 1 --endpoints=n1; put a 2 --endpoints=n1; put a 3 --endpoints=n1; run 100ms",
-    );
-    let frame = frame(lab.timeline());
-    let strips = frame.members.iter().map(|it| (it.log[0].index, it.log.len(), it.window_end));
-    assert_eq!(strips.collect::<Vec<_>>(), [(4, 8, 11), (4, 8, 11), (4, 5, 11)]);
 }
 
 #[test]

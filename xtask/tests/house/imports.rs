@@ -121,6 +121,7 @@ const FLOORS: &[&str] = &[
     "views::pictures::handles",
     "views::pictures::parts",
     "views::pictures::menus",
+    "views::pictures::legend",
     "views::pictures::ring",
     "views::pictures::lanes",
     "views::pictures::closeup",

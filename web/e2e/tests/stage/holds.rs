@@ -6,11 +6,10 @@ use e2e::{
     lab::{led, run},
 };
 
-/// What the members show, from n1 on. A dashed value is in brackets.
+/// The values on the members' cards, from n1 on. Those on a card with anything red are in brackets.
 const SHOWN: &str = "[...document.querySelectorAll('.stage [data-member]')].map(member => {
-    const chip = member.querySelector('[data-thing$=Held]'), revision = member.querySelector('[data-thing$=Revision]')?.textContent;
-    const dashed = chip && getComputedStyle(chip.firstChild).strokeDasharray !== 'none';
-    return [dashed ? `(${chip.textContent})` : chip?.textContent, revision].filter(Boolean).join(', ');
+    const value = member.querySelector('[data-thing*=Value] text:last-of-type')?.textContent;
+    return member.querySelector('.in-alarm') ? `(${value})` : value;
 }).join(' | ')";
 
 async fn run_all(browser: &Browser, lines: &[&str]) -> Answer {
@@ -25,17 +24,17 @@ async fn run_all(browser: &Browser, lines: &[&str]) -> Answer {
 async fn a_partition_leaves_one_side_with_the_older_value() -> Answer {
     let (_site, browser) = led(3, 7).await?;
     browser.viewport(Viewport::DESKTOP).await?;
-    browser.until(&format!("{SHOWN} === 'revision 1 | revision 1 | revision 1'")).await?;
+    browser.until(&format!("{SHOWN} === ' |  | '")).await?;
     assert_eq!(browser.eval("!document.querySelector('.see-inside')").await?, true);
     run_all(&browser, &["put color blue", "run 1s", "partition n1 | n2 n3", "run 5s"]).await?;
     run_all(&browser, &["put color red --endpoints=n2", "run 1s"]).await?;
-    let sides = "(color blue), revision 2 | color red, revision 3 | color red, revision 3";
+    let sides = "(blue) | red | red";
     browser.until(&format!("{SHOWN} === '{sides}'")).await?;
     let spoken = "document.querySelector('[data-member=n1] .member').getAttribute('aria-label')";
     browser.until(&format!("{spoken}.endsWith('color is blue, an older value')")).await?;
     browser.sees(".client-card .follow", "See it inside").await?;
     browser.viewport(Viewport::PHONE).await?;
-    browser.until(&format!("{SHOWN} === '(blue) | red | red'")).await?;
+    browser.until(&format!("{SHOWN} === '{sides}'")).await?;
     browser.assert_quiet().await
 }
 

@@ -54,7 +54,7 @@ async fn one_screen_shows_both_sides_and_a_read_that_lacks_its_majority() -> Ans
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn the_header_leads_to_each_view() -> Answer {
     let (_site, browser) = arrive(Viewport::DESKTOP, "").await?;
-    browser.sees(".try", "Crash the leader").await?;
+    browser.sees(".say h1", "elected a leader").await?;
     browser.point_and_click(".prompt .run", "").await?;
     browser.point_and_click(".views button", "Side by side").await?;
     browser.sees("[data-thing^='n5/Value']", "cat").await?;

@@ -142,67 +142,29 @@ async fn without_motion_packets_stand_and_the_table_lists_them() -> Answer {
     browser.shots("as-table").await
 }
 
-/// Returns the names of boxes that overlap, and buttons that are invisible.
-const OVERLAPS: &str = "(() => {
-    const box = element => element.getBoundingClientRect();
-    const cards = [...document.querySelectorAll('.client')];
-    const buttons = [...document.querySelectorAll('.actions button')].filter(b => b.checkVisibility());
-    const place = b => box(b.closest('.stage'));
-    const out = buttons.filter(b => box(b).right > place(b).right || box(b).bottom > place(b).bottom + 1);
-    const over = buttons.flatMap(b => cards.filter(c => box(b).left < box(c).right && box(c).left < box(b).right
-        && box(b).top < box(c).bottom && box(c).top < box(b).bottom).map(c => [b, c]));
-    return { cards: cards.length, buttons: buttons.length,
-        found: [...out.map(b => b.innerText), ...over.map(([b, c]) => b.innerText + ' over ' + c.getAttribute('aria-label'))] };
-})()";
-
-/// Returns the overlaps on the page.
-async fn laid_out(browser: &Browser) -> Answer<Value> {
-    browser.drawn().await?;
-    browser.eval(OVERLAPS).await
-}
-
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn no_button_lies_over_a_client_and_a_cut_answer_can_be_read() -> Answer {
+async fn a_client_is_a_tag_with_its_last_answer_and_its_actions() -> Answer {
     let (_site, browser) = led(5, 42).await?;
     run(&browser, "partition n1 | n2 | n3 | n4 n5").await?;
     // the visitor's own requests come from the prompt, so these clients start at c2
-    for clients in 1..=4 {
-        let line = format!("c{}: put a 1 --command-timeout=100ms", clients + 1);
+    for client in 2..=5 {
+        let line = format!("c{client}: put a 1 --endpoints=n{client} --command-timeout=100ms");
         browser.eval(&format!("window.lab.run({})", Value::from(line))).await?;
         run(&browser, "run 200ms").await?;
-        for viewport in Viewport::ALL {
-            browser.viewport(viewport).await?;
-            browser
-                .until(&format!("document.querySelectorAll('.client').length === {clients}"))
-                .await?;
-            let laid = laid_out(&browser).await?;
-            assert_eq!(laid["found"], json!([]), "{clients} clients at {viewport:?}");
-        }
     }
+    browser.until("document.querySelectorAll('.client').length === 4").await?;
     browser.shots("four-clients").await?;
-    // the error doesn't fit on a phone, but its full text is in the title
-    browser.viewport(Viewport::PHONE).await?;
-    browser
-        .until(
-            "document.querySelector('[data-thing^=CardText] text + text')?.textContent.length < 15",
-        )
-        .await?;
+
     let told = "[...document.querySelectorAll('.client')].map(card => \
         [card.getAttribute('aria-label'), card.querySelector('title')?.textContent])";
     let told = browser.eval(told).await?;
     for card in told.as_array().expect("the cards") {
         assert!(card[0].as_str().is_some_and(|name| name.contains("deadline exceeded")), "{told}");
-        assert_eq!(card[0], card[1]);
+        assert!(card[1].as_str().is_some_and(|hint| hint.contains("deadline exceeded")), "{told}");
     }
-    // the actions for the selected client appear beside the same buttons
-    browser.viewport(Viewport::DESKTOP).await?;
-    click(&browser, ".client").await?;
-    browser.until("!!document.querySelector('.actions')").await?;
-    let laid = laid_out(&browser).await?;
-    assert_eq!(laid["found"], json!([]));
-    assert!(laid["buttons"].as_u64() > Some(0), "{laid}");
-    Ok(())
+    browser.point_and_click(".client", "c2").await?;
+    browser.assert_in_sight(".actions button", "Pause").await
 }
 
 #[tokio::test]

@@ -46,7 +46,7 @@ async fn the_first_screen_is_calm() -> Answer {
     let (_site, browser) = opened(Viewport::DESKTOP).await?;
     let seen = browser.eval(SEEN).await?;
     let number = |name: &str| seen[name].as_f64().unwrap_or_default();
-    assert!(number("controls") <= 28.0, "{seen:#}");
+    assert!(number("controls") <= 25.0, "{seen:#}");
     assert!(number("words") <= 160.0, "{seen:#}");
     assert!(number("ring") >= 0.09, "{seen:#}");
     assert!(seen["sizes"].as_array().is_some_and(|sizes| sizes.len() <= 7), "{seen:#}");
@@ -58,13 +58,45 @@ async fn the_first_screen_is_calm() -> Answer {
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn a_phone_shows_headline_cluster_and_prompt_at_once() -> Answer {
     let (_site, browser) = opened(Viewport::PHONE).await?;
-    let seen = "[...document.querySelectorAll('.say .where, .say h1, .say .more, .stage .member, .prompt')]
+    let seen = "[...document.querySelectorAll('.say .welcome, .say h1, .say .more, .stage .member, .prompt')]
         .map(e => [e.className.baseVal ?? e.className, e.getBoundingClientRect()])
         .filter(([, box]) => !box.width || box.left < 0 || box.top < 0 || box.right > innerWidth || box.bottom > innerHeight)
         .map(([name]) => name)";
     browser.until(&format!("{seen}.length === 0")).await?;
     assert_eq!(browser.eval("document.querySelectorAll('.stage .member').length").await?, 5);
     assert_eq!(browser.eval("document.documentElement.scrollHeight <= innerHeight").await?, true);
+    Ok(())
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn at_double_zoom_the_headline_stays_in_sight_after_run() -> Answer {
+    let (_site, browser) = opened(Viewport { width: 683, height: 328, mobile: false }).await?;
+    browser.point_and_click(".prompt .run", "").await?;
+    browser.assert_in_sight(".client-card .stdout", "OK").await?;
+    browser.assert_in_sight(".say h1", "Your write is safe.").await?;
+    assert_eq!(browser.eval("document.querySelector('.column').scrollTop").await?, 0);
+    Ok(())
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn a_laptop_keeps_earlier_answers_and_a_phone_folds_its_menus_and_composer() -> Answer {
+    let (_site, browser) = opened(Viewport::LAPTOP).await?;
+    for line in ["put pet cat", "get pet", "del pet"] {
+        run(&browser, line).await?;
+    }
+    browser.assert_in_sight(".client-card .stdout", "OK").await?;
+
+    browser.viewport(Viewport::PHONE).await?;
+    let run_button = browser.middle_of(".prompt .run", "").await?;
+    for (button, folded) in [("header .unfold", ".menus"), (".client-card .unfold", ".composer")] {
+        let is_visible = format!("document.querySelector('{folded}').checkVisibility()");
+        assert_eq!(browser.eval(&is_visible).await?, false);
+        browser.point_and_click(button, "").await?;
+        assert_eq!(browser.eval(&is_visible).await?, true);
+    }
+    assert_eq!(browser.middle_of(".prompt .run", "").await?, run_button);
     Ok(())
 }
 

@@ -18,7 +18,7 @@ async fn a_first_visit_goes_inside_and_back_and_survives_the_browsers_buttons() 
     for viewport in [Viewport::LAPTOP, Viewport::PHONE] {
         let (_site, browser) = arrive(viewport, "").await?;
         let run_button = browser.middle_of(".prompt .run", "").await?;
-        browser.sees(".try", "Crash the leader").await?;
+        browser.sees(".say h1", "elected a leader").await?;
         browser.point_and_click(".prompt .run", "").await?;
         browser.sees(ANSWER, "OK").await?;
         browser.point_and_click(".see-inside", "").await?;
@@ -40,7 +40,7 @@ async fn a_first_visit_goes_inside_and_back_and_survives_the_browsers_buttons() 
         browser.driver.forward().await?;
         browser.sees(".story", "").await?;
         browser.press("Escape").await?;
-        browser.sees(".at-member:not(.in-story)", "").await?;
+        browser.sees(".at-cluster:not(.in-story)", "").await?;
         assert_time_passes(&browser).await?;
         let actions =
             "window.lab.text().match(/^@.*/gm).map(it => it.split(' ').slice(2).join(' ')).join()";
@@ -56,7 +56,7 @@ async fn a_first_visit_goes_inside_and_back_and_survives_the_browsers_buttons() 
 async fn the_whole_tour_plays_by_itself_and_its_button_stays_in_place() -> Answer {
     const BUTTON: &str = ".tour .forward";
     let (_site, browser) = arrive(Viewport::LAPTOP, "").await?;
-    browser.sees(".try", "Crash the leader").await?;
+    browser.sees(".say h1", "elected a leader").await?;
     browser.point_and_click(".door", "Take the tour").await?;
     let mut places = BTreeSet::new();
     for (stop, action, result) in [
@@ -82,7 +82,7 @@ async fn the_whole_tour_plays_by_itself_and_its_button_stays_in_place() -> Answe
             .await?;
     }
     assert_eq!(places.len(), 1, "{places:?}");
-    browser.sees(".try", "Crash the leader").await?;
+    browser.sees(".say h1", "elected a leader").await?;
     assert_time_passes(&browser).await?;
     browser.assert_quiet().await
 }
@@ -178,7 +178,7 @@ async fn at_double_zoom_no_explanation_is_hidden() -> Answer {
 async fn an_answer_shows_although_you_did_something_else_while_it_was_owed() -> Answer {
     for viewport in [Viewport::LAPTOP, Viewport::PHONE] {
         let (_site, browser) = arrive(viewport, "").await?;
-        browser.sees(".try", "Crash the leader").await?;
+        browser.sees(".say h1", "elected a leader").await?;
         for line in ["isolate n1", "get color --endpoints=n1", "crash n2", "run 6s"] {
             type_line(&browser, line).await?;
         }
@@ -186,7 +186,7 @@ async fn an_answer_shows_although_you_did_something_else_while_it_was_owed() -> 
         browser.sees(error, "Error: ").await?;
         browser.assert_in_sight(error, "Error: ").await?;
         type_line(&browser, "heal").await?;
-        browser.until("!document.querySelector('.client-card .stderr')").await?;
+        browser.assert_in_sight(".client-card .said", "heal").await?;
     }
     Ok(())
 }

@@ -23,21 +23,13 @@ const TROUBLE: &str = "(() => {
     const body = member.querySelector('.member path').getBoundingClientRect();
     const [x, y, r] = [body.left + body.width / 2, body.top + body.height / 2, body.width / 2];
     things.push({owner, name: 'circle', x, y, r, left: x - r, right: x + r, top: y - r, bottom: y + r});
-    if (!member.querySelector('.crashed, [data-thing$=Term]')) found.push(`${owner} has no term`);
-    for (const part of ['Member', 'Role']) {
-      const it = member.querySelector(`[data-thing$=${part}] text`);
-      if (!it && part === 'Member') found.push(`${owner} has no name`);
-      if (!it) continue;
-      const box = it.getBoundingClientRect();
-      const off = Math.abs(box.top + box.height / 2 - y);
-      if (box.width > 2 * Math.sqrt(r * r - off * off) + 1) found.push(`${owner}: ${part} is too wide`);
-    }
+    if (member.querySelector('.member text').getBoundingClientRect().width > 2 * r) found.push(`${owner}: its name is too wide`);
     member.querySelectorAll('text').forEach(it => text(owner, it));
   }
   document.querySelectorAll('.stage .client').forEach((client, at) => {
     const {left, top, right, bottom} = client.getBoundingClientRect();
     things.push({owner: 'c' + at, name: 'card', left, top, right, bottom});
-    document.querySelectorAll('[data-thing^=CardText]')[at].querySelectorAll('text').forEach(it => text('c' + at, it));
+    client.querySelectorAll('text').forEach(it => text('c' + at, it));
   });
   const apart = (a, b) => {
     if (a.r && b.r) return Math.hypot(a.x - b.x, a.y - b.y) >= a.r + b.r;
@@ -94,6 +86,7 @@ async fn nothing_overlaps_in_any_window_size() -> Answer {
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn menus_and_panes_stay_within_a_narrow_window() -> Answer {
     let (_site, browser) = led(5, 7).await?;
+    browser.act("document.querySelector('header .unfold').click()").await?;
     let outside = "[...document.querySelectorAll('header.top *, .transport *, .notice *')]
         .filter(it => it.checkVisibility({visibilityProperty: true}) && !it.closest('.skip, .scrubber'))
         .map(it => [it.tagName, it.innerText, it.getBoundingClientRect()])

@@ -44,6 +44,39 @@ impl Polyline {
         along(&self.0, progress)
     }
 
+    pub fn segments(&self) -> impl Iterator<Item = (PointF, PointF)> {
+        self.0.windows(2).map(|pair| (pair[0], pair[1]))
+    }
+
+    pub fn length(&self) -> f64 {
+        self.segments().map(|(from, to)| from.distance(to)).sum()
+    }
+
+    /// Returns the point that is this many pixels along the line.
+    pub fn after(&self, mut pixels: f64) -> PointF {
+        for (from, to) in self.segments() {
+            if pixels <= from.distance(to) {
+                return from.towards(to, pixels);
+            }
+            pixels -= from.distance(to);
+        }
+        self.end()
+    }
+
+    /// Returns a path whose corners are as round as their pieces allow.
+    pub fn rounded_path(&self, radius: f64) -> String {
+        let print = |PointF { x, y }| format!("{x:.1} {y:.1}");
+        let mut path = format!("M{}", print(self.start()));
+        for &[before, corner, after] in self.0.array_windows() {
+            let radius = radius.min(corner.distance(before).min(corner.distance(after)) / 2.0);
+            path += &format!("L{}", print(corner.towards(before, radius)));
+            if radius > 0.0 {
+                path += &format!("Q{} {}", print(corner), print(corner.towards(after, radius)));
+            }
+        }
+        format!("{path}L{}", print(self.end()))
+    }
+
     /// Returns the `d` attribute of an SVG path.
     pub fn path(&self) -> String {
         self.0.iter().fold("M".into(), |path, at| path + &format!("{:.1} {:.1} ", at.x, at.y))

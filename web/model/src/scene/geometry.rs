@@ -1,6 +1,7 @@
 //! Points and rectangles, in pixels from the top left corner of a scene.
 
 use super::Anchor;
+use std::ops::Range;
 
 /// A rectangle, in pixels.
 #[derive(Clone, Copy, Default, PartialEq, Eq, Debug)]
@@ -116,6 +117,12 @@ impl Rect {
         Rect { left, right: left + self.width(), ..self }
     }
 
+    /// Moves it until it's within a frame.
+    pub fn clamp(self, frame: Rect) -> Rect {
+        let top = self.top.min(frame.bottom - self.height()).max(frame.top);
+        Rect { top, bottom: top + self.height(), ..self.clamp_x(frame) }
+    }
+
     /// Cuts a strip off and returns it. So do the next three, at the other sides.
     pub fn take_top(&mut self, height: i32) -> Rect {
         self.top += height;
@@ -159,11 +166,25 @@ impl Rect {
         (self.left..self.right).contains(&point.x) && (self.top..self.bottom).contains(&point.y)
     }
 
-    /// Returns 0 for a point inside.
-    pub fn distance_to(self, point: PointF) -> f64 {
-        let x = point.x.clamp(self.left.into(), self.right.into());
-        let y = point.y.clamp(self.top.into(), self.bottom.into());
-        point.distance(PointF { x, y })
+    /// Returns where a ray from a point inside leaves it.
+    pub fn exit(self, from: PointF, towards: PointF) -> PointF {
+        from.lerp(towards, self.clip(from, towards).end)
+    }
+
+    pub fn intersects_segment(self, from: PointF, to: PointF) -> bool {
+        let inside = self.clip(from, to);
+        inside.start.max(0.0) < inside.end.min(1.0)
+    }
+
+    /// Returns the part of a straight line that is inside, where `from` is 0 and `to` is 1.
+    fn clip(self, from: PointF, to: PointF) -> Range<f64> {
+        let slab = |edges: [i32; 2], from: f64, to: f64| {
+            let [one, other] = edges.map(|edge| (f64::from(edge) - from) / (to - from));
+            one.min(other)..one.max(other)
+        };
+        let across = slab([self.left, self.right], from.x, to.x);
+        let down = slab([self.top, self.bottom], from.y, to.y);
+        across.start.max(down.start)..across.end.min(down.end)
     }
 
     pub fn contains_rect(self, other: Rect) -> bool {
@@ -208,6 +229,11 @@ impl PointF {
     /// Returns `self` for a progress of 0, and `other` for 1.
     pub fn lerp(self, other: PointF, progress: f64) -> PointF {
         self.offset((other.x - self.x) * progress, (other.y - self.y) * progress)
+    }
+
+    /// Returns the point that is this far from `self` in the direction of `other`.
+    pub fn towards(self, other: PointF, pixels: f64) -> PointF {
+        self.lerp(other, pixels / self.distance(other).max(1.0))
     }
 
     pub fn midpoint(self, other: PointF) -> PointF {

@@ -3,13 +3,13 @@
 
 use super::{
     Caption, Control, CubicBezier, Element, ElementKind, Font, HandleId, Hue, Id, Point, Rect,
-    Scene, Shape, Style, Theme, Tone,
+    Ring, Scene, Shape, Style, Theme, Tone,
 };
 use crate::{
     present::pictures::handles::sides::{Sides, line},
     state::{lab::composer::Composer, msg::GestureMsg, ui::pointed::Subject},
 };
-use engine::{base::MachineId, lab::script::Command};
+use engine::{base::MachineId, lab::script::Command, sim::Peer};
 use std::collections::BTreeMap;
 
 #[derive(Clone, Default, PartialEq, Debug)]
@@ -93,6 +93,7 @@ impl Gestures {
     }
 
     /// Returns a halo for each copy of the element that is pointed at, or else of the chosen one.
+    /// A member of the ring shows all its links instead.
     pub fn halos(&self, scene: &Scene, pointed: Option<&Id>) -> Vec<Element> {
         let subject = pointed.and_then(|id| self.subjects.get(id)).or(self.chosen.as_ref());
         let is_copy =
@@ -112,7 +113,7 @@ impl Gestures {
             });
             Element::new(HandleId::Halo(at).shared(), rect, shape, Style::Line).hue(Hue::You)
         };
-        copies.enumerate().map(halo).collect()
+        copies.enumerate().map(halo).chain(links(scene, pointed)).collect()
     }
 
     /// Returns what is drawn above the scene during a drag: the targets, the element in your hand, and its command.
@@ -153,6 +154,18 @@ impl Gestures {
         }
         elements
     }
+}
+
+fn links(scene: &Scene, pointed: Option<&Id>) -> impl Iterator<Item = Element> {
+    let member = pointed.filter(|id| id.kind == ElementKind::Member).and_then(|id| id.member);
+    scene.elements.iter().filter_map(move |link| {
+        let ElementKind::Ring(Ring::Link(one, other)) = link.id.kind else { return None };
+        let style = if link.hue == Hue::Alarm { Style::Broken } else { Style::Faint };
+        [one, other].contains(&Peer::Member(member?)).then(|| {
+            Element::new(Ring::Wire(one, other).shared(), link.rect, link.shape.clone(), style)
+                .hue(link.hue)
+        })
+    })
 }
 
 fn ghost(scene: &Scene, Drag { held, from, to }: &Drag) -> Option<Element> {

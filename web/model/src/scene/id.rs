@@ -219,29 +219,39 @@ impl HandleId {
 pub enum Ring {
     /// The mark around what's selected.
     Halo,
-    /// The whole of an election timer, or the leader's second outline.
+    /// The ground around a circle, and the empty track of its election timer.
     Rim,
-    /// A member's value of your key.
-    Held,
-    Alarm,
+    TimerTrack,
+    /// The cross at a member that is down.
+    Down,
+    /// The ground of a network that is whole.
+    Network,
+    Card,
+    /// A member's name on a card that lies away from its circle.
+    CardName,
+    AxisName(Axis),
     /// An index at which a member has no entry.
     Hole(Index),
-
     /// A link as a control, its line, and the mark of its cut.
     Link(Peer, Peer),
     Wire(Peer, Peer),
     Tear(Peer, Peer),
-    /// The connection of a snapshot, and what it carries.
-    Pipeline(Peer, Peer),
-    Cargo(Peer, Peer),
     /// The number of messages that aren't drawn.
     Pile(Peer, Peer),
-    Loss(Peer, Peer),
-
-    /// A client's card, its text, and its line to a member.
-    Card(ClientId),
-    CardText(ClientId),
-    Endpoint(ClientId),
+    /// A message. Unlike one between the rows, it passes above the cards.
+    Packet(PacketId),
+    /// The way that it has come, while it stands still.
+    Tail(PacketId),
+    /// The arrow from the member that has your request to the leader that it has passed it to.
+    Forward,
+    /// The dot at which a cable meets its member.
+    CableEnd,
+    /// The tags at a member: a client, a client's faulty link, and its own nth trouble.
+    Client(ClientId),
+    ClientLink(ClientId),
+    Trouble(usize),
+    /// The number of tags that have no room.
+    MoreTags,
 }
 
 impl Ring {
@@ -256,11 +266,12 @@ impl Ring {
     fn layer(self) -> Layer {
         use Ring::*;
         match self {
-            Halo | Rim | Link(..) | Wire(..) | Tear(..) | Pipeline(..) | Endpoint(_) | Loss(..) => {
-                Layer::Lines
-            }
-            Hole(_) | Card(_) => Layer::Elements,
-            Held | Alarm | CardText(_) | Pile(..) | Cargo(..) => Layer::Badges,
+            Network | Card => Layer::Ground,
+            Down | CableEnd => Layer::Badges,
+            Halo | Rim | TimerTrack | Link(..) | Wire(..) | Tail(_) | Forward => Layer::Lines,
+            CardName | AxisName(_) | Hole(_) | Client(_) | ClientLink(_) | Trouble(_)
+            | MoreTags => Layer::Elements,
+            Tear(..) | Pile(..) | Packet(_) => Layer::Losses,
         }
     }
 }

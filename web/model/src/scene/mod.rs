@@ -56,54 +56,54 @@ impl Scene {
         }
     }
 
-    /// Stops the time. A message that would stand on a text becomes a small mark beside it, and a sign loses its own text.
+    /// Stops the time. A message that would stand on a text or on another message becomes a small mark.
     pub fn freeze(&mut self) {
         self.add_tracks();
-
         let is_resting = |element: &&Element| element.flight().is_none();
         let texts = self.elements.iter().filter(is_resting).flat_map(Element::text_places);
         let mut taken: Vec<Rect> = texts.collect();
-        let above = self.elements.iter().filter(|element| element.id.kind.layer() > Layer::Lines);
-        let above: Vec<Rect> = above.map(|element| element.rect).collect();
+
         for element in
             self.elements.iter_mut().filter(|it| it.flight().is_some() && !it.captions.is_empty())
         {
-            let is_taken = |place: Rect| taken.iter().any(|text| text.intersects(place));
-            if matches!(element.shape, Shape::Sign(_)) {
-                let is_hidden = |place: Rect| {
-                    above.iter().any(|element| element.intersects(place))
-                        || place.left < 0
-                        || place.top < 0
-                        || place.right > self.width
-                        || place.bottom > self.height
-                };
-                if element.text_places().any(|place| is_taken(place.expand(1)) || is_hidden(place))
-                {
-                    element.captions.clear();
-                }
-            } else if is_taken(element.rect) {
-                element.rect = Rect::around(
-                    element.rect.right,
-                    element.rect.center_y(),
-                    MARK_WIDTH,
-                    MARK_HEIGHT,
-                );
-                element.style = Style::Solid;
-                element.captions.clear();
+            let rect = element.rect;
+            if !taken.iter().any(|other| other.intersects(rect)) {
+                taken.push(rect);
+                continue;
             }
-            taken.extend(element.text_places());
+
+            // on the ring it has to stay on its link
+            element.rect = if matches!(element.id.kind, ElementKind::Ring(_)) {
+                Rect::square(rect.center(), MARK_HEIGHT)
+            } else {
+                Rect::around(rect.right, rect.center_y(), MARK_WIDTH, MARK_HEIGHT)
+            };
+            element.style = Style::Solid;
+            element.captions.clear();
         }
     }
 
-    /// A message that stands still between two rows needs its way, or it would be a stray dot.
+    /// A message that stands still needs its way, or it would be a stray dot. One with words has its
+    /// link already, and gets a strong line as far as it has come.
     fn add_tracks(&mut self) {
         let tracks = self.elements.iter().filter_map(|element| {
-            let (&ElementKind::Message(packet), MotionPath::CubicBezier(way)) =
-                (&element.id.kind, &element.flight()?.way)
-            else {
-                return None;
-            };
-            Some(Element::curve(ElementKind::Track(packet).shared(), *way, Style::Wire))
+            match (&element.id.kind, &element.flight()?.way) {
+                (&ElementKind::Message(packet), MotionPath::CubicBezier(way)) => {
+                    Some(Element::curve(ElementKind::Track(packet).shared(), *way, Style::Wire))
+                }
+                (&ElementKind::Ring(Ring::Packet(packet)), _) => {
+                    let Shape::Curve(link) = self.find(&ElementKind::Track(packet).shared())?.shape
+                    else {
+                        return None;
+                    };
+                    let tail = CubicBezier::straight(link.from, element.rect.center());
+                    Some(
+                        Element::curve(Ring::Tail(packet).shared(), tail, Style::Line)
+                            .hue(element.hue),
+                    )
+                }
+                _ => None,
+            }
         });
         self.elements.splice(..0, Vec::from_iter(tracks));
     }

@@ -97,7 +97,12 @@ impl Actor {
             _ if let Some(flight) = self.element.flight() => {
                 (gone.at(flight.way.at(1.0)), self.element.beat)
             }
-            None => (gone, Beat::Room),
+            None => {
+                if is_timer_reset(&self.element, next) {
+                    Rc::make_mut(&mut actor.element).shape = Shape::Arc { part: 1, whole: 1 };
+                }
+                (gone, Beat::Room)
+            }
             Some((fold, Exit::Folded)) => {
                 (Pose { y: from.y, ..Pose::of(fold.rect).transparent() }, Beat::Room)
             }
@@ -185,6 +190,13 @@ fn own_beat(old: &Element, new: &Element) -> Option<Beat> {
     } else {
         (changes_part(old, new) || advances(old, new)).then_some(new.change)
     }
+}
+
+/// Returns true for an election timer that goes while its member keeps following. It refills first.
+fn is_timer_reset(old: &Element, next: &Scene) -> bool {
+    let member = Id { member: old.id.member, kind: ElementKind::Member };
+    old.id.kind == ElementKind::Timer
+        && next.find(&member).is_some_and(|it| matches!(it.style, Style::Outlined | Style::Bold))
 }
 
 /// Returns true for a row that goes from the batch to the file, and a watcher that changes its lane.

@@ -13,13 +13,37 @@ pub struct Scale<'a> {
     pub right: i32,
     first_width: i32,
     pitch: i32,
+    /// If the columns have widths of their own: where each begins, and where the last ends.
+    edges: &'a [i32],
 }
 
 impl<'a> Scale<'a> {
     /// Returns columns of equal width.
     pub fn new(columns: &'a [Column], capacity: usize, frame: Rect) -> Scale<'a> {
         let pitch = frame.width() / capacity as i32;
-        Scale { columns, capacity, left: frame.left, right: frame.right, first_width: pitch, pitch }
+        Scale {
+            columns,
+            capacity,
+            left: frame.left,
+            right: frame.right,
+            first_width: pitch,
+            pitch,
+            edges: &[],
+        }
+    }
+
+    /// Returns the edges of columns with these widths.
+    pub fn edges(left: i32, widths: impl IntoIterator<Item = i32>) -> Vec<i32> {
+        let mut edges = vec![left];
+        for (position, width) in widths.into_iter().enumerate() {
+            edges.push(edges[position] + width);
+        }
+        edges
+    }
+
+    /// Gives each column its own width. There's one more edge than there are columns.
+    pub fn with_edges(self, edges: &'a [i32]) -> Scale<'a> {
+        Scale { edges, ..self }
     }
 
     /// Narrows the first column, if it's a fold, and shares out what that saves.
@@ -69,7 +93,9 @@ impl<'a> Scale<'a> {
     }
 
     fn edge(&self, position: usize) -> i32 {
-        if position == 0 {
+        if let Some(edge) = self.edges.get(position) {
+            *edge
+        } else if position == 0 {
             self.left
         } else {
             self.left + self.first_width + self.pitch * (position as i32 - 1)

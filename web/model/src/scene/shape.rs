@@ -1,7 +1,7 @@
 //! The outlines of elements, as SVG paths around their middle. In the formulas, `x` and `y` are
 //! the lower right corner, which is half the width and half the height.
 
-use super::{CubicBezier, Point, PointF};
+use super::{CubicBezier, Point, PointF, Polyline};
 use std::f64::consts::TAU;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -34,10 +34,15 @@ pub enum Shape {
         part: u64,
         whole: u64,
     },
-    /// The same, with a dash for each step.
-    Dashes {
-        part: u64,
-        whole: u64,
+    Ellipse,
+    /// A round box with an arrow that points this way from its middle.
+    Pill {
+        heading: Point,
+    },
+    /// A sheet of paper. Clockwise from the top, each of its edges may be torn.
+    Sheet {
+        radius: i32,
+        is_torn: [bool; 4],
     },
     /// A path of a fixed size.
     Sign(&'static str),
@@ -45,13 +50,21 @@ pub enum Shape {
     Curve(CubicBezier),
     /// A curve with a head at its end.
     Arrow(CubicBezier),
+    /// The same in dots. A dashed stroke would break up its head too.
+    DottedArrow(CubicBezier),
 }
 
 impl Shape {
+    /// How far the arrow of a [`Shape::Pill`] sticks out.
+    pub const PILL_ARROW: f64 = 14.0;
+
     /// Returns false if its outline is the same in any rectangle.
     pub fn has_size(&self) -> bool {
         use Shape::*;
-        !matches!(self, None | Connector(_) | Sign(_) | Path(_) | Curve(_) | Arrow(_))
+        !matches!(
+            self,
+            None | Connector(_) | Sign(_) | Path(_) | Curve(_) | Arrow(_) | DottedArrow(_)
+        )
     }
 
     /// Returns the `d` attribute for this size.
@@ -89,9 +102,12 @@ impl Shape {
                 )
             }
             Shape::Arrow(route) => Shape::Curve(route).outline(width, height) + &arrowhead(route),
+            Shape::DottedArrow(route) => dots(route) + &arrowhead(route),
             Shape::Sign(path) => path.into(),
             Shape::Path(ref path) => path.clone(),
-            Shape::Dashes { part, whole } => dashes(x, part, whole),
+            Shape::Ellipse => format!("M-{x} 0A{x} {y} 0 0 1 {x} 0A{x} {y} 0 0 1 -{x} 0Z"),
+            Shape::Pill { heading } => rounded(x, y, f64::MAX) + &pill_arrow(x, y, heading),
+            Shape::Sheet { radius, is_torn } => sheet(x, y, radius, is_torn),
             Shape::Curve(CubicBezier { from, controls: [one, two], to }) => format!(
                 "M{} {}C{} {} {} {} {} {}",
                 from.x, from.y, one.x, one.y, two.x, two.y, to.x, to.y
@@ -130,20 +146,52 @@ fn connector(points: &[Point]) -> String {
     format!("M{}{}", corners.join("L"), arrowhead(CubicBezier::straight(before, end)))
 }
 
-fn dashes(radius: f64, part: u64, whole: u64) -> String {
-    let count = whole.clamp(2, MAX_DASHES);
-    let point = |step: f64| {
-        let angle = TAU * step / count as f64;
-        format!("{:.1} {:.1}", radius * angle.sin(), -radius * angle.cos())
+fn pill_arrow(x: f64, y: f64, heading: Point) -> String {
+    let origin = PointF { x: 0.0, y: 0.0 };
+    let rect = origin.rect(2.0 * x, 2.0 * (y + PILL_HEAD_WIDTHS[0]));
+    let reach = origin.distance(rect.exit(origin, heading.into()));
+    let tip = origin.towards(heading.into(), reach + Shape::PILL_ARROW);
+    let edge = origin.rect(2.0 * x, 2.0 * y).exit(origin, heading.into());
+    let base = tip.towards(origin, PILL_HEAD);
+    let triangle = |half_width: f64| {
+        Polyline(vec![tip, base.beside(tip, half_width), base.beside(tip, -half_width)]).path()
+            + "Z"
     };
-    let dash = |step: u64| {
-        format!(
-            "M{}A{radius} {radius} 0 0 1 {}",
-            point(step as f64),
-            point(step as f64 + DASH_FILL)
-        )
-    };
-    (0..part.min(whole) * count / whole.max(1)).map(dash).collect()
+    // an outlined pill has a white fill, so narrower triangles make the head solid
+    PILL_HEAD_WIDTHS.map(triangle).concat() + &Polyline::straight(edge, base).path()
+}
+
+fn sheet(x: f64, y: f64, radius: i32, is_torn: [bool; 4]) -> String {
+    let corners = [(-x, -y), (x, -y), (x, y), (-x, y), (-x, -y)].map(|(x, y)| PointF { x, y });
+    let mut points = Vec::new();
+    for (edge, is_torn) in corners.windows(2).zip(is_torn) {
+        let (from, to) = (edge[0], edge[1]);
+        points.push(from);
+        if !is_torn {
+            points.push(from.midpoint(to));
+            continue;
+        }
+
+        // with an odd count, the teeth of two edges that face each other fit together
+        let teeth = (from.distance(to) / TOOTH_LENGTH) as u32 | 1;
+        for tooth in 1..teeth {
+            let depth = if tooth % 2 == 0 { TOOTH_DEPTH } else { -TOOTH_DEPTH };
+            // a point that's there twice stays sharp
+            points
+                .extend([from.lerp(to, f64::from(tooth) / f64::from(teeth)).beside(to, depth); 2]);
+        }
+    }
+
+    // the path mustn't begin in a corner, which it couldn't round
+    points.rotate_left(1);
+    points.push(points[0]);
+    Polyline(points).rounded_path(radius.into()) + "Z"
+}
+
+fn dots(route: CubicBezier) -> String {
+    let count = (route.at(0.0).distance(route.at(1.0)) / DOT_PITCH) as u32;
+    let points = (0..count).map(|dot| route.at(f64::from(dot) / f64::from(count)));
+    points.map(|it| Polyline::straight(it, it).path()).collect()
 }
 
 fn arrowhead(route: CubicBezier) -> String {
@@ -190,7 +238,10 @@ const INNER_TIP: f64 = 4.5;
 const NEAR_END: f64 = 0.95;
 /// The width of a cross, as a part of its circle's.
 const CROSS_IN_CIRCLE: f64 = 0.375;
-/// How much of its step a dash fills.
-const DASH_FILL: f64 = 0.8;
-/// More dashes couldn't be told apart.
-const MAX_DASHES: u64 = 60;
+/// The length of the head at a pill, and half the widths of its triangles.
+const PILL_HEAD: f64 = 9.0;
+const PILL_HEAD_WIDTHS: [f64; 3] = [4.0, 2.5, 1.0];
+const DOT_PITCH: f64 = 6.0;
+/// The zigzag of a torn edge.
+const TOOTH_LENGTH: f64 = 18.0;
+const TOOTH_DEPTH: f64 = 4.0;

@@ -9,6 +9,8 @@ pub enum Style {
     Sheet,
     /// The sheet of members that are too few.
     Stranded,
+    /// The ground of the ring, on which white cards still stand out.
+    Network,
     Disk,
     Memory,
     /// An unseen area that can be clicked.
@@ -17,6 +19,8 @@ pub enum Style {
     Card,
     Idle,
     Lit,
+    /// A card with a soft edge in place of an outline.
+    Raised,
     /// A generation or a row of the database, and a generation that has a watcher.
     Band,
     Watched,
@@ -51,6 +55,10 @@ pub enum Style {
     Thin,
     Heavy,
     Broken,
+    /// A link of the ring.
+    Link,
+    /// The empty part of an election timer.
+    Track,
     /// The unseen margin in which a line can be clicked.
     Reach,
 }
@@ -61,9 +69,11 @@ impl Style {
             Style::Plain => "is-plain",
             Style::Sheet => "is-sheet",
             Style::Stranded => "is-stranded",
+            Style::Network => "is-network",
             Style::Disk => "is-disk",
             Style::Memory => "is-memory",
             Style::Card => "is-card",
+            Style::Raised => "is-raised",
             Style::Idle => "is-idle",
             Style::Band => "is-band",
             Style::Watched => "is-watched",
@@ -87,6 +97,9 @@ impl Style {
             Style::Thin => "is-thin",
             Style::Heavy => "is-heavy",
             Style::Broken => "is-broken",
+            Style::Link => "is-link",
+
+            Style::Track => "is-track",
             Style::Reach => "is-reach",
         }
     }

@@ -65,6 +65,10 @@ impl Theme {
         Theme::sized(self.measure, HEADING_TYPE_SIZE)
     }
 
+    pub fn with_type_size(&self, type_size: i32) -> Theme {
+        Theme::sized(self.measure, type_size.max(TYPE_SIZE))
+    }
+
     pub fn px(&self, length: Em) -> i32 {
         pixels(length, self.type_size)
     }

@@ -1,7 +1,7 @@
 //! The way from one scene to the next, and the times of its beats. Everything here is a function of
 //! two scenes and a clock.
 
-use super::{Actor, Beat, Clock, Hue, Id, Layer, Scene, actor::Movement};
+use super::{Actor, Beat, Clock, ElementKind, Hue, Id, Layer, Scene, actor::Movement};
 use std::{collections::BTreeMap, rc::Rc};
 
 /// How long a transition takes.
@@ -142,11 +142,12 @@ impl Transition {
 }
 
 /// While the clock runs, dozens of labels come and go in a second. Only what you follow fades, and
-/// the ground.
+/// the timers and the ground.
 fn drop_minor_fades(actors: &mut Vec<Actor>) {
     actors.retain_mut(|actor| {
-        let is_minor =
-            actor.element.hue != Hue::You && actor.element.id.kind.layer() != Layer::Ground;
+        let is_minor = actor.element.hue != Hue::You
+            && actor.element.id.kind != ElementKind::Timer
+            && actor.element.id.kind.layer() != Layer::Ground;
         actor.movement.take_if(|it| is_minor && it.cue.is_unscheduled() && !it.travels());
         actor.movement.is_some() || !actor.is_leaving
     });

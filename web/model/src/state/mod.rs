@@ -64,6 +64,11 @@ pub struct State {
     saved: Saved,
 }
 
+/// With this seed, the first election has a single candidate.
+const FIRST_SCREEN_SEED: u64 = 23;
+/// Links and frames that bring no run of their own count on this cluster.
+const LINK_SEED: u64 = 1;
+
 impl State {
     /// Opens the page at an entry of the browser's history.
     pub fn new(device: Rc<dyn Device>, entry: Entry, language: &'static str) -> State {
@@ -72,7 +77,10 @@ impl State {
         let panes = Panes::read(&device.get(Shelf::Lasting, storage::PANES).unwrap_or_default());
         let mut state = State {
             guide: Guide::Visitor,
-            lab: Lab::new(lab::newest(5, 1)),
+            lab: Lab::new(lab::newest(
+                5,
+                if fragment.is_empty() { FIRST_SCREEN_SEED } else { LINK_SEED },
+            )),
             ui: UiState { panes, ..UiState::default() },
             library: Library::default(),
             runs: Runs::load(device.clone()),

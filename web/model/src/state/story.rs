@@ -113,7 +113,7 @@ impl State {
             self.guide = guide;
             return;
         };
-        let Telling { following, back, .. } = *telling;
+        let Telling { plot, following, back, .. } = *telling;
         self.guide = back.guide;
         match back.lab {
             Some(lab) => {
@@ -125,8 +125,9 @@ impl State {
             None => self.lab.return_to(back.playhead),
         }
         self.lab.playback.jump();
-        // closing a story doesn't leave the member that it has led you into
-        let inside = matches!(self.guide, Guide::Visitor).then(|| following.sight());
+        // a story from the menu leaves you in its member, but a look at your own request was only a look
+        let stays = matches!(self.guide, Guide::Visitor) && !matches!(plot, Plot::Recorded(_));
+        let inside = stays.then(|| following.sight());
         self.show_sight(back.sight.or(inside));
     }
 

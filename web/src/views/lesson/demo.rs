@@ -6,7 +6,9 @@ use crate::{
     ui::translatable,
     views::pictures::{
         pace::Playing,
-        ring::{drawing, layout::Layout},
+        player::Player,
+        ring::{self, RingOptions},
+        stage::other_ring,
     },
 };
 use engine::{
@@ -19,17 +21,18 @@ use engine::{
 use gloo_events::EventListener;
 use gloo_timers::callback::Timeout;
 use model::{
-    present::cluster::{
-        self,
-        frame::{Frame, Role},
+    present::{
+        cluster::{
+            self,
+            frame::{Frame, Role},
+        },
+        pictures::parts::Disks,
     },
-    state::{
-        lab::{Lab, Selection},
-        ui::Room,
-    },
+    scene::Rect,
+    state::lab::{Lab, Selection},
     text::Words,
 };
-use std::rc::Rc;
+use std::{cell::RefCell, rc::Rc};
 use wasm_bindgen::{JsCast, prelude::Closure};
 use web_sys::{IntersectionObserver, IntersectionObserverEntry};
 use yew::prelude::*;
@@ -37,7 +40,7 @@ use yew::prelude::*;
 /// A figure next to a text should cost little. Events at nearly the same time share one picture.
 const REST_MS: f64 = 100.0;
 /// The size of a figure in CSS pixels.
-const SIZE: (u32, u32) = (340, 210);
+const SIZE: (i32, i32) = (340, 210);
 
 #[derive(Clone, Properties, PartialEq)]
 pub struct DemoProps {
@@ -67,7 +70,7 @@ pub struct Demo {
 struct Figure {
     lab: Lab,
     frame: Frame,
-    layout: Layout,
+    disks: RefCell<Disks>,
 }
 
 impl Component for Demo {
@@ -98,7 +101,7 @@ impl Component for Demo {
         let again = move || link.send_message(Happened::Wake);
         let next = if dom::document().hidden() { None } else { next };
         self.timer = next.map(|ms| Timeout::new(ms.max(REST_MS) as u32, again));
-        figure.redraw();
+        figure.frame = cluster::frame(figure.lab.timeline());
         true
     }
 
@@ -113,9 +116,20 @@ impl Component for Demo {
 
     fn view(&self, ctx: &Context<Demo>) -> Html {
         let words = ctx.props().words;
-        let picture = self.figure.as_ref().map(|Figure { lab, frame, layout }| {
-            let playing = Playing::new(drawing::Drawing::new(words, frame, layout).scene(), lab);
-            drawing::picture(words, playing, &ctx.link().callback(Happened::Clicked))
+        let picture = self.figure.as_ref().map(|Figure { lab, frame, disks }| {
+            let options = RingOptions { is_miniature: true, ..RingOptions::default() };
+            let stage = Rect::from_size(SIZE.0, SIZE.1);
+            let scene = other_ring(
+                words,
+                lab.timeline(),
+                frame,
+                stage,
+                options,
+                disks.borrow_mut().of_record(lab.record_id),
+            );
+            let Playing { scene, pace, timing, .. } = Playing::new(scene, lab);
+            let choose = ctx.link().callback(|id| Happened::Clicked(ring::selection(id)));
+            html! { <Player {scene} name={words.stage.title} {pace} {timing} {choose} /> }
         });
         translatable(html! {
             <div class="stage demo" ref={self.place.clone()}>{ picture }</div>
@@ -127,15 +141,7 @@ impl Figure {
     fn new(props: &DemoProps) -> Figure {
         let lab = Lab::paused(play::demo(&props.lesson, &props.script));
         let frame = cluster::frame(lab.timeline());
-        Figure { lab, layout: laid_out(&frame), frame }
-    }
-
-    fn redraw(&mut self) {
-        let frame = cluster::frame(self.lab.timeline());
-        if self.frame.seats() != frame.seats() {
-            self.layout = laid_out(&frame);
-        }
-        self.frame = frame;
+        Figure { lab, frame, disks: RefCell::default() }
     }
 
     fn touch(&mut self, what: Selection) {
@@ -157,11 +163,6 @@ impl Figure {
         };
         self.lab.run(command);
     }
-}
-
-/// The layout of a figure. Clients are left out because there is no room for them.
-fn laid_out(frame: &Frame) -> Layout {
-    Layout::new(Room::new(SIZE.0, SIZE.1), &frame.seats(), 0)
 }
 
 /// Reports when an element comes into view and when it leaves, until this is dropped.

@@ -1,7 +1,7 @@
 //! The pieces of a lesson's text. Some can be clicked, and some light up their meaning on the stage.
 
 use super::light;
-use crate::{ui::prose::code, views::pictures::ring::signs::message};
+use crate::ui::prose::code;
 use engine::{
     etcd::etcdctl::parse::value::node,
     lab::{lesson::Piece, script::syntax::parse::parse_for_any},
@@ -50,7 +50,6 @@ fn piece(words: Words, piece: &Piece, on: &Callback<Msg>) -> Html {
 
 /// A term. If the stage or a panel shows its meaning, it lights up there. A click opens the member or the glossary entry.
 fn term(text: &str, of: &str, on: &Callback<Msg>) -> Html {
-    let sign = message(of);
     let lit = of.to_string();
     let onmouseenter = Callback::from(move |_: MouseEvent| light::on(&lit));
     let lit = of.to_string();
@@ -64,7 +63,7 @@ fn term(text: &str, of: &str, on: &Callback<Msg>) -> Html {
     let translate = (text == of).then_some("no");
     html! {
         <a class={classes!("term", class)} href="#" {translate} onclick={inline(on, msg)}
-            {onmouseenter} {onmouseleave} {onfocus} {onblur}>{ sign }{ text.to_string() }</a>
+            {onmouseenter} {onmouseleave} {onfocus} {onblur}>{ text.to_string() }</a>
     }
 }
 

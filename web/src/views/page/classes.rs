@@ -59,14 +59,6 @@ pub(super) fn is_first_screen(view: &View) -> bool {
     view.fresh && is_alone && view.ui.level == Level::Cluster && !composer::is_shown(view.state)
 }
 
-/// Returns true while the ring explains its marks: on the first screen, and through the first request.
-pub(super) fn has_legend(view: &View) -> bool {
-    let is_alone = matches!(view.state.guide, Guide::Visitor) && view.twin.is_none();
-    let is_first_request =
-        view.state.lab.timeline().acts().len() == 1 && view.frame.request.is_some();
-    is_first_screen(view) || is_alone && is_first_request && view.ui.level == Level::Cluster
-}
-
 /// Returns false where a lesson's text gets the card's room.
 fn has_card(State { guide, ui, .. }: &State) -> bool {
     guide.reading().is_none_or(Reading::needs_prompt) || ui.has_typed || guide.detour().is_some()

@@ -53,13 +53,13 @@ fn below(view: &View, level: &LevelParts, on: &Callback<Msg>) -> Html {
 
     let is_card_full = state.lab.owed().len() > 1 || state.lab.scrollback.current(&[]).len() > 2;
     let has_tips = matches!(state.guide, Guide::Visitor) && !state.is_embedded && !is_card_full;
+    let note = if has_tips && composer::is_shown(state) { composer::note(view) } else { None };
     html! {
         <div class="below">
             { level.column.clone() }
             if let Some(versions) = &view.rehearsal { { rehearsal::record(words, versions, on) } }
-            if has_tips && composer::is_shown(state) { <p class="card-note">{ composer::note(view) }</p> }
-            if has_tips && classes::is_first_screen(view) { { next::suggestions(view, on) } }
-            if has_tips && ui.level == Level::Cluster { { next::doors(view, on) } }
+            if let Some(note) = note { <p class="card-note">{ note }</p> }
+            if has_tips && classes::is_first_screen(view) { { next::doors(view, on) } }
         </div>
     }
 }

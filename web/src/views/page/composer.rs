@@ -52,13 +52,13 @@ pub(super) fn is_shown(state: &State) -> bool {
         && Visibility::of(state).is_some_and(|it| it != Visibility::OnHover)
 }
 
-/// Returns the sentence below the card, about the request in it.
-pub(super) fn note(view: &View) -> &'static str {
+/// Returns the sentence below the card, if the request in it needs one.
+pub(super) fn note(view: &View) -> Option<&'static str> {
     let text = &view.words.play;
     let timeline = view.state.lab.timeline();
     let world = timeline.world();
     let chosen = &view.state.lab.composer;
-    match view.state.verb() {
+    Some(match view.state.verb() {
         _ if view.playback.is_slowed && view.playback.playing => text.slowed,
         _ if needs_login(world) => text.login_note,
         Verb::Get if chosen.is_serializable => text.serializable_note,
@@ -67,11 +67,12 @@ pub(super) fn note(view: &View) -> &'static str {
         Verb::Watch => text.watch_note,
         Verb::Lease if unused_lease(world).is_some() => text.attach_note,
         Verb::Lease => text.grant_note,
-        Verb::Compact if Preview::new(world, chosen).is_some_and(|it| it.is_too_old()) => "",
+        Verb::Compact if Preview::new(world, chosen).is_some_and(|it| it.is_too_old()) => {
+            return None;
+        }
         Verb::Compact => text.compact_note,
-        Verb::Put | Verb::Get | Verb::Delete if view.ui.level == Level::Cluster => text.ring_note,
-        Verb::Put | Verb::Get | Verb::Delete => text.rows_note,
-    }
+        Verb::Put | Verb::Get | Verb::Delete => return None,
+    })
 }
 
 pub(super) fn composer(view: &View, on: &Callback<Msg>) -> Html {
@@ -256,6 +257,6 @@ fn removed(words: Words, preview: &Preview) -> String {
 /// The most removed changes that are named.
 const NAMED: usize = 4;
 /// The picker has room for this many letters.
-const KEY_LETTERS: usize = 9;
+const KEY_LETTERS: usize = 10;
 /// How often a put can be sent.
 const PUT_COUNTS: [u32; 4] = [1, 10, 100, 500];

@@ -11,7 +11,7 @@ use crate::{
             header, rules,
             view::View,
         },
-        pictures::ring::signs,
+        pictures::legend,
     },
 };
 use engine::sim::check::Property;
@@ -27,7 +27,7 @@ pub(super) fn dialog(view: &View, on: &Callback<Msg>) -> Html {
     let (title, body) = match view.ui.dialog {
         None => return Html::default(),
         Some(Dialog::Help) => (page.help, help(view, on)),
-        Some(Dialog::Signs) => (page.signs, signs::signs(view.words)),
+        Some(Dialog::Signs) => (page.signs, legend::signs(view.words)),
         Some(Dialog::Lessons) => {
             (view.words.lesson.all, lesson::catalogue(view.words, &view.state.library, false, on))
         }
@@ -91,8 +91,7 @@ fn help(view: &View, on: &Callback<Msg>) -> Html {
         <>
             <p>{ text.lead }</p>
             <p class="row">
-                <button title={view.words.headline.doors[0].1}
-                    onclick={send(on, Msg::Tour(TourMsg::Begin))}>{ page.help_tour }</button>
+                <button onclick={send(on, Msg::Tour(TourMsg::Begin))}>{ page.help_tour }</button>
                 <button onclick={send(on, Msg::Dialog(Some(Dialog::Signs)))}>
                     { page.signs }
                 </button>

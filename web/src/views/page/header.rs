@@ -6,7 +6,7 @@ use crate::{
     ui::{
         icon,
         menu::{Group, Item, Menu},
-        send, translatable,
+        send, set, translatable,
     },
     views::{lesson, story},
 };
@@ -61,10 +61,14 @@ pub fn Header(props: &HeaderProps) -> Html {
     let HeaderProps { words, on, .. } = props;
     let page = &words.page;
     let lessons = lesson::library(on, Dialog::Lessons);
+    // a phone has one line, and shows the menus in a second one if you ask for them
+    let shows_menus = use_state(|| false);
+    let toggle_menus = set(&shows_menus, !*shows_menus);
     translatable(html! {
-        <header class="top">
+        <header class={classes!("top", shows_menus.then_some("unfolded"))}>
             <a class="skip" href="#terminal" onclick={on.reform(to_prompt)}>{ page.skip }</a>
             <div class="brand" translate="no">{ icon::logo() }<b>{ page.name }</b></div>
+            <button class="pill unfold" aria-expanded={shows_menus.to_string()} onclick={toggle_menus}>{ page.menus }{ icon::chevron() }</button>
             <div class="menus">
                 <button class="pill lessons" title={words.lesson.all} onclick={lessons}
                     onpointerenter={send(on, Msg::Lesson(LessonMsg::Load))}>{ words.lesson.all }</button>

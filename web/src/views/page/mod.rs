@@ -24,7 +24,7 @@ use crate::{
     views::{
         lesson,
         page::{header::Header, more::MoreProps, slots::LevelParts, view::View},
-        pictures::{menus, ring::Stage},
+        pictures::menus,
         timeline::{self, Transport},
         tools::versions::ladder,
     },
@@ -33,7 +33,7 @@ use model::{
     present::cluster::frame::{MemberView, Standing},
     state::{
         guide::following::Following,
-        lab::{experiment::Classic, news::News},
+        lab::{Selection, experiment::Classic, news::News},
         msg::Msg,
         ui::level::Level,
     },
@@ -115,13 +115,17 @@ fn stage(view: &View, places: &Places, picture: Html, on: &Callback<Msg>) -> Htm
     let words = view.words;
     let is_ring = view.ui.level == Level::Cluster;
     let ring = if is_ring { picture.clone() } else { Html::default() };
+    let deselect = on.filter_reform(|event: MouseEvent| {
+        (!event.default_prevented()).then_some(Msg::Select(Selection::Nothing))
+    });
     html! {
         <div class="middle" ref={places.stage.clone()}>
-            <Stage {words} frame={view.drawn.clone()} selection={view.selection} as_table={view.ui.as_table}
-                notes={classes::has_legend(view)} detail={view.layout.detail}
-                canvas={places.canvas.clone()} picture={ring} {on} />
+            <section class="stage" aria-label={words.stage.title}>
+                <div class="canvas" ref={places.canvas.clone()} onclick={move |event| _ = deselect.emit(event)}>{ ring }</div>
+                if is_ring { { menus::actions::bar(words, &view.frame, view.selection, on) } }
+            </section>
             if is_ring {
-                if let Some(twin) = &view.twin { { twin::beside(words, twin, &view.state.lab, on) } }
+                if let Some(twin) = &view.twin { { twin::beside(words, twin, view.state, on) } }
                 if let Some(versions) = &view.rehearsal { { ladder(words, versions, on) } }
             } else {
                 { picture }

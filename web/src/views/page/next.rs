@@ -118,25 +118,20 @@ fn link(class: &'static str, label: String, msg: Msg, on: &Callback<Msg>) -> Htm
     html! { <button {class} onclick={send(on, msg)}>{ icon::arrow() }{ label }</button> }
 }
 
-/// The tour, and on the first screen the lessons too.
+/// The first screen's ways to the tour and to the lessons.
 pub(super) fn doors(view: &View, on: &Callback<Msg>) -> Html {
     let text = &view.words.headline;
     let progress = &view.state.library.progress;
-    let lessons = if *progress == Progress::default() { text.doors[1] } else { text.doors[2] };
+    let lessons =
+        if *progress == Progress::default() { view.words.lesson.all } else { text.continue_course };
     let to_lessons = match progress.place.clone() {
         Some((name, step)) => send(on, Msg::Lesson(LessonMsg::Visit(name, step))),
         None => lesson::library(on, Dialog::Lessons),
     };
     html! {
         <div class="doors">
-            if view.fresh { { door(lessons, to_lessons) } }
-            { door(text.doors[0], send(on, Msg::Tour(TourMsg::Begin))) }
+            <button class="door primary" onclick={send(on, Msg::Tour(TourMsg::Begin))}>{ text.tour }</button>
+            <button class="door" onclick={to_lessons}>{ lessons }</button>
         </div>
-    }
-}
-
-fn door((name, about): (&'static str, &'static str), onclick: Callback<MouseEvent>) -> Html {
-    html! {
-        <button class="door" {onclick}><b>{ name }</b>{ " " }<span>{ about }</span>{ icon::arrow() }</button>
     }
 }

@@ -106,7 +106,8 @@ fn revision_menu(
         ElementKind::Number(Axis::Revision, revision),
         ElementKind::Span(Axis::Revision, revision),
     ];
-    let anchor = columns.map(|kind| format!(".middle [data-thing='{}']", kind.shared())).join(", ");
+    let anchor =
+        columns.map(|kind| format!(".middle [data-thing$='{}']", kind.shared())).join(", ");
     html! {
         <Popover {anchor} label={view.words.stage.revision(revision)} {groups}
             on_close={send(on, GestureMsg::Point(None))}>{ about }</Popover>

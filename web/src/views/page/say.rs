@@ -54,7 +54,7 @@ pub(super) fn headline(view: &View, level: &LevelParts, on: &Callback<Msg>) -> H
 
     // two runs share the stage, so the headline is about both, and yours comes second
     let (title, reason) = match view.twin.as_ref().filter(|_| view.ui.level == Level::Cluster) {
-        Some((twin, _)) => {
+        Some(twin) => {
             let first = twin.difference.as_ref().map(|first| text.runs_differ(Span(first.at)));
             (first.unwrap_or(text.two_runs.into()), text.your_run(&title))
         }
@@ -66,7 +66,7 @@ pub(super) fn headline(view: &View, level: &LevelParts, on: &Callback<Msg>) -> H
     let content = match share(view) {
         Share::Whole => html! {
             <>
-                if is_first_screen(view) { <p class="where">{ text.place }</p> }
+                if is_first_screen(view) { <p class="welcome"><b>{ text.welcome }</b>{ " " }{ text.place }</p> }
                 <h1>{ title }</h1>
                 <p class="more">{ reason }{ " " }{ links }</p>
             </>

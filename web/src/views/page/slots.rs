@@ -9,13 +9,10 @@ use crate::{
     ui::outlet::OutletHandle,
     views::{
         pictures::{
-            closeup,
-            handles::HandleBuilder,
-            menus,
+            closeup, menus,
             pace::{Pacer, Playing},
             parts::member::state_word,
             player::Player,
-            ring::drawing,
             stage,
         },
         story,
@@ -26,7 +23,6 @@ use crate::{
 use engine::lab::script::complete;
 use model::{
     present::{
-        cluster::path::path,
         pictures::parts::Disks,
         requests::{List, Page, Requests},
         tools::{
@@ -39,12 +35,12 @@ use model::{
     state::{
         State,
         guide::Guide,
-        lab::{Lab, Selection},
+        lab::Lab,
         msg::Msg,
         ui::{
             level::{Level, Part, Tab, Tool},
             options::Options,
-            panes::Pane,
+            panes::{Pane, Width},
         },
     },
 };
@@ -174,11 +170,12 @@ impl Slots {
         let quoted = if is_story { story::command(view.state) } else { None };
 
         let is_guided = is_story || guide.reading().is_some_and(|it| !it.answers.has_acted);
-        let composer =
-            if is_composing { composer::composer(view, &self.on) } else { Html::default() };
+        let composer = is_composing.then(|| composer::composer(view, &self.on));
+        let keeps_answers =
+            is_composing && matches!(guide, Guide::Visitor) && ui.width == Width::Wide;
         html! {
             <Card terminals={self.terminals(view)} {suggestion} {quoted} draft={ui.draft.clone()} {advised}
-                shows_answers={ui.has_typed || !is_guided} {composer} />
+                shows_answers={ui.has_typed || !is_guided} {keeps_answers} {composer} />
         }
     }
 
@@ -209,21 +206,20 @@ impl Slots {
             parts = self.panels(view).unwrap_or_default();
         }
         match ui.level {
-            Level::Cluster if !ui.as_table => parts.stage = self.picture.around(self.ring(view)),
+            Level::Cluster => parts.stage = self.picture.around(self.members(view)),
             Level::Rows | Level::Member => {
-                parts.stage = self.picture.around(self.rows(view));
+                parts.stage = self.picture.around(self.members(view));
                 self.story(view, &mut parts);
             }
             Level::Part(part) => self.close_up(part, view, &mut parts),
-            Level::Cluster | Level::Tool(_) => drop(self.pacer.take()),
+            Level::Tool(_) => drop(self.pacer.take()),
         }
         parts
     }
 
     /// Draws the ring, the rows or the cards again, and leaves the rest of the page as it is.
     pub fn redraw_picture(&self, view: &View) {
-        let is_ring = view.ui.level == Level::Cluster;
-        self.picture.replace(if is_ring { self.ring(view) } else { self.rows(view) });
+        self.picture.replace(self.members(view));
     }
 
     /// Has the picture mark what the headline names. A text that leads has its own marks.
@@ -233,34 +229,17 @@ impl Slots {
         self.pacer.borrow_mut().subjects = if is_told { view.claim.subjects() } else { Vec::new() };
     }
 
-    fn ring(&self, view: &View) -> Html {
-        let timeline = view.state.lab.timeline();
-        let mut drawing = drawing::Drawing::new(view.words, &view.frame, &view.layout);
-        drawing.selection = view.ui.member_menu.map_or(view.selection, Selection::Member);
-        let followed = view
-            .state
-            .guide
-            .followed()
-            .and_then(|began| Some(path(timeline, Some(began))?.packets(timeline)));
-        drawing.followed = followed.as_deref().unwrap_or(drawing.followed);
-        let mut pacer = self.pacer.borrow_mut();
-        let mut scene = drawing.scene();
-        let gestures =
-            HandleBuilder::new(view.words, view.state, &view.frame).map(|mut handles| {
-                drawing.handles(&mut scene, &mut handles);
-                handles.gestures
-            });
-        let Playing { scene, pace, timing, .. } = pacer.show(view.words, scene, view.state);
-        html! {
-            <Player {scene} name={view.words.stage.title} {pace} {timing} opening={pacer.circles()}
-                choose={self.on.reform(drawing::click)} open={self.on.reform(|member| Msg::Select(Selection::Member(member)))}
-                gestures={Rc::new(gestures.unwrap_or_default())} on_gesture={self.on.reform(Msg::Gesture)} />
-        }
-    }
-
-    fn rows(&self, View { words, state, frame, .. }: &View) -> Html {
-        let (disks, pacer) = (&mut self.disks.borrow_mut(), &mut self.pacer.borrow_mut());
-        stage::stage(*words, state, frame, disks, pacer, &self.on)
+    /// The ring, the rows or the cards.
+    fn members(&self, View { words, state, frame, .. }: &View) -> Html {
+        let draw = if state.ui.level == Level::Cluster { stage::ring } else { stage::stage };
+        draw(
+            *words,
+            state,
+            frame,
+            &mut self.disks.borrow_mut(),
+            &mut self.pacer.borrow_mut(),
+            &self.on,
+        )
     }
 
     fn story(&self, view: &View, parts: &mut LevelParts) {

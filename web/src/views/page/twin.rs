@@ -3,10 +3,7 @@
 use crate::{
     ui::{icon, send},
     views::{
-        pictures::{
-            pace::Playing,
-            ring::{drawing, layout::Layout},
-        },
+        pictures::{pace::Playing, player::Player, ring::RingOptions, stage::other_ring},
         timeline::name,
     },
 };
@@ -19,23 +16,34 @@ use engine::{
 };
 use model::{
     explain,
-    present::branches::TwinView,
-    state::{lab::Lab, msg::Msg},
+    present::{branches::TwinView, pictures::parts::Disks},
+    scene::Rect,
+    state::{State, msg::Msg},
     text::{Span, Words},
 };
-use std::rc::Rc;
 use yew::prelude::*;
 
 pub(super) fn beside(
     words: Words,
-    (twin, layout): &(Rc<TwinView>, Rc<Layout>),
-    lab: &Lab,
+    twin: &TwinView,
+    State { lab, ui, .. }: &State,
     on: &Callback<Msg>,
 ) -> Html {
     let text = &words.what_if;
-    let playing = Playing::new(drawing::Drawing::new(words, &twin.frame, layout).scene(), lab);
-    let picture = drawing::picture(words, playing, &Callback::noop());
-    let able = twin.frame.groups.is_empty() && twin.frame.leader().is_some();
+    let picture = lab.session.twin.as_ref().map(|run| {
+        // the second stage has the same room as the first, so the members sit in the same places
+        let stage = Rect::from_size(ui.room.width as i32, ui.room.height as i32);
+        let scene = other_ring(
+            words,
+            &run.timeline,
+            &twin.frame,
+            stage,
+            RingOptions::default(),
+            &mut Disks::default(),
+        );
+        let Playing { scene, pace, timing, .. } = Playing::new(scene, lab);
+        html! { <Player {scene} name={words.stage.title} {pace} {timing} /> }
+    });
     let end = send(on, Msg::Run(Command::WhatIf(WhatIf::Compare(None))));
     let caption = |side: usize| {
         let has_it = twin.difference.as_ref().is_some_and(|first| first.side == side);
@@ -48,7 +56,7 @@ pub(super) fn beside(
                 { caption(1) }
                 { icon::button(text.end_comparison, icon::cross(), end) }
             </p>
-            <div class="stage twin" inert=true><div class={classes!("canvas", able.then_some("able"))}>{ picture }</div></div>
+            <div class="stage twin" inert=true><div class="canvas">{ picture }</div></div>
             <div class="difference">
                 if let Some(first) = &twin.difference {
                     { difference(words, first, on) }

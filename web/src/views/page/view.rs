@@ -1,9 +1,6 @@
 //! The value that the page is drawn from.
 
-use crate::views::{
-    files::Opened,
-    pictures::{handles::Visibility, ring::layout::Layout},
-};
+use crate::views::{files::Opened, pictures::handles::Visibility};
 use engine::sim::check::Violation;
 use model::{
     present::{
@@ -35,9 +32,6 @@ pub struct View<'a> {
     /// What screen readers announce.
     pub spoken: Option<&'a News>,
     pub frame: Rc<Frame>,
-    /// The frame of the cluster's picture: `frame`, or an older one while the picture is hidden.
-    pub drawn: Rc<Frame>,
-    pub layout: Rc<Layout>,
     pub selection: Selection,
     pub playback: Playback,
     pub marks: Rc<Vec<Mark>>,
@@ -64,7 +58,7 @@ pub struct View<'a> {
     /// The branches, once there are two runs.
     pub branches: Option<BranchesView>,
     /// The run beside yours.
-    pub twin: Option<(Rc<TwinView>, Rc<Layout>)>,
+    pub twin: Option<Rc<TwinView>>,
     /// The clause of each breakpoint.
     pub breakpoints: Vec<String>,
     /// The sentence above the cluster.

@@ -11,6 +11,7 @@ pub mod closeup;
 pub mod handles;
 pub mod inside;
 pub mod lanes;
+pub mod legend;
 pub mod menus;
 pub mod pace;
 pub mod parts;

@@ -3,7 +3,7 @@
 
 use engine::{
     base::MachineId,
-    lab::script::{Clause, TERMINAL, clause::Figure},
+    lab::script::{Clause, clause::Figure},
     sim::{Peer, World},
 };
 use model::{
@@ -58,7 +58,8 @@ pub fn add(words: Words, scene: &mut Scene, reading: &Reading, world: &World) {
         }
     }
 
-    let glows: Vec<Element> = lit.into_iter().enumerate().map(glow).collect();
+    let glows: Vec<Element> =
+        lit.into_iter().enumerate().map(|(at, it)| glow(scene, at, it)).collect();
     scene.elements.extend(glows.into_iter().chain(notes));
 }
 
@@ -67,6 +68,8 @@ pub fn mark(words: Words, scene: &mut Scene, subjects: &[Subject], world: &World
     let stage = Stage { scene, world, member: None };
     let mut lit: Vec<&Element> =
         subjects.iter().flat_map(|subject| stage.named(*subject)).collect();
+    // on a card of the ring, your revision is blue already, and a glow would cover its band
+    lit.retain(|it| it.id.member.is_none() || !matches!(it.id.kind, ElementKind::Number(..)));
     lit.sort_by_key(|element| &element.id);
     lit.dedup();
 
@@ -82,11 +85,12 @@ pub fn mark(words: Words, scene: &mut Scene, subjects: &[Subject], world: &World
         let note = places.into_iter().find_map(|element| note(scene, element, &text))?;
         Some(note.hue(Hue::Alarm))
     });
-    let marks: Vec<Element> = lit.iter().copied().enumerate().map(glow).chain(notes).collect();
+    let marks: Vec<Element> =
+        lit.iter().copied().enumerate().map(|(at, it)| glow(scene, at, it)).chain(notes).collect();
     scene.elements.extend(marks);
 }
 
-fn glow((at, element): (usize, &Element)) -> Element {
+fn glow(scene: &Scene, at: usize, element: &Element) -> Element {
     let shape =
         if let Shape::Box(radius) = element.shape { Shape::Box(radius + 2) } else { Shape::Round };
     // a circle's term lies on its rim
@@ -98,6 +102,10 @@ fn glow((at, element): (usize, &Element)) -> Element {
     let id = Id { member, kind: ElementKind::Detail { layer, name: "glow".into(), nth: at } };
     if element.id.kind == ElementKind::Conflict {
         return Element::new(id, element.rect, shape, Style::Glow).hue(Hue::Alarm);
+    }
+    // on the ring, a circle has a rim, and blue would clash with its term
+    if let Some(rim) = member.and_then(|member| scene.find(&Ring::Rim.of(member))) {
+        return Element::new(id, rim.rect, rim.shape.clone(), Style::Glow).hue(rim.hue);
     }
     let margin = if element.shape == Shape::None { 5 } else { 2 };
     Element::new(id, element.rect.expand(margin), shape, Style::Glow).hue(Hue::You)
@@ -180,12 +188,9 @@ impl<'a> Stage<'a> {
             Clause::Version { version, at, .. } => self.at(*at, |element| {
                 element.hue == Hue::You && says(element, &format!("v{version}"))
             }),
-            Clause::Answer(_) | Clause::Says(_) => self.at(None, |element| {
-                matches!(
-                    element.id.kind,
-                    ElementKind::Request(_) | ElementKind::Ring(Ring::Card(TERMINAL))
-                )
-            }),
+            Clause::Answer(_) | Clause::Says(_) => {
+                self.at(None, |element| matches!(element.id.kind, ElementKind::Request(_)))
+            }
             Clause::Prints { text, .. } => self.at(None, |element| is_printed(element, text)),
             // no scene has one element for these
             Clause::NoLeader
@@ -288,11 +293,8 @@ fn is_value(element: &Element, key: &str, value: Option<&str>) -> bool {
     if let ElementKind::Value(shown) = &element.id.kind {
         return **shown == *key.as_bytes();
     }
-    let is_stored = is_detail(element)
-        || matches!(
-            element.id.kind,
-            ElementKind::Ring(Ring::Held) | ElementKind::Inner(Inner::Row(_))
-        );
+    let is_stored =
+        is_detail(element) || matches!(element.id.kind, ElementKind::Inner(Inner::Row(_)));
     is_stored && says(element, key) && value.is_some_and(|value| says(element, value))
 }
 

@@ -3,10 +3,10 @@
 use super::{TerminalsProps, line::has_table, log, prompt::Prompt};
 use crate::{
     browser::{self, dom},
-    ui::{send, translatable, use_element},
+    ui::{icon, send, set, translatable, use_element},
 };
 use model::state::{
-    lab::scrollback::{FIRST, Line},
+    lab::scrollback::{Block, FIRST, Line},
     msg::Msg,
     ui::{draft::Draft, panes::Pane},
 };
@@ -26,19 +26,29 @@ pub struct CardProps {
     pub draft: Draft,
     /// False while they belong to a story or a lesson, whose result they would give away.
     pub shows_answers: bool,
-    pub composer: Html,
+    /// The card has room to grow, so earlier answers stay.
+    pub keeps_answers: bool,
+    pub composer: Option<Html>,
 }
 
 #[component]
 pub fn Card(props: &CardProps) -> Html {
     let TerminalsProps { words, back, complete, on, .. } = &props.terminals;
     let running = props.terminals.running(FIRST);
-    let mut lines: Vec<&Rc<Line>> = Vec::new();
-    if props.shows_answers {
-        for block in back.current(&running) {
-            lines.extend(back.lines_of(FIRST).filter(|line| line.block == block));
-        }
-    }
+    let current = if props.shows_answers { back.current(&running) } else { Vec::new() };
+    let lines_of = |blocks: &[Block]| -> Vec<&Rc<Line>> {
+        blocks
+            .iter()
+            .flat_map(|block| back.lines_of(FIRST).filter(|line| line.block == *block))
+            .collect()
+    };
+    let lines = lines_of(&current);
+    let earlier =
+        if props.keeps_answers { lines_of(&back.requests_before(&current)) } else { Vec::new() };
+
+    // in a small window, the composer only takes its room if you ask for it
+    let is_unfolded = use_state(|| false);
+    let toggle = set(&is_unfolded, !*is_unfolded);
 
     let needs_room = props.shows_answers && back.batch().len() > 1
         || lines.iter().any(|line| has_table(&line.text));
@@ -66,10 +76,14 @@ pub fn Card(props: &CardProps) -> Html {
                 suggestion={props.suggestion.clone()} quoted={props.quoted.clone()}
                 is_reading_input={props.terminals.is_reading_input(FIRST)}
                 draft={props.draft.clone()} advised={props.advised.clone()} {complete} {on} />
-            { props.composer.clone() }
+            if let Some(composer) = props.composer.clone() {
+                <button class="quiet icon unfold" aria-label={words.play.compose} title={words.play.compose}
+                    aria-expanded={is_unfolded.to_string()} onclick={toggle}>{ icon::chevron() }</button>
+                { composer }
+            }
             <div class={classes!("lines", lines.is_empty().then_some("unused"))} ref={answers} role="log"
                 aria-label={words.terminal.log} tabindex={(!lines.is_empty()).then_some("0")}>
-                if props.shows_answers { { log::lines(&props.terminals, FIRST, &lines) } }
+                if props.shows_answers { { log::lines(&props.terminals, FIRST, &[earlier, lines.clone()].concat()) } }
                 if needs_room && running.is_empty() {
                     <div class="line see-all">
                         <button onclick={send(on, Msg::Pane(Pane::Terminal))}>{ words.terminal.see_all }</button>

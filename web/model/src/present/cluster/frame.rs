@@ -1,8 +1,8 @@
-//! A picture of the cluster at one moment, as values. The stage, its table and the live region are
-//! drawn only from a [`Frame`].
+//! The members, links, packets and clients at one moment, as values. The headline, the menus and
+//! the pictures all start from a [`Frame`].
 
-use super::{message::Class, tally::Tally};
-use crate::present::pictures::{handles::sides::Sides, parts::Label, rows::request::Request};
+use super::message::Class;
+use crate::present::pictures::handles::sides::Sides;
 use engine::{
     base::{Index, MachineId, Name, NodeId, Term, Time},
     etcd::{raft, server::AlarmType},
@@ -42,19 +42,9 @@ pub struct Frame {
     pub alarms: Vec<(AlarmType, Name)>,
     /// The moment of your newest request, and the member that took it.
     pub request: Option<(MomentId, MachineId)>,
-    /// The followed request, until it has ended.
-    pub open: Option<Request>,
-    /// What candidates are counting, and the leader of that request.
-    pub tallies: Vec<Tally>,
 }
 
 impl Frame {
-    /// Returns the machines that are drawn on the stage: all except those that were removed and have stopped.
-    pub fn seats(&self) -> Vec<Seat> {
-        let seat = |view: &MemberView| Seat { id: view.id, learner: view.learner };
-        self.members.iter().filter(|view| view.has_seat()).map(seat).collect()
-    }
-
     /// Returns the voters of the configuration, or its learners.
     pub fn ids(&self, learners: bool) -> Vec<MachineId> {
         let counts =
@@ -66,13 +56,6 @@ impl Frame {
     pub fn leader(&self) -> Option<&MemberView> {
         let leaders = self.members.iter().filter(|member| member.role == Role::Leader);
         leaders.max_by_key(|member| member.term)
-    }
-
-    /// Does the same within one member's cluster.
-    pub fn leader_of(&self, member: MachineId) -> Option<&MemberView> {
-        let cluster = self.member(member)?.cluster;
-        let peers = self.members.iter().filter(|peer| peer.cluster == cluster);
-        peers.filter(|peer| peer.role == Role::Leader).max_by_key(|peer| peer.term)
     }
 
     pub fn member(&self, id: MachineId) -> Option<&MemberView> {
@@ -105,13 +88,6 @@ impl Frame {
             .iter()
             .find(|link| (link.a, link.b) == (one, other) || (link.a, link.b) == (other, one))
     }
-}
-
-/// A place on the stage.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Seat {
-    pub id: MachineId,
-    pub learner: bool,
 }
 
 /// Whether a machine belongs to the cluster.
@@ -177,30 +153,8 @@ pub struct MemberView {
     pub crash: Option<String>,
     /// The election timer: ticks passed, and the number of ticks at which it runs out. None for a leader.
     pub timer: Option<(u64, u64)>,
-    /// The member's entries within the window of indexes that its cluster's strips share, oldest first, and where that window ends.
-    pub log: Vec<EntryView>,
-    pub window_end: Index,
     /// The revision of the member's store, while it's running.
     pub revision: Option<i64>,
-    /// What a running member has of the key that you last wrote.
-    pub held: Option<Held>,
-}
-
-/// A member's value of one key. Long keys and values are cut.
-#[derive(Clone, PartialEq, Debug)]
-pub struct Held {
-    /// The same key and value in full, for their short names.
-    pub label: Label,
-    pub revision: i64,
-    /// The entry that wrote the value.
-    pub index: Option<Index>,
-    pub key: String,
-    /// None if the key hasn't arrived there, or is deleted.
-    pub value: Option<String>,
-    /// There is a value, and no running member has changed it since.
-    pub newest: bool,
-    /// How many more keys the member has.
-    pub other_keys: usize,
 }
 
 impl MemberView {
@@ -212,24 +166,6 @@ impl MemberView {
     pub fn is_down(&self) -> bool {
         self.role == Role::Crashed && self.standing == Standing::Member
     }
-}
-
-/// One entry of a log strip.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct EntryView {
-    pub index: Index,
-    pub term: Term,
-    pub state: EntryState,
-}
-
-/// How safe an entry is on this member.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum EntryState {
-    /// Not yet on this member's disk.
-    Volatile,
-    /// On disk, not known to be committed.
-    Durable,
-    Committed,
 }
 
 /// A link between two ends, with both directions.

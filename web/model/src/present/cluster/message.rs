@@ -27,6 +27,20 @@ pub enum Class {
 }
 
 impl Class {
+    pub fn is_answer(self) -> bool {
+        use Class::*;
+        matches!(
+            self,
+            AppendAnswer
+                | HeartbeatAnswer
+                | VoteAnswer
+                | PreVoteAnswer
+                | ReadIndexAnswer
+                | Reply
+                | Refusal
+        )
+    }
+
     pub fn for_kind(kind: PacketKind) -> Class {
         use MessageType as M;
         match kind {

@@ -7,10 +7,7 @@ pub mod message;
 pub mod path;
 pub mod tally;
 
-use super::pictures::{
-    handles::sides::Sides,
-    rows::{request::Request, tally_at},
-};
+use super::pictures::handles::sides::Sides;
 use crate::state::lab::survey::{is_majority, recent_acts};
 use engine::{
     base::{MachineId, Name, Time},
@@ -38,12 +35,11 @@ pub fn frame(timeline: &Timeline) -> Frame {
     let network = world.network();
     let groups = groups(world, network);
     let (packets, piles) = packets(world);
-    let (mut members, alarms) = (members::all(timeline), alarms(world));
+    let (mut members, alarms) = (members::all(world), alarms(world));
     for view in &mut members {
         view.alarm =
             alarms.iter().find(|(_, name)| name.id == view.member).map(|(alarm, _)| *alarm);
     }
-    let open = open_request(timeline);
     Frame {
         moment: timeline.cursor(),
         head: timeline.head(),
@@ -52,11 +48,6 @@ pub fn frame(timeline: &Timeline) -> Frame {
         members,
         alarms,
         request: members::newest_request(timeline),
-        tallies: world
-            .machines()
-            .filter_map(|it| tally_at(timeline, it.id, open.as_ref()))
-            .collect(),
-        open,
         next: world.next_machine(),
         links: links(world, network),
         packets,
@@ -76,13 +67,6 @@ pub fn frame(timeline: &Timeline) -> Frame {
         rules: *world.rules(),
         reads: world.reads(),
     }
-}
-
-fn open_request(timeline: &Timeline) -> Option<Request> {
-    let world = timeline.world();
-    let is_asked = world.clients().any(|client| !client.requests.is_empty());
-    let request = is_asked.then(|| Request::followed(timeline, None)).flatten();
-    request.filter(|request| !request.has_ended())
 }
 
 /// Returns the first packets of each direction between two ends, and how many more there are in
@@ -399,7 +383,6 @@ mod tests {
         assert_eq!(view.links.len(), 10);
         let leader = view.leader().expect("somebody leads");
         assert!(leader.timer.is_none(), "a leader waits for no election");
-        assert!(!leader.log.is_empty());
         assert_eq!(view.clients.len(), 1, "the terminal stands there from the start");
     }
 
@@ -430,6 +413,6 @@ mod tests {
         timeline.act(Action::Crash { member: MachineId(2) }).unwrap();
         let view = frame(&timeline);
         let down = view.member(MachineId(2)).unwrap();
-        assert_eq!((down.role, down.log.len()), (Role::Crashed, 0));
+        assert_eq!((down.role, down.revision), (Role::Crashed, None));
     }
 }

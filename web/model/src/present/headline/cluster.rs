@@ -1,6 +1,6 @@
 //! How the cluster is doing: why it can't write, or what else is unusual about it.
 
-use super::{Headline, Recalled, watcher};
+use super::{Headline, HeadlineCache, watcher};
 use crate::{
     present::cluster::frame::{Frame, MemberView, Standing},
     state::lab::{
@@ -59,7 +59,7 @@ pub(super) struct Situation<'a> {
     pub world: &'a World,
     pub frame: &'a Frame,
     pub marks: &'a [Mark],
-    pub recalled: &'a Recalled,
+    pub recalled: &'a HeadlineCache,
     /// The voters that the frame shows. One that was never started may be missing.
     voters: Vec<MachineId>,
     /// The voters that are running, and not paused.
@@ -85,7 +85,12 @@ fn wanted_term(raft: &Raft) -> u64 {
 }
 
 impl<'a> Situation<'a> {
-    pub fn new(lab: &'a Lab, frame: &'a Frame, marks: &'a [Mark], recalled: &'a Recalled) -> Self {
+    pub fn new(
+        lab: &'a Lab,
+        frame: &'a Frame,
+        marks: &'a [Mark],
+        recalled: &'a HeadlineCache,
+    ) -> Self {
         let (timeline, world) = (lab.timeline(), lab.timeline().world());
         let first = world.running_clusters().first().map(|cluster| cluster[0]);
         let informed = first.and_then(|member| world.most_applied(member));

@@ -244,7 +244,7 @@ impl Headline {
 
 /// What was looked up in the past of a recording, which is too slow to do for every picture.
 #[derive(Default)]
-pub struct Recalled {
+pub struct HeadlineCache {
     /// How the request that began at a moment has ended.
     ending: Memo<Option<request::Ending>>,
     /// Your action whose entry was dropped at a moment.
@@ -275,7 +275,7 @@ impl<T: Clone> Memo<T> {
 }
 
 /// Returns what to say about a lab's frame. A violation up to the moment `excused` isn't reported again.
-pub fn claim(lab: &Lab, frame: &Frame, recalled: &Recalled, excused: MomentId) -> Claim {
+pub fn claim(lab: &Lab, frame: &Frame, recalled: &HeadlineCache, excused: MomentId) -> Claim {
     let marks = lab.marks();
     let marks = &marks[..marks.partition_point(|mark| mark.moment <= frame.moment)];
     let situation = Situation::new(lab, frame, marks, recalled);

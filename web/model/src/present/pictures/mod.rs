@@ -5,4 +5,5 @@ pub mod handles;
 pub mod inside;
 pub mod lanes;
 pub mod parts;
+pub mod ring;
 pub mod rows;

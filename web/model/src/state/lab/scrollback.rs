@@ -282,6 +282,17 @@ impl Scrollback {
         blocks
     }
 
+    /// Returns the last few requests of the first terminal that began before these blocks.
+    pub fn requests_before(&self, blocks: &[Block]) -> Vec<Block> {
+        const KEPT: usize = 3;
+        let first = blocks.iter().map(|block| block.line).min();
+        let requests = self.lines_of_cluster().filter(|line| line.has_path).map(|line| line.block);
+        let mut earlier =
+            Vec::from_iter(requests.filter(|it| it.terminal == FIRST && Some(it.line) < first));
+        earlier.dedup();
+        earlier.split_off(earlier.len().saturating_sub(KEPT))
+    }
+
     /// Returns the blocks that the client's card shows: those of the batch, the last one with an
     /// answer, those that are `running`, the newest one, and then any answer that has come since.
     pub fn current(&self, running: &[Block]) -> Vec<Block> {

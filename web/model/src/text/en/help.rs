@@ -25,7 +25,8 @@ words! {
             ("Esc", "close what you opened last, or go up a level"),
             ("← → ↑ ↓ Enter + −", "in the lanes: choose a message, go to it, zoom"),
         ];
-        lead: "Click a member for its menu, double-click to look inside, or drag it away. Click a message or a link to see what you can do with it. Every action is also a \
+        lead: "Click a member for its menu, double-click to look inside, or drag it away. Draw a line across the \
+            ring to cut the network. Click a message or a link to see what you can do with it. Every action is also a \
             command, and you’ll see it in the terminal.";
         which_title: "Which etcd this is";
         which: [

@@ -23,6 +23,7 @@ mod play;
 mod print;
 mod programs;
 mod raft;
+mod ring;
 mod rows;
 mod safety;
 mod signs;
@@ -62,6 +63,7 @@ crate::groups! {
         files: files::FilesWords,
         closeup: closeup::CloseUpWords,
         raft: raft::RaftWords,
+        ring: ring::RingWords,
         rows: rows::RowsWords,
         play: play::PlayWords,
         wal: wal::WalWords,

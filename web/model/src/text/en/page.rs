@@ -160,6 +160,7 @@ words! {
         save: "Save as a file";
         open: "Open…";
         more: "More";
+        menus: "Menu";
         more_looks: "View";
         more_files: "Share and save";
         theme(Theme): { System => "As the system", Light => "Light", Dark => "Dark" };

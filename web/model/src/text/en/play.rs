@@ -11,6 +11,7 @@ words! {
     /// An experiment has room for one line.
     pub struct PlayWords {
         composer: "Put a request together";
+        compose: "Choose a request";
         verb(Verb): {
             Put => "put",
             Get => "get",
@@ -27,8 +28,6 @@ words! {
         at: "at";
         repeat: "How often";
         times(n: u32): { 1 => "once", _ => "{n} times" };
-        ring_note: "Click a member for its menu. Draw a line across the ring to cut the network.";
-        rows_note: "Click a member or a revision for its menu. Drag a member to cut it off.";
         linearizable_note: "This read is linearizable, so a majority must first confirm the leader.";
         serializable_note: "The member answers from its own store, so the value may be old.";
         leaderless_note: "No leader has a majority right now, so a write may get lost.";

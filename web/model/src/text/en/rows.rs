@@ -104,6 +104,7 @@ words! {
         heartbeat: "heartbeat";
         yes: "yes";
         waits_for_index: "waits for the read index";
+        asked_for_index(leader: MachineId): "asked {leader} for the read index";
         nothing_new: "no new entry";
         waits_as(id: &str): "waiting, with ID … {id}";
         slow_disk: "slow disk";

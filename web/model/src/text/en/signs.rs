@@ -8,9 +8,10 @@ words! {
     pub struct SignsWords {
         what: "What";
         messages: "Messages";
+        messages_more: "On the ring, a message says what it wants, and routine is a dot. Side by side, it has one of these signs.";
         members: "Members";
         around: "Around them";
-        written: "Beside a message";
+        written: "In a message’s details";
         /// The paper's name for a message, and what the message says.
         message(Class): {
             Append => ("AppendEntries", "new entries for the receiver’s log"),
@@ -47,20 +48,16 @@ words! {
         candidate: "candidate: asks for votes";
         learner: "learner: gets the log but has no vote";
         crashed: "not running";
-        value: "this member’s value of the key that you last wrote; it’s the newest";
-        older_value: "the same, but the value is older, or the member doesn’t have the key";
-        timer: "election timer: the thick part has passed. Each heartbeat resets it; when it’s full, the \
-            member starts an election";
+        timer: "election timer: the dark part is left. Each heartbeat refills it; when it’s empty, the \
+            member asks for votes";
         log: "the end of a log: committed, on this member’s disk, only in its memory";
-        term: "a new colour and a gap in the log mean a new term";
+        term: "a new colour means a new term";
         lost: "a message was lost here";
         cut: "a link that’s cut";
         held: "a link that holds its packets back";
-        snapshot: "a snapshot’s own connection";
         term_number: "a member’s term";
         plug: "the plug: your requests go to this member";
         scissors: "cuts the network; it appears when you point between two rows";
-        join: "reconnects two sides";
         store: "Log and store";
         index: "an index: an entry’s place in the log";
         revision: "a revision: one change of the store";

@@ -25,21 +25,12 @@ words! {
         paused: "paused";
         pause: "Pause";
         resume: "Resume";
-        pipeline: "A snapshot has its own connection, so it doesn’t hold up other messages.";
-        cargo: "whole database";
         wipe: "Wipe its disk";
         start: "Start it";
         promote: "Promote";
         remove: "Remove";
         lead: "Make it leader";
         term(term: u64): "term {term}";
-        behind(entries: u64): "{entries} entries behind";
-        /// In the corners of the picture, on the first visit.
-        notes: [
-            ("Heartbeat", "“I’m still here”"),
-            ("Election timer", "the first to run out asks for votes"),
-            ("Log", "every write, in order"),
-        ];
         /// For screen readers. `state` is the member's role, or whether it belongs to the cluster.
         member(member: MachineId, state: &str, term: u64, commit: u64, applied: u64, last: u64):
             "{member}, {state}, term {term}, commit {commit}, applied {applied}, last {last}";
@@ -85,8 +76,6 @@ words! {
         see_last_inside(member: MachineId): "See your last request inside {member}";
         /// The revision of a member's store.
         revision(revision: i64): "revision {revision}";
-        /// In place of the value, on a member that doesn't have your key.
-        no_value: "not in store";
         /// For screen readers: a member's value of the key that you last wrote.
         holds(key: &str, value: &str): "{key} is {value}";
         holds_none(key: &str): "it doesn’t have {key}";

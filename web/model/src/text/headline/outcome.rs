@@ -2,16 +2,19 @@
 
 use super::{COMMAND_MAX, ERROR_MAX, Sentences, Speaker, quotable, say};
 use crate::{
-    present::headline::{
-        Headline, Report,
-        answer::{Answer, Found, Freshness, KeyChange},
-        campaign::Campaign,
-        change::{Bearing, Change, ChangeKind, Detail},
-        effect::{Effect, Mismatch},
-        failure::{Failure, Grounds, unwrapped},
-        obstacle::Obstacle,
-        request::{Asked, Program, Waiting},
-        watcher::{Watcher, WatcherState},
+    present::{
+        headline::{
+            Headline, Report,
+            answer::{Answer, Found, Freshness, KeyChange},
+            campaign::Campaign,
+            change::{Bearing, Change, ChangeKind, Detail},
+            effect::{Effect, Mismatch},
+            failure::{Failure, Grounds, unwrapped},
+            obstacle::Obstacle,
+            request::{Asked, Program, Waiting},
+            watcher::{Watcher, WatcherState},
+        },
+        pictures::rows::store::FIRST_CHANGE,
     },
     text::{names, size},
 };
@@ -326,7 +329,10 @@ impl Speaker<'_> {
         match *answer {
             Answer::Put { ref key, revision, change, lease, has_left_lease, ref on_disk } => {
                 let key = &quotable(key, usize::MAX);
+                // the very first put is told without words that a newcomer hasn't met
+                let is_first = revision == FIRST_CHANGE;
                 let change = match change {
+                    KeyChange::Created if is_first => text.created_first(key, revision),
                     KeyChange::Created => text.created(key, revision),
                     KeyChange::Recreated => text.recreated(key, revision),
                     KeyChange::Version(version) => text.updated(key, revision, version),
@@ -336,7 +342,7 @@ impl Speaker<'_> {
                     // it's why a watcher doesn't show the write
                     (Some(watcher), _) => self.watcher(watcher).title,
                     _ if lease.is_some() => text.leased.into(),
-                    (_, Some((_, members))) if members.len() == self.claim.voters => {
+                    (_, Some((_, members))) if members.len() == self.claim.voters && !is_first => {
                         text.on_all_disks.into()
                     }
                     (_, Some((_, members))) => text.on_disks(&names(self.words, members)),

@@ -8,7 +8,7 @@ use crate::{
             closeup,
             parts::LayoutHints,
             player::markup,
-            ring::{drawing, layout::Layout},
+            ring::RingOptions,
             spotlight,
             stage::{Picture, subjects_of_lesson},
         },
@@ -18,8 +18,12 @@ use crate::{
 use engine::sim::timeline::Timeline;
 use model::{
     present::{
-        self, cluster,
-        pictures::{closeup::wal_index::WalIndex, parts::Disks, rows::Opened},
+        cluster,
+        pictures::{
+            closeup::wal_index::WalIndex,
+            parts::Disks,
+            rows::{Opened, Source},
+        },
         tools::{beliefs::Beliefs, programs::ProgramsView},
     },
     scene::{Rect, Scene, Theme},
@@ -27,7 +31,7 @@ use model::{
         guide::reading::Reading,
         lab::{self, Lab},
         ui::{
-            Room, UiState,
+            UiState,
             level::{Level, Tool},
         },
     },
@@ -65,7 +69,8 @@ impl Figure {
     }
 
     pub fn html(&self, words: Words) -> String {
-        let mut scene = self.scene(words).unwrap_or_else(|| ring(words, self.timeline()));
+        let mut scene =
+            self.scene(words).unwrap_or_else(|| ring(words, self.timeline(), Some(&self.reading)));
         spotlight::add(words, &mut scene, &self.reading, self.timeline().world());
         scene.freeze();
         let mut html = markup(&scene, &self.reading.step().title);
@@ -110,9 +115,9 @@ impl Figure {
         let hints = LayoutHints {
             subjects: opened.map_or(&[], |opened| subjects_of_lesson(world, opened.member)),
             is_guided: true,
-            ..LayoutHints::new(Theme::estimated(), Rect::from_size(ROWS.0, ROWS.1), world)
+            ..LayoutHints::new(Theme::estimated(), Rect::from_size(MEMBERS.0, MEMBERS.1), world)
         };
-        let source = present::pictures::rows::Source {
+        let source = Source {
             timeline,
             frame: &cluster::frame(timeline),
             choice: &self.ui.options.choice,
@@ -126,14 +131,19 @@ impl Figure {
     }
 }
 
-pub fn ring(words: Words, timeline: &Timeline) -> Scene {
+pub fn ring(words: Words, timeline: &Timeline, lesson: Option<&Reading>) -> Scene {
     let frame = cluster::frame(timeline);
-    let layout = Layout::new(Room::new(RING.0, RING.1), &frame.seats(), frame.clients.len());
-    drawing::Drawing::new(words, &frame, &layout).scene()
+    let source = Source { lesson, ..Source::new(timeline, &frame) };
+    let stage = Rect::from_size(MEMBERS.0, MEMBERS.1);
+    let hints = LayoutHints {
+        is_guided: true,
+        ..LayoutHints::new(Theme::estimated(), stage, timeline.world())
+    };
+    Picture::draw_ring(words, &source, &hints, RingOptions::default(), &mut Disks::default(), None)
+        .scene
 }
 
 /// The sizes of the pictures, in pixels.
-const RING: (u32, u32) = (560, 380);
-const ROWS: (i32, i32) = (780, 440);
+const MEMBERS: (i32, i32) = (780, 440);
 const CLOSE_UP: (i32, i32) = (620, 380);
 const AXIS: (i32, i32) = (700, 260);

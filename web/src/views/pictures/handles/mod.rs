@@ -155,7 +155,7 @@ impl<'a> HandleBuilder<'a> {
         away: Target,
     ) {
         let sides = &self.frame.sides;
-        if sides.side_of(view.id).is_none() || self.frame.seats().len() < 2 {
+        if sides.side_of(view.id).is_none() || sides.groups.iter().flatten().count() < 2 {
             return;
         }
         let remove = Command::send(Request::MemberRemove(MemberRemoveRequest { id: view.member }));
@@ -235,5 +235,4 @@ const REST_SIZE: i32 = 28;
 const PLUG_WIDTH: i32 = 14;
 pub const PLUG: &str = "M-4 -6h8q3 0 3 3v6q0 3 -3 3h-8q-3 0 -3 -3v-6q0 -3 3 -3Z";
 pub const SCISSORS: &str = "M-3 -4a3 3 0 1 0 0 .1L9 5M-3 4a3 3 0 1 1 0 -.1L9 -5";
-pub const JOIN: &str = "M-13 0a13 13 0 0 1 26 0a13 13 0 0 1 -26 0ZM-10 0h8m-4 -4l4 4l-4 4l4 -4M10 0h-8m4 -4l-4 4l4 4l-4 -4";
 pub const CLOCK: &str = "M-7 0a7 7 0 0 1 14 0a7 7 0 0 1 -14 0ZM0 -4v4M0 0l3 2";

@@ -3,7 +3,7 @@
 use super::HandleBuilder;
 use model::{
     present::pictures::{handles::subject::of_entry, inside::watchers::Cursor},
-    scene::{Axis, Control, ElementKind, HandleId, Id, Inner, Ring, Scene},
+    scene::{Axis, Control, ElementKind, HandleId, Id, Inner, Scene},
     state::{
         lab::survey::has_one_history,
         msg::GestureMsg,
@@ -21,9 +21,7 @@ impl HandleBuilder<'_> {
             if has_copies && form != Form::Generation {
                 self.gestures.subjects.insert(element.id.clone(), subject);
             }
-            // on the ring, a value is a part of its member's button
-            if element.control != Control::None || element.id.kind == ElementKind::Ring(Ring::Held)
-            {
+            if element.control != Control::None {
                 continue;
             }
             element.control = match (form, subject) {
@@ -65,9 +63,6 @@ impl HandleBuilder<'_> {
                 (Subject::Revision(created), Form::Generation)
             }
             ElementKind::Value(ref key) => value(key)?,
-            ElementKind::Ring(Ring::Held) => {
-                value(self.frame.member((*member)?)?.held.as_ref()?.key.as_bytes())?
-            }
             ElementKind::Inner(Inner::Row(revision)) => (Subject::Revision(revision), Form::Row),
             ElementKind::Inner(Inner::Event(revision)) => {
                 (Subject::Revision(revision), Form::Event)

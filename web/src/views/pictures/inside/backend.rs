@@ -186,6 +186,13 @@ impl Drawing<'_> {
             theme.label(self.id(Inner::Pages), &text, line, Anchor::Start).changes(Beat::Notify),
         );
         line.take_left(theme.width(&text) + theme.padding);
-        self.gauge(scene, Gauge::Pages, line, used_pages, used_pages + free_pages);
+        self.painter.gauge(
+            scene,
+            self.inside.member,
+            Gauge::Pages,
+            line,
+            used_pages,
+            used_pages + free_pages,
+        );
     }
 }

@@ -9,8 +9,8 @@ use engine::lab::insight::story::Kind;
 use model::{
     present::pictures::{parts::staging::CardId, rows::Blank},
     scene::{
-        Anchor, Beat, Control, Element, ElementKind, Gauge, Hue, Inner, Rect, Scale, Scene, Shape,
-        Style, Text, Tone,
+        Anchor, Beat, Control, Element, ElementKind, Hue, Inner, Rect, Scale, Scene, Shape, Style,
+        Text, Tone,
     },
     state::ui::level::Level,
     text::size,
@@ -314,33 +314,6 @@ impl Drawing<'_> {
                 rect,
             ));
         }
-    }
-
-    /// Draws a bar halfway down a frame, filled to `part` of `whole`.
-    pub(super) fn gauge(
-        &self,
-        scene: &mut Scene,
-        gauge: Gauge,
-        frame: Rect,
-        part: u64,
-        whole: u64,
-    ) {
-        if frame.width() < self.theme.chip_height {
-            return;
-        }
-        let mut bar = frame.with_height(self.theme.gauge_height);
-        scene.add(
-            Element::new(self.id(Inner::Track(gauge)), bar, Shape::Round, Style::Tinted)
-                .hue(Hue::Grey)
-                .beat(Beat::Store),
-        );
-        let filled = f64::from(bar.width()) * part.min(whole) as f64 / whole.max(1) as f64;
-        let level = bar.take_left(filled.ceil() as i32);
-        scene.add(
-            Element::new(self.id(Inner::Level(gauge)), level, Shape::Round, Style::Solid)
-                .hue(Hue::Grey)
-                .beat(Beat::Store),
-        );
     }
 }
 

@@ -115,6 +115,7 @@ impl Halves {
                 MIN_REVISION_WIDTH,
             ),
             fold_step: hints.fold_step(),
+            has_one_key: false,
         };
 
         Halves {

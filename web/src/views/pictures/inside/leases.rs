@@ -47,8 +47,9 @@ impl Drawing<'_> {
         scene.add(plate.hue(hue).aliases([label::lease(lease.id)]).beat(Beat::Apply));
 
         if let Some(left) = lease.left {
-            self.gauge(
+            self.painter.gauge(
                 scene,
+                self.inside.member,
                 Gauge::Lease(lease.id),
                 line,
                 left.us(),

@@ -132,7 +132,14 @@ impl Drawing<'_> {
         );
 
         let percent = self.percent_full(wal, last);
-        self.gauge(scene, Gauge::Segment(first.seq), inner.take_bottom(theme.margin), percent, 100);
+        self.painter.gauge(
+            scene,
+            self.inside.member,
+            Gauge::Segment(first.seq),
+            inner.take_bottom(theme.margin),
+            percent,
+            100,
+        );
         self.file_contents(scene, wal, first, last, inner);
     }
 

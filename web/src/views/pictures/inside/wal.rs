@@ -53,7 +53,14 @@ impl Drawing<'_> {
             self.theme.label(self.id(Inner::Segment(newest.seq)), &name, footer, Anchor::Start);
         footer.left = label.rect.right + self.theme.padding;
         scene.add(label.aliases([newest.file_name()]));
-        self.gauge(scene, Gauge::Segment(newest.seq), footer, newest.bytes, wal.segment_bytes);
+        self.painter.gauge(
+            scene,
+            self.inside.member,
+            Gauge::Segment(newest.seq),
+            footer,
+            newest.bytes,
+            wal.segment_bytes,
+        );
     }
 
     /// Divides a body into a line of tiles with a height between two limits, and a line of text if

@@ -136,8 +136,9 @@ impl Drawing<'_> {
         let text = &self.painter.words.map;
         if stream.buffered > 0 {
             self.line_name(scene, Inner::Recipient, text.buffer_name, scale, line);
-            return self.gauge(
+            return self.painter.gauge(
                 scene,
+                self.inside.member,
                 Gauge::Buffer,
                 scale.span(line),
                 stream.buffered as u64,

@@ -5,7 +5,10 @@ use super::{Painter, whole_or_cut};
 use engine::base::Bytes;
 use model::{
     present::pictures::{
-        parts::{Label, label::Purpose},
+        parts::{
+            Label,
+            label::{self, Purpose},
+        },
         rows::log::{Entry, Safety},
     },
     scene::{Element, Hue, Id, Rect, Style, Text, Tone},
@@ -54,7 +57,10 @@ impl Painter<'_> {
         // a thin entry repeats what a full row says, so it stays quiet
         if !has_two_lines {
             lines.truncate(1);
-            if style == Style::Tinted {
+            if entry.is_followed {
+                lines[0] = theme.fit([lines[0].clone().bold(), lines[0].clone()], width);
+            }
+            if style == Style::Tinted && frame.height() <= theme.button_height {
                 lines[0] = lines[0].clone().tone(Tone::Muted);
             }
         }
@@ -97,6 +103,26 @@ impl Painter<'_> {
             .first()
             .filter(|it| COLOURS.split(' ').any(|colour| colour.eq_ignore_ascii_case(it)));
         colour.map(|name| format!("\"{name}\"")).into_iter().chain(wordings.iter().cloned())
+    }
+
+    /// Returns the wordings of a request that travels: `pet = cat` or `del pet`, and shorter ones.
+    pub fn label_wordings(&self, label: &Label) -> Vec<Text> {
+        let Some(key) = &label.key else {
+            return [label.line(), label.top.clone()].map(Text::literal).into();
+        };
+
+        // a key that no card shows has no short name
+        let whole_key = label::key(key);
+        let name = self.names.key(key).first().unwrap_or(&whole_key);
+        let wordings = match &label.value {
+            Some(value) => {
+                let whole_value = label::value(value);
+                let value = self.names.value(key, value).first().unwrap_or(&whole_value);
+                vec![format!("{name} = {value}"), value.clone()]
+            }
+            None => vec![format!("{} {name}{}", verb(label), label.range_mark())],
+        };
+        wordings.into_iter().chain([verb(label).into()]).map(Text::literal).collect()
     }
 
     /// Returns a put's value, or the verb of any other request.

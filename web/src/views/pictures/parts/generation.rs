@@ -92,6 +92,12 @@ impl Painter<'_> {
             theme.label(line.id(ElementKind::Key(line.key.clone())), &name, frame, Anchor::End);
         scene.add(name.aliases(Label::of_put(line.key, None).aliases()));
 
+        self.generations(scene, line);
+    }
+
+    /// Draws a key's bands and changes, and says if it has no value or an old one.
+    pub fn generations(&self, scene: &mut Scene, line: &KeyLine) {
+        let theme = &self.theme;
         let mut end = line.scale.left;
         for generation in &line.history.generations {
             end = self.generation(scene, line, generation).right + theme.gap;

@@ -27,6 +27,28 @@ impl Painter<'_> {
     /// Draws the entries into a line. The mark of the applied ones lies in the padding below it.
     pub fn log(&self, scene: &mut Scene, rows: &Rows, row: &Row, scale: Scale, line: Rect) {
         let theme = &self.theme;
+        self.entries(scene, rows, row, scale, line);
+        if let Ok(log) = &row.log
+            && let Some(applied) = log.applied
+        {
+            let y = line.bottom + theme.gap;
+            let rect = self.in_column(Rect::between(
+                scale.left,
+                end_of(applied, log, scale),
+                y,
+                theme.stroke,
+            ));
+            let style = if self.holds_two_lines(line) { Style::Solid } else { Style::Tinted };
+            scene.add(
+                Element::new(ElementKind::Applied.of(row.member.id), rect, Shape::Round, style)
+                    .beat(Beat::Apply),
+            );
+        }
+    }
+
+    /// Draws the entries, their folds, and the hole where some are missing.
+    pub fn entries(&self, scene: &mut Scene, rows: &Rows, row: &Row, scale: Scale, line: Rect) {
+        let theme = &self.theme;
         let member = row.member.id;
         let log = match &row.log {
             Ok(log) => log,
@@ -73,21 +95,6 @@ impl Painter<'_> {
         {
             let rect = self.in_column(Rect { left: end_of(log.last, log, scale), ..end });
             scene.add(self.hole(rows, row, log, rect));
-        }
-
-        if let Some(applied) = log.applied {
-            let y = line.bottom + theme.gap;
-            let rect = self.in_column(Rect::between(
-                scale.left,
-                end_of(applied, log, scale),
-                y,
-                theme.stroke,
-            ));
-            let style = if self.holds_two_lines(line) { Style::Solid } else { Style::Tinted };
-            scene.add(
-                Element::new(ElementKind::Applied.of(member), rect, Shape::Round, style)
-                    .beat(Beat::Apply),
-            );
         }
     }
 

@@ -6,10 +6,10 @@ use engine::{base::MachineId, sim::World};
 use model::{
     present::{
         cluster::{
-            frame::{Held, MemberView, Role, Standing},
+            frame::{MemberView, Role, Standing},
             members::standing,
         },
-        pictures::rows::Row,
+        pictures::{parts::label, rows::Row},
     },
     scene::{
         Beat, Control, Element, ElementKind, Font, Hue, Point, Rect, Scene, Shape, Style, Text,
@@ -20,7 +20,7 @@ use model::{
 
 /// From this diameter on, a follower has a strong outline.
 const BOLD_DIAMETER: i32 = 56;
-const OVERDUE_TICKS: u64 = 2;
+const OVERDUE_TICKS: u64 = 3;
 /// The corners of a learner's square.
 const LEARNER_WIDTH_PER_RADIUS: i32 = 8;
 const LEARNER_MIN_RADIUS: i32 = 6;
@@ -28,38 +28,30 @@ const LEARNER_MIN_RADIUS: i32 = 6;
 impl Painter<'_> {
     /// Draws a member's circle with its election timer.
     pub fn member(&self, scene: &mut Scene, row: &Row, circle: Rect) {
-        let (view, text) = (&row.member, &self.words.rows);
-        let mut name = spoken(self.words, view);
-        if let Some(tally) = &row.tally {
-            name = text.with_tally(&name, text.topic(tally.topic), &text.outcome(tally));
-        }
-
         let theme = if circle.height() >= self.theme.tile_height {
             self.theme.enlarged()
         } else {
             self.theme
         };
-        let body = Element { type_size: theme.type_size, ..body(view, circle, 0) };
+        scene.add(Element { type_size: theme.type_size, ..self.member_button(row, circle, 0) });
+        scene.elements.extend(timer(&row.member, circle.expand(self.theme.stroke), Style::Line));
+    }
+
+    /// Returns a member's [`body`] as the button that opens its menu.
+    pub fn member_button(&self, row: &Row, circle: Rect, name_y: i32) -> Element {
+        let (view, text) = (&row.member, &self.words.rows);
+        let mut name = spoken(self.words, row);
+        if let Some(tally) = &row.tally {
+            name = text.with_tally(&name, text.topic(tally.topic), &text.outcome(tally));
+        }
+
         let states =
             [state_word(self.words, view)].into_iter().chain(view.alarm.map(|it| it.name()));
         let revision = view.revision.map(|revision| format!("revision {revision}"));
-        scene.add(
-            body.aliases(states.map(String::from).chain(revision))
-                .control(Control::Button(name))
-                .changes(Beat::Win),
-        );
-
-        // a heartbeat resets the timer at every tick, so it only shows once one is missing
-        if let Some((part @ OVERDUE_TICKS.., whole)) = view.timer {
-            let rect = circle.expand(self.theme.stroke);
-            let timer = Element::new(
-                ElementKind::Timer.of(view.id),
-                rect,
-                Shape::Arc { part, whole },
-                Style::Line,
-            );
-            scene.add(timer.hue(Hue::Term(view.term)).classes("timer"));
-        }
+        body(view, circle, name_y)
+            .aliases(states.map(String::from).chain(revision))
+            .control(Control::Button(name))
+            .changes(Beat::Win)
     }
 
     /// Pins the term to a circle, and the crown above it, or beside it if `frame` is low.
@@ -99,6 +91,14 @@ impl Painter<'_> {
             );
         }
     }
+}
+
+/// Returns what's left of a member's election timer. A heartbeat resets it at every tick, so it
+/// only shows once a few are missing.
+pub fn timer(view: &MemberView, rect: Rect, style: Style) -> Option<Element> {
+    let (elapsed, whole) = view.timer.filter(|(elapsed, _)| *elapsed >= OVERDUE_TICKS)?;
+    let left = Shape::Arc { part: whole.saturating_sub(elapsed), whole };
+    Some(Element::new(ElementKind::Timer.of(view.id), rect, left, style).classes("timer"))
 }
 
 /// Returns a member's circle, with its name `name_y` pixels below the middle. A learner is square.
@@ -151,29 +151,33 @@ pub fn label(words: Words, view: &MemberView) -> Option<&'static str> {
 }
 
 /// A member in one sentence, for screen readers.
-pub fn spoken(words: Words, view: &MemberView) -> String {
+fn spoken(words: Words, row: &Row) -> String {
+    let view = &row.member;
     let state = state_word(words, view);
     if view.role == Role::Crashed {
         return words.stage.member_down(view.id, state);
     }
     let member =
         words.stage.member(view.id, state, view.term, view.commit, view.applied, view.last);
-    let member = format!("{member}, {}", stored(words, view));
+    let member = format!("{member}, {}", stored(words, row));
     match view.alarm {
         Some(alarm) => words.stage.with_alarm(&member, alarm.name()),
         None => member,
     }
 }
 
-/// A member's revision and its value of your key, in words.
-pub fn stored(words: Words, view: &MemberView) -> String {
+/// A running member's revision and its value of the first key, in words.
+pub fn stored(words: Words, row: &Row) -> String {
     let text = &words.stage;
-    let revision = view.revision.map(|revision| text.revision(revision)).unwrap_or_default();
-    let Some(Held { key, value, newest, .. }) = &view.held else { return revision };
-    let holds = match value {
-        Some(value) if !newest => text.holds_older(key, value),
-        Some(value) => text.holds(key, value),
-        None => text.holds_none(key),
+    let Some(revision) = row.member.revision.map(|it| text.revision(it)) else {
+        return String::new();
+    };
+    let Some(history) = row.first_history() else { return revision };
+    let key = label::key(&history.key);
+    let holds = match history.value.as_deref().map(label::value) {
+        Some(value) if history.is_old => text.holds_older(&key, &value),
+        Some(value) => text.holds(&key, &value),
+        None => text.holds_none(&key),
     };
     format!("{revision}, {holds}")
 }

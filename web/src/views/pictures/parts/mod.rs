@@ -4,6 +4,7 @@
 mod axis;
 pub mod content;
 mod entry;
+mod gauge;
 mod generation;
 mod hints;
 mod lease;
@@ -22,7 +23,7 @@ pub use log::FOLD_WIDTH;
 use model::{
     present::pictures::{
         parts::short_names::{ShortNames, stumps},
-        rows::Blank,
+        rows::{Blank, network::Sheet},
     },
     scene::{Hue, Text, Theme},
     text::Words,
@@ -45,6 +46,20 @@ impl Painter<'_> {
 
     pub fn value_wordings(&self, key: &Bytes, value: &Bytes) -> impl Iterator<Item = Text> {
         self.names.value(key, value).iter().map(Text::literal)
+    }
+
+    /// Returns the wordings of what one side of the network can do.
+    pub fn verdicts(&self, sheet: &Sheet) -> impl Iterator<Item = Text> {
+        let text = &self.words.rows;
+        let cluster = sheet.cluster.map(|number| text.cluster(number));
+        let side = sheet.verdict.map(|it| text.sides[usize::from(it.is_majority)]);
+        let verdict =
+            sheet.verdict.zip(side).map(|(it, side)| text.verdict(it.running, it.voters, side));
+        let both = cluster
+            .as_ref()
+            .zip(verdict.as_ref())
+            .map(|(cluster, verdict)| format!("{cluster} · {verdict}"));
+        [both, cluster, verdict, side.map(String::from)].into_iter().flatten().map(Text::words)
     }
 
     /// Says why there's no log or no store.

@@ -1,7 +1,10 @@
 //! A request at its member: what it asks, and what it waits for or was answered.
 
 use super::{Painter, entry::verb, whole_or_cut};
-use engine::lab::insight::{fate::Fate, story::Kind};
+use engine::lab::{
+    insight::{fate::Fate, story::Kind},
+    script::TERMINAL,
+};
 use model::{
     present::pictures::rows::{
         Rows,
@@ -54,7 +57,7 @@ impl Painter<'_> {
     }
 
     /// Returns `put pet cat`, or as much of it as fits.
-    pub(super) fn request_title(&self, request: &Request, width: i32) -> Text {
+    pub fn request_title(&self, request: &Request, width: i32) -> Text {
         let label = &request.label;
         let verb = verb(label);
         let mut titles = Vec::new();
@@ -71,6 +74,11 @@ impl Painter<'_> {
             );
         } else {
             titles.push(label.line());
+        }
+        if request.client != TERMINAL
+            && let Some(best) = titles.first()
+        {
+            titles.insert(0, format!("c{}: {best}", request.client));
         }
         let titles = titles.into_iter().map(Text::literal).chain(whole_or_cut(verb));
         self.theme.fit(titles.map(Text::bold), width).tone(Tone::Hue)
@@ -116,6 +124,7 @@ impl Painter<'_> {
         Some(match wait {
             Wait::Connection => text.connecting.into(),
             _ if request.is_serializable => text.serializable.into(),
+            Wait::InVain => text.will_not_commit.into(),
             Wait::Leader => text.waits_for_leader.into(),
             Wait::Apply(index) => text.waits_to_apply(*index),
             Wait::Step(_) if matches!(step, Some(Kind::IndexKnown | Kind::CaughtUp)) => {
@@ -128,6 +137,7 @@ impl Painter<'_> {
                 let last_digits = request.id? as u16;
                 text.waits_as(&format!("{last_digits:04x}"))
             }
+            Wait::ReadIndex(leader) => text.asked_for_index(*leader),
             Wait::Step(_) | Wait::Other => text.at_revision(request.reads_at?),
         })
     }
@@ -201,7 +211,7 @@ impl Painter<'_> {
             (self.words.rows.read_index_open(flag.index), Style::Outlined)
         };
         let text = Text::words(text).bold().tone(Tone::Hue);
-        let cloth = self.theme.chip(ElementKind::Flag.shared(), text, style, frame, Anchor::End);
-        cloth.hue(Hue::You).beat(Beat::Append).changes(Beat::Commit)
+        let chip = self.theme.chip(ElementKind::Flag.shared(), text, style, frame, Anchor::End);
+        chip.hue(Hue::You).beat(Beat::Append).changes(Beat::Commit)
     }
 }

@@ -22,17 +22,33 @@ pub struct TallyBox<'a> {
     pub tally: &'a Tally,
     /// The term of the member that counts.
     pub term: Term,
-    /// The request that waits for it at the same member, and shares its box.
+    /// The request that it counts for at the same member, which shares its box.
     pub request: Option<&'a Request>,
     /// It belongs to the second request, whose topic may be that of the first.
     pub is_second: bool,
     /// The middle of the entry that it's about. The box stands above that, and points at it.
     pub entry_x: Option<i32>,
+    /// What it's for, if it has no request.
+    pub title: Option<&'a Text>,
+    pub style: Style,
+    /// It takes the whole width of its frame, and not just what it needs.
+    pub is_stretched: bool,
 }
 
 impl<'a> TallyBox<'a> {
     pub fn new(tally: &'a Tally, term: Term) -> TallyBox<'a> {
-        TallyBox { tally, term, request: None, is_second: false, entry_x: None }
+        // a read has no entry to point at, so it looks like the request that it is
+        let style = if tally.topic == Topic::StillLeader { Style::Outlined } else { Style::Soft };
+        TallyBox {
+            tally,
+            term,
+            request: None,
+            is_second: false,
+            entry_x: None,
+            title: None,
+            style,
+            is_stretched: false,
+        }
     }
 
     fn id(&self, kind: ElementKind) -> Id {
@@ -73,7 +89,7 @@ impl Painter<'_> {
         let theme = &self.theme;
         let tally = boxed.tally;
         let has_two_lines = self.holds_two_lines(frame);
-        let padding = if frame.height() >= theme.button_height { theme.padding } else { theme.gap };
+        let padding = self.tally_padding(frame);
         let Contents { title, topic, pitch, outcome } =
             self.contents(boxed, frame.shrink_x(padding));
 
@@ -85,7 +101,11 @@ impl Painter<'_> {
         } else {
             heading_width + count_width
         };
-        let mut rect = frame.align(width + 2 * padding, frame.height(), anchor);
+        let mut rect = if boxed.is_stretched {
+            frame
+        } else {
+            frame.align(width + 2 * padding, frame.height(), anchor)
+        };
         let mut shape = Shape::Box(theme.padding);
         if let Some(x) = boxed.entry_x {
             rect = rect.translate(Point { x: x - rect.center_x(), y: 0 }).clamp_x(frame);
@@ -117,10 +137,9 @@ impl Painter<'_> {
         count.take_left(theme.gap);
 
         let [opens, _, counts] = boxed.beats();
-        // a read has no entry to point at, so it looks like the request that it is
-        let style = if tally.topic == Topic::StillLeader { Style::Outlined } else { Style::Soft };
         let mut ground =
-            Element::new(boxed.id(ElementKind::Tally(tally.topic)), rect, shape, style);
+            Element::new(boxed.id(ElementKind::Tally(tally.topic)), rect, shape, boxed.style);
+        let topic = if boxed.request.is_some() { topic } else { title + topic };
         ground = theme.write(ground, &topic, heading, Anchor::Start);
         ground = theme.write(ground, &outcome, count, Anchor::Start);
         let aliases = [
@@ -131,14 +150,32 @@ impl Painter<'_> {
         rect
     }
 
+    fn tally_padding(&self, frame: Rect) -> i32 {
+        let theme = &self.theme;
+        if frame.height() > theme.request_height {
+            theme.margin
+        } else if frame.height() >= theme.button_height {
+            theme.padding
+        } else {
+            theme.gap
+        }
+    }
+
     /// With less room, the voters' names go first, then the topic, and then the outcome.
     fn contents(&self, boxed: TallyBox, frame: Rect) -> Contents {
         let (theme, text) = (&self.theme, &self.words.rows);
         let needed = boxed.tally.needed as i32;
         let topic = Text::note(text.topic(boxed.tally.topic));
         let outcome = Text::words(text.outcome(boxed.tally));
-        let title = |width: i32| {
-            boxed.request.map(|it| self.request_title(it, width - theme.gap)).unwrap_or_default()
+        let title = |width: i32| match boxed.request {
+            Some(request) => {
+                let answer = request
+                    .given_answer()
+                    .map(|it| Text::literal(format!("→ {} ", text.answer(it))).bold())
+                    .unwrap_or_default();
+                self.request_title(request, width - self.spaced(&answer) - theme.gap) + answer
+            }
+            None => theme.fit(boxed.title.cloned(), width - theme.gap),
         };
 
         let has_two_lines = self.holds_two_lines(frame);
@@ -159,7 +196,13 @@ impl Painter<'_> {
         let outcome = theme.fit([outcome], rest - reserved - theme.gap);
         rest = if has_two_lines { frame.width() } else { rest - self.spaced(&outcome) };
         let title = title(rest);
-        let topic = theme.fit([topic], rest - self.spaced(&title) - theme.gap);
+        // it goes without saying what a candidate counts
+        let is_obvious = boxed.is_election() && !title.is_empty();
+        let topic = if is_obvious {
+            Text::default()
+        } else {
+            theme.fit([topic], rest - self.spaced(&title) - theme.gap)
+        };
         Contents { title, topic, pitch, outcome }
     }
 

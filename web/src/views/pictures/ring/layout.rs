@@ -1,229 +1,303 @@
-//! The layout of the stage in CSS pixels, without drawing anything.
+//! The sizes of the ring, and where its cards are. Every member gets the card that its seat has room
+//! for. A leader and the member that you talk to then grow into the room between their neighbours.
 
 use super::{
-    seating::{Detail, Seating},
-    thread,
+    card::{CardDetail, ENTRY_WIDTH, LABEL_WIDTH, TINY_WIDTH},
+    seating::{self, Outward, Seat, SheetFrame},
 };
-use engine::{
-    base::MachineId,
-    lab::script::TERMINAL,
-    sim::{ClientId, Peer},
-};
+use crate::views::pictures::parts::LayoutHints;
+use engine::{base::MachineId, lab::script::TERMINAL};
 use model::{
-    present::cluster::frame::Seat,
-    scene::{PointF, Polyline, Rect},
-    state::ui::Room,
+    present::{
+        cluster::frame::Role,
+        pictures::rows::{Capacity, Rows},
+    },
+    scene::{Em, Rect, Theme},
 };
+use std::{cmp::Reverse, collections::BTreeMap};
 
-/// Where members and clients are drawn. It depends on the stage's size and on how many there are.
-#[derive(Clone, Default, PartialEq, Debug)]
-pub struct Layout {
-    room: Room,
-    pub width: f64,
-    pub height: f64,
-    seats: Vec<Seat>,
-    clients_count: usize,
-    /// The radius of a member's circle, and of everything around it.
-    pub radius: f64,
-    pub disc: f64,
-    /// Sorted by ID: clockwise on the ring.
-    pub members: Vec<(MachineId, PointF)>,
-    /// The middle of each client's card. With a prompt beside the stage, client 1 has no card.
-    pub clients: Vec<PointF>,
-    /// Half the width and half the height of a client's card.
-    pub card: (f64, f64),
-    pub detail: Detail,
-    /// The way from the prompt to each member.
-    pub(super) threads: Vec<Vec<PointF>>,
-    /// Where logs and clients' cards are.
-    taken: Vec<Rect>,
+/// A narrower stage has tiny cards, and a large one below the ring if that leaves this much height.
+const SIDE_CARDS_WIDTH: Em = Em(46.0);
+const ABOVE_DOCKED_CARD: Em = Em(18.5);
+/// From this height on, the dock's tallies name their voters, and a leader in a crowd gets more room.
+const AMPLE_HEIGHT: Em = Em(34.0);
+const LOW_DOCK_LINE: Em = Em(3.2);
+/// From the top of the stage to the middle of the first circle, if there's room.
+const TOP_MARGIN: Em = Em(5.5);
+/// A card of one line needs no more than this.
+const LINE_CARD_WIDTH: Em = Em(19.0);
+const MAX_DOCK_WIDTH: Em = Em(30.0);
+/// A card's width counts from the middle of its circle.
+const CARD_SHARE: f32 = 0.305;
+const MAX_CARD_WIDTH: Em = Em(24.0);
+const CARD_WIDTH_PER_RADIUS: i32 = 9;
+/// The radius on a narrow stage and among more than `FEW_MEMBERS`.
+const SMALL_RADIUS: Em = Em(1.9);
+const FEW_MEMBERS: usize = 5;
+const MIN_RADIUS: Em = Em(0.8);
+/// How much larger a circle is without its card.
+const BARE_SCALE: f32 = 1.36;
+/// A circle has a rim for its timer.
+const RADIUS_PER_RIM: i32 = 4;
+const SHORT_ENTRY_WIDTH: Em = Em(3.6);
+const LONG_ENTRY_WIDTH: Em = Em(4.9);
+const MIN_ENTRIES: i32 = 2;
+const MAX_ENTRIES: i32 = 4;
+
+/// What follows from the stage alone, before the members are read.
+#[derive(Clone, Copy)]
+pub struct Measures {
+    pub capacity: Capacity,
+    pub(super) has_side_cards: bool,
+    card_width: i32,
+    radius: i32,
+}
+
+impl Measures {
+    pub fn new(hints: &LayoutHints) -> Measures {
+        let (theme, width) = (&hints.theme, hints.stage.width());
+        let has_side_cards = width >= theme.px(SIDE_CARDS_WIDTH);
+        let (card_width, radius) = if has_side_cards {
+            let card_width = ((width as f32 * CARD_SHARE) as i32).min(theme.px(MAX_CARD_WIDTH));
+            (card_width, card_width / CARD_WIDTH_PER_RADIUS)
+        } else {
+            (width.min(theme.px(MAX_DOCK_WIDTH)) - theme.gap, theme.px(SMALL_RADIUS))
+        };
+
+        let log_width = card_width
+            - with_rim(radius, theme)
+            - theme.padding
+            - theme.px(LABEL_WIDTH)
+            - theme.margin;
+        let is_long = hints.has_long_keys || hints.has_long_values;
+        let entry_width = theme.px(if is_long { LONG_ENTRY_WIDTH } else { SHORT_ENTRY_WIDTH });
+        let entries = (log_width / entry_width).clamp(MIN_ENTRIES, MAX_ENTRIES) as usize;
+        let capacity = Capacity {
+            // the fold of all earlier entries takes no room
+            indexes: entries + 1,
+            revisions: entries - usize::from(hints.has_long_keys),
+            fold_step: 1,
+            has_one_key: true,
+        };
+        Measures { capacity, has_side_cards, card_width, radius }
+    }
+}
+
+fn with_rim(radius: i32, theme: &Theme) -> i32 {
+    radius + (radius / RADIUS_PER_RIM).min(theme.padding)
+}
+
+#[derive(Clone, Copy)]
+pub(super) struct CardFrame {
+    pub detail: CardDetail,
+    pub rect: Rect,
+    /// The part that is clear of the circle and the margin.
+    pub body: Rect,
+}
+
+pub(super) struct Layout {
+    pub sheets: Vec<SheetFrame>,
+    /// The ground of the network, while that's whole.
+    pub ellipse: Option<Rect>,
+    pub seats: Vec<Seat>,
+    pub radius: i32,
+    pub outer_radius: i32,
+    pub cards: BTreeMap<MachineId, CardFrame>,
+    /// On a narrow stage, the line below the ring that has all notes.
+    pub dock: Option<Rect>,
 }
 
 impl Layout {
-    pub fn new(room: Room, seats: &[Seat], clients: usize) -> Layout {
-        let (width, height) = (f64::from(room.width), f64::from(room.height));
-        let cards = clients.saturating_sub(usize::from(room.prompt.is_some()));
-        let prompt = prompt(room);
-        let Seating { form, members, clients: places } =
-            Seating::new((width, height), seats, cards, prompt);
-        let middles: Vec<PointF> = members.iter().map(|(_, at)| *at).collect();
-        let logs = middles.iter().filter_map(|at| form.log(*at));
-        let cards = places.iter().map(|at| form.card_at(*at));
-        Layout {
-            threads: prompt.map_or(Vec::new(), |at| thread::threads(at, &middles, form.disc())),
-            taken: logs.chain(cards).collect(),
-            room,
-            width,
-            height,
-            seats: seats.to_vec(),
-            clients_count: clients,
-            radius: form.radius,
-            disc: form.disc(),
-            members,
-            clients: places,
-            card: form.card,
-            detail: form.detail,
+    pub fn new(
+        rows: &Rows,
+        hints: &LayoutHints,
+        measures: &Measures,
+        has_cards: bool,
+        has_dock: bool,
+    ) -> Layout {
+        let theme = &hints.theme;
+        let subjects = subjects(rows, hints);
+        let mut stage = hints.stage;
+        let mut cards = BTreeMap::new();
+        let is_ample = stage.height() >= theme.px(AMPLE_HEIGHT);
+        let inset = (stage.width() - measures.card_width) / 2;
+        let leaves_room =
+            |it: &CardDetail| stage.height() - it.height(theme) >= theme.px(ABOVE_DOCKED_CARD);
+        if has_cards
+            && has_dock
+            && let Some(detail) =
+                [CardDetail::Full, CardDetail::Short].into_iter().find(leaves_room)
+        {
+            stage.take_bottom(theme.stroke);
+            let rect = stage.take_bottom(detail.height(theme)).shrink_x(inset);
+            let card = CardFrame { detail, rect, body: rect.shrink_x(theme.margin) };
+            cards.extend(subjects.first().map(|member| (*member, card)));
         }
-    }
-
-    /// True if this layout was made for the same stage, members and clients.
-    pub fn is_for(&self, room: Room, seats: &[Seat], clients: usize) -> bool {
-        self.room == room && self.seats == seats && self.clients_count == clients
-    }
-
-    /// The middle of a member or client; for client 1, the edge of the prompt.
-    pub fn place(&self, peer: Peer) -> Option<PointF> {
-        match (peer, prompt(self.room)) {
-            (Peer::Member(id), _) => {
-                self.members.iter().find(|(member, _)| *member == id).map(|(_, at)| *at)
-            }
-            (Peer::Client(TERMINAL), Some(prompt)) => Some(prompt),
-            (Peer::Client(id), prompt) => {
-                let first = 1 + usize::from(prompt.is_some());
-                self.clients.get(usize::try_from(id).ok()?.checked_sub(first)?).copied()
-            }
-        }
-    }
-
-    /// True for the client that the prompt stands for.
-    pub fn has_prompt(&self, client: ClientId) -> bool {
-        client == TERMINAL && self.room.prompt.is_some()
-    }
-
-    /// True for the stage of a phone. Half of a comparison is as narrow, but has the prompt beside it.
-    pub fn is_narrow(&self) -> bool {
-        self.width < 440.0 && prompt(self.room).is_none_or(thread::is_below)
-    }
-
-    /// True if no member, log or card is in this area.
-    pub(super) fn is_free(&self, area: Rect) -> bool {
-        self.members.iter().all(|(_, at)| area.distance_to(*at) >= self.disc)
-            && !self.taken.iter().any(|taken| taken.intersects(area))
-    }
-
-    /// The way of a message, from the edge of its sender to the edge of its receiver.
-    pub fn way(&self, from: Peer, to: Peer) -> Option<Polyline> {
-        let (a, b) = (self.place(from)?, self.place(to)?);
-        let is_prompt = |peer| peer == Peer::Client(TERMINAL) && self.room.prompt.is_some();
-        if !is_prompt(from) && !is_prompt(to) {
-            return Some(match (from, to) {
-                (Peer::Client(_), _) => self.wire((from, a), (to, b)),
-                (_, Peer::Client(_)) => self.wire((to, b), (from, a)).reversed(),
-                _ => Polyline::straight(self.rim(from, a, b), self.rim(to, b, a)),
-            });
-        }
-        let seat = self.members.iter().position(|(id, _)| [from, to].contains(&Peer::Member(*id)));
-        let thread = Polyline(self.threads[seat?].clone());
-        Some(if is_prompt(to) { thread.reversed() } else { thread })
-    }
-
-    /// The line from a client's card to a member. It bends around other members, or it would seem to end at one of them.
-    fn wire(&self, (client, card): (Peer, PointF), (member, seat): (Peer, PointF)) -> Polyline {
-        let bent = |pixels: f64| {
-            let pull = card.midpoint(seat).beside(seat, pixels);
-            let from = self.rim(client, card, card.lerp(pull, 2.0));
-            let to = self.rim(member, seat, seat.lerp(pull, 2.0));
-            let parts = (0..=WIRE_PIECES).map(|piece| f64::from(piece) / f64::from(WIRE_PIECES));
-            let points = parts.map(|part| from.lerp(pull, part).lerp(pull.lerp(to, part), part));
-            Polyline(points.collect())
+        let line = if is_ample {
+            theme.request_height + theme.line_height + theme.stroke
+        } else {
+            theme.px(LOW_DOCK_LINE)
         };
-        let is_clear = |at: &PointF| {
-            let mut others = self.members.iter().filter(|(_, other)| *other != seat);
-            (0.0..self.width).contains(&at.x)
-                && (0.0..self.height).contains(&at.y)
-                && others.all(|(_, other)| at.distance(*other) > self.disc + 2.0 * OFF)
-        };
-        let straight =
-            Polyline::straight(self.rim(client, card, seat), self.rim(member, seat, card));
-        if bent(0.0).0.iter().all(is_clear) {
-            return straight;
+        let dock = has_dock.then(|| stage.take_bottom(line).shrink_x(inset));
+
+        let mut sheets = seating::sheets(rows, stage, theme);
+        for sheet in &mut sheets {
+            sheet.hub = last_elected(rows, |id| sheet.members.contains(&id));
+            sheet.favours_hub =
+                is_ample && measures.has_side_cards && rows.rows.len() > FEW_MEMBERS;
         }
-        let bends =
-            (1..=12).flat_map(|step| [step, -step]).map(|step| f64::from(step) * self.disc / 2.0);
-        bends.map(bent).find(|line| line.0.iter().all(is_clear)).unwrap_or(straight)
-    }
-
-    /// The way of a snapshot: beside the other messages, because it has its own connection.
-    pub fn way_apart(&self, from: Peer, to: Peer) -> Option<Polyline> {
-        let way = self.way(from, to)?;
-        let (a, b) = (way.start(), way.end());
-        Some(Polyline::straight(a.beside(b, APART), b.beside(a, -APART)))
-    }
-
-    /// The point on the outline of `peer` that faces `other`.
-    fn rim(&self, peer: Peer, at: PointF, other: PointF) -> PointF {
-        let distance = at.distance(other).max(1.0);
-        let part = match peer {
-            Peer::Member(_) => (self.disc + OFF) / distance,
-            Peer::Client(_) => {
-                let (dx, dy) = ((other.x - at.x).abs(), (other.y - at.y).abs());
-                let across = if dx > 0.0 { self.card.0 / dx } else { f64::MAX };
-                let down = if dy > 0.0 { self.card.1 / dy } else { f64::MAX };
-                across.min(down)
-            }
+        let (seats, ellipse) = seats(&sheets, measures, theme);
+        let radius = radius(&seats, measures, has_cards, theme);
+        let mut layout = Layout {
+            sheets,
+            ellipse,
+            seats,
+            radius,
+            outer_radius: with_rim(radius, theme),
+            cards,
+            dock,
         };
-        at.lerp(other, part.min(0.42))
-    }
-}
-
-/// The distance between a member's outermost ring and the ends of its messages' ways.
-const OFF: f64 = 6.0;
-/// The distance between the two connections of a pair of members.
-const APART: f64 = 16.0;
-/// How many straight pieces a bent wire has.
-const WIRE_PIECES: u32 = 24;
-
-fn prompt(room: Room) -> Option<PointF> {
-    room.prompt.map(|(x, y)| PointF { x: f64::from(x), y: f64::from(y) })
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    fn ring(members: usize) -> Vec<Seat> {
-        MachineId::first(members as u64).map(|id| Seat { id, learner: false }).collect()
+        if has_cards && measures.has_side_cards {
+            layout.place_cards(&subjects, measures, theme);
+        }
+        layout
     }
 
-    #[test]
-    fn a_message_travels_from_edge_to_edge() {
-        let layout = Layout::new(Room::new(680, 640), &ring(5), 1);
-        let way = layout.way(Peer::Member(MachineId(1)), Peer::Member(MachineId(2))).unwrap();
-        assert!((way.start().distance(layout.members[0].1) - layout.disc - OFF).abs() < 1e-9);
-        assert!((way.end().distance(layout.members[1].1) - layout.disc - OFF).abs() < 1e-9);
-        let way = layout.way(Peer::Client(1), Peer::Member(MachineId(1))).unwrap();
-        assert!((way.start().x - layout.clients[0].x).abs() <= layout.card.0 + 1e-9);
-        assert_eq!(layout.way(Peer::Client(1), Peer::Member(MachineId(99))), None);
+    /// Returns a circle with its rim.
+    pub fn disc(&self, seat: &Seat) -> Rect {
+        Rect::square(seat.center, 2 * self.outer_radius)
     }
 
-    #[test]
-    fn a_clients_wire_passes_behind_no_other_member() {
-        for (width, height, members) in [(900, 700, 3), (900, 700, 5), (680, 640, 3)] {
-            let room = Room { prompt: Some((-16, 300)), ..Room::new(width, height) };
-            let layout = Layout::new(room, &ring(members), 4);
-            for (client, (id, _)) in
-                (2..=4).flat_map(|it| std::iter::repeat(it).zip(&layout.members))
+    /// Returns a circle together with the card that is attached to it.
+    pub fn extent(&self, seat: &Seat) -> Rect {
+        match self.cards.get(&seat.member) {
+            Some(card) if self.dock.is_none() => card.rect.union(self.disc(seat)),
+            _ => self.disc(seat),
+        }
+    }
+
+    fn place_cards(&mut self, subjects: &[MachineId], measures: &Measures, theme: &Theme) {
+        // in a crowd, the others only repeat what the subjects say
+        for seat in self.seats.clone() {
+            let is_crowd = self.sheets[seat.sheet].members.len() > FEW_MEMBERS + 2;
+            let details =
+                [CardDetail::Short, CardDetail::Line].into_iter().skip(usize::from(is_crowd));
+            let room = self.disc(&seat).with_height(seat.pitch - theme.gap);
+            self.place_card(&seat, details, room, measures, theme);
+        }
+
+        for member in subjects {
+            let Some(&seat) = self.seats.iter().find(|seat| seat.member == *member) else {
+                continue;
+            };
+            let mut room = self.sheets[seat.sheet].rect.expand(-theme.stroke);
+            for other in
+                self.seats.iter().filter(|it| it.outward == seat.outward && it.member != *member)
             {
-                let way = layout.way(Peer::Client(client), Peer::Member(*id)).unwrap();
-                for at in (0..=100).map(|step| way.at(f64::from(step) / 100.0)) {
-                    let mut others = layout.members.iter().filter(|it| it.0 != *id);
-                    let is_clear = others.all(|it| at.distance(it.1) > layout.disc);
-                    assert!(is_clear, "c{client} to {id} of {members}, {width} wide");
+                let taken = self.extent(other).expand(theme.stroke);
+                if other.center.y < seat.center.y {
+                    room.top = room.top.max(taken.bottom);
+                } else {
+                    room.bottom = room.bottom.min(taken.top);
                 }
             }
+            self.place_card(
+                &seat,
+                [CardDetail::Full, CardDetail::Short].into_iter(),
+                room,
+                measures,
+                theme,
+            );
         }
     }
 
-    #[test]
-    fn your_requests_leave_from_the_prompt() {
-        let room = Room { prompt: Some((-16, 300)), ..Room::new(680, 640) };
-        let layout = Layout::new(room, &ring(5), 2);
-        assert_eq!(layout.clients.len(), 1, "only client 2 has a card");
-        let ask = layout.way(Peer::Client(1), Peer::Member(MachineId(3))).unwrap();
-        assert_eq!(ask.start(), PointF { x: -16.0, y: 300.0 });
-        let answer = layout.way(Peer::Member(MachineId(3)), Peer::Client(1)).unwrap();
-        assert_eq!((answer.start(), answer.end()), (ask.end(), ask.start()));
-        assert!(ask.at(0.3).distance(answer.at(0.7)) < 1e-9, "both follow the same curve");
-        assert_eq!(layout.place(Peer::Client(2)), Some(layout.clients[0]));
+    /// Gives a seat the first of these cards that fits between the top and the bottom of `room`.
+    fn place_card(
+        &mut self,
+        seat: &Seat,
+        mut details: impl Iterator<Item = CardDetail>,
+        room: Rect,
+        measures: &Measures,
+        theme: &Theme,
+    ) {
+        let Some(detail) = details.find(|it| it.height(theme) <= room.height()) else { return };
+        let (x, disc) = (seat.center.x, self.disc(seat).expand(theme.padding));
+        let mut rect = disc.with_height(detail.height(theme)).clamp(room);
+        let most = if detail == CardDetail::Line { LINE_CARD_WIDTH } else { MAX_CARD_WIDTH };
+        let width = measures.card_width.min(theme.px(most));
+        let body = match seat.outward {
+            Outward::Left => {
+                (rect.left, rect.right) = (x - width, x);
+                Rect { left: rect.left + theme.margin, right: disc.left, ..rect }
+            }
+            Outward::Right => {
+                (rect.left, rect.right) = (x, x + width);
+                Rect { left: disc.right, right: rect.right - theme.margin, ..rect }
+            }
+        };
+        self.cards.insert(seat.member, CardFrame { detail, rect, body });
     }
+}
+
+/// Returns the members that deserve a full card, the most deserving first.
+fn subjects(rows: &Rows, hints: &LayoutHints) -> Vec<MachineId> {
+    let seated = || rows.rows.iter().map(|row| &row.member).filter(|view| view.has_seat());
+    let mut leaders: Vec<_> = seated().filter(|view| view.role == Role::Leader).collect();
+    leaders.sort_by_key(|view| Reverse(view.term));
+
+    // another client's load would make the cards grow and shrink in turn
+    let request = rows.request.as_ref().filter(|it| it.client == TERMINAL || hints.is_guided);
+    let asked =
+        request.map(|it| it.member).or(hints.endpoint).filter(|id| seated().any(|it| it.id == *id));
+    let mut subjects: Vec<MachineId> =
+        asked.into_iter().chain(leaders.iter().map(|it| it.id)).collect();
+    if subjects.is_empty() {
+        let last = last_elected(rows, |id| seated().any(|view| view.id == id));
+        subjects.extend(last.or(seated().next().map(|view| view.id)));
+    }
+    subjects
+}
+
+/// Returns the member that these have last voted for. Unlike their leader, that outlasts a crash, so
+/// the picture changes once in a failover and not twice.
+fn last_elected(rows: &Rows, is_among: impl Fn(MachineId) -> bool) -> Option<MachineId> {
+    let views = rows.rows.iter().map(|row| &row.member).filter(|view| is_among(view.id));
+    let votes = views.filter_map(|view| {
+        Some((view.term, view.lead.machine.is_some(), view.lead.machine.or(view.vote.machine)?))
+    });
+    votes.max().map(|(.., member)| member).filter(|member| is_among(*member))
+}
+
+fn seats(sheets: &[SheetFrame], measures: &Measures, theme: &Theme) -> (Vec<Seat>, Option<Rect>) {
+    let rim = with_rim(measures.radius, theme) + theme.gap + theme.stroke;
+    let reach =
+        |narrow| if measures.has_side_cards { measures.card_width + theme.padding } else { narrow };
+    if let [whole] = sheets {
+        // a crowd leaves no room between its circles, so its entries need some outside
+        let beside = if whole.members.len() > FEW_MEMBERS { theme.px(ENTRY_WIDTH) } else { 0 };
+        let margin = if measures.has_side_cards { theme.px(TOP_MARGIN) } else { rim };
+        let (seats, ellipse) = seating::around(whole, reach(rim + beside), margin, theme);
+        return (seats, (whole.members.len() > 1).then_some(ellipse));
+    }
+
+    let reach = reach(rim + theme.px(TINY_WIDTH) + theme.gap);
+    let arcs =
+        sheets.iter().enumerate().map(|(at, sheet)| seating::along_arc(at, sheet, reach, theme));
+    (arcs.flatten().collect(), None)
+}
+
+fn radius(seats: &[Seat], measures: &Measures, has_cards: bool, theme: &Theme) -> i32 {
+    let mut wanted = measures.radius;
+    if seats.len() > FEW_MEMBERS {
+        wanted = wanted.min(theme.px(SMALL_RADIUS));
+    }
+    if measures.has_side_cards && !has_cards {
+        wanted = (wanted as f32 * BARE_SCALE) as i32;
+    }
+
+    let least = theme.px(MIN_RADIUS);
+    let fits = |radius: &i32| {
+        seats.iter().all(|seat| 2 * with_rim(*radius, theme) + theme.padding <= seat.pitch)
+    };
+    (least..=wanted).rfind(fits).unwrap_or(least)
 }

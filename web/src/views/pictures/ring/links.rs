@@ -1,196 +1,238 @@
-//! What connects the members: wires, and the sheets under groups that can't reach each other.
+//! The links that are in use or faulty, and the crosses where messages were lost.
 
-use super::drawing::Drawing;
+use super::{
+    Drawing,
+    seating::{Seat, TEAR_WIDTH},
+    space::FreeSpace,
+};
 use engine::sim::Peer;
 use model::{
-    present::cluster::{
-        frame::{GroupView, LinkView},
-        message::Class,
-    },
+    present::cluster::frame::{LinkView, PacketView, Role},
     scene::{
-        Anchor, Control, CubicBezier, Element, ElementKind, Font, Hue, PointF, Polyline, Ring,
-        Scene, Shape, Style, Tone,
+        Control, CubicBezier, Element, ElementKind, Hue, PointF, Polyline, Rect, Ring, Scene,
+        Shape, Style,
     },
     state::lab::Selection,
 };
-use std::{cmp::Reverse, collections::BTreeSet};
 
-/// The part of a cut wire that is left at each end.
-pub(super) const TORN: f64 = 0.43;
+/// Where a link has the mark of its cut. In the middle, the diagonals' marks would cover each other.
+const CUT_AT: f64 = 0.44;
+
+/// How far the way of a forwarded request bends away from its link, as a part of its length.
+const BOW: f64 = 0.3;
 
 impl Drawing<'_> {
-    pub(super) fn links(&self, scene: &mut Scene) {
-        let mut groups: Vec<&GroupView> = self.frame.groups.iter().collect();
-        // small sheets lie on top of large ones
-        groups.sort_by_key(|group| Reverse(group.members.len()));
-        for (at, group) in groups.into_iter().enumerate() {
-            let middles =
-                group.members.iter().filter_map(|id| self.layout.place(Peer::Member(*id)));
-            let style = if group.quorum { Style::Sheet } else { Style::Stranded };
-            scene.add(Element::path(
-                ElementKind::Sheet(at).shared(),
-                sheet(middles.collect(), self.layout.disc + 14.0),
-                style,
-            ));
+    /// Returns the point on a circle's rim that faces another point.
+    pub(super) fn rim(&self, seat: &Seat, towards: PointF) -> PointF {
+        PointF::from(seat.center).towards(towards, self.layout.outer_radius.into())
+    }
+
+    pub(super) fn ends(&self, from: Peer, to: Peer) -> Option<(&Seat, &Seat)> {
+        let (Peer::Member(from), Peer::Member(to)) = (from, to) else { return None };
+        self.seat(from).zip(self.seat(to))
+    }
+
+    fn line(&self, from: &Seat, to: &Seat) -> Polyline {
+        Polyline::straight(self.rim(from, to.center.into()), self.rim(to, from.center.into()))
+    }
+
+    /// Returns as much of a link as a message can travel: all of it, or up to its cut or the tear.
+    pub(super) fn passable(&self, from: &Seat, to: &Seat) -> Polyline {
+        let line = self.line(from, to);
+        if !self.is_cut(from, to) {
+            return line;
         }
+        let end = if from.sheet == to.sheet {
+            line.at(if from.member < to.member { CUT_AT } else { 1.0 - CUT_AT })
+        } else {
+            let tear = self.layout.sheets[from.sheet].rect.expand(self.theme.px(TEAR_WIDTH) / 2);
+            tear.exit(from.center.into(), to.center.into())
+        };
+        Polyline::straight(line.start(), end)
+    }
+
+    fn is_cut(&self, from: &Seat, to: &Seat) -> bool {
+        self.world.network().is_cut(Peer::Member(from.member), Peer::Member(to.member))
+    }
+
+    pub(super) fn links(&self, scene: &mut Scene) {
         for link in &self.frame.links {
-            if let Some((a, b)) = self.layout.place(link.a).zip(self.layout.place(link.b)) {
-                scene.add(self.link(link, a, b));
-                scene.add(self.wire(link, a, b));
-                scene.elements.extend(tear(link, a, b));
+            let Some((one, other)) = self.ends(link.a, link.b) else { continue };
+            let path = self.line(one, other).path();
+            let is_cut = link.cut_ab || link.cut_ba;
+            let is_drawn = one.sheet == other.sheet || self.options.is_miniature;
+
+            let (classes, hue) = if is_cut { ("link cut", Hue::Alarm) } else { ("link", Hue::Ink) };
+            let control = if is_drawn { self.link_control(link) } else { Control::Pointer };
+            let reach =
+                Element::path(Ring::Link(link.a, link.b).shared(), path.clone(), Style::Reach);
+            scene.add(reach.hue(hue).classes(classes).control(control));
+
+            let is_selected = [Selection::Link(link.a, link.b), Selection::Link(link.b, link.a)]
+                .contains(&self.options.selection);
+            let look = if is_selected {
+                Some((Style::Heavy, Hue::You))
+            } else if is_drawn && (is_cut || link.held || !self.is_busy(scene, link)) {
+                self.look(link, [one, other])
+            } else {
+                None
+            };
+            if let Some((style, hue)) = look {
+                scene.add(Element::path(Ring::Wire(link.a, link.b).shared(), path, style).hue(hue));
+            }
+            if is_cut && one.sheet == other.sheet {
+                self.cut(scene, link, if link.cut_ab { [one, other] } else { [other, one] });
             }
         }
-        // snapshots have a connection of their own, so they don't delay other messages
-        let snapshots = self.frame.packets.iter().filter(|packet| packet.class == Class::Snapshot);
-        for (from, to) in snapshots.map(|packet| (packet.from, packet.to)).collect::<BTreeSet<_>>()
+    }
+
+    /// Draws the way on which a member has passed the waiting request to its leader, as a dotted bow
+    /// beside their link.
+    pub(super) fn forward(&self, scene: &mut Scene) {
+        let Some(request) = self.rows.request.as_ref().filter(|it| it.is_waiting()) else { return };
+        let Some((from, to)) = self
+            .seat(request.member)
+            .zip(request.tally.as_ref().and_then(|it| self.seat(it.member)))
+        else {
+            return;
+        };
+        if from.member == to.member || from.sheet != to.sheet {
+            return;
+        }
+
+        // it bows towards the middle, where there are no cards
+        let line = self.line(from, to);
+        let middle = PointF::from(self.layout.sheets[from.sheet].rect.center());
+        let [right, left] = [BOW, -BOW]
+            .map(|bow| line.start().midpoint(line.end()).beside(line.end(), bow * line.length()));
+        let control = if right.distance(middle) < left.distance(middle) { right } else { left };
+        let [start, end] = [from, to].map(|seat| self.rim(seat, control));
+        let controls = [start, end].map(|it| it.lerp(control, 2.0 / 3.0).round());
+        let bow = CubicBezier { from: start.round(), controls, to: end.round() };
+        scene.add(
+            Element::new(
+                Ring::Forward.shared(),
+                Rect::default(),
+                Shape::DottedArrow(bow),
+                Style::Line,
+            )
+            .hue(Hue::You),
+        );
+    }
+
+    fn packets_on(&self, link: &LinkView) -> impl Iterator<Item = &PacketView> {
+        self.frame
+            .packets
+            .iter()
+            .filter(|it| [(it.from, it.to), (it.to, it.from)].contains(&(link.a, link.b)))
+    }
+
+    /// Returns true if a message with words has drawn the link in its own colour.
+    fn is_busy(&self, scene: &Scene, link: &LinkView) -> bool {
+        self.packets_on(link)
+            .any(|packet| scene.find(&ElementKind::Track(packet.id).shared()).is_some())
+    }
+
+    /// A healthy link is reached through its members' menus, so it isn't a button.
+    pub(super) fn link_control(&self, link: &LinkView) -> Control {
+        let text = &self.painter.words.stage;
+        if link.cut_ab || link.cut_ba {
+            Control::Button(text.link_is_cut(&link.a.to_string(), &link.b.to_string()))
+        } else if link.held {
+            Control::Button(text.link_is_held(&link.a.to_string(), &link.b.to_string()))
+        } else {
+            Control::Pointer
+        }
+    }
+
+    /// Returns how a link is drawn, or `None` if it's idle.
+    fn look(&self, link: &LinkView, ends: [&Seat; 2]) -> Option<(Style, Hue)> {
+        let views = ends.map(|seat| self.frame.member(seat.member)).into_iter().flatten();
+        let speakers = views
+            .clone()
+            .filter(|it| matches!(it.role, Role::Leader | Role::Candidate | Role::PreCandidate));
+
+        if link.cut_ab && link.cut_ba {
+            Some((Style::Broken, Hue::Alarm))
+        } else if link.held {
+            Some((Style::Broken, Hue::Ink))
+        } else if let Some(term) = speakers.map(|view| view.term).max() {
+            let is_unanswered = views.clone().any(|view| view.role == Role::Crashed);
+            Some((if is_unanswered { Style::Hollow } else { Style::Link }, Hue::Term(term)))
+        } else if link.cut_ab
+            || link.cut_ba
+            || self.options.is_miniature
+            || self.packets_on(link).next().is_some()
         {
-            let Some(line) = self.layout.way_apart(from, to) else { continue };
-            self.name_connections(scene, from, to, &line);
-            let pipeline =
-                Element::path(Ring::Pipeline(from, to).shared(), line.path(), Style::Dotted);
+            Some((Style::Link, Hue::Grey))
+        } else {
+            None
+        }
+    }
+
+    /// Marks a cut with a cross. If the other direction works, an arrow runs into that cross.
+    fn cut(&self, scene: &mut Scene, link: &LinkView, [from, to]: [&Seat; 2]) {
+        let way = self.passable(from, to);
+        let cross = Element::new(
+            Ring::Tear(link.a, link.b).shared(),
+            self.cross(way.end()),
+            Shape::Lost,
+            Style::Outlined,
+        );
+        scene.add(cross.hue(Hue::Alarm).control(Control::Pointer));
+        if link.cut_ab != link.cut_ba {
+            let tip = way.end().towards(way.start(), self.theme.line_height.into());
+            let arrow = Shape::Arrow(CubicBezier::straight(way.start().round(), tip.round()));
+            let id = ElementKind::Cut { from: from.member, to: to.member }.shared();
+            scene.add(Element::new(id, Rect::default(), arrow, Style::Line).hue(Hue::Alarm));
+        }
+    }
+
+    fn cross(&self, center: PointF) -> Rect {
+        Rect::square(center.round(), self.theme.line_height + self.theme.gap)
+    }
+
+    /// Draws a cross where each message was lost, with its way there. Your request's come first.
+    pub(super) fn losses(&self, scene: &mut Scene, space: &FreeSpace) {
+        let all = &self.rows.network.lost;
+        let has_followed = all.iter().any(|lost| lost.is_followed);
+        for lost in all.iter().filter(|lost| lost.is_followed || !has_followed) {
+            let Some((from, to)) = self.seat(lost.from).zip(self.seat(lost.to)) else { continue };
+            // a cut link and a member that's down have their crosses already
+            let is_cut = self.is_cut(from, to);
+            let is_down = self.frame.member(lost.to).is_some_and(|it| it.is_down());
+            if from.sheet == to.sheet && (is_cut || is_down) {
+                continue;
+            }
+
+            let way = self.passable(from, to);
+            let end = if is_cut { way.end() } else { way.at(CUT_AT) };
+            let (from, to, rect) = (lost.from, lost.to, self.cross(end));
+            let is_covered =
+                scene.elements.iter().any(|it| it.shape == Shape::Lost && it.rect.intersects(rect));
+            if is_covered || !space.is_free(rect) {
+                continue;
+            }
+
+            let (style, hue) =
+                if lost.is_followed { (Style::Faint, Hue::You) } else { (Style::Link, Hue::Grey) };
             scene.add(
-                Element { hint: self.words.stage.pipeline.into(), ..pipeline }
-                    .control(Control::Pointer),
+                Element::path(
+                    ElementKind::Trail { from, to }.shared(),
+                    Polyline::straight(way.start(), end).path(),
+                    style,
+                )
+                .hue(hue),
+            );
+            scene.add(
+                Element::new(
+                    ElementKind::Lost { from, to }.shared(),
+                    rect,
+                    Shape::Lost,
+                    Style::Outlined,
+                )
+                .hue(Hue::Alarm),
             );
         }
-    }
-
-    /// Says what the pipeline carries, and what the link beside it still does.
-    fn name_connections(&self, scene: &mut Scene, from: Peer, to: Peer, pipeline: &Polyline) {
-        let names = [
-            (Ring::Cargo(from, to), 20.0, self.words.stage.cargo),
-            (Ring::Cargo(to, from), -38.0, self.words.rows.heartbeat),
-        ];
-        for (id, distance, text) in names {
-            let at = pipeline.at(0.5).beside(pipeline.end(), distance).round();
-            let name =
-                Element::text(id.shared(), at, Anchor::Middle, text, Font::BoldWord, Tone::Neutral);
-            // only a level link has room above and below it
-            if (pipeline.end().x - pipeline.start().x).abs()
-                >= f64::from(name.rect.width())
-                    .max(2.0 * (pipeline.end().y - pipeline.start().y).abs())
-            {
-                scene.add(name);
-            }
-        }
-    }
-
-    /// Returns the link as a control. A healthy one is reached through the table, so it isn't a button.
-    fn link(&self, link: &LinkView, a: PointF, b: PointF) -> Element {
-        let element = Element::path(
-            Ring::Link(link.a, link.b).shared(),
-            Polyline::straight(a, b).path(),
-            Style::Reach,
-        );
-        let [from, to] = [link.a, link.b].map(|peer| peer.to_string());
-        if link.cut_ab || link.cut_ba {
-            element
-                .classes("link cut")
-                .control(Control::Button(self.words.stage.link_is_cut(&from, &to)))
-        } else if link.held {
-            element
-                .classes("link")
-                .control(Control::Button(self.words.stage.link_is_held(&from, &to)))
-        } else {
-            element.classes("link").control(Control::Pointer)
-        }
-    }
-
-    /// Returns the link's line. The leader's are stronger, and those that your open request has taken are blue.
-    fn wire(&self, link: &LinkView, a: PointF, b: PointF) -> Element {
-        let touches = |member| [link.a, link.b].contains(&Peer::Member(member));
-        let is_trail = self
-            .frame
-            .open
-            .iter()
-            .flat_map(|request| &request.trails)
-            .any(|(from, to)| from != to && touches(*from) && touches(*to));
-        let is_selected = [Selection::Link(link.a, link.b), Selection::Link(link.b, link.a)]
-            .contains(&self.selection);
-        let is_cut = link.cut_ab || link.cut_ba;
-        let hue = if is_selected || is_trail {
-            Hue::You
-        } else if is_cut {
-            Hue::Grey
-        } else {
-            Hue::Ink
-        };
-        let style = if is_selected {
-            Style::Heavy
-        } else if link.held {
-            Style::Broken
-        } else if is_trail {
-            Style::Line
-        } else if is_cut || self.frame.leader().is_some_and(|leader| touches(leader.id)) {
-            Style::Faint
-        } else {
-            Style::Wire
-        };
-        let stub = |from: PointF, to| Polyline::straight(from, from.lerp(to, TORN)).path();
-        let path = if link.cut_ab && link.cut_ba {
-            stub(a, b) + &stub(b, a)
-        } else {
-            Polyline::straight(a, b).path()
-        };
-        Element::path(Ring::Wire(link.a, link.b).shared(), path, style).hue(hue)
-    }
-}
-
-/// Returns the mark of a cut: the two loose ends, or an arrow that ends at a cross if only one direction is cut.
-fn tear(link: &LinkView, a: PointF, b: PointF) -> Option<Element> {
-    let id = Ring::Tear(link.a, link.b).shared();
-    if link.cut_ab && link.cut_ba {
-        let dot =
-            |PointF { x, y }| format!("M{x:.1} {y:.1}m-2.5 0a2.5 2.5 0 0 1 5 0a2.5 2.5 0 0 1 -5 0");
-        let ends = dot(a.lerp(b, TORN)) + &dot(b.lerp(a, TORN));
-        return Some(Element::path(id, ends, Style::Solid).hue(Hue::Grey));
-    }
-    let (from, to) = link.cut_ab.then_some((a, b)).or(link.cut_ba.then_some((b, a)))?;
-    let cross = from.lerp(to, 0.54);
-    let before = |pixels: f64| cross.lerp(from, pixels / cross.distance(from).max(1.0)).round();
-    let arrow = Shape::Arrow(CubicBezier::straight(before(38.0), before(13.0))).outline(0.0, 0.0);
-    let path = format!("{arrow}M{:.1} {:.1}m-6 -6l12 12m0 -12l-12 12", cross.x, cross.y);
-    Some(Element::path(id, path, Style::Line).hue(Hue::Alarm))
-}
-
-/// Returns the outline of a band that is stretched around circles.
-fn sheet(mut middles: Vec<PointF>, radius: f64) -> String {
-    if let [lone] = middles[..] {
-        middles.push(PointF { x: lone.x + 1.0, ..lone });
-    }
-    // clockwise, every other middle is to the right of a side, or on it
-    let is_side = |(a, b): &(PointF, PointF)| {
-        a != b
-            && middles.iter().all(|other| {
-                let right = (b.x - a.x) * (other.y - a.y) - (b.y - a.y) * (other.x - a.x);
-                right > 1e-6
-                    || right > -1e-6 && other.distance(*a).max(other.distance(*b)) <= a.distance(*b)
-            })
-    };
-    let pairs = middles.iter().flat_map(|a| middles.iter().map(|b| (*a, *b)));
-    let mut sides: Vec<(PointF, PointF)> = pairs.filter(is_side).collect();
-    let heading = |(a, b): &(PointF, PointF)| (b.y - a.y).atan2(b.x - a.x);
-    sides.sort_by(|one, other| heading(one).total_cmp(&heading(other)));
-    let Some(end) = sides.last().map(|(a, b)| b.beside(*a, radius)) else { return String::new() };
-    sides.iter().fold(format!("M{:.2} {:.2}", end.x, end.y), |path, (a, b)| {
-        let from = a.beside(*b, -radius);
-        let to = b.beside(*a, radius);
-        format!(
-            "{path}A{radius} {radius} 0 0 1 {:.2} {:.2}L{:.2} {:.2}",
-            from.x, from.y, to.x, to.y
-        )
-    })
-}
-
-#[cfg(test)]
-mod tests {
-    use super::{PointF, sheet};
-
-    #[test]
-    fn a_sheet_is_stretched_around_its_outer_members() {
-        let middles = [0.0, 100.0, 50.0].map(|x| PointF { x, y: 20.0 });
-        let capsule =
-            "M0.00 30.00A10 10 0 0 1 0.00 10.00L100.00 10.00A10 10 0 0 1 100.00 30.00L0.00 30.00";
-        assert_eq!(sheet(middles.to_vec(), 10.0), capsule);
     }
 }

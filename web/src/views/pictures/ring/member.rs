@@ -1,154 +1,171 @@
-//! One member of the picture. The leader is a filled circle with a crown, a follower an outline. The colour and the number
-//! on the rim are its term, the dashes around it its election timer, the squares below it the end of its log.
+//! A member's circle, and the words beside it while it has no card.
 
-use super::{drawing::Drawing, seating::Detail};
+use super::{
+    Drawing,
+    seating::{Outward, Seat},
+    space::{FreeSpace, Prefer},
+};
+use crate::{
+    ui::icon::CROWN,
+    views::pictures::parts::member::{state_word, timer},
+};
+use engine::base::NONE;
 use model::{
-    present::cluster::frame::{EntryState, MemberView, Role},
+    present::{
+        cluster::frame::{MemberView, Role},
+        pictures::rows::Row,
+    },
     scene::{
-        Anchor, Control, Element, ElementKind, Font, Hue, PointF, Ring, Scene, Shape, Style, Tone,
+        Anchor, Beat, Element, ElementKind, Em, Hue, Point, Rect, Ring, Scene, Shape, Style, Text,
+        Tone,
     },
     state::lab::Selection,
 };
 
+/// As parts of a circle's radius: the size of its name, how far a crown pushes that down, how high
+/// the crown is, and where the cross of a member that's down is.
+const NAME_SIZE: f32 = 0.6;
+const NAME_DROP: f32 = 0.2;
+const CROWN_RISE: f32 = 0.44;
+const CROSS_OFFSET: f32 = 0.75;
+/// A smaller circle has no room for a crown or a cross.
+const BADGE_RADIUS: Em = Em(1.5);
+
 impl Drawing<'_> {
-    pub(super) fn member(&self, scene: &mut Scene, view: &MemberView, at: PointF) {
-        let disc = self.layout.disc;
-        let around = at.square(2.0 * disc);
-        if self.selection == Selection::Member(view.id) {
-            scene.add(
-                Element::new(Ring::Halo.of(view.id), around, Shape::Round, Style::Line)
-                    .hue(Hue::You),
-            );
+    pub(super) fn circle(&self, scene: &mut Scene, row: &Row, seat: &Seat) {
+        let (theme, view, radius) = (&self.theme, &row.member, self.layout.radius);
+        let part = |share: f32| (radius as f32 * share) as i32;
+        let has_badges = radius >= theme.px(BADGE_RADIUS);
+        let is_leading = view.role == Role::Leader && !view.paused;
+        let is_crowned = is_leading && has_badges;
+
+        let mut circle = self.painter.member_button(
+            row,
+            Rect::square(seat.center, 2 * radius),
+            if is_crowned { part(NAME_DROP) } else { 0 },
+        );
+        circle.type_size = part(NAME_SIZE).max(theme.type_size);
+        let disc = self.layout.disc(seat);
+        let shape = if view.learner { Shape::Box(theme.margin) } else { Shape::Round };
+        let style = if is_leading { Style::Tinted } else { Style::Sheet };
+        scene.add(
+            Element::new(
+                Ring::Rim.of(view.id),
+                disc.expand(-theme.stroke / 2),
+                shape.clone(),
+                style,
+            )
+            .hue(circle.hue),
+        );
+        if self.options.selection == Selection::Member(view.id) {
+            scene.add(Element::new(Ring::Halo.of(view.id), disc, shape, Style::Line).hue(Hue::You));
         }
-        if let Some((part, whole @ 1..)) = view.timer {
-            let dashes = |id, part, style| {
-                Element::new(id, around.expand(-3), Shape::Dashes { part, whole }, style)
-            };
-            scene.add(
-                dashes(Ring::Rim.of(view.id), whole, Style::Thin).hue(Hue::Grey).classes("timer"),
-            );
-            scene.add(dashes(ElementKind::Timer.of(view.id), part, Style::Heavy));
-        } else if view.role == Role::Leader {
-            scene.add(
-                Element::new(Ring::Rim.of(view.id), around, Shape::Round, Style::Thin)
-                    .hue(Hue::Term(view.term)),
-            );
-        }
-        // the leader is larger, up to where the timers of the others are
-        let is_larger = view.role == Role::Leader && self.layout.detail != Detail::Least;
-        let radius = if is_larger { disc - 5.0 } else { self.layout.radius };
-        self.face(scene, view, at, radius);
-        if let Some(alarm) = view.alarm {
-            let tag = Element::new(
-                Ring::Alarm.of(view.id),
-                at.offset(0.0, radius + 1.0).rect(72.0, 18.0),
+        scene.add(circle);
+
+        // a candidate's dotted outline says more than its timer
+        if view.role == Role::Follower
+            && !view.learner
+            && let Some(timer) = timer(view, disc.expand(-theme.stroke), Style::Heavy)
+        {
+            scene.add(Element::new(
+                Ring::TimerTrack.of(view.id),
+                timer.rect,
                 Shape::Round,
-                Style::Solid,
-            );
-            scene.add(tag.hue(Hue::Alarm).caption(
-                0,
-                alarm.name(),
-                Font::BoldLiteral,
-                Tone::Inverse,
+                Style::Track,
             ));
+            scene.add(timer);
         }
-        if view.role != Role::Crashed {
-            scene.add(badge(view, at, radius, self.layout.detail));
-            self.strip(scene, view, at.offset(0.0, disc + 11.0));
-        }
-    }
 
-    /// The newest entries. All strips show the same indexes, so a member that lags has a hole.
-    fn strip(&self, scene: &mut Scene, view: &MemberView, middle: PointF) {
-        let count = view.window_end.min(match self.layout.detail {
-            Detail::Full => 8,
-            Detail::Short => 6,
-            Detail::Least => return,
-        });
-        let entry = |index: u64| view.log.iter().find(|entry| entry.index == index);
-        for (at, index) in (view.window_end + 1 - count..=view.window_end).enumerate() {
-            let mut rect =
-                middle.offset((at as f64 + 0.5 - count as f64 / 2.0) * PITCH, 0.0).square(12.0);
-            rect.right -= 1;
-            let Some(held) = entry(index) else {
-                let style = if index > view.last { Style::Hollow } else { Style::Folded };
-                scene.add(Element::new(Ring::Hole(index).of(view.id), rect, Shape::Box(3), style));
-                continue;
-            };
-            if entry(index - 1).is_some_and(|before| before.term != held.term) {
-                rect.left += GAP;
-            }
-            let is_yours =
-                view.held.as_ref().is_some_and(|it| it.newest && it.index == Some(index));
-            let id = ElementKind::Entry { index, term: held.term }.of(view.id);
+        let badge = |x, y, side| Rect::square(seat.center, side).translate(Point { x, y });
+        if is_crowned {
+            let rect = badge(0, -part(CROWN_RISE), theme.dot);
             scene.add(
-                Element::new(id, rect, Shape::Box(3), entry_style(held.state)).hue(if is_yours {
-                    Hue::You
-                } else {
-                    Hue::Term(held.term)
-                }),
+                Element::new(
+                    ElementKind::Crown.of(view.id),
+                    rect,
+                    Shape::Sign(CROWN),
+                    Style::Sheet,
+                )
+                .beat(Beat::Win),
+            );
+        } else if view.is_down() && has_badges {
+            let rect =
+                badge(part(CROSS_OFFSET), -part(CROSS_OFFSET), theme.line_height + theme.stroke);
+            scene.add(
+                Element::new(Ring::Down.of(view.id), rect, Shape::Lost, Style::Outlined)
+                    .hue(Hue::Alarm),
             );
         }
-        let lacks = self
-            .frame
-            .leader_of(view.id)
-            .map_or(0, |leader| leader.commit.saturating_sub(view.last));
-        if lacks >= LACKS_SHOWN {
-            let at = middle.offset(0.0, 18.0).round();
-            scene.add(Element::text(
-                ElementKind::Missing.of(view.id),
-                at,
-                Anchor::Middle,
-                &self.words.stage.behind(lacks),
-                Font::Word,
-                Tone::Muted,
-            ));
+    }
+
+    /// Returns a member's role. A leader's is in the hue of its element.
+    pub(super) fn role(&self, view: &MemberView) -> Text {
+        let word = Text::words(state_word(self.painter.words, view));
+        match view.role {
+            _ if view.is_down() => word.tone(Tone::Alarm),
+            Role::Leader => word.bold().tone(Tone::Hue),
+            Role::Candidate | Role::PreCandidate => word.bold(),
+            Role::Follower | Role::Crashed => word.tone(Tone::Muted),
+        }
+    }
+
+    /// Returns a member's term. One that is down has none.
+    pub(super) fn term(&self, view: &MemberView) -> Text {
+        if view.role == Role::Crashed {
+            Text::default()
+        } else {
+            Text::note(self.painter.words.stage.term(view.term))
+        }
+    }
+
+    /// Writes beside each bare circle what its member is doing, unless its tally says that.
+    pub(super) fn captions(&self, scene: &mut Scene, space: &mut FreeSpace) {
+        if self.has_cards {
+            return;
+        }
+        let theme = if self.measures.has_side_cards { self.theme.heading() } else { self.theme };
+        let mut is_timer_named = self.options.is_miniature || self.hints.is_guided;
+
+        for (row, seat) in self.seated_rows() {
+            let (view, text) = (&row.member, &self.painter.words.ring);
+            let is_drawn = |kind: ElementKind| scene.find(&kind.of(view.id)).is_some();
+            if !self.hints.is_guided
+                && self.layout.dock.is_none()
+                && row.tally.as_ref().is_some_and(|it| is_drawn(ElementKind::Tally(it.topic)))
+            {
+                continue;
+            }
+
+            let has_just_voted = view.role == Role::Follower
+                && view.lead.id == NONE
+                && ![NONE, view.member].contains(&view.vote.id);
+            let lines = if has_just_voted {
+                [
+                    (ElementKind::Role, Text::words(text.voted_for(view.vote))),
+                    (ElementKind::Term, self.term(view)),
+                ]
+            } else if !is_timer_named && !view.paused && is_drawn(ElementKind::Timer) {
+                is_timer_named = true;
+                [
+                    (ElementKind::Role, Text::words(text.timer).bold()),
+                    (ElementKind::Note, Text::note(text.timer_more)),
+                ]
+            } else {
+                [(ElementKind::Role, self.role(view)), (ElementKind::Term, self.term(view))]
+            };
+
+            let lines = Vec::from_iter(lines.into_iter().filter(|(_, line)| !line.is_empty()));
+            let width = lines.iter().map(|(_, line)| theme.width(line)).max().unwrap_or(0);
+            let size =
+                Rect::from_size(width + 2 * theme.gap, theme.line_height * lines.len() as i32);
+            let Some(rect) = space.place(seat, size, Prefer::Below) else { continue };
+            let mut block = rect.shrink_x(theme.gap);
+            let anchor = if seat.outward == Outward::Left { Anchor::End } else { Anchor::Start };
+            for (kind, line) in lines {
+                let label =
+                    theme.label(kind.of(view.id), &line, block.take_top(theme.line_height), anchor);
+                scene.add(label.hue(Hue::Term(view.term)));
+            }
         }
     }
 }
-
-/// The term, on the upper right of the rim. During an upgrade it's the release.
-fn badge(view: &MemberView, middle: PointF, radius: f64, detail: Detail) -> Element {
-    let term = view.release.map_or(view.term.to_string(), String::from);
-    let size = if detail == Detail::Least { 9.0 } else { 11.0 };
-    // more than two digits need more room
-    let half = size + term.len().saturating_sub(2) as f64 * 3.5;
-    // a wide badge would cover the name of a small member
-    let above = if detail == Detail::Least { radius } else { radius + size / 2.0 };
-    let at = if half > size.max(radius / 2.0) {
-        middle.offset(0.0, -above)
-    } else {
-        middle.offset(radius * 0.71, radius * -0.71)
-    };
-    let badge = |style, tone| {
-        Element::new(
-            ElementKind::Term.of(view.id),
-            at.rect(2.0 * half, 2.0 * size),
-            Shape::Round,
-            style,
-        )
-        .hue(Hue::Term(view.term))
-        .caption(0, &term, Font::BoldLiteral, tone)
-        .control(Control::Pointer)
-    };
-    if view.role == Role::Leader || view.term <= 1 {
-        badge(Style::Bold, Tone::Ink)
-    } else {
-        badge(Style::Solid, Tone::Inverse)
-    }
-}
-
-pub(super) fn entry_style(state: EntryState) -> Style {
-    match state {
-        EntryState::Volatile => Style::Dashed,
-        EntryState::Durable => Style::Outlined,
-        EntryState::Committed => Style::Solid,
-    }
-}
-
-/// Fewer missing entries than this aren't worth a word, because a few are always on their way.
-const LACKS_SHOWN: u64 = 5;
-/// The distance between two entries.
-const PITCH: f64 = 13.0;
-/// A wider gap where the term changes, because colour alone isn't enough.
-const GAP: i32 = 4;

@@ -1,66 +1,158 @@
-//! The stage: the cluster as a ring, or as tables. The ring is a scene ([`drawing`]), with HTML above it for what can be read and pressed.
+//! The ring: who says what to whom. The network is inside and each member's card is outside, so no
+//! link crosses a word.
+//!
+//! ```text
+//!  [ note ]                   (n2)[ card ]
+//!  [ card ](n1) ──(pet = owl)─▶     (n3)[ card ]
+//!  [ tag ]                    (n4)[ card ]
+//! ```
+//!
+//! `seating` places the sheets and the circles, and `layout` the cards. Notes and tags come and go,
+//! so `space` finds room for them beside those. The other files draw.
 
-mod cards;
-mod client;
-pub mod drawing;
-mod face;
+mod cable;
+mod card;
 mod handles;
-pub mod layout;
+mod history;
+mod layout;
 mod links;
-pub mod member;
+mod log;
+mod member;
+mod messages;
 mod notes;
-mod packets;
-pub mod seating;
-pub mod signs;
-pub mod table;
-mod thread;
+mod seating;
+mod sheets;
+mod space;
+mod table;
+mod tags;
 
-use crate::{ui::translatable, views::pictures::menus::actions};
-use model::{
-    present::cluster::frame::Frame,
-    state::{lab::Selection, msg::Msg},
-    text::Words,
+use super::{
+    handles::HandleBuilder,
+    parts::{LayoutHints, Painter},
 };
-use std::rc::Rc;
-use yew::prelude::*;
+use engine::{
+    base::MachineId,
+    sim::{Peer, World},
+};
+use layout::Layout;
+pub use layout::Measures;
+use model::{
+    present::{
+        cluster::frame::Frame,
+        pictures::rows::{Row, Rows, Source, is_flood},
+    },
+    scene::{ElementKind, Id, Ring, Scene, Theme},
+    state::lab::Selection,
+};
+use seating::Seat;
+use space::FreeSpace;
+pub use table::tables;
 
-#[derive(Properties, PartialEq)]
-pub struct StageProps {
-    pub words: Words,
-    pub frame: Rc<Frame>,
+#[derive(Clone, Copy, Default)]
+pub struct RingOptions {
     pub selection: Selection,
-    pub as_table: bool,
-    /// Explains timers, heartbeats and logs in the corners of the picture.
-    #[prop_or_default]
-    pub notes: bool,
-    #[prop_or_default]
-    pub detail: seating::Detail,
-    /// The element whose size is the picture's.
-    pub canvas: NodeRef,
-    /// The ring, while it can be seen.
-    pub picture: Html,
-    pub on: Callback<Msg>,
+    /// A small figure in a text has no cards, and shows every link because a click cuts it.
+    pub is_miniature: bool,
 }
 
-#[component]
-pub fn Stage(props: &StageProps) -> Html {
-    let StageProps { words, frame, selection, as_table, on, .. } = props;
-    let able = frame.groups.is_empty() && frame.leader().is_some();
-    let deselect = on.filter_reform(|event: MouseEvent| {
-        (!event.default_prevented()).then_some(Msg::Select(Selection::Nothing))
-    });
-    translatable(html! {
-        <section class="stage" aria-label={words.stage.title}>
-            <div class={classes!("canvas", able.then_some("able"))} ref={props.canvas.clone()}
-                onclick={move |event| _ = deselect.emit(event)}>
-                if *as_table {
-                    <table::StageTable words={*words} frame={frame.clone()} {on} />
-                } else {
-                    { props.picture.clone() }
-                    if props.notes { { notes::notes(*words, props.detail != seating::Detail::Least) } }
-                }
-            </div>
-            { actions::bar(*words, frame, *selection, on) }
-        </section>
-    })
+struct Drawing<'a> {
+    painter: Painter<'a>,
+    theme: Theme,
+    world: &'a World,
+    frame: &'a Frame,
+    rows: &'a Rows,
+    hints: &'a LayoutHints,
+    options: RingOptions,
+    measures: Measures,
+    layout: Layout,
+    /// The width that the words in each column of the logs need.
+    entry_widths: Vec<i32>,
+    /// Until the first request, the logs and the stores have nothing to show.
+    has_cards: bool,
+    /// So much is happening that words on messages would only flicker.
+    is_flood: bool,
+}
+
+/// Draws the ring. The rows must have been read with the capacity of its [`Measures`].
+pub fn scene(
+    painter: Painter,
+    source: &Source,
+    rows: &Rows,
+    hints: &LayoutHints,
+    options: RingOptions,
+    handles: Option<&mut HandleBuilder>,
+) -> Scene {
+    let world = source.timeline.world();
+    let has_request = world.clients().next().is_some() || !rows.keys.is_empty();
+    let has_cards = has_request && !options.is_miniature;
+    let measures = Measures::new(hints);
+    let drawing = Drawing {
+        painter,
+        theme: painter.theme,
+        world,
+        frame: source.frame,
+        rows,
+        hints,
+        options,
+        measures,
+        layout: Layout::new(
+            rows,
+            hints,
+            &measures,
+            has_cards,
+            !measures.has_side_cards && !options.is_miniature,
+        ),
+        entry_widths: log::entry_widths(&painter, rows),
+        has_cards,
+        is_flood: is_flood(source.timeline),
+    };
+
+    // in this order, the more important element gets its room first
+    let mut scene =
+        Scene { width: hints.stage.width(), height: hints.stage.height(), elements: Vec::new() };
+    let mut space = FreeSpace::new(&drawing.layout, &drawing.theme);
+    drawing.sheets(&mut scene, &mut space, handles.is_some());
+    drawing.cables(&mut scene, &mut space);
+    drawing.losses(&mut scene, &space);
+    for (row, seat) in drawing.seated_rows() {
+        drawing.circle(&mut scene, row, seat);
+        drawing.card(&mut scene, &mut space, row, seat);
+    }
+    for (row, seat) in drawing.seated_rows() {
+        drawing.notes(&mut scene, &mut space, row, seat);
+    }
+    drawing.captions(&mut scene, &mut space);
+    drawing.tags(&mut scene, &mut space, handles.as_deref());
+    drawing.messages(&mut scene);
+    drawing.links(&mut scene);
+    drawing.forward(&mut scene);
+    if let Some(handles) = handles {
+        drawing.handles(&mut scene, handles);
+    }
+    scene
+}
+
+impl Drawing<'_> {
+    fn seated_rows(&self) -> impl Iterator<Item = (&Row, &Seat)> {
+        self.layout.seats.iter().filter_map(|seat| Some((self.rows.row(seat.member)?, seat)))
+    }
+
+    fn seat(&self, member: MachineId) -> Option<&Seat> {
+        self.layout.seats.iter().find(|seat| seat.member == member)
+    }
+}
+
+/// Returns what a click on an element selects.
+pub fn selection(Id { member, kind }: Id) -> Selection {
+    match (kind, member) {
+        (ElementKind::Ring(Ring::Link(one, other) | Ring::Tear(one, other)), _) => {
+            Selection::Link(one, other)
+        }
+        (ElementKind::Ring(Ring::ClientLink(client)), Some(member)) => {
+            Selection::Link(Peer::Client(client), Peer::Member(member))
+        }
+        (ElementKind::Ring(Ring::Client(client)), _) => Selection::Client(client),
+        (ElementKind::Ring(Ring::Packet(packet)), _) => Selection::Packet(packet),
+        _ => member.map_or(Selection::Nothing, Selection::Member),
+    }
 }

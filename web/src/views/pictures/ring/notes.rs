@@ -1,27 +1,161 @@
-//! Three notes in the corners of the picture, for a first visit: heartbeat, election timer and log.
+//! The notes at a member: the requests that it has got, and the answers that it's counting.
 
-use super::signs::{entry, picture, timer};
-use crate::views::pictures::player::symbol;
-use model::{
-    present::cluster::{frame::EntryState, message::Class},
-    scene::Hue,
-    text::Words,
+use super::{
+    Drawing,
+    messages::MAX_WORDS_WIDTH,
+    seating::Seat,
+    space::{FreeSpace, Prefer},
 };
-use yew::prelude::*;
+use crate::views::pictures::parts::{Painter, TallyBox};
+use model::{
+    present::{
+        cluster::tally::{Tally, Topic},
+        pictures::rows::{
+            Row,
+            request::{Answer, Progress, Request},
+        },
+    },
+    scene::{Anchor, Element, Em, Origin, Rect, Scene, Style, Text, Tone},
+};
 
-/// The notes. CSS puts each one into its corner.
-pub(super) fn notes(words: Words, has_logs: bool) -> Html {
-    let text = &words.stage;
-    let timer = symbol(&timer(14, 6), 20);
-    let log = symbol(&[-6, 6].map(|x| entry(x, 2, EntryState::Committed)), 20);
-    let note = |class: &'static str, sign: Html, (name, means): (&'static str, &'static str)| {
-        html! { <p class={classes!("margin-note", class)}>{ sign }<b>{ name }</b><span>{ means }</span></p> }
-    };
-    html! {
-        <>
-            { note("heartbeat-note", picture(Class::Heartbeat, false, Hue::Term(2)), text.notes[0]) }
-            { note("timer-note", timer, text.notes[1]) }
-            if has_logs { { note("log-note", log, text.notes[2]) } }
-        </>
+/// The widths and heights that are tried, the largest first.
+const TALLY_SIZES: [(Em, Em); 5] = [
+    (Em(20.0), Em(4.6)),
+    (Em(14.0), Em(4.0)),
+    (Em(13.0), Em(2.9)),
+    (Em(18.0), Em(1.8)),
+    (Em(10.0), Em(1.8)),
+];
+const REQUEST_SIZES: [(Em, Em); 4] =
+    [(Em(21.0), Em(2.3)), (Em(15.0), Em(3.1)), (Em(11.0), Em(3.1)), (Em(9.0), Em(1.9))];
+
+impl Drawing<'_> {
+    pub(super) fn notes(&self, scene: &mut Scene, space: &mut FreeSpace, row: &Row, seat: &Seat) {
+        let second = self.rows.second_request.as_ref();
+        let second_tally =
+            second.and_then(|it| it.tally.as_ref()).filter(|it| it.member == seat.member);
+        for (request, tally, is_second) in
+            [(self.rows.request.as_ref(), row.tally.as_ref(), false), (second, second_tally, true)]
+        {
+            // while it's on its way, the request is a message
+            let mut here = request
+                .filter(|it| it.member == seat.member && !matches!(it.progress, Progress::Sent(_)));
+            let is_counted =
+                |it: &Request| it.is_waiting() || it.given_answer() == Some(&Answer::Ok);
+            let counted =
+                here.take_if(|it| is_counted(it) && tally.is_some() && it.tally.as_ref() == tally);
+            if let Some(request) = here {
+                self.request(scene, space, seat, request);
+            }
+
+            if let Some(tally) = tally {
+                let title = self.tally_title(row, tally, request);
+                let boxed = TallyBox {
+                    request: counted,
+                    is_second,
+                    title: Some(&title),
+                    style: Style::Soft,
+                    ..TallyBox::new(tally, row.member.term)
+                };
+                self.tally(scene, space, seat, boxed);
+            }
+        }
+
+        // at the leader, the tally names the read index
+        let flag = self.rows.request.as_ref().filter(|it| it.is_waiting()).and_then(|it| it.flag);
+        if let Some(flag) = flag.filter(|it| it.member == seat.member && row.tally.is_none()) {
+            let chip = self.painter.flag(flag, self.hints.stage);
+            let rect = space.place(seat, chip.rect, Prefer::Above);
+            scene.elements.extend(rect.map(|rect| Element { rect, ..chip }));
+        }
+    }
+
+    /// Returns true if one tally is all that a dock has to hold.
+    fn has_one_note(&self) -> bool {
+        let tallies = self.rows.rows.iter().flat_map(|row| &row.tally);
+        let is_counted = |it: &Request| {
+            it.is_waiting()
+                && tallies
+                    .clone()
+                    .any(|tally| tally.member == it.member && it.tally.as_ref() == Some(tally))
+        };
+        tallies.clone().count() == 1
+            && self.rows.second_request.is_none()
+            && self.rows.requests().all(is_counted)
+    }
+
+    fn tally_title(&self, row: &Row, tally: &Tally, request: Option<&Request>) -> Text {
+        let words = self.painter.words;
+        let title = match tally.topic {
+            Topic::Votes | Topic::PreVotes => {
+                let name = if self.layout.dock.is_some() {
+                    Text::literal(tally.member).bold()
+                } else {
+                    Text::default()
+                };
+                return name
+                    + self.role(&row.member)
+                    + Text::literal("·")
+                    + self.term(&row.member).tone(Tone::Ink);
+            }
+            Topic::StillLeader => request
+                .and_then(|it| it.flag)
+                .map(|it| Text::words(words.rows.read_index(it.index))),
+            Topic::OnDisk | Topic::Confirmed => request.map(|it| {
+                self.theme
+                    .fit(self.painter.label_wordings(&it.label), self.theme.px(MAX_WORDS_WIDTH))
+            }),
+        };
+        title.unwrap_or_default().bold().tone(Tone::Hue)
+    }
+
+    fn tally(&self, scene: &mut Scene, space: &mut FreeSpace, seat: &Seat, boxed: TallyBox) {
+        // without cards, the election is the subject. With them, a pre-vote may be tried again and again
+        let is_subject = !self.has_cards && self.measures.has_side_cards;
+        let is_minor = self.options.is_miniature
+            || boxed.tally.topic == Topic::PreVotes && self.layout.sheets.len() > 1;
+        if is_minor && space.dock.is_some() {
+            return;
+        }
+        let painter = Painter {
+            theme: if is_subject { self.theme.enlarged() } else { self.theme },
+            ..self.painter
+        };
+        let boxed = if is_minor { TallyBox { title: None, ..boxed } } else { boxed };
+
+        for (width, height) in TALLY_SIZES {
+            let frame = Rect::from_size(painter.theme.px(width), painter.theme.px(height));
+            if is_minor && painter.holds_two_lines(frame) {
+                continue;
+            }
+
+            let size = painter.tally(&mut Scene::default(), boxed, frame, Anchor::Start);
+            if let Some(place) = space.place_note(seat, size, self.has_one_note()) {
+                painter.tally(
+                    scene,
+                    TallyBox { is_stretched: true, ..boxed },
+                    place,
+                    Anchor::Start,
+                );
+                return;
+            }
+        }
+    }
+
+    fn request(&self, scene: &mut Scene, space: &mut FreeSpace, seat: &Seat, request: &Request) {
+        // the dock is two lines high, and has to hold a tally too
+        for (width, height) in REQUEST_SIZES.into_iter().skip(usize::from(space.dock.is_some())) {
+            let frame = Rect::from_size(self.theme.px(width), self.theme.px(height));
+            let mut note = self.painter.request(request, None, frame);
+            if let Some(rect) = space.place_note(seat, note.rect.shrink_x(-self.theme.gap), false) {
+                // captions count from the middle, but should stay on the left
+                for caption in &mut note.captions {
+                    caption.x += self.theme.gap - (rect.width() - note.rect.width()) / 2;
+                }
+                let origin =
+                    Origin::Within(Rect::square(self.socket(seat), self.theme.chip_height));
+                return scene.add(Element { rect, origin, style: Style::Soft, ..note });
+            }
+        }
     }
 }

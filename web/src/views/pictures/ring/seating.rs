@@ -1,354 +1,262 @@
-//! The positions of members and clients on the stage. Nothing overlaps, and the largest picture that fits is drawn.
+//! Where the sheets and the circles are. That depends on the stage and on who can reach whom, so no
+//! request moves a circle. Only in a crowd do the others move aside for the leader.
 //!
-//! Members are spread evenly around a ring, with a gap towards the prompt. If that doesn't fit, the ring is stretched into
-//! the corners, turned or made smaller, then the members shrink, and at last they're drawn with less [`Detail`].
-//! Names, roles and terms always stay.
+//! ```text
+//!     one side              two sides             three sides
+//!   n1    n2                 n1  ⦚  n2             n1 n5  ⦚  n3
+//!             n3                 ⦚      n3         ~~~~~~~⦚     n4
+//!   n5    n4                 n4  ⦚  n5             n2 n7  ⦚  n6
+//! ```
 
-use super::thread::{is_below, spread};
 use engine::base::MachineId;
 use model::{
-    present::cluster::frame::Seat,
-    scene::{PointF, Rect},
+    present::pictures::rows::Rows,
+    scene::{Em, Flex, Point, PointF, Rect, Theme},
 };
-use std::{
-    f64::consts::{FRAC_PI_2, TAU},
-    sync::LazyLock,
-};
+use std::{cmp::Reverse, f64::consts::TAU};
 
-/// The free pixels around a client's card.
-const CARD_MARGIN: i32 = 3;
+/// The gap between two sheets.
+pub(super) const TEAR_WIDTH: Em = Em(1.7);
 
-/// How much is drawn.
-#[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord, Debug)]
-pub enum Detail {
-    /// Members with the end of their log, and clients with their last request and its answer.
-    #[default]
-    Full,
-    /// Fewer log entries and shorter texts.
-    Short,
-    /// Only names, roles and terms.
-    Least,
+/// Beyond this radius, a ring is at most this much longer one way than the other.
+const FREE_RADIUS: Em = Em(19.0);
+const MAX_STRETCH: f64 = 1.15;
+/// How far from the tear the ends of an arc are, and a pair, as a part of the arc's depth.
+const ARC_END: f64 = 0.3;
+const MIN_FROM_TEAR: Em = Em(5.6);
+const PAIR_DEPTH: f64 = 0.8;
+const MAX_ARC_DEPTH: Em = Em(23.0);
+/// With less height for each member, a sheet keeps no line free for its verdict.
+const PITCH_WITH_VERDICT: Em = Em(3.2);
+
+/// From this many members above each other, the leader gets a larger share of the height.
+const CROWDED_COLUMN: usize = 4;
+const LEADER_SHARE: f64 = 3.0;
+/// The shares of the left and the right half, if the right has several times as many members.
+const UNEVEN_SHARES: [i32; 2] = [2, 3];
+
+/// The direction away from the network.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Outward {
+    Left,
+    Right,
 }
 
-/// The measures of a picture, in CSS pixels.
-#[derive(Clone, Copy, PartialEq, Debug)]
-pub struct Form {
-    pub detail: Detail,
-    /// The radius of a member's circle.
-    pub radius: f64,
-    /// Half the width and half the height of a client's card.
-    pub card: (f64, f64),
-    /// The least distance between two members, so that messages can be seen.
-    gap: f64,
-}
-
-/// The forms, largest first. Members grow with the stage.
-const FORMS: [Form; 11] = [
-    Form::full(92.0, 310.0),
-    Form::full(78.0, 250.0),
-    Form::full(66.0, 140.0),
-    Form::full(56.0, 110.0),
-    Form::full(48.0, 72.0),
-    Form::full(42.0, 36.0),
-    Form { detail: Detail::Short, radius: 36.0, card: (62.0, 23.0), gap: 28.0 },
-    Form { detail: Detail::Short, radius: 32.0, card: (62.0, 23.0), gap: 12.0 },
-    Form { detail: Detail::Short, radius: 30.0, card: (20.0, 12.0), gap: 8.0 },
-    Form { detail: Detail::Least, radius: 30.0, card: (20.0, 12.0), gap: 4.0 },
-    Form { detail: Detail::Least, radius: 28.0, card: (18.0, 11.0), gap: 0.0 },
-];
-
-impl Form {
-    const fn full(radius: f64, gap: f64) -> Form {
-        Form { detail: Detail::Full, radius, card: (84.0, 26.0), gap }
-    }
-
-    /// The radius of everything around a member: its timer, the leader's rim, the ring of a selected member.
-    pub fn disc(self) -> f64 {
-        self.radius + if self.detail == Detail::Least { 6.0 } else { 13.0 }
-    }
-
-    /// Half the width of a member's log.
-    fn foot(self) -> f64 {
-        match self.detail {
-            Detail::Full => 56.0,
-            Detail::Short => 40.0,
-            Detail::Least => 0.0,
-        }
-    }
-
-    /// The log is drawn between these distances below a member's middle.
-    fn below(self) -> (f64, f64) {
-        match self.detail {
-            Detail::Least => (0.0, self.disc()),
-            Detail::Full | Detail::Short => (self.disc() + 3.0, self.disc() + 36.0),
-        }
-    }
-
-    /// The area of a member's log.
-    pub(super) fn log(self, at: PointF) -> Option<Rect> {
-        let (top, bottom) = self.below();
-        let middle = at.offset(0.0, top.midpoint(bottom));
-        (self.foot() > 0.0).then(|| middle.rect(2.0 * self.foot(), bottom - top))
-    }
-
-    pub(super) fn card_at(self, middle: PointF) -> Rect {
-        middle.rect(2.0 * self.card.0, 2.0 * self.card.1)
-    }
-
-    /// The middle of a client's card: each corner in turn, then above or below the card there.
-    fn client(self, (width, height): (f64, f64), at: usize) -> PointF {
-        let (half_width, half_height) = self.card;
-        let edge = if self.detail == Detail::Least { 4.0 } else { 10.0 };
-        let (left, right) = (half_width + edge, width - half_width - edge);
-        let (high, low) = (half_height + edge, height - half_height - edge);
-        let corners = [(left, high), (right, low), (right, high), (left, low)];
-        let (x, y) = corners[at % corners.len()];
-        let shift = (at / corners.len()) as f64 * (half_height * 2.0 + 8.0);
-        PointF { x, y: if y < height / 2.0 { y + shift } else { y - shift } }
-    }
-}
-
-/// The positions of members and clients.
-#[derive(Clone, PartialEq, Debug)]
-pub struct Seating {
-    pub form: Form,
-    pub members: Vec<(MachineId, PointF)>,
-    pub clients: Vec<PointF>,
-}
-
-impl Seating {
-    /// The largest picture that fits the stage. If the stage is too small for any, things overlap.
-    pub fn new(
-        size: (f64, f64),
-        seats: &[Seat],
-        clients: usize,
-        prompt: Option<PointF>,
-    ) -> Seating {
-        let all = FORMS.into_iter().flat_map(|form| {
-            let clients: Vec<PointF> = (0..clients).map(|at| form.client(size, at)).collect();
-            let rings = Ring::all(size, form, seats.len(), prompt);
-            rings.map(move |ring| Seating {
-                form,
-                members: ring.stand(seats),
-                clients: clients.clone(),
-            })
-        });
-        let mut last = None;
-        for seating in all {
-            if seating.fits(size) {
-                return seating;
-            }
-            last = Some(seating);
-        }
-        last.expect("there are forms, and rings for each")
-    }
-
-    /// True if nothing leaves the stage or overlaps.
-    fn fits(&self, (width, height): (f64, f64)) -> bool {
-        let (form, disc) = (self.form, self.form.disc());
-        let aside = disc.max(form.foot());
-
-        let cards = self.clients.iter().enumerate().all(|(n, client)| {
-            let mine = form.card_at(*client).expand(CARD_MARGIN);
-            let meets = |other: &PointF| mine.intersects(form.card_at(*other));
-            !self.clients[n + 1..].iter().any(meets)
-        });
-        if !cards {
-            return false;
-        }
-        self.members.iter().enumerate().all(|(n, (_, at))| {
-            let log = form.log(*at);
-            let is_on = at.x >= aside
-                && at.x + aside <= width
-                && at.y >= disc
-                && at.y + form.below().1 <= height;
-            is_on
-                && self.members[n + 1..].iter().all(|(_, other)| {
-                    let theirs = form.log(*other);
-                    at.distance(*other) >= 2.0 * disc + form.gap
-                        && !log.is_some_and(|log| log.distance_to(*other) < disc)
-                        && !theirs.is_some_and(|log| log.distance_to(*at) < disc)
-                        && !log.zip(theirs).is_some_and(|(mine, theirs)| mine.intersects(theirs))
-                })
-                && self.clients.iter().all(|client| {
-                    let card = form.card_at(*client).expand(CARD_MARGIN);
-                    card.distance_to(*at) >= disc && !log.is_some_and(|log| log.intersects(card))
-                })
-        })
-    }
-}
-
-/// The curve on which members are placed.
 #[derive(Clone, Copy)]
-struct Ring {
-    centre: PointF,
-    half: (f64, f64),
-    /// One of [`OUTLINES`].
-    outline: &'static [PointF],
-    /// The corner of the outline that faces the prompt. Without a prompt it's 0, the top.
-    start: usize,
-    /// How far the first member is from there, as a part of the distance between two members.
-    turn: f64,
+pub(super) struct Seat {
+    pub member: MachineId,
+    pub center: Point,
+    pub outward: Outward,
+    /// Its position in the layout's sheets.
+    pub sheet: usize,
+    /// The height that it may take without touching a neighbour.
+    pub pitch: i32,
 }
 
-impl Ring {
-    /// Returns the rings to try for this stage, simplest first.
-    fn all(
-        (width, height): (f64, f64),
-        form: Form,
-        members: usize,
-        prompt: Option<PointF>,
-    ) -> impl Iterator<Item = Ring> {
-        // a large picture has a margin
-        let margin = if form.gap > 100.0 { form.radius * 0.6 } else { 0.0 };
-        let aside = form.disc().max(form.foot()) + 1.0 + margin;
-        let edge = if form.detail == Detail::Least { 1.0 } else { 6.0 + margin / 2.0 };
-        let (top, bottom) = (form.disc() + edge, height - form.below().1 - 1.0);
-        let centre = PointF { x: width / 2.0, y: (top + bottom) / 2.0 };
-        let down = ((bottom - top) / 2.0).clamp(0.0, 420.0);
-        let across = (width / 2.0 - aside).max(0.0);
-        let round = across.min((down * 1.25).max(190.0));
-        let (start, turns) = match prompt {
-            Some(prompt) => (STEPS / 4 * if is_below(prompt) { 2 } else { 3 }, [0.5, 0.25, 0.75]),
-            None => (0, [0.0, 0.5, 0.25]),
-        };
-        let outlines = if members < 4 { &OUTLINES[..1] } else { &OUTLINES[..] };
-        let ring = move |half, outline, turn| Ring { centre, half, outline, start, turn };
-        let tried = outlines.iter().flat_map(move |outline| {
-            // a large picture would rather have smaller members than be lopsided
-            turns.into_iter().take(if margin > 0.0 { 1 } else { 3 }).flat_map(move |turn| {
-                DRAWN_IN.into_iter().map(move |(part, of_height)| {
-                    ring((across * part, down * of_height), outline, turn)
-                })
-            })
+pub(super) struct SheetFrame {
+    /// Its position in the network's sheets.
+    pub number: usize,
+    pub members: Vec<MachineId>,
+    pub rect: Rect,
+    pub half: Outward,
+    /// The member that most messages come from, and whether it gets more room than the others.
+    pub hub: Option<MachineId>,
+    pub favours_hub: bool,
+}
+
+/// Divides the stage. The largest side is on the right, and the others share the left half.
+pub(super) fn sheets(rows: &Rows, stage: Rect, theme: &Theme) -> Vec<SheetFrame> {
+    let has_seat = |id: &MachineId| rows.row(*id).is_some_and(|row| row.member.has_seat());
+    let all = rows.network.sheets.iter().enumerate().map(|(number, sheet)| {
+        let members = sheet.members.iter().copied().filter(has_seat).collect();
+        SheetFrame {
+            number,
+            members,
+            rect: stage,
+            half: Outward::Right,
+            hub: None,
+            favours_hub: false,
+        }
+    });
+    let mut sheets: Vec<SheetFrame> = all.filter(|sheet| !sheet.members.is_empty()).collect();
+    if sheets.len() < 2 {
+        return sheets;
+    }
+
+    // with many small sides, the left half would overflow
+    sheets.sort_by_key(|sheet| Reverse((sheet.members.len(), sheet.number)));
+    let total: usize = sheets.iter().map(|sheet| sheet.members.len()).sum();
+    let mut on_the_right = 0;
+    for sheet in &mut sheets {
+        if on_the_right == 0 || on_the_right + sheet.members.len() <= total / 2 {
+            on_the_right += sheet.members.len();
+        } else {
+            sheet.half = Outward::Left;
+        }
+    }
+    sheets.sort_by_key(|sheet| sheet.number);
+
+    let [left, right] =
+        if on_the_right > 2 * (total - on_the_right) { UNEVEN_SHARES } else { [1, 1] };
+    let halves = [(Outward::Left, left), (Outward::Right, right)].map(|(half, share)| {
+        let own = sheets.iter().filter(|sheet| sheet.half == half);
+        let leaves = own.map(|it| {
+            Flex::leaf(it.number).height(theme.button_height).grow(it.members.len() as i32)
         });
-        let plain = [1.0, 0.9, 0.8].map(|part| ring((round * part, down), &OUTLINES[0], turns[0]));
-        plain.into_iter().chain(tried)
+        Flex::column(leaves.collect())
+            .gap(theme.px(TEAR_WIDTH).min(stage.height() / total as i32 / 2))
+            .grow(share)
+    });
+    let frames =
+        Flex::row(halves.into()).gap(theme.px(TEAR_WIDTH)).place(stage.expand(-theme.stroke));
+    for sheet in &mut sheets {
+        sheet.rect = frames.of(sheet.number);
+    }
+    sheets
+}
+
+/// Seats members clockwise, with a gap on the left for the cable, and returns their ellipse too.
+/// `reach` is the room that each needs from its middle outwards, and `max_margin` that above and below.
+pub(super) fn around(
+    sheet: &SheetFrame,
+    reach: i32,
+    max_margin: i32,
+    theme: &Theme,
+) -> (Vec<Seat>, Rect) {
+    let frame = sheet.rect;
+    let directions = directions(sheet);
+    let on_the_left = directions.iter().filter(|it| outward(**it) == Outward::Left).count();
+    let tallest = on_the_left.max(directions.len() - on_the_left) as i32;
+    let extent = |of: fn(&PointF) -> f64| directions.iter().map(of).fold(0.0, f64::max);
+    let (left, right, down) = (extent(|it| -it.x), extent(|it| it.x), extent(|it| it.y));
+
+    let margin = max_margin.min(frame.height() / tallest / 2);
+    let widest = (f64::from(frame.width() - 2 * reach) / (left + right))
+        .min(f64::from(frame.width() - reach) / (1.0 + right));
+    let highest = (f64::from(frame.height() / 2 - margin) / down)
+        .min(f64::from(frame.height() / 2 - theme.padding));
+    let limit = |other: f64| (other * MAX_STRETCH).max(theme.px(FREE_RADIUS).into());
+    let radius_x = widest.min(limit(highest)).min(f64::from(frame.width() / 2));
+    let radius_y = highest.min(if directions.len() > 2 { limit(widest) } else { radius_x });
+    let middle = PointF::from(frame.center()).offset(radius_x * (left - right) / 2.0, 0.0);
+    let ellipse = middle.rect(2.0 * radius_x, 2.0 * radius_y).clamp(frame);
+
+    let centers = directions
+        .iter()
+        .map(|it| PointF::from(ellipse.center()).offset(radius_x * it.x, radius_y * it.y).round());
+    let mut seats: Vec<Seat> = sheet
+        .members
+        .iter()
+        .zip(centers)
+        .zip(&directions)
+        .map(|((&member, center), direction)| Seat {
+            member,
+            center,
+            outward: outward(*direction),
+            sheet: 0,
+            pitch: 0,
+        })
+        .collect();
+
+    // across the top and the bottom, neighbours stand side by side
+    let neighbours = seats
+        .iter()
+        .zip(seats.iter().cycle().skip(1))
+        .filter(|(one, next)| one.member != next.member);
+    let distances = neighbours.map(|(one, next)| {
+        let down = (one.center.y - next.center.y).abs();
+        if one.outward == next.outward {
+            down
+        } else {
+            down.max((one.center.x - next.center.x).abs())
+        }
+    });
+    let pitch = distances.fold(2 * margin, i32::min);
+    for seat in &mut seats {
+        seat.pitch = pitch;
+    }
+    (seats, ellipse)
+}
+
+/// Returns points on the unit circle. On each side they're spaced by height and not by angle,
+/// because that's what the cards need.
+fn directions(sheet: &SheetFrame) -> Vec<PointF> {
+    let count = sheet.members.len();
+    match count {
+        1 => return vec![PointF { x: 0.0, y: 0.0 }],
+        2 => return [-1.0, 1.0].map(|x| PointF { x, y: 0.0 }).into(),
+        _ => {}
     }
 
-    /// Places the members. Learners stand on the ring too, because the thread needs the centre.
-    fn stand(self, seats: &[Seat]) -> Vec<(MachineId, PointF)> {
-        let mut places = self.places(seats.len());
-        if self.start == 0 && !places.is_empty() {
-            // n1 receives your requests first, so it's on the side of your card
-            places.rotate_right(1);
+    let angles = (0..count).map(|seat| TAU * (seat as f64 + 0.5) / count as f64);
+    let mut points: Vec<PointF> =
+        angles.map(|angle| PointF { x: -angle.cos(), y: -angle.sin() }).collect();
+    for (side, sign) in [(Outward::Left, -1.0), (Outward::Right, 1.0)] {
+        let mut column = Vec::from_iter(
+            points.iter_mut().zip(&sheet.members).filter(|(it, _)| outward(**it) == side),
+        );
+        column.sort_by(|(one, _), (other, _)| one.y.total_cmp(&other.y));
+        let bottom = -column[0].0.y;
+        let shares = shares(&Vec::from_iter(column.iter().map(|(_, id)| **id)), sheet);
+        for (position, (point, _)) in column.into_iter().enumerate() {
+            point.y = bottom * spread(position, &shares);
+            point.x = sign * (1.0 - point.y * point.y).max(0.0).sqrt();
         }
-        seats.iter().map(|seat| seat.id).zip(places).collect()
     }
+    points
+}
 
-    /// Returns `count` points at equal distances along the curve, clockwise.
-    fn places(self, count: usize) -> Vec<PointF> {
-        if count == 1 {
-            return vec![self.centre];
-        }
-        let corner = |at: &PointF| PointF {
-            x: self.centre.x + self.half.0 * at.x,
-            y: self.centre.y + self.half.1 * at.y,
+fn outward(direction: PointF) -> Outward {
+    // the cosine of a right angle isn't exactly 0
+    if direction.x < -f64::from(f32::EPSILON) { Outward::Left } else { Outward::Right }
+}
+
+/// Returns how the members of a column share its height.
+fn shares(column: &[MachineId], sheet: &SheetFrame) -> Vec<f64> {
+    let is_crowded = sheet.favours_hub && column.len() >= CROWDED_COLUMN;
+    column
+        .iter()
+        .map(|id| if is_crowded && Some(*id) == sheet.hub { LEADER_SHARE } else { 1.0 })
+        .collect()
+}
+
+/// Returns where the middle of a share is: -1 for the first, 1 for the last, and 0 for the only one.
+fn spread(position: usize, shares: &[f64]) -> f64 {
+    let distance = |to: usize| shares[..=to].windows(2).flatten().sum::<f64>();
+    if shares.len() > 1 { 2.0 * distance(position) / distance(shares.len() - 1) - 1.0 } else { 0.0 }
+}
+
+/// Seats one side from the top down, on an arc that opens towards the tear.
+pub(super) fn along_arc(
+    position: usize,
+    sheet: &SheetFrame,
+    reach: i32,
+    theme: &Theme,
+) -> Vec<Seat> {
+    let count = sheet.members.len();
+    let mut frame = sheet.rect.expand(-theme.gap);
+    if frame.height() - theme.button_height >= count as i32 * theme.px(PITCH_WITH_VERDICT) {
+        frame.take_top(theme.button_height);
+    }
+    let shares = shares(&sheet.members, sheet);
+    let pitch = frame.height() / shares.iter().sum::<f64>() as i32;
+    let depth = f64::from((frame.width() - reach).min(theme.px(MAX_ARC_DEPTH)));
+
+    let seats = sheet.members.iter().enumerate().map(|(at, &member)| {
+        let share = if count > 2 {
+            (1.0 - (1.0 - ARC_END * ARC_END) * spread(at, &shares).powi(2)).sqrt()
+        } else {
+            PAIR_DEPTH
         };
-        let around = (0..=STEPS).map(|n| corner(&self.outline[(self.start + n) % STEPS]));
-        spread(&around.collect::<Vec<PointF>>(), count, self.turn)
-    }
-}
-
-/// The corners of the curves around (0, 0), by their exponent: 2 is a circle, and larger ones reach further into the corners.
-static OUTLINES: LazyLock<[Vec<PointF>; 4]> = LazyLock::new(|| [2.0, 2.6, 3.4, 5.0].map(outline));
-
-fn outline(exponent: f64) -> Vec<PointF> {
-    let bent = |part: f64| part.abs().powf(2.0 / exponent).copysign(part);
-    let angles = (0..=STEPS).map(|n| n as f64 / STEPS as f64 * TAU - FRAC_PI_2);
-    angles.map(|angle| PointF { x: bent(angle.cos()), y: bent(angle.sin()) }).collect()
-}
-
-/// The parts of the width and the height that a smaller ring keeps, the smallest change first.
-const DRAWN_IN: [(f64, f64); 16] = [
-    (1.0, 1.0),
-    (1.0, 0.85),
-    (0.85, 1.0),
-    (0.85, 0.85),
-    (1.0, 0.7),
-    (0.7, 1.0),
-    (0.85, 0.7),
-    (0.7, 0.85),
-    (0.7, 0.7),
-    (1.0, 0.5),
-    (0.55, 1.0),
-    (0.85, 0.5),
-    (0.55, 0.85),
-    (1.0, 0.25),
-    (0.85, 0.25),
-    (0.7, 0.25),
-];
-
-/// How many straight pieces make up a ring.
-const STEPS: usize = 96;
-
-#[cfg(test)]
-pub(super) mod tests {
-    use super::*;
-
-    pub fn seats(voters: u64, learners: u64) -> Vec<Seat> {
-        let seat = |id: MachineId| Seat { id, learner: id.0 > voters };
-        MachineId::first(voters + learners).map(seat).collect()
-    }
-
-    /// From the stage of a 320×180 window, which scrolls, to that of a wall display.
-    pub const STAGES: [(f64, f64); 14] = [
-        (320.0, 300.0),
-        (360.0, 300.0),
-        (390.0, 300.0),
-        (390.0, 480.0),
-        (456.0, 300.0),
-        (460.0, 330.0),
-        (500.0, 300.0),
-        (640.0, 300.0),
-        (634.0, 375.0),
-        (657.0, 475.0),
-        (900.0, 300.0),
-        (902.0, 640.0),
-        (1000.0, 700.0),
-        (1920.0, 1000.0),
-    ];
-
-    const BESIDE: Option<PointF> = Some(PointF { x: -16.0, y: 200.0 });
-
-    #[test]
-    fn members_and_clients_neither_overlap_nor_leave_the_stage() {
-        for size in STAGES {
-            for members in 1..=9 {
-                for clients in 0..=4 {
-                    let prompts = [None, BESIDE, Some(PointF { x: 36.0, y: size.1 })];
-                    for &prompt in sweep::rotate(&prompts, members as usize + clients) {
-                        let seating = Seating::new(size, &seats(members, 0), clients, prompt);
-                        assert!(seating.fits(size), "{members}, {clients}, {size:?}, {prompt:?}");
-                    }
-                }
-            }
-        }
-    }
-
-    #[test]
-    fn learners_find_a_place_too() {
-        for size in STAGES {
-            for (voters, learners) in [(1, 1), (3, 1), (3, 2), (5, 1), (5, 2), (3, 3)] {
-                let seating = Seating::new(size, &seats(voters, learners), 1, None);
-                assert!(seating.fits(size), "{voters} and {learners} at {size:?}");
-            }
-        }
-    }
-
-    #[test]
-    fn five_members_show_their_logs_on_a_laptop_and_on_a_phone() {
-        let detail = |size, clients| Seating::new(size, &seats(5, 0), clients, BESIDE).form.detail;
-        assert_eq!(detail((944.0, 780.0), 0), Detail::Full);
-        assert!(detail((640.0, 300.0), 1) <= Detail::Short);
-        assert!(detail((390.0, 400.0), 0) <= Detail::Short);
-    }
-
-    #[test]
-    fn members_grow_with_the_stage() {
-        let radius = |size| Seating::new(size, &seats(5, 0), 0, BESIDE).form.radius;
-        let sizes = [(390.0, 330.0), (640.0, 600.0), (944.0, 780.0), (1500.0, 1000.0)];
-        let radii = sizes.map(radius);
-        assert!(radii.is_sorted_by(|one, next| one < next), "{radii:?}");
-    }
+        let from_tear = ((depth * share) as i32)
+            .max(theme.px(MIN_FROM_TEAR).min(depth as i32 / 2))
+            .max(theme.button_height);
+        let x = match sheet.half {
+            Outward::Left => frame.right - from_tear,
+            Outward::Right => frame.left + from_tear,
+        };
+        let center = Point { x, y: frame.take_top(pitch * shares[at] as i32).center_y() };
+        Seat { member, center, outward: sheet.half, sheet: position, pitch }
+    });
+    seats.collect()
 }

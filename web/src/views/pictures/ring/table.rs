@@ -1,11 +1,9 @@
-//! The stage as tables: the same frame, with the same actions.
+//! The ring as tables: the same frame, with the same actions.
 
-use super::signs::picture;
 use crate::{
     ui::{
         send,
         table::{Column, plain, table},
-        translatable,
     },
     views::pictures::{
         menus::actions::offer,
@@ -14,8 +12,11 @@ use crate::{
 };
 use engine::base::{NONE, Name};
 use model::{
-    present::cluster::frame::{Frame, MemberView, PacketView, Role},
-    scene::{Hue, term_class},
+    present::{
+        cluster::frame::{Frame, MemberView, PacketView, Role},
+        pictures::rows::Rows,
+    },
+    scene::term_class,
     state::{
         lab::{
             Selection,
@@ -25,22 +26,12 @@ use model::{
     },
     text::{Words, span},
 };
-use std::rc::Rc;
 use yew::prelude::*;
 
-#[derive(Properties, PartialEq)]
-pub struct TableProps {
-    pub words: Words,
-    pub frame: Rc<Frame>,
-    pub on: Callback<Msg>,
-}
-
-#[component]
-pub fn StageTable(props: &TableProps) -> Html {
-    let TableProps { words, frame, on } = props;
+pub fn tables(words: Words, frame: &Frame, rows: &Rows, on: &Callback<Msg>) -> Html {
     let stage = &words.stage;
-    let members = frame.members.iter().map(|view| member_row(*words, frame, view, on));
-    let packets = frame.packets.iter().map(|packet| packet_row(*words, frame, packet, on));
+    let members = frame.members.iter().map(|view| member_row(words, frame, rows, view, on));
+    let packets = frame.packets.iter().map(|packet| packet_row(words, frame, packet, on));
     let piles = frame.piles.iter().map(|(from, to, more)| {
         html! {
             <tr>
@@ -59,12 +50,12 @@ pub fn StageTable(props: &TableProps) -> Html {
             html! {
                 <tr>
                     <th scope="row">{ link.a.to_string() }</th><td>{ link.b.to_string() }</td>
-                    <td>{ state }</td><td>{ actions(*words, frame, selection, on) }</td>
+                    <td>{ state }</td><td>{ actions(words, frame, selection, on) }</td>
                 </tr>
             }
         })
         .collect();
-    translatable(html! {
+    html! {
         <div class="as-table" tabindex="0" role="region" aria-label={stage.table_members}>
             <h3>{ stage.table_members }</h3>
             { table("members", &plain(stage.columns_member), members) }
@@ -81,7 +72,7 @@ pub fn StageTable(props: &TableProps) -> Html {
                 { table("", &columns(stage.columns_link), links.into_iter()) }
             }
         </div>
-    })
+    }
 }
 
 /// The message and link columns. The last one is for actions.
@@ -89,7 +80,13 @@ fn columns(names: &'static [&'static str]) -> Vec<Column<'static>> {
     plain(&[names, &[""]].concat())
 }
 
-fn member_row(words: Words, frame: &Frame, view: &MemberView, on: &Callback<Msg>) -> Html {
+fn member_row(
+    words: Words,
+    frame: &Frame,
+    rows: &Rows,
+    view: &MemberView,
+    on: &Callback<Msg>,
+) -> Html {
     let nobody = |of: Name| if of.id == NONE { "–".to_string() } else { of.to_string() };
     let selection = Selection::Member(view.id);
     let cells = if view.role == Role::Crashed {
@@ -116,14 +113,13 @@ fn member_row(words: Words, frame: &Frame, view: &MemberView, on: &Callback<Msg>
                 { for cells.into_iter().map(|cell| html! { <td class="mono">{ cell }</td> }) }
             </tr>
             <tr class="deeds">
-                <td colspan={all}><p>{ stored(words, view) }</p>{ actions(words, frame, selection, on) }</td>
+                <td colspan={all}><p>{ rows.row(view.id).map(|row| stored(words, row)) }</p>{ actions(words, frame, selection, on) }</td>
             </tr>
         </>
     }
 }
 
 fn packet_row(words: Words, frame: &Frame, packet: &PacketView, on: &Callback<Msg>) -> Html {
-    let hue = packet.term.map_or(Hue::You, Hue::Term);
     let term = packet.term.map_or("–".to_string(), |term| term.to_string());
     let left = match packet.held {
         true => words.stage.held_state.to_string(),
@@ -132,7 +128,6 @@ fn packet_row(words: Words, frame: &Frame, packet: &PacketView, on: &Callback<Ms
     html! {
         <tr>
             <th scope="row" translate="no">
-                { picture(packet.class, packet.refuses || packet.reads, hue) }
                 { &packet.name }
                 if !packet.name.ends_with(&packet.brief) { { " " }{ &packet.brief } }
             </th>

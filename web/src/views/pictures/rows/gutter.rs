@@ -14,7 +14,7 @@ use model::{
         },
         pictures::{
             handles::reply::{Reply, at_member, replies},
-            rows::{Row, request::Answer},
+            rows::Row,
         },
     },
     scene::{Anchor, Element, ElementKind, Em, Inner, Layer, Rect, Scene, Text, Tone},
@@ -38,10 +38,7 @@ impl Drawing<'_> {
         let handles = handles.filter(|handles| handles.visibility == Visibility::Shown);
         let mut earlier = handles.map(|it| replies(it.timeline, it.since)).unwrap_or_default();
         // an answer is worth keeping if there's another side to compare it with, or if it's bad
-        let is_notable = |reply: &Reply| {
-            self.layout.sheets.len() > 1
-                || matches!(reply.answer, None | Some(Answer::Failed { .. }))
-        };
+        let is_notable = |reply: &Reply| self.layout.sheets.len() > 1 || !reply.has_succeeded();
         earlier.retain(|it| {
             is_notable(it) && scene.find(&ElementKind::Request(it.began).shared()).is_none()
         });

@@ -97,6 +97,7 @@ impl Columns {
             indexes: hints.columns(theme, log.width() - theme.px(FOLD_WIDTH), hints.entry_width()),
             revisions: hints.columns(theme, past_width, revision_width),
             fold_step: hints.fold_step(),
+            has_one_key: false,
         };
         Columns {
             form_factor,

@@ -2,11 +2,8 @@
 
 use super::Drawing;
 use crate::views::pictures::parts::FormFactor;
-use model::{
-    present::pictures::rows::network::Sheet,
-    scene::{
-        Anchor, Beat, Element, ElementKind, Hue, Origin, Rect, Scene, Shape, Style, Text, Tone,
-    },
+use model::scene::{
+    Anchor, Beat, Element, ElementKind, Hue, Origin, Rect, Scene, Shape, Style, Text, Tone,
 };
 
 const DIVIDER_HEIGHT: i32 = 1;
@@ -90,7 +87,7 @@ impl Drawing<'_> {
                 theme.padding
             });
             let wordings =
-                self.verdicts(&sheets[sheet]).map(|verdict| Text::literal(arrow) + verdict);
+                self.painter.verdicts(&sheets[sheet]).map(|verdict| Text::literal(arrow) + verdict);
             let verdict = theme.fit(wordings, share);
             let frame = tear.take_right(theme.width(&verdict));
             scene.add(
@@ -131,19 +128,6 @@ impl Drawing<'_> {
                 Anchor::Start,
             ));
         }
-    }
-
-    fn verdicts(&self, sheet: &Sheet) -> impl Iterator<Item = Text> {
-        let text = &self.painter.words.rows;
-        let cluster = sheet.cluster.map(|number| text.cluster(number));
-        let side = sheet.verdict.map(|it| text.sides[usize::from(it.is_majority)]);
-        let verdict =
-            sheet.verdict.zip(side).map(|(it, side)| text.verdict(it.running, it.voters, side));
-        let both = cluster
-            .as_ref()
-            .zip(verdict.as_ref())
-            .map(|(cluster, verdict)| format!("{cluster} · {verdict}"));
-        [both, cluster, verdict, side.map(String::from)].into_iter().flatten().map(Text::words)
     }
 
     /// Returns the first column in which two logs have different entries.

@@ -1,6 +1,7 @@
-//! The picture of the members: side by side, or one of them from the inside. The two share their
-//! elements and one player, so what you follow travels from one to the other.
+//! The picture of the members: the ring, the rows, or one of them from the inside. All three are drawn
+//! from the same values and share their elements, so what you follow travels from one to the other.
 
+mod ring_view;
 mod table;
 mod view;
 
@@ -8,6 +9,7 @@ use crate::views::pictures::{
     handles::HandleBuilder,
     inside::{self, layout::Halves},
     parts::{FormFactor, LayoutHints, Painter},
+    ring::{self, Measures, RingOptions},
     rows::{self, layout::Columns},
 };
 use engine::{base::MachineId, sim::World};
@@ -29,16 +31,19 @@ use model::{
     scene::{Em, Gestures, Point, Rect, Scene, Theme},
     state::{
         State,
-        lab::composer::Verb,
+        lab::{Selection, composer::Verb},
         ui::{level::Level, options::Choice},
     },
     text::Words,
 };
+pub use ring_view::{other_ring, ring};
 pub use table::tables;
 pub use view::stage;
 
 /// A narrower stage scrolls.
 const MIN_WIDTH: Em = Em(26.0);
+/// A smaller ring is cut off.
+const MIN_RING_SIZE: Em = Em(10.0);
 
 pub struct Picture {
     pub rows: Rows,
@@ -72,10 +77,11 @@ impl Picture {
             lesson: guide.reading(),
         };
 
-        let stage = Rect::from_size(
-            (ui.stage.width as i32).max(theme.px(MIN_WIDTH)),
-            ui.stage.height as i32,
-        );
+        // beside a second run, the ring has only half of the stage
+        let is_ring = ui.level == Level::Cluster;
+        let (room, min_width) =
+            if is_ring { (ui.room, 0) } else { (ui.stage, theme.px(MIN_WIDTH)) };
+        let stage = Rect::from_size((room.width as i32).max(min_width), room.height as i32);
         let subjects = match state.member() {
             Some(member) if guide.reading().is_some() => subjects_of_lesson(world, member),
             _ if lab.composer.verb == Some(Verb::Watch) => &[CardId::Watchers],
@@ -83,7 +89,7 @@ impl Picture {
         };
         let is_left_of_stage = |(x, _): &(i32, i32)| *x <= 0;
         let hints = LayoutHints {
-            prompt: ui.stage.prompt.filter(is_left_of_stage).map(|(x, y)| Point { x, y }),
+            prompt: room.prompt.filter(is_left_of_stage).map(|(x, y)| Point { x, y }),
             half: ui.options.half,
             endpoint: state.endpoint(),
             subjects,
@@ -91,13 +97,38 @@ impl Picture {
                 && (guide.following().is_some() || guide.reading().is_some()),
             ..LayoutHints::new(theme, stage, world)
         };
-        Picture::draw(
-            words,
-            &source,
-            &hints,
-            disks.of_record(lab.record_id),
-            HandleBuilder::new(words, state, frame),
-        )
+
+        let (disks, handles) =
+            (disks.of_record(lab.record_id), HandleBuilder::new(words, state, frame));
+        if is_ring {
+            let selection = ui.member_menu.map_or(lab.selection, Selection::Member);
+            let options = RingOptions { selection, ..RingOptions::default() };
+            Picture::draw_ring(words, &source, &hints, options, disks, handles)
+        } else {
+            Picture::draw(words, &source, &hints, disks, handles)
+        }
+    }
+
+    /// Reads as much of the members as the ring's cards hold, and draws it.
+    pub fn draw_ring(
+        words: Words,
+        source: &Source,
+        hints: &LayoutHints,
+        options: RingOptions,
+        disks: &mut Disks,
+        mut handles: Option<HandleBuilder>,
+    ) -> Picture {
+        let least = hints.theme.px(MIN_RING_SIZE);
+        let hints =
+            &LayoutHints { stage: hints.stage.union(Rect::from_size(least, least)), ..*hints };
+        // only the rows can choose an index
+        let source = &Source { choice: &Choice { at: None, ..source.choice.clone() }, ..*source };
+
+        let rows = Rows::read(source, Measures::new(hints).capacity, disks);
+        let painter = Painter { theme: hints.theme, words, names: &rows.short_names() };
+        let scene = ring::scene(painter, source, &rows, hints, options, handles.as_mut());
+        let gestures = handles.map(|handles| handles.gestures).unwrap_or_default();
+        Picture { rows, scene, gestures, form_factor: FormFactor::Wide }
     }
 
     /// Decides how many columns fit, reads that much of the members, and draws it.

@@ -37,6 +37,10 @@ pub struct Reply {
 }
 
 impl Reply {
+    pub fn has_succeeded(&self) -> bool {
+        !matches!(self.answer, None | Some(Answer::Failed { .. }))
+    }
+
     fn is_doubtful_write(&self) -> bool {
         self.label.purpose == Purpose::Put && self.answer != Some(Answer::Ok)
     }
@@ -48,6 +52,12 @@ pub fn replies(timeline: &Timeline, since: MomentId) -> Vec<Reply> {
     let mut all: Vec<Reply> =
         recent_acts(timeline).take(SHOWN).filter_map(|act| reply(timeline, act)).collect();
     all.retain(|reply| reply.began > since || reply.answer.is_none());
+
+    // an OK from before a cut would look as if both sides had accepted a write
+    let is_fault =
+        |act: &&Act| timeline.moment(act.moment).is_some_and(|it| it.event.request().is_none());
+    let fault = recent_acts(timeline).find(is_fault).map_or(0, |act| act.moment);
+    all.retain(|reply| reply.began > fault || !reply.has_succeeded());
 
     let is_near = |reply: &Reply| timeline.cursor() - reply.began < TRACED_MOMENTS;
     for reply in all.iter_mut().filter(|it| it.is_doubtful_write() && is_near(it)).take(TRACED) {

@@ -8,6 +8,7 @@ use crate::present::pictures::{
 use engine::{
     base::{Bytes, Time},
     etcd::lease::LeaseId,
+    sim::Machine,
 };
 
 #[derive(Clone, Default, PartialEq, Eq, Debug)]
@@ -29,9 +30,12 @@ pub struct Lease {
 
 impl Lease {
     pub(crate) fn read(member: &Contents, id: LeaseId, now: Time) -> Option<Lease> {
-        let member = member.at(Facet::Leases);
-        let lease = member.server()?.lessor().lookup(id)?;
-        let clock = member.machine?.clock(now);
+        Lease::new(member.at(Facet::Leases).machine?, id, now)
+    }
+
+    pub fn new(machine: &Machine, id: LeaseId, now: Time) -> Option<Lease> {
+        let lease = machine.server.as_ref()?.lessor().lookup(id)?;
+        let clock = machine.clock(now);
         Some(Lease {
             id,
             ttl: lease.ttl,

@@ -40,7 +40,7 @@ pub fn columns(first: i64, last: i64, wanted: &[i64], room: usize) -> Vec<Column
 }
 
 /// Returns a column for each of the ascending numbers, and a fold for each gap.
-fn around(first: i64, last: i64, own: &[i64]) -> Vec<Column> {
+pub fn around(first: i64, last: i64, own: &[i64]) -> Vec<Column> {
     let (mut columns, mut next) = (Vec::new(), first);
     for &number in own.iter().chain([&(last + 1)]) {
         for (from, to) in [(next, number - 1), (number, number.min(last))] {

@@ -86,7 +86,13 @@ impl Label {
     /// Returns the texts that a lesson may call it by.
     pub fn aliases(&self) -> Vec<String> {
         let whole = self.key.iter().chain(&self.value).filter(|it| it.len() <= ALIAS_MAX);
-        whole.map(|it| String::from_utf8_lossy(it).into_owned()).chain([self.line()]).collect()
+        // released lessons know such an entry as "name n1"
+        let released = (self.top == PUBLISH).then(|| self.line().replace(PUBLISH, "name"));
+        whole
+            .map(|it| String::from_utf8_lossy(it).into_owned())
+            .chain([self.line()])
+            .chain(released)
+            .collect()
     }
 
     pub fn of_row(row: &Row) -> Label {
@@ -102,7 +108,7 @@ impl Label {
             if content == EntryContent::Empty { Purpose::NewLeader } else { Purpose::Setup };
         let label = match content {
             EntryContent::Empty => Label::new("no-op", ""),
-            EntryContent::Publish(name) => Label::new("name", name),
+            EntryContent::Publish(name) => Label::new(PUBLISH, name),
             EntryContent::Version(version) => Label::new("version", version),
             EntryContent::Change { changes, .. } => {
                 Label::new("member", changes.first().map(|it| it.1.to_string()).unwrap_or_default())
@@ -187,6 +193,8 @@ pub fn mentions(text: &str, light: &str) -> bool {
     spaced(text).contains(spaced(light).trim_start_matches(" …").trim_end_matches("… "))
 }
 
+/// etcd's word for the entry with which a member tells the others its name.
+const PUBLISH: &str = "publish";
 /// No lesson spells out a longer key or value, in bytes.
 const ALIAS_MAX: usize = 1024;
 const KEY_MAX: usize = 96;

@@ -89,6 +89,13 @@ pub struct Row {
     pub waiting: Vec<ClientId>,
 }
 
+impl Row {
+    /// Returns what the member knows of the most wanted key.
+    pub fn first_history(&self) -> Option<&store::History> {
+        self.store.as_ref().ok()?.histories.first()
+    }
+}
+
 /// Why a log or a store can't be shown.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Blank {
@@ -104,6 +111,8 @@ pub struct Capacity {
     pub revisions: usize,
     /// How many columns fold at once, so that the others seldom have to move.
     pub fold_step: usize,
+    /// Only the first key is read, and only its own changes count as `revisions`.
+    pub has_one_key: bool,
 }
 
 /// What the rows are read from.
@@ -119,6 +128,22 @@ pub struct Source<'a> {
     /// The revision of a compaction that is being previewed.
     pub compaction: Option<i64>,
     pub lesson: Option<&'a Reading>,
+}
+
+impl<'a> Source<'a> {
+    /// Returns the source of a picture in which nothing is chosen or opened.
+    pub fn new(timeline: &'a Timeline, frame: &'a Frame) -> Source<'a> {
+        Source {
+            timeline,
+            frame,
+            choice: &Choice { key: None, at: None, of: None },
+            revision: None,
+            followed: None,
+            opened: None,
+            compaction: None,
+            lesson: None,
+        }
+    }
 }
 
 /// The member whose row is open.
@@ -146,8 +171,9 @@ impl Rows {
         let agreement = log::agreement(&members);
         let setup_end = log::setup_end(&members);
         let indexes = log::axis(&members, choice, &pins, &focus, agreement, setup_end, capacity);
-        let revisions = store::axis(&members, source.revision, &pins, &focus, capacity);
-        let keys = store::keys(&members, choice, &pins, &focus);
+        let (keys, revisions) = store::choose(source, &members, &pins, &focus, capacity);
+
+        let read_keys = if capacity.has_one_key { &keys[..keys.len().min(1)] } else { &keys };
 
         let names = timeline.world().names();
         let describe = |entry: &raft::Entry| {
@@ -160,7 +186,7 @@ impl Rows {
             member: member.view.clone(),
             log: Log::read(member, &members, &indexes, setup_end, &describe),
             dropped: Dropped::find(timeline, member.view.id),
-            store: Keys::read(source, member, &members, &keys, &revisions),
+            store: Keys::read(source, member, &members, read_keys, &revisions),
             watchers: Watchers::read(member, &focus),
             tally: tally_at(timeline, member.view.id, request.as_ref())
                 .or_else(|| member.script?.tally(member.world)),
@@ -262,18 +288,17 @@ fn focus(script: Option<&Script>, request: Option<&Request>) -> Focus {
     if let Some(request) = request {
         focus.index = focus.index.or(request.index).or(request.flag.map(|flag| flag.index));
         focus.revision = focus.revision.or(request.written).or(request.read);
-        focus.keys.extend(request.key.clone());
+        // the start of a range needn't be a key
+        if !request.label.is_range || request.read.is_some() {
+            focus.keys.extend(request.key.clone());
+        }
     }
     focus
 }
 
 /// Returns what a member is counting. The tally of a request that got no majority says more than a pre-vote that is tried again
 /// and again.
-pub fn tally_at(
-    timeline: &Timeline,
-    member: MachineId,
-    request: Option<&Request>,
-) -> Option<Tally> {
+fn tally_at(timeline: &Timeline, member: MachineId, request: Option<&Request>) -> Option<Tally> {
     let own = request.and_then(|request| request.tally.clone()).filter(|it| it.member == member);
     match (tally::of_election(timeline, member), own) {
         (Some(votes), Some(own)) if votes.topic == Topic::PreVotes && !own.is_full() => Some(own),

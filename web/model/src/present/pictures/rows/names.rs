@@ -6,6 +6,10 @@ use crate::present::pictures::parts::short_names::{Drawn, ShortNames, WrittenAt}
 impl Rows {
     pub fn short_names(&self) -> ShortNames {
         let mut drawn = Drawn::default();
+        // a key keeps its name in a picture that has no room for the others
+        for key in &self.keys {
+            drawn.add(key, None, WrittenAt::Unknown);
+        }
         for request in self.requests() {
             drawn.add_label(&request.label, WrittenAt::Unknown);
             if let Some(key) = &request.key {
@@ -20,7 +24,8 @@ impl Rows {
         }
 
         let stores = self.rows.iter().flat_map(|row| &row.store);
-        for (key, history) in stores.flat_map(|store| self.keys.iter().zip(&store.histories)) {
+        for history in stores.flat_map(|store| &store.histories) {
+            let key = &history.key;
             drawn.add(key, history.value.as_ref(), WrittenAt::Revision(history.modified));
             for (piece, change) in &history.changes {
                 if let Change::Put(value) = change {

@@ -89,6 +89,10 @@ pub enum Wait {
     /// It hasn't reached the member.
     Connection,
     Leader,
+    /// Its entry will never commit, which its member can't know.
+    InVain,
+    /// The member has asked this leader for the read index.
+    ReadIndex(MachineId),
     /// The member has to apply the read index.
     Apply(Index),
     /// The member has this answer, but the story hasn't come to it.
@@ -274,7 +278,8 @@ impl Request {
         followed.tally.take_if(|tally| is_lost || has_new_disk(world, tally, path.id));
         followed.lost.retain(|lost| still_fails(world, lost));
         if followed.has_arrived {
-            followed.progress = Progress::Waiting(followed.wait(world));
+            followed.progress =
+                Progress::Waiting(if is_lost { Wait::InVain } else { followed.wait(world) });
         }
         followed.find_answer(timeline, request, path);
         if matches!(
@@ -395,6 +400,7 @@ impl Request {
                 Wait::Apply(index)
             }
             _ if server.leader().is_none() => Wait::Leader,
+            Some(Flag { member, .. }) if member != self.member => Wait::ReadIndex(member),
             _ => Wait::Other,
         }
     }

@@ -4,7 +4,10 @@ use super::{Blank, Capacity, Contents, Piece, Pins, Source, columns_after, fold_
 use crate::{
     present::pictures::{
         inside::leases::Lease,
-        parts::{axis::Column, staging::Facet},
+        parts::{
+            axis::{Column, around},
+            staging::Facet,
+        },
     },
     state::ui::options::Choice,
 };
@@ -16,6 +19,7 @@ use engine::{
     },
     lab::insight::story::Focus,
 };
+use std::collections::BTreeSet;
 
 /// One member's store.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -25,7 +29,7 @@ pub struct Keys {
     /// The number of keys in its key index, deleted ones too.
     pub count: usize,
     pub pieces: Vec<Piece>,
-    /// One for each key of the rows.
+    /// One for each key of the rows that was read.
     pub histories: Vec<History>,
     /// The entry that made the newest revision.
     pub newest_index: Option<Index>,
@@ -34,6 +38,7 @@ pub struct Keys {
 /// What a member knows of one key.
 #[derive(Clone, Default, PartialEq, Eq, Debug)]
 pub struct History {
+    pub key: Bytes,
     pub changes: Vec<(Piece, Change)>,
     pub generations: Vec<Generation>,
     /// `None` if the key doesn't exist there.
@@ -87,6 +92,7 @@ impl Keys {
             let kept = |at| newest.key_index(key).and_then(|index| index.kept(at));
             let lease = last_put(store, key).and_then(|put| store.row(put)).map(|row| row.kv.lease);
             History {
+                key: key.clone(),
                 lease: lease.and_then(|id| Lease::read(member, id, source.timeline.now())),
                 kept_from: member
                     .compaction(source)
@@ -106,6 +112,23 @@ impl Keys {
 }
 
 impl History {
+    /// Returns the same with a column for each change, and none for the revisions in between.
+    pub fn packed(&self) -> History {
+        let pack = |piece: &mut Piece| {
+            let changes = self.changes.partition_point(|(other, _)| other.to <= piece.to);
+            *piece = Piece { column: changes.saturating_sub(1), part: 0, parts: 1, ..*piece };
+        };
+        let mut packed = self.clone();
+        for (piece, _) in &mut packed.changes {
+            pack(piece);
+        }
+        for generation in &mut packed.generations {
+            pack(&mut generation.start);
+            pack(&mut generation.end);
+        }
+        packed
+    }
+
     fn read(store: &Store, newest: &Store, key: &Bytes, pieces: &[Piece]) -> History {
         let is_old = last_put(store, key) != last_put(newest, key);
         let Some(index) = store.key_index(key) else {
@@ -178,8 +201,42 @@ fn foremost<'a>(members: impl IntoIterator<Item = &'a Contents<'a>>) -> Option<&
     present.filter_map(|member| member.at(Facet::Keys).store()).max_by_key(|store| store.revision())
 }
 
+/// Returns the keys that may be shown, and the columns of the revisions.
+pub(super) fn choose(
+    source: &Source,
+    members: &[Contents],
+    pins: &Pins,
+    focus: &Focus,
+    capacity: Capacity,
+) -> (Vec<Bytes>, Vec<Column>) {
+    let mut keys = keys(members, source.choice, pins, focus);
+    let (true, Some(store)) = (capacity.has_one_key, foremost(members)) else {
+        return (keys, axis(members, source.revision, pins, focus, capacity));
+    };
+
+    // a request has to show its effect, so its key comes before the chosen one
+    keys.sort_by_key(|key| !pins.keys.contains(key) && !focus.keys.contains(key));
+    let index = keys.first().and_then(|key| store.key_index(key));
+    let generations = index.into_iter().flat_map(|index| index.generations().rev());
+    let changes = generations.flat_map(|generation| {
+        let puts = generation.versions_up_to(store.revision()).rev().map(|(revision, _)| revision);
+        let all = generation.tombstone.into_iter().chain(puts).map(|revision| revision.main);
+        Vec::from_iter(all.take(capacity.revisions))
+    });
+    let newest = members.iter().map(|member| member.revision(Facet::Revision)).max().unwrap_or(0);
+    let wanted = pins.revisions.iter().copied().chain(focus.revision);
+    let mut own = BTreeSet::new();
+    for revision in wanted.filter(|it| (FIRST_CHANGE..=newest).contains(it)).chain(changes) {
+        own.insert(revision);
+        if own.len() == capacity.revisions {
+            break;
+        }
+    }
+    (keys, around(FIRST_CHANGE, newest, &Vec::from_iter(own)))
+}
+
 /// Returns the columns: the chosen and the followed revision, the newest, the compacted one, and then more new ones.
-pub(super) fn axis(
+fn axis(
     members: &[Contents],
     chosen: Option<i64>,
     pins: &Pins,
@@ -196,12 +253,7 @@ pub(super) fn axis(
 }
 
 /// Returns the chosen key, the followed ones, those that changed last, and then the first of all.
-pub(super) fn keys(
-    members: &[Contents],
-    choice: &Choice,
-    pins: &Pins,
-    focus: &Focus,
-) -> Vec<Bytes> {
+fn keys(members: &[Contents], choice: &Choice, pins: &Pins, focus: &Focus) -> Vec<Bytes> {
     let Some(store) = foremost(members) else { return Vec::new() };
     let recent = newest_rows(store, RECENT).map(|row| row.kv.key);
     let first = store.key_indices().take(KEYS).map(|(key, _)| key.clone());
@@ -224,7 +276,7 @@ pub(super) fn newest_rows(store: &Store, revisions: usize) -> impl Iterator<Item
 }
 
 /// An empty store is at revision 1.
-const FIRST_CHANGE: i64 = 2;
+pub const FIRST_CHANGE: i64 = 2;
 /// The most keys that a row shows.
 pub const KEYS: usize = 4;
 /// Changes and rows in one fold are counted up to this number.

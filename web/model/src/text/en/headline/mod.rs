@@ -15,7 +15,8 @@ words! {
     /// The headline above the cluster, and what to do next.
     pub struct HeadlineWords {
         /// Above the headline, on the first visit.
-        place: "etcd keeps keys and values the same on several machines";
+        place: "It keeps the same keys and values on several machines.";
+        welcome: "Watch etcd work.";
         /// One to nine, for the middle and for the start of a sentence.
         numbers: [
             ("one", "One"),
@@ -200,11 +201,8 @@ words! {
         next_election: "Skip to their next try";
         next_timeout(member: MachineId): "Skip until {member}’s election timer runs out";
         crash_counter: "Crash the leader, which counts the lease";
-        doors: [
-            ("Take the tour", "six stops, two minutes"),
-            ("Lessons", "each starts with a surprise"),
-            ("Continue the course", "where you left off"),
-        ];
+        tour: "Take the tour · 2 minutes";
+        continue_course: "Continue the course";
     }
 }
 

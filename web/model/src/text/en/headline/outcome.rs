@@ -131,6 +131,7 @@ words! {
         confirmed: "Your write got its OK.";
         created(key: &str, revision: i64):
             "Revision {revision} creates `{key}`. That begins a generation: one life of a key.";
+        created_first(key: &str, revision: i64): "It creates `{key}`. etcd numbers every change, and calls this one revision {revision}.";
         recreated(key: &str, revision: i64): "Revision {revision} creates `{key}` again, in a new generation.";
         updated(key: &str, revision: i64, version: i64):
             "Revision {revision} is version {version} of `{key}`, in the same generation.";

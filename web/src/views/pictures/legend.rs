@@ -1,10 +1,9 @@
 //! The dialog that explains every symbol of the picture.
 
-use super::member::entry_style;
 use crate::{
     ui::icon::CROWN,
     views::pictures::{
-        handles::{self, CLOCK, JOIN, PLUG, SCISSORS},
+        handles::{self, CLOCK, PLUG, SCISSORS},
         parts::{member::body, sign::sign},
         player::symbol,
     },
@@ -12,7 +11,7 @@ use crate::{
 use engine::etcd::raft::message::MessageType;
 use model::{
     present::cluster::{
-        frame::{EntryState, MemberView, Role},
+        frame::{MemberView, Role},
         message::Class,
     },
     scene::{Element, ElementKind, Font, Hue, Point, Rect, Shape, Style, Tone},
@@ -45,17 +44,14 @@ pub fn signs(words: Words) -> Html {
     let text = &words.signs;
     let messages = MESSAGES.iter().map(|(class, kind)| {
         let (paper, meaning) = text.message(*class);
-        let hue = if is_clients(*class) { Hue::You } else { Hue::Grey };
+        let sign = sign(*class, false).element(ElementKind::Note.shared(), Rect::default());
         let name = kind.map(|kind| html! { <b translate="no">{ kind.to_string() }{ " " }</b> });
         html! {
-            <li>{ picture(*class, false, hue) }<span>{ name }<em>{ paper }</em>{ ": " }{ meaning }</span></li>
+            <li>{ symbol(&[sign.hue(Hue::Grey)], 20) }<span>{ name }<em>{ paper }</em>{ ": " }{ meaning }</span></li>
         }
     });
     let beside = text.beside.iter().map(|(sign, means)| {
-        let reads = [Class::Heartbeat, Class::HeartbeatAnswer].into_iter();
-        let reads =
-            reads.filter(|_| sign.starts_with("ctx")).map(|it| picture(it, true, Hue::Grey));
-        html! { <li><code translate="no">{ *sign }</code><span>{ for reads }{ *means }</span></li> }
+        html! { <li><code translate="no">{ *sign }</code><span>{ *means }</span></li> }
     });
     html! {
         <div class="signs">
@@ -66,31 +62,12 @@ pub fn signs(words: Words) -> Html {
             <h3>{ text.store }</h3>
             <ul>{ for store(words) }</ul>
             <h3>{ text.messages }</h3>
+            <p>{ text.messages_more }</p>
             <ul>{ for messages }</ul>
             <h3>{ text.written }</h3>
             <ul>{ for beside }</ul>
         </div>
     }
-}
-
-/// The symbol of a message as a small picture.
-pub fn picture(message: Class, marked: bool, hue: Hue) -> Html {
-    symbol(
-        &[sign(message, marked).element(ElementKind::Note.shared(), Rect::default()).hue(hue)],
-        20,
-    )
-}
-
-/// Returns the symbol of a message by its name in the protocol, for texts that mention the message.
-pub fn message(name: &str) -> Option<Html> {
-    let is_it = |(_, kind): &&(Class, Option<MessageType>)| {
-        kind.is_some_and(|kind| kind.to_string() == name)
-    };
-    MESSAGES.iter().find(is_it).map(|(class, _)| picture(*class, false, Hue::Grey))
-}
-
-fn is_clients(class: Class) -> bool {
-    matches!(class, Class::Request | Class::Reply | Class::Refusal)
 }
 
 /// A small version of a drawing from the stage, and its meaning.
@@ -102,20 +79,9 @@ fn centred(width: i32, height: i32, shape: Shape, style: Style) -> Element {
     Element::new(ElementKind::Note.shared(), Rect::around(0, 0, width, height), shape, style)
 }
 
-/// Returns an election timer of which a third has passed.
-pub(super) fn timer(size: i32, whole: u64) -> [Element; 2] {
-    let dashes = |part, style| centred(size, size, Shape::Dashes { part, whole }, style);
-    [dashes(whole, Style::Thin).hue(Hue::Grey), dashes(whole / 3, Style::Heavy)]
-}
-
-pub(super) fn entry(x: i32, term: u64, state: EntryState) -> Element {
-    Element::new(
-        ElementKind::Note.shared(),
-        Rect::around(x, 0, 10, 12),
-        Shape::Box(3),
-        entry_style(state),
-    )
-    .hue(Hue::Term(term))
+fn entry(x: i32, term: u64, style: Style) -> Element {
+    Element::new(ElementKind::Note.shared(), Rect::around(x, 0, 10, 12), Shape::Box(3), style)
+        .hue(Hue::Term(term))
 }
 
 fn members(words: Words) -> Vec<Html> {
@@ -132,27 +98,35 @@ fn members(words: Words) -> Vec<Html> {
         item(&[member(Role::Candidate, false)], text.candidate),
         item(&[member(Role::Follower, true)], text.learner),
         item(&[member(Role::Crashed, false)], text.crashed),
-        item(&[centred(32, 16, Shape::Box(6), Style::Solid)], text.value),
-        item(&[centred(32, 16, Shape::Box(6), Style::Dashed)], text.older_value),
-        item(&timer(26, 12), text.timer),
+        item(
+            &[
+                centred(26, 26, Shape::Round, Style::Track),
+                centred(26, 26, Shape::Arc { part: 2, whole: 3 }, Style::Heavy),
+            ],
+            text.timer,
+        ),
         item(&[number("2", Shape::Round, Style::Tinted).hue(Hue::Term(2))], text.term_number),
     ]
 }
 
 fn around(words: Words) -> Vec<Html> {
-    use EntryState::{Committed, Durable, Volatile};
     let text = &words.signs;
     let line = |path, style| centred(32, 16, Shape::Sign(path), style);
     vec![
-        item(&[entry(-12, 2, Committed), entry(0, 2, Durable), entry(12, 2, Volatile)], text.log),
-        item(&[entry(-8, 1, Committed), entry(8, 2, Committed)], text.term),
-        item(&[centred(18, 18, Shape::Lost, Style::Outlined)], text.lost),
-        item(&[line("M-16 8L-4 2M4 -2L16 -8", Style::Faint)], text.cut),
+        item(
+            &[
+                entry(-12, 2, Style::Tinted),
+                entry(0, 2, Style::Outlined),
+                entry(12, 2, Style::Dashed),
+            ],
+            text.log,
+        ),
+        item(&[entry(-8, 1, Style::Tinted), entry(8, 2, Style::Tinted)], text.term),
+        item(&[centred(18, 18, Shape::Lost, Style::Outlined).hue(Hue::Alarm)], text.lost),
+        item(&[line("M-16 8L16 -8", Style::Broken).hue(Hue::Alarm)], text.cut),
         item(&[line("M-16 8L16 -8", Style::Broken)], text.held),
-        item(&[line("M-16 8L16 -8", Style::Dotted)], text.snapshot),
         item(&[line(PLUG, Style::Solid).hue(Hue::You)], text.plug),
         item(&[handle(SCISSORS)], text.scissors),
-        item(&[handle(JOIN).hue(Hue::Ink)], text.join),
     ]
 }
 

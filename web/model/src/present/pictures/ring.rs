@@ -1,0 +1,162 @@
+//! What the ring needs besides the [`Rows`]: the purpose of each message, and each watcher's last event.
+
+use super::{
+    inside::watchers::{Cursor, is_watched},
+    parts::{Label, label::Purpose},
+    rows::{
+        Rows,
+        request::{Answer, Progress},
+        store::KEYS,
+    },
+};
+use crate::present::cluster::{
+    frame::{Frame, PacketView},
+    message::Class,
+};
+use engine::{
+    base::{Index, MachineId},
+    etcd::{
+        mvcc::{Revision, event::EventKind},
+        raft::{self, MessageType},
+        server::{EtcdServer, Response},
+    },
+    sim::{Body, Packet, PacketId, Peer, World},
+};
+use std::collections::BTreeMap;
+
+/// How many revisions are searched for a watcher's last event.
+const SEARCHED_REVISIONS: usize = 16;
+
+/// What a message wants from its receiver, or tells it.
+#[derive(Clone, PartialEq, Debug)]
+pub enum Intent {
+    /// A request, on its way from its client, to the leader, or as an entry.
+    Request(Label),
+    Answer(Answer),
+    /// The last event in a response to a watcher.
+    Event(Label),
+    Entries(usize),
+    ReadIndex(Index),
+    Phrase(Phrase),
+}
+
+/// An intent that always has the same words.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Phrase {
+    PreVote,
+    Vote,
+    Yes,
+    No,
+    Heartbeat,
+    StillLeader,
+    AskReadIndex,
+    Stored,
+    Mismatch,
+    Committed,
+    Snapshot,
+    TakeOver,
+}
+
+/// Returns the intents of a frame's packets. Routine has none: dialling, a member's entries about
+/// itself, and whatever the receiver already knows.
+pub fn intents(world: &World, frame: &Frame, rows: &Rows) -> BTreeMap<PacketId, Intent> {
+    let packets = world.packets().chain(world.held());
+    let intents = packets.filter_map(|packet| {
+        let view = frame.packet(packet.id)?;
+        let intent = if let Body::Raft(message) | Body::Snapshot { message, .. } = &packet.body {
+            of_raft_message(world, rows, view, message)
+        } else {
+            of_client_packet(rows, packet)
+        };
+        Some((packet.id, intent?))
+    });
+    intents.collect()
+}
+
+fn of_client_packet(rows: &Rows, packet: &Packet) -> Option<Intent> {
+    if let Body::Request { request, .. } | Body::Say { request, .. } = &packet.body {
+        return Some(Intent::Request(Label::of_request(request)));
+    }
+    if let Body::Push { response: Response::Watch(response), .. } = &packet.body {
+        let event = response.events.last()?;
+        let value = (event.kind == EventKind::Put).then_some(&event.kv.value);
+        return Some(Intent::Event(Label::of_put(&event.kv.key, value)));
+    }
+    let Progress::Returning(trip, answer) = &rows.request.as_ref()?.progress else { return None };
+    (trip.packet == packet.id).then(|| Intent::Answer(answer.clone()))
+}
+
+fn of_raft_message(
+    world: &World,
+    rows: &Rows,
+    view: &PacketView,
+    message: &raft::Message,
+) -> Option<Intent> {
+    let Peer::Member(to) = view.to else { return None };
+    let receiver = server(world, to).map(|server| &server.raft().raft);
+    let setup_end = rows.rows.iter().flat_map(|row| &row.log).next()?.setup_end;
+
+    let phrase = match view.class {
+        Class::PreVote => Phrase::PreVote,
+        Class::Vote => Phrase::Vote,
+        Class::PreVoteAnswer | Class::VoteAnswer if message.reject => Phrase::No,
+        Class::PreVoteAnswer | Class::VoteAnswer => Phrase::Yes,
+        Class::Heartbeat if view.reads => Phrase::StillLeader,
+        Class::Heartbeat => Phrase::Heartbeat,
+        Class::HeartbeatAnswer if view.reads => Phrase::Yes,
+        Class::ReadIndex => Phrase::AskReadIndex,
+        Class::ReadIndexAnswer => return Some(Intent::ReadIndex(message.index)),
+        Class::Snapshot => Phrase::Snapshot,
+        Class::Proposal => {
+            let label = Label::of_entry(&world.names(), message.entries.first()?);
+            return (label.purpose != Purpose::Setup).then_some(Intent::Request(label));
+        }
+        Class::Append => match &message.entries[..] {
+            [] if message.commit > receiver?.raft_log.committed.max(setup_end) => Phrase::Committed,
+            [] => return None,
+            [.., last] if last.index <= setup_end => return None,
+            [only] => return Some(of_entry(world, only)),
+            all => return Some(Intent::Entries(all.len())),
+        },
+        Class::AppendAnswer if message.reject => Phrase::Mismatch,
+        Class::AppendAnswer
+            if message.index > receiver?.tracker.get(message.from)?.matched.max(setup_end) =>
+        {
+            Phrase::Stored
+        }
+        Class::Other if message.msg_type == MessageType::TimeoutNow => Phrase::TakeOver,
+        Class::AppendAnswer
+        | Class::HeartbeatAnswer
+        | Class::Other
+        | Class::Request
+        | Class::Reply
+        | Class::Refusal => return None,
+    };
+    Some(Intent::Phrase(phrase))
+}
+
+fn of_entry(world: &World, entry: &raft::Entry) -> Intent {
+    let label = Label::of_entry(&world.names(), entry);
+    match label.purpose {
+        Purpose::Put | Purpose::Request => Intent::Request(label),
+        Purpose::NewLeader | Purpose::Setup => Intent::Entries(1),
+    }
+}
+
+/// Returns the newest event that has reached a watcher's client, if it's a recent one.
+pub fn last_event(world: &World, member: MachineId, cursor: &Cursor) -> Option<Label> {
+    let server = server(world, member)?;
+    let watcher = server.watches().watchable().watcher(cursor.id)?;
+    let streams = world.client(cursor.client)?.requests.values().filter(|it| it.member == member);
+    let heard = streams.flat_map(|it| it.stream.watches()).filter_map(|watch| watch.heard).max()?;
+
+    let revisions = watcher.first_revision.0..=heard.min(watcher.min_revision - 1);
+    let mut rows = revisions.rev().take(SEARCHED_REVISIONS).flat_map(|main| {
+        (0..KEYS as i64).map_while(move |sub| server.store().row(Revision { main, sub }))
+    });
+    rows.find(|row| is_watched(&cursor.watched, &row.kv.key)).map(|row| Label::of_row(&row))
+}
+
+fn server(world: &World, member: MachineId) -> Option<&EtcdServer> {
+    world.machine(member)?.server.as_ref()
+}

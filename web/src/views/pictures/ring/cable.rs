@@ -1,0 +1,87 @@
+//! The cable from your card to a member. It runs along the edge of the stage, and then straight
+//! across where no card or circle is in its way.
+
+use super::{Drawing, seating::Seat, space::FreeSpace};
+use engine::lab::script::TERMINAL;
+use model::scene::{
+    Element, ElementKind, Em, HandleId, Hue, Point, PointF, Polyline, Rect, Ring, Scene, Shape,
+    Style,
+};
+
+/// The room in which a cable bends from its lane to its socket.
+const BEND_WIDTH: Em = Em(5.0);
+
+impl Drawing<'_> {
+    /// Draws the cable to the plug, and one to the member that has your request, if that's another.
+    pub(super) fn cables(&self, scene: &mut Scene, space: &mut FreeSpace) {
+        if self.hints.prompt.is_none() {
+            return;
+        }
+        let yours = self.rows.requests().find(|it| it.client == TERMINAL).map(|it| it.member);
+        let asked = yours.filter(|member| Some(*member) != self.hints.endpoint);
+
+        for (id, member) in
+            [(HandleId::Cord.shared(), self.hints.endpoint), (ElementKind::Thread.shared(), asked)]
+        {
+            let Some(seat) = member.and_then(|member| self.seat(member)) else { continue };
+            let cable = self.cable(seat);
+            space.avoid(&cable);
+            scene.add(
+                Element::path(id, cable.rounded_path(self.theme.tile_height.into()), Style::Faint)
+                    .hue(Hue::You),
+            );
+            let end = Rect::square(self.socket(seat), self.theme.dot);
+            scene.add(
+                Element::new(Ring::CableEnd.of(seat.member), end, Shape::Round, Style::Solid)
+                    .hue(Hue::You),
+            );
+        }
+    }
+
+    /// Returns where a cable meets a member: the left edge of its card or of its circle.
+    pub(super) fn socket(&self, seat: &Seat) -> Point {
+        Point { x: self.layout.extent(seat).left, y: seat.center.y }
+    }
+
+    /// Returns the way of your requests. Without a card beside the stage, they come from below.
+    pub(super) fn cable(&self, seat: &Seat) -> Polyline {
+        let Some(prompt) = self.hints.prompt else {
+            let start = PointF::from(self.hints.stage.center_bottom());
+            return Polyline::straight(start, self.rim(seat, start));
+        };
+
+        let (theme, socket) = (&self.theme, self.socket(seat));
+        let elbow_x = prompt.x / 2;
+        let bend_x = (socket.x - theme.px(BEND_WIDTH)).max(elbow_x);
+        let others = self.layout.seats.iter().filter(|other| other.member != seat.member);
+        let obstacles =
+            Vec::from_iter(others.map(|other| self.layout.extent(other).expand(theme.margin)));
+        let route = |y: i32| {
+            let corners = [
+                prompt,
+                Point { x: elbow_x, ..prompt },
+                Point { x: elbow_x, y },
+                Point { x: bend_x, y },
+                socket,
+            ];
+            let mut corners = Vec::from(corners);
+            corners.dedup();
+            Polyline(corners.into_iter().map(PointF::from).collect())
+        };
+
+        let edges = obstacles.iter().flat_map(|rect| [rect.top - 1, rect.bottom + 1]);
+        let mut lanes = Vec::from_iter(
+            edges.chain([socket.y]).filter(|y| (0..self.hints.stage.bottom).contains(y)),
+        );
+        lanes.sort_by_key(|y| y.abs_diff(socket.y));
+        // a step of a few pixels would look like a kink
+        if (prompt.y - socket.y).abs() < theme.margin {
+            lanes.insert(0, prompt.y);
+        }
+        let is_clear = |route: &Polyline| {
+            let mut across = route.segments().filter(|(_, to)| to.x > f64::from(elbow_x));
+            across.all(|(from, to)| !obstacles.iter().any(|it| it.intersects_segment(from, to)))
+        };
+        lanes.into_iter().map(route).find(is_clear).unwrap_or_else(|| route(socket.y))
+    }
+}

@@ -1,0 +1,322 @@
+//! A member's card: the end of its log, and what it has of one key. All cards show the same indexes.
+//!
+//! ```text
+//! leader  term 2                  log  [cat][del][dog][owl]
+//! log    [cat][del][dog][owl]     pet = dog      revision 4
+//! index    13   14   15   16
+//! pet    (● cat ×) (● dog >       log  [][][][]    revision 4
+//! rev     2     3   4
+//! ```
+
+use super::{
+    Drawing,
+    layout::CardFrame,
+    seating::Seat,
+    space::{FreeSpace, Prefer},
+};
+use crate::views::pictures::parts::member::label;
+use model::{
+    present::{
+        cluster::frame::Role,
+        pictures::{parts::Label, rows::Row},
+    },
+    scene::{
+        Anchor, Axis, Beat, Element, ElementKind, Em, Hue, Origin, Point, Rect, Ring, Scene, Shape,
+        Style, Text, Theme, Tone,
+    },
+};
+
+/// The column of the words "log", "index" and "rev".
+pub(super) const LABEL_WIDTH: Em = Em(3.0);
+pub(super) const TINY_WIDTH: Em = Em(5.9);
+/// In place of a card, a narrow ring has only the newest entry.
+pub(super) const ENTRY_WIDTH: Em = Em(4.8);
+const RULE_HEIGHT: i32 = 1;
+const ENTRY_HEIGHT: Em = Em(2.0);
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum CardDetail {
+    /// The role, the numbered log, and the key's generations.
+    Full,
+    /// The log, and the key's value.
+    Short,
+    Line,
+    /// On a narrow stage: the newest entry above the value.
+    Tiny,
+}
+
+impl CardDetail {
+    pub fn height(self, theme: &Theme) -> i32 {
+        let entry = theme.px(ENTRY_HEIGHT);
+        match self {
+            CardDetail::Full => theme.gap + 3 * theme.button_height + 2 * entry + theme.padding,
+            CardDetail::Short => theme.dot + 2 * entry + theme.margin,
+            CardDetail::Line => theme.chip_height + 2 * theme.padding,
+            CardDetail::Tiny => theme.gap + 2 * theme.chip_height,
+        }
+    }
+}
+
+impl Drawing<'_> {
+    pub(super) fn card(&self, scene: &mut Scene, space: &mut FreeSpace, row: &Row, seat: &Seat) {
+        if !self.has_cards {
+            return;
+        }
+        let theme = &self.theme;
+        if self.has_only_entry(seat) {
+            let size = Rect::from_size(theme.px(ENTRY_WIDTH), theme.chip_height);
+            if let Some(line) = space.place(seat, size, Prefer::Below) {
+                let has_room = self
+                    .entry_widths
+                    .last()
+                    .is_none_or(|width| width + theme.line_height <= line.width());
+                self.narrow_log(scene, row, line, has_room);
+            }
+            return;
+        }
+
+        let tiny = || {
+            let size = Rect::from_size(theme.px(TINY_WIDTH), CardDetail::Tiny.height(theme));
+            let rect = space.place(seat, size, Prefer::Below)?;
+            Some(CardFrame { detail: CardDetail::Tiny, rect, body: rect.shrink_x(theme.stroke) })
+        };
+        let Some(CardFrame { detail, rect, body }) =
+            self.layout.cards.get(&seat.member).copied().or_else(tiny)
+        else {
+            return;
+        };
+
+        let radius = if detail == CardDetail::Tiny { theme.padding } else { theme.margin };
+        let ground =
+            Element::new(Ring::Card.of(seat.member), rect, Shape::Box(radius), Style::Raised);
+        scene.add(ground.origin(Origin::Within(self.layout.disc(seat))));
+        match detail {
+            CardDetail::Full => self.full_card(scene, row, body),
+            CardDetail::Short => self.short_card(scene, row, body),
+            CardDetail::Line => self.line_card(scene, row, body.with_height(theme.chip_height)),
+            CardDetail::Tiny => self.tiny_card(scene, row, body),
+        }
+    }
+
+    /// Returns true if a member has no card, and its value can go without saying. That isn't so where
+    /// sides are compared, or where a lesson may speak of it.
+    fn has_only_entry(&self, seat: &Seat) -> bool {
+        let is_value_wanted = self.layout.sheets.len() > 1 || self.hints.is_guided;
+        let has_room = seat.pitch > CardDetail::Tiny.height(&self.theme) + self.theme.gap;
+        !(self.layout.cards.contains_key(&seat.member) || is_value_wanted && has_room)
+    }
+
+    fn full_card(&self, scene: &mut Scene, row: &Row, mut body: Rect) {
+        let (theme, view) = (&self.theme, &row.member);
+        body.take_top(theme.gap);
+
+        let header = &mut body.take_top(theme.button_height);
+        let mut write =
+            |kind, wordings, anchor| self.write(scene, row, kind, wordings, header, anchor);
+        if self.layout.dock.is_some() {
+            write(
+                ElementKind::Ring(Ring::CardName),
+                vec![Text::literal(view.id).bold()],
+                Anchor::Start,
+            );
+        }
+        write(ElementKind::Role, vec![self.role(view)], Anchor::Start);
+        write(ElementKind::Term, vec![self.term(view)], Anchor::Start);
+        write(ElementKind::Note, self.store_notes(row), Anchor::End);
+
+        self.titled_log(
+            scene,
+            row,
+            body.take_top(theme.px(ENTRY_HEIGHT)),
+            Some(body.take_top(theme.button_height)),
+        );
+
+        // an index and a revision have nothing to do with each other's columns
+        let rule = body
+            .take_top(theme.gap + theme.stroke)
+            .take_top(RULE_HEIGHT)
+            .translate(Point { x: 0, y: -theme.stroke });
+        scene.add(
+            Element::new(ElementKind::Divider.of(view.id), rule, Shape::Box(0), Style::Tinted)
+                .hue(Hue::Grey),
+        );
+        self.history(
+            scene,
+            row,
+            body.take_top(theme.px(ENTRY_HEIGHT)),
+            body.take_top(theme.button_height),
+        );
+    }
+
+    fn short_card(&self, scene: &mut Scene, row: &Row, mut body: Rect) {
+        let theme = &self.theme;
+        body.take_top(theme.dot);
+        self.titled_log(scene, row, body.take_top(theme.px(ENTRY_HEIGHT)), None);
+
+        // the value leaves about half of the line to the member's state
+        let half = Rect { right: body.center_x() + theme.line_height, ..body };
+        let larger = if body.width() > theme.px(TINY_WIDTH) * 2 {
+            theme.with_type_size(theme.type_size + theme.stroke)
+        } else {
+            *theme
+        };
+        if let Some(value) = self.value(&larger, row, half, Anchor::Start) {
+            body.left = value.rect.right + theme.padding;
+            scene.add(value);
+        }
+        self.state(scene, row, body);
+    }
+
+    fn line_card(&self, scene: &mut Scene, row: &Row, mut line: Rect) {
+        let theme = &self.theme;
+        if row.member.role == Role::Crashed {
+            self.write(
+                scene,
+                row,
+                ElementKind::Role,
+                vec![self.role(&row.member).bold()],
+                &mut line,
+                Anchor::Start,
+            );
+            let behind = row.log.iter().filter(|log| log.behind > 1);
+            let behind = behind.map(|log| {
+                Text::words(self.painter.words.rows.behind(log.behind)).tone(Tone::Alarm)
+            });
+            return self.write(
+                scene,
+                row,
+                ElementKind::Missing,
+                behind.collect(),
+                &mut line,
+                Anchor::Start,
+            );
+        }
+
+        let title = vec![Text::note(self.painter.words.ring.log)];
+        self.write(scene, row, ElementKind::Title(Axis::Index), title, &mut line, Anchor::Start);
+        let width = (self.measures.capacity.indexes as i32 - 1) * (theme.line_height + theme.gap);
+        self.wordless_log(scene, row, line.take_left(width).with_height(theme.line_height));
+        self.state(scene, row, line);
+    }
+
+    fn tiny_card(&self, scene: &mut Scene, row: &Row, mut body: Rect) {
+        let theme = &self.theme;
+        body.take_top(theme.gap);
+        self.narrow_log(scene, row, body.take_top(theme.chip_height), false);
+        match self.value(theme, row, body, Anchor::Middle) {
+            Some(value) if !row.member.paused => scene.add(value),
+            _ => self.state(scene, row, body.shrink_x(theme.gap)),
+        }
+    }
+
+    /// Writes the first wording that fits at one end of a line, and takes its room from that line.
+    pub(super) fn write(
+        &self,
+        scene: &mut Scene,
+        row: &Row,
+        kind: ElementKind,
+        wordings: Vec<Text>,
+        line: &mut Rect,
+        anchor: Anchor,
+    ) {
+        let theme = &self.theme;
+        let text = theme.fit(wordings, line.width());
+        if text.is_empty() {
+            return;
+        }
+        let label = theme.label(kind.of(row.member.id), &text, *line, anchor);
+        let width = label.rect.width() + theme.padding;
+        if anchor == Anchor::End {
+            line.take_right(width)
+        } else {
+            line.take_left(width)
+        };
+        scene.add(label.hue(Hue::Term(row.member.term)));
+    }
+
+    /// Fills a line from the right with what sets a member apart. A plain follower has its revision there.
+    fn state(&self, scene: &mut Scene, row: &Row, mut line: Rect) {
+        let (words, view) = (self.painter.words, &row.member);
+        let mut write =
+            |kind, wordings| self.write(scene, row, kind, wordings, &mut line, Anchor::End);
+
+        // a lesson may speak of any member's term
+        let leader =
+            view.lead.machine.and_then(|id| self.frame.member(id)).filter(|it| it.id != view.id);
+        if self.hints.is_guided || leader.is_none_or(|it| it.term != view.term) {
+            write(ElementKind::Term, vec![self.term(view)]);
+        }
+        if let Some(short) = label(words, view) {
+            return write(ElementKind::Role, vec![self.role(view), Text::note(short)]);
+        }
+
+        let Some(revision) = view.revision else { return };
+        let plain = [
+            Text::note(words.stage.revision(revision)),
+            Text::literal(format!("rev {revision}")).tone(Tone::Muted),
+        ];
+        if self.is_stale(row) {
+            let wordings =
+                [Text::words(words.ring.old_revision(revision))].into_iter().chain(plain);
+            write(ElementKind::Revision, wordings.map(|it| it.tone(Tone::Alarm)).collect());
+        } else {
+            write(ElementKind::Revision, plain.into());
+        }
+    }
+
+    /// Returns true if a member's value is old and its log lacks the newer one. Every follower is a
+    /// message behind its leader, and that's no reason for red.
+    fn is_stale(&self, row: &Row) -> bool {
+        let lacks_entries = row.log.as_ref().is_ok_and(|log| log.behind > 0)
+            || self.rows.agreement.conflict().is_some();
+        lacks_entries && row.first_history().is_some_and(|history| history.is_old)
+    }
+
+    /// Returns the wordings of the most notable fact about a member.
+    fn store_notes(&self, row: &Row) -> Vec<Text> {
+        let words = self.painter.words;
+        let Ok(store) = &row.store else { return Vec::new() };
+        if self.is_stale(row) {
+            return [words.ring.store_is_old, words.rows.old]
+                .map(|it| Text::words(it).tone(Tone::Alarm))
+                .into();
+        }
+        if let Some(index) = self.rows.agreement.conflict() {
+            return [words.ring.logs_differ(index), words.rows.differ.into()]
+                .map(|it| Text::words(it).tone(Tone::Alarm))
+                .into();
+        }
+        let others =
+            store.count - usize::from(row.first_history().is_some_and(|it| it.modified > 0));
+        let compacted = (store.compacted > 0).then(|| words.ring.compacted(store.compacted));
+        compacted
+            .into_iter()
+            .chain((others > 0).then(|| words.rows.other_keys(others)))
+            .map(Text::note)
+            .collect()
+    }
+
+    /// Returns `pet = dog`, or as much of it as fits.
+    fn value(&self, theme: &Theme, row: &Row, frame: Rect, anchor: Anchor) -> Option<Element> {
+        let history = row.first_history()?;
+        let (key, value) = (&history.key, history.value.as_ref());
+        let tone = if self.is_stale(row) { Tone::Alarm } else { Tone::Ink };
+        let values: Vec<Text> = match value {
+            Some(value) => self
+                .painter
+                .value_wordings(key, value)
+                .map(|it| Text::literal("=") + it.bold().tone(tone))
+                .collect(),
+            None => vec![Text::note(self.painter.words.rows.no_key)],
+        };
+
+        // the full card names the key, so the value matters more
+        let name = self.painter.key_wordings(key).next().unwrap_or_default();
+        let text = theme
+            .fit(values.into_iter().flat_map(|it| [name.clone() + it.clone(), it]), frame.width());
+        let label =
+            theme.label(ElementKind::Value(key.clone()).of(row.member.id), &text, frame, anchor);
+        let aliases = value.map(|value| Label::of_put(key, Some(value)).aliases());
+        Some(label.aliases(aliases.unwrap_or_default()).beat(Beat::Store))
+    }
+}

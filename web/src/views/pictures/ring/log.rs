@@ -1,0 +1,179 @@
+//! The end of a log on a card. Earlier entries take no room, because the indexes count them.
+
+use super::{Drawing, card::LABEL_WIDTH};
+use crate::views::pictures::parts::Painter;
+use engine::base::Index;
+use model::{
+    present::pictures::{
+        parts::{axis::Column, label::Purpose},
+        rows::{Row, Rows},
+    },
+    scene::{
+        Anchor, Axis, Control, ElementKind, Em, Hue, Rect, Ring, Scale, Scene, Shape, Style, Text,
+        Tone,
+    },
+};
+
+/// No column is wider, however long its value.
+const MAX_ENTRY_WIDTH: Em = Em(6.0);
+
+/// Returns the width that each column needs for the words of its entries.
+pub(super) fn entry_widths(painter: &Painter, rows: &Rows) -> Vec<i32> {
+    let theme = &painter.theme;
+    let mut widths = vec![theme.button_height; rows.indexes.len()];
+    for cell in rows.rows.iter().flat_map(|row| &row.log).flat_map(|log| &log.cells) {
+        let word = match &cell.entry {
+            Some(entry) if entry.label.purpose == Purpose::NewLeader => {
+                Text::words(painter.words.map.term(entry.term))
+            }
+            Some(entry) => painter.label_word(&entry.label, theme.px(MAX_ENTRY_WIDTH)),
+            None => continue,
+        };
+        let width = &mut widths[cell.piece.column];
+        *width = (theme.width(&word) + theme.margin).max(*width);
+    }
+    widths
+}
+
+impl Drawing<'_> {
+    /// Draws the word "log" and the entries, and their indexes if those have a line.
+    pub(super) fn titled_log(
+        &self,
+        scene: &mut Scene,
+        row: &Row,
+        mut line: Rect,
+        numbers: Option<Rect>,
+    ) {
+        // away from its circle, a card without a header still has to name its member
+        let is_nameless = self.layout.dock.is_some() && numbers.is_none();
+        let title = vec![if is_nameless {
+            Text::literal(row.member.id).bold()
+        } else {
+            Text::note(self.painter.words.ring.log)
+        }];
+        let mut frame = line.take_left(self.theme.px(LABEL_WIDTH));
+        self.write(scene, row, ElementKind::Title(Axis::Index), title, &mut frame, Anchor::Start);
+
+        let edges = Scale::edges(line.left, self.column_widths(line.width()));
+        let scale =
+            Scale::new(&self.rows.indexes, self.measures.capacity.indexes, line).with_edges(&edges);
+        self.log(scene, row, scale, line);
+        if let Some(numbers) = numbers {
+            self.indexes(scene, row, scale, numbers);
+        }
+    }
+
+    /// Shares a width evenly, except that a long word gets what the short ones can spare.
+    fn column_widths(&self, width: i32) -> Vec<i32> {
+        let mut needed = self.entry_widths.clone();
+        needed.resize(self.measures.capacity.indexes, 0);
+        let needed = &needed[1..];
+
+        let even = width / needed.len() as i32;
+        let fits = |least: &i32| needed.iter().map(|it| it.max(least)).sum::<i32>() <= width;
+        let least = (0..=even).rfind(fits);
+        [0].into_iter()
+            .chain(needed.iter().map(|it| least.map_or(even, |least| least.max(*it))))
+            .collect()
+    }
+
+    pub(super) fn wordless_log(&self, scene: &mut Scene, row: &Row, line: Rect) {
+        let scale = Scale::new(&self.rows.indexes, self.measures.capacity.indexes, line);
+        self.log(scene, row, scale.with_fold_width(0), line);
+    }
+
+    /// Draws one entry with its word, and perhaps a stub before it. It's the one at which the logs
+    /// differ, or else the newest.
+    pub(super) fn narrow_log(&self, scene: &mut Scene, row: &Row, line: Rect, has_stub: bool) {
+        let columns = &self.rows.indexes;
+        let conflict = self.rows.agreement.conflict().map(|index| index as i64);
+        let subject = columns
+            .iter()
+            .position(|it| it.is(conflict))
+            .unwrap_or(columns.len().saturating_sub(1));
+
+        let stub_width = if has_stub { self.theme.line_height } else { 0 };
+        let widths = (0..columns.len()).map(|position| {
+            if position == subject {
+                line.width() - stub_width
+            } else if position > 0 && position + 1 == subject {
+                stub_width
+            } else {
+                0
+            }
+        });
+        let edges = Scale::edges(line.left, widths);
+        self.log(
+            scene,
+            row,
+            Scale::new(columns, columns.len().max(1), line).with_edges(&edges),
+            line,
+        );
+    }
+
+    fn log(&self, scene: &mut Scene, row: &Row, scale: Scale, line: Rect) {
+        let (theme, member) = (&self.theme, row.member.id);
+        let mut drawn = Scene::default();
+        self.painter.entries(&mut drawn, self.rows, row, scale, line);
+        drawn.elements.retain(|element| element.rect.width() > theme.stroke);
+
+        // a member keeps the place of an entry that only others have, and an empty log shows where one will go
+        let last = scale.columns.last().map_or(0, |column| column.to);
+        let next = (scale.columns.len() < scale.capacity.min(2)).then_some(last + 1);
+        for (position, index) in
+            scale.columns.iter().map(|column| column.from).chain(next).enumerate()
+        {
+            let rect = self.painter.in_column(scale.column(position, line));
+            let is_beyond = row.log.as_ref().is_ok_and(|log| index as Index > log.last);
+            if is_beyond
+                && rect.width() > theme.stroke
+                && !drawn.elements.iter().any(|it| it.rect.intersects(rect))
+            {
+                scene.add(theme.tile(
+                    Ring::Hole(index as Index).of(member),
+                    &[],
+                    Style::Hollow,
+                    rect,
+                ));
+            }
+        }
+
+        for mut element in drawn.elements {
+            // the rows open an index on a click. Here, the handles explain the entry
+            element.control = Control::None;
+            // an empty place says "not yet" by itself
+            let lacks_one = element.id.kind == ElementKind::Missing
+                && row.log.as_ref().is_ok_and(|log| log.behind == 1);
+            if lacks_one || element.rect.width() <= theme.line_height {
+                element.shape = Shape::Box(theme.gap);
+                element.captions.clear();
+            }
+            scene.add(element);
+        }
+    }
+
+    /// Numbers the entries. The index at which the logs differ is red, and your request's is blue.
+    fn indexes(&self, scene: &mut Scene, row: &Row, scale: Scale, mut line: Rect) {
+        let theme = &self.theme;
+        line.take_bottom(theme.gap);
+        let title = vec![Text::note(self.painter.words.ring.index)];
+        let kind = ElementKind::Ring(Ring::AxisName(Axis::Index));
+        self.write(scene, row, kind, title, &mut Rect { right: scale.left, ..line }, Anchor::Start);
+
+        let is_at = |column: &Column, index: Option<Index>| column.is(index.map(|it| it as i64));
+        for (position, column) in scale.columns.iter().enumerate() {
+            let frame = scale.column(position, line);
+            let number = self.painter.range(column.from, column.to, frame.width() - theme.padding);
+            let number = if is_at(column, self.rows.agreement.conflict()) {
+                number.bold().tone(Tone::Alarm)
+            } else if is_at(column, self.rows.focus.index) {
+                number.bold().tone(Tone::Hue)
+            } else {
+                number.tone(Tone::Muted)
+            };
+            let kind = if column.is_fold() { ElementKind::Span } else { ElementKind::Number };
+            let id = kind(Axis::Index, column.from).of(row.member.id);
+            scene.add(theme.label(id, &number, frame, Anchor::Middle).hue(Hue::You));
+        }
+    }
+}

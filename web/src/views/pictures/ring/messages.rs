@@ -1,0 +1,264 @@
+//! The messages on their way. One that matters says in words what it wants, and routine is a dot.
+//! A question is filled, and an answer is outlined.
+
+use super::Drawing;
+use engine::{lab::script::TERMINAL, sim::Peer};
+use model::{
+    present::{
+        cluster::{frame::PacketView, message::Class},
+        pictures::{
+            ring::{Intent, Phrase, intents},
+            rows::request::Answer,
+        },
+    },
+    scene::{
+        Anchor, Control, CubicBezier, Element, ElementKind, Em, Flight, Hue, MotionPath, Point,
+        PointF, Polyline, Rect, Ring, Scene, Shape, Style, Text, Tone,
+    },
+    state::lab::Selection,
+};
+use std::cmp::Reverse;
+
+pub(super) const MAX_WORDS_WIDTH: Em = Em(11.5);
+/// With more members or more messages that matter, only one of each kind has words.
+const CROWD: usize = 6;
+/// How far a held message gets, from 0 to 1.
+const HELD_AT: f64 = 0.2;
+/// Words leave out this part of a link at the end that asks, where those on its other links would cover them.
+const CROWDED_END: f64 = 0.36;
+/// A way with corners is flown as this many equal pieces.
+const PIECES: u32 = 16;
+const DOT: &str = "M-4.5 0a4.5 4.5 0 0 1 9 0a4.5 4.5 0 0 1 -9 0Z";
+
+impl Drawing<'_> {
+    pub(super) fn messages(&self, scene: &mut Scene) {
+        let worded = self.worded();
+        for packet in &self.frame.packets {
+            let Some(way) = self.way(scene, packet) else { continue };
+            let intent = worded.iter().find(|(it, _)| it.id == packet.id).map(|(_, intent)| intent);
+            let pill = intent.and_then(|intent| self.pill(packet, intent, &way));
+            let (mut element, points) = pill.unwrap_or_else(|| self.dot(packet, &way));
+
+            let kind = packet.name.split(' ').next().filter(|name| name.starts_with("Msg"));
+            element.classes = format!("packet {}", kind.unwrap_or_default());
+            element.hint.clone_from(&packet.name);
+            element.control = Control::Pointer;
+            let path = MotionPath::Polyline(points);
+            if packet.held {
+                let Point { x, y } = path.at(HELD_AT).round();
+                element.rect = Rect::around(x, y, element.rect.width(), element.rect.height());
+            } else {
+                element = element.flying(
+                    Flight { way: path, sent: packet.sent, due: packet.due },
+                    self.rows.now,
+                );
+            }
+
+            if !element.captions.is_empty() && self.ends(packet.from, packet.to).is_some() {
+                scene.add(
+                    Element::curve(
+                        ElementKind::Track(packet.id).shared(),
+                        CubicBezier::straight(way.start().round(), way.end().round()),
+                        Style::Link,
+                    )
+                    .hue(element.hue),
+                );
+            }
+            if self.options.selection == Selection::Packet(packet.id) {
+                let halo = Element::new(
+                    Ring::Halo.shared(),
+                    element.rect.expand(self.theme.gap),
+                    Shape::Round,
+                    Style::Line,
+                );
+                scene.add(halo.hue(Hue::You).origin(element.origin.clone()));
+            }
+            scene.add(element);
+        }
+        self.piles(scene);
+    }
+
+    /// Chooses the messages that get words: at most one in each direction of a link.
+    fn worded(&self) -> Vec<(&PacketView, Intent)> {
+        if self.is_flood {
+            return Vec::new();
+        }
+        let mut intents = intents(self.world, self.frame, self.rows);
+        let all = self.frame.packets.iter().filter_map(|it| Some((it, intents.remove(&it.id)?)));
+        let mut all =
+            Vec::from_iter(all.filter(|(packet, intent)| {
+                self.matters(packet, intent) && self.has_clear_way(packet)
+            }));
+
+        // the last one to arrive keeps its words all the way, so they don't jump to another
+        all.sort_by_key(|(packet, _)| Reverse((self.is_yours(packet), packet.due)));
+        let is_crowd = all.len().max(self.layout.seats.len()) > CROWD || self.options.is_miniature;
+        let mut worded: Vec<(&PacketView, Intent)> = Vec::new();
+        for (packet, intent) in all {
+            let is_one_enough = is_crowd || intent == Intent::Phrase(Phrase::Heartbeat);
+            let is_repeated = worded.iter().any(|(other, _)| {
+                (other.from, other.to) == (packet.from, packet.to)
+                    || is_one_enough
+                        && (other.class, other.refuses) == (packet.class, packet.refuses)
+            });
+            if !is_repeated {
+                worded.push((packet, intent));
+            }
+        }
+        worded
+    }
+
+    /// Without cards, the picture is about who leads. With them, a heartbeat is routine.
+    fn matters(&self, packet: &PacketView, intent: &Intent) -> bool {
+        if self.has_cards {
+            *intent != Intent::Phrase(Phrase::Heartbeat)
+        } else {
+            !matches!(packet.class, Class::Append | Class::AppendAnswer)
+        }
+    }
+
+    /// Returns false if words would brush a third member on their way.
+    fn has_clear_way(&self, packet: &PacketView) -> bool {
+        let Some((from, to)) = self.ends(packet.from, packet.to) else { return true };
+        let way = self.passable(from, to);
+        let mut others =
+            self.layout.seats.iter().filter(|it| ![from.member, to.member].contains(&it.member));
+        !others.any(|it| self.layout.disc(it).intersects_segment(way.start(), way.end()))
+    }
+
+    fn is_yours(&self, packet: &PacketView) -> bool {
+        [packet.from, packet.to].contains(&Peer::Client(TERMINAL))
+            || self.rows.requests().any(|it| it.packets.contains(&packet.id))
+    }
+
+    /// Returns the line along which a message travels. A client that isn't drawn has none.
+    fn way(&self, scene: &Scene, packet: &PacketView) -> Option<Polyline> {
+        let from_client = |client, member| {
+            let seat = self.seat(member)?;
+            if client == TERMINAL {
+                return Some(self.cable(seat));
+            }
+            let start = self.place_of_client(scene, client, member)?.center().into();
+            Some(Polyline::straight(start, self.rim(seat, start)))
+        };
+        match (packet.from, packet.to) {
+            (Peer::Client(client), Peer::Member(member)) => from_client(client, member),
+            (Peer::Member(member), Peer::Client(client)) => {
+                from_client(client, member).map(Polyline::reversed)
+            }
+            (from, to) => self.ends(from, to).map(|(from, to)| self.passable(from, to)),
+        }
+    }
+
+    fn hue(&self, packet: &PacketView) -> Hue {
+        if self.is_yours(packet) { Hue::You } else { packet.term.map_or(Hue::Grey, Hue::Term) }
+    }
+
+    fn dot(&self, packet: &PacketView, way: &Polyline) -> (Element, Vec<Point>) {
+        let rect = Rect::from_size(self.theme.line_height, self.theme.line_height);
+        let dot = Element::new(
+            Ring::Packet(packet.id).shared(),
+            rect,
+            Shape::Sign(DOT),
+            style(packet.class),
+        );
+        let margin = f64::from(self.theme.gap).min(way.length() / 2.0);
+        (dot.hue(self.hue(packet)), waypoints(way, margin, margin))
+    }
+
+    /// Returns a message with the best wording that fits between its ends, and its waypoints.
+    fn pill(
+        &self,
+        packet: &PacketView,
+        intent: &Intent,
+        way: &Polyline,
+    ) -> Option<(Element, Vec<Point>)> {
+        let theme = if self.measures.has_side_cards { self.theme.heading() } else { self.theme };
+        let is_refusal = packet.refuses || matches!(intent, Intent::Answer(Answer::Failed { .. }));
+        let hue = if is_refusal { Hue::Alarm } else { self.hue(packet) };
+        let wordings = self.wordings(intent).into_iter().map(|text| text.bold().tone(Tone::Hue));
+
+        wordings.filter(|text| theme.width(text) <= theme.px(MAX_WORDS_WIDTH)).find_map(|text| {
+            let width = (theme.width(&text) + 2 * theme.dot) / 2 * 2;
+            let rect = Rect::around(0, 0, width, theme.button_height);
+            let pill = theme
+                .tile(Ring::Packet(packet.id).shared(), &[text], style(packet.class), rect)
+                .hue(hue);
+            let on_stage = |points: Vec<Point>| {
+                points
+                    .into_iter()
+                    .map(|it| rect.translate(it).clamp(self.hints.stage).center())
+                    .collect()
+            };
+
+            // a cable has corners, so no one arrow would be right
+            if self.ends(packet.from, packet.to).is_none() {
+                return Some((pill.shape(Shape::Round), on_stage(waypoints(way, 0.0, 0.0))));
+            }
+
+            let heading = way.end().offset(-way.start().x, -way.start().y);
+            let origin = PointF::from(rect.center());
+            let reach = origin.distance(rect.exit(origin, heading));
+            let spare = way.length() - 2.0 * reach - Shape::PILL_ARROW;
+            let far = reach + spare * CROWDED_END;
+            let (start, end) = if packet.class.is_answer() { (reach, far) } else { (far, reach) };
+            let points = on_stage(waypoints(way, start, end + Shape::PILL_ARROW));
+            (spare > 0.0).then(|| (pill.shape(Shape::Pill { heading: heading.round() }), points))
+        })
+    }
+
+    fn wordings(&self, intent: &Intent) -> Vec<Text> {
+        let words = self.painter.words;
+        match intent {
+            Intent::Request(label) => self.painter.label_wordings(label),
+            Intent::Event(label) => self
+                .painter
+                .label_wordings(label)
+                .into_iter()
+                .map(|it| Text::words(words.ring.event) + it)
+                .collect(),
+            Intent::Answer(answer) => vec![Text::literal(words.rows.answer(answer))],
+            Intent::Entries(count) => vec![Text::words(words.ring.entries(*count))],
+            Intent::ReadIndex(index) => {
+                vec![Text::words(words.rows.read_index(*index)), Text::literal(index)]
+            }
+            Intent::Phrase(phrase) => vec![Text::words(words.ring.phrase(*phrase))],
+        }
+    }
+
+    /// Counts the messages of each direction that aren't drawn. Each direction has its own side.
+    fn piles(&self, scene: &mut Scene) {
+        let theme = &self.theme;
+        for &(from, to, more) in &self.frame.piles {
+            let Some((sender, receiver)) = self.ends(from, to) else { continue };
+            let way = self.passable(sender, receiver);
+            let center =
+                way.start().midpoint(way.end()).beside(way.end(), theme.chip_height.into());
+            let text = Text::literal(format!("+{more}")).tone(Tone::Muted);
+            let count = theme.label(
+                Ring::Pile(from, to).shared(),
+                &text,
+                center.square(0.0),
+                Anchor::Middle,
+            );
+            if !scene
+                .elements
+                .iter()
+                .any(|it| !it.captions.is_empty() && it.rect.intersects(count.rect))
+            {
+                scene.add(Element { hint: self.painter.words.stage.more_hint(more), ..count });
+            }
+        }
+    }
+}
+
+fn style(class: Class) -> Style {
+    if class.is_answer() { Style::Outlined } else { Style::Solid }
+}
+
+/// Returns evenly spaced points of a way, without so many pixels at its start and at its end.
+fn waypoints(way: &Polyline, start: f64, end: f64) -> Vec<Point> {
+    let pieces = if way.segments().count() > 1 { PIECES } else { 1 };
+    let step = (way.length() - start - end) / f64::from(pieces);
+    (0..=pieces).map(|piece| way.after(start + step * f64::from(piece)).round()).collect()
+}

@@ -1,0 +1,261 @@
+//! The ring: each request shows its effect there, and its messages say what they want.
+
+mod random;
+
+use crate::rows::{after, count, shows, texts};
+use engine::{base::MachineId, sim::timeline::Timeline};
+use model::{
+    present::{
+        cluster::frame,
+        pictures::{handles::reply::replies, parts::Disks, rows::Source},
+    },
+    scene::{
+        Axis, Clock, Element, ElementKind, Gauge, Hue, Inner, Pace, Point, Pose, Rect, Ring, Scene,
+        Shape, Style, Theme, Transition,
+    },
+    state::lab::Lab,
+    text::Words,
+};
+use web::views::pictures::{parts::LayoutHints, ring::RingOptions, stage::Picture};
+
+const LAPTOP: (i32, i32) = (994, 558);
+const N1: MachineId = MachineId(1);
+
+fn picture(words: Words, timeline: &Timeline, (width, height): (i32, i32)) -> Picture {
+    let hints = LayoutHints {
+        prompt: Some(Point { x: -24, y: height / 2 }),
+        ..LayoutHints::new(Theme::estimated(), Rect::from_size(width, height), timeline.world())
+    };
+    let frame = frame(timeline);
+    Picture::draw_ring(
+        words,
+        &Source::new(timeline, &frame),
+        &hints,
+        RingOptions::default(),
+        &mut Disks::default(),
+        None,
+    )
+}
+
+pub fn ring(lab: &Lab) -> Scene {
+    picture(Words::EN, lab.timeline(), LAPTOP).scene
+}
+
+fn text(element: &Element) -> String {
+    Vec::from_iter(element.texts()).join(" ")
+}
+
+/// Plays so many moments, and returns the words of the messages in the order of their first appearance.
+fn words_in_flight(lab: &mut Lab, moments: usize) -> Vec<String> {
+    let mut seen = Vec::new();
+    for _ in 0..moments {
+        for words in ring(lab).elements.iter().filter(|it| it.flight().is_some()).map(text) {
+            if !words.is_empty() && !seen.contains(&words) {
+                seen.push(words);
+            }
+        }
+        lab.forward();
+    }
+    seen
+}
+
+fn bands(scene: &Scene) -> Vec<(bool, bool)> {
+    let all =
+        scene.elements.iter().filter(|it| matches!(it.id.kind, ElementKind::Generation { .. }));
+    let ends = all.filter(|it| it.id.member == Some(N1)).map(|band| {
+        let Shape::Capsule { is_start_open, is_end_open } = band.shape else { panic!("{band:?}") };
+        (is_start_open, is_end_open)
+    });
+    ends.collect()
+}
+
+#[test]
+fn a_put_keeps_its_words_from_your_card_to_every_log() {
+    let mut lab = after(3, "request c1 put pet cat --endpoints=n2");
+    assert_eq!(words_in_flight(&mut lab, 80), ["pet = cat", "have it", "committed", "OK"]);
+}
+
+#[test]
+fn every_message_of_a_read_says_what_it_wants() {
+    let mut lab = after(3, "put pet cat; run 300ms; request c1 get pet --endpoints=n2");
+    let words = ["get pet", "read index?", "still leader?", "yes", "read index 9", "cat"];
+    assert_eq!(words_in_flight(&mut lab, 80), words);
+}
+
+#[test]
+fn the_first_screen_has_one_candidate_and_no_cards() {
+    let mut lab = crate::support::tab::Tab::open("").state.lab;
+    assert_eq!(
+        words_in_flight(&mut lab, 250),
+        ["would you vote?", "yes", "vote for me?", "heartbeat"]
+    );
+    assert_eq!(count(&ring(&lab), |it| it.id.kind == ElementKind::Ring(Ring::Card)), 0);
+
+    let mut timeline = lab.timeline().clone();
+    for moment in 0..timeline.head() {
+        timeline.seek(moment);
+        let scene = picture(Words::EN, &timeline, LAPTOP).scene;
+        assert!(count(&scene, |it| it.id.kind.is_tally()) <= 1, "moment {moment}");
+    }
+}
+
+#[test]
+fn no_request_and_no_election_moves_a_circle() {
+    let centers = |lab: &Lab| {
+        let circles = ring(lab).elements.into_iter().filter(|it| it.id.kind == ElementKind::Member);
+        Vec::from_iter(circles.map(|it| it.rect.center()))
+    };
+    let mut lab = after(5, "run 1ms");
+    let before = centers(&lab);
+    lab.run_to_end("put pet cat; crash n1; run 5s");
+    assert_eq!(centers(&lab), before);
+}
+
+#[test]
+fn a_delete_ends_the_band_and_a_compaction_trims_it() {
+    let mut lab = after(3, "put pet cat; run 300ms");
+    assert_eq!(bands(&ring(&lab)), [(false, true)]);
+    lab.run_to_end("del pet; run 300ms");
+    assert_eq!(bands(&ring(&lab)), [(false, false)]);
+    lab.run_to_end("put pet dog; put pet owl; run 300ms");
+    assert_eq!(bands(&ring(&lab)), [(false, false), (false, true)]);
+    lab.run_to_end("compaction 5; run 300ms");
+    assert_eq!(bands(&ring(&lab)), [(true, true)]);
+    assert!(ring(&lab).find(&ElementKind::Compacted.of(N1)).is_some());
+}
+
+#[test]
+fn a_read_of_the_past_marks_its_revision_however_old() {
+    let puts: String = (0..20).map(|n| format!("put pet {n}; put other {n}; ")).collect();
+    let scene = ring(&after(3, &format!("put pet cat; {puts}get pet --rev=2 --endpoints=n1")));
+    let version = scene.find(&ElementKind::Version { key: "pet".into(), revision: 2 }.of(N1));
+    assert_eq!(version.map(|it| it.hue), Some(Hue::You));
+    assert!(scene.find(&ElementKind::Number(Axis::Revision, 2).of(N1)).is_some());
+}
+
+#[test]
+fn a_watcher_gets_its_event() {
+    let mut lab = after(3, "put pet cat; c2: watch pet --endpoints=n2; run 300ms");
+    shows(&ring(&lab), Some(2), &["c2", "synced"]);
+    lab.run_to_end("request c1 put pet dog --endpoints=n1");
+    assert!(words_in_flight(&mut lab, 80).contains(&"event pet = dog".into()));
+    shows(&ring(&lab), Some(2), &["c2", "got"]);
+}
+
+#[test]
+fn a_lease_runs_down_at_the_leader() {
+    let bars = |lab: &Lab| {
+        let is_bar =
+            |it: &Element| matches!(it.id.kind, ElementKind::Inner(Inner::Level(Gauge::Lease(_))));
+        Vec::from_iter(
+            ring(lab).elements.into_iter().filter(is_bar).map(|it| (it.id.member, it.rect.width())),
+        )
+    };
+    let mut lab = after(3, "lease grant 10");
+    assert_eq!(bars(&lab), [(Some(N1), 42)]);
+    lab.run_to_end("run 5s");
+    assert_eq!(bars(&lab), [(Some(N1), 21)]);
+    lab.run_to_end("run 6s");
+    assert_eq!(bars(&lab), []);
+}
+
+#[test]
+fn a_read_in_the_minority_shows_its_tally_and_its_lost_heartbeats() {
+    let lines = "put pet cat; run 300ms; partition n1 n2 | n3 n4 n5; request c1 get pet --endpoints=n1; run 150ms";
+    let scene = ring(&after(5, lines));
+    shows(&scene, None, &["get pet", "2 of 5: too few", "3 of 5: a majority"]);
+    shows(&scene, Some(1), &["still leader?", "needs 1 more"]);
+    assert_eq!(count(&scene, |it| matches!(it.id.kind, ElementKind::Lost { from: N1, .. })), 3);
+}
+
+#[test]
+fn all_cards_show_the_same_indexes_and_a_cut_off_one_is_old() {
+    let puts = "put a 1 --endpoints=n1; put a 2 --endpoints=n1; run 100ms";
+    let scene = ring(&after(3, &format!("put a 0; run 100ms; isolate n3; {puts}")));
+    let has = |member, index| {
+        scene.find(&ElementKind::Entry { index, term: 2 }.of(MachineId(member))).is_some()
+    };
+    assert_eq!(
+        [1, 2, 3].map(|member| [9, 10, 11].map(|index| has(member, index))),
+        [[true; 3], [true; 3], [true, false, false]]
+    );
+    shows(&scene, Some(3), &["revision 2, old"]);
+    assert!(!texts(&scene, Some(2)).concat().contains("old"));
+}
+
+#[test]
+fn an_ok_from_before_a_cut_is_gone_after_it() {
+    let lab =
+        after(5, "put a 2 --endpoints=n3; run 200ms; isolate n3; run 5s; put a 3 --endpoints=n1");
+    assert_eq!(Vec::from_iter(replies(lab.timeline(), 0).iter().map(|it| it.member)), [N1]);
+}
+
+#[test]
+fn three_sides_have_three_sheets() {
+    let scene = ring(&after(9, "partition n1 n5 | n2 n9 | n3 n4 n6 n7 n8"));
+    let sheets = scene.elements.iter().filter(|it| matches!(it.id.kind, ElementKind::Sheet(_)));
+    let sides = sheets.map(|sheet| {
+        (
+            sheet.style,
+            count(&scene, |it| it.id.kind == ElementKind::Member && sheet.rect.intersects(it.rect)),
+        )
+    });
+    assert_eq!(
+        Vec::from_iter(sides),
+        [(Style::Stranded, 2), (Style::Stranded, 2), (Style::Network, 5)]
+    );
+}
+
+#[test]
+fn a_timer_drains_and_refills_before_it_fades() {
+    let id = ElementKind::Timer.of(MachineId(2));
+    let left = |timer: &Element| {
+        let Shape::Arc { part, whole } = timer.shape else { panic!("{timer:?}") };
+        100 * part / whole
+    };
+    let mut lab = after(3, "cut n1 -> n2; run 400ms");
+    let early = ring(&lab);
+    lab.run_to_end("run 400ms");
+    let late = ring(&lab);
+    assert!(left(late.find(&id).expect("a timer")) < left(early.find(&id).expect("a timer")));
+
+    lab.run_to_end("heal; run 150ms");
+    let transition = Transition::at_rest(&late).towards(&ring(&lab), Pace::Live, Clock::default());
+    let fading = transition.actors.iter().find(|it| it.element.id == id && it.is_leaving);
+    assert_eq!(fading.map(|it| left(&it.element)), Some(100));
+}
+
+#[test]
+fn between_two_scenes_a_message_follows_the_engines_time() {
+    let mut lab = after(3, "request c1 put pet cat --endpoints=n1; run 1ms");
+    let transition = Transition::at_rest(&ring(&lab));
+    lab.run_to_end("run 4ms");
+    let clock = Clock { real_ms: 0.0, virtual_us: Some(lab.timeline().now().us() as f64) };
+    let request = transition
+        .actors
+        .iter()
+        .find(|it| it.element.hue == Hue::You && it.element.flight().is_some())
+        .expect("a request");
+    let later = ring(&lab).find(&request.element.id).expect("still on its way").rect;
+    assert_ne!(later, request.element.rect);
+    let pose = request.pose(clock);
+    assert_eq!(Pose { x: pose.x.round(), y: pose.y.round(), ..pose }, Pose::of(later));
+
+    // twenty times slower, it was sent a hundred real milliseconds ago
+    let keyframes = request.keyframes(clock, 0.05).expect("it flies");
+    assert_eq!(keyframes.start_ms.round(), -100.0);
+    assert_eq!(request.keyframes(Clock::default(), 0.0), None);
+}
+
+#[test]
+fn a_message_keeps_flying_while_the_view_changes() {
+    let lab = after(3, "request c1 put pet cat --endpoints=n1; run 1ms");
+    let clock = Clock { real_ms: 0.0, virtual_us: Some(lab.timeline().now().us() as f64) };
+    let scene = ring(&lab);
+    let unrolling = Transition::default().towards(&scene, Pace::Unroll, clock);
+
+    let message =
+        unrolling.actors.iter().find(|it| it.element.flight().is_some()).expect("a request");
+    let keyframes = message.keyframes(clock, 0.05).expect("it flies");
+    assert_eq!(keyframes.poses.last(), Some(&(1.0, message.destination(clock))));
+}

@@ -1,0 +1,223 @@
+//! At random moments and in every size, the ring agrees with the engine, and nothing covers a card.
+
+use super::{LAPTOP, picture, text};
+use crate::rows::{faults, random_fault_or_line, truth};
+use engine::{
+    base::{MachineId, Rng},
+    etcd::raft::{Message, MessageType},
+    sim::{Body, PacketId, Peer, Scenario, World, timeline::Timeline},
+};
+use model::{
+    present::pictures::{ring::Phrase, rows::Rows},
+    scene::{Axis, Element, ElementKind, Inner, PointF, Ring, Scene},
+    state::lab::{Lab, newest},
+    text::Words,
+};
+use std::collections::BTreeSet;
+use web::views::pictures::stage::Picture;
+
+/// A laptop, a larger window, beside a lesson, a tablet, above the terminal, a comparison, a phone, and a small frame.
+const ROOMS: [(i32, i32); 8] =
+    [LAPTOP, (1042, 736), (812, 556), (636, 604), (994, 280), (497, 440), (374, 500), (380, 290)];
+
+/// Returns a sentence for each pair of cards, circles, notes and tags that overlap.
+fn covered(scene: &Scene) -> Vec<String> {
+    let is_box = |it: &&Element| {
+        it.id.kind.is_tally()
+            || matches!(it.id.kind, ElementKind::Request(_)) && it.shape.has_size()
+            || matches!(
+                it.id.kind,
+                ElementKind::Member
+                    | ElementKind::Verdict(_)
+                    | ElementKind::Ring(Ring::Card | Ring::Client(_))
+                    | ElementKind::Inner(Inner::Watcher(_) | Inner::Lease(_))
+            )
+    };
+    let boxes = Vec::from_iter(scene.elements.iter().filter(is_box));
+    let pairs = boxes
+        .iter()
+        .enumerate()
+        .flat_map(|(at, one)| boxes[..at].iter().map(move |other| (one, other)));
+    let is_own_card = |card: &Element, circle: &Element| {
+        card.id.kind == ElementKind::Ring(Ring::Card)
+            && circle.id.kind == ElementKind::Member
+            && card.id.member == circle.id.member
+    };
+    let pairs =
+        pairs.filter(|(one, other)| one.rect.intersects(other.rect) && !is_own_card(one, other));
+    pairs.map(|(one, other)| format!("{} covers {}", one.id, other.id)).collect()
+}
+
+/// Checks what only the ring draws. `truth` checks the parts that it shares with the rows.
+fn is_true(words: Words, world: &World, rows: &Rows, scene: &Scene, element: &Element) -> bool {
+    let server = element.id.member.and_then(|id| world.machine(id)?.server.as_ref());
+    let number = || text(element).replace(|it: char| !it.is_ascii_digit(), "");
+    match (&element.id.kind, server) {
+        (&ElementKind::Ring(Ring::Packet(id)), _) => {
+            is_true_message(words, world, scene, element, id)
+        }
+        (ElementKind::Revision, Some(server)) => number() == server.store().revision().to_string(),
+        (ElementKind::Term, Some(server)) => number() == server.term().to_string(),
+        (ElementKind::Ring(Ring::Hole(index)), Some(server)) => {
+            server.raft().raft.raft_log.last_index() < *index
+        }
+        (&ElementKind::Number(Axis::Revision, revision), _) => {
+            let change = element.id.member.and_then(|id| {
+                scene.find(&ElementKind::Change { key: rows.keys[0].clone(), revision }.of(id))
+            });
+            change.is_some_and(|it| {
+                (element.rect.left..element.rect.right).contains(&it.rect.center_x())
+            })
+        }
+        (ElementKind::Value(key), Some(server)) => {
+            let store = server.store();
+            let row = store
+                .key_index(key)
+                .filter(|it| it.is_live())
+                .and_then(|it| store.row(it.modified()));
+            row.is_none_or(|row| {
+                element.aliases.contains(&String::from_utf8_lossy(&row.kv.value).into())
+            })
+        }
+        (ElementKind::Yes(_, voter), _) => {
+            let tally = element.id.member.and_then(|id| rows.row(id)?.tally.as_ref());
+            tally.is_some_and(|it| it.yes.contains(voter))
+        }
+        _ => true,
+    }
+}
+
+/// A message flies from its sender straight towards its receiver, and never beyond a tear.
+fn is_true_message(
+    words: Words,
+    world: &World,
+    scene: &Scene,
+    element: &Element,
+    id: PacketId,
+) -> bool {
+    let Some(packet) = world.packets().chain(world.held()).find(|it| it.id == id) else {
+        return false;
+    };
+    if let Body::Raft(message) = &packet.body
+        && !fits(words, &text(element), message)
+    {
+        return false;
+    }
+    let (Peer::Member(from), Peer::Member(to), Some(flight)) =
+        (packet.from, packet.to, element.flight())
+    else {
+        return true;
+    };
+    let [sender, receiver] = [from, to].map(|id| {
+        PointF::from(scene.find(&ElementKind::Member.of(id)).expect("a circle").rect.center())
+    });
+    let (start, end) = (flight.way.at(0.0), flight.way.at(1.0));
+
+    let detour = sender.distance(start) + start.distance(end) + end.distance(receiver)
+        - sender.distance(receiver);
+    let mut sheets = scene.elements.iter().filter(|it| matches!(it.id.kind, ElementKind::Sheet(_)));
+    let has_crossed =
+        sheets.any(|it| it.rect.contains(end.round()) && !it.rect.contains(sender.round()));
+    (flight.sent, flight.due) == (packet.sent, packet.due) && detour < 16.0 && !has_crossed
+}
+
+fn fits(words: Words, said: &str, message: &Message) -> bool {
+    let says = |phrase| said == words.ring.phrase(phrase);
+    let is_read = message.read_number().is_some();
+    match (message.msg_type, message.reject) {
+        _ if said.is_empty() => true,
+        (MessageType::PreVote, _) => says(Phrase::PreVote),
+        (MessageType::Vote, _) => says(Phrase::Vote),
+        (MessageType::PreVoteResp | MessageType::VoteResp, is_no) => {
+            says(if is_no { Phrase::No } else { Phrase::Yes })
+        }
+        (MessageType::Heartbeat, _) => {
+            says(if is_read { Phrase::StillLeader } else { Phrase::Heartbeat })
+        }
+        (MessageType::HeartbeatResp, _) => is_read && says(Phrase::Yes),
+        (MessageType::ReadIndex, _) => says(Phrase::AskReadIndex),
+        (MessageType::ReadIndexResp, _) => said.ends_with(&message.index.to_string()),
+        (MessageType::AppResp, is_no) => {
+            says(if is_no { Phrase::Mismatch } else { Phrase::Stored })
+        }
+        (MessageType::App | MessageType::Prop, _) => match message.entries.len() {
+            0 => says(Phrase::Committed),
+            1 => !says(Phrase::Committed),
+            count => said == words.ring.entries(count),
+        },
+        _ => false,
+    }
+}
+
+fn flaws(words: Words, timeline: &Timeline, Picture { rows, scene, .. }: &Picture) -> Vec<String> {
+    let wrong =
+        scene.elements.iter().filter(|it| !is_true(words, timeline.world(), rows, scene, it));
+    let wrong = wrong.map(|element| format!("{} is false: {}", element.id, text(element)));
+    [faults(scene), covered(scene), truth::lies(timeline, rows, scene), wrong.collect()].concat()
+}
+
+#[test]
+fn the_ring_is_whole_and_true_in_random_runs() {
+    let mut found = BTreeSet::new();
+    let mut seen = BTreeSet::new();
+    for seed in 0..sweep::size(9, 36) {
+        let mut rng = Rng::stream(seed, "ring", 0);
+        let members = 1 + seed % 9;
+        let usual = newest(members, seed);
+        let tiny = Scenario { snapshot_count: 30, catch_up_entries: 2, ..usual.clone() };
+        let mut lab = Lab::paused(Timeline::new(if seed % 2 == 0 { tiny } else { usual }));
+        lab.run_to_end("run until leader");
+
+        for _ in 0..28 {
+            lab.run_to_end(&random_fault_or_line(&mut rng, members));
+            for most_ms in [50, 80, 900] {
+                lab.run_to_end(&format!("run {}ms", 1 + rng.below(most_ms)));
+                let words = if rng.below(2) == 0 { Words::EN } else { Words::chinese() };
+                let room = ROOMS[rng.below(8) as usize];
+                let picture = picture(words, lab.timeline(), room);
+                let place = format!("seed {seed}, moment {}, {room:?}", lab.timeline().cursor());
+                found.extend(
+                    flaws(words, lab.timeline(), &picture)
+                        .first()
+                        .map(|it| format!("{it} ({place})")),
+                );
+                seen.extend(picture.scene.elements.iter().map(|it| it.id.to_string()));
+            }
+        }
+    }
+    assert!(found.is_empty(), "{}: {:#?}", found.len(), Vec::from_iter(found.iter().take(60)));
+    for kind in "Entry Hole Change Revision Tally Yes Packet Lost Tear Verdict Watcher Lease Client"
+        .split(' ')
+    {
+        assert!(seen.iter().any(|id| id.contains(kind)), "no run drew a {kind}");
+    }
+}
+
+#[test]
+fn the_leader_has_its_full_card_and_its_tally_in_every_seat() {
+    for members in 1..=9 {
+        let mut lab = Lab::paused(Timeline::new(newest(members, 7)));
+        lab.run_to_end("run until leader; run 1s");
+        for leader in (1..=members).map(MachineId) {
+            let id = lab.timeline().world().member_at(leader);
+            lab.run_to_end(&format!(
+                "move-leader {id:x}; run 500ms; put pet cat --endpoints={leader}"
+            ));
+            assert_eq!(lab.timeline().world().leader(), Some(leader));
+
+            for room in ROOMS {
+                let picture = picture(Words::EN, lab.timeline(), room);
+                let place = format!("{leader} of {members} in {room:?}");
+                assert_eq!(flaws(Words::EN, lab.timeline(), &picture), [""; 0], "{place}");
+                let own =
+                    || picture.scene.elements.iter().filter(|it| it.id.member == Some(leader));
+                assert!(own().any(|it| it.id.kind.is_tally()), "{place}");
+                let is_low = room.1 < 400;
+                assert!(
+                    is_low || own().any(|it| matches!(it.id.kind, ElementKind::Generation { .. })),
+                    "{place}"
+                );
+            }
+        }
+    }
+}

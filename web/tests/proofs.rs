@@ -208,7 +208,6 @@ fn is_about(quote: &Quote, clause: &Clause) -> bool {
 
 fn open(address: &str) -> Tab {
     let mut tab = Tab::open(address);
-    tab.send(Msg::Resize(Room::new(STAGE.0, STAGE.1)));
     tab.send(Msg::ResizeStage(Room::new(STAGE.0, STAGE.1)));
     tab
 }

@@ -39,7 +39,6 @@ fn in_each_cluster(check: impl Fn(&mut Visitor)) {
     {
         let mut tab = Tab::open("view=rows");
         tab.send(Msg::ResizeStage(Room::new(1000, 560)));
-        tab.send(Msg::Resize(Room::new(1000, 560)));
         let context = format!("cluster {members} --seed={seed} --version=3.7");
         tab.script(&format!("{context}; run until leader; run {}ms; put pet cat", 500 + 17 * seed));
         tab.send(Msg::Play);
@@ -376,7 +375,6 @@ fn a_leader_that_is_deposed_by_a_returning_member_says_whose_term_did_it() {
     for members in [3, 5] {
         let mut tab = Tab::open("view=rows");
         tab.send(Msg::ResizeStage(Room::new(1000, 560)));
-        tab.send(Msg::Resize(Room::new(1000, 560)));
         let context = format!("cluster {members} --seed=1 --pre-vote=false");
         tab.script(&format!("{context}; run until leader; run 3s"));
         let mut visitor = Visitor { tab, clicks: 0, context };

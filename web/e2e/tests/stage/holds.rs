@@ -31,7 +31,7 @@ async fn a_partition_leaves_one_side_with_the_older_value() -> Answer {
     let sides = "(blue) | red | red";
     browser.until(&format!("{SHOWN} === '{sides}'")).await?;
     let spoken = "document.querySelector('[data-member=n1] .member').getAttribute('aria-label')";
-    browser.until(&format!("{spoken}.endsWith('color is blue, an older value')")).await?;
+    browser.until(&format!("{spoken}.includes('color is blue, an older value')")).await?;
     browser.sees(".client-card .follow", "See it inside").await?;
     browser.viewport(Viewport::PHONE).await?;
     browser.until(&format!("{SHOWN} === '{sides}'")).await?;

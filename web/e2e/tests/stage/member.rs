@@ -130,7 +130,10 @@ async fn your_first_write_opens_inside_and_time_goes_on_afterwards() -> Answer {
     click(&browser, "Close the story").await?;
     browser.until("window.lab.state().playing && !document.querySelector('.story')").await?;
 
+    browser.sees(".at-cluster", "").await?;
+
     // the prompt talks to the member that is open
+    browser.point_and_click(".views button", "Inside").await?;
     let open = browser.eval("document.querySelector('[data-open]').dataset.open").await?;
     type_line(&browser, "get color").await?;
     browser.sees(".at-member:not(.in-story) .terminal .output", "blue").await?;

@@ -3,8 +3,8 @@
 use e2e::lab::{led, run};
 use e2e::level::{self, act, why};
 use e2e::story::choose;
-use e2e::{Browser, Scheme, Viewport, browser::Answer};
-use serde_json::{Value, json};
+use e2e::{Browser, Scheme, browser::Answer};
+use serde_json::Value;
 
 async fn click(browser: &Browser, selector: &str) -> Answer {
     let selector = Value::from(selector);
@@ -146,7 +146,7 @@ async fn without_motion_packets_stand_and_the_table_lists_them() -> Answer {
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn a_client_is_a_tag_with_its_last_answer_and_its_actions() -> Answer {
     let (_site, browser) = led(5, 42).await?;
-    run(&browser, "partition n1 | n2 | n3 | n4 n5").await?;
+    run(&browser, "run 1s; partition n1 | n2 | n3 | n4 n5").await?;
     // the visitor's own requests come from the prompt, so these clients start at c2
     for client in 2..=5 {
         let line = format!("c{client}: put a 1 --endpoints=n{client} --command-timeout=100ms");

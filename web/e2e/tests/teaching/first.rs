@@ -112,7 +112,7 @@ async fn one_click_writes_a_key_and_the_next_reads_it() -> Answer {
     browser.until("document.querySelector('.prompt input').placeholder === 'get pet'").await?;
     type_line(&browser, "").await?;
     browser.eval("window.lab.play()").await?;
-    browser.until("document.querySelector('.terminal .lines').innerText.includes('cat')").await?;
+    browser.sees(".terminal .stdout", "cat").await?;
     // the reason for the headline is one click away
     run(&browser, "crash leader").await?;
     run(&browser, "run until leader").await?;

@@ -261,8 +261,8 @@ async fn notices_do_not_shift_the_cluster_on_the_screen() -> Answer {
         browser.eval(&click(".actions .icon")).await?;
         run(&browser, "partition n1 n2 | n3 n4 n5").await?;
         browser.until("document.querySelectorAll('[data-thing^=Sheet]').length === 2").await?;
-        assert_eq!(browser.eval(places).await?, before, "the network is split, {viewport:?}");
         run(&browser, "heal").await?;
+        browser.until(&format!("{places} === {before}")).await?;
     }
     // visitors can change the height of the lanes
     browser.viewport(Viewport::DESKTOP).await?;

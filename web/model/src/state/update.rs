@@ -112,6 +112,8 @@ impl State {
             Msg::Speak(language) => self.speak(language),
             Msg::Present => self.ui.presenting ^= true,
             Msg::Dialog(dialog) => self.show_dialog(dialog),
+            // a hidden ring keeps its size, so that it is there at once for the focus
+            Msg::Resize(room) if room.width == 0 => {}
             Msg::Resize(room) => self.ui.room = room,
             Msg::ResizeStage(room) => self.ui.stage = room,
             Msg::Notify(notice) => self.ui.notice = Some(notice),

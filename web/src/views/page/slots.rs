@@ -171,8 +171,10 @@ impl Slots {
 
         let is_guided = is_story || guide.reading().is_some_and(|it| !it.answers.has_acted);
         let composer = is_composing.then(|| composer::composer(view, &self.on));
-        let keeps_answers =
-            is_composing && matches!(guide, Guide::Visitor) && ui.width == Width::Wide;
+        let keeps_answers = is_composing
+            && matches!(guide, Guide::Visitor)
+            && ui.width == Width::Wide
+            && !ui.presenting;
         html! {
             <Card terminals={self.terminals(view)} {suggestion} {quoted} draft={ui.draft.clone()} {advised}
                 shows_answers={ui.has_typed || !is_guided} {keeps_answers} {composer} />

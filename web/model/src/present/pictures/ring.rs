@@ -9,10 +9,7 @@ use super::{
         store::KEYS,
     },
 };
-use crate::present::cluster::{
-    frame::{Frame, PacketView},
-    message::Class,
-};
+use crate::present::cluster::{frame::PacketView, message::Class};
 use engine::{
     base::{Index, MachineId},
     etcd::{
@@ -57,12 +54,12 @@ pub enum Phrase {
     TakeOver,
 }
 
-/// Returns the intents of a frame's packets. Routine has none: dialling, a member's entries about
+/// Returns the intents of these packets. Routine has none: dialling, a member's entries about
 /// itself, and whatever the receiver already knows.
-pub fn intents(world: &World, frame: &Frame, rows: &Rows) -> BTreeMap<PacketId, Intent> {
+pub fn intents(world: &World, views: &[&PacketView], rows: &Rows) -> BTreeMap<PacketId, Intent> {
     let packets = world.packets().chain(world.held());
     let intents = packets.filter_map(|packet| {
-        let view = frame.packet(packet.id)?;
+        let view = views.iter().find(|view| view.id == packet.id)?;
         let intent = if let Body::Raft(message) | Body::Snapshot { message, .. } = &packet.body {
             of_raft_message(world, rows, view, message)
         } else {
@@ -159,4 +156,11 @@ pub fn last_event(world: &World, member: MachineId, cursor: &Cursor) -> Option<L
 
 fn server(world: &World, member: MachineId) -> Option<&EtcdServer> {
     world.machine(member)?.server.as_ref()
+}
+
+/// Returns true while a client generates load. That's the only command that is neither a call of
+/// etcdctl nor a program.
+pub fn has_load(world: &World) -> bool {
+    let mut commands = world.clients().flat_map(|client| client.commands());
+    commands.any(|(_, command)| command.call().is_none() && command.program().is_none())
 }

@@ -19,7 +19,7 @@ use panes::{Panes, Width};
 /// The state that only this visitor's page has.
 #[derive(Default)]
 pub struct UiState {
-    /// The measured size of the cluster's picture. It's 0 at the other levels.
+    /// The size that the ring had when it was last seen.
     pub room: Room,
     /// The stage at any level, in the units of a scene.
     pub stage: Room,
@@ -73,6 +73,11 @@ pub struct Sight {
 }
 
 impl UiState {
+    /// Returns the room for the ring. Until that has been seen, the stage's is a good guess.
+    pub fn ring_room(&self) -> Room {
+        if self.room.width > 0 { self.room } else { self.stage }
+    }
+
     pub fn sight(&self) -> Sight {
         Sight { level: self.level, member: self.member.filter(|_| self.level.has_member()) }
     }

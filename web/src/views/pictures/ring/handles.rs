@@ -9,11 +9,14 @@ use model::{
 
 /// The corner into which a member is dragged to remove it.
 const BIN_WIDTH: Em = Em(5.8);
+const PHONE_WIDTH: Em = Em(34.0);
 
 impl Drawing<'_> {
     pub(super) fn handles(&self, scene: &mut Scene, handles: &mut HandleBuilder) {
         // on a phone, a finger that moves across a text's picture wants to scroll
-        if handles.visibility == Visibility::Shown || self.measures.has_side_cards {
+        if handles.visibility == Visibility::Shown
+            || self.hints.stage.width() > self.theme.px(PHONE_WIDTH)
+        {
             handles.gestures.sides = Some(self.frame.sides.clone());
             self.member_handles(handles);
         }

@@ -8,8 +8,8 @@ use model::{
         store::{Change, History},
     },
     scene::{
-        Anchor, Axis, Beat, Element, ElementKind, Exit, Hue, Rect, Ring, Scale, Scene, Shape,
-        Style, Text, Tone,
+        Anchor, Axis, Beat, Element, ElementKind, Exit, Hue, Origin, Rect, Ring, Scale, Scene,
+        Shape, Style, Text, Tone,
     },
 };
 
@@ -78,7 +78,15 @@ impl Drawing<'_> {
             frame: line,
             present_x: line.right,
         };
-        self.painter.generations(scene, &bands);
+        let mut drawn = Scene::default();
+        self.painter.generations(&mut drawn, &bands);
+        for mut element in drawn.elements {
+            // only your own change flies from its entry, because one thing that moves is enough
+            if element.hue != Hue::You {
+                element.origin = Origin::InPlace;
+            }
+            scene.add(element);
+        }
         self.revisions(scene, &bands, numbers);
     }
 

@@ -26,6 +26,8 @@ const LOW_DOCK_LINE: Em = Em(3.2);
 const TOP_MARGIN: Em = Em(5.5);
 /// A card of one line needs no more than this.
 const LINE_CARD_WIDTH: Em = Em(19.0);
+/// A wider ring needs more: this part of its width.
+const MIN_ASPECT: f32 = 0.62;
 const MAX_DOCK_WIDTH: Em = Em(30.0);
 /// A card's width counts from the middle of its circle.
 const CARD_SHARE: f32 = 0.305;
@@ -76,7 +78,7 @@ impl Measures {
             // the fold of all earlier entries takes no room
             indexes: entries + 1,
             revisions: entries - usize::from(hints.has_long_keys),
-            fold_step: 1,
+            fold_step: if entries == MAX_ENTRIES as usize { hints.fold_step() } else { 1 },
             has_one_key: true,
         };
         Measures { capacity, has_side_cards, card_width, radius }
@@ -121,8 +123,8 @@ impl Layout {
         let mut cards = BTreeMap::new();
         let is_ample = stage.height() >= theme.px(AMPLE_HEIGHT);
         let inset = (stage.width() - measures.card_width) / 2;
-        let leaves_room =
-            |it: &CardDetail| stage.height() - it.height(theme) >= theme.px(ABOVE_DOCKED_CARD);
+        let above = theme.px(ABOVE_DOCKED_CARD).max((stage.width() as f32 * MIN_ASPECT) as i32);
+        let leaves_room = |it: &CardDetail| stage.height() - it.height(theme) >= above;
         if has_cards
             && has_dock
             && let Some(detail) =

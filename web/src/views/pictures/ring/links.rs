@@ -7,7 +7,10 @@ use super::{
 };
 use engine::sim::Peer;
 use model::{
-    present::cluster::frame::{LinkView, PacketView, Role},
+    present::cluster::{
+        frame::{LinkView, PacketView, Role},
+        message::Class,
+    },
     scene::{
         Control, CubicBezier, Element, ElementKind, Hue, PointF, Polyline, Rect, Ring, Scene,
         Shape, Style,
@@ -51,7 +54,7 @@ impl Drawing<'_> {
         Polyline::straight(line.start(), end)
     }
 
-    fn is_cut(&self, from: &Seat, to: &Seat) -> bool {
+    pub(super) fn is_cut(&self, from: &Seat, to: &Seat) -> bool {
         self.world.network().is_cut(Peer::Member(from.member), Peer::Member(to.member))
     }
 
@@ -130,6 +133,7 @@ impl Drawing<'_> {
     /// Returns true if a message with words has drawn the link in its own colour.
     fn is_busy(&self, scene: &Scene, link: &LinkView) -> bool {
         self.packets_on(link)
+            .filter(|it| it.class != Class::Snapshot)
             .any(|packet| scene.find(&ElementKind::Track(packet.id).shared()).is_some())
     }
 

@@ -9,11 +9,14 @@ use model::{
         rows::{Row, Rows},
     },
     scene::{
-        Anchor, Axis, Control, ElementKind, Em, Hue, Rect, Ring, Scale, Scene, Shape, Style, Text,
-        Tone,
+        Anchor, Axis, Control, ElementKind, Em, Hue, Origin, Point, Rect, Ring, Scale, Scene,
+        Shape, Style, Text, Tone,
     },
 };
+use std::{collections::BTreeSet, iter::repeat_n};
 
+/// The fold of the earlier entries, and two more.
+const MIN_COLUMNS: usize = 3;
 /// No column is wider, however long its value.
 const MAX_ENTRY_WIDTH: Em = Em(6.0);
 
@@ -21,7 +24,9 @@ const MAX_ENTRY_WIDTH: Em = Em(6.0);
 pub(super) fn entry_widths(painter: &Painter, rows: &Rows) -> Vec<i32> {
     let theme = &painter.theme;
     let mut widths = vec![theme.button_height; rows.indexes.len()];
-    for cell in rows.rows.iter().flat_map(|row| &row.log).flat_map(|log| &log.cells) {
+    let mut measured = BTreeSet::new();
+    let cells = rows.rows.iter().flat_map(|row| &row.log).flat_map(|log| &log.cells);
+    for cell in cells.filter(|cell| measured.insert((cell.piece.to, cell.term))) {
         let word = match &cell.entry {
             Some(entry) if entry.label.purpose == Purpose::NewLeader => {
                 Text::words(painter.words.map.term(entry.term))
@@ -63,18 +68,25 @@ impl Drawing<'_> {
         }
     }
 
-    /// Shares a width evenly, except that a long word gets what the short ones can spare.
+    /// Shares a width evenly, except that a long word gets what the short ones can spare. If
+    /// that isn't enough, the oldest entry folds.
     fn column_widths(&self, width: i32) -> Vec<i32> {
         let mut needed = self.entry_widths.clone();
         needed.resize(self.measures.capacity.indexes, 0);
-        let needed = &needed[1..];
+        let subjects = [self.rows.focus.index, self.rows.agreement.conflict()];
+        let is_spare =
+            |oldest: &Column| !subjects.iter().flatten().any(|it| oldest.has(*it as i64));
+        let can_fold = needed.len() > MIN_COLUMNS
+            && !self.hints.is_guided
+            && self.rows.indexes.get(1).is_some_and(is_spare);
+        let folded = if can_fold && needed[1..].iter().sum::<i32>() > width { 2 } else { 1 };
 
+        let needed = &needed[folded..];
         let even = width / needed.len() as i32;
-        let fits = |least: &i32| needed.iter().map(|it| it.max(least)).sum::<i32>() <= width;
-        let least = (0..=even).rfind(fits);
-        [0].into_iter()
-            .chain(needed.iter().map(|it| least.map_or(even, |least| least.max(*it))))
-            .collect()
+        let least =
+            (0..=even).rfind(|least| needed.iter().map(|it| it.max(least)).sum::<i32>() <= width);
+        let widths = needed.iter().map(|it| least.map_or(even, |least| least.max(*it)));
+        repeat_n(0, folded).chain(widths).collect()
     }
 
     pub(super) fn wordless_log(&self, scene: &mut Scene, row: &Row, line: Rect) {
@@ -141,6 +153,13 @@ impl Drawing<'_> {
         for mut element in drawn.elements {
             // the rows open an index on a click. Here, the handles explain the entry
             element.control = Control::None;
+            // its message has already crossed the ring, so it only has to get from the circle into the log
+            if let (Origin::Copy(_), Some(seat)) = (&element.origin, self.seat(member)) {
+                let Point { x, y } = seat.center;
+                let start = Rect::around(x, y, element.rect.width(), element.rect.height());
+                element.origin =
+                    if element.hue == Hue::You { Origin::Within(start) } else { Origin::InPlace };
+            }
             // an empty place says "not yet" by itself
             let lacks_one = element.id.kind == ElementKind::Missing
                 && row.log.as_ref().is_ok_and(|log| log.behind == 1);

@@ -7,7 +7,7 @@ use model::{
     present::{
         cluster::{frame::PacketView, message::Class},
         pictures::{
-            ring::{Intent, Phrase, intents},
+            ring::{Intent, Phrase, has_load, intents},
             rows::request::Answer,
         },
     },
@@ -20,7 +20,7 @@ use model::{
 use std::cmp::Reverse;
 
 pub(super) const MAX_WORDS_WIDTH: Em = Em(11.5);
-/// With more members or more messages that matter, only one of each kind has words.
+/// With more members, or twice as many messages that matter, only one of each kind has words.
 const CROWD: usize = 6;
 /// How far a held message gets, from 0 to 1.
 const HELD_AT: f64 = 0.2;
@@ -80,11 +80,24 @@ impl Drawing<'_> {
 
     /// Chooses the messages that get words: at most one in each direction of a link.
     fn worded(&self) -> Vec<(&PacketView, Intent)> {
-        if self.is_flood {
-            return Vec::new();
-        }
-        let mut intents = intents(self.world, self.frame, self.rows);
-        let all = self.frame.packets.iter().filter_map(|it| Some((it, intents.remove(&it.id)?)));
+        // under a load, words on every write would only flicker
+        let is_busy = self.is_flood || has_load(self.world);
+        let is_rare = |it: &PacketView| {
+            matches!(
+                it.class,
+                Class::PreVote
+                    | Class::PreVoteAnswer
+                    | Class::Vote
+                    | Class::VoteAnswer
+                    | Class::Snapshot
+            )
+        };
+        let packets = Vec::from_iter(
+            self.frame.packets.iter().filter(|it| !is_busy || is_rare(it) || self.is_followed(it)),
+        );
+
+        let mut intents = intents(self.world, &packets, self.rows);
+        let all = packets.into_iter().filter_map(|it| Some((it, intents.remove(&it.id)?)));
         let mut all =
             Vec::from_iter(all.filter(|(packet, intent)| {
                 self.matters(packet, intent) && self.has_clear_way(packet)
@@ -92,12 +105,14 @@ impl Drawing<'_> {
 
         // the last one to arrive keeps its words all the way, so they don't jump to another
         all.sort_by_key(|(packet, _)| Reverse((self.is_yours(packet), packet.due)));
-        let is_crowd = all.len().max(self.layout.seats.len()) > CROWD || self.options.is_miniature;
+        let is_crowd =
+            self.layout.seats.len() > CROWD || all.len() > 2 * CROWD || self.options.is_miniature;
+        let connection = |it: &PacketView| (it.from, it.to, it.class == Class::Snapshot);
         let mut worded: Vec<(&PacketView, Intent)> = Vec::new();
         for (packet, intent) in all {
             let is_one_enough = is_crowd || intent == Intent::Phrase(Phrase::Heartbeat);
             let is_repeated = worded.iter().any(|(other, _)| {
-                (other.from, other.to) == (packet.from, packet.to)
+                connection(other) == connection(packet)
                     || is_one_enough
                         && (other.class, other.refuses) == (packet.class, packet.refuses)
             });
@@ -108,10 +123,12 @@ impl Drawing<'_> {
         worded
     }
 
-    /// Without cards, the picture is about who leads. With them, a heartbeat is routine.
+    /// Without cards, the picture is about who leads. With them, a heartbeat is routine, unless it
+    /// passes a snapshot.
     fn matters(&self, packet: &PacketView, intent: &Intent) -> bool {
         if self.has_cards {
-            *intent != Intent::Phrase(Phrase::Heartbeat)
+            let is_beside = |it: &PacketView| it.class == Class::Snapshot && it.to == packet.to;
+            *intent != Intent::Phrase(Phrase::Heartbeat) || self.frame.packets.iter().any(is_beside)
         } else {
             !matches!(packet.class, Class::Append | Class::AppendAnswer)
         }
@@ -127,8 +144,11 @@ impl Drawing<'_> {
     }
 
     fn is_yours(&self, packet: &PacketView) -> bool {
-        [packet.from, packet.to].contains(&Peer::Client(TERMINAL))
-            || self.rows.requests().any(|it| it.packets.contains(&packet.id))
+        [packet.from, packet.to].contains(&Peer::Client(TERMINAL)) || self.is_followed(packet)
+    }
+
+    fn is_followed(&self, packet: &PacketView) -> bool {
+        self.rows.requests().any(|it| it.packets.contains(&packet.id))
     }
 
     /// Returns the line along which a message travels. A client that isn't drawn has none.
@@ -146,7 +166,17 @@ impl Drawing<'_> {
             (Peer::Member(member), Peer::Client(client)) => {
                 from_client(client, member).map(Polyline::reversed)
             }
-            (from, to) => self.ends(from, to).map(|(from, to)| self.passable(from, to)),
+            (from, to) => {
+                let (from, to) = self.ends(from, to)?;
+                if packet.class != Class::Snapshot || self.is_cut(from, to) {
+                    return Some(self.passable(from, to));
+                }
+                // a snapshot has a connection of its own, so it holds up no heartbeat
+                let ([from, to], aside) =
+                    ([from.center, to.center].map(PointF::from), f64::from(self.layout.radius));
+                let (start, end) = (from.beside(to, aside), to.beside(from, -aside));
+                Some(Polyline::straight(start.towards(end, aside), end.towards(start, aside)))
+            }
         }
     }
 

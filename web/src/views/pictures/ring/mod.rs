@@ -69,7 +69,7 @@ struct Drawing<'a> {
     entry_widths: Vec<i32>,
     /// Until the first request, the logs and the stores have nothing to show.
     has_cards: bool,
-    /// So much is happening that words on messages would only flicker.
+    /// So much is happening that no one could follow it.
     is_flood: bool,
 }
 

@@ -15,7 +15,7 @@ const NEAR_BUSY_LINK: usize = 2;
 const NEAR_OTHER_MEMBER: usize = 2;
 const ON_BUSY_LINK: usize = 6;
 /// Half the width of a message's words.
-const MESSAGE_REACH: Em = Em(4.2);
+const MESSAGE_REACH: Em = Em(3.7);
 
 /// The side of a card that is tried first.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -90,11 +90,10 @@ impl<'a> FreeSpace<'a> {
         }
 
         let best = self.find(seat, size, Prefer::Above)?;
-        let wide = self
-            .layout
-            .cards
-            .get(&seat.member)
-            .map(|card| best.with_x_of(card.body.expand(self.theme.margin)));
+        let wide = self.layout.cards.get(&seat.member).map(|card| match seat.outward {
+            Outward::Left => Rect { left: card.rect.left, right: card.body.right, ..best },
+            Outward::Right => Rect { left: card.body.left, right: card.rect.right, ..best },
+        });
         let is_as_good = |wide: &Rect| {
             wide.contains_rect(best)
                 && self.is_free(*wide)

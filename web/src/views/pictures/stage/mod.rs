@@ -80,7 +80,7 @@ impl Picture {
         // beside a second run, the ring has only half of the stage
         let is_ring = ui.level == Level::Cluster;
         let (room, min_width) =
-            if is_ring { (ui.room, 0) } else { (ui.stage, theme.px(MIN_WIDTH)) };
+            if is_ring { (ui.ring_room(), 0) } else { (ui.stage, theme.px(MIN_WIDTH)) };
         let stage = Rect::from_size((room.width as i32).max(min_width), room.height as i32);
         let subjects = match state.member() {
             Some(member) if guide.reading().is_some() => subjects_of_lesson(world, member),

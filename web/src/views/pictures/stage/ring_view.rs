@@ -32,7 +32,7 @@ pub fn ring(
     pacer: &mut Pacer,
     on: &Callback<Msg>,
 ) -> Html {
-    if state.ui.room.width == 0 {
+    if state.ui.ring_room().width == 0 {
         return Html::default();
     }
     let Picture { rows, scene, gestures, .. } =

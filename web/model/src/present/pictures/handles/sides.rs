@@ -60,6 +60,9 @@ impl Sides {
 
     /// Takes members to the side of another one.
     pub fn take(&self, members: &[MachineId], to: MachineId) -> Option<Vec<Command>> {
+        if members.iter().all(|member| self.side_of(*member) == self.side_of(to)) {
+            return None;
+        }
         let mut groups = self.groups.clone();
         groups.iter_mut().for_each(|group| group.retain(|id| !members.contains(id)));
         groups[self.side_of(to)?].extend(members);

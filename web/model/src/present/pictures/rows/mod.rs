@@ -161,7 +161,10 @@ impl Rows {
         let pending = script.as_ref().map_or(&[][..], |script| &script.pending);
         let before = (!pending.is_empty()).then(|| timeline.world_at(timeline.cursor() - 1));
         let members = Contents::all(source, script.as_ref(), before.as_ref(), disks);
-        let pins = source.lesson.map(|it| Pins::find(it, &members)).unwrap_or_default();
+        let pins = source
+            .lesson
+            .map(|it| Pins::find(it, &members, capacity.has_one_key))
+            .unwrap_or_default();
         let request = match &script {
             Some(script) => Request::of_story(timeline, script),
             None => Request::followed(timeline, source.followed)

@@ -38,7 +38,8 @@ impl Pins {
             && !reading.needs_prompt()
     }
 
-    pub fn find(reading: &Reading, members: &[Contents]) -> Pins {
+    /// On the ring, a member's name means its circle, and not an old entry that mentions it.
+    pub fn find(reading: &Reading, members: &[Contents], is_ring: bool) -> Pins {
         let mut pins = Pins::default();
         if let Some(Clause::Key { key, .. }) = reading.proven() {
             pins.keys.push(key.as_bytes().into());
@@ -52,6 +53,9 @@ impl Pins {
         }
 
         for (at, light) in &reading.picture().lights {
+            if is_ring && members.iter().any(|member| member.view.id.to_string() == *light) {
+                continue;
+            }
             let named = members.iter().filter(|member| at.is_none_or(|id| id == member.view.id));
             pins.add_newest(&Vec::from_iter(named), light);
         }

@@ -259,3 +259,29 @@ fn a_message_keeps_flying_while_the_view_changes() {
     let keyframes = message.keyframes(clock, 0.05).expect("it flies");
     assert_eq!(keyframes.poses.last(), Some(&(1.0, message.destination(clock))));
 }
+
+#[test]
+fn a_deleted_key_is_not_among_the_other_keys() {
+    let scene = ring(&after(3, "put a 1; put b 1; del a; put c 1; run 100ms"));
+    shows(&scene, Some(1), &["+1 key"]);
+}
+
+#[test]
+fn a_healthy_follower_never_turns_red_while_another_log_differs() {
+    let mut lab = after(
+        3,
+        "put a 1; isolate n1; request c2 put a 2 --endpoints=n1; run 4s; request c1 put a 3 --endpoints=n2",
+    );
+    for _ in 0..80 {
+        lab.forward();
+        let scene = ring(&lab);
+        assert!(![2, 3].map(|id| texts(&scene, Some(id)).concat()).concat().contains("old"));
+    }
+    assert!(texts(&ring(&lab), Some(1)).concat().contains("term 2"));
+}
+
+#[test]
+fn a_lease_stays_in_sight_while_there_is_no_leader() {
+    let scene = ring(&after(3, "lease grant 60; run 100ms; crash n1"));
+    assert_eq!(count(&scene, |it| matches!(it.id.kind, ElementKind::Inner(Inner::Lease(_)))), 1);
+}

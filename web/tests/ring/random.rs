@@ -16,9 +16,9 @@ use model::{
 use std::collections::BTreeSet;
 use web::views::pictures::stage::Picture;
 
-/// A laptop, a larger window, beside a lesson, a tablet, above the terminal, a comparison, a phone, and a small frame.
+/// A laptop, a slide, beside a lesson, a tablet, above the terminal, a comparison, a phone, and a small frame.
 const ROOMS: [(i32, i32); 8] =
-    [LAPTOP, (1042, 736), (812, 556), (636, 604), (994, 280), (497, 440), (374, 500), (380, 290)];
+    [LAPTOP, (545, 450), (812, 556), (636, 604), (994, 280), (497, 440), (374, 500), (380, 290)];
 
 /// Returns a sentence for each pair of cards, circles, notes and tags that overlap.
 fn covered(scene: &Scene) -> Vec<String> {
@@ -44,7 +44,7 @@ fn covered(scene: &Scene) -> Vec<String> {
             && card.id.member == circle.id.member
     };
     let pairs =
-        pairs.filter(|(one, other)| one.rect.intersects(other.rect) && !is_own_card(one, other));
+        pairs.filter(|(one, other)| one.rect.intersects(other.rect) && !is_own_card(other, one));
     pairs.map(|(one, other)| format!("{} covers {}", one.id, other.id)).collect()
 }
 
@@ -115,10 +115,12 @@ fn is_true_message(
 
     let detour = sender.distance(start) + start.distance(end) + end.distance(receiver)
         - sender.distance(receiver);
+    // a snapshot travels beside its link
+    let tolerance = if matches!(packet.body, Body::Snapshot { .. }) { 40.0 } else { 16.0 };
     let mut sheets = scene.elements.iter().filter(|it| matches!(it.id.kind, ElementKind::Sheet(_)));
     let has_crossed =
         sheets.any(|it| it.rect.contains(end.round()) && !it.rect.contains(sender.round()));
-    (flight.sent, flight.due) == (packet.sent, packet.due) && detour < 16.0 && !has_crossed
+    (flight.sent, flight.due) == (packet.sent, packet.due) && detour < tolerance && !has_crossed
 }
 
 fn fits(words: Words, said: &str, message: &Message) -> bool {

@@ -156,14 +156,8 @@ async fn a_client_is_a_tag_with_its_last_answer_and_its_actions() -> Answer {
     browser.until("document.querySelectorAll('.client').length === 4").await?;
     browser.shots("four-clients").await?;
 
-    let told = "[...document.querySelectorAll('.client')].map(card => \
-        [card.getAttribute('aria-label'), card.querySelector('title')?.textContent])";
-    let told = browser.eval(told).await?;
-    for card in told.as_array().expect("the cards") {
-        assert!(card[0].as_str().is_some_and(|name| name.contains("deadline exceeded")), "{told}");
-        assert!(card[1].as_str().is_some_and(|hint| hint.contains("deadline exceeded")), "{told}");
-    }
-    browser.point_and_click(".client", "c2").await?;
+    browser.point_and_click(".client[aria-label*='deadline exceeded']", "c2").await?;
+    browser.sees(".actions", "deadline exceeded").await?;
     browser.assert_in_sight(".actions button", "Pause").await
 }
 

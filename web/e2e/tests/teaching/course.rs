@@ -203,7 +203,7 @@ async fn no_english_is_left_in_the_chinese_page() -> Answer {
         }
         found.extend(browser.eval(SENTENCES).await?.as_array().cloned().unwrap_or_default());
     }
-    for dialog in ["header.top .pill", "[data-item=checks]", "[data-item=help]"] {
+    for dialog in ["header.top .lessons", "[data-item=checks]", "[data-item=help]"] {
         browser.eval(&format!("{press}(document.querySelector('{dialog}'))")).await?;
         browser.until("!!document.querySelector('dialog[open]')").await?;
         found.extend(browser.eval(SENTENCES).await?.as_array().cloned().unwrap_or_default());

@@ -97,7 +97,9 @@ async fn a_step_that_is_marked_in_red_fails_and_the_record_says_so() -> Answer {
     click(&browser, "End the rehearsal").await?;
     click(&browser, "Bring it back").await?;
     browser
-        .until("document.querySelector('.stage [data-thing$=Term]').textContent.startsWith('3.')")
+        .until(
+            "document.querySelector('.stage [data-thing*=Trouble]').textContent.startsWith('3.')",
+        )
         .await?;
     browser.assert_quiet().await
 }

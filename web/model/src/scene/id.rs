@@ -134,7 +134,7 @@ pub enum ElementKind {
 
     /// The followed request, by the moment at which it began.
     Request(MomentId),
-    /// A part of the tally of the second request that is drawn.
+    /// The second of its kind at a member: a part of another request's tally, or a repeated entry.
     Second(Box<ElementKind>),
     /// The cable from the client's card to the member that has its request.
     Thread,
@@ -227,9 +227,10 @@ pub enum Ring {
     /// The ground of a network that is whole.
     Network,
     Card,
+    Shadow,
     /// A member's name on a card that lies away from its circle.
     CardName,
-    AxisName(Axis),
+
     /// An index at which a member has no entry.
     Hole(Index),
     /// A link as a control, its line, and the mark of its cut.
@@ -242,8 +243,7 @@ pub enum Ring {
     Packet(PacketId),
     /// The way that it has come, while it stands still.
     Tail(PacketId),
-    /// The arrow from the member that has your request to the leader that it has passed it to.
-    Forward,
+
     /// The dot at which a cable meets its member.
     CableEnd,
     /// The tags at a member: a client, a client's faulty link, and its own nth trouble.
@@ -266,11 +266,12 @@ impl Ring {
     fn layer(self) -> Layer {
         use Ring::*;
         match self {
-            Network | Card => Layer::Ground,
+            Network => Layer::Ground,
             Down | CableEnd => Layer::Badges,
-            Halo | Rim | TimerTrack | Link(..) | Wire(..) | Tail(_) | Forward => Layer::Lines,
-            CardName | AxisName(_) | Hole(_) | Client(_) | ClientLink(_) | Trouble(_)
-            | MoreTags => Layer::Elements,
+            Card | Shadow | Halo | Rim | TimerTrack | Link(..) | Wire(..) | Tail(_) => Layer::Lines,
+            CardName | Hole(_) | Client(_) | ClientLink(_) | Trouble(_) | MoreTags => {
+                Layer::Elements
+            }
             Tear(..) | Pile(..) | Packet(_) => Layer::Losses,
         }
     }

@@ -19,8 +19,9 @@ pub enum Style {
     Card,
     Idle,
     Lit,
-    /// A card with a soft edge in place of an outline.
+    /// A card of the ring, and its shadow. A filter would be painted again for each frame.
     Raised,
+    Shadow,
     /// A generation or a row of the database, and a generation that has a watcher.
     Band,
     Watched,
@@ -74,6 +75,7 @@ impl Style {
             Style::Memory => "is-memory",
             Style::Card => "is-card",
             Style::Raised => "is-raised",
+            Style::Shadow => "is-shadow",
             Style::Idle => "is-idle",
             Style::Band => "is-band",
             Style::Watched => "is-watched",
@@ -98,7 +100,6 @@ impl Style {
             Style::Heavy => "is-heavy",
             Style::Broken => "is-broken",
             Style::Link => "is-link",
-
             Style::Track => "is-track",
             Style::Reach => "is-reach",
         }
@@ -174,8 +175,6 @@ pub enum Tone {
     Alarm,
     /// For a text on a solid element.
     Inverse,
-    /// It has a plain ground of its own.
-    Neutral,
 }
 
 impl Tone {
@@ -185,7 +184,7 @@ impl Tone {
             Tone::Muted => "in-muted",
             Tone::Alarm => "in-alarm",
             Tone::Hue => "in-hue",
-            Tone::Neutral => "on-neutral",
+
             Tone::Inverse => "in-inverse",
         }
     }

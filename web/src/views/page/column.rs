@@ -12,6 +12,9 @@ use model::state::{
 };
 use yew::prelude::*;
 
+/// The tour stays on offer for this many actions. After that, it's among the stories.
+const NEWCOMER_ACTIONS: usize = 2;
+
 pub(super) fn column(view: &View, card: Html, level: &LevelParts, on: &Callback<Msg>) -> Html {
     let View { words, state, .. } = *view;
     html! {
@@ -53,13 +56,19 @@ fn below(view: &View, level: &LevelParts, on: &Callback<Msg>) -> Html {
 
     let is_card_full = state.lab.owed().len() > 1 || state.lab.scrollback.current(&[]).len() > 2;
     let has_tips = matches!(state.guide, Guide::Visitor) && !state.is_embedded && !is_card_full;
+    let is_new =
+        ui.level == Level::Cluster && state.lab.timeline().acts().len() <= NEWCOMER_ACTIONS;
     let note = if has_tips && composer::is_shown(state) { composer::note(view) } else { None };
     html! {
         <div class="below">
             { level.column.clone() }
             if let Some(versions) = &view.rehearsal { { rehearsal::record(words, versions, on) } }
             if let Some(note) = note { <p class="card-note">{ note }</p> }
-            if has_tips && classes::is_first_screen(view) { { next::doors(view, on) } }
+            if has_tips && classes::is_first_screen(view) {
+                { next::doors(view, on) }
+            } else if has_tips && is_new && note.is_none() {
+                { next::tour_link(view, on) }
+            }
         </div>
     }
 }

@@ -135,3 +135,8 @@ pub(super) fn doors(view: &View, on: &Callback<Msg>) -> Html {
         </div>
     }
 }
+
+pub(super) fn tour_link(view: &View, on: &Callback<Msg>) -> Html {
+    let onclick = send(on, Msg::Tour(TourMsg::Begin));
+    html! { <div class="doors later"><button class="door" {onclick}>{ view.words.headline.tour }</button></div> }
+}

@@ -91,8 +91,13 @@ pub fn mark(words: Words, scene: &mut Scene, subjects: &[Subject], world: &World
 }
 
 fn glow(scene: &Scene, at: usize, element: &Element) -> Element {
-    let shape =
-        if let Shape::Box(radius) = element.shape { Shape::Box(radius + 2) } else { Shape::Round };
+    let shape = if let Shape::Box(radius) = element.shape {
+        Shape::Box(radius + 2)
+    } else if element.shape == Shape::Hatch {
+        Shape::Box(2)
+    } else {
+        Shape::Round
+    };
     // a circle's term lies on its rim
     let (member, layer) = if element.id.kind == ElementKind::Member {
         (element.id.member, Layer::Lines)
@@ -105,7 +110,9 @@ fn glow(scene: &Scene, at: usize, element: &Element) -> Element {
     }
     // on the ring, a circle has a rim, and blue would clash with its term
     if let Some(rim) = member.and_then(|member| scene.find(&Ring::Rim.of(member))) {
-        return Element::new(id, rim.rect, rim.shape.clone(), Style::Glow).hue(rim.hue);
+        return Element::new(id, rim.rect.expand(-2), rim.shape.clone(), Style::Glow)
+            .hue(rim.hue)
+            .classes("on-rim");
     }
     let margin = if element.shape == Shape::None { 5 } else { 2 };
     Element::new(id, element.rect.expand(margin), shape, Style::Glow).hue(Hue::You)

@@ -43,8 +43,11 @@ pub fn Card(props: &CardProps) -> Html {
             .collect()
     };
     let lines = lines_of(&current);
-    let earlier =
-        if props.keeps_answers { lines_of(&back.requests_before(&current)) } else { Vec::new() };
+    let shown = if props.keeps_answers {
+        lines_of(&back.with_earlier_requests(current))
+    } else {
+        lines.clone()
+    };
 
     // in a small window, the composer only takes its room if you ask for it
     let is_unfolded = use_state(|| false);
@@ -83,7 +86,7 @@ pub fn Card(props: &CardProps) -> Html {
             }
             <div class={classes!("lines", lines.is_empty().then_some("unused"))} ref={answers} role="log"
                 aria-label={words.terminal.log} tabindex={(!lines.is_empty()).then_some("0")}>
-                if props.shows_answers { { log::lines(&props.terminals, FIRST, &[earlier, lines.clone()].concat()) } }
+                if props.shows_answers { { log::lines(&props.terminals, FIRST, &shown) } }
                 if needs_room && running.is_empty() {
                     <div class="line see-all">
                         <button onclick={send(on, Msg::Pane(Pane::Terminal))}>{ words.terminal.see_all }</button>

@@ -6,7 +6,6 @@ use super::{
     rows::{
         Rows,
         request::{Answer, Progress},
-        store::KEYS,
     },
 };
 use crate::present::cluster::{frame::PacketView, message::Class};
@@ -21,8 +20,9 @@ use engine::{
 };
 use std::collections::BTreeMap;
 
-/// How many revisions are searched for a watcher's last event.
+/// How many revisions, and how many rows of each, are searched for a watcher's last event.
 const SEARCHED_REVISIONS: usize = 16;
+const SEARCHED_ROWS: i64 = 128;
 
 /// What a message wants from its receiver, or tells it.
 #[derive(Clone, PartialEq, Debug)]
@@ -109,16 +109,16 @@ fn of_raft_message(
             return (label.purpose != Purpose::Setup).then_some(Intent::Request(label));
         }
         Class::Append => match &message.entries[..] {
-            [] if message.commit > receiver?.raft_log.committed.max(setup_end) => Phrase::Committed,
+            [] if message.commit > setup_end && advances_commit(receiver?, message) => {
+                Phrase::Committed
+            }
             [] => return None,
             [.., last] if last.index <= setup_end => return None,
             [only] => return Some(of_entry(world, only)),
             all => return Some(Intent::Entries(all.len())),
         },
         Class::AppendAnswer if message.reject => Phrase::Mismatch,
-        Class::AppendAnswer
-            if message.index > receiver?.tracker.get(message.from)?.matched.max(setup_end) =>
-        {
+        Class::AppendAnswer if message.index > setup_end && advances_match(receiver?, message) => {
             Phrase::Stored
         }
         Class::Other if message.msg_type == MessageType::TimeoutNow => Phrase::TakeOver,
@@ -130,6 +130,19 @@ fn of_raft_message(
         | Class::Refusal => return None,
     };
     Some(Intent::Phrase(phrase))
+}
+
+/// Returns true if a follower will learn of a commit from an append without entries.
+fn advances_commit(follower: &raft::Raft, append: &raft::Message) -> bool {
+    let log = &follower.raft_log;
+    append.commit.min(append.index) > log.committed
+        && log.term_or_zero(append.index) == append.log_term
+}
+
+/// Returns true if an answer to an append is news to its leader.
+fn advances_match(leader: &raft::Raft, answer: &raft::Message) -> bool {
+    let is_current = leader.role == raft::Role::Leader && leader.term == answer.term;
+    is_current && leader.tracker.get(answer.from).is_some_and(|it| answer.index > it.matched)
 }
 
 fn of_entry(world: &World, entry: &raft::Entry) -> Intent {
@@ -145,11 +158,13 @@ pub fn last_event(world: &World, member: MachineId, cursor: &Cursor) -> Option<L
     let server = server(world, member)?;
     let watcher = server.watches().watchable().watcher(cursor.id)?;
     let streams = world.client(cursor.client)?.requests.values().filter(|it| it.member == member);
-    let heard = streams.flat_map(|it| it.stream.watches()).filter_map(|watch| watch.heard).max()?;
+    // of several watches, this one may be the slowest
+    let heard = streams.flat_map(|it| it.stream.watches()).filter_map(|watch| watch.heard).min()?;
 
     let revisions = watcher.first_revision.0..=heard.min(watcher.min_revision - 1);
     let mut rows = revisions.rev().take(SEARCHED_REVISIONS).flat_map(|main| {
-        (0..KEYS as i64).map_while(move |sub| server.store().row(Revision { main, sub }))
+        let rows = (0..SEARCHED_ROWS).map_while(|sub| server.store().row(Revision { main, sub }));
+        Vec::from_iter(rows).into_iter().rev()
     });
     rows.find(|row| is_watched(&cursor.watched, &row.kv.key)).map(|row| Label::of_row(&row))
 }
@@ -158,9 +173,8 @@ fn server(world: &World, member: MachineId) -> Option<&EtcdServer> {
     world.machine(member)?.server.as_ref()
 }
 
-/// Returns true while a client generates load. That's the only command that is neither a call of
-/// etcdctl nor a program.
+/// Returns true while a client generates load.
 pub fn has_load(world: &World) -> bool {
     let mut commands = world.clients().flat_map(|client| client.commands());
-    commands.any(|(_, command)| command.call().is_none() && command.program().is_none())
+    commands.any(|(_, command)| command.load().is_some())
 }

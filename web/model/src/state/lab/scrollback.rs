@@ -282,15 +282,37 @@ impl Scrollback {
         blocks
     }
 
-    /// Returns the last few requests of the first terminal that began before these blocks.
-    pub fn requests_before(&self, blocks: &[Block]) -> Vec<Block> {
-        const KEPT: usize = 3;
-        let first = blocks.iter().map(|block| block.line).min();
-        let requests = self.lines_of_cluster().filter(|line| line.has_path).map(|line| line.block);
-        let mut earlier =
-            Vec::from_iter(requests.filter(|it| it.terminal == FIRST && Some(it.line) < first));
-        earlier.dedup();
-        earlier.split_off(earlier.len().saturating_sub(KEPT))
+    /// Adds the first terminal's last requests to these blocks, as far as all have room
+    /// together. Half an answer would only be noise.
+    pub fn with_earlier_requests(&self, mut blocks: Vec<Block>) -> Vec<Block> {
+        /// The card's size, in lines and in letters.
+        const HEIGHT: usize = 7;
+        const WIDTH: usize = 34;
+
+        let height = |block: &Block| -> usize {
+            let lines = self.lines_of(FIRST).filter(|line| line.block == *block);
+            lines
+                .flat_map(|line| line.text.lines().take(HEIGHT + 1))
+                .map(|it| it.len().div_ceil(WIDTH))
+                .sum()
+        };
+
+        let requests =
+            self.lines_of_cluster().rev().filter(|line| line.has_path).map(|line| line.block);
+        let mut used: usize = blocks.iter().take(HEIGHT).map(height).sum();
+
+        for block in requests.filter(|it| it.terminal == FIRST) {
+            if blocks.contains(&block) {
+                continue;
+            }
+            used += height(&block);
+            if used > HEIGHT {
+                break;
+            }
+            let later = blocks.iter().position(|it| it.line > block.line);
+            blocks.insert(later.unwrap_or(0), block);
+        }
+        blocks
     }
 
     /// Returns the blocks that the client's card shows: those of the batch, the last one with an

@@ -7,11 +7,9 @@ words! {
     /// What the rows also say is in their group.
     pub struct RingWords {
         log: "log";
-        index: "index";
-        rev: "rev";
-        no_keys: "no keys yet";
+        index(index: i64): "index {index}";
+        no_keys: "no keys";
         store_is_old: "its store is old";
-        logs_differ(index: u64): "logs differ at {index}";
         compacted(revision: i64): "compacted at {revision}";
         old_revision(revision: i64): "revision {revision}, old";
         timer: "election timer";

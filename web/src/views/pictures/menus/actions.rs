@@ -3,7 +3,7 @@
 
 use crate::{
     ui::{icon, send, translatable},
-    views::pictures::parts::member::state_word,
+    views::pictures::parts::{content::answer_text, member::state_word},
 };
 use engine::{
     base::Time,
@@ -105,6 +105,8 @@ pub fn offer(words: Words, frame: &Frame, selection: Selection) -> Option<Offer>
             };
             if let Some(request) = &client.waits {
                 detail = format!("{detail} · {}", words.stage.asks(request));
+            } else if let Some(answer) = &client.last {
+                detail = format!("{detail} · {}", answer_text(words, answer));
             }
             let (me, member) = (Peer::Client(id), Peer::Member(client.endpoint));
             let (label, action) = match client.paused {

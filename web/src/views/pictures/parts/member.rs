@@ -138,7 +138,7 @@ pub fn state_word(words: Words, view: &MemberView) -> &'static str {
     }
 }
 
-/// The word inside the circle. A plain follower has none: only what differs is labelled.
+/// The short word for a role. A plain follower has none: only what differs is labelled.
 pub fn label(words: Words, view: &MemberView) -> Option<&'static str> {
     match (view.standing, view.role) {
         (Standing::Awaited, _) => Some(words.stage.awaited_short),

@@ -57,7 +57,7 @@ impl Painter<'_> {
     }
 
     /// Returns `put pet cat`, or as much of it as fits.
-    pub fn request_title(&self, request: &Request, width: i32) -> Text {
+    pub(super) fn request_title(&self, request: &Request, width: i32) -> Text {
         let label = &request.label;
         let verb = verb(label);
         let mut titles = Vec::new();

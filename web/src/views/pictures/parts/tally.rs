@@ -184,7 +184,8 @@ impl Painter<'_> {
         } else {
             self.spaced(&title(frame.width())) + self.spaced(&topic)
         };
-        let named = theme.chip_height + theme.stroke;
+        let is_roomy = frame.height() > theme.request_height;
+        let named = theme.chip_height + theme.stroke + if is_roomy { theme.gap } else { 0 };
         let has_names = heading + named * needed + self.spaced(&outcome) <= frame.width()
             && frame.height() >= named + if has_two_lines { theme.line_height } else { 0 };
         let pitch =
@@ -212,7 +213,10 @@ impl Painter<'_> {
         let [opens, fills, _] = boxed.beats();
         let pitch = line.width() / needed as i32;
         for position in 0..needed {
-            let rect = Rect::square(line.take_left(pitch).center(), pitch - theme.stroke);
+            let rect = Rect::square(
+                line.take_left(pitch).center(),
+                (pitch - theme.stroke).min(theme.button_height),
+            );
             scene.add(
                 Element::new(
                     boxed.id(ElementKind::Socket(topic, position)),

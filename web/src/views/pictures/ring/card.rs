@@ -3,7 +3,7 @@
 //! ```text
 //! leader  term 2                  log  [cat][del][dog][owl]
 //! log    [cat][del][dog][owl]     pet = dog      revision 4
-//! index    13   14   15   16
+//!                    index 16
 //! pet    (● cat ×) (● dog >       log  [][][][]    revision 4
 //! rev     2     3   4
 //! ```
@@ -15,28 +15,30 @@ use super::{
     space::{FreeSpace, Prefer},
 };
 use crate::views::pictures::parts::member::label;
+use engine::sim::Peer;
 use model::{
     present::{
         cluster::frame::Role,
         pictures::{parts::Label, rows::Row},
     },
     scene::{
-        Anchor, Axis, Beat, Element, ElementKind, Em, Hue, Origin, Point, Rect, Ring, Scene, Shape,
-        Style, Text, Theme, Tone,
+        Anchor, Axis, Beat, Element, ElementKind, Em, Hue, Origin, Rect, Ring, Scene, Shape, Style,
+        Text, Theme, Tone,
     },
 };
 
-/// The column of the words "log", "index" and "rev".
-pub(super) const LABEL_WIDTH: Em = Em(3.0);
+/// The column of the words "log" and "rev".
+pub(super) const LABEL_WIDTH: Em = Em(2.5);
 pub(super) const TINY_WIDTH: Em = Em(5.9);
 /// In place of a card, a narrow ring has only the newest entry.
 pub(super) const ENTRY_WIDTH: Em = Em(4.8);
-const RULE_HEIGHT: i32 = 1;
+
+const MAX_COUNTED_KEYS: usize = 200;
 const ENTRY_HEIGHT: Em = Em(2.0);
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum CardDetail {
-    /// The role, the numbered log, and the key's generations.
+    /// The role, the log, and the key's generations.
     Full,
     /// The log, and the key's value.
     Short,
@@ -49,7 +51,9 @@ impl CardDetail {
     pub fn height(self, theme: &Theme) -> i32 {
         let entry = theme.px(ENTRY_HEIGHT);
         match self {
-            CardDetail::Full => theme.gap + 3 * theme.button_height + 2 * entry + theme.padding,
+            CardDetail::Full => {
+                2 * (theme.button_height + entry + theme.gap) + theme.chip_height + theme.stroke
+            }
             CardDetail::Short => theme.dot + 2 * entry + theme.margin,
             CardDetail::Line => theme.chip_height + 2 * theme.padding,
             CardDetail::Tiny => theme.gap + 2 * theme.chip_height,
@@ -64,15 +68,19 @@ impl Drawing<'_> {
         }
         let theme = &self.theme;
         if self.has_only_entry(seat) {
-            let size = Rect::from_size(theme.px(ENTRY_WIDTH), theme.chip_height);
-            if let Some(line) = space.place(seat, size, Prefer::Below) {
-                let has_room = self
-                    .entry_widths
-                    .last()
-                    .is_none_or(|width| width + theme.line_height <= line.width());
-                self.narrow_log(scene, row, line, has_room);
+            return self.lone_entry(scene, space, row, seat);
+        }
+        if self.layout.dock.is_some() && self.layout.cards.contains_key(&seat.member) {
+            // with nothing at its circle, it would seem to be the only one without the entry
+            let mut copy = Scene::default();
+            self.lone_entry(&mut copy, space, row, seat);
+            for element in copy.elements {
+                scene.add(Element {
+                    id: ElementKind::Second(Box::new(element.id.kind)).of(seat.member),
+                    takes: None,
+                    ..element
+                });
             }
-            return;
         }
 
         let tiny = || {
@@ -88,8 +96,17 @@ impl Drawing<'_> {
 
         let radius = if detail == CardDetail::Tiny { theme.padding } else { theme.margin };
         let ground =
-            Element::new(Ring::Card.of(seat.member), rect, Shape::Box(radius), Style::Raised);
-        scene.add(ground.origin(Origin::Within(self.layout.disc(seat))));
+            Element::new(Ring::Card.of(seat.member), rect, Shape::Box(radius), Style::Raised)
+                .origin(Origin::Within(self.layout.disc(seat)));
+        let below =
+            Rect { top: rect.top + theme.gap, bottom: rect.bottom + theme.stroke / 2, ..rect };
+        scene.add(Element {
+            id: Ring::Shadow.of(seat.member),
+            rect: below,
+            style: Style::Shadow,
+            ..ground.clone()
+        });
+        scene.add(ground);
         match detail {
             CardDetail::Full => self.full_card(scene, row, body),
             CardDetail::Short => self.short_card(scene, row, body),
@@ -99,18 +116,34 @@ impl Drawing<'_> {
     }
 
     /// Returns true if a member has no card, and its value can go without saying. That isn't so where
-    /// sides are compared, or where a lesson may speak of it.
+    /// sides are compared, where a lesson may speak of it, or at the leader if no card has it.
     fn has_only_entry(&self, seat: &Seat) -> bool {
-        let is_value_wanted = self.layout.sheets.len() > 1 || self.hints.is_guided;
+        let is_only_card =
+            self.layout.cards.is_empty() && self.layout.sheets[seat.sheet].hub == Some(seat.member);
+        let is_value_wanted = is_only_card || self.layout.sheets.len() > 1 || self.hints.is_guided;
         let has_room = seat.pitch > CardDetail::Tiny.height(&self.theme) + self.theme.gap;
         !(self.layout.cards.contains_key(&seat.member) || is_value_wanted && has_room)
+    }
+
+    fn lone_entry(&self, scene: &mut Scene, space: &mut FreeSpace, row: &Row, seat: &Seat) {
+        let theme = &self.theme;
+        let size = Rect::from_size(theme.px(ENTRY_WIDTH), theme.chip_height);
+        if let Some(line) = space.place(seat, size, Prefer::Below) {
+            let width = self.entry_widths.get(self.subject_column());
+            self.narrow_log(
+                scene,
+                row,
+                line,
+                width.is_none_or(|it| it + theme.line_height <= line.width()),
+            );
+        }
     }
 
     fn full_card(&self, scene: &mut Scene, row: &Row, mut body: Rect) {
         let (theme, view) = (&self.theme, &row.member);
         body.take_top(theme.gap);
 
-        let header = &mut body.take_top(theme.button_height);
+        let header = &mut body.take_top(theme.button_height + theme.gap);
         let mut write =
             |kind, wordings, anchor| self.write(scene, row, kind, wordings, header, anchor);
         if self.layout.dock.is_some() {
@@ -128,18 +161,9 @@ impl Drawing<'_> {
             scene,
             row,
             body.take_top(theme.px(ENTRY_HEIGHT)),
-            Some(body.take_top(theme.button_height)),
+            Some(body.take_top(theme.chip_height)),
         );
 
-        // an index and a revision have nothing to do with each other's columns
-        let rule = body
-            .take_top(theme.gap + theme.stroke)
-            .take_top(RULE_HEIGHT)
-            .translate(Point { x: 0, y: -theme.stroke });
-        scene.add(
-            Element::new(ElementKind::Divider.of(view.id), rule, Shape::Box(0), Style::Tinted)
-                .hue(Hue::Grey),
-        );
         self.history(
             scene,
             row,
@@ -164,7 +188,7 @@ impl Drawing<'_> {
             body.left = value.rect.right + theme.padding;
             scene.add(value);
         }
-        self.state(scene, row, body);
+        self.state(scene, row, body, true);
     }
 
     fn line_card(&self, scene: &mut Scene, row: &Row, mut line: Rect) {
@@ -196,7 +220,7 @@ impl Drawing<'_> {
         self.write(scene, row, ElementKind::Title(Axis::Index), title, &mut line, Anchor::Start);
         let width = (self.measures.capacity.indexes as i32 - 1) * (theme.line_height + theme.gap);
         self.wordless_log(scene, row, line.take_left(width).with_height(theme.line_height));
-        self.state(scene, row, line);
+        self.state(scene, row, line, false);
     }
 
     fn tiny_card(&self, scene: &mut Scene, row: &Row, mut body: Rect) {
@@ -205,7 +229,7 @@ impl Drawing<'_> {
         self.narrow_log(scene, row, body.take_top(theme.chip_height), false);
         match self.value(theme, row, body, Anchor::Middle) {
             Some(value) if !row.member.paused => scene.add(value),
-            _ => self.state(scene, row, body.shrink_x(theme.gap)),
+            _ => self.state(scene, row, body.shrink_x(theme.gap), false),
         }
     }
 
@@ -235,7 +259,7 @@ impl Drawing<'_> {
     }
 
     /// Fills a line from the right with what sets a member apart. A plain follower has its revision there.
-    fn state(&self, scene: &mut Scene, row: &Row, mut line: Rect) {
+    fn state(&self, scene: &mut Scene, row: &Row, mut line: Rect, has_value: bool) {
         let (words, view) = (self.painter.words, &row.member);
         let mut write =
             |kind, wordings| self.write(scene, row, kind, wordings, &mut line, Anchor::End);
@@ -262,17 +286,35 @@ impl Drawing<'_> {
         } else {
             write(ElementKind::Revision, plain.into());
         }
+
+        // beside one value, the other keys would seem to be gone
+        if has_value && let Some(others @ 1..) = self.other_keys(row) {
+            let count = vec![Text::note(words.rows.other_keys(others))];
+            self.write(scene, row, ElementKind::MoreKeys, count, &mut line, Anchor::Start);
+        }
     }
 
-    /// Returns true if a member's value is old and its log lacks the newer one. Every follower is a
-    /// message behind its leader, and that's no reason for red.
+    /// Returns true if a member's value is old, and the newer one isn't just about to arrive. Every
+    /// follower is a message behind its leader, and that's no reason for red.
     fn is_stale(&self, row: &Row) -> bool {
-        let lacks_entries = row.log.as_ref().is_ok_and(|log| log.behind > 0)
-            || self.rows.agreement.conflict().is_some();
-        lacks_entries && row.first_history().is_some_and(|history| history.is_old)
+        let view = &row.member;
+        let newest = self
+            .frame
+            .members
+            .iter()
+            .filter(|it| it.cluster == view.cluster)
+            .max_by_key(|it| it.applied);
+        let is_cut_off = newest.is_some_and(|it| {
+            self.world.network().is_cut(Peer::Member(it.id), Peer::Member(view.id))
+        });
+        let lacks_entries = row.log.as_ref().is_ok_and(|log| {
+            log.behind > 0 || self.rows.agreement.conflict() > Some(log.committed)
+        });
+        (lacks_entries || is_cut_off || view.paused)
+            && row.first_history().is_some_and(|history| history.is_old)
     }
 
-    /// Returns the wordings of the most notable fact about a member.
+    /// Returns the wordings of the most notable fact about a store.
     fn store_notes(&self, row: &Row) -> Vec<Text> {
         let words = self.painter.words;
         let Ok(store) = &row.store else { return Vec::new() };
@@ -281,19 +323,23 @@ impl Drawing<'_> {
                 .map(|it| Text::words(it).tone(Tone::Alarm))
                 .into();
         }
-        if let Some(index) = self.rows.agreement.conflict() {
-            return [words.ring.logs_differ(index), words.rows.differ.into()]
-                .map(|it| Text::words(it).tone(Tone::Alarm))
-                .into();
-        }
-        let others =
-            store.count - usize::from(row.first_history().is_some_and(|it| it.modified > 0));
+
+        let others = self.other_keys(row).unwrap_or(0);
         let compacted = (store.compacted > 0).then(|| words.ring.compacted(store.compacted));
         compacted
             .into_iter()
             .chain((others > 0).then(|| words.rows.other_keys(others)))
             .map(Text::note)
             .collect()
+    }
+
+    /// Counts the keys that exist besides the one on the card, unless there are too many for that.
+    fn other_keys(&self, row: &Row) -> Option<usize> {
+        let store = self.world.machine(row.member.id)?.server.as_ref()?.store();
+        let others = store
+            .key_indices()
+            .filter(|(key, index)| index.is_live() && Some(*key) != self.rows.keys.first());
+        (store.tree().len() <= MAX_COUNTED_KEYS).then(|| others.count())
     }
 
     /// Returns `pet = dog`, or as much of it as fits. A member that is down has no value to give, and its

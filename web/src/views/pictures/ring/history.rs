@@ -8,8 +8,8 @@ use model::{
         store::{Change, History},
     },
     scene::{
-        Anchor, Axis, Beat, Element, ElementKind, Exit, Hue, Origin, Rect, Ring, Scale, Scene,
-        Shape, Style, Text, Tone,
+        Anchor, Axis, Beat, Element, ElementKind, Exit, Hue, Origin, Rect, Scale, Scene, Shape,
+        Style, Text, Tone,
     },
 };
 
@@ -80,13 +80,7 @@ impl Drawing<'_> {
         };
         let mut drawn = Scene::default();
         self.painter.generations(&mut drawn, &bands);
-        for mut element in drawn.elements {
-            // only your own change flies from its entry, because one thing that moves is enough
-            if element.hue != Hue::You {
-                element.origin = Origin::InPlace;
-            }
-            scene.add(element);
-        }
+        scene.elements.extend(drawn.elements.into_iter().map(quieten));
         self.revisions(scene, &bands, numbers);
     }
 
@@ -103,7 +97,7 @@ impl Drawing<'_> {
             .collect();
         let mut spare = line.width() - widths.iter().sum::<i32>();
         if spare < 0 {
-            let share = line.width() / widths.len() as i32;
+            let share = line.width() / widths.len().max(1) as i32;
             widths.fill(share);
         }
 
@@ -145,8 +139,8 @@ impl Drawing<'_> {
 
     fn revisions(&self, scene: &mut Scene, bands: &KeyLine, line: Rect) {
         let (theme, row) = (&self.theme, bands.row);
-        let title = vec![Text::note(self.painter.words.ring.rev)];
-        let kind = ElementKind::Ring(Ring::AxisName(Axis::Revision));
+        let title = vec![Text::literal("rev").tone(Tone::Muted)];
+        let kind = ElementKind::Title(Axis::Revision);
         self.write(
             scene,
             row,
@@ -172,4 +166,25 @@ impl Drawing<'_> {
             scene.add(tile.shape(Shape::Round).hue(Hue::You).beat(Beat::Apply));
         }
     }
+}
+
+/// Tones a part of a band down, because on the ring the messages are the subject.
+fn quieten(mut element: Element) -> Element {
+    // only your own change flies from its entry
+    if element.hue != Hue::You {
+        element.origin = Origin::InPlace;
+    }
+
+    element.style = match (&element.id.kind, element.style) {
+        (ElementKind::Version { .. }, _) => Style::Tinted,
+        (ElementKind::Change { .. }, Style::Outlined) => Style::Solid,
+        (ElementKind::Change { .. }, Style::Inverse) => Style::Line,
+        (ElementKind::Generation { .. }, _) => Style::Band,
+        (_, style) => style,
+    };
+    for caption in element.captions.iter_mut().filter(|it| it.tone == Tone::Inverse) {
+        caption.tone = Tone::Hue;
+        element.hue = Hue::You;
+    }
+    element
 }

@@ -17,7 +17,7 @@ use model::{
 use std::{cmp::Reverse, collections::BTreeMap};
 
 /// A narrower stage has tiny cards, and a large one below the ring if that leaves this much height.
-const SIDE_CARDS_WIDTH: Em = Em(46.0);
+const SIDE_CARDS_WIDTH: Em = Em(41.0);
 const ABOVE_DOCKED_CARD: Em = Em(18.5);
 /// From this height on, the dock's tallies name their voters, and a leader in a crowd gets more room.
 const AMPLE_HEIGHT: Em = Em(34.0);
@@ -31,6 +31,7 @@ const MIN_ASPECT: f32 = 0.62;
 const MAX_DOCK_WIDTH: Em = Em(30.0);
 /// A card's width counts from the middle of its circle.
 const CARD_SHARE: f32 = 0.305;
+const MIN_CARD_WIDTH: Em = Em(14.0);
 const MAX_CARD_WIDTH: Em = Em(24.0);
 const CARD_WIDTH_PER_RADIUS: i32 = 9;
 /// The radius on a narrow stage and among more than `FEW_MEMBERS`.
@@ -60,7 +61,8 @@ impl Measures {
         let (theme, width) = (&hints.theme, hints.stage.width());
         let has_side_cards = width >= theme.px(SIDE_CARDS_WIDTH);
         let (card_width, radius) = if has_side_cards {
-            let card_width = ((width as f32 * CARD_SHARE) as i32).min(theme.px(MAX_CARD_WIDTH));
+            let card_width = ((width as f32 * CARD_SHARE) as i32)
+                .clamp(theme.px(MIN_CARD_WIDTH), theme.px(MAX_CARD_WIDTH));
             (card_width, card_width / CARD_WIDTH_PER_RADIUS)
         } else {
             (width.min(theme.px(MAX_DOCK_WIDTH)) - theme.gap, theme.px(SMALL_RADIUS))
@@ -82,6 +84,20 @@ impl Measures {
             has_one_key: true,
         };
         Measures { capacity, has_side_cards, card_width, radius }
+    }
+
+    /// Returns the room that a circle alone needs from its middle outwards.
+    fn clearance(&self, theme: &Theme) -> i32 {
+        with_rim(self.radius, theme) + theme.gap + theme.stroke
+    }
+
+    /// Returns the same with its card. On a narrow stage, that is only `narrow_card` wide.
+    fn reach(&self, narrow_card: i32, theme: &Theme) -> i32 {
+        if self.has_side_cards {
+            self.card_width + theme.padding
+        } else {
+            self.clearance(theme) + narrow_card
+        }
     }
 }
 
@@ -142,7 +158,8 @@ impl Layout {
         };
         let dock = has_dock.then(|| stage.take_bottom(line).shrink_x(inset));
 
-        let mut sheets = seating::sheets(rows, stage, theme);
+        let mut sheets =
+            seating::sheets(rows, stage, measures.reach(theme.px(TINY_WIDTH), theme), theme);
         for sheet in &mut sheets {
             sheet.hub = last_elected(rows, |id| sheet.members.contains(&id));
             sheet.favours_hub =
@@ -271,18 +288,19 @@ fn last_elected(rows: &Rows, is_among: impl Fn(MachineId) -> bool) -> Option<Mac
 }
 
 fn seats(sheets: &[SheetFrame], measures: &Measures, theme: &Theme) -> (Vec<Seat>, Option<Rect>) {
-    let rim = with_rim(measures.radius, theme) + theme.gap + theme.stroke;
-    let reach =
-        |narrow| if measures.has_side_cards { measures.card_width + theme.padding } else { narrow };
     if let [whole] = sheets {
         // a crowd leaves no room between its circles, so its entries need some outside
         let beside = if whole.members.len() > FEW_MEMBERS { theme.px(ENTRY_WIDTH) } else { 0 };
-        let margin = if measures.has_side_cards { theme.px(TOP_MARGIN) } else { rim };
-        let (seats, ellipse) = seating::around(whole, reach(rim + beside), margin, theme);
+        let margin = if measures.has_side_cards && !whole.favours_hub {
+            theme.px(TOP_MARGIN)
+        } else {
+            measures.clearance(theme)
+        };
+        let (seats, ellipse) = seating::around(whole, measures.reach(beside, theme), margin, theme);
         return (seats, (whole.members.len() > 1).then_some(ellipse));
     }
 
-    let reach = reach(rim + theme.px(TINY_WIDTH) + theme.gap);
+    let reach = measures.reach(theme.px(TINY_WIDTH) + theme.gap, theme);
     let arcs =
         sheets.iter().enumerate().map(|(at, sheet)| seating::along_arc(at, sheet, reach, theme));
     (arcs.flatten().collect(), None)

@@ -21,9 +21,6 @@ use model::{
 /// Where a link has the mark of its cut. In the middle, the diagonals' marks would cover each other.
 const CUT_AT: f64 = 0.44;
 
-/// How far the way of a forwarded request bends away from its link, as a part of its length.
-const BOW: f64 = 0.3;
-
 impl Drawing<'_> {
     /// Returns the point on a circle's rim that faces another point.
     pub(super) fn rim(&self, seat: &Seat, towards: PointF) -> PointF {
@@ -80,7 +77,11 @@ impl Drawing<'_> {
             } else {
                 None
             };
-            if let Some((style, hue)) = look {
+            if !(is_cut || link.held || is_selected)
+                && let Some(question) = self.question(link)
+            {
+                scene.add(question);
+            } else if let Some((style, hue)) = look {
                 scene.add(Element::path(Ring::Wire(link.a, link.b).shared(), path, style).hue(hue));
             }
             if is_cut && one.sheet == other.sheet {
@@ -89,38 +90,25 @@ impl Drawing<'_> {
         }
     }
 
-    /// Draws the way on which a member has passed the waiting request to its leader, as a dotted bow
-    /// beside their link.
-    pub(super) fn forward(&self, scene: &mut Scene) {
-        let Some(request) = self.rows.request.as_ref().filter(|it| it.is_waiting()) else { return };
-        let Some((from, to)) = self
-            .seat(request.member)
-            .zip(request.tally.as_ref().and_then(|it| self.seat(it.member)))
-        else {
-            return;
-        };
-        if from.member == to.member || from.sheet != to.sheet {
-            return;
-        }
+    /// Returns a member and its leader, while that confirms the read index which the member has asked for.
+    pub(super) fn open_question(&self) -> Option<[Peer; 2]> {
+        let request = self.rows.request.as_ref().filter(|it| it.is_waiting())?;
+        let flag = request.flag.filter(|it| !it.is_confirmed && it.member != request.member)?;
+        Some([request.member, flag.member].map(Peer::Member))
+    }
 
-        // it bows towards the middle, where there are no cards
+    /// Returns the dotted arrow that stands for that question, if it took this link.
+    fn question(&self, link: &LinkView) -> Option<Element> {
+        let [from, to] =
+            self.open_question().filter(|ends| ends.contains(&link.a) && ends.contains(&link.b))?;
+        let (from, to) = self.ends(from, to)?;
         let line = self.line(from, to);
-        let middle = PointF::from(self.layout.sheets[from.sheet].rect.center());
-        let [right, left] = [BOW, -BOW]
-            .map(|bow| line.start().midpoint(line.end()).beside(line.end(), bow * line.length()));
-        let control = if right.distance(middle) < left.distance(middle) { right } else { left };
-        let [start, end] = [from, to].map(|seat| self.rim(seat, control));
-        let controls = [start, end].map(|it| it.lerp(control, 2.0 / 3.0).round());
-        let bow = CubicBezier { from: start.round(), controls, to: end.round() };
-        scene.add(
-            Element::new(
-                Ring::Forward.shared(),
-                Rect::default(),
-                Shape::DottedArrow(bow),
-                Style::Line,
-            )
-            .hue(Hue::You),
-        );
+        let arrow =
+            Shape::DottedArrow(CubicBezier::straight(line.start().round(), line.end().round()));
+        Some(
+            Element::new(Ring::Wire(link.a, link.b).shared(), Rect::default(), arrow, Style::Line)
+                .hue(Hue::You),
+        )
     }
 
     fn packets_on(&self, link: &LinkView) -> impl Iterator<Item = &PacketView> {
@@ -192,15 +180,15 @@ impl Drawing<'_> {
         }
     }
 
-    fn cross(&self, center: PointF) -> Rect {
+    pub(super) fn cross(&self, center: PointF) -> Rect {
         Rect::square(center.round(), self.theme.line_height + self.theme.gap)
     }
 
     /// Draws a cross where each message was lost, with its way there. Your request's come first.
     pub(super) fn losses(&self, scene: &mut Scene, space: &FreeSpace) {
         let all = &self.rows.network.lost;
-        let has_followed = all.iter().any(|lost| lost.is_followed);
-        for lost in all.iter().filter(|lost| lost.is_followed || !has_followed) {
+        let has_followed = all.iter().any(|lost| lost.is_followed && !lost.is_lost_at_receiver);
+        for lost in all {
             let Some((from, to)) = self.seat(lost.from).zip(self.seat(lost.to)) else { continue };
             // a cut link and a member that's down have their crosses already
             let is_cut = self.is_cut(from, to);
@@ -209,8 +197,19 @@ impl Drawing<'_> {
                 continue;
             }
 
+            // in a tear, heartbeats would crowd out your request
+            if is_cut && has_followed && !lost.is_followed {
+                continue;
+            }
+
             let way = self.passable(from, to);
-            let end = if is_cut { way.end() } else { way.at(CUT_AT) };
+            let end = if is_cut {
+                way.end()
+            } else if lost.is_lost_at_receiver {
+                way.end().towards(way.start(), self.theme.tile_height.into())
+            } else {
+                way.at(CUT_AT)
+            };
             let (from, to, rect) = (lost.from, lost.to, self.cross(end));
             let is_covered =
                 scene.elements.iter().any(|it| it.shape == Shape::Lost && it.rect.intersects(rect));

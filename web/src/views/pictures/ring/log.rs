@@ -1,4 +1,4 @@
-//! The end of a log on a card. Earlier entries take no room, because the indexes count them.
+//! The end of a log on a card. Earlier entries take no room, because an index counts them.
 
 use super::{Drawing, card::LABEL_WIDTH};
 use crate::views::pictures::parts::Painter;
@@ -9,8 +9,8 @@ use model::{
         rows::{Row, Rows},
     },
     scene::{
-        Anchor, Axis, Control, ElementKind, Em, Hue, Origin, Point, Rect, Ring, Scale, Scene,
-        Shape, Style, Text, Tone,
+        Anchor, Axis, Control, Element, ElementKind, Em, Hue, Origin, Point, Rect, Ring, Scale,
+        Scene, Shape, Style, Text, Tone,
     },
 };
 use std::{collections::BTreeSet, iter::repeat_n};
@@ -41,7 +41,7 @@ pub(super) fn entry_widths(painter: &Painter, rows: &Rows) -> Vec<i32> {
 }
 
 impl Drawing<'_> {
-    /// Draws the word "log" and the entries, and their indexes if those have a line.
+    /// Draws the word "log" and the entries, and one index if there's a line for it.
     pub(super) fn titled_log(
         &self,
         scene: &mut Scene,
@@ -64,7 +64,7 @@ impl Drawing<'_> {
             Scale::new(&self.rows.indexes, self.measures.capacity.indexes, line).with_edges(&edges);
         self.log(scene, row, scale, line);
         if let Some(numbers) = numbers {
-            self.indexes(scene, row, scale, numbers);
+            self.index(scene, row, scale, numbers);
         }
     }
 
@@ -94,15 +94,10 @@ impl Drawing<'_> {
         self.log(scene, row, scale.with_fold_width(0), line);
     }
 
-    /// Draws one entry with its word, and perhaps a stub before it. It's the one at which the logs
-    /// differ, or else the newest.
+    /// Draws one entry with its word, and perhaps a stub before it.
     pub(super) fn narrow_log(&self, scene: &mut Scene, row: &Row, line: Rect, has_stub: bool) {
         let columns = &self.rows.indexes;
-        let conflict = self.rows.agreement.conflict().map(|index| index as i64);
-        let subject = columns
-            .iter()
-            .position(|it| it.is(conflict))
-            .unwrap_or(columns.len().saturating_sub(1));
+        let subject = self.subject_column();
 
         let stub_width = if has_stub { self.theme.line_height } else { 0 };
         let widths = (0..columns.len()).map(|position| {
@@ -171,28 +166,37 @@ impl Drawing<'_> {
         }
     }
 
-    /// Numbers the entries. The index at which the logs differ is red, and your request's is blue.
-    fn indexes(&self, scene: &mut Scene, row: &Row, scale: Scale, mut line: Rect) {
-        let theme = &self.theme;
-        line.take_bottom(theme.gap);
-        let title = vec![Text::note(self.painter.words.ring.index)];
-        let kind = ElementKind::Ring(Ring::AxisName(Axis::Index));
-        self.write(scene, row, kind, title, &mut Rect { right: scale.left, ..line }, Anchor::Start);
+    /// Returns the position of the entry that matters most: where the logs differ, your request's, or the newest.
+    pub(super) fn subject_column(&self) -> usize {
+        let columns = &self.rows.indexes;
+        let wanted = [self.rows.agreement.conflict(), self.rows.focus.index].into_iter().flatten();
+        let mut positions =
+            wanted.filter_map(|index| columns.iter().position(|it| it.is(Some(index as i64))));
+        positions.next().unwrap_or(columns.len().saturating_sub(1))
+    }
 
-        let is_at = |column: &Column, index: Option<Index>| column.is(index.map(|it| it as i64));
-        for (position, column) in scale.columns.iter().enumerate() {
-            let frame = scale.column(position, line);
-            let number = self.painter.range(column.from, column.to, frame.width() - theme.padding);
-            let number = if is_at(column, self.rows.agreement.conflict()) {
-                number.bold().tone(Tone::Alarm)
-            } else if is_at(column, self.rows.focus.index) {
-                number.bold().tone(Tone::Hue)
-            } else {
-                number.tone(Tone::Muted)
-            };
-            let kind = if column.is_fold() { ElementKind::Span } else { ElementKind::Number };
-            let id = kind(Axis::Index, column.from).of(row.member.id);
-            scene.add(theme.label(id, &number, frame, Anchor::Middle).hue(Hue::You));
-        }
+    /// Names the index of that entry. It's red where the entry is in conflict and isn't committed.
+    fn index(&self, scene: &mut Scene, row: &Row, scale: Scale, line: Rect) {
+        let (theme, position) = (&self.theme, self.subject_column());
+        let (Some(column), Ok(log)) =
+            (scale.columns.get(position).filter(|it| !it.is_fold()), &row.log)
+        else {
+            return;
+        };
+        let index = column.to as Index;
+        let tone = if self.rows.agreement.conflict() == Some(index) {
+            if log.committed < index { Tone::Alarm } else { Tone::Ink }
+        } else if self.rows.focus.index == Some(index) {
+            Tone::Hue
+        } else {
+            Tone::Muted
+        };
+
+        let text = theme
+            .fit([Text::words(self.painter.words.ring.index(column.to)).tone(tone)], line.width());
+        let frame = scale.column(position, Rect { bottom: line.bottom - theme.stroke, ..line });
+        let id = ElementKind::Number(Axis::Index, column.to).of(row.member.id);
+        let label = theme.label(id, &text, frame, Anchor::Middle);
+        scene.add(Element { rect: label.rect.clamp_x(line), ..label }.hue(Hue::You));
     }
 }

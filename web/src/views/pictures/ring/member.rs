@@ -62,9 +62,8 @@ impl Drawing<'_> {
         }
         scene.add(circle);
 
-        // a candidate's dotted outline says more than its timer
-        if view.role == Role::Follower
-            && !view.learner
+        // a learner never campaigns
+        if !view.learner
             && let Some(timer) = timer(view, disc.expand(-theme.stroke), Style::Heavy)
         {
             scene.add(Element::new(
@@ -136,13 +135,21 @@ impl Drawing<'_> {
                 continue;
             }
 
+            // a follower has the colour of its term, but a lesson may speak of the number
+            let term =
+                if self.hints.is_guided || self.options.is_miniature || view.role != Role::Follower
+                {
+                    self.term(view)
+                } else {
+                    Text::default()
+                };
             let has_just_voted = view.role == Role::Follower
                 && view.lead.id == NONE
                 && ![NONE, view.member].contains(&view.vote.id);
             let lines = if has_just_voted {
                 [
-                    (ElementKind::Role, Text::words(text.voted_for(view.vote))),
-                    (ElementKind::Term, self.term(view)),
+                    (ElementKind::Role, Text::note(text.voted_for(view.vote))),
+                    (ElementKind::Term, term),
                 ]
             } else if !is_timer_named && !view.paused && is_drawn(ElementKind::Timer) {
                 is_timer_named = true;
@@ -151,7 +158,7 @@ impl Drawing<'_> {
                     (ElementKind::Note, Text::note(text.timer_more)),
                 ]
             } else {
-                [(ElementKind::Role, self.role(view)), (ElementKind::Term, self.term(view))]
+                [(ElementKind::Role, self.role(view)), (ElementKind::Term, term)]
             };
 
             let lines = Vec::from_iter(lines.into_iter().filter(|(_, line)| !line.is_empty()));

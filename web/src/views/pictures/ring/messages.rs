@@ -6,10 +6,7 @@ use engine::{lab::script::TERMINAL, sim::Peer};
 use model::{
     present::{
         cluster::{frame::PacketView, message::Class},
-        pictures::{
-            ring::{Intent, Phrase, has_load, intents},
-            rows::request::Answer,
-        },
+        pictures::ring::{Intent, Phrase, has_load, intents},
     },
     scene::{
         Anchor, Control, CubicBezier, Element, ElementKind, Em, Flight, Hue, MotionPath, Point,
@@ -25,7 +22,7 @@ const CROWD: usize = 6;
 /// How far a held message gets, from 0 to 1.
 const HELD_AT: f64 = 0.2;
 /// Words leave out this part of a link at the end that asks, where those on its other links would cover them.
-const CROWDED_END: f64 = 0.36;
+const CROWDED_END: f64 = 0.32;
 /// A way with corners is flown as this many equal pieces.
 const PIECES: u32 = 16;
 const DOT: &str = "M-4.5 0a4.5 4.5 0 0 1 9 0a4.5 4.5 0 0 1 -9 0Z";
@@ -33,11 +30,17 @@ const DOT: &str = "M-4.5 0a4.5 4.5 0 0 1 9 0a4.5 4.5 0 0 1 -9 0Z";
 impl Drawing<'_> {
     pub(super) fn messages(&self, scene: &mut Scene) {
         let worded = self.worded();
-        for packet in &self.frame.packets {
+        // words lie above dots. Where two stand still on each other, the first keeps its words
+        let mut packets = Vec::from_iter(&self.frame.packets);
+        packets.sort_by_key(|packet| {
+            (worded.iter().any(|(it, _)| it.id == packet.id), packet.class != Class::Snapshot)
+        });
+        for packet in packets {
             let Some(way) = self.way(scene, packet) else { continue };
             let intent = worded.iter().find(|(it, _)| it.id == packet.id).map(|(_, intent)| intent);
             let pill = intent.and_then(|intent| self.pill(packet, intent, &way));
-            let (mut element, points) = pill.unwrap_or_else(|| self.dot(packet, &way));
+            let (mut element, points) =
+                pill.unwrap_or_else(|| self.dot(packet, &way, !worded.is_empty()));
 
             let kind = packet.name.split(' ').next().filter(|name| name.starts_with("Msg"));
             element.classes = format!("packet {}", kind.unwrap_or_default());
@@ -75,6 +78,7 @@ impl Drawing<'_> {
             }
             scene.add(element);
         }
+        self.cable_loss(scene);
         self.piles(scene);
     }
 
@@ -103,8 +107,13 @@ impl Drawing<'_> {
                 self.matters(packet, intent) && self.has_clear_way(packet)
             }));
 
-        // the last one to arrive keeps its words all the way, so they don't jump to another
-        all.sort_by_key(|(packet, _)| Reverse((self.is_yours(packet), packet.due)));
+        // the longest link has the most room for words
+        let length = |it: &PacketView| {
+            self.ends(it.from, it.to).map(|(from, to)| self.passable(from, to).length() as i32)
+        };
+        all.sort_by_key(|(packet, _)| {
+            (Reverse((self.is_yours(packet), length(packet))), packet.id)
+        });
         let is_crowd =
             self.layout.seats.len() > CROWD || all.len() > 2 * CROWD || self.options.is_miniature;
         let connection = |it: &PacketView| (it.from, it.to, it.class == Class::Snapshot);
@@ -126,7 +135,15 @@ impl Drawing<'_> {
     /// Without cards, the picture is about who leads. With them, a heartbeat is routine, unless it
     /// passes a snapshot.
     fn matters(&self, packet: &PacketView, intent: &Intent) -> bool {
-        if self.has_cards {
+        // on that link, words would be taken for the member's own question
+        if packet.reads
+            && self.layout.seats.len() > 2
+            && self
+                .open_question()
+                .is_some_and(|it| it.contains(&packet.from) && it.contains(&packet.to))
+        {
+            false
+        } else if self.has_cards {
             let is_beside = |it: &PacketView| it.class == Class::Snapshot && it.to == packet.to;
             *intent != Intent::Phrase(Phrase::Heartbeat) || self.frame.packets.iter().any(is_beside)
         } else {
@@ -151,47 +168,85 @@ impl Drawing<'_> {
         self.rows.requests().any(|it| it.packets.contains(&packet.id))
     }
 
-    /// Returns the line along which a message travels. A client that isn't drawn has none.
+    /// Returns the line along which a message travels.
     fn way(&self, scene: &Scene, packet: &PacketView) -> Option<Polyline> {
-        let from_client = |client, member| {
-            let seat = self.seat(member)?;
-            if client == TERMINAL {
-                return Some(self.cable(seat));
-            }
-            let start = self.place_of_client(scene, client, member)?.center().into();
-            Some(Polyline::straight(start, self.rim(seat, start)))
+        let Some((from, to)) = self.ends(packet.from, packet.to) else {
+            let way = self.client_way(scene, packet.from, packet.to)?;
+            let is_cut = self.world.network().is_cut(packet.from, packet.to);
+            return Some(if is_cut { first_half(&way) } else { way });
         };
-        match (packet.from, packet.to) {
-            (Peer::Client(client), Peer::Member(member)) => from_client(client, member),
-            (Peer::Member(member), Peer::Client(client)) => {
-                from_client(client, member).map(Polyline::reversed)
+        if packet.class != Class::Snapshot || self.is_cut(from, to) {
+            return Some(self.passable(from, to));
+        }
+        // a snapshot has a connection of its own, so it holds up no heartbeat
+        let ([from, to], aside) =
+            ([from.center, to.center].map(PointF::from), f64::from(self.layout.radius));
+        let (start, end) = (from.beside(to, aside), to.beside(from, -aside));
+        Some(Polyline::straight(start.towards(end, aside), end.towards(start, aside)))
+    }
+
+    /// Returns the way between a client and a member, in either direction.
+    fn client_way(&self, scene: &Scene, from: Peer, to: Peer) -> Option<Polyline> {
+        match (from, to) {
+            (Peer::Client(TERMINAL), Peer::Member(member)) => Some(self.cable(self.seat(member)?)),
+            (Peer::Client(client), Peer::Member(member)) => {
+                let start = self.place_of_client(scene, client, member)?.center().into();
+                Some(Polyline::straight(start, self.rim(self.seat(member)?, start)))
             }
-            (from, to) => {
-                let (from, to) = self.ends(from, to)?;
-                if packet.class != Class::Snapshot || self.is_cut(from, to) {
-                    return Some(self.passable(from, to));
-                }
-                // a snapshot has a connection of its own, so it holds up no heartbeat
-                let ([from, to], aside) =
-                    ([from.center, to.center].map(PointF::from), f64::from(self.layout.radius));
-                let (start, end) = (from.beside(to, aside), to.beside(from, -aside));
-                Some(Polyline::straight(start.towards(end, aside), end.towards(start, aside)))
+            (Peer::Member(_), Peer::Client(_)) => {
+                self.client_way(scene, to, from).map(Polyline::reversed)
             }
+            _ => None,
+        }
+    }
+
+    /// Draws a cross on your cable where your request or its answer was just lost.
+    fn cable_loss(&self, scene: &mut Scene) {
+        let lost = self
+            .frame
+            .lost
+            .iter()
+            .find(|it| !it.at_door && [it.from, it.to].contains(&Peer::Client(TERMINAL)));
+        if let Some(lost) = lost
+            && let Some(way) = self.client_way(scene, lost.from, lost.to)
+        {
+            let rect = self.cross(first_half(&way).end());
+            scene.add(
+                Element::new(
+                    Ring::Tear(lost.from, lost.to).shared(),
+                    rect,
+                    Shape::Lost,
+                    Style::Outlined,
+                )
+                .hue(Hue::Alarm),
+            );
         }
     }
 
     fn hue(&self, packet: &PacketView) -> Hue {
-        if self.is_yours(packet) { Hue::You } else { packet.term.map_or(Hue::Grey, Hue::Term) }
+        if packet.refuses {
+            Hue::Alarm
+        } else if self.is_yours(packet) {
+            Hue::You
+        } else {
+            packet.term.map_or(Hue::Grey, Hue::Term)
+        }
     }
 
-    fn dot(&self, packet: &PacketView, way: &Polyline) -> (Element, Vec<Point>) {
+    /// Returns a message without words, and its waypoints. Beside words, it stays pale.
+    fn dot(
+        &self,
+        packet: &PacketView,
+        way: &Polyline,
+        is_beside_words: bool,
+    ) -> (Element, Vec<Point>) {
         let rect = Rect::from_size(self.theme.line_height, self.theme.line_height);
-        let dot = Element::new(
-            Ring::Packet(packet.id).shared(),
-            rect,
-            Shape::Sign(DOT),
-            style(packet.class),
-        );
+        let style = if is_beside_words && self.has_cards && !self.is_yours(packet) {
+            Style::Tinted
+        } else {
+            style(packet.class)
+        };
+        let dot = Element::new(Ring::Packet(packet.id).shared(), rect, Shape::Sign(DOT), style);
         let margin = f64::from(self.theme.gap).min(way.length() / 2.0);
         (dot.hue(self.hue(packet)), waypoints(way, margin, margin))
     }
@@ -204,8 +259,7 @@ impl Drawing<'_> {
         way: &Polyline,
     ) -> Option<(Element, Vec<Point>)> {
         let theme = if self.measures.has_side_cards { self.theme.heading() } else { self.theme };
-        let is_refusal = packet.refuses || matches!(intent, Intent::Answer(Answer::Failed { .. }));
-        let hue = if is_refusal { Hue::Alarm } else { self.hue(packet) };
+        let hue = self.hue(packet);
         let wordings = self.wordings(intent).into_iter().map(|text| text.bold().tone(Tone::Hue));
 
         wordings.filter(|text| theme.width(text) <= theme.px(MAX_WORDS_WIDTH)).find_map(|text| {
@@ -230,8 +284,9 @@ impl Drawing<'_> {
             let origin = PointF::from(rect.center());
             let reach = origin.distance(rect.exit(origin, heading));
             let spare = way.length() - 2.0 * reach - Shape::PILL_ARROW;
+            let near = reach + (spare * CROWDED_END / 2.0).min(theme.line_height.into());
             let far = reach + spare * CROWDED_END;
-            let (start, end) = if packet.class.is_answer() { (reach, far) } else { (far, reach) };
+            let (start, end) = if packet.class.is_answer() { (near, far) } else { (far, near) };
             let points = on_stage(waypoints(way, start, end + Shape::PILL_ARROW));
             (spare > 0.0).then(|| (pill.shape(Shape::Pill { heading: heading.round() }), points))
         })
@@ -280,6 +335,10 @@ impl Drawing<'_> {
             }
         }
     }
+}
+
+fn first_half(way: &Polyline) -> Polyline {
+    Polyline(waypoints(way, 0.0, way.length() / 2.0).into_iter().map(PointF::from).collect())
 }
 
 fn style(class: Class) -> Style {

@@ -115,17 +115,15 @@ pub fn scene(
     drawing.cables(&mut scene, &mut space);
     drawing.losses(&mut scene, &space);
     for (row, seat) in drawing.seated_rows() {
-        drawing.circle(&mut scene, row, seat);
         drawing.card(&mut scene, &mut space, row, seat);
+        drawing.circle(&mut scene, row, seat);
     }
-    for (row, seat) in drawing.seated_rows() {
-        drawing.notes(&mut scene, &mut space, row, seat);
-    }
+    drawing.notes(&mut scene, &mut space);
     drawing.captions(&mut scene, &mut space);
     drawing.tags(&mut scene, &mut space, handles.as_deref());
     drawing.messages(&mut scene);
     drawing.links(&mut scene);
-    drawing.forward(&mut scene);
+
     if let Some(handles) = handles {
         drawing.handles(&mut scene, handles);
     }

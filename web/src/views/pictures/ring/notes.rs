@@ -12,15 +12,16 @@ use model::{
         cluster::tally::{Tally, Topic},
         pictures::rows::{
             Row,
-            request::{Answer, Progress, Request},
+            request::{Answer, Progress, Request, Wait},
         },
     },
     scene::{Anchor, Element, Em, Origin, Rect, Scene, Style, Text, Tone},
 };
 
 /// The widths and heights that are tried, the largest first.
-const TALLY_SIZES: [(Em, Em); 5] = [
-    (Em(20.0), Em(4.6)),
+const TALLY_SIZES: [(Em, Em); 6] = [
+    (Em(20.0), Em(4.7)),
+    (Em(19.5), Em(4.0)),
     (Em(14.0), Em(4.0)),
     (Em(13.0), Em(2.9)),
     (Em(18.0), Em(1.8)),
@@ -30,7 +31,19 @@ const REQUEST_SIZES: [(Em, Em); 4] =
     [(Em(21.0), Em(2.3)), (Em(15.0), Em(3.1)), (Em(11.0), Em(3.1)), (Em(9.0), Em(1.9))];
 
 impl Drawing<'_> {
-    pub(super) fn notes(&self, scene: &mut Scene, space: &mut FreeSpace, row: &Row, seat: &Seat) {
+    /// Your request gets its room first, so that an election doesn't push it aside.
+    pub(super) fn notes(&self, scene: &mut Scene, space: &mut FreeSpace) {
+        let request = self.rows.request.as_ref();
+        let first =
+            [request.map(|it| it.member), request.and_then(|it| Some(it.tally.as_ref()?.member))];
+        let mut seated = Vec::from_iter(self.seated_rows());
+        seated.sort_by_key(|(_, seat)| first.map(|member| member != Some(seat.member)));
+        for (row, seat) in seated {
+            self.notes_at(scene, space, row, seat);
+        }
+    }
+
+    fn notes_at(&self, scene: &mut Scene, space: &mut FreeSpace, row: &Row, seat: &Seat) {
         let second = self.rows.second_request.as_ref();
         let second_tally =
             second.and_then(|it| it.tally.as_ref()).filter(|it| it.member == seat.member);
@@ -123,26 +136,33 @@ impl Drawing<'_> {
         };
         let boxed = if is_minor { TallyBox { title: None, ..boxed } } else { boxed };
 
-        for (width, height) in TALLY_SIZES {
-            let frame = Rect::from_size(painter.theme.px(width), painter.theme.px(height));
-            if is_minor && painter.holds_two_lines(frame) {
-                continue;
-            }
+        let frames = TALLY_SIZES.map(|(width, height)| {
+            Rect::from_size(painter.theme.px(width), painter.theme.px(height))
+        });
+        let frames =
+            frames.into_iter().filter(|frame| !is_minor || !painter.holds_two_lines(*frame));
+        let mut sizes =
+            frames.map(|frame| painter.tally(&mut Scene::default(), boxed, frame, Anchor::Start));
 
-            let size = painter.tally(&mut Scene::default(), boxed, frame, Anchor::Start);
-            if let Some(place) = space.place_note(seat, size, self.has_one_note()) {
-                painter.tally(
-                    scene,
-                    TallyBox { is_stretched: true, ..boxed },
-                    place,
-                    Anchor::Start,
-                );
-                return;
-            }
+        // a tally gets smaller before it lies on a link
+        let clear = sizes.clone().find(|size| space.has_clear_place(seat, *size));
+        let place = clear
+            .into_iter()
+            .chain(sizes.clone())
+            .find_map(|size| space.place_note(seat, size, self.has_one_note()));
+        let place = place.or_else(|| space.place_inside(seat, sizes.next_back()?));
+        if let Some(place) = place {
+            painter.tally(scene, TallyBox { is_stretched: true, ..boxed }, place, Anchor::Start);
         }
     }
 
     fn request(&self, scene: &mut Scene, space: &mut FreeSpace, seat: &Seat, request: &Request) {
+        // in a lesson, that would give the answer away
+        let tells_fate = request.is_doomed && request.is_waiting() && !self.hints.is_guided;
+        let in_vain = tells_fate
+            .then(|| Request { progress: Progress::Waiting(Wait::InVain), ..request.clone() });
+        let request = in_vain.as_ref().unwrap_or(request);
+
         // the dock is two lines high, and has to hold a tally too
         for (width, height) in REQUEST_SIZES.into_iter().skip(usize::from(space.dock.is_some())) {
             let frame = Rect::from_size(self.theme.px(width), self.theme.px(height));

@@ -31,9 +31,11 @@ const PITCH_WITH_VERDICT: Em = Em(3.2);
 
 /// From this many members above each other, the leader gets a larger share of the height.
 const CROWDED_COLUMN: usize = 4;
-const LEADER_SHARE: f64 = 3.0;
-/// The shares of the left and the right half, if the right has several times as many members.
-const UNEVEN_SHARES: [i32; 2] = [2, 3];
+const LEADER_SHARE: f64 = 2.6;
+/// Such a column reaches this far up and down the unit circle.
+const CROWDED_SPAN: f64 = 0.92;
+/// How the left and the right half share their spare width, if the right has several times as many members.
+const UNEVEN_SHARES: [i32; 2] = [1, 5];
 
 /// The direction away from the network.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -65,7 +67,8 @@ pub(super) struct SheetFrame {
 }
 
 /// Divides the stage. The largest side is on the right, and the others share the left half.
-pub(super) fn sheets(rows: &Rows, stage: Rect, theme: &Theme) -> Vec<SheetFrame> {
+/// `reach` is the room that a member needs from its middle outwards.
+pub(super) fn sheets(rows: &Rows, stage: Rect, reach: i32, theme: &Theme) -> Vec<SheetFrame> {
     let has_seat = |id: &MachineId| rows.row(*id).is_some_and(|row| row.member.has_seat());
     let all = rows.network.sheets.iter().enumerate().map(|(number, sheet)| {
         let members = sheet.members.iter().copied().filter(has_seat).collect();
@@ -98,6 +101,7 @@ pub(super) fn sheets(rows: &Rows, stage: Rect, theme: &Theme) -> Vec<SheetFrame>
 
     let [left, right] =
         if on_the_right > 2 * (total - on_the_right) { UNEVEN_SHARES } else { [1, 1] };
+    let least = (reach + theme.tile_height).min(stage.width() / 2 - theme.px(TEAR_WIDTH));
     let halves = [(Outward::Left, left), (Outward::Right, right)].map(|(half, share)| {
         let own = sheets.iter().filter(|sheet| sheet.half == half);
         let leaves = own.map(|it| {
@@ -105,6 +109,7 @@ pub(super) fn sheets(rows: &Rows, stage: Rect, theme: &Theme) -> Vec<SheetFrame>
         });
         Flex::column(leaves.collect())
             .gap(theme.px(TEAR_WIDTH).min(stage.height() / total as i32 / 2))
+            .width(least)
             .grow(share)
     });
     let frames =
@@ -196,7 +201,8 @@ fn directions(sheet: &SheetFrame) -> Vec<PointF> {
             points.iter_mut().zip(&sheet.members).filter(|(it, _)| outward(**it) == side),
         );
         column.sort_by(|(one, _), (other, _)| one.y.total_cmp(&other.y));
-        let bottom = -column[0].0.y;
+        let least = if column.len() >= CROWDED_COLUMN { CROWDED_SPAN } else { 0.0 };
+        let bottom = (-column[0].0.y).max(least);
         let shares = shares(&Vec::from_iter(column.iter().map(|(_, id)| **id)), sheet);
         for (position, (point, _)) in column.into_iter().enumerate() {
             point.y = bottom * spread(position, &shares);
@@ -239,7 +245,7 @@ pub(super) fn along_arc(
         frame.take_top(theme.button_height);
     }
     let shares = shares(&sheet.members, sheet);
-    let pitch = frame.height() / shares.iter().sum::<f64>() as i32;
+    let pitch = (f64::from(frame.height()) / shares.iter().sum::<f64>()) as i32;
     let depth = f64::from((frame.width() - reach).min(theme.px(MAX_ARC_DEPTH)));
 
     let seats = sheet.members.iter().enumerate().map(|(at, &member)| {
@@ -255,7 +261,8 @@ pub(super) fn along_arc(
             Outward::Left => frame.right - from_tear,
             Outward::Right => frame.left + from_tear,
         };
-        let center = Point { x, y: frame.take_top(pitch * shares[at] as i32).center_y() };
+        let center =
+            Point { x, y: frame.take_top((f64::from(pitch) * shares[at]) as i32).center_y() };
         Seat { member, center, outward: sheet.half, sheet: position, pitch }
     });
     seats.collect()

@@ -75,7 +75,8 @@ impl<'a> FreeSpace<'a> {
     }
 
     pub fn avoid(&mut self, line: &Polyline) {
-        self.busy_lines.extend(line.segments());
+        // beside the stage, a cable is in nobody's way
+        self.busy_lines.extend(line.segments().filter(|(_, to)| to.x > 0.0));
     }
 
     /// Takes room for a note: in the dock if there's one, and else above the member's card. It gets
@@ -100,6 +101,27 @@ impl<'a> FreeSpace<'a> {
                 && self.cost(seat, *wide) <= self.cost(seat, best) + ON_IDLE_LINK
         };
         Some(self.take(seat, wide.filter(is_as_good).unwrap_or(best)))
+    }
+
+    /// Returns true if a note of this size could lie beside a member's card, off the lines that are drawn.
+    pub fn has_clear_place(&self, seat: &Seat, size: Rect) -> bool {
+        self.dock.is_none()
+            && self
+                .find(seat, size, Prefer::Above)
+                .is_some_and(|it| self.cost(seat, it) < ON_BUSY_LINK)
+    }
+
+    /// Takes the first room on the way from a member to the middle of its sheet. That's on its links, so
+    /// it's the last resort.
+    pub fn place_inside(&mut self, seat: &Seat, size: Rect) -> Option<Rect> {
+        let sheet = self.layout.sheets[seat.sheet].rect;
+        let way = Polyline::straight(seat.center.into(), sheet.center().into());
+        let centers = (0..way.length() as i32)
+            .step_by(self.gap as usize)
+            .map(|pixels| way.after(pixels.into()).round());
+        let mut places = centers.map(|it| Rect::around(it.x, it.y, size.width(), size.height()));
+        let rect = places.find(|it| sheet.contains_rect(*it) && self.is_free(*it))?;
+        Some(self.take(seat, rect))
     }
 
     /// Takes room for a tag: near the member's card, wherever that is.

@@ -13,7 +13,7 @@ use engine::{
 };
 use model::{
     present::{
-        cluster::frame::{ClientView, Role},
+        cluster::frame::{Answer, ClientView, Role},
         pictures::{
             closeup::watch::Group,
             handles::reply::{at_member, replies},
@@ -70,6 +70,21 @@ impl Drawing<'_> {
                     Some(rect) => scene.add(Element { rect, ..tag }),
                     None => folded += 1,
                 }
+            }
+            // a small card has no room for the term, which tells two leaders apart
+            if self.has_cards
+                && row.member.role == Role::Leader
+                && !self.layout.cards.contains_key(&seat.member)
+                && scene.find(&ElementKind::Term.of(seat.member)).is_none()
+            {
+                let tag = self.tag(
+                    ElementKind::Term.of(seat.member),
+                    [self.term(&row.member)],
+                    Style::Clear,
+                );
+                scene
+                    .elements
+                    .extend(space.place_tag(seat, tag.rect).map(|rect| Element { rect, ..tag }));
             }
             if folded > 0 {
                 let count = Text::note(self.painter.words.stage.more(folded));
@@ -140,15 +155,20 @@ impl Drawing<'_> {
             Some(word) => Text::words(words.ring.got) + word.bold(),
             None => Text::words(words.map.group(cursor.group)),
         };
-        self.painter.watcher(member, cursor, state, self.tag_frame(), Anchor::Start)
+        let tag = self.painter.watcher(member, cursor, state, self.tag_frame(), Anchor::Start);
+        Element { classes: format!("tag {}", tag.classes), ..tag }
     }
 
     /// Draws the leases that expire next, and returns how many are left out. Only a leader times them.
+    /// Without one, they stand still at the first running member.
     fn leases(&self, scene: &mut Scene, space: &mut FreeSpace, row: &Row, seat: &Seat) -> usize {
         let theme = &self.theme;
         let machine = self.world.machine(seat.member);
         let server = machine.and_then(|machine| machine.server.as_ref());
-        let (Role::Leader, Some(machine), Some(server)) = (row.member.role, machine, server) else {
+        let first_running = self.frame.members.iter().find(|it| it.role != Role::Crashed);
+        let stands_in = self.frame.leader().is_none() && first_running == Some(&row.member);
+        let has_leases = row.member.role == Role::Leader || stands_in;
+        let (true, Some(machine), Some(server)) = (has_leases, machine, server) else {
             return 0;
         };
 
@@ -171,7 +191,7 @@ impl Drawing<'_> {
                 Inner::Lease(lease.id).of(seat.member),
                 rect,
                 Shape::Box(theme.radius),
-                Style::Outlined,
+                Style::Plain,
             );
             scene.add(
                 theme.write(tag, &text, line, Anchor::Start).aliases([label::lease(lease.id)]),
@@ -198,14 +218,22 @@ impl Drawing<'_> {
                 || watchers.iter().any(|it| it.client == client.id)
                 || self.rows.requests().any(|it| it.client == client.id && it.is_waiting())
         };
+        // etcdctl exits once it has its answer
+        let is_done = |client: &ClientView| {
+            let is_running =
+                self.world.client(client.id).is_some_and(|it| it.commands().next().is_some());
+            !is_running
+                && client.waits.is_none()
+                && !matches!(client.last, Some(Answer::Refused(_)))
+        };
         let own = self.frame.clients.iter().filter(|client| client.endpoint == member);
         let mut clients: Vec<&ClientView> =
-            own.filter(|client| client.paused || !is_drawn(client)).collect();
+            own.filter(|client| client.paused || !is_drawn(client) && !is_done(client)).collect();
         clients.sort_by_key(|client| client.waits.is_none());
         clients
     }
 
-    /// Returns a client's tag. Its last answer may be long ago, so only its hint has that.
+    /// Returns a client's tag. Its last answer may be long ago, so only a click shows that.
     fn client(&self, view: &ClientView) -> Element {
         let words = self.painter.words;
         let name = Text::literal(Peer::Client(view.id)).bold();
@@ -228,22 +256,24 @@ impl Drawing<'_> {
 
         let style = if self.options.selection == Selection::Client(view.id) {
             Style::Bold
-        } else if wordings.is_empty() {
-            Style::Clear
         } else {
             Style::Card
         };
-        let idle = Text::note(words.ring.client(view.id));
+        let has_failed = matches!(view.last, Some(Answer::Refused(_)));
+        let idle = if has_failed {
+            Text::literal(Peer::Client(view.id)).bold()
+                + Text::words(words.rows.failed).tone(Tone::Alarm)
+        } else {
+            Text::note(words.ring.client(view.id))
+        };
         let tag =
             self.tag(Ring::Client(view.id).shared(), wordings.into_iter().chain([idle]), style);
-        let hint = format!("{}: {state}", words.stage.client(view.id));
-        Element { hint: hint.clone(), ..tag }
-            .hue(Hue::You)
-            .classes("client")
-            .control(Control::Button(hint))
+        let name = format!("{}: {state}", words.stage.client(view.id));
+        tag.hue(Hue::You).classes("client").control(Control::Button(name))
     }
 
-    /// Returns where a client is drawn at a member: its tag, its watcher or its request.
+    /// Returns where a client is drawn at a member: its tag, its watcher, its request, or the count
+    /// that it is folded into.
     pub(super) fn place_of_client(
         &self,
         scene: &Scene,
@@ -256,7 +286,8 @@ impl Drawing<'_> {
         let mut ids = watchers
             .map(|it| Inner::Watcher(it.id).of(member))
             .chain([Ring::Client(client).shared()])
-            .chain(requests.map(|it| ElementKind::Request(it.began).shared()));
+            .chain(requests.map(|it| ElementKind::Request(it.began).shared()))
+            .chain([Ring::MoreTags.of(member), Ring::Card.of(member)]);
         ids.find_map(|id| Some(scene.find(&id)?.rect))
     }
 }

@@ -165,23 +165,21 @@ impl Rows {
             .lesson
             .map(|it| Pins::find(it, &members, capacity.has_one_key))
             .unwrap_or_default();
-        let request = match &script {
-            Some(script) => Request::of_story(timeline, script),
-            None => Request::followed(timeline, source.followed)
-                .filter(|request| !source.lesson.is_some_and(|it| pins.outshine(it, request))),
-        };
+        let is_flood = is_flood(timeline);
+        let (request, second_request) = requests(source, script.as_ref(), &pins, is_flood);
+
         let focus = focus(script.as_ref(), request.as_ref());
         let agreement = log::agreement(&members);
         let setup_end = log::setup_end(&members);
         let indexes = log::axis(&members, choice, &pins, &focus, agreement, setup_end, capacity);
         let (keys, revisions) = store::choose(source, &members, &pins, &focus, capacity);
-
         let read_keys = if capacity.has_one_key { &keys[..keys.len().min(1)] } else { &keys };
 
         let names = timeline.world().names();
         let describe = |entry: &raft::Entry| {
-            let described =
-                Entry::new(entry, &names, is_followed(entry, request.as_ref(), script.as_ref()));
+            let is_blue = is_followed(entry, request.as_ref(), script.as_ref())
+                || second_request.as_ref().is_some_and(|it| it.is_in(entry));
+            let described = Entry::new(entry, &names, is_blue);
             // a story tells the result in a step of its own
             if script.is_some() { described } else { described.with_result(timeline, entry) }
         };
@@ -201,7 +199,7 @@ impl Rows {
             waiting: waiting(member, request.as_ref()),
         };
         let rows: Vec<Row> = members.iter().map(row).collect();
-        let is_flood = is_flood(timeline);
+
         let mut network = Network::read(timeline.world(), frame, &rows, request.as_ref(), is_flood);
         if let Some(script) = &script {
             network.keep_to(script, timeline.now());
@@ -221,11 +219,7 @@ impl Rows {
             revisions,
             keys,
             rows,
-            second_request: if is_flood || script.is_some() {
-                None
-            } else {
-                Request::second(timeline, request.as_ref())
-            },
+            second_request,
             request,
             focus,
             inside,
@@ -275,6 +269,23 @@ impl Rows {
     pub fn row(&self, member: MachineId) -> Option<&Row> {
         self.rows.iter().find(|row| row.member.id == member)
     }
+}
+
+/// Returns the request that is followed, and the newest other one that is waiting.
+fn requests(
+    source: &Source,
+    script: Option<&Script>,
+    pins: &Pins,
+    is_flood: bool,
+) -> (Option<Request>, Option<Request>) {
+    let timeline = source.timeline;
+    if let Some(script) = script {
+        return (Request::of_story(timeline, script), None);
+    }
+    let followed = Request::followed(timeline, source.followed)
+        .filter(|request| !source.lesson.is_some_and(|it| pins.outshine(it, request)));
+    let second = if is_flood { None } else { Request::second(timeline, followed.as_ref()) };
+    (followed, second)
 }
 
 fn is_followed(entry: &raft::Entry, request: Option<&Request>, script: Option<&Script>) -> bool {

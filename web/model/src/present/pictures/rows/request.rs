@@ -50,6 +50,8 @@ pub struct Request {
     pub reads_at: Option<i64>,
     /// It has reached its member.
     pub has_arrived: bool,
+    /// Its entry will never commit, which its member can't know.
+    pub is_doomed: bool,
     pub progress: Progress,
     /// Its entry, and the ID in it. Another entry may have the same index.
     pub index: Option<Index>,
@@ -89,7 +91,7 @@ pub enum Wait {
     /// It hasn't reached the member.
     Connection,
     Leader,
-    /// Its entry will never commit, which its member can't know.
+    /// It's doomed, and the picture may say so.
     InVain,
     /// The member has asked this leader for the read index.
     ReadIndex(MachineId),
@@ -204,6 +206,7 @@ impl Request {
             is_serializable: range.is_some_and(|range| range.serializable),
             reads_at: range.map(|range| range.revision).filter(|revision| *revision > 0),
             has_arrived: false,
+            is_doomed: false,
             progress: Progress::Waiting(Wait::Connection),
             index: None,
             id: None,
@@ -276,10 +279,10 @@ impl Request {
         // no further confirmation can help an entry that will never commit
         let is_lost = matches!(path.fate, Some(Fate::Doomed { .. } | Fate::Lost { .. }));
         followed.tally.take_if(|tally| is_lost || has_new_disk(world, tally, path.id));
+        followed.is_doomed = is_lost;
         followed.lost.retain(|lost| still_fails(world, lost));
         if followed.has_arrived {
-            followed.progress =
-                Progress::Waiting(if is_lost { Wait::InVain } else { followed.wait(world) });
+            followed.progress = Progress::Waiting(followed.wait(world));
         }
         followed.find_answer(timeline, request, path);
         if matches!(

@@ -379,7 +379,7 @@ fn a_crash_empties_the_upper_half_and_the_disk_keeps_what_was_written() {
         CardId::Keys,
         CardId::Batch,
     ] {
-        assert_eq!(texts(&scene, N1, card_id)[..2], ["gone", Words::EN.map.card_name(card_id)]);
+        assert_eq!(texts(&scene, N1, card_id)[..2], ["gone", Words::EN.inside.card_name(card_id)]);
     }
     for card_id in [CardId::Wal, CardId::Database] {
         assert!(

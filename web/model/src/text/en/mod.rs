@@ -9,11 +9,11 @@ mod disks;
 mod files;
 mod headline;
 mod help;
+mod inside;
 mod inspect;
 mod journal;
 mod lanes;
 mod lesson;
-mod map;
 mod metrics;
 mod news;
 mod operands;
@@ -80,8 +80,8 @@ crate::groups! {
         versions: versions::VersionsWords,
         what_if: what_if::WhatIfWords,
         safety: safety::SafetyWords,
-        map: map::MapWords,
-        story: map::StoryWords,
+        inside: inside::InsideWords,
+        story: inside::StoryWords,
         ask: ask::AskWords,
         why: why::WhyWords,
         events: why::EventWords,

@@ -126,7 +126,7 @@ fn level(sheet: &mut Sheet, db: &Database, at: usize, y: i32, above: Option<Pair
 fn name(sheet: &Sheet, level: &Level) -> String {
     match level.page {
         Some(page) => sheet.words.pages.leads_to(page),
-        None if level.rows.is_empty() => sheet.words.map.empty.into(),
+        None if level.rows.is_empty() => sheet.words.inside.empty.into(),
         None => sheet.words.closeup.inline.into(),
     }
 }

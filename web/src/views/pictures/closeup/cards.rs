@@ -43,7 +43,7 @@ pub(super) fn summaries(
 }
 
 fn summary(words: Words, server: &EtcdServer, part: Part) -> String {
-    let text = &words.map;
+    let text = &words.inside;
     let in_all = |count| if count == 0 { text.none.into() } else { text.in_all(count) };
     let watchers = server.watches().watchable();
     match part {

@@ -44,9 +44,9 @@ pub(super) fn draw(sheet: &mut Sheet, source: &Source) {
     let pitch = ((room - 28) / lines).min(76);
     let heights = [24, lines * pitch + 28, 88];
     sheet.plan(&heights);
-    let top = sheet.band(heights[0], words.map.batch, text.batch_more);
+    let top = sheet.band(heights[0], words.inside.batch, text.batch_more);
     if db.batch.is_empty() {
-        sheet.text(LEFT, top + 10, Anchor::Start, words.map.empty, Pen::NOTE);
+        sheet.text(LEFT, top + 10, Anchor::Start, words.inside.empty, Pen::NOTE);
     } else {
         let count = db.batch.len();
         let cell = |at: usize| Cell {

@@ -128,7 +128,9 @@ impl Source<'_> {
             .map(|it| text.meta(it.page, it.txid, it.root, text.meta_state(it.state)));
         details.extend(metas.map(Line));
         let leaf = db.levels.last().map_or(&[][..], |level| &level.rows);
-        for (title, rows) in [(words.map.batch, &db.batch[..]), (words.closeup.chosen_rows, leaf)] {
+        for (title, rows) in
+            [(words.inside.batch, &db.batch[..]), (words.closeup.chosen_rows, leaf)]
+        {
             let rows = rows.iter().rev().take(ROWS);
             let rows = rows
                 .map(|it| cells![it.bucket, it.name, it.value.as_deref().unwrap_or(text.deleted)]);

@@ -110,7 +110,7 @@ pub(super) fn draw(sheet: &mut Sheet, source: &Source, store: &Store) {
         sheet.limit(x, top + 25, top + 82);
     }
     sheet.disk();
-    let compacted = source.words.map.compacted_at(store.compact_revision());
+    let compacted = source.words.inside.compacted_at(store.compact_revision());
     let note = if store.compact_revision() > 0 { &compacted } else { text.in_database };
     let arrow = found.map(|found| [x(found.main); 2]);
     let below = sheet.crossed_band(heights[2], text.read_row, note, arrow);
@@ -262,7 +262,7 @@ fn generations(
         if !sheet.fit(left, y + 25, right, &name, Pen::NOTE) {
             let short = generation
                 .tombstone
-                .map_or(words.map.since(since), |end| format!("{since}–{}", end.main));
+                .map_or(words.inside.since(since), |end| format!("{since}–{}", end.main));
             sheet.fit(left, y + 25, right, &short, Pen::NOTE);
         }
     }

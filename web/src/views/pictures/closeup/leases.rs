@@ -24,7 +24,7 @@ use model::{
 /// Says how long a lease has left by its member's clock, in tenths of a second. Only the leader knows it.
 pub(super) fn left(words: Words, lease: &Lease, clock: Time) -> Option<String> {
     Some(match lease.expiry?.since(clock).us().div_ceil(100_000) {
-        0 => words.map.expired.into(),
+        0 => words.inside.expired.into(),
         tenths @ ..1000 => words.leases.seconds(&format!("{}.{}", tenths / 10, tenths % 10)),
         tenths => words.leases.seconds(&tenths.div_ceil(10).to_string()),
     })
@@ -67,17 +67,17 @@ pub(super) fn draw(sheet: &mut Sheet, source: &Source, server: &EtcdServer) {
         let node = sheet.element(&lease.id.to_string(), Rect::around(x, y, 120, 22), 6, mark);
         sheet.scene.add(node.caption(0, &head(&name, 116), Font::Mono, mark.tone()));
     }
-    let top = sheet.band(heights[1], words.map.leases, &text.with_keys(all.len()));
+    let top = sheet.band(heights[1], words.inside.leases, &text.with_keys(all.len()));
     for (n, lease) in all.iter().take(rows).enumerate() {
         row(sheet, lease, clock, top + 11 + 24 * n as i32);
     }
     if all.is_empty() {
-        sheet.text(LEFT, top + 11, Anchor::Start, words.map.empty, Pen::NOTE);
+        sheet.text(LEFT, top + 11, Anchor::Start, words.inside.empty, Pen::NOTE);
     }
     sheet.disk();
     let top = sheet.band(heights[2], text.stored, text.stored_more);
     if all.is_empty() {
-        sheet.text(LEFT, top + 11, Anchor::Start, words.map.empty, Pen::NOTE);
+        sheet.text(LEFT, top + 11, Anchor::Start, words.inside.empty, Pen::NOTE);
     }
     let (grid, room) = sheet.columns(LEFT, 84);
     for (n, lease) in all.iter().take(room).enumerate() {
@@ -110,10 +110,10 @@ fn row(sheet: &mut Sheet, lease: &Lease, clock: Time, y: i32) {
         sheet.gauge(bar, end.since(clock).us() / 100_000, lease.ttl as u64 * 10);
         x = bar.right + 8;
     }
-    let time = left(words, lease, clock).unwrap_or(words.map.ttl(lease.ttl));
+    let time = left(words, lease, clock).unwrap_or(words.inside.ttl(lease.ttl));
     x = (x + 76).max(sheet.text(x, y, Anchor::Start, &time, Pen::NOTE).right + 8);
     if lease.keys.is_empty() {
-        sheet.fit(x, y, right, words.map.no_keys, Pen::NOTE);
+        sheet.fit(x, y, right, words.inside.no_keys, Pen::NOTE);
     }
     let shown = || lease.keys.iter().take(12);
     let names = ShortNames::of_keys(shown());

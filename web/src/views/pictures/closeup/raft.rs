@@ -115,13 +115,13 @@ fn progress(
     let wanted: Vec<i64> = [last, committed].into_iter().chain(ends).collect();
     let columns = columns(1, last, &wanted, room);
     let bottom = top + 26 + pitch * peers.len().min(ROWS) as i32;
-    sheet.text(LEFT, top + 11, Anchor::Start, words.map.index, Pen::NOTE);
+    sheet.text(LEFT, top + 11, Anchor::Start, words.inside.index, Pen::NOTE);
     for (n, column) in columns.iter().enumerate() {
         sheet.bead(Rect::around(grid.x(n), top + 11, grid.cell(), 22), column, false, Mark::PLAIN);
         if column.to == committed {
             let x = grid.x(n) + grid.pitch / 2;
             sheet.limit(x, top + 24, bottom + 14);
-            sheet.text(x - 5, bottom + 8, Anchor::End, words.map.committed, Pen::WORD);
+            sheet.text(x - 5, bottom + 8, Anchor::End, words.inside.committed, Pen::WORD);
         }
     }
     for (row, peer) in peers.iter().take(ROWS).enumerate() {
@@ -129,7 +129,7 @@ fn progress(
         let name = peer.id.machine.map_or("?".into(), |id| id.to_string());
         sheet.text(LEFT, y, Anchor::Start, &name, Pen::NAME);
         let state = match peer.sending {
-            _ if peer.id == lead => words.map.leader,
+            _ if peer.id == lead => words.inside.leader,
             ProgressState::Replicate if peer.learner => text.learner,
             state @ (ProgressState::Probe | ProgressState::Replicate | ProgressState::Snapshot) => {
                 text.sending(state)
@@ -220,7 +220,7 @@ fn ready(sheet: &mut Sheet, source: &Source, server: &EtcdServer, height: i32) {
     let (half, is_writing) = ((sheet.right() - LEFT + 16) / 3, server.in_fsync().is_some());
     let entries = |(from, to): (Index, Index)| match from == to {
         true => source.words.pages.entry(to),
-        false => source.words.map.entries(&span(from as i64, to as i64, half - 72)),
+        false => source.words.inside.entries(&span(from as i64, to as i64, half - 72)),
     };
     let pending = |is_waiting| if is_waiting && is_writing { Mark::PENDING } else { Mark::PLAIN };
     let messages = Some(ready.sent + ready.held).filter(|n| *n > 0).map(|n| text.messages(n));

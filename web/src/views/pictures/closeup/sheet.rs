@@ -133,7 +133,7 @@ impl Sheet {
         self.canvas.band += 1;
         let mut end = right;
         if start == 0 || self.ground == Some(start) {
-            let home = if is_disk { self.words.map.disk } else { self.words.map.memory };
+            let home = if is_disk { self.words.inside.disk } else { self.words.inside.memory };
             end = self.text(right, y, Anchor::End, home, Pen::NOTE).left - 8;
         } else {
             self.rail(LEFT, right, start);

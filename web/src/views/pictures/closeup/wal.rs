@@ -86,7 +86,7 @@ pub(super) fn draw(sheet: &mut Sheet, source: &Source, index: &mut WalIndex) {
     } else if let Some(x) = limit {
         sheet.limit(x, top - 3, top + 57);
         let anchor = if x > 100 { Anchor::End } else { Anchor::Start };
-        sheet.text(x, top + 83, anchor, words.map.on_disk, Pen::BOLD);
+        sheet.text(x, top + 83, anchor, words.inside.on_disk, Pen::BOLD);
     }
     let Some(open) = open else { return };
     let top =
@@ -166,7 +166,7 @@ fn files(
         } else {
             size(file.written)
         };
-        let note = if file.released { words.map.released } else { &written };
+        let note = if file.released { words.inside.released } else { &written };
         let note = sheet.text(
             rect.right - 6,
             y,

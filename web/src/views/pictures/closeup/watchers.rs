@@ -51,7 +51,7 @@ pub(super) fn draw(sheet: &mut Sheet, source: &Source, server: &EtcdServer) {
     let top = sheet.band(heights[1], text.key_map, &note);
     let keys: Vec<(&Bytes, &Ids)> = synced.keys().collect();
     if keys.is_empty() {
-        sheet.text(LEFT, top + 12, Anchor::Start, words.map.empty, Pen::NOTE);
+        sheet.text(LEFT, top + 12, Anchor::Start, words.inside.empty, Pen::NOTE);
     } else {
         let at = keys.partition_point(|it| *it.0 < key).min(keys.len() - 1);
         let cell = |n: usize| {
@@ -72,7 +72,7 @@ pub(super) fn draw(sheet: &mut Sheet, source: &Source, server: &EtcdServer) {
     let mut nodes: Vec<(usize, &Node<Ids>)> =
         synced.ranges().root().map(|it| (1, it)).into_iter().collect();
     if nodes.is_empty() {
-        sheet.text(LEFT, top + 12, Anchor::Start, words.map.empty, Pen::NOTE);
+        sheet.text(LEFT, top + 12, Anchor::Start, words.inside.empty, Pen::NOTE);
     }
     let width = ((sheet.right() - LEFT) >> (levels - 1)).min(260) - 8;
     while let Some((number, node)) = nodes.pop() {
@@ -135,7 +135,7 @@ fn groups(sheet: &mut Sheet, server: &EtcdServer, all: &[WatcherRow], top: i32) 
     let wanted: Vec<i64> =
         [newest].into_iter().chain(behind).chain([store.compact_revision()]).collect();
     let columns = columns(1, newest, &wanted, room);
-    sheet.text(LEFT, top + 11, Anchor::Start, words.map.revision, Pen::NOTE);
+    sheet.text(LEFT, top + 11, Anchor::Start, words.inside.revision, Pen::NOTE);
     for (n, column) in columns.iter().enumerate() {
         let mark = match () {
             () if column.has(newest) => Mark::SOLID,
@@ -151,7 +151,7 @@ fn groups(sheet: &mut Sheet, server: &EtcdServer, all: &[WatcherRow], top: i32) 
     ];
     for (row, (group, mark)) in marks.into_iter().enumerate() {
         let y = top + 37 + 22 * row as i32;
-        sheet.text(LEFT, y, Anchor::Start, words.map.groups[row], Pen::NOTE);
+        sheet.text(LEFT, y, Anchor::Start, words.inside.groups[row], Pen::NOTE);
         sheet.rail(grid.start, grid.end, y);
         for (n, column) in columns.iter().enumerate() {
             let mut here = all.iter().filter(|it| it.group == group && column.has(place(it)));

@@ -188,7 +188,7 @@ impl<'a> HandleBuilder<'a> {
         let text = &self.words.rows;
         let (result, style, hue) = match &reply.answer {
             _ if reply.is_lost => (self.words.play.lost.into(), Style::Tinted, Hue::Alarm),
-            None => (self.words.map.waiting.into(), Style::Dashed, Hue::Grey),
+            None => (self.words.inside.waiting.into(), Style::Dashed, Hue::Grey),
             Some(answer @ Answer::Failed { .. }) => {
                 (text.answer(answer), Style::Tinted, Hue::Alarm)
             }

@@ -40,7 +40,7 @@ impl Drawing<'_> {
         self.line_name(
             scene,
             Inner::RowsName,
-            self.painter.words.map.row_name,
+            self.painter.words.inside.row_name,
             self.row_scale(body),
             line,
         );
@@ -104,7 +104,7 @@ impl Drawing<'_> {
 
     /// Returns a row's revision, its key and its value. With less room, the key goes first.
     fn tile_lines(&self, tile: &Tile, rect: Rect) -> Vec<Text> {
-        let (painter, theme, text) = (&self.painter, &self.theme, &self.painter.words.map);
+        let (painter, theme, text) = (&self.painter, &self.theme, &self.painter.words.inside);
         let width = rect.width() - theme.gap;
         let room = (rect.height() / theme.line_height).max(1) as usize;
         let range = painter.range(tile.piece.from, tile.piece.to, width);
@@ -176,7 +176,7 @@ impl Drawing<'_> {
         let theme = &self.theme;
         let Backend { used_pages, free_pages, .. } = *backend;
         let text = theme.fit(
-            [Text::note(self.painter.words.map.pages_used(used_pages, free_pages))],
+            [Text::note(self.painter.words.inside.pages_used(used_pages, free_pages))],
             line.width(),
         );
         if text.is_empty() {

@@ -19,7 +19,7 @@ use model::{
 impl Drawing<'_> {
     /// Draws the memory and the disk, on which the cards lie.
     pub(super) fn machine(&self, scene: &mut Scene) {
-        let (theme, text) = (&self.theme, &self.painter.words.map);
+        let (theme, text) = (&self.theme, &self.painter.words.inside);
         let (memory, disk) = (self.layout.memory, self.layout.disk);
         let hue = if self.inside.is_running { Hue::Term(self.row.member.term) } else { Hue::Grey };
 
@@ -68,11 +68,12 @@ impl Drawing<'_> {
             Style::Card
         };
         let action = if let Level::Part(part) = card_id.level() {
-            words.map.open(words.inspect.part(part))
+            words.inside.open(words.inspect.part(part))
         } else {
             words.rows.name.into()
         };
-        let spoken = words.map.spoken(words.map.card_name(card_id), &facts.join(" · "), &action);
+        let spoken =
+            words.inside.spoken(words.inside.card_name(card_id), &facts.join(" · "), &action);
         let ground = Element::new(
             self.id(Inner::Zone(card_id)),
             frames.whole,
@@ -117,7 +118,7 @@ impl Drawing<'_> {
             scene.add(summary);
         }
 
-        let name = Text::words(words.map.card_name(card_id)).bold().tone(tone);
+        let name = Text::words(words.inside.card_name(card_id)).bold().tone(tone);
         let right = if frame.intersects(frames.title) {
             frame.left - theme.margin
         } else {
@@ -155,7 +156,7 @@ impl Drawing<'_> {
         title.take_left(
             theme
                 .heading()
-                .width(&Text::words(self.painter.words.map.card_name(frames.card_id)).bold())
+                .width(&Text::words(self.painter.words.inside.card_name(frames.card_id)).bold())
                 + theme.gap,
         );
         title.with_height(theme.chip_height)
@@ -194,14 +195,14 @@ impl Drawing<'_> {
         let script = self.rows.script.as_ref()?;
         Some(match script.step.kind {
             Kind::Compared => words.title(&script.step).replace('`', ""),
-            Kind::SnapshotDue => words.map.due(script.focus.index?),
+            Kind::SnapshotDue => words.inside.due(script.focus.index?),
             Kind::Applied if script.focus.changes > 1 => {
                 let revision = script.focus.revision?;
                 format!("{revision}.0 – {revision}.{}", script.focus.changes - 1)
             }
-            Kind::Pages => words.map.file_size(&size(self.inside.backend.as_ref().ok()?.bytes)),
-            Kind::Victim | Kind::Retried => words.map.kept_event.into(),
-            Kind::Resumes => words.map.reading(script.focus.watcher?),
+            Kind::Pages => words.inside.file_size(&size(self.inside.backend.as_ref().ok()?.bytes)),
+            Kind::Victim | Kind::Retried => words.inside.kept_event.into(),
+            Kind::Resumes => words.inside.reading(script.focus.watcher?),
             _ => return None,
         })
     }
@@ -209,7 +210,7 @@ impl Drawing<'_> {
     /// Returns what there is to say about a card, the most important first.
     fn facts(&self, scene: &Scene, card_id: CardId) -> Result<Vec<String>, Blank> {
         let words = self.painter.words;
-        let (text, inside) = (&words.map, self.inside);
+        let (text, inside) = (&words.inside, self.inside);
         let backend = inside.backend.as_ref().map_err(|blank| *blank);
         Ok(match card_id {
             _ if self.is_gone(card_id) => vec![text.gone.into()],
@@ -268,7 +269,7 @@ impl Drawing<'_> {
     }
 
     pub(super) fn in_all(&self, count: usize) -> String {
-        let text = &self.painter.words.map;
+        let text = &self.painter.words.inside;
         if count == 0 { text.none.into() } else { text.in_all(count) }
     }
 
@@ -289,7 +290,8 @@ impl Drawing<'_> {
     /// Says what an empty card is for.
     pub(super) fn purpose(&self, scene: &mut Scene, card_id: CardId, frame: Rect) {
         let theme = &self.hints.theme;
-        let text = theme.fit([Text::note(self.painter.words.map.purpose(card_id))], frame.width());
+        let text =
+            theme.fit([Text::note(self.painter.words.inside.purpose(card_id))], frame.width());
         scene.add(theme.label(self.id(Inner::Hint(card_id)), &text, frame, Anchor::Middle));
     }
 

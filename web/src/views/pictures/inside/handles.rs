@@ -65,7 +65,7 @@ impl Drawing<'_> {
             }
 
             let text =
-                theme.fit([words.map.add, "+"].map(|it| Text::words(it).bold()), frame.width());
+                theme.fit([words.inside.add, "+"].map(|it| Text::words(it).bold()), frame.width());
             let button = theme.chip(
                 HandleId::Offer(verb).shared(),
                 text.tone(Tone::Hue),

@@ -58,7 +58,7 @@ impl Drawing<'_> {
             rect.top = above.top;
             let frame = Rect { right: rect.left - theme.padding, ..above };
             let name = theme.fit(
-                [Text::words(painter.words.map.no_reads_before(limit)).bold().tone(Tone::Hue)],
+                [Text::words(painter.words.inside.no_reads_before(limit)).bold().tone(Tone::Hue)],
                 frame.width(),
             );
             scene.add(

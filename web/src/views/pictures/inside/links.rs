@@ -41,7 +41,7 @@ impl Drawing<'_> {
             );
         }
 
-        let text = &self.painter.words.map;
+        let text = &self.painter.words.inside;
         for (link, name) in [(Link::Index, text.apply), (Link::Send, text.to_all)] {
             let Some((course, log)) = self.course(link, scene).zip(self.layout.card(CardId::Log))
             else {

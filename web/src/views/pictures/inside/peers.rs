@@ -92,7 +92,7 @@ impl Drawing<'_> {
         let term = if !self.inside.is_running {
             Text::default()
         } else {
-            Text::note(words.map.term(view.term))
+            Text::note(words.inside.term(view.term))
         };
         for (kind, text) in [(ElementKind::Role, role.bold()), (ElementKind::Term, term)] {
             let text = theme.fit([text], frame.width());
@@ -116,7 +116,7 @@ impl Drawing<'_> {
         if frame.width() < width {
             return;
         }
-        let name = Text::note(self.painter.words.map.peer_log);
+        let name = Text::note(self.painter.words.inside.peer_log);
         if frame.width() >= theme.px(NAMED_PEER_WIDTH) {
             let place = frame.take_left(theme.width(&name) + theme.gap);
             scene.add(theme.label(ElementKind::Note.of(member), &name, place, Anchor::Start));

@@ -47,8 +47,10 @@ impl Drawing<'_> {
 
         if deleted > 0 {
             let rect = line.take_left(width * deleted as i32).shrink_x(theme.gap);
-            let word = theme
-                .fit([Text::words(self.painter.words.map.deleted).tone(Tone::Alarm)], rect.width());
+            let word = theme.fit(
+                [Text::words(self.painter.words.inside.deleted).tone(Tone::Alarm)],
+                rect.width(),
+            );
             let id = self.id(Inner::Segment(oldest));
             scene.add(
                 theme.tile(id, &[word], Style::Hollow, rect).shape(Shape::File(theme.padding)),
@@ -80,7 +82,7 @@ impl Drawing<'_> {
 
     /// Says what becomes of a file and of its neighbours in the same state.
     fn file_state(&self, scene: &mut Scene, wal: &Wal, first: &Segment, frame: Rect) {
-        let (theme, text) = (&self.theme, &self.painter.words.map);
+        let (theme, text) = (&self.theme, &self.painter.words.inside);
         let percent = self.percent_full(wal, first);
         let (written, filled) = (text.being_written(percent), text.filled(percent));
         let (wordings, tone) = match wal.state(first) {
@@ -97,7 +99,7 @@ impl Drawing<'_> {
 
     /// Draws a segment, or several as one: name, entries, and how full it is.
     fn file(&self, scene: &mut Scene, wal: &Wal, group: &[Segment], rect: Rect) {
-        let (theme, text) = (&self.theme, &self.painter.words.map);
+        let (theme, text) = (&self.theme, &self.painter.words.inside);
         let (first, last) = (&group[0], &group[group.len() - 1]);
         let (style, hue, tone) = match wal.state(last) {
             SegmentState::Doomed => (Style::Soft, Hue::Alarm, Tone::Alarm),
@@ -163,7 +165,7 @@ impl Drawing<'_> {
         if self.painter.holds_two_lines(rect) {
             lines.insert(
                 0,
-                theme.fit([Text::words(self.painter.words.map.entries_name)], rect.width()),
+                theme.fit([Text::words(self.painter.words.inside.entries_name)], rect.width()),
             );
         }
         scene.add(
@@ -175,7 +177,7 @@ impl Drawing<'_> {
 
     pub(super) fn snapshot(&self, scene: &mut Scene, rect: Rect) {
         let Some(snapshot) = self.inside.snapshot else { return };
-        let text = &self.painter.words.map;
+        let text = &self.painter.words.inside;
         let wordings = [text.covers(snapshot), text.snapshot_at(snapshot), text.snapshot.into()];
         let text = self
             .theme

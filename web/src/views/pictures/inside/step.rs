@@ -86,7 +86,7 @@ impl Drawing<'_> {
             ..rect
         };
         let text = theme.fit(
-            [Text::words(self.painter.words.map.unseen(client)).bold().tone(Tone::Hue)],
+            [Text::words(self.painter.words.inside.unseen(client)).bold().tone(Tone::Hue)],
             line.width(),
         );
         if line.bottom <= card.whole.bottom {

@@ -42,7 +42,7 @@ impl Drawing<'_> {
         if self.rows.script.is_some() && !is_subject {
             return;
         }
-        let text = &self.painter.words.map;
+        let text = &self.painter.words.inside;
         let name = Text::note(format!(
             "{} · {}",
             text.segment(newest.seq),

@@ -82,7 +82,7 @@ impl Drawing<'_> {
     }
 
     fn lane(&self, scene: &mut Scene, group: Group, scale: Scale, line: Rect) {
-        let (theme, text) = (&self.theme, &self.painter.words.map);
+        let (theme, text) = (&self.theme, &self.painter.words.inside);
         let track = scale.span(line);
         scene.add(theme.tile(self.id(Inner::Lane(group as usize)), &[], Style::Folded, track));
         self.line_name(
@@ -133,7 +133,7 @@ impl Drawing<'_> {
 
     /// Draws the events that a client was sent, which are dashed until it has them, or else its buffer.
     fn events(&self, scene: &mut Scene, stream: &Stream, scale: Scale, line: Rect) {
-        let text = &self.painter.words.map;
+        let text = &self.painter.words.inside;
         if stream.buffered > 0 {
             self.line_name(scene, Inner::Recipient, text.buffer_name, scale, line);
             return self.painter.gauge(
@@ -173,7 +173,7 @@ impl Drawing<'_> {
     }
 
     pub(super) fn watcher_facts(&self) -> Vec<String> {
-        let text = &self.painter.words.map;
+        let text = &self.painter.words.inside;
         let mut facts = Vec::new();
         if let Some(stream) = &self.inside.stream {
             facts.extend((stream.buffered > 0).then(|| text.buffer(stream.buffered, QUEUE_MAX)));

@@ -30,7 +30,7 @@ impl Painter<'_> {
         let hue = if entry.is_followed { Hue::You } else { Hue::Term(entry.term) };
 
         let width = frame.width() - theme.gap;
-        let term = self.words.map.term(entry.term);
+        let term = self.words.inside.term(entry.term);
         let has_two_lines = self.holds_two_lines(frame);
         let mut lines = if entry.label.purpose == Purpose::NewLeader {
             let name = [term.clone(), self.words.raft.term_short(entry.term)].map(Text::words);

@@ -14,14 +14,14 @@ impl Painter<'_> {
         let face = frame.take_left(theme.chip_height);
         let clock = Element::new(id, face, Shape::Sign(CLOCK), Style::Outlined).beat(Beat::Store);
 
-        let seconds = lease.seconds_left().map(|left| Text::words(self.words.map.seconds(left)));
+        let seconds = lease.seconds_left().map(|left| Text::words(self.words.inside.seconds(left)));
         let seconds = theme.fit(seconds, frame.width()).tone(tone);
         theme.write(clock, &seconds, frame.take_left(theme.width(&seconds)), Anchor::Start)
     }
 
     /// Returns the wordings of a lease's time on a card.
     pub fn lease_time(&self, lease: &Lease) -> Vec<Text> {
-        let text = &self.words.map;
+        let text = &self.words.inside;
         match lease.seconds_left() {
             Some(0) => vec![Text::words(text.expired).tone(Tone::Alarm)],
             // a new leader adds an election timeout

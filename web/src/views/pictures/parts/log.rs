@@ -122,13 +122,13 @@ impl Painter<'_> {
         let Some(applied) = log.applied else {
             return caption(
                 ElementKind::PendingCaption,
-                &[text.on_its_disk, self.words.map.on_disk],
+                &[text.on_its_disk, self.words.inside.on_disk],
                 rest,
                 Anchor::Start,
             );
         };
         let frame = rest.take_left(end_of(applied, log, scale) - scale.left).shrink_x(theme.gap);
-        caption(ElementKind::AppliedCaption, &[self.words.map.applied], frame, Anchor::End);
+        caption(ElementKind::AppliedCaption, &[self.words.inside.applied], frame, Anchor::End);
 
         let Some(cell) = log.cells.iter().find(|cell| cell.piece.from > applied as i64) else {
             return;
@@ -137,7 +137,7 @@ impl Painter<'_> {
         if rows.agreement.conflict() == Some(cell.piece.to as Index) {
             let frame = scale.piece(cell.piece, line);
             let term = theme.fit(
-                [Text::words(self.words.map.term(cell.term)).bold().tone(Tone::Hue)],
+                [Text::words(self.words.inside.term(cell.term)).bold().tone(Tone::Hue)],
                 frame.width(),
             );
             let label = theme.label(
@@ -162,9 +162,9 @@ impl Painter<'_> {
                     text.committed_unknown
                 },
                 text.committed_unknown,
-                self.words.map.on_disk,
+                self.words.inside.on_disk,
             ],
-            Safety::Stored => &[text.not_committed, self.words.map.on_disk],
+            Safety::Stored => &[text.not_committed, self.words.inside.on_disk],
             Safety::Committed => &[text.safety(cell.safety)],
             Safety::Cut => &[],
         };
@@ -226,7 +226,7 @@ impl Painter<'_> {
         let is_setup = row.log.as_ref().is_ok_and(|log| cell.piece.to as Index <= log.setup_end);
         let wordings = if cell.safety == Safety::Cut {
             vec![
-                Text::note(self.words.map.snapshot_of(cell.piece.to)),
+                Text::note(self.words.inside.snapshot_of(cell.piece.to)),
                 Text::note(text.snapshot),
                 Text::note(text.safety(Safety::Cut)),
             ]
@@ -254,7 +254,7 @@ impl Painter<'_> {
             .as_ref()
             .is_some_and(|it| it.step.kind == Kind::Needed && it.member == row.member.id)
         {
-            wordings.push(Text::words(self.words.map.wanted(log.last + 1)).tone(Tone::Alarm));
+            wordings.push(Text::words(self.words.inside.wanted(log.last + 1)).tone(Tone::Alarm));
         }
         wordings.push(if log.behind == 1 {
             Text::note(text.not_yet)

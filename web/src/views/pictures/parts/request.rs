@@ -91,7 +91,11 @@ impl Painter<'_> {
             Progress::Sent(_) => vec![Text::note(text.on_its_way)],
             Progress::Waiting(wait) => {
                 let reason = self.reason_to_wait(request, wait, script);
-                reason.into_iter().chain([self.words.map.waiting.into()]).map(Text::words).collect()
+                reason
+                    .into_iter()
+                    .chain([self.words.inside.waiting.into()])
+                    .map(Text::words)
+                    .collect()
             }
             Progress::Returning(_, answer) | Progress::Ended(answer) => {
                 let results: Vec<Text> = match request.key.as_ref().zip(request.found_value()) {

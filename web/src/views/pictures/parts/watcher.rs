@@ -33,7 +33,7 @@ impl Painter<'_> {
 
         let share = line.width() / cursors.len().max(1) as i32;
         for cursor in cursors {
-            let group = Text::words(self.words.map.group(cursor.group));
+            let group = Text::words(self.words.inside.group(cursor.group));
             scene.add(self.watcher(
                 member,
                 cursor,

@@ -29,7 +29,7 @@ pub(super) fn entry_widths(painter: &Painter, rows: &Rows) -> Vec<i32> {
     for cell in cells.filter(|cell| measured.insert((cell.piece.to, cell.term))) {
         let word = match &cell.entry {
             Some(entry) if entry.label.purpose == Purpose::NewLeader => {
-                Text::words(painter.words.map.term(entry.term))
+                Text::words(painter.words.inside.term(entry.term))
             }
             Some(entry) => painter.label_word(&entry.label, theme.px(MAX_ENTRY_WIDTH)),
             None => continue,

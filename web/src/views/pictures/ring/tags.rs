@@ -153,7 +153,7 @@ impl Drawing<'_> {
             event.map(|label| self.painter.label_word(&label, self.tag_frame().width() / 2));
         let state = match event.filter(|word| !word.is_empty()) {
             Some(word) => Text::words(words.ring.got) + word.bold(),
-            None => Text::words(words.map.group(cursor.group)),
+            None => Text::words(words.inside.group(cursor.group)),
         };
         let tag = self.painter.watcher(member, cursor, state, self.tag_frame(), Anchor::Start);
         Element { classes: format!("tag {}", tag.classes), ..tag }

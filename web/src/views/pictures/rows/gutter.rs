@@ -166,7 +166,7 @@ impl Drawing<'_> {
             let short = Text::literal(format!("+{count}")).tone(Tone::Muted);
             lines.push(Line::Note(
                 ElementKind::Waiting,
-                vec![short.clone() + Text::note(words.map.waiting), short],
+                vec![short.clone() + Text::note(words.inside.waiting), short],
             ));
         }
         if row

@@ -26,7 +26,7 @@ impl Drawing<'_> {
             compacted.dedup();
             // if the members differ, each row's hatching says it
             let note = match compacted[..] {
-                [revision] if revision > 0 => self.painter.words.map.compacted_at(revision),
+                [revision] if revision > 0 => self.painter.words.inside.compacted_at(revision),
                 _ => text.by_revision.into(),
             };
             self.titled_axis(scene, Axis::Revision, self.revisions, text.half(Half::Store), &note);

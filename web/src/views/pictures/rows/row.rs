@@ -71,7 +71,7 @@ impl Drawing<'_> {
         let mut lines = vec![role];
         if self.painter.holds_two_lines(below) && view.role != Role::Crashed {
             lines.push(
-                theme.fit([Text::note(self.painter.words.map.term(view.term))], below.width()),
+                theme.fit([Text::note(self.painter.words.inside.term(view.term))], below.width()),
             );
         }
         let rect = below.take_top(theme.line_height * lines.len() as i32);

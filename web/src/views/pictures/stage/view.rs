@@ -65,7 +65,7 @@ pub fn stage(
     } else {
         let Playing { scene, pace, timing, .. } = pacer.show(words, scene, state);
         let name =
-            open.map_or_else(|| summary(words, rows.agreement), |member| words.map.name(member));
+            open.map_or_else(|| summary(words, rows.agreement), |member| words.inside.name(member));
         html! {
             <div class={classes!("drawn", (scene.height > ui.stage.height as i32 || scene.width > ui.stage.width as i32).then_some("scrolls"))}>
                 // in a presentation the column narrows as the rows open, so the player for the new size unrolls the ring
@@ -162,7 +162,7 @@ fn chosen_entries(words: Words, rows: &Rows, at: i64, state: &State, on: &Callba
     });
     html! {
         <div class="chosen-entry">
-            <label>{ words.map.index }<input type="number" min="1" max={last.to_string()} value={at.to_string()} {oninput} /></label>
+            <label>{ words.inside.index }<input type="number" min="1" max={last.to_string()} value={at.to_string()} {oninput} /></label>
             <ul aria-live="polite">
                 { for entries }
                 if rows.chosen.is_empty() { <li>{ words.rows.no_entry }</li> }

@@ -9,7 +9,7 @@ use engine::base::MachineId;
 
 words! {
     /// The words on the cards inside a member.
-    pub struct MapWords {
+    pub struct InsideWords {
         name(member: MachineId): "The inside of {member}";
         open(part: &str): "Open the close-up: {part}";
         card_name(CardId): {

@@ -83,7 +83,7 @@ async fn at_double_zoom_the_headline_stays_in_sight_after_run() -> Answer {
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn a_laptop_keeps_earlier_answers_and_a_phone_folds_its_menus_and_composer() -> Answer {
     let (_site, browser) = opened(Viewport::LAPTOP).await?;
-    for line in ["put pet cat", "get pet", "del pet"] {
+    for line in ["put pet cat", "get pet"] {
         run(&browser, line).await?;
     }
     browser.assert_in_sight(".client-card .stdout", "OK").await?;

@@ -286,7 +286,7 @@ impl Scrollback {
     /// together. Half an answer would only be noise.
     pub fn with_earlier_requests(&self, mut blocks: Vec<Block>) -> Vec<Block> {
         /// The card's size, in lines and in letters.
-        const HEIGHT: usize = 7;
+        const HEIGHT: usize = 6;
         const WIDTH: usize = 34;
 
         let height = |block: &Block| -> usize {

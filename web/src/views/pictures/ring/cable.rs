@@ -1,7 +1,11 @@
 //! The cable from your card to a member. It runs along the edge of the stage, and then straight
 //! across where no card or circle is in its way.
 
-use super::{Drawing, seating::Seat, space::FreeSpace};
+use super::{
+    Drawing,
+    seating::{Outward, Seat},
+    space::FreeSpace,
+};
 use engine::lab::script::TERMINAL;
 use model::scene::{
     Element, ElementKind, Em, HandleId, Hue, Point, PointF, Polyline, Rect, Ring, Scene, Shape,
@@ -26,8 +30,10 @@ impl Drawing<'_> {
             let Some(seat) = member.and_then(|member| self.seat(member)) else { continue };
             let cable = self.cable(seat);
             space.avoid(&cable);
+            // across the network, it must not be taken for a message
+            let style = if seat.outward == Outward::Right { Style::Link } else { Style::Faint };
             scene.add(
-                Element::path(id, cable.rounded_path(self.theme.tile_height.into()), Style::Faint)
+                Element::path(id, cable.rounded_path(self.theme.tile_height.into()), style)
                     .hue(Hue::You),
             );
             let end = Rect::square(self.socket(seat), self.theme.dot);
@@ -38,8 +44,12 @@ impl Drawing<'_> {
         }
     }
 
-    /// Returns where a cable meets a member: the left edge of its card or of its circle.
+    /// Returns where a cable meets a member: the left edge of its card or of its circle. A phone has no
+    /// room there, and its requests come from below.
     pub(super) fn socket(&self, seat: &Seat) -> Point {
+        if self.hints.prompt.is_none() && self.layout.dock.is_some() {
+            return self.rim(seat, PointF::from(seat.center).offset(-1.0, 1.0)).round();
+        }
         Point { x: self.layout.extent(seat).left, y: seat.center.y }
     }
 

@@ -103,8 +103,10 @@ impl Drawing<'_> {
             self.open_question().filter(|ends| ends.contains(&link.a) && ends.contains(&link.b))?;
         let (from, to) = self.ends(from, to)?;
         let line = self.line(from, to);
-        let arrow =
-            Shape::DottedArrow(CubicBezier::straight(line.start().round(), line.end().round()));
+        // its head mustn't lie below the leader's card
+        let tip =
+            self.layout.extent(to).expand(self.theme.gap).exit(to.center.into(), line.start());
+        let arrow = Shape::DottedArrow(CubicBezier::straight(line.start().round(), tip.round()));
         Some(
             Element::new(Ring::Wire(link.a, link.b).shared(), Rect::default(), arrow, Style::Line)
                 .hue(Hue::You),

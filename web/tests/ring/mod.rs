@@ -248,6 +248,24 @@ fn between_two_scenes_a_message_follows_the_engines_time() {
 }
 
 #[test]
+fn while_the_clock_runs_a_load_slides_no_entry() {
+    let mut lab = after(3, "request c2 load 25/s put --for=9s; run 1s");
+    let before = ring(&lab);
+    lab.run_to_end("run 40ms");
+    let start = Clock::default();
+    let transition = Transition::at_rest(&before).towards(&ring(&lab), Pace::Live, start);
+
+    let entries = transition
+        .actors
+        .iter()
+        .filter(|it| matches!(it.element.id.kind, ElementKind::Entry { .. }));
+    let moved = entries
+        .filter(|it| before.find(&it.element.id).is_some_and(|old| old.rect != it.element.rect));
+    let shifts = Vec::from_iter(moved.map(|it| it.pose(start).x - it.destination(start).x));
+    assert!(!shifts.is_empty() && shifts.iter().all(|it| *it == 0.0), "{shifts:?}");
+}
+
+#[test]
 fn a_message_keeps_flying_while_the_view_changes() {
     let lab = after(3, "request c1 put pet cat --endpoints=n1; run 1ms");
     let clock = Clock { real_ms: 0.0, virtual_us: Some(lab.timeline().now().us() as f64) };
@@ -284,4 +302,15 @@ fn a_healthy_follower_never_turns_red_while_another_log_differs() {
 fn a_lease_stays_in_sight_while_there_is_no_leader() {
     let scene = ring(&after(3, "lease grant 60; run 100ms; crash n1"));
     assert_eq!(count(&scene, |it| matches!(it.id.kind, ElementKind::Inner(Inner::Lease(_)))), 1);
+}
+
+#[test]
+fn the_first_put_is_one_object_until_it_reaches_its_member() {
+    let mut lab = after(5, "request c1 put pet cat");
+    let mut most = 0;
+    while picture(Words::EN, lab.timeline(), LAPTOP).rows.request.is_none_or(|it| !it.has_arrived) {
+        most = most.max(count(&ring(&lab), |it| it.hue == Hue::You && it.flight().is_some()));
+        lab.forward();
+    }
+    assert_eq!(most, 1);
 }

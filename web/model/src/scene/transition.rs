@@ -1,7 +1,7 @@
 //! The way from one scene to the next, and the times of its beats. Everything here is a function of
 //! two scenes and a clock.
 
-use super::{Actor, Beat, Clock, ElementKind, Hue, Id, Layer, Scene, actor::Movement};
+use super::{Actor, Beat, Clock, ElementKind, Hue, Id, Layer, Ring, Scene, actor::Movement};
 use std::{collections::BTreeMap, rc::Rc};
 
 /// How long a transition takes.
@@ -68,6 +68,7 @@ impl Transition {
         }
         if pace == Pace::Live {
             drop_minor_fades(&mut actors);
+            drop_minor_slides(&mut actors);
         }
         let mut transition = Transition { actors };
         transition.schedule(pace, clock.real_ms, next.width);
@@ -151,6 +152,22 @@ fn drop_minor_fades(actors: &mut Vec<Actor>) {
         actor.movement.take_if(|it| is_minor && it.cue.is_unscheduled() && !it.travels());
         actor.movement.is_some() || !actor.is_leaving
     });
+}
+
+/// Under a load, each put would slide everything on all cards of the ring. So they only slide while
+/// there's a request to follow.
+fn drop_minor_slides(actors: &mut [Actor]) {
+    let has = |is_it: fn(&ElementKind) -> bool| actors.iter().any(|it| is_it(&it.element.id.kind));
+    if !has(|it| *it == ElementKind::Ring(Ring::Card))
+        || has(|it| matches!(it, ElementKind::Request(_)))
+    {
+        return;
+    }
+    for actor in
+        actors.iter_mut().filter(|it| !it.is_leaving && it.element.id.kind.number().is_some())
+    {
+        actor.movement.take_if(|it| it.cue.is_unscheduled() && it.from.y == it.to.y);
+    }
 }
 
 /// The length of a beat in which something travels, and of any other change.

@@ -193,6 +193,8 @@ pub struct PacketView {
     pub refuses: bool,
     /// The message is a heartbeat that carries a read's context, or the answer to one.
     pub reads: bool,
+    /// The message opens a connection, or answers that.
+    pub is_dial: bool,
     /// The sender's term, if the message carries one.
     pub term: Option<Term>,
     /// The protocol's name for the message.

@@ -272,7 +272,23 @@ fn packet_view(world: &World, packet: &Packet, held: bool) -> PacketView {
     let Packet { id, from, to, sent, due, .. } = *packet;
     let carries = if let Body::Snapshot { db, .. } = &packet.body { db.len() as u64 } else { 0 };
     let reads = matches!(class, Class::Heartbeat | Class::HeartbeatAnswer) && !brief.is_empty();
-    PacketView { id, from, to, sent, due, class, refuses, reads, term, name, brief, held, carries }
+    let is_dial = matches!(packet.body, Body::Connect { .. } | Body::Connected { .. });
+    PacketView {
+        is_dial,
+        id,
+        from,
+        to,
+        sent,
+        due,
+        class,
+        refuses,
+        reads,
+        term,
+        name,
+        brief,
+        held,
+        carries,
+    }
 }
 
 #[expect(clippy::wildcard_enum_match_arm, reason = "a new response shows its fields")]

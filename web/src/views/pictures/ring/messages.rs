@@ -25,13 +25,15 @@ const HELD_AT: f64 = 0.2;
 const CROWDED_END: f64 = 0.32;
 /// A way with corners is flown as this many equal pieces.
 const PIECES: u32 = 16;
+/// Fewer come with every burst of routine, and aren't worth a number.
+const MIN_PILE: usize = 4;
 const DOT: &str = "M-4.5 0a4.5 4.5 0 0 1 9 0a4.5 4.5 0 0 1 -9 0Z";
 
 impl Drawing<'_> {
     pub(super) fn messages(&self, scene: &mut Scene) {
         let worded = self.worded();
         // words lie above dots. Where two stand still on each other, the first keeps its words
-        let mut packets = Vec::from_iter(&self.frame.packets);
+        let mut packets = Vec::from_iter(self.frame.packets.iter().filter(|it| self.is_drawn(it)));
         packets.sort_by_key(|packet| {
             (worded.iter().any(|(it, _)| it.id == packet.id), packet.class != Class::Snapshot)
         });
@@ -80,6 +82,15 @@ impl Drawing<'_> {
         }
         self.cable_loss(scene);
         self.piles(scene);
+    }
+
+    /// A client dials all its endpoints at once, which would look like five requests. The table has them.
+    fn is_drawn(&self, packet: &PacketView) -> bool {
+        let is_on_cable = self
+            .rows
+            .requests()
+            .any(|it| [packet.from, packet.to].contains(&Peer::Member(it.member)));
+        !packet.is_dial || packet.held || is_on_cable
     }
 
     /// Chooses the messages that get words: at most one in each direction of a link.
@@ -316,6 +327,9 @@ impl Drawing<'_> {
         let theme = &self.theme;
         for &(from, to, more) in &self.frame.piles {
             let Some((sender, receiver)) = self.ends(from, to) else { continue };
+            if more < MIN_PILE && !self.world.network().is_held(from, to) {
+                continue;
+            }
             let way = self.passable(sender, receiver);
             let center =
                 way.start().midpoint(way.end()).beside(way.end(), theme.chip_height.into());

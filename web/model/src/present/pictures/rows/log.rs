@@ -17,6 +17,7 @@ use engine::{
     lab::insight::{member_log::MemberLog, story::Focus},
     sim::{Machine, timeline::Timeline},
 };
+use std::cell::RefCell;
 
 /// One member's log.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -81,6 +82,20 @@ impl Entry {
             && knows_revisions
             && timeline.revision_of(entry.index).is_none();
         Entry { is_applied_anywhere, is_refused, ..self }
+    }
+}
+
+/// Returns the same function, which describes an entry only once. Most members have the same ones.
+pub(super) fn memoized(describe: impl Fn(&raft::Entry) -> Entry) -> impl Fn(&raft::Entry) -> Entry {
+    let known = RefCell::new(Vec::<(raft::Entry, Entry)>::new());
+    move |entry| {
+        let mut known = known.borrow_mut();
+        if let Some((_, described)) = known.iter().find(|(other, _)| other == entry) {
+            return described.clone();
+        }
+        let described = describe(entry);
+        known.push((entry.clone(), described.clone()));
+        described
     }
 }
 

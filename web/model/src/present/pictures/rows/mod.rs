@@ -176,13 +176,13 @@ impl Rows {
         let read_keys = if capacity.has_one_key { &keys[..keys.len().min(1)] } else { &keys };
 
         let names = timeline.world().names();
-        let describe = |entry: &raft::Entry| {
+        let describe = log::memoized(|entry| {
             let is_blue = is_followed(entry, request.as_ref(), script.as_ref())
                 || second_request.as_ref().is_some_and(|it| it.is_in(entry));
             let described = Entry::new(entry, &names, is_blue);
             // a story tells the result in a step of its own
             if script.is_some() { described } else { described.with_result(timeline, entry) }
-        };
+        });
         let row = |member: &Contents| Row {
             member: member.view.clone(),
             log: Log::read(member, &members, &indexes, setup_end, &describe),
@@ -211,6 +211,8 @@ impl Rows {
             Reader { member, now, compaction, focus, indexes, revisions, describe: &describe }
                 .inside()
         });
+        drop(describe);
+
         Rows {
             now: timeline.now(),
             chosen: log::chosen(&members, choice, timeline, agreement),

@@ -1,7 +1,10 @@
 //! At random moments and in every size, the ring agrees with the engine, and nothing covers a card.
 
 use super::{LAPTOP, picture, text};
-use crate::rows::{faults, random_fault_or_line, truth};
+use crate::{
+    rows::{faults, random_fault_or_line, truth},
+    support::random_run::{at_moments_of_run, runs},
+};
 use engine::{
     base::{MachineId, Rng},
     etcd::raft::{Message, MessageType},
@@ -221,5 +224,25 @@ fn the_leader_has_its_full_card_and_its_tally_in_every_seat() {
                 );
             }
         }
+    }
+}
+
+/// These runs also add and remove members, wipe disks and restore backups.
+#[test]
+fn every_member_has_its_circle_after_any_fault() {
+    for number in 0..runs() {
+        let mut rng = Rng::stream(number, "ring", 0);
+        at_moments_of_run(number, |lab| {
+            if !rng.chance(100) {
+                return;
+            }
+            let room = if rng.chance(200) { (0, 0) } else { ROOMS[rng.below(8) as usize] };
+            let Picture { scene, .. } = picture(Words::EN, lab.timeline(), room);
+            let ids = BTreeSet::from_iter(scene.elements.iter().map(|element| &element.id));
+            assert_eq!(ids.len(), scene.elements.len(), "run {number}");
+            for machine in lab.timeline().world().machines().filter(|it| it.is_up()) {
+                assert!(ids.contains(&ElementKind::Member.of(machine.id)), "run {number}");
+            }
+        });
     }
 }

@@ -40,6 +40,19 @@ async fn a_partition_leaves_one_side_with_the_older_value() -> Answer {
 
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn an_old_value_opens_its_menu_at_its_own_card_and_reads_its_own_key() -> Answer {
+    let (_site, browser) = led(3, 7).await?;
+    run_all(&browser, &["put pet cat", "put pet dog --endpoints=n2", "run 100ms"]).await?;
+    let old = "[data-member=n2] [data-thing*=ChangeCaption]";
+    let [clicked, _] = browser.resting_place(old, "cat").await?;
+    browser.point_and_click(old, "cat").await?;
+    let [menu, _] = browser.middle_of(".popover", "get pet --rev=2").await?;
+    assert!((menu - clicked).abs() < 300, "the menu is at {menu}, and the value at {clicked}");
+    Ok(())
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn every_message_of_a_read_is_blue() -> Answer {
     let (_site, browser) = led(3, 7).await?;
     run(&browser, "run 1s").await?;

@@ -18,7 +18,7 @@ use engine::{
 };
 use model::{
     present::{entry::EntryContent, pictures::handles::subject},
-    scene::{Axis, ElementKind},
+    scene::{Axis, ElementKind, Id},
     state::{
         guide::ideas::Idea,
         lab::{
@@ -26,13 +26,20 @@ use model::{
             survey::{foremost, new_client, renewer, servers},
         },
         msg::{GestureMsg, Msg},
-        ui::pointed::{Form, Pointed, Subject},
+        ui::{
+            level::Level,
+            pointed::{Form, Pointed, Subject},
+        },
     },
     text::Words,
 };
 use yew::prelude::*;
 
-pub(super) fn card(view: &View, Pointed { subject, form }: Pointed, on: &Callback<Msg>) -> Html {
+pub(super) fn card(
+    view: &View,
+    Pointed { subject, form, .. }: Pointed,
+    on: &Callback<Msg>,
+) -> Html {
     let words = view.words;
     let timeline = view.state.lab.timeline();
     let world = timeline.world();
@@ -82,8 +89,9 @@ fn revision_menu(
     let text = &view.words.play;
     let lab = &view.state.lab;
     let mut composer = lab.composer.clone();
-    // a dot belongs to one key, which may not be the card's
-    if view.ui.pointed.is_some_and(|it| it.form == Form::Change) {
+    // a member's dot or number belongs to one key, which may not be the card's
+    let member = view.ui.pointed.and_then(|it| it.member);
+    if member.is_some() {
         let store = foremost(lab.timeline().world()).map(|server| server.store());
         let row = store.and_then(|store| store.row(Revision { main: revision, sub: 0 }));
         composer.key = row.map(|row| row.kv.key.clone());
@@ -106,8 +114,10 @@ fn revision_menu(
         ElementKind::Number(Axis::Revision, revision),
         ElementKind::Span(Axis::Revision, revision),
     ];
+    // the rows share one axis, but on the ring each card has its own numbers
+    let member = if view.ui.level == Level::Cluster { member } else { None };
     let anchor =
-        columns.map(|kind| format!(".middle [data-thing$='{}']", kind.shared())).join(", ");
+        columns.map(|kind| format!(".middle [data-thing='{}']", Id { member, kind })).join(", ");
     html! {
         <Popover {anchor} label={view.words.stage.revision(revision)} {groups}
             on_close={send(on, GestureMsg::Point(None))}>{ about }</Popover>

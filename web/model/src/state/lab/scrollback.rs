@@ -283,11 +283,12 @@ impl Scrollback {
     }
 
     /// Adds the first terminal's last requests to these blocks, as far as all have room
-    /// together. Half an answer would only be noise.
+    /// together. Those between them always come along, or the card would have a gap.
     pub fn with_earlier_requests(&self, mut blocks: Vec<Block>) -> Vec<Block> {
         /// The card's size, in lines and in letters.
         const HEIGHT: usize = 6;
         const WIDTH: usize = 34;
+        const MAX_ADDED: usize = 12;
 
         let height = |block: &Block| -> usize {
             let lines = self.lines_of(FIRST).filter(|line| line.block == *block);
@@ -301,12 +302,13 @@ impl Scrollback {
             self.lines_of_cluster().rev().filter(|line| line.has_path).map(|line| line.block);
         let mut used: usize = blocks.iter().take(HEIGHT).map(height).sum();
 
-        for block in requests.filter(|it| it.terminal == FIRST) {
+        let oldest = blocks.iter().map(|block| block.line).min();
+        for block in requests.filter(|it| it.terminal == FIRST).take(MAX_ADDED) {
             if blocks.contains(&block) {
                 continue;
             }
             used += height(&block);
-            if used > HEIGHT {
+            if used > HEIGHT && Some(block.line) < oldest {
                 break;
             }
             let later = blocks.iter().position(|it| it.line > block.line);

@@ -1,7 +1,7 @@
 //! The thing in the picture that the visitor has asked about.
 
 use engine::{
-    base::{Index, Term},
+    base::{Index, MachineId, Term},
     etcd::lease::LeaseId,
     sim::ClientId,
 };
@@ -10,6 +10,8 @@ use engine::{
 pub struct Pointed {
     pub subject: Subject,
     pub form: Form,
+    /// The member whose copy was clicked.
+    pub member: Option<MachineId>,
 }
 
 /// What all copies of a thing have in common.

@@ -9,6 +9,8 @@ words! {
         log: "log";
         index(index: i64): "index {index}";
         no_keys: "no keys";
+        deleted: "is deleted";
+        absent: "isn’t stored";
         store_is_old: "its store is old";
         compacted(revision: i64): "compacted at {revision}";
         old_revision(revision: i64): "revision {revision}, old";

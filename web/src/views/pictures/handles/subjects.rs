@@ -18,7 +18,8 @@ impl HandleBuilder<'_> {
         for element in &mut scene.elements {
             let Some((subject, form)) = self.subject(&element.id) else { continue };
             // a generation holds its first change, and isn't a copy of it
-            if has_copies && form != Form::Generation {
+            let is_caption = matches!(element.id.kind, ElementKind::ChangeCaption { .. });
+            if has_copies && form != Form::Generation && !is_caption {
                 self.gestures.subjects.insert(element.id.clone(), subject);
             }
             if element.control != Control::None {
@@ -33,7 +34,11 @@ impl HandleBuilder<'_> {
                 _ => Control::Pointer,
             };
             let handle = self.gestures.handles.entry(element.id.clone()).or_default();
-            handle.tap.get_or_insert(GestureMsg::Point(Some(Pointed { subject, form })));
+            handle.tap.get_or_insert(GestureMsg::Point(Some(Pointed {
+                subject,
+                form,
+                member: element.id.member,
+            })));
         }
     }
 
@@ -58,7 +63,9 @@ impl HandleBuilder<'_> {
             | ElementKind::Span(Axis::Revision, revision) => {
                 (Subject::Revision(revision), Form::Revision)
             }
-            ElementKind::Change { revision, .. } => (Subject::Revision(revision), Form::Change),
+            ElementKind::Change { revision, .. } | ElementKind::ChangeCaption { revision, .. } => {
+                (Subject::Revision(revision), Form::Change)
+            }
             ElementKind::Generation { created: created @ 1.., .. } => {
                 (Subject::Revision(created), Form::Generation)
             }

@@ -4,7 +4,7 @@ use super::nodes::Nodes;
 use crate::browser::dom;
 use gloo_events::{EventListener, EventListenerOptions, EventListenerPhase};
 use model::{
-    scene::{Clock, Drag, Gestures, Id, Point, Scene, Transition},
+    scene::{Clock, Drag, ElementKind, Gestures, Id, Point, Scene, Transition},
     state::{lab::composer::Composer, msg::GestureMsg},
 };
 use std::{cell::RefCell, rc::Rc};
@@ -125,6 +125,8 @@ impl PointerInput {
 
     fn on_hover_or_focus(&mut self, event: &Event) -> Option<GestureMsg> {
         self.pointed = if event.type_().ends_with("out") { None } else { self.element_at(event) };
+        // the focus stays on a member after its menu, where its links would look like a fault
+        self.pointed.take_if(|id| event.type_() == "focusin" && id.kind == ElementKind::Member);
         self.draw();
         None
     }

@@ -357,7 +357,11 @@ impl Drawing<'_> {
                 .value_wordings(key, value)
                 .map(|it| Text::literal("=") + it.bold().tone(tone))
                 .collect(),
-            None => vec![Text::note(self.painter.words.rows.no_key)],
+            None => {
+                let words = self.painter.words;
+                let why = if history.modified > 0 { words.ring.deleted } else { words.ring.absent };
+                vec![Text::note(why), Text::note(words.rows.no_key)]
+            }
         };
 
         // the full card names the key, so the value matters more

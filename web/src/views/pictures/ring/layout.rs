@@ -19,6 +19,9 @@ use std::{cmp::Reverse, collections::BTreeMap};
 /// A narrower stage has tiny cards, and a large one below the ring if that leaves this much height.
 const SIDE_CARDS_WIDTH: Em = Em(41.0);
 const ABOVE_DOCKED_CARD: Em = Em(18.5);
+/// A wider ring needs more: this part of its width.
+const MIN_ASPECT: f32 = 0.62;
+const MAX_DOCK_WIDTH: Em = Em(30.0);
 /// From this height on, the dock's tallies name their voters, and a leader in a crowd gets more room.
 const AMPLE_HEIGHT: Em = Em(34.0);
 const LOW_DOCK_LINE: Em = Em(3.2);
@@ -26,9 +29,6 @@ const LOW_DOCK_LINE: Em = Em(3.2);
 const TOP_MARGIN: Em = Em(5.5);
 /// A card of one line needs no more than this.
 const LINE_CARD_WIDTH: Em = Em(19.0);
-/// A wider ring needs more: this part of its width.
-const MIN_ASPECT: f32 = 0.62;
-const MAX_DOCK_WIDTH: Em = Em(30.0);
 /// A card's width counts from the middle of its circle.
 const CARD_SHARE: f32 = 0.305;
 const MIN_CARD_WIDTH: Em = Em(14.0);
@@ -80,7 +80,7 @@ impl Measures {
             // the fold of all earlier entries takes no room
             indexes: entries + 1,
             revisions: entries - usize::from(hints.has_long_keys),
-            fold_step: if entries == MAX_ENTRIES as usize { hints.fold_step() } else { 1 },
+            fold_step: 1,
             has_one_key: true,
         };
         Measures { capacity, has_side_cards, card_width, radius }

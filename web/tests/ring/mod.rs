@@ -128,6 +128,7 @@ fn a_delete_ends_the_band_and_a_compaction_trims_it() {
 fn a_read_of_the_past_marks_its_revision_however_old() {
     let puts: String = (0..20).map(|n| format!("put pet {n}; put other {n}; ")).collect();
     let scene = ring(&after(3, &format!("put pet cat; {puts}get pet --rev=2 --endpoints=n1")));
+    shows(&scene, None, &["cat", "as of revision 2"]);
     let version = scene.find(&ElementKind::Version { key: "pet".into(), revision: 2 }.of(N1));
     assert_eq!(version.map(|it| it.hue), Some(Hue::You));
     assert!(scene.find(&ElementKind::Number(Axis::Revision, 2).of(N1)).is_some());

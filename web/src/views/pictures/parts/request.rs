@@ -106,6 +106,10 @@ impl Painter<'_> {
                     None => vec![Text::words(text.answer(answer))],
                 };
                 let long = |result: Text| match (self.caveat(request, answer), answer) {
+                    // without its revision, a value from the past would look stale
+                    (_, Answer::Found { .. }) if let Some(revision) = request.reads_at => {
+                        result + Text::note(text.at_revision(revision))
+                    }
                     (Some(caveat), _) => result + Text::note(caveat),
                     (None, Answer::Failed { is_timeout: true, .. }) => result,
                     (None, Answer::Failed { reason, .. }) => result + Text::literal(reason),

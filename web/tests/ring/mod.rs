@@ -267,6 +267,20 @@ fn while_the_clock_runs_a_load_slides_no_entry() {
 }
 
 #[test]
+fn an_index_fades_without_turning_red_when_the_next_entry_comes() {
+    let mut lab = after(3, "put pet cat; run 100ms");
+    let before = ring(&lab);
+    lab.run_to_end("put pet dog; run 100ms");
+    let transition =
+        Transition::at_rest(&before).towards(&ring(&lab), Pace::Live, Clock::default());
+
+    let leaving = transition.actors.iter().filter(|it| it.is_leaving).map(|it| &it.element);
+    let indexes = leaving.filter(|it| matches!(it.id.kind, ElementKind::Number(Axis::Index, _)));
+    let hues = Vec::from_iter(indexes.map(|it| it.hue));
+    assert!(!hues.is_empty() && !hues.contains(&Hue::Alarm), "{hues:?}");
+}
+
+#[test]
 fn a_message_keeps_flying_while_the_view_changes() {
     let lab = after(3, "request c1 put pet cat --endpoints=n1; run 1ms");
     let clock = Clock { real_ms: 0.0, virtual_us: Some(lab.timeline().now().us() as f64) };

@@ -269,6 +269,10 @@ fn replacer<'a>(
     let (axis, number) = id.kind.number()?;
     elements.find_map(|element| {
         let takes = element.takes.as_ref().filter(|_| element.id.member == id.member)?;
+        // an entry replaces another entry, never the label of its index
+        if takes.exit == Exit::Replaced && matches!(id.kind, ElementKind::Number(..)) {
+            return None;
+        }
         (takes.axis == axis && takes.numbers.contains(&number)).then_some((element, takes.exit))
     })
 }

@@ -329,7 +329,7 @@ impl Speaker<'_> {
         match *answer {
             Answer::Put { ref key, revision, change, lease, has_left_lease, ref on_disk } => {
                 let key = &quotable(key, usize::MAX);
-                // the very first put is told without words that a newcomer hasn't met
+                // at the very first put, a newcomer doesn't know what a revision is
                 let is_first = revision == FIRST_CHANGE;
                 let change = match change {
                     KeyChange::Created if is_first => text.created_first(key, revision),

@@ -1,4 +1,4 @@
-//! The messages on their way. One that matters says in words what it wants, and routine is a dot.
+//! The messages on their way. One that matters says what it wants, and a routine one is a dot.
 //! A question is filled, and an answer is outlined.
 
 use super::Drawing;

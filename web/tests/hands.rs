@@ -57,7 +57,7 @@ impl Tab {
 
     fn request(&mut self, verb: Verb) {
         self.hand(GestureMsg::Send(self.state.lab.composer.with_verb(verb)));
-        self.wait(5000.0);
+        self.wait(12_000.0);
     }
 
     pub fn picture(&self) -> Picture {
@@ -99,8 +99,12 @@ impl Tab {
     pub fn skip(&mut self) -> Wait {
         let wait = Wait::of(self.state.lab.timeline()).expect("a wait");
         self.hand(GestureMsg::Skip(wait));
-        while self.state.lab.playback.rush.is_some() {
+        while self.state.lab.is_computing() {
             self.wait(10.0);
+        }
+        // it lands before the event
+        while Wait::of(self.state.lab.timeline()) == Some(wait) {
+            self.wait(100.0);
         }
         wait
     }
@@ -335,7 +339,7 @@ fn the_card_keeps_an_answer_until_the_next_and_puts_a_late_one_last() {
 
     for line in ["isolate n1", "get a --endpoints=n1", "put b 2 --endpoints=n3"] {
         tab.type_line(line);
-        tab.wait(4000.0);
+        tab.wait(10_000.0);
     }
     assert_eq!(tab.card(), ["get a --endpoints=n1", "put b 2 --endpoints=n3", "OK"]);
     tab.skip();
@@ -391,7 +395,7 @@ fn the_prompt_offers_a_read_after_a_write_and_then_a_fresh_value() {
 }
 
 #[test]
-fn after_a_cut_time_crawls_and_the_suggestions_lead_through_both_sides() {
+fn after_a_cut_time_holds_and_the_suggestions_lead_through_both_sides() {
     use Experiment::*;
     let mut tab = Tab::playing("put pet cat");
     tab.by_hand("partition n2 n3");
@@ -405,8 +409,8 @@ fn after_a_cut_time_crawls_and_the_suggestions_lead_through_both_sides() {
             experiment::next(tab.state.lab.timeline(), &tab.state.lab.composer).unwrap();
         assert_eq!(experiment, expected);
         tab.hand(GestureMsg::Send(request));
-        assert!(!tab.state.lab.playback.is_slowed);
-        tab.wait(4000.0);
+        assert!(tab.state.lab.held_leader().is_none());
+        tab.wait(9000.0);
         if experiment == WriteInMinority {
             assert_eq!(tab.skip(), Wait::Election);
         }
@@ -415,7 +419,7 @@ fn after_a_cut_time_crawls_and_the_suggestions_lead_through_both_sides() {
     let elements = tab.picture().scene.elements.into_iter();
     let replies = elements.filter(|it| matches!(it.id.kind, ElementKind::Grip(HandleId::Reply(_))));
     let replies: Vec<String> = replies.map(|it| it.captions[0].text.clone()).collect();
-    for reply in ["put: OK", "put: lost", "timeout", "get: cat"] {
+    for reply in ["put: OK", "put pet=dog: lost", "get pet: timeout", "serializable get pet: cat"] {
         assert!(replies.contains(&reply.into()), "{reply} in {replies:?}");
     }
 }
@@ -435,18 +439,8 @@ fn a_lease_can_be_skipped_to_its_end_once_nothing_renews_it() {
 }
 
 #[test]
-fn a_replay_returns_and_an_undone_gesture_is_replaced_by_the_next() {
+fn an_undone_gesture_is_replaced_by_the_next() {
     let mut tab = Tab::playing("put pet cat");
-    tab.send(Msg::Pause);
-    let before = tab.state.lab.playhead();
-    tab.hand(GestureMsg::Replay);
-    tab.wait(2000.0);
-    assert!(tab.state.lab.timeline().in_the_past());
-    tab.wait(20_000.0);
-    assert_eq!(tab.state.lab.playhead(), before);
-
-    tab.send(Msg::Play);
-    tab.hand(GestureMsg::Replay);
     tab.by_hand("crash n1");
     assert_eq!(tab.state.lab.timeline().branches().len(), 1);
     tab.hand(GestureMsg::Undo);

@@ -17,3 +17,4 @@ mod panels;
 mod proofs;
 mod ring;
 mod rows;
+mod still;

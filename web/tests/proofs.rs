@@ -24,7 +24,7 @@ use model::{
     scene::{Scene, Style, Theme},
     state::{
         State,
-        lab::news::News,
+        lab::steps::{Step, StepKind},
         msg::{LessonMsg, Msg},
         ui::{Room, level::Level},
     },
@@ -277,7 +277,7 @@ fn a_new_leaders_lease_is_shown_with_its_whole_ttl_and_a_second_more() {
 
         let events = milestones(&tab.state);
         assert!(
-            matches!(events[..], [(_, Milestone::News(News::Crashed { .. })), _, (at, Milestone::News(News::LeasesRestarted { .. }))] if at > Time::from_ms(1000)),
+            matches!(events[..], [(_, Milestone::Step(Step { kind: StepKind::Crashed, .. })), _, (at, Milestone::Step(Step { kind: StepKind::LeasesRestarted, .. }))] if at > Time::from_ms(1000)),
             "{events:?}"
         );
     }

@@ -25,6 +25,7 @@ const FIGURES: &[Figure] = &[
     Figure { name: "disk", on: On::Native, measure: f::disk::measure },
     Figure { name: "odds", on: On::Both, measure: f::odds::measure },
     Figure { name: "history", on: On::Both, measure: f::history::measure },
+    Figure { name: "steps", on: On::Both, measure: f::steps::measure },
     Figure { name: "lesson", on: On::Both, measure: f::lesson::measure },
     Figure { name: "idle_speed", on: On::MainlyNative, measure: f::idle::measure },
     #[cfg(not(target_arch = "wasm32"))]

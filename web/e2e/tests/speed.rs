@@ -57,6 +57,9 @@ async fn figures_of_motion() -> Answer {
         // tracing takes time too, so it gets a browser of its own
         let browser = play(Browser::start().await?).await?;
         println!("{view}_cpu_per_put: {:.0} ms", cpu_per_put(&browser).await?);
+        browser.slow_down(4).await?;
+        println!("{view}_gap_slowed_4x: {:.0} ms", gap_ms(&browser).await?);
+        browser.slow_down(1).await?;
         browser.eval("window.lab.pause()").await?;
         tokio::time::sleep(SETTLED).await;
         println!("{view}_main_thread_paused: {:.3} s/s", browser.main_thread_load(SETTLED).await?);
@@ -69,6 +72,17 @@ async fn figures_of_motion() -> Answer {
         }
     }
     Ok(())
+}
+
+/// Returns the 95th percentile of the time between two frames of the page's own thread. A click
+/// may have to wait that long, however smoothly the compositor moves things.
+async fn gap_ms(browser: &Browser) -> Answer<f64> {
+    let film = format!("(async () => {{ const times = [];
+            do times.push(await new Promise(requestAnimationFrame)); while (times.at(-1) - times[0] < {});
+            return times.slice(1).map((time, at) => time - times[at]); }})()", SPAN.as_millis());
+    let mut gaps: Vec<f64> = serde_json::from_value(browser.eval(&film).await?)?;
+    gaps.sort_by(f64::total_cmp);
+    Ok(gaps[gaps.len() * 95 / 100])
 }
 
 async fn cpu_per_put(browser: &Browser) -> Answer<f64> {

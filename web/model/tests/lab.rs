@@ -9,9 +9,9 @@ use model::{
     present::cluster,
     state::lab::{
         Lab,
-        news::News,
         playback::{PauseWhen, SPEEDS},
         scrollback::{FIRST, LineKind},
+        steps::{Step, StepKind},
     },
 };
 
@@ -313,7 +313,7 @@ fn running_to_an_answer_restores_the_playback_state() {
         if playing {
             lab.play();
         }
-        lab.rush(model::state::lab::playback::Goal::Answer(owed[0].block));
+        lab.skip_to_answer(owed[0].block);
         let mut room = 0.0;
         while lab.owed().len() == 2 && lab.wake(room, || false).is_some() {
             room += 16.0;
@@ -322,7 +322,7 @@ fn running_to_an_answer_restores_the_playback_state() {
         let took = lab.timeline().now().since(began);
         assert!(took >= Time::from_ms(4000) && took < Time::from_ms(4400), "{took}");
         assert_eq!(lab.owed().len(), 1, "the other one is still waited for");
-        assert_eq!((lab.playback.playing, lab.playback.rush), (playing, None));
+        assert_eq!((lab.playback.playing, lab.is_computing()), (playing, false));
     }
 }
 
@@ -385,7 +385,7 @@ fn a_read_that_is_behind_says_so() {
     let other = leader.next_of(3);
     let stale = |lab: &Lab| {
         let notes = lab.scrollback.lines().iter().filter_map(|line| match &line.kind {
-            LineKind::Note(news @ News::Stale { .. }) => Some(news.clone()),
+            note @ LineKind::Stale { .. } => Some(note.clone()),
             _ => None,
         });
         notes.collect::<Vec<_>>()
@@ -402,7 +402,7 @@ fn a_read_that_is_behind_says_so() {
     assert_eq!(stale(&lab), [], "so far all have the same");
     lab.type_line(FIRST, &read);
     until_it_stops(&mut lab);
-    assert_eq!(stale(&lab), [News::Stale { member: other, revision: 2, newest: 3 }]);
+    assert_eq!(stale(&lab), [LineKind::Stale { member: other, revision: 2, newest: 3 }]);
 }
 
 #[test]
@@ -418,7 +418,9 @@ fn playback_can_pause_when_entries_are_dropped() {
     lab.playback.pause_when = PauseWhen::Dropped;
     until_it_stops(&mut lab);
     assert_eq!(lab.playback.paused_by, Some(PauseWhen::Dropped));
-    assert!(matches!(lab.news, Some(News::Dropped { member, .. }) if member == leader));
+    assert!(
+        matches!(lab.announced, Some(Step { member, kind: StepKind::Dropped { .. }, .. }) if member == leader)
+    );
     assert!(!lab.timeline().in_the_past());
     lab.play();
     assert_eq!(lab.playback.paused_by, None);

@@ -17,4 +17,5 @@ mod rules;
 mod search;
 mod shell;
 mod state;
+mod steps;
 mod tutorials;

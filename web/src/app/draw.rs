@@ -17,7 +17,7 @@ use model::{
     },
     state::{
         State,
-        lab::{Selection, news::News, scrollback::Scrollback},
+        lab::{Selection, scrollback::Scrollback, steps::Step},
         ui::{Dialog, Why, level::Level},
     },
     text::Words,
@@ -39,7 +39,7 @@ pub(super) struct RenderCache {
     recalled: HeadlineCache,
     record_id: u32,
     /// What screen readers announce, and when the next announcement may come.
-    spoken: Option<News>,
+    spoken: Option<Step>,
     calm_until_ms: f64,
     /// When the whole page was last drawn, and what it said.
     page: RefCell<Option<(f64, PageWords)>>,
@@ -49,6 +49,8 @@ pub(super) struct RenderCache {
 #[derive(PartialEq)]
 struct PageWords {
     level: Level,
+    /// The step at the end of the trail.
+    step: MomentId,
     claim: Claim,
     scrollback: Scrollback,
 }
@@ -57,6 +59,7 @@ impl PageWords {
     fn of(view: &View) -> PageWords {
         PageWords {
             level: view.ui.level,
+            step: view.state.lab.current_step().moment,
             claim: view.claim.clone(),
             scrollback: view.state.lab.scrollback.clone(),
         }
@@ -78,8 +81,10 @@ impl RenderCache {
         self.twin =
             lab.session.twin.as_ref().map(|twin| Rc::new(TwinView::new(lab.timeline(), twin)));
         self.lanes = Scene::new(words, state, self.lanes.as_deref()).map(Rc::new);
-        if self.spoken != lab.news && (!lab.playback.playing || self.at_ms >= self.calm_until_ms) {
-            self.spoken = lab.news.clone();
+        if self.spoken != lab.announced
+            && (!lab.playback.playing || self.at_ms >= self.calm_until_ms)
+        {
+            self.spoken = lab.announced.clone();
             self.calm_until_ms = self.at_ms + CALM_MS;
         }
     }
@@ -153,7 +158,6 @@ impl App {
             frame: drawn.frame.clone(),
             selection: lab.selection,
             playback: lab.playback.shown_as(state.is_playing()),
-            marks: lab.marks(),
             violations: violations.cloned().collect(),
             broken: lab.broken(),
             link: shows_qr.then(|| state.shortest_link()).flatten().as_deref().map(device::address),

@@ -75,7 +75,7 @@ impl App {
             Msg::Because(ref sentence) => {
                 let because = Because::new(
                     state.lab.timeline(),
-                    &state.lab.marks(),
+                    state.lab.steps().all(),
                     sentence.clone(),
                     &self.drawn.claim(state),
                 );

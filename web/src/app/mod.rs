@@ -182,6 +182,8 @@ impl Component for App {
 impl App {
     /// Lets time pass, and sets the timer for the next event. Returns the milliseconds until then.
     fn advance(&mut self, state: &mut State) -> Option<f64> {
+        // asking the browser is only worth it while time could hurry
+        state.ui.is_interacting = state.lab.has_next_step() && dom::find(INTERACTING).is_some();
         let start = dom::clock_ms();
         let next_ms = state.advance(start, || dom::clock_ms() - start > BUSY_MS);
         // A hidden page only finishes what it's computing, and wakes when it's shown again.
@@ -207,6 +209,9 @@ impl App {
     }
 }
 
+/// An open menu, a drag, or text at a prompt.
+const INTERACTING: &str =
+    ".menu[open], .scene:active, .terminal-place input:focus:not(:placeholder-shown)";
 /// How long the page may compute without a pause for the browser.
 const BUSY_MS: f64 = 6.0;
 /// The longest time between two pictures of a busy cluster.

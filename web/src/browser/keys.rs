@@ -112,6 +112,8 @@ fn key(event: &web_sys::KeyboardEvent, state: &State) -> Option<Msg> {
     match event.key().as_str() {
         " " | "ArrowLeft" | "ArrowRight" if owned => None,
         " " if !matches!(name.as_str(), "button" | "summary" | "a") => Some(Msg::Toggle),
+        "ArrowLeft" if event.shift_key() => Some(Msg::MomentBack),
+        "ArrowRight" if event.shift_key() => Some(Msg::MomentForward),
         "ArrowLeft" => Some(Msg::Back),
         "ArrowRight" => Some(Msg::Forward),
         "?" => Some(Msg::Dialog(Some(Dialog::Help))),

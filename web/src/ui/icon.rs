@@ -29,8 +29,8 @@ icons! { true:
 }
 
 icons! { false:
-    back "M14 5L8 10L14 15Z M5 5V15"
-    forward "M6 5L12 10L6 15Z M15 5V15"
+    back "M12 5L7 10L12 15"
+    forward "M8 5L13 10L8 15"
     expand "M3 8V3H8M12 3H17V8M17 12V17H12M8 17H3V12"
     shrink "M8 3V8H3M17 8H12V3M12 17V12H17M3 12H8V17"
     plus "M10 4V16M4 10H16"

@@ -12,7 +12,7 @@ use model::{
     present::cluster::frame,
     scene::{ElementKind, Inner, Scene, Style},
     state::{
-        lab::{experiment::Classic, news::News, survey::servers},
+        lab::{experiment::Classic, steps::StepKind, survey::servers},
         msg::{GestureMsg, Msg},
         ui::{
             Room,
@@ -146,12 +146,10 @@ fn a_vote_is_split() {
         );
 
         visitor.tab.send(Msg::Play);
-        visitor.tab.wait(5000.0);
+        visitor.tab.wait(1000.0);
         visitor.reads("The vote is split.");
         visitor.click("next try");
-        assert!(
-            visitor.world().leader().is_none() && visitor.tab.state.lab.playback.rush.is_none()
-        );
+        assert!(visitor.world().leader().is_none());
         visitor.reads("new leader");
     });
 }
@@ -271,7 +269,8 @@ fn a_snapshot_is_sent_in_a_new_cluster_and_yours_is_kept() {
         visitor.reads("a snapshot");
         visitor.tab.wait(5000.0);
         assert!(visitor.has_decided("SnapshotApplied"));
-        let scene = visitor.reads("a snapshot");
+        visitor.tab.wait(5000.0);
+        let scene = visitor.reads("snapshot");
         assert_eq!(count(&scene, |kind| *kind == ElementKind::Missing), 0);
     });
 }
@@ -354,8 +353,8 @@ fn a_watch_that_has_waited_for_its_first_connection_has_not_resumed() {
         visitor.tab.script(&format!("restart {down}; run 12s"));
 
         assert_eq!(visitor.server(down).watches().watchable().watchers().count(), 1);
-        let marks = visitor.tab.state.lab.marks();
-        assert!(!marks.iter().any(|mark| matches!(mark.what, News::WatchResumed { .. })));
+        let steps = visitor.tab.state.lab.steps().all();
+        assert!(!steps.iter().any(|step| matches!(step.kind, StepKind::WatchResumed { .. })));
     });
 }
 

@@ -266,7 +266,7 @@ fn the_answers_of_the_tools_are_true_in_random_runs_with_faults() {
                 words: Words::EN,
                 timeline,
                 frame: &frame,
-                marks: &[],
+                steps: &[],
                 read,
                 member,
                 machine,

@@ -30,10 +30,7 @@ use model::{
     },
     present::tools::why::{Cause, Happened, WhyView},
     state::{
-        lab::{
-            news::News,
-            scrollback::{FIRST, LineKind, Owed, Scrollback},
-        },
+        lab::scrollback::{FIRST, LineKind, Owed, Scrollback},
         ui::{level::Tab, options::Options},
     },
     text::Words,
@@ -78,7 +75,7 @@ fn the_terminal_tells_commands_clicks_answers_and_mistakes_apart() {
     let command = || LineKind::Command { mistake: None };
     let put = back.push(command(), "put greeting hello", Some(41));
     back.push(LineKind::Echo, "crash n1", Some(72));
-    back.push(LineKind::Note(News::Crashed { member: MachineId(1) }), "", Some(72));
+    back.push(LineKind::Stale { member: MachineId(1), revision: 2, newest: 3 }, "", Some(72));
     back.answer(put, LineKind::Output, "OK", Some(60));
     let typo = back.push(command(), "gte greeting", None);
     back.mark(typo, 0..3);
@@ -123,7 +120,7 @@ fn the_terminal_tells_commands_clicks_answers_and_mistakes_apart() {
             "<mark class=\"mistake\">gte</mark> greeting",
             "<details class=\"client-log\"><summary translate=\"yes\">the client’s log",
             "<div class=\"stdout\"><pre>[]</pre></div><div class=\"stderr\"><pre>Error: no</pre></div><div class=\"exit\">exit 4</div>",
-            "n1 went down.",
+            "n1 answered from its own store",
             "waiting for n2, but the clock",
             "waiting for a connection, but the clock",
             "gives up in 4.2 s (84.0 s at this speed)",

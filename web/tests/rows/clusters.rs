@@ -39,7 +39,7 @@ fn each_cluster_is_described_by_itself() {
         let said = Words::EN.claim(&claim(&lab, &frame(timeline), &Default::default(), 0));
         assert_eq!(said.title, title, "{lines}");
 
-        let (rows, scene) = Viewer::default().look(timeline);
+        let (rows, scene) = Viewer::default().look(&lab);
         let is_marked = |id| rows.followed_revision_at(MachineId(id)).is_some();
         assert_eq!([1, 2, 3].map(is_marked), [true, false, false], "{lines}");
 
@@ -93,7 +93,7 @@ fn the_rows_are_true_in_random_runs_with_restored_forced_and_wiped_members() {
         let mut lies = Vec::new();
         at_moments_of_recovery(number, |lab| {
             let timeline = lab.timeline();
-            let (rows, scene) = Viewer::default().look(timeline);
+            let (rows, scene) = Viewer::default().look(lab);
             separate += u64::from(rows.network.sheets.iter().any(|it| it.cluster.is_some()));
             lies.extend(lies_about_leaders(timeline.world(), &rows));
             lies.extend(truth::lies(timeline, &rows, &scene));

@@ -38,7 +38,7 @@ fn an_answer_counts_its_keys_and_is_only_old_if_one_of_them_has_changed() {
         let lab = after(&format!(
             "isolate n1; put ab 4 --endpoints=n3; get {read} --consistency=s --endpoints=n1"
         ));
-        let request = Viewer::default().look(lab.timeline()).0.request.expect(read);
+        let request = Viewer::default().look(&lab).0.request.expect(read);
         let Progress::Ended(Answer::Found { result, is_old }) = request.progress else {
             panic!("{request:?}")
         };
@@ -48,7 +48,7 @@ fn an_answer_counts_its_keys_and_is_only_old_if_one_of_them_has_changed() {
 
 #[test]
 fn a_put_that_keeps_the_value_is_not_a_put_of_nothing() {
-    let (rows, _) = Viewer::default().look(after("put a --ignore-value").timeline());
+    let (rows, _) = Viewer::default().look(&after("put a --ignore-value"));
     assert_eq!(rows.request.expect("the put").label.line(), "a --ignore-value");
 }
 
@@ -77,7 +77,7 @@ fn a_dropped_message_leaves_a_mark_and_has_not_arrived() {
 
 #[test]
 fn the_delete_of_a_range_does_not_look_like_that_of_one_key() {
-    let (_, scene) = Viewer::default().look(after("del a --prefix --endpoints=n3").timeline());
+    let (_, scene) = Viewer::default().look(&after("del a --prefix --endpoints=n3"));
     super::shows(&scene, Some(3), &["a →", "× del"]);
     super::shows(&scene, None, &["del a →"]);
 }

@@ -6,6 +6,7 @@ use model::{
     scene::{
         Axis, Element, ElementKind, HandleId, Id, Inner, Rect, Scene, Shape, Style, TYPE_SIZE,
     },
+    state::lab::Lab,
     text::measure,
 };
 use std::collections::{BTreeMap, BTreeSet};
@@ -100,11 +101,10 @@ fn traffic_resizes_no_frame() {
     let viewers = ROOMS.map(|room| {
         [None, Some(MachineId(2))].map(|open| Viewer { room, open, ..Viewer::default() })
     });
-    let all = |timeline: &Timeline| {
-        Vec::from_iter(viewers.as_flattened().iter().map(|it| frames(&it.look(timeline).1)))
-    };
+    let all =
+        |lab: &Lab| Vec::from_iter(viewers.as_flattened().iter().map(|it| frames(&it.look(lab).1)));
     let mut lab = after(5, "");
-    let empty = all(lab.timeline());
+    let empty = all(&lab);
 
     for line in [
         "request c2 put /registry/pods/default/nginx Pending",
@@ -115,7 +115,7 @@ fn traffic_resizes_no_frame() {
         assert!(lab.run_to_end(line).ok, "{line}");
         for _ in 0..5 {
             lab.run_to_end("run 25ms");
-            assert_eq!(all(lab.timeline()), empty, "{line}");
+            assert_eq!(all(&lab), empty, "{line}");
         }
     }
 }
@@ -126,7 +126,7 @@ fn columns_fold_several_at_a_time() {
     let mut folds = [BTreeSet::new(), BTreeSet::new()];
     for _ in 0..12 {
         lab.run_to_end("put a 1; run 100ms");
-        let (rows, _) = Viewer::default().look(lab.timeline());
+        let (rows, _) = Viewer::default().look(&lab);
         folds[Axis::Index as usize].insert(rows.indexes[0].to);
         folds[Axis::Revision as usize].insert(rows.revisions[0].to);
     }
@@ -135,14 +135,14 @@ fn columns_fold_several_at_a_time() {
 
 #[test]
 fn each_of_two_waiting_requests_has_its_tally() {
-    let (_, scene) = Viewer::default().look(after(5, TWO_WAITING).timeline());
+    let (_, scene) = Viewer::default().look(&after(5, TWO_WAITING));
     shows(&scene, None, &["put pet fox", "c2: get pet"]);
     assert_eq!(count(&scene, |element| text(element).ends_with("needs 1 more")), 2);
 }
 
 #[test]
 fn a_watcher_only_marks_its_keys_at_its_member() {
-    let (_, scene) = Viewer::default().look(after(3, REAL_KEYS).timeline());
+    let (_, scene) = Viewer::default().look(&after(3, REAL_KEYS));
     let marked = scene.elements.iter().filter(|element| element.style == Style::Watched);
     let pod =
         ElementKind::Generation { key: b"/registry/pods/default/nginx"[..].into(), created: 7 };
@@ -151,7 +151,7 @@ fn a_watcher_only_marks_its_keys_at_its_member() {
 
 #[test]
 fn a_lease_only_has_a_time_at_the_leader() {
-    let (_, scene) = Viewer::default().look(after(3, "c2: lock job; run 200ms").timeline());
+    let (_, scene) = Viewer::default().look(&after(3, "c2: lock job; run 200ms"));
     let clocks = scene
         .elements
         .iter()
@@ -166,7 +166,7 @@ fn three_scenes_are_as_they_were_reviewed() {
         ("cut", TWO_WAITING, None),
         ("inside", REAL_KEYS, Some(MachineId(1))),
     ] {
-        let (_, scene) = Viewer { open, ..Viewer::default() }.look(after(5, lines).timeline());
+        let (_, scene) = Viewer { open, ..Viewer::default() }.look(&after(5, lines));
         let labelled = scene.elements.iter().filter(|element| !element.captions.is_empty());
         let lines = labelled.map(|element| {
             let Rect { left, top, .. } = element.rect;

@@ -76,11 +76,12 @@ impl Default for Viewer {
 }
 
 impl Viewer {
-    fn look(&self, timeline: &Timeline) -> (Rows, Scene) {
-        self.look_at(timeline, None)
+    fn look(&self, lab: &Lab) -> (Rows, Scene) {
+        self.look_at(lab, None)
     }
 
-    fn look_at(&self, timeline: &Timeline, story: Option<(&Story, usize)>) -> (Rows, Scene) {
+    fn look_at(&self, lab: &Lab, story: Option<(&Story, usize)>) -> (Rows, Scene) {
+        let timeline = lab.timeline();
         let opened = self.open.map(|member| Opened { member, story });
         let stage = Rect::from_size(self.room.0, self.room.1);
         let hints = LayoutHints {
@@ -98,6 +99,7 @@ impl Viewer {
             opened,
             compaction: None,
             lesson: None,
+            lab: Some(lab),
         };
         let Picture { rows, scene, .. } =
             Picture::draw(self.words, &source, &hints, &mut Disks::default(), None);
@@ -253,7 +255,7 @@ fn the_rows_are_whole_and_true_in_random_runs() {
                     followed: None,
                     is_guided: false,
                 };
-                let (rows, scene) = viewer.look(lab.timeline());
+                let (rows, scene) = viewer.look(&lab);
                 let wrong =
                     faults(&scene).into_iter().chain(truth::lies(lab.timeline(), &rows, &scene));
                 let wrong = wrong.chain(legible::flaws(lab.timeline(), &scene));
@@ -279,7 +281,7 @@ fn kind(kind: &ElementKind) -> String {
 fn one_screen_shows_why_a_read_in_the_minority_waits() {
     let lines = "put pet cat; del pet; put pet dog; run 300ms; partition n1 n2 | n3 n4 n5; \
         request c1 get pet --endpoints=n1; run 150ms";
-    let (_, scene) = Viewer::default().look(after(5, lines).timeline());
+    let (_, scene) = Viewer::default().look(&after(5, lines));
     assert_eq!(scene.height, ROOMS[0].1);
     shows(&scene, None, &["2 of 5: too few", "3 of 5: a majority", "read index 15?", "get pet"]);
     shows(&scene, Some(1), &["still leader?", "needs 1 more", "= cat", "× del"]);
@@ -298,7 +300,7 @@ fn a_read_waits_at_its_flag_until_the_follower_has_applied_that_far() {
     let mut lab = after(3, lines);
     let mut statuses = Vec::new();
     for _ in 0..400 {
-        let (_, scene) = Viewer::default().look(lab.timeline());
+        let (_, scene) = Viewer::default().look(&lab);
         let shown = scene
             .elements
             .iter()
@@ -328,7 +330,7 @@ fn a_follower_fills_its_entry_only_when_it_learns_of_the_commit() {
     let mut orders = Vec::new();
     for _ in 0..60 {
         lab.forward();
-        let (_, scene) = Viewer::default().look(lab.timeline());
+        let (_, scene) = Viewer::default().look(&lab);
         let entry =
             |member| scene.find(&ElementKind::Entry { index: 9, term: 2 }.of(MachineId(member)));
         orders.push([1, 2].map(|member| entry(member).is_some_and(|it| it.style == Style::Solid)));
@@ -340,20 +342,20 @@ fn a_follower_fills_its_entry_only_when_it_learns_of_the_commit() {
 #[test]
 fn a_write_that_times_out_may_still_commit() {
     let lines = "rule check-quorum off; pause n2; pause n3; put pet fox --endpoints=n1";
-    let (_, scene) = Viewer::default().look(after(3, lines).timeline());
+    let (_, scene) = Viewer::default().look(&after(3, lines));
     shows(&scene, None, &["timeout", "may still commit"]);
     shows(&scene, Some(1), &["on disk", "needs 1 more"]);
 }
 
 #[test]
 fn a_value_that_names_a_colour_is_quoted_on_its_entry() {
-    let (_, scene) = Viewer::default().look(after(1, "put pet cat; put color red").timeline());
+    let (_, scene) = Viewer::default().look(&after(1, "put pet cat; put color red"));
     shows(&scene, Some(1), &["= cat", "\"red\""]);
 }
 
 #[test]
 fn a_one_way_cut_tears_nothing_and_gets_no_verdict() {
-    let (rows, scene) = Viewer::default().look(after(5, "isolate n5; cut n1 -> n2").timeline());
+    let (rows, scene) = Viewer::default().look(&after(5, "isolate n5; cut n1 -> n2"));
     let verdicts: Vec<_> =
         rows.network.sheets.iter().map(|it| (it.members.len(), it.verdict.is_some())).collect();
     assert_eq!(verdicts, [(4, false), (1, true)]);
@@ -363,14 +365,14 @@ fn a_one_way_cut_tears_nothing_and_gets_no_verdict() {
 #[test]
 fn the_setup_is_folded_until_you_choose_one_of_its_entries() {
     let lab = after(3, "put pet cat; run 300ms");
-    let (rows, _) = Viewer::default().look(lab.timeline());
+    let (rows, _) = Viewer::default().look(&lab);
     assert_eq!(
         rows.indexes.iter().map(|it| (it.from, it.to)).collect::<Vec<_>>(),
         [(1, 8), (9, 9)]
     );
     let viewer =
         Viewer { choice: Choice { at: Some(4), ..Choice::default() }, ..Viewer::default() };
-    let (rows, scene) = viewer.look(lab.timeline());
+    let (rows, scene) = viewer.look(&lab);
     shows(&scene, Some(1), &["term 2", "begins"]);
     assert_eq!(rows.chosen[0].members.len(), 3);
 }
@@ -378,7 +380,7 @@ fn the_setup_is_folded_until_you_choose_one_of_its_entries() {
 #[test]
 fn logs_that_differ_show_both_entries_also_of_a_member_that_is_down() {
     let lab = after(3, "isolate n1; request c1 put lost 1 --endpoints=n1; run 4s; crash n1");
-    let (rows, scene) = Viewer::default().look(lab.timeline());
+    let (rows, scene) = Viewer::default().look(&lab);
     assert_eq!(summary(Words::EN, rows.agreement), "The logs differ from index 9 on.");
     shows(&scene, Some(1), &["lost", "down"]);
     shows(&scene, Some(2), &["term 3"]);
@@ -394,7 +396,7 @@ fn the_write_that_a_new_cluster_has_lost_is_still_in_the_old_members_logs() {
     for line in lesson.steps[1].predict.iter().flat_map(|bet| &bet.then) {
         play::run(&mut timeline, line);
     }
-    let (rows, scene) = Viewer::default().look(&timeline);
+    let (rows, scene) = Viewer::default().look(&Lab::paused(timeline));
     assert_eq!(summary(Words::EN, rows.agreement), "The logs differ from index 11 on.");
     let all: Vec<_> = (1..=9).flat_map(|member| texts(&scene, Some(member))).collect();
     assert!(
@@ -406,7 +408,7 @@ fn the_write_that_a_new_cluster_has_lost_is_still_in_the_old_members_logs() {
 #[test]
 fn a_write_that_will_never_commit_has_no_tally() {
     let lab = after(3, "isolate n1; put a 1 --endpoints=n1");
-    let (rows, scene) = Viewer::default().look(lab.timeline());
+    let (rows, scene) = Viewer::default().look(&lab);
     shows(&scene, None, &["will never commit"]);
     assert_eq!(rows.request.expect("it's followed").tally, None);
 }
@@ -415,7 +417,7 @@ fn a_write_that_will_never_commit_has_no_tally() {
 fn a_refused_put_does_not_show_its_value_as_written() {
     let mut lab = after(3, "put seat taken; put seat never --lease=7b");
     lab.run_to_end("put seat free; run 300ms; heal");
-    let (_, scene) = Viewer::default().look(lab.timeline());
+    let (_, scene) = Viewer::default().look(&lab);
     shows(&scene, Some(1), &["refused"]);
     let has = |value| texts(&scene, Some(1)).iter().any(|text| text.contains(value));
     assert!(has("taken") && has("= free") && !has("never"), "{:?}", texts(&scene, Some(1)));
@@ -428,7 +430,7 @@ fn an_entry_is_committed_even_if_its_member_forgot_that() {
         "put x b --endpoints=n2; run 300ms; isolate n2; crash n2; restart n2; run 300ms; \
          get x --endpoints=n2 --command-timeout=10ms",
     );
-    let (rows, scene) = Viewer::default().look(lab.timeline());
+    let (rows, scene) = Viewer::default().look(&lab);
     let log = rows.row(MachineId(2)).and_then(|row| row.log.as_ref().ok()).expect("it runs");
     assert!(log.has_forgotten_commit);
     let texts = texts(&scene, Some(2));

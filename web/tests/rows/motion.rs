@@ -23,7 +23,7 @@ const FRAME_MS: f64 = 16.0;
 fn scenes(lab: &mut Lab, story: &Story, viewer: &Viewer) -> Vec<Scene> {
     let steps = story.steps.iter().map(|step| {
         lab.seek(step.moment);
-        let (rows, mut scene) = Viewer { is_guided: true, ..viewer.clone() }.look(lab.timeline());
+        let (rows, mut scene) = Viewer { is_guided: true, ..viewer.clone() }.look(lab);
         assert_eq!(faults(&scene), [""; 0], "{}, {:?}", step.title, viewer.room);
         assert_eq!(lies(lab.timeline(), &rows, &scene), [""; 0], "{}", step.title);
         scene.freeze();
@@ -260,7 +260,7 @@ fn while_the_clock_runs_nothing_queues_and_an_entry_stays_one_thing_from_its_fli
         lab.forward();
         let virtual_us = lab.timeline().now().us() as f64;
         let clock = Clock { real_ms: virtual_us / 50.0, virtual_us: Some(virtual_us) };
-        let (_, scene) = Viewer::default().look(lab.timeline());
+        let (_, scene) = Viewer::default().look(&lab);
         transition = transition.towards(&scene, Pace::Live, clock);
         assert!(
             transition.end_ms() <= clock.real_ms + 300.0,

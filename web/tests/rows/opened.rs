@@ -20,7 +20,7 @@ use model::{
     state::{
         guide::ideas::{GROUPS, Idea, Made, StandIn, make},
         lab::{Lab, newest},
-        ui::options::Half,
+        ui::{level::Level, options::Half},
     },
     text::Words,
 };
@@ -36,7 +36,7 @@ fn lab(scenario: Scenario) -> Lab {
 }
 
 fn ideas() -> impl Iterator<Item = Idea> {
-    GROUPS.into_iter().flatten().copied()
+    GROUPS.into_iter().flatten().copied().filter(|idea| idea.level() == Level::Member)
 }
 
 fn inside(member: MachineId) -> Viewer {
@@ -62,7 +62,7 @@ fn texts(scene: &Scene, member: MachineId, card_id: CardId) -> Vec<&str> {
 fn pictures(lab: &mut Lab, story: &Story, viewer: &Viewer) -> Vec<(Rows, Scene)> {
     let steps = story.steps.iter().zip(1..).map(|(step, done)| {
         lab.seek(step.moment);
-        viewer.look_at(lab.timeline(), Some((story, done)))
+        viewer.look_at(lab, Some((story, done)))
     });
     steps.collect()
 }
@@ -80,7 +80,7 @@ fn story_faults(words: Words, lab: &mut Lab, story: &Story, room: (i32, i32)) ->
     let mut found = Vec::new();
     for (step, done) in story.steps.iter().zip(1..) {
         lab.seek(step.moment);
-        let (rows, scene) = viewer.look_at(lab.timeline(), Some((story, done)));
+        let (rows, scene) = viewer.look_at(lab, Some((story, done)));
         let mut wrong = faults(&scene);
         // within a moment, the picture only reaches the engine's state at the last step
         if story.steps.get(done).is_none_or(|next| next.moment > step.moment)
@@ -233,8 +233,8 @@ fn stories_are_true_without_a_safeguard_with_each_way_to_read_with_users_and_at_
 #[test]
 fn members_and_entries_travel_from_the_rows_to_the_cards() {
     let lab = after(5, "put pet cat; run 300ms");
-    let (_, closed) = Viewer::default().look(lab.timeline());
-    let (_, open) = Viewer { open: Some(MachineId(3)), ..Viewer::default() }.look(lab.timeline());
+    let (_, closed) = Viewer::default().look(&lab);
+    let (_, open) = Viewer { open: Some(MachineId(3)), ..Viewer::default() }.look(&lab);
     let is_kept = |element: &&Element| {
         matches!(element.id.kind, ElementKind::Member | ElementKind::Entry { .. })
     };
@@ -288,7 +288,7 @@ fn a_watcher_from_the_past_gets_its_events_before_it_changes_its_lane() {
 fn a_lease_is_tied_to_its_key_everywhere_but_only_runs_down_at_the_leader() {
     let lab = after(3, "lock job; run 200ms");
     for member in MachineId::first(3) {
-        let (_, scene) = Viewer { is_guided: true, ..inside(member) }.look(lab.timeline());
+        let (_, scene) = Viewer { is_guided: true, ..inside(member) }.look(&lab);
         assert_eq!(count(&scene, |it| matches!(it.id.kind, ElementKind::Inner(Inner::Tie(_)))), 1);
         assert_eq!(texts(&scene, member, CardId::Leases).contains(&"TTL 10 s"), member != N1);
     }
@@ -300,7 +300,7 @@ fn pages_are_in_use_as_in_etcds_own_status() {
     let server =
         lab.timeline().world().machine(N1).and_then(|it| it.server.as_ref()).expect("it runs");
     assert_eq!(server.store().backend().sizes(), (20 << 10, 16 << 10));
-    shows(&inside(N1).look(lab.timeline()).1, Some(1), &["4 pages in use, 1 free"]);
+    shows(&inside(N1).look(&lab).1, Some(1), &["4 pages in use, 1 free"]);
 }
 
 #[test]
@@ -370,7 +370,7 @@ fn each_part_changes_at_its_own_step_within_a_moment() {
 fn a_crash_empties_the_upper_half_and_the_disk_keeps_what_was_written() {
     let mut lab = lab(newest(3, 1));
     lab.run_to_end("run until leader; put a 1; put a 2; run 1s; crash n1");
-    let (_, scene) = inside(N1).look(lab.timeline());
+    let (_, scene) = inside(N1).look(&lab);
     for card_id in [
         CardId::Requests,
         CardId::Log,
@@ -396,7 +396,7 @@ fn a_crash_empties_the_upper_half_and_the_disk_keeps_what_was_written() {
 fn folds_count_all_the_rows_of_a_large_store() {
     let mut lab = lab(newest(1, 1));
     lab.run_to_end("run until leader; load 2000/s put --keys=100000 --clients=50 --for=1s; run 1s");
-    let (rows, scene) = inside(N1).look(lab.timeline());
+    let (rows, scene) = inside(N1).look(&lab);
     let folded = rows.revisions[0].to - 1;
     assert!(folded > 1990 && texts(&scene, N1, CardId::Database).contains(&&*format!("+{folded}")));
     assert_eq!(faults(&scene), [""; 0]);
@@ -440,7 +440,7 @@ fn an_opened_member_is_whole_and_true_in_random_runs() {
             let room = ROOMS[n as usize % ROOMS.len()];
             let half = Some(if rng.below(2) == 0 { Half::Log } else { Half::Store });
             let viewer = Viewer { words, room, half, ..inside(MachineId(1 + rng.below(members))) };
-            let (rows, scene) = viewer.look(lab.timeline());
+            let (rows, scene) = viewer.look(&lab);
             let wrong = faults(&scene).into_iter().chain(lies(lab.timeline(), &rows, &scene));
             let wrong = wrong.chain(flaws(lab.timeline(), &scene));
             found.extend(wrong.take(1).map(|fault| format!("{fault} (seed {seed}, {room:?})")));
@@ -499,13 +499,10 @@ fn a_purge_says_how_many_segments_it_deletes() {
 fn when_the_columns_shift_the_applied_mark_stays_at_its_entry() {
     let mut lab = after(3, &"put a 1 --endpoints=n1; ".repeat(11));
     let (member, viewer) = (N1, Viewer { is_guided: true, ..inside(N1) });
-    let (_, before) = viewer.look(lab.timeline());
+    let (_, before) = viewer.look(&lab);
     lab.run_to_end("request c1 put a 2 --endpoints=n1; run until entries-appended");
-    let transition = Transition::at_rest(&before).towards(
-        &viewer.look(lab.timeline()).1,
-        Pace::Step,
-        Clock::default(),
-    );
+    let transition =
+        Transition::at_rest(&before).towards(&viewer.look(&lab).1, Pace::Step, Clock::default());
     let x = |kind: ElementKind, real_ms| {
         let actor = transition
             .actors

@@ -246,7 +246,7 @@ fn the_sentence_above_the_rows_is_true_in_random_runs_with_faults() {
         let mut rng = Rng::stream(number, "agreement", 0);
         at_moments_of_run(number, |lab| {
             if rng.chance(200) {
-                let (Rows { agreement, .. }, _) = Viewer::default().look(lab.timeline());
+                let (Rows { agreement, .. }, _) = Viewer::default().look(lab);
                 assert!(
                     is_true_agreement(lab.timeline(), agreement),
                     "run {number}: {agreement:?}"

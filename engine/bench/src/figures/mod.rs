@@ -12,6 +12,7 @@ pub mod raft_entries;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod raft_vs_raft_rs;
 pub mod seek;
+pub mod steps;
 pub mod store;
 
 mod cluster;

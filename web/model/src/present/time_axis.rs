@@ -3,8 +3,8 @@
 use crate::{
     explain::{self, rule::Rule},
     state::{
-        guide::pace::Plan,
-        lab::{Lab, news::News},
+        guide::bet::Plan,
+        lab::{Lab, steps::Step},
     },
 };
 use engine::{
@@ -24,7 +24,7 @@ pub struct TimeAxis {
 
 #[derive(PartialEq, Debug)]
 pub enum Milestone {
-    News(News),
+    Step(Step),
     /// The decision that the right answer's clause names.
     Decision(MachineId, Rule),
     /// The right answer has come true in another way.
@@ -43,10 +43,14 @@ impl TimeAxis {
         let span = elapsed(plan.end)?;
 
         let shown = plan.start + 1..=plan.end.min(timeline.cursor());
-        let marks = lab.marks();
-        let marks = marks.iter().filter(|mark| shown.contains(&mark.moment)).take(EVENTS_MAX);
-        let mut events: Vec<_> = marks
-            .filter_map(|mark| Some((elapsed(mark.moment)?, Milestone::News(mark.what.clone()))))
+        let steps = lab
+            .steps()
+            .all()
+            .iter()
+            .filter(|step| step.kind.is_landmark() && shown.contains(&step.moment))
+            .take(EVENTS_MAX);
+        let mut events: Vec<_> = steps
+            .filter_map(|step| Some((elapsed(step.moment)?, Milestone::Step(step.clone()))))
             .collect();
 
         let decided = elapsed(plan.decisive)?;

@@ -59,6 +59,9 @@ pub enum ElementKind {
 
     Member,
     Crown,
+    /// What a step says about a member, and the sign of time that hurries.
+    Remark,
+    Wait,
     Timer,
     Term,
     Role,
@@ -484,7 +487,7 @@ impl ElementKind {
             | Flag
             | Socket(..)
             | Cuts => Layer::Elements,
-            Crown | Term | Yes(..) => Layer::Badges,
+            Crown | Term | Yes(..) | Remark | Wait => Layer::Badges,
             Lost { .. } | CutMark { .. } => Layer::Losses,
         }
     }

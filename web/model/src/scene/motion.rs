@@ -27,7 +27,8 @@ impl Actor {
         let old = &self.element;
         let is_other_handle =
             element.id.kind.layer() == Layer::Handles && old.shape != element.shape;
-        if is_other_handle || pace != Pace::Live && is_rerouted(old, &element) {
+        let lights_another = element.style == Style::Glow && !old.rect.intersects(element.rect);
+        if is_other_handle || lights_another || pace != Pace::Live && is_rerouted(old, &element) {
             let to = Pose::of(element.rect);
             let fade = Movement {
                 is_entering: true,

@@ -11,6 +11,8 @@ pub enum Pace {
     Snap,
     /// The clock is running or makes a single step, so everything changes at once and nothing waits.
     Live,
+    /// The same in slow motion, where there's time to see things travel.
+    Slow,
     /// A story's step, one beat after the other.
     Step,
     /// A story begins. Everything is there at once, but its request still has to arrive.
@@ -38,6 +40,7 @@ impl Transition {
             without_request.elements.retain(|element| element.beat != Beat::Request);
             return Transition::at_rest(&without_request).towards(next, Pace::Step, clock);
         }
+        let (timed_as, pace) = (pace, if pace == Pace::Slow { Pace::Live } else { pace });
         let before = self.at(if pace == Pace::Live { clock.real_ms } else { f64::INFINITY });
         let mut old: BTreeMap<&Id, &Actor> =
             before.actors.iter().map(|actor| (&actor.element.id, actor)).collect();
@@ -66,12 +69,12 @@ impl Transition {
             let gone = old.values().filter(|actor| !has_landed(actor) && !is_handle(actor));
             actors.extend(gone.map(|actor| actor.leaving(next, pace, clock)));
         }
-        if pace == Pace::Live {
+        if timed_as == Pace::Live {
             drop_minor_fades(&mut actors);
             drop_minor_slides(&mut actors);
         }
         let mut transition = Transition { actors };
-        transition.schedule(pace, clock.real_ms, next.width);
+        transition.schedule(timed_as, clock.real_ms, next.width);
         transition
     }
 
@@ -129,6 +132,11 @@ impl Transition {
                     }
                     Pace::Unroll if is_leaving => (0.0, FADE_MS),
                     Pace::Unroll => (0.0, TRAVEL_MS),
+                    Pace::Slow if is_leaving && matches!(cue.beat, Beat::Replace | Beat::Apply) => {
+                        (0.0, 2.0 * TRAVEL_MS)
+                    }
+                    Pace::Slow if only_fades => (0.0, FADE_MS),
+                    Pace::Slow => (0.0, TRAVEL_MS),
                     // a fall is too rare and too important to miss
                     Pace::Live | Pace::Snap if is_leaving && cue.beat == Beat::Replace => {
                         (0.0, TRAVEL_MS)

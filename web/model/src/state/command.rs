@@ -33,7 +33,9 @@ impl State {
         });
         self.act_and_show(|lab| lab.run(command));
         // that leaves time to write at the old leader
-        self.lab.playback.is_slowed |= cuts && !self.lab.is_live() && self.guide.tour().is_none();
+        if cuts && !self.guide.has_text() && !self.ui.presenting {
+            self.lab.hold_after_cut();
+        }
     }
 
     /// Runs what was typed, or gives it to the transaction that is waiting for its lines.
@@ -130,12 +132,14 @@ impl State {
     }
 
     pub(super) fn prepare_for_command(&mut self) {
-        self.without_story().leave_replay();
+        self.without_story();
         let mut starts_clock = std::mem::take(&mut self.lab.playback.resumes);
         if let Guide::Lesson { reading, .. } = &mut self.guide {
             // the clock of an exercise starts with the reader's first action
             starts_clock |= std::mem::take(&mut reading.answers.waits);
             reading.begin_detour();
+            // a class has to see what the command leads to
+            starts_clock |= self.ui.presenting;
         }
         if starts_clock {
             self.lab.play();

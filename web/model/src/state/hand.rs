@@ -7,7 +7,6 @@ use super::{
         Lab, UNDO,
         composer::{Composer, Verb},
         experiment::Classic,
-        playback::Goal,
         scrollback::FIRST,
         survey::{is_removed, recent_acts},
     },
@@ -25,7 +24,7 @@ impl State {
         match msg {
             GestureMsg::Run(commands) => {
                 self.take_hold();
-                self.without_story().leave_replay();
+                self.without_story();
                 let before = self.lab.timeline().cursor();
                 for command in commands {
                     self.run(command);
@@ -46,7 +45,7 @@ impl State {
                 self.ui.options.choice.at = None;
             }
             GestureMsg::Story { write, otherwise } => self.tell_about(write, otherwise),
-            GestureMsg::Skip(wait) => self.without_story().rush(Goal::EndOf(wait)),
+            GestureMsg::Skip(wait) => self.without_story().skip_wait(wait),
             GestureMsg::Shortcut(shortcut) => {
                 self.take_hold();
                 self.prepare_for_command();
@@ -54,7 +53,6 @@ impl State {
                 self.act(|lab| lab.take_shortcut(shortcut));
                 self.lab.note_click(before);
             }
-            GestureMsg::Replay => _ = self.without_story().replay_request(),
             GestureMsg::Undo => self.undo(),
             GestureMsg::Return => self.end_detour(),
         }
@@ -101,7 +99,7 @@ impl State {
 
     /// Takes back the last click or command.
     fn undo(&mut self) {
-        self.without_story().leave_replay();
+        self.without_story();
         if let Some(click) = self.lab.last_click().cloned() {
             if click.has_left_step {
                 return self.end_detour();
@@ -121,7 +119,6 @@ impl State {
         }
         lab.type_line(FIRST, UNDO);
         lab.playback.resumes = resumes;
-        lab.playback.is_slowed = false;
     }
 
     /// Returns the member that your requests go to: the one with the plug, or else the open one. Lessons and the tour count on

@@ -9,7 +9,7 @@ use super::{
     },
     lab::{
         self,
-        playback::{DEFAULT_SPEED, REAL_TIME},
+        playback::{EVERY_STEP, REAL_TIME},
     },
     msg::TourMsg,
     ui::Sight,
@@ -88,7 +88,7 @@ impl State {
         match (msg, tour.state) {
             (TourMsg::Do, StopState::Asks) => {
                 tour.act(lab);
-                lab.set_speed(tour.stop.speed());
+                lab.set_speed(EVERY_STEP);
                 lab.play();
                 tour.show(&mut self.ui);
             }
@@ -114,7 +114,7 @@ impl State {
         self.visit.stops.clear();
         let seed = home.lab.timeline().scenario().seed;
         self.lab.put(Tour::cluster(seed));
-        self.lab.set_speed(DEFAULT_SPEED);
+        self.lab.set_speed(EVERY_STEP);
         self.show_tour(Tour::new(&self.lab), home);
     }
 

@@ -30,6 +30,7 @@ use engine::{base::MachineId, lab::script::TERMINAL};
 use guide::Guide;
 use history::AddressBar;
 use lab::Lab;
+use lab::Viewing;
 use library::Library;
 use open::Arrival;
 use save::Saved;
@@ -39,6 +40,7 @@ use storage::{
     runs::Runs,
     visit::Visit,
 };
+use ui::panes::Pane;
 use ui::{UiState, level::Level, panes::Panes};
 
 /// Everything that the page knows.
@@ -113,10 +115,29 @@ impl State {
     pub fn advance(&mut self, now_ms: f64, busy: impl Fn() -> bool) -> Option<f64> {
         let opening = self.continue_arrival().then_some(0.0);
         let story = self.play_story(now_ms);
+        self.lab.viewing = self.viewing();
         let cluster = self.lab.wake(now_ms, busy);
         self.keep_up();
         self.write_address(false);
         [opening, story, cluster].into_iter().flatten().reduce(f64::min)
+    }
+
+    fn viewing(&self) -> Viewing {
+        let ui = &self.ui;
+        let is_at_task = self.guide.detour().is_none()
+            && self.guide.reading().is_some_and(|it| it.step().goal.is_some());
+        let is_typing = !ui.draft.text().is_empty() && !ui.draft.is_composed();
+        let has_menu = ui.member_menu.is_some() || ui.dialog.is_some() || ui.pointed.is_some();
+        Viewing {
+            opened: if matches!(ui.level, Level::Member | Level::Part(_)) {
+                self.member()
+            } else {
+                None
+            },
+            is_presented: ui.presenting,
+            has_terminal: ui.panes.is_visible(Pane::Terminal, ui.width),
+            is_occupied: is_at_task || is_typing || has_menu || ui.is_interacting,
+        }
     }
 
     /// Returns true while a run is being opened, or a long command is at work.

@@ -34,9 +34,14 @@ pub enum Msg {
     Toggle,
     Play,
     Pause,
-    /// Go one moment back or forward, and pause.
+    /// Go one step back or forward, and pause.
     Back,
     Forward,
+    /// The same for one moment.
+    MomentBack,
+    MomentForward,
+    /// Go to the step that begins at this moment.
+    GoToStep(MomentId),
     /// Run at full speed until the answer of this block of the terminal is there.
     ToAnswer(Block),
     /// The tour of the cluster.
@@ -191,8 +196,7 @@ pub enum GestureMsg {
     },
     Skip(Wait),
     Shortcut(Shortcut),
-    /// Show your last request again, slowly.
-    Replay,
+
     Undo,
     /// End the detour.
     Return,

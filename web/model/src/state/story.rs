@@ -7,7 +7,7 @@ use super::{
         following::Following,
         ideas::{self, Made, StandIn},
     },
-    lab::Lab,
+    lab::{Lab, pace::reading_ms},
     msg::StoryMsg,
     ui::{Sight, level::Level},
 };
@@ -89,9 +89,11 @@ impl State {
         let lab = copy.map(|copy| std::mem::replace(&mut self.lab, copy));
         self.lab.pause();
         let mut following = Following::new(story, &self.lab);
-        if let Plot::Cluster(_) = plot {
-            following.level = Level::Rows;
-        }
+        following.level = match plot {
+            Plot::Menu { idea, .. } => idea.level(),
+            Plot::Cluster(_) => Level::Rows,
+            Plot::Recorded(_) => Level::Member,
+        };
         following.go(0, &mut self.lab);
         self.ui.lead_to(following.sight());
         let back = Interrupted { guide: std::mem::take(&mut self.guide), lab, playhead, sight };
@@ -167,8 +169,8 @@ impl State {
         Some(telling.due_ms? - now_ms)
     }
 
-    /// Returns true if the arrows go through a story's steps, and not through moments.
-    pub(super) fn shows_story(&self) -> bool {
+    /// Returns true if the arrows go through a story's steps, and not through those of the run.
+    pub fn shows_story(&self) -> bool {
         self.guide.following().is_some() && self.ui.level != Level::Cluster
     }
 }
@@ -176,10 +178,5 @@ impl State {
 /// Returns when a step that opens now has been read, or `None` at the story's end.
 fn next_step_due(following: &Following, now_ms: f64) -> Option<f64> {
     let step = following.story.steps[..following.done].last();
-    let words = step.map_or(0, |step| step.headline.split(' ').chain(step.text.split(' ')).count());
-    following.has_more().then_some(now_ms + LOOK_MS + WORD_MS * words as f64)
+    following.has_more().then_some(now_ms + step.map_or(0.0, reading_ms))
 }
-
-/// A playing story rests on a step for this long, and for each of its English words, in milliseconds.
-const LOOK_MS: f64 = 1000.0;
-const WORD_MS: f64 = 180.0;

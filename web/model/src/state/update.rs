@@ -3,7 +3,7 @@
 use super::{
     State,
     guide::Guide,
-    lab::{Lab, Selection, playback::Goal, scrollback::LineKind},
+    lab::{Lab, Selection, scrollback::LineKind},
     msg::{LessonMsg, Msg, StoryMsg},
     storage::{self, device::Shelf},
     ui::{
@@ -36,13 +36,16 @@ impl State {
             Msg::Pause => self.hold().pause(),
             Msg::Back if self.shows_story() => self.change_story(StoryMsg::Back),
             Msg::Forward if self.shows_story() => self.change_story(StoryMsg::Next),
-            Msg::Back => self.lab.back(),
-            Msg::Forward => self.lab.forward(),
+            Msg::Back => self.lab.step_back(),
+            Msg::Forward => self.lab.step_forward(),
+            Msg::MomentBack => self.hold().back(),
+            Msg::MomentForward => self.hold().forward(),
+            Msg::GoToStep(moment) => self.hold().go_to_step(moment),
             Msg::Seek(moment) => self.hold().seek(moment),
             Msg::SeekTime(at) => self.hold().seek_time(at),
             Msg::Speed(speed) => self.lab.set_speed(speed),
             Msg::PauseWhen(when) => self.lab.playback.pause_when = when,
-            Msg::ToAnswer(block) => self.without_story().rush(Goal::Answer(block)),
+            Msg::ToAnswer(block) => self.without_story().skip_to_answer(block),
 
             Msg::Tour(msg) => self.change_tour(msg),
             Msg::Lesson(msg) => self.change_lesson(msg),

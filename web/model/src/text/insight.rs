@@ -56,15 +56,19 @@ impl Words {
 
     /// Returns the title of a story's step.
     pub fn title(&self, step: &Step) -> String {
-        match step.kind == Kind::Other {
-            true => self.other_step(step).0,
-            false => self.engine(&step.title).replace('\'', "’"),
+        if step.kind == Kind::Other && !step.details.is_empty() {
+            self.other_step(step).0
+        } else {
+            self.engine(&step.title).replace('\'', "’")
         }
     }
 
-    /// Returns the title and the sentence of a step that is only its last detail.
+    /// Returns the title and the sentence of a step that is only its last detail, if it has one.
     pub fn other_step(&self, step: &Step) -> (String, String) {
-        step.details.last().map(|detail| self.step(&detail.what)).unwrap_or_default()
+        step.details.last().map_or_else(
+            || (self.engine(&step.headline), self.engine(&step.text)),
+            |detail| self.step(&detail.what),
+        )
     }
 }
 

@@ -380,7 +380,8 @@ fn the_why_panel_explains_each_headline_with_a_rule() {
         ("put a 1; put a 2; compaction 3; watch a --rev=2; run 1s", None, Some("WatcherCompacted")),
     ] {
         let lab = after(lines);
-        let because = Because::new(lab.timeline(), &lab.marks(), String::new(), &true_claim(&lab));
+        let because =
+            Because::new(lab.timeline(), lab.steps().all(), String::new(), &true_claim(&lab));
         let first = because.event.as_ref().map(|view| view.decisions[0].rule);
         assert_eq!(
             (because.rule, first),

@@ -352,7 +352,7 @@ fn a_leader_whose_links_are_held_has_no_majority_anywhere_on_the_page() {
 #[test]
 fn why_explains_a_restart_first() {
     let lab = after("crash n2; restart n2");
-    let because = Because::new(lab.timeline(), &lab.marks(), String::new(), &true_claim(&lab));
+    let because = Because::new(lab.timeline(), lab.steps().all(), String::new(), &true_claim(&lab));
     assert_eq!(because.event.expect("the restart").decisions[0].rule, Rule::Of("Restarted"));
 }
 
@@ -378,7 +378,13 @@ fn the_way_inside_only_says_it_below_the_headline_of_that_request() {
         [("put a 1", "See it inside n1"), ("put a 1; heal", "See your last request inside n1")]
     {
         let lab = after(lines);
-        let began = lab.last_request().expect("the put");
+        let began = lab
+            .timeline()
+            .acts()
+            .iter()
+            .rfind(|act| act.action.request().is_some())
+            .map(|act| act.moment)
+            .expect("the put");
         assert_eq!(Words::EN.see_inside(&true_claim(&lab), began, MachineId(1)), label);
     }
 }

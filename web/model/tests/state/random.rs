@@ -221,7 +221,7 @@ impl Visitor {
             Msg::Seek(moment),
             Msg::Explain(moment),
             Msg::Speed(speed),
-            Msg::Gesture(GestureMsg::Replay),
+            Msg::MomentBack,
             Msg::Gesture(GestureMsg::Undo),
             Msg::Gesture(GestureMsg::Skip(Wait::Election)),
         ])

@@ -75,7 +75,7 @@ fn a_typed_request_goes_to_the_open_member_and_starts_no_story() {
             "put -- a -1",
         ] {
             tab.type_line(line);
-            tab.wait(5000.0);
+            tab.wait(12_000.0);
             let request = model::present::cluster::frame(tab.state.lab.timeline()).request;
             assert_eq!(request.map(|(_, member)| member), Some(MachineId(2)), "{line}");
             let terminal = tab.terminal();
@@ -109,11 +109,12 @@ fn a_story_in_a_lesson_returns_to_the_step() {
 }
 
 #[test]
-fn a_request_in_the_hall_is_answered_although_the_clock_is_stopped() {
+fn a_request_in_the_hall_starts_the_clock_and_plays() {
     let mut tab = Tab::open("lesson=01-three-machines.3&hall");
     tab.type_line("get color --endpoints=n1 --consistency=s");
+    assert!(tab.state.is_playing());
+    tab.wait(4000.0);
     assert_eq!(tab.terminal().last().map(String::as_str), Some("color\ngreen"));
-    assert!(!tab.state.is_playing());
 }
 
 #[test]

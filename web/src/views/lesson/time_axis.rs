@@ -1,7 +1,7 @@
 //! The axis of time below the picture of a bet's result.
 
 use super::pieces::still;
-use crate::views::timeline::news_text;
+use crate::views::timeline::{step_text, step_translate};
 use engine::base::Time;
 use model::{
     present::time_axis::{Milestone, TimeAxis},
@@ -22,10 +22,10 @@ pub fn time_axis(words: Words, state: &State) -> Option<Html> {
     let share = |time: Time| time.us() as f64 / axis.span.us().max(1) as f64;
     let events = axis.events.iter().map(|(at, milestone)| {
         let label = match milestone {
-            Milestone::News(news) => {
-                let text = news_text(words, news);
+            Milestone::Step(step) => {
+                let text = step_text(words, step);
                 let without_flags = text.split(" --").next().unwrap_or_default();
-                html! { <span translate={news.translate()}>{ without_flags }</span> }
+                html! { <span translate={step_translate(step)}>{ without_flags }</span> }
             }
             Milestone::Decision(member, rule) => {
                 html! { <span>{ format!("{member} · {}", words.rule(*rule).title) }</span> }

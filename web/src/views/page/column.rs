@@ -26,7 +26,11 @@ pub(super) fn column(view: &View, card: Html, level: &LevelParts, on: &Callback<
                     { lesson::panel(words, state, on) }
                 } else {
                     { say::headline(view, level, on) }
-                    if has_suggestions(view) && !classes::is_first_screen(view) { { next::suggestions(view, on) } }
+                    if let Some(leader) = state.lab.held_leader() {
+                        { next::after_cut(view, leader, on) }
+                    } else if has_suggestions(view) && !classes::is_first_screen(view) {
+                        { next::suggestions(view, on) }
+                    }
                 }
             </div>
             if state.guide.detour().is_some() && !state.is_embedded { { detour(view, on) } }

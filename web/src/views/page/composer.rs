@@ -59,7 +59,6 @@ pub(super) fn note(view: &View) -> Option<&'static str> {
     let world = timeline.world();
     let chosen = &view.state.lab.composer;
     Some(match view.state.verb() {
-        _ if view.playback.is_slowed && view.playback.playing => text.slowed,
         _ if needs_login(world) => text.login_note,
         Verb::Get if chosen.is_serializable => text.serializable_note,
         Verb::Get if chosen.verb.is_some() => text.linearizable_note,

@@ -33,7 +33,7 @@ use model::{
     present::cluster::frame::{MemberView, Standing},
     state::{
         guide::following::Following,
-        lab::{Selection, experiment::Classic, news::News},
+        lab::{Selection, experiment::Classic},
         msg::Msg,
         ui::level::Level,
     },
@@ -85,8 +85,8 @@ pub fn draw(
             </main>
             if view.ui.dialog.is_some() { { dialogs::dialog(view, on) } }
             <p class="unseen" role="status" aria-live="polite"
-                translate={view.spoken.and_then(News::translate)}>
-                { view.spoken.map(|news| timeline::news_text(words, news)) }
+                translate={view.spoken.and_then(timeline::step_translate)}>
+                { view.spoken.map(|step| timeline::step_text(words, step)) }
             </p>
         </div>
     }
@@ -141,8 +141,8 @@ fn transport(view: &View, on: &Callback<Msg>) -> Html {
     let story = if state.guide.reading().is_none() { state.guide.following() } else { None };
     html! {
         <Transport {words} playback={view.playback} moment={frame.moment} head={frame.head} now={frame.now}
-            zoom={story.and_then(Following::moments)} marks={view.marks.clone()} wait={view.wait()}
-            can_undo={view.can_undo()} can_replay={state.lab.last_request().is_some()}
+            zoom={story.and_then(Following::moments)} trail={timeline::Trail::new(words, state)} wait={view.wait()}
+            can_undo={view.can_undo()} ticks={timeline::ticks(state.lab.steps().all(), frame.head, ui.width)}
             panes={ui.panes.clone()} width={ui.width} breakpoints={view.breakpoints.clone()}
             way_out={state.is_embedded.then(embed::way_out)} {on} />
     }

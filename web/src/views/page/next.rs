@@ -5,14 +5,14 @@ use crate::{
     ui::{icon, send},
     views::{lesson, page::view::View},
 };
-use engine::lab::script::Command;
+use engine::{base::MachineId, lab::script::Command};
 use model::{
     present::{
         experiment::{self, Experiment},
         suggest::{self, Try},
     },
     state::{
-        lab::experiment::Shortcut,
+        lab::{composer::Verb, experiment::Shortcut},
         msg::{GestureMsg, LessonMsg, Msg, TourMsg},
         storage::progress::Progress,
         ui::{
@@ -62,6 +62,18 @@ pub(super) fn suggestions(view: &View, on: &Callback<Msg>) -> Html {
 }
 
 const LINES: usize = 2;
+
+/// The two ways on, while time holds after a leader was cut off.
+pub(super) fn after_cut(view: &View, leader: MachineId, on: &Callback<Msg>) -> Html {
+    let text = &view.words.play;
+    let put = view.state.lab.composer.with_verb(Verb::Put).at_member(Some(leader));
+    html! {
+        <div class="suggestions held">
+            { link("experiment", text.write_at_cut_leader.into(), Msg::Gesture(GestureMsg::Send(put)), on) }
+            { link("shortcut", text.see_what_happens.into(), Msg::Play, on) }
+        </div>
+    }
+}
 
 fn shortcut(view: &View, on: &Callback<Msg>) -> Option<Html> {
     let lab = &view.state.lab;

@@ -9,6 +9,7 @@ use crate::{
 use model::{
     present::headline::{Headline, Report},
     state::{
+        lab::pace::Motion,
         msg::Msg,
         ui::level::{Level, Tool},
     },
@@ -28,7 +29,8 @@ pub(super) enum Share {
 }
 
 pub(super) fn share(View { state, ui, claim, frame, .. }: &View) -> Share {
-    let is_asked_for = ui.has_acted_here && !claim.is_calm();
+    let is_asked_for = ui.has_acted_here && !claim.is_calm()
+        || state.lab.told_step().is_some_and(|it| it.moment > 0);
     let is_down =
         || state.member().and_then(|id| frame.member(id)).is_some_and(|it| it.revision.is_none());
     match ui.level {
@@ -59,6 +61,16 @@ pub(super) fn headline(view: &View, level: &LevelParts, on: &Callback<Msg>) -> H
             (first.unwrap_or(text.two_runs.into()), text.your_run(&title))
         }
         None => (title, reason),
+    };
+    // there's only time for the longer sentence at the outcome, or in a pause
+    let lab = &view.state.lab;
+    let is_passing = view.claim.step.is_some() && lab.playback.motion() != Motion::Usual;
+    let reason = if lab.held_leader().is_some() {
+        view.words.play.held.into()
+    } else if is_passing {
+        String::new()
+    } else {
+        reason
     };
     let (title, reason) = (sentence(&title), sentence(&reason));
     let own = html! { <>{ level.headline.clone() }if !level.about.is_empty() { <p class="more">{ &level.about }</p> }</> };
@@ -96,6 +108,6 @@ fn way_on(view: &View, title: &str, on: &Callback<Msg>) -> Html {
     let has_run =
         !view.claim.outcome.as_ref().is_some_and(|it| matches!(it.report, Report::Impossible(_)));
     let why = (has_run && !matches!(headline, Headline::Full { .. })).then(|| button(label, msg));
-    let is_past = matches!(headline, Headline::Past { .. });
+    let is_past = view.frame.moment < head;
     html! { <>{ why }{ " " }{ is_past.then(|| button(words.page.to_now, Msg::Seek(head))) }</> }
 }

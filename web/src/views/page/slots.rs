@@ -324,11 +324,12 @@ impl Slots {
         let View { words, because, ref frame, .. } = *view;
         let State { lab, ui, guide, .. } = view.state;
         let member = frame.member(view.state.member()?)?;
-        let (timeline, marks, study) = (lab.timeline(), &lab.marks(), lab.session.study.as_ref());
+        let (timeline, steps, study) =
+            (lab.timeline(), lab.steps().all(), lab.session.study.as_ref());
         drop(self.read(lab)); // forgets what was read from another recording
         let machine = timeline.world().machine(member.id)?;
         let context =
-            Seen { words, timeline, frame, marks, read: &self.read, member, machine, study };
+            Seen { words, timeline, frame, steps, read: &self.read, member, machine, study };
         let draw = |tab, header: Option<Header>, has_first_line: bool| {
             let figure = self.beliefs(tab, view).unwrap_or_default();
             let answer = context.answer(tab);

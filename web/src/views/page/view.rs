@@ -13,7 +13,8 @@ use model::{
         State,
         guide::Guide,
         lab::{
-            Selection, marks::Mark, news::News, playback::Playback, survey::recent_acts, wait::Wait,
+            Selection, pace::Motion, playback::Playback, steps::Step, survey::recent_acts,
+            wait::Wait,
         },
         storage::runs::EarlierRun,
         ui::UiState,
@@ -30,11 +31,11 @@ pub struct View<'a> {
     /// The files that were opened last.
     pub files: Option<&'a Opened>,
     /// What screen readers announce.
-    pub spoken: Option<&'a News>,
+    pub spoken: Option<&'a Step>,
     pub frame: Rc<Frame>,
     pub selection: Selection,
     pub playback: Playback,
-    pub marks: Rc<Vec<Mark>>,
+
     /// The violations that raise an alarm. Those that a lesson expects don't.
     pub violations: Vec<Violation>,
     /// The first violation of each rule that is broken, expected or not.
@@ -94,6 +95,9 @@ impl View<'_> {
         if !is_theirs || lab.is_live() || lab.timeline().in_the_past() {
             return None;
         }
-        Wait::of(lab.timeline())
+
+        // while the steps play, time gets to the next one by itself
+        let is_stepping = lab.playback.motion() != Motion::Usual && !lab.viewing.is_occupied;
+        if is_stepping || lab.held_leader().is_some() { None } else { Wait::of(lab.timeline()) }
     }
 }

@@ -67,6 +67,8 @@ struct Place {
     /// The steps of the open story that have happened.
     done: Option<usize>,
     is_playing: bool,
+    /// The moment of the step that is told.
+    told: Option<MomentId>,
     size: (u32, u32),
     sight: Sight,
     /// A story changes between the cards and the rows without leaving its member.
@@ -89,6 +91,8 @@ impl Place {
             Pace::Unroll
         } else if is_next_step && !is_running {
             Pace::Step
+        } else if self.told.is_some() {
+            Pace::Slow
         } else if is_running || self.moment <= before.moment + 1 {
             Pace::Live
         } else {
@@ -114,6 +118,7 @@ impl Pacer {
             moment: lab.timeline().cursor(),
             done: guide.following().map(|following| following.done),
             is_playing: lab.playback.playing,
+            told: lab.told_step().map(|step| step.moment),
             // the ring has its own room, which it keeps while it's hidden
             size: if ui.level == Level::Cluster {
                 (scene.width as u32, scene.height as u32)

@@ -226,6 +226,7 @@ impl<'a> Stage<'a> {
                 });
                 ends.collect()
             }
+            Subject::Entry(member, wanted) => self.at(Some(member), |element| matches!(element.id.kind, ElementKind::Entry { index, .. } if index == wanted)),
             Subject::Revision(revision) => {
                 self.at(None, |element| element.id.kind == ElementKind::Number(Axis::Revision, revision))
             }

@@ -123,8 +123,8 @@ fn line_text(
         LineKind::Output => {
             html! { <div class="line output" translate="no">{ printed(&words.engine(&line.text)) }</div> }
         }
-        LineKind::Note(news) => html! {
-            <div class="line note">{ crate::views::timeline::news_text(words, news) }</div>
+        LineKind::Stale { member, revision, newest } => html! {
+            <div class="line note">{ words.terminal.stale(*member, *revision, *newest) }</div>
         },
         LineKind::Hint(hint) => html! {
             <div class="line note">{ hinted(words, hint) }</div>

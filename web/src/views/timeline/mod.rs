@@ -1,8 +1,11 @@
-//! The bar at the bottom: play and pause, the time slider, the speed, and the switches of the panes.
+//! The bar at the bottom: play and pause, the steps, the time slider, the speed, and the switches of the panes.
 
 mod scrubber;
+mod trail;
 mod tree;
 
+pub use scrubber::ticks;
+pub use trail::Trail;
 pub use tree::{name, tree};
 
 use crate::ui::{
@@ -16,12 +19,10 @@ use engine::{
     sim::MomentId,
 };
 use model::{
-    present::headline::request::ProgramState,
     state::{
         lab::{
-            marks::Mark,
-            news::News,
-            playback::{PauseWhen, Playback, SPEEDS, Speed},
+            playback::{AUTO, PauseWhen, Playback, SPEEDS, Speed},
+            steps::Step,
             wait::Wait,
         },
         msg::{GestureMsg, Msg},
@@ -31,6 +32,7 @@ use model::{
 };
 use scrubber::Scrubber;
 use std::rc::Rc;
+use trail::{Crumbs, StepButtons};
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
@@ -43,13 +45,14 @@ pub struct TransportProps {
     #[prop_or_default]
     pub zoom: Option<(MomentId, MomentId)>,
     pub now: Time,
-    pub marks: Rc<Vec<Mark>>,
+    pub ticks: Rc<[Step]>,
+    pub trail: Trail,
     pub panes: Panes,
     pub width: Width,
     /// What the clock can skip.
     pub wait: Option<Wait>,
     pub can_undo: bool,
-    pub can_replay: bool,
+
     /// The clause of each breakpoint.
     pub breakpoints: Vec<String>,
     /// In a frame of another page: the link that opens this page in its own window.
@@ -69,18 +72,15 @@ pub fn Transport(props: &TransportProps) -> Html {
     translatable(html! {
         <section class="transport" aria-label={time.title}>
             <button class="play" aria-label={word} title={word} onclick={emit(Msg::Toggle)}>{ sign }</button>
-            if !props.playback.playing {
-                <span class="steps">
-                    <button class="quiet icon" aria-label={time.back} title={time.back}
-                        disabled={*moment == 0} onclick={emit(Msg::Back)}>{ icon::back() }</button>
-                    { icon::button(time.forward, icon::forward(), emit(Msg::Forward)) }
-                </span>
-            }
+            <StepButtons words={*words} trail={props.trail.clone()} {on} />
+            <div class="playbar">
+                <Crumbs words={*words} trail={props.trail.clone()} {on} />
+                <Scrubber words={*words} moment={*moment} head={*head} zoom={props.zoom} now={props.now}
+                    ticks={props.ticks.clone()} {on} />
+            </div>
             <span class="when mono" aria-hidden="true" title={time.position(*moment, *head, Span(props.now))}>
                 { span(props.now) }
             </span>
-            <Scrubber words={*words} moment={*moment} head={*head} zoom={props.zoom} now={props.now}
-                marks={props.marks.clone()} width={props.width} {on} />
             if let Some(wait) = props.wait { { skip(*words, wait, on) } }
             if let Some(way_out) = props.way_out.clone() {
                 <a class="way-out" href={way_out} target="_blank" rel="noopener" title={time.way_out}>{ icon::logo() }<span>{ time.way_out }</span></a>
@@ -121,9 +121,11 @@ fn speeds(props: &TransportProps) -> Html {
         Speed::Times(1) => time.real.to_string(),
         Speed::Times(times) => time.faster(*times),
         Speed::Max => time.fastest.to_string(),
+        Speed::Auto => time.auto.to_string(),
+        Speed::EveryStep => time.every_step.to_string(),
     };
     let item = |label: String, is_chosen, msg| Item::new(on, label, msg).chosen(is_chosen);
-    let speeds = SPEEDS.iter().enumerate();
+    let speeds = SPEEDS.iter().enumerate().cycle().skip(AUTO).take(SPEEDS.len());
     let speeds =
         speeds.map(|(at, speed)| item(name(speed), at == props.playback.speed, Msg::Speed(at)));
     let whens = [
@@ -142,24 +144,16 @@ fn speeds(props: &TransportProps) -> Html {
         item(time.breakpoint(at + 1), true, off).hint(clause.clone())
     });
 
-    let mut once = Vec::new();
-    if props.playback.is_slowed {
-        once.push(Item::new(on, words.play.end_slowed, Msg::Speed(props.playback.speed)));
-    }
-    if props.can_undo && props.can_replay {
-        once.push(Item::new(on, words.play.replay_hint, Msg::Gesture(GestureMsg::Replay)));
-    }
     let groups = vec![
         Group::titled(time.speed, speeds.collect()),
         Group::titled(time.pause_when, whens.into_iter().chain(breakpoints).collect()),
-        Group::new(once),
     ];
 
-    let label = name(&props.playback.actual());
+    let label = name(&props.playback.chosen());
     let face =
         html! { <>{ icon::clock() }<span class="word">{ &label }</span>{ icon::chevron() }</> };
     html! {
-        <div class={classes!("speeds", props.playback.is_slowed.then_some("slowed"))}>
+        <div class="speeds">
             <Menu name="speed" {label} {face} {groups} />
         </div>
     }
@@ -175,27 +169,12 @@ pub fn skip(words: Words, wait: Wait, on: &Callback<Msg>) -> Html {
     html! { <button class={classes!("skip-wait", class)} onclick={send(on, Msg::Gesture(GestureMsg::Skip(wait)))}>{ label }</button> }
 }
 
-/// Describes an event in a sentence.
-pub fn news_text(words: Words, news: &News) -> String {
-    let text = &words.news;
-    match news {
-        News::Elected { member, term } => text.elected(*member, *term),
-        News::SteppedDown { member } => text.stepped_down(*member),
-        News::Crashed { member } => text.crashed(*member),
-        News::Dropped { member, index } => text.dropped(*member, *index),
-        News::Stale { member, revision, newest } => text.stale(*member, *revision, *newest),
-        News::Restarted { member } => text.restarted(*member),
-        News::LeaseExpired { member } => text.lease_expired(*member),
-        News::LeasesRestarted { member } => text.leases_restarted(*member),
-        News::WatcherCancelled { client, .. } => words.outcome.watcher_cancelled(*client),
-        News::WatchResumed { member, client, .. } => words.headline.resumed(*client, *member),
-        News::Victim { member } => text.victim(*member),
-        News::SegmentCut { member } => text.segment_cut(*member),
-        News::SnapshotSent { member, .. } => text.snapshot_sent(*member),
-        News::Failed { client } => words.outcome.program(ProgramState::Exited, *client),
-        News::Cluster { members } => text.cluster(*members),
-        News::Violated(property) => text.violated(words.page.property(*property).0),
-        News::Full { moments } => text.full(*moments),
-        News::Broke(command) | News::Did(command) => command.clone(),
-    }
+/// Returns a step's own headline.
+pub fn step_text(words: Words, step: &Step) -> String {
+    words.engine(&step.words().headline).replace('\'', "’")
+}
+
+/// Returns the `translate` attribute for that.
+pub fn step_translate(step: &Step) -> Option<&'static str> {
+    step.kind.command().map(|_| "no")
 }

@@ -46,7 +46,7 @@ use model::{
         },
     },
     state::{
-        lab::marks::Mark,
+        lab::steps::Step,
         msg::Msg,
         ui::{
             level::{Tab, Tool},
@@ -205,8 +205,8 @@ pub struct Seen<'a> {
     pub words: Words,
     pub timeline: &'a Timeline,
     pub frame: &'a Frame,
-    /// The marks on the timeline.
-    pub marks: &'a [Mark],
+    /// The steps of the run.
+    pub steps: &'a [Step],
     /// What was read from the recording for earlier pictures.
     pub read: &'a RefCell<Read>,
     pub member: &'a MemberView,
@@ -251,8 +251,8 @@ mod tests {
         let mut lab = Lab::new(scenario);
         let _ = lab.run_to_end("run until leader; run 1s");
         let _ = lab.run_to_end(lines);
-        let (frame, marks, timeline) =
-            (model::present::cluster::frame(lab.timeline()), lab.marks(), lab.timeline());
+        let (frame, steps, timeline) =
+            (model::present::cluster::frame(lab.timeline()), lab.steps(), lab.timeline());
         let member = frame.leader().expect("there is a leader");
         let machine = timeline.world().machine(member.id).expect("it's a member");
         let read = &RefCell::default();
@@ -260,7 +260,7 @@ mod tests {
             words: Words::EN,
             timeline,
             frame: &frame,
-            marks: &marks,
+            steps: steps.all(),
             read,
             member,
             machine,

@@ -27,18 +27,19 @@ use model::{
             why::{Cause, WhyView},
         },
     },
-    state::{lab::news::News, msg::Msg, ui::options::Options},
+    state::{msg::Msg, ui::options::Options},
     text::{Exact, Words},
 };
 use yew::prelude::*;
 
 /// Returns the last event before the playhead that wasn't somebody's command.
 pub(super) fn answer(context: &Seen) -> Answer {
-    let past = context.marks.iter().rev().filter(|mark| mark.moment <= context.frame.moment);
-    let last = past.into_iter().find(|mark| !matches!(mark.what, News::Did(_) | News::Broke(_)));
-    last.map_or(Answer::calm(context.words.answers.no_event), |mark| Answer {
-        moment: Some(mark.moment),
-        ..Answer::calm(crate::views::timeline::news_text(context.words, &mark.what))
+    let past = context.steps.iter().rev().filter(|step| step.moment <= context.frame.moment);
+    let last =
+        past.into_iter().find(|step| step.kind.is_landmark() && step.kind.command().is_none());
+    last.map_or(Answer::calm(context.words.answers.no_event), |step| Answer {
+        moment: Some(step.moment),
+        ..Answer::calm(crate::views::timeline::step_text(context.words, step))
     })
 }
 

@@ -2,7 +2,7 @@
 
 use super::{Headline, Outcome, Report, Situation};
 use crate::state::lab::{
-    news::News,
+    steps::{Step, StepKind},
     survey::{is_removed, reaches},
 };
 use engine::{
@@ -161,8 +161,11 @@ impl Situation<'_> {
 
     /// Returns true if a member had won a term before a moment, and hadn't given it up.
     fn was_leading(&self, member: MachineId, term: Term, moment: MomentId) -> bool {
-        let won = News::Elected { member, term };
-        self.marks.iter().any(|mark| mark.what == won) && self.has_led(member, moment)
+        let has_won = |step: &Step| {
+            step.member == member
+                && matches!(step.kind, StepKind::Elected { term: won, .. } if won == term)
+        };
+        self.steps.iter().any(has_won) && self.has_led(member, moment)
     }
 
     fn refusal(&self, decision: &raft::Trace, voter: MachineId) -> Option<(Ballot, Campaign)> {

@@ -5,8 +5,8 @@ use crate::{
     present::cluster::frame::{Frame, MemberView, Standing},
     state::lab::{
         Lab,
-        marks::Mark,
-        news::News,
+        steps::Step,
+        steps::StepKind,
         survey::{is_isolated, is_quorum, reaches, servers},
     },
 };
@@ -52,13 +52,13 @@ pub struct CutLink {
     pub leader: MachineId,
 }
 
-/// The cluster at the playhead, and the marks up to there.
+/// The cluster at the playhead, and the steps up to there.
 pub(super) struct Situation<'a> {
     pub lab: &'a Lab,
     pub timeline: &'a Timeline,
     pub world: &'a World,
     pub frame: &'a Frame,
-    pub marks: &'a [Mark],
+    pub steps: &'a [Step],
     pub recalled: &'a HeadlineCache,
     /// The voters that the frame shows. One that was never started may be missing.
     voters: Vec<MachineId>,
@@ -88,7 +88,7 @@ impl<'a> Situation<'a> {
     pub fn new(
         lab: &'a Lab,
         frame: &'a Frame,
-        marks: &'a [Mark],
+        steps: &'a [Step],
         recalled: &'a HeadlineCache,
     ) -> Self {
         let (timeline, world) = (lab.timeline(), lab.timeline().world());
@@ -108,7 +108,7 @@ impl<'a> Situation<'a> {
             incoming: voters.iter().map(|id| world.member_at(*id)).collect(),
             ..Joint::default()
         });
-        Situation { lab, timeline, world, frame, marks, recalled, voters, running, config }
+        Situation { lab, timeline, world, frame, steps, recalled, voters, running, config }
     }
 
     /// Returns the number of voters, including those that have no machine yet.
@@ -145,7 +145,7 @@ impl<'a> Situation<'a> {
 
     /// Returns how many elections there have been, up to two.
     pub fn elections(&self) -> usize {
-        self.marks.iter().filter(|mark| matches!(mark.what, News::Elected { .. })).take(2).count()
+        self.lab.steps().elections(self.frame.moment + 1).take(2).count()
     }
 
     /// Returns false after a broken rule, when the usual promises can't be made.
@@ -226,9 +226,9 @@ impl<'a> Situation<'a> {
         };
         // its winner may be among those that have stopped
         let has_winner = self
-            .marks
+            .steps
             .iter()
-            .any(|it| matches!(it.what, News::Elected { term: won, .. } if won == term));
+            .any(|it| matches!(it.kind, StepKind::Elected { term: won, .. } if won == term));
 
         let is_split =
             candidates().count() > 1 && !has_winner && !candidates().any(|(_, raft)| can_win(raft));

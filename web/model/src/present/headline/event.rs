@@ -5,7 +5,7 @@ use super::{
     request::Asked,
     watcher::{self, Watcher, WatcherState},
 };
-use crate::state::lab::{marks::Mark, news::News, survey::recent_acts};
+use crate::state::lab::{steps::Step, steps::StepKind, survey::recent_acts};
 use engine::{
     base::{Index, MachineId, NONE, Term},
     etcd::{
@@ -20,7 +20,11 @@ use engine::{
         insight::dropped::{asker, dropped},
         script::{TERMINAL, syntax::print},
     },
-    sim::{MomentId, What, timeline::Act},
+    sim::{
+        MomentId, What,
+        timeline::{Act, Timeline},
+        trace::Machine,
+    },
 };
 
 pub(super) struct Event {
@@ -58,11 +62,11 @@ impl Weight {
 impl Situation<'_> {
     pub(super) fn event(&self, state: &Headline) -> Option<Event> {
         let since = self.last_action().map_or(0, |act| act.moment);
-        let marks = &self.marks[self.marks.partition_point(|mark| mark.moment <= since)..];
-        let marks = &marks[marks.len().saturating_sub(MARKS_MAX)..];
-        let mut events = marks.iter().rev().filter_map(|mark| {
-            let headline = self.tell(mark, marks, state)?;
-            Some(Event { moment: mark.moment, weight: Weight::of(&headline), headline })
+        let steps = &self.steps[self.steps.partition_point(|step| step.moment <= since)..];
+        let landmarks = steps.iter().rev().filter(|step| step.kind.is_landmark()).take(STEPS_MAX);
+        let mut events = landmarks.filter_map(|step| {
+            let headline = self.tell(step, steps, state)?;
+            Some(Event { moment: step.moment, weight: Weight::of(&headline), headline })
         });
 
         let mut best = events.next()?;
@@ -87,30 +91,32 @@ impl Situation<'_> {
         Some(best)
     }
 
-    /// Returns the headline of a mark, if it has one that's still true. `recent` are the marks since your last action.
-    fn tell(&self, mark: &Mark, recent: &[Mark], state: &Headline) -> Option<Headline> {
+    /// Returns the headline of a step, if it has one that's still true. `recent` are the steps since your last action.
+    #[expect(clippy::wildcard_enum_match_arm, reason = "any other step is no news once it's over")]
+    pub(super) fn tell(&self, step: &Step, recent: &[Step], state: &Headline) -> Option<Headline> {
         let server = |id: MachineId| self.world.machine(id)?.server.as_ref();
         let is_leading = |id| {
             !state.is_leaderless() && self.frame.leader().is_some_and(|leader| leader.id == id)
         };
-        match mark.what {
-            News::Elected { member, term } => {
+        let member = step.member;
+        match step.kind {
+            StepKind::Elected { term, .. } => {
                 let is_first = self.elections() == 1 && self.running.len() == self.voter_count();
                 let is_current = is_leading(member) && server(member)?.term() == term;
-                is_current.then(|| match self.handed_over(mark.moment, member, term) {
+                is_current.then(|| match self.handed_over(step.moment, member, term) {
                     Some(from) => Headline::HandedOver { from, leader: member },
                     None => Headline::Elected { leader: member, is_first },
                 })
             }
-            News::SteppedDown { member } => {
+            StepKind::SteppedDown => {
                 (!server(member)?.is_leader()).then_some(Headline::SteppedDown { member })
             }
-            News::Dropped { member, index } => {
-                self.is_sound().then(|| self.dropped(mark, member, index))
+            StepKind::Dropped { index } => {
+                self.is_sound().then(|| self.dropped(step, member, index))
             }
-            News::Crashed { member } => self.ended(member),
-            News::LeaseExpired { member } => self.expired(mark.moment, member),
-            News::LeasesRestarted { member }
+            StepKind::Crashed if !has_exited(self.timeline, step.moment) => self.ended(member),
+            StepKind::LeaseExpired => self.expired(step.moment, member),
+            StepKind::LeasesRestarted
                 if is_leading(member) && self.world.rules().lease_full_ttl =>
             {
                 let leases = server(member)?.lessor().leases();
@@ -121,15 +127,15 @@ impl Situation<'_> {
                     has_checkpoint,
                 })
             }
-            News::WatcherCancelled { member, client, compact_revision } => {
-                let is_earlier = self.ended_at(mark.moment).is_some_and(|act| {
+            StepKind::WatcherCancelled { client, compact_revision } => {
+                let is_earlier = self.ended_at(step.moment).is_some_and(|act| {
                     self.asked_since(act, Asked::Watch).any(|it| it.client() == Some(client))
                 });
                 let state = WatcherState::Cancelled { compact_revision, is_earlier };
                 Some(Headline::Watcher(Watcher { client, member, state }))
             }
             // a cluster without a leader is the bigger news, and without the rule, events are missed
-            News::WatchResumed { member, client, start }
+            StepKind::WatchResumed { client, start }
                 if !state.is_leaderless() && self.world.rules().watch_catch_up =>
             {
                 let watcher = watcher::of_client(self.world, client)?;
@@ -137,28 +143,24 @@ impl Situation<'_> {
                 (is_well && watcher.member == member)
                     .then_some(Headline::WatchResumed { watcher, start })
             }
-            News::Victim { member } => watcher::victim(self.world, member).map(Headline::Watcher),
-            News::SegmentCut { .. } => {
-                let has_cut =
-                    |member| recent.iter().any(|it| it.what == News::SegmentCut { member });
+            StepKind::Victim => watcher::victim(self.world, member).map(Headline::Watcher),
+            StepKind::SegmentCut => {
+                let has_cut = |member| {
+                    recent
+                        .iter()
+                        .rev()
+                        .take(STEPS_MAX)
+                        .any(|it| it.member == member && it.kind == StepKind::SegmentCut)
+                };
                 let members = self.world.machine_ids().filter(|id| has_cut(*id)).collect();
                 Some(Headline::SegmentCut { members })
             }
-            News::SnapshotSent { member, to, index } => Some(Headline::SnapshotSent {
+            StepKind::SnapshotSent { to, index } => Some(Headline::SnapshotSent {
                 leader: member,
                 to: self.world.machine_of(to)?,
                 index,
             }),
-            News::LeasesRestarted { .. }
-            | News::WatchResumed { .. }
-            | News::Stale { .. }
-            | News::Restarted { .. }
-            | News::Failed { .. }
-            | News::Cluster { .. }
-            | News::Violated(_)
-            | News::Full { .. }
-            | News::Broke(_)
-            | News::Did(_) => None,
+            _ => None,
         }
     }
 
@@ -217,8 +219,8 @@ impl Situation<'_> {
     }
 
     /// Returns the headline for the entries that a member has dropped from an index on.
-    fn dropped(&self, mark: &Mark, member: MachineId, index: Index) -> Headline {
-        let act = self.yours(mark, member, index);
+    fn dropped(&self, step: &Step, member: MachineId, index: Index) -> Headline {
+        let act = self.yours(step, member, index);
         Headline::Dropped {
             member,
             yours: act.map(|act| print::readable(&act.action)),
@@ -227,11 +229,11 @@ impl Situation<'_> {
     }
 
     /// Returns your command, if its entry is among those that a member has dropped from an index on.
-    fn yours(&self, mark: &Mark, member: MachineId, index: Index) -> Option<&Act> {
-        let began = self.recalled.dropped.get(mark.moment, || {
-            let (entries, _) = dropped(self.timeline, mark.moment, member, index, DROPPED_MAX);
+    fn yours(&self, step: &Step, member: MachineId, index: Index) -> Option<&Act> {
+        let began = self.recalled.dropped.get(step.moment, || {
+            let (entries, _) = dropped(self.timeline, step.moment, member, index, DROPPED_MAX);
             let entry = entries.iter().find(|it| it.client == Some(TERMINAL))?;
-            Some(self.act_of(asker(self.timeline, &entry.entry, mark.moment)?)?.moment)
+            Some(self.act_of(asker(self.timeline, &entry.entry, step.moment)?)?.moment)
         })?;
 
         // as in Figure 8 of the Raft paper, another member's copy may still be committed
@@ -240,11 +242,18 @@ impl Situation<'_> {
     }
 }
 
+/// Returns true if a process has ended at a moment because it was asked to.
+fn has_exited(timeline: &Timeline, moment: MomentId) -> bool {
+    timeline
+        .moment(moment)
+        .is_some_and(|it| it.traces.iter().any(|it| it.what == What::Machine(Machine::Exited)))
+}
+
 /// How far back the beginning of an election is searched.
 const ELECTION_MOMENTS: usize = 500;
 /// A part of etcd's last words after a removal.
 const REMOVED: &str = "permanently removed";
-/// Every picture asks, so older marks aren't looked at.
-const MARKS_MAX: usize = 40;
+/// Every picture asks, so older steps aren't looked at.
+const STEPS_MAX: usize = 40;
 /// How many dropped entries are searched for yours.
 const DROPPED_MAX: usize = 8;

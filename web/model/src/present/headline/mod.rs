@@ -1,8 +1,9 @@
 //! The sentence above the picture. It tells the first of these that there is:
 //!
-//! 1. what became of your last action ([`Outcome`]), until something else happens or it's no longer news,
-//! 2. what has happened by itself since then (`event.rs`),
-//! 3. what's unusual about the cluster, or else who leads it (`cluster.rs`).
+//! 1. the step that is being played, or that you've gone to,
+//! 2. what became of your last action ([`Outcome`]), until something else happens or it's no longer news,
+//! 3. what has happened by itself since then (`event.rs`),
+//! 4. what's unusual about the cluster, or else who leads it (`cluster.rs`).
 //!
 //! Each sentence is a claim about the engine, and `tests/claims` checks it. Where the page can't be sure, it chooses one that
 //! says less. The words are in `text/headline`.
@@ -25,7 +26,11 @@ mod subject;
 pub mod watcher;
 
 use super::cluster::frame::Frame;
-use crate::state::lab::{Lab, marks::Mark, news::News, survey::quorum_size};
+use crate::state::lab::{
+    Lab,
+    steps::{Rank, Step, StepKind},
+    survey::{quorum_size, recent_acts},
+};
 use cluster::Situation;
 pub use cluster::{CutLink, Loner};
 use engine::{
@@ -42,6 +47,8 @@ use watcher::Watcher;
 /// What the page says.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Claim {
+    /// The step that is told in place of all the rest.
+    pub step: Option<Step>,
     /// What became of your last action. `headline` is then only the background to it.
     pub outcome: Option<Outcome>,
     pub headline: Headline,
@@ -218,7 +225,7 @@ impl Claim {
 
     /// Returns true if there's nothing to tell but who leads.
     pub fn is_calm(&self) -> bool {
-        self.outcome.is_none() && !self.is_trouble()
+        self.step.is_none() && self.outcome.is_none() && !self.is_trouble()
     }
 }
 
@@ -276,11 +283,11 @@ impl<T: Clone> Memo<T> {
 
 /// Returns what to say about a lab's frame. A violation up to the moment `excused` isn't reported again.
 pub fn claim(lab: &Lab, frame: &Frame, recalled: &HeadlineCache, excused: MomentId) -> Claim {
-    let marks = lab.marks();
-    let marks = &marks[..marks.partition_point(|mark| mark.moment <= frame.moment)];
-    let situation = Situation::new(lab, frame, marks, recalled);
+    let steps = lab.steps().up_to(frame.moment);
+    let situation = Situation::new(lab, frame, steps, recalled);
 
     let mut uncounted_lease = None;
+    let mut step = None;
     let (outcome, headline) = match situation.emergency(excused) {
         Some(headline) => (None, headline),
         None => {
@@ -289,10 +296,17 @@ pub fn claim(lab: &Lab, frame: &Frame, recalled: &HeadlineCache, excused: Moment
             if state.is_leaderless() {
                 uncounted_lease = situation.uncounted_lease();
             }
-            situation.newest(state)
+            match lab.told_step() {
+                Some(told) => situation.in_context(told, &state).unwrap_or_else(|| {
+                    step = Some(told.clone());
+                    (None, state)
+                }),
+                None => situation.newest(state),
+            }
         }
     };
     Claim {
+        step,
         outcome,
         headline,
         voters: situation.voter_count(),
@@ -307,14 +321,14 @@ impl Situation<'_> {
     fn emergency(&self, excused: MomentId) -> Option<Headline> {
         let Frame { moment, head, .. } = *self.frame;
         let clusters = self.world.running_clusters();
-        let broken = match self.marks.last() {
-            Some(&Mark { moment, what: News::Violated(rule) }) if moment > excused => {
-                Some((moment, rule))
-            }
-            Some(_) | None => None,
-        };
+        let last =
+            self.steps.iter().rfind(|step| step.kind.is_landmark()).map_or(0, |step| step.moment);
+        let broken = self.lab.steps().at(last).iter().find_map(|step| {
+            let StepKind::Violated(rule) = step.kind else { return None };
+            (last > excused).then_some((last, rule))
+        });
 
-        if moment < head {
+        if moment < head && self.lab.told_step().is_none() {
             Some(Headline::Past { later: head - moment })
         } else if self.timeline.is_out_of_room() {
             Some(Headline::Full { moments: moment })
@@ -327,6 +341,44 @@ impl Situation<'_> {
         } else {
             broken.map(|(_, rule)| Headline::Violated(rule))
         }
+    }
+
+    /// Returns a sentence for a step that knows more than the step does: what an action has changed,
+    /// what an answer says, or whose entry was dropped.
+    #[expect(clippy::wildcard_enum_match_arm, reason = "any other step has all its words")]
+    fn in_context(&self, step: &Step, state: &Headline) -> Option<(Option<Outcome>, Headline)> {
+        let outcome = match step.kind {
+            StepKind::Started { .. } => return Some((None, state.clone())),
+            _ if step.rank == Rank::Action => {
+                match recent_acts(self.timeline).next().and_then(|act| self.outcome_of(act, state))
+                {
+                    Some(outcome) => outcome,
+                    None => return Some((None, state.clone())),
+                }
+            }
+            StepKind::Answered { .. } | StepKind::Failed { .. } => {
+                self.answer_at(step.moment, state)?
+            }
+            StepKind::Elected { .. }
+            | StepKind::Crashed
+            | StepKind::WatcherCancelled { .. }
+            | StepKind::WatchResumed { .. }
+            | StepKind::Victim
+            | StepKind::SnapshotSent { .. }
+            | StepKind::LeasesRestarted => {
+                return Some((None, self.tell(step, &[], state)?));
+            }
+            StepKind::Refused { .. } if matches!(state, Headline::SplitVote { .. }) => {
+                return Some(self.newest(state.clone()));
+            }
+            StepKind::Dropped { .. } => {
+                let dropped = self.tell(step, &[], state)?;
+                return matches!(dropped, Headline::Dropped { yours: Some(_), .. })
+                    .then_some((None, dropped));
+            }
+            _ => return None,
+        };
+        Some((Some(outcome), state.clone()))
     }
 
     /// Chooses between your action's outcome, the last event and the cluster's state.

@@ -149,7 +149,15 @@ impl<'a> Situation<'a> {
         Outcome { earlier: act.map(|act| print::readable(&act.action)), ..outcome }
     }
 
-    fn outcome_of(&self, act: &Act, state: &Headline) -> Option<Outcome> {
+    /// Returns the outcome of the command that has ended at a moment.
+    pub(super) fn answer_at(&self, moment: MomentId, state: &Headline) -> Option<Outcome> {
+        let act = self.ended_at(moment)?;
+        let outcome = self.outcome_of(act, state)?;
+        let has_newer = self.actions_since(act).any(|it| it.request().is_some());
+        Some(if has_newer { self.with_command(outcome) } else { outcome })
+    }
+
+    pub(super) fn outcome_of(&self, act: &Act, state: &Headline) -> Option<Outcome> {
         if let Action::Campaign { member } = act.action {
             return self.campaign(act, member, state);
         }

@@ -10,7 +10,7 @@ use super::{
     watcher::{self, Watcher, WatcherState},
 };
 use crate::state::lab::{
-    news::News,
+    steps::{Step, StepKind},
     survey::{is_removed, recent_acts},
 };
 use engine::{
@@ -347,13 +347,16 @@ impl Situation<'_> {
     }
 
     fn cancelled_watcher(&self, act: &Act, own: ClientId) -> Option<Watcher> {
-        let mut later = self.marks.iter().rev().take_while(|mark| mark.moment > act.moment);
-        later.find_map(|mark| {
-            let News::WatcherCancelled { member, client, compact_revision } = mark.what else {
+        let mut later = self.steps.iter().rev().take_while(|step| step.moment > act.moment);
+        later.find_map(|step| {
+            let Step {
+                member, kind: StepKind::WatcherCancelled { client, compact_revision }, ..
+            } = *step
+            else {
                 return None;
             };
             // the client may have other watches
-            let is_other = self.ended_at(mark.moment).is_some_and(|it| it.moment != act.moment);
+            let is_other = self.ended_at(step.moment).is_some_and(|it| it.moment != act.moment);
             (client == own && !is_other).then_some(Watcher {
                 client,
                 member,

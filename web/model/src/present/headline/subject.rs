@@ -11,13 +11,19 @@ use super::{
     watcher::{Watcher, WatcherState},
 };
 use crate::state::lab::{Lab, experiment::Shortcut};
-use engine::{base::MachineId, etcd::lease::LeaseId, lab::script::TERMINAL, sim::Peer};
+use engine::{
+    base::{Index, MachineId},
+    etcd::lease::LeaseId,
+    lab::script::TERMINAL,
+    sim::Peer,
+};
 
 /// Something that a headline names.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Subject {
     Member(MachineId),
     Link(Peer, Peer),
+    Entry(MachineId, Index),
     Revision(i64),
     /// The revisions that can't be read any more.
     Compacted,
@@ -31,6 +37,12 @@ pub enum Subject {
 
 impl Claim {
     pub fn subjects(&self) -> Vec<Subject> {
+        if let Some(step) = &self.step {
+            let entry = step.kind.index().map(|index| Subject::Entry(step.member, index));
+            let others = [entry, step.kind.revision().map(Subject::Revision)];
+            return others.into_iter().flatten().chain([Subject::Member(step.member)]).collect();
+        }
+
         let mut subjects = match &self.outcome {
             Some(outcome) => of_report(&outcome.report, &self.headline),
             None => of_headline(&self.headline),

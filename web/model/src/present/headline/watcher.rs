@@ -3,7 +3,7 @@
 use crate::{
     present::pictures::inside::watchers::Cursor,
     state::lab::{
-        marks::new_watcher,
+        steps::new_watcher,
         survey::{foremost_peer, hears},
         wait::leader,
     },

@@ -8,7 +8,10 @@ use super::{
         request::{Answer, Progress},
     },
 };
-use crate::present::cluster::{frame::PacketView, message::Class};
+use crate::{
+    present::cluster::{frame::PacketView, message::Class},
+    state::lab::steps::StepKind,
+};
 use engine::{
     base::{Index, MachineId},
     etcd::{
@@ -45,6 +48,8 @@ pub enum Phrase {
     Yes,
     No,
     Heartbeat,
+    /// The answer to the first heartbeat after a while.
+    Here,
     StillLeader,
     AskReadIndex,
     Stored,
@@ -68,6 +73,33 @@ pub fn intents(world: &World, views: &[&PacketView], rows: &Rows) -> BTreeMap<Pa
         Some((packet.id, intent?))
     });
     intents.collect()
+}
+
+/// Returns true if a step is about this heartbeat: it's among the first that a cut stops, or its
+/// receiver has been waiting for one.
+pub fn is_heartbeat_news(rows: &Rows, heartbeat: &PacketView) -> bool {
+    let (Peer::Member(from), Peer::Member(to), Some(step)) =
+        (heartbeat.from, heartbeat.to, &rows.narration.step)
+    else {
+        return false;
+    };
+    let Some(receiver) = rows.row(to).map(|row| &row.member).filter(|it| !it.is_down()) else {
+        return false;
+    };
+    let is_apart =
+        rows.network.sheets.iter().any(|it| it.members.contains(&from) != it.members.contains(&to));
+    let is_news = if is_apart {
+        matches!(step.kind, StepKind::Fault(_) | StepKind::HeartbeatLost)
+    } else {
+        receiver.lead.machine != Some(from)
+    };
+    is_news && rows.narration.is_slow
+}
+
+/// Returns true for a message without words that has no part in the step that is told.
+pub fn is_distraction(rows: &Rows, packet: &PacketView) -> bool {
+    let is_routine = matches!(packet.class, Class::Heartbeat | Class::HeartbeatAnswer);
+    rows.narration.is_slow && is_routine && !packet.reads && !packet.held
 }
 
 fn of_client_packet(rows: &Rows, packet: &Packet) -> Option<Intent> {
@@ -94,6 +126,11 @@ fn of_raft_message(
     let setup_end = rows.rows.iter().flat_map(|row| &row.log).next()?.setup_end;
 
     let phrase = match view.class {
+        Class::PreVote if matches!(view.from, Peer::Member(from) if rows.narration.is_rival(from)) =>
+        {
+            return None;
+        }
+        Class::PreVoteAnswer if rows.narration.is_rival(to) => return None,
         Class::PreVote => Phrase::PreVote,
         Class::Vote => Phrase::Vote,
         Class::PreVoteAnswer | Class::VoteAnswer if message.reject => Phrase::No,
@@ -101,6 +138,9 @@ fn of_raft_message(
         Class::Heartbeat if view.reads => Phrase::StillLeader,
         Class::Heartbeat => Phrase::Heartbeat,
         Class::HeartbeatAnswer if view.reads => Phrase::Yes,
+        Class::HeartbeatAnswer if matches!(view.from, Peer::Member(from) if rows.narration.is_returning(from)) => {
+            Phrase::Here
+        }
         Class::ReadIndex => Phrase::AskReadIndex,
         Class::ReadIndexAnswer => return Some(Intent::ReadIndex(message.index)),
         Class::Snapshot => Phrase::Snapshot,

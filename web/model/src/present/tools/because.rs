@@ -12,7 +12,7 @@ use crate::{
         request::{Asked, Waiting},
         watcher::{Watcher, WatcherState},
     },
-    state::lab::{marks::Mark, news::News},
+    state::lab::{steps::Step, steps::StepKind},
 };
 use engine::{
     base::{Index, NOWHERE},
@@ -62,10 +62,11 @@ pub enum Principle {
 
 impl Because {
     /// Finds the reason for a claim, without moving the playhead.
-    pub fn new(timeline: &Timeline, marks: &[Mark], sentence: String, claim: &Claim) -> Because {
-        let marks = &marks[..marks.partition_point(|mark| mark.moment <= timeline.cursor())];
-        let finder = Finder { timeline, marks };
+    pub fn new(timeline: &Timeline, steps: &[Step], sentence: String, claim: &Claim) -> Because {
+        let steps = &steps[..steps.partition_point(|step| step.moment <= timeline.cursor())];
+        let finder = Finder { timeline, steps };
         let (rule, event, question) = match &claim.outcome {
+            _ if let Some(step) = &claim.step => (None, Some(step.moment), None),
             Some(outcome) => finder.of_outcome(outcome, &claim.headline),
             None => finder.of_headline(&claim.headline),
         };
@@ -92,12 +93,12 @@ type Reason = (Option<Principle>, Option<MomentId>, Option<Question>);
 
 struct Finder<'a> {
     timeline: &'a Timeline,
-    marks: &'a [Mark],
+    steps: &'a [Step],
 }
 
 impl Finder<'_> {
-    fn last(&self, is_it: impl Fn(&News) -> bool) -> Option<MomentId> {
-        self.marks.iter().rfind(|mark| is_it(&mark.what)).map(|mark| mark.moment)
+    fn last(&self, is_it: impl Fn(&Step) -> bool) -> Option<MomentId> {
+        self.steps.iter().rfind(|step| is_it(step)).map(|step| step.moment)
     }
 
     fn ask(&self, is_it: impl Fn(&Question) -> bool) -> Option<Question> {
@@ -109,7 +110,7 @@ impl Finder<'_> {
     }
 
     fn of_headline(&self, headline: &Headline) -> Reason {
-        let event = |is_it: fn(&News) -> bool| (None, self.last(is_it), None);
+        let event = |is_it: fn(&Step) -> bool| (None, self.last(is_it), None);
         match headline {
             Headline::Past { .. } | Headline::Full { .. } | Headline::Alarm(_) => {
                 (None, Some(self.timeline.cursor()), None)
@@ -133,31 +134,35 @@ impl Finder<'_> {
                 self.ask(|it| matches!(it, Question::Follows { .. })),
             ),
             Headline::Down { members, .. } => {
-                let crash = self
-                    .last(|it| matches!(it, News::Crashed { member } if members.contains(member)));
+                let crash =
+                    self.last(|it| it.kind == StepKind::Crashed && members.contains(&it.member));
                 (Some(Principle::Majority), crash, None)
             }
             Headline::Elected { leader, .. }
             | Headline::HandedOver { leader, .. }
             | Headline::Leads { leader }
             | Headline::TwoLeaders { leader, .. } => {
-                let vote =
-                    self.last(|it| matches!(it, News::Elected { member, .. } if member == leader));
+                let vote = self
+                    .last(|it| matches!(it.kind, StepKind::Elected { .. } if it.member == *leader));
                 (vote.is_none().then_some(Principle::Election), vote, None)
             }
             Headline::Watcher(watcher) => self.of_watcher(watcher),
-            Headline::SteppedDown { .. } => event(|it| matches!(it, News::SteppedDown { .. })),
-            Headline::Dropped { .. } => event(|it| matches!(it, News::Dropped { .. })),
+            Headline::SteppedDown { .. } => event(|it| matches!(it.kind, StepKind::SteppedDown)),
+            Headline::Dropped { .. } => event(|it| matches!(it.kind, StepKind::Dropped { .. })),
             Headline::Died { .. } | Headline::Left { .. } => {
-                event(|it| matches!(it, News::Crashed { .. }))
+                event(|it| matches!(it.kind, StepKind::Crashed))
             }
-            Headline::LeaseExpired { .. } => event(|it| matches!(it, News::LeaseExpired { .. })),
+            Headline::LeaseExpired { .. } => event(|it| matches!(it.kind, StepKind::LeaseExpired)),
             Headline::LeaseRestarted { .. } => {
-                event(|it| matches!(it, News::LeasesRestarted { .. }))
+                event(|it| matches!(it.kind, StepKind::LeasesRestarted))
             }
-            Headline::WatchResumed { .. } => event(|it| matches!(it, News::WatchResumed { .. })),
-            Headline::SegmentCut { .. } => event(|it| matches!(it, News::SegmentCut { .. })),
-            Headline::SnapshotSent { .. } => event(|it| matches!(it, News::SnapshotSent { .. })),
+            Headline::WatchResumed { .. } => {
+                event(|it| matches!(it.kind, StepKind::WatchResumed { .. }))
+            }
+            Headline::SegmentCut { .. } => event(|it| matches!(it.kind, StepKind::SegmentCut)),
+            Headline::SnapshotSent { .. } => {
+                event(|it| matches!(it.kind, StepKind::SnapshotSent { .. }))
+            }
         }
     }
 
@@ -170,11 +175,11 @@ impl Finder<'_> {
         let question = self
             .ask(|it| matches!(it, Question::Watch { client, .. } if *client == watcher.client));
         let event = if let WatcherState::Cancelled { .. } = watcher.state {
-            // the mark is the moment at which the client heard of it
-            let heard = self.last(|it| matches!(it, News::WatcherCancelled { .. }));
+            // the step is the moment at which the client heard of it
+            let heard = self.last(|it| matches!(it.kind, StepKind::WatcherCancelled { .. }));
             heard.and_then(|id| Some(self.timeline.moment(id)?.cause))
         } else if watcher.state == WatcherState::Victim {
-            self.last(|it| matches!(it, News::Victim { .. }))
+            self.last(|it| matches!(it.kind, StepKind::Victim))
         } else {
             None
         };

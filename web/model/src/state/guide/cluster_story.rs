@@ -1,15 +1,17 @@
 //! The stories that play in the rows, because they're about all members at once. Each runs ordinary commands in a cluster of its
-//! own, and a step is the first moment at which its sentence is true.
+//! own, and tells some of that run's steps in its own words.
 
-use crate::state::lab::{self, Lab};
+use crate::state::lab::{
+    self, Lab,
+    steps::{self, StepKind, StepWords},
+};
 use engine::{
-    base::{Index, MachineId, Text},
-    etcd::{raft::Raft, server::EtcdServer},
+    base::{MachineId, Text, Time},
     lab::{
         insight::story::{Focus, Kind, Step, Story},
         script::TERMINAL,
     },
-    sim::{Event, Peer, World, timeline::Timeline},
+    sim::{MomentId, World, timeline::Timeline},
     text,
 };
 
@@ -55,9 +57,58 @@ impl ClusterStory {
             }
         }
         let Teller { lab, steps, .. } = teller;
-        let id = steps.first()?.moment;
-        let focus = Focus::default();
-        Some((lab, Story { id, member: OLD, focus, steps, over: true, waits: None, fate: None }))
+        Some((lab, story(OLD, steps)?))
+    }
+}
+
+/// Returns the steps of the action at a moment as a story, up to the first one of this kind.
+#[expect(clippy::wildcard_enum_match_arm, reason = "the others have no rule of their own")]
+pub(super) fn of_action(lab: &Lab, began: MomentId, last: Kind) -> Option<Story> {
+    let mut steps = Vec::new();
+    for step in lab.steps().of_action(began).iter().filter(|step| step.is_told(None)) {
+        let StepWords { title, headline, text } =
+            if step.kind.command() == Some("heal") { reconnected() } else { step.words() };
+        let kind = match step.kind {
+            StepKind::Crashed => Kind::Crashed,
+            StepKind::Elected { .. } => Kind::Elected,
+            StepKind::Dropped { .. } => Kind::Dropped,
+            _ => Kind::Other,
+        };
+        steps.push(Step {
+            moment: step.moment,
+            at: step.at,
+            kind,
+            title,
+            headline,
+            text,
+            acks: Vec::new(),
+            revision: None,
+            details: Vec::new(),
+        });
+        if kind == last {
+            return story(step.member, steps);
+        }
+    }
+    None
+}
+
+fn story(member: MachineId, steps: Vec<Step>) -> Option<Story> {
+    Some(Story {
+        id: steps.first()?.moment,
+        member,
+        focus: Focus::default(),
+        steps,
+        over: true,
+        waits: None,
+        fate: None,
+    })
+}
+
+fn reconnected() -> StepWords {
+    StepWords {
+        title: text!("The network is repaired"),
+        headline: text!("The network is whole again, but the logs still differ."),
+        text: text!("A member doesn't drop an entry by itself. It waits for the leader's."),
     }
 }
 
@@ -88,39 +139,32 @@ impl Teller {
         self.lab.run_to_end(line);
     }
 
-    /// Lets time pass until something is true. Returns `None` if that takes too long.
-    fn until(&mut self, is_true: impl Fn(&World) -> Option<bool>) -> Option<()> {
+    /// Lets time pass until the last action has such a step, and returns that.
+    fn until(&mut self, is_it: fn(&StepKind) -> bool) -> Option<steps::Step> {
         for _ in 0..LONGEST {
-            if is_true(self.world()) == Some(true) {
-                return Some(());
+            if let Some(step) = self.lab.action_steps().iter().find(|step| is_it(&step.kind)) {
+                return Some(step.clone());
             }
             self.lab.forward();
         }
         None
     }
 
-    /// Lets time pass until the old leader's messages to the other side are lost.
-    fn until_lost(&mut self) -> Option<()> {
-        let timeline = self.lab.timeline();
-        let sent = timeline.cursor();
-        let is_lost = |timeline: &Timeline| {
-            let moments =
-                timeline.moments().iter().skip(sent as usize).filter(|it| it.cause >= sent);
-            let lost = moments
-                .filter(|it| matches!(it.event, Event::Lost { from: Peer::Member(OLD), .. }));
-            lost.count() >= 3
-        };
-        for _ in 0..LONGEST {
-            if is_lost(self.lab.timeline()) {
-                return Some(());
-            }
-            self.lab.forward();
-        }
-        None
+    fn until_answered(&mut self) -> Option<steps::Step> {
+        self.until(|it| {
+            matches!(
+                it,
+                StepKind::Answered { client: TERMINAL } | StepKind::Failed { client: TERMINAL }
+            )
+        })
     }
 
-    fn until_answered(&mut self) -> Option<()> {
-        self.until(|world| Some(world.client(TERMINAL)?.requests.is_empty()))
+    /// Lets the last step's messages arrive or get lost, and the answers to them too.
+    fn settle(&mut self) {
+        let end = self.lab.timeline().now() + SETTLING;
+        while self.lab.timeline().now() < end {
+            self.lab.forward();
+        }
     }
 
     /// Adds a step at the playhead. Its kind chooses the rule behind *why?*.
@@ -157,8 +201,7 @@ impl Teller {
 
     /// Lets the other side elect a leader, and returns it.
     fn elect(&mut self) -> Option<MachineId> {
-        self.until(|world| Some(world.leader()? != OLD))?;
-        let leader = self.world().leader()?;
+        let leader = self.until(|it| matches!(it, StepKind::Elected { .. }))?.member;
         self.step(
             Kind::Elected,
             text!("The others elect {}", leader),
@@ -172,18 +215,15 @@ impl Teller {
 
     fn cut_and_write(&mut self) -> Option<()> {
         self.introduce();
-        let index = last_index(self.world(), OLD)? + 1;
         self.run("request c1 put pet fox --endpoints=n1");
-        self.until(|world| Some(last_index(world, OLD)? == index))?;
+        let index = self.until(|it| matches!(it, StepKind::Appended { .. }))?.kind.index()?;
         self.step(
             Kind::Appended,
             text!("You write at the old leader"),
             text!("{} adds your put to its log, as entry {}.", OLD, index),
             text!("It's committed once three members have it on disk."),
         );
-        self.until_lost()?;
-        let follower = self.world().member_at(FOLLOWER);
-        self.until(|world| Some(raft(world, OLD)?.tracker.get(follower)?.matched == index))?;
+        self.settle();
         self.step(
             Kind::Unheard,
             text!("Two of three"),
@@ -191,8 +231,8 @@ impl Teller {
             text!("The other copies are lost at the cut. So the entry isn't committed, and no store changes."),
         );
         self.elect()?;
-        self.until(|world| Some(majority(world).all(|it| it.applied() == index)))?;
-        self.until(|world| Some(!server(world, OLD)?.is_leader()))?;
+        self.settle();
+        self.until(|it| *it == StepKind::SteppedDown)?;
         self.step(
             Kind::Committed,
             text!("Two entries at {}", index),
@@ -211,18 +251,16 @@ impl Teller {
 
     fn write_in_majority(&mut self) -> Option<()> {
         let leader = self.world().leader()?;
-        let revision = server(self.world(), leader)?.store().revision() + 1;
-        let index = last_index(self.world(), leader)? + 1;
         self.run(&format!("request c1 put pet owl --endpoints={leader}"));
-        self.until(|world| Some(last_index(world, leader)? == index))?;
+        let index = self.until(|it| matches!(it, StepKind::Appended { .. }))?.kind.index()?;
         self.step(
             Kind::Appended,
             text!("You write at the new leader"),
             text!("{} adds your put to its log, as entry {}.", leader, index),
             text!("It's committed once three members have it on disk."),
         );
-        self.until_answered()?;
-        self.until(|world| Some(majority(world).all(|it| it.store().revision() == revision)))?;
+        let revision = self.until_answered()?.revision;
+        self.settle();
         self.step(
             Kind::Committed,
             text!("The majority can write"),
@@ -233,20 +271,12 @@ impl Teller {
     }
 
     fn repair(&mut self) -> Option<()> {
-        let leader = self.world().leader()?;
-        let last = last_index(self.world(), leader)?;
         self.run("heal");
-        self.step(
-            Kind::Elected,
-            text!("The network is repaired"),
-            text!("The network is whole again, but the logs still differ."),
-            text!("A member doesn't drop an entry by itself. It waits for the leader's."),
-        );
-        let both = |world: &World, is_true: &dyn Fn(&EtcdServer) -> bool| {
-            Some(is_true(server(world, OLD)?) && is_true(server(world, FOLLOWER)?))
-        };
-        self.until(|world| both(world, &|it| it.raft().raft.raft_log.last_index() == last))?;
-        self.until(|world| both(world, &|it| it.applied() == last && it.stable_index() == last))?;
+        let StepWords { title, headline, text } = reconnected();
+        self.step(Kind::Elected, title, headline, text);
+
+        self.until(|it| matches!(it, StepKind::Dropped { .. }))?;
+        self.settle();
         self.step(
             Kind::Dropped,
             text!("The leader's log wins"),
@@ -263,19 +293,14 @@ impl Teller {
     fn read_in_minority(&mut self) -> Option<()> {
         self.introduce();
         self.run("request c1 get pet --endpoints=n1");
-        self.until(|world| Some(!raft(world, OLD)?.read_only.unconfirmed.is_empty()))?;
-        let index = raft(self.world(), OLD)?.raft_log.committed;
+        let index = self.until(|it| matches!(it, StepKind::Confirming { .. }))?.kind.index()?;
         self.step(
             Kind::Heartbeats,
             text!("You read at the old leader"),
             text!("{} has a value, but doesn't answer yet.", OLD),
             text!("It notes {} as the read index. Then it asks the others whether it's still the leader.", index),
         );
-        self.until_lost()?;
-        let follower = self.world().member_at(FOLLOWER);
-        self.until(|world| {
-            Some(raft(world, OLD)?.read_only.acks.iter().any(|it| it.0 == follower))
-        })?;
+        self.settle();
         self.step(
             Kind::Heartbeats,
             text!("Two of three"),
@@ -283,9 +308,9 @@ impl Teller {
             text!("Three heartbeats are lost at the cut. So the read index isn't confirmed, and your read waits."),
         );
         let leader = self.elect()?;
-        let revision = server(self.world(), leader)?.store().revision() + 1;
         self.run(&format!("request c2 put pet owl --endpoints={leader}"));
-        self.until(|world| Some(majority(world).all(|it| it.store().revision() == revision)))?;
+        self.until(|it| matches!(it, StepKind::Committed { .. }))?;
+        self.settle();
         self.step(
             Kind::Committed,
             text!("The others move on"),
@@ -319,8 +344,7 @@ impl Teller {
             ),
         );
         self.run(&format!("request c1 get pet --endpoints={leader}"));
-        self.until(|world| Some(!raft(world, leader)?.read_only.unconfirmed.is_empty()))?;
-        let index = raft(self.world(), leader)?.raft_log.committed;
+        let index = self.until(|it| matches!(it, StepKind::Confirming { .. }))?.kind.index()?;
         self.step(
             Kind::Heartbeats,
             text!("You read at the new leader"),
@@ -338,23 +362,7 @@ impl Teller {
     }
 }
 
-fn server(world: &World, member: MachineId) -> Option<&EtcdServer> {
-    world.machine(member)?.server.as_ref()
-}
-
-fn raft(world: &World, member: MachineId) -> Option<&Raft> {
-    Some(&server(world, member)?.raft().raft)
-}
-
-fn last_index(world: &World, member: MachineId) -> Option<Index> {
-    Some(raft(world, member)?.raft_log.last_index())
-}
-
-/// Returns the three members on the other side.
-fn majority(world: &World) -> impl Iterator<Item = &EtcdServer> {
-    let others = world.machines().filter(|machine| machine.id > FOLLOWER);
-    others.filter_map(|machine| machine.server.as_ref())
-}
-
+/// Enough for an entry to reach a follower, be confirmed, and be applied there.
+const SETTLING: Time = Time::from_ms(80);
 /// No step is more moments away than this.
 const LONGEST: usize = 5_000;

@@ -74,7 +74,13 @@ impl Following {
             lab.seek(here);
         }
         if let Some(next) = self.story.steps.get(step) {
-            lab.seek(next.moment);
+            if self.level == Level::Rows
+                && lab.steps().at(next.moment).iter().any(|it| it.is_told(None))
+            {
+                lab.go_to_step(next.moment);
+            } else {
+                lab.seek(next.moment);
+            }
             self.done = step + 1;
         }
     }

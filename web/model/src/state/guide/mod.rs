@@ -2,11 +2,12 @@
 //!
 //! Every guide but the visitor has a run of its own. The visitor's run waits inside the guide, where no command reaches it.
 
+pub mod bet;
 pub mod cluster_story;
 pub mod following;
 pub mod ideas;
-pub mod pace;
 pub mod reading;
+mod recipes;
 mod shot;
 pub mod tour;
 

@@ -2,12 +2,12 @@
 //! lessons' content, and whether it's true, is up to [`engine::lab::lesson`].
 
 use super::{
+    bet::Plan,
     following::{Following, newest_request},
-    pace::Plan,
     shot::seek_first,
 };
 use crate::state::{
-    lab::{Lab, playback::Leg},
+    lab::{Excerpt, Lab, pace::Cue},
     ui::{UiState, Why, level::Level, options::Half, panes::Panes},
 };
 use engine::{
@@ -236,7 +236,11 @@ impl Reading {
             let first = self.walk_ends().map_or(at, |ends| *ends.start());
             self.following.iter_mut().for_each(|following| following.go(first, lab));
             if lab.timeline().cursor() < end && self.walked().is_none() {
-                lab.replay(vec![Leg { end, real_ms: STORY_MS }]);
+                let steps = self.following.iter().flat_map(|it| &it.story.steps);
+                lab.play_excerpt(Excerpt {
+                    cues: steps.map(|step| Cue::at(step.at)).collect(),
+                    end,
+                });
             }
         }
     }
@@ -303,7 +307,7 @@ impl Reading {
         let Some(Outcome { end, .. }) = self.answers.outcome else { return };
         // earlier releases stored no plan
         let plain = Plan { start: lab.timeline().cursor(), decisive: end, end };
-        lab.replay(self.answers.plan.unwrap_or(plain).legs(lab.timeline()));
+        lab.play_excerpt(self.answers.plan.unwrap_or(plain).excerpt(lab));
     }
 
     /// Reaches the goal with the commands of its solution. The clock then waits for the reader's next command.
@@ -401,6 +405,3 @@ impl Reading {
         self.answers.reached_at = self.is_done().then_some(timeline.cursor());
     }
 }
-
-/// How long a story plays by itself, in milliseconds.
-const STORY_MS: f64 = 4000.0;

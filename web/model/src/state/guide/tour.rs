@@ -4,7 +4,7 @@
 
 use super::{ideas, is_split};
 use crate::state::{
-    lab::{self, Lab, news::News, playback::DEFAULT_SPEED},
+    lab::{self, Lab, steps::StepKind},
     ui::{Sight, UiState, level::Level, options::Half},
 };
 use engine::{
@@ -14,7 +14,7 @@ use engine::{
         server::{EtcdServer, Request, Response},
     },
     lab::{
-        insight::path::{Followed, begun},
+        insight::path::{Followed, begun_at},
         script::{self, Command},
     },
     sim::{MomentId, World, timeline::Timeline},
@@ -73,15 +73,6 @@ impl Stop {
     /// The stop's number, counted from 1.
     pub fn number(self) -> usize {
         self as usize + 1
-    }
-
-    /// The speed of time during the stop. A read is over in a few messages, and before an election only timers run.
-    pub fn speed(self) -> usize {
-        match self {
-            Stop::Read => DEFAULT_SPEED - 1,
-            Stop::Write | Stop::Delete | Stop::WriteAgain | Stop::Heal => DEFAULT_SPEED,
-            Stop::Split => DEFAULT_SPEED + 1,
-        }
     }
 }
 
@@ -245,7 +236,7 @@ impl Tour {
         let is_level = servers().all(|server| server.applied() == leader.applied());
         let is_reached = match self.stop {
             Stop::Write | Stop::Delete | Stop::WriteAgain | Stop::Read => {
-                return answered(timeline, since, self.stop, leader).filter(|_| is_level);
+                return if is_level { answered(lab, since, self.stop, leader) } else { None };
             }
             Stop::Split => {
                 let old = &server(world, self.old)?.raft().raft.raft_log;
@@ -253,11 +244,13 @@ impl Tour {
                 waits && leader.applied() > old.committed && is_split(world)
             }
             Stop::Heal => {
-                let marks = lab.marks();
-                let mut news = marks.iter().rev().take_while(|mark| mark.moment > since);
                 is_level
                     && !is_split(world)
-                    && news.any(|mark| matches!(mark.what, News::Dropped { .. }))
+                    && lab
+                        .steps()
+                        .after(since)
+                        .iter()
+                        .any(|it| matches!(it.kind, StepKind::Dropped { .. }))
             }
         };
         is_reached.then(|| leader.store().revision())
@@ -265,8 +258,12 @@ impl Tour {
 }
 
 /// Returns the revision in the answer to the newest request after `since` that is what the stop waits for.
-fn answered(timeline: &Timeline, since: MomentId, stop: Stop, leader: &EtcdServer) -> Option<i64> {
-    begun(timeline).take_while(|begun| begun.id > since).find_map(|begun| {
+fn answered(lab: &Lab, since: MomentId, stop: Stop, leader: &EtcdServer) -> Option<i64> {
+    let timeline = lab.timeline();
+    let requests =
+        lab.steps().after(since).iter().filter(|step| matches!(step.kind, StepKind::Request(_)));
+    requests.rev().find_map(|step| {
+        let begun = begun_at(timeline, step.moment)?;
         let Followed::Request { client, number, request } = &begun.what else { return None };
         match (stop, request, timeline.outcome(*client, *number)?.as_ref().ok()?) {
             (Stop::Write, _, Response::Put(put)) => Some(put.header.revision),

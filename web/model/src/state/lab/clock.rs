@@ -2,9 +2,10 @@
 
 use super::{
     Lab,
-    playback::{self, Leg, Playhead},
+    playback::{self, Playhead},
+    steps::StepKind,
 };
-use crate::state::lab::{news::News, playback::PauseWhen, scrollback::LineKind};
+use crate::state::lab::{playback::PauseWhen, scrollback::LineKind};
 use engine::{
     base::Time,
     lab::{insight::story::Story, script},
@@ -16,6 +17,9 @@ impl Lab {
     /// call this again, or `None` if it's paused and no line has work left. `busy` returns true when it's time to stop early, and
     /// the number is then 0.
     pub fn wake(&mut self, room_ms: f64, busy: impl Fn() -> bool) -> Option<f64> {
+        if self.continue_skip(&busy) {
+            return Some(0.0);
+        }
         let played = self.play_until(room_ms, &busy);
         let was_waiting = self.is_computing();
         // a line that has continued may have started a request, which is due before the time that we had
@@ -25,7 +29,7 @@ impl Lab {
 
     /// Returns true if a long command still has work to do.
     pub fn is_computing(&self) -> bool {
-        !self.pending.parked.is_empty()
+        !self.pending.parked.is_empty() || self.pending.skip.is_some()
     }
 
     fn play_until(&mut self, room_ms: f64, busy: &dyn Fn() -> bool) -> Option<f64> {
@@ -33,33 +37,11 @@ impl Lab {
             return None;
         }
         let before = self.timeline.cursor();
-        let target = self.playback.target(room_ms, self.timeline.now());
-        let mut late = false;
-        while self.timeline.step_until(target).is_some() {
-            let pause = self.should_pause();
-            self.answer_now();
-            if pause {
-                self.pause();
-            }
-            if self.end_rush() || pause {
-                break;
-            }
-            if self.end_leg() {
-                late = true; // the target belongs to the leg that is over
-                break;
-            }
-            if self.timeline.cursor().is_multiple_of(8) && busy() {
-                late = true;
-                self.playback.owe(room_ms, self.timeline.now(), OWED_MS);
-                break;
-            }
-        }
+        self.plan_leg();
+        let is_late = self.play_leg(room_ms, busy);
         if self.timeline.is_out_of_room() {
-            self.stop_full();
-        }
-        if self.playback.playing && !late && (self.timeline.now()..Time(u64::MAX)).contains(&target)
-        {
-            self.timeline.advance(target);
+            // this happens before the page runs out of memory
+            self.pause();
         }
         // full speed goes from event to event, so it has nowhere to go once every member is down
         if self.playback.rate().is_infinite()
@@ -73,9 +55,55 @@ impl Lab {
         if !self.playback.playing || self.timeline.is_full() {
             return None;
         }
-        let due = self.timeline.next_at().unwrap_or_default();
+
+        // the picture needs the rate of the leg that begins now
+        self.plan_leg();
+        self.playback.target(room_ms, self.timeline.now());
+        let due = self.timeline.next_at().unwrap_or_default().min(self.leg_end());
         let gap_ms = (SAME_PICTURE_MS / self.playback.rate()).clamp(FRAME_MS, LONGEST_GAP_MS);
-        Some(if late { 0.0 } else { self.playback.until(room_ms, due).max(gap_ms) })
+        Some(if is_late { 0.0 } else { self.playback.until(room_ms, due).max(gap_ms) })
+    }
+
+    /// Plays what's due, but not beyond a change of pace. Returns true if the computer is behind.
+    fn play_leg(&mut self, room_ms: f64, busy: &dyn Fn() -> bool) -> bool {
+        let target = self.playback.target(room_ms, self.timeline.now()).min(self.leg_end());
+        while self.timeline.step_until(target).is_some() {
+            let cursor = self.timeline.cursor();
+            let is_over = self.stepping.excerpt.as_ref().is_some_and(|it| cursor >= it.end);
+            let pauses = self.should_pause() || is_over;
+            self.answer_now();
+            if pauses {
+                self.pause();
+                return false;
+            }
+
+            if self.playback.leg.is_some() && !self.steps.at(cursor).is_empty() {
+                let rate = self.playback.rate();
+                self.plan_leg();
+                if self.playback.rate() != rate {
+                    return false;
+                }
+            }
+            if cursor.is_multiple_of(MOMENTS_PER_CHECK) && busy() {
+                self.playback.owe(room_ms, self.timeline.now(), OWED_MS);
+                return true;
+            }
+        }
+
+        if self.playback.playing && (self.timeline.now()..Time(u64::MAX)).contains(&target) {
+            self.timeline.advance(target);
+        }
+        if self.stepping.hold.is_some_and(|(at, _)| at == self.timeline.now()) {
+            self.stop_here();
+        }
+        false
+    }
+
+    /// Returns the time at which the pace changes or time holds.
+    fn leg_end(&self) -> Time {
+        let ends =
+            [self.playback.leg.and_then(|leg| leg.until), self.stepping.hold.map(|(at, _)| at)];
+        ends.into_iter().flatten().min().unwrap_or(Time(u64::MAX))
     }
 
     /// Advances virtual time to now, so that an action applies to what the visitor sees, not to the state when the page last
@@ -84,13 +112,14 @@ impl Lab {
         if self.playback.playing && self.playback.rate().is_finite() {
             let target = self.playback.target(room_ms, self.timeline.now());
             // events that are due are left to `wake`
-            self.idle_until(target);
+            self.idle_until(target.min(self.leg_end()));
         }
     }
 
     pub fn play(&mut self) {
         // what's true at the start doesn't stop time
         self.session.breakpoints.hit(&self.timeline);
+        self.stepping.hold.take_if(|(at, _)| *at <= self.timeline.now());
         self.playback.playing = true;
         self.playback.paused_by = None;
         self.playback.resumes = false;
@@ -99,48 +128,17 @@ impl Lab {
 
     pub fn pause(&mut self) {
         self.playback.playing = false;
-        self.playback.rush = None;
-        self.playback.replay = None;
-        self.legs.clear();
-        self.playback.after_replay = None;
+        self.playback.leg = None;
+        self.pending.skip = None;
+        self.stepping.excerpt = None;
         self.playback.is_live = false;
         self.playback.jump();
     }
 
-    /// Replays the recording from the playhead, one leg after the other, and stops at the end of the last.
-    pub fn replay(&mut self, legs: Vec<Leg>) {
-        self.legs = legs.into();
-        if self.start_leg() {
-            self.play();
-        }
-    }
-
-    /// Returns false if no leg is left.
-    fn start_leg(&mut self) -> bool {
-        let Some(Leg { end, real_ms }) = self.legs.pop_front() else { return false };
-        let Some(until) = self.timeline.moment(end).map(|moment| moment.at) else { return false };
-        let span = until.since(self.timeline.now()).us() as f64 / 1000.0;
-        self.playback.replay = Some((end, (span / real_ms).max(SLOWEST)));
-        self.playback.jump();
-        true
-    }
-
-    /// Returns true if a replay has reached the end of a leg. It then goes on with the next one, or ends.
-    fn end_leg(&mut self) -> bool {
-        let is_over = self.playback.replay.is_some_and(|(end, _)| self.timeline.cursor() >= end);
-        if is_over && !self.start_leg() {
-            match self.playback.after_replay {
-                Some(playhead) => self.return_to(playhead),
-                None => self.pause(),
-            }
-        }
-        is_over
-    }
-
-    /// Pauses because the recording is full. This happens before the page runs out of memory.
-    fn stop_full(&mut self) {
+    /// Stops the clock on what there is to see. The visitor's next action starts it.
+    pub(super) fn stop_here(&mut self) {
         self.pause();
-        self.news = Some(News::Full { moments: self.timeline.cursor() });
+        self.playback.resumes = true;
     }
 
     /// Goes one moment forward.
@@ -189,6 +187,8 @@ impl Lab {
     /// Moves the playhead to a moment and pauses.
     pub fn seek(&mut self, moment: MomentId) {
         self.pause();
+        self.stepping.told = None;
+        self.stepping.hold = None;
         self.timeline.seek(moment);
         self.settle(|_, _| true);
     }
@@ -196,6 +196,8 @@ impl Lab {
     /// Moves the playhead to a time and pauses.
     pub fn seek_time(&mut self, at: Time) {
         self.pause();
+        self.stepping.told = None;
+        self.stepping.hold = None;
         self.timeline.seek_time(at);
         self.settle(|_, _| true);
     }
@@ -224,7 +226,7 @@ impl Lab {
     }
 
     /// Lets time pass, but stops short of the next event.
-    fn idle_until(&mut self, time: Time) {
+    pub(super) fn idle_until(&mut self, time: Time) {
         match self.timeline.next_at() {
             Some(due) if due <= self.timeline.now() => {}
             Some(due) => _ = self.timeline.advance(time.min(Time(due.us() - 1))),
@@ -234,13 +236,14 @@ impl Lab {
 
     pub fn set_speed(&mut self, speed: usize) {
         self.playback.speed = speed.min(playback::SPEEDS.len() - 1);
-        self.playback.is_slowed = false;
+        self.playback.leg = None;
         self.playback.is_live = false;
         self.playback.jump();
     }
 
     /// Returns true if playback should pause at this moment.
     fn should_pause(&mut self) -> bool {
+        self.steps.update(&self.timeline);
         if self.timeline.is_newly_broken_since(&self.watch) {
             self.watch = self.timeline.watch();
             return true;
@@ -271,7 +274,7 @@ impl Lab {
     }
 
     /// Returns true if the event that the visitor chose to pause at happens at this very moment.
-    fn is_now(&mut self, when: PauseWhen) -> bool {
+    fn is_now(&self, when: PauseWhen) -> bool {
         match when {
             PauseWhen::Never => false,
             PauseWhen::Answered => {
@@ -283,15 +286,12 @@ impl Lab {
                 ended.any(|waiting| script::run::is_finished(&self.timeline, waiting))
             }
             PauseWhen::LeaderElected | PauseWhen::Crashed | PauseWhen::Dropped => {
-                self.marks.update(&self.timeline);
-                let cursor = self.timeline.cursor();
-                let mark = self.marks.last_in(cursor.saturating_sub(1), cursor);
-                mark.is_some_and(|mark| {
+                self.steps.at(self.timeline.cursor()).iter().any(|step| {
                     matches!(
-                        (when, &mark.what),
-                        (PauseWhen::LeaderElected, News::Elected { .. })
-                            | (PauseWhen::Crashed, News::Crashed { .. })
-                            | (PauseWhen::Dropped, News::Dropped { .. })
+                        (when, &step.kind),
+                        (PauseWhen::LeaderElected, StepKind::Elected { .. })
+                            | (PauseWhen::Crashed, StepKind::Crashed)
+                            | (PauseWhen::Dropped, StepKind::Dropped { .. })
                     )
                 })
             }
@@ -307,8 +307,8 @@ const SAME_PICTURE_MS: f64 = 4.0;
 const LONGEST_GAP_MS: f64 = 80.0;
 /// After a delay, such as a slow frame, time catches up by at most this many real milliseconds.
 const OWED_MS: f64 = 200.0;
-/// The lowest replay speed. A replay of no time at all still needs a speed above zero.
-const SLOWEST: f64 = 0.001;
+/// Asking the real clock takes time, so it's only done after this many moments.
+pub(super) const MOMENTS_PER_CHECK: MomentId = 8;
 /// Time runs ahead for a story in these stretches of milliseconds, which together outlast a client's timeout.
 const AHEAD_MS: [u64; 6] = [150, 150, 200, 500, 2000, 3000];
 /// The most moments in one such stretch.
@@ -316,10 +316,7 @@ const AHEAD_MOMENTS: MomentId = 10_000;
 
 #[cfg(test)]
 mod tests {
-    use crate::state::lab::{
-        Lab,
-        playback::{Leg, PauseWhen},
-    };
+    use crate::state::lab::{Excerpt, Lab, pace::Cue, playback::PauseWhen};
     use engine::sim::{Action, Scenario};
 
     #[test]
@@ -341,13 +338,12 @@ mod tests {
     }
 
     #[test]
-    fn a_replay_of_no_time_ends() {
+    fn an_excerpt_of_no_time_ends() {
         let mut lab = Lab::new(Scenario::new(3, 7));
         let _ = lab.run_to_end("run until leader; cut n1 -> n2; cut n1 -> n3");
         let end = lab.timeline().cursor();
         lab.seek(end - 1);
-        lab.replay(vec![Leg { end, real_ms: 4000.0 }]);
-        assert!((1.0 / lab.playback.rate()).is_finite() && lab.playback.rate() >= 0.001);
+        lab.play_excerpt(Excerpt { cues: vec![Cue::at(lab.timeline().now())], end });
         (0..50).for_each(|tick| _ = lab.wake(100.0 * f64::from(tick), || false));
         assert_eq!((lab.timeline().cursor(), lab.playback.playing), (end, false));
     }

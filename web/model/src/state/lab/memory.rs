@@ -36,6 +36,15 @@ pub fn can_start(database: u64) -> bool {
     database < LARGE || has_room(COPIES_OF_START * database)
 }
 
+/// Returns true if a copy of the world may run ahead. It would repeat a snapshot or a defrag.
+pub fn can_run_twice(world: &World) -> bool {
+    largest_database(world) < TOO_LARGE_TO_REPEAT
+}
+
+fn largest_database(world: &World) -> u64 {
+    world.machines().map(|machine| machine.disk.written(snap::DB)).max().unwrap_or(0)
+}
+
 /// Returns true if there's room to write a run down as text and to store that. The page does so after every command.
 pub fn can_write_down(timeline: &Timeline) -> bool {
     let bytes = request_bytes(timeline);
@@ -55,7 +64,7 @@ fn copied_by(command: &Command, world: &World) -> u64 {
     if copies == 0 {
         return 0;
     }
-    let largest = world.machines().map(|machine| machine.disk.written(snap::DB)).max().unwrap_or(0);
+    let largest = largest_database(world);
     if largest < LARGE { 0 } else { copies * largest }
 }
 
@@ -82,6 +91,7 @@ const COPIES_OF_START: u64 = 5;
 const COPIES_OF_TEXT: u64 = 6;
 /// Smaller databases and runs aren't checked. Most are smaller, and asking for memory takes time.
 const LARGE: u64 = 1 << 20;
+const TOO_LARGE_TO_REPEAT: u64 = 4 << 20;
 const SPARE: u64 = 32 << 20;
 
 #[cfg(test)]

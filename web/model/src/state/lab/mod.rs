@@ -9,9 +9,8 @@ mod clock;
 pub mod composer;
 pub mod experiment;
 mod live;
-pub mod marks;
 pub mod memory;
-pub mod news;
+pub mod pace;
 mod pending;
 pub mod playback;
 mod printer;
@@ -20,6 +19,8 @@ pub mod scrollback;
 pub mod shell;
 mod slices;
 mod start;
+mod stepping;
+pub mod steps;
 pub mod survey;
 mod terminals;
 pub mod transcript;
@@ -28,10 +29,7 @@ pub mod wait;
 mod what_if;
 
 use self::shell::Shells;
-use crate::state::lab::{
-    news::News,
-    scrollback::{Block, FIRST, LineKind, Scrollback, TerminalId},
-};
+use crate::state::lab::scrollback::{Block, FIRST, LineKind, Scrollback, TerminalId};
 pub use clock::FRAME_MS;
 use engine::{
     base::{MachineId, Text, Time},
@@ -43,21 +41,19 @@ use engine::{
         },
     },
     sim::{
-        ClientId, MomentId, PacketId, Peer, Scenario,
+        Action, ClientId, MomentId, PacketId, Peer, Scenario,
         check::{Property, Violation},
         timeline::{PromiseWatch, Timeline},
     },
 };
-use marks::Marks;
 use pending::{Pending, UnderWay};
 use playback::Playback;
 use printer::Printer;
 pub use start::{before_first_election, newest};
-use std::{
-    collections::VecDeque,
-    rc::Rc,
-    sync::atomic::{AtomicU32, Ordering},
-};
+use std::sync::atomic::{AtomicU32, Ordering};
+use stepping::Stepping;
+pub use stepping::{Excerpt, Viewing};
+use steps::{Step, Steps};
 use typed::{NextCommand, Typed, parse};
 pub use typed::{UNDO, is_help};
 
@@ -65,19 +61,19 @@ pub use typed::{UNDO, is_help};
 pub struct Lab {
     timeline: Timeline,
     pub playback: Playback,
-    /// What a replay has left after its current leg.
-    legs: VecDeque<playback::Leg>,
+    pub viewing: Viewing,
+    stepping: Stepping,
     pub selection: Selection,
     pub composer: composer::Composer,
     /// What the terminals show.
     pub scrollback: Scrollback,
     /// The terminals that are open side by side. The first one is always open.
     pub terminals: Vec<TerminalId>,
-    /// The latest news.
-    pub news: Option<News>,
+    /// For screen readers: the last landmark, or the step that the visitor has gone to.
+    pub announced: Option<Step>,
     /// The last command, if the lab couldn't carry it out: the playhead then, and why not.
     pub impossible: Option<(MomentId, Text)>,
-    marks: Marks,
+    steps: Steps,
     spans: Spans,
     pending: Pending,
     /// Breakpoints, the run beside this one, and the last study.
@@ -118,8 +114,7 @@ impl Lab {
     }
 
     fn with(timeline: Timeline, playing: bool) -> Lab {
-        let mut marks = Marks::default();
-        marks.update(&timeline);
+        let steps = Steps::new(&timeline);
         let spans = Spans::new(&timeline);
         Lab {
             watch: timeline.watch(),
@@ -129,10 +124,11 @@ impl Lab {
             composer: composer::Composer::default(),
             scrollback: Scrollback::default(),
             terminals: vec![FIRST],
-            news: None,
+            announced: None,
             impossible: None,
-            legs: VecDeque::new(),
-            marks,
+            viewing: Viewing::default(),
+            stepping: Stepping::default(),
+            steps,
             spans,
             pending: Pending::default(),
             session: Session::default(),
@@ -227,6 +223,7 @@ impl Lab {
         self.playback.pause_when = old.playback.pause_when;
         self.session = old.session.for_new_cluster();
         self.studies = old.studies;
+        self.stepping.watched = old.stepping.watched;
     }
 
     /// Closes the lab, and returns the runs of it that are worth keeping.
@@ -268,14 +265,17 @@ impl Lab {
         Printer { timeline, scrollback, questions, impossible }
     }
 
-    /// Updates the marks, the news and the terminal after time has passed since the moment `before`.
+    /// Updates the steps and the terminal after time has passed since the moment `before`.
     fn passed(&mut self, before: MomentId) {
-        self.marks.update(&self.timeline);
+        self.steps.update(&self.timeline);
         self.spans.update(&self.timeline);
         let cursor = self.timeline.cursor();
-        if let Some(mark) = self.marks.last_in(before, cursor) {
-            self.news = Some(mark.what.clone());
+        let mut passed =
+            self.steps.up_to(cursor).iter().rev().take_while(|step| step.moment > before);
+        if let Some(step) = passed.find(|step| step.kind.is_landmark()) {
+            self.announced = Some(step.clone());
         }
+        self.stepping.hold.take_if(|(at, _)| *at < self.timeline.now());
         if self.is_live() {
             self.read_new_actions();
         }
@@ -339,6 +339,7 @@ impl Lab {
     /// Runs a command that was clicked.
     pub fn run(&mut self, command: Command) {
         self.scrollback.end_batch();
+        self.stepping.is_batch = false;
         let line = command.to_string();
         self.carry_out(NextCommand { command, line, typed: false, then: Typed::default() });
     }
@@ -369,6 +370,7 @@ impl Lab {
     pub fn run_to_end(&mut self, text: &str) -> Output {
         self.scrollback.end_batch();
         let commands = Typed::split(FIRST, typed::clean(text), &self.shells, &mut self.scrollback);
+        self.stepping.is_batch = true;
         let sent_before = self.live.count;
         let outputs = commands.lines.into_iter().map(|line| match line.text {
             Ok(line) if self.shells.is_needed(self.timeline.world(), FIRST, &line) => {
@@ -450,8 +452,7 @@ impl Lab {
             self.start_cluster(before_first_election(scenario), playing);
             self.printer().note_default_release(then.terminal, &line, old_release);
             then.set_endpoint(None); // the plug was in a member of the old cluster
-            let members = self.timeline.world().members();
-            self.news = Some(News::Cluster { members });
+            self.announced = self.steps.all().first().cloned();
             return Some(then);
         }
         if let Some(refusal) = memory::refuse(&command, self.timeline.world()) {
@@ -464,9 +465,24 @@ impl Lab {
             return None;
         }
         self.session.has_workers = true;
+        self.stepping.is_batch |= then.has_more();
         let before = self.edition();
+        let is_watched =
+            self.playback.playing && self.playback.is_auto() && !self.stepping.is_batch;
         let started = self.watched(block, &command, |session, timeline| {
-            script::run::start_in(session, timeline, &command)
+            let (action, started) =
+                (timeline.cursor() + 1, script::run::start_in(session, timeline, &command));
+            // `shutdown` runs until the process has ended, which would skip a leader's handover
+            if is_watched
+                && timeline.acts().last().is_some_and(|act| {
+                    act.moment == action && matches!(act.action, Action::Shutdown { .. })
+                })
+            {
+                timeline.seek(action);
+                timeline.forget_later();
+                return Started::Done(Output { ok: true, ..Output::default() });
+            }
+            started
         });
         if let Started::Done(output) = &started {
             self.note_if_impossible(&command, before, output);
@@ -541,10 +557,14 @@ impl Lab {
             self.exported = Some((*member, *older));
         }
 
-        let is_split = self.timeline.world().network().cuts().next().is_some();
-        self.playback.is_slowed &= is_split
-            && !typed::is_run(command)
-            && !command.actions().iter().any(|action| action.request().is_some());
+        if self.timeline.cursor() != before {
+            self.stepping.told = None;
+            self.stepping.hold = None;
+            // the command itself has let time pass, unless it ends with its action
+            let is_at_action =
+                self.timeline.acts().last().is_some_and(|act| act.moment == self.timeline.cursor());
+            self.stepping.skipped = if is_at_action { before } else { self.timeline.cursor() };
+        }
         self.watch = self.timeline.watch();
         if matches!(command, Command::SeekMoment(_) | Command::SeekTime(_) | Command::Step(_)) {
             self.pause();
@@ -578,8 +598,8 @@ impl Lab {
         self.timeline.end()
     }
 
-    pub fn marks(&self) -> Rc<Vec<crate::state::lab::marks::Mark>> {
-        self.marks.found()
+    pub fn steps(&self) -> &Steps {
+        &self.steps
     }
 }
 

@@ -5,6 +5,7 @@ use super::{
     playback::Playback,
     shell::Shells,
     typed::{OpenTxn, Typed, TypedLine, is_ordered, parse},
+    wait::Skip,
 };
 use crate::state::lab::scrollback::{Block, Owed, TerminalId, TxnPart};
 use engine::{
@@ -20,6 +21,7 @@ pub(super) struct Pending {
     pub waiting: Vec<UnderWay>,
     pub parked: Vec<Parked>,
     pub reading: Vec<OpenTxn>,
+    pub skip: Option<Skip>,
 }
 
 /// A command that waits for its answer.
@@ -77,6 +79,17 @@ fn owed_by_terminal(block: Block, then: &Typed, reads: Option<TxnPart>) -> Owed 
 }
 
 impl Pending {
+    /// Returns true if a command waits for an answer that will end it.
+    pub fn owes_answer(&self) -> bool {
+        self.waiting.iter().any(|it| !it.waiting.keeps_running)
+    }
+
+    /// Returns true if more commands will begin by themselves.
+    pub fn has_commands(&self) -> bool {
+        !self.parked.is_empty()
+            || self.waiting.iter().any(|it| !it.waiting.keeps_running && it.then.has_more())
+    }
+
     /// Returns true if a line in this terminal has commands that haven't begun, and will end.
     pub fn has_rest(&self, terminal: TerminalId) -> bool {
         let waiting = self.waiting.iter().map(|it| &it.then);

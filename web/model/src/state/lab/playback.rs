@@ -1,11 +1,11 @@
 //! Maps real time to virtual time: whether virtual time passes, and how fast.
 
-use crate::state::lab::{scrollback::Block, wait::Wait};
+use super::pace::{Leg, Motion, USUAL_RATE};
 use engine::{base::Time, sim::MomentId};
 use serde::{Deserialize, Serialize};
 
-/// The speeds to choose from.
-pub static SPEEDS: [Speed; 9] = [
+/// The speeds to choose from. Browsers store the index, so a new one goes to the end.
+pub static SPEEDS: [Speed; 11] = [
     Speed::Slower(1000),
     Speed::Slower(200),
     Speed::Slower(100),
@@ -15,13 +15,13 @@ pub static SPEEDS: [Speed; 9] = [
     Speed::Times(10),
     Speed::Times(100),
     Speed::Max,
+    Speed::Auto,
+    Speed::EveryStep,
 ];
 
-/// Twenty times slower: one way through the network takes a third of a second.
-pub const DEFAULT_SPEED: usize = 3;
-/// After a cut by hand: an election timeout then lasts over three minutes.
-const SLOWED: usize = 1;
-/// The index of real time in [`SPEEDS`].
+/// Indexes into [`SPEEDS`].
+pub const AUTO: usize = 9;
+pub const EVERY_STEP: usize = 10;
 pub const REAL_TIME: usize = 5;
 
 /// Whether and how fast virtual time passes.
@@ -31,15 +31,11 @@ pub struct Playback {
     /// Index into [`SPEEDS`].
     pub speed: usize,
     pub pause_when: PauseWhen,
-    pub rush: Option<Rush>,
-    /// The network was just cut by hand, so time crawls until the next request.
-    pub is_slowed: bool,
+    /// How time passes now, if the steps decide that.
+    pub leg: Option<Leg>,
     /// The visitor didn't stop the clock themselves, so their next action starts it.
     pub resumes: bool,
-    /// Where the replay of a request returns to.
-    pub after_replay: Option<Playhead>,
-    /// The recording is replayed at this rate, up to this moment.
-    pub replay: Option<(MomentId, f64)>,
+
     /// Time keeps up with a live cluster, so everything that's known of it is due.
     pub is_live: bool,
     /// The event that paused playback.
@@ -48,31 +44,9 @@ pub struct Playback {
     anchor: Option<(f64, Time)>,
 }
 
-/// A stretch of a replay, up to a moment.
-#[derive(Clone, Copy, PartialEq, Debug)]
-pub struct Leg {
-    pub end: MomentId,
-    pub real_ms: f64,
-}
-
-/// Time passes at full speed.
-#[derive(Clone, Copy, PartialEq, Debug)]
-pub struct Rush {
-    pub goal: Goal,
-    pub since: Time,
-    pub then_pauses: bool,
-}
-
-#[derive(Clone, Copy, PartialEq, Debug)]
-pub enum Goal {
-    /// This block of the terminal has its answer.
-    Answer(Block),
-    EndOf(Wait),
-}
-
 impl Playback {
     pub fn new(playing: bool) -> Playback {
-        Playback { playing, speed: DEFAULT_SPEED, ..Playback::default() }
+        Playback { playing, speed: AUTO, ..Playback::default() }
     }
 
     /// Returns the playback as the buttons show it. A story that plays by itself counts as playing.
@@ -82,32 +56,33 @@ impl Playback {
 
     /// Returns how many virtual milliseconds pass per real one. Infinite means full speed.
     pub fn rate(&self) -> f64 {
-        if self.rush.is_some() {
-            return f64::INFINITY;
-        }
-        if let Some((_, rate)) = self.replay {
-            return rate;
-        }
-        match SPEEDS[if self.is_slowed { self.speed.min(SLOWED) } else { self.speed }] {
-            Speed::Slower(n) => 1.0 / f64::from(n),
-            Speed::Times(n) => f64::from(n),
-            Speed::Max => f64::INFINITY,
+        self.leg.map_or(self.chosen().rate(), |leg| leg.rate)
+    }
+
+    pub fn chosen(&self) -> Speed {
+        SPEEDS[self.speed]
+    }
+
+    pub fn is_auto(&self) -> bool {
+        matches!(self.chosen(), Speed::Auto | Speed::EveryStep)
+    }
+
+    pub fn motion(&self) -> Motion {
+        self.leg.map_or(Motion::Usual, |leg| leg.motion)
+    }
+
+    pub(super) fn set_leg(&mut self, leg: Option<Leg>) {
+        let rate = self.rate();
+        self.leg = leg;
+        if self.rate() != rate {
+            self.jump();
         }
     }
 
     /// Returns the virtual time that passes in so many real milliseconds at the chosen speed. Full speed counts as real time.
     pub fn virtual_time(&self, real_ms: f64) -> Time {
-        let rate = Playback { rush: None, ..*self }.rate();
+        let rate = self.chosen().rate();
         Time((real_ms * if rate.is_finite() { rate } else { 1.0 } * 1000.0) as u64)
-    }
-
-    /// Returns the speed at which time passes now. During a replay or a rush, that's not the chosen one.
-    pub fn actual(&self) -> Speed {
-        match self.rate() {
-            f64::INFINITY => Speed::Max,
-            rate if rate < 0.67 => Speed::Slower((1.0 / rate + 0.5) as u32),
-            rate => Speed::Times((rate + 0.5) as u32),
-        }
     }
 
     /// Returns a span of virtual time as text, and the real time that it takes if that differs.
@@ -117,7 +92,11 @@ impl Playback {
             short => format!("{short:.1} s"),
         };
         let (left, rate) = (left.us() as f64 / 1e6, self.rate());
-        let differs = self.playing && rate.is_finite() && (rate - 1.0).abs() > f64::EPSILON;
+        // the rate of a step says nothing about the time after it
+        let differs = self.playing
+            && self.motion() == Motion::Usual
+            && rate.is_finite()
+            && (rate - 1.0).abs() > f64::EPSILON;
         (text(left), differs.then(|| text(left / rate)))
     }
 
@@ -173,6 +152,21 @@ pub enum Speed {
     Times(u32),
     /// As fast as the page can compute.
     Max,
+    /// Step by step, except for requests that the visitor already knows.
+    Auto,
+    EveryStep,
+}
+
+impl Speed {
+    /// Returns the virtual milliseconds in a real one, while no step is played.
+    fn rate(self) -> f64 {
+        match self {
+            Speed::Slower(n) => 1.0 / f64::from(n),
+            Speed::Times(n) => f64::from(n),
+            Speed::Max => f64::INFINITY,
+            Speed::Auto | Speed::EveryStep => USUAL_RATE,
+        }
+    }
 }
 
 /// When playback pauses by itself. A violated invariant always pauses it.
@@ -221,15 +215,6 @@ mod tests {
         assert_eq!(playback.target(20.0, start), start + Time::from_ms(1));
         playback.owe(1000.0, start, 40.0);
         assert_eq!(playback.target(1000.0, start), start + Time::from_ms(2));
-    }
-
-    #[test]
-    fn the_shown_speed_is_the_actual_speed() {
-        for (speed, named) in SPEEDS.into_iter().enumerate() {
-            assert_eq!(Playback { speed, ..Playback::new(true) }.actual(), named);
-        }
-        let replay = Playback { replay: Some((9, 15.0 / 4.0)), ..Playback::new(true) };
-        assert_eq!(replay.actual(), Speed::Times(4));
     }
 
     #[test]

@@ -6,10 +6,7 @@ use super::{
     survey::foremost_peer,
     typed::{UNDO, last_act},
 };
-use crate::state::lab::{
-    news::News,
-    scrollback::{Block, LineKind, Scrollback, TerminalId},
-};
+use crate::state::lab::scrollback::{Block, LineKind, Scrollback, TerminalId};
 use engine::{
     base::{NOWHERE, Release, Text, ToText},
     etcd::{
@@ -148,8 +145,8 @@ impl Printer<'_> {
         output: &Output,
         block: Block,
     ) {
-        if let Some(news) = self.stale(waiting, block) {
-            self.scrollback.answer(block, LineKind::Note(news), "", None);
+        if let Some(note) = self.stale(waiting, block) {
+            self.scrollback.answer(block, note, "", None);
             return;
         }
         let silent = output.ok && output.text.is_empty();
@@ -169,9 +166,9 @@ impl Printer<'_> {
         act.action.request().zip(outcome.as_ref().ok())
     }
 
-    /// Returns news if a serializable read was stale: the member answered from its own store and was behind. Neither the member
+    /// Returns a note if a serializable read was stale: the member answered from its own store and was behind. Neither the member
     /// nor etcdctl reports this.
-    fn stale(&self, waiting: &Waiting, block: Block) -> Option<News> {
+    fn stale(&self, waiting: &Waiting, block: Block) -> Option<LineKind> {
         let (Request::Range(RangeRequest { serializable: true, .. }), Response::Range(found)) =
             self.exchange(waiting, block)?
         else {
@@ -180,7 +177,7 @@ impl Printer<'_> {
         let (world, revision) = (self.timeline.world(), found.header.revision);
         let member = world.client(waiting.client)?.last_member()?;
         let newest = foremost_peer(world, member)?.store().revision();
-        (revision < newest).then_some(News::Stale { member, revision, newest })
+        (revision < newest).then_some(LineKind::Stale { member, revision, newest })
     }
 
     /// Says so if a command was a partition with all members on one side.

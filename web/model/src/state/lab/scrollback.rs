@@ -1,7 +1,6 @@
 //! The lines that the terminals show above their prompts, oldest first and at most [`LINES_MAX`].
 //! An answer goes into the block of its command, however many commands are running.
 
-use super::news::News;
 use engine::{
     base::{MachineId, Text},
     etcd::etcdctl::Stream,
@@ -24,8 +23,8 @@ pub enum LineKind {
     Error,
     /// What etcdctl printed, by stream, and its exit code.
     Printed { parts: Vec<(Stream, Text)>, exit: u8 },
-    /// A note from the page itself. The line has no text.
-    Note(News),
+    /// A member answered from its own store, which is behind.
+    Stale { member: MachineId, revision: i64, newest: i64 },
     /// A hint from the page about something that etcdctl doesn't say. The line has no text either.
     Hint(Hint),
     /// The command that the visitor probably meant. A click runs it.
@@ -388,7 +387,7 @@ mod tests {
         assert_eq!(back.lines().len(), LINES_MAX);
         assert_eq!(back.lines()[0].text, "3");
         back.clear(FIRST);
-        let next = back.push(LineKind::Note(News::Cluster { members: 3 }), "", None);
+        let next = back.push(LineKind::Instead, "", None);
         assert_eq!(next.line, LINES_MAX as u64 + 3);
     }
 

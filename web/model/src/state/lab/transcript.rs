@@ -108,7 +108,7 @@ impl Lab {
                 StoredKind::Printed { parts: parts.collect(), exit: *exit }
             }
             // these are the page's own remarks
-            LineKind::Note(_) | LineKind::Hint(_) | LineKind::Instead | LineKind::Found(_) => {
+            LineKind::Stale { .. } | LineKind::Hint(_) | LineKind::Instead | LineKind::Found(_) => {
                 return None;
             }
         };

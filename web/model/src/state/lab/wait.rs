@@ -1,17 +1,18 @@
-//! The long waits, in which only a timer runs, and the ways to get through them or to see something again.
+//! The long waits, in which only a timer runs, and the ways to get through them.
 
 use super::{
     Lab,
-    playback::{Goal, Rush},
-    survey::{reaches_majority, recent_acts, renewer},
+    clock::MOMENTS_PER_CHECK,
+    memory,
+    pace::LEAD_IN,
+    scrollback::Block,
+    steps::StepKind,
+    survey::{reaches_majority, renewer},
 };
 use engine::{
     base::Time,
     etcd::lease::LeaseId,
-    lab::{
-        insight::path::{begun_at, follow},
-        script::TERMINAL,
-    },
+    lab::script::TERMINAL,
     sim::{Machine, MomentId, RequestId, World, timeline::Timeline},
 };
 
@@ -43,14 +44,22 @@ impl Wait {
             .or_else(|| next_expiry(timeline).map(Wait::Expiry))
     }
 
-    pub(super) fn is_over(self, world: &World) -> bool {
+    /// Returns true for the steps with which the awaited event can begin.
+    fn ends_with(self, kind: &StepKind) -> bool {
         match self {
-            Wait::Election => !needs_election(world),
-            Wait::Timeout(request) => {
-                world.client(TERMINAL).is_none_or(|it| !it.requests.contains_key(&request))
-            }
-            Wait::Expiry(lease) => {
-                leader(world).and_then(|it| it.server.as_ref()?.lessor().lookup(lease)).is_none()
+            Wait::Election => matches!(
+                kind,
+                StepKind::PreVote
+                    | StepKind::Candidate { .. }
+                    | StepKind::Elected { .. }
+                    | StepKind::Follows { .. }
+            ),
+            Wait::Timeout(_) => matches!(
+                kind,
+                StepKind::Failed { client: TERMINAL } | StepKind::Answered { client: TERMINAL }
+            ),
+            Wait::Expiry(_) => {
+                matches!(kind, StepKind::LeaseExpired | StepKind::LeaseRevoked { .. })
             }
         }
     }
@@ -84,67 +93,66 @@ fn next_expiry(timeline: &Timeline) -> Option<LeaseId> {
 }
 
 impl Lab {
-    /// Runs at full speed until the goal is reached, and then goes on as before.
-    pub fn rush(&mut self, goal: Goal) {
-        let then_pauses =
-            self.playback.rush.map_or(!self.playback.playing, |rush| rush.then_pauses);
+    /// Skips to just before the event that ends a wait, and plays from there.
+    pub fn skip_wait(&mut self, wait: Wait) {
         self.play();
-        self.playback.is_slowed = false;
-        self.playback.rush = Some(Rush { goal, since: self.timeline.now(), then_pauses });
+        if memory::can_run_twice(self.timeline.world()) {
+            let forecast = self.steps.look_ahead(&self.timeline, LONGEST, SKIPPED_MOMENTS, |it| {
+                wait.ends_with(&it.kind)
+            });
+            self.pending.skip = Some(Skip::To(forecast.end.since(LEAD_IN)));
+        } else {
+            self.pending.skip = Some(Skip::Through(wait, self.timeline.now() + LONGEST));
+        }
     }
 
-    /// Ends the rush and returns true if its goal is reached.
-    pub(super) fn end_rush(&mut self) -> bool {
-        let Some(Rush { goal, since, then_pauses }) = self.playback.rush else { return false };
-        let is_over = match goal {
-            Goal::Answer(block) => !self.pending.waiting.iter().any(|it| it.block == block),
-            // with enough loss, an election never ends
-            Goal::EndOf(wait) => {
-                wait.is_over(self.timeline.world()) || self.timeline.now().since(since) > LONGEST
-            }
-        };
-        if is_over {
-            self.playback.rush = None;
+    /// Lets time pass until a block of the terminal has its answer. The clock stays as it is.
+    pub fn skip_to_answer(&mut self, block: Block) {
+        self.pending.skip = Some(Skip::ToAnswer(block));
+    }
+
+    /// Goes on with a skip until `busy` returns true. Returns true if there's more to skip.
+    pub(super) fn continue_skip(&mut self, busy: &dyn Fn() -> bool) -> bool {
+        while let Some(skip) = self.pending.skip {
+            let is_due = |end| self.timeline.next_at().is_some_and(|due| due <= end);
+            let has_more = match skip {
+                Skip::To(end) => is_due(end),
+                Skip::Through(wait, end) => {
+                    is_due(end)
+                        && !self
+                            .steps
+                            .at(self.timeline.cursor())
+                            .iter()
+                            .any(|it| wait.ends_with(&it.kind))
+                }
+                Skip::ToAnswer(block) => self.pending.waiting.iter().any(|it| it.block == block),
+            };
             self.playback.jump();
-            if then_pauses {
+            self.stepping.hold = None;
+            self.stepping.told = None;
+
+            if !has_more {
+                self.pending.skip = None;
+                if let Skip::To(end) = skip {
+                    self.idle_until(end);
+                }
+            } else if !self.step_or_stop() {
                 self.pause();
+            } else if self.timeline.cursor().is_multiple_of(MOMENTS_PER_CHECK) && busy() {
+                return true;
             }
         }
-        is_over
+        false
     }
+}
 
-    /// Returns the moment of your last request that can be replayed.
-    pub fn last_request(&self) -> Option<MomentId> {
-        let mut yours =
-            recent_acts(&self.timeline).filter(|act| act.action.client() == Some(TERMINAL));
-        yours
-            .find(|act| act.action.request().is_some_and(|it| !it.is_stream()))
-            .map(|act| act.moment)
-    }
-
-    /// Shows your last request again, slowly, and then returns. Of one that hangs, only the beginning is shown.
-    pub fn replay_request(&mut self) -> Option<()> {
-        self.leave_replay();
-        let began = self.last_request()?;
-        let path = follow(&self.timeline, begun_at(&self.timeline, began)?);
-        let until = path.to.min(path.from + REPLAYED);
-        let end =
-            self.timeline.moments().partition_point(|moment| moment.at <= until) as MomentId - 1;
-        let playhead = self.playhead();
-        let end = Some(end.min(playhead.moment)).filter(|end| *end > began)?;
-        self.seek(began);
-        self.play();
-        self.playback.replay = Some((end, self.playback.rate().min(REPLAY_RATE)));
-        self.playback.after_replay = Some(playhead);
-        Some(())
-    }
-
-    /// Returns from the replay of a request, if there is one.
-    pub fn leave_replay(&mut self) {
-        if let Some(playhead) = self.playback.after_replay {
-            self.return_to(playhead);
-        }
-    }
+/// Time that passes as fast as the page can compute it.
+#[derive(Clone, Copy)]
+pub(super) enum Skip {
+    To(Time),
+    /// Without a forecast, the event can only be found by letting it happen. This ends by that time.
+    Through(Wait, Time),
+    ToAnswer(Block),
 }
 
 /// A healthy cluster answers sooner.
@@ -152,5 +160,5 @@ pub const HANGS_AFTER: Time = Time::from_ms(150);
 /// The most time that one skip lets pass.
 const LONGEST: Time = Time::from_ms(120_000);
 const LEASES_SEARCHED: usize = 20;
-const REPLAYED: Time = Time::from_ms(120);
-const REPLAY_RATE: f64 = 0.01;
+/// A quiet cluster has fewer moments in that time.
+const SKIPPED_MOMENTS: MomentId = 20_000;

@@ -1,6 +1,6 @@
 //! Branches, the run beside yours, and studies, as far as the lab has to keep up with them.
 
-use super::{Lab, marks::Marks};
+use super::{Lab, steps::Steps};
 use crate::state::lab::scrollback::{Block, LineKind};
 use engine::{
     lab::{
@@ -21,7 +21,7 @@ impl Lab {
     /// Notes that the command of this block has left a branch after the moment `fork`.
     pub(super) fn forked(&mut self, block: Block, fork: MomentId, left: usize) {
         self.scrollback.drop_after(fork);
-        self.marks.drop_from(fork + 1);
+        self.steps = Steps::new(&self.timeline);
         self.spans.drop_from(fork + 1);
         self.record_id = super::new_record_id();
         let note = text!(
@@ -46,7 +46,8 @@ impl Lab {
             .retain(|it| scrollback.began(it.block).is_some_and(|moment| moment <= shared));
         self.scrollback.drop_after(shared);
         self.printer().list_actions(shared, ACTIONS_LISTED);
-        (self.marks, self.spans) = (Marks::default(), Spans::new(&self.timeline));
+        self.steps = Steps::new(&self.timeline);
+        self.spans = Spans::new(&self.timeline);
         self.watch = self.timeline.watch();
         self.record_id = super::new_record_id();
         self.pause();

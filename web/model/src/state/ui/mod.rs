@@ -37,6 +37,8 @@ pub struct UiState {
     pub shows_tools: bool,
     /// The visitor has typed a line since the step or the story opened, so its answer must be in sight.
     pub has_typed: bool,
+    /// The browser has an open menu, a pressed pointer, or text at a prompt.
+    pub is_interacting: bool,
     /// The visitor has acted on the cluster since they last chose what to look at, so the outcome comes first.
     pub has_acted_here: bool,
     pub draft: draft::Draft,

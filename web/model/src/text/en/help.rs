@@ -11,8 +11,9 @@ words! {
         keys_title: "Keys";
         keys: [
             ("Space", "play or pause"),
-            ("←", "one moment back; in a story, the previous step"),
-            ("→", "one moment forward; in a story, the next step"),
+            ("←", "one step back"),
+            ("→", "one step forward"),
+            ("Shift+← →", "one moment back or forward"),
             ("PgUp PgDn", "back and on: a story’s steps, a bet’s result, a lesson’s steps"),
             ("N", "in presentation mode: show the step’s text"),
             ("Home", "in a lesson: start this step again"),

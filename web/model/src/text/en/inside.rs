@@ -132,7 +132,7 @@ words! {
         decided(member: MachineId, decision: &str): "{member}: {decision}";
         choose: "Stories";
         of_card: "See it in a story";
-        groups: ["Write", "Read", "Watch", "Lease", "Compaction", "Segments and snapshots", "Crash"];
+        groups: ["Write", "Read", "Watch", "Lease", "Compaction", "Segments and snapshots", "Crash and recovery"];
         network: "Network";
         idea(Idea): {
             Put => "A put at the leader",
@@ -160,6 +160,8 @@ words! {
             Purge => "A segment is deleted",
             Transfer => "A snapshot goes to a follower",
             Crash => "A crash and a restart",
+            Election => "An election",
+            Repair => "A log is repaired",
         };
         of_cluster(ClusterStory): {
             Partition => "A partition, from the cut to the repair",

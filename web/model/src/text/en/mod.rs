@@ -15,7 +15,6 @@ mod journal;
 mod lanes;
 mod lesson;
 mod metrics;
-mod news;
 mod operands;
 mod page;
 mod pages;
@@ -48,7 +47,6 @@ crate::groups! {
         outcome: headline::outcome::OutcomeWords,
         change: headline::change::ChangeWords,
         refusal: headline::refusal::RefusalWords,
-        news: news::NewsWords,
         signs: signs::SignsWords,
         stage: stage::StageWords,
         time: time::TimeWords,

@@ -89,14 +89,14 @@ words! {
         renew: "Keep it alive";
         stop_renewing: "Stop renewing";
         story: "See its story";
-        slowed: "Time is slowed until your next request.";
-        end_slowed: "End the slow motion";
+        held: "Time holds until you choose, or send a request.";
+        see_what_happens: "See what happens";
+        write_at_cut_leader: "Write at the cut-off leader";
 
-        to_election: "Skip the election";
+        to_election: "Skip to the election";
         to_timeout: "Skip to the timeout";
         to_expiry: "Skip to the expiry";
         undo: "Undo";
-        replay_hint: "Replay your last request slowly";
         experiment(Experiment): {
             WriteInMinority => "Write at the cut-off leader",
             WriteInMajority => "Write on the majority’s side",

@@ -1,6 +1,9 @@
 //! The ring's cards, tags and messages.
 
-use crate::{present::pictures::ring::Phrase, words};
+use crate::{
+    present::pictures::{ring::Phrase, rows::narration::Remark},
+    words,
+};
 use engine::{base::Name, sim::ClientId};
 
 words! {
@@ -24,7 +27,36 @@ words! {
 
         entries(n: usize): { 1 => "{n} entry", _ => "{n} entries" };
         /// These travel between two circles, so they have to be short.
+        remark(Remark): {
+            Crashed => "crashed",
+            LeaderCrashed => "the leader has crashed",
+            HeartbeatsLost => "its heartbeats are lost",
+            Restarted => "restarted from its disk",
+            NoHeartbeat => "no heartbeat",
+            AsksFirst => "its timer ran out",
+            NewerLog => "no: its log is newer",
+            HasChosen => "no: it has already chosen",
+            TrustsLeader => "ignores it: still expects the leader",
+            NoMajority => "no majority, so it stepped down",
+            HigherTerm => "saw a higher term, and stepped down",
+            HearsLeader => "hears the leader",
+            LacksEntries => "lacks earlier entries",
+            LogDiffers => "its log differs",
+            Replaced => "was replaced",
+            CaughtUp => "caught up",
+            HasSnapshot => "caught up by snapshot",
+            Committed => "committed",
+            Applied => "applied to its store",
+            UpToDate => "has the read index, so it reads",
+            Unchecked => "asks no other member",
+            Compacted => "old revisions removed",
+            StartsInPast => "the watcher is behind",
+            SendsHistory => "sends the missed changes",
+            LeaseExpired => "a lease has expired",
+            LeaseRevoked => "lease revoked",
+        };
         phrase(Phrase): {
+            Here => "I’m here",
             PreVote => "would you vote?",
             Vote => "vote for me?",
             Yes => "yes",

@@ -63,6 +63,7 @@ words! {
         whole_room: "Give the terminal the whole page";
         less_room: "Put the terminal back below the picture";
         to_the_answer: "run to the answer";
+        stale(member: MachineId, revision: i64, newest: i64): "{member} answered from its own store, at revision {revision}. The newest revision is {newest}.";
         cancel: "cancel";
         /// Unfolds the lines that etcdctl's client logs for every failed attempt.
         client_log: "the client’s log";

@@ -9,9 +9,11 @@ words! {
         title: "Time";
         play: "Play";
         pause: "Pause";
-        back: "One moment back";
-        forward: "One moment forward";
+        back: "One step back";
+        forward: "One step forward";
         speed: "Speed";
+        auto: "Auto speed";
+        every_step: "Every step";
         slower(n: u32): "{n}× slower";
         real: "real time";
         faster(n: u32): "{n}× faster";
@@ -32,6 +34,8 @@ words! {
         /// When etcdscope is embedded in another page.
         way_out: "Open in etcdscope";
         scrubber: "Moment";
+        passing(seconds: &str): "{seconds} s pass";
+        trail: "Steps";
         position(moment: MomentId, head: MomentId, time: Span): "moment {moment} of {head}, {time}";
     }
 }

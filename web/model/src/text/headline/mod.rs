@@ -50,6 +50,13 @@ struct Speaker<'a> {
 
 impl Words {
     pub fn claim(self, claim: &Claim) -> Sentences {
+        if let Some(step) = &claim.step {
+            let words = step.words();
+            let [title, reason] =
+                [words.headline, words.text].map(|it| self.engine(&it).replace('\'', "’"));
+            return say(title, reason);
+        }
+
         let text = &self.headline;
         let (all, quorum) = (text.number(claim.voters), text.number(claim.majority()));
         let speaker = Speaker { words: self, claim, all, quorum };

@@ -126,6 +126,7 @@ impl Figure {
             opened,
             compaction: None,
             lesson: Some(&self.reading),
+            lab: Some(&self.lab),
         };
         Picture::draw(words, &source, &hints, &mut Disks::default(), None).scene
     }

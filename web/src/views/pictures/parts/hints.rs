@@ -3,7 +3,10 @@
 
 use engine::{base::MachineId, lab::script::TERMINAL, sim::World};
 use model::{
-    present::pictures::{parts::staging::CardId, rows::request::Request},
+    present::pictures::{
+        parts::staging::CardId,
+        rows::{Rows, request::Request},
+    },
     scene::{Em, Point, Rect, Text, Theme},
     state::{lab::survey::foremost, ui::options::Half},
 };
@@ -127,6 +130,16 @@ impl LayoutHints {
             Some(prompt) if request.client == TERMINAL => prompt,
             _ => Point { x: 0, y },
         }
+    }
+
+    /// Returns the member that you talk to. Another client's load would make members grow and shrink in turn.
+    pub fn asked(&self, rows: &Rows) -> Option<MachineId> {
+        if !self.is_guided {
+            return rows.outlook.asked;
+        }
+        let followed = rows.request.as_ref();
+        let arrived = followed.filter(|it| it.has_arrived).map(|it| it.member);
+        arrived.or(rows.outlook.endpoint).or(followed.map(|it| it.member))
     }
 
     pub fn fold_step(&self) -> usize {

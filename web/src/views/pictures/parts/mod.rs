@@ -10,6 +10,7 @@ mod hints;
 mod lease;
 mod log;
 pub mod member;
+mod narration;
 mod request;
 mod revision_handle;
 pub mod sign;

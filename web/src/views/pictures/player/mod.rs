@@ -174,7 +174,8 @@ impl Player {
 
         // while the clock runs, no look waits, and the next scene removes what has faded
         let wait_ms = transition.next_swap_ms() - clock.real_ms;
-        let is_running = clock.virtual_us.is_some() && ctx.props().pace == Pace::Live;
+        let is_running =
+            clock.virtual_us.is_some() && matches!(ctx.props().pace, Pace::Live | Pace::Slow);
         let link = ctx.link().clone();
         self.next_swap = (wait_ms.is_finite() && !is_running).then(|| {
             Timeout::new(wait_ms.ceil() as u32, move || link.send_message(PlayerMsg::Swap))

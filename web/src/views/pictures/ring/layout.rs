@@ -6,15 +6,12 @@ use super::{
     seating::{self, Outward, Seat, SheetFrame},
 };
 use crate::views::pictures::parts::LayoutHints;
-use engine::{base::MachineId, lab::script::TERMINAL};
+use engine::base::MachineId;
 use model::{
-    present::{
-        cluster::frame::Role,
-        pictures::rows::{Capacity, Rows},
-    },
+    present::pictures::rows::{Capacity, Rows},
     scene::{Em, Rect, Theme},
 };
-use std::{cmp::Reverse, collections::BTreeMap};
+use std::collections::BTreeMap;
 
 /// A narrower stage has tiny cards, and a large one below the ring if that leaves this much height.
 const SIDE_CARDS_WIDTH: Em = Em(41.0);
@@ -134,7 +131,7 @@ impl Layout {
         has_dock: bool,
     ) -> Layout {
         let theme = &hints.theme;
-        let subjects = subjects(rows, hints);
+        let subjects = subjects(rows, hints, measures);
         let mut stage = hints.stage;
         let mut cards = BTreeMap::new();
         let is_ample = stage.height() >= theme.px(AMPLE_HEIGHT);
@@ -161,7 +158,7 @@ impl Layout {
         let mut sheets =
             seating::sheets(rows, stage, measures.reach(theme.px(TINY_WIDTH), theme), theme);
         for sheet in &mut sheets {
-            sheet.hub = last_elected(rows, |id| sheet.members.contains(&id));
+            sheet.hub = last_elected(rows, &sheet.members);
             sheet.favours_hub =
                 is_ample && measures.has_side_cards && rows.rows.len() > FEW_MEMBERS;
         }
@@ -258,33 +255,34 @@ impl Layout {
     }
 }
 
-/// Returns the members that deserve a full card, the most deserving first.
-fn subjects(rows: &Rows, hints: &LayoutHints) -> Vec<MachineId> {
-    let seated = || rows.rows.iter().map(|row| &row.member).filter(|view| view.has_seat());
-    let mut leaders: Vec<_> = seated().filter(|view| view.role == Role::Leader).collect();
-    leaders.sort_by_key(|view| Reverse(view.term));
+/// Returns the members that deserve a full card for all steps of the action, the most deserving first.
+fn subjects(rows: &Rows, hints: &LayoutHints, measures: &Measures) -> Vec<MachineId> {
+    let seated = || rows.rows.iter().filter(|row| row.member.has_seat()).map(|row| row.member.id);
+    let outlook = &rows.outlook;
+    let asked = outlook.repaired.or(hints.asked(rows)).or(hints.endpoint);
+    let leaders = rows.network.sheets.iter().filter_map(|sheet| last_elected(rows, &sheet.members));
 
-    // another client's load would make the cards grow and shrink in turn
-    let request = rows.request.as_ref().filter(|it| it.client == TERMINAL || hints.is_guided);
-    let asked =
-        request.map(|it| it.member).or(hints.endpoint).filter(|id| seated().any(|it| it.id == *id));
-    let mut subjects: Vec<MachineId> =
-        asked.into_iter().chain(leaders.iter().map(|it| it.id)).collect();
+    let mut subjects =
+        Vec::from_iter(asked.into_iter().chain(outlook.leaders.first().copied()).chain(leaders));
+    // a card that grows at the crash would give the winner away
+    if let [winner, old] = outlook.leaders[..]
+        && outlook.has_election
+        && !hints.is_guided
+        && measures.has_side_cards
+    {
+        subjects.retain(|member| *member != winner || asked == Some(winner));
+        subjects.push(old);
+    }
+    subjects.retain(|member| seated().any(|id| id == *member));
     if subjects.is_empty() {
-        let last = last_elected(rows, |id| seated().any(|view| view.id == id));
-        subjects.extend(last.or(seated().next().map(|view| view.id)));
+        subjects.extend(seated().next());
     }
     subjects
 }
 
-/// Returns the member that these have last voted for. Unlike their leader, that outlasts a crash, so
-/// the picture changes once in a failover and not twice.
-fn last_elected(rows: &Rows, is_among: impl Fn(MachineId) -> bool) -> Option<MachineId> {
-    let views = rows.rows.iter().map(|row| &row.member).filter(|view| is_among(view.id));
-    let votes = views.filter_map(|view| {
-        Some((view.term, view.lead.machine.is_some(), view.lead.machine.or(view.vote.machine)?))
-    });
-    votes.max().map(|(.., member)| member).filter(|member| is_among(*member))
+/// Returns the last leader among some members, as of the action's last step.
+fn last_elected(rows: &Rows, members: &[MachineId]) -> Option<MachineId> {
+    rows.outlook.leaders.iter().copied().find(|leader| members.contains(leader))
 }
 
 fn seats(sheets: &[SheetFrame], measures: &Measures, theme: &Theme) -> (Vec<Seat>, Option<Rect>) {

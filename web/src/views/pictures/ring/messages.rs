@@ -6,7 +6,7 @@ use engine::{lab::script::TERMINAL, sim::Peer};
 use model::{
     present::{
         cluster::{frame::PacketView, message::Class},
-        pictures::ring::{Intent, Phrase, has_load, intents},
+        pictures::ring::{Intent, Phrase, has_load, intents, is_distraction, is_heartbeat_news},
     },
     scene::{
         Anchor, Control, CubicBezier, Element, ElementKind, Em, Flight, Hue, MotionPath, Point,
@@ -40,6 +40,14 @@ impl Drawing<'_> {
         for packet in packets {
             let Some(way) = self.way(scene, packet) else { continue };
             let intent = worded.iter().find(|(it, _)| it.id == packet.id).map(|(_, intent)| intent);
+            // in slow motion, routine would draw the eye from the step
+            if intent.is_none()
+                && self.has_cards
+                && is_distraction(self.rows, packet)
+                && self.options.selection != Selection::Packet(packet.id)
+            {
+                continue;
+            }
             let pill = intent.and_then(|intent| self.pill(packet, intent, &way));
             let (mut element, points) =
                 pill.unwrap_or_else(|| self.dot(packet, &way, !worded.is_empty()));
@@ -130,7 +138,8 @@ impl Drawing<'_> {
         let connection = |it: &PacketView| (it.from, it.to, it.class == Class::Snapshot);
         let mut worded: Vec<(&PacketView, Intent)> = Vec::new();
         for (packet, intent) in all {
-            let is_one_enough = is_crowd || intent == Intent::Phrase(Phrase::Heartbeat);
+            let is_one_enough =
+                is_crowd || intent == Intent::Phrase(Phrase::Heartbeat) && !self.has_cards;
             let is_repeated = worded.iter().any(|(other, _)| {
                 connection(other) == connection(packet)
                     || is_one_enough
@@ -156,7 +165,9 @@ impl Drawing<'_> {
             false
         } else if self.has_cards {
             let is_beside = |it: &PacketView| it.class == Class::Snapshot && it.to == packet.to;
-            *intent != Intent::Phrase(Phrase::Heartbeat) || self.frame.packets.iter().any(is_beside)
+            *intent != Intent::Phrase(Phrase::Heartbeat)
+                || is_heartbeat_news(self.rows, packet)
+                || self.frame.packets.iter().any(is_beside)
         } else {
             !matches!(packet.class, Class::Append | Class::AppendAnswer)
         }
@@ -271,7 +282,11 @@ impl Drawing<'_> {
     ) -> Option<(Element, Vec<Point>)> {
         let theme = if self.measures.has_side_cards { self.theme.heading() } else { self.theme };
         let hue = self.hue(packet);
-        let wordings = self.wordings(intent).into_iter().map(|text| text.bold().tone(Tone::Hue));
+        let wordings = self
+            .painter
+            .intent_wordings(intent)
+            .into_iter()
+            .map(|text| text.bold().tone(Tone::Hue));
 
         wordings.filter(|text| theme.width(text) <= theme.px(MAX_WORDS_WIDTH)).find_map(|text| {
             let width = (theme.width(&text) + 2 * theme.dot) / 2 * 2;
@@ -301,25 +316,6 @@ impl Drawing<'_> {
             let points = on_stage(waypoints(way, start, end + Shape::PILL_ARROW));
             (spare > 0.0).then(|| (pill.shape(Shape::Pill { heading: heading.round() }), points))
         })
-    }
-
-    fn wordings(&self, intent: &Intent) -> Vec<Text> {
-        let words = self.painter.words;
-        match intent {
-            Intent::Request(label) => self.painter.label_wordings(label),
-            Intent::Event(label) => self
-                .painter
-                .label_wordings(label)
-                .into_iter()
-                .map(|it| Text::words(words.ring.event) + it)
-                .collect(),
-            Intent::Answer(answer) => vec![Text::literal(words.rows.answer(answer))],
-            Intent::Entries(count) => vec![Text::words(words.ring.entries(*count))],
-            Intent::ReadIndex(index) => {
-                vec![Text::words(words.rows.read_index(*index)), Text::literal(index)]
-            }
-            Intent::Phrase(phrase) => vec![Text::words(words.ring.phrase(*phrase))],
-        }
     }
 
     /// Counts the messages of each direction that aren't drawn. Each direction has its own side.

@@ -121,6 +121,7 @@ pub fn scene(
     drawing.notes(&mut scene, &mut space);
     drawing.captions(&mut scene, &mut space);
     drawing.tags(&mut scene, &mut space, handles.as_deref());
+    drawing.remarks(&mut scene, &mut space);
     drawing.messages(&mut scene);
     drawing.links(&mut scene);
 

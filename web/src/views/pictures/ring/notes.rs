@@ -43,6 +43,27 @@ impl Drawing<'_> {
         }
     }
 
+    /// Adds the steps' remarks, and the sign of a wait in the middle of the network.
+    pub(super) fn remarks(&self, scene: &mut Scene, space: &mut FreeSpace) {
+        for (row, seat) in self.seated_rows() {
+            let Some(remark) = row.remark else { continue };
+            let chip = self.painter.remark(row, remark);
+            let place =
+                space.place_remark(seat, chip.rect).or_else(|| space.place_inside(seat, chip.rect));
+            scene.elements.extend(place.map(|rect| Element { rect, ..chip }));
+        }
+
+        if let Some(span) = self.rows.narration.wait {
+            let sign = self.painter.wait_sign(span);
+            let network =
+                self.layout.seats.iter().map(|seat| self.layout.disc(seat)).reduce(Rect::union);
+            scene.add(Element {
+                rect: sign.rect.translate(network.unwrap_or_default().center()),
+                ..sign
+            });
+        }
+    }
+
     fn notes_at(&self, scene: &mut Scene, space: &mut FreeSpace, row: &Row, seat: &Seat) {
         let second = self.rows.second_request.as_ref();
         let second_tally =

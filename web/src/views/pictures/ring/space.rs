@@ -124,6 +124,22 @@ impl<'a> FreeSpace<'a> {
         Some(self.take(seat, rect))
     }
 
+    /// Takes room for a remark, as close to the member's circle as its card allows.
+    pub fn place_remark(&mut self, seat: &Seat, size: Rect) -> Option<Rect> {
+        let found = self.find(seat, size, Prefer::Below)?;
+        let inner =
+            self.layout.cards.get(&seat.member).filter(|_| self.dock.is_none()).map(|card| {
+                let anchor =
+                    if seat.outward == Outward::Left { Anchor::End } else { Anchor::Start };
+                found.with_x_of(card.body).align(size.width(), size.height(), anchor)
+            });
+        let sheet = self.layout.sheets[seat.sheet].rect;
+        Some(self.take(
+            seat,
+            inner.filter(|it| self.is_free(*it) && sheet.contains_rect(*it)).unwrap_or(found),
+        ))
+    }
+
     /// Takes room for a tag: near the member's card, wherever that is.
     pub fn place_tag(&mut self, seat: &Seat, size: Rect) -> Option<Rect> {
         let docked = if self.layout.cards.contains_key(&seat.member) {

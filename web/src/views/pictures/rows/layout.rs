@@ -113,7 +113,7 @@ impl Columns {
     pub(super) fn index_scale<'a>(&self, rows: &'a Rows, hints: &LayoutHints) -> Option<Scale<'a>> {
         let scale = Scale::new(
             &rows.indexes,
-            hints.reserved(rows.indexes.len(), self.capacity.indexes),
+            hints.reserved(rows.index_count, self.capacity.indexes),
             self.log,
         );
         self.shows(Half::Log).then(|| scale.with_fold_width(hints.theme.px(FOLD_WIDTH)))
@@ -123,7 +123,7 @@ impl Columns {
         let frame = hints.beside_keys(&hints.theme, self.store);
         Scale::new(
             &rows.revisions,
-            hints.reserved(rows.revisions.len(), self.capacity.revisions),
+            hints.reserved(rows.revision_count, self.capacity.revisions),
             frame,
         )
         .with_last_width(self.present_width)

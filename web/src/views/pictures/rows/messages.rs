@@ -2,20 +2,24 @@
 
 use super::{Drawing, layout::RowFrames};
 use crate::views::pictures::parts::sign::sign;
-use engine::base::MachineId;
+use engine::{base::MachineId, sim::World};
 use model::{
     present::{
         cluster::message::Class,
-        pictures::rows::{
-            log::Entry,
-            network::{Cut, Lost, Message},
+        pictures::{
+            ring::{self, Intent, Phrase, has_load, is_distraction, is_heartbeat_news},
+            rows::{
+                log::Entry,
+                network::{Cut, Lost, Message},
+            },
         },
     },
     scene::{
         Anchor, Beat, Control, CubicBezier, Element, ElementKind, Em, Flight, Hue, MotionPath,
-        Origin, Point, Rect, Scene, Shape, Style, Text, Tone,
+        Origin, Point, Rect, Ring, Scene, Shape, Style, Text, Tone,
     },
 };
+use std::collections::BTreeMap;
 
 /// More cut links than this would be a tangle.
 const MAX_CUTS: usize = 3;
@@ -26,12 +30,14 @@ const MAX_BULGE: Em = Em(3.4);
 const HELD_AT: f64 = 0.25;
 const CUT_AT: f64 = 0.5;
 const LOST_AT_RECEIVER: f64 = 0.9;
+const MAX_WORDS_WIDTH: Em = Em(11.5);
+
 /// The dot of a routine message, and of a followed one.
 const SMALL_DOT: &str = "M-3 0a3 3 0 0 1 6 0a3 3 0 0 1 -6 0Z";
 const LARGE_DOT: &str = "M-6 0a6 6 0 0 1 12 0a6 6 0 0 1 -12 0Z";
 
 impl Drawing<'_> {
-    pub(super) fn messages(&self, scene: &mut Scene) {
+    pub(super) fn messages(&self, scene: &mut Scene, world: &World) {
         let network = &self.rows.network;
         if network.cuts.len() > MAX_CUTS {
             scene.add(self.count_of_cuts(network.cuts.len()));
@@ -51,8 +57,21 @@ impl Drawing<'_> {
         for lost in &network.lost {
             self.lost(scene, *lost);
         }
+
+        let mut intents = BTreeMap::new();
+        if self.rows.narration.is_slow && !has_load(world) {
+            intents = ring::intents(
+                world,
+                &Vec::from_iter(network.messages.iter().map(|it| &it.packet)),
+                self.rows,
+            );
+        }
         for message in &network.messages {
-            self.message(scene, message);
+            let is_news = |it: &&Intent| {
+                **it != Intent::Phrase(Phrase::Heartbeat)
+                    || is_heartbeat_news(self.rows, &message.packet)
+            };
+            self.message(scene, message, intents.get(&message.packet.id).filter(is_news));
         }
     }
 
@@ -124,12 +143,15 @@ impl Drawing<'_> {
         }
     }
 
-    fn message(&self, scene: &mut Scene, message: &Message) {
+    fn message(&self, scene: &mut Scene, message: &Message, intent: Option<&Intent>) {
         let packet = &message.packet;
         let Some((from, to)) = self.ends(message.from, message.to) else { return };
         let copies: Vec<Element> =
             message.entries.iter().filter_map(|it| self.entry_in_flight(message, it)).collect();
         if !copies.is_empty() && !packet.held && !message.is_doomed {
+            if intent.is_some() {
+                self.track(scene, message, self.arc(from, to));
+            }
             return scene.elements.extend(copies);
         }
         // a story has arrows for the messages that arrive
@@ -139,6 +161,80 @@ impl Drawing<'_> {
 
         let route =
             if message.is_doomed { self.dead_end(from, to, false) } else { self.arc(from, to) };
+        if let Some(intent) = intent
+            && !packet.held
+        {
+            return self.worded(scene, message, intent, route);
+        }
+        if is_distraction(self.rows, packet) {
+            return;
+        }
+        self.wordless(scene, message, route);
+    }
+
+    /// Draws a message that says what it wants, on an arrow from its sender to its receiver.
+    fn worded(&self, scene: &mut Scene, message: &Message, intent: &Intent, route: CubicBezier) {
+        let packet = &message.packet;
+        let hue = hue(message);
+        self.track(scene, message, route);
+
+        let style = if packet.class.is_answer() { Style::Outlined } else { Style::Solid };
+        let text =
+            self.theme.fit(self.painter.intent_wordings(intent), self.theme.px(MAX_WORDS_WIDTH));
+        let pill = self.painter.pill(Ring::Packet(packet.id).shared(), text.tone(Tone::Hue), style);
+
+        // The messages of a round meet at the member that asks, so their words stay near the other ends.
+        let is_alone = matches!(
+            packet.class,
+            Class::Proposal | Class::ReadIndex | Class::ReadIndexAnswer | Class::Snapshot
+        );
+        let way = route.to.y - route.from.y;
+        let shown = if is_alone { way } else { way.clamp(-self.theme.margin, self.theme.margin) };
+        let top = if packet.class.is_answer() { route.from.y } else { route.to.y - shown };
+        let gutter = self.columns.gutter;
+        let x = gutter.center_x().max(gutter.left + pill.rect.width() / 2 - self.theme.margin);
+        if !is_alone {
+            let dot = Element::new(
+                ElementKind::Message(packet.id).shared(),
+                Rect::square(route.from, self.theme.line_height),
+                Shape::Sign(LARGE_DOT),
+                style,
+            );
+            scene.add(dot.hue(hue).flying(flight(message, route), self.rows.now));
+        }
+        if message.is_doomed && !self.speaks_for_doomed(message) {
+            return;
+        }
+        let flight = flight(
+            message,
+            CubicBezier::straight(Point { x, y: top }, Point { x, y: top + shown }),
+        );
+        scene.add(
+            pill.hue(hue).control(Control::Pointer).beat(Beat::Send).flying(flight, self.rows.now),
+        );
+    }
+
+    /// Returns true for the one message that speaks for all that end in the same tear.
+    fn speaks_for_doomed(&self, message: &Message) -> bool {
+        let doomed = self
+            .rows
+            .network
+            .messages
+            .iter()
+            .filter(|it| it.is_doomed && it.packet.class == message.packet.class);
+        let matters = message.is_followed || message.packet.class == Class::Heartbeat;
+        matters && doomed.max_by_key(|it| it.packet.due) == Some(message)
+    }
+
+    fn track(&self, scene: &mut Scene, message: &Message, route: CubicBezier) {
+        let id = ElementKind::Track(message.packet.id).shared();
+        scene.add(
+            Element::new(id, Rect::default(), Shape::Arrow(route), Style::Thin).hue(hue(message)),
+        );
+    }
+
+    fn wordless(&self, scene: &mut Scene, message: &Message, route: CubicBezier) {
+        let packet = &message.packet;
         let is_request_waiting =
             self.rows.request.as_ref().is_some_and(|request| request.is_waiting());
         if message.is_followed && is_request_waiting {
@@ -191,9 +287,19 @@ impl Drawing<'_> {
 
         // it's the receiver's entry already, so it stays the same element when it lands
         let id = ElementKind::Entry { index: entry.index, term: entry.term }.of(message.to);
-        let text = Text::literal(format!("→ {}", message.to)).tone(Tone::Hue);
-        let copy =
-            self.theme.chip(id, text, Style::Dashed, end, Anchor::Middle).shape(Shape::Round);
+        let receiver = Text::literal(format!("→ {}", message.to));
+        let (text, style) = if self.rows.narration.is_slow {
+            // in slow motion, an arrow in the gutter names the receiver, and there's time to read more
+            let wordings = self.painter.label_wordings(&entry.label).into_iter().chain([receiver]);
+            (
+                self.theme.fit(wordings.map(Text::bold), end.width() - self.theme.padding),
+                Style::Solid,
+            )
+        } else {
+            (receiver, Style::Dashed)
+        };
+        let text = text.tone(Tone::Hue);
+        let copy = self.theme.chip(id, text, style, end, Anchor::Middle).shape(Shape::Round);
         let copy = copy
             .hue(if entry.is_followed { Hue::You } else { Hue::Term(entry.term) })
             .control(Control::Pointer)
@@ -245,6 +351,16 @@ impl Drawing<'_> {
         self.theme
             .label(ElementKind::Cuts.shared(), &text.tone(Tone::Alarm), frame, Anchor::Start)
             .control(Control::Button(name))
+    }
+}
+
+fn hue(message: &Message) -> Hue {
+    if message.packet.refuses {
+        Hue::Alarm
+    } else if message.is_followed {
+        Hue::You
+    } else {
+        message.packet.term.map_or(Hue::Grey, Hue::Term)
     }
 }
 

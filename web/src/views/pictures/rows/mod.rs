@@ -9,6 +9,7 @@ mod header;
 pub mod layout;
 mod messages;
 mod plan;
+mod remarks;
 mod requests;
 mod row;
 mod sheets;
@@ -17,6 +18,7 @@ use crate::views::pictures::{
     handles::HandleBuilder,
     parts::{LayoutHints, Painter},
 };
+use engine::sim::World;
 use layout::{Columns, Layout};
 use model::{
     present::pictures::rows::Rows,
@@ -38,6 +40,7 @@ struct Drawing<'a> {
 /// Draws the rows. If even thin ones don't fit, the scene is higher than the stage.
 pub fn scene(
     painter: Painter,
+    world: &World,
     rows: &Rows,
     columns: &Columns,
     hints: &LayoutHints,
@@ -67,7 +70,8 @@ pub fn scene(
         drawing.requests(&mut scene, row, frames);
     }
     drawing.gutters(&mut scene, handles.as_deref());
-    drawing.messages(&mut scene);
+    drawing.remarks(&mut scene);
+    drawing.messages(&mut scene, world);
     if let Some(handles) = handles {
         drawing.handles(&mut scene, handles);
     }

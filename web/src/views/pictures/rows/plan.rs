@@ -2,11 +2,8 @@
 
 use super::layout::{Columns, min_height};
 use crate::views::pictures::parts::{FormFactor, LayoutHints};
-use engine::{base::MachineId, lab::script::TERMINAL};
-use model::present::{
-    cluster::{frame::Role, tally::Topic},
-    pictures::rows::{Row, Rows, network::Sheet},
-};
+use engine::{base::MachineId, lab::insight::story::Kind};
+use model::present::pictures::rows::{Row, Rows, network::Sheet};
 
 /// The member that you talk to, and the newest leader.
 const MAIN_ROWS: usize = 2;
@@ -93,15 +90,18 @@ fn plan(
 ) -> Plan {
     let detail = |row: &Row, sheet: &Sheet| {
         let Some(rank) = main.iter().position(|id| *id == row.member.id) else { return others };
-        let has_votes = row.tally.as_ref().is_some_and(|it| it.topic == Topic::Votes);
+        let is_leader = rows.outlook.leaders.first() == Some(&row.member.id);
         // a story or a lesson only gets a request with a click, but the visitor's traffic needs its room
         let can_be_asked = match &rows.script {
-            Some(_) => rank == 0 && rows.request.is_some() || row.tally.is_some(),
+            Some(script) => {
+                script.focus.request.is_some() || script.kinds.contains(&Kind::Committed)
+            }
             None => {
-                sheet.members.contains(&main[0]) && (!hints.is_guided || rows.request.is_some())
+                sheet.members.contains(&main[0])
+                    && (!hints.is_guided || hints.asked(rows).is_some())
             }
         };
-        let needs_requests = can_be_asked || hints.is_guided && has_votes;
+        let needs_requests = can_be_asked || is_leader && rows.outlook.has_election;
         if needs_requests || details[rank].is_thin() {
             details[rank]
         } else {
@@ -109,60 +109,41 @@ fn plan(
         }
     };
 
-    let is_about_leaders = rows.network.sheets.len() > 1 || rows.script.is_some();
     let sheets = rows.network.sheets.iter().map(|sheet| {
         let mut members: Vec<&Row> = sheet.members.iter().filter_map(|id| rows.row(*id)).collect();
         // a story's follower comes last, so that the leader's voters are next to it
-        let is_story_member =
-            |row: &Row| rows.script.as_ref().is_some_and(|it| it.member == row.member.id);
-        members.sort_by_key(|row| (is_about_leaders && !heads_its_side(row), is_story_member(row)));
+        let is_story_member = |row: &Row| {
+            rows.script.as_ref().is_some_and(|it| it.member == row.member.id && it.is_at_follower())
+        };
+        members.sort_by_key(|row| {
+            (is_story_member(row), rows.outlook.order.iter().position(|id| *id == row.member.id))
+        });
         members.into_iter().map(|row| (row.member.id, detail(row, sheet))).collect()
     });
     sheets.collect()
 }
 
-/// Returns true for a leader. It keeps its place after it has stepped down, until it hears of another.
-fn heads_its_side(Row { member, .. }: &Row) -> bool {
-    let has_stepped_down = member.vote.machine == Some(member.id) && member.lead.machine.is_none();
-    member.role == Role::Leader || has_stepped_down && member.role != Role::Candidate
-}
-
-/// Returns the one or two members whose rows get the room: the one that you talk to, and then the
-/// newest leaders.
+/// Returns the one or two members whose rows get the room, for all steps of the action.
 fn main_members(rows: &Rows, hints: &LayoutHints) -> Vec<MachineId> {
-    let request = rows.request.as_ref().filter(|it| it.client == TERMINAL || hints.is_guided);
+    let outlook = &rows.outlook;
     let story_member = rows.script.as_ref().map(|script| script.member);
-    let asked = story_member.or(request.map(|request| request.member)).or(hints.endpoint);
-
-    // while the clock runs, the rows wait until the election is over
-    let is_counting = |row: &Row| row.tally.as_ref().is_some_and(|it| it.topic == Topic::Votes);
-    let leads =
-        |row: &&Row| row.member.role == Role::Leader && (hints.is_guided || !is_counting(row));
-    let mut leaders: Vec<&Row> = rows.rows.iter().filter(leads).collect();
-    leaders.sort_by_key(|row| std::cmp::Reverse(row.member.term));
-
-    let mut main: Vec<MachineId> =
-        asked.into_iter().chain(leaders.iter().map(|row| row.member.id)).collect();
+    let asked = story_member.or(outlook.repaired).or(hints.asked(rows)).or(hints.endpoint);
+    let mut main = Vec::from_iter(asked.into_iter().chain(outlook.leaders.first().copied()));
     main.dedup();
 
-    // a lesson that ends in a partition compares its sides
-    let is_settled = rows.script.is_none() && rows.request.as_ref().is_none_or(|it| it.has_ended());
+    // the old leader matters while it's being replaced, and a lesson compares the sides of a partition
+    let old_leader = outlook.leaders.get(1).copied();
     let is_left_out = |sheet: &&Sheet| !main.iter().any(|member| sheet.members.contains(member));
-    if hints.is_guided
-        && is_settled
-        && let Some(sheet) = rows.network.sheets.iter().find(is_left_out)
+    let other_side = rows.network.sheets.iter().find(is_left_out).map(|sheet| &sheet.members);
+    if outlook.has_election
+        || other_side.zip(old_leader).is_some_and(|(side, old)| side.contains(&old))
     {
-        let head = sheet.members.iter().find(|id| rows.row(**id).is_some_and(heads_its_side));
-        main.insert(main.len().min(1), *head.unwrap_or(&sheet.members[0]));
+        main.extend(old_leader);
+    } else if hints.is_guided && rows.script.is_none() {
+        main.extend(other_side.map(|members| members[0]));
     }
 
-    // only a full row has room for the trace of a dropped entry
-    if let Some(row) = rows.rows.iter().find(|row| hints.is_guided && row.dropped.is_some())
-        && !main.iter().take(MAIN_ROWS).any(|id| *id == row.member.id)
-    {
-        main.insert(0, row.member.id);
-    }
-
+    main.retain(|member| rows.row(*member).is_some());
     main.truncate(MAIN_ROWS);
     if main.is_empty() {
         main.extend(

@@ -105,8 +105,11 @@ impl<'a> Drawing<'a> {
                 }
             });
             items.extend(here.map(Item::Request));
-            // a pre-vote is tried again and again, so dots in the gutter are enough for it
-            items.extend(boxed.filter(|it| it.tally.topic != Topic::PreVotes).map(Item::Tally));
+            // a pre-vote is tried again and again, so dots in the gutter are enough unless a step tells it
+            let is_told = self.rows.narration.step.is_some();
+            items.extend(
+                boxed.filter(|it| is_told || it.tally.topic != Topic::PreVotes).map(Item::Tally),
+            );
         }
         items
     }

@@ -75,6 +75,7 @@ impl Picture {
                 .filter(|it| !it.is_too_old())
                 .map(|it| it.at),
             lesson: guide.reading(),
+            lab: Some(lab),
         };
 
         // beside a second run, the ring has only half of the stage
@@ -154,7 +155,14 @@ impl Picture {
             let rows = Rows::read(source, columns.capacity, disks);
             let painter = Painter { theme, words, names: &rows.short_names() };
             (
-                rows::scene(painter, &rows, &columns, hints, handles.as_mut()),
+                rows::scene(
+                    painter,
+                    source.timeline.world(),
+                    &rows,
+                    &columns,
+                    hints,
+                    handles.as_mut(),
+                ),
                 rows,
                 columns.form_factor,
             )

@@ -21,7 +21,7 @@ use model::{
             rows::{Rows, log::Chosen},
         },
     },
-    scene::{Axis, ElementKind, Id, Inner},
+    scene::{Axis, ElementKind, Id, Inner, Ring},
     state::{
         State,
         guide::ideas::Idea,
@@ -100,7 +100,9 @@ fn choose(rows: &Rows, options: &Options, on: &Callback<Msg>) -> Callback<Id> {
         let last_of = |index: i64| indexes.iter().find(|column| column.has(index)).map(|it| it.to);
         #[expect(clippy::wildcard_enum_match_arm, reason = "only these elements are controls")]
         let at = match kind {
-            ElementKind::Message(packet) => return Msg::Select(Selection::Packet(packet)),
+            ElementKind::Message(packet) | ElementKind::Ring(Ring::Packet(packet)) => {
+                return Msg::Select(Selection::Packet(packet));
+            }
             ElementKind::Entry { index, term } if let Some(message) = carrier(index, term) => {
                 return Msg::Select(Selection::Packet(message.packet.id));
             }

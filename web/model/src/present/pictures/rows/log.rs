@@ -1,6 +1,8 @@
 //! The members' logs: which entries get a column, what each member has there, and where the logs disagree.
 
-use super::{Blank, Capacity, Contents, Piece, Pins, columns_after, fold_end, pieces};
+use super::{
+    Blank, Capacity, Contents, Piece, Pins, columns_after, columns_up_to, fold_end, pieces,
+};
 use crate::{
     present::{
         entry::EntryContent,
@@ -264,19 +266,20 @@ pub(super) fn axis(
     agreement: Agreement,
     setup_end: Index,
     capacity: Capacity,
-) -> Vec<Column> {
+) -> (Vec<Column>, usize) {
     let others = [focus.index, agreement.conflict()].map(|index| index.map(|index| index as i64));
     let wanted: Vec<i64> =
         choice.at.iter().chain(&pins.indexes).chain(others.iter().flatten()).copied().collect();
     // a visitor who looks into the setup gets the entries around theirs
     let setup = setup_end as i64;
     let last = members.iter().map(|member| member.log().last()).max().unwrap_or(0) as i64;
+    let end = last.max(pins.last_index);
     let folded = if choice.at.is_some_and(|at| at <= setup) {
         0
     } else {
-        fold_end(setup, last, capacity.indexes - 1, capacity.fold_step)
+        fold_end(setup, end, capacity.indexes - 1, capacity.fold_step)
     };
-    columns_after(1, folded, last, &wanted, capacity.indexes)
+    columns_up_to(columns_after(1, folded, end, &wanted, capacity.indexes), last)
 }
 
 /// Returns the last of the entries with which a new cluster sets itself up. No client has asked for those.

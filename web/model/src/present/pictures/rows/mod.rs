@@ -8,7 +8,9 @@ mod contents;
 pub mod dropped;
 pub mod log;
 mod names;
+pub mod narration;
 pub mod network;
+pub mod outlook;
 mod pins;
 pub mod request;
 pub mod script;
@@ -29,7 +31,7 @@ use crate::{
             },
         },
     },
-    state::{guide::reading::Reading, ui::options::Choice},
+    state::{guide::reading::Reading, lab::Lab, ui::options::Choice},
 };
 pub(super) use contents::Contents;
 use dropped::Dropped;
@@ -40,7 +42,9 @@ use engine::{
     sim::{ClientId, MomentId, Peer, timeline::Timeline},
 };
 use log::{Agreement, Chosen, Entry, Log};
+use narration::{Narration, Remark};
 use network::Network;
+use outlook::Outlook;
 use pins::Pins;
 use request::Request;
 use script::Script;
@@ -52,6 +56,9 @@ pub struct Rows {
     pub now: Time,
     pub indexes: Vec<Column>,
     pub revisions: Vec<Column>,
+    /// How many columns each axis has at the action's last step.
+    pub index_count: usize,
+    pub revision_count: usize,
     /// The keys that may be shown, the most wanted first.
     pub keys: Vec<Bytes>,
     /// Sorted by name.
@@ -70,6 +77,8 @@ pub struct Rows {
     pub agreement: Agreement,
     /// The different entries at the index that the visitor has chosen.
     pub chosen: Vec<Chosen>,
+    pub outlook: Outlook,
+    pub narration: Narration,
 }
 
 /// One member.
@@ -78,6 +87,7 @@ pub struct Row {
     pub member: MemberView,
     pub log: Result<Log, Blank>,
     pub dropped: Option<Dropped>,
+    pub remark: Option<Remark>,
     pub store: Result<Keys, Blank>,
     pub tally: Option<Tally>,
     pub watchers: Watchers,
@@ -128,6 +138,8 @@ pub struct Source<'a> {
     /// The revision of a compaction that is being previewed.
     pub compaction: Option<i64>,
     pub lesson: Option<&'a Reading>,
+    /// The timeline's lab, if the picture follows its steps.
+    pub lab: Option<&'a Lab>,
 }
 
 impl<'a> Source<'a> {
@@ -142,6 +154,31 @@ impl<'a> Source<'a> {
             opened: None,
             compaction: None,
             lesson: None,
+            lab: None,
+        }
+    }
+
+    /// Returns true if a text says what there is to see, and the visitor hasn't changed that.
+    fn is_scripted(&self) -> bool {
+        self.lesson.is_some_and(|it| !it.answers.has_acted)
+            || self.opened.is_some_and(|it| it.story.is_some())
+    }
+
+    fn outlook(&self) -> Outlook {
+        match self.lab {
+            Some(lab) => Outlook::new(lab, !self.is_scripted()),
+            None => Outlook {
+                leaders: Vec::from_iter(self.timeline.world().leader()),
+                ..Outlook::default()
+            },
+        }
+    }
+
+    fn narration(&self) -> Narration {
+        let is_played = self.lesson.is_some_and(Reading::is_shown) && self.opened.is_none();
+        match self.lab {
+            Some(lab) if is_played || !self.is_scripted() => Narration::new(lab),
+            Some(_) | None => Narration::default(),
         }
     }
 }
@@ -158,39 +195,33 @@ impl Rows {
     pub fn read(source: &Source, capacity: Capacity, disks: &mut Disks) -> Rows {
         let Source { timeline, frame, choice, opened, .. } = *source;
         let script = opened.and_then(|opened| Script::new(opened, timeline.cursor()));
-        let pending = script.as_ref().map_or(&[][..], |script| &script.pending);
-        let before = (!pending.is_empty()).then(|| timeline.world_at(timeline.cursor() - 1));
+        let is_pending = script.as_ref().is_some_and(|script| !script.pending.is_empty());
+        let before = is_pending.then(|| timeline.world_at(timeline.cursor() - 1));
         let members = Contents::all(source, script.as_ref(), before.as_ref(), disks);
-        let pins = source
-            .lesson
-            .map(|it| Pins::find(it, &members, capacity.has_one_key))
-            .unwrap_or_default();
-        let is_flood = is_flood(timeline);
-        let (request, second_request) = requests(source, script.as_ref(), &pins, is_flood);
+        let mut pins = Pins::find(source.lesson, &members, capacity.has_one_key);
+
+        let (request, second_request) = requests(source, script.as_ref(), &pins);
 
         let focus = focus(script.as_ref(), request.as_ref());
+        let (outlook, narration) = (source.outlook(), source.narration());
+        pins.add_steps(&outlook, narration.step.as_ref());
         let agreement = log::agreement(&members);
         let setup_end = log::setup_end(&members);
-        let indexes = log::axis(&members, choice, &pins, &focus, agreement, setup_end, capacity);
-        let (keys, revisions) = store::choose(source, &members, &pins, &focus, capacity);
+        let (indexes, index_count) =
+            log::axis(&members, choice, &pins, &focus, agreement, setup_end, capacity);
+        let (keys, (revisions, revision_count)) =
+            store::choose(source, &members, &pins, &focus, capacity);
         let read_keys = if capacity.has_one_key { &keys[..keys.len().min(1)] } else { &keys };
 
-        let names = timeline.world().names();
-        let describe = log::memoized(|entry| {
-            let is_blue = is_followed(entry, request.as_ref(), script.as_ref())
-                || second_request.as_ref().is_some_and(|it| it.is_in(entry));
-            let described = Entry::new(entry, &names, is_blue);
-            // a story tells the result in a step of its own
-            if script.is_some() { described } else { described.with_result(timeline, entry) }
-        });
+        let describe = describer(timeline, [&request, &second_request], script.as_ref());
         let row = |member: &Contents| Row {
             member: member.view.clone(),
             log: Log::read(member, &members, &indexes, setup_end, &describe),
             dropped: Dropped::find(timeline, member.view.id),
+            remark: narration.remark(member.view.id),
             store: Keys::read(source, member, &members, read_keys, &revisions),
             watchers: Watchers::read(member, &focus),
-            tally: tally_at(timeline, member.view.id, request.as_ref())
-                .or_else(|| member.script?.tally(member.world)),
+            tally: tally_at(timeline, member, request.as_ref(), &narration),
             is_in_other_cluster: request
                 .as_ref()
                 .is_some_and(|it| !timeline.world().is_same_history(it.member, member.view.id)),
@@ -200,7 +231,7 @@ impl Rows {
         };
         let rows: Vec<Row> = members.iter().map(row).collect();
 
-        let mut network = Network::read(timeline.world(), frame, &rows, request.as_ref(), is_flood);
+        let mut network = Network::read(timeline, frame, &rows, request.as_ref());
         if let Some(script) = &script {
             network.keep_to(script, timeline.now());
         }
@@ -217,6 +248,10 @@ impl Rows {
             now: timeline.now(),
             chosen: log::chosen(&members, choice, timeline, agreement),
             network,
+            outlook,
+            narration,
+            index_count,
+            revision_count,
             indexes,
             revisions,
             keys,
@@ -278,7 +313,6 @@ fn requests(
     source: &Source,
     script: Option<&Script>,
     pins: &Pins,
-    is_flood: bool,
 ) -> (Option<Request>, Option<Request>) {
     let timeline = source.timeline;
     if let Some(script) = script {
@@ -286,8 +320,25 @@ fn requests(
     }
     let followed = Request::followed(timeline, source.followed)
         .filter(|request| !source.lesson.is_some_and(|it| pins.outshine(it, request)));
-    let second = if is_flood { None } else { Request::second(timeline, followed.as_ref()) };
+    let second =
+        if is_flood(timeline) { None } else { Request::second(timeline, followed.as_ref()) };
     (followed, second)
+}
+
+/// Returns the function that describes an entry. Those of the drawn requests are blue.
+fn describer(
+    timeline: &Timeline,
+    [request, second]: [&Option<Request>; 2],
+    script: Option<&Script>,
+) -> impl Fn(&raft::Entry) -> Entry {
+    let names = timeline.world().names();
+    log::memoized(move |entry| {
+        let is_blue = is_followed(entry, request.as_ref(), script)
+            || second.as_ref().is_some_and(|it| it.is_in(entry));
+        let described = Entry::new(entry, &names, is_blue);
+        // a story tells the result in a step of its own
+        if script.is_some() { described } else { described.with_result(timeline, entry) }
+    })
 }
 
 fn is_followed(entry: &raft::Entry, request: Option<&Request>, script: Option<&Script>) -> bool {
@@ -314,11 +365,22 @@ fn focus(script: Option<&Script>, request: Option<&Request>) -> Focus {
 
 /// Returns what a member is counting. The tally of a request that got no majority says more than a pre-vote that is tried again
 /// and again.
-fn tally_at(timeline: &Timeline, member: MachineId, request: Option<&Request>) -> Option<Tally> {
+fn tally_at(
+    timeline: &Timeline,
+    contents: &Contents,
+    request: Option<&Request>,
+    narration: &Narration,
+) -> Option<Tally> {
+    let (member, world) = (contents.view.id, contents.world);
     let own = request.and_then(|request| request.tally.clone()).filter(|it| it.member == member);
-    match (tally::of_election(timeline, member), own) {
+    let votes = tally::of_election(timeline, member)
+        .filter(|it| it.topic != Topic::PreVotes || !narration.is_rival(member));
+    match (votes, own) {
         (Some(votes), Some(own)) if votes.topic == Topic::PreVotes && !own.is_full() => Some(own),
-        (votes, own) => votes.or(own),
+        (votes, own) => votes
+            .or(own)
+            .or_else(|| contents.script?.tally(world))
+            .or_else(|| narration.votes(world, member)),
     }
 }
 
@@ -386,6 +448,16 @@ fn columns_after(first: i64, folded: i64, last: i64, wanted: &[i64], room: usize
         }
     }
     merged
+}
+
+/// Returns the columns that exist so far, and how many there are in all.
+fn columns_up_to(mut columns: Vec<Column>, last: i64) -> (Vec<Column>, usize) {
+    let count = columns.len();
+    columns.retain(|column| column.from <= last);
+    if let Some(column) = columns.last_mut() {
+        column.to = column.to.min(last);
+    }
+    (columns, count)
 }
 
 /// Returns the last number that is folded if the numbers after `folded` fill `room` columns, and

@@ -11,7 +11,7 @@ use crate::{
 use engine::{
     base::{MachineId, Time},
     etcd::raft::MessageType,
-    sim::{Body, Machine, Peer, World},
+    sim::{Body, Machine, Peer, World, timeline::Timeline},
 };
 
 #[derive(Clone, PartialEq, Debug)]
@@ -74,12 +74,12 @@ pub struct Lost {
 
 impl Network {
     pub(super) fn read(
-        world: &World,
+        timeline: &Timeline,
         frame: &Frame,
         rows: &[Row],
         request: Option<&Request>,
-        is_flood: bool,
     ) -> Network {
+        let (world, is_flood) = (timeline.world(), super::is_flood(timeline));
         let groups = groups(world, rows);
         let cuts: Vec<Cut> = groups.iter().flat_map(|(_, members)| cuts(world, members)).collect();
         let clusters = distinct(groups.iter().map(|(cluster, _)| *cluster));

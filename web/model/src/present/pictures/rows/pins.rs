@@ -1,13 +1,14 @@
-//! What a lesson lights. It's never folded.
+//! What a lesson lights, and what steps are about. It's never folded.
 
 use super::{
     Contents,
+    outlook::Outlook,
     request::{Answer, Request},
     store,
 };
 use crate::{
     present::pictures::parts::{Label, label::mentions},
-    state::guide::reading::Reading,
+    state::{guide::reading::Reading, lab::steps::Step},
 };
 use engine::{
     base::Bytes,
@@ -22,9 +23,22 @@ pub(super) struct Pins {
     pub indexes: Vec<i64>,
     pub revisions: Vec<i64>,
     pub keys: Vec<Bytes>,
+    /// The axes have room up to these.
+    pub last_index: i64,
+    pub last_revision: i64,
 }
 
 impl Pins {
+    /// Adds the subjects of all steps of the action. If they don't all fit, the one that is told does.
+    pub fn add_steps(&mut self, outlook: &Outlook, told: Option<&Step>) {
+        self.indexes.extend(told.and_then(|it| it.kind.index()).map(|index| index as i64));
+        self.indexes.extend(&outlook.indexes.subjects);
+        self.revisions.extend(told.and_then(|it| it.kind.revision()));
+        self.revisions.extend(&outlook.revisions.subjects);
+        self.last_index = outlook.indexes.last;
+        self.last_revision = outlook.revisions.last;
+    }
+
     /// Returns true if a step lights other entries than that of a write which has succeeded. In blue,
     /// that write would look like the subject.
     pub fn outshine(&self, reading: &Reading, request: &Request) -> bool {
@@ -39,8 +53,9 @@ impl Pins {
     }
 
     /// On the ring, a member's name means its circle, and not an old entry that mentions it.
-    pub fn find(reading: &Reading, members: &[Contents], is_ring: bool) -> Pins {
+    pub fn find(lesson: Option<&Reading>, members: &[Contents], is_ring: bool) -> Pins {
         let mut pins = Pins::default();
+        let Some(reading) = lesson else { return pins };
         if let Some(Clause::Key { key, .. }) = reading.proven() {
             pins.keys.push(key.as_bytes().into());
         }

@@ -289,7 +289,8 @@ impl Request {
             followed.progress,
             Progress::Ended(Answer::Ok | Answer::Failure | Answer::Found { .. })
         ) {
-            followed.trails.clear();
+            // the tally names the voters, so only the way to the leader stays
+            followed.trails.retain(|(from, _)| *from == member);
         }
         (open.is_some() || followed.has_ended()).then_some(followed)
     }

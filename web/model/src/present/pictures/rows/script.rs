@@ -59,6 +59,13 @@ impl Script {
         self.past().contains(&kind)
     }
 
+    /// Returns true if its member has to turn to the leader.
+    pub fn is_at_follower(&self) -> bool {
+        self.kinds.iter().any(|kind| {
+            matches!(kind, Kind::PassedToLeader | Kind::ReadIndex | Kind::PassedOn | Kind::Needed)
+        })
+    }
+
     /// Returns true if a step so far has been about this part.
     pub fn has_reached(&self, card_id: CardId) -> bool {
         self.past().iter().any(|kind| staging(*kind).subjects.contains(&card_id))

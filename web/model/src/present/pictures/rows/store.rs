@@ -1,6 +1,8 @@
 //! The members' stores: which revisions and keys are shown, and each key's generations at each member.
 
-use super::{Blank, Capacity, Contents, Piece, Pins, Source, columns_after, fold_end, pieces};
+use super::{
+    Blank, Capacity, Contents, Piece, Pins, Source, columns_after, columns_up_to, fold_end, pieces,
+};
 use crate::{
     present::pictures::{
         inside::leases::Lease,
@@ -208,7 +210,7 @@ pub(super) fn choose(
     pins: &Pins,
     focus: &Focus,
     capacity: Capacity,
-) -> (Vec<Bytes>, Vec<Column>) {
+) -> (Vec<Bytes>, (Vec<Column>, usize)) {
     let mut keys = keys(members, source.choice, pins, focus);
     let (true, Some(store)) = (capacity.has_one_key, foremost(members)) else {
         return (keys, axis(members, source.revision, pins, focus, capacity));
@@ -224,15 +226,16 @@ pub(super) fn choose(
         Vec::from_iter(all.take(capacity.revisions))
     });
     let newest = members.iter().map(|member| member.revision(Facet::Revision)).max().unwrap_or(0);
+    let end = newest.max(pins.last_revision);
     let wanted = pins.revisions.iter().copied().chain(focus.revision);
     let mut own = BTreeSet::new();
-    for revision in wanted.filter(|it| (FIRST_CHANGE..=newest).contains(it)).chain(changes) {
+    for revision in wanted.filter(|it| (FIRST_CHANGE..=end).contains(it)).chain(changes) {
         own.insert(revision);
         if own.len() == capacity.revisions {
             break;
         }
     }
-    (keys, around(FIRST_CHANGE, newest, &Vec::from_iter(own)))
+    (keys, columns_up_to(around(FIRST_CHANGE, end, &Vec::from_iter(own)), newest))
 }
 
 /// Returns the columns: the chosen and the followed revision, the newest, the compacted one, and then more new ones.
@@ -242,14 +245,15 @@ fn axis(
     pins: &Pins,
     focus: &Focus,
     capacity: Capacity,
-) -> Vec<Column> {
+) -> (Vec<Column>, usize) {
     let newest = members.iter().map(|member| member.revision(Facet::Revision)).max().unwrap_or(0);
     let compacted = foremost(members).map(Store::compact_revision);
-    let others = [focus.revision, Some(newest), compacted];
+    let end = newest.max(pins.last_revision);
+    let others = [focus.revision, Some(end), compacted];
     let wanted: Vec<i64> =
         chosen.iter().chain(&pins.revisions).chain(others.iter().flatten()).copied().collect();
-    let folded = fold_end(FIRST_CHANGE, newest, capacity.revisions - 1, capacity.fold_step);
-    columns_after(FIRST_CHANGE, folded, newest, &wanted, capacity.revisions)
+    let folded = fold_end(FIRST_CHANGE, end, capacity.revisions - 1, capacity.fold_step);
+    columns_up_to(columns_after(FIRST_CHANGE, folded, end, &wanted, capacity.revisions), newest)
 }
 
 /// Returns the chosen key, the followed ones, those that changed last, and then the first of all.

@@ -105,7 +105,6 @@ impl Lab {
             }
         };
         self.composer = Composer { key: Some(key), ..Composer::default() };
-        self.playback.is_slowed = false;
         self.play();
 
         match classic {

@@ -72,7 +72,6 @@ impl Shortcut {
 
 impl Lab {
     pub fn take_shortcut(&mut self, shortcut: Shortcut) {
-        self.playback.is_slowed = false;
         self.play();
         match shortcut {
             Shortcut::SkipHealthInterval => {
@@ -88,7 +87,7 @@ impl Lab {
             }
             Shortcut::CampaignAfterHeartbeat(member) => self.campaign_after_heartbeat(member),
             Shortcut::ReadBehind(member) => self.read_behind(member),
-            Shortcut::NextElection => _ = self.run_to_end("run until election-started --limit=1m"),
+            Shortcut::NextElection => self.skip_wait(Wait::Election),
             Shortcut::NextTimeout(member) => {
                 _ = self.run_to_end(&format!("run until election-started {member} --limit=1m"));
             }
@@ -99,12 +98,6 @@ impl Lab {
             Shortcut::ReadAgain(client) => _ = self.run_to_end(&format!("resume c{client}")),
             Shortcut::FillSegment(member) => self.fill_segment(member),
         }
-    }
-
-    /// Stops the clock on what there is to see. The visitor's next action starts it.
-    pub(super) fn stop_here(&mut self) {
-        self.pause();
-        self.playback.resumes = true;
     }
 
     /// A heartbeat would end the pre-vote, so this starts it where the next one is furthest away.

@@ -135,6 +135,12 @@ impl Typed {
         }
     }
 
+    /// Does the same, but also counts a loop that may never end.
+    pub fn has_more(&self) -> bool {
+        self.has_rest()
+            || self.job.as_ref().is_some_and(|job| matches!(job.length, JobLength::Unbounded))
+    }
+
     /// Returns true if the order of these commands and earlier ones matters. `why`, `undo` and
     /// `cancel` are about the earlier ones as they are now.
     pub fn acts(&self, shells: &Shells, timeline: &Timeline) -> bool {
@@ -214,6 +220,7 @@ impl Lab {
             let _ = self.printer().echo(terminal, text.trim(), true);
         }
 
+        self.stepping.is_batch = self.pending.has_rest(terminal);
         let asks = commands.input.is_some();
         if asks || self.playback.playing && commands.acts(&self.shells, &self.timeline) {
             self.finish_rest(terminal);
@@ -307,8 +314,7 @@ impl Lab {
     /// While the clock is paused, lets time pass until the commands have their answers.
     pub fn pass_to_answers(&mut self) {
         for _ in 0..MOMENTS_AHEAD {
-            let is_owed = self.pending.waiting.iter().any(|it| !it.waiting.keeps_running);
-            if self.playback.playing || !is_owed || !self.step_or_stop() {
+            if self.playback.playing || !self.pending.owes_answer() || !self.step_or_stop() {
                 break;
             }
         }

@@ -1,6 +1,9 @@
-//! How a bet's result plays: which moment decides it, where it stops, and how fast each stretch plays.
+//! How a bet's result plays: which moment decides it, where it stops, and which steps get their time.
 
-use crate::state::lab::playback::Leg;
+use crate::state::lab::{
+    Excerpt, Lab,
+    pace::{Cue, duration_ms},
+};
 use engine::{
     base::Time,
     lab::{lesson::notes::Picture, script::Clause},
@@ -46,67 +49,26 @@ impl Plan {
         Plan { start: since, decisive, end: if is_proven { settled } else { last } }
     }
 
-    /// Returns the way from the playhead to the end. It's slow at each action and around the decisive event, and hurries in between.
-    pub fn legs(self, timeline: &Timeline) -> Vec<Leg> {
-        let actions = timeline.acts().iter().map(|act| act.moment);
-        let actions = actions.filter(|moment| (self.start + 1..=self.end).contains(moment));
-        let mut turns: Vec<(MomentId, Pace)> = Vec::new();
-        for moment in actions.take(ACTIONS_MAX).chain([self.decisive]) {
-            turns.push((moment, Pace::Hold));
+    /// Returns what to play: the first step, and as many as there's time for before the decisive event.
+    pub fn excerpt(self, lab: &Lab) -> Excerpt {
+        let timeline = lab.timeline();
+        let steps =
+            lab.steps().after(self.start).iter().take_while(|step| step.moment <= self.decisive);
+        let mut cues = Vec::from_iter(steps.filter(|step| step.is_told(None)).map(Cue::of));
+        cues.retain(|cue| cue.at < time(timeline, self.decisive));
+        cues.push(Cue::at(time(timeline, self.decisive)));
+        cues.dedup_by_key(|cue| cue.at);
+        // a short while before the first command has nothing to show
+        let start = time(timeline, self.start);
+        if cues[0].at.since(start) > AFTERMATH {
+            cues.insert(0, Cue::of_wait(start));
         }
-        let cause = first_cause(timeline, self.decisive, self.start);
-        turns.extend((cause < self.decisive).then_some((cause, Pace::LeadIn)));
-        turns.sort();
-        turns.dedup_by_key(|(moment, _)| *moment);
 
-        let mut way = Way { timeline, at: timeline.cursor(), legs: Vec::new() };
-        for (at, &(moment, pace)) in turns.iter().enumerate() {
-            let next = turns.get(at + 1).map_or(self.end, |(next, _)| *next);
-            way.go(moment, Pace::Hurry);
-            let until =
-                if pace == Pace::LeadIn { next } else { moment_after(timeline, moment, AFTERMATH) };
-            way.go(until.min(next), pace);
+        cues.drain(1..cues.len().saturating_sub(MAX_CUES).max(1));
+        while cues.len() > 2 && duration_ms(&cues, time(timeline, self.end)) > MAX_RESULT_MS {
+            cues.remove(1);
         }
-        way.go(self.end, Pace::Hurry);
-        way.legs
-    }
-}
-
-/// At one moment, the earlier of these wins.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum Pace {
-    /// The messages that lead to the decisive event.
-    LeadIn,
-    /// What has just happened stays in sight.
-    Hold,
-    /// Only timers run.
-    Hurry,
-}
-
-impl Pace {
-    /// Returns the real milliseconds that so many virtual ones take.
-    fn real_ms(self, virtual_ms: f64) -> f64 {
-        match self {
-            Pace::LeadIn => (virtual_ms * 40.0).clamp(1500.0, 4000.0),
-            Pace::Hold => 1300.0,
-            Pace::Hurry => (virtual_ms * 20.0).clamp(1.0, 1500.0),
-        }
-    }
-}
-
-struct Way<'a> {
-    timeline: &'a Timeline,
-    at: MomentId,
-    legs: Vec<Leg>,
-}
-
-impl Way<'_> {
-    fn go(&mut self, end: MomentId, pace: Pace) {
-        if end > self.at {
-            let span = time(self.timeline, end).since(time(self.timeline, self.at));
-            self.legs.push(Leg { end, real_ms: pace.real_ms(span.us() as f64 / 1000.0) });
-            self.at = end;
-        }
+        Excerpt { cues, end: self.end }
     }
 }
 
@@ -118,20 +80,6 @@ fn time(timeline: &Timeline, moment: MomentId) -> Time {
 fn moment_after(timeline: &Timeline, moment: MomentId, span: Time) -> MomentId {
     let due = time(timeline, moment) + span;
     (timeline.moments().partition_point(|it| it.at < due) as MomentId).min(timeline.head())
-}
-
-/// Follows the causes of a moment back to an action or a timer, but not beyond `start`.
-fn first_cause(timeline: &Timeline, mut moment: MomentId, start: MomentId) -> MomentId {
-    while let Some(effect) = timeline.moment(moment)
-        && effect.cause < moment
-        && effect.at.since(time(timeline, effect.cause)) < TIMER_MIN
-    {
-        if effect.cause < start {
-            return start;
-        }
-        moment = effect.cause;
-    }
-    moment
 }
 
 /// Returns a moment after `before` at which a clause becomes true, if it's false there and true at `after`.
@@ -163,7 +111,6 @@ fn turning_point(
 
 /// After an event, the other members need this long to do the same or to hear of it.
 const AFTERMATH: Time = Time::from_ms(60);
-/// No message or fsync usually takes this long, and no timer is shorter.
-const TIMER_MIN: Time = Time::from_ms(90);
-/// Of a longer list of commands, only the first ones get a pause.
-const ACTIONS_MAX: usize = 4;
+/// A result with many commands would take minutes if each step got its time.
+const MAX_RESULT_MS: f64 = 13_000.0;
+const MAX_CUES: usize = 8;

@@ -1,0 +1,126 @@
+//! What the layout knows of an action in advance. A picture is laid out once for all steps of an
+//! action, so that nothing has to make room while messages travel.
+
+use crate::state::lab::{
+    Lab,
+    steps::{Step, StepKind},
+    survey::recent_acts,
+};
+use engine::{
+    base::{ClientId, MachineId},
+    lab::script::TERMINAL,
+    sim::{Action, MomentId, timeline::Timeline},
+};
+
+/// An action with more new entries or revisions is a load, under which the columns scroll.
+const MAX_NEW_COLUMNS: i64 = 3;
+const SEARCHED_STEPS: usize = 100;
+
+#[derive(Clone, Default, PartialEq, Eq, Debug)]
+pub struct Outlook {
+    /// The member of your request, if that's open during the action or has failed before.
+    pub asked: Option<MachineId>,
+    /// The member of the action's request, whoever has sent it.
+    pub endpoint: Option<MachineId>,
+    /// The last leader and the one before it.
+    pub leaders: Vec<MachineId>,
+    pub has_election: bool,
+    /// The member whose log is repaired.
+    pub repaired: Option<MachineId>,
+    /// The order of the rows from before a reconnection, or else empty.
+    pub order: Vec<MachineId>,
+    pub indexes: AxisOutlook,
+    pub revisions: AxisOutlook,
+}
+
+#[derive(Clone, Default, PartialEq, Eq, Debug)]
+pub struct AxisOutlook {
+    /// The numbers that steps are about.
+    pub subjects: Vec<i64>,
+    /// The axis has room up to this number.
+    pub last: i64,
+}
+
+impl Outlook {
+    /// Without `looks_ahead`, only the recording counts, so that a picture can't give a bet away.
+    pub fn new(lab: &Lab, looks_ahead: bool) -> Outlook {
+        let recorded = lab.action_steps();
+        let foreseen = if looks_ahead { lab.foreseen_steps() } else { &[] };
+        let steps = Vec::from_iter(recorded.iter().chain(foreseen));
+        let find = |is_it: fn(&StepKind) -> bool| {
+            steps.iter().find(|it| is_it(&it.kind)).map(|it| it.member)
+        };
+
+        let last_sent = |is_its: fn(ClientId) -> bool| {
+            let sent = steps
+                .iter()
+                .rfind(|it| matches!(it.kind, StepKind::Sent { client } if is_its(client)));
+            sent.map(|step| step.member)
+        };
+
+        let is_election = |step: &&Step| matches!(step.kind, StepKind::Elected { .. });
+        let earlier = lab.steps().elections(recorded[0].moment);
+        let elections = earlier.chain(steps.iter().copied().filter(is_election));
+        let mut leaders = Vec::from_iter(elections.rev().take(2).map(|step| step.member));
+        leaders.dedup();
+
+        Outlook {
+            asked: last_sent(|client| client == TERMINAL)
+                .or_else(|| still_asked(lab, recorded[0].moment)),
+            endpoint: last_sent(|_| true),
+            leaders,
+            has_election: steps.iter().any(is_election),
+            repaired: find(|it| matches!(it, StepKind::Dropped { .. }))
+                .or(find(|it| matches!(it, StepKind::CaughtUp { .. }))),
+            order: order_before_reconnecting(lab.timeline()),
+            indexes: AxisOutlook::new(
+                &steps,
+                |it| it.index().map(|it| it as i64),
+                |it| it.last_index as i64,
+            ),
+            revisions: AxisOutlook::new(&steps, StepKind::revision, |it| it.revision),
+        }
+    }
+}
+
+impl AxisOutlook {
+    fn new(
+        steps: &[&Step],
+        subject: fn(&StepKind) -> Option<i64>,
+        extent: fn(&Step) -> i64,
+    ) -> AxisOutlook {
+        let last = steps.iter().map(|step| extent(step)).max().unwrap_or(0);
+        if last - extent(steps[0]) > MAX_NEW_COLUMNS {
+            return AxisOutlook::default();
+        }
+        AxisOutlook {
+            subjects: steps.iter().filter_map(|step| subject(&step.kind)).collect(),
+            last,
+        }
+    }
+}
+
+/// Returns the member of your last request before a moment, unless that has succeeded by then.
+fn still_asked(lab: &Lab, moment: MomentId) -> Option<MachineId> {
+    let earlier = lab.steps().up_to(moment).iter().rev().take(SEARCHED_STEPS);
+    let mut open = earlier.take_while(|step| step.kind != StepKind::Answered { client: TERMINAL });
+    open.find(|step| step.kind == StepKind::Sent { client: TERMINAL }).map(|step| step.member)
+}
+
+/// If the last action has reconnected the network, returns the members side by side as they were.
+fn order_before_reconnecting(timeline: &Timeline) -> Vec<MachineId> {
+    let mut actions = recent_acts(timeline).map(|act| &act.action);
+    if actions.next() != Some(&Action::Heal) {
+        return Vec::new();
+    }
+
+    let cuts = actions
+        .take_while(|action| **action != Action::Heal)
+        .filter(|action| matches!(action, Action::Partition { .. } | Action::Isolate { .. }));
+    let members = || timeline.world().machine_ids();
+    let mut order = Vec::from_iter(members());
+    order.sort_by_key(|id| {
+        members().find(|other| other == id || !cuts.clone().any(|cut| cut.silences(*id, *other)))
+    });
+    order
+}

@@ -1,0 +1,177 @@
+//! Auto speed: turns steps into times. A run plays slowly where something happens, and quickly
+//! where only timers run. That decides when the page shows a moment, and never what the engine does.
+//!
+//! ```text
+//! step ─ slow motion ─┬───── wait ─────┬─ lead-in ─ next step
+//! ```
+
+use super::steps::{Rank, Refusal, Step, StepKind};
+use engine::{base::Time, lab::insight::story};
+
+/// Virtual milliseconds in a real one, while there's no step to show.
+pub const USUAL_RATE: f64 = 1.0 / 20.0;
+/// In slow motion, a message takes about a second.
+const SLOWDOWN: f64 = 55.0;
+/// Real times, in milliseconds. A headline can't be read in less than the first one.
+const BRIEF_MS: f64 = 1650.0;
+const ACTION_MS: f64 = 1900.0;
+const ROUND_TRIP_MS: f64 = 2500.0;
+const LONG_MS: f64 = 4500.0;
+/// Of a fault's or a repair's time, the picture gets this much to make room.
+const ROOM_MS: f64 = 800.0;
+/// A wait takes this many times as long as in the cluster, within these limits.
+const WAIT_SLOWDOWN: f64 = 2.5;
+const MIN_WAIT_MS: f64 = 400.0;
+const MAX_WAIT_MS: f64 = 3000.0;
+/// Steps that are closer than this have no wait between them.
+const NEAR: Time = Time::from_ms(150);
+/// An action may only be noticed when the second heartbeat is due.
+const NEAR_ACTION: Time = Time::from_ms(260);
+const ONE_WAY: Time = Time::from_ms(20);
+/// Before a wait, a step's messages get this long to go there and back.
+const AFTERMATH: Time = Time::from_ms(45);
+/// A wait ends this long before the event begins.
+pub const LEAD_IN: Time = Time::from_ms(8);
+/// A step of a story rests for this long, and for each of its English words.
+const LOOK_MS: f64 = 1000.0;
+const WORD_MS: f64 = 180.0;
+
+/// A stretch of virtual time that passes at one rate.
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub struct Leg {
+    /// `None` if it lasts until the next step, whenever that comes.
+    pub until: Option<Time>,
+    /// Virtual milliseconds in a real one.
+    pub rate: f64,
+    pub motion: Motion,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Motion {
+    Slow,
+    /// This much time passes in a hurry.
+    Wait(Time),
+    LeadIn,
+    Usual,
+}
+
+impl Leg {
+    pub const USUAL: Leg = Leg { until: None, rate: USUAL_RATE, motion: Motion::Usual };
+}
+
+/// When a step begins, and what there is to see in it.
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub struct Cue {
+    pub at: Time,
+    kind: CueKind,
+}
+
+#[derive(Clone, Copy, PartialEq, Debug)]
+enum CueKind {
+    /// They take between the first and the second number of real milliseconds.
+    Messages(f64, f64),
+    /// The picture changes at once, and then nothing matters until the last message.
+    Change,
+    Timers,
+}
+
+impl Cue {
+    pub fn at(at: Time) -> Cue {
+        Cue { at, kind: CueKind::Messages(BRIEF_MS, ROUND_TRIP_MS) }
+    }
+
+    pub fn of_wait(at: Time) -> Cue {
+        Cue { at, kind: CueKind::Timers }
+    }
+
+    #[expect(clippy::wildcard_enum_match_arm, reason = "the usual time suits any other step")]
+    pub fn of(step: &Step) -> Cue {
+        use StepKind::*;
+        let kind = match step.kind {
+            Started { .. }
+            | Silence { .. }
+            | SteppedDown
+            | Refused { why: Refusal::VoteLease, .. } => CueKind::Timers,
+            Request(_) => CueKind::Messages(ACTION_MS, ACTION_MS),
+            HeartbeatLost => CueKind::Messages(BRIEF_MS, BRIEF_MS),
+            Confirming { .. } => CueKind::Messages(ROUND_TRIP_MS, ROUND_TRIP_MS),
+            Proposed | Follows { .. } | Mismatch { .. } => {
+                CueKind::Messages(2.0 * BRIEF_MS, LONG_MS)
+            }
+            Dropped { .. } | Compacted { .. } | Elected { .. } | Unsynced { .. } | LeaseExpired => {
+                CueKind::Messages(ROUND_TRIP_MS, LONG_MS)
+            }
+            _ if step.rank == Rank::Action => CueKind::Change,
+            _ => return Cue::at(step.at),
+        };
+        Cue { at: step.at, kind }
+    }
+}
+
+/// Returns how time passes `now`, between a step and the next one, if that's known.
+pub fn leg(step: Cue, next: Option<Time>, may_hurry: bool, now: Time) -> Leg {
+    let stretch = |from: Time, to: Time, real_ms: f64, motion| Leg {
+        until: Some(to),
+        rate: millis(to.since(from)) / real_ms,
+        motion,
+    };
+    let reach = if step.kind == CueKind::Change { NEAR_ACTION } else { NEAR };
+    let near = next.filter(|next| next.since(step.at) <= reach);
+    let hurries_to = if may_hurry && near.is_none() { next } else { None };
+    let is_all_wait = step.kind == CueKind::Timers && hurries_to.is_some();
+    let end = if is_all_wait { step.at } else { near.unwrap_or(step.at + AFTERMATH) };
+
+    if now < end {
+        // messages that are already on their way almost stand still while the room changes
+        let last_way = end.since(ONE_WAY).max(step.at + Time(end.since(step.at).us() / 10));
+        let (from, to, real_ms) = match step.kind {
+            CueKind::Messages(min, max) => {
+                (step.at, end, (millis(end.since(step.at)) * SLOWDOWN).clamp(min, max))
+            }
+            CueKind::Change if last_way == step.at => (step.at, end, ACTION_MS),
+            CueKind::Change if now < last_way => (step.at, last_way, ROOM_MS),
+            CueKind::Change => (last_way, end, ACTION_MS - ROOM_MS),
+            CueKind::Timers => (step.at, end, BRIEF_MS),
+        };
+        return stretch(from, to, real_ms, Motion::Slow);
+    }
+
+    let Some(wait_end) = hurries_to.map(|next| next.since(LEAD_IN)) else { return Leg::USUAL };
+    if now >= wait_end {
+        return Leg { motion: Motion::LeadIn, ..Leg::USUAL };
+    }
+    let span = wait_end.since(end);
+    let min_ms = if is_all_wait { BRIEF_MS } else { MIN_WAIT_MS };
+    stretch(
+        end,
+        wait_end,
+        (millis(span) * WAIT_SLOWDOWN).clamp(min_ms, MAX_WAIT_MS),
+        Motion::Wait(span),
+    )
+}
+
+/// Returns the real time from the first of these cues to `end`, if every wait hurries.
+pub fn duration_ms(cues: &[Cue], end: Time) -> f64 {
+    let mut total_ms = 0.0;
+    for (at, cue) in cues.iter().enumerate() {
+        let next = cues.get(at + 1).map_or(end, |next| next.at);
+        let mut now = cue.at;
+        while now < next {
+            let Leg { until, rate, .. } = leg(*cue, Some(next), true, now);
+            let until = until.unwrap_or(next);
+            total_ms += millis(until.since(now)) / rate;
+            now = until;
+        }
+    }
+    total_ms
+}
+
+/// Returns how long a story that plays by itself rests on a step. Its clock is stopped there, and
+/// the longer sentence is shown too.
+pub fn reading_ms(step: &story::Step) -> f64 {
+    LOOK_MS + WORD_MS * step.headline.split(' ').chain(step.text.split(' ')).count() as f64
+}
+
+fn millis(span: Time) -> f64 {
+    span.us() as f64 / 1000.0
+}

@@ -1,0 +1,255 @@
+//! Finds what happens between members: elections, the end of a leadership, and the repair of a log.
+
+#![expect(clippy::wildcard_enum_match_arm, reason = "it picks its steps out of all decisions")]
+
+use super::{Refusal, StepKind, reader::Findings};
+use engine::{
+    base::{Index, MachineId, Term, Time},
+    etcd::{
+        raft::{
+            self, MessageType,
+            trace::{Append, Ballot, Election, Log, Role, Transfer},
+        },
+        server::{
+            self,
+            trace::{Boot, Membership, Snapshot},
+        },
+    },
+    sim::{
+        Event, Loss, Moment, PacketKind, Peer,
+        trace::{Machine, What},
+    },
+};
+use std::collections::BTreeMap;
+
+#[derive(Clone, Default)]
+pub(super) struct ConsensusReader {
+    members: BTreeMap<MachineId, MemberNotes>,
+    /// The term of the last election that was won.
+    term: Term,
+    committed: Index,
+    /// The last entry that has changed the members.
+    reconfigured: Index,
+}
+
+#[derive(Clone, Default)]
+struct MemberNotes {
+    is_down: bool,
+    is_leader: bool,
+    is_pre_candidate: bool,
+    /// When it last heard a leader, and which one, until that's overdue.
+    heard: Option<(Time, MachineId)>,
+    /// It has missed messages of the leader, and has had none since.
+    is_away: bool,
+    /// It's back, and has caught up once it has this entry.
+    owed: Option<Index>,
+    voters: Vec<MachineId>,
+}
+
+impl ConsensusReader {
+    pub fn read(&mut self, moment: &Moment, heartbeat: Time, found: &mut Findings) {
+        let sender = match moment.event {
+            Event::Deliver { from: Peer::Member(from), .. } => Some(from),
+            _ => None,
+        };
+        let of_event = self.read_event(moment, heartbeat);
+
+        for trace in &moment.traces {
+            let member = trace.member;
+            let kind = match &trace.what {
+                What::Server(server::Trace::Raft(decision)) => {
+                    self.read_raft(member, sender, decision)
+                }
+                What::Server(decision) => self.read_server(member, decision),
+                What::Machine(Machine::CrashLost { .. } | Machine::Died(_) | Machine::Exited) => {
+                    *self.notes(member) = MemberNotes { is_down: true, ..MemberNotes::default() };
+                    None
+                }
+                _ => None,
+            };
+            found.extend(kind.map(|kind| (member, kind)));
+        }
+        found.extend(of_event);
+    }
+
+    fn notes(&mut self, member: MachineId) -> &mut MemberNotes {
+        self.members.entry(member).or_default()
+    }
+
+    /// Follows the leader's messages. No decision says that one didn't come.
+    fn read_event(&mut self, moment: &Moment, heartbeat: Time) -> Option<(MachineId, StepKind)> {
+        use MessageType::{App, Heartbeat};
+        match moment.event {
+            Event::Lost {
+                from: Peer::Member(from),
+                to: Peer::Member(to),
+                kind: PacketKind::Raft(kind @ (Heartbeat | App)),
+                why: Loss::Cut,
+                ..
+            } => {
+                // a follower of another leader misses nothing
+                let notes = self.notes(to);
+                notes.is_away |= notes.heard.is_none_or(|(_, leader)| leader == from);
+                (kind == Heartbeat).then_some((from, StepKind::HeartbeatLost))
+            }
+            Event::Deliver {
+                from: Peer::Member(leader),
+                to: Peer::Member(to),
+                kind: PacketKind::Raft(Heartbeat | App),
+                ..
+            } if !is_turned_away(moment) => {
+                let committed = self.committed;
+                let notes = self.notes(to);
+                notes.heard = Some((moment.at, leader));
+                if !std::mem::take(&mut notes.is_away) {
+                    return None;
+                }
+                notes.owed = Some(committed);
+                Some((to, StepKind::Follows { leader }))
+            }
+            Event::Tick { member } => {
+                // the network's jitter is much less than half an interval
+                let is_overdue = |(at, _): &mut (Time, MachineId)| {
+                    moment.at.since(*at).us() > heartbeat.us() * 3 / 2
+                };
+                let notes = self.notes(member);
+                let (_, leader) = notes.heard.take_if(is_overdue)?;
+                notes.is_away = true;
+                Some((member, StepKind::Silence { is_leader_down: self.notes(leader).is_down }))
+            }
+            _ => None,
+        }
+    }
+
+    fn read_server(&mut self, member: MachineId, decision: &server::Trace) -> Option<StepKind> {
+        match *decision {
+            server::Trace::Boot(ref boot) => {
+                let is_away = matches!(boot, Boot::Restarted { .. } | Boot::Joining);
+                *self.notes(member) = MemberNotes { is_away, ..MemberNotes::default() };
+                None
+            }
+            server::Trace::Snapshot(Snapshot::SnapshotApplied { index, .. }) => {
+                self.notes(member).owed = None;
+                Some(StepKind::CaughtUp { index, by_snapshot: true })
+            }
+            server::Trace::Membership(
+                Membership::AppliedConfChange { index, .. }
+                | Membership::AppliedConfChangeV2 { index, .. },
+            ) if index > self.reconfigured => {
+                self.reconfigured = index;
+                // the founding members are added before the first election
+                (self.term > 0).then_some(StepKind::Reconfigured { index })
+            }
+            _ => None,
+        }
+    }
+
+    fn read_raft(
+        &mut self,
+        member: MachineId,
+        sender: Option<MachineId>,
+        decision: &raft::Trace,
+    ) -> Option<StepKind> {
+        match *decision {
+            raft::Trace::Role(ref role) => self.read_role(member, role),
+            raft::Trace::Election(ref election) => self.read_vote(member, sender, election),
+            raft::Trace::Transfer(
+                Transfer::TimeoutNowSent { .. } | Transfer::TimeoutNowSentAtOnce { .. },
+            ) => Some(StepKind::HandsOver),
+            raft::Trace::Log(Log::CommitAdvanced { to, .. }) => {
+                self.committed = to;
+                None
+            }
+            raft::Trace::Log(Log::ConflictFound { index, .. }) => Some(StepKind::Dropped { index }),
+            raft::Trace::Append(Append::AppendRejected { ours, prev, .. }) => {
+                self.notes(member).owed.get_or_insert(prev.index);
+                Some(StepKind::Mismatch { index: prev.index, is_missing: ours == 0 })
+            }
+            raft::Trace::Append(Append::AppendAccepted { prev, last, .. }) => {
+                let owed = self.notes(member).owed.take_if(|owed| last >= *owed)?;
+                (prev.index < owed)
+                    .then_some(StepKind::CaughtUp { index: last, by_snapshot: false })
+            }
+            _ => None,
+        }
+    }
+
+    fn read_role(&mut self, member: MachineId, decision: &Role) -> Option<StepKind> {
+        let notes = self.members.entry(member).or_default();
+        match *decision {
+            // a campaign for a term that already has its leader can't change anything
+            Role::BecamePreCandidate { term, .. } => {
+                notes.is_pre_candidate = true;
+                notes.heard = None;
+                (term >= self.term).then_some(StepKind::PreVote)
+            }
+            Role::BecameCandidate { term, .. } => {
+                let has_pre_votes = notes.is_pre_candidate;
+                *notes = MemberNotes::default();
+                (term > self.term).then_some(StepKind::Candidate { term, has_pre_votes })
+            }
+            Role::BecameLeader { term, .. } => {
+                let voters = std::mem::take(notes).voters;
+                notes.is_leader = true;
+                self.term = term;
+                // those that hear the new leader at once weren't away from it
+                for notes in self.members.values_mut() {
+                    notes.is_away = false;
+                }
+                Some(StepKind::Elected { term, voters })
+            }
+            Role::HigherTerm { theirs, .. } if notes.is_leader => {
+                Some(StepKind::Deposed { term: theirs })
+            }
+            Role::SteppedDown { .. } => Some(StepKind::SteppedDown),
+            Role::BecameFollower { .. } => {
+                notes.is_leader = false;
+                notes.is_pre_candidate = false;
+                None
+            }
+            _ => None,
+        }
+    }
+
+    fn read_vote(
+        &mut self,
+        member: MachineId,
+        sender: Option<MachineId>,
+        decision: &Election,
+    ) -> Option<StepKind> {
+        let why = match *decision {
+            Election::VoteReceived {
+                id, from, kind: MessageType::VoteResp, granted: true, ..
+            } => {
+                let voter = if from == id { member } else { sender? };
+                let voters = &mut self.notes(member).voters;
+                if !voters.contains(&voter) {
+                    voters.push(voter);
+                }
+                return None;
+            }
+            Election::VoteIgnored { .. } => Refusal::VoteLease,
+            Election::VoteRejected { ballot: Ballot { last, theirs, .. } }
+                if (last.term, last.index) > (theirs.term, theirs.index) =>
+            {
+                Refusal::NewerLog
+            }
+            Election::VoteRejected { .. } => Refusal::Taken,
+            _ => return None,
+        };
+        Some(StepKind::Refused { candidate: sender?, why })
+    }
+}
+
+/// Returns true if the message of a moment comes from a leader that its receiver doesn't accept.
+fn is_turned_away(moment: &Moment) -> bool {
+    moment.traces.iter().any(|trace| {
+        matches!(
+            trace.raft(),
+            Some(raft::Trace::Role(Role::LowerTerm { .. } | Role::OldLeaderAnswered { .. }))
+        ) || matches!(
+            trace.what,
+            What::Server(server::Trace::Membership(Membership::RejectedRemoved { .. }))
+        )
+    })
+}

@@ -1,0 +1,289 @@
+//! What can happen in a step. “It” is the step's member.
+
+use engine::{
+    base::{ClientId, Index, MachineId, NodeId, Term},
+    sim::check::Property,
+};
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum StepKind {
+    // Actions. A process can also end by itself.
+    Started {
+        members: u64,
+    },
+    Crashed,
+    Restarted,
+    Fault(String),
+    Request(String),
+    /// A repair or a setting.
+    Command(String),
+
+    // The newest request.
+    /// The client has chosen it for the request.
+    Sent {
+        client: ClientId,
+    },
+    NoLeader,
+    Forwarded,
+    /// The whole way through Raft, for a request that is about what happens afterwards.
+    Proposed,
+    Appended {
+        index: Index,
+    },
+    Synced {
+        index: Index,
+    },
+    Committed {
+        index: Index,
+    },
+    /// There's no revision if no key has changed.
+    Applied {
+        index: Index,
+        revision: Option<i64>,
+    },
+    Flushed {
+        index: Index,
+    },
+    AsksReadIndex,
+    Confirming {
+        index: Index,
+    },
+    Confirmed {
+        index: Index,
+    },
+    /// It gives a read index without asking the others.
+    Trusted {
+        index: Index,
+    },
+    Behind {
+        index: Index,
+    },
+    Served {
+        index: Index,
+    },
+    ServedLocally,
+    Answered {
+        client: ClientId,
+    },
+    Failed {
+        client: ClientId,
+    },
+
+    // Who leads.
+    HeartbeatLost,
+    /// A heartbeat is overdue at it.
+    Silence {
+        is_leader_down: bool,
+    },
+    PreVote,
+    Candidate {
+        term: Term,
+        has_pre_votes: bool,
+    },
+    Refused {
+        candidate: MachineId,
+        why: Refusal,
+    },
+    Elected {
+        term: Term,
+        voters: Vec<MachineId>,
+    },
+    /// It has heard from no majority.
+    SteppedDown,
+    /// It was a leader, and has seen this higher term.
+    Deposed {
+        term: Term,
+    },
+    HandsOver,
+    Reconfigured {
+        index: Index,
+    },
+
+    // A member that was away.
+    Follows {
+        leader: MachineId,
+    },
+    /// It rejects entries, because it lacks the one before them or has another one there.
+    Mismatch {
+        index: Index,
+        is_missing: bool,
+    },
+    /// It drops its entries from this index on.
+    Dropped {
+        index: Index,
+    },
+    SnapshotSent {
+        to: NodeId,
+        index: Index,
+    },
+    CaughtUp {
+        index: Index,
+        by_snapshot: bool,
+    },
+
+    // Watchers.
+    Watching {
+        client: ClientId,
+    },
+    Unsynced {
+        client: ClientId,
+        start: i64,
+    },
+    Notified {
+        client: ClientId,
+        events: u64,
+        has_caught_up: bool,
+    },
+    Received {
+        client: ClientId,
+    },
+    /// A client has learned that a compaction ended its watcher.
+    WatcherCancelled {
+        client: ClientId,
+        compact_revision: i64,
+    },
+    /// A watch that had lost its connection goes on from the revision `start`.
+    WatchResumed {
+        client: ClientId,
+        start: i64,
+    },
+    Victim,
+
+    // Leases and storage.
+    LeaseExpired,
+    LeaseRevoked {
+        keys: u64,
+    },
+    LeasesRestarted,
+    Compacted {
+        revision: i64,
+    },
+    SegmentCut,
+
+    Violated(Property),
+}
+
+/// Why a member doesn't give its vote or its pre-vote.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Refusal {
+    NewerLog,
+    /// Its vote in that term has gone to another member, or that term has a leader.
+    Taken,
+    /// It has heard from a leader within the election timeout, or leads itself.
+    VoteLease,
+}
+
+impl StepKind {
+    /// Returns true for what's worth a tick on the slider, and an announcement to screen readers.
+    pub fn is_landmark(&self) -> bool {
+        use StepKind::*;
+        self.command().is_some()
+            || self.is_loss()
+            || matches!(
+                self,
+                Crashed
+                    | Restarted
+                    | Elected { .. }
+                    | SteppedDown
+                    | Dropped { .. }
+                    | SnapshotSent { .. }
+                    | WatchResumed { .. }
+                    | LeasesRestarted
+                    | SegmentCut
+                    | Violated(_)
+            )
+    }
+
+    /// Returns true for what you may want to prevent, so that time mustn't hurry towards it.
+    pub fn is_loss(&self) -> bool {
+        use StepKind::*;
+        matches!(self, Failed { .. } | LeaseExpired | WatcherCancelled { .. } | Victim)
+    }
+
+    /// Returns true for the steps towards an election. They recur for as long as a fault lasts.
+    pub fn is_unrest(&self) -> bool {
+        use StepKind::*;
+        matches!(self, HeartbeatLost | Silence { .. } | PreVote | Candidate { .. } | Refused { .. })
+    }
+
+    /// Returns true for the steps of a request in a healthy cluster.
+    pub fn is_routine(&self) -> bool {
+        use StepKind::*;
+        matches!(
+            self,
+            Request(_)
+                | Sent { .. }
+                | Forwarded
+                | Proposed
+                | Appended { .. }
+                | Synced { .. }
+                | Committed { .. }
+                | Applied { .. }
+                | Flushed { .. }
+                | AsksReadIndex
+                | Confirming { .. }
+                | Confirmed { .. }
+                | Trusted { .. }
+                | Served { .. }
+                | ServedLocally
+                | Answered { .. }
+                | Watching { .. }
+                | Unsynced { .. }
+                | Notified { .. }
+                | Received { .. }
+                | Compacted { .. }
+                | SegmentCut
+                | LeaseRevoked { .. }
+        )
+    }
+
+    /// Returns the command that is all there is to say. It's the same in every language.
+    pub fn command(&self) -> Option<&str> {
+        use StepKind::*;
+        if let Fault(line) | Request(line) | Command(line) = self { Some(line) } else { None }
+    }
+
+    /// Returns the entry that the sentence names.
+    pub fn index(&self) -> Option<Index> {
+        use StepKind::*;
+        let (Appended { index }
+        | Synced { index }
+        | Committed { index }
+        | Applied { index, .. }
+        | Flushed { index }
+        | Confirming { index }
+        | Confirmed { index }
+        | Trusted { index }
+        | Behind { index }
+        | Served { index }
+        | Reconfigured { index }
+        | Mismatch { index, .. }
+        | Dropped { index }
+        | CaughtUp { index, .. }) = *self
+        else {
+            return None;
+        };
+        Some(index)
+    }
+
+    /// Returns the revision that the sentence names.
+    pub fn revision(&self) -> Option<i64> {
+        use StepKind::*;
+        let (Applied { revision: Some(revision), .. }
+        | Compacted { revision }
+        | Unsynced { start: revision, .. }) = *self
+        else {
+            return None;
+        };
+        Some(revision)
+    }
+
+    /// Returns true if both are the same thing, whatever their members and numbers are.
+    pub fn is_like(&self, other: &StepKind) -> bool {
+        if let (StepKind::Refused { why, .. }, StepKind::Refused { why: other, .. }) = (self, other)
+        {
+            return why == other;
+        }
+        std::mem::discriminant(self) == std::mem::discriminant(other)
+    }
+}

@@ -1,0 +1,184 @@
+//! The steps of a run. A step is a stretch of the recording that one short sentence can tell.
+//!
+//! ```text
+//! moments  ····│········│·································│·····│······│·······
+//! steps        crash n1  timers run                        pre-vote vote  n3 leads
+//! ```
+//!
+//! A step begins at the decision that makes its sentence true, and lasts until the next one. The
+//! pace, the headline, the trail, the layout and the guides all go by this one list.
+
+mod consensus;
+mod kind;
+mod reader;
+mod request;
+mod watch;
+mod words;
+
+pub use kind::{Refusal, StepKind};
+pub(crate) use watch::new_watcher;
+pub use words::StepWords;
+
+use engine::{
+    base::{Index, MachineId, Time},
+    sim::{MomentId, timeline::Timeline},
+};
+use reader::StepReader;
+use std::cell::OnceCell;
+
+/// A forecast outlasts a client's timeout, unless the cluster is busy.
+const FORECAST_SPAN: Time = Time::from_ms(6000);
+const FORECAST_MOMENTS: MomentId = 1500;
+/// A step this close to its end needs a new forecast, which has the step after it.
+const FORECAST_MARGIN: Time = Time::from_ms(150);
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Step {
+    pub moment: MomentId,
+    pub at: Time,
+    /// The member that it's about, or `NOWHERE`.
+    pub member: MachineId,
+    pub kind: StepKind,
+    pub rank: Rank,
+    /// The end of the newest leader's log and the newest revision, so far.
+    pub last_index: Index,
+    pub revision: i64,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Rank {
+    /// A command has caused it. The steps up to the next such one are its consequences.
+    Action,
+    Main,
+    /// It's only told inside its member.
+    Inner,
+    /// It belongs to an earlier step, mostly as the same thing at another member.
+    Joined,
+}
+
+impl Step {
+    /// Returns true if it gets a sentence and time of its own, while this member is open.
+    pub fn is_told(&self, opened: Option<MachineId>) -> bool {
+        match self.rank {
+            Rank::Action | Rank::Main => true,
+            Rank::Inner => opened == Some(self.member),
+            Rank::Joined => false,
+        }
+    }
+}
+
+/// The steps of a timeline. Each moment is examined once.
+#[derive(Default)]
+pub struct Steps {
+    recorded: Vec<Step>,
+    /// Where in `recorded` each action is, and each election that was won.
+    actions: Vec<usize>,
+    elections: Vec<usize>,
+    reader: StepReader,
+    forecast: OnceCell<Forecast>,
+}
+
+/// What will happen if no one acts. Only the pace and the layout may know that.
+pub(super) struct Forecast {
+    pub steps: Vec<Step>,
+    pub end: Time,
+}
+
+impl Steps {
+    pub fn new(timeline: &Timeline) -> Steps {
+        let mut steps = Steps::default();
+        steps.update(timeline);
+        steps
+    }
+
+    /// Examines the new moments. Another branch needs new `Steps`.
+    pub fn update(&mut self, timeline: &Timeline) {
+        if self.reader.next_moment > timeline.head() + 1 {
+            *self = Steps::default();
+        }
+
+        let known = self.recorded.len();
+        for moment in &timeline.moments()[self.reader.next_moment as usize..] {
+            self.reader.read(timeline, moment, &mut self.recorded);
+        }
+
+        for (at, step) in self.recorded.iter().enumerate().skip(known) {
+            if step.rank == Rank::Action {
+                self.actions.push(at);
+            } else if let StepKind::Elected { .. } = step.kind {
+                self.elections.push(at);
+            }
+            let is_beyond =
+                |it: &Forecast| step.rank == Rank::Main && step.at + FORECAST_MARGIN > it.end;
+            if step.rank == Rank::Action || self.forecast.get().is_some_and(is_beyond) {
+                self.forecast.take();
+            }
+        }
+    }
+
+    /// Returns all steps, including those after the playhead.
+    pub fn all(&self) -> &[Step] {
+        &self.recorded
+    }
+
+    pub fn up_to(&self, moment: MomentId) -> &[Step] {
+        &self.recorded[..self.recorded.partition_point(|step| step.moment <= moment)]
+    }
+
+    pub fn after(&self, moment: MomentId) -> &[Step] {
+        &self.recorded[self.up_to(moment).len()..]
+    }
+
+    pub fn at(&self, moment: MomentId) -> &[Step] {
+        let steps = self.up_to(moment);
+        &steps[steps.partition_point(|step| step.moment < moment)..]
+    }
+
+    /// Returns the last action up to a moment, and all its recorded consequences. The cluster's
+    /// start counts as an action, so this is never empty.
+    pub fn of_action(&self, moment: MomentId) -> &[Step] {
+        let next = self.actions.partition_point(|at| self.recorded[*at].moment <= moment);
+        let end = self.actions.get(next).copied().unwrap_or(self.recorded.len());
+        &self.recorded[self.actions[next - 1]..end]
+    }
+
+    /// Returns the elections that were won before a moment.
+    pub fn elections(&self, before: MomentId) -> impl DoubleEndedIterator<Item = &Step> {
+        let count = self.elections.partition_point(|at| self.recorded[*at].moment < before);
+        self.elections[..count].iter().map(|at| &self.recorded[*at])
+    }
+
+    /// Returns the next few steps after the end of the recording.
+    pub(super) fn foreseen(&self, timeline: &Timeline) -> &[Step] {
+        let look_ahead = || self.look_ahead(timeline, FORECAST_SPAN, FORECAST_MOMENTS, |_| false);
+        let steps = &self.forecast.get_or_init(look_ahead).steps;
+        &steps[steps.partition_point(|step| step.moment <= timeline.head())..]
+    }
+
+    /// Runs a copy of the world from the end of the recording, up to a limit or to the wanted step.
+    pub(super) fn look_ahead(
+        &self,
+        timeline: &Timeline,
+        span: Time,
+        moments: MomentId,
+        is_wanted: impl Fn(&Step) -> bool,
+    ) -> Forecast {
+        let mut world = if timeline.in_the_past() {
+            timeline.world_at(timeline.head())
+        } else {
+            timeline.world().clone()
+        };
+        let mut reader = self.reader.clone();
+        let mut steps = Vec::new();
+
+        for _ in 0..moments {
+            let Some(moment) = world.advance(timeline.end() + span) else { break };
+            let known = steps.len();
+            reader.read(timeline, &moment, &mut steps);
+            if steps[known..].iter().any(&is_wanted) {
+                break;
+            }
+        }
+        Forecast { steps, end: world.now() }
+    }
+}

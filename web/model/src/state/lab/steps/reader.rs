@@ -1,0 +1,203 @@
+//! Reads one moment after the other, and decides which findings are steps of their own.
+
+use super::{
+    Rank, Step, StepKind, consensus::ConsensusReader, request::RequestReader, watch::WatchReader,
+};
+use engine::{
+    base::{Index, MachineId, NOWHERE, Time},
+    etcd::{
+        lease, mvcc,
+        raft::{self, trace::Proposal},
+        server::{
+            self,
+            trace::{Apply, Snapshot},
+        },
+        wal,
+    },
+    lab::script::{TERMINAL, syntax::print},
+    sim::{
+        Action, Event, Meaning, Moment, MomentId, Peer, Reach,
+        timeline::Timeline,
+        trace::{Machine, What},
+    },
+};
+
+/// Within this time, the same thing at another member is the same step.
+const TOGETHER: Time = Time::from_ms(150);
+
+/// What has happened in one moment, and at which member.
+pub(super) type Findings = Vec<(MachineId, StepKind)>;
+
+#[derive(Clone, Default)]
+pub(super) struct StepReader {
+    pub next_moment: MomentId,
+    consensus: ConsensusReader,
+    request: RequestReader,
+    watches: WatchReader,
+    /// The last step of each kind at each member, as far as another would repeat it. Oldest first.
+    recent: Vec<Step>,
+    last_index: Index,
+    revision: i64,
+}
+
+impl StepReader {
+    /// Appends the steps of the next moment, which may lie beyond the end of the timeline.
+    pub fn read(&mut self, timeline: &Timeline, moment: &Moment, steps: &mut Vec<Step>) {
+        let id = self.next_moment;
+        self.next_moment += 1;
+
+        let mut found = Findings::new();
+        if moment.event == Event::Start {
+            found.push((NOWHERE, StepKind::Started { members: timeline.scenario().members }));
+        } else if let Event::Act { action, request } = moment.event {
+            let action = &timeline.acts()[action as usize].action;
+            found.push(of_action(action));
+            self.request.begin(action, request);
+            // a request doesn't make a failing campaign news again
+            self.recent.retain(|step| request.is_some() && step.kind.is_unrest());
+        }
+        let is_action = !found.is_empty();
+
+        // only one step of a moment is told, so the rarer findings come first
+        let violations = timeline.violations();
+        let violation = violations.get(violations.partition_point(|it| it.moment < id));
+        if let Some(violation) = violation.filter(|it| it.moment == id) {
+            found.push((NOWHERE, StepKind::Violated(violation.property)));
+        }
+        self.consensus.read(moment, timeline.scenario().timings.heartbeat, &mut found);
+        self.read_storage(moment, &mut found);
+        self.watches.read(id, moment, &mut found);
+        self.request.read(id, moment, &mut found);
+        found.sort_by_key(|(_, kind)| {
+            matches!(kind, StepKind::Notified { .. } | StepKind::SegmentCut)
+        });
+
+        let mut is_taken = false;
+        for (member, kind) in found {
+            let StepReader { last_index, revision, .. } = *self;
+            let mut step = Step {
+                moment: id,
+                at: moment.at,
+                member,
+                kind,
+                rank: Rank::Action,
+                last_index,
+                revision,
+            };
+            if is_taken || !is_action {
+                let Some(rank) = self.rank(&step) else { continue };
+                step.rank = if is_taken { Rank::Joined } else { rank };
+                self.remember(&step);
+            }
+            is_taken |= step.is_told(None);
+            steps.push(step);
+        }
+    }
+
+    /// Returns `None` for a finding that only repeats itself.
+    #[expect(clippy::wildcard_enum_match_arm, reason = "most kinds follow the general rule")]
+    fn rank(&self, step: &Step) -> Option<Rank> {
+        use StepKind::*;
+        let last = self.recent.iter().rfind(|it| it.kind.is_like(&step.kind));
+        let own = self
+            .recent
+            .iter()
+            .rposition(|it| it.member == step.member && it.kind.is_like(&step.kind));
+        let is_together = last.is_some_and(|it| step.at.since(it.at) <= TOGETHER);
+        let main_if = |is_news| Some(if is_news { Rank::Main } else { Rank::Joined });
+
+        match step.kind {
+            Elected { .. } | Answered { .. } | Failed { client: TERMINAL } => Some(Rank::Main),
+            Sent { .. } => Some(Rank::Joined),
+            Synced { .. } | Flushed { .. } => Some(Rank::Inner),
+            Forwarded | Appended { .. } | Committed { .. } if self.request.is_brief() => {
+                Some(Rank::Joined)
+            }
+            Applied { .. }
+                if self
+                    .recent
+                    .iter()
+                    .any(|it| matches!(it.kind, Compacted { .. } | LeaseRevoked { .. }))
+                    && self.request.is_brief() =>
+            {
+                Some(Rank::Joined)
+            }
+            // under a load, these come again and again
+            SegmentCut | Victim | Failed { .. } | Violated(_) => main_if(last.is_none()),
+            Deposed { .. } | Reconfigured { .. } | LeaseRevoked { .. } => main_if(!is_together),
+            _ if step.kind.is_landmark() => main_if(!is_together),
+            // after a new refusal, as in a split vote, the next try may go another way
+            PreVote | Candidate { .. }
+                if own.is_none_or(|at| {
+                    self.recent[at..].iter().any(|it| matches!(it.kind, Refused { .. }))
+                }) =>
+            {
+                main_if(!is_together)
+            }
+            _ if own.is_some() => None,
+            Follows { .. } | Mismatch { .. } | CaughtUp { .. } => main_if(!is_together),
+            _ => main_if(last.is_none()),
+        }
+    }
+
+    fn remember(&mut self, step: &Step) {
+        if let StepKind::Elected { .. } = step.kind {
+            // the new leader's heartbeats are lost at the same cut
+            self.recent.retain(|it| it.kind == StepKind::HeartbeatLost);
+        }
+        self.recent.retain(|it| it.member != step.member || !it.kind.is_like(&step.kind));
+        self.recent.push(step.clone());
+    }
+
+    #[expect(clippy::wildcard_enum_match_arm, reason = "any other decision is routine")]
+    fn read_storage(&mut self, moment: &Moment, found: &mut Findings) {
+        use server::Trace::{Lease, Mvcc, Raft, Wal};
+        for trace in &moment.traces {
+            let mut add = |kind| found.push((trace.member, kind));
+            if let What::Machine(Machine::Died(_) | Machine::PowerFailed { .. } | Machine::Exited) =
+                trace.what
+            {
+                add(StepKind::Crashed);
+            }
+
+            let What::Server(decision) = &trace.what else { continue };
+            match *decision {
+                Raft(raft::Trace::Proposal(Proposal::EntriesAppended { last, .. })) => {
+                    self.last_index = last
+                }
+                server::Trace::Apply(Apply::Applied { revision, .. }) => {
+                    self.revision = self.revision.max(revision)
+                }
+                Lease(lease::Trace::Expired { .. }) => add(StepKind::LeaseExpired),
+                Lease(lease::Trace::Revoked { keys, .. }) => add(StepKind::LeaseRevoked { keys }),
+                Lease(lease::Trace::Promoted { leases: 1.., .. }) => add(StepKind::LeasesRestarted),
+                Mvcc(mvcc::Trace::CompactionScheduled { revision, .. }) => {
+                    add(StepKind::Compacted { revision })
+                }
+                Wal(wal::Trace::Cut { .. }) => add(StepKind::SegmentCut),
+                server::Trace::Snapshot(Snapshot::SnapshotSending { to, index, .. }) => {
+                    add(StepKind::SnapshotSent { to, index });
+                }
+                _ => {}
+            }
+        }
+    }
+}
+
+fn of_action(action: &Action) -> (MachineId, StepKind) {
+    let member =
+        if let Reach::One(Peer::Member(member)) = action.reach() { member } else { NOWHERE };
+    let is_request = action.request().is_some() || matches!(action, Action::Load { .. });
+    let kind = match action.meaning() {
+        // a process that is asked to stop goes on for a while
+        _ if matches!(action, Action::Shutdown { .. } | Action::Replace { .. }) => {
+            StepKind::Fault(print::readable(action))
+        }
+        Meaning::Crash(_) => StepKind::Crashed,
+        Meaning::Restart(_) => StepKind::Restarted,
+        Meaning::Fault => StepKind::Fault(print::readable(action)),
+        Meaning::Other if is_request => StepKind::Request(print::readable(action)),
+        Meaning::Other => StepKind::Command(print::readable(action)),
+    };
+    (member, kind)
+}

@@ -1,0 +1,243 @@
+//! Auto speed, ‹ and ›, by the made-up clock of a tab.
+
+use crate::support::tab::Tab;
+use engine::{
+    base::{MachineId, Time},
+    lab::script,
+};
+use model::{
+    present::{cluster::frame, headline::claim},
+    state::{
+        lab::{
+            playback::{AUTO, EVERY_STEP, SPEEDS, Speed},
+            steps::StepKind,
+            wait::Wait,
+        },
+        msg::{GestureMsg, Msg},
+        ui::panes::Pane,
+    },
+    text::Words,
+};
+
+const LOOK_MS: f64 = 20.0;
+const MIN_HEADLINE_MS: f64 = 1500.0;
+
+/// Opens five members with a key. With seed 7, n4 leads.
+fn cluster(seed: u64) -> Tab {
+    let mut tab = Tab::open("");
+    tab.script(&format!(
+        "cluster 5 --seed={seed} --version=3.7; run until leader; run 6s; put pet cat; run 300ms"
+    ));
+    tab
+}
+
+fn headline(tab: &Tab) -> String {
+    let lab = &tab.state.lab;
+    Words::EN.claim(&claim(lab, &frame(lab.timeline()), &Default::default(), 0)).title
+}
+
+fn has_step(tab: &Tab, is_it: fn(&StepKind) -> bool) -> bool {
+    tab.state.lab.action_steps().iter().any(|step| is_it(&step.kind))
+}
+
+fn is_elected(tab: &Tab) -> bool {
+    has_step(tab, |it| matches!(it, StepKind::Elected { .. }))
+}
+
+/// Returns the real milliseconds until something is true.
+fn time_until(tab: &mut Tab, is_true: impl Fn(&Tab) -> bool) -> f64 {
+    let mut waited = 0.0;
+    while !is_true(tab) {
+        assert!(waited < 200_000.0, "still at “{}”", headline(tab));
+        tab.wait(LOOK_MS);
+        waited += LOOK_MS;
+    }
+    waited
+}
+
+/// Returns how many times slower than real time a line gets its answers.
+fn slowdown(tab: &mut Tab, line: &str) -> f64 {
+    tab.wait(3000.0);
+    tab.type_line(line);
+    let start = tab.state.lab.timeline().now();
+    let real_ms = time_until(tab, |tab| tab.state.lab.owed().is_empty());
+    real_ms * 1000.0 / tab.state.lab.timeline().now().since(start).us() as f64
+}
+
+#[test]
+fn a_new_leader_takes_under_15_seconds_and_a_first_answer_under_10() {
+    let mut slow = Vec::new();
+    for seed in 1..=30 {
+        let mut tab = cluster(seed);
+        for line in ["put pet dog --endpoints=n1", "get pet --endpoints=n2"] {
+            tab.type_line(line);
+            let waited = time_until(&mut tab, |tab| tab.state.lab.owed().is_empty());
+            assert!((4000.0..10_000.0).contains(&waited), "seed {seed}, {line}: {waited}");
+            tab.wait(3000.0);
+        }
+        tab.type_line("crash leader");
+        let waited = time_until(&mut tab, is_elected);
+        slow.extend((waited > 15_000.0).then_some((seed, waited)));
+    }
+    assert_eq!(slow, []);
+}
+
+#[test]
+fn every_headline_stays_long_enough_to_be_read() {
+    let lines = [
+        "put pet dog --endpoints=n1",
+        "get pet --endpoints=n2",
+        "del pet",
+        "compaction 3",
+        "watch pet --rev=3",
+        "lease grant 90",
+        "crash leader",
+        "put pet owl",
+        "restart all",
+        "isolate leader",
+        "heal",
+        "shutdown leader",
+    ];
+    let mut brief = Vec::new();
+    for seed in 1..=6 {
+        let mut tab = cluster(seed);
+        tab.send(Msg::Speed(EVERY_STEP));
+        for line in lines {
+            tab.type_line(line);
+            let (mut shown, mut shown_ms) = (headline(&tab), 0.0);
+            for _ in 0..300 {
+                tab.wait(100.0);
+                shown_ms += 100.0;
+                if headline(&tab) != shown {
+                    brief.extend(
+                        (shown_ms < MIN_HEADLINE_MS)
+                            .then(|| format!("seed {seed}, {line}: {shown} {shown_ms}")),
+                    );
+                    (shown, shown_ms) = (headline(&tab), 0.0);
+                }
+            }
+        }
+    }
+    assert!(brief.is_empty(), "{}", brief.join("\n"));
+}
+
+#[test]
+fn a_request_that_was_watched_once_is_quick_unless_something_new_happens_to_it() {
+    let mut tab = cluster(7);
+    assert!(slowdown(&mut tab, "put pet dog --endpoints=n4") > 50.0);
+    for line in ["put pet owl --endpoints=n4", "put a 1", "put a 2", "put a 3"] {
+        assert!(slowdown(&mut tab, line) < 21.0, "{line}");
+    }
+    assert!(slowdown(&mut tab, "put pet fox --endpoints=n1") > 50.0);
+    assert!(slowdown(&mut tab, "get pet") > 50.0);
+
+    tab.send(Msg::Speed(EVERY_STEP));
+    assert!(slowdown(&mut tab, "get pet") > 50.0);
+    tab.send(Msg::Speed(AUTO));
+    tab.send(Msg::Present);
+    assert!(slowdown(&mut tab, "get pet") > 50.0);
+}
+
+#[test]
+fn pasted_lines_loads_the_open_terminal_and_a_chosen_speed_are_not_slowed() {
+    let mut tab = cluster(7);
+    assert!(slowdown(&mut tab, &"put pet dog\nget pet\n".repeat(10)) < 20.5);
+    assert!(slowdown(&mut tab, "load 20/s put --keys=2 --for=500ms") < 20.5);
+    tab.send(Msg::Pane(Pane::Terminal));
+    assert!(slowdown(&mut tab, "del pet") < 21.0);
+
+    let mut tab = cluster(7);
+    tab.send(Msg::Speed(SPEEDS.iter().position(|it| *it == Speed::Slower(20)).expect("a speed")));
+    tab.reload();
+    assert!(slowdown(&mut tab, "put pet dog") < 21.0);
+}
+
+#[test]
+fn time_never_hurries_into_a_loss_and_its_button_lands_before_it() {
+    for (setup, line) in [
+        ("crash n1; crash n2; crash n3; run 5s", "put pet dog --endpoints=n4"),
+        ("run 1s", "lease grant 4"),
+    ] {
+        let mut tab = cluster(7);
+        tab.script(setup);
+        tab.type_line(line);
+        tab.wait(30_000.0);
+        let wait = Wait::of(tab.state.lab.timeline()).expect("a wait");
+        tab.send(Msg::Gesture(GestureMsg::Skip(wait)));
+        time_until(&mut tab, |tab| !tab.state.is_computing());
+        assert!(!has_step(&tab, StepKind::is_loss), "{line}");
+        assert!(time_until(&mut tab, |tab| has_step(tab, StepKind::is_loss)) < 1000.0, "{line}");
+    }
+}
+
+#[test]
+fn time_does_not_hurry_while_you_type_or_a_menu_is_open() {
+    for msg in [Msg::Draft("put p".into()), Msg::MemberMenu(Some(MachineId(1)))] {
+        let mut tab = cluster(7);
+        tab.type_line("crash leader");
+        tab.send(msg);
+        let start = tab.state.lab.timeline().now();
+        tab.wait(10_000.0);
+        assert!(tab.state.lab.timeline().now().since(start) < Time::from_ms(650));
+    }
+}
+
+#[test]
+fn time_holds_after_the_leader_is_cut_off_by_hand() {
+    let click = |line| Msg::Run(script::parse(line).expect("a command").expect("not empty"));
+    let mut tab = cluster(7);
+    tab.send(click("partition n4 n1 | n2 n3 n5"));
+    tab.wait(600_000.0);
+    assert_eq!(tab.state.lab.held_leader(), Some(MachineId(4)));
+    assert_eq!(headline(&tab), "n4’s heartbeats are lost at the cut.");
+
+    tab.type_line("put pet fox --endpoints=n4");
+    time_until(&mut tab, is_elected);
+    assert!(has_step(&tab, |it| matches!(it, StepKind::Appended { .. })));
+
+    let mut tab = cluster(7);
+    tab.send(click("isolate n1"));
+    tab.wait(20_000.0);
+    assert!(tab.state.is_playing());
+}
+
+#[test]
+fn the_arrows_go_by_steps_in_a_shared_run_too_and_record_nothing_ahead() {
+    let mut tab = cluster(7);
+    tab.type_line("get pet --endpoints=n1");
+    let mut headlines = vec![headline(&tab)];
+    while tab.state.lab.has_next_step() {
+        tab.send(Msg::Forward);
+        assert!(!tab.state.is_playing() && !tab.state.lab.timeline().in_the_past());
+        headlines.push(headline(&tab));
+    }
+    assert_eq!(
+        headlines,
+        [
+            "Your read is on its way.",
+            "n1 asks the leader for the read index.",
+            "n4 checks that it still leads.",
+            "A majority says yes. The read index is 13.",
+            "n1 has applied entry 13, so it reads.",
+            "n1 returned `cat`.",
+        ]
+    );
+
+    let mut other = Tab::open(&tab.share());
+    for expected in headlines.iter().rev().skip(1) {
+        other.send(Msg::Back);
+        assert_eq!(headline(&other), *expected);
+    }
+    other.send(Msg::Play);
+    assert!(time_until(&mut other, |tab| !tab.state.lab.timeline().in_the_past()) > 7000.0);
+}
+
+#[test]
+fn inside_a_member_a_put_has_finer_steps() {
+    let mut tab = cluster(7);
+    tab.click_member(4);
+    tab.type_line("put pet dog");
+    for expected in ["n4 has entry 14 on disk.", "n4 writes its batch to the database."] {
+        time_until(&mut tab, |tab| headline(tab) == expected);
+    }
+}

@@ -1,0 +1,388 @@
+//! Steps are read from decisions. This checks each one against the members' states instead.
+
+use crate::support::random_run::{at_moments_of_run, runs};
+use engine::{
+    base::{Index, MachineId, Time},
+    etcd::{
+        raft::{MessageType, Raft, Role},
+        server::{EtcdServer, Request},
+    },
+    lab::{
+        insight::path::{begun_at, follow},
+        script::TERMINAL,
+    },
+    sim::{Body, Event, Loss, Moment, PacketKind, Peer, World, timeline::Timeline},
+};
+use model::{
+    present::{cluster::frame, headline::claim},
+    state::lab::{
+        Lab, newest,
+        steps::{Rank, Refusal, Step, StepKind},
+        survey::{is_quorum, recent_acts},
+    },
+    text::Words,
+};
+use std::collections::BTreeSet;
+
+/// What random visitors seldom do.
+const RARE_RUNS: [&str; 7] = [
+    "shutdown leader; run 1s; member add n6 --learner --peer-urls=http://127.0.0.1:23806; run 1s",
+    "put a 1; put a 2; watch a --rev=2; run 300ms; put a 3; run 100ms; crash all; restart all; run 5s",
+    "put a 1; put a 2; compaction 3; watch a --rev=2; run 300ms; reads lease; get a; reads log; get a",
+    "crash leader; run 50ms; campaign n1; campaign n2; campaign n3; campaign n5; run 4s",
+    "cut n4 -> n1; put a 1 --endpoints=n4; request c1 get a --endpoints=n1; run 20ms; heal; run 1s",
+    "c2: watch load/0; run 100ms; pause c2; load 500/s put --keys=1 --size=1000 --for=450ms; run 300ms",
+    "user add root:pw; user grant-role root root; auth enable; put a 1 --user=root:pw; run 200ms",
+];
+
+/// One moment, with the world before and after it.
+struct Evidence<'a> {
+    before: &'a World,
+    timeline: &'a Timeline,
+    moment: &'a Moment,
+}
+
+fn server(world: &World, member: MachineId) -> Option<&EtcdServer> {
+    world.machine(member)?.server.as_ref()
+}
+
+fn raft(world: &World, member: MachineId) -> Option<&Raft> {
+    Some(&server(world, member)?.raft().raft)
+}
+
+impl Evidence<'_> {
+    /// Returns `None` if a member that the sentence needs isn't running.
+    fn supports(&self, step: &Step) -> Option<bool> {
+        use StepKind::*;
+        let (world, member) = (self.timeline.world(), step.member);
+        let open = |world: &World, client| {
+            world.client(client).map_or(0, |it| it.requests.len() + it.commands().count())
+        };
+        Some(match step.kind {
+            Started { members } => world.members() == members,
+            Crashed => server(world, member).is_none(),
+            Restarted | Fault(_) | Request(_) | Command(_) => {
+                matches!(self.moment.event, Event::Act { .. })
+            }
+            Sent { client } => {
+                world.client(client)?.requests.values().any(|it| it.member == member)
+            }
+            Answered { client } | Failed { client } => {
+                open(world, client) < open(self.before, client) || step.rank == Rank::Joined
+            }
+            HeartbeatLost => {
+                matches!(self.moment.event, Event::Lost { from, why: Loss::Cut, .. } if from == Peer::Member(member))
+            }
+            Received { client } | WatcherCancelled { client, .. } => {
+                self.moment.event.client() == Some(client)
+            }
+            Violated(rule) => self.timeline.violations().iter().any(|it| it.property == rule),
+            // its process may end later in the same moment
+            _ if server(world, member).is_none() => {
+                server(self.before, member).is_some()
+                    || matches!(self.moment.event, Event::Act { .. })
+            }
+            NoLeader
+            | Forwarded
+            | Proposed
+            | Appended { .. }
+            | Synced { .. }
+            | Committed { .. }
+            | Applied { .. }
+            | Flushed { .. }
+            | AsksReadIndex
+            | Confirming { .. }
+            | Confirmed { .. }
+            | Trusted { .. }
+            | Behind { .. }
+            | Served { .. }
+            | ServedLocally => self.supports_request(step)?,
+            Silence { .. }
+            | PreVote
+            | Candidate { .. }
+            | Refused { .. }
+            | Elected { .. }
+            | SteppedDown
+            | Deposed { .. }
+            | HandsOver
+            | Follows { .. }
+            | Mismatch { .. }
+            | Dropped { .. }
+            | SnapshotSent { .. }
+            | CaughtUp { .. } => self.supports_consensus(step)?,
+            Reconfigured { .. }
+            | Watching { .. }
+            | Unsynced { .. }
+            | Notified { .. }
+            | WatchResumed { .. }
+            | Victim
+            | LeaseExpired
+            | LeaseRevoked { .. }
+            | LeasesRestarted
+            | Compacted { .. }
+            | SegmentCut => self.supports_storage(step)?,
+        })
+    }
+
+    #[expect(clippy::wildcard_enum_match_arm, reason = "`supports` names every kind")]
+    fn supports_request(&self, step: &Step) -> Option<bool> {
+        use StepKind::*;
+        let server = server(self.timeline.world(), step.member)?;
+        let raft = &server.raft().raft;
+        let act = recent_acts(self.timeline).find(|act| act.action.request().is_some())?;
+        // the engine's own path has to name the same entry
+        let is_its = |index| {
+            let path =
+                begun_at(self.timeline, act.moment).map(|begun| follow(self.timeline, begun));
+            path.and_then(|path| path.round.entry).is_none_or(|entry| entry == index)
+        };
+        Some(match step.kind {
+            NoLeader => raft.lead == 0,
+            Forwarded | AsksReadIndex => raft.role == Role::Follower && raft.lead != 0,
+            Proposed => raft.lead != 0,
+            Appended { index } => {
+                raft.role == Role::Leader && raft.raft_log.last_index() == index && is_its(index)
+            }
+            Synced { index } => server.stable_index() >= index,
+            Committed { index } => {
+                let has_it = |id| raft.tracker.get(id).is_some_and(|it| it.matched >= index);
+                let voters = &self::raft(self.before, step.member)?.tracker.config.voters;
+                raft.raft_log.committed >= index
+                    && is_its(index)
+                    && (is_quorum(voters, has_it) || *voters != raft.tracker.config.voters)
+            }
+            Applied { index, revision } => {
+                server.applied() >= index
+                    && is_its(index)
+                    && self.timeline.revision_of(index) == revision
+            }
+            Flushed { index } => {
+                server.applied() >= index && matches!(self.moment.event, Event::DatabaseDone { .. })
+            }
+            Confirming { index } | Trusted { index } => {
+                raft.role == Role::Leader && raft.raft_log.committed == index
+            }
+            Confirmed { index } => raft.role == Role::Leader && raft.raft_log.committed >= index,
+            Behind { index } => self::server(self.before, step.member)?.applied() < index,
+            Served { index } => server.applied() >= index,
+            _ => {
+                !matches!(act.action.request()?, self::Request::Range(range) if !range.serializable)
+            }
+        })
+    }
+
+    #[expect(clippy::wildcard_enum_match_arm, reason = "`supports` names every kind")]
+    fn supports_consensus(&self, step: &Step) -> Option<bool> {
+        use StepKind::*;
+        let world = self.timeline.world();
+        let now = raft(world, step.member)?;
+        let old = raft(self.before, step.member).unwrap_or(now);
+        let last = |raft: &Raft| {
+            (raft.raft_log.term_or_zero(raft.raft_log.last_index()), raft.raft_log.last_index())
+        };
+        let packet = self.before.packets().find(
+            |it| matches!(self.moment.event, Event::Deliver { packet, .. } if packet == it.id),
+        );
+        let message = packet
+            .and_then(|it| if let Body::Raft(message) = &it.body { Some(message) } else { None });
+
+        Some(match step.kind {
+            Silence { .. } => {
+                let past = self.timeline.moments()[..step.moment as usize].iter().rev();
+                // the messages of a removed leader are turned away
+                let is_removed = server(world, step.member)?.cluster().is_removed(old.lead);
+                let leader =
+                    if is_removed { None } else { world.machine_of(old.lead).map(Peer::Member) };
+                !past.take_while(|it| step.at.since(it.at) < Time::from_ms(150)).any(|it| {
+                    matches!(it.event, Event::Deliver { from, to, kind: PacketKind::Raft(MessageType::Heartbeat), .. }
+                        if to == Peer::Member(step.member) && Some(from) == leader)
+                })
+            }
+            PreVote => now.role != Role::Follower && now.config.pre_vote,
+            Candidate { term, has_pre_votes } => {
+                now.term == term && now.vote == now.id && (!has_pre_votes || now.config.pre_vote)
+            }
+            Refused { why: Refusal::NewerLog, .. } => {
+                message.is_none_or(|it| last(old) > (it.log_term, it.index))
+            }
+            Refused { why: Refusal::Taken, .. } => old.vote != 0 || old.lead != 0,
+            Refused { why: Refusal::VoteLease, .. } => old.lead != 0 && now.term == old.term,
+            Elected { term, ref voters } => {
+                let has_voted = |id| voters.iter().any(|voter| world.member_at(*voter) == id);
+                now.role == Role::Leader
+                    && now.term == term
+                    && is_quorum(&old.tracker.config.voters, has_voted)
+            }
+            SteppedDown => {
+                old.role == Role::Leader && now.role == Role::Follower && now.term == old.term
+            }
+            Deposed { term } => {
+                old.role == Role::Leader && now.role == Role::Follower && now.term == term
+            }
+            HandsOver | SnapshotSent { .. } => now.role == Role::Leader,
+            Follows { .. } => {
+                now.role == Role::Follower && message.is_none_or(|it| it.from == now.lead)
+            }
+            Mismatch { index, is_missing } => (old.raft_log.last_index() < index) == is_missing,
+            Dropped { index } => first_replaced(old, now) == Some(index),
+            CaughtUp { index, .. } => now.raft_log.last_index() >= index,
+            _ => false,
+        })
+    }
+
+    #[expect(clippy::wildcard_enum_match_arm, reason = "`supports` names every kind")]
+    fn supports_storage(&self, step: &Step) -> Option<bool> {
+        use StepKind::*;
+        let now = server(self.timeline.world(), step.member)?;
+        let old = server(self.before, step.member);
+        let watcher = |client| now.watches().newest_of(Peer::Client(client));
+        Some(match step.kind {
+            Reconfigured { index } => now.applied() >= index,
+            Unsynced { client, start } => {
+                watcher(client).is_some() && start <= now.store().revision()
+            }
+            Watching { client } | Notified { client, .. } | WatchResumed { client, .. } => {
+                watcher(client).is_some()
+            }
+            Victim => now.watches().watchable().watchers().next().is_some(),
+            LeaseExpired | LeasesRestarted => now.lessor().is_primary() && !now.lessor().is_empty(),
+            LeaseRevoked { .. } => old.is_none_or(|old| old.applied() < now.applied()),
+            Compacted { revision } => now.store().compact_revision() >= revision,
+            SegmentCut => old.is_none_or(|old| old.wal().len() != now.wal().len()),
+            _ => false,
+        })
+    }
+
+    /// Returns what has happened in the moment without getting its step.
+    fn untold(&self, steps: &[Step]) -> Vec<String> {
+        let world = self.timeline.world();
+        let mut untold = Vec::new();
+        for member in world.machine_ids() {
+            let (Some(old), Some(now)) = (raft(self.before, member), raft(world, member)) else {
+                continue;
+            };
+            let mut own = steps.iter().filter(|step| step.member == member).map(|step| &step.kind);
+            if now.role == Role::Leader
+                && old.role != Role::Leader
+                && !own.clone().any(|it| matches!(it, StepKind::Elected { .. }))
+            {
+                untold.push(format!("{member} leads"));
+            }
+            if let Some(index) = first_replaced(old, now)
+                && !own.any(|it| *it == StepKind::Dropped { index })
+            {
+                untold.push(format!("{member} has replaced {index}"));
+            }
+        }
+
+        let commands = |world: &World| world.client(TERMINAL).map_or(0, |it| it.commands().count());
+        let answers = steps.iter().filter(|it| {
+            matches!(
+                it.kind,
+                StepKind::Answered { client: TERMINAL } | StepKind::Failed { client: TERMINAL }
+            )
+        });
+        if commands(self.before) > commands(world) + answers.count() {
+            untold.push("your command has ended".into());
+        }
+        untold
+    }
+}
+
+fn first_replaced(old: &Raft, now: &Raft) -> Option<Index> {
+    (old.raft_log.committed + 1..=old.raft_log.last_index()).find(|index| {
+        now.raft_log.entry(*index).is_ok_and(|it| it.term != old.raft_log.term_or_zero(*index))
+    })
+}
+
+fn random_run(number: u64) -> Lab {
+    let mut recording = None;
+    at_moments_of_run(number, |lab| recording = Some(lab.timeline().clone()));
+    Lab::paused(recording.expect("a moment"))
+}
+
+fn scripted_run(lines: &str) -> Lab {
+    let mut lab = Lab::paused(Timeline::new(newest(5, 7)));
+    lab.run_to_end(&format!("run until leader; run 6s; {lines}"));
+    lab
+}
+
+#[test]
+fn every_step_is_true_and_no_leader_conflict_or_answer_goes_untold() {
+    let mut wrong = Vec::new();
+    let mut kinds = BTreeSet::new();
+    for (number, lab) in (0..runs()).map(random_run).chain(RARE_RUNS.map(scripted_run)).enumerate()
+    {
+        let mut timeline = lab.timeline().clone();
+        timeline.seek(0);
+        while timeline.in_the_past() {
+            let before = timeline.world().clone();
+            let moment = timeline.step().clone();
+            let evidence = Evidence { before: &before, timeline: &timeline, moment: &moment };
+            let steps = lab.steps().at(timeline.cursor());
+
+            let lies = steps.iter().filter(|step| evidence.supports(step) != Some(true));
+            let faults =
+                lies.map(|step| step.words().headline.to_string()).chain(evidence.untold(steps));
+            wrong.extend(
+                faults.map(|it| format!("run {number}, moment {}: {it}", timeline.cursor())),
+            );
+            kinds.extend(steps.iter().map(|it| {
+                format!("{:?}", it.kind)
+                    .chars()
+                    .take_while(char::is_ascii_alphabetic)
+                    .collect::<String>()
+            }));
+        }
+    }
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+    assert_eq!(kinds.len(), 50, "every kind but `Started` and `Violated` has come up: {kinds:?}");
+}
+
+#[test]
+fn a_step_in_the_past_has_the_sentence_that_it_had_when_it_happened() {
+    let said =
+        |lab: &Lab| Words::EN.claim(&claim(lab, &frame(lab.timeline()), &Default::default(), 0));
+    let mut wrong = Vec::new();
+    for number in 0..runs() / 4 {
+        let mut lab = random_run(number);
+        let told = lab.steps().all().iter().filter(|step| step.is_told(None));
+        let acts = lab.timeline().acts().to_vec();
+        let mut growing = Timeline::new(lab.timeline().scenario().clone());
+        for moment in Vec::from_iter(told.map(|step| step.moment)) {
+            while growing.head() < moment {
+                match acts.iter().find(|act| act.moment == growing.head() + 1) {
+                    Some(act) => _ = growing.act_at(act.at, act.action.clone()),
+                    None => _ = growing.step(),
+                }
+            }
+            let mut then = Lab::paused(growing.clone());
+            then.go_to_step(moment);
+            lab.go_to_step(moment);
+            if said(&lab) != said(&then) {
+                wrong.push(format!(
+                    "run {number}, moment {moment}: {:?}, but then {:?}",
+                    said(&lab),
+                    said(&then)
+                ));
+            }
+        }
+    }
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}
+
+#[test]
+fn what_only_repeats_itself_is_one_step() {
+    for (lines, expected) in [
+        ("isolate n1; run 30s", "isolate, heartbeats lost, timers run, pre-vote"),
+        ("load 50/s put --keys=2 --for=1s; run 1s", "load, answer"),
+        ("run 30s", "start, pre-vote, vote, n4 leads"),
+    ] {
+        let lab = scripted_run(lines);
+        let told = lab.action_steps().iter().filter(|step| step.is_told(None));
+        assert_eq!(
+            Vec::from_iter(told.map(|step| step.words().title.to_string())).join(", "),
+            expected
+        );
+    }
+}

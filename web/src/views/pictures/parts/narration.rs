@@ -1,0 +1,69 @@
+//! The words that steps put into a picture: on a message, at a member, and on time that hurries.
+
+use super::Painter;
+use engine::base::Time;
+use model::{
+    present::pictures::{
+        ring::Intent,
+        rows::{Row, narration::Remark},
+    },
+    scene::{Element, ElementKind, Hue, Id, Rect, Shape, Style, Text, Tone},
+};
+
+impl Painter<'_> {
+    /// Returns the wordings of a message, the longest first.
+    pub fn intent_wordings(&self, intent: &Intent) -> Vec<Text> {
+        let words = self.words;
+        match intent {
+            Intent::Request(label) => self.label_wordings(label),
+            Intent::Event(label) => self
+                .label_wordings(label)
+                .into_iter()
+                .map(|it| Text::words(words.ring.event) + it)
+                .collect(),
+            Intent::Answer(answer) => vec![Text::literal(words.rows.answer(answer))],
+            Intent::Entries(count) => vec![Text::words(words.ring.entries(*count))],
+            Intent::ReadIndex(index) => {
+                vec![Text::words(words.rows.read_index(*index)), Text::literal(index)]
+            }
+            Intent::Phrase(phrase) => vec![Text::words(words.ring.phrase(*phrase))],
+        }
+    }
+
+    /// Returns a remark that has yet to be placed.
+    pub fn remark(&self, row: &Row, remark: Remark) -> Element {
+        let mut text = Text::words(self.words.ring.remark(remark));
+        if let (Remark::Replaced, Some(label)) =
+            (remark, row.dropped.as_ref().and_then(|it| it.labels.first()))
+        {
+            text = self.theme.fit(self.label_wordings(label), self.theme.width(&text)) + text;
+        }
+        let (hue, tone) =
+            if remark.is_trouble() { (Hue::Alarm, Tone::Hue) } else { (Hue::Grey, Tone::Ink) };
+        self.pill(ElementKind::Remark.of(row.member.id), text.tone(tone), Style::Tinted)
+            .shape(Shape::Box(self.theme.radius))
+            .hue(hue)
+    }
+
+    /// Returns the sign of a wait, which has yet to be placed.
+    pub fn wait_sign(&self, span: Time) -> Element {
+        let passing = self.words.time.passing(&format!("{:.1}", span.us() as f64 / 1e6));
+        let painter = Painter { theme: self.theme.heading(), ..*self };
+        painter
+            .pill(
+                ElementKind::Wait.shared(),
+                Text::literal("▸▸") + Text::words(passing),
+                Style::Outlined,
+            )
+            .hue(Hue::Grey)
+    }
+
+    /// Returns bold words in a round outline, around the origin.
+    pub fn pill(&self, id: Id, text: Text, style: Style) -> Element {
+        let (theme, text) = (&self.theme, text.bold());
+        let width = (theme.width(&text) / 2 + theme.padding) * 2;
+        theme
+            .tile(id, &[text], style, Rect::around(0, 0, width, theme.chip_height))
+            .shape(Shape::Round)
+    }
+}

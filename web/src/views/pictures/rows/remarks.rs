@@ -1,0 +1,55 @@
+//! Places the steps' remarks in the rows, wherever those have room left.
+
+use super::Drawing;
+use model::scene::{Anchor, Element, Layer, Rect, Scene};
+
+impl Drawing<'_> {
+    pub(super) fn remarks(&self, scene: &mut Scene) {
+        let narration = &self.rows.narration;
+        if let Some(span) = narration.wait {
+            let corner = Rect {
+                right: self.columns.gutter.right,
+                ..self.layout.titles.union(self.layout.axes)
+            };
+            let sign = self.painter.wait_sign(span);
+            let rect = corner.align(sign.rect.width(), sign.rect.height(), Anchor::Start);
+            if corner.contains_rect(rect) {
+                scene.add(Element { rect, ..sign });
+            }
+        }
+
+        for (row, frames) in self.placed_rows() {
+            let Some(remark) = row.remark else { continue };
+            let chip = self.painter.remark(row, remark);
+            let above = Rect { bottom: frames.entries.top, ..frames.whole };
+            let lines = [frames.requests.unwrap_or(above), frames.entries];
+            let mut lines =
+                lines.into_iter().filter(|line| line.height() >= self.theme.line_height);
+            if let Some(rect) = lines.find_map(|line| self.first_gap(scene, line, chip.rect)) {
+                scene.add(Element { rect, ..chip });
+            }
+        }
+    }
+
+    /// Returns the leftmost free place of a size in a line, beyond the gutter.
+    fn first_gap(&self, scene: &Scene, line: Rect, size: Rect) -> Option<Rect> {
+        let line = Rect {
+            left: self.columns.log.left,
+            right: self.columns.store.right,
+            ..line.with_height(size.height())
+        };
+        let taken = scene.elements.iter().filter(|it| {
+            it.id.kind.layer() >= Layer::Frames && it.flight().is_none() && it.rect.intersects(line)
+        });
+        let mut taken = Vec::from_iter(taken.map(|it| it.rect.expand(self.theme.padding)));
+        taken.sort_by_key(|rect| rect.left);
+
+        let mut place = line.align(size.width(), size.height(), Anchor::Start);
+        for rect in taken {
+            if rect.intersects(place) {
+                place = Rect { left: rect.right, right: rect.right + size.width(), ..place };
+            }
+        }
+        line.contains_rect(place).then_some(place)
+    }
+}

@@ -1,0 +1,137 @@
+//! The steps of the last action, with ‹ and › before them.
+
+use crate::ui::{icon, send, translatable};
+use model::{
+    state::{
+        State,
+        msg::{Msg, StoryMsg},
+    },
+    text::Words,
+};
+use yew::prelude::*;
+
+/// More steps than these before and after the current one wouldn't fit.
+const MAX_EARLIER: usize = 8;
+const MAX_LATER: usize = 2;
+
+#[derive(Clone, PartialEq)]
+pub struct Trail {
+    crumbs: Vec<Crumb>,
+    current: usize,
+    has_earlier: bool,
+    has_later: bool,
+}
+
+#[derive(Clone, PartialEq)]
+struct Crumb {
+    title: String,
+    is_command: bool,
+    msg: Msg,
+}
+
+impl Trail {
+    /// Returns the steps of the open story, or else those of the action at the playhead.
+    pub fn new(words: Words, state: &State) -> Trail {
+        if let Some(open) = state.guide.following()
+            && state.shows_story()
+        {
+            let crumbs = open.story.steps.iter().enumerate().map(|(at, step)| Crumb {
+                title: words.title(step).replace('`', ""),
+                is_command: false,
+                msg: Msg::Story(StoryMsg::Go(at)),
+            });
+            // in a lesson, a later step may be the answer to a bet
+            return Trail {
+                crumbs: crumbs.take(open.done).collect(),
+                current: open.done.saturating_sub(1),
+                has_earlier: open.done > 1,
+                has_later: open.has_more() || !open.story.over,
+            };
+        }
+
+        let (lab, cursor) = (&state.lab, state.lab.timeline().cursor());
+        let mut steps =
+            Vec::from_iter(lab.action_steps().iter().filter(|it| it.is_told(lab.viewing.opened)));
+        let done = steps.partition_point(|step| step.moment <= cursor);
+        if state.guide.reading().is_some_and(|reading| reading.is_undecided()) {
+            steps.truncate(done);
+        }
+        let crumbs = steps.iter().map(|step| Crumb {
+            title: words.engine(&step.words().title),
+            is_command: step.kind.command().is_some(),
+            msg: Msg::GoToStep(step.moment),
+        });
+        Trail {
+            crumbs: crumbs.collect(),
+            current: done.saturating_sub(1),
+            has_earlier: cursor > 0,
+            has_later: lab.has_next_step(),
+        }
+    }
+}
+
+#[derive(Properties, PartialEq)]
+pub struct TrailProps {
+    pub words: Words,
+    pub trail: Trail,
+    pub on: Callback<Msg>,
+}
+
+/// Without a step to go to, a button keeps the focus, which `disabled` would take from it.
+#[component]
+pub fn StepButtons(TrailProps { words, trail, on }: &TrailProps) -> Html {
+    let button = |label: &'static str, sign: Html, has_step: bool, msg: Msg| {
+        html! {
+            <button class="quiet icon" aria-label={label} title={label} aria-disabled={(!has_step).then_some("true")}
+                onclick={send(on, msg)}>{ sign }</button>
+        }
+    };
+    translatable(html! {
+        <span class="steps">
+            { button(words.time.back, icon::back(), trail.has_earlier, Msg::Back) }
+            { button(words.time.forward, icon::forward(), trail.has_later, Msg::Forward) }
+        </span>
+    })
+}
+
+/// For the keyboard and for screen readers, the trail is one slider.
+#[component]
+pub fn Crumbs(TrailProps { words, trail, on }: &TrailProps) -> Html {
+    let Trail { crumbs, current, .. } = trail;
+    let Some(shown) = crumbs.get(*current) else { return Html::default() };
+    let ends = [&crumbs[0], &crumbs[crumbs.len() - 1]].map(|crumb| crumb.msg.clone());
+    let onkeydown = on.filter_reform(move |event: KeyboardEvent| {
+        let [first, last] = ends.clone();
+        let msg = match event.key().as_str() {
+            "ArrowLeft" | "ArrowDown" => Msg::Back,
+            "ArrowRight" | "ArrowUp" => Msg::Forward,
+            "Home" => first,
+            "End" => last,
+            " " => Msg::Toggle,
+            _ => return None,
+        };
+        event.prevent_default();
+        Some(msg)
+    });
+
+    // the last one comes first, so that the oldest ones wrap out of sight
+    let near = crumbs
+        .iter()
+        .enumerate()
+        .take(current + 1 + MAX_LATER)
+        .skip(current.saturating_sub(MAX_EARLIER));
+    let items = near.rev().map(|(at, crumb)| {
+        let class = classes!((at == *current).then_some("current"), (at > *current).then_some("later"));
+        html! {
+            <span key={at} {class} translate={crumb.is_command.then_some("no")} onclick={send(on, crumb.msg.clone())}>
+                { crumb.title.replace('\'', "’") }
+            </span>
+        }
+    });
+    translatable(html! {
+        <div class="trail" role="slider" tabindex="0" aria-label={words.time.trail} aria-valuemin="1"
+            aria-valuemax={crumbs.len().to_string()} aria-valuenow={(current + 1).to_string()}
+            aria-valuetext={shown.title.clone()} data-verbatim={shown.is_command.then_some("aria-valuetext")}
+            onkeydown={move |event| _ = onkeydown.emit(event)}>{ for items }</div>
+    })
+}

@@ -59,9 +59,9 @@ pub enum ElementKind {
 
     Member,
     Crown,
-    /// What a step says about a member, and the sign of time that hurries.
+    /// What a step says about a member, and about the whole stage.
     Remark,
-    Wait,
+    Sign,
     Timer,
     Term,
     Role,
@@ -487,7 +487,7 @@ impl ElementKind {
             | Flag
             | Socket(..)
             | Cuts => Layer::Elements,
-            Crown | Term | Yes(..) | Remark | Wait => Layer::Badges,
+            Crown | Term | Yes(..) | Remark | Sign => Layer::Badges,
             Lost { .. } | CutMark { .. } => Layer::Losses,
         }
     }

@@ -88,7 +88,9 @@ impl Scene {
     fn add_tracks(&mut self) {
         let tracks = self.elements.iter().filter_map(|element| {
             match (&element.id.kind, &element.flight()?.way) {
-                (&ElementKind::Message(packet), MotionPath::CubicBezier(way)) => {
+                (&ElementKind::Message(packet), MotionPath::CubicBezier(way))
+                    if self.find(&ElementKind::Track(packet).shared()).is_none() =>
+                {
                     Some(Element::curve(ElementKind::Track(packet).shared(), *way, Style::Wire))
                 }
                 (&ElementKind::Ring(Ring::Packet(packet)), _) => {

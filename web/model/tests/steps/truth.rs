@@ -60,8 +60,8 @@ impl Evidence<'_> {
         };
         Some(match step.kind {
             Started { members } => world.members() == members,
-            Crashed => server(world, member).is_none(),
-            Restarted | Fault(_) | Request(_) | Command(_) => {
+            Crashed | Stopped => server(world, member).is_none(),
+            Stopping | Reconnected | Restarted | Fault(_) | Request(_) | Command(_) => {
                 matches!(self.moment.event, Event::Act { .. })
             }
             Sent { client } => {
@@ -180,6 +180,11 @@ impl Evidence<'_> {
         let last = |raft: &Raft| {
             (raft.raft_log.term_or_zero(raft.raft_log.last_index()), raft.raft_log.last_index())
         };
+        let is_majority = |voters: &[MachineId]| {
+            is_quorum(&old.tracker.config.voters, |id| {
+                voters.iter().any(|it| world.member_at(*it) == id)
+            })
+        };
         let packet = self.before.packets().find(
             |it| matches!(self.moment.event, Event::Deliver { packet, .. } if packet == it.id),
         );
@@ -199,8 +204,10 @@ impl Evidence<'_> {
                 })
             }
             PreVote => now.role != Role::Follower && now.config.pre_vote,
-            Candidate { term, has_pre_votes } => {
-                now.term == term && now.vote == now.id && (!has_pre_votes || now.config.pre_vote)
+            Candidate { term, ref pre_voters } => {
+                now.term == term
+                    && now.vote == now.id
+                    && (pre_voters.is_empty() || is_majority(pre_voters))
             }
             Refused { why: Refusal::NewerLog, .. } => {
                 message.is_none_or(|it| last(old) > (it.log_term, it.index))
@@ -208,10 +215,7 @@ impl Evidence<'_> {
             Refused { why: Refusal::Taken, .. } => old.vote != 0 || old.lead != 0,
             Refused { why: Refusal::VoteLease, .. } => old.lead != 0 && now.term == old.term,
             Elected { term, ref voters } => {
-                let has_voted = |id| voters.iter().any(|voter| world.member_at(*voter) == id);
-                now.role == Role::Leader
-                    && now.term == term
-                    && is_quorum(&old.tracker.config.voters, has_voted)
+                now.role == Role::Leader && now.term == term && is_majority(voters)
             }
             SteppedDown => {
                 old.role == Role::Leader && now.role == Role::Follower && now.term == old.term

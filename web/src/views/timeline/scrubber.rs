@@ -91,7 +91,7 @@ fn rank(step: &Step) -> usize {
     match step.kind {
         StepKind::Violated(_) => 0,
         StepKind::Elected { .. } => 1,
-        StepKind::Crashed | StepKind::Dropped { .. } | StepKind::Fault(_) => 2,
+        StepKind::Crashed | StepKind::Stopped | StepKind::Dropped { .. } | StepKind::Fault(_) => 2,
         _ if step.kind.is_loss() => 2,
         _ => 3,
     }

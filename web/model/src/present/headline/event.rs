@@ -20,11 +20,7 @@ use engine::{
         insight::dropped::{asker, dropped},
         script::{TERMINAL, syntax::print},
     },
-    sim::{
-        MomentId, What,
-        timeline::{Act, Timeline},
-        trace::Machine,
-    },
+    sim::{MomentId, What, timeline::Act},
 };
 
 pub(super) struct Event {
@@ -114,7 +110,7 @@ impl Situation<'_> {
             StepKind::Dropped { index } => {
                 self.is_sound().then(|| self.dropped(step, member, index))
             }
-            StepKind::Crashed if !has_exited(self.timeline, step.moment) => self.ended(member),
+            StepKind::Crashed => self.ended(member),
             StepKind::LeaseExpired => self.expired(step.moment, member),
             StepKind::LeasesRestarted
                 if is_leading(member) && self.world.rules().lease_full_ttl =>
@@ -240,13 +236,6 @@ impl Situation<'_> {
         let act = recent_acts(self.timeline).find(|act| act.moment == began)?;
         self.follow_write(act).is_lost().then_some(act)
     }
-}
-
-/// Returns true if a process has ended at a moment because it was asked to.
-fn has_exited(timeline: &Timeline, moment: MomentId) -> bool {
-    timeline
-        .moment(moment)
-        .is_some_and(|it| it.traces.iter().any(|it| it.what == What::Machine(Machine::Exited)))
 }
 
 /// How far back the beginning of an election is searched.

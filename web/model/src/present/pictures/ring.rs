@@ -17,7 +17,7 @@ use engine::{
     etcd::{
         mvcc::{Revision, event::EventKind},
         raft::{self, MessageType},
-        server::{EtcdServer, Response},
+        server::{EtcdServer, Request, Response, WatchSay},
     },
     sim::{Body, Packet, PacketId, Peer, World},
 };
@@ -26,6 +26,7 @@ use std::collections::BTreeMap;
 /// How many revisions, and how many rows of each, are searched for a watcher's last event.
 const SEARCHED_REVISIONS: usize = 16;
 const SEARCHED_ROWS: i64 = 128;
+const NAMED_EVENTS: usize = 3;
 
 /// What a message wants from its receiver, or tells it.
 #[derive(Clone, PartialEq, Debug)]
@@ -33,8 +34,11 @@ pub enum Intent {
     /// A request, on its way from its client, to the leader, or as an entry.
     Request(Label),
     Answer(Answer),
-    /// The last event in a response to a watcher.
-    Event(Label),
+    /// A watch from a revision, and the last few events in a response to a watcher.
+    Watch {
+        start: i64,
+    },
+    Events(Vec<Label>),
     Entries(usize),
     ReadIndex(Index),
     Phrase(Phrase),
@@ -98,18 +102,33 @@ pub fn is_heartbeat_news(rows: &Rows, heartbeat: &PacketView) -> bool {
 
 /// Returns true for a message without words that has no part in the step that is told.
 pub fn is_distraction(rows: &Rows, packet: &PacketView) -> bool {
-    let is_routine = matches!(packet.class, Class::Heartbeat | Class::HeartbeatAnswer);
+    let is_routine = matches!(
+        packet.class,
+        Class::Heartbeat
+            | Class::HeartbeatAnswer
+            | Class::Append
+            | Class::AppendAnswer
+            | Class::Proposal
+    ) || packet.is_dial;
     rows.narration.is_slow && is_routine && !packet.reads && !packet.held
 }
 
 fn of_client_packet(rows: &Rows, packet: &Packet) -> Option<Intent> {
     if let Body::Request { request, .. } | Body::Say { request, .. } = &packet.body {
+        if let Request::Watch(watch) = request
+            && let [WatchSay::Create(create)] = &watch.says[..]
+            && create.start_revision > 0
+        {
+            return Some(Intent::Watch { start: create.start_revision });
+        }
         return Some(Intent::Request(Label::of_request(request)));
     }
     if let Body::Push { response: Response::Watch(response), .. } = &packet.body {
-        let event = response.events.last()?;
-        let value = (event.kind == EventKind::Put).then_some(&event.kv.value);
-        return Some(Intent::Event(Label::of_put(&event.kv.key, value)));
+        let last = &response.events[response.events.len().saturating_sub(NAMED_EVENTS)..];
+        let labels = last.iter().map(|it| {
+            Label::of_put(&it.kv.key, (it.kind == EventKind::Put).then_some(&it.kv.value))
+        });
+        return (!last.is_empty()).then(|| Intent::Events(labels.collect()));
     }
     let Progress::Returning(trip, answer) = &rows.request.as_ref()?.progress else { return None };
     (trip.packet == packet.id).then(|| Intent::Answer(answer.clone()))
@@ -125,7 +144,23 @@ fn of_raft_message(
     let receiver = server(world, to).map(|server| &server.raft().raft);
     let setup_end = rows.rows.iter().flat_map(|row| &row.log).next()?.setup_end;
 
+    // a restarted member's entry about itself isn't a step, so its messages have no words in one
+    let is_aside = |index| {
+        let cells = rows.rows.iter().flat_map(|row| &row.log).flat_map(|log| &log.cells);
+        let is_setup = cells
+            .flat_map(|cell| &cell.entry)
+            .any(|it| it.index == index && it.label.purpose == Purpose::Setup);
+        is_setup
+            && rows.narration.step.is_some()
+            && rows.request.as_ref().is_none_or(|it| it.index != Some(index))
+    };
     let phrase = match view.class {
+        Class::Append | Class::AppendAnswer
+            if !message.reject
+                && is_aside(message.entries.first().map_or(message.index, |it| it.index)) =>
+        {
+            return None;
+        }
         Class::PreVote if matches!(view.from, Peer::Member(from) if rows.narration.is_rival(from)) =>
         {
             return None;

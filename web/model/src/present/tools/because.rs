@@ -134,8 +134,10 @@ impl Finder<'_> {
                 self.ask(|it| matches!(it, Question::Follows { .. })),
             ),
             Headline::Down { members, .. } => {
-                let crash =
-                    self.last(|it| it.kind == StepKind::Crashed && members.contains(&it.member));
+                let crash = self.last(|it| {
+                    matches!(it.kind, StepKind::Crashed | StepKind::Stopped)
+                        && members.contains(&it.member)
+                });
                 (Some(Principle::Majority), crash, None)
             }
             Headline::Elected { leader, .. }

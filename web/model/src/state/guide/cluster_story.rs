@@ -67,7 +67,7 @@ pub(super) fn of_action(lab: &Lab, began: MomentId, last: Kind) -> Option<Story>
     let mut steps = Vec::new();
     for step in lab.steps().of_action(began).iter().filter(|step| step.is_told(None)) {
         let StepWords { title, headline, text } =
-            if step.kind.command() == Some("heal") { reconnected() } else { step.words() };
+            if step.kind == StepKind::Reconnected { reconnected() } else { step.words() };
         let kind = match step.kind {
             StepKind::Crashed => Kind::Crashed,
             StepKind::Elected { .. } => Kind::Elected,

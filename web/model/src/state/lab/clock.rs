@@ -290,7 +290,7 @@ impl Lab {
                     matches!(
                         (when, &step.kind),
                         (PauseWhen::LeaderElected, StepKind::Elected { .. })
-                            | (PauseWhen::Crashed, StepKind::Crashed)
+                            | (PauseWhen::Crashed, StepKind::Crashed | StepKind::Stopped)
                             | (PauseWhen::Dropped, StepKind::Dropped { .. })
                     )
                 })

@@ -2,7 +2,7 @@
 //! where only timers run. That decides when the page shows a moment, and never what the engine does.
 //!
 //! ```text
-//! step ─ slow motion ─┬───── wait ─────┬─ lead-in ─ next step
+//! step ─ dwell ─ slow motion ─ wait ─ lead-in ─ next step
 //! ```
 
 use super::steps::{Rank, Refusal, Step, StepKind};
@@ -14,20 +14,26 @@ pub const USUAL_RATE: f64 = 1.0 / 20.0;
 const SLOWDOWN: f64 = 55.0;
 /// Real times, in milliseconds. A headline can't be read in less than the first one.
 const BRIEF_MS: f64 = 1650.0;
-const ACTION_MS: f64 = 1900.0;
+const ACTION_MS: f64 = 2000.0;
 const ROUND_TRIP_MS: f64 = 2500.0;
 const LONG_MS: f64 = 4500.0;
-/// Of a fault's or a repair's time, the picture gets this much to make room.
+/// Of an action's time, the picture gets this much to make room.
 const ROOM_MS: f64 = 800.0;
+/// A decision is seen by itself for this long, before its messages set out.
+const DWELL_MS: f64 = 650.0;
+/// Time almost stands still meanwhile: this part of the step passes.
+const DWELL_PART: u64 = 50;
 /// A wait takes this many times as long as in the cluster, within these limits.
-const WAIT_SLOWDOWN: f64 = 2.5;
+const WAIT_SLOWDOWN: f64 = 2.2;
 const MIN_WAIT_MS: f64 = 400.0;
 const MAX_WAIT_MS: f64 = 3000.0;
 /// Steps that are closer than this have no wait between them.
 const NEAR: Time = Time::from_ms(150);
 /// An action may only be noticed when the second heartbeat is due.
 const NEAR_ACTION: Time = Time::from_ms(260);
+/// The way of a message between members, and from a client.
 const ONE_WAY: Time = Time::from_ms(20);
+const CLIENT_WAY: Time = Time::from_ms(10);
 /// Before a wait, a step's messages get this long to go there and back.
 const AFTERMATH: Time = Time::from_ms(45);
 /// A wait ends this long before the event begins.
@@ -48,11 +54,19 @@ pub struct Leg {
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Motion {
+    /// A decision has just been made.
+    Dwell,
     Slow,
     /// This much time passes in a hurry.
     Wait(Time),
     LeadIn,
     Usual,
+}
+
+impl Motion {
+    pub fn is_slow(self) -> bool {
+        matches!(self, Motion::Dwell | Motion::Slow)
+    }
 }
 
 impl Leg {
@@ -70,8 +84,10 @@ pub struct Cue {
 enum CueKind {
     /// They take between the first and the second number of real milliseconds.
     Messages(f64, f64),
-    /// The picture changes at once, and then nothing matters until the last message.
-    Change,
+    /// The same, but the first of that time goes to what has sent them.
+    Decision(f64, f64),
+    /// The picture changes at once, and then nothing matters until the last message, which takes so long.
+    Change(Time),
     Timers,
 }
 
@@ -92,16 +108,24 @@ impl Cue {
             | Silence { .. }
             | SteppedDown
             | Refused { why: Refusal::VoteLease, .. } => CueKind::Timers,
-            Request(_) => CueKind::Messages(ACTION_MS, ACTION_MS),
-            HeartbeatLost => CueKind::Messages(BRIEF_MS, BRIEF_MS),
-            Confirming { .. } => CueKind::Messages(ROUND_TRIP_MS, ROUND_TRIP_MS),
-            Proposed | Follows { .. } | Mismatch { .. } => {
-                CueKind::Messages(2.0 * BRIEF_MS, LONG_MS)
+            Request(_) => CueKind::Change(CLIENT_WAY),
+            HeartbeatLost | Received { .. } => CueKind::Messages(BRIEF_MS, BRIEF_MS),
+            Confirming { .. } | Appended { .. } | Notified { .. } => {
+                CueKind::Messages(ROUND_TRIP_MS, ROUND_TRIP_MS)
             }
-            Dropped { .. } | Compacted { .. } | Elected { .. } | Unsynced { .. } | LeaseExpired => {
-                CueKind::Messages(ROUND_TRIP_MS, LONG_MS)
+            Proposed => CueKind::Messages(LONG_MS, LONG_MS),
+            Follows { .. } | Mismatch { .. } => CueKind::Messages(2.0 * BRIEF_MS, LONG_MS),
+            Committed { .. } | Confirmed { .. } | Applied { .. } | Served { .. } => {
+                CueKind::Decision(BRIEF_MS, ROUND_TRIP_MS)
             }
-            _ if step.rank == Rank::Action => CueKind::Change,
+            Candidate { .. } => CueKind::Decision(BRIEF_MS, DWELL_MS + ROUND_TRIP_MS),
+            Dropped { .. }
+            | CaughtUp { .. }
+            | Compacted { .. }
+            | Elected { .. }
+            | ServedLocally
+            | LeaseExpired => CueKind::Decision(ROUND_TRIP_MS, LONG_MS),
+            _ if step.rank == Rank::Action => CueKind::Change(ONE_WAY),
             _ => return Cue::at(step.at),
         };
         Cue { at: step.at, kind }
@@ -115,25 +139,35 @@ pub fn leg(step: Cue, next: Option<Time>, may_hurry: bool, now: Time) -> Leg {
         rate: millis(to.since(from)) / real_ms,
         motion,
     };
-    let reach = if step.kind == CueKind::Change { NEAR_ACTION } else { NEAR };
+    let reach = if matches!(step.kind, CueKind::Change(_)) { NEAR_ACTION } else { NEAR };
     let near = next.filter(|next| next.since(step.at) <= reach);
     let hurries_to = if may_hurry && near.is_none() { next } else { None };
     let is_all_wait = step.kind == CueKind::Timers && hurries_to.is_some();
     let end = if is_all_wait { step.at } else { near.unwrap_or(step.at + AFTERMATH) };
 
     if now < end {
-        // messages that are already on their way almost stand still while the room changes
-        let last_way = end.since(ONE_WAY).max(step.at + Time(end.since(step.at).us() / 10));
-        let (from, to, real_ms) = match step.kind {
-            CueKind::Messages(min, max) => {
-                (step.at, end, (millis(end.since(step.at)) * SLOWDOWN).clamp(min, max))
+        let span = end.since(step.at);
+        let at_once = step.at + Time(span.us() / DWELL_PART);
+        let natural_ms = millis(span) * SLOWDOWN;
+
+        // slow motion has an opening, which may be empty, and then the messages
+        let (split, opening_ms, total_ms, opening) = match step.kind {
+            CueKind::Messages(min, max) => (step.at, 0.0, natural_ms.clamp(min, max), Motion::Slow),
+            CueKind::Decision(min, max) => {
+                (at_once, DWELL_MS, (natural_ms + DWELL_MS / 2.0).clamp(min, max), Motion::Dwell)
             }
-            CueKind::Change if last_way == step.at => (step.at, end, ACTION_MS),
-            CueKind::Change if now < last_way => (step.at, last_way, ROOM_MS),
-            CueKind::Change => (last_way, end, ACTION_MS - ROOM_MS),
-            CueKind::Timers => (step.at, end, BRIEF_MS),
+            CueKind::Change(way) => (end.since(way).max(at_once), ROOM_MS, ACTION_MS, Motion::Slow),
+            CueKind::Timers => (step.at, 0.0, BRIEF_MS, Motion::Slow),
         };
-        return stretch(from, to, real_ms, Motion::Slow);
+        if now < split {
+            return stretch(step.at, split, opening_ms, opening);
+        }
+        return stretch(
+            split,
+            end,
+            if split > step.at { total_ms - opening_ms } else { total_ms },
+            Motion::Slow,
+        );
     }
 
     let Some(wait_end) = hurries_to.map(|next| next.since(LEAD_IN)) else { return Leg::USUAL };

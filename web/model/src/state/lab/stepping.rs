@@ -147,10 +147,8 @@ impl Lab {
         };
         let leg = pace::leg(Cue::of(step), next_at, may_hurry, self.timeline.now());
 
-        let leads_to_news =
-            leg.motion != Motion::Slow && next.is_some_and(|it| !it.kind.is_routine());
-        let is_skipped =
-            step.moment <= self.stepping.skipped && !is_past && leg.motion == Motion::Slow;
+        let leads_to_news = !leg.motion.is_slow() && next.is_some_and(|it| !it.kind.is_routine());
+        let is_skipped = step.moment <= self.stepping.skipped && !is_past && leg.motion.is_slow();
         if is_skipped || is_quick && step.kind.is_routine() && !leads_to_news {
             return Leg { until: leg.until, ..Leg::USUAL };
         }

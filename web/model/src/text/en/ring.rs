@@ -22,6 +22,8 @@ words! {
         voted_for(member: Name): "voted for {member}";
         client(client: ClientId): "client c{client}";
         got: "got";
+        watch_from(start: i64): "from revision {start}";
+        reconnected: "reconnected";
         lease: "lease";
         event: "event";
 
@@ -29,6 +31,10 @@ words! {
         /// These travel between two circles, so they have to be short.
         remark(Remark): {
             Crashed => "crashed",
+            Stopping => "was asked to stop",
+            Stopped => "stopped cleanly",
+            HasWaited => "has now waited long enough",
+            Unaware => "doesn’t know of the new leader",
             LeaderCrashed => "the leader has crashed",
             HeartbeatsLost => "its heartbeats are lost",
             Restarted => "restarted from its disk",
@@ -36,22 +42,23 @@ words! {
             AsksFirst => "its timer ran out",
             NewerLog => "no: its log is newer",
             HasChosen => "no: it has already chosen",
-            TrustsLeader => "ignores it: still expects the leader",
+            TrustsLeader => "ignores it: hasn’t waited long enough",
             NoMajority => "no majority, so it stepped down",
             HigherTerm => "saw a higher term, and stepped down",
             HearsLeader => "hears the leader",
             LacksEntries => "lacks earlier entries",
             LogDiffers => "its log differs",
-            Replaced => "was replaced",
-            CaughtUp => "caught up",
+            Replaced => "lost to the leader’s entry",
+            CaughtUp => "got the entries that it missed",
             HasSnapshot => "caught up by snapshot",
             Committed => "committed",
             Applied => "applied to its store",
-            UpToDate => "has the read index, so it reads",
+            UpToDate => "its store is that far, so it reads",
             Unchecked => "asks no other member",
             Compacted => "old revisions removed",
-            StartsInPast => "the watcher is behind",
-            SendsHistory => "sends the missed changes",
+            StartsInPast => "the watch starts in the past",
+            SendsHistory => "sends the changes from its history",
+            Delivered => "the client has the events",
             LeaseExpired => "a lease has expired",
             LeaseRevoked => "lease revoked",
         };

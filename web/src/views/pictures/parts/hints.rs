@@ -5,7 +5,10 @@ use engine::{base::MachineId, lab::script::TERMINAL, sim::World};
 use model::{
     present::pictures::{
         parts::staging::CardId,
-        rows::{Rows, request::Request},
+        rows::{
+            Rows,
+            request::{Progress, Request, Wait},
+        },
     },
     scene::{Em, Point, Rect, Text, Theme},
     state::{lab::survey::foremost, ui::options::Half},
@@ -135,11 +138,28 @@ impl LayoutHints {
     /// Returns the member that you talk to. Another client's load would make members grow and shrink in turn.
     pub fn asked(&self, rows: &Rows) -> Option<MachineId> {
         if !self.is_guided {
-            return rows.outlook.asked;
+            return rows.outlook.asked.or(rows.outlook.watched);
         }
         let followed = rows.request.as_ref();
         let arrived = followed.filter(|it| it.has_arrived).map(|it| it.member);
         arrived.or(rows.outlook.endpoint).or(followed.map(|it| it.member))
+    }
+
+    /// Returns a request as its card tells it, or `None` if the card would be there before the request is.
+    pub fn as_told(&self, rows: &Rows, request: &Request) -> Option<Request> {
+        if rows.narration.is_sending()
+            && rows.outlook.endpoint.is_some()
+            && request.progress == Progress::Waiting(Wait::Connection)
+        {
+            return None;
+        }
+
+        // in a lesson, its fate would give the answer away
+        let mut told = request.clone();
+        if request.is_doomed && request.is_waiting() && !self.is_guided {
+            told.progress = Progress::Waiting(Wait::InVain);
+        }
+        Some(told)
     }
 
     pub fn fold_step(&self) -> usize {

@@ -1,14 +1,19 @@
 //! The words that steps put into a picture: on a message, at a member, and on time that hurries.
 
 use super::Painter;
-use engine::base::Time;
 use model::{
     present::pictures::{
         ring::Intent,
-        rows::{Row, narration::Remark},
+        rows::{
+            Row,
+            narration::{Narration, Remark},
+        },
     },
-    scene::{Element, ElementKind, Hue, Id, Rect, Shape, Style, Text, Tone},
+    scene::{Element, ElementKind, Em, Hue, Id, Rect, Shape, Style, Text, Tone},
+    state::lab::steps::StepKind,
 };
+
+const EVENT_WIDTH: Em = Em(4.0);
 
 impl Painter<'_> {
     /// Returns the wordings of a message, the longest first.
@@ -16,11 +21,20 @@ impl Painter<'_> {
         let words = self.words;
         match intent {
             Intent::Request(label) => self.label_wordings(label),
-            Intent::Event(label) => self
-                .label_wordings(label)
-                .into_iter()
-                .map(|it| Text::words(words.ring.event) + it)
-                .collect(),
+            Intent::Watch { start } => vec![
+                Text::literal("watch") + Text::words(words.ring.watch_from(*start)),
+                Text::literal("watch"),
+            ],
+            Intent::Events(labels) => {
+                let word = |label| self.label_word(label, self.theme.px(EVENT_WIDTH));
+                let all = labels
+                    .iter()
+                    .map(word)
+                    .reduce(|earlier, next| earlier + Text::literal("·") + next);
+                let last = labels.last().into_iter().flat_map(|label| self.label_wordings(label));
+                let wordings = if labels.len() > 1 { all } else { None }.into_iter().chain(last);
+                wordings.map(|it| Text::words(words.ring.event) + it).collect()
+            }
             Intent::Answer(answer) => vec![Text::literal(words.rows.answer(answer))],
             Intent::Entries(count) => vec![Text::words(words.ring.entries(*count))],
             Intent::ReadIndex(index) => {
@@ -45,17 +59,22 @@ impl Painter<'_> {
             .hue(hue)
     }
 
-    /// Returns the sign of a wait, which has yet to be placed.
-    pub fn wait_sign(&self, span: Time) -> Element {
-        let passing = self.words.time.passing(&format!("{:.1}", span.us() as f64 / 1e6));
+    /// Returns the sign for what concerns the whole stage, which has yet to be placed.
+    pub fn sign(&self, narration: &Narration) -> Option<Element> {
+        let text = match narration.wait {
+            Some(span) => {
+                Text::literal("▸▸")
+                    + Text::words(
+                        self.words.time.passing(&format!("{:.1}", span.us() as f64 / 1e6)),
+                    )
+            }
+            None if narration.step.as_ref()?.kind == StepKind::Reconnected => {
+                Text::words(self.words.ring.reconnected)
+            }
+            None => return None,
+        };
         let painter = Painter { theme: self.theme.heading(), ..*self };
-        painter
-            .pill(
-                ElementKind::Wait.shared(),
-                Text::literal("▸▸") + Text::words(passing),
-                Style::Outlined,
-            )
-            .hue(Hue::Grey)
+        Some(painter.pill(ElementKind::Sign.shared(), text, Style::Outlined).hue(Hue::Grey))
     }
 
     /// Returns bold words in a round outline, around the origin.

@@ -13,7 +13,7 @@ use model::{
     },
     scene::{
         Anchor, Beat, Control, CubicBezier, Element, ElementKind, Flight, Hue, MotionPath, Origin,
-        Point, Rect, Scene, Shape, Style, Text, Tone,
+        Point, Rect, Ring, Scene, Shape, Style, Text, Tone,
     },
 };
 
@@ -200,6 +200,24 @@ impl Painter<'_> {
         match &request.progress {
             Progress::Sent(trip) => scene.add(card.flying(flight(route, trip), rows.now)),
             Progress::Waiting(_) => scene.add(card.origin(Origin::Along(route))),
+            Progress::Returning(trip, _) if rows.narration.holds_back(trip.sent) => scene.add(card),
+            Progress::Returning(trip, answer) if rows.narration.is_slow => {
+                let text = self
+                    .theme
+                    .fit([Text::literal(self.words.rows.answer(answer))], card.rect.width());
+                let pill = self.pill(
+                    Ring::Packet(trip.packet).shared(),
+                    text.tone(Tone::Hue),
+                    Style::Solid,
+                );
+                let half = pill.rect.width() / 2;
+                let way = CubicBezier::straight(
+                    Point { x: card.rect.left - half, y: card.rect.center_y() },
+                    Point { x: half, ..start },
+                );
+                scene.add(pill.hue(card.hue).flying(flight(way, trip), rows.now));
+                scene.add(card);
+            }
             Progress::Returning(trip, _) if rows.script.is_none() => {
                 scene.add(
                     dot(trip).flying(flight(route.reversed(), trip), rows.now).beat(Beat::Answer),

@@ -16,7 +16,7 @@ use model::{
 };
 use std::cmp::Reverse;
 
-pub(super) const MAX_WORDS_WIDTH: Em = Em(11.5);
+pub(super) const MAX_WORDS_WIDTH: Em = Em(12.5);
 /// With more members, or twice as many messages that matter, only one of each kind has words.
 const CROWD: usize = 6;
 /// How far a held message gets, from 0 to 1.
@@ -43,6 +43,7 @@ impl Drawing<'_> {
             // in slow motion, routine would draw the eye from the step
             if intent.is_none()
                 && self.has_cards
+                && !self.is_followed(packet)
                 && is_distraction(self.rows, packet)
                 && self.options.selection != Selection::Packet(packet.id)
             {
@@ -98,7 +99,8 @@ impl Drawing<'_> {
             .rows
             .requests()
             .any(|it| [packet.from, packet.to].contains(&Peer::Member(it.member)));
-        !packet.is_dial || packet.held || is_on_cable
+        (!packet.is_dial || packet.held || is_on_cable)
+            && !self.rows.narration.holds_back(packet.sent)
     }
 
     /// Chooses the messages that get words: at most one in each direction of a link.

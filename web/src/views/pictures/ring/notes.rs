@@ -12,7 +12,7 @@ use model::{
         cluster::tally::{Tally, Topic},
         pictures::rows::{
             Row,
-            request::{Answer, Progress, Request, Wait},
+            request::{Answer, Progress, Request},
         },
     },
     scene::{Anchor, Element, Em, Origin, Rect, Scene, Style, Text, Tone},
@@ -53,8 +53,7 @@ impl Drawing<'_> {
             scene.elements.extend(place.map(|rect| Element { rect, ..chip }));
         }
 
-        if let Some(span) = self.rows.narration.wait {
-            let sign = self.painter.wait_sign(span);
+        if let Some(sign) = self.painter.sign(&self.rows.narration) {
             let network =
                 self.layout.seats.iter().map(|seat| self.layout.disc(seat)).reduce(Rect::union);
             scene.add(Element {
@@ -178,11 +177,7 @@ impl Drawing<'_> {
     }
 
     fn request(&self, scene: &mut Scene, space: &mut FreeSpace, seat: &Seat, request: &Request) {
-        // in a lesson, that would give the answer away
-        let tells_fate = request.is_doomed && request.is_waiting() && !self.hints.is_guided;
-        let in_vain = tells_fate
-            .then(|| Request { progress: Progress::Waiting(Wait::InVain), ..request.clone() });
-        let request = in_vain.as_ref().unwrap_or(request);
+        let Some(request) = &self.hints.as_told(self.rows, request) else { return };
 
         // the dock is two lines high, and has to hold a tally too
         for (width, height) in REQUEST_SIZES.into_iter().skip(usize::from(space.dock.is_some())) {

@@ -2,13 +2,18 @@
 
 use super::{Drawing, layout::RowFrames};
 use crate::views::pictures::parts::sign::sign;
-use engine::{base::MachineId, sim::World};
+use engine::{
+    base::MachineId,
+    sim::{Peer, World},
+};
 use model::{
     present::{
         cluster::message::Class,
         pictures::{
+            parts::label::Purpose,
             ring::{self, Intent, Phrase, has_load, is_distraction, is_heartbeat_news},
             rows::{
+                Source,
                 log::Entry,
                 network::{Cut, Lost, Message},
             },
@@ -35,6 +40,9 @@ const MAX_WORDS_WIDTH: Em = Em(11.5);
 /// The dot of a routine message, and of a followed one.
 const SMALL_DOT: &str = "M-3 0a3 3 0 0 1 6 0a3 3 0 0 1 -6 0Z";
 const LARGE_DOT: &str = "M-6 0a6 6 0 0 1 12 0a6 6 0 0 1 -12 0Z";
+
+/// What a message wants, and whether it carries the words for its sender.
+type Wording<'a> = (&'a Intent, bool);
 
 impl Drawing<'_> {
     pub(super) fn messages(&self, scene: &mut Scene, world: &World) {
@@ -66,12 +74,53 @@ impl Drawing<'_> {
                 self.rows,
             );
         }
-        for message in &network.messages {
-            let is_news = |it: &&Intent| {
-                **it != Intent::Phrase(Phrase::Heartbeat)
-                    || is_heartbeat_news(self.rows, &message.packet)
+        let worded = Vec::from_iter(network.messages.iter().filter_map(|message| {
+            let intent = intents.get(&message.packet.id)?;
+            (*intent != Intent::Phrase(Phrase::Heartbeat)
+                || is_heartbeat_news(self.rows, &message.packet))
+            .then_some((message, intent))
+        }));
+        for message in
+            network.messages.iter().filter(|it| !self.rows.narration.holds_back(it.packet.sent))
+        {
+            // a member says one thing at a time, for as long as its last message is on its way
+            let own = worded.iter().filter(|(it, _)| it.from == message.from);
+            let speaker = own.clone().max_by_key(|(it, _)| (it.packet.sent, it.packet.due));
+            let wording = own.clone().find(|(it, _)| it.packet.id == message.packet.id);
+            self.message(scene, message, wording.map(|it| (it.1, Some(it) == speaker)));
+        }
+    }
+
+    /// Draws a watch on its way to a member's store, and the events on their way from there.
+    pub(super) fn watch_messages(&self, scene: &mut Scene, source: &Source) {
+        if !self.rows.narration.is_slow {
+            return;
+        }
+        let packets = Vec::from_iter(&source.frame.packets);
+        for (id, intent) in ring::intents(source.timeline.world(), &packets, self.rows) {
+            let Some(packet) = source.frame.packet(id) else { continue };
+            let (member, is_sent) = match (&intent, packet.from, packet.to) {
+                (Intent::Watch { .. }, _, Peer::Member(member)) => (member, false),
+                (Intent::Events(_), Peer::Member(member), _) => (member, true),
+                _ => continue,
             };
-            self.message(scene, message, intents.get(&message.packet.id).filter(is_news));
+            let Some(frames) = self.layout.row(member) else { continue };
+
+            let text =
+                self.theme.fit(self.painter.intent_wordings(&intent), self.columns.log.width());
+            let pill =
+                self.painter.pill(Ring::Packet(id).shared(), text.tone(Tone::Hue), Style::Solid);
+            let y = frames.captions.unwrap_or(frames.entries).center_y();
+            let [client, store] = [self.columns.gutter.left, self.columns.store.left]
+                .map(|x| Point { x: x + pill.rect.width() / 2, y });
+            let route = if is_sent {
+                CubicBezier::straight(store, client)
+            } else {
+                CubicBezier::straight(client, store)
+            };
+            let flight =
+                Flight { way: MotionPath::CubicBezier(route), sent: packet.sent, due: packet.due };
+            scene.add(pill.hue(Hue::You).control(Control::Pointer).flying(flight, self.rows.now));
         }
     }
 
@@ -143,7 +192,7 @@ impl Drawing<'_> {
         }
     }
 
-    fn message(&self, scene: &mut Scene, message: &Message, intent: Option<&Intent>) {
+    fn message(&self, scene: &mut Scene, message: &Message, intent: Option<Wording>) {
         let packet = &message.packet;
         let Some((from, to)) = self.ends(message.from, message.to) else { return };
         let copies: Vec<Element> =
@@ -151,6 +200,10 @@ impl Drawing<'_> {
         if !copies.is_empty() && !packet.held && !message.is_doomed {
             if intent.is_some() {
                 self.track(scene, message, self.arc(from, to));
+            } else if self.rows.narration.is_slow
+                && message.entries.iter().all(|it| it.label.purpose == Purpose::Setup)
+            {
+                return;
             }
             return scene.elements.extend(copies);
         }
@@ -173,7 +226,13 @@ impl Drawing<'_> {
     }
 
     /// Draws a message that says what it wants, on an arrow from its sender to its receiver.
-    fn worded(&self, scene: &mut Scene, message: &Message, intent: &Intent, route: CubicBezier) {
+    fn worded(
+        &self,
+        scene: &mut Scene,
+        message: &Message,
+        (intent, speaks): Wording,
+        route: CubicBezier,
+    ) {
         let packet = &message.packet;
         let hue = hue(message);
         self.track(scene, message, route);
@@ -183,14 +242,14 @@ impl Drawing<'_> {
             self.theme.fit(self.painter.intent_wordings(intent), self.theme.px(MAX_WORDS_WIDTH));
         let pill = self.painter.pill(Ring::Packet(packet.id).shared(), text.tone(Tone::Hue), style);
 
-        // The messages of a round meet at the member that asks, so their words stay near the other ends.
+        // of the messages of a round, each is a dot, and the words stay near the member that says them
         let is_alone = matches!(
             packet.class,
             Class::Proposal | Class::ReadIndex | Class::ReadIndexAnswer | Class::Snapshot
         );
         let way = route.to.y - route.from.y;
         let shown = if is_alone { way } else { way.clamp(-self.theme.margin, self.theme.margin) };
-        let top = if packet.class.is_answer() { route.from.y } else { route.to.y - shown };
+        let top = route.from.y;
         let gutter = self.columns.gutter;
         let x = gutter.center_x().max(gutter.left + pill.rect.width() / 2 - self.theme.margin);
         if !is_alone {
@@ -202,7 +261,7 @@ impl Drawing<'_> {
             );
             scene.add(dot.hue(hue).flying(flight(message, route), self.rows.now));
         }
-        if message.is_doomed && !self.speaks_for_doomed(message) {
+        if !is_alone && !speaks {
             return;
         }
         let flight = flight(
@@ -212,18 +271,6 @@ impl Drawing<'_> {
         scene.add(
             pill.hue(hue).control(Control::Pointer).beat(Beat::Send).flying(flight, self.rows.now),
         );
-    }
-
-    /// Returns true for the one message that speaks for all that end in the same tear.
-    fn speaks_for_doomed(&self, message: &Message) -> bool {
-        let doomed = self
-            .rows
-            .network
-            .messages
-            .iter()
-            .filter(|it| it.is_doomed && it.packet.class == message.packet.class);
-        let matters = message.is_followed || message.packet.class == Class::Heartbeat;
-        matters && doomed.max_by_key(|it| it.packet.due) == Some(message)
     }
 
     fn track(&self, scene: &mut Scene, message: &Message, route: CubicBezier) {
@@ -290,7 +337,10 @@ impl Drawing<'_> {
         let receiver = Text::literal(format!("→ {}", message.to));
         let (text, style) = if self.rows.narration.is_slow {
             // in slow motion, an arrow in the gutter names the receiver, and there's time to read more
-            let wordings = self.painter.label_wordings(&entry.label).into_iter().chain([receiver]);
+            let term = (entry.label.purpose == Purpose::NewLeader)
+                .then(|| Text::words(self.painter.words.inside.term(entry.term)));
+            let wordings =
+                term.into_iter().chain(self.painter.label_wordings(&entry.label)).chain([receiver]);
             (
                 self.theme.fit(wordings.map(Text::bold), end.width() - self.theme.padding),
                 Style::Solid,

@@ -18,10 +18,9 @@ use crate::views::pictures::{
     handles::HandleBuilder,
     parts::{LayoutHints, Painter},
 };
-use engine::sim::World;
 use layout::{Columns, Layout};
 use model::{
-    present::pictures::rows::Rows,
+    present::pictures::rows::{Rows, Source},
     scene::{Scale, Scene, Theme},
 };
 
@@ -40,7 +39,7 @@ struct Drawing<'a> {
 /// Draws the rows. If even thin ones don't fit, the scene is higher than the stage.
 pub fn scene(
     painter: Painter,
-    world: &World,
+    source: &Source,
     rows: &Rows,
     columns: &Columns,
     hints: &LayoutHints,
@@ -71,7 +70,8 @@ pub fn scene(
     }
     drawing.gutters(&mut scene, handles.as_deref());
     drawing.remarks(&mut scene);
-    drawing.messages(&mut scene, world);
+    drawing.messages(&mut scene, source.timeline.world());
+    drawing.watch_messages(&mut scene, source);
     if let Some(handles) = handles {
         drawing.handles(&mut scene, handles);
     }

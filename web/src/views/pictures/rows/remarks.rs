@@ -5,13 +5,12 @@ use model::scene::{Anchor, Element, Layer, Rect, Scene};
 
 impl Drawing<'_> {
     pub(super) fn remarks(&self, scene: &mut Scene) {
-        let narration = &self.rows.narration;
-        if let Some(span) = narration.wait {
+        if let Some(sign) = self.painter.sign(&self.rows.narration) {
             let corner = Rect {
                 right: self.columns.gutter.right,
                 ..self.layout.titles.union(self.layout.axes)
             };
-            let sign = self.painter.wait_sign(span);
+
             let rect = corner.align(sign.rect.width(), sign.rect.height(), Anchor::Start);
             if corner.contains_rect(rect) {
                 scene.add(Element { rect, ..sign });

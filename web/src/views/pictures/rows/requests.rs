@@ -133,6 +133,9 @@ impl<'a> Drawing<'a> {
             }
             Item::Tally(boxed) => self.painter.tally(scene, boxed, frame, Anchor::Start),
             Item::Request(request) => {
+                let Some(request) = &self.hints.as_told(self.rows, request) else {
+                    return Rect { right: frame.left, ..frame };
+                };
                 let mut card = self.painter.request(request, self.rows.script.as_ref(), frame);
                 // a read that waits for its index stands against the flag's pole
                 if let (Progress::Waiting(Wait::Apply(index)), Some(scale)) =
@@ -149,7 +152,12 @@ impl<'a> Drawing<'a> {
                     self.rows,
                     request,
                     card,
-                    self.hints.origin_of(request, rect.center_y()),
+                    // on its way along the cable, it would cover the members that it passes
+                    if self.rows.narration.is_slow {
+                        Point { x: 0, y: rect.center_y() }
+                    } else {
+                        self.hints.origin_of(request, rect.center_y())
+                    },
                 );
                 rect
             }

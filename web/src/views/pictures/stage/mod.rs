@@ -155,14 +155,7 @@ impl Picture {
             let rows = Rows::read(source, columns.capacity, disks);
             let painter = Painter { theme, words, names: &rows.short_names() };
             (
-                rows::scene(
-                    painter,
-                    source.timeline.world(),
-                    &rows,
-                    &columns,
-                    hints,
-                    handles.as_mut(),
-                ),
+                rows::scene(painter, source, &rows, &columns, hints, handles.as_mut()),
                 rows,
                 columns.form_factor,
             )

@@ -218,7 +218,7 @@ impl Rows {
             member: member.view.clone(),
             log: Log::read(member, &members, &indexes, setup_end, &describe),
             dropped: Dropped::find(timeline, member.view.id),
-            remark: narration.remark(member.view.id),
+            remark: narration.remark(member.world, member.view.id),
             store: Keys::read(source, member, &members, read_keys, &revisions),
             watchers: Watchers::read(member, &focus),
             tally: tally_at(timeline, member, request.as_ref(), &narration),
@@ -375,7 +375,7 @@ fn tally_at(
     let own = request.and_then(|request| request.tally.clone()).filter(|it| it.member == member);
     let votes = tally::of_election(timeline, member)
         .filter(|it| it.topic != Topic::PreVotes || !narration.is_rival(member));
-    match (votes, own) {
+    match (narration.pre_votes(world, member).or(votes), own) {
         (Some(votes), Some(own)) if votes.topic == Topic::PreVotes && !own.is_full() => Some(own),
         (votes, own) => votes
             .or(own)

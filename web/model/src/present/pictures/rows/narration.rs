@@ -11,6 +11,7 @@ use crate::{
 };
 use engine::{
     base::{MachineId, Time},
+    etcd::raft::Role,
     sim::World,
 };
 
@@ -25,6 +26,8 @@ pub struct Narration {
     pub wait: Option<Time>,
     /// Messages move slowly or stand still, so words on them can be read.
     pub is_slow: bool,
+    /// The step's decision is being shown, so what it has sent doesn't move yet.
+    is_dwelling: bool,
     /// The steps of the last action, up to the playhead.
     past: Vec<Step>,
     /// If a crash is being told: the member that was the leader until then.
@@ -35,6 +38,10 @@ pub struct Narration {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Remark {
     Crashed,
+    Stopping,
+    Stopped,
+    HasWaited,
+    Unaware,
     LeaderCrashed,
     HeartbeatsLost,
     Restarted,
@@ -58,6 +65,7 @@ pub enum Remark {
     Compacted,
     StartsInPast,
     SendsHistory,
+    Delivered,
     LeaseExpired,
     LeaseRevoked,
 }
@@ -68,6 +76,7 @@ impl Narration {
         let wait = if let Motion::Wait(span) = lab.playback.motion() { Some(span) } else { None };
         let past = lab.action_steps().iter().take_while(|it| it.moment <= lab.timeline().cursor());
         Narration {
+            is_dwelling: lab.playback.motion() == Motion::Dwell,
             is_slow: step.is_some() && wait.is_none(),
             wait: wait.filter(|span| *span >= MIN_SIGNED_WAIT),
             step,
@@ -77,16 +86,23 @@ impl Narration {
     }
 
     /// Returns what the step that is told says about a member, or else what has become of it.
-    pub fn remark(&self, member: MachineId) -> Option<Remark> {
+    pub fn remark(&self, world: &World, member: MachineId) -> Option<Remark> {
         let own = self.past.iter().filter(|step| step.member == member);
-        let current = own.clone().find(|step| {
-            self.step
-                .as_ref()
-                .is_some_and(|it| step.moment >= it.moment && it.kind.is_like(&step.kind))
+        // a voter's own timer may run out while its refusal is being told
+        let current = own.clone().rfind(|step| {
+            self.step.as_ref().is_some_and(|it| {
+                step.moment >= it.moment
+                    && (it.kind.is_like(&step.kind)
+                        || step.kind == StepKind::PreVote && it.kind.is_unrest())
+            })
         });
         if let Some(remark) = current.and_then(|step| Remark::of(&step.kind)) {
             let has_led = remark == Remark::Crashed && self.leader == Some(member);
             return Some(if has_led { Remark::LeaderCrashed } else { remark });
+        }
+
+        if let Some(remark) = self.bystander(world, member) {
+            return Some(remark);
         }
 
         let since_campaign = own
@@ -97,18 +113,57 @@ impl Narration {
         lasting.min_by_key(|remark| *remark != Remark::Replaced)
     }
 
-    /// Returns true if a member's pre-vote is beside the point, because the step is about another.
+    /// Returns what an election means for a member that the step isn't about.
+    fn bystander(&self, world: &World, member: MachineId) -> Option<Remark> {
+        let raft = &world.machine(member)?.server.as_ref()?.raft().raft;
+        let step = &self.step.as_ref()?.kind;
+        if let StepKind::Elected { term, .. } = *step {
+            return (raft.role == Role::Leader && raft.term < term).then_some(Remark::Unaware);
+        }
+
+        let has_ignored = self.past.iter().any(|it| {
+            it.member == member
+                && matches!(it.kind, StepKind::Refused { why: Refusal::VoteLease, .. })
+        });
+        let has_waited =
+            raft.role == Role::Follower && raft.election_elapsed >= raft.config.election_tick;
+        (*step == StepKind::PreVote && has_ignored && has_waited).then_some(Remark::HasWaited)
+    }
+
+    /// Returns true if a member's pre-vote is beside the point, because the step is about something else.
     pub fn is_rival(&self, member: MachineId) -> bool {
         self.step.as_ref().is_some_and(|step| {
             let is_refused =
                 matches!(step.kind, StepKind::Refused { candidate, .. } if candidate == member);
-            step.member != member && !is_refused
+            let campaigns =
+                step.member == member && (step.kind.is_unrest() || step.kind.command().is_some());
+            !is_refused && !campaigns
         })
     }
 
     /// Returns true if a member has only just heard from the leader again.
     pub fn is_returning(&self, member: MachineId) -> bool {
-        self.remark(member) == Some(Remark::HearsLeader)
+        let follows = |step: &Step| matches!(step.kind, StepKind::Follows { .. });
+        self.step.as_ref().is_some_and(follows)
+            && self.past.iter().any(|it| it.member == member && follows(it))
+    }
+
+    /// Returns true if a message that was sent at this time has yet to appear.
+    pub fn holds_back(&self, sent: Time) -> bool {
+        self.is_dwelling && self.step.as_ref().is_some_and(|step| sent >= step.at)
+    }
+
+    /// Returns true while your request is on its way, or its connection is.
+    pub fn is_sending(&self) -> bool {
+        self.step.as_ref().is_some_and(|step| matches!(step.kind, StepKind::Request(_)))
+            && self.is_slow
+    }
+
+    /// Returns the pre-votes that have just made a member a candidate. Raft forgets them at once.
+    pub(super) fn pre_votes(&self, world: &World, member: MachineId) -> Option<Tally> {
+        let step = self.step.as_ref().filter(|step| self.is_dwelling && step.member == member)?;
+        let StepKind::Candidate { pre_voters, .. } = &step.kind else { return None };
+        full_tally(world, member, Topic::PreVotes, pre_voters)
     }
 
     /// Returns the votes with which a member has become the leader since the last action.
@@ -122,9 +177,18 @@ impl Narration {
             let StepKind::Elected { term, voters } = &step.kind else { return None };
             (step.member == member && *term == server.term()).then_some(voters)
         })?;
-        let voters = Vec::from_iter(voters.iter().map(|id| world.member_at(*id)));
-        Tally::new(world, member, Topic::Votes, &voters).filter(Tally::is_full)
+        full_tally(world, member, Topic::Votes, voters)
     }
+}
+
+fn full_tally(
+    world: &World,
+    member: MachineId,
+    topic: Topic,
+    voters: &[MachineId],
+) -> Option<Tally> {
+    let voters = Vec::from_iter(voters.iter().map(|id| world.member_at(*id)));
+    Tally::new(world, member, topic, &voters).filter(Tally::is_full)
 }
 
 fn last_leader(lab: &Lab) -> Option<MachineId> {
@@ -148,6 +212,8 @@ impl Remark {
         Some(match kind {
             StepKind::Crashed => Remark::Crashed,
             StepKind::HeartbeatLost => Remark::HeartbeatsLost,
+            StepKind::Stopping => Remark::Stopping,
+            StepKind::Stopped => Remark::Stopped,
             StepKind::Restarted => Remark::Restarted,
             StepKind::Silence { .. } => Remark::NoHeartbeat,
             StepKind::PreVote => Remark::AsksFirst,
@@ -169,6 +235,7 @@ impl Remark {
             StepKind::Compacted { .. } => Remark::Compacted,
             StepKind::Unsynced { .. } => Remark::StartsInPast,
             StepKind::Notified { has_caught_up: true, .. } => Remark::SendsHistory,
+            StepKind::Received { .. } => Remark::Delivered,
             StepKind::LeaseExpired => Remark::LeaseExpired,
             StepKind::LeaseRevoked { .. } => Remark::LeaseRevoked,
             _ => return None,
@@ -178,7 +245,18 @@ impl Remark {
     /// Returns true for an outcome, which stays until the next action.
     fn lasts(self) -> bool {
         use Remark::*;
-        matches!(self, NoMajority | HigherTerm | Replaced | CaughtUp | HasSnapshot)
+        matches!(
+            self,
+            Stopping
+                | Stopped
+                | Unchecked
+                | Compacted
+                | NoMajority
+                | HigherTerm
+                | Replaced
+                | CaughtUp
+                | HasSnapshot
+        )
     }
 
     pub fn is_trouble(self) -> bool {

@@ -22,6 +22,8 @@ pub struct Outlook {
     pub asked: Option<MachineId>,
     /// The member of the action's request, whoever has sent it.
     pub endpoint: Option<MachineId>,
+    /// The member that gets a watcher.
+    pub watched: Option<MachineId>,
     /// The last leader and the one before it.
     pub leaders: Vec<MachineId>,
     pub has_election: bool,
@@ -54,7 +56,7 @@ impl Outlook {
         let last_sent = |is_its: fn(ClientId) -> bool| {
             let sent = steps
                 .iter()
-                .rfind(|it| matches!(it.kind, StepKind::Sent { client } if is_its(client)));
+                .rfind(|it| matches!(it.kind, StepKind::Sent { client } | StepKind::Unsynced { client, .. } | StepKind::Watching { client } if is_its(client)));
             sent.map(|step| step.member)
         };
 
@@ -65,6 +67,7 @@ impl Outlook {
         leaders.dedup();
 
         Outlook {
+            watched: find(|it| matches!(it, StepKind::Watching { .. } | StepKind::Unsynced { .. })),
             asked: last_sent(|client| client == TERMINAL)
                 .or_else(|| still_asked(lab, recorded[0].moment)),
             endpoint: last_sent(|_| true),

@@ -36,13 +36,14 @@ pub(super) struct ConsensusReader {
 struct MemberNotes {
     is_down: bool,
     is_leader: bool,
-    is_pre_candidate: bool,
+
     /// When it last heard a leader, and which one, until that's overdue.
     heard: Option<(Time, MachineId)>,
     /// It has missed messages of the leader, and has had none since.
     is_away: bool,
     /// It's back, and has caught up once it has this entry.
     owed: Option<Index>,
+    /// Who has said yes in its current round.
     voters: Vec<MachineId>,
 }
 
@@ -179,14 +180,12 @@ impl ConsensusReader {
         match *decision {
             // a campaign for a term that already has its leader can't change anything
             Role::BecamePreCandidate { term, .. } => {
-                notes.is_pre_candidate = true;
                 notes.heard = None;
                 (term >= self.term).then_some(StepKind::PreVote)
             }
             Role::BecameCandidate { term, .. } => {
-                let has_pre_votes = notes.is_pre_candidate;
-                *notes = MemberNotes::default();
-                (term > self.term).then_some(StepKind::Candidate { term, has_pre_votes })
+                let pre_voters = std::mem::take(notes).voters;
+                (term > self.term).then_some(StepKind::Candidate { term, pre_voters })
             }
             Role::BecameLeader { term, .. } => {
                 let voters = std::mem::take(notes).voters;
@@ -204,7 +203,6 @@ impl ConsensusReader {
             Role::SteppedDown { .. } => Some(StepKind::SteppedDown),
             Role::BecameFollower { .. } => {
                 notes.is_leader = false;
-                notes.is_pre_candidate = false;
                 None
             }
             _ => None,
@@ -218,14 +216,16 @@ impl ConsensusReader {
         decision: &Election,
     ) -> Option<StepKind> {
         let why = match *decision {
-            Election::VoteReceived {
-                id, from, kind: MessageType::VoteResp, granted: true, ..
-            } => {
+            Election::VoteReceived { id, from, granted: true, .. } => {
                 let voter = if from == id { member } else { sender? };
                 let voters = &mut self.notes(member).voters;
                 if !voters.contains(&voter) {
                     voters.push(voter);
                 }
+                return None;
+            }
+            Election::ElectionStarted { .. } => {
+                self.notes(member).voters.clear();
                 return None;
             }
             Election::VoteIgnored { .. } => Refusal::VoteLease,

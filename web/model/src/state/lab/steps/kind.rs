@@ -12,7 +12,11 @@ pub enum StepKind {
         members: u64,
     },
     Crashed,
+    /// It was asked to stop, and then it has stopped cleanly.
+    Stopping,
+    Stopped,
     Restarted,
+    Reconnected,
     Fault(String),
     Request(String),
     /// A repair or a setting.
@@ -78,7 +82,7 @@ pub enum StepKind {
     PreVote,
     Candidate {
         term: Term,
-        has_pre_votes: bool,
+        pre_voters: Vec<MachineId>,
     },
     Refused {
         candidate: MachineId,
@@ -131,7 +135,7 @@ pub enum StepKind {
     },
     Notified {
         client: ClientId,
-        events: u64,
+
         has_caught_up: bool,
     },
     Received {
@@ -182,7 +186,9 @@ impl StepKind {
             || matches!(
                 self,
                 Crashed
+                    | Stopped
                     | Restarted
+                    | Reconnected
                     | Elected { .. }
                     | SteppedDown
                     | Dropped { .. }

@@ -154,10 +154,10 @@ impl StepReader {
         use server::Trace::{Lease, Mvcc, Raft, Wal};
         for trace in &moment.traces {
             let mut add = |kind| found.push((trace.member, kind));
-            if let What::Machine(Machine::Died(_) | Machine::PowerFailed { .. } | Machine::Exited) =
-                trace.what
-            {
+            if let What::Machine(Machine::Died(_) | Machine::PowerFailed { .. }) = trace.what {
                 add(StepKind::Crashed);
+            } else if trace.what == What::Machine(Machine::Exited) {
+                add(StepKind::Stopped);
             }
 
             let What::Server(decision) = &trace.what else { continue };
@@ -190,9 +190,9 @@ fn of_action(action: &Action) -> (MachineId, StepKind) {
     let is_request = action.request().is_some() || matches!(action, Action::Load { .. });
     let kind = match action.meaning() {
         // a process that is asked to stop goes on for a while
-        _ if matches!(action, Action::Shutdown { .. } | Action::Replace { .. }) => {
-            StepKind::Fault(print::readable(action))
-        }
+        _ if matches!(action, Action::Shutdown { .. }) => StepKind::Stopping,
+        _ if matches!(action, Action::Replace { .. }) => StepKind::Command(print::readable(action)),
+        _ if *action == Action::Heal => StepKind::Reconnected,
         Meaning::Crash(_) => StepKind::Crashed,
         Meaning::Restart(_) => StepKind::Restarted,
         Meaning::Fault => StepKind::Fault(print::readable(action)),

@@ -57,11 +57,9 @@ impl WatchReader {
                 Watch::WatcherCreated { start, revision, refused: None, .. } => {
                     self.created(moment, start, revision)
                 }
-                Watch::EventsSent {
-                    client: Peer::Client(client), events: events @ 1.., ..
-                } => {
+                Watch::EventsSent { client: Peer::Client(client), events: 1.., .. } => {
                     self.events.insert((id, client));
-                    Some(StepKind::Notified { client, events, has_caught_up })
+                    Some(StepKind::Notified { client, has_caught_up })
                 }
                 Watch::WatcherCompacted { compact_revision, .. } => {
                     self.cancellations.insert(id, compact_revision);

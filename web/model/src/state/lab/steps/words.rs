@@ -36,6 +36,21 @@ impl Step {
                 text!("{} went down.", member),
                 text!("Its memory is gone. Only its disk is left."),
             ],
+            Stopping => [
+                text!("{} stops", member),
+                text!("{} is asked to stop.", member),
+                text!("A leader first tries to hand over."),
+            ],
+            Stopped => [
+                text!("{} is down", member),
+                text!("{} has stopped cleanly.", member),
+                text!("It has closed its log and its database."),
+            ],
+            Reconnected => [
+                text!("reconnected"),
+                text!("The network is whole again."),
+                text!("Members only notice that when the next message arrives."),
+            ],
             Restarted => [
                 text!("{} restarts", member),
                 text!("{} is started again.", member),
@@ -181,12 +196,12 @@ impl Step {
                 text!("{} asks the others if it could win.", member),
                 text!("This pre-vote is only a trial, so no term changes yet."),
             ],
-            Candidate { term, has_pre_votes: true } => [
+            Candidate { term, ref pre_voters } if !pre_voters.is_empty() => [
                 text!("vote"),
                 text!("{} could win, so it asks for votes.", member),
                 text!("It begins term {} and votes for itself. It needs a majority.", term),
             ],
-            Candidate { term, has_pre_votes: false } => [
+            Candidate { term, .. } => [
                 text!("vote"),
                 text!("{} asks for votes in term {}.", member, term),
                 text!("It begins term {} and votes for itself. It needs a majority.", term),

@@ -112,15 +112,13 @@ impl Visitor {
             self.drag("n1/Member", "n5/Member", &["ArrowDown"]).await?;
         }
         has_run(&self.browser, "partition n1 n4 n5 | n2 n3").await?;
-        self.browser.sees(".speeds.slowed", "200× slower").await?;
+        self.browser.sees(".say .more", "Time holds").await?;
         self.plug_into("n3").await?;
         self.send("put toy fox --endpoints=n3").await?;
-        self.tap(".skip-wait", "election").await?;
+
         self.browser
             .until("[0, 3, 4].every(at => [1, 4, 5].includes(window.lab.state().members[at].lead))")
             .await?;
-        // the winner's row grows once the election is over
-        self.browser.until("!document.querySelector('[data-thing$=\"Tally(Votes)\"]')").await?;
         self.plug_into("n4").await?;
         self.send("put toy hen --endpoints=n4").await?;
         self.has_revisions("65566").await?;

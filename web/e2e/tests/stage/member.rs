@@ -57,9 +57,10 @@ async fn every_story_starts_with_two_clicks_and_its_map_has_the_engines_numbers(
         .eval("[...document.querySelectorAll('[data-item^=story-]')].map(it => it.dataset.item.slice(6)).filter(it => /^[A-Z]/.test(it))")
         .await?;
     let all: Vec<&str> = all.as_array().into_iter().flatten().filter_map(Value::as_str).collect();
-    assert_eq!(all.len(), 25);
+    assert_eq!(all.len(), 27);
     let mut compared = 0;
-    for story in all {
+    // these two play in the rows
+    for story in all.into_iter().filter(|it| !["Election", "Repair"].contains(it)) {
         run(&browser, "cluster 5 --seed=7 --version=3.7; run until leader").await?;
         press(&browser, ".views button").await?;
         begin(&browser, story).await?;

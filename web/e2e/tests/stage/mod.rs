@@ -10,6 +10,7 @@ mod member;
 mod members;
 mod packets;
 mod rows;
+mod steps;
 mod stories;
 mod views;
 mod watches;

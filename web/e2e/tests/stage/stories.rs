@@ -147,7 +147,7 @@ async fn the_page_explains_a_write_that_was_lost_when_the_network_healed() -> An
         click(&browser, "Reconnect the network").await?;
         run(&browser, "run 2s").await?;
         // the timeline marks the lost write, and the terminal has a link to the explanation
-        let mark = "[...document.querySelectorAll('.mark')].some(it => it.title.includes('never committed'))";
+        let mark = "[...document.querySelectorAll('.mark')].some(it => it.title.includes('replaces its entry'))";
         browser.until(mark).await?;
         pane(&browser, "terminal").await?;
         click(&browser, "What became of it?").await?;
@@ -225,7 +225,7 @@ async fn a_new_cluster_keeps_the_old_one_and_idle_time_can_be_skipped() -> Answe
     let (_site, browser) = led(5, 7).await?;
     run(&browser, "put precious work").await?;
     choose(&browser, "Crash the leader").await?;
-    click(&browser, "Skip the election").await?;
+    click(&browser, "Skip to the election").await?;
     let leads = "window.lab.state().members.some(member => member.role === 'leader')";
     browser.until(leads).await?;
     type_line(&browser, "cluster 3").await?;

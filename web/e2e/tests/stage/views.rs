@@ -76,13 +76,13 @@ async fn the_why_panel_names_the_rule_the_log_line_and_a_known_cause() -> Answer
 
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn arrows_go_from_moment_to_moment_but_not_while_typing() -> Answer {
+async fn shift_and_an_arrow_go_by_moments_but_no_key_does_while_typing() -> Answer {
     let (_site, browser) = led(3, 35).await?;
     let start = moment(&browser).await?;
     browser.eval("document.activeElement?.blur()").await?;
-    browser.press("ArrowLeft").await?;
+    browser.press("Shift+ArrowLeft").await?;
     browser.until(&format!("window.lab.state().moment === {}", start - 1)).await?;
-    browser.press("ArrowRight").await?;
+    browser.press("Shift+ArrowRight").await?;
     browser.until(&format!("window.lab.state().moment === {start}")).await?;
     browser.eval("document.querySelector('.scrubber input').focus()").await?;
     browser.press("ArrowLeft").await?;

@@ -13,7 +13,7 @@ const SEEN: &str = "(() => {
     const inside = box => box.width > 1 && box.height > 1 && box.right > 0 && box.bottom > 0 && box.left < innerWidth && box.top < innerHeight;
     const seen = e => e.checkVisibility({ visibilityProperty: true, opacityProperty: true })
         && !e.closest('.unseen, [hidden]') && inside(e.getBoundingClientRect());
-    const controls = [...document.querySelectorAll('button, a, input, select, textarea, summary, [role=button]')].filter(seen);
+    const controls = [...document.querySelectorAll('button, a, input, select, textarea, summary, [role=button], [role=slider]')].filter(seen);
     const texts = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT), words = [], sizes = new Set();
     while (texts.nextNode()) {
         const { data, parentElement } = texts.currentNode;

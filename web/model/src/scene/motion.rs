@@ -62,7 +62,9 @@ impl Actor {
         }
 
         let movement = if pace == Pace::Live
-            && (element.flight().is_some() || shifts_in_strip(old, &element))
+            && (element.flight().is_some()
+                || element.id.kind.is_yes() && old.rect.top == element.rect.top
+                || shifts_in_strip(old, &element))
         {
             None
         } else if old.rect == element.rect && !self.is_leaving {
@@ -152,6 +154,10 @@ impl Transition {
             // while the clock runs, its message has already come that way
             (Origin::Along(_), _) if pace == Pace::Live => fade,
             _ if pace == Pace::Live && element.id.kind.is_yes() => fade,
+            // and a store already has its new value, so a dot from the log would come too late
+            _ if pace == Pace::Live && matches!(element.id.kind, ElementKind::Change { .. }) => {
+                fade
+            }
             (Origin::Along(route), _) => {
                 Movement { from: to.at(route.at(0.0)), route: Some(*route), ..fade }
             }

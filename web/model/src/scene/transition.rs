@@ -1,9 +1,7 @@
 //! The way from one scene to the next, and the times of its beats. Everything here is a function of
 //! two scenes and a clock.
 
-use super::{
-    Actor, Beat, Clock, Element, ElementKind, Hue, Id, Layer, Ring, Scene, Style, actor::Movement,
-};
+use super::{Actor, Beat, Clock, ElementKind, Hue, Id, Layer, Ring, Scene, actor::Movement};
 use std::{collections::BTreeMap, rc::Rc};
 
 /// How long a transition takes.
@@ -64,10 +62,8 @@ impl Transition {
         }
         if pace != Pace::Snap {
             // while the clock runs, a message has come to the end of its way by itself
-            let has_landed = |actor: &Actor| {
-                let lingers = timed_as == Pace::Slow && is_worded_answer(&actor.element);
-                clock.virtual_us.is_some() && actor.element.flight().is_some() && !lingers
-            };
+            let has_landed =
+                |actor: &Actor| clock.virtual_us.is_some() && actor.element.flight().is_some();
             // a handle may have been hidden, and would show as it fades
             let is_handle = |actor: &Actor| actor.element.id.kind.layer() == Layer::Handles;
             let gone = old.values().filter(|actor| !has_landed(actor) && !is_handle(actor));
@@ -120,7 +116,7 @@ impl Transition {
         for actor in &mut self.actors {
             let is_entering = actor.movement.is_some_and(|movement| movement.is_entering);
             let is_leaving = actor.is_leaving;
-            let is_answer = is_worded_answer(&actor.element);
+
             let only_fades = actor.movement.is_some_and(|movement| !movement.travels());
             let is_ground = actor.element.id.kind.layer() == Layer::Ground;
             let across = f64::from(actor.element.rect.left) / f64::from(width.max(1));
@@ -142,7 +138,7 @@ impl Transition {
                     Pace::Slow if is_leaving && matches!(cue.beat, Beat::Replace | Beat::Apply) => {
                         (0.0, 2.0 * TRAVEL_MS)
                     }
-                    Pace::Slow if is_leaving && is_answer => (FADE_MS, FADE_MS),
+
                     // a fall is too rare and too important to miss
                     Pace::Live | Pace::Snap if is_leaving && cue.beat == Beat::Replace => {
                         (0.0, TRAVEL_MS)
@@ -156,17 +152,11 @@ impl Transition {
     }
 }
 
-/// In slow motion, these stay for a moment where they land, because a quick one couldn't be read.
-fn is_worded_answer(element: &Element) -> bool {
-    element.flight().is_some() && element.style == Style::Outlined && !element.captions.is_empty()
-}
-
 /// While the clock runs, dozens of labels come and go in a second. Only what you follow fades, and
 /// the timers and the ground.
 fn drop_minor_fades(actors: &mut Vec<Actor>) {
     actors.retain_mut(|actor| {
         let is_minor = (actor.element.hue != Hue::You || actor.element.id.kind.is_yes())
-            && !is_worded_answer(&actor.element)
             && actor.element.id.kind != ElementKind::Timer
             && actor.element.id.kind.layer() != Layer::Ground;
         actor.movement.take_if(|it| is_minor && it.cue.is_unscheduled() && !it.travels());

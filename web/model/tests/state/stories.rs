@@ -113,7 +113,7 @@ fn a_request_in_the_hall_starts_the_clock_and_plays() {
     let mut tab = Tab::open("lesson=01-three-machines.3&hall");
     tab.type_line("get color --endpoints=n1 --consistency=s");
     assert!(tab.state.is_playing());
-    tab.wait(4000.0);
+    tab.wait(6000.0);
     assert_eq!(tab.terminal().last().map(String::as_str), Some("color\ngreen"));
 }
 
@@ -137,5 +137,24 @@ fn a_story_uses_your_key_in_any_alphabet_unless_it_needs_quotes() {
         begin(&mut tab, Idea::Get);
         assert!(tab.state.guide.telling().is_some(), "{typed}");
         assert_eq!(model::state::guide::ideas::key(tab.state.lab.timeline()), used);
+    }
+}
+
+#[test]
+fn an_election_and_a_repair_play_in_the_rows_of_a_copy() {
+    for (idea, last) in
+        [(Idea::Election, "is elected leader"), (Idea::Repair, "replaces its entry")]
+    {
+        let mut tab = Tab::led();
+        begin(&mut tab, idea);
+        while tab.state.guide.following().is_some_and(|it| it.has_more()) {
+            tab.send(Msg::Forward);
+        }
+        tab.reload();
+
+        let telling = tab.state.guide.telling().expect("a story");
+        assert_eq!((telling.stand_in, tab.state.ui.level), (Some(StandIn::Copy), Level::Rows));
+        assert!(tab.state.lab.current_step().words().headline.contains(last), "{idea:?}");
+        assert!(telling.following.done > 2 && !tab.state.own_run().has_actions());
     }
 }

@@ -109,10 +109,12 @@ fn every_headline_stays_long_enough_to_be_read() {
                 tab.wait(100.0);
                 shown_ms += 100.0;
                 if headline(&tab) != shown {
-                    brief.extend(
-                        (shown_ms < MIN_HEADLINE_MS)
-                            .then(|| format!("seed {seed}, {line}: {shown} {shown_ms}")),
-                    );
+                    brief.extend((shown_ms < MIN_HEADLINE_MS).then(|| {
+                        format!(
+                            "seed {seed}, {line}: {shown} {shown_ms} ms, then {}",
+                            headline(&tab)
+                        )
+                    }));
                     (shown, shown_ms) = (headline(&tab), 0.0);
                 }
             }

@@ -340,7 +340,7 @@ fn every_step_is_true_and_no_leader_conflict_or_answer_goes_untold() {
         }
     }
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
-    assert_eq!(kinds.len(), 50, "every kind but `Started` and `Violated` has come up: {kinds:?}");
+    assert_eq!(kinds.len(), 53, "every kind but `Started` and `Violated` has come up: {kinds:?}");
 }
 
 #[test]

@@ -70,7 +70,7 @@ pub fn Transport(props: &TransportProps) -> Html {
         false => (time.play, icon::play()),
     };
     translatable(html! {
-        <section class="transport" aria-label={time.title}>
+        <section class={classes!("transport", props.playback.playing.then_some("playing"))} aria-label={time.title}>
             <button class="play" aria-label={word} title={word} onclick={emit(Msg::Toggle)}>{ sign }</button>
             <StepButtons words={*words} trail={props.trail.clone()} {on} />
             <div class="playbar">

@@ -129,7 +129,8 @@ pub fn Crumbs(TrailProps { words, trail, on }: &TrailProps) -> Html {
         }
     });
     translatable(html! {
-        <div class="trail" role="slider" tabindex="0" aria-label={words.time.trail} aria-valuemin="1"
+        <div class={classes!("trail", matches!(shown.msg, Msg::Story(_)).then_some("of-story"))}
+            role="slider" tabindex="0" aria-label={words.time.trail} aria-valuemin="1"
             aria-valuemax={crumbs.len().to_string()} aria-valuenow={(current + 1).to_string()}
             aria-valuetext={shown.title.clone()} data-verbatim={shown.is_command.then_some("aria-valuetext")}
             onkeydown={move |event| _ = onkeydown.emit(event)}>{ for items }</div>

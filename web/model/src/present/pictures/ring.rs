@@ -95,7 +95,7 @@ pub fn is_heartbeat_news(rows: &Rows, heartbeat: &PacketView) -> bool {
     let is_news = if is_apart {
         matches!(step.kind, StepKind::Fault(_) | StepKind::HeartbeatLost)
     } else {
-        receiver.lead.machine != Some(from)
+        receiver.lead.machine != Some(from) && !matches!(step.kind, StepKind::Elected { .. })
     };
     is_news && rows.narration.is_slow
 }
@@ -110,7 +110,10 @@ pub fn is_distraction(rows: &Rows, packet: &PacketView) -> bool {
             | Class::AppendAnswer
             | Class::Proposal
     ) || packet.is_dial;
-    rows.narration.is_slow && is_routine && !packet.reads && !packet.held
+    rows.narration.is_slow
+        && is_routine
+        && !(packet.reads && rows.requests().any(|it| it.packets.contains(&packet.id)))
+        && !packet.held
 }
 
 fn of_client_packet(rows: &Rows, packet: &Packet) -> Option<Intent> {
@@ -172,7 +175,13 @@ fn of_raft_message(
         Class::PreVoteAnswer | Class::VoteAnswer => Phrase::Yes,
         Class::Heartbeat if view.reads => Phrase::StillLeader,
         Class::Heartbeat => Phrase::Heartbeat,
-        Class::HeartbeatAnswer if view.reads => Phrase::Yes,
+        // once a majority has answered, a late yes would seem to go uncounted
+        Class::HeartbeatAnswer
+            if view.reads
+                && (!rows.narration.is_slow || !receiver?.read_only.unconfirmed.is_empty()) =>
+        {
+            Phrase::Yes
+        }
         Class::HeartbeatAnswer if matches!(view.from, Peer::Member(from) if rows.narration.is_returning(from)) => {
             Phrase::Here
         }

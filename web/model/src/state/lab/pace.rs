@@ -19,12 +19,12 @@ const ROUND_TRIP_MS: f64 = 2500.0;
 const LONG_MS: f64 = 4500.0;
 /// Of an action's time, the picture gets this much to make room.
 const ROOM_MS: f64 = 800.0;
-/// A decision is seen by itself for this long, before its messages set out.
-const DWELL_MS: f64 = 650.0;
+/// A decision is seen by itself for this share of its least time, before its messages set out.
+const DWELL_SHARE: f64 = 0.4;
 /// Time almost stands still meanwhile: this part of the step passes.
 const DWELL_PART: u64 = 50;
 /// A wait takes this many times as long as in the cluster, within these limits.
-const WAIT_SLOWDOWN: f64 = 2.2;
+const WAIT_SLOWDOWN: f64 = 2.0;
 const MIN_WAIT_MS: f64 = 400.0;
 const MAX_WAIT_MS: f64 = 3000.0;
 /// Steps that are closer than this have no wait between them.
@@ -118,7 +118,7 @@ impl Cue {
             Committed { .. } | Confirmed { .. } | Applied { .. } | Served { .. } => {
                 CueKind::Decision(BRIEF_MS, ROUND_TRIP_MS)
             }
-            Candidate { .. } => CueKind::Decision(BRIEF_MS, DWELL_MS + ROUND_TRIP_MS),
+            Candidate { .. } => CueKind::Decision(ROUND_TRIP_MS, 2.0 * BRIEF_MS),
             Dropped { .. }
             | CaughtUp { .. }
             | Compacted { .. }
@@ -145,7 +145,8 @@ pub fn leg(step: Cue, next: Option<Time>, may_hurry: bool, now: Time) -> Leg {
     let is_all_wait = step.kind == CueKind::Timers && hurries_to.is_some();
     let end = if is_all_wait { step.at } else { near.unwrap_or(step.at + AFTERMATH) };
 
-    if now < end {
+    // other moments may share the next step's time, and come before it
+    if now < end || near == Some(now) && now > step.at {
         let span = end.since(step.at);
         let at_once = step.at + Time(span.us() / DWELL_PART);
         let natural_ms = millis(span) * SLOWDOWN;
@@ -153,9 +154,12 @@ pub fn leg(step: Cue, next: Option<Time>, may_hurry: bool, now: Time) -> Leg {
         // slow motion has an opening, which may be empty, and then the messages
         let (split, opening_ms, total_ms, opening) = match step.kind {
             CueKind::Messages(min, max) => (step.at, 0.0, natural_ms.clamp(min, max), Motion::Slow),
-            CueKind::Decision(min, max) => {
-                (at_once, DWELL_MS, (natural_ms + DWELL_MS / 2.0).clamp(min, max), Motion::Dwell)
-            }
+            CueKind::Decision(min, max) => (
+                at_once,
+                min * DWELL_SHARE,
+                (natural_ms + min * DWELL_SHARE / 2.0).clamp(min, max),
+                Motion::Dwell,
+            ),
             CueKind::Change(way) => (end.since(way).max(at_once), ROOM_MS, ACTION_MS, Motion::Slow),
             CueKind::Timers => (step.at, 0.0, BRIEF_MS, Motion::Slow),
         };

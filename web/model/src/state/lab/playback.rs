@@ -121,7 +121,8 @@ impl Playback {
             return Time(u64::MAX);
         }
         let target = Time(from.us() + ((room_ms - then).max(0.0) * rate * 1000.0) as u64);
-        let behind_ms = target.since(now).us() as f64 / 1000.0 / rate;
+        // in the shortest steps, a single microsecond takes longer than the gap
+        let behind_ms = target.since(now + Time(1)).us() as f64 / 1000.0 / rate;
         if behind_ms > GAP_MS {
             self.anchor = Some((room_ms, now));
             return now;
@@ -215,6 +216,18 @@ mod tests {
         assert_eq!(playback.target(20.0, start), start + Time::from_ms(1));
         playback.owe(1000.0, start, 40.0);
         assert_eq!(playback.target(1000.0, start), start + Time::from_ms(2));
+    }
+
+    #[test]
+    fn a_step_of_one_microsecond_ends() {
+        let mut playback = Playback::new(true);
+        playback.set_leg(Some(Leg {
+            until: Some(Time(1)),
+            rate: 0.001 / 2000.0,
+            motion: Motion::Slow,
+        }));
+        let targets = [0.0, 1000.0, 2040.0].map(|real_ms| playback.target(real_ms, Time(0)));
+        assert_eq!(targets, [Time(0), Time(0), Time(1)]);
     }
 
     #[test]

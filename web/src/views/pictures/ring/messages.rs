@@ -43,7 +43,7 @@ impl Drawing<'_> {
             // in slow motion, routine would draw the eye from the step
             if intent.is_none()
                 && self.has_cards
-                && !self.is_followed(packet)
+                && (packet.class.is_answer() || !self.is_followed(packet))
                 && is_distraction(self.rows, packet)
                 && self.options.selection != Selection::Packet(packet.id)
             {
@@ -159,6 +159,7 @@ impl Drawing<'_> {
     fn matters(&self, packet: &PacketView, intent: &Intent) -> bool {
         // on that link, words would be taken for the member's own question
         if packet.reads
+            && !self.rows.narration.is_slow
             && self.layout.seats.len() > 2
             && self
                 .open_question()

@@ -40,7 +40,11 @@ impl Drawing<'_> {
         // an answer is worth keeping if there's another side to compare it with, or if it's bad
         let is_notable = |reply: &Reply| self.layout.sheets.len() > 1 || !reply.has_succeeded();
         earlier.retain(|it| {
-            is_notable(it) && scene.find(&ElementKind::Request(it.began).shared()).is_none()
+            let is_setting_out =
+                self.rows.narration.step.as_ref().is_some_and(|step| step.moment == it.began);
+            is_notable(it)
+                && !is_setting_out
+                && scene.find(&ElementKind::Request(it.began).shared()).is_none()
         });
 
         for (row, frames) in self.placed_rows() {

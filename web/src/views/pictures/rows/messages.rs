@@ -20,8 +20,8 @@ use model::{
         },
     },
     scene::{
-        Anchor, Beat, Control, CubicBezier, Element, ElementKind, Em, Flight, Hue, MotionPath,
-        Origin, Point, Rect, Ring, Scene, Shape, Style, Text, Tone,
+        Anchor, Beat, Control, CubicBezier, Element, ElementKind, Em, Flight, Hue, Layer,
+        MotionPath, Origin, Point, Rect, Ring, Scene, Shape, Style, Text, Tone,
     },
 };
 use std::collections::BTreeMap;
@@ -66,8 +66,9 @@ impl Drawing<'_> {
             self.lost(scene, *lost);
         }
 
+        let is_busy = has_load(world);
         let mut intents = BTreeMap::new();
-        if self.rows.narration.is_slow && !has_load(world) {
+        if self.rows.narration.is_slow && !is_busy {
             intents = ring::intents(
                 world,
                 &Vec::from_iter(network.messages.iter().map(|it| &it.packet)),
@@ -83,6 +84,19 @@ impl Drawing<'_> {
         for message in
             network.messages.iter().filter(|it| !self.rows.narration.holds_back(it.packet.sent))
         {
+            // under a load, the entries and their confirmations are all that one can follow
+            let is_routine = matches!(
+                message.packet.class,
+                Class::Heartbeat | Class::HeartbeatAnswer | Class::Append
+            );
+            if is_busy
+                && is_routine
+                && message.entries.is_empty()
+                && !(message.is_followed || message.is_doomed || message.packet.held)
+            {
+                continue;
+            }
+
             // a member says one thing at a time, for as long as its last message is on its way
             let own = worded.iter().filter(|(it, _)| it.from == message.from);
             let speaker = own.clone().max_by_key(|(it, _)| (it.packet.sent, it.packet.due));
@@ -110,8 +124,8 @@ impl Drawing<'_> {
                 self.theme.fit(self.painter.intent_wordings(&intent), self.columns.log.width());
             let pill =
                 self.painter.pill(Ring::Packet(id).shared(), text.tone(Tone::Hue), Style::Solid);
-            let y = frames.captions.unwrap_or(frames.entries).center_y();
-            let [client, store] = [self.columns.gutter.left, self.columns.store.left]
+            let y = frames.requests.map_or(frames.entries.center_y(), |line| line.top);
+            let [client, store] = [0, self.columns.store.left - pill.rect.width()]
                 .map(|x| Point { x: x + pill.rect.width() / 2, y });
             let route = if is_sent {
                 CubicBezier::straight(store, client)
@@ -198,8 +212,8 @@ impl Drawing<'_> {
         let copies: Vec<Element> =
             message.entries.iter().filter_map(|it| self.entry_in_flight(message, it)).collect();
         if !copies.is_empty() && !packet.held && !message.is_doomed {
-            if intent.is_some() {
-                self.track(scene, message, self.arc(from, to));
+            if let Some((intent, _)) = intent {
+                self.worded(scene, message, (intent, false), self.arc(from, to));
             } else if self.rows.narration.is_slow
                 && message.entries.iter().all(|it| it.label.purpose == Purpose::Setup)
             {
@@ -235,7 +249,8 @@ impl Drawing<'_> {
     ) {
         let packet = &message.packet;
         let hue = hue(message);
-        self.track(scene, message, route);
+        let track = ElementKind::Track(packet.id).shared();
+        scene.add(Element::new(track, Rect::default(), Shape::Arrow(route), Style::Thin).hue(hue));
 
         let style = if packet.class.is_answer() { Style::Outlined } else { Style::Solid };
         let text =
@@ -248,8 +263,12 @@ impl Drawing<'_> {
             Class::Proposal | Class::ReadIndex | Class::ReadIndexAnswer | Class::Snapshot
         );
         let way = route.to.y - route.from.y;
-        let shown = if is_alone { way } else { way.clamp(-self.theme.margin, self.theme.margin) };
-        let top = route.from.y;
+        let shown = if is_alone { way } else { 0 };
+        let top = if is_alone {
+            route.from.y
+        } else {
+            self.layout.row(message.from).map_or(0, |it| it.entries.center_y())
+        };
         let gutter = self.columns.gutter;
         let x = gutter.center_x().max(gutter.left + pill.rect.width() / 2 - self.theme.margin);
         if !is_alone {
@@ -259,7 +278,11 @@ impl Drawing<'_> {
                 Shape::Sign(LARGE_DOT),
                 style,
             );
-            scene.add(dot.hue(hue).flying(flight(message, route), self.rows.now));
+            scene.add(
+                dot.hue(hue)
+                    .control(Control::Pointer)
+                    .flying(flight(message, route), self.rows.now),
+            );
         }
         if !is_alone && !speaks {
             return;
@@ -270,13 +293,6 @@ impl Drawing<'_> {
         );
         scene.add(
             pill.hue(hue).control(Control::Pointer).beat(Beat::Send).flying(flight, self.rows.now),
-        );
-    }
-
-    fn track(&self, scene: &mut Scene, message: &Message, route: CubicBezier) {
-        let id = ElementKind::Track(message.packet.id).shared();
-        scene.add(
-            Element::new(id, Rect::default(), Shape::Arrow(route), Style::Thin).hue(hue(message)),
         );
     }
 
@@ -354,6 +370,18 @@ impl Drawing<'_> {
             .hue(if entry.is_followed { Hue::You } else { Hue::Term(entry.term) })
             .control(Control::Pointer)
             .beat(Beat::Send);
+
+        // words have to lie above the rows that they pass
+        let copy = if self.rows.narration.is_slow {
+            let kind = ElementKind::Detail {
+                layer: Layer::Badges,
+                name: format!("copy for {}", message.to),
+                nth: entry.index as usize,
+            };
+            Element { id: kind.shared(), control: Control::None, ..copy }
+        } else {
+            copy
+        };
 
         // a step holds the clock as the message leaves, so it shows where the message is going
         let flight = flight(message, CubicBezier::straight(start.center(), end.center()));

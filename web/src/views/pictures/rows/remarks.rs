@@ -21,7 +21,16 @@ impl Drawing<'_> {
             let Some(remark) = row.remark else { continue };
             let chip = self.painter.remark(row, remark);
             let above = Rect { bottom: frames.entries.top, ..frames.whole };
-            let lines = [frames.requests.unwrap_or(above), frames.entries];
+            let half = if remark.is_about_store() { self.columns.store } else { self.columns.log };
+            let top = frames.requests.map(|line| {
+                if remark.is_about_store() {
+                    Rect { bottom: line.top + chip.rect.height(), ..line }
+                } else {
+                    line
+                }
+            });
+            let lines =
+                [top.unwrap_or(above), frames.entries].map(|line| Rect { left: half.left, ..line });
             let mut lines =
                 lines.into_iter().filter(|line| line.height() >= self.theme.line_height);
             if let Some(rect) = lines.find_map(|line| self.first_gap(scene, line, chip.rect)) {
@@ -30,13 +39,9 @@ impl Drawing<'_> {
         }
     }
 
-    /// Returns the leftmost free place of a size in a line, beyond the gutter.
+    /// Returns the leftmost free place of a size in a line.
     fn first_gap(&self, scene: &Scene, line: Rect, size: Rect) -> Option<Rect> {
-        let line = Rect {
-            left: self.columns.log.left,
-            right: self.columns.store.right,
-            ..line.with_height(size.height())
-        };
+        let line = Rect { right: self.columns.store.right, ..line.with_height(size.height()) };
         let taken = scene.elements.iter().filter(|it| {
             it.id.kind.layer() >= Layer::Frames && it.flight().is_none() && it.rect.intersects(line)
         });

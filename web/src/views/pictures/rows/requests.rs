@@ -36,8 +36,11 @@ impl Item<'_> {
 
 impl<'a> Drawing<'a> {
     pub(super) fn requests(&self, scene: &mut Scene, row: &'a Row, frames: &RowFrames) {
-        if let Some(request) = self.rows.request.as_ref().filter(|it| it.member == frames.member)
-            && request.client == TERMINAL
+        // a watch has no card, but its messages take the cable too
+        let yours =
+            self.rows.request.as_ref().filter(|it| it.client == TERMINAL).map(|it| it.member);
+        if yours.or(self.rows.narration.step.as_ref().and(self.rows.outlook.asked))
+            == Some(frames.member)
             && let Some(prompt) = self.hints.prompt
         {
             scene.add(

@@ -143,7 +143,7 @@ impl Drawing<'_> {
         scene.add(theme.label(ElementKind::MoreKeys.of(member), &folded, names, Anchor::End));
 
         line.take_left(theme.padding);
-        self.painter.watchers(scene, row, line, Anchor::End);
+        self.painter.watchers(scene, row, line, Anchor::Start);
     }
 
     /// Returns the wordings for a member's keys beyond the first `drawn`. They're red if one is stale.

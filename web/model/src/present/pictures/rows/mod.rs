@@ -204,7 +204,7 @@ impl Rows {
 
         let focus = focus(script.as_ref(), request.as_ref());
         let (outlook, narration) = (source.outlook(), source.narration());
-        pins.add_steps(&outlook, narration.step.as_ref());
+        pins.add_steps(&outlook, narration.step.as_ref(), script.is_some());
         let agreement = log::agreement(&members);
         let setup_end = log::setup_end(&members);
         let (indexes, index_count) =

@@ -17,6 +17,7 @@ use engine::{
 
 /// A shorter wait is over before its sign could be read.
 const MIN_SIGNED_WAIT: Time = Time::from_ms(300);
+const OVERDUE_TICKS: u32 = 3;
 
 #[derive(Clone, Default, PartialEq, Eq, Debug)]
 pub struct Narration {
@@ -121,6 +122,13 @@ impl Narration {
             return (raft.role == Role::Leader && raft.term < term).then_some(Remark::Unaware);
         }
 
+        if self.wait.is_some()
+            && raft.role == Role::Follower
+            && raft.election_elapsed >= OVERDUE_TICKS
+        {
+            return Some(Remark::NoHeartbeat);
+        }
+
         let has_ignored = self.past.iter().any(|it| {
             it.member == member
                 && matches!(it.kind, StepKind::Refused { why: Refusal::VoteLease, .. })
@@ -135,8 +143,9 @@ impl Narration {
         self.step.as_ref().is_some_and(|step| {
             let is_refused =
                 matches!(step.kind, StepKind::Refused { candidate, .. } if candidate == member);
-            let campaigns =
-                step.member == member && (step.kind.is_unrest() || step.kind.command().is_some());
+            let campaigns = step.member == member
+                && (matches!(step.kind, StepKind::PreVote | StepKind::Candidate { .. })
+                    || step.kind.command().is_some());
             !is_refused && !campaigns
         })
     }
@@ -249,6 +258,7 @@ impl Remark {
             self,
             Stopping
                 | Stopped
+                | Delivered
                 | Unchecked
                 | Compacted
                 | NoMajority
@@ -256,6 +266,20 @@ impl Remark {
                 | Replaced
                 | CaughtUp
                 | HasSnapshot
+        )
+    }
+
+    pub fn is_about_store(self) -> bool {
+        use Remark::*;
+        matches!(
+            self,
+            Applied
+                | UpToDate
+                | Compacted
+                | StartsInPast
+                | SendsHistory
+                | LeaseExpired
+                | LeaseRevoked
         )
     }
 

@@ -22,7 +22,7 @@ pub struct Outlook {
     pub asked: Option<MachineId>,
     /// The member of the action's request, whoever has sent it.
     pub endpoint: Option<MachineId>,
-    /// The member that gets a watcher.
+    /// The member whose history a new watcher reads.
     pub watched: Option<MachineId>,
     /// The last leader and the one before it.
     pub leaders: Vec<MachineId>,
@@ -67,7 +67,7 @@ impl Outlook {
         leaders.dedup();
 
         Outlook {
-            watched: find(|it| matches!(it, StepKind::Watching { .. } | StepKind::Unsynced { .. })),
+            watched: find(|it| matches!(it, StepKind::Unsynced { .. })),
             asked: last_sent(|client| client == TERMINAL)
                 .or_else(|| still_asked(lab, recorded[0].moment)),
             endpoint: last_sent(|_| true),

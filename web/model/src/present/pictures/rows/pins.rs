@@ -30,13 +30,18 @@ pub(super) struct Pins {
 
 impl Pins {
     /// Adds the subjects of all steps of the action. If they don't all fit, the one that is told does.
-    pub fn add_steps(&mut self, outlook: &Outlook, told: Option<&Step>) {
+    pub fn add_steps(&mut self, outlook: &Outlook, told: Option<&Step>, is_story: bool) {
+        self.last_index = outlook.indexes.last;
+        self.last_revision = outlook.revisions.last;
+        // a member's story has a focus of its own
+        if is_story {
+            return;
+        }
+
         self.indexes.extend(told.and_then(|it| it.kind.index()).map(|index| index as i64));
         self.indexes.extend(&outlook.indexes.subjects);
         self.revisions.extend(told.and_then(|it| it.kind.revision()));
         self.revisions.extend(&outlook.revisions.subjects);
-        self.last_index = outlook.indexes.last;
-        self.last_revision = outlook.revisions.last;
     }
 
     /// Returns true if a step lights other entries than that of a write which has succeeded. In blue,

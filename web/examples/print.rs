@@ -13,7 +13,7 @@ use engine::lab::lesson::{
 };
 use html::Page;
 use model::{
-    state::{guide::reading::Reading, library::Course},
+    state::{guide::lesson_session::LessonSession, library::Course},
     text::Words,
 };
 use std::{fs, path::Path, process::ExitCode, rc::Rc};
@@ -44,7 +44,7 @@ fn all(folder: &Path) -> Result<usize, String> {
         fs::create_dir_all(&place).map_err(|error| format!("{}: {error}", place.display()))?;
         let Course { lessons, notes } = course(&sources.join("static/lessons").join(short))?;
         for one in lessons.iter().filter(|it| it.name != COURSE) {
-            let reading = Reading::new(one.clone(), notes[&one.name].clone(), 0, true);
+            let reading = LessonSession::new(one.clone(), notes[&one.name].clone(), 0, true);
             let page = lesson::page(words, short, &reading);
             // a lesson that was renamed stays at its old address too
             let old = one.steps.iter().flat_map(|step| &step.old_addresses);

@@ -20,7 +20,7 @@ use model::{
     },
     scene::{Drag, ElementKind, HandleId, Hue, Id, Inner, Point, Theme},
     state::{
-        guide::{Plot, ideas::Idea},
+        guide::{Plot, stories::StoryId},
         lab::{
             Selection,
             composer::{Composer, Verb},
@@ -492,7 +492,7 @@ fn all_copies_of_a_write_light_up_but_not_its_rival_at_the_same_index() {
     let timeline = tab.state.lab.timeline();
     let put = timeline.acts().last().unwrap().moment;
     let write = subject::write(timeline.world(), Subject::Revision(2));
-    tab.hand(GestureMsg::Story { write, otherwise: Idea::Get });
+    tab.hand(GestureMsg::Story { write, otherwise: StoryId::Get });
     assert_eq!(tab.state.guide.telling().unwrap().plot, Plot::Recorded(put));
 }
 
@@ -510,7 +510,8 @@ fn a_detour_is_shared_and_page_down_returns_to_its_step() {
             .for_each(|msg| tab.lesson(msg));
         let seen = |tab: &Tab| {
             let guide = &tab.state.guide;
-            let bet = guide.reading().map(|it| (it.answers.bet, it.answers.came.clone()));
+            let bet =
+                guide.reading().map(|it| (it.answers.bet, it.answers.correct_choices.clone()));
             (
                 tab.state.place(),
                 tab.state.lab.timeline().digest(),

@@ -102,7 +102,7 @@ fn watch_result(tab: &mut Tab) -> Result<(), String> {
     let decided = tab.state.lab.timeline().moment(decisive).expect("it's recorded").at;
 
     let (mut played_ms, mut seen_ms) = (0.0, 0.0);
-    while reading(tab).came.is_none() {
+    while reading(tab).correct_choices.is_none() {
         let timeline = tab.state.lab.timeline();
         let newest = timeline.moment(timeline.cursor()).expect("it's recorded").at;
         if timeline.cursor() >= decisive && newest.since(decided) <= SAME_EVENT {

@@ -9,10 +9,10 @@ use engine::{
     },
     sim::timeline::Timeline,
 };
-use model::{state::guide::reading::Reading, text::Words};
+use model::{state::guide::lesson_session::LessonSession, text::Words};
 use web::{ui::prose::escape, views::lesson::handout::Handout};
 
-pub fn page(words: Words, language: &str, reading: &Reading) -> Page {
+pub fn page(words: Words, language: &str, reading: &LessonSession) -> Page {
     let lesson = &reading.lesson;
     let about: String = lesson.steps[0].text.iter().flatten().map(Piece::text).collect();
     let mode = if lesson.is_lecture() { "&amp;hall" } else { "" };

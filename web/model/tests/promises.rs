@@ -6,7 +6,7 @@ use engine::{
     sim::timeline::Timeline,
 };
 use model::state::{
-    guide::ideas::{GROUPS, Made, StandIn, make},
+    guide::stories::{GROUPS, PreparedStory, StandIn, make},
     lab::{Lab, newest},
 };
 
@@ -43,13 +43,15 @@ fn no_story_promises_what_a_missing_safeguard_would_give() {
         ("reads lease", &[FRESH]),
     ] {
         let own = after(setting);
-        let stories = GROUPS.concat().into_iter().filter_map(|idea| make(&own, idea, MachineId(2)));
-        let stories: Vec<Made> = stories.filter(|made| made.stand_in == StandIn::Copy).collect();
+        let stories =
+            GROUPS.concat().into_iter().filter_map(|story_id| make(&own, story_id, MachineId(2)));
+        let stories: Vec<PreparedStory> =
+            stories.filter(|made| made.stand_in == StandIn::Copy).collect();
         assert!(stories.len() > 10, "{setting}: {} stories", stories.len());
         // a read that goes through the log needs no read index
         let is_logged_read =
             |story: &Story| kinds(story).starts_with(&[Kind::ReadArrives, Kind::Appended]);
-        for Made { story, .. } in
+        for PreparedStory { story, .. } in
             stories.iter().filter(|made| broken != [FRESH] || !is_logged_read(&made.story))
         {
             assert!(!broken.iter().any(|promise| says(story, promise)), "{setting}: {story:#?}");

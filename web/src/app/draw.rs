@@ -36,7 +36,7 @@ pub(super) struct RenderCache {
     /// The space-time diagram, or `None` while it's hidden.
     lanes: Option<Rc<Scene>>,
     /// What the headline has looked up in a recording, and the ID of that recording.
-    recalled: HeadlineCache,
+    headline_cache: HeadlineCache,
     record_id: u32,
     /// What screen readers announce, and when the next announcement may come.
     spoken: Option<Step>,
@@ -72,7 +72,7 @@ impl RenderCache {
         let lab = &state.lab;
         self.at_ms = dom::clock_ms();
         if std::mem::replace(&mut self.record_id, lab.record_id) != lab.record_id {
-            self.recalled = HeadlineCache::default();
+            self.headline_cache = HeadlineCache::default();
         }
         let frame = cluster::frame(lab.timeline());
         if *self.frame != frame {
@@ -91,7 +91,7 @@ impl RenderCache {
 
     /// The sentence above the cluster.
     pub(super) fn claim(&self, state: &State) -> Claim {
-        headline::claim(&state.lab, &self.frame, &self.recalled, excused(state))
+        headline::claim(&state.lab, &self.frame, &self.headline_cache, excused(state))
     }
 }
 

@@ -27,8 +27,8 @@ use model::{
         guide::{
             Plot,
             cluster_story::ClusterStory,
-            following::Following,
-            ideas::{GROUPS, Idea, StandIn},
+            stories::{GROUPS, StandIn, StoryId},
+            story_cursor::StoryCursor,
         },
         lab::{Lab, survey::recent_acts},
         msg::{Msg, StoryMsg, TourMsg},
@@ -71,7 +71,7 @@ pub fn headline(words: Words, state: &State, on: &Callback<Msg>) -> Html {
 }
 
 /// The links to the step's rule and to its source.
-fn reasons(words: Words, lab: &Lab, open: &Following, on: &Callback<Msg>) -> Html {
+fn reasons(words: Words, lab: &Lab, open: &StoryCursor, on: &Callback<Msg>) -> Html {
     let step = open.story.steps[..open.done].last();
     html! {
         <p class="reasons">
@@ -93,16 +93,17 @@ pub fn menu(words: Words, on: &Callback<Msg>) -> Vec<Group> {
     let item = |label, name: &str, msg| {
         Item::new(on, label, Msg::Story(msg)).named(format!("story-{name}"))
     };
-    let of_member =
-        |idea: &Idea| item(text.idea(*idea), &format!("{idea:?}"), StoryMsg::Begin(*idea));
+    let of_member = |story_id: &StoryId| {
+        item(text.of_member(*story_id), &format!("{story_id:?}"), StoryMsg::Begin(*story_id))
+    };
     let of_cluster = |it| item(text.of_cluster(it), it.name(), StoryMsg::BeginInRows(it));
 
     let mut groups = vec![
         Group::new(vec![Item::new(on, words.page.help_tour, Msg::Tour(TourMsg::Begin))]),
         Group::titled(text.network, ClusterStory::ALL.map(of_cluster).into()),
     ];
-    for (ideas, title) in GROUPS.iter().zip(text.groups) {
-        groups.push(Group::titled(title, ideas.iter().map(of_member).collect()));
+    for (stories, title) in GROUPS.iter().zip(text.groups) {
+        groups.push(Group::titled(title, stories.iter().map(of_member).collect()));
     }
     groups
 }
@@ -110,14 +111,14 @@ pub fn menu(words: Words, on: &Callback<Msg>) -> Vec<Group> {
 fn name(words: Words, plot: Plot) -> String {
     let text = &words.story;
     match plot {
-        Plot::Menu { idea, .. } => text.on_a_copy(text.idea(idea)),
+        Plot::Menu { story_id, .. } => text.on_a_copy(text.of_member(story_id)),
         Plot::Cluster(story) => text.of_cluster(story).into(),
         Plot::Recorded(_) => text.recorded.into(),
     }
 }
 
 /// The steps of the open story, and its buttons.
-pub fn steps(words: Words, state: &State, open: &Following, on: &Callback<Msg>) -> Html {
+pub fn steps(words: Words, state: &State, open: &StoryCursor, on: &Callback<Msg>) -> Html {
     let lab = &state.lab;
     let text = &words.story;
     let story = &open.story;
@@ -184,7 +185,7 @@ fn Steps(StepsProps { done, name, children }: &StepsProps) -> Html {
     )
 }
 
-fn row(words: Words, lab: &Lab, open: &Following, at: usize, on: &Callback<Msg>) -> Html {
+fn row(words: Words, lab: &Lab, open: &StoryCursor, at: usize, on: &Callback<Msg>) -> Html {
     let steps = &open.story.steps;
     let (step, is_now) = (&steps[at], at + 1 == open.done);
     // times count from a request's arrival, or from its beginning if it never arrived
@@ -202,7 +203,7 @@ fn row(words: Words, lab: &Lab, open: &Following, at: usize, on: &Callback<Msg>)
 }
 
 /// The link to the step's function in the source of the member's release.
-fn source(words: Words, lab: &Lab, open: &Following, step: &Step) -> Html {
+fn source(words: Words, lab: &Lab, open: &StoryCursor, step: &Step) -> Html {
     let machine =
         lab.timeline().world().machine(open.story.member).filter(|_| step.kind != Kind::Other);
     let sources =
@@ -217,7 +218,7 @@ fn source(words: Words, lab: &Lab, open: &Following, step: &Step) -> Html {
 }
 
 /// The rule behind a step with the values that were compared, and the messages and checks that led to it.
-fn why(words: Words, lab: &Lab, open: &Following, step: &Step, on: &Callback<Msg>) -> Html {
+fn why(words: Words, lab: &Lab, open: &StoryCursor, step: &Step, on: &Callback<Msg>) -> Html {
     let timeline = lab.timeline();
     let name = staging(step.kind).rule;
     let traces = timeline.moment(step.moment).map_or(&[][..], |moment| &moment.traces);

@@ -8,7 +8,7 @@ use model::{
     state::{
         guide::{
             cluster_story::ClusterStory,
-            ideas::{GROUPS, Made, make},
+            stories::{GROUPS, PreparedStory, make},
         },
         lab::Lab,
         ui::options::Half,
@@ -124,8 +124,9 @@ fn check_story(lab: &mut Lab, story: &Story, viewer: &Viewer) {
 #[test]
 fn every_story_of_a_member_also_moves_from_cause_to_effect_in_the_rows() {
     let own = after(5, "put pet cat; run 300ms");
-    for idea in GROUPS.concat() {
-        let Made { mut lab, story, .. } = make(&own, idea, MachineId(2)).expect("it plays");
+    for story_id in GROUPS.concat() {
+        let PreparedStory { mut lab, story, .. } =
+            make(&own, story_id, MachineId(2)).expect("it plays");
         check_story(&mut lab, &story, &Viewer { followed: Some(story.id), ..Viewer::default() });
     }
 }

@@ -18,7 +18,7 @@ use model::{
         Clock, Element, ElementKind, Hue, Inner, Origin, Pace, Pose, Rect, Scene, Style, Transition,
     },
     state::{
-        guide::ideas::{GROUPS, Idea, Made, StandIn, make},
+        guide::stories::{GROUPS, PreparedStory, StandIn, StoryId, make},
         lab::{Lab, newest},
         ui::{level::Level, options::Half},
     },
@@ -35,8 +35,8 @@ fn lab(scenario: Scenario) -> Lab {
     Lab::paused(Timeline::new(scenario))
 }
 
-fn ideas() -> impl Iterator<Item = Idea> {
-    GROUPS.into_iter().flatten().copied().filter(|idea| idea.level() == Level::Member)
+fn stories() -> impl Iterator<Item = StoryId> {
+    GROUPS.into_iter().flatten().copied().filter(|story_id| story_id.level() == Level::Member)
 }
 
 fn inside(member: MachineId) -> Viewer {
@@ -68,8 +68,8 @@ fn pictures(lab: &mut Lab, story: &Story, viewer: &Viewer) -> Vec<(Rows, Scene)>
 }
 
 /// Plays a story of the menu in a cluster of five, and returns each step's kind and scene.
-fn play(idea: Idea) -> (MachineId, Vec<(Kind, Scene)>) {
-    let Made { mut lab, story, .. } = make(&after(5, ""), idea, N1).expect("it plays");
+fn play(story_id: StoryId) -> (MachineId, Vec<(Kind, Scene)>) {
+    let PreparedStory { mut lab, story, .. } = make(&after(5, ""), story_id, N1).expect("it plays");
     let scenes = pictures(&mut lab, &story, &inside(story.member)).into_iter().map(|it| it.1);
     (story.member, story.steps.iter().map(|step| step.kind).zip(scenes).collect())
 }
@@ -120,18 +120,18 @@ fn every_story_of_the_menu_plays_in_every_release() {
     let mut found = Vec::new();
     let mut seen = Vec::new();
     for (release, seed) in Release::ALL.into_iter().zip(1..) {
-        for (index, idea) in ideas().enumerate() {
+        for (index, story_id) in stories().enumerate() {
             let lab = lab(Scenario { release, ..Scenario::new(5, seed) });
             let words = if seed % 2 == 0 { chinese } else { Words::EN };
-            let Made { mut lab, story, stand_in } =
-                make(&lab, idea, MachineId(2)).unwrap_or_else(|| panic!("{idea:?} in {release:?}"));
+            let PreparedStory { mut lab, story, stand_in } = make(&lab, story_id, MachineId(2))
+                .unwrap_or_else(|| panic!("{story_id:?} in {release:?}"));
             assert_ne!(
                 stand_in,
                 StandIn::Cannot,
-                "{idea:?} plays in a healthy cluster of {}",
+                "{story_id:?} plays in a healthy cluster of {}",
                 release.version
             );
-            assert!(story.over && story.steps.len() > 2, "{idea:?}: {story:#?}");
+            assert!(story.over && story.steps.len() > 2, "{story_id:?}: {story:#?}");
             for &room in sweep::rotate(&ROOMS, index + seed as usize) {
                 found.extend(story_faults(words, &mut lab, &story, room));
             }
@@ -141,7 +141,7 @@ fn every_story_of_the_menu_plays_in_every_release() {
             for (step, number) in story.steps.iter().zip(1..) {
                 assert!(
                     printed.contains(&format!("{number}. {}", step.title)),
-                    "{idea:?}: {printed}"
+                    "{story_id:?}: {printed}"
                 );
             }
         }
@@ -153,9 +153,9 @@ fn every_story_of_the_menu_plays_in_every_release() {
 
 #[test]
 fn every_step_moves_from_cause_to_effect_and_changes_the_picture() {
-    for idea in ideas() {
-        for pair in play(idea).1.windows(2) {
-            let name = format!("{idea:?}, {:?}", pair[1].0);
+    for story_id in stories() {
+        for pair in play(story_id).1.windows(2) {
+            let name = format!("{story_id:?}, {:?}", pair[1].0);
             assert!(pair[0].1 != pair[1].1, "{name} shows nothing new");
             check_step(&name, &pair[0].1, &pair[1].1);
         }
@@ -166,12 +166,12 @@ fn every_step_moves_from_cause_to_effect_and_changes_the_picture() {
 fn in_every_room_the_subject_is_unfolded_and_each_part_says_what_it_holds() {
     let own = after(5, "");
     let mut found = Vec::new();
-    for idea in ideas() {
-        let Made { mut lab, story, .. } = make(&own, idea, N1).expect("it plays");
+    for story_id in stories() {
+        let PreparedStory { mut lab, story, .. } = make(&own, story_id, N1).expect("it plays");
         for room in ROOMS {
             let pictures = pictures(&mut lab, &story, &Viewer { room, ..inside(story.member) });
             for ((step, done), (_, scene)) in story.steps.iter().zip(1..).zip(pictures) {
-                let name = format!("{idea:?}, {:?}, {room:?}", step.kind);
+                let name = format!("{story_id:?}, {:?}, {room:?}", step.kind);
                 assert_eq!(scene.height, room.1, "{name}");
                 if is_between_members(&story, done) {
                     assert!(
@@ -222,9 +222,10 @@ fn stories_are_true_without_a_safeguard_with_each_way_to_read_with_users_and_at_
     for setup in setups {
         let mut own = after(3, "");
         assert!(own.run_to_end(setup).ok, "{setup}");
-        for idea in ideas() {
+        for story_id in stories() {
             let member = MachineId(if setup == learner { 4 } else { 2 });
-            let Made { mut lab, story, .. } = make(&own, idea, member).expect("it plays");
+            let PreparedStory { mut lab, story, .. } =
+                make(&own, story_id, member).expect("it plays");
             assert_none(story_faults(Words::EN, &mut lab, &story, ROOMS[1]));
         }
     }
@@ -245,7 +246,7 @@ fn members_and_entries_travel_from_the_rows_to_the_cards() {
 
 #[test]
 fn a_put_passes_etcds_parts_and_its_row_sinks_from_the_batch_into_the_file() {
-    let (member, steps) = play(Idea::Put);
+    let (member, steps) = play(StoryId::Put);
     let [.., (_, answered), (Kind::Batch, written)] = &steps[..] else {
         panic!("the batch is last")
     };
@@ -262,7 +263,7 @@ fn a_put_passes_etcds_parts_and_its_row_sinks_from_the_batch_into_the_file() {
 
 #[test]
 fn a_watcher_from_the_past_gets_its_events_before_it_changes_its_lane() {
-    let (member, steps) = play(Idea::Unsynced);
+    let (member, steps) = play(StoryId::Unsynced);
     let seen = steps.iter().map(|(_, scene)| {
         let is_cursor =
             |element: &&Element| matches!(element.id.kind, ElementKind::Inner(Inner::Watcher(_)));
@@ -326,11 +327,12 @@ fn every_step_has_a_rule_and_a_place_in_each_release() {
 fn stories_use_your_key_on_a_copy_of_your_cluster() {
     let mut lab = lab(newest(3, 4));
     lab.run_to_end("run until leader; put /shop/door open");
-    for idea in ideas() {
-        let Made { mut lab, story, stand_in } = make(&lab, idea, MachineId(1)).expect("it plays");
-        assert_ne!(stand_in, StandIn::Cannot, "{idea:?}");
-        if matches!(idea, Idea::Put | Idea::Get | Idea::Delete | Idea::Unsynced) {
-            assert_eq!(&*story.focus.keys[0], b"/shop/door", "{idea:?}");
+    for story_id in stories() {
+        let PreparedStory { mut lab, story, stand_in } =
+            make(&lab, story_id, MachineId(1)).expect("it plays");
+        assert_ne!(stand_in, StandIn::Cannot, "{story_id:?}");
+        if matches!(story_id, StoryId::Put | StoryId::Get | StoryId::Delete | StoryId::Unsynced) {
+            assert_eq!(&*story.focus.keys[0], b"/shop/door", "{story_id:?}");
         }
         assert_none(story_faults(Words::EN, &mut lab, &story, ROOMS[0]));
     }
@@ -338,7 +340,7 @@ fn stories_use_your_key_on_a_copy_of_your_cluster() {
 
 #[test]
 fn each_part_changes_at_its_own_step_within_a_moment() {
-    let (member, steps) = play(Idea::Put);
+    let (member, steps) = play(StoryId::Put);
     let seen = steps.iter().map(|(kind, scene)| {
         let has = |card_id, text| texts(scene, member, card_id).iter().any(|it| it.contains(text));
         let marks = [
@@ -461,12 +463,12 @@ fn an_opened_member_is_whole_and_true_in_random_runs() {
 
 #[test]
 fn what_a_step_decides_is_drawn_in_its_part() {
-    for (idea, kind, card_id, text) in [
-        (Idea::Purge, Kind::SnapshotDue, CardId::Wal, "snapshot due at entry 61"),
-        (Idea::Victim, Kind::Victim, CardId::Watchers, "kept event"),
-        (Idea::Victim, Kind::Resumes, CardId::Watchers, "c2 reads again"),
+    for (story_id, kind, card_id, text) in [
+        (StoryId::Purge, Kind::SnapshotDue, CardId::Wal, "snapshot due at entry 61"),
+        (StoryId::Victim, Kind::Victim, CardId::Watchers, "kept event"),
+        (StoryId::Victim, Kind::Resumes, CardId::Watchers, "c2 reads again"),
     ] {
-        let (member, steps) = play(idea);
+        let (member, steps) = play(story_id);
         let (_, scene) = steps.iter().find(|step| step.0 == kind).expect("the step");
         assert!(
             texts(scene, member, card_id).contains(&text),
@@ -475,18 +477,18 @@ fn what_a_step_decides_is_drawn_in_its_part() {
         );
     }
 
-    let (member, steps) = play(Idea::Transfer);
+    let (member, steps) = play(StoryId::Transfer);
     let (_, scene) = steps.iter().find(|step| step.0 == Kind::Needed).expect("the step");
     shows(scene, Some(member.0), &["needs 10: cut at the leader"]);
 }
 
 #[test]
 fn a_purge_says_how_many_segments_it_deletes() {
-    let Made { story, .. } = make(&after(5, ""), Idea::Purge, N1).expect("it plays");
+    let PreparedStory { story, .. } = make(&after(5, ""), StoryId::Purge, N1).expect("it plays");
     let step = story.steps.iter().find(|step| step.kind == Kind::Purged).expect("the step");
     assert_eq!(step.headline.to_string(), "The 2 oldest released segments are deleted.");
 
-    let (_, steps) = play(Idea::Purge);
+    let (_, steps) = play(StoryId::Purge);
     let (_, before) = steps.iter().find(|step| step.0 == Kind::Released).expect("the step");
     let red = before.elements.iter().filter(|it| it.hue == Hue::Alarm);
     assert_eq!(
@@ -520,7 +522,7 @@ fn when_the_columns_shift_the_applied_mark_stays_at_its_entry() {
 
 #[test]
 fn a_replaced_entry_moves_with_its_row_before_it_falls() {
-    let (member, steps) = play(Idea::Lost);
+    let (member, steps) = play(StoryId::Lost);
     let at = steps.iter().position(|step| step.0 == Kind::Dropped).expect("the step");
     let transition =
         Transition::at_rest(&steps[at - 1].1).towards(&steps[at].1, Pace::Step, Clock::default());
@@ -537,7 +539,7 @@ fn a_replaced_entry_moves_with_its_row_before_it_falls() {
 
 #[test]
 fn a_record_that_was_written_earlier_does_not_fly_in_when_the_cards_open() {
-    let (member, steps) = play(Idea::PutAtFollower);
+    let (member, steps) = play(StoryId::PutAtFollower);
     let (_, scene) = steps.iter().find(|step| step.0 == Kind::Applied).expect("the step");
     let record = scene.find(&Inner::Record { index: 13, term: 2 }.of(member)).expect("a record");
     assert_eq!(record.origin, Origin::InPlace);
@@ -545,7 +547,7 @@ fn a_record_that_was_written_earlier_does_not_fly_in_when_the_cards_open() {
 
 #[test]
 fn a_cancelled_watcher_no_longer_waits_in_its_lane() {
-    let (member, steps) = play(Idea::Cancelled);
+    let (member, steps) = play(StoryId::Cancelled);
     let (_, last) = steps.last().expect("a story has steps");
     let texts = texts(last, member, CardId::Watchers);
     assert!(texts.contains(&"ended") && !texts.iter().any(|it| it.contains("waits")), "{texts:?}");
@@ -553,7 +555,7 @@ fn a_cancelled_watcher_no_longer_waits_in_its_lane() {
 
 #[test]
 fn a_tally_has_no_majority_before_the_answers_have_arrived() {
-    let (_, steps) = play(Idea::PutAtFollower);
+    let (_, steps) = play(StoryId::PutAtFollower);
     let at = steps.iter().position(|(kind, _)| *kind == Kind::Committed).expect("it commits");
     let has_majority = |element: &Element| element.texts().any(|text| text == "a majority ✓");
     let start = Clock::default();
@@ -565,7 +567,7 @@ fn a_tally_has_no_majority_before_the_answers_have_arrived() {
 
 #[test]
 fn a_request_keeps_its_box_as_long_as_its_text() {
-    let (_, steps) = play(Idea::PutAtFollower);
+    let (_, steps) = play(StoryId::PutAtFollower);
     let step = Transition::at_rest(&steps[0].1).towards(&steps[1].1, Pace::Step, Clock::default());
     let mut actors = step.actors.iter();
     let request =

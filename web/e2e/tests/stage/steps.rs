@@ -1,7 +1,7 @@
 //! Auto speed and the trail, with the browser's own clock, pointer and keys.
 
 use e2e::{
-    Answer,
+    browser::Answer,
     lab::{led, run},
     story::type_line,
 };

@@ -3,7 +3,7 @@
 
 use super::{
     State,
-    guide::{Guide, following::has_story, tour::Tour},
+    guide::{Guide, story_cursor::has_story, tour::Tour},
     lab::{self, Lab, Owner, composer::has_write, scrollback::TerminalId},
     msg::TourMsg,
     ui::{

@@ -2,7 +2,7 @@
 
 use super::{
     State,
-    guide::{Guide, ideas::Idea},
+    guide::{Guide, stories::StoryId},
     lab::{
         Lab, UNDO,
         composer::{Composer, Verb},
@@ -227,7 +227,7 @@ impl State {
     }
 
     /// Opens the story of the write with this ID, or else one of the menu.
-    fn tell_about(&mut self, write: Option<u64>, otherwise: Idea) {
+    fn tell_about(&mut self, write: Option<u64>, otherwise: StoryId) {
         let timeline = self.lab.timeline();
         let begun = recent_acts(timeline)
             .filter_map(|act| begun_at(timeline, write.and(Some(act.moment))?));

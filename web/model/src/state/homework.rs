@@ -6,7 +6,7 @@ use super::{
     address::link::share_text,
     guide::{
         Guide,
-        reading::{Answers, Reading},
+        lesson_session::{Answers, LessonSession},
     },
     lab::Owner,
     storage::{
@@ -150,24 +150,27 @@ impl State {
     }
 
     /// Returns the step that a kept run comes from, with its answers then, unless it has changed.
-    pub(super) fn step_of_run(&self, id: u32) -> Option<Reading> {
+    pub(super) fn step_of_run(&self, id: u32) -> Option<LessonSession> {
         let origin = self.runs.get(id)?.origin.as_ref()?;
         let reading = self.find_step(&origin.lesson, origin.step).filter(|it| origin.fits(it))?;
         // the run opens paused, so the reader's next command starts the clock
-        Some(Reading { answers: Answers { waits: true, ..origin.answers.clone() }, ..reading })
+        Some(LessonSession {
+            answers: Answers { waits: true, ..origin.answers.clone() },
+            ..reading
+        })
     }
 
     /// Opens a step with a kept run, which changes places with the step's work. `id` is the kept
     /// run, if the timeline has all of it.
     pub(super) fn resume_homework(
         &mut self,
-        reading: Reading,
+        reading: LessonSession,
         timeline: Timeline,
         id: Option<u32>,
     ) {
         let name = work::name(&reading);
         self.runs.withdraw_offers(|kept| kept.is_from(&reading));
-        self.enter_step(Reading { is_changed: true, ..reading });
+        self.enter_step(LessonSession { is_changed: true, ..reading });
         if !self.ui.presenting {
             self.retire_work(&name, Removal::Replaced);
         }
@@ -186,7 +189,7 @@ impl State {
 
     /// Begins a detour at a step whose cluster is for the reader's own work. That work stays as it is.
     pub(super) fn leave_task(&mut self) {
-        if self.guide.reading().is_some_and(Reading::needs_prompt) {
+        if self.guide.reading().is_some_and(LessonSession::needs_prompt) {
             self.leave_work();
             if let Guide::Lesson { reading, .. } = &mut self.guide {
                 reading.answers.detour = Some(0);

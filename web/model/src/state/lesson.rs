@@ -3,7 +3,7 @@
 use super::{
     State,
     address::{Address, OWN, StoryStep},
-    guide::{Guide, Plot, following::Following, reading::Reading},
+    guide::{Guide, Plot, lesson_session::LessonSession, story_cursor::StoryCursor},
     homework::Removal,
     lab::Owner,
     library,
@@ -63,7 +63,7 @@ impl State {
             LessonMsg::Back if self.walk(false) => {}
             LessonMsg::On if self.walk(true) => {}
             LessonMsg::Back => self.turn_back(),
-            LessonMsg::On if self.guide.reading().is_some_and(Reading::is_last) => {
+            LessonMsg::On if self.guide.reading().is_some_and(LessonSession::is_last) => {
                 self.finish_lesson(false)
             }
             LessonMsg::On => self.turn(|step| Some(step + 1)),
@@ -162,15 +162,15 @@ impl State {
             self.ui.warn(Noticed::Untrue(wrong));
         }
         self.visit.own_lesson = Some(own);
-        self.open_step(Reading::new(Rc::new(lesson), Rc::new(notes), 0, false), None);
+        self.open_step(LessonSession::new(Rc::new(lesson), Rc::new(notes), 0, false), None);
     }
 
     /// Returns the step with this address.
-    pub(super) fn find_step(&self, name: &str, step: usize) -> Option<Reading> {
+    pub(super) fn find_step(&self, name: &str, step: usize) -> Option<LessonSession> {
         let (first, step) = if name == OWN {
             let own = self.visit.own_lesson.as_ref()?;
             let (lesson, notes) = read_with_notes(&own.name, &own.text).ok()?;
-            (Reading::new(Rc::new(lesson), Rc::new(notes), 0, false), step)
+            (LessonSession::new(Rc::new(lesson), Rc::new(notes), 0, false), step)
         } else {
             let (lesson, step) = self.library.find(name, step)?;
             (self.library.open(lesson, 0)?, step)
@@ -188,7 +188,7 @@ impl State {
     }
 
     /// Opens a step as it was `before_reload`, or with the reader's work on it, or else untouched.
-    pub(super) fn open_step(&mut self, reading: Reading, before_reload: Option<Work>) {
+    pub(super) fn open_step(&mut self, reading: LessonSession, before_reload: Option<Work>) {
         let before = self.enter_step(reading);
         let stored = self.stored_work();
         let Guide::Lesson { reading, .. } = &mut self.guide else { return };
@@ -208,7 +208,7 @@ impl State {
     /// Opens a step beside the run that came with it in a link. A goal that was reached in that run stays reached.
     pub(super) fn open_linked_step(
         &mut self,
-        reading: Reading,
+        reading: LessonSession,
         timeline: Timeline,
         address: &Address,
     ) {
@@ -239,14 +239,14 @@ impl State {
                 lab.seek(moment);
             }
             if let Some(StoryStep { plot: Plot::Recorded(began), step }) = address.lesson_story {
-                reading.following = Following::at(began, step + 1, lab);
+                reading.following = StoryCursor::at(began, step + 1, lab);
             }
         }
         reading.show(&mut self.ui);
     }
 
     /// Puts a step in charge, still without its cluster. Returns the step that was open before.
-    pub(super) fn enter_step(&mut self, mut next: Reading) -> Option<Reading> {
+    pub(super) fn enter_step(&mut self, mut next: LessonSession) -> Option<LessonSession> {
         self.stop_arrival();
         self.close_story();
         self.leave_guided_run();
@@ -279,7 +279,7 @@ impl State {
         let Guide::Lesson { reading, .. } = &mut self.guide else { return };
         let name = work::name(reading);
         let looked_up_from = reading.looked_up_from.take();
-        **reading = Reading { looked_up_from, ..reading.at(reading.step) };
+        **reading = LessonSession { looked_up_from, ..reading.at(reading.step) };
         reading.set_up(&mut self.lab);
         reading.show(&mut self.ui);
         self.library.term = None;
@@ -300,7 +300,7 @@ impl State {
         if let Some(choice) = before.bet {
             self.answer(&LessonMsg::Bet(choice));
         }
-        if before.came.is_some() {
+        if before.correct_choices.is_some() {
             // the second one skips to the end
             self.answer(&LessonMsg::See);
             self.answer(&LessonMsg::See);

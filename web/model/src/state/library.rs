@@ -1,6 +1,6 @@
 //! The lessons that come with the page. They're loaded when they're first needed, and each language has one file.
 
-use super::{guide::reading::Reading, storage::progress::Progress};
+use super::{guide::lesson_session::LessonSession, storage::progress::Progress};
 use engine::lab::lesson::{
     Lesson,
     course::{SHORT_COURSE, arrange_with_notes, moved},
@@ -73,10 +73,10 @@ impl Library {
     }
 
     /// Returns a step of one of these lessons, once they've arrived.
-    pub(super) fn open(&self, lesson: Rc<Lesson>, step: usize) -> Option<Reading> {
+    pub(super) fn open(&self, lesson: Rc<Lesson>, step: usize) -> Option<LessonSession> {
         let notes = self.course.as_ref()?.notes.get(&lesson.name)?.clone();
         (notes.pictures.len() == lesson.steps.len())
-            .then(|| Reading::new(lesson, notes, step, true))
+            .then(|| LessonSession::new(lesson, notes, step, true))
     }
 
     /// The lesson that comes after this one in the course.

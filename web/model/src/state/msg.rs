@@ -2,7 +2,7 @@
 
 use crate::state::{
     files::FilesMsg,
-    guide::{cluster_story::ClusterStory, ideas::Idea},
+    guide::{cluster_story::ClusterStory, stories::StoryId},
     lab::{
         Selection,
         composer::Composer,
@@ -192,7 +192,7 @@ pub enum GestureMsg {
     /// Open the story of the write with this ID.
     Story {
         write: Option<u64>,
-        otherwise: Idea,
+        otherwise: StoryId,
     },
     Skip(Wait),
     Shortcut(Shortcut),
@@ -300,7 +300,7 @@ pub enum LessonMsg {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum StoryMsg {
     /// Make a story happen, and show its first step.
-    Begin(Idea),
+    Begin(StoryId),
     /// Open one of the stories that play in the rows.
     BeginInRows(ClusterStory),
     /// Go to a step, counted from 0.

@@ -4,7 +4,7 @@
 use super::{
     State,
     address::{self, Address, OWN, Place, Venue, link, repair},
-    guide::{Guide, Plot, following::Following},
+    guide::{Guide, Plot, story_cursor::StoryCursor},
     storage::{
         self,
         device::{Entry, Shelf},
@@ -321,7 +321,7 @@ impl State {
             // time may have gone on after the story's step
             let moment = self.lab.timeline().cursor();
             self.go_to(&address.place);
-            let is_at_step = |it: &Following| it.story.step_at(moment) == it.done.checked_sub(1);
+            let is_at_step = |it: &StoryCursor| it.story.step_at(moment) == it.done.checked_sub(1);
             if self.guide.following().is_some_and(is_at_step) {
                 self.lab.seek(moment);
             }

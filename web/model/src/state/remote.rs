@@ -2,7 +2,7 @@
 
 use super::{
     State,
-    guide::{Guide, Plot, cluster_story::ClusterStory, ideas, reading::Reading},
+    guide::{Guide, Plot, cluster_story::ClusterStory, lesson_session::LessonSession, stories},
     msg::{GestureMsg, LessonMsg, Msg, StoryMsg},
     ui::level::Level,
 };
@@ -17,8 +17,8 @@ impl State {
             .is_some_and(|it| if is_forward { it.has_more() } else { it.done > 1 });
         // a slide that shows a member didn't ask for the whole menu
         let walks_menu = self.ui.presenting || !self.is_embedded && !self.device.is_framed();
-        let beside = |idea| {
-            let next = ideas::beside(idea, is_forward).filter(|_| walks_menu)?;
+        let beside = |story_id| {
+            let next = stories::beside(story_id, is_forward).filter(|_| walks_menu)?;
             Some(Msg::Story(StoryMsg::Begin(next)))
         };
         let in_rows = |story: Option<ClusterStory>| {
@@ -34,7 +34,7 @@ impl State {
                 Some(Msg::Story(StoryMsg::Close))
             }
             Guide::Story(telling) => match telling.plot {
-                Plot::Menu { idea, .. } => beside(Some(idea)),
+                Plot::Menu { story_id, .. } => beside(Some(story_id)),
                 Plot::Recorded(_) => beside(None),
                 Plot::Cluster(story) => in_rows(story.beside(is_forward)),
             },
@@ -48,14 +48,15 @@ impl State {
 
     /// Forward is the story's next step, or else the bet's result, or else the lesson's next step. In a lecture hall, the solution of
     /// an exercise comes before that. Back is the other way round.
-    fn remote_in_lesson(&self, reading: &Reading, is_forward: bool) -> Option<Msg> {
+    fn remote_in_lesson(&self, reading: &LessonSession, is_forward: bool) -> Option<Msg> {
         let answers = &reading.answers;
         let story = reading.following.as_ref().filter(|_| self.ui.level == Level::Member);
         if reading.can_walk(is_forward) {
             return Some(Msg::Lesson(if is_forward { LessonMsg::On } else { LessonMsg::Back }));
         }
         if !is_forward {
-            let has_result = answers.came.is_some() || reading.is_shown() || answers.is_solved;
+            let has_result =
+                answers.correct_choices.is_some() || reading.is_shown() || answers.is_solved;
             // outside a lecture, a key for going back must not discard the reader's commands
             let may_restart = self.ui.presenting || !answers.has_acted;
             return if answers.is_rewound && story.is_some_and(|it| it.done > 1) {

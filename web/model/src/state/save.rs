@@ -5,7 +5,7 @@ use super::{
     address::{Venue, link::share_text},
     guide::{
         Guide,
-        reading::{Answers, Reading},
+        lesson_session::{Answers, LessonSession},
     },
     lab::{Edition, Owner},
     storage::{
@@ -104,7 +104,8 @@ impl State {
     pub fn save(&mut self) {
         self.keep_guided_run();
         let mut warning = None;
-        let is_off_task = self.guide.below_story().reading().is_some_and(Reading::is_off_task);
+        let is_off_task =
+            self.guide.below_story().reading().is_some_and(LessonSession::is_off_task);
         for lab in self.guide.waiting_labs().into_iter().chain([&mut self.lab]) {
             let is_with_step = lab.keeping.owner == Owner::Reader && !is_off_task;
             if is_with_step || !lab.is_worth_keeping() || lab.timeline().has_files() {

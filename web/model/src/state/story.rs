@@ -3,9 +3,9 @@
 use super::{
     State,
     guide::{
-        Guide, Interrupted, Plot, Telling,
-        following::Following,
-        ideas::{self, Made, StandIn},
+        Guide, Interrupted, Plot, StorySession,
+        stories::{self, PreparedStory, StandIn},
+        story_cursor::StoryCursor,
     },
     lab::{Lab, pace::reading_ms},
     msg::StoryMsg,
@@ -17,10 +17,10 @@ impl State {
     pub(super) fn change_story(&mut self, msg: StoryMsg) {
         self.hold();
         match (msg, self.guide.following_mut()) {
-            (StoryMsg::Begin(idea), _) => {
+            (StoryMsg::Begin(story_id), _) => {
                 self.close_story();
                 if let Some(member) = self.member() {
-                    self.open_story(Plot::Menu { idea, member });
+                    self.open_story(Plot::Menu { story_id, member });
                 }
             }
             (StoryMsg::BeginInRows(story), _) => _ = self.open_story(Plot::Cluster(story)),
@@ -67,15 +67,16 @@ impl State {
         let playhead = self.lab.playhead();
         let sight = self.place().sight;
         let (copy, story, stand_in) = match plot {
-            Plot::Menu { idea, member } => {
-                let Made { lab, story, stand_in } = ideas::make(&self.lab, idea, member)?;
+            Plot::Menu { story_id, member } => {
+                let PreparedStory { lab, story, stand_in } =
+                    stories::make(&self.lab, story_id, member)?;
                 (Some(lab), story, Some(stand_in))
             }
             Plot::Cluster(story) => {
                 let (lab, story) = story.make(&self.lab)?;
                 (Some(lab), story, Some(StandIn::FiveMembers))
             }
-            Plot::Recorded(began) if ideas::can_copy(&self.lab) => {
+            Plot::Recorded(began) if stories::can_copy(&self.lab) => {
                 let is_over = Story::at(self.lab.timeline(), began)?.over;
                 let mut copy = self.lab.beside(self.lab.timeline().clone());
                 copy.scrollback = self.lab.scrollback.clone();
@@ -88,16 +89,16 @@ impl State {
         self.keep_guided_run();
         let lab = copy.map(|copy| std::mem::replace(&mut self.lab, copy));
         self.lab.pause();
-        let mut following = Following::new(story, &self.lab);
+        let mut following = StoryCursor::new(story, &self.lab);
         following.level = match plot {
-            Plot::Menu { idea, .. } => idea.level(),
+            Plot::Menu { story_id, .. } => story_id.level(),
             Plot::Cluster(_) => Level::Rows,
             Plot::Recorded(_) => Level::Member,
         };
         following.go(0, &mut self.lab);
         self.ui.lead_to(following.sight());
         let back = Interrupted { guide: std::mem::take(&mut self.guide), lab, playhead, sight };
-        self.guide = Guide::Story(Box::new(Telling {
+        self.guide = Guide::Story(Box::new(StorySession {
             plot,
             following,
             stand_in,
@@ -115,7 +116,7 @@ impl State {
             self.guide = guide;
             return;
         };
-        let Telling { plot, following, back, .. } = *telling;
+        let StorySession { plot, following, back, .. } = *telling;
         self.guide = back.guide;
         match back.lab {
             Some(lab) => {
@@ -176,7 +177,7 @@ impl State {
 }
 
 /// Returns when a step that opens now has been read, or `None` at the story's end.
-fn next_step_due(following: &Following, now_ms: f64) -> Option<f64> {
+fn next_step_due(following: &StoryCursor, now_ms: f64) -> Option<f64> {
     let step = following.story.steps[..following.done].last();
     following.has_more().then_some(now_ms + step.map_or(0.0, reading_ms))
 }

@@ -2,7 +2,7 @@
 
 use crate::support::tab::{Tab, Window, lesson};
 use model::state::{
-    guide::ideas::Idea,
+    guide::stories::StoryId,
     msg::{LessonMsg, Msg, StoryMsg, TourMsg},
     ui::{
         Dialog,
@@ -17,7 +17,7 @@ fn walk() -> [(Msg, &'static str); 9] {
     [
         (Msg::Show(Level::Member), "inside=n1"),
         (Msg::Show(Level::Part(Part::Wal)), "inside=n1.wal"),
-        (Msg::Story(StoryMsg::Begin(Idea::Put)), "story=put.n1.1"),
+        (Msg::Story(StoryMsg::Begin(StoryId::Put)), "story=put.n1.1"),
         (Msg::Dialog(Some(Dialog::Lessons)), "story=put.n1.1&lessons"),
         (Msg::Lesson(LessonMsg::Open(lesson("07-taken-back"), 0)), "lesson=07-taken-back.1"),
         (Msg::Lesson(LessonMsg::On), "lesson=07-taken-back.2"),
@@ -53,7 +53,7 @@ fn back_and_forward_return_to_every_place_even_after_a_reload() {
 fn the_steps_of_a_story_are_one_entry() {
     let mut tab = Tab::led();
     tab.click_member(2);
-    tab.send(Msg::Story(StoryMsg::Begin(Idea::Get)));
+    tab.send(Msg::Story(StoryMsg::Begin(StoryId::Get)));
     tab.send(Msg::Forward);
     assert_eq!(tab.address(), "story=get.n2.2");
     tab.back();

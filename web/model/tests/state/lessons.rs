@@ -9,7 +9,7 @@ use engine::lab::lesson::{
 };
 use model::state::{
     address::link::{of_run, to_fragment},
-    guide::reading::Reading,
+    guide::lesson_session::LessonSession,
     msg::{LessonMsg, Msg},
     storage::device::NotStored,
     ui::notice::{Noticed, Torn},
@@ -19,7 +19,7 @@ const TASK: &str = "lesson=01-three-machines.4";
 const SOLUTION: &str = "restart n2; run until leader; run 1s; put size 7";
 const EXAM_SOLUTION: &str = "partition n1 | n2 | n3; run 4s";
 
-fn reading(tab: &Tab) -> &Reading {
+fn reading(tab: &Tab) -> &LessonSession {
     tab.state.guide.reading().expect("a lesson is open")
 }
 
@@ -267,7 +267,7 @@ fn answers_that_were_copied_in_a_release_open_in_their_tasks_with_all_ticks() {
     let answers: [serde_json::Value; 3] = serde_json::from_str(answers).expect("three answers");
     for answer in answers {
         let tab = Tab::open(answer["hash"].as_str().expect("a link"));
-        let Reading { lesson, step, answers, .. } = reading(&tab);
+        let LessonSession { lesson, step, answers, .. } = reading(&tab);
         let ticks = answers.reached.iter().filter(|is_reached| **is_reached).count();
 
         assert_eq!(answer["name"], format!("{}.{}", lesson.name, step + 1));

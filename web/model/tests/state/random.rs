@@ -9,7 +9,7 @@ use engine::{
     },
 };
 use model::state::{
-    guide::{Guide, cluster_story::ClusterStory, ideas::GROUPS, tour::StopState},
+    guide::{Guide, cluster_story::ClusterStory, stories::GROUPS, tour::StopState},
     lab::{Lab, Selection, experiment::Classic, playback::SPEEDS, scrollback::FIRST, wait::Wait},
     msg::{GestureMsg, LessonMsg, Msg, StoryMsg, TourMsg},
     storage::{

@@ -8,7 +8,7 @@ use engine::{
 };
 use model::state::{
     address::link::share_text,
-    guide::ideas::Idea,
+    guide::stories::StoryId,
     msg::{Msg, StoryMsg, TourMsg},
     storage::device::NotStored,
 };
@@ -90,7 +90,7 @@ fn a_run_on_your_own_files_is_never_stored() {
         None,
     );
     tab.script("run until leader; put secret 2");
-    for msg in [Msg::Story(StoryMsg::Begin(Idea::Put)), Msg::Tour(TourMsg::Begin), Msg::Escape] {
+    for msg in [Msg::Story(StoryMsg::Begin(StoryId::Put)), Msg::Tour(TourMsg::Begin), Msg::Escape] {
         tab.send(msg);
         assert!(tab.state.is_fleeting() && tab.window.profile.storage.borrow().is_empty());
         let stored = tab.window.storage.borrow();

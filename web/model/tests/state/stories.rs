@@ -3,13 +3,13 @@
 use crate::support::tab::Tab;
 use engine::base::MachineId;
 use model::state::{
-    guide::ideas::{GROUPS, Idea, StandIn},
+    guide::stories::{GROUPS, StandIn, StoryId},
     msg::{Msg, StoryMsg},
     ui::level::{Level, Part},
 };
 
-fn begin(tab: &mut Tab, idea: Idea) -> Option<StandIn> {
-    tab.send(Msg::Story(StoryMsg::Begin(idea)));
+fn begin(tab: &mut Tab, story_id: StoryId) -> Option<StandIn> {
+    tab.send(Msg::Story(StoryMsg::Begin(story_id)));
     tab.state.guide.telling().expect("it plays").stand_in
 }
 
@@ -25,11 +25,11 @@ fn every_story_says_that_it_is_a_copy_and_returns_to_your_moment_member_and_keys
     tab.script("put size XL; put owner me; put session abc; put a 2; run 1s; seek 200");
     tab.click_member(3);
     let before = tab.screen();
-    for idea in GROUPS.concat() {
-        assert!(begin(&mut tab, idea).is_some(), "{idea:?}");
+    for story_id in GROUPS.concat() {
+        assert!(begin(&mut tab, story_id).is_some(), "{story_id:?}");
         tab.send(Msg::Story(StoryMsg::Go(2)));
         tab.send(Msg::Escape);
-        assert_eq!(tab.screen(), before, "{idea:?}");
+        assert_eq!(tab.screen(), before, "{story_id:?}");
     }
     assert_eq!(tab.beside("").earlier(), [4], "a story is never a kept run");
 }
@@ -38,9 +38,9 @@ fn every_story_says_that_it_is_a_copy_and_returns_to_your_moment_member_and_keys
 fn a_story_that_your_cluster_cannot_play_says_why_it_has_its_own() {
     let mut tab = Tab::led();
     tab.script("crash n1; crash n2");
-    assert_eq!(begin(&mut tab, Idea::Put), Some(StandIn::Cannot));
-    assert_eq!(begin(&mut tab, Idea::Purge), Some(StandIn::TinySegments));
-    assert_eq!(begin(&mut tab, Idea::Victim), Some(StandIn::ManyWrites));
+    assert_eq!(begin(&mut tab, StoryId::Put), Some(StandIn::Cannot));
+    assert_eq!(begin(&mut tab, StoryId::Purge), Some(StandIn::TinySegments));
+    assert_eq!(begin(&mut tab, StoryId::Victim), Some(StandIn::ManyWrites));
 }
 
 #[test]
@@ -89,7 +89,7 @@ fn a_typed_request_goes_to_the_open_member_and_starts_no_story() {
 #[test]
 fn a_command_during_a_story_goes_to_your_run_and_a_mistake_does_not_close_it() {
     let mut tab = Tab::led();
-    begin(&mut tab, Idea::Compaction);
+    begin(&mut tab, StoryId::Compaction);
     tab.type_line("crsh n1");
     assert!(tab.state.guide.telling().is_some() && tab.state.ui.has_typed);
     tab.type_line("etcdctl put c 3");
@@ -134,19 +134,19 @@ fn a_story_uses_your_key_in_any_alphabet_unless_it_needs_quotes() {
     {
         let mut tab = Tab::led();
         tab.script(&format!("put {typed} 1"));
-        begin(&mut tab, Idea::Get);
+        begin(&mut tab, StoryId::Get);
         assert!(tab.state.guide.telling().is_some(), "{typed}");
-        assert_eq!(model::state::guide::ideas::key(tab.state.lab.timeline()), used);
+        assert_eq!(model::state::guide::stories::key(tab.state.lab.timeline()), used);
     }
 }
 
 #[test]
 fn an_election_and_a_repair_play_in_the_rows_of_a_copy() {
-    for (idea, last) in
-        [(Idea::Election, "is elected leader"), (Idea::Repair, "replaces its entry")]
+    for (story_id, last) in
+        [(StoryId::Election, "is elected leader"), (StoryId::Repair, "replaces its entry")]
     {
         let mut tab = Tab::led();
-        begin(&mut tab, idea);
+        begin(&mut tab, story_id);
         while tab.state.guide.following().is_some_and(|it| it.has_more()) {
             tab.send(Msg::Forward);
         }
@@ -154,7 +154,7 @@ fn an_election_and_a_repair_play_in_the_rows_of_a_copy() {
 
         let telling = tab.state.guide.telling().expect("a story");
         assert_eq!((telling.stand_in, tab.state.ui.level), (Some(StandIn::Copy), Level::Rows));
-        assert!(tab.state.lab.current_step().words().headline.contains(last), "{idea:?}");
+        assert!(tab.state.lab.current_step().words().headline.contains(last), "{story_id:?}");
         assert!(telling.following.done > 2 && !tab.state.own_run().has_actions());
     }
 }

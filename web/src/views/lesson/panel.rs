@@ -18,7 +18,7 @@ use engine::lab::lesson::{Goal, Lesson, Paragraph, Predict, RealLife};
 use model::{
     state::{
         State,
-        guide::reading::Reading,
+        guide::lesson_session::LessonSession,
         msg::{LessonMsg, Msg},
         ui::Dialog,
     },
@@ -31,7 +31,7 @@ use yew::prelude::*;
 #[derive(Properties, PartialEq)]
 struct PanelProps {
     words: Words,
-    reading: Reading,
+    reading: LessonSession,
     /// The term that is explained below the text.
     term: Option<(Rc<Lesson>, usize)>,
     /// The title of the next lesson.
@@ -56,7 +56,12 @@ fn Panel(props: &PanelProps) -> Html {
     let (text, step, lesson) = (&words.lesson, reading.step(), &reading.lesson);
     let page = use_node_ref();
     use_effect_with(
-        (reading.step, reading.answers.came.is_some(), reading.is_done(), reading.answers.hint),
+        (
+            reading.step,
+            reading.answers.correct_choices.is_some(),
+            reading.is_done(),
+            reading.answers.hint,
+        ),
         {
             let page = page.clone();
             move |(_, came, done, hint)| turned(&page, *came, *done || *hint)
@@ -106,7 +111,7 @@ fn Panel(props: &PanelProps) -> Html {
     })
 }
 
-fn learned(words: Words, reading: &Reading) -> Html {
+fn learned(words: Words, reading: &LessonSession) -> Html {
     html! {
         <section class="card-in learned" aria-label={words.lesson.learned}>
             <b>{ words.lesson.learned }</b>
@@ -116,7 +121,7 @@ fn learned(words: Words, reading: &Reading) -> Html {
 }
 
 /// The headline of the story that the step leads through.
-fn told(words: Words, reading: &Reading) -> Option<Html> {
+fn told(words: Words, reading: &LessonSession) -> Option<Html> {
     let step = reading.following.as_ref()?.story.steps.get(reading.walked()?)?;
     Some(
         html! { <p class="walked" aria-live="polite">{ sentence(&words.engine(&step.headline)) }</p> },
@@ -126,7 +131,7 @@ fn told(words: Words, reading: &Reading) -> Option<Html> {
 /// A cluster within the text, with its caption. It's folded, because the stage already has a picture.
 fn figure(
     words: Words,
-    reading: &Reading,
+    reading: &LessonSession,
     script: engine::lab::lesson::Demo,
     on: &Callback<Msg>,
 ) -> Html {
@@ -160,7 +165,7 @@ fn real_life(words: Words, it: &RealLife, on: &Callback<Msg>) -> Html {
 }
 
 /// The minutes that are left, the lesson's release, and its version on paper.
-fn small_print(words: Words, reading: &Reading) -> Html {
+fn small_print(words: Words, reading: &LessonSession) -> Html {
     let (text, all) = (&words.lesson, reading.lesson.steps.len());
     let left = (reading.lesson.minutes * (all - reading.step) as u64).div_ceil(all as u64);
     html! {
@@ -177,7 +182,12 @@ fn small_print(words: Words, reading: &Reading) -> Html {
 }
 
 /// The buttons: back, one for each step, and next.
-fn ways_on(words: Words, reading: &Reading, next_lesson: Option<&str>, on: &Callback<Msg>) -> Html {
+fn ways_on(
+    words: Words,
+    reading: &LessonSession,
+    next_lesson: Option<&str>,
+    on: &Callback<Msg>,
+) -> Html {
     let text = &words.lesson;
     let emit = |msg: LessonMsg| send(on, Msg::Lesson(msg));
     let dots = reading.lesson.steps.iter().enumerate().map(|(at, step)| {
@@ -278,11 +288,11 @@ fn scroll_past_cut_title() {
 
 const RIGHT_ANSWER: &str = ".choice-row.true";
 
-fn predict(words: Words, reading: &Reading, predict: &Predict, on: &Callback<Msg>) -> Html {
+fn predict(words: Words, reading: &LessonSession, predict: &Predict, on: &Callback<Msg>) -> Html {
     let text = &words.lesson;
     let choices = predict.choices.iter().enumerate().map(|(at, choice)| {
         let bet = reading.answers.bet == Some(at);
-        let came = reading.answers.came.as_ref().map(|came| came.get(at) == Some(&true));
+        let came = reading.answers.correct_choices.as_ref().map(|came| came.get(at) == Some(&true));
         let class = classes!(
             "choice-row",
             bet.then_some("bet"),
@@ -316,7 +326,13 @@ fn predict(words: Words, reading: &Reading, predict: &Predict, on: &Callback<Msg
     }
 }
 
-fn goal(words: Words, reading: &Reading, goal: &Goal, waits: bool, on: &Callback<Msg>) -> Html {
+fn goal(
+    words: Words,
+    reading: &LessonSession,
+    goal: &Goal,
+    waits: bool,
+    on: &Callback<Msg>,
+) -> Html {
     let text = &words.lesson;
     let reached = reading.answers.reached.iter().filter(|reached| **reached).count();
     let done = reading.is_done();

@@ -3,7 +3,7 @@
 use engine::sim::timeline::Timeline;
 use model::{
     present::quote::Quote,
-    state::{State, guide::reading::Reading},
+    state::{State, guide::lesson_session::LessonSession},
     text::Words,
 };
 use yew::prelude::*;
@@ -27,7 +27,7 @@ pub fn quotes(words: Words, state: &State) -> Option<Html> {
     Some(html! { <div class="quotes">{ for cards }</div> })
 }
 
-pub(super) fn find(reading: &Reading, timeline: &Timeline) -> Vec<Quote> {
+pub(super) fn find(reading: &LessonSession, timeline: &Timeline) -> Vec<Quote> {
     let wanted = reading.picture().quotes.iter();
     wanted.filter_map(|(speaker, part)| Quote::find(timeline, *speaker, part)).collect()
 }

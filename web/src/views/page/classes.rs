@@ -4,7 +4,7 @@
 use super::{composer, rules, view::View};
 use model::state::{
     State,
-    guide::{Guide, reading::Reading, tour::Tour},
+    guide::{Guide, lesson_session::LessonSession, tour::Tour},
     ui::{
         level::Level,
         panes::{Pane, Width},
@@ -37,7 +37,7 @@ pub(super) fn of_page(view: &View) -> Classes {
         ("in-lesson", reading.is_some()),
         ("on-detour", guide.detour().is_some()),
         ("has-task", reading.is_some_and(|it| it.step().goal.is_some())),
-        ("undecided", reading.is_some_and(Reading::is_undecided)),
+        ("undecided", reading.is_some_and(LessonSession::is_undecided)),
         ("walking", reading.is_some_and(|it| it.walked().is_some())),
         ("without-card", !has_card(view.state)),
         ("captioned", is_captioned(view)),
@@ -61,7 +61,9 @@ pub(super) fn is_first_screen(view: &View) -> bool {
 
 /// Returns false where a lesson's text gets the card's room.
 fn has_card(State { guide, ui, .. }: &State) -> bool {
-    guide.reading().is_none_or(Reading::needs_prompt) || ui.has_typed || guide.detour().is_some()
+    guide.reading().is_none_or(LessonSession::needs_prompt)
+        || ui.has_typed
+        || guide.detour().is_some()
 }
 
 /// Returns true for a slide on which nothing needs the column.
@@ -74,7 +76,7 @@ fn can_use_full_width(view: &View) -> bool {
 
 /// Returns true for a slide with its question and its answers above the picture.
 fn has_bet_above(view: &View) -> bool {
-    let is_bet = |reading: &Reading| {
+    let is_bet = |reading: &LessonSession| {
         reading.step().predict.is_some() && !reading.needs_prompt() && !has_summary(reading)
     };
     can_use_full_width(view)
@@ -83,7 +85,7 @@ fn has_bet_above(view: &View) -> bool {
         && view.state.guide.reading().is_some_and(is_bet)
 }
 
-fn has_summary(reading: &Reading) -> bool {
+fn has_summary(reading: &LessonSession) -> bool {
     reading.step == reading.end() && !reading.notes.learned.is_empty()
 }
 

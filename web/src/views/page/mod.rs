@@ -32,7 +32,7 @@ use crate::{
 use model::{
     present::cluster::frame::{MemberView, Standing},
     state::{
-        guide::following::Following,
+        guide::story_cursor::StoryCursor,
         lab::{Selection, experiment::Classic},
         msg::Msg,
         ui::level::Level,
@@ -141,7 +141,7 @@ fn transport(view: &View, on: &Callback<Msg>) -> Html {
     let story = if state.guide.reading().is_none() { state.guide.following() } else { None };
     html! {
         <Transport {words} playback={view.playback} moment={frame.moment} head={frame.head} now={frame.now}
-            zoom={story.and_then(Following::moments)} trail={timeline::Trail::new(words, state)} wait={view.wait()}
+            zoom={story.and_then(StoryCursor::moments)} trail={timeline::Trail::new(words, state)} wait={view.wait()}
             can_undo={view.can_undo()} ticks={timeline::ticks(state.lab.steps().all(), frame.head, ui.width)}
             panes={ui.panes.clone()} width={ui.width} breakpoints={view.breakpoints.clone()}
             way_out={state.is_embedded.then(embed::way_out)} {on} />

@@ -20,7 +20,7 @@ use model::{
     present::{entry::EntryContent, pictures::handles::subject},
     scene::{Axis, ElementKind, Id},
     state::{
-        guide::ideas::Idea,
+        guide::stories::StoryId,
         lab::{
             composer::{Composer, Verb},
             survey::{foremost, new_client, renewer, servers},
@@ -48,14 +48,14 @@ pub(super) fn card(
         subject::entry(world, subject).map(|entry| EntryContent::new(&world.names(), entry));
     let otherwise = match form {
         Form::Entry | Form::Record | Form::Revision | Form::Change | Form::Value | Form::Row => {
-            Idea::Put
+            StoryId::Put
         }
-        Form::Generation => Idea::Delete,
-        Form::Event => Idea::Synced,
-        Form::Watcher => Idea::Unsynced,
-        Form::Lease => Idea::Expiry,
+        Form::Generation => StoryId::Delete,
+        Form::Event => StoryId::Synced,
+        Form::Watcher => StoryId::Unsynced,
+        Form::Lease => StoryId::Expiry,
     };
-    let write = subject::write(world, subject).filter(|_| otherwise == Idea::Put);
+    let write = subject::write(world, subject).filter(|_| otherwise == StoryId::Put);
     let story = GestureMsg::Story { write, otherwise };
     let about = html! {
         <p class="about">

@@ -18,12 +18,12 @@ use model::{
         Anchor, Axis, Beat, Element, ElementKind, Font, HandleId, Hue, Id, Inner, Layer, Point,
         Ring, Scene, Shape, Style, Tone,
     },
-    state::guide::reading::Reading,
+    state::guide::lesson_session::LessonSession,
     text::Words,
 };
 
 /// Puts a glow around each of those elements.
-pub fn add(words: Words, scene: &mut Scene, reading: &Reading, world: &World) {
+pub fn add(words: Words, scene: &mut Scene, reading: &LessonSession, world: &World) {
     let stage = Stage { scene, world, member: reading.sight().member };
     let mut lit = reading.proven().map_or(Vec::new(), |clause| stage.about(clause));
     // without a word, an old entry that is lit would look new

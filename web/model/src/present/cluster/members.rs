@@ -3,7 +3,7 @@
 
 use super::frame::{MemberView, Role, Standing};
 use crate::state::{
-    guide::following::has_story,
+    guide::story_cursor::has_story,
     lab::survey::{best_informed, cluster_of, is_removed},
 };
 use engine::{

@@ -1,6 +1,6 @@
 //! The request that is followed. Its messages stand out on the stage and in the lanes.
 
-use crate::state::guide::following::newest_request;
+use crate::state::guide::story_cursor::newest_request;
 use engine::{
     lab::insight::path::{Path, begun_at, follow},
     sim::{MomentId, timeline::Timeline},

@@ -300,7 +300,7 @@ fn started(action: &Action) -> Option<MachineId> {
 impl Situation<'_> {
     /// Returns true if the member that a moment is about was a leader just before it.
     pub(super) fn has_led(&self, member: MachineId, moment: MomentId) -> bool {
-        self.recalled.has_led.get(moment, || {
+        self.cache.has_led.get(moment, || {
             let before = self.timeline.world_at(moment - 1);
             before
                 .machine(member)

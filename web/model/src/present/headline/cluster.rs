@@ -59,7 +59,7 @@ pub(super) struct Situation<'a> {
     pub world: &'a World,
     pub frame: &'a Frame,
     pub steps: &'a [Step],
-    pub recalled: &'a HeadlineCache,
+    pub cache: &'a HeadlineCache,
     /// The voters that the frame shows. One that was never started may be missing.
     voters: Vec<MachineId>,
     /// The voters that are running, and not paused.
@@ -89,7 +89,7 @@ impl<'a> Situation<'a> {
         lab: &'a Lab,
         frame: &'a Frame,
         steps: &'a [Step],
-        recalled: &'a HeadlineCache,
+        cache: &'a HeadlineCache,
     ) -> Self {
         let (timeline, world) = (lab.timeline(), lab.timeline().world());
         let first = world.running_clusters().first().map(|cluster| cluster[0]);
@@ -108,7 +108,7 @@ impl<'a> Situation<'a> {
             incoming: voters.iter().map(|id| world.member_at(*id)).collect(),
             ..Joint::default()
         });
-        Situation { lab, timeline, world, frame, steps, recalled, voters, running, config }
+        Situation { lab, timeline, world, frame, steps, cache, voters, running, config }
     }
 
     /// Returns the number of voters, including those that have no machine yet.

@@ -226,7 +226,7 @@ impl Situation<'_> {
 
     /// Returns your command, if its entry is among those that a member has dropped from an index on.
     fn yours(&self, step: &Step, member: MachineId, index: Index) -> Option<&Act> {
-        let began = self.recalled.dropped.get(step.moment, || {
+        let began = self.cache.dropped.get(step.moment, || {
             let (entries, _) = dropped(self.timeline, step.moment, member, index, DROPPED_MAX);
             let entry = entries.iter().find(|it| it.client == Some(TERMINAL))?;
             Some(self.act_of(asker(self.timeline, &entry.entry, step.moment)?)?.moment)

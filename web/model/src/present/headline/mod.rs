@@ -282,9 +282,9 @@ impl<T: Clone> Memo<T> {
 }
 
 /// Returns what to say about a lab's frame. A violation up to the moment `excused` isn't reported again.
-pub fn claim(lab: &Lab, frame: &Frame, recalled: &HeadlineCache, excused: MomentId) -> Claim {
+pub fn claim(lab: &Lab, frame: &Frame, cache: &HeadlineCache, excused: MomentId) -> Claim {
     let steps = lab.steps().up_to(frame.moment);
-    let situation = Situation::new(lab, frame, steps, recalled);
+    let situation = Situation::new(lab, frame, steps, cache);
 
     let mut uncounted_lease = None;
     let mut step = None;

@@ -123,7 +123,7 @@ impl Situation<'_> {
             return Some(Outcome { settled, duplicates, ..Outcome::at_once(act.moment, report) });
         }
 
-        let ending = self.recalled.ending.get(act.moment, || self.ending(act, client, id));
+        let ending = self.cache.ending.get(act.moment, || self.ending(act, client, id));
         let Ending { mut settled, decided, mut report } = ending?;
         if let Report::Answered(Answer::Put { revision, on_disk, .. }) = &mut report {
             if self.has_history_of(act) {

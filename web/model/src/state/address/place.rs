@@ -2,7 +2,7 @@
 
 use super::{HALL, has, number, value, word};
 use crate::state::{
-    guide::{Plot, cluster_story::ClusterStory, ideas::Idea, tour::Stop},
+    guide::{Plot, cluster_story::ClusterStory, stories::StoryId, tour::Stop},
     ui::{Sight, level::Level, notice::Torn},
 };
 use engine::{etcd::etcdctl::parse::value::node, lab::insight::rehearsal::Setup};
@@ -131,7 +131,7 @@ impl StoryStep {
             (Ok(moment), _) => Plot::Recorded(moment),
             (_, Some(story)) => Plot::Cluster(story),
             (Err(_), None) => {
-                Plot::Menu { idea: Idea::named(first)?, member: node(parts.next()?).ok()? }
+                Plot::Menu { story_id: StoryId::named(first)?, member: node(parts.next()?).ok()? }
             }
         };
         Some(StoryStep { plot, step: index(parts.next()?)? })
@@ -143,7 +143,9 @@ impl Display for StoryStep {
         match self.plot {
             Plot::Recorded(moment) => write!(f, "{moment}.{}", self.step + 1),
             Plot::Cluster(story) => write!(f, "{}.{}", story.name(), self.step + 1),
-            Plot::Menu { idea, member } => write!(f, "{}.{member}.{}", idea.name(), self.step + 1),
+            Plot::Menu { story_id, member } => {
+                write!(f, "{}.{member}.{}", story_id.name(), self.step + 1)
+            }
         }
     }
 }

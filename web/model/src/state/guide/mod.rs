@@ -4,11 +4,11 @@
 
 pub mod bet;
 pub mod cluster_story;
-pub mod following;
-pub mod ideas;
-pub mod reading;
+pub mod lesson_session;
 mod recipes;
 mod shot;
+pub mod stories;
+pub mod story_cursor;
 pub mod tour;
 
 use crate::state::{
@@ -21,9 +21,9 @@ use engine::{
     lab::insight::rehearsal::Setup,
     sim::{MomentId, World},
 };
-use following::Following;
-use ideas::{Idea, StandIn};
-use reading::Reading;
+use lesson_session::LessonSession;
+use stories::{StandIn, StoryId};
+use story_cursor::StoryCursor;
 use tour::Tour;
 
 /// Who's in charge.
@@ -32,13 +32,13 @@ pub enum Guide {
     #[default]
     Visitor,
     /// A story interrupts any other guide, and holds the clock.
-    Story(Box<Telling>),
+    Story(Box<StorySession>),
     Tour {
         tour: Box<Tour>,
         home: Box<Home>,
     },
     Lesson {
-        reading: Box<Reading>,
+        reading: Box<LessonSession>,
         home: Box<Home>,
     },
     Rehearsal {
@@ -55,9 +55,9 @@ pub struct Home {
 }
 
 /// A story that the visitor has opened.
-pub struct Telling {
+pub struct StorySession {
     pub plot: Plot,
-    pub following: Following,
+    pub following: StoryCursor,
     /// `None` if everything in the story has happened in the visitor's own run.
     pub stand_in: Option<StandIn>,
     /// While the story plays by itself: when its next step is due, in real milliseconds.
@@ -72,7 +72,7 @@ pub struct Telling {
 pub enum Plot {
     /// A story of the menu, which was chosen in this member.
     Menu {
-        idea: Idea,
+        story_id: StoryId,
         member: MachineId,
     },
     /// What began at this moment of the run, such as a request of the visitor.
@@ -102,7 +102,7 @@ impl Guide {
         self.telling().map_or(self, |telling| &telling.back.guide)
     }
 
-    pub fn telling(&self) -> Option<&Telling> {
+    pub fn telling(&self) -> Option<&StorySession> {
         if let Guide::Story(telling) = self { Some(telling) } else { None }
     }
 
@@ -115,7 +115,7 @@ impl Guide {
         if let Guide::Tour { tour, .. } = self { Some(tour) } else { None }
     }
 
-    pub fn reading(&self) -> Option<&Reading> {
+    pub fn reading(&self) -> Option<&LessonSession> {
         if let Guide::Lesson { reading, .. } = self { Some(reading) } else { None }
     }
 
@@ -145,7 +145,7 @@ impl Guide {
     }
 
     /// The open story. A lesson shows stories too, and stays in charge.
-    pub fn following(&self) -> Option<&Following> {
+    pub fn following(&self) -> Option<&StoryCursor> {
         match self {
             Guide::Visitor | Guide::Tour { .. } | Guide::Rehearsal { .. } => None,
             Guide::Story(telling) => telling.detour.is_none().then_some(&telling.following),
@@ -153,7 +153,7 @@ impl Guide {
         }
     }
 
-    pub fn following_mut(&mut self) -> Option<&mut Following> {
+    pub fn following_mut(&mut self) -> Option<&mut StoryCursor> {
         match self {
             Guide::Visitor | Guide::Tour { .. } | Guide::Rehearsal { .. } => None,
             Guide::Story(telling) => telling.detour.is_none().then_some(&mut telling.following),

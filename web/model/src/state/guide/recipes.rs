@@ -1,6 +1,6 @@
 //! The commands that make each story of the menu happen.
 
-use super::ideas::{key, value};
+use super::stories::{key, value};
 use crate::state::lab::{Lab, survey::new_client};
 use engine::{
     base::{ClientId, MachineId},

@@ -1,6 +1,6 @@
 //! The picture of a lesson's step: its view, its subject and its last moment.
 
-use super::reading::Reading;
+use super::lesson_session::LessonSession;
 use crate::state::{
     lab::Lab,
     ui::{
@@ -19,10 +19,10 @@ use engine::{
 };
 use std::ops::RangeInclusive;
 
-impl Reading {
+impl LessonSession {
     /// Returns true from the moment at which the bet's result begins to play, or the task's solution is shown.
     pub(super) fn is_after(&self) -> bool {
-        self.answers.came.is_some() || self.is_shown() || self.answers.is_solved
+        self.answers.correct_choices.is_some() || self.is_shown() || self.answers.is_solved
     }
 
     pub fn picture(&self) -> &Picture {

@@ -2,7 +2,7 @@
 //! thing to do and one to see. Actions are ordinary commands. A stop waits for a state of the cluster, so it ends as soon as that
 //! state is reached, however that happens.
 
-use super::{ideas, is_split};
+use super::{is_split, stories};
 use crate::state::{
     lab::{self, Lab, steps::StepKind},
     ui::{Sight, UiState, level::Level, options::Half},
@@ -149,7 +149,7 @@ impl Tour {
 
     fn actions(&self, timeline: &Timeline) -> Vec<Command> {
         let world = timeline.world();
-        let key = ideas::key(timeline);
+        let key = stories::key(timeline);
         let old = self.old;
         let is_follower = |id: &MachineId| {
             server(world, *id).is_some_and(|it| it.raft().raft.role == Role::Follower)

@@ -10,7 +10,7 @@ use super::{
 };
 use crate::state::{
     address::link::{pack_to_keep, share_text, unpack_kept},
-    guide::reading::Reading,
+    guide::lesson_session::LessonSession,
     lab::{Keeping, Lab},
 };
 use engine::{lab::script::share::is_same_work, sim::timeline::Timeline};
@@ -74,7 +74,7 @@ impl Run {
 }
 
 impl Kept {
-    pub fn is_from(&self, reading: &Reading) -> bool {
+    pub fn is_from(&self, reading: &LessonSession) -> bool {
         self.origin.as_ref().is_some_and(|origin| origin.fits(reading))
     }
 
@@ -250,7 +250,7 @@ impl Runs {
 
     /// Keeps work that has left the open step, in place of an earlier copy. Without an `origin`, it
     /// opens outside the lesson.
-    pub fn add_work(&mut self, run: Run, reading: &Reading, origin: Option<Origin>) {
+    pub fn add_work(&mut self, run: Run, reading: &LessonSession, origin: Option<Origin>) {
         let (actions, copy, origin) = match &run {
             Run::Text(text) => {
                 let copy =
@@ -267,7 +267,7 @@ impl Runs {
     }
 
     /// Returns the newest run that a step offers to bring back.
-    pub fn offered_at(&self, reading: &Reading) -> Option<u32> {
+    pub fn offered_at(&self, reading: &LessonSession) -> Option<u32> {
         let is_offered = |kept: &Kept| kept.origin.as_ref().is_some_and(|it| it.is_offered);
         self.all.iter().find(|kept| is_offered(kept) && kept.is_from(reading)).map(|kept| kept.id)
     }

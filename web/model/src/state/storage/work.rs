@@ -10,8 +10,8 @@ use crate::state::{
         link::{pack_to_keep, share_text, unpack_kept},
     },
     guide::{
-        following::Following,
-        reading::{Answers, Reading},
+        lesson_session::{Answers, LessonSession},
+        story_cursor::StoryCursor,
     },
     lab::{Lab, Owner, experiment::Click, playback::Playhead, transcript::Transcript},
 };
@@ -46,7 +46,7 @@ impl Bookmark {
         device: &dyn Device,
         lab: &Lab,
         playhead: Playhead,
-        following: Option<&Following>,
+        following: Option<&StoryCursor>,
     ) -> Option<Bookmark> {
         if lab.is_live() {
             return None;
@@ -85,8 +85,8 @@ impl Bookmark {
         lab.clicks.clone_from(&self.clicks);
     }
 
-    pub fn following(&self, lab: &Lab) -> Option<Following> {
-        self.story.and_then(|(began, done)| Following::at(began, done, lab))
+    pub fn following(&self, lab: &Lab) -> Option<StoryCursor> {
+        self.story.and_then(|(began, done)| StoryCursor::at(began, done, lab))
     }
 }
 
@@ -105,7 +105,7 @@ pub struct Work {
 impl Work {
     pub fn new(
         device: &dyn Device,
-        reading: &Reading,
+        reading: &LessonSession,
         lab: &Lab,
         playhead: Playhead,
     ) -> Option<Work> {
@@ -131,12 +131,12 @@ impl Work {
     }
 
     /// Returns false if the step has other commands or asks something else by now.
-    pub fn fits(&self, reading: &Reading) -> bool {
+    pub fn fits(&self, reading: &LessonSession) -> bool {
         self.task == task(reading)
     }
 
     /// Continues the work. Returns false, and changes nothing, if that isn't possible.
-    pub fn resume(&self, reading: &mut Reading, lab: &mut Lab) -> bool {
+    pub fn resume(&self, reading: &mut LessonSession, lab: &mut Lab) -> bool {
         if !self.fits(reading) || !self.bookmark.open(lab) {
             return false;
         }
@@ -170,7 +170,12 @@ pub struct Origin {
 }
 
 impl Origin {
-    pub fn new(reading: &Reading, answers: Answers, visit: &Visit, is_offered: bool) -> Origin {
+    pub fn new(
+        reading: &LessonSession,
+        answers: Answers,
+        visit: &Visit,
+        is_offered: bool,
+    ) -> Origin {
         let own_lesson = if reading.is_ours { None } else { visit.own_lesson.clone() };
         Origin {
             lesson: name_in_address(reading).into(),
@@ -184,7 +189,7 @@ impl Origin {
     }
 
     /// Returns true if this is the step, and it still has the same commands and questions.
-    pub fn fits(&self, reading: &Reading) -> bool {
+    pub fn fits(&self, reading: &LessonSession) -> bool {
         self.step == reading.step
             && self.lesson == name_in_address(reading)
             && self.task == task(reading)
@@ -192,13 +197,13 @@ impl Origin {
 }
 
 /// Returns the name that a lesson has in addresses.
-pub fn name_in_address(reading: &Reading) -> &str {
+pub fn name_in_address(reading: &LessonSession) -> &str {
     if reading.is_ours { &reading.lesson.name } else { OWN }
 }
 
 /// Returns the name under which the work on a step is stored. A teacher's lesson has no name that lasts from its file to its
 /// links, so its task stands for it.
-pub fn name(reading: &Reading) -> String {
+pub fn name(reading: &LessonSession) -> String {
     if reading.is_ours {
         format!("{WORK}{}.{}", reading.lesson.name, reading.step + 1)
     } else {
@@ -207,7 +212,7 @@ pub fn name(reading: &Reading) -> String {
 }
 
 /// Returns the names under which earlier releases stored the work on a step.
-pub fn old_names(reading: &Reading) -> Vec<String> {
+pub fn old_names(reading: &LessonSession) -> Vec<String> {
     let addresses = reading.step().old_addresses.iter().filter(|_| reading.is_ours);
     addresses.map(|address| format!("{WORK}{address}")).collect()
 }
@@ -220,7 +225,7 @@ pub fn forget(device: &dyn Device) {
 }
 
 /// Returns a checksum of the step's cluster, bet and goal. Other wording and another language leave it as it is.
-fn task(reading: &Reading) -> u64 {
+fn task(reading: &LessonSession) -> u64 {
     let lesson = &reading.lesson;
     let step = reading.step();
     let earlier = if lesson.apart { &[] } else { &lesson.steps[..reading.step] };

@@ -2,7 +2,7 @@
 
 use crate::{
     present::pictures::{closeup::watch::Group, parts::staging::CardId},
-    state::guide::{cluster_story::ClusterStory, ideas::Idea},
+    state::guide::{cluster_story::ClusterStory, stories::StoryId},
     words,
 };
 use engine::base::MachineId;
@@ -134,7 +134,7 @@ words! {
         of_card: "See it in a story";
         groups: ["Write", "Read", "Watch", "Lease", "Compaction", "Segments and snapshots", "Crash and recovery"];
         network: "Network";
-        idea(Idea): {
+        of_member(StoryId): {
             Put => "A put at the leader",
             PutAtFollower => "A put through a follower",
             Delete => "A delete",

@@ -28,7 +28,7 @@ use model::{
     },
     scene::{Rect, Scene, Theme},
     state::{
-        guide::reading::Reading,
+        guide::lesson_session::LessonSession,
         lab::{self, Lab},
         ui::{
             UiState,
@@ -40,13 +40,13 @@ use model::{
 
 /// A step with a cluster of its own.
 pub struct Figure {
-    pub reading: Reading,
+    pub reading: LessonSession,
     lab: Lab,
     ui: UiState,
 }
 
 impl Figure {
-    pub fn new(mut reading: Reading) -> Figure {
+    pub fn new(mut reading: LessonSession) -> Figure {
         let mut lab = Lab::new(lab::newest(1, 1));
         let mut ui = UiState::default();
         reading.set_up(&mut lab);
@@ -132,7 +132,7 @@ impl Figure {
     }
 }
 
-pub fn ring(words: Words, timeline: &Timeline, lesson: Option<&Reading>) -> Scene {
+pub fn ring(words: Words, timeline: &Timeline, lesson: Option<&LessonSession>) -> Scene {
     let frame = cluster::frame(timeline);
     let source = Source { lesson, ..Source::new(timeline, &frame) };
     let stage = Rect::from_size(MEMBERS.0, MEMBERS.1);

@@ -12,12 +12,12 @@ use engine::{
     sim::MomentId,
 };
 use figure::Figure;
-use model::{state::guide::reading::Reading, text::Words};
+use model::{state::guide::lesson_session::LessonSession, text::Words};
 
 pub struct Handout<'a> {
     pub words: Words,
     /// Any step of the lesson.
-    pub reading: &'a Reading,
+    pub reading: &'a LessonSession,
     /// Returns more HTML for the step with this number.
     pub extra: &'a dyn Fn(usize) -> String,
 }
@@ -74,7 +74,7 @@ impl Handout<'_> {
 
     /// It comes last, because it gives the answers away.
     fn summary(&self) -> String {
-        let Reading { lesson, notes, .. } = self.reading;
+        let LessonSession { lesson, notes, .. } = self.reading;
         let text = &self.words.lesson;
         if notes.learned.is_empty() {
             return String::new();

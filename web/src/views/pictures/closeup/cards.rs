@@ -7,7 +7,7 @@ use crate::ui::{
 use engine::etcd::server::EtcdServer;
 use model::{
     state::{
-        guide::ideas::Idea,
+        guide::stories::StoryId,
         msg::{Msg, StoryMsg},
         ui::level::{Level, Part},
     },
@@ -60,16 +60,21 @@ fn summary(words: Words, server: &EtcdServer, part: Part) -> String {
 
 /// The menu of the stories that play in a card.
 pub(super) fn stories(words: Words, part: Part, on: &Callback<Msg>) -> Html {
-    let ideas: &[Idea] = match part {
-        Part::Raft => &[Idea::Put, Idea::PutAtFollower, Idea::Lost, Idea::Get, Idea::Behind],
-        Part::Watchers => &[Idea::Synced, Idea::Unsynced, Idea::Victim, Idea::Cancelled],
-        Part::Leases => &[Idea::Grant, Idea::KeepAlive, Idea::Expiry],
-        Part::KeyIndex => &[Idea::Delete, Idea::Txn, Idea::Past, Idea::Compaction],
-        Part::Wal => &[Idea::Segment, Idea::Snapshot, Idea::Purge, Idea::Crash],
-        Part::Database => &[Idea::Put, Idea::Compaction, Idea::Transfer, Idea::Crash],
+    let stories: &[StoryId] = match part {
+        Part::Raft => {
+            &[StoryId::Put, StoryId::PutAtFollower, StoryId::Lost, StoryId::Get, StoryId::Behind]
+        }
+        Part::Watchers => {
+            &[StoryId::Synced, StoryId::Unsynced, StoryId::Victim, StoryId::Cancelled]
+        }
+        Part::Leases => &[StoryId::Grant, StoryId::KeepAlive, StoryId::Expiry],
+        Part::KeyIndex => &[StoryId::Delete, StoryId::Txn, StoryId::Past, StoryId::Compaction],
+        Part::Wal => &[StoryId::Segment, StoryId::Snapshot, StoryId::Purge, StoryId::Crash],
+        Part::Database => &[StoryId::Put, StoryId::Compaction, StoryId::Transfer, StoryId::Crash],
     };
-    let item =
-        |idea: &Idea| Item::new(on, words.story.idea(*idea), Msg::Story(StoryMsg::Begin(*idea)));
-    let groups = vec![Group::new(ideas.iter().map(item).collect())];
+    let item = |story_id: &StoryId| {
+        Item::new(on, words.story.of_member(*story_id), Msg::Story(StoryMsg::Begin(*story_id)))
+    };
+    let groups = vec![Group::new(stories.iter().map(item).collect())];
     html! { <Menu name="card-stories" label={words.story.of_card} {groups} /> }
 }

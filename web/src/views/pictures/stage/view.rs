@@ -24,7 +24,7 @@ use model::{
     scene::{Axis, ElementKind, Id, Inner, Ring},
     state::{
         State,
-        guide::ideas::Idea,
+        guide::stories::StoryId,
         lab::Selection,
         msg::{GestureMsg, Msg},
         ui::{
@@ -152,7 +152,7 @@ fn chosen_entries(words: Words, rows: &Rows, at: i64, state: &State, on: &Callba
     };
     let entries = rows.chosen.iter().map(|Chosen { index, term, members, content, revision }| {
         let write = subject::write(timeline.world(), subject::of_entry(timeline, *index, *term));
-        let story = send(on, Msg::Gesture(GestureMsg::Story { write, otherwise: Idea::Put }));
+        let story = send(on, Msg::Gesture(GestureMsg::Story { write, otherwise: StoryId::Put }));
         html! {
             <li>
                 <span>{ words.rows.held_by(*term, &names(words, members)) }</span>{ " " }

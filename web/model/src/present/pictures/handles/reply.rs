@@ -5,7 +5,7 @@ use crate::{
         parts::{Label, label::Purpose},
         rows::request::Answer,
     },
-    state::{guide::following::has_story, lab::survey::recent_acts},
+    state::{guide::story_cursor::has_story, lab::survey::recent_acts},
 };
 use engine::{
     base::MachineId,

@@ -31,7 +31,7 @@ use crate::{
             },
         },
     },
-    state::{guide::reading::Reading, lab::Lab, ui::options::Choice},
+    state::{guide::lesson_session::LessonSession, lab::Lab, ui::options::Choice},
 };
 pub(super) use contents::Contents;
 use dropped::Dropped;
@@ -137,7 +137,7 @@ pub struct Source<'a> {
     pub opened: Option<Opened<'a>>,
     /// The revision of a compaction that is being previewed.
     pub compaction: Option<i64>,
-    pub lesson: Option<&'a Reading>,
+    pub lesson: Option<&'a LessonSession>,
     /// The timeline's lab, if the picture follows its steps.
     pub lab: Option<&'a Lab>,
 }
@@ -175,7 +175,7 @@ impl<'a> Source<'a> {
     }
 
     fn narration(&self) -> Narration {
-        let is_played = self.lesson.is_some_and(Reading::is_shown) && self.opened.is_none();
+        let is_played = self.lesson.is_some_and(LessonSession::is_shown) && self.opened.is_none();
         match self.lab {
             Some(lab) if is_played || !self.is_scripted() => Narration::new(lab),
             Some(_) | None => Narration::default(),

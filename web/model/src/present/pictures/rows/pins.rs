@@ -8,7 +8,7 @@ use super::{
 };
 use crate::{
     present::pictures::parts::{Label, label::mentions},
-    state::{guide::reading::Reading, lab::steps::Step},
+    state::{guide::lesson_session::LessonSession, lab::steps::Step},
 };
 use engine::{
     base::Bytes,
@@ -46,7 +46,7 @@ impl Pins {
 
     /// Returns true if a step lights other entries than that of a write which has succeeded. In blue,
     /// that write would look like the subject.
-    pub fn outshine(&self, reading: &Reading, request: &Request) -> bool {
+    pub fn outshine(&self, reading: &LessonSession, request: &Request) -> bool {
         let is_other_entry = request.index.is_some_and(|it| !self.indexes.contains(&(it as i64)));
         let is_answer_lit = reading.proven().is_some()
             || reading.picture().lights.iter().any(|(_, light)| light == "OK");
@@ -58,7 +58,7 @@ impl Pins {
     }
 
     /// On the ring, a member's name means its circle, and not an old entry that mentions it.
-    pub fn find(lesson: Option<&Reading>, members: &[Contents], is_ring: bool) -> Pins {
+    pub fn find(lesson: Option<&LessonSession>, members: &[Contents], is_ring: bool) -> Pins {
         let mut pins = Pins::default();
         let Some(reading) = lesson else { return pins };
         if let Some(Clause::Key { key, .. }) = reading.proven() {

@@ -8,7 +8,7 @@ use crate::{
         pictures::parts::Label,
     },
     state::{
-        guide::following::has_story,
+        guide::story_cursor::has_story,
         lab::{
             composer::key_of,
             survey::{foremost_peer, has_one_history, recent_acts, revision_of, servers},

@@ -15,7 +15,7 @@ use engine::{
 
 /// An open story.
 #[derive(Clone, Debug)]
-pub struct Following {
+pub struct StoryCursor {
     pub story: Story,
     /// Where it plays: on its member's map, or in the rows.
     pub level: Level,
@@ -28,10 +28,10 @@ pub struct Following {
     head: MomentId,
 }
 
-impl Following {
+impl StoryCursor {
     /// Opens a story, and leaves the playhead where it is.
-    pub fn new(story: Story, lab: &Lab) -> Following {
-        Following {
+    pub fn new(story: Story, lab: &Lab) -> StoryCursor {
+        StoryCursor {
             story,
             level: Level::Member,
             done: 0,
@@ -42,8 +42,8 @@ impl Following {
     }
 
     /// Opens the story that began at a moment. `done` chooses among the steps at the playhead.
-    pub fn at(began: MomentId, done: usize, lab: &Lab) -> Option<Following> {
-        let mut following = Following::new(Story::at(lab.timeline(), began)?, lab);
+    pub fn at(began: MomentId, done: usize, lab: &Lab) -> Option<StoryCursor> {
+        let mut following = StoryCursor::new(Story::at(lab.timeline(), began)?, lab);
         following.done = done;
         following.keep_up(lab);
         Some(following)
@@ -98,7 +98,7 @@ impl Following {
         // a story of the rows has a run of its own, which never changes
         if is_outdated && self.level == Level::Member {
             let Some(story) = Story::at(timeline, self.story.id) else { return false };
-            *self = Following { story, record_id: lab.record_id, head: timeline.head(), ..*self };
+            *self = StoryCursor { story, record_id: lab.record_id, head: timeline.head(), ..*self };
         }
         // if the playhead was moved, the story is at the last step of its moment
         let step = self.done.checked_sub(1).and_then(|at| self.story.steps.get(at));

@@ -17,7 +17,7 @@ use engine::{
 
 /// A story in the menu.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Idea {
+pub enum StoryId {
     Put,
     PutAtFollower,
     Delete,
@@ -48,8 +48,8 @@ pub enum Idea {
 }
 
 /// The menu's groups.
-pub const GROUPS: [&[Idea]; 7] = {
-    use Idea::*;
+pub const GROUPS: [&[StoryId]; 7] = {
+    use StoryId::*;
     [
         &[Put, PutAtFollower, Delete, Txn, Lost],
         &[Get, Behind, Serializable, Past, ThroughLog, Forwarded, Trusting],
@@ -90,10 +90,10 @@ const LATE_SNAPSHOT: &str =
     "--segment-size-bytes=1024 --snapshot-count=60 --snapshot-catchup-entries=2";
 
 /// Returns the story after or before this one in the menu. Without one, the first story comes next.
-pub fn beside(idea: Option<Idea>, is_after: bool) -> Option<Idea> {
+pub fn beside(story_id: Option<StoryId>, is_after: bool) -> Option<StoryId> {
     let at = match is_after {
-        true => idea.map_or(0, |idea| idea as usize + 1),
-        false => (idea? as usize).checked_sub(1)?,
+        true => story_id.map_or(0, |story_id| story_id as usize + 1),
+        false => (story_id? as usize).checked_sub(1)?,
     };
     GROUPS.concat().get(at).copied()
 }
@@ -116,73 +116,77 @@ pub enum StandIn {
 }
 
 /// A story that was made to happen.
-pub struct Made {
+pub struct PreparedStory {
     pub lab: Lab,
     pub story: Story,
     pub stand_in: StandIn,
 }
 
-impl Idea {
+impl StoryId {
     /// The story's name in addresses.
     pub fn name(self) -> String {
         format!("{self:?}").to_ascii_lowercase()
     }
 
-    pub fn named(name: &str) -> Option<Idea> {
-        GROUPS.concat().into_iter().find(|idea| idea.name() == name)
+    pub fn named(name: &str) -> Option<StoryId> {
+        GROUPS.concat().into_iter().find(|story_id| story_id.name() == name)
     }
 
     /// Returns where it plays. In the rows, its steps are those that any run has.
     pub fn level(self) -> Level {
-        if matches!(self, Idea::Election | Idea::Repair) { Level::Rows } else { Level::Member }
+        if matches!(self, StoryId::Election | StoryId::Repair) {
+            Level::Rows
+        } else {
+            Level::Member
+        }
     }
 
     fn recipe(self) -> Recipe {
         use NeededCluster::*;
         let recipe = |commands, has, cluster| Recipe { commands, has, cluster };
         match self {
-            Idea::Put => recipe(recipes::put, Kind::Batch, Any),
-            Idea::PutAtFollower => recipe(recipes::put_at_follower, Kind::Learned, Any),
-            Idea::Delete => recipe(recipes::delete, Kind::Deleted, Any),
-            Idea::Txn => recipe(recipes::txn, Kind::Compared, Any),
-            Idea::Lost => recipe(recipes::lost_write, Kind::Dropped, Whole),
-            Idea::Get => recipe(recipes::get, Kind::Fetch, Any),
-            Idea::Behind => recipe(recipes::get_behind, Kind::Behind, Whole),
-            Idea::Serializable => recipe(recipes::serializable_get, Kind::Fetch, Any),
-            Idea::Past => recipe(recipes::get_past, Kind::Fetch, Any),
-            Idea::ThroughLog => recipe(recipes::get_through_log, Kind::Committed, UsualReads),
-            Idea::Forwarded => recipe(recipes::forwarded_get, Kind::HandedBack, UsualReads),
-            Idea::Trusting => recipe(recipes::trusting_get, Kind::Trusted, UsualReads),
-            Idea::Synced => recipe(recipes::synced_watcher, Kind::Received, Any),
-            Idea::Unsynced => recipe(recipes::unsynced_watcher, Kind::Resynced, Any),
-            Idea::Victim => recipe(recipes::victim, Kind::Retried, Empty),
-            Idea::Cancelled => recipe(recipes::cancelled_watcher, Kind::Cancelled, Any),
-            Idea::Grant => recipe(recipes::grant, Kind::Granted, Any),
-            Idea::KeepAlive => recipe(recipes::keep_alive, Kind::Renewed, Any),
-            Idea::Expiry => recipe(recipes::expiry, Kind::Revoked, Any),
-            Idea::Compaction => recipe(recipes::compaction, Kind::Pages, Any),
-            Idea::Segment => recipe(recipes::some_puts, Kind::NextSegment, Tiny(SMALL_SEGMENTS)),
-            Idea::Snapshot => recipe(recipes::some_puts, Kind::LogCut, Tiny(EARLY_SNAPSHOT)),
-            Idea::Purge => recipe(recipes::purge, Kind::Purged, Tiny(LATE_SNAPSHOT)),
-            Idea::Transfer => {
+            StoryId::Put => recipe(recipes::put, Kind::Batch, Any),
+            StoryId::PutAtFollower => recipe(recipes::put_at_follower, Kind::Learned, Any),
+            StoryId::Delete => recipe(recipes::delete, Kind::Deleted, Any),
+            StoryId::Txn => recipe(recipes::txn, Kind::Compared, Any),
+            StoryId::Lost => recipe(recipes::lost_write, Kind::Dropped, Whole),
+            StoryId::Get => recipe(recipes::get, Kind::Fetch, Any),
+            StoryId::Behind => recipe(recipes::get_behind, Kind::Behind, Whole),
+            StoryId::Serializable => recipe(recipes::serializable_get, Kind::Fetch, Any),
+            StoryId::Past => recipe(recipes::get_past, Kind::Fetch, Any),
+            StoryId::ThroughLog => recipe(recipes::get_through_log, Kind::Committed, UsualReads),
+            StoryId::Forwarded => recipe(recipes::forwarded_get, Kind::HandedBack, UsualReads),
+            StoryId::Trusting => recipe(recipes::trusting_get, Kind::Trusted, UsualReads),
+            StoryId::Synced => recipe(recipes::synced_watcher, Kind::Received, Any),
+            StoryId::Unsynced => recipe(recipes::unsynced_watcher, Kind::Resynced, Any),
+            StoryId::Victim => recipe(recipes::victim, Kind::Retried, Empty),
+            StoryId::Cancelled => recipe(recipes::cancelled_watcher, Kind::Cancelled, Any),
+            StoryId::Grant => recipe(recipes::grant, Kind::Granted, Any),
+            StoryId::KeepAlive => recipe(recipes::keep_alive, Kind::Renewed, Any),
+            StoryId::Expiry => recipe(recipes::expiry, Kind::Revoked, Any),
+            StoryId::Compaction => recipe(recipes::compaction, Kind::Pages, Any),
+            StoryId::Segment => recipe(recipes::some_puts, Kind::NextSegment, Tiny(SMALL_SEGMENTS)),
+            StoryId::Snapshot => recipe(recipes::some_puts, Kind::LogCut, Tiny(EARLY_SNAPSHOT)),
+            StoryId::Purge => recipe(recipes::purge, Kind::Purged, Tiny(LATE_SNAPSHOT)),
+            StoryId::Transfer => {
                 recipe(recipes::snapshot_transfer, Kind::Installed, Tiny(EARLY_SNAPSHOT))
             }
-            Idea::Crash => recipe(recipes::crash, Kind::Reapplied, Any),
-            Idea::Election => recipe(recipes::election, Kind::Elected, Any),
-            Idea::Repair => recipe(recipes::repair, Kind::Dropped, Whole),
+            StoryId::Crash => recipe(recipes::crash, Kind::Reapplied, Any),
+            StoryId::Election => recipe(recipes::election, Kind::Elected, Any),
+            StoryId::Repair => recipe(recipes::repair, Kind::Dropped, Whole),
         }
     }
 }
 
 /// Makes a story happen: on a copy of the visitor's run if that's possible, and else in a cluster of its own. `member` is the one that is open.
-pub fn make(own: &Lab, idea: Idea, member: MachineId) -> Option<Made> {
-    let needed = idea.recipe().cluster;
+pub fn make(own: &Lab, story_id: StoryId, member: MachineId) -> Option<PreparedStory> {
+    let needed = story_id.recipe().cluster;
     let attempt = |start: &dyn Fn() -> Lab, member, stand_in| {
         DELAYS.into_iter().find_map(|delay| {
             let mut lab = start();
             lab.seek(lab.timeline().head());
-            let story = run_recipe(&mut lab, idea, member, delay)?;
-            Some(Made { lab, story, stand_in })
+            let story = run_recipe(&mut lab, story_id, member, delay)?;
+            Some(PreparedStory { lab, story, stand_in })
         })
     };
     let world = own.timeline().world();
@@ -227,7 +231,7 @@ fn fits(world: &World, needed: NeededCluster) -> bool {
 }
 
 /// Runs a recipe after `delay` milliseconds, and returns its story if that has the step that it's for.
-fn run_recipe(lab: &mut Lab, idea: Idea, member: MachineId, delay: u32) -> Option<Story> {
+fn run_recipe(lab: &mut Lab, story_id: StoryId, member: MachineId, delay: u32) -> Option<Story> {
     // in a new cluster, the members have their own entries to write first
     let serves = |lab: &Lab| lab.timeline().world().machines().all(|it| it.serves() || !it.is_up());
     if lab.timeline().world().leader().is_none() || !serves(lab) {
@@ -238,12 +242,12 @@ fn run_recipe(lab: &mut Lab, idea: Idea, member: MachineId, delay: u32) -> Optio
         lab.run_to_end(&format!("run {delay}ms"));
     }
 
-    let Recipe { commands, has, .. } = idea.recipe();
+    let Recipe { commands, has, .. } = story_id.recipe();
     let mut runner = Runner::new(lab, member)?;
     commands(&mut runner);
     runner.run("run 400ms");
     let Runner { began, leader, .. } = runner;
-    if idea.level() == Level::Rows {
+    if story_id.level() == Level::Rows {
         cluster_story::of_action(lab, began, has)
     } else {
         find(lab.timeline(), began, has, leader)

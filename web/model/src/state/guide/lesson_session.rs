@@ -3,8 +3,8 @@
 
 use super::{
     bet::Plan,
-    following::{Following, newest_request},
     shot::seek_first,
+    story_cursor::{StoryCursor, newest_request},
 };
 use crate::state::{
     lab::{Excerpt, Lab, pace::Cue},
@@ -25,7 +25,7 @@ use std::rc::Rc;
 
 /// The lesson that is open.
 #[derive(Clone, Debug)]
-pub struct Reading {
+pub struct LessonSession {
     pub lesson: Rc<Lesson>,
     pub notes: Rc<Notes>,
     /// The lesson came with the page.
@@ -34,7 +34,7 @@ pub struct Reading {
     pub answers: Answers,
     /// A lecture hall and a frame only show the text on request.
     pub shows_text: bool,
-    pub following: Option<Following>,
+    pub following: Option<StoryCursor>,
     /// The reader has done something since the step was last stored.
     pub is_changed: bool,
     /// The stamp of the stored work that this continues.
@@ -46,8 +46,8 @@ pub struct Reading {
 }
 
 /// Two readings are equal if the column shows the same for both.
-impl PartialEq for Reading {
-    fn eq(&self, other: &Reading) -> bool {
+impl PartialEq for LessonSession {
+    fn eq(&self, other: &LessonSession) -> bool {
         Rc::ptr_eq(&self.lesson, &other.lesson)
             && self.step == other.step
             && self.answers == other.answers
@@ -63,7 +63,8 @@ pub struct Answers {
     /// The answer that the reader chose.
     pub bet: Option<usize>,
     /// Which answers came true, once the reader has seen it happen.
-    pub came: Option<Vec<bool>>,
+    #[serde(rename = "came")]
+    pub correct_choices: Option<Vec<bool>>,
     /// The bet's outcome, while it's being shown.
     pub outcome: Option<Outcome>,
     /// The moments of the bet's result. They stay after it has played.
@@ -91,15 +92,16 @@ pub struct Answers {
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct Outcome {
     pub end: MomentId,
-    came: Vec<bool>,
+    #[serde(rename = "came")]
+    correct_choices: Vec<bool>,
 }
 
-impl Reading {
+impl LessonSession {
     /// Returns a step that has no cluster yet.
-    pub fn new(lesson: Rc<Lesson>, notes: Rc<Notes>, step: usize, is_ours: bool) -> Reading {
+    pub fn new(lesson: Rc<Lesson>, notes: Rc<Notes>, step: usize, is_ours: bool) -> LessonSession {
         assert_eq!(notes.pictures.len(), lesson.steps.len(), "each step has its pictures");
         let waits = lesson.steps[step].goal.is_some();
-        Reading {
+        LessonSession {
             lesson,
             notes,
             is_ours,
@@ -115,8 +117,8 @@ impl Reading {
     }
 
     /// Returns an untouched step of the same lesson.
-    pub fn at(&self, step: usize) -> Reading {
-        Reading::new(self.lesson.clone(), self.notes.clone(), step, self.is_ours)
+    pub fn at(&self, step: usize) -> LessonSession {
+        LessonSession::new(self.lesson.clone(), self.notes.clone(), step, self.is_ours)
     }
 
     /// Returns the step with which the lesson counts as read. Those after it go deeper.
@@ -138,9 +140,14 @@ impl Reading {
 
     /// Returns the right answer's clause, once the reader has seen it come true.
     pub fn proven(&self) -> Option<&Clause> {
-        let mut choices =
-            self.step().predict.as_ref()?.choices.iter().zip(self.answers.came.as_ref()?);
-        choices.find(|(_, came)| **came).map(|(choice, _)| &choice.clause)
+        let mut choices = self
+            .step()
+            .predict
+            .as_ref()?
+            .choices
+            .iter()
+            .zip(self.answers.correct_choices.as_ref()?);
+        choices.find(|(_, is_correct)| **is_correct).map(|(choice, _)| &choice.clause)
     }
 
     pub fn step(&self) -> &Step {
@@ -163,7 +170,7 @@ impl Reading {
 
     /// Returns true if the step has a bet whose result isn't known yet.
     pub fn is_undecided(&self) -> bool {
-        self.step().predict.is_some() && self.answers.came.is_none()
+        self.step().predict.is_some() && self.answers.correct_choices.is_none()
     }
 
     /// Returns true for an exercise, and for the last step, which has things to try.
@@ -191,7 +198,7 @@ impl Reading {
 
     /// Returns true if `next` continues with the reader's cluster. That's the case after a solved exercise, if `next` has no
     /// commands and no goal of its own.
-    pub fn hands_over_to(&self, next: &Reading) -> bool {
+    pub fn hands_over_to(&self, next: &LessonSession) -> bool {
         let step = next.step();
         let is_plain = step.lab.is_empty() && step.goal.is_none() && step.story_steps[0].is_none();
         Rc::ptr_eq(&self.lesson, &next.lesson)
@@ -230,9 +237,11 @@ impl Reading {
     /// Goes to the step of a story that the lesson names, before the bet or after it.
     fn open_story(&mut self, lab: &mut Lab) {
         self.following = None;
-        if let Some((story, at)) = self.step().story(lab.timeline(), self.answers.came.is_some()) {
+        if let Some((story, at)) =
+            self.step().story(lab.timeline(), self.answers.correct_choices.is_some())
+        {
             let end = story.steps[at].moment;
-            self.following = Some(Following::new(story, lab));
+            self.following = Some(StoryCursor::new(story, lab));
             let first = self.walk_ends().map_or(at, |ends| *ends.start());
             self.following.iter_mut().for_each(|following| following.go(first, lab));
             if lab.timeline().cursor() < end && self.walked().is_none() {
@@ -258,9 +267,10 @@ impl Reading {
         let start =
             step.story(&timeline, false).map_or(since, |(story, at)| story.steps[at].moment);
         predict.then.iter().for_each(|line| play::run(&mut timeline, line));
-        let came: Vec<bool> =
+        let correct_choices: Vec<bool> =
             predict.choices.iter().map(|choice| choice.clause.holds(&timeline, since)).collect();
-        let proven = predict.choices.iter().zip(&came).find(|(_, came)| **came);
+        let proven =
+            predict.choices.iter().zip(&correct_choices).find(|(_, is_correct)| **is_correct);
         let mut plan = self.plan(&mut timeline, since, proven.map(|(choice, _)| &choice.clause));
         let story = step.story(&timeline, true);
         if let Some((story, at)) = &story {
@@ -271,12 +281,12 @@ impl Reading {
 
         self.answers.detour = None;
         self.answers.has_acted = false;
-        self.answers.outcome = Some(Outcome { end: plan.end, came });
+        self.answers.outcome = Some(Outcome { end: plan.end, correct_choices });
         self.answers.plan = Some(plan);
         lab.turn_to(timeline.with_room(MOMENTS_MAX), &predict.then, false);
         lab.seek(plan.start);
         self.replay_outcome(lab);
-        self.following = story.map(|(story, _)| Following::new(story, lab));
+        self.following = story.map(|(story, _)| StoryCursor::new(story, lab));
         self.show(ui);
     }
 
@@ -370,7 +380,7 @@ impl Reading {
         if newest != self.following.as_ref().map(|following| following.story.id) {
             // a step that names a member isn't about an earlier request to another one
             let named = self.view().and_then(|(_, member)| *member);
-            let following = newest.and_then(|began| Following::at(began, 0, lab));
+            let following = newest.and_then(|began| StoryCursor::at(began, 0, lab));
             self.following =
                 following.filter(|it| named.is_none_or(|named| named == it.story.member));
         }
@@ -382,7 +392,7 @@ impl Reading {
         let head = lab.timeline().head();
         if let Some(outcome) = self.answers.outcome.take_if(|it| cursor >= it.end || head < it.end)
         {
-            self.answers.came = Some(outcome.came);
+            self.answers.correct_choices = Some(outcome.correct_choices);
             self.answers.since = cursor;
             lab.pause();
             // the story was read when the replay began, so it doesn't know how its request ended

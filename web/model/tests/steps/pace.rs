@@ -243,3 +243,28 @@ fn inside_a_member_a_put_has_finer_steps() {
         time_until(&mut tab, |tab| headline(tab) == expected);
     }
 }
+
+#[test]
+fn a_watch_says_that_it_broke_and_its_retry_can_be_skipped_to() {
+    let mut tab = cluster(7);
+    tab.script("c2: watch pet --endpoints=n1; run 200ms");
+    tab.type_line("crash n1");
+    time_until(&mut tab, |tab| headline(tab) == "c2’s watch has lost its connection to n1.");
+
+    tab.script("run 30s; restart n1; run 500ms");
+    assert_eq!(Wait::of(tab.state.lab.timeline()), Some(Wait::Reconnection));
+    tab.send(Msg::Gesture(GestureMsg::Skip(Wait::Reconnection)));
+    assert!(time_until(&mut tab, |tab| headline(tab).contains("has resumed")) < 2000.0);
+}
+
+#[test]
+fn the_timeout_of_a_lost_write_is_not_blamed_on_a_later_fault() {
+    let mut tab = cluster(7);
+    tab.script("isolate n4");
+    tab.type_line("put pet dog --endpoints=n4");
+    tab.script("run 3s; heal; run 1600ms; crash leader; run 450ms");
+
+    let lab = &tab.state.lab;
+    let said = Words::EN.claim(&claim(lab, &frame(lab.timeline()), &Default::default(), 0));
+    assert!(said.title.contains("timed out") && !said.reason.contains("down"), "{said:?}");
+}

@@ -73,6 +73,9 @@ impl Evidence<'_> {
             HeartbeatLost => {
                 matches!(self.moment.event, Event::Lost { from, why: Loss::Cut, .. } if from == Peer::Member(member))
             }
+            WatchLost { client } => {
+                self.before.client(client)?.requests.values().any(|it| it.request.is_stream())
+            }
             Received { client } | WatcherCancelled { client, .. } => {
                 self.moment.event.client() == Some(client)
             }
@@ -340,7 +343,7 @@ fn every_step_is_true_and_no_leader_conflict_or_answer_goes_untold() {
         }
     }
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
-    assert_eq!(kinds.len(), 53, "every kind but `Started` and `Violated` has come up: {kinds:?}");
+    assert_eq!(kinds.len(), 54, "every kind but `Started` and `Violated` has come up: {kinds:?}");
 }
 
 #[test]

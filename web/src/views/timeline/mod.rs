@@ -164,6 +164,7 @@ pub fn skip(words: Words, wait: Wait, on: &Callback<Msg>) -> Html {
     let (label, class) = match wait {
         Wait::Election => (words.play.to_election, None),
         Wait::Timeout(_) => (words.play.to_timeout, Some("to-timeout")),
+        Wait::Reconnection => (words.play.to_reconnection, None),
         Wait::Expiry(_) => (words.play.to_expiry, None),
     };
     html! { <button class={classes!("skip-wait", class)} onclick={send(on, Msg::Gesture(GestureMsg::Skip(wait)))}>{ label }</button> }

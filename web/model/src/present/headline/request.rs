@@ -141,6 +141,10 @@ impl Situation<'_> {
                 None => obstacle::of_unsent(self.world, client, request, &self.endpoints(act)),
             };
             failure.write = self.write_status(act);
+            // what's in the way now may only have come after the write was lost
+            if failure.write.is_lost() && self.actions_since(act).any(|it| it.client().is_none()) {
+                failure.obstacle = None;
+            }
             if let Some(effect) = &failure.write.effect {
                 settled = settled.max(effect.moment);
             }

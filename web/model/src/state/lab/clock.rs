@@ -66,7 +66,7 @@ impl Lab {
 
     /// Plays what's due, but not beyond a change of pace. Returns true if the computer is behind.
     fn play_leg(&mut self, room_ms: f64, busy: &dyn Fn() -> bool) -> bool {
-        let target = self.playback.target(room_ms, self.timeline.now()).min(self.leg_end());
+        let mut target = self.playback.target(room_ms, self.timeline.now()).min(self.leg_end());
         while self.timeline.step_until(target).is_some() {
             let cursor = self.timeline.cursor();
             let is_over = self.stepping.excerpt.as_ref().is_some_and(|it| cursor >= it.end);
@@ -81,7 +81,8 @@ impl Lab {
                 let rate = self.playback.rate();
                 self.plan_leg();
                 if self.playback.rate() != rate {
-                    return false;
+                    // the rest belongs to the new leg, except for what happens at this very time
+                    target = self.timeline.now();
                 }
             }
             if cursor.is_multiple_of(MOMENTS_PER_CHECK) && busy() {

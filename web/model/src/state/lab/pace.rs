@@ -114,7 +114,9 @@ impl Cue {
                 CueKind::Messages(ROUND_TRIP_MS, ROUND_TRIP_MS)
             }
             Proposed => CueKind::Messages(LONG_MS, LONG_MS),
-            Follows { .. } | Mismatch { .. } => CueKind::Messages(2.0 * BRIEF_MS, LONG_MS),
+            Answered { .. } | Failed { .. } | Follows { .. } | Mismatch { .. } => {
+                CueKind::Messages(2.0 * BRIEF_MS, LONG_MS)
+            }
             Committed { .. } | Confirmed { .. } | Applied { .. } | Served { .. } => {
                 CueKind::Decision(BRIEF_MS, ROUND_TRIP_MS)
             }

@@ -7,10 +7,10 @@ use super::{
     pace::LEAD_IN,
     scrollback::Block,
     steps::StepKind,
-    survey::{reaches_majority, renewer},
+    survey::{is_removed, reaches_majority, renewer},
 };
 use engine::{
-    base::Time,
+    base::{NOWHERE, Time},
     etcd::lease::LeaseId,
     lab::script::TERMINAL,
     sim::{Machine, MomentId, RequestId, World, timeline::Timeline},
@@ -22,6 +22,8 @@ pub enum Wait {
     /// A request of yours hangs.
     Timeout(RequestId),
     Expiry(LeaseId),
+    /// A watch's member is back, but its client hasn't tried again yet.
+    Reconnection,
 }
 
 impl Wait {
@@ -41,6 +43,7 @@ impl Wait {
         });
         hanging
             .map(|request| Wait::Timeout(request.id))
+            .or_else(|| is_backing_off(world).then_some(Wait::Reconnection))
             .or_else(|| next_expiry(timeline).map(Wait::Expiry))
     }
 
@@ -57,6 +60,13 @@ impl Wait {
             Wait::Timeout(_) => matches!(
                 kind,
                 StepKind::Failed { client: TERMINAL } | StepKind::Answered { client: TERMINAL }
+            ),
+            Wait::Reconnection => matches!(
+                kind,
+                StepKind::WatchResumed { .. }
+                    | StepKind::Watching { .. }
+                    | StepKind::Unsynced { .. }
+                    | StepKind::Failed { .. }
             ),
             Wait::Expiry(_) => {
                 matches!(kind, StepKind::LeaseExpired | StepKind::LeaseRevoked { .. })
@@ -75,6 +85,17 @@ pub fn leader(world: &World) -> Option<&Machine> {
         let (_, newest) = leaders.max()?;
         world.machine(newest).filter(|machine| reaches_majority(world, machine))
     })
+}
+
+fn is_backing_off(world: &World) -> bool {
+    let mut open =
+        world.clients().filter(|it| !it.is_paused()).flat_map(|client| client.requests.values());
+    let is_well = world.machines().all(|it| it.serves() || is_removed(world, it.id))
+        && world.network().cuts().next().is_none();
+    is_well
+        && open.any(|it| {
+            it.member == NOWHERE && it.stream.watches().iter().any(|watch| watch.heard.is_some())
+        })
 }
 
 fn needs_election(world: &World) -> bool {

@@ -96,6 +96,7 @@ words! {
         to_election: "Skip to the election";
         to_timeout: "Skip to the timeout";
         to_expiry: "Skip to the expiry";
+        to_reconnection: "Skip to the watch’s retry";
         undo: "Undo";
         experiment(Experiment): {
             WriteInMinority => "Write at the cut-off leader",

@@ -58,6 +58,7 @@ words! {
             Compacted => "old revisions removed",
             StartsInPast => "the watch starts in the past",
             SendsHistory => "sends the changes from its history",
+            WatchLost => "a watch lost its connection",
             Delivered => "the client has the events",
             LeaseExpired => "a lease has expired",
             LeaseRevoked => "lease revoked",

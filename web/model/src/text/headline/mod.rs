@@ -6,7 +6,7 @@ use super::{Words, names};
 use crate::{
     present::{
         entry::short,
-        headline::{Claim, CutLink, Headline, Loner, change::ChangeKind, request::Asked},
+        headline::{Claim, CutLink, Headline, Loner, Report, change::ChangeKind, request::Asked},
     },
     state::lab::experiment::Shortcut,
 };
@@ -63,6 +63,10 @@ impl Words {
         match &claim.outcome {
             Some(outcome) => {
                 let Sentences { title, reason } = speaker.report(&outcome.report);
+                // above a newer request that is going well, an error would be taken for that one's
+                let is_old_error =
+                    outcome.earlier.is_some() && matches!(outcome.report, Report::Failed(_));
+                let title = if is_old_error { self.outcome.earlier_title(&title) } else { title };
                 let earlier =
                     outcome.earlier.as_ref().map(|line| self.outcome.earlier(&command(line)));
                 let duplicated = outcome

@@ -54,6 +54,8 @@ pub struct LayoutHints {
     pub subjects: &'static [CardId],
     /// A story or a lesson shows one moment at a time.
     pub is_guided: bool,
+    /// A text may ask what becomes of a write, so the picture mustn't say.
+    pub hides_fate: bool,
     pub has_long_keys: bool,
     pub has_long_values: bool,
     /// Counted up to `SAMPLED_KEYS`.
@@ -79,6 +81,7 @@ impl LayoutHints {
             endpoint: None,
             subjects: &[],
             is_guided: false,
+            hides_fate: false,
             has_long_keys: keys.iter().any(|(key, _)| key.len() > SHORT_BYTES),
             has_long_values: oldest_values.any(|row| row.kv.value.len() > SHORT_BYTES),
             key_count: keys.len(),
@@ -154,9 +157,8 @@ impl LayoutHints {
             return None;
         }
 
-        // in a lesson, its fate would give the answer away
         let mut told = request.clone();
-        if request.is_doomed && request.is_waiting() && !self.is_guided {
+        if request.is_doomed && request.is_waiting() && !self.is_guided && !self.hides_fate {
             told.progress = Progress::Waiting(Wait::InVain);
         }
         Some(told)

@@ -100,6 +100,7 @@ impl Picture {
             half: ui.options.half,
             endpoint: state.endpoint(),
             subjects,
+            hides_fate: guide.tour().is_some(),
             is_guided: guide.detour().is_none()
                 && (guide.following().is_some() || guide.reading().is_some()),
             ..LayoutHints::new(theme, stage, world)

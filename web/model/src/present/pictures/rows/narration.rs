@@ -66,6 +66,7 @@ pub enum Remark {
     Compacted,
     StartsInPast,
     SendsHistory,
+    WatchLost,
     Delivered,
     LeaseExpired,
     LeaseRevoked,
@@ -244,6 +245,7 @@ impl Remark {
             StepKind::Compacted { .. } => Remark::Compacted,
             StepKind::Unsynced { .. } => Remark::StartsInPast,
             StepKind::Notified { has_caught_up: true, .. } => Remark::SendsHistory,
+            StepKind::WatchLost { .. } => Remark::WatchLost,
             StepKind::Received { .. } => Remark::Delivered,
             StepKind::LeaseExpired => Remark::LeaseExpired,
             StepKind::LeaseRevoked { .. } => Remark::LeaseRevoked,
@@ -259,6 +261,7 @@ impl Remark {
             Stopping
                 | Stopped
                 | Delivered
+                | WatchLost
                 | Unchecked
                 | Compacted
                 | NoMajority

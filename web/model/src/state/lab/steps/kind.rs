@@ -146,6 +146,9 @@ pub enum StepKind {
         client: ClientId,
         compact_revision: i64,
     },
+    WatchLost {
+        client: ClientId,
+    },
     /// A watch that had lost its connection goes on from the revision `start`.
     WatchResumed {
         client: ClientId,

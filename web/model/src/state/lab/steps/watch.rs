@@ -20,6 +20,8 @@ const REMEMBERED: usize = 256;
 pub(super) struct WatchReader {
     /// The requests that have had a watcher.
     watching: BTreeSet<(ClientId, RequestId)>,
+    /// The members at which each client has a watcher.
+    served: BTreeSet<(ClientId, MachineId)>,
     /// These three are by the moment that has sent the message.
     requests: BTreeMap<(MomentId, ClientId), RequestId>,
     events: BTreeSet<(MomentId, ClientId)>,
@@ -48,6 +50,14 @@ impl WatchReader {
         for trace in &moment.traces {
             if let What::Client(Client::RequestSent { client, request, .. }) = trace.what {
                 self.requests.insert((id, client), request);
+            } else if let What::Client(Client::Disconnected { client, member, .. }) = trace.what
+                && self.served.remove(&(client, member))
+            {
+                found.push((member, StepKind::WatchLost { client }));
+            } else if let What::Client(Client::RequestEnded { client, request, .. }) = trace.what
+                && self.watching.remove(&(client, request))
+            {
+                self.served.retain(|(of, _)| *of != client);
             }
         }
         let has_caught_up =
@@ -90,6 +100,7 @@ impl WatchReader {
 
     fn created(&mut self, moment: &Moment, start: i64, revision: i64) -> Option<StepKind> {
         let Event::Deliver { from: Peer::Client(client), .. } = moment.event else { return None };
+        self.served.extend(moment.event.member().map(|member| (client, member)));
         let request = self.requests.get(&(moment.cause, client));
         let had_watcher = request.is_some_and(|request| !self.watching.insert((client, *request)));
 

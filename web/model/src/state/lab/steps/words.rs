@@ -294,12 +294,20 @@ impl Step {
             CaughtUp { index, by_snapshot: false } => [
                 text!("caught up"),
                 text!("{} has got the entries that it missed.", member),
-                text!("Its log matches the leader's up to entry {}.", index),
+                text!(
+                    "The leader sent them, up to entry {}. From there on, it gets new entries \
+                     like any follower.",
+                    index
+                ),
             ],
             CaughtUp { index, by_snapshot: true } => [
                 text!("caught up"),
                 text!("{} has replaced its store with the snapshot.", member),
-                text!("Its log goes on after entry {}.", index),
+                text!(
+                    "The leader's log no longer had the entries that it needed. So it got the \
+                     whole store, up to entry {}.",
+                    index
+                ),
             ],
             Watching { client } => [
                 text!("watching"),
@@ -336,6 +344,14 @@ impl Step {
                 text!(
                     "It needed history from before the compaction at revision {}.",
                     compact_revision
+                ),
+            ],
+            WatchLost { client } => [
+                text!("watch breaks"),
+                text!("c{}'s watch has lost its connection to {}.", client, member),
+                text!(
+                    "Its client remembers how far it has come. It tries again, and waits \
+                     longer after each failure."
                 ),
             ],
             WatchResumed { client, start } => [

@@ -42,6 +42,7 @@ words! {
         still_waits: "Your client doesn’t know that, so it’s still waiting.";
         catches_up(member: MachineId): "Your read is waiting for {member} to catch up.";
         earlier(command: &str): "That’s your earlier `{command}`.";
+        earlier_title(title: &str): "From earlier: {title}";
 
         timed_out(Asked): {
             Write => "Your write has timed out.",
@@ -163,7 +164,7 @@ words! {
             1 => "That removed one whole generation.",
             _ => "That removed {n} whole generations.",
         };
-        values_stay: "Each key keeps its value.";
+        values_stay: "Each key that exists keeps its value.";
         txn_held: "The transaction’s comparisons were true.";
         txn_unconditional: "The transaction had no comparisons.";
         txn_failed: "One of the transaction’s comparisons was false.";
@@ -188,7 +189,7 @@ words! {
         read_caught_up(index: Index, applied: Index):
             "Its read index was {index}, and it had only applied entry {applied}. So it caught up before it answered.";
         read_serializable(revision: i64):
-            "It answered from its own store, at revision {revision}, without asking the leader.";
+            "It answered from its own store, at revision {revision}, without asking another member.";
         read_past(asked: i64, revision: i64):
             "That’s how it was at revision {asked}. The store was at {revision}, but it keeps old versions until a \
                 compaction.";

@@ -338,7 +338,10 @@ fn the_late_error_of_an_earlier_write_gets_its_own_headline() {
     assert!(said(&lab).starts_with("Your write is safe."));
 
     lab.run_to_end("run 4100ms");
-    assert!(said(&lab).starts_with("Your write has timed out. That’s your earlier `put a 1`."));
+    assert!(
+        said(&lab)
+            .starts_with("From earlier: Your write has timed out. That’s your earlier `put a 1`.")
+    );
 }
 
 #[test]

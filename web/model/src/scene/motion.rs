@@ -153,6 +153,11 @@ impl Transition {
             }
             // while the clock runs, its message has already come that way
             (Origin::Along(_), _) if pace == Pace::Live => fade,
+            (Origin::Copy(Id { kind: ElementKind::Entry { .. }, .. }), _)
+                if pace == Pace::Live && matches!(element.id.kind, ElementKind::Entry { .. }) =>
+            {
+                fade
+            }
             _ if pace == Pace::Live && element.id.kind.is_yes() => fade,
             // and a store already has its new value, so a dot from the log would come too late
             _ if pace == Pace::Live && matches!(element.id.kind, ElementKind::Change { .. }) => {

@@ -268,3 +268,29 @@ fn the_timeout_of_a_lost_write_is_not_blamed_on_a_later_fault() {
     let said = Words::EN.claim(&claim(lab, &frame(lab.timeline()), &Default::default(), 0));
     assert!(said.title.contains("timed out") && !said.reason.contains("down"), "{said:?}");
 }
+
+#[test]
+fn an_undone_action_leaves_nothing_behind_for_the_next() {
+    let mut tab = cluster(7);
+    slowdown(&mut tab, "put pet dog");
+    slowdown(&mut tab, "put pet owl");
+    tab.send(Msg::Gesture(GestureMsg::Undo));
+    assert!(slowdown(&mut tab, "get pet") > 50.0);
+
+    tab.type_line("shutdown n1");
+    tab.send(Msg::Gesture(GestureMsg::Undo));
+    tab.type_line("restart n1");
+    assert!(tab.state.lab.impossible.is_some(), "{:?}", tab.terminal());
+}
+
+#[test]
+fn the_arrow_finds_a_step_long_after_the_action_and_else_does_nothing() {
+    let mut tab = cluster(7);
+    tab.send(Msg::Forward);
+    assert!(tab.state.is_playing());
+
+    slowdown(&mut tab, "lease grant 10");
+    tab.type_line("run 8s");
+    tab.send(Msg::Forward);
+    assert_eq!(tab.state.lab.current_step().kind, StepKind::LeaseExpired);
+}

@@ -2,7 +2,7 @@
 
 use crate::support::random_run::{at_moments_of_run, runs};
 use engine::{
-    base::{Index, MachineId, Time},
+    base::{ClientId, Index, MachineId, Time},
     etcd::{
         raft::{MessageType, Raft, Role},
         server::{EtcdServer, Request},
@@ -50,14 +50,17 @@ fn raft(world: &World, member: MachineId) -> Option<&Raft> {
     Some(&server(world, member)?.raft().raft)
 }
 
+/// Counts a client's open requests and commands.
+fn open(world: &World, client: ClientId) -> usize {
+    world.client(client).map_or(0, |it| it.requests.len() + it.commands().count())
+}
+
 impl Evidence<'_> {
     /// Returns `None` if a member that the sentence needs isn't running.
     fn supports(&self, step: &Step) -> Option<bool> {
         use StepKind::*;
         let (world, member) = (self.timeline.world(), step.member);
-        let open = |world: &World, client| {
-            world.client(client).map_or(0, |it| it.requests.len() + it.commands().count())
-        };
+
         Some(match step.kind {
             Started { members } => world.members() == members,
             Crashed | Stopped => server(world, member).is_none(),

@@ -4,6 +4,7 @@ use crate::ui::{icon, send, translatable};
 use model::{
     state::{
         State,
+        lab::steps::Rank,
         msg::{Msg, StoryMsg},
     },
     text::Words,
@@ -13,6 +14,8 @@ use yew::prelude::*;
 /// More steps than these before and after the current one wouldn't fit.
 const MAX_EARLIER: usize = 8;
 const MAX_LATER: usize = 2;
+/// How far Home and End go.
+const MAX_STEPS: usize = 30;
 
 #[derive(Clone, PartialEq)]
 pub struct Trail {
@@ -50,11 +53,18 @@ impl Trail {
         }
 
         let (lab, cursor) = (&state.lab, state.lab.timeline().cursor());
-        let mut steps =
-            Vec::from_iter(lab.action_steps().iter().filter(|it| it.is_told(lab.viewing.opened)));
-        let done = steps.partition_point(|step| step.moment <= cursor);
-        if state.guide.reading().is_some_and(|reading| reading.is_undecided()) {
-            steps.truncate(done);
+        let (all, opened) = (lab.steps(), lab.viewing.opened);
+        let began = all.of_action(cursor)[0].moment;
+        let past = all.told_up_to(cursor, opened).take_while(|step| step.moment >= began);
+        let mut steps = Vec::from_iter(past.take(MAX_STEPS));
+        steps.reverse();
+        let done = steps.len();
+        if !state.guide.reading().is_some_and(|reading| reading.is_undecided()) {
+            steps.extend(
+                all.told_after(cursor, opened)
+                    .take_while(|step| step.rank != Rank::Action)
+                    .take(MAX_STEPS),
+            );
         }
         let crumbs = steps.iter().map(|step| Crumb {
             title: words.engine(&step.words().title),

@@ -173,7 +173,9 @@ fn of_raft_message(
         Class::Vote => Phrase::Vote,
         Class::PreVoteAnswer | Class::VoteAnswer if message.reject => Phrase::No,
         Class::PreVoteAnswer | Class::VoteAnswer => Phrase::Yes,
-        Class::Heartbeat if view.reads => Phrase::StillLeader,
+        Class::Heartbeat if view.reads && !rows.narration.repeats_round(view.sent) => {
+            Phrase::StillLeader
+        }
         Class::Heartbeat => Phrase::Heartbeat,
         // once a majority has answered, a late yes would seem to go uncounted
         Class::HeartbeatAnswer

@@ -131,6 +131,7 @@ impl Lab {
         self.playback.playing = false;
         self.playback.leg = None;
         self.pending.skip = None;
+        self.steps.renew_forecast(&self.timeline);
         self.stepping.excerpt = None;
         self.playback.is_live = false;
         self.playback.jump();

@@ -473,7 +473,10 @@ impl Lab {
             let (action, started) =
                 (timeline.cursor() + 1, script::run::start_in(session, timeline, &command));
             // `shutdown` runs until the process has ended, which would skip a leader's handover
+            let has_acted =
+                command.is_action() && matches!(&started, Started::Done(output) if output.ok);
             if is_watched
+                && has_acted
                 && timeline.acts().last().is_some_and(|act| {
                     act.moment == action && matches!(act.action, Action::Shutdown { .. })
                 })
@@ -571,6 +574,7 @@ impl Lab {
         }
         self.playback.jump();
         self.passed(before);
+        self.steps.renew_forecast(&self.timeline);
         result
     }
 

@@ -49,6 +49,17 @@ pub(super) struct Stepping {
     pub hold: Option<(Time, MachineId)>,
 }
 
+impl Stepping {
+    /// Forgets everything that names a moment or a time, because another branch has others there.
+    pub fn leave_branch(&mut self) {
+        *self = Stepping {
+            watched: std::mem::take(&mut self.watched),
+            is_batch: self.is_batch,
+            ..Stepping::default()
+        };
+    }
+}
+
 /// A part of the recording that a lesson plays, whatever the chosen speed is.
 pub struct Excerpt {
     /// In the order of time. Whatever happens between them is only a wait.
@@ -65,8 +76,8 @@ impl Lab {
 
     /// Returns the step that the playhead is in.
     pub fn current_step(&self) -> &Step {
-        let past = self.steps.up_to(self.timeline.cursor());
-        past.iter().rfind(|step| step.is_told(self.viewing.opened)).unwrap_or(&past[0])
+        let mut past = self.steps.told_up_to(self.timeline.cursor(), self.viewing.opened);
+        past.next().unwrap_or(&self.steps.all()[0])
     }
 
     /// Returns the recorded steps of the action at the playhead, or of many, those nearby.
@@ -94,7 +105,7 @@ impl Lab {
 
     fn next_step(&self) -> Option<&Step> {
         let is_told = |step: &&Step| step.is_told(self.viewing.opened);
-        let recorded = self.steps.after(self.timeline.cursor()).iter().find(is_told);
+        let recorded = self.steps.told_after(self.timeline.cursor(), self.viewing.opened).next();
         recorded.or_else(|| self.foreseen_steps().iter().find(is_told))
     }
 
@@ -229,6 +240,11 @@ impl Lab {
 
     /// Goes to the next step and pauses. If none is in sight, it goes to the end of the recording.
     pub fn step_forward(&mut self) {
+        self.steps.renew_forecast(&self.timeline);
+        if !self.has_next_step() {
+            return;
+        }
+
         self.pause();
         let here = self.current_step().moment;
         if let Some(recorded) =
@@ -237,9 +253,10 @@ impl Lab {
             return self.go_to_step(recorded);
         }
 
-        self.seek(self.timeline.head());
-        // the steps of pasted lines can't be foreseen, but they will come
-        if self.next_step().is_some() || self.pending.owes_answer() {
+        if self.timeline.in_the_past() {
+            self.seek(self.timeline.head());
+        }
+        if self.has_next_step() {
             for _ in 0..SEARCHED_MOMENTS {
                 if !self.step_or_stop() || self.current_step().moment != here {
                     break;
@@ -252,16 +269,17 @@ impl Lab {
 
     /// Returns false if › would find nothing to go to.
     pub fn has_next_step(&self) -> bool {
-        self.timeline.in_the_past() || self.pending.owes_answer() || self.next_step().is_some()
+        // where nothing can be foreseen, a step may still come
+        let is_blind = self.is_live() || !memory::can_run_twice(self.timeline.world());
+        let may_come = (is_blind || self.pending.owes_answer()) && !self.timeline.is_full();
+        self.timeline.in_the_past() || may_come || self.next_step().is_some()
     }
 
     /// Goes to the step before the one that is told, or else to the beginning of the last one.
     pub fn step_back(&mut self) {
         let here = self.told_step().map_or(self.timeline.cursor(), |step| step.moment);
-        let mut earlier = self.steps.up_to(here.saturating_sub(1)).iter();
-        self.go_to_step(
-            earlier.rfind(|it| it.is_told(self.viewing.opened)).map_or(0, |it| it.moment),
-        );
+        let earlier = self.steps.told_up_to(here.saturating_sub(1), self.viewing.opened).next();
+        self.go_to_step(earlier.map_or(0, |it| it.moment));
     }
 
     /// Goes to a recorded step and pauses. The visitor's next action starts the clock again.

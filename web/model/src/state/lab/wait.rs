@@ -3,7 +3,6 @@
 use super::{
     Lab,
     clock::MOMENTS_PER_CHECK,
-    memory,
     pace::LEAD_IN,
     scrollback::Block,
     steps::StepKind,
@@ -13,7 +12,7 @@ use engine::{
     base::{NOWHERE, Time},
     etcd::lease::LeaseId,
     lab::script::TERMINAL,
-    sim::{Machine, MomentId, RequestId, World, timeline::Timeline},
+    sim::{Machine, RequestId, World, timeline::Timeline},
 };
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -117,35 +116,34 @@ impl Lab {
     /// Skips to just before the event that ends a wait, and plays from there.
     pub fn skip_wait(&mut self, wait: Wait) {
         self.play();
-        if memory::can_run_twice(self.timeline.world()) {
-            let forecast = self.steps.look_ahead(&self.timeline, LONGEST, SKIPPED_MOMENTS, |it| {
-                wait.ends_with(&it.kind)
-            });
-            self.pending.skip = Some(Skip::To(forecast.end.since(LEAD_IN)));
-        } else {
-            self.pending.skip = Some(Skip::Through(wait, self.timeline.now() + LONGEST));
-        }
+        self.pending.skip = Some(Skip::Towards(wait, self.timeline.now() + LONGEST));
     }
 
     /// Lets time pass until a block of the terminal has its answer. The clock stays as it is.
     pub fn skip_to_answer(&mut self, block: Block) {
+        // a live cluster keeps its own time
+        if self.is_live() {
+            return self.go_live();
+        }
         self.pending.skip = Some(Skip::ToAnswer(block));
     }
 
     /// Goes on with a skip until `busy` returns true. Returns true if there's more to skip.
     pub(super) fn continue_skip(&mut self, busy: &dyn Fn() -> bool) -> bool {
-        while let Some(skip) = self.pending.skip {
+        while let Some(mut skip) = self.pending.skip {
+            self.steps.renew_forecast(&self.timeline);
+            if let Skip::Towards(wait, _) = skip
+                && let Some(event) =
+                    self.foreseen_steps().iter().find(|it| wait.ends_with(&it.kind))
+            {
+                skip = Skip::To(event.at.since(LEAD_IN));
+                self.pending.skip = Some(skip);
+            }
+
             let is_due = |end| self.timeline.next_at().is_some_and(|due| due <= end);
             let has_more = match skip {
                 Skip::To(end) => is_due(end),
-                Skip::Through(wait, end) => {
-                    is_due(end)
-                        && !self
-                            .steps
-                            .at(self.timeline.cursor())
-                            .iter()
-                            .any(|it| wait.ends_with(&it.kind))
-                }
+                Skip::Towards(_, end) => is_due(end),
                 Skip::ToAnswer(block) => self.pending.waiting.iter().any(|it| it.block == block),
             };
             self.playback.jump();
@@ -159,6 +157,11 @@ impl Lab {
                 }
             } else if !self.step_or_stop() {
                 self.pause();
+            } else if let Skip::Towards(wait, _) = skip
+                && self.steps.at(self.timeline.cursor()).iter().any(|it| wait.ends_with(&it.kind))
+            {
+                // without a forecast, the event can only be found by letting it happen
+                self.pending.skip = None;
             } else if self.timeline.cursor().is_multiple_of(MOMENTS_PER_CHECK) && busy() {
                 return true;
             }
@@ -171,8 +174,8 @@ impl Lab {
 #[derive(Clone, Copy)]
 pub(super) enum Skip {
     To(Time),
-    /// Without a forecast, the event can only be found by letting it happen. This ends by that time.
-    Through(Wait, Time),
+    /// Until the wait's end is in sight, but not beyond this time.
+    Towards(Wait, Time),
     ToAnswer(Block),
 }
 
@@ -181,5 +184,3 @@ pub const HANGS_AFTER: Time = Time::from_ms(150);
 /// The most time that one skip lets pass.
 const LONGEST: Time = Time::from_ms(120_000);
 const LEASES_SEARCHED: usize = 20;
-/// A quiet cluster has fewer moments in that time.
-const SKIPPED_MOMENTS: MomentId = 20_000;

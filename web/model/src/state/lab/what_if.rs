@@ -22,6 +22,7 @@ impl Lab {
     pub(super) fn forked(&mut self, block: Block, fork: MomentId, left: usize) {
         self.scrollback.drop_after(fork);
         self.steps = Steps::new(&self.timeline);
+        self.stepping.leave_branch();
         self.spans.drop_from(fork + 1);
         self.record_id = super::new_record_id();
         let note = text!(
@@ -47,6 +48,7 @@ impl Lab {
         self.scrollback.drop_after(shared);
         self.printer().list_actions(shared, ACTIONS_LISTED);
         self.steps = Steps::new(&self.timeline);
+        self.stepping.leave_branch();
         self.spans = Spans::new(&self.timeline);
         self.watch = self.timeline.watch();
         self.record_id = super::new_record_id();

@@ -23,7 +23,7 @@ impl Drawing<'_> {
         }
         let yours = self.rows.requests().find(|it| it.client == TERMINAL).map(|it| it.member);
         // a watch has no note, but its messages take the cable too
-        let yours = yours.or(self.rows.narration.step.as_ref().and(self.rows.outlook.asked));
+        let yours = yours.or(self.rows.narration.asked());
         let asked = yours.filter(|member| Some(*member) != self.hints.endpoint);
 
         for (id, member) in

@@ -48,8 +48,7 @@ impl Drawing<'_> {
         for (row, seat) in self.seated_rows() {
             let Some(remark) = row.remark else { continue };
             let chip = self.painter.remark(row, remark);
-            let place =
-                space.place_remark(seat, chip.rect).or_else(|| space.place_inside(seat, chip.rect));
+            let place = space.place_remark(seat, chip.rect);
             scene.elements.extend(place.map(|rect| Element { rect, ..chip }));
         }
 
@@ -120,6 +119,8 @@ impl Drawing<'_> {
     fn tally_title(&self, row: &Row, tally: &Tally, request: Option<&Request>) -> Text {
         let words = self.painter.words;
         let title = match tally.topic {
+            // it's a candidate already, but these aren't its votes yet
+            Topic::PreVotes if tally.is_full() => Some(Text::words(words.rows.topic(tally.topic))),
             Topic::Votes | Topic::PreVotes => {
                 let name = if self.layout.dock.is_some() {
                     Text::literal(tally.member).bold()

@@ -267,7 +267,9 @@ impl Drawing<'_> {
         let top = if is_alone {
             route.from.y
         } else {
-            self.layout.row(message.from).map_or(0, |it| it.entries.center_y())
+            self.layout
+                .row(message.from)
+                .map_or(0, |it| it.captions.unwrap_or(it.entries).center_y())
         };
         let gutter = self.columns.gutter;
         let x = gutter.center_x().max(gutter.left + pill.rect.width() / 2 - self.theme.margin);

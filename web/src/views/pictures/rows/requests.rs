@@ -39,8 +39,7 @@ impl<'a> Drawing<'a> {
         // a watch has no card, but its messages take the cable too
         let yours =
             self.rows.request.as_ref().filter(|it| it.client == TERMINAL).map(|it| it.member);
-        if yours.or(self.rows.narration.step.as_ref().and(self.rows.outlook.asked))
-            == Some(frames.member)
+        if yours.or(self.rows.narration.asked()) == Some(frames.member)
             && let Some(prompt) = self.hints.prompt
         {
             scene.add(

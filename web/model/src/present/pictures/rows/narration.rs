@@ -12,6 +12,7 @@ use crate::{
 use engine::{
     base::{MachineId, Time},
     etcd::raft::Role,
+    lab::script::TERMINAL,
     sim::World,
 };
 
@@ -161,6 +162,27 @@ impl Narration {
     /// Returns true if a message that was sent at this time has yet to appear.
     pub fn holds_back(&self, sent: Time) -> bool {
         self.is_dwelling && self.step.as_ref().is_some_and(|step| sent >= step.at)
+    }
+
+    /// Returns the member that your last request has been sent to so far, while its steps are told.
+    pub fn asked(&self) -> Option<MachineId> {
+        use StepKind::*;
+        self.step.as_ref()?;
+        let sent = self.past.iter().rfind(|it| {
+            matches!(
+                it.kind,
+                Sent { client: TERMINAL }
+                    | Watching { client: TERMINAL }
+                    | Unsynced { client: TERMINAL, .. }
+            )
+        });
+        sent.map(|step| step.member)
+    }
+
+    /// Returns true if a heartbeat that was sent at this time only asks again what a step's own have asked.
+    pub fn repeats_round(&self, sent: Time) -> bool {
+        let round = self.past.iter().rfind(|it| matches!(it.kind, StepKind::Confirming { .. }));
+        self.is_slow && round.is_some_and(|step| sent > step.at)
     }
 
     /// Returns true while your request is on its way, or its connection is.

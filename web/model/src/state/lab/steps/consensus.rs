@@ -62,6 +62,14 @@ impl ConsensusReader {
                     self.read_raft(member, sender, decision)
                 }
                 What::Server(decision) => self.read_server(member, decision),
+                // a restored cluster counts its terms and indexes from the start
+                What::Machine(Machine::DiskRestored { .. }) => {
+                    *self = ConsensusReader {
+                        members: std::mem::take(&mut self.members),
+                        ..Default::default()
+                    };
+                    None
+                }
                 What::Machine(Machine::CrashLost { .. } | Machine::Died(_) | Machine::Exited) => {
                     *self.notes(member) = MemberNotes { is_down: true, ..MemberNotes::default() };
                     None

@@ -74,14 +74,17 @@ pub struct Steps {
     /// Where in `recorded` each action is, and each election that was won.
     actions: Vec<usize>,
     elections: Vec<usize>,
+    /// The same for all steps that aren't joined. A load can put thousands of joined ones in between.
+    heads: Vec<usize>,
     reader: StepReader,
     forecast: OnceCell<Forecast>,
 }
 
 /// What will happen if no one acts. Only the pace and the layout may know that.
-pub(super) struct Forecast {
-    pub steps: Vec<Step>,
-    pub end: Time,
+struct Forecast {
+    steps: Vec<Step>,
+    end: Time,
+    last_moment: MomentId,
 }
 
 impl Steps {
@@ -107,6 +110,9 @@ impl Steps {
                 self.actions.push(at);
             } else if let StepKind::Elected { .. } = step.kind {
                 self.elections.push(at);
+            }
+            if step.rank != Rank::Joined {
+                self.heads.push(at);
             }
             let is_beyond =
                 |it: &Forecast| step.rank == Rank::Main && step.at + FORECAST_MARGIN > it.end;
@@ -142,6 +148,32 @@ impl Steps {
         &self.recorded[self.actions[next - 1]..end]
     }
 
+    /// Returns the steps that are told up to a moment, the newest first.
+    pub fn told_up_to(
+        &self,
+        moment: MomentId,
+        opened: Option<MachineId>,
+    ) -> impl Iterator<Item = &Step> {
+        let count = self.heads.partition_point(|at| self.recorded[*at].moment <= moment);
+        self.heads[..count]
+            .iter()
+            .rev()
+            .map(|at| &self.recorded[*at])
+            .filter(move |it| it.is_told(opened))
+    }
+
+    pub fn told_after(
+        &self,
+        moment: MomentId,
+        opened: Option<MachineId>,
+    ) -> impl Iterator<Item = &Step> {
+        let count = self.heads.partition_point(|at| self.recorded[*at].moment <= moment);
+        self.heads[count..]
+            .iter()
+            .map(|at| &self.recorded[*at])
+            .filter(move |it| it.is_told(opened))
+    }
+
     /// Returns the elections that were won before a moment.
     pub fn elections(&self, before: MomentId) -> impl DoubleEndedIterator<Item = &Step> {
         let count = self.elections.partition_point(|at| self.recorded[*at].moment < before);
@@ -150,19 +182,19 @@ impl Steps {
 
     /// Returns the next few steps after the end of the recording.
     pub(super) fn foreseen(&self, timeline: &Timeline) -> &[Step] {
-        let look_ahead = || self.look_ahead(timeline, FORECAST_SPAN, FORECAST_MOMENTS, |_| false);
-        let steps = &self.forecast.get_or_init(look_ahead).steps;
+        let steps = &self.forecast.get_or_init(|| self.look_ahead(timeline)).steps;
         &steps[steps.partition_point(|step| step.moment <= timeline.head())..]
     }
 
-    /// Runs a copy of the world from the end of the recording, up to a limit or to the wanted step.
-    pub(super) fn look_ahead(
-        &self,
-        timeline: &Timeline,
-        span: Time,
-        moments: MomentId,
-        is_wanted: impl Fn(&Step) -> bool,
-    ) -> Forecast {
+    /// Drops a forecast that the recording has used up. Doing so all the time would run a load twice.
+    pub(super) fn renew_forecast(&mut self, timeline: &Timeline) {
+        if self.forecast.get().is_some_and(|it| it.last_moment <= timeline.head()) {
+            self.forecast.take();
+        }
+    }
+
+    /// Runs a copy of the world on from the end of the recording.
+    fn look_ahead(&self, timeline: &Timeline) -> Forecast {
         let mut world = if timeline.in_the_past() {
             timeline.world_at(timeline.head())
         } else {
@@ -171,14 +203,11 @@ impl Steps {
         let mut reader = self.reader.clone();
         let mut steps = Vec::new();
 
-        for _ in 0..moments {
-            let Some(moment) = world.advance(timeline.end() + span) else { break };
-            let known = steps.len();
+        for _ in 0..FORECAST_MOMENTS {
+            let Some(moment) = world.advance(timeline.end() + FORECAST_SPAN) else { break };
+
             reader.read(timeline, &moment, &mut steps);
-            if steps[known..].iter().any(&is_wanted) {
-                break;
-            }
         }
-        Forecast { steps, end: world.now() }
+        Forecast { steps, end: world.now(), last_moment: reader.next_moment - 1 }
     }
 }

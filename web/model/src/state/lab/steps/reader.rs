@@ -24,6 +24,8 @@ use engine::{
 
 /// Within this time, the same thing at another member is the same step.
 const TOGETHER: Time = Time::from_ms(150);
+/// A pre-vote is decided by then, so a later one is another attempt.
+const ROUND_TRIP: Time = Time::from_ms(60);
 
 /// What has happened in one moment, and at which member.
 pub(super) type Findings = Vec<(MachineId, StepKind)>;
@@ -103,7 +105,8 @@ impl StepReader {
             .recent
             .iter()
             .rposition(|it| it.member == step.member && it.kind.is_like(&step.kind));
-        let is_together = last.is_some_and(|it| step.at.since(it.at) <= TOGETHER);
+        let window = if step.kind == PreVote { ROUND_TRIP } else { TOGETHER };
+        let is_together = last.is_some_and(|it| step.at.since(it.at) <= window);
         let main_if = |is_news| Some(if is_news { Rank::Main } else { Rank::Joined });
 
         match step.kind {

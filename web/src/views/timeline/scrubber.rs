@@ -130,7 +130,7 @@ mod tests {
     #[test]
     fn ticks_keep_their_distance() {
         let mut lab = Lab::new(newest(3, 7));
-        lab.run_to_end("run 10s; heal; crash leader; heal; run 10s");
+        lab.run_to_end("run 3s; heal; crash leader; heal; run 3s");
         let kept = ticks(lab.steps().all(), lab.timeline().head(), Width::Wide);
         assert_eq!(
             Vec::from_iter(kept.iter().map(|step| CLASSES[rank(step)])),

@@ -11,7 +11,7 @@ use engine::{
         insight::path::{begun_at, follow},
         script::TERMINAL,
     },
-    sim::{Body, Event, Loss, Moment, PacketKind, Peer, World, timeline::Timeline},
+    sim::{Body, Event, Loss, Moment, PacketKind, Peer, Scenario, World, timeline::Timeline},
 };
 use model::{
     present::{cluster::frame, headline::claim},
@@ -317,12 +317,20 @@ fn scripted_run(lines: &str) -> Lab {
     lab
 }
 
+fn run_with_a_snapshot() -> Lab {
+    let scenario = Scenario { snapshot_count: 5, catch_up_entries: 2, ..newest(5, 7) };
+    let mut lab = Lab::paused(Timeline::new(scenario));
+    lab.run_to_end("run until leader; run 1s; crash n5; load 50/s put --for=500ms; run 1s");
+    lab.run_to_end("restart n5; run 2s");
+    lab
+}
+
 #[test]
 fn every_step_is_true_and_no_leader_conflict_or_answer_goes_untold() {
     let mut wrong = Vec::new();
     let mut kinds = BTreeSet::new();
-    for (number, lab) in (0..runs()).map(random_run).chain(RARE_RUNS.map(scripted_run)).enumerate()
-    {
+    let rare_runs = RARE_RUNS.map(scripted_run).into_iter().chain([run_with_a_snapshot()]);
+    for (number, lab) in (0..runs()).map(random_run).chain(rare_runs).enumerate() {
         let mut timeline = lab.timeline().clone();
         timeline.seek(0);
         while timeline.in_the_past() {

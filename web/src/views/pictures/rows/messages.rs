@@ -66,9 +66,8 @@ impl Drawing<'_> {
             self.lost(scene, *lost);
         }
 
-        let is_busy = has_load(world);
         let mut intents = BTreeMap::new();
-        if self.rows.narration.is_slow && !is_busy {
+        if self.rows.narration.is_slow && !has_load(world) {
             intents = ring::intents(
                 world,
                 &Vec::from_iter(network.messages.iter().map(|it| &it.packet)),
@@ -84,19 +83,6 @@ impl Drawing<'_> {
         for message in
             network.messages.iter().filter(|it| !self.rows.narration.holds_back(it.packet.sent))
         {
-            // under a load, the entries and their confirmations are all that one can follow
-            let is_routine = matches!(
-                message.packet.class,
-                Class::Heartbeat | Class::HeartbeatAnswer | Class::Append
-            );
-            if is_busy
-                && is_routine
-                && message.entries.is_empty()
-                && !(message.is_followed || message.is_doomed || message.packet.held)
-            {
-                continue;
-            }
-
             // a member says one thing at a time, for as long as its last message is on its way
             let own = worded.iter().filter(|(it, _)| it.from == message.from);
             let speaker = own.clone().max_by_key(|(it, _)| (it.packet.sent, it.packet.due));

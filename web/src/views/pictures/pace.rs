@@ -67,7 +67,7 @@ struct Place {
     /// The steps of the open story that have happened.
     done: Option<usize>,
     is_playing: bool,
-    /// The moment of the step that is told.
+    /// The moment of the headline's step.
     told: Option<MomentId>,
     size: (u32, u32),
     sight: Sight,

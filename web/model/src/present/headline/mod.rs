@@ -47,7 +47,7 @@ use watcher::Watcher;
 /// What the page says.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Claim {
-    /// The step that is told in place of all the rest.
+    /// If there's a step, its own words replace those of the outcome and the headline.
     pub step: Option<Step>,
     /// What became of your last action. `headline` is then only the background to it.
     pub outcome: Option<Outcome>,

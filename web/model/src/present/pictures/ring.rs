@@ -100,7 +100,7 @@ pub fn is_heartbeat_news(rows: &Rows, heartbeat: &PacketView) -> bool {
     is_news && rows.narration.is_slow
 }
 
-/// Returns true for a message without words that has no part in the step that is told.
+/// Returns true for a message without words that has no part in the headline's step.
 pub fn is_distraction(rows: &Rows, packet: &PacketView) -> bool {
     let is_routine = matches!(
         packet.class,

@@ -66,30 +66,34 @@ impl ClusterStory {
 pub(super) fn of_action(lab: &Lab, began: MomentId, last: Kind) -> Option<Story> {
     let mut steps = Vec::new();
     for step in lab.steps().of_action(began).iter().filter(|step| step.is_told(None)) {
-        let StepWords { title, headline, text } =
-            if step.kind == StepKind::Reconnected { reconnected() } else { step.words() };
+        let words = if step.kind == StepKind::Reconnected { reconnected() } else { step.words() };
         let kind = match step.kind {
             StepKind::Crashed => Kind::Crashed,
             StepKind::Elected { .. } => Kind::Elected,
             StepKind::Dropped { .. } => Kind::Dropped,
             _ => Kind::Other,
         };
-        steps.push(Step {
-            moment: step.moment,
-            at: step.at,
-            kind,
-            title,
-            headline,
-            text,
-            acks: Vec::new(),
-            revision: None,
-            details: Vec::new(),
-        });
+        steps.push(story_step(step.moment, step.at, kind, words));
         if kind == last {
             return story(step.member, steps);
         }
     }
     None
+}
+
+fn story_step(moment: MomentId, at: Time, kind: Kind, words: StepWords) -> Step {
+    let StepWords { title, headline, text } = words;
+    Step {
+        moment,
+        at,
+        kind,
+        title,
+        headline,
+        text,
+        acks: Vec::new(),
+        revision: None,
+        details: Vec::new(),
+    }
 }
 
 fn story(member: MachineId, steps: Vec<Step>) -> Option<Story> {
@@ -170,17 +174,8 @@ impl Teller {
     /// Adds a step at the playhead. Its kind chooses the rule behind *why?*.
     fn step(&mut self, kind: Kind, title: Text, headline: Text, text: Text) {
         let timeline = self.lab.timeline();
-        self.steps.push(Step {
-            moment: timeline.cursor(),
-            at: timeline.now(),
-            kind,
-            title,
-            headline,
-            text,
-            acks: Vec::new(),
-            revision: None,
-            details: Vec::new(),
-        });
+        let words = StepWords { title, headline, text };
+        self.steps.push(story_step(timeline.cursor(), timeline.now(), kind, words));
     }
 
     fn introduce(&mut self) {

@@ -84,7 +84,7 @@ pub struct Cue {
 enum CueKind {
     /// They take between the first and the second number of real milliseconds.
     Messages(f64, f64),
-    /// The same, but the first of that time goes to what has sent them.
+    /// The same, but the decision that sends them is shown first.
     Decision(f64, f64),
     /// The picture changes at once, and then nothing matters until the last message, which takes so long.
     Change(Time),

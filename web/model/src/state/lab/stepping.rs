@@ -109,7 +109,7 @@ impl Lab {
         recorded.or_else(|| self.foreseen_steps().iter().find(is_told))
     }
 
-    /// Decides how time passes from the playhead on, and which step is told meanwhile.
+    /// Decides how time passes from the playhead on, and which step the headline shows.
     pub(super) fn plan_leg(&mut self) {
         let now = self.timeline.now();
         let leg = if let Some(Excerpt { cues, end }) = &self.stepping.excerpt {
@@ -275,7 +275,7 @@ impl Lab {
         self.timeline.in_the_past() || may_come || self.next_step().is_some()
     }
 
-    /// Goes to the step before the one that is told, or else to the beginning of the last one.
+    /// Goes to the step before the headline's, or else to the beginning of the last one.
     pub fn step_back(&mut self) {
         let here = self.told_step().map_or(self.timeline.cursor(), |step| step.moment);
         let earlier = self.steps.told_up_to(here.saturating_sub(1), self.viewing.opened).next();

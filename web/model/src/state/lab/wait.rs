@@ -142,8 +142,7 @@ impl Lab {
 
             let is_due = |end| self.timeline.next_at().is_some_and(|due| due <= end);
             let has_more = match skip {
-                Skip::To(end) => is_due(end),
-                Skip::Towards(_, end) => is_due(end),
+                Skip::To(end) | Skip::Towards(_, end) => is_due(end),
                 Skip::ToAnswer(block) => self.pending.waiting.iter().any(|it| it.block == block),
             };
             self.playback.jump();

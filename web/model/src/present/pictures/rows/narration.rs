@@ -88,7 +88,7 @@ impl Narration {
         }
     }
 
-    /// Returns what the step that is told says about a member, or else what has become of it.
+    /// Returns what the headline's step says about a member, or else what has become of it.
     pub fn remark(&self, world: &World, member: MachineId) -> Option<Remark> {
         let own = self.past.iter().filter(|step| step.member == member);
         // a voter's own timer may run out while its refusal is being told

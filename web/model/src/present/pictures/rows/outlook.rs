@@ -20,7 +20,7 @@ const SEARCHED_STEPS: usize = 100;
 pub struct Outlook {
     /// The member of your request, if that's open during the action or has failed before.
     pub asked: Option<MachineId>,
-    /// The member of the action's request, whoever has sent it.
+    /// The member that gets the action's request, from any client.
     pub endpoint: Option<MachineId>,
     /// The member whose history a new watcher reads.
     pub watched: Option<MachineId>,

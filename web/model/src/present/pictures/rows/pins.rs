@@ -29,7 +29,7 @@ pub(super) struct Pins {
 }
 
 impl Pins {
-    /// Adds the subjects of all steps of the action. If they don't all fit, the one that is told does.
+    /// Adds the subjects of all steps of the action. If they don't all fit, the current one does.
     pub fn add_steps(&mut self, outlook: &Outlook, told: Option<&Step>, is_story: bool) {
         self.last_index = outlook.indexes.last;
         self.last_revision = outlook.revisions.last;

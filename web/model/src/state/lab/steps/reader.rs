@@ -60,7 +60,7 @@ impl StepReader {
         }
         let is_action = !found.is_empty();
 
-        // only one step of a moment is told, so the rarer findings come first
+        // only one step of a moment gets a sentence, so the rarer findings come first
         let violations = timeline.violations();
         let violation = violations.get(violations.partition_point(|it| it.moment < id));
         if let Some(violation) = violation.filter(|it| it.moment == id) {

@@ -173,7 +173,7 @@ impl Step {
                 text!("heartbeats lost"),
                 text!("{}'s heartbeats are lost at the cut.", member),
                 text!(
-                    "No member is told that a link is cut. It only notices that nothing arrives."
+                    "A member can't see that a link is cut. It only notices that nothing arrives."
                 ),
             ],
             Silence { is_leader_down: true } => [

@@ -16,7 +16,10 @@ use model::{
     explain::rule::Rule,
     present::{
         cluster::frame,
-        pictures::{closeup::wal_index::WalIndex, parts::Disks},
+        pictures::{
+            closeup::{focus::Focus, wal_index::WalIndex},
+            parts::Disks,
+        },
         quote::Quote,
         time_axis::{Milestone, TimeAxis},
         tools::inspect::Read,
@@ -33,7 +36,7 @@ use model::{
 use std::collections::BTreeMap;
 use web::views::{
     pictures::{
-        closeup,
+        inside::closeup,
         spotlight::{self, Stage},
         stage::Picture,
     },
@@ -62,9 +65,17 @@ fn scene(state: &State) -> Option<Scene> {
         }
         Level::Part(part) => {
             let machine = timeline.world().machine(state.member()?)?;
-            let source =
-                closeup::Source { words, timeline, machine, choice: &state.ui.options.choice };
-            source.draw(part, closeup::room(STAGE, false).0, &mut WalIndex::default()).canvas.scene
+            let source = closeup::Source {
+                words,
+                timeline,
+                machine,
+                choice: &state.ui.options.choice,
+                theme: Theme::estimated(),
+                size: closeup::room(STAGE).0,
+                steps: state.lab.steps(),
+                focus: &Focus::default(),
+            };
+            source.draw(part, &mut WalIndex::default()).scene
         }
         Level::Tool(_) => return None,
     };

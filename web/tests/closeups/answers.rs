@@ -1,19 +1,28 @@
 //! The answers of the close-ups as claims about the engine, checked in the random runs of `claims/mod.rs`.
 
-use super::sheet;
+use super::source;
 use crate::{
     support::cluster::{led, run_to_end},
     support::random_run::{at_moments_of_run, runs},
 };
 use engine::{
     base::{MachineId, Sink},
-    etcd::mvcc::{KeyRange, RangeOptions},
+    etcd::{
+        mvcc::{KeyRange, RangeOptions},
+        server::{Trace, trace::Database},
+    },
     lab::script::commands::dump::dump,
-    sim::{Machine, Scenario, timeline::Timeline},
+    sim::{Machine, Scenario, What, timeline::Timeline},
 };
-use model::state::{
-    lab::{Lab, scrollback::FIRST},
-    ui::{level::Part, options::Choice},
+use model::{
+    present::pictures::{
+        closeup::{focus::Focus, wal_index::WalIndex},
+        parts::label,
+    },
+    state::{
+        lab::{Lab, scrollback::FIRST, steps::Steps},
+        ui::{level::Part, options::Choice},
+    },
 };
 
 /// Returns the numbers in a sentence, and the sentence with `#` in their places.
@@ -107,11 +116,37 @@ fn is_true_of_server(
         ("Transaction # is being written.", [txid]) => {
             server.commits().current().is_some_and(|it| it.written.txid == *txid)
         }
+        ("The last commit wrote # new page." | "The last commit wrote # new pages.", [n]) => {
+            last_commit(timeline, machine) == Some(*n)
+        }
         _ if form.contains("evision #") => {
             is_true_of_keys(server.store(), answer, numbers[0] as i64)
         }
         _ => is_true_of_disk(timeline, machine, answer),
     }
+}
+
+/// Returns how many pages a member's last commit has written.
+fn last_commit(timeline: &Timeline, machine: &Machine) -> Option<u64> {
+    let begins_commit = |it: &engine::sim::Trace| {
+        it.member == machine.id
+            && matches!(it.what, What::Server(Trace::Database(Database::BatchCommitting { .. })))
+    };
+    let began = timeline.moments()[..=timeline.cursor() as usize]
+        .iter()
+        .rposition(|it| it.traces.iter().any(begins_commit))?;
+    let world = timeline.world_at(began.try_into().ok()?);
+    let commit = world.machine(machine.id)?.server.as_ref()?.commits().current()?;
+    Some(commit.written.pages.iter().map(|(_, bytes)| bytes.len().div_ceil(4096) as u64).sum())
+}
+
+/// Returns true if a short name can stand for these bytes: it's their size, or has only their words.
+pub fn names(name: &str, bytes: &[u8]) -> bool {
+    let whole = model::present::entry::text(bytes, 4096);
+    let is_cut = name.contains('…') || whole.len() > 12;
+    name == whole
+        || name == label::value(bytes)
+        || is_cut && name.split(['…', ' ', '/', '{', '}']).all(|word| whole.contains(word))
 }
 
 /// Sends the range request that the sentence stands for.
@@ -120,17 +155,17 @@ fn is_true_of_keys(store: &engine::etcd::mvcc::Store, answer: &str, revision: i6
     let Ok(found) = store.read().range(KeyRange::new(&[0], &[0]), options, &mut Sink::off()) else {
         return answer.ends_with("can’t be read any more.");
     };
-    let text = |bytes: &[u8]| model::present::entry::text(bytes, 24);
-    let mut said = found.kvs.iter().map(|kv| (text(&kv.key), text(&kv.value)));
+
     match answer.split_once(", ").map_or("", |it| it.1) {
         _ if answer.starts_with("There are no keys") => found.kvs.is_empty(),
-        // long keys may be cut to the same text
-        rest if rest.ends_with(" didn’t exist.") => {
-            rest.contains('…') || said.all(|(key, _)| rest != format!("{key} didn’t exist."))
+        rest if let Some(key) = rest.strip_suffix(" didn’t exist.") => store
+            .key_indices()
+            .any(|(it, _)| names(key, it) && found.kvs.iter().all(|kv| kv.key != *it)),
+        rest if let Some(key) = rest.strip_suffix(" had an empty value.") => {
+            found.kvs.iter().any(|kv| names(key, &kv.key) && kv.value.is_empty())
         }
-        rest => said.any(|(key, value)| match value.is_empty() {
-            true => rest == format!("{key} had an empty value."),
-            false => rest == format!("{key} was {value}."),
+        rest => rest.trim_end_matches('.').split_once(" was ").is_some_and(|(key, value)| {
+            found.kvs.iter().any(|kv| names(key, &kv.key) && names(value, &kv.value))
         }),
     }
 }
@@ -160,10 +195,15 @@ fn is_true_of_disk(timeline: &Timeline, machine: &Machine, answer: &str) -> bool
 
 /// Checks every close-up's answer for one member, and returns the forms of the answers.
 pub fn check_answers(timeline: &Timeline, machine: &Machine, read_at: i64) -> Vec<String> {
-    let answers = Part::ALL.iter().map(|part| {
+    // those of transactions have no numbers to check, and `txn.rs` compares them with the responses
+    let steps = Steps::new(timeline);
+    let answers = Part::ALL.iter().filter(|it| **it != Part::Txn).map(|part| {
         let choice =
             Choice { at: (*part == Part::KeyIndex).then_some(read_at), ..Choice::default() };
-        let answer = sheet(timeline, machine.id, *part, &choice).answer;
+        let focus = Focus::default();
+        let answer = source(timeline, &steps, machine.id, &choice, &focus)
+            .draw(*part, &mut WalIndex::default())
+            .answer;
         assert!(
             is_true(timeline, machine, &answer),
             "{}, moment {}: {answer}",

@@ -1,7 +1,10 @@
 //! The close-ups: their pictures are whole, and what you choose in them is shown.
 
 mod answers;
+mod offers;
 mod raft;
+mod truth;
+mod txn;
 
 use crate::{
     rows::{faults, random_line},
@@ -15,40 +18,62 @@ use engine::{
 };
 use model::{
     present::pictures::closeup::{
+        focus::Focus,
         pages::{CrashState, Database, MetaState},
         wal::{FieldValue, RecordKind, Segment, SegmentView},
         wal_index::WalIndex,
     },
-    scene::{ElementKind, Hue, Shape},
+    scene::{Hue, Shape, Style, Theme},
     state::{
-        lab::Lab,
+        lab::{Lab, steps::Steps},
         ui::{level::Part, options::Choice},
     },
     text::Words,
 };
-use web::views::pictures::closeup::{
-    Detail, Source,
-    canvas::Mark,
-    sheet::{LEAST, Sheet},
+use web::views::pictures::{
+    inside::closeup::{CloseUp, LEAST, Source},
+    parts::details::Detail,
 };
 
-/// The least room, a phone, the hall, and two laptops.
-const SIZES: [(i32, i32); 5] = [LEAST, (374, 420), (784, 340), (672, 580), (790, 560)];
+/// The least room, a phone, a slide, a low window and a laptop.
+const SIZES: [(i32, i32); 5] = [LEAST, (374, 420), (570, 370), (784, 340), (996, 512)];
 
-fn source<'a>(timeline: &'a Timeline, member: MachineId, choice: &'a Choice) -> Source<'a> {
+fn source<'a>(
+    timeline: &'a Timeline,
+    steps: &'a Steps,
+    member: MachineId,
+    choice: &'a Choice,
+    focus: &'a Focus,
+) -> Source<'a> {
     let machine = timeline.world().machine(member).expect("a member");
-    Source { words: Words::EN, timeline, machine, choice }
+    Source {
+        words: Words::EN,
+        theme: Theme::estimated(),
+        size: SIZES[4],
+        timeline,
+        steps,
+        machine,
+        choice,
+        focus,
+    }
 }
 
-pub fn sheet(timeline: &Timeline, member: MachineId, part: Part, choice: &Choice) -> Sheet {
-    source(timeline, member, choice).draw(part, SIZES[4], &mut WalIndex::default())
+pub fn sheet(timeline: &Timeline, member: MachineId, part: Part, choice: &Choice) -> CloseUp {
+    source(timeline, &Steps::new(timeline), member, choice, &Focus::default())
+        .draw(part, &mut WalIndex::default())
 }
 
-fn newest(timeline: &Timeline, member: MachineId, part: Part) -> Sheet {
+/// Returns a close-up as free play draws it.
+fn following(lab: &Lab, member: MachineId, part: Part) -> CloseUp {
+    source(lab.timeline(), lab.steps(), member, &Choice::default(), &Focus::new(lab))
+        .draw(part, &mut WalIndex::default())
+}
+
+fn newest(timeline: &Timeline, member: MachineId, part: Part) -> CloseUp {
     sheet(timeline, member, part, &Choice::default())
 }
 
-fn texts(sheet: &Sheet) -> Vec<&str> {
+fn texts(sheet: &CloseUp) -> Vec<&str> {
     sheet
         .scene
         .elements
@@ -58,17 +83,13 @@ fn texts(sheet: &Sheet) -> Vec<&str> {
         .collect()
 }
 
-fn count(sheet: &Sheet, mark: Mark) -> usize {
-    sheet.scene.elements.iter().filter(|it| it.style == mark.style && it.hue == mark.hue).count()
+fn count(sheet: &CloseUp, style: Style, hue: Hue) -> usize {
+    sheet.scene.elements.iter().filter(|it| it.style == style && it.hue == hue).count()
 }
 
-fn generations(sheet: &Sheet) -> usize {
+fn generations(sheet: &CloseUp) -> usize {
     let elements = sheet.scene.elements.iter();
-    elements
-        .filter(
-            |it| matches!(&it.id.kind, ElementKind::Detail { name, .. } if name.ends_with("generation")),
-        )
-        .count()
+    elements.filter(|it| matches!(it.shape, Shape::Capsule { .. })).count()
 }
 
 /// Returns a second view as text, with a line for each row.
@@ -81,11 +102,14 @@ pub fn printed(details: &[Detail]) -> String {
 }
 
 fn details(timeline: &Timeline, member: MachineId, part: Part) -> String {
-    printed(&source(timeline, member, &Choice::default()).details(part, &mut WalIndex::default()))
+    printed(
+        &source(timeline, &Steps::new(timeline), member, &Choice::default(), &Focus::default())
+            .details(part, &mut WalIndex::default()),
+    )
 }
 
 #[track_caller]
-fn shows(sheet: &Sheet, wanted: &[&str]) {
+fn shows(sheet: &CloseUp, wanted: &[&str]) {
     let all = texts(sheet);
     assert!(wanted.iter().all(|text| all.contains(text)), "{wanted:?} in {all:?}");
 }
@@ -117,8 +141,13 @@ fn nothing_overlaps_or_leaves_a_close_up_in_random_runs() {
                 let (size, mut choice) = (SIZES[rng.below(5) as usize], Choice::default());
                 // what's newest, and then what a click chooses
                 for words in [Words::EN, chinese] {
-                    let source = Source { words, ..source(lab.timeline(), member, &choice) };
-                    let sheet = source.draw(*part, size, &mut WalIndex::default());
+                    let focus = Focus::new(&lab);
+                    let source = Source {
+                        words,
+                        size,
+                        ..source(lab.timeline(), lab.steps(), member, &choice, &focus)
+                    };
+                    let sheet = source.draw(*part, &mut WalIndex::default());
                     assert!(
                         !sheet.answer.is_empty()
                             && !source.details(*part, &mut WalIndex::default()).is_empty()
@@ -129,8 +158,8 @@ fn nothing_overlaps_or_leaves_a_close_up_in_random_runs() {
                             .take(1)
                             .map(|it| format!("{part:?} {size:?}: {it}")),
                     );
-                    let hit = sheet.hits.get(rng.below(sheet.hits.len().max(1) as u64) as usize);
-                    choice = hit.map_or(Choice::default(), |hit| hit.to.clone());
+                    let clicked = rng.below(sheet.choices.len().max(1) as u64) as usize;
+                    choice = sheet.choices.into_values().nth(clicked).unwrap_or_default();
                 }
             }
         }
@@ -151,8 +180,11 @@ fn the_key_index_reads_the_past_and_follows_a_compaction() {
     let then = at(&timeline, 3);
     assert_eq!(then.answer, "At revision 3, color was blue.");
     assert_eq!(then.command.as_deref(), Some("get color --rev=3"));
-    assert_eq!(then.facts.iter().map(|it| it.2.as_str()).collect::<Vec<_>>(), ["2", "2", "1"]);
-    shows(&then, &["v1", "v2", "generation from 2 to 5", "generation since 6", "red", "gold"]);
+    shows(&then, &["create_revision 2 · mod_revision 2 · version 1"]);
+    shows(
+        &then,
+        &["version 1", "version 2", "generation from 2 to 5", "generation", "red", "gold"],
+    );
     assert_eq!(generations(&then), 2);
     assert_eq!(at(&timeline, 5).answer, "At revision 5, color didn’t exist.");
     run_to_end(&mut timeline, "compaction 6; run 300ms");
@@ -182,9 +214,7 @@ fn every_key_of_a_large_tree_can_be_reached_by_clicks() {
     while let Some(choice) = next.pop() {
         let sheet = sheet(&timeline, leader, Part::KeyIndex, &choice);
         assert_eq!(faults(&sheet.scene), [""; 0]);
-        next.extend(
-            sheet.hits.into_iter().map(|hit| hit.to).filter(|to| seen.insert(to.key.clone())),
-        );
+        next.extend(sheet.choices.into_values().filter(|to| seen.insert(to.key.clone())));
     }
     assert_eq!(seen.len(), 200);
 }
@@ -200,8 +230,9 @@ fn a_ready_of_a_follower_writes_before_it_sends() {
         let sheet = newest(&timeline, member, Part::Raft);
         let jobs: Vec<&str> = texts(&sheet).into_iter().filter(|it| order.contains(it)).collect();
         assert_eq!(jobs, order);
-        shows(&sheet, &["entry 9", "match 9, next 10", "Replicate"]);
+        shows(&sheet, &["entry 9", "committed up to 9"]);
     }
+    shows(&newest(&timeline, leader, Part::Raft), &["match 9", "· next 10", "replicating"]);
 }
 
 #[test]
@@ -236,7 +267,7 @@ fn the_wal_has_every_byte_and_each_entry_its_requests_id() {
     assert!(seen.iter().all(|seen| *seen > 3), "{seen:?}");
     shows(
         &newest(&timeline, leader, Part::Wal),
-        &["crc", "meta", "snap", "state", "entry 13", "length", "on disk"],
+        &["crc", "metadata", "hard state", "entry 13", "length", "safe on disk"],
     );
     assert!(details(&timeline, leader, Part::Wal).contains(r#"put:<key:"color" value:"yellow" >"#));
 }
@@ -253,7 +284,7 @@ fn the_wal_shows_a_damaged_record_and_says_when_an_entry_comes_back() {
     run_to_end(&mut timeline, &format!("crash {leader}; flip {leader} wal 300"));
     let sheet = newest(&timeline, leader, Part::Wal);
     assert!(sheet.answer.ends_with("of segment 0 is damaged."), "{}", sheet.answer);
-    assert_eq!(count(&sheet, Mark::DAMAGED), 1);
+    assert_eq!(count(&sheet, Style::Solid, Hue::Alarm), 2, "the record and its byte");
     check_answers(&timeline, timeline.world().machine(leader).expect("it's there"), 1);
 }
 
@@ -281,12 +312,11 @@ fn the_copied_pages_are_those_that_the_commit_writes() {
         }
     }
     assert!(commits > 10 && waits > 10, "{commits} and {waits}");
-    let leaves = newest(&timeline, leader, Part::Database)
-        .hits
-        .into_iter()
-        .filter(|hit| hit.to.at.is_some() && !hit.name.starts_with('+'));
-    for hit in leaves.take(3) {
-        shows(&sheet(&timeline, leader, Part::Database, &hit.to), &[&format!("page {}", hit.name)]);
+    let choices = newest(&timeline, leader, Part::Database).choices;
+    let leaves = Vec::from_iter(choices.values().filter_map(|it| Some((it, it.at?))));
+    assert!(!leaves.is_empty());
+    for (choice, page) in leaves {
+        shows(&sheet(&timeline, leader, Part::Database, choice), &[&format!("page {page}")]);
     }
     run_to_end(&mut timeline, &format!("crash {leader}"));
     assert!(details(&timeline, leader, Part::Database).contains("The process is down"));
@@ -304,7 +334,10 @@ fn the_old_tree_and_the_new_one_share_the_leaves_that_a_commit_leaves_alone() {
     let leaves = branch.rows.iter().filter_map(|row| row.page);
     let kept: Vec<u64> = leaves.filter(|page| !db.copied.contains(page)).collect();
     assert!(kept.len() >= 2, "{kept:?}");
-    assert_eq!([&kept[..], &[old_leaf.page]].concat(), old_branch.children);
+    assert_eq!(
+        [&kept[..], old_leaf.page.as_slice()].concat(),
+        Vec::from_iter(old_branch.rows.iter().filter_map(|it| it.page))
+    );
 
     let sheet = newest(&timeline, leader, Part::Database);
     let ends = |hue| {
@@ -329,8 +362,14 @@ fn a_watcher_from_the_past_catches_up_and_joins_the_interval_tree() {
     run_to_end(&mut timeline, "run 300ms");
     let sheet = newest(&timeline, leader, Part::Watchers);
     assert_eq!(sheet.answer, "All 2 watchers are synced.");
-    shows(&sheet, &["a → c1", "[b, d)", "c2 · max d"]);
-    assert_eq!(count(&sheet, Mark::FOUND), 1, "b changed last, and only the range has it");
+    shows(&sheet, &["a", "→ c1", "[b, d)", "→ c2"]);
+    let expanded = Choice { is_expanded: true, ..Choice::default() };
+    shows(&self::sheet(&timeline, leader, Part::Watchers, &expanded), &["max d"]);
+    assert_eq!(
+        count(&sheet, Style::Outlined, Hue::You),
+        1,
+        "b changed last, and only the range has it"
+    );
 }
 
 #[test]
@@ -340,8 +379,17 @@ fn only_the_leader_knows_how_long_a_lease_lives() {
     for id in MachineId::first(3) {
         let sheet = newest(&timeline, id, Part::Leases);
         assert_eq!(sheet.answer.contains("ends in"), id == leader, "{}", sheet.answer);
-        assert_eq!(count(&sheet, Mark::FOUND), usize::from(id == leader), "the top of the heap");
-        assert_eq!(texts(&sheet).iter().filter(|it| it.starts_with("job/")).count(), 1);
-        shows(&sheet, &["TTL 30"]);
+        assert_eq!(texts(&sheet).contains(&"Only the leader has it."), id != leader, "the heap");
+        assert_eq!(
+            sheet
+                .scene
+                .elements
+                .iter()
+                .flat_map(|it| &it.aliases)
+                .filter(|it| it.starts_with("job/"))
+                .count(),
+            1
+        );
+        shows(&sheet, &["TTL 30 s"]);
     }
 }

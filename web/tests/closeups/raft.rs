@@ -13,7 +13,7 @@ use engine::{
 };
 use model::text::Words;
 use std::rc::Rc;
-use web::views::pictures::closeup::raft_details;
+use web::views::pictures::inside::raft::table::of_raft;
 
 /// A group of raft members without servers. Members in `cut` neither get nor send messages.
 struct Group {
@@ -68,7 +68,7 @@ impl Group {
 
     fn view(&self, id: NodeId) -> String {
         let names: Names = MachineId::first(9).map(|machine| (machine.0, machine)).collect();
-        printed(&raft_details(Words::EN, &self.nodes[id as usize - 1].raft, &names))
+        printed(&of_raft(Words::EN, &self.nodes[id as usize - 1].raft, &names))
     }
 }
 

@@ -124,7 +124,6 @@ const FLOORS: &[&str] = &[
     "views::pictures::legend",
     "views::pictures::ring",
     "views::pictures::lanes",
-    "views::pictures::closeup",
     "views::pictures::rows",
     "views::pictures::inside",
     "views::pictures::stage",

@@ -4,7 +4,7 @@ use e2e::{
     Browser, Viewport,
     browser::Answer,
     lab::{led, run},
-    level::{PARTS, show, tap},
+    level::{PARTS, member, show, tap},
 };
 use serde_json::json;
 
@@ -71,14 +71,14 @@ async fn each_close_up_begins_as_a_picture_and_has_a_table_without_barriers() ->
 async fn a_click_opens_a_record_and_a_bucket() -> Answer {
     let (_site, browser) = led(3, 7).await?;
     run(&browser, "put color blue; run 300ms").await?;
-    for (part, name, text) in [("wal", "Record 1", "cluster_id"), ("database", "lease", "empty")] {
-        show(&browser, part).await?;
-        let shown =
-            format!("document.querySelector('.part-picture').textContent.split('{text}').length");
-        let before = browser.eval(&shown).await?;
-        tap(&browser, &format!(".part-picture [aria-label='{name}']")).await?;
-        browser.until(&format!("{shown} > {before}")).await?;
-    }
+    show(&browser, "wal").await?;
+    tap(&browser, ".part-picture [aria-label$='Record 1']").await?;
+    until_text(&browser, ".part-picture", "cluster_id").await?;
+
+    show(&browser, "database").await?;
+    tap(&browser, ".part-picture [aria-label^='all buckets']").await?;
+    tap(&browser, ".part-picture [aria-label='lease']").await?;
+    until_text(&browser, ".part-picture", "0 rows").await?;
     browser.assert_quiet().await
 }
 
@@ -123,5 +123,39 @@ async fn the_wal_is_shown_as_etcd_dump_logs_prints_it() -> Answer {
         browser.eval("navigator.clipboard.readText().then(it => it.trimEnd())").await?,
         printed
     );
+    browser.assert_quiet().await
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn a_crash_leaves_the_close_up_open_and_a_restart_finds_a_flipped_bit() -> Answer {
+    let (_site, browser) = led(3, 7).await?;
+    show(&browser, "wal").await?;
+    for (button, text) in [
+        ("Cut the power", "is down"),
+        ("Flip a bit", "one bit flipped"),
+        ("Restart it", "crc mismatch"),
+    ] {
+        browser.point_and_click(".offers button", button).await?;
+        until_text(&browser, ".part-picture", text).await?;
+    }
+    browser.assert_quiet().await
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn a_race_from_the_composer_opens_both_transactions() -> Answer {
+    let (_site, browser) = led(3, 7).await?;
+    run(&browser, "put pet cat; run 200ms").await?;
+    member(&browser, 1).await?;
+    browser.point_and_click(".verbs button", "txn").await?;
+    browser.point_and_click("[data-picker=options]", "").await?;
+    browser.point_and_click(".popover button", "two clients race").await?;
+    browser.point_and_click(".client-card button", "Run").await?;
+    run(&browser, "run 200ms").await?;
+    for text in ["SUCCESS", "FAILURE", "it last changed at revision 3"] {
+        until_text(&browser, ".part-picture", text).await?;
+    }
+    browser.assert_no_barriers("two transactions").await?;
     browser.assert_quiet().await
 }

@@ -90,7 +90,7 @@ impl Visitor {
         self.pick("[data-picker=key]", "new key").await?;
         self.send("put toy dog").await?;
         self.has_revisions("33333").await?;
-        self.choose("delete").await?;
+        self.choose("del").await?;
         self.send("del toy").await?;
         self.has_revisions("44444").await?;
         self.choose("put").await?;
@@ -126,13 +126,13 @@ impl Visitor {
         self.choose("get").await?;
         self.send("get toy --endpoints=n4").await?;
         self.gets("toy\nhen").await?;
-        self.choose("serializable").await?;
+        self.pick("[data-picker=options]", "serializable").await?;
         self.send("get toy --consistency=s --endpoints=n4").await?;
         self.gets("toy\nhen").await?;
         self.plug_into("n2").await?;
         self.send("get toy --consistency=s --endpoints=n2").await?;
         self.gets("toy\nowl").await?;
-        self.choose("serializable").await?;
+        self.pick("[data-picker=options]", "serializable").await?;
         self.send("get toy --endpoints=n2").await?;
         self.browser.sees(".say h1", "Your read has no answer").await?;
         self.browser.until("!!document.querySelector('.to-timeout')?.checkVisibility({ visibilityProperty: true })").await?;

@@ -184,8 +184,9 @@ async fn a_card_offers_its_stories() -> Answer {
     tap(&browser, "[data-open] [data-part=leases]").await?;
     browser.sees(".close-up [aria-pressed=true]", "Leases").await?;
     browser.drawn().await?;
-    browser.point_and_click("[data-menu=card-stories] summary", "").await?;
-    browser.point_and_click("[data-menu=card-stories] button", "A lease expires").await?;
+    browser.point_and_click(".member-menu", "").await?;
+    browser.point_and_click(".popover summary", "See it in a story").await?;
+    browser.point_and_click(".popover button", "A lease expires").await?;
     browser.sees(".in-story [data-part=leases] .is-lit", "").await?;
     browser.assert_quiet().await
 }

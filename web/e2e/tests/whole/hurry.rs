@@ -34,7 +34,7 @@ async fn clicks_and_keys_need_no_pause_on_a_slow_machine() -> Answer {
     let (_site, browser) = led(3, 7).await?;
     browser.viewport(Viewport::LAPTOP).await?;
     run(&browser, "put a 1; run 300ms").await?;
-    let delete = browser.middle_of(".verbs button", "delete").await?;
+    let delete = browser.middle_of(".verbs button", "del").await?;
     let get = browser.middle_of(".verbs button", "get").await?;
     let send = browser.middle_of(".prompt .run", "").await?;
     browser.eval(LATE_TIMERS).await?;

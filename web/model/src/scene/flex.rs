@@ -145,6 +145,18 @@ impl<Name: Copy + PartialEq> Flex<Name> {
     }
 }
 
+impl Rect {
+    /// Divides it from the top down. Each band has its least height, and its share of the rest.
+    pub fn bands<const N: usize>(self, bands: [(i32, i32); N]) -> [Rect; N] {
+        let leaves = bands
+            .iter()
+            .enumerate()
+            .map(|(at, &(height, share))| Flex::leaf(at).height(height).grow(share));
+        let frames = Flex::column(leaves.collect()).place(self);
+        std::array::from_fn(|at| frames.of(at))
+    }
+}
+
 impl<Name: PartialEq> Frames<Name> {
     pub fn get(&self, name: Name) -> Option<Rect> {
         self.0.iter().find(|(known, _)| *known == name).map(|(_, rect)| *rect)

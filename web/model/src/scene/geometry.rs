@@ -144,6 +144,32 @@ impl Rect {
         Rect { left: self.right, right: self.right + width, ..*self }
     }
 
+    /// Returns one of `count` strips of equal width.
+    pub fn column(self, at: usize, count: usize) -> Rect {
+        let edge = |at: usize| self.left + self.width() * at as i32 / count.max(1) as i32;
+        Rect { left: edge(at), right: edge(at + 1), ..self }
+    }
+
+    /// Returns one of `count` strips of equal height.
+    pub fn row(self, at: usize, count: usize) -> Rect {
+        let edge = |at: usize| self.top + self.height() * at as i32 / count.max(1) as i32;
+        Rect { top: edge(at), bottom: edge(at + 1), ..self }
+    }
+
+    /// Returns the strip that touches its top from outside.
+    pub fn above(self, height: i32) -> Rect {
+        Rect { top: self.top - height, bottom: self.top, ..self }
+    }
+
+    pub fn below(self, height: i32) -> Rect {
+        Rect { top: self.bottom, bottom: self.bottom + height, ..self }
+    }
+
+    /// Shrinks it around its middle until it's no larger than this.
+    pub fn at_most(self, width: i32, height: i32) -> Rect {
+        self.align(self.width().min(width), self.height().min(height), Anchor::Middle)
+    }
+
     pub fn expand(self, by: i32) -> Rect {
         Rect {
             left: self.left - by,

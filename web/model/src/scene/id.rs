@@ -362,6 +362,8 @@ pub enum Gauge {
     Lease(LeaseId),
     /// The responses that wait for a slow watcher.
     Buffer,
+    Queue(WatcherId),
+    Timer,
     Pages,
 }
 

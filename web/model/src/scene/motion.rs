@@ -83,6 +83,32 @@ impl Actor {
         Actor { element, is_leaving: false, earlier, movement }
     }
 
+    /// The same, but the element waits for its beat to move, or else to change its look.
+    pub(super) fn continued_in_beat(&self, element: Rc<Element>, clock: Clock) -> Actor {
+        if self.element == element && !self.is_leaving {
+            return self.clone();
+        }
+
+        let cue = Cue::unscheduled(element.change);
+        let mut actor = self.continued(element, Pace::Live, clock);
+        // here a bar has the time to grow
+        if actor.element.captions.is_empty()
+            && self.element.rect.width() != actor.element.rect.width()
+        {
+            actor.movement =
+                Some(Movement::new(self.pose(clock), Pose::of(actor.element.rect), Beat::Room));
+        }
+        if let Some(movement) = actor.movement.as_mut().filter(|it| it.cue.is_unscheduled()) {
+            // to the left, it only follows its column
+            if movement.to.x >= movement.from.x || movement.to.y != movement.from.y {
+                movement.cue = cue;
+            }
+        } else if cue.beat > Beat::Room && !self.element.looks_like(&actor.element) {
+            actor.earlier = Some((self.look(clock).clone(), cue));
+        }
+        actor
+    }
+
     /// Returns the actor for an element that the next scene doesn't have.
     pub(super) fn leaving(&self, next: &Scene, pace: Pace, clock: Clock) -> Actor {
         if self.is_leaving {

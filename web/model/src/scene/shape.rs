@@ -87,7 +87,18 @@ impl Shape {
                     + &format!("M{tip_x} {y}h{TIP}l-{TIP} {TIP}l-{TIP} -{TIP}Z")
             }
             Shape::File(corner) => {
-                format!("M-{x} -{y}H{}l{corner} {corner}V{y}H-{x}Z", x - f64::from(corner))
+                let corner = f64::from(corner);
+                let points = [
+                    (0.0, -y),
+                    (x - corner, -y),
+                    (x, corner - y),
+                    (x, y),
+                    (-x, y),
+                    (-x, -y),
+                    (0.0, -y),
+                ];
+                Polyline(points.map(|(x, y)| PointF { x, y }).into()).rounded_path(corner / 2.0)
+                    + "Z"
             }
             Shape::Connector(ref points) => connector(points),
             Shape::Hatch => hatch(x, y),
@@ -142,8 +153,8 @@ fn capsule(x: f64, y: f64, is_start_open: bool, is_end_open: bool) -> String {
 
 fn connector(points: &[Point]) -> String {
     let [.., before, end] = *points else { return String::new() };
-    let corners: Vec<String> = points.iter().map(|Point { x, y }| format!("{x} {y}")).collect();
-    format!("M{}{}", corners.join("L"), arrowhead(CubicBezier::straight(before, end)))
+    let line = Polyline(points.iter().map(|it| PointF::from(*it)).collect());
+    line.rounded_path(CONNECTOR_RADIUS) + &arrowhead(CubicBezier::straight(before, end))
 }
 
 fn pill_arrow(x: f64, y: f64, heading: Point) -> String {
@@ -241,6 +252,7 @@ const CROSS_IN_CIRCLE: f64 = 0.375;
 /// The length of the head at a pill, and half the widths of its triangles.
 const PILL_HEAD: f64 = 9.0;
 const PILL_HEAD_WIDTHS: [f64; 3] = [4.0, 2.5, 1.0];
+const CONNECTOR_RADIUS: f64 = 8.0;
 const DOT_PITCH: f64 = 6.0;
 /// The zigzag of a torn edge.
 const TOOTH_LENGTH: f64 = 18.0;

@@ -29,6 +29,8 @@ pub enum Style {
     Soft,
     /// A fill that lets the ground show through.
     Wash,
+    /// The same without an outline.
+    Veil,
     Solid,
     /// A light fill: committed, and nothing special.
     Tinted,
@@ -80,6 +82,7 @@ impl Style {
             Style::Band => "is-band",
             Style::Watched => "is-watched",
             Style::Wash => "is-wash",
+            Style::Veil => "is-veil",
             Style::Soft => "is-soft",
             Style::Clear => "is-clear",
             Style::Lit => "is-lit",

@@ -30,6 +30,11 @@ impl Text {
         Text::new(text.to_string(), Font::Literal)
     }
 
+    /// Bytes or code, in letters of equal width.
+    pub fn mono(text: impl Into<String>) -> Text {
+        Text::new(text.into(), Font::Mono)
+    }
+
     fn new(text: String, font: Font) -> Text {
         if text.is_empty() {
             Text::default()
@@ -43,6 +48,16 @@ impl Text {
             span.font = if span.font.is_verbatim() { Font::BoldLiteral } else { Font::BoldWord };
         }
         self
+    }
+
+    /// Sets its tone. A muted text isn't bold either.
+    pub fn emphasis(mut self, tone: Tone) -> Text {
+        if tone == Tone::Muted {
+            for span in &mut self.0 {
+                span.font = if span.font.is_verbatim() { Font::Literal } else { Font::Word };
+            }
+        }
+        self.tone(tone)
     }
 
     pub fn tone(mut self, tone: Tone) -> Text {
@@ -75,6 +90,22 @@ impl Theme {
     /// Returns the first wording that fits, or an empty text.
     pub fn fit(&self, wordings: impl IntoIterator<Item = Text>, width: i32) -> Text {
         wordings.into_iter().find(|text| self.width(text) <= width).unwrap_or_default()
+    }
+
+    /// Breaks a sentence into lines. Chinese may break after any character, but not before a stop.
+    pub fn wrap(&self, sentence: &str, width: i32) -> Vec<String> {
+        let mut lines = Vec::new();
+        let mut line = String::new();
+        for word in sentence.split_inclusive(|sign: char| sign == ' ' || sign >= '\u{3000}') {
+            let is_full =
+                self.width(&Text::words(format!("{line}{word}"))) > width - self.type_size;
+            if is_full && !word.starts_with(['，', '。', '：']) {
+                lines.push(std::mem::take(&mut line).trim_end().into());
+            }
+            line += word;
+        }
+        lines.push(line);
+        lines
     }
 
     /// Returns an element that is only a text, halfway down a frame.

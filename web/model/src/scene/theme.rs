@@ -69,6 +69,16 @@ impl Theme {
         Theme::sized(self.measure, type_size.max(TYPE_SIZE))
     }
 
+    /// Returns the height of a line of numbers that can be pressed, with the gap below it.
+    pub fn axis_height(&self) -> i32 {
+        self.button_height + self.gap
+    }
+
+    /// Returns the distance from one line of chips to the next.
+    pub fn chip_pitch(&self) -> i32 {
+        self.chip_height + self.gap
+    }
+
     pub fn px(&self, length: Em) -> i32 {
         pixels(length, self.type_size)
     }

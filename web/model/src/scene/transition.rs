@@ -13,6 +13,8 @@ pub enum Pace {
     Live,
     /// The same in slow motion, where what leaves takes its time.
     Slow,
+    /// A close-up's step: one beat after the other, while the clock runs.
+    Beats,
     /// A story's step, one beat after the other.
     Step,
     /// A story begins. Everything is there at once, but its request still has to arrive.
@@ -40,7 +42,8 @@ impl Transition {
             without_request.elements.retain(|element| element.beat != Beat::Request);
             return Transition::at_rest(&without_request).towards(next, Pace::Step, clock);
         }
-        let (timed_as, pace) = (pace, if pace == Pace::Slow { Pace::Live } else { pace });
+        let (timed_as, pace) =
+            (pace, if matches!(pace, Pace::Slow | Pace::Beats) { Pace::Live } else { pace });
         let before = self.at(if pace == Pace::Live { clock.real_ms } else { f64::INFINITY });
         let mut old: BTreeMap<&Id, &Actor> =
             before.actors.iter().map(|actor| (&actor.element.id, actor)).collect();
@@ -56,6 +59,7 @@ impl Transition {
                 _ if clock.virtual_us.is_some() && element.flight().is_some() => {
                     Actor::resting(element)
                 }
+                Some(actor) if timed_as == Pace::Beats => actor.continued_in_beat(element, clock),
                 Some(actor) => actor.continued(element, pace, clock),
                 None => before.entering(element, next, pace),
             });
@@ -69,7 +73,7 @@ impl Transition {
             let gone = old.values().filter(|actor| !has_landed(actor) && !is_handle(actor));
             actors.extend(gone.map(|actor| actor.leaving(next, pace, clock)));
         }
-        if pace == Pace::Live {
+        if matches!(timed_as, Pace::Live | Pace::Slow) {
             drop_minor_fades(&mut actors);
         }
         if timed_as == Pace::Live {
@@ -128,6 +132,16 @@ impl Transition {
                     }
                     Pace::Step | Pace::Begin => {
                         (lengths.range(..cue.beat).map(|it| it.1).sum(), lengths[&cue.beat])
+                    }
+                    Pace::Beats => {
+                        // what only makes room holds nothing up, unless it travels
+                        let earlier = lengths
+                            .range(..cue.beat)
+                            .filter(|(beat, length)| **beat > Beat::Room || **length > FADE_MS);
+                        (
+                            earlier.count() as f64 * TRAVEL_MS,
+                            if only_fades { FADE_MS } else { TRAVEL_MS },
+                        )
                     }
                     Pace::Unroll if is_ground => (0.0, TRAVEL_MS),
                     Pace::Unroll if is_entering => {

@@ -9,6 +9,7 @@ use super::{
     ui::{
         Sight,
         level::{Level, Tool},
+        options::Choice,
         panes::Pane,
     },
 };
@@ -115,7 +116,13 @@ impl State {
         self.ui.has_acted_here = true;
         self.ui.knows_composer |= has_write(self.lab.timeline());
         self.lab.end_click();
+        let acts = self.lab.timeline().acts_in_all();
         let result = action(&mut self.lab);
+        if self.ui.level.part().is_some() && self.lab.timeline().acts_in_all() != acts {
+            // a close-up follows your last request
+            self.ui.options.choice =
+                Choice { is_expanded: self.ui.options.choice.is_expanded, ..Choice::default() };
+        }
         if !had_twin && self.lab.session.twin.is_some() {
             self.show(Level::Cluster); // only this level has room for both runs
         }

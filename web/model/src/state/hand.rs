@@ -11,7 +11,10 @@ use super::{
         survey::{is_removed, recent_acts},
     },
     msg::{GestureMsg, StoryMsg},
-    ui::{level::Level, options::Half},
+    ui::{
+        level::{Level, Part},
+        options::{Choice, Half},
+    },
 };
 use engine::{
     base::MachineId,
@@ -47,15 +50,55 @@ impl State {
             GestureMsg::Story { write, otherwise } => self.tell_about(write, otherwise),
             GestureMsg::Skip(wait) => self.without_story().skip_wait(wait),
             GestureMsg::Shortcut(shortcut) => {
-                self.take_hold();
-                self.prepare_for_command();
-                let before = self.lab.timeline().cursor();
-                self.act(|lab| lab.take_shortcut(shortcut));
-                self.lab.note_click(before);
+                self.act_as_one_click(|lab| lab.take_shortcut(shortcut))
             }
+            GestureMsg::Script { setup, line } => self.run_offer(&setup, &line),
+            GestureMsg::Choose(part, choice) => self.choose_in(part, choice),
+            GestureMsg::Hurry(span) => self.without_story().hurry(span),
             GestureMsg::Undo => self.undo(),
             GestureMsg::Return => self.end_detour(),
         }
+    }
+
+    fn run_offer(&mut self, setup: &str, line: &str) {
+        let (Choice { key, at, .. }, composer) =
+            (self.ui.options.choice.clone(), self.lab.composer.clone());
+        self.act_as_one_click(|lab| {
+            lab.play();
+            lab.composer = Composer::default().at_member(composer.member);
+            lab.run_to_end(setup);
+            lab.type_line(FIRST, line);
+        });
+
+        // the next button is about the same key or lease
+        if self.ui.level == Level::Part(Part::KeyIndex) {
+            self.ui.options.choice.key = key.or(composer.key);
+        } else if self.ui.level == Level::Part(Part::Leases) {
+            self.ui.options.choice.at = at.or(composer.lease);
+        }
+    }
+
+    fn choose_in(&mut self, part: Part, choice: Choice) {
+        if self.ui.level != Level::Part(part) {
+            self.show(Level::Part(part));
+        }
+        // Run then asks what the picture shows
+        if part == Part::KeyIndex && matches!(self.guide, Guide::Visitor) {
+            self.lab.composer = Composer {
+                key: choice.key.clone(),
+                revision: choice.at,
+                ..self.lab.composer.with_verb(Verb::Get)
+            };
+        }
+        self.ui.options.choice = choice;
+    }
+
+    fn act_as_one_click(&mut self, action: impl FnOnce(&mut Lab)) {
+        self.take_hold();
+        self.prepare_for_command();
+        let before = self.lab.timeline().cursor();
+        self.act(action);
+        self.lab.note_click(before);
     }
 
     /// Returns the run that an experiment would begin in: the lesson's, or else the visitor's own.
@@ -171,6 +214,9 @@ impl State {
         self.take_hold();
         if composer.revision(self.lab.timeline().world()).is_some() {
             self.ui.options.half = Some(Half::Store);
+        }
+        if composer.revision != self.lab.composer.revision && self.ui.level.part().is_some() {
+            self.ui.options.choice.at = None;
         }
         if composer.key != self.lab.composer.key {
             // the picture follows the card's key

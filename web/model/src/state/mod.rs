@@ -26,11 +26,12 @@ mod save;
 mod story;
 mod update;
 
-use engine::{base::MachineId, lab::script::TERMINAL};
+use engine::{base::MachineId, etcd::server::Request, lab::script::TERMINAL};
 use guide::Guide;
 use history::AddressBar;
 use lab::Lab;
 use lab::Viewing;
+use lab::survey::recent_acts;
 use library::Library;
 use open::Arrival;
 use save::Saved;
@@ -40,6 +41,7 @@ use storage::{
     runs::Runs,
     visit::Visit,
 };
+use ui::level::Part;
 use ui::panes::Pane;
 use ui::{UiState, level::Level, panes::Panes};
 
@@ -131,6 +133,7 @@ impl State {
         Viewing {
             opened: if matches!(ui.level, Level::Member | Level::Part(_)) {
                 self.member()
+                    .map(|member| lab::steps::OpenedMember { member, part: ui.level.part() })
             } else {
                 None
             },
@@ -159,11 +162,32 @@ impl State {
             Guide::Lesson { reading, .. } => reading.keep_up(&mut self.lab, &mut self.ui),
         }
         // the map stays at its member, even if your client or the leadership moves on
-        if self.ui.level == Level::Member && self.ui.member.is_none() {
+        let is_own_close_up = self.ui.level.part().is_some() && !self.guide.has_text();
+        if (self.ui.level == Level::Member || is_own_close_up) && self.ui.member.is_none() {
             self.ui.member = self.likely_member();
         }
+        self.open_new_txn();
+        self.lab.forget_ended_lease();
         self.ui.lanes.keep_up(self.lab.timeline());
         self.drop_outdated_draft();
+    }
+
+    /// The cards can't show a comparison, so your transaction opens its close-up, once.
+    fn open_new_txn(&mut self) {
+        let is_inside = matches!(self.ui.level, Level::Member | Level::Part(Part::Txn));
+        if is_inside
+            && matches!(self.guide, Guide::Visitor)
+            && !self.lab.timeline().in_the_past()
+            && let Some(act) = recent_acts(self.lab.timeline()).next()
+            && act.action.client() == Some(TERMINAL)
+            && matches!(act.action.request(), Some(Request::Txn(txn)) if !txn.compare.is_empty())
+        {
+            let txn = (self.lab.record_id, act.moment);
+            if self.ui.opened_txn.replace(txn) != Some(txn) {
+                self.ui.level = Level::Part(Part::Txn);
+                self.ui.options.choice = Default::default();
+            }
+        }
     }
 
     /// The visitor's own run, on the stage or waiting.

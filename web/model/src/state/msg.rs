@@ -13,8 +13,13 @@ use crate::state::{
     },
     storage::device::Entry,
     ui::{
-        Dialog, Room, Theme, lanes::LanesMsg, level::Level, notice::Notice, options::Options,
-        panes::Pane, pointed::Pointed,
+        Dialog, Room, Theme,
+        lanes::LanesMsg,
+        level::{Level, Part},
+        notice::Notice,
+        options::{Choice, Options},
+        panes::Pane,
+        pointed::Pointed,
     },
 };
 use engine::{
@@ -195,7 +200,16 @@ pub enum GestureMsg {
         otherwise: StoryId,
     },
     Skip(Wait),
+    /// Lets this much time pass in a few seconds.
+    Hurry(Time),
     Shortcut(Shortcut),
+    /// Opens a close-up at something in it.
+    Choose(Part, Choice),
+    /// Commands that run at once, and then a line that plays step by step.
+    Script {
+        setup: String,
+        line: String,
+    },
 
     Undo,
     /// End the detour.

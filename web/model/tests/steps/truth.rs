@@ -11,7 +11,9 @@ use engine::{
         insight::path::{begun_at, follow},
         script::TERMINAL,
     },
-    sim::{Body, Event, Loss, Moment, PacketKind, Peer, Scenario, World, timeline::Timeline},
+    sim::{
+        Body, Client, Event, Loss, Moment, PacketKind, Peer, Scenario, World, timeline::Timeline,
+    },
 };
 use model::{
     present::{cluster::frame, headline::claim},
@@ -25,7 +27,8 @@ use model::{
 use std::collections::BTreeSet;
 
 /// What random visitors seldom do.
-const RARE_RUNS: [&str; 7] = [
+const RARE_RUNS: [&str; 8] = [
+    "defrag; c2: lock job; run 4s",
     "shutdown leader; run 1s; member add n6 --learner --peer-urls=http://127.0.0.1:23806; run 1s",
     "put a 1; put a 2; watch a --rev=2; run 300ms; put a 3; run 100ms; crash all; restart all; run 5s",
     "put a 1; put a 2; compaction 3; watch a --rev=2; run 300ms; reads lease; get a; reads log; get a",
@@ -44,6 +47,14 @@ struct Evidence<'a> {
 
 fn server(world: &World, member: MachineId) -> Option<&EtcdServer> {
     world.machine(member)?.server.as_ref()
+}
+
+fn is_waiting_at(client: &Client, member: MachineId) -> bool {
+    client.requests.values().any(|it| it.member == member)
+}
+
+fn has_stream(client: &Client) -> bool {
+    client.requests.values().any(|it| it.request.is_stream())
 }
 
 fn raft(world: &World, member: MachineId) -> Option<&Raft> {
@@ -67,18 +78,14 @@ impl Evidence<'_> {
             Stopping | Reconnected | Restarted | Fault(_) | Request(_) | Command(_) => {
                 matches!(self.moment.event, Event::Act { .. })
             }
-            Sent { client } => {
-                world.client(client)?.requests.values().any(|it| it.member == member)
-            }
+            Sent { client } => is_waiting_at(world.client(client)?, member),
             Answered { client } | Failed { client } => {
                 open(world, client) < open(self.before, client) || step.rank == Rank::Joined
             }
             HeartbeatLost => {
                 matches!(self.moment.event, Event::Lost { from, why: Loss::Cut, .. } if from == Peer::Member(member))
             }
-            WatchLost { client } => {
-                self.before.client(client)?.requests.values().any(|it| it.request.is_stream())
-            }
+            WatchLost { client } => has_stream(self.before.client(client)?),
             Received { client } | WatcherCancelled { client, .. } => {
                 self.moment.event.client() == Some(client)
             }
@@ -126,6 +133,11 @@ impl Evidence<'_> {
             | LeaseRevoked { .. }
             | LeasesRestarted
             | Compacted { .. }
+            | LeaseRenewed
+            | PagesCopied
+            | MetaSwitched { .. }
+            | Defragmenting
+            | Defragmented { .. }
             | SegmentCut => self.supports_storage(step)?,
         })
     }
@@ -255,7 +267,15 @@ impl Evidence<'_> {
                 watcher(client).is_some()
             }
             Victim => now.watches().watchable().watchers().next().is_some(),
-            LeaseExpired | LeasesRestarted => now.lessor().is_primary() && !now.lessor().is_empty(),
+            PagesCopied => now.commits().current().is_some_and(|it| !it.written.pages.is_empty()),
+            MetaSwitched { txid } => {
+                old?.commits().current().is_some_and(|it| it.written.txid == txid)
+            }
+            Defragmenting => now.defrag() != old?.defrag(),
+            Defragmented { old_size } => old?.store().backend().sizes().0 == old_size,
+            LeaseRenewed | LeaseExpired | LeasesRestarted => {
+                now.lessor().is_primary() && !now.lessor().is_empty()
+            }
             LeaseRevoked { .. } => old.is_none_or(|old| old.applied() < now.applied()),
             Compacted { revision } => now.store().compact_revision() >= revision,
             SegmentCut => old.is_none_or(|old| old.wal().len() != now.wal().len()),
@@ -355,7 +375,7 @@ fn every_step_is_true_and_no_leader_conflict_or_answer_goes_untold() {
     }
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
     kinds.remove("Violated");
-    assert_eq!(kinds.len(), 54, "every kind but `Started` and `Violated` has come up: {kinds:?}");
+    assert_eq!(kinds.len(), 59, "every kind but `Started` and `Violated` has come up: {kinds:?}");
 }
 
 #[test]

@@ -28,6 +28,8 @@ pub(super) fn column(view: &View, card: Html, level: &LevelParts, on: &Callback<
                     { say::headline(view, level, on) }
                     if let Some(leader) = state.lab.held_leader() {
                         { next::after_cut(view, leader, on) }
+                    } else if has_suggestions(view) && !level.offers.is_empty() {
+                        { next::offers(view, &level.offers, on) }
                     } else if has_suggestions(view) && !classes::is_first_screen(view) {
                         { next::suggestions(view, on) }
                     }

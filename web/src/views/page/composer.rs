@@ -1,6 +1,6 @@
 //! The part of the client's card that puts a request together: verb, key, member and one option.
 
-use super::view::View;
+use super::{operands::Operands, view::View};
 use crate::{
     ui::{
         menu::{Group, Item},
@@ -24,7 +24,7 @@ use model::{
     state::{
         State,
         lab::{
-            composer::{Composer, Verb, has_write, unused_lease},
+            composer::{Composer, Condition, Verb, has_write, unused_lease},
             survey::{foremost, needs_login},
             wait::leader,
         },
@@ -38,13 +38,16 @@ use yew::prelude::*;
 /// Returns true where the card has the composer. The first screen is calmer without it.
 pub(super) fn is_shown(state: &State) -> bool {
     let State { lab, ui, guide, .. } = state;
-    let has_picture = ui.level.is_overview() || ui.level == Level::Member;
+    let has_picture = !matches!(ui.level, Level::Tool(_));
     let is_wanted = match guide.reading() {
         // a slide has no room for it, until the teacher acts
         Some(_) if ui.presenting => guide.detour().is_some() && lab.playback.playing,
         // the last step needs the room for its summary
         Some(reading) => reading.step().goal.is_some() || guide.detour().is_some(),
-        None => has_picture && (ui.knows_composer || has_write(lab.timeline())),
+        None => {
+            has_picture
+                && (ui.knows_composer || ui.level.part().is_some() || has_write(lab.timeline()))
+        }
     };
     let is_used = has_picture && lab.composer != Composer::default();
     (is_wanted || is_used)
@@ -64,13 +67,15 @@ pub(super) fn note(view: &View) -> Option<&'static str> {
         Verb::Get if chosen.verb.is_some() => text.linearizable_note,
         Verb::Put | Verb::Delete if leader(world).is_none() => text.leaderless_note,
         Verb::Watch => text.watch_note,
+        Verb::Txn if matches!(chosen.condition, Condition::Unchanged(_)) => text.unchanged_note,
+        Verb::Lease if chosen.lease.is_some() => return None,
         Verb::Lease if unused_lease(world).is_some() => text.attach_note,
         Verb::Lease => text.grant_note,
         Verb::Compact if Preview::new(world, chosen).is_some_and(|it| it.is_too_old()) => {
             return None;
         }
         Verb::Compact => text.compact_note,
-        Verb::Put | Verb::Get | Verb::Delete => return None,
+        Verb::Put | Verb::Get | Verb::Delete | Verb::Txn => return None,
     })
 }
 
@@ -93,7 +98,7 @@ pub(super) fn composer(view: &View, on: &Callback<Msg>) -> Html {
         new_key: composer.new_key(timeline),
         members: members.map(|it| it.id).collect(),
         endpoint: state.endpoint(),
-        oldest: foremost(world).map_or(0, |server| server.store().compact_revision()).max(2),
+        operands: Operands::read(&state.lab),
         preview: Preview::new(world, composer).map(|preview| removed(words, &preview)),
         on: on.clone(),
     };
@@ -128,8 +133,7 @@ struct ChoicesProps {
     new_key: Bytes,
     members: Vec<MachineId>,
     endpoint: Option<MachineId>,
-    /// The first revision that can be watched.
-    oldest: i64,
+    operands: Operands,
     /// What a compaction would remove.
     preview: Option<String>,
     on: Callback<Msg>,
@@ -137,7 +141,7 @@ struct ChoicesProps {
 
 #[component]
 fn Choices(props: &ChoicesProps) -> Html {
-    let ChoicesProps { words, chosen, asked, preview, on, .. } = props;
+    let ChoicesProps { words, chosen, asked, preview, operands, on, .. } = props;
     let text = &words.play;
     let verbs = Verb::ALL.map(|verb| {
         let request = match asked.first() {
@@ -156,7 +160,8 @@ fn Choices(props: &ChoicesProps) -> Html {
                 <p class="preview" role="status">{ preview }</p>
             } else {
                 <div class="operands">
-                    { key_picker(props) }<span>{ text.at }</span>{ member_picker(props) }{ option(props) }
+                    if chosen.verb != Some(Verb::Lease) || chosen.lease.is_none() { { key_picker(props) } }
+                    <span>{ text.at }</span>{ member_picker(props) }{ operands.picker(*words, chosen, on) }
                 </div>
             }
         </div>
@@ -172,7 +177,12 @@ fn put(chosen: &Composer, (key, value): &(Bytes, Bytes)) -> Composer {
 }
 
 fn key_picker(ChoicesProps { words, chosen, keys, asked, new_key, on, .. }: &ChoicesProps) -> Html {
-    let with_key = |key: &Bytes| Composer { key: Some(key.clone()), value: None, ..chosen.clone() };
+    let with_key = |key: &Bytes| Composer {
+        key: Some(key.clone()),
+        value: None,
+        condition: Condition::default(),
+        ..chosen.clone()
+    };
     let item = |name, request: Composer| {
         let is_chosen = request == *chosen;
         Item::new(on, name, compose(request)).chosen(is_chosen).verbatim()
@@ -208,33 +218,6 @@ fn member_picker(ChoicesProps { words, chosen, members, endpoint, on, .. }: &Cho
     html! { <Picker name="member" label={words.play.member} value={name(*endpoint)} {groups} /> }
 }
 
-fn option(ChoicesProps { words, chosen, oldest, on, .. }: &ChoicesProps) -> Html {
-    let text = &words.play;
-    let toggle = |label: &'static str, is_on: bool, other| {
-        html! { <button class="option" aria-pressed={is_on.to_string()} onclick={send(on, compose(other))}>{ label }</button> }
-    };
-    match chosen.verb {
-        Some(Verb::Put) => {
-            let items = PUT_COUNTS.map(|count| {
-                let request = Composer { extra_puts: count - 1, ..chosen.clone() };
-                Item::new(on, text.times(count), compose(request))
-                    .chosen(count == chosen.extra_puts + 1)
-            });
-            let groups = vec![Group::new(items.into())];
-            html! { <Picker name="times" label={text.repeat} value={text.times(chosen.extra_puts + 1)} {groups} /> }
-        }
-        Some(Verb::Get) => {
-            let other = Composer { is_serializable: !chosen.is_serializable, ..chosen.clone() };
-            toggle(words.rows.serializable, chosen.is_serializable, other)
-        }
-        Some(Verb::Watch) => {
-            let other = Composer { revision: chosen.revision.xor(Some(*oldest)), ..chosen.clone() };
-            toggle(text.from_past, chosen.revision.is_some(), other)
-        }
-        Some(Verb::Delete | Verb::Lease | Verb::Compact) | None => Html::default(),
-    }
-}
-
 /// Says what a compaction would remove.
 fn removed(words: Words, preview: &Preview) -> String {
     let text = &words.play;
@@ -257,5 +240,3 @@ fn removed(words: Words, preview: &Preview) -> String {
 const NAMED: usize = 4;
 /// The picker has room for this many letters.
 const KEY_LETTERS: usize = 10;
-/// How often a put can be sent.
-const PUT_COUNTS: [u32; 4] = [1, 10, 100, 500];

@@ -9,6 +9,7 @@ pub mod header;
 mod more;
 mod next;
 mod notices;
+mod operands;
 mod pointed;
 mod rehearsal;
 mod rules;

@@ -9,16 +9,14 @@ use engine::{base::MachineId, lab::script::Command};
 use model::{
     present::{
         experiment::{self, Experiment},
+        pictures::closeup::offers::Offer,
         suggest::{self, Try},
     },
     state::{
-        lab::{composer::Verb, experiment::Shortcut},
+        lab::composer::Verb,
         msg::{GestureMsg, LessonMsg, Msg, TourMsg},
         storage::progress::Progress,
-        ui::{
-            Dialog,
-            level::{Level, Part},
-        },
+        ui::{Dialog, level::Level},
     },
 };
 use yew::prelude::*;
@@ -26,10 +24,6 @@ use yew::prelude::*;
 /// At most two of these: the headline's shortcut, a request or its story, and a fault or its repair. A repair always has its line.
 pub(super) fn suggestions(view: &View, on: &Callback<Msg>) -> Html {
     let shortcut = shortcut(view, on);
-    if let Level::Part(_) = view.ui.level {
-        // a close-up needs the room for its numbers
-        return html! { if let Some(shortcut) = shortcut { <div class="suggestions">{ shortcut }</div> } };
-    }
 
     let (repairs, faults): (Vec<_>, Vec<_>) = suggest::alternatives(&view.frame)
         .into_iter()
@@ -63,6 +57,14 @@ pub(super) fn suggestions(view: &View, on: &Callback<Msg>) -> Html {
 
 const LINES: usize = 2;
 
+/// What to try in a close-up.
+pub(super) fn offers(view: &View, offers: &[Offer], on: &Callback<Msg>) -> Html {
+    let buttons = offers.iter().map(|(kind, msg)| {
+        html! { <button onclick={send(on, Msg::Gesture(msg.clone()))}>{ view.words.closeup.offer(*kind) }</button> }
+    });
+    html! { <div class="suggestions offers">{ for buttons }</div> }
+}
+
 /// The two ways on, while time holds after a leader was cut off.
 pub(super) fn after_cut(view: &View, leader: MachineId, on: &Callback<Msg>) -> Html {
     let text = &view.words.play;
@@ -87,13 +89,8 @@ fn shortcut(view: &View, on: &Callback<Msg>) -> Option<Html> {
         ));
     }
 
-    let in_close_up = || {
-        let fill = Shortcut::FillSegment(view.state.member()?);
-        (view.ui.level == Level::Part(Part::Wal) && fill.is_possible(lab)).then_some(fill)
-    };
     let is_told = matches!(say::share(view), Share::Whole | Share::Paragraph);
-    let of_claim = if is_told { view.claim.shortcut(lab) } else { None };
-    let shortcut = of_claim.or_else(in_close_up)?;
+    let shortcut = if is_told { view.claim.shortcut(lab) } else { None }?;
     Some(link(
         "shortcut",
         view.words.shortcut(shortcut),

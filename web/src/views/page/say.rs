@@ -7,7 +7,10 @@ use crate::{
     views::{page::view::View, story::sentence},
 };
 use model::{
-    present::headline::{Headline, Report},
+    present::{
+        headline::{Headline, Report},
+        pictures::ring::has_load,
+    },
     state::{
         lab::pace::Motion,
         msg::Msg,
@@ -29,8 +32,12 @@ pub(super) enum Share {
 }
 
 pub(super) fn share(View { state, ui, claim, frame, .. }: &View) -> Share {
-    let is_asked_for = ui.has_acted_here && !claim.is_calm()
-        || state.lab.told_step().is_some_and(|it| it.moment > 0);
+    let is_told = state.lab.told_step().is_some_and(|it| it.moment > 0);
+    let is_asked_for = ui.has_acted_here && !claim.is_calm() || is_told;
+    let has_failed = claim.is_trouble()
+        && claim.outcome.as_ref().is_some_and(|it| {
+            matches!(it.report, Report::Impossible(_) | Report::Failed(_) | Report::Waiting(_))
+        });
     let is_down =
         || state.member().and_then(|id| frame.member(id)).is_some_and(|it| it.revision.is_none());
     match ui.level {
@@ -40,7 +47,14 @@ pub(super) fn share(View { state, ui, claim, frame, .. }: &View) -> Share {
         Level::Member if matches!(claim.headline, Headline::Past { .. }) => Share::Paragraph,
         // of a member that's down, its own words say more
         Level::Member if is_asked_for || claim.is_trouble() && !is_down() => Share::Whole,
-        Level::Part(_) | Level::Tool(_) if is_asked_for => Share::Paragraph,
+        // what has gone well is in the close-up's own answer, which a load would change too often
+        Level::Part(_)
+            if is_told
+                || is_asked_for && (has_failed || has_load(state.lab.timeline().world())) =>
+        {
+            Share::Whole
+        }
+        Level::Tool(_) if is_asked_for => Share::Paragraph,
         Level::Tool(_) if claim.is_trouble() => Share::Line,
         Level::Member | Level::Part(_) | Level::Tool(_) => Share::Nothing,
     }

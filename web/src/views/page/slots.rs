@@ -6,12 +6,13 @@ use super::{
     view::View,
 };
 use crate::{
+    browser::measure,
     ui::outlet::OutletHandle,
     views::{
         pictures::{
-            closeup, menus,
+            inside::closeup,
+            menus,
             pace::{Pacer, Playing},
-            parts::member::state_word,
             player::Player,
             stage,
         },
@@ -20,10 +21,16 @@ use crate::{
         tools::{Inspector, Panel, Seen, Subject, beliefs},
     },
 };
-use engine::lab::script::complete;
+use engine::{etcd::server::Request, lab::script::complete};
 use model::{
     present::{
-        pictures::parts::Disks,
+        pictures::{
+            closeup::{
+                focus::Focus,
+                offers::{Offer, offers},
+            },
+            parts::Disks,
+        },
         requests::{List, Page, Requests},
         tools::{
             inspect::{Header, Read},
@@ -35,8 +42,8 @@ use model::{
     state::{
         State,
         guide::Guide,
-        lab::Lab,
-        msg::Msg,
+        lab::{Lab, composer::Verb},
+        msg::{GestureMsg, Msg},
         ui::{
             level::{Level, Part, Tab, Tool},
             options::Options,
@@ -62,6 +69,7 @@ pub struct LevelParts {
     pub why: Html,
     /// What the prompt suggests.
     pub command: Option<String>,
+    pub offers: Vec<Offer>,
     /// The answer of each tool, while their menu is open.
     pub tools: Vec<Html>,
 }
@@ -174,7 +182,8 @@ impl Slots {
         let keeps_answers = is_composing
             && matches!(guide, Guide::Visitor)
             && ui.width == Width::Wide
-            && !ui.presenting;
+            && !ui.presenting
+            && ui.level.part().is_none();
         html! {
             <Card terminals={self.terminals(view)} {suggestion} {quoted} draft={ui.draft.clone()} {advised}
                 shows_answers={ui.has_typed || !is_guided} {keeps_answers} {composer} />
@@ -226,8 +235,10 @@ impl Slots {
 
     /// Has the picture mark what the headline names. A text that leads has its own marks.
     fn mark_subjects(&self, view: &View) {
-        let is_told =
-            !view.state.guide.has_text() && say::share(view) == Share::Whole && view.twin.is_none();
+        let is_told = !view.state.guide.has_text()
+            && say::share(view) == Share::Whole
+            && view.twin.is_none()
+            && view.ui.level.part().is_none();
         self.pacer.borrow_mut().subjects = if is_told { view.claim.subjects() } else { Vec::new() };
     }
 
@@ -255,43 +266,51 @@ impl Slots {
         }
     }
 
-    /// A close-up: its picture or its tables, its answer, and its numbers.
+    /// A close-up: its picture or its tables, its answer, and what to try.
     fn close_up(&self, part: Part, view: &View, parts: &mut LevelParts) {
-        let State { lab, ui, guide, .. } = view.state;
-        let (timeline, options) = (lab.timeline(), &ui.options);
-        let machine = view.state.member().and_then(|id| timeline.world().machine(id));
-        let Some(machine) = machine else { return };
-        let source =
-            closeup::Source { words: view.words, timeline, machine, choice: &options.choice };
-        let has_summaries = closeup::has_summaries(view.state);
-        let ((size, percent), index) =
-            (closeup::room(ui.stage.size(), has_summaries), &mut self.read(lab).wal);
-        let sheet = source.draw(part, size, index);
-        let details = options.tables.then(|| source.details(part, index));
-        let is_guided = guide.has_text();
-        let mut pacer = self.pacer.borrow_mut();
-        let playing = pacer.show(view.words, sheet.scene.clone(), view.state);
-        let previous = pacer.previous.clone();
-        let role = view.frame.member(machine.id).map_or("", |it| state_word(view.words, it));
-        let placement = closeup::Placement {
-            server: machine.server.as_ref(),
-            has_summaries,
-            part,
-            member: machine.id,
-            role,
-            member_buttons: menus::member::buttons(view.words, &view.frame, machine.id, &self.on),
-            percent,
-            is_guided,
-            playing,
-            previous,
+        let View { words, state, .. } = *view;
+        let State { lab, ui, guide, .. } = state;
+        let (timeline, choice) = (lab.timeline(), &ui.options.choice);
+        let Some(member) = state.member().and_then(|id| view.frame.member(id)) else { return };
+        let Some(machine) = timeline.world().machine(member.id) else { return };
+
+        // a lesson chooses its own subject, until its reader acts
+        let is_directed = guide.reading().is_some_and(|it| !it.answers.has_acted);
+        let focus = &if is_directed { Focus::default() } else { Focus::new(lab) };
+        let (size, percent) = closeup::room(ui.stage.size());
+        let source = closeup::Source {
+            words,
+            theme: measure::theme(),
+            size,
+            timeline,
+            steps: lab.steps(),
+            machine,
+            choice,
+            focus,
         };
-        parts.stage = closeup::stage(&sheet, &placement, details, options, &self.on);
-        parts.headline = closeup::headline(&sheet, part);
-        parts.about = sheet.more.clone();
-        if !is_guided {
-            parts.column = closeup::facts(&sheet);
+        let index = &mut self.read(lab).wal;
+        let mut close_up = source.draw(part, index);
+        let details = ui.options.tables.then(|| source.details(part, index));
+
+        let mut pacer = self.pacer.borrow_mut();
+        let placement = closeup::Placement {
+            words,
+            part,
+            member,
+            has_txn: matches!(focus.request, Some(Request::Txn(_))) || state.verb() == Verb::Txn,
+            percent,
+            has_tabs: !guide.has_text(),
+            playing: pacer.show(words, std::mem::take(&mut close_up.scene), state),
+            previous: pacer.previous.clone(),
+            choose: self.on.reform(move |choice| Msg::Gesture(GestureMsg::Choose(part, choice))),
+        };
+        parts.stage = closeup::stage(&close_up, &placement, details, &self.on);
+        parts.headline = html! { <h1>{ close_up.answer }</h1> };
+        parts.about = close_up.more;
+        parts.command = close_up.command;
+        if !guide.has_text() {
+            parts.offers = offers(lab, machine, part, choice, index);
         }
-        parts.command = sheet.command;
     }
 
     /// The time axis of the programs that a tool is about.

@@ -13,11 +13,18 @@ use model::{
         State,
         guide::Guide,
         lab::{
-            Selection, pace::Motion, playback::Playback, steps::Step, survey::recent_acts,
+            Selection,
+            pace::Motion,
+            playback::Playback,
+            steps::Step,
+            survey::{needs_login, recent_acts},
             wait::Wait,
         },
         storage::runs::EarlierRun,
-        ui::UiState,
+        ui::{
+            UiState,
+            level::{Level, Part},
+        },
     },
     text::Words,
 };
@@ -98,6 +105,13 @@ impl View<'_> {
 
         // while the steps play, time gets to the next one by itself
         let is_stepping = lab.playback.motion() != Motion::Usual && !lab.viewing.is_occupied;
-        if is_stepping || lab.held_leader().is_some() { None } else { Wait::of(lab.timeline()) }
+        if is_stepping || lab.held_leader().is_some() {
+            return None;
+        }
+        // the close-up of the leases has its own button for that
+        let has_offer = self.ui.level == Level::Part(Part::Leases)
+            && !guide.has_text()
+            && !needs_login(lab.timeline().world());
+        Wait::of(lab.timeline()).filter(|wait| !(has_offer && matches!(wait, Wait::Expiry(_))))
     }
 }

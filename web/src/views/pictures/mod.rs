@@ -7,7 +7,6 @@
 //! pace   player                             show a scene, and the way to the next one
 //! ```
 
-pub mod closeup;
 pub mod handles;
 pub mod inside;
 pub mod lanes;

@@ -91,6 +91,11 @@ impl Place {
             Pace::Unroll
         } else if is_next_step && !is_running {
             Pace::Step
+        } else if self.told.is_some()
+            && self.sight.level.part().is_some()
+            && (is_running || self.moment > before.moment)
+        {
+            Pace::Beats
         } else if self.told.is_some() {
             Pace::Slow
         } else if is_running || self.moment <= before.moment + 1 {

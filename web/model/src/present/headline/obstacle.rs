@@ -1,11 +1,11 @@
 //! What keeps a request from its answer. Messages and disks that only take their usual time don't count.
 
 use crate::state::lab::{
-    survey::{is_majority, is_open, reaches, reaches_majority},
+    survey::{has_slow_disk, is_majority, is_open, reaches, reaches_majority},
     wait,
 };
 use engine::{
-    base::{Index, MachineId, Time},
+    base::{Index, MachineId},
     etcd::server::{EtcdServer, Request},
     lab::insight::{self, Fact, Missing, Question, why::answer::is_linearizable},
     sim::{Certificate, ClientId, Machine, Outstanding, Peer, ReadMode, World},
@@ -235,14 +235,7 @@ fn minority(world: &World, leading: &Machine, lead: &EtcdServer) -> Option<Obsta
     Some(Obstacle::Minority { leader, reached: others.map(|it| it.id).collect() })
 }
 
-fn has_slow_disk(machine: &Machine) -> bool {
-    machine.fsync.is_some_and(|(least, _)| least >= SLOW_FSYNC)
-}
-
 fn slow_disk(machine: &Machine) -> Option<Obstacle> {
     let is_writing = machine.server.as_ref()?.in_fsync().is_some();
     (has_slow_disk(machine) && is_writing).then_some(Obstacle::SlowDisk(machine.id))
 }
-
-/// Ten times the usual.
-const SLOW_FSYNC: Time = Time::from_ms(100);

@@ -74,7 +74,7 @@ impl LessonSession {
     pub(super) fn choice(&self) -> Choice {
         let picture = self.picture();
         let at = picture.revision.filter(|_| self.sight().level == Level::Part(Part::KeyIndex));
-        Choice { key: picture.key.as_deref().map(Into::into), at, of: None }
+        Choice { key: picture.key.as_deref().map(Into::into), at, ..Choice::default() }
     }
 
     /// Returns the steps of a story that the picture goes through.

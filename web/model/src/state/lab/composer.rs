@@ -1,11 +1,14 @@
 //! A request that is put together without typing, and its command of etcdctl.
 
-use super::survey::{foremost, new_client, recent_acts, servers};
+use super::{
+    Lab,
+    survey::{foremost, new_client, recent_acts, servers},
+};
 use engine::{
-    base::{Bytes, MachineId},
+    base::{Bytes, MachineId, quote},
     etcd::{
         lease::LeaseId,
-        server::{RangeRequest, Request},
+        server::{RangeRequest, Request, RequestOp},
     },
     lab::script::{TERMINAL, syntax::print},
     sim::{World, timeline::Timeline},
@@ -25,6 +28,32 @@ pub struct Composer {
     pub extra_puts: u32,
     /// The revision that a get reads, a watch starts at, or a compaction keeps.
     pub revision: Option<i64>,
+    /// A get or a watch is about all keys beside this one.
+    pub is_prefix: bool,
+    /// The lease that a put attaches its key to, or that the verb `lease` is about.
+    pub lease: Option<LeaseId>,
+    pub lease_request: LeaseRequest,
+    pub condition: Condition,
+}
+
+/// What is asked about a lease that exists.
+#[derive(Clone, Copy, Default, PartialEq, Eq, Debug)]
+pub enum LeaseRequest {
+    #[default]
+    KeepAlive,
+    TimeToLive,
+    Revoke,
+}
+
+/// When a transaction writes its key.
+#[derive(Clone, Copy, Default, PartialEq, Eq, Debug)]
+pub enum Condition {
+    #[default]
+    Missing,
+    /// The key's last change is still at this revision.
+    Unchanged(i64),
+    /// Two clients have seen the key as it is now, and both write if it still is.
+    Race,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
@@ -32,25 +61,33 @@ pub enum Verb {
     Put,
     Get,
     Delete,
+    Txn,
     Watch,
-    /// Grants a lease, and then puts a key with it.
+    /// Without a chosen lease, it grants one, and then puts a key with it.
     Lease,
     Compact,
 }
 
 impl Verb {
-    pub const ALL: [Verb; 6] =
-        [Verb::Put, Verb::Get, Verb::Delete, Verb::Watch, Verb::Lease, Verb::Compact];
+    pub const ALL: [Verb; 7] =
+        [Verb::Put, Verb::Get, Verb::Delete, Verb::Txn, Verb::Watch, Verb::Lease, Verb::Compact];
 }
 
 impl Composer {
     /// Returns another kind of request, for the same key and member.
     pub fn with_verb(&self, verb: Verb) -> Composer {
-        Composer { verb: Some(verb), revision: None, value: None, extra_puts: 0, ..self.clone() }
+        Composer {
+            verb: Some(verb),
+            key: self.key.clone(),
+            member: self.member,
+            is_serializable: self.is_serializable,
+            ..Composer::default()
+        }
     }
 
     pub fn at_revision(&self, verb: Verb, revision: i64) -> Composer {
-        Composer { revision: Some(revision), ..self.with_verb(verb) }
+        let is_prefix = self.is_prefix && self.verb == Some(verb);
+        Composer { revision: Some(revision), is_prefix, ..self.with_verb(verb) }
     }
 
     pub fn at_member(&self, member: Option<MachineId>) -> Composer {
@@ -78,17 +115,27 @@ impl Composer {
     /// Returns the line for the prompt.
     pub fn command(&self, timeline: &Timeline) -> String {
         let world = timeline.world();
-        let key = word(&self.key(timeline));
-        let value = || self.value.as_ref().map_or_else(|| fresh_value(timeline), word);
+        let key = self.key(timeline);
+        let key = word(&if self.is_prefix { prefix_of(&key) } else { key });
+        let value = || {
+            self.value
+                .as_ref()
+                .map_or_else(|| fresh_values(timeline).next().unwrap_or_default(), word)
+        };
         let revision = self.revision(world);
         let past = revision.map(|revision| format!(" --rev={revision}")).unwrap_or_default();
+        let range = past.clone() + if self.is_prefix { " --prefix" } else { "" };
 
         let (command, operands, mut flags) = match self.verb(timeline) {
-            Verb::Put => ("put".into(), vec![key, value()], String::new()),
-            Verb::Get if self.is_serializable => {
-                ("get".into(), vec![key], past + " --consistency=s")
+            Verb::Put => {
+                let lease = self.lease.map(|lease| format!(" --lease={lease:x}"));
+                ("put".into(), vec![key, value()], lease.unwrap_or_default())
             }
-            Verb::Get => ("get".into(), vec![key], past),
+            Verb::Txn => return self.txn_command(timeline),
+            Verb::Get if self.is_serializable => {
+                ("get".into(), vec![key], range + " --consistency=s")
+            }
+            Verb::Get => ("get".into(), vec![key], range),
             Verb::Delete => ("del".into(), vec![key], String::new()),
             Verb::Watch => {
                 let watch = format!("c{}: watch", new_client(world));
@@ -96,8 +143,11 @@ impl Composer {
                 if is_like_flag(&key) {
                     (watch, vec!["\"\"".into()], past + " --prefix")
                 } else {
-                    (watch, vec![key], past)
+                    (watch, vec![key], range)
                 }
+            }
+            Verb::Lease if let Some(lease) = self.lease => {
+                (self.lease_request.command().into(), vec![format!("{lease:x}")], String::new())
             }
             Verb::Lease => match unused_lease(world) {
                 Some(lease) => ("put".into(), vec![key, value()], format!(" --lease={lease:x}")),
@@ -117,6 +167,22 @@ impl Composer {
         // `request` doesn't wait for its answer, which would take minutes in slow motion
         let numbered = command_line(&command, &[operands[0].clone(), "$i".into()], &flags);
         format!("for i in {{1..{}}}; do request c1 {numbered}; done; {line}", self.extra_puts)
+    }
+
+    fn txn_command(&self, timeline: &Timeline) -> String {
+        let key = self.key(timeline);
+        let compare = match (self.condition, mod_revision(timeline.world(), &key)) {
+            (Condition::Missing, _) | (Condition::Race, 0) => ("create", 0),
+            (Condition::Unchanged(revision), _) | (Condition::Race, revision) => ("mod", revision),
+        };
+        let flags = self.member.map(|member| format!(" --endpoints={member}")).unwrap_or_default();
+        let mut lines = fresh_values(timeline).map(|value| only_if(&key, compare, &value, &flags));
+
+        let first = lines.next().unwrap_or_default();
+        if self.condition != Condition::Race {
+            return first;
+        }
+        format!("c{}: {first}; {}", new_client(timeline.world()), lines.next().unwrap_or_default())
     }
 
     /// Returns the keys to choose from. They're sorted, so that using one doesn't move it.
@@ -150,6 +216,55 @@ impl Composer {
     }
 }
 
+impl Lab {
+    /// Takes a lease out of the composer once no running member has it.
+    pub fn forget_ended_lease(&mut self) {
+        let world = self.timeline.world();
+        self.composer
+            .lease
+            .take_if(|id| servers(world).all(|it| it.lessor().lookup(*id).is_none()));
+    }
+}
+
+impl LeaseRequest {
+    pub const ALL: [LeaseRequest; 3] =
+        [LeaseRequest::KeepAlive, LeaseRequest::TimeToLive, LeaseRequest::Revoke];
+
+    fn command(self) -> &'static str {
+        match self {
+            LeaseRequest::KeepAlive => "lease keep-alive --once",
+            LeaseRequest::TimeToLive => "lease timetolive",
+            LeaseRequest::Revoke => "lease revoke",
+        }
+    }
+}
+
+fn only_if(key: &Bytes, (target, revision): (&str, i64), value: &str, flags: &str) -> String {
+    let name = word(key);
+    if !is_like_flag(&name) && !["then", "else", "and"].contains(&name.as_str()) {
+        return format!(
+            "only-if {target} {name} = {revision} then put {name} {value} else get {name}{flags}"
+        );
+    }
+
+    // the short form would take this key for one of its own words
+    let name = quote::go(key);
+    let input =
+        format!("{target}({name}) = \"{revision}\"\n\nput -- {name} {value}\n\nget -- {name}\n\n");
+    format!("txn{flags} <<<{}", word(&input.as_str().into()))
+}
+
+/// Returns the revision of a key's last put, or 0 if there's no such key.
+pub fn mod_revision(world: &World, key: &Bytes) -> i64 {
+    let index = foremost(world).and_then(|server| server.store().key_index(key));
+    index.filter(|index| index.is_live()).map_or(0, |index| index.modified().main)
+}
+
+/// Returns a key up to its last slash, or else all of it.
+fn prefix_of(key: &Bytes) -> Bytes {
+    key.iter().rposition(|byte| *byte == b'/').map_or(key.clone(), |slash| key[..=slash].into())
+}
+
 /// Returns true once you've sent a put, or a store has a key.
 pub fn has_write(timeline: &Timeline) -> bool {
     foremost(timeline.world()).is_some_and(|server| server.store().revision() > 1)
@@ -170,6 +285,12 @@ pub fn key_of(request: &Request) -> Option<Bytes> {
         Request::Put(put) => Some(put.key.clone()),
         Request::Range(range) if range.range_end.is_empty() => Some(range.key.clone()),
         Request::DeleteRange(del) if del.range_end.is_empty() => Some(del.key.clone()),
+        Request::Txn(txn)
+            if let [only] = &txn.compare[..]
+                && only.range_end.is_empty() =>
+        {
+            Some(only.key.clone())
+        }
         _ => None,
     }
 }
@@ -211,16 +332,21 @@ fn is_like_flag(word: &str) -> bool {
     word.trim_start_matches(['$', '\'', '"']).starts_with('-')
 }
 
-/// Returns a value that none of your last puts had, so that you can tell which of them has won.
-fn fresh_value(timeline: &Timeline) -> String {
-    let is_fresh = |value: &String| {
-        !requests(timeline)
-            .any(|it| matches!(it, Request::Put(put) if *put.value == *value.as_bytes()))
-    };
+/// Returns values that none of the last writes had, so that you can tell which of them has won.
+fn fresh_values(timeline: &Timeline) -> impl Iterator<Item = String> {
+    let mut used: Vec<&[u8]> = Vec::new();
+    for request in recent_acts(timeline).filter_map(|act| act.action.request()) {
+        if let Request::Put(put) = request {
+            used.push(&put.value);
+        } else if let Request::Txn(txn) = request
+            && let [RequestOp::Put(put)] = &txn.success[..]
+        {
+            used.push(&put.value);
+        }
+    }
     (0..usize::MAX)
         .map(|at| numbered(&VALUES, at))
-        .find(is_fresh)
-        .expect("there are only a few last puts")
+        .filter(move |value| !used.contains(&value.as_bytes()))
 }
 
 /// Goes through the names, and then through them again with a number.

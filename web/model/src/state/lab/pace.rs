@@ -71,6 +71,14 @@ impl Motion {
 
 impl Leg {
     pub const USUAL: Leg = Leg { until: None, rate: USUAL_RATE, motion: Motion::Usual };
+
+    pub fn hurried(now: Time, span: Time) -> Leg {
+        Leg {
+            until: Some(now + span),
+            rate: millis(span) / LONG_MS.min(millis(span)),
+            motion: Motion::Wait(span),
+        }
+    }
 }
 
 /// When a step begins, and what there is to see in it.
@@ -94,6 +102,11 @@ enum CueKind {
 impl Cue {
     pub fn at(at: Time) -> Cue {
         Cue { at, kind: CueKind::Messages(BRIEF_MS, ROUND_TRIP_MS) }
+    }
+
+    /// Leaves time to count the answers one by one.
+    pub fn long(at: Time) -> Cue {
+        Cue { at, kind: CueKind::Messages(2.0 * ROUND_TRIP_MS, 2.0 * ROUND_TRIP_MS) }
     }
 
     pub fn of_wait(at: Time) -> Cue {
@@ -126,6 +139,10 @@ impl Cue {
             | Compacted { .. }
             | Elected { .. }
             | ServedLocally
+            | LeaseRenewed
+            | PagesCopied
+            | MetaSwitched { .. }
+            | Defragmented { .. }
             | LeaseExpired => CueKind::Decision(ROUND_TRIP_MS, LONG_MS),
             _ if step.rank == Rank::Action => CueKind::Change(ONE_WAY),
             _ => return Cue::at(step.at),

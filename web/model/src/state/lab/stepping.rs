@@ -4,9 +4,10 @@ use super::{
     Lab, memory,
     pace::{self, Cue, Leg, Motion},
     playback::Speed,
-    steps::{Step, StepKind},
+    steps::{OpenedMember, Rank, Step, StepKind},
     survey::{reaches_majority, recent_acts},
 };
+use crate::state::ui::level::Part;
 use engine::{
     base::{MachineId, Time},
     sim::{Action, MomentId},
@@ -25,7 +26,7 @@ const ONE_ROUND: Time = Time::from_ms(12);
 #[derive(Clone, Copy, Default, PartialEq, Eq, Debug)]
 pub struct Viewing {
     /// The member whose finer steps are told.
-    pub opened: Option<MachineId>,
+    pub opened: Option<OpenedMember>,
     pub is_presented: bool,
     pub has_terminal: bool,
     /// The visitor is at a task, in a menu, dragging or typing, so time mustn't hurry.
@@ -45,6 +46,8 @@ pub(super) struct Stepping {
     /// The steps that the visitor has watched, each with the command of its request.
     pub watched: Vec<(&'static str, StepKind)>,
     pub excerpt: Option<Excerpt>,
+    /// A wait that the visitor has asked for, and the moment at which it began.
+    hurry: Option<(Leg, MomentId)>,
     /// When time holds after a leader was cut off by hand, and that leader.
     pub hold: Option<(Time, MachineId)>,
 }
@@ -117,6 +120,8 @@ impl Lab {
             let next =
                 later.first().map(|cue| cue.at).or(self.timeline.moment(*end).map(|it| it.at));
             Some(past.last().map_or(Leg::USUAL, |cue| pace::leg(*cue, next, true, now)))
+        } else if let Some(leg) = self.hurried_leg() {
+            Some(leg)
         } else if self.playback.is_auto() {
             Some(self.auto_leg())
         } else {
@@ -130,8 +135,31 @@ impl Lab {
             && now.since(step.at) < CONSEQUENCES
             && (self.timeline.in_the_past()
                 || matches!(step.kind, StepKind::CaughtUp { .. } | StepKind::Dropped { .. }));
-        let is_played = leg.is_some_and(|leg| leg.motion != Motion::Usual);
+        let is_played =
+            leg.is_some_and(|leg| leg.motion != Motion::Usual) && self.stepping.hurry.is_none();
         self.stepping.told = (is_played || stays).then_some(step.moment);
+    }
+
+    /// Lets a span of time pass in a few seconds, unless an action or a loss comes first.
+    pub fn hurry(&mut self, span: Time) {
+        self.stepping.hurry =
+            Some((Leg::hurried(self.timeline.now(), span), self.timeline.cursor()));
+        self.play();
+    }
+
+    fn hurried_leg(&mut self) -> Option<Leg> {
+        let (leg, began) = self.stepping.hurry?;
+        let step = self.current_step();
+        let is_interrupted =
+            step.moment > began && (step.rank == Rank::Action || step.kind.is_loss());
+        if is_interrupted
+            || self.timeline.cursor() < began
+            || leg.until <= Some(self.timeline.now())
+        {
+            self.stepping.hurry = None;
+            return None;
+        }
+        Some(leg)
     }
 
     fn auto_leg(&mut self) -> Leg {
@@ -156,7 +184,10 @@ impl Lab {
             }
             _ => is_past.then(|| self.timeline.end()),
         };
-        let leg = pace::leg(Cue::of(step), next_at, may_hurry, self.timeline.now());
+        let is_counted = matches!(step.kind, StepKind::Appended { .. })
+            && self.viewing.opened.is_some_and(|it| it.part == Some(Part::Raft));
+        let cue = if is_counted { Cue::long(step.at) } else { Cue::of(step) };
+        let leg = pace::leg(cue, next_at, may_hurry, self.timeline.now());
 
         let leads_to_news = !leg.motion.is_slow() && next.is_some_and(|it| !it.kind.is_routine());
         let is_skipped = step.moment <= self.stepping.skipped && !is_past && leg.motion.is_slow();
@@ -171,7 +202,16 @@ impl Lab {
     /// or its first step would make the others look familiar.
     fn is_quick(&mut self) -> bool {
         let Some(act) = recent_acts(&self.timeline).next() else { return false };
-        if self.stepping.is_batch || matches!(act.action, Action::Load { .. }) {
+        let is_load = matches!(act.action, Action::Load { .. });
+        // a close-up only has the few steps that it was opened for
+        if let Some(part) = self.viewing.opened.and_then(|it| it.part)
+            && !self.viewing.has_terminal
+        {
+            // a race is two commands
+            let is_many = is_load || self.stepping.is_batch && part != Part::Txn;
+            return is_many && self.current_step().kind != StepKind::SegmentCut;
+        }
+        if self.stepping.is_batch || is_load {
             return true;
         }
         if self.playback.chosen() == Speed::EveryStep || self.viewing.is_presented {

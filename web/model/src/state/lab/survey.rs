@@ -2,14 +2,14 @@
 //! mean is defined here, for the whole page.
 
 use engine::{
-    base::{Index, MachineId, NodeId},
+    base::{Index, MachineId, NodeId, Time},
     etcd::{
         lease::LeaseId,
         raft::tracker::quorum::{Joint, VoteResult},
-        server::{EtcdServer, Request},
+        server::{self, EtcdServer, Request},
     },
     sim::{
-        Client, ClientId, Machine, Outstanding, Peer, World,
+        Client, ClientId, Machine, Outstanding, Peer, Trace, What, World,
         timeline::{Act, Timeline},
     },
 };
@@ -57,6 +57,18 @@ pub fn is_removed(world: &World, id: MachineId) -> bool {
 /// Returns true if a machine's process is up and isn't frozen.
 pub fn runs(machine: &Machine) -> bool {
     machine.is_up() && !machine.is_paused()
+}
+
+/// Ten times the usual. The others commit without such a member, and no election timer runs out.
+pub const SLOW_FSYNC: Time = Time::from_ms(100);
+
+pub fn has_slow_disk(machine: &Machine) -> bool {
+    machine.fsync.is_some_and(|(least, _)| least >= SLOW_FSYNC)
+}
+
+/// Returns a decision, if it's one of etcd and not of a machine or a client.
+pub fn of_server(trace: &Trace) -> Option<&server::Trace> {
+    if let What::Server(decision) = &trace.what { Some(decision) } else { None }
 }
 
 /// Returns true if messages pass a link in this direction.

@@ -181,5 +181,5 @@ pub(super) enum Skip {
 /// A healthy cluster answers sooner.
 pub const HANGS_AFTER: Time = Time::from_ms(150);
 /// The most time that one skip lets pass.
-const LONGEST: Time = Time::from_ms(120_000);
+pub const LONGEST: Time = Time::from_ms(120_000);
 const LEASES_SEARCHED: usize = 20;

@@ -78,7 +78,7 @@ pub struct Details {
 impl Details {
     /// A chosen key is left out if it comes from the visitor's own files.
     pub fn new(ui: &UiState, has_files: bool) -> Details {
-        let Choice { key, at, of } = &ui.options.choice;
+        let Choice { key, at, of, .. } = &ui.options.choice;
         Details {
             member: ui.member.map(|id| id.0),
             panes: ui.panes.clone(),
@@ -99,7 +99,8 @@ impl Details {
         ui.has_typed = self.has_typed;
         ui.as_table = self.as_table;
         ui.options.tables = self.tables;
-        ui.options.choice = Choice { key: self.key.map(Into::into), at: self.at, of: self.of };
+        ui.options.choice =
+            Choice { key: self.key.map(Into::into), at: self.at, of: self.of, is_expanded: false };
     }
 }
 

@@ -43,10 +43,11 @@ views! {
     Part:
     Raft "raft",
     Wal "wal",
-    Database "database",
     KeyIndex "key-index",
+    Database "database",
     Watchers "watchers",
     Leases "leases",
+    Txn "txn",
 }
 
 views! {
@@ -161,6 +162,10 @@ impl Level {
     /// Returns true for the two views of all members.
     pub fn is_overview(self) -> bool {
         matches!(self, Level::Cluster | Level::Rows)
+    }
+
+    pub fn part(self) -> Option<Part> {
+        if let Level::Part(part) = self { Some(part) } else { None }
     }
 
     /// The level above this one.

@@ -9,7 +9,7 @@ pub mod panes;
 pub mod pointed;
 pub mod window;
 
-use engine::base::MachineId;
+use engine::{base::MachineId, sim::MomentId};
 use lanes::LanesState;
 use level::Level;
 use notice::{Notice, Noticed};
@@ -41,6 +41,8 @@ pub struct UiState {
     pub is_interacting: bool,
     /// The visitor has acted on the cluster since they last chose what to look at, so the outcome comes first.
     pub has_acted_here: bool,
+    /// The recording and the moment of the last transaction that has opened its close-up.
+    pub opened_txn: Option<(u32, MomentId)>,
     pub draft: draft::Draft,
     /// An earlier cluster of this visit had a write, so the composer is no longer new.
     pub knows_composer: bool,

@@ -47,10 +47,12 @@ pub enum Half {
 pub struct Choice {
     /// A key, or a bucket.
     pub key: Option<Bytes>,
-    /// A revision, an index, a record or a page.
+    /// A revision, an index, a record, a page or a lease.
     pub at: Option<i64>,
     /// The record's segment.
     pub of: Option<u64>,
+    /// The small sheets take the place of the main picture.
+    pub is_expanded: bool,
 }
 
 /// Which lines the visitor wants to see, and how.

@@ -1,43 +1,32 @@
-//! The close-ups: their questions and answers, and the names in their pictures.
+//! The close-ups: their answers, and the names in their pictures.
 
-use crate::{state::ui::level::Part, text::Span, words};
+use crate::{
+    present::pictures::closeup::{offers::OfferKind, pages::PageUse, watch::Group},
+    state::ui::level::Part,
+    text::Span,
+    words,
+};
 use engine::{
     base::{Index, MachineId, Name, Term},
-    etcd::raft::ProgressState,
+    etcd::raft::{ProgressState, Role},
 };
 
 words! {
-    /// A band's name has to fit on a phone. The note after it may be left out there.
+    /// A sheet's title has to fit on a phone. The note after it may be left out there.
     pub struct CloseUpWords {
-        question(Part): {
-            Raft => "Who leads, and what does the leader know?",
-            Wal => "What would survive a crash?",
-            Database => "What’s in the file, and what does a commit change?",
-            KeyIndex => "Which value did a key have?",
-            Watchers => "Who gets the next change?",
-            Leases => "Which lease ends next?",
-        };
         was(revision: i64, key: &str, value: &str): "At revision {revision}, {key} was {value}.";
         was_not(revision: i64, key: &str): "At revision {revision}, {key} didn’t exist.";
         too_old(revision: i64): "Revision {revision} can’t be read any more.";
         too_old_more(compacted: i64): "A compaction has removed the history before revision {compacted}.";
         no_keys(revision: i64): "There are no keys, at revision {revision}.";
-        no_keys_hint: "The key index is empty. Try: put pet cat";
-        index_more: "The key index finds the last change up to a revision. Only then does etcd read a value. Drag “read at” \
-            to try another one.";
-        key_facts: [("create_revision", "generation began"), ("mod_revision", "last change"), ("version", "puts since it began")];
         find_key: "Find the key";
-        tree_of(keys: usize): { 1 => "a B-tree with {keys} key", _ => "a B-tree with {keys} keys, deleted ones too" };
         find_revision: "Find the revision";
-        in_generations: "in the key’s generations; v is the version";
         read_at: "‹ read at ›";
         read_at_revision(revision: i64): "Read at revision {revision}";
         generation_ended(since: i64, end: i64): "generation from {since} to {end}";
         generation_open(since: i64): "generation since {since}";
         read_row: "Read the row";
-        in_database: "in the database; dashed rows are still in the batch";
         leads(member: MachineId, term: Term): "{member} is the leader of term {term}.";
-        leads_more: "It tracks how far each log matches its own. An entry of its term is committed once a majority has it on disk.";
         follows(member: MachineId, leader: Name, term: Term): "{member} follows {leader}, in term {term}.";
         follows_more: "That’s its own view. If the leader stays silent, the election timer runs out.";
         no_leader(member: MachineId): "{member} knows no leader.";
@@ -45,20 +34,13 @@ words! {
         asks_first_more: "This is a pre-vote, so no term changes. Only if a majority says yes does it ask for real votes.";
         asks(member: MachineId, term: Term): "{member} asks for votes in term {term}.";
         asks_more: "A member votes once in a term, and only for a log that’s at least as new as its own.";
-        raft_facts: [("term", "counts elections"), ("vote", "in this term"), ("commit", "known to be safe"), ("applied", "in the store")];
-        heartbeat_timer: "Heartbeat timer";
         election_timer: "Election timer";
         progress: "Progress";
-        progress_more(leader: Name): "what {leader} knows; dashed is sent, but not confirmed";
-        no_progress: "Only a leader keeps Progress: how far each member’s log matches its own.";
         sending(ProgressState): { Probe => "Probe", Replicate => "Replicate", Snapshot => "Snapshot" };
         match_next(matched: Index, next: Index): "match {matched}, next {next}";
         votes: "Votes";
         pre_votes: "Pre-votes";
-        ready: "One Ready";
-        ready_at(at: Span): "Raft’s last jobs with an fsync, at {at}";
         no_ready: "Raft hands its jobs to the server in a bundle called Ready. Write something to see one.";
-        jobs: ["Apply", "Send", "Write, fsync"];
         messages(n: u64): { 1 => "{n} message", _ => "{n} messages" };
         nothing: "nothing";
         nothing_to_lose: "A crash now wouldn’t lose an entry.";
@@ -68,51 +50,279 @@ words! {
         no_wal(member: MachineId): "{member} has no WAL.";
         damaged(record: usize, segment: u64): "Record {record} of segment {segment} is damaged.";
         damaged_more: "etcd reads no further. At its start, it cuts off a write that was torn. With any other damage, it refuses to start.";
-        wal_more: "Records are only ever added at the end. Each checksum continues the one before it, so damage can’t hide.";
-        segments_more: "files, named by their number and their first index";
-        records: "Records";
         unread: "not read";
-        reserved: "next segment, empty";
-        records_more: "crc, metadata, snapshot, entry or state; below, the checksums";
         record(number: usize): "Record {number}";
         bytes_at(bytes: usize, offset: u64): "{bytes} bytes at offset {offset}";
         over_quota(size: &str): "The file has grown to {size}, more than its quota.";
         not_in_file(changes: usize): { 1 => "{changes} change isn’t in the file yet.", _ => "{changes} changes aren’t in the file yet." };
         writing(txid: u64): "Transaction {txid} is being written.";
         in_use(used: &str, size: &str): "{used} of the file’s {size} are in use.";
-        copies: "A commit never overwrites the tree. It copies the pages that change, up to the root, and then a meta page points to the copy.";
-        batch_more: "changes wait here for the next commit";
-        b_tree: "B+ tree";
-        b_tree_more: "grey is the old tree, blue the new; they share the rest";
-        inline: "inline";
-        file: "File";
-        page_marks: ["copied", "kept", "replaced", "free"];
         chosen_rows: "The rows of the chosen page";
         no_watchers(member: MachineId): "{member} has no watchers.";
         watched_at(members: &str): "A watcher lives in the member that its client talks to. There are some in {members}.";
         synced(n: usize): { 1 => "{n} watcher, and it’s synced.", _ => "All {n} watchers are synced." };
         unsynced(n: usize): { 1 => "{n} watcher is catching up.", _ => "{n} watchers are catching up." };
         victims(n: usize): { 1 => "{n} watcher is a victim.", _ => "{n} watchers are victims." };
-        groups: "Three groups";
-        groups_more: "a watcher that’s behind is at the revision that it needs";
-        key_map: "Map: synced, on one key";
-        interval_tree: "Interval tree: on a range";
-        interval_tree_more: "a search skips a subtree by max, its largest range end";
         no_leases(member: MachineId): "{member} has no leases.";
         expired: "A lease has expired, but isn’t revoked yet.";
         next_ends(left: &str): "Without a keepalive, the next lease ends in {left}.";
         has_leases(n: usize, member: MachineId): { 1 => "{member} has {n} lease, but no countdown.", _ => "{member} has {n} leases, but no countdown." };
-        primary: "Only the leader counts. It looks at the top of its heap every 500 ms. Here the heap is fully sorted; etcd only keeps each \
-            lease above the later ones.";
         no_countdown(member: MachineId): "Only a leader counts a lease down, and {member} knows none.";
         heap: "Heap";
-        heap_more: "the next lease to end is on top";
-        with_keys(n: usize): "{n} in all, each with its keys";
-        stored: "In the database";
-        stored_more: "the ID and the TTL, but no countdown";
         learner: "learner";
-        quorum_timer: "Next check for a majority";
-        lit_for(key: &str): "blue: found by a change of {key}";
         was_empty(revision: i64, key: &str): "At revision {revision}, {key} had an empty value.";
+        all_parts: "All parts";
+        memory_gone: "Its memory is gone with the process.";
+        whats_left: "What’s left";
+        read_back(Part): {
+            Raft => "A restart reads the term, the vote and the log from the WAL.",
+            Wal => "A restart reads the records back, and checks each checksum.",
+            KeyIndex => "A restart builds the key index again from the database’s rows. Committed entries in the WAL bring back the rest.",
+            Database => "A restart opens the tree of the newest whole meta page.",
+            Watchers => "Watchers aren’t stored. Their clients have to watch again.",
+            Leases => "A restart reads each lease’s ID and TTL from the database. The countdown isn’t stored.",
+            Txn => "A transaction that writes is an entry in the WAL. If it’s applied again, it takes the same branch.",
+        };
+        more(n: usize): "{n} more";
+        part_of(part: usize, whole: usize): "{part} of {whole}";
+        leads_more: "An entry of its term is committed once a majority has it on disk.";
+        matching: "How far each log matches";
+        own_log: "Its log";
+        no_progress: "only the leader tracks the others";
+        committed_up_to(index: Index): "committed up to {index}";
+        sent: "sent";
+        majority: "a majority";
+        needs_disks(n: usize, index: Index): { 1 => "entry {index} needs {n} more disk", _ => "entry {index} needs {n} more disks" };
+        own_disk: "its own disk";
+        sending_now(ProgressState): {
+            Probe => "probing",
+            Replicate => "replicating",
+            Snapshot => "gets a snapshot",
+        };
+        its_role: "Its role";
+        role(Role): {
+            Follower => "follower",
+            PreCandidate => "pre-candidate",
+            Candidate => "candidate",
+            Leader => "leader",
+        };
+        on_higher_term: "if it sees a higher term";
+        steps_down: "on a higher term, or without a majority";
+        next_check(ticks: u64): { 1 => "on a higher term, or without a majority: next check in {ticks} tick", _ => "on a higher term, or without a majority: next check in {ticks} ticks" };
+        its_vote: "Its vote";
+        one_vote: "one in each term";
+        no_vote: "hasn’t voted";
+        voted_for(member: Name): "voted for {member}";
+        ready: "Its last jobs with an fsync";
+        ready_name: "Ready";
+        ready_at(at: Span): "at {at}";
+        apply: "Apply";
+        send: "Send";
+        write: "Write, fsync";
+        wal_more: "What the last fsync has passed survives a power cut.";
+        segment_size(size: &str): "each has {size} here, and 64 MB in etcd";
+        records: "Its records";
+        records_more: "only added at the end";
+        your_record: "Your record";
+        closed: "full · needed until a snapshot";
+        since_entry(index: Index): "from entry {index}";
+        next_file: "the next one";
+        reserved(size: &str): "{size} reserved";
+        chain: "each checksum continues the last";
+        zeros: "zeros, reserved";
+        safe_on_disk: "safe on disk";
+        not_synced: "not synced";
+        not_synced_more: "not synced: a power cut may lose it";
+        not_as_written: "These aren’t the bytes that were written.";
+        is_down(member: MachineId): "{member} is down";
+        fatal(member: MachineId, error: &str): "{member} can’t run: {error}";
+        replayed(member: MachineId, last: Index): "{member} has read them back, up to entry {last}";
+        index_more: "The key index finds a key’s last change up to a revision. Only then does etcd read a value.";
+        last_change(revision: i64): "Its last change up to then was at {revision}. Drag “read at” to try another one.";
+        no_keys_hint: "All keys, sorted. There are none yet.";
+        no_revisions: "For each key, the revisions at which it changed.";
+        no_rows: "For each revision, its key and value.";
+        tree_of(keys: usize): { 1 => "a B-tree of {keys} key", _ => "a B-tree of {keys} keys" };
+        in_generations: "in its generations";
+        in_database: "in the database";
+        in_memory: "in memory";
+        generation: "generation";
+        no_such_key: "no such key";
+        will_compact(revision: i64): "compact before {revision}";
+        copies: "A commit copies the pages that change, so a crash leaves the old tree whole.";
+        batch_more: "empty: changes wait here for the next commit";
+        changes_wait(n: usize): { 1 => "{n} change waits", _ => "{n} changes wait" };
+        b_tree: "The tree";
+        file: "The file";
+        old_tree: "before the commit";
+        new_tree: "being written";
+        not_written: "not written yet";
+        switched_last: "written last";
+        all_buckets: "all buckets";
+        bucket(name: &str): "bucket “{name}”";
+        inline: "within that page";
+        open_page: "Show the buckets and rows";
+        copy: "copied";
+        copy_points: "copied, and never overwritten";
+        pages(n: usize): "{n} pages";
+        since_row(name: &str): "from {name}";
+        shared: "shared by both trees";
+        page_use(PageUse): {
+            Written => "new",
+            Meta => "meta",
+            Kept => "in use",
+            Replaced => "old",
+            Free => "free",
+        };
+        page_use_long(PageUse): {
+            Written => "just written",
+            Meta => "meta pages",
+            Kept => "still in use",
+            Replaced => "free for a later commit",
+            Free => "free, but part of the file",
+        };
+        sent_to_whom: "Who gets which change";
+        group_rule(Group): {
+            Synced => "told at once",
+            Unsynced => "catch up every 100 ms",
+            Victim => "retried every 10 ms",
+        };
+        queue: "queue to client";
+        no_changes: "No key has changed yet.";
+        several: "several";
+        queued: "queued";
+        held: "held";
+        not_reading: "not reading";
+        reads_from(revision: i64): "has to read the database from {revision} on";
+        waits_for_room: "goes on when its queue has room";
+        lookup: "Lookup";
+        finds_watchers(key: &str): "How {key} finds its synced watchers";
+        key_map: "single keys: a map";
+        interval_tree: "ranges: an interval tree";
+        interval_tree_more: "· a search skips a subtree by max, its largest range end";
+        primary: "Only the leader counts. A new leader gives each lease its time again.";
+        time_left: "Time left";
+        leader_counts: "only the leader counts";
+        unknown_here(member: MachineId): "only the leader counts, so {member} doesn’t know these times";
+        from_recording: "from the recording";
+        no_leases_hint: "Each lease gets a line here. It falls as time passes, and a keepalive lifts it.";
+        no_counter: "no leader";
+        counts(member: MachineId): "{member} counts";
+        counted(member: MachineId): "{member} counted";
+        granted: "granted";
+        kept_alive: "keepalive";
+        keeps_alive(client: u64): "c{client} keeps it alive";
+        left(left: &str): "{left} left";
+        next_to_end: "Next to end";
+        heap_more: "a heap, checked every 500 ms";
+        heap_sorted: "fully sorted here; etcd only keeps each above the later ones";
+        no_heap: "Only the leader has it.";
+        stored: "What every member stores";
+        stored_more: "no countdown";
+        no_txn(member: MachineId): "{member}’s last entries have no transaction.";
+        no_txn_hint: "A transaction compares keys, and then runs one of two branches. Locks and Kubernetes rest on that.";
+        txn_more: "A transaction compares and writes in one step, so nothing can come between.";
+        race_more: "Both compare the same, but the log puts one first.";
+        txn_undecided: "A transaction is in the log.";
+        txn_refused: "The transaction was refused.";
+        took_then: "No comparison was false, so “then” ran.";
+        took_else: "A comparison was false, so “else” ran.";
+        the_store: "The store";
+        entry(index: Index): "Entry {index}";
+        no_entry: "Only reads";
+        yours: "yours";
+        sent_by(client: u64): "from c{client}";
+        not_applied: "not applied yet";
+        not_recorded: "no decision found";
+        applied_first: "applied first";
+        applied_second: "applied second";
+        no_revision: "no new revision";
+        txn_part: "part";
+        only_if: "if";
+        and: "and";
+        then: "then";
+        otherwise: "else";
+        yes: "yes";
+        no: "no";
+        no_compares: "no comparison";
+        is_missing(key: &str): "{key} doesn’t exist";
+        is_unchanged(key: &str, revision: i64): "{key} last changed at {revision}";
+        found: "found";
+        found_create(revision: i64): "it was created at revision {revision}";
+        found_mod(revision: i64): "it last changed at revision {revision}";
+        found_version(version: i64): "its version is {version}";
+        found_lease(lease: &str): "its lease is {lease}";
+        found_value(value: &str): "its value is “{value}”";
+        found_nothing: "the store has no such key";
+        found_compacted: "that revision is compacted";
+        found_skipped: "not evaluated";
+        see_txn: "See what it compares";
+        offer(OfferKind): {
+            Write => "Write",
+            Restart => "Restart it",
+            SlowFollower => "Slow a follower",
+            FastFollower => "Speed it up again",
+            HandOver => "Hand over",
+            TakeOver => "Let it lead",
+            CrashLeader => "Crash the leader",
+            FillSegment => "Fill it",
+            PowerCut => "Cut the power",
+            FlipBit => "Flip a bit",
+            FlipBack => "Flip it back",
+            Delete => "Delete the key",
+            Recreate => "Create it again",
+            Compact => "Compact",
+            FillPages => "Fill pages",
+            Defragment => "Defragment",
+            Watch => "Add a watcher",
+            WatchPast => "Watch the past",
+            StopReading => "Stop reading",
+            FillQueue => "Fill its queue",
+            ReadAgain => "Read again",
+            Grant => "Grant a lease",
+            Attach => "Add a key",
+            LetTimePass => "Let it run",
+            KeepAlive => "Keep it alive",
+            Revoke => "Revoke it",
+            SkipToEnd => "Skip to its end",
+            Race => "Let two clients race for a lock",
+            RaceAgain => "Delete the lock, and race again",
+        };
+        other_member: "Another member";
+        changes(n: usize): "{n} changes";
+        ago(seconds: u64): "{seconds} s ago";
+        ahead(seconds: u64): "in {seconds} s";
+        flipped: "one bit flipped:";
+        new_file: "a new file";
+        freed: "freed";
+        given_back(size: &str): "{size} given back";
+        file_replaced: "The new file has taken the place of the old one.";
+        compaction_frees: "A compaction never shrinks the file. The pages that it frees count as in use until the next commit.";
+        defrag_copies: "A defragmentation copies the rows to a new file.";
+        revisions: "revisions";
+        piling_up(n: usize): { 1 => "{n} response waits for its client", _ => "{n} responses wait for its client" };
+        caught_up(client: u64): "↑ c{client} has caught up";
+        the_database: "current";
+        keys_sorted: "keys, sorted";
+        one_after_other: "one after the other";
+        revoked: "revoked";
+        keys_deleted(keys: usize): {
+            0 => "it had no key",
+            1 => "key deleted",
+            _ => "{keys} keys deleted",
+        };
+        then_deleted(keys: usize): { 1 => "then its key goes", _ => "then {keys} keys go" };
+        starts_again: "reset to";
+        time_is_up: "expired: revoking needs an entry";
+        not_in_index(key: &str): "{key} isn’t in the key index.";
+        found_keys: "true for that range";
+        txn_unanswered: "This member hasn’t answered the transaction.";
+        reads: "reads";
+        heartbeat_timer: "Heartbeat timer";
+        have_entry(index: Index): "with entry {index}";
+        gets_rows(n: usize): { 1 => "gets a copy of the {n} row that is left", _ => "gets copies of the {n} rows" };
+        compaction_removes: "A compaction searches the pages with rows, and deletes the old revisions.";
+        nodes(n: usize): { 1 => "more keys", _ => "{n} more subtrees" };
+        copied_pages(n: usize): { 1 => "The last commit wrote {n} new page.", _ => "The last commit wrote {n} new pages." };
     }
 }

@@ -48,6 +48,7 @@ words! {
             KeyIndex => "Key index",
             Watchers => "Watchers",
             Leases => "Leases",
+            Txn => "Txn",
         };
         /// The lines of the Tools menu.
         tools: ["Clients and history", "Journal", "Metrics and alerts", "Odds", "Programs", "Users", "Versions"];

@@ -2,7 +2,10 @@
 
 use crate::{
     present::experiment::Experiment,
-    state::{lab::composer::Verb, ui::pointed::Form},
+    state::{
+        lab::composer::{LeaseRequest, Verb},
+        ui::pointed::Form,
+    },
     words,
 };
 use engine::base::MachineId;
@@ -15,18 +18,17 @@ words! {
         verb(Verb): {
             Put => "put",
             Get => "get",
-            Delete => "delete",
+            Delete => "del",
+            Txn => "txn",
             Watch => "watch",
             Lease => "lease",
             Compact => "compact",
         };
-        from_past: "from the past";
         key: "Key";
         new_key: "A new key";
         member: "Member";
         /// Between the key and the member.
         at: "at";
-        repeat: "How often";
         times(n: u32): { 1 => "once", _ => "{n} times" };
         linearizable_note: "This read is linearizable, so a majority must first confirm the leader.";
         serializable_note: "The member answers from its own store, so the value may be old.";
@@ -116,5 +118,20 @@ words! {
         };
         detour: "You’re on a detour.";
         back_to_step: "Return (PageDown)";
+        options: "Options";
+        now: "now";
+        from_now: "from now";
+        prefix: "prefix";
+        lease_named(name: &str): "lease {name}";
+        new_lease: "new lease";
+        lease_request(LeaseRequest): {
+            KeepAlive => "keep alive",
+            TimeToLive => "time left",
+            Revoke => "revoke",
+        };
+        if_missing: "if it’s missing";
+        if_unchanged: "if it’s unchanged";
+        race: "two clients race";
+        unchanged_note: "Run it twice. The first write changes the key, so the second one fails.";
     }
 }

@@ -117,6 +117,7 @@ words! {
         held_by(term: Term, members: &str): "Term {term}, at {members}:";
         no_entry: "No log has this entry.";
         columns: ["Member", "Role", "Last", "Commit", "Applied", "Revision", "Values", "Tally"];
+        no_change: "no change";
     }
 }
 

@@ -5,7 +5,7 @@ use crate::{present::pictures::closeup::watch::Group, words};
 words! {
     /// The Watch panel.
     pub struct WatchWords {
-        empty: "No client is watching here. Try: watch greeting — then put greeting hello";
+        empty: "A watcher lives in the member that its client talks to.";
         client: "client";
         id: "watch id";
         keys: "keys";
@@ -26,7 +26,7 @@ words! {
 words! {
     /// The Leases panel.
     pub struct LeasesWords {
-        empty: "There are no leases. Try: lease grant 30 — or: lock job";
+        empty: "A lease is a timer that deletes its keys when it runs out.";
         secondary:
             "Only the leader knows how much time is left. A new leader gives each lease its full time again.";
         id: "lease";

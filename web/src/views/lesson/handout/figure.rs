@@ -5,7 +5,7 @@ use crate::{
     ui::prose::escape,
     views::{
         pictures::{
-            closeup,
+            inside::closeup,
             parts::LayoutHints,
             player::markup,
             ring::RingOptions,
@@ -20,7 +20,7 @@ use model::{
     present::{
         cluster,
         pictures::{
-            closeup::wal_index::WalIndex,
+            closeup::{focus::Focus, wal_index::WalIndex},
             parts::Disks,
             rows::{Opened, Source},
         },
@@ -29,7 +29,7 @@ use model::{
     scene::{Rect, Scene, Theme},
     state::{
         guide::lesson_session::LessonSession,
-        lab::{self, Lab},
+        lab::{self, Lab, steps::Steps},
         ui::{
             UiState,
             level::{Level, Tool},
@@ -98,8 +98,17 @@ impl Figure {
             }
             Level::Part(part) => {
                 let choice = &self.ui.options.choice;
-                let source = closeup::Source { words, timeline, machine: machine()?, choice };
-                Some(source.draw(part, CLOSE_UP, &mut WalIndex::default()).canvas.scene)
+                let source = closeup::Source {
+                    words,
+                    timeline,
+                    machine: machine()?,
+                    choice,
+                    theme: Theme::estimated(),
+                    size: CLOSE_UP,
+                    steps: &Steps::new(timeline),
+                    focus: &Focus::default(),
+                };
+                Some(source.draw(part, &mut WalIndex::default()).scene)
             }
             Level::Tool(Tool::Programs) => {
                 axis(Some(ProgramsView::new(world, &self.ui.options).recipe))

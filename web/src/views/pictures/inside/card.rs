@@ -5,7 +5,6 @@ use super::{
     Drawing,
     layout::{CardFrames, Detail},
 };
-use engine::lab::insight::story::Kind;
 use model::{
     present::pictures::{parts::staging::CardId, rows::Blank},
     scene::{
@@ -13,7 +12,6 @@ use model::{
         Text, Tone,
     },
     state::ui::level::Level,
-    text::size,
 };
 
 impl Drawing<'_> {
@@ -60,7 +58,7 @@ impl Drawing<'_> {
         let style = if self.halves.subjects.contains(&card_id) {
             Style::Lit
         } else if frames.detail == Detail::Summary
-            || self.rows.script.is_some()
+            || self.cues.has_one_subject
             || self.is_gone(card_id)
         {
             Style::Idle
@@ -188,84 +186,19 @@ impl Drawing<'_> {
         theme.label(id, &text, frame, anchor).changes(beat)
     }
 
-    /// Returns what a step finds or decides, if no card's contents show that.
-    #[expect(clippy::wildcard_enum_match_arm, reason = "any other step changes what a card holds")]
-    fn decision(&self) -> Option<String> {
-        let words = self.painter.words;
-        let script = self.rows.script.as_ref()?;
-        Some(match script.step.kind {
-            Kind::Compared => words.title(&script.step).replace('`', ""),
-            Kind::SnapshotDue => words.inside.due(script.focus.index?),
-            Kind::Applied if script.focus.changes > 1 => {
-                let revision = script.focus.revision?;
-                format!("{revision}.0 – {revision}.{}", script.focus.changes - 1)
-            }
-            Kind::Pages => words.inside.file_size(&size(self.inside.backend.as_ref().ok()?.bytes)),
-            Kind::Victim | Kind::Retried => words.inside.kept_event.into(),
-            Kind::Resumes => words.inside.reading(script.focus.watcher?),
-            _ => return None,
-        })
-    }
-
     /// Returns what there is to say about a card, the most important first.
     fn facts(&self, scene: &Scene, card_id: CardId) -> Result<Vec<String>, Blank> {
-        let words = self.painter.words;
-        let (text, inside) = (&words.inside, self.inside);
-        let backend = inside.backend.as_ref().map_err(|blank| *blank);
-        Ok(match card_id {
-            _ if self.is_gone(card_id) => vec![text.gone.into()],
-            CardId::Requests => match self.rows.waiting_at(self.row) {
-                0 => vec![text.none_waiting.into()],
-                count => vec![text.requests_waiting(count)],
-            },
-            CardId::Log => {
-                let log = self.row.log.as_ref().map_err(|blank| *blank)?;
-                [text.committed_to(log.committed)]
-                    .into_iter()
-                    .chain(log.applied.map(|it| text.applied_to(it)))
-                    .collect()
-            }
-            CardId::Wal => {
-                let wal = inside.wal.as_ref().map_err(|blank| *blank)?;
-                let syncing = (wal.written > wal.synced).then(|| text.syncing(wal.written));
-                let slow = self.row.has_slow_disk.then(|| words.rows.slow_disk.into());
-                let snapshot = inside.snapshot.map(|it| text.snapshot_at(it));
-                [syncing, Some(text.up_to(wal.synced)), slow, snapshot]
-                    .into_iter()
-                    .flatten()
-                    .collect()
-            }
-            CardId::Watchers => self.watcher_facts(),
-            CardId::Leases => vec![self.in_all(inside.leases.count)],
-            CardId::Keys => {
-                let store = self.row.store.as_ref().map_err(|blank| *blank)?;
-                let drawn = scene
-                    .elements
-                    .iter()
-                    .filter(|it| matches!(it.id.kind, ElementKind::Key(_)))
-                    .count();
-                let folded = match store.count.saturating_sub(drawn) {
-                    0 => None,
-                    all if drawn == 0 => Some(words.rows.keys(all as u64)),
-                    more => Some(text.more_keys(more)),
-                };
-                let compacted = (store.compacted > 0).then(|| text.compacted_at(store.compacted));
-                [folded, compacted, Some(words.stage.revision(store.revision))]
-                    .into_iter()
-                    .flatten()
-                    .collect()
-            }
-            CardId::Batch => {
-                match backend?.batch.iter().map(|tile| tile.count).sum::<Option<usize>>() {
-                    Some(0) if backend?.leases_in_batch == 0 => vec![text.no_rows.into()],
-                    Some(rows) => {
-                        vec![text.rows(rows + backend?.leases_in_batch), text.readable.into()]
-                    }
-                    None => vec![text.many_rows.into(), text.readable.into()],
-                }
-            }
-            CardId::Database => vec![text.up_to(backend?.index)],
-        })
+        match card_id {
+            _ if self.is_gone(card_id) => Ok(vec![self.painter.words.inside.gone.into()]),
+            CardId::Requests => Ok(self.request_facts()),
+            CardId::Log => self.log_facts(),
+            CardId::Wal => self.wal_facts(),
+            CardId::Watchers => Ok(self.watcher_facts()),
+            CardId::Leases => Ok(vec![self.in_all(self.inside.leases.count)]),
+            CardId::Keys => self.key_facts(scene),
+            CardId::Batch => self.batch_facts(),
+            CardId::Database => self.database_facts(),
+        }
     }
 
     pub(super) fn in_all(&self, count: usize) -> String {
@@ -304,7 +237,7 @@ impl Drawing<'_> {
         first: usize,
         line: Rect,
     ) {
-        if self.hints.is_guided && first > 0 {
+        if !self.cues.has_spare_room && first > 0 {
             return;
         }
         for position in first..scale.capacity {

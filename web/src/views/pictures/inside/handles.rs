@@ -40,7 +40,7 @@ impl Drawing<'_> {
                     card.body.bottom,
                 );
             }
-            if self.rows.script.is_none() {
+            if !self.cues.has_one_subject {
                 self.offers(scene, handles);
             }
         }

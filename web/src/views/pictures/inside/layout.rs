@@ -1,7 +1,7 @@
 //! Places the cards: first the two halves, which depend on the subject, and then each card at the
 //! highest level of detail that fits. Their order never changes.
 
-use super::{segments::segment_frame_height, watchers::lanes};
+use super::{database, key_index, leases, raft, wal, watchers};
 use crate::views::pictures::parts::{FOLD_WIDTH, FormFactor, LayoutHints};
 use engine::lab::insight::story::Kind;
 use model::{
@@ -215,6 +215,12 @@ impl Detail {
     }
 }
 
+/// What a card's contents need at two levels of detail.
+pub(super) struct Heights {
+    pub compact: i32,
+    pub usual: i32,
+}
+
 type Plan = BTreeMap<CardId, Detail>;
 
 #[derive(PartialEq, Eq, Debug)]
@@ -387,34 +393,20 @@ fn title_height(theme: &Theme) -> i32 {
 /// Returns the height that a card needs below its title.
 fn body_height(card_id: CardId, detail: Detail, halves: &Halves, hints: &LayoutHints) -> i32 {
     let theme = detail.theme(hints);
-    let line = theme.chip_height + theme.gap;
-    let axis = theme.button_height + theme.gap;
-    let tile = theme.tile_height;
     let is_subject = halves.subjects.contains(&card_id);
-    // a story knows its keys, and the visitor gets room for more
-    let keys =
-        if hints.is_guided { hints.key_count.clamp(MIN_KEY_LINES, KEYS) } else { KEYS } as i32;
-    let lanes = lanes(halves.reserves_victim_lane).len() as i32;
-
-    let (compact, usual) = match card_id {
-        CardId::Requests => (line, theme.request_height + theme.padding),
-        CardId::Log => {
-            (axis + tile + theme.padding, theme.request_height + axis + tile + line + theme.padding)
+    let Heights { compact, usual } = match card_id {
+        CardId::Requests => raft::requests_heights(&theme),
+        CardId::Log => raft::log_heights(&theme),
+        CardId::Wal => wal::heights(&theme, is_subject, halves.shows_segments),
+        CardId::Watchers => watchers::heights(&theme, is_subject, halves.reserves_victim_lane),
+        CardId::Leases => leases::heights(&theme, is_subject),
+        // a story knows its keys, and the visitor gets room for more
+        CardId::Keys if hints.is_guided => {
+            key_index::heights(&theme, hints.key_count.clamp(MIN_KEY_LINES, KEYS))
         }
-        CardId::Wal if halves.shows_segments => (
-            segment_frame_height(&theme) + theme.line_height,
-            segment_frame_height(&theme) + tile + line,
-        ),
-        CardId::Wal if is_subject => (line, tile + line),
-        CardId::Wal => (line, 2 * line),
-        // a line for the events, and one for each group
-        CardId::Watchers if is_subject => (line + lanes * line, axis + line + lanes * line),
-        CardId::Leases if is_subject => (line, 2 * line),
-        CardId::Watchers | CardId::Leases => (line, line),
-        CardId::Keys => (axis + line, axis + keys * line + theme.line_height),
-        CardId::Batch if is_subject => (line, tile),
-        CardId::Batch => (line, line),
-        CardId::Database => (tile, tile + if hints.is_guided { line } else { 0 }),
+        CardId::Keys => key_index::heights(&theme, KEYS),
+        CardId::Batch => database::batch_heights(&theme, is_subject),
+        CardId::Database => database::heights(&theme, hints.is_guided),
     };
     match detail {
         // in a narrow half, these summaries don't fit beside their names

@@ -2,19 +2,20 @@
 //! the left of the store's.
 //!
 //! `layout` chooses each card's level of detail and places it, `card` draws what all cards have, and
-//! `Drawing::body` leads to the file of each card's contents.
+//! each part's module measures and draws that part as a summary, a card and a close-up.
 
-mod backend;
 mod card;
+pub mod closeup;
+mod database;
 mod handles;
 mod key_index;
 pub mod layout;
 mod leases;
 mod links;
 mod peers;
-mod raft;
-mod segments;
+pub mod raft;
 mod step;
+mod txn;
 mod wal;
 mod watchers;
 
@@ -25,7 +26,7 @@ use crate::views::pictures::{
 use layout::{CardFrames, Detail, Halves, Layout};
 use model::{
     present::pictures::{
-        inside::Inside,
+        inside::{Inside, cues::CardCues},
         parts::staging::CardId,
         rows::{Row, Rows},
     },
@@ -43,6 +44,7 @@ struct Drawing<'a> {
     inside: &'a Inside,
     halves: &'a Halves,
     layout: &'a Layout,
+    cues: CardCues,
 }
 
 pub fn scene(
@@ -57,8 +59,17 @@ pub fn scene(
         Scene { width: hints.stage.width(), height: layout.disk.bottom, elements: Vec::new() };
     let Some(inside) = &rows.inside else { return scene };
     let Some(row) = rows.row(inside.member) else { return scene };
-    let drawing =
-        Drawing { painter, theme: painter.theme, hints, rows, row, inside, halves, layout };
+    let drawing = Drawing {
+        painter,
+        theme: painter.theme,
+        hints,
+        rows,
+        row,
+        inside,
+        halves,
+        layout,
+        cues: CardCues::new(rows, row, hints.is_guided),
+    };
 
     drawing.machine(&mut scene);
     drawing.peers(&mut scene);

@@ -176,7 +176,7 @@ impl Drawing<'_> {
                 let copy = copy
                     .hue(if entry.is_followed { Hue::You } else { Hue::Term(entry.term) })
                     .beat(Beat::Send);
-                scene.add(if self.rows.script.is_some() {
+                scene.add(if self.cues.has_one_subject {
                     copy.origin(Origin::Flight(flight))
                 } else {
                     copy.flying(flight, self.rows.now)

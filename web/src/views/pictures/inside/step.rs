@@ -9,6 +9,7 @@ use model::{
         Anchor, Axis, Beat, CubicBezier, Element, ElementKind, Hue, Id, Inner, Origin, Point, Rect,
         Scene, Shape, Style, Text, Tone,
     },
+    text::size,
 };
 
 impl Drawing<'_> {
@@ -58,6 +59,25 @@ impl Drawing<'_> {
         {
             self.mark_read(scene, kind, rect.expand(self.theme.stroke));
         }
+    }
+
+    /// Returns what a step finds or decides, if no card's contents show that.
+    #[expect(clippy::wildcard_enum_match_arm, reason = "any other step changes what a card holds")]
+    pub(super) fn decision(&self) -> Option<String> {
+        let words = self.painter.words;
+        let script = self.rows.script.as_ref()?;
+        Some(match script.step.kind {
+            Kind::Compared => words.title(&script.step).replace('`', ""),
+            Kind::SnapshotDue => words.inside.due(script.focus.index?),
+            Kind::Applied if script.focus.changes > 1 => {
+                let revision = script.focus.revision?;
+                format!("{revision}.0 – {revision}.{}", script.focus.changes - 1)
+            }
+            Kind::Pages => words.inside.file_size(&size(self.inside.backend.as_ref().ok()?.bytes)),
+            Kind::Victim | Kind::Retried => words.inside.kept_event.into(),
+            Kind::Resumes => words.inside.reading(script.focus.watcher?),
+            _ => return None,
+        })
     }
 
     /// Frames what is being read. The rows that a watcher still has to read get a bracket and a word.

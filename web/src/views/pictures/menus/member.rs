@@ -16,9 +16,10 @@ use model::{
     scene::ElementKind,
     state::{
         State,
+        guide::stories::StoryId,
         lab::Selection,
-        msg::{GestureMsg, Msg},
-        ui::level::Level,
+        msg::{GestureMsg, Msg, StoryMsg},
+        ui::level::{Level, Part},
     },
     text::Words,
 };
@@ -44,7 +45,7 @@ pub fn menu(words: Words, state: &State, frame: &Frame, on: &Callback<Msg>) -> O
         .filter_map(|it| cut_direction(words, frame, Peer::Member(member.id), Peer::Member(it.id)));
 
     let usual = navigation(words, state, member, on).into_iter().chain(usual.into_iter().map(item));
-    let groups = vec![
+    let mut groups = vec![
         Group::new(usual.collect()),
         Group::folded(words.page.more, rare.into_iter().map(item).collect()),
         Group::folded(
@@ -52,6 +53,10 @@ pub fn menu(words: Words, state: &State, frame: &Frame, on: &Callback<Msg>) -> O
             cuts.map(|it| item(it).hint(String::new())).collect(),
         ),
     ];
+    if let Some(part) = state.ui.level.part() {
+        groups.insert(0, Group::folded(words.closeup.other_member, members(frame, member.id, on)));
+        groups.push(Group::folded(words.story.of_card, stories(words, part, on)));
+    }
     let anchor =
         format!(".middle :is(.member-menu, [data-thing='{}'])", ElementKind::Member.of(member.id));
     Some(html! {
@@ -84,17 +89,42 @@ fn navigation(words: Words, state: &State, member: &MemberView, on: &Callback<Ms
     items
 }
 
-/// Stands for the member in a view that doesn't draw it: the choice of another one, and its menu.
-pub fn buttons(words: Words, frame: &Frame, member: MachineId, on: &Callback<Msg>) -> Html {
+/// The stories that play in a part.
+fn stories(words: Words, part: Part, on: &Callback<Msg>) -> Vec<Item> {
+    let stories: &[StoryId] = match part {
+        Part::Raft => {
+            &[StoryId::Put, StoryId::PutAtFollower, StoryId::Lost, StoryId::Get, StoryId::Behind]
+        }
+        Part::Watchers => {
+            &[StoryId::Synced, StoryId::Unsynced, StoryId::Victim, StoryId::Cancelled]
+        }
+        Part::Txn => &[StoryId::Txn],
+        Part::Leases => &[StoryId::Grant, StoryId::KeepAlive, StoryId::Expiry],
+        Part::KeyIndex => &[StoryId::Delete, StoryId::Txn, StoryId::Past, StoryId::Compaction],
+        Part::Wal => &[StoryId::Segment, StoryId::Snapshot, StoryId::Purge, StoryId::Crash],
+        Part::Database => &[StoryId::Put, StoryId::Compaction, StoryId::Transfer, StoryId::Crash],
+    };
+    let item = |story_id: &StoryId| {
+        Item::new(on, words.story.of_member(*story_id), Msg::Story(StoryMsg::Begin(*story_id)))
+    };
+    stories.iter().map(item).collect()
+}
+
+fn members(frame: &Frame, shown: MachineId, on: &Callback<Msg>) -> Vec<Item> {
     let started = frame.members.iter().filter(|it| it.standing != Standing::Awaited);
     let items = started.map(|it| {
         let item = Item::new(on, it.id.to_string(), Msg::Select(Selection::Member(it.id)));
-        item.chosen(it.id == member).hint(format!("{:x}", it.member))
+        item.chosen(it.id == shown).hint(format!("{:x}", it.member))
     });
+    items.collect()
+}
+
+/// Stands for the member in a view that doesn't draw it: the choice of another one, and its menu.
+pub fn buttons(words: Words, frame: &Frame, member: MachineId, on: &Callback<Msg>) -> Html {
     let label = words.stage.actions(&member.to_string());
     html! {
         <span class="member-buttons">
-            <Picker name="shown" label={words.play.member} value={member.to_string()} groups={vec![Group::new(items.collect())]} />
+            <Picker name="shown" label={words.play.member} value={member.to_string()} groups={vec![Group::new(members(frame, member, on))]} />
             <button class="quiet icon member-menu" title={label.clone()} aria-label={label} aria-haspopup="dialog"
                 onclick={send(on, Msg::MemberMenu(Some(member)))}>{ icon::more() }</button>
         </span>

@@ -22,6 +22,7 @@ impl Painter<'_> {
     pub fn entry(&self, id: Id, entry: &Entry, safety: Safety, frame: Rect) -> Element {
         let theme = &self.theme;
         let style = match safety {
+            Safety::Committed if entry.is_refused || entry.changed_nothing => Style::Wash,
             Safety::Committed if entry.is_followed => Style::Solid,
             Safety::Committed | Safety::Cut => Style::Tinted,
             Safety::Stored => Style::Outlined,
@@ -49,6 +50,12 @@ impl Painter<'_> {
             && let Some(value) = lines.last_mut()
         {
             *value = theme.fit([self.words.rows.refused, "×"].map(Text::words), width);
+        }
+        if entry.changed_nothing && has_two_lines {
+            lines = vec![
+                self.label_word(&entry.label, width),
+                theme.fit([self.words.rows.no_change, "–"].map(Text::words), width),
+            ];
         }
         if entry.is_followed {
             lines = lines.into_iter().map(|line| line.tone(Tone::Hue)).collect();

@@ -3,6 +3,7 @@
 
 mod axis;
 pub mod content;
+pub mod details;
 mod entry;
 mod gauge;
 mod generation;
@@ -15,7 +16,7 @@ mod request;
 mod revision_handle;
 pub mod sign;
 mod tally;
-mod watcher;
+pub mod watcher;
 
 use engine::base::Bytes;
 pub use generation::{KeyLine, Values, origin_of_revision};

@@ -1,6 +1,7 @@
 //! The words that steps put into a picture: on a message, at a member, and on time that hurries.
 
 use super::Painter;
+use engine::base::Time;
 use model::{
     present::pictures::{
         ring::Intent,
@@ -62,12 +63,7 @@ impl Painter<'_> {
     /// Returns the sign for what concerns the whole stage, which has yet to be placed.
     pub fn sign(&self, narration: &Narration) -> Option<Element> {
         let text = match narration.wait {
-            Some(span) => {
-                Text::literal("▸▸")
-                    + Text::words(
-                        self.words.time.passing(&format!("{:.1}", span.us() as f64 / 1e6)),
-                    )
-            }
+            Some(span) => self.hurry(span),
             None if narration.step.as_ref()?.kind == StepKind::Reconnected => {
                 Text::words(self.words.ring.reconnected)
             }
@@ -75,6 +71,11 @@ impl Painter<'_> {
         };
         let painter = Painter { theme: self.theme.heading(), ..*self };
         Some(painter.pill(ElementKind::Sign.shared(), text, Style::Outlined).hue(Hue::Grey))
+    }
+
+    pub fn hurry(&self, span: Time) -> Text {
+        let seconds = format!("{:.1}", span.us() as f64 / 1e6);
+        Text::literal("▸▸") + Text::words(self.words.time.passing(&seconds))
     }
 
     /// Returns bold words in a round outline, around the origin.

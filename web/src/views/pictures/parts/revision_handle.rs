@@ -40,7 +40,9 @@ impl Painter<'_> {
         let (name, hue) = match verb {
             Verb::Compact => (text.compact_at, if is_compacted { Hue::Grey } else { Hue::Alarm }),
             Verb::Watch => (text.watch_from, Hue::You),
-            Verb::Put | Verb::Get | Verb::Delete | Verb::Lease => (text.read_at, Hue::You),
+            Verb::Put | Verb::Get | Verb::Delete | Verb::Txn | Verb::Lease => {
+                (text.read_at, Hue::You)
+            }
         };
 
         // a read includes its revision, and the other two begin with it

@@ -79,7 +79,7 @@ impl Painter<'_> {
 }
 
 /// Returns `pods/*` for `/registry/pods/*`. A range and a short key stay whole.
-fn last_segment(keys: &str) -> &str {
+pub fn last_segment(keys: &str) -> &str {
     match keys.trim_end_matches(['*', '/']).rfind('/') {
         Some(slash) if !keys.starts_with('[') && keys.chars().count() > WHOLE_KEY_LETTERS => {
             &keys[slash + 1..]

@@ -1,9 +1,6 @@
 //! The rows as tables: what each member has, and the newest entries of all logs.
 
-use crate::views::pictures::{
-    closeup::Detail,
-    parts::{content, member::state_word},
-};
+use crate::views::pictures::parts::{content, details::Detail, member::state_word};
 use engine::{base::Index, lab::insight::member_log::MemberLog, sim::timeline::Timeline};
 use model::{
     present::{

@@ -5,10 +5,9 @@ use crate::{
     browser::measure,
     ui::{icon, send},
     views::pictures::{
-        closeup,
         menus::actions,
         pace::{Pacer, Playing},
-        parts::{FormFactor, content},
+        parts::{FormFactor, content, details::detail},
         player::Player,
     },
 };
@@ -16,6 +15,7 @@ use model::{
     present::{
         cluster::frame::Frame,
         pictures::{
+            closeup::txn::request_at,
             handles::subject,
             parts::Disks,
             rows::{Rows, log::Chosen},
@@ -28,7 +28,7 @@ use model::{
         lab::Selection,
         msg::{GestureMsg, Msg},
         ui::{
-            level::Level,
+            level::{Level, Part},
             options::{Choice, Half, Options},
         },
     },
@@ -59,7 +59,7 @@ pub fn stage(
         let tables = tables(words, &rows, lab.timeline(), disks);
         html! {
             <div class="details" role="region" aria-label={words.rows.name} tabindex="0">
-                { for tables.iter().map(|table| closeup::detail(table, words.rows.name)) }
+                { for tables.iter().map(|table| detail(table, words.rows.name)) }
             </div>
         }
     } else {
@@ -153,11 +153,17 @@ fn chosen_entries(words: Words, rows: &Rows, at: i64, state: &State, on: &Callba
     let entries = rows.chosen.iter().map(|Chosen { index, term, members, content, revision }| {
         let write = subject::write(timeline.world(), subject::of_entry(timeline, *index, *term));
         let story = send(on, Msg::Gesture(GestureMsg::Story { write, otherwise: StoryId::Put }));
+        let open = rows.inside.as_ref().map(|it| it.member).filter(|it| members.contains(it));
+        let txn = open.and_then(|it| request_at(timeline.world().machine(it)?.server.as_ref()?, *index));
+        let compare = GestureMsg::Choose(Part::Txn, Choice { at: Some(*index as i64), ..Choice::default() });
         html! {
             <li>
                 <span>{ words.rows.held_by(*term, &names(words, members)) }</span>{ " " }
                 <code translate="no">{ content::entry(words, content) }</code>{ " " }
                 <span>{ content::purpose(words, content, *revision) }</span>{ " " }
+                if txn.is_some() {
+                    <button class="link" onclick={send(on, Msg::Gesture(compare))}>{ words.closeup.see_txn }</button>{ " " }
+                }
                 if write.is_some() { <button class="link" onclick={story}>{ words.play.story }</button> }
             </li>
         }

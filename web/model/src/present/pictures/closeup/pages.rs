@@ -1,7 +1,10 @@
 //! A member's database file as its close-up shows it: its pages, which of the two trees is the
 //! current one, and which changes still have to be written.
 
-use crate::{present::entry, state::ui::options::Choice};
+use crate::{
+    present::{entry, pictures::parts::Label},
+    state::ui::options::Choice,
+};
 use engine::{
     base::{Index, encoding::wire::Fields},
     etcd::{
@@ -49,8 +52,9 @@ pub struct Level {
 /// A page of the tree before the last commit, which that commit has copied.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Replaced {
-    pub page: u64,
-    pub children: Vec<u64>,
+    /// `None` for a bucket that was stored beside its name.
+    pub page: Option<u64>,
+    pub rows: Vec<Row>,
 }
 
 /// One of the two meta pages.
@@ -95,18 +99,43 @@ pub struct Row {
     pub name: String,
     /// None if the row was deleted or leads to a page.
     pub value: Option<String>,
+    /// The change, if it's a row of the bucket `key`.
+    pub label: Option<Label>,
     /// The page that the row leads to.
     pub page: Option<u64>,
 }
 
 /// Rows of the batch that are read.
-const ROWS: usize = 1000;
+const ROWS: usize = 100;
 /// Bytes of a page that are shown.
 const BYTES: usize = 512;
 /// Characters of a key or value that are shown.
 const TEXT: usize = 40;
 
+/// What a page of the file is there for, the most telling first.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub enum PageUse {
+    /// By the last commit.
+    Written,
+    Meta,
+    Kept,
+    Replaced,
+    Free,
+}
+
 impl Database {
+    pub fn use_of(&self, page: usize) -> PageUse {
+        match self.pages[page].kind {
+            _ if self.copied.contains(&(page as u64)) => PageUse::Written,
+            PageKind::Meta => PageUse::Meta,
+            PageKind::Pending => PageUse::Replaced,
+            PageKind::Free => PageUse::Free,
+            PageKind::Freelist | PageKind::Branch | PageKind::Leaf | PageKind::Overflow => {
+                PageUse::Kept
+            }
+        }
+    }
+
     /// Reads the database of a machine, whether or not its process is running. Returns None if there's no complete database.
     pub fn read(machine: &Machine, choice: &Choice) -> Option<Database> {
         let (server, disk) = (machine.server.as_ref(), &machine.disk);
@@ -124,7 +153,8 @@ impl Database {
         let root = root(db, &pages)?;
         let metas = meta_pages(machine);
         let mut levels = levels(db, &pages, root, choice);
-        find_replaced(db, &metas, &mut levels);
+        let bucket = choice.key.as_deref().unwrap_or(Bucket::Key.name().as_bytes());
+        find_replaced(db, &metas, bucket, &mut levels);
         let last = levels.iter().rev().find_map(|level| level.page).unwrap_or(root);
         let bytes = db.page(last).map_or(Vec::new(), |page| page[..page.len().min(BYTES)].to_vec());
         let batch = backend.batch().skip(backend.pending().saturating_sub(ROWS));
@@ -219,13 +249,8 @@ fn levels(db: &Db, pages: &[PageView], root: u64, choice: &Choice) -> Vec<Level>
     while let Some(page) = next {
         let items = db.items(page);
         let before = items.partition_point(|it| wanted.as_ref().is_none_or(|key| it.key <= *key));
-        let rows = items.iter().map(|it| match &it.content {
-            ItemContent::Page(page) => Row { page: Some(*page), ..row(name, &it.key, None) },
-            ItemContent::Value(value) => row(name, &it.key, Some(value)),
-            ItemContent::Bucket(_) | ItemContent::Inline(_) => row(name, &it.key, None),
-        });
-        let (rows, chosen): (Vec<Row>, _) =
-            (rows.collect(), is_branch(page).then_some(before.saturating_sub(1)));
+        let rows = rows_of(name, &items);
+        let chosen = is_branch(page).then_some(before.saturating_sub(1));
         next = chosen.and_then(|at| rows.get(at)?.page);
         levels.push(Level { page: Some(page), rows, chosen, replaces: None });
     }
@@ -233,16 +258,45 @@ fn levels(db: &Db, pages: &[PageView], root: u64, choice: &Choice) -> Vec<Level>
 }
 
 /// Goes the same way down the tree of the commit before, for as long as its pages were replaced.
-fn find_replaced(db: &Db, metas: &[Meta], levels: &mut [Level]) -> Option<()> {
+fn find_replaced(db: &Db, metas: &[Meta], bucket: &[u8], levels: &mut [Level]) {
     let replaced = db.freelist().pending_pages();
-    let mut page = metas.iter().find(|meta| meta.txid + 1 == db.txid())?.root;
+    let mut next = metas
+        .iter()
+        .find(|meta| meta.txid + 1 == db.txid())
+        .map(|meta| ItemContent::Page(meta.root));
     for level in levels {
-        let new = level.page.filter(|_| replaced.contains(&page))?;
-        level.replaces = Some(Replaced { page, children: children(db, page) });
-        let key = db.items(new).get(level.chosen?)?.key.clone();
-        page = link(db.items(page).into_iter().rfind(|item| item.key <= key)?)?;
+        match next.take() {
+            Some(ItemContent::Page(page) | ItemContent::Bucket(page))
+                if replaced.contains(&page) =>
+            {
+                let items = db.items(page);
+                level.replaces = Some(Replaced { page: Some(page), rows: rows_of(bucket, &items) });
+                let chosen = level
+                    .page
+                    .zip(level.chosen)
+                    .and_then(|(new, at)| db.items(new).into_iter().nth(at));
+                next = chosen
+                    .and_then(|chosen| items.into_iter().rfind(|item| item.key <= chosen.key))
+                    .map(|item| item.content);
+            }
+            Some(ItemContent::Inline(inside)) => {
+                let rows = inside.iter().map(|(key, value)| row(bucket, key, Some(value)));
+                level.replaces = Some(Replaced { page: None, rows: rows.collect() });
+            }
+            _ => return,
+        }
     }
-    Some(())
+}
+
+fn rows_of(bucket: &[u8], items: &[PageItem]) -> Vec<Row> {
+    let rows = items.iter().map(|it| match &it.content {
+        ItemContent::Page(page) | ItemContent::Bucket(page) => {
+            Row { page: Some(*page), ..row(bucket, &it.key, None) }
+        }
+        ItemContent::Value(value) => row(bucket, &it.key, Some(value)),
+        ItemContent::Inline(_) => row(bucket, &it.key, None),
+    });
+    rows.collect()
 }
 
 impl CrashState {
@@ -305,7 +359,14 @@ fn row(bucket: &[u8], key: &[u8], value: Option<&[u8]>) -> Row {
         known.unwrap_or_else(|| plain(value))
     });
     let name = name.unwrap_or_else(|| plain(key));
-    Row { bucket: plain(bucket), name, value: summary, page: None }
+    let label = if is(Bucket::Key) { value.and_then(|value| label_of(key, value)) } else { None };
+    Row { bucket: plain(bucket), name, value: summary, label, page: None }
+}
+
+fn label_of(key: &[u8], value: &[u8]) -> Option<Label> {
+    let (_, is_tombstone) = Revision::of_row_key(key)?;
+    let kv = KeyValue::decode(value).ok()?;
+    Some(Label::of_put(&kv.key, (!is_tombstone).then_some(&kv.value)))
 }
 
 fn key_value(key: &[u8], value: &[u8]) -> Option<String> {

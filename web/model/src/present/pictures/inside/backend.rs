@@ -108,7 +108,7 @@ fn row_key(main: i64) -> Vec<u8> {
 }
 
 /// Returns the first rows from one main revision to another.
-pub(super) fn rows(store: &Store, from: i64, to: i64, most: usize) -> Vec<Row> {
+pub fn rows(store: &Store, from: i64, to: i64, most: usize) -> Vec<Row> {
     let [from, to] = [from, from.max(to + 1)].map(row_key);
     let rows = store.backend().range(Bucket::Key, &from, &to).take(most);
     rows.filter_map(|(key, _)| store.row(Revision::of_row_key(key)?.0)).collect()

@@ -1,6 +1,7 @@
 //! What an opened member has beyond its log and its key index: the WAL, the batch and the database, watchers and leases.
 
 pub mod backend;
+pub mod cues;
 pub mod leases;
 pub mod wal;
 pub mod watchers;

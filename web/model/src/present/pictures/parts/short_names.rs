@@ -224,7 +224,10 @@ fn cut_at_separators(text: &str) -> Vec<String> {
     let ends = separators().map(|(at, separator)| &text[at + separator.len()..]);
     let is_useful =
         |part: &&str| part.len() <= LONGEST_VALUE && part.contains(char::is_alphanumeric);
-    let starts = starts.filter(is_useful).map(|start| format!("{start} …"));
+    let starts = starts
+        .filter(|start| !start.ends_with('.'))
+        .filter(is_useful)
+        .map(|start| format!("{start} …"));
     starts.chain(ends.filter(is_useful).map(|end| format!("… {end}"))).collect()
 }
 

@@ -1,20 +1,20 @@
 //! Where a member's log and store are read from: its memory, its disk if it's down, or its state before the moment.
 
 use super::{Source, log::first_difference, script::Script};
-use crate::present::{
-    cluster::frame::{MemberView, Role, Standing},
-    pictures::parts::{Disks, Stopped, staging::Facet},
+use crate::{
+    present::{
+        cluster::frame::{MemberView, Role, Standing},
+        pictures::parts::{Disks, Stopped, staging::Facet},
+    },
+    state::lab::survey::has_slow_disk,
 };
 use engine::{
-    base::{Index, Time},
+    base::Index,
     etcd::{mvcc::Store, server::EtcdServer},
     lab::insight::{member_log::MemberLog, story::Kind},
     sim::{Machine, World},
 };
 use std::rc::Rc;
-
-/// An fsync of a whole heartbeat interval.
-const SLOW_FSYNC: Time = Time::from_ms(100);
 
 /// One member.
 pub(crate) struct Contents<'a> {
@@ -113,7 +113,7 @@ impl<'a> Contents<'a> {
     }
 
     pub fn has_slow_disk(&self) -> bool {
-        self.machine.and_then(|it| it.fsync).is_some_and(|(least, _)| least >= SLOW_FSYNC)
+        self.machine.is_some_and(has_slow_disk)
     }
 
     /// Returns true if this member's indexes and revisions can be compared with another's.

@@ -58,10 +58,12 @@ pub struct Entry {
     pub is_applied_anywhere: bool,
     /// It's a put that was applied, but made no revision.
     pub is_refused: bool,
+    /// It's a delete or a transaction that was applied, but made no revision.
+    pub changed_nothing: bool,
 }
 
 impl Entry {
-    pub(super) fn new(entry: &raft::Entry, names: &Names, is_followed: bool) -> Entry {
+    pub(crate) fn new(entry: &raft::Entry, names: &Names, is_followed: bool) -> Entry {
         Entry {
             index: entry.index,
             term: entry.term,
@@ -69,21 +71,27 @@ impl Entry {
             is_followed,
             is_applied_anywhere: false,
             is_refused: false,
+            changed_nothing: false,
         }
     }
 
-    pub(super) fn with_result(self, timeline: &Timeline, entry: &raft::Entry) -> Entry {
+    pub(crate) fn with_result(self, timeline: &Timeline, entry: &raft::Entry) -> Entry {
         let is_applied_anywhere = has_one_history(timeline.world())
             && written_id(entry).and_then(|id| timeline.carried_out(id)) == Some(entry.index);
         // entries in imported files were applied before the recording began, and after a broken
         // rule, two entries can make the same revision
         let knows_revisions = !timeline.has_files() && timeline.violations().is_empty();
         let is_put = self.label.purpose == Purpose::Put && self.label.value.is_some();
-        let is_refused = is_applied_anywhere
-            && is_put
-            && knows_revisions
-            && timeline.revision_of(entry.index).is_none();
-        Entry { is_applied_anywhere, is_refused, ..self }
+        let may_write = self.label.purpose == Purpose::Request
+            && ["del", "txn"].contains(&self.label.top.as_str());
+        let has_no_revision =
+            is_applied_anywhere && knows_revisions && timeline.revision_of(entry.index).is_none();
+        Entry {
+            is_applied_anywhere,
+            is_refused: has_no_revision && is_put,
+            changed_nothing: has_no_revision && may_write,
+            ..self
+        }
     }
 }
 

@@ -148,7 +148,7 @@ impl<'a> Source<'a> {
         Source {
             timeline,
             frame,
-            choice: &Choice { key: None, at: None, of: None },
+            choice: &Choice { key: None, at: None, of: None, is_expanded: false },
             revision: None,
             followed: None,
             opened: None,

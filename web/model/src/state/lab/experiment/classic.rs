@@ -168,8 +168,8 @@ impl Lab {
         let granted = self.timeline.world().client(TERMINAL).and_then(|client| client.last());
         let Some((_, Ok(Response::LeaseGrant(lease)))) = granted else { return };
 
-        let put = self.composer.with_verb(Verb::Put).command(&self.timeline);
-        let put = put.replacen("put", &format!("put --lease={:x}", lease.id), 1);
+        let put = Composer { lease: Some(lease.id), ..self.composer.with_verb(Verb::Put) }
+            .command(&self.timeline);
         self.run_to_end(&format!("{put}; run {}s", TTL * 2 / 3));
     }
 

@@ -137,21 +137,22 @@ impl Lab {
 
         // the connection holds so many bytes, and the buffer so many responses
         let flags = format!(" --endpoints={member}");
-        let puts = |count: u64, value: &str| {
-            let put = command_line("put", &[word(&key), value.into()], &flags);
-            format!("for i in {{1..{}}}; do request c1 {put}; done", count + SPARE_PUTS)
-        };
-        let large = puts(WINDOW as u64 / VALUE_BYTES, &format!("$(printf %0{VALUE_BYTES}d $i)"));
-        let line = format!("{large}; {}", puts(QUEUE_MAX as u64, "$i"));
+        let put = |value: &str| command_line("request c1 put", &[word(&key), value.into()], &flags);
+        let large = put(&format!("$(printf %0{WINDOW}d 0)"));
+        let each = (QUEUE_MAX as u64).div_ceil(FILLING_ROUNDS);
+        let round =
+            format!("for j in {{1..{each}}}; do {}; done; sleep {ROUND_SECONDS}", put("$i.$j"));
+        let line = format!(
+            "{large}; for i in {{1..{FILLING_ROUNDS}}}; do {round}; done; sleep {ROUND_SECONDS}; {}",
+            put("last")
+        );
         self.type_line(FIRST, &line);
     }
 
     pub(super) fn fill_segment(&mut self, member: MachineId) {
         let Some(room) = room_in_segment(self.timeline.world(), member) else { return };
-        let per_second = ((room / VALUE_BYTES + SPARE_PUTS) * 1000).div_ceil(FILLING_MS);
-        let load =
-            format!("load {per_second}/s put --keys=1 --size={VALUE_BYTES} --for={FILLING_MS}ms");
-        self.type_line(FIRST, &load);
+        let key = word(&self.composer.new_key(&self.timeline));
+        self.type_line(FIRST, &format!("put {key} $(printf %0{room}d 0) --endpoints={member}"));
     }
 }
 
@@ -175,11 +176,8 @@ fn room_in_segment(world: &World, member: MachineId) -> Option<u64> {
     Some(wal.segment_bytes().saturating_sub(wal.len()))
 }
 
-/// The size of the values that fill a buffer or a segment.
-const VALUE_BYTES: u64 = 1000;
-/// So many more puts are sent than should be needed.
-const SPARE_PUTS: u64 = 3;
-/// A segment fills in this virtual time.
-const FILLING_MS: u64 = 300;
+/// A buffer fills in a few rounds, which you can follow.
+const FILLING_ROUNDS: u64 = 4;
+const ROUND_SECONDS: &str = "0.04";
 /// More bytes than this would slow the page down.
 pub(super) const FILLED_MAX: u64 = 1_000_000;

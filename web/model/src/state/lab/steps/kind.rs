@@ -1,5 +1,6 @@
 //! What can happen in a step. “It” is the step's member.
 
+use crate::state::ui::level::Part;
 use engine::{
     base::{ClientId, Index, MachineId, NodeId, Term},
     sim::check::Property,
@@ -157,6 +158,7 @@ pub enum StepKind {
     Victim,
 
     // Leases and storage.
+    LeaseRenewed,
     LeaseExpired,
     LeaseRevoked {
         keys: u64,
@@ -166,6 +168,16 @@ pub enum StepKind {
         revision: i64,
     },
     SegmentCut,
+    /// A commit of the database writes its pages, and then its meta page is on disk.
+    PagesCopied,
+    MetaSwitched {
+        txid: u64,
+    },
+    Defragmenting,
+    /// The file had this many bytes before.
+    Defragmented {
+        old_size: u64,
+    },
 
     Violated(Property),
 }
@@ -243,7 +255,30 @@ impl StepKind {
                 | Compacted { .. }
                 | SegmentCut
                 | LeaseRevoked { .. }
+                | LeaseRenewed
+                | PagesCopied
+                | MetaSwitched { .. }
         )
+    }
+
+    /// Returns true if there's something to see in a close-up, or else outside of the close-ups.
+    #[expect(clippy::wildcard_enum_match_arm, reason = "anything else matters in every picture")]
+    pub fn is_visible_in(&self, part: Option<Part>) -> bool {
+        use StepKind::*;
+        let parts: &[Part] = match self {
+            PagesCopied | MetaSwitched { .. } | Defragmenting | Defragmented { .. } => {
+                return part == Some(Part::Database);
+            }
+            LeaseRenewed => return part == Some(Part::Leases),
+            Flushed { .. } | Forwarded | AsksReadIndex => &[],
+            Appended { .. } | Proposed => &[Part::Raft, Part::Wal, Part::Txn],
+            Synced { .. } | SegmentCut => &[Part::Wal],
+            Confirming { .. } => &[Part::Raft],
+            Received { .. } => &[Part::Watchers],
+            _ if self.is_unrest() => &[Part::Raft],
+            _ => return true,
+        };
+        part.is_none_or(|part| parts.contains(&part))
     }
 
     /// Returns the command that is all there is to say. It's the same in every language.

@@ -10,6 +10,7 @@
 
 mod consensus;
 mod kind;
+pub mod leases;
 mod reader;
 mod request;
 mod watch;
@@ -19,8 +20,10 @@ pub use kind::{Refusal, StepKind};
 pub(crate) use watch::new_watcher;
 pub use words::StepWords;
 
+use crate::state::{lab::survey::of_server, ui::level::Part};
 use engine::{
     base::{Index, MachineId, Time},
+    etcd::server::{Trace, trace::Apply},
     sim::{MomentId, timeline::Timeline},
 };
 use reader::StepReader;
@@ -56,12 +59,21 @@ pub enum Rank {
     Joined,
 }
 
+/// The member on the stage, and its close-up if one is open.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct OpenedMember {
+    pub member: MachineId,
+    pub part: Option<Part>,
+}
+
 impl Step {
     /// Returns true if it gets a sentence and time of its own, while this member is open.
-    pub fn is_told(&self, opened: Option<MachineId>) -> bool {
+    pub fn is_told(&self, opened: Option<OpenedMember>) -> bool {
+        let is_visible = self.kind.is_visible_in(opened.and_then(|it| it.part));
         match self.rank {
-            Rank::Action | Rank::Main => true,
-            Rank::Inner => opened == Some(self.member),
+            Rank::Action => true,
+            Rank::Main => is_visible,
+            Rank::Inner => is_visible && opened.is_some_and(|it| it.member == self.member),
             Rank::Joined => false,
         }
     }
@@ -76,6 +88,9 @@ pub struct Steps {
     elections: Vec<usize>,
     /// The same for all steps that aren't joined. A load can put thousands of joined ones in between.
     heads: Vec<usize>,
+    pub leases: leases::LeaseLog,
+    /// The moments in which a member has decided a transaction.
+    pub txn_moments: Vec<MomentId>,
     reader: StepReader,
     forecast: OnceCell<Forecast>,
 }
@@ -102,7 +117,16 @@ impl Steps {
 
         let known = self.recorded.len();
         for moment in &timeline.moments()[self.reader.next_moment as usize..] {
+            let (id, earlier) = (self.reader.next_moment, self.recorded.len());
             self.reader.read(timeline, moment, &mut self.recorded);
+            self.leases.read(id, moment, &self.recorded[earlier..]);
+            if moment
+                .traces
+                .iter()
+                .any(|it| matches!(of_server(it), Some(Trace::Apply(Apply::TxnDecided { .. }))))
+            {
+                self.txn_moments.push(id);
+            }
         }
 
         for (at, step) in self.recorded.iter().enumerate().skip(known) {
@@ -152,7 +176,7 @@ impl Steps {
     pub fn told_up_to(
         &self,
         moment: MomentId,
-        opened: Option<MachineId>,
+        opened: Option<OpenedMember>,
     ) -> impl Iterator<Item = &Step> {
         let count = self.heads.partition_point(|at| self.recorded[*at].moment <= moment);
         self.heads[..count]
@@ -165,7 +189,7 @@ impl Steps {
     pub fn told_after(
         &self,
         moment: MomentId,
-        opened: Option<MachineId>,
+        opened: Option<OpenedMember>,
     ) -> impl Iterator<Item = &Step> {
         let count = self.heads.partition_point(|at| self.recorded[*at].moment <= moment);
         self.heads[count..]

@@ -10,7 +10,7 @@ use engine::{
         raft::{self, trace::Proposal},
         server::{
             self,
-            trace::{Apply, Snapshot},
+            trace::{Apply, Database, Snapshot},
         },
         wal,
     },
@@ -112,7 +112,13 @@ impl StepReader {
         match step.kind {
             Elected { .. } | Answered { .. } | Failed { client: TERMINAL } => Some(Rank::Main),
             Sent { .. } => Some(Rank::Joined),
-            Synced { .. } | Flushed { .. } => Some(Rank::Inner),
+            Synced { .. } | Flushed { .. } | Defragmenting | Defragmented { .. } => {
+                Some(Rank::Inner)
+            }
+            PagesCopied | MetaSwitched { .. } if self.request.is_brief() => None,
+            PagesCopied | MetaSwitched { .. } | LeaseRenewed => {
+                own.is_none().then_some(Rank::Inner)
+            }
             Forwarded | Appended { .. } | Committed { .. } if self.request.is_brief() => {
                 Some(Rank::Joined)
             }
@@ -177,7 +183,20 @@ impl StepReader {
                 Mvcc(mvcc::Trace::CompactionScheduled { revision, .. }) => {
                     add(StepKind::Compacted { revision })
                 }
+                Lease(lease::Trace::Renewed { .. }) => add(StepKind::LeaseRenewed),
+                server::Trace::Database(Database::DefragStarted { .. }) => {
+                    add(StepKind::Defragmenting)
+                }
                 Wal(wal::Trace::Cut { .. }) => add(StepKind::SegmentCut),
+                server::Trace::Database(Database::BatchCommitting { pages: 1.., .. }) => {
+                    add(StepKind::PagesCopied)
+                }
+                server::Trace::Database(Database::BatchCommitted { txid, .. }) => {
+                    add(StepKind::MetaSwitched { txid })
+                }
+                server::Trace::Database(Database::DefragFinished {
+                    before: (old_size, _), ..
+                }) => add(StepKind::Defragmented { old_size }),
                 server::Trace::Snapshot(Snapshot::SnapshotSending { to, index, .. }) => {
                     add(StepKind::SnapshotSent { to, index });
                 }

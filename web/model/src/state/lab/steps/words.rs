@@ -395,6 +395,31 @@ impl Step {
                 text!("{} drops the history before revision {}.", member, revision),
                 text!("Each key keeps the value that it had at that revision, and all later ones."),
             ],
+            LeaseRenewed => [
+                text!("kept alive"),
+                text!("{} gives a lease its whole time again.", member),
+                text!("A keepalive doesn't go through the log."),
+            ],
+            PagesCopied => [
+                text!("pages copied"),
+                text!("{} copies the pages that change.", member),
+                text!("The old tree stays as it is."),
+            ],
+            MetaSwitched { txid } => [
+                text!("switched"),
+                text!("A meta page points to the new tree."),
+                text!("Transaction {} is now the database.", txid),
+            ],
+            Defragmenting => [
+                text!("copying"),
+                text!("{} begins to defragment its file.", member),
+                text!("It applies no entries meanwhile."),
+            ],
+            Defragmented { .. } => [
+                text!("new file"),
+                text!("{} has copied its rows to a new file.", member),
+                text!("The free pages weren't copied."),
+            ],
             SegmentCut => [
                 text!("new segment"),
                 text!("{} begins a new segment of its WAL.", member),

@@ -1,0 +1,227 @@
+//! The cards of the batch and the database. A revision's row waits in the batch, and sinks into the
+//! file in its own column.
+
+pub(super) mod closeup;
+mod file;
+mod table;
+
+use super::{
+    Drawing,
+    layout::{Heights, rows_frame},
+};
+use crate::views::pictures::parts::{blue_if, origin_of_revision};
+use model::{
+    present::pictures::{
+        inside::backend::{Backend, Tile},
+        parts::staging::CardId,
+        rows::Blank,
+    },
+    scene::{
+        Anchor, Beat, Element, Gauge, Hue, Inner, Origin, Rect, Scale, Scene, Style, Text, Theme,
+        Tone,
+    },
+    text::measure::count,
+};
+
+pub(super) fn batch_heights(theme: &Theme, is_subject: bool) -> Heights {
+    let line = theme.chip_pitch();
+    Heights { compact: line, usual: if is_subject { theme.tile_height } else { line } }
+}
+
+pub(super) fn heights(theme: &Theme, has_footer: bool) -> Heights {
+    let compact = theme.tile_height;
+    Heights { compact, usual: compact + if has_footer { theme.chip_pitch() } else { 0 } }
+}
+
+impl Drawing<'_> {
+    pub(super) fn batch_facts(&self) -> Result<Vec<String>, Blank> {
+        let text = &self.painter.words.inside;
+        let backend = self.inside.backend.as_ref().map_err(|blank| *blank)?;
+        Ok(match backend.batch.iter().map(|tile| tile.count).sum::<Option<usize>>() {
+            Some(0) if backend.leases_in_batch == 0 => vec![text.no_rows.into()],
+            Some(rows) => vec![text.rows(rows + backend.leases_in_batch), text.readable.into()],
+            None => vec![text.many_rows.into(), text.readable.into()],
+        })
+    }
+
+    pub(super) fn database_facts(&self) -> Result<Vec<String>, Blank> {
+        let backend = self.inside.backend.as_ref().map_err(|blank| *blank)?;
+        Ok(vec![self.painter.words.inside.up_to(backend.index)])
+    }
+
+    pub(super) fn batch(&self, scene: &mut Scene, body: Rect) {
+        let Ok(backend) = &self.inside.backend else { return };
+        let line = body.with_height(body.height().min(self.theme.tile_height));
+        for tile in &backend.batch {
+            scene.add(self.tile(CardId::Batch, tile, line));
+        }
+
+        if backend.batch.is_empty() && backend.leases_in_batch > 0 {
+            scene.add(self.lease_rows(CardId::Batch, backend.leases_in_batch, line));
+        } else if backend.batch.is_empty() {
+            self.purpose(scene, CardId::Batch, body);
+        }
+    }
+
+    pub(super) fn database(&self, scene: &mut Scene, body: Rect) {
+        let theme = &self.theme;
+        let Ok(backend) = &self.inside.backend else { return };
+        let (line, footer) = self.tiles_and_footer(body, theme.tile_height, theme.tile_height);
+        for tile in &backend.file {
+            scene.add(self.tile(CardId::Database, tile, line));
+        }
+        self.line_name(
+            scene,
+            Inner::RowsName,
+            self.painter.words.inside.row_name,
+            self.row_scale(body),
+            line,
+        );
+        let used = backend.file.last().map_or(0, |tile| tile.piece.column + 1);
+        self.vacant_columns(scene, CardId::Database, self.row_scale(body), used, line);
+
+        let Some(mut footer) = footer else { return };
+        if backend.leases_in_file > 0 && self.rows.focus.lease.is_some() {
+            let rows = self.lease_rows(CardId::Database, backend.leases_in_file, footer);
+            footer.right = rows.rect.left - theme.padding;
+            scene.add(rows);
+        }
+        if backend.file.is_empty() {
+            self.purpose(scene, CardId::Database, footer);
+        } else if self.cues.database.shows_pages {
+            self.pages(scene, backend, footer);
+        }
+    }
+
+    fn row_scale(&self, body: Rect) -> Scale<'_> {
+        self.revisions_in(rows_frame(self.hints, &self.halves.column_theme, body))
+    }
+
+    fn tile(&self, card_id: CardId, tile: &Tile, line: Rect) -> Element {
+        let piece = tile.piece;
+        let rect = self.painter.in_column(self.row_scale(line).piece(piece, line));
+
+        let is_followed = self.cues.database.lights_your_row
+            && !piece.is_folded
+            && self.rows.followed_revision_at(self.inside.member) == Some(piece.to);
+        let style = match tile.count {
+            Some(0) => Style::Hollow,
+            _ if card_id == CardId::Batch => Style::Dashed,
+            _ if tile.is_doomed => Style::Wash,
+            _ if is_followed => Style::Solid,
+            _ if piece.is_folded => Style::Folded,
+            _ => Style::Band,
+        };
+
+        let inner =
+            if piece.is_folded { Inner::Rows { from: piece.from } } else { Inner::Row(piece.to) };
+        let mut lines = self.tile_lines(tile, rect);
+        if tile.is_doomed || is_followed {
+            lines = lines.into_iter().map(|line| line.tone(Tone::Hue)).collect();
+        }
+        let element = self.theme.tile(self.id(inner), &lines, style, rect);
+        let element = element.aliases(tile.rows.iter().flat_map(|(_, label)| label.aliases()));
+        // a database from the leader comes before the key index that is built from it
+        let beat = if self.cues.database.is_from_leader { Beat::Send } else { Beat::Apply };
+        let hue = if tile.is_doomed { Hue::Alarm } else { blue_if(is_followed) };
+        element
+            .hue(hue)
+            .origin(origin_of_revision(self.row, piece.to))
+            .beat(beat)
+            .changes(Beat::Notify)
+    }
+
+    /// Returns a row's revision, its key and its value. With less room, the key goes first.
+    fn tile_lines(&self, tile: &Tile, rect: Rect) -> Vec<Text> {
+        let (painter, theme, text) = (&self.painter, &self.theme, &self.painter.words.inside);
+        let width = rect.width() - theme.gap;
+        let room = (rect.height() / theme.line_height).max(1) as usize;
+        let range = painter.range(tile.piece.from, tile.piece.to, width);
+        let revision = theme
+            .fit(
+                [
+                    Text::literal("revision") + range.clone(),
+                    Text::literal("rev") + range.clone(),
+                    range,
+                ],
+                width,
+            )
+            .tone(Tone::Muted);
+
+        let mut lines = match (&tile.rows[..], tile.count) {
+            (_, Some(0)) => vec![revision, theme.fit([Text::note(text.gone)], width)],
+            ([(_, label)], _) => {
+                let [key, action] = painter.label_lines(label, i32::MAX);
+                vec![
+                    revision,
+                    theme.fit(
+                        [
+                            key + action,
+                            painter.label_word(label, width).bold(),
+                            painter.label_word(label, width),
+                        ],
+                        width,
+                    ),
+                ]
+            }
+            // the rows of a transaction differ in their sub revisions
+            (rows, Some(count)) if rows.len() == count && count <= room => {
+                let lines = rows.iter().map(|(sub, label)| {
+                    let number =
+                        Text::literal(format!("{}.{sub}", tile.piece.to)).tone(Tone::Muted);
+                    let keys = label.key.iter().flat_map(|key| painter.key_wordings(key));
+                    theme.fit(keys.map(|key| number.clone() + key).chain([number.clone()]), width)
+                });
+                lines.collect()
+            }
+            (_, Some(rows)) => vec![
+                revision,
+                theme.fit([Text::words(text.rows(rows)), Text::literal(count(rows as i64))], width),
+            ],
+            (_, None) => {
+                vec![revision, theme.fit([Text::words(text.many_rows), Text::literal("…")], width)]
+            }
+        };
+        lines.split_off(lines.len().saturating_sub(room))
+    }
+
+    /// Leases have rows too, but no revisions.
+    fn lease_rows(&self, card_id: CardId, count: usize, line: Rect) -> Element {
+        let followed = self.rows.focus.lease;
+        let (style, source) = if card_id == CardId::Batch {
+            (Style::Dashed, Inner::Lease(followed.unwrap_or_default()))
+        } else {
+            (Style::Band, Inner::LeaseRows(CardId::Batch))
+        };
+        let text = Text::literal(format!("lease ×{count}"));
+        let rows =
+            self.theme.chip(self.id(Inner::LeaseRows(card_id)), text, style, line, Anchor::End);
+        rows.hue(blue_if(followed.is_some()))
+            .origin(Origin::Copy(self.id(source)))
+            .beat(Beat::Store)
+    }
+
+    fn pages(&self, scene: &mut Scene, backend: &Backend, mut line: Rect) {
+        let theme = &self.theme;
+        let Backend { used_pages, free_pages, .. } = *backend;
+        let text = theme.fit(
+            [Text::note(self.painter.words.inside.pages_used(used_pages, free_pages))],
+            line.width(),
+        );
+        if text.is_empty() {
+            return;
+        }
+        scene.add(
+            theme.label(self.id(Inner::Pages), &text, line, Anchor::Start).changes(Beat::Notify),
+        );
+        line.take_left(theme.width(&text) + theme.padding);
+        self.painter.gauge(
+            scene,
+            self.inside.member,
+            Gauge::Pages,
+            line,
+            used_pages,
+            used_pages + free_pages,
+        );
+    }
+}

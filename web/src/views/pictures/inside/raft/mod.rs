@@ -1,0 +1,163 @@
+//! The cards of the requests and of Raft's log.
+
+pub(super) mod closeup;
+mod node;
+pub mod table;
+
+use super::{
+    Drawing,
+    layout::{CardFrames, Detail, Heights},
+};
+use crate::views::pictures::parts::{FOLD_WIDTH, TallyBox};
+use model::{
+    present::{
+        cluster::tally::Topic,
+        pictures::{
+            parts::staging::CardId,
+            rows::{Blank, request::Progress},
+        },
+    },
+    scene::{Anchor, Axis, Point, Rect, Scale, Scene, Theme},
+    state::ui::options::Half,
+};
+
+/// The columns that the shortest log needs.
+const FOLD_AND_ENTRY: usize = 2;
+
+pub(super) fn requests_heights(theme: &Theme) -> Heights {
+    Heights { compact: theme.chip_pitch(), usual: theme.request_height + theme.padding }
+}
+
+pub(super) fn log_heights(theme: &Theme) -> Heights {
+    let compact = theme.axis_height() + theme.tile_height + theme.padding;
+    Heights { compact, usual: theme.request_height + compact + theme.chip_pitch() }
+}
+
+impl Drawing<'_> {
+    pub(super) fn request_facts(&self) -> Vec<String> {
+        let text = &self.painter.words.inside;
+        match self.rows.waiting_at(self.row) {
+            0 => vec![text.none_waiting.into()],
+            count => vec![text.requests_waiting(count)],
+        }
+    }
+
+    pub(super) fn log_facts(&self) -> Result<Vec<String>, Blank> {
+        let text = &self.painter.words.inside;
+        let log = self.row.log.as_ref().map_err(|blank| *blank)?;
+        Ok([text.committed_to(log.committed)]
+            .into_iter()
+            .chain(log.applied.map(|it| text.applied_to(it)))
+            .collect())
+    }
+
+    pub(super) fn requests(&self, scene: &mut Scene, frames: &CardFrames) {
+        let here = self.rows.requests().filter(|it| {
+            it.member == self.inside.member
+                && (it.has_arrived || matches!(it.progress, Progress::Sent(_)))
+        });
+        let mut requests: Vec<_> = here.collect();
+        let is_summary = frames.detail == Detail::Summary;
+        if requests.is_empty() && !is_summary {
+            return self.purpose(scene, CardId::Requests, frames.body);
+        }
+
+        let mut line = frames.body.with_height(frames.body.height().min(self.theme.request_height));
+        if is_summary {
+            requests.truncate(1);
+            line = line.translate(Point { x: 0, y: frames.body.top - line.top });
+            if line.height() < self.theme.chip_height {
+                line = self.summary_frame(frames);
+            }
+        }
+
+        let width = line.width() / requests.len().max(1) as i32;
+        for request in requests {
+            let frame = self.painter.in_column(line.take_left(width));
+            let mut card = self.painter.request(request, self.rows.script.as_ref(), frame);
+            if frame.intersects(frames.title) {
+                card.rect = frame.align(card.rect.width(), frame.height(), Anchor::End);
+            }
+            let start = self.hints.origin_of(request, line.center_y());
+            self.painter.deliver(scene, self.rows, request, card, start);
+        }
+    }
+
+    /// Draws the log. With room, it has its tally above it and captions below it.
+    pub(super) fn log(&self, scene: &mut Scene, body: Rect) {
+        let (painter, theme) = (&self.painter, &self.theme);
+        let scale = self.index_scale(body);
+        let axis = theme.axis_height();
+        let least = log_heights(theme).compact;
+        let tally_heights =
+            [theme.request_height + theme.padding, theme.button_height + theme.padding];
+        // a story only needs the tally while its entry is on its way
+        let is_wanted = !self.cues.has_one_subject
+            || !self.halves.shows_segments
+                && self.halves.subjects.iter().all(|it| it.half() == Half::Log);
+        let tally_height = tally_heights
+            .into_iter()
+            .find(|it| is_wanted && least + it <= body.height())
+            .unwrap_or(0);
+
+        let mut block =
+            body.with_height(body.height().min(least + tally_height + theme.line_height));
+        if tally_height > 0 {
+            self.above_log(scene, scale, block.take_top(tally_height - theme.padding));
+            block.take_top(theme.padding);
+        }
+        painter.axis(scene, self.rows, Axis::Index, scale, block.take_top(axis));
+
+        let entries = block.take_top(theme.tile_height);
+        painter.log(scene, self.rows, self.row, scale, entries);
+        self.vacant_columns(scene, CardId::Log, scale, scale.columns.len(), entries);
+
+        block.take_top(theme.padding);
+        if block.height() < theme.line_height {
+            return;
+        }
+        if self.row.log.as_ref().is_ok_and(|log| log.last == log.setup_end) {
+            self.purpose(scene, CardId::Log, block.translate(Point { x: 0, y: theme.gap }));
+        } else {
+            painter.log_captions(scene, self.rows, self.row, scale, block);
+        }
+    }
+
+    /// The log and the WAL have the same columns, whatever their type sizes are.
+    pub(super) fn index_scale(&self, body: Rect) -> Scale<'_> {
+        let (used, most) = (self.rows.indexes.len(), self.halves.capacity.indexes);
+        // a story's entry stands at the end, where the arrow to the store begins
+        let capacity = if self.cues.has_one_subject {
+            used.max(FOLD_AND_ENTRY)
+        } else {
+            self.hints.reserved(used, most)
+        };
+        let fold_width =
+            if capacity < most { body.width() } else { self.halves.column_theme.px(FOLD_WIDTH) };
+        Scale::new(&self.rows.indexes, capacity, body).with_fold_width(fold_width)
+    }
+
+    fn above_log(&self, scene: &mut Scene, scale: Scale, line: Rect) {
+        let flag = self.rows.request.as_ref().and_then(|request| request.flag);
+        if let Some(tally) = &self.row.tally {
+            let is_write = matches!(tally.topic, Topic::OnDisk | Topic::Confirmed);
+            let index = if is_write { self.rows.focus.index } else { None };
+            let entry_x =
+                index.and_then(|index| scale.around(index as i64, line)).map(Rect::center_x);
+            self.painter.tally(
+                scene,
+                TallyBox { entry_x, ..TallyBox::new(tally, self.row.member.term) },
+                line,
+                Anchor::Start,
+            );
+        } else if let Some(flag) = flag.filter(|flag| flag.member == self.inside.member) {
+            let mut cloth = self.painter.flag(flag, line);
+            let right = scale.start_of(flag.index as i64 + 1);
+            cloth.rect = cloth
+                .rect
+                .translate(Point { x: right - line.right, y: line.bottom - cloth.rect.bottom })
+                .clamp_x(line);
+            scene.add(cloth);
+        }
+    }
+}

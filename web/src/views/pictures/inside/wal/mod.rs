@@ -1,0 +1,135 @@
+//! The card of the WAL: its records below their entries.
+
+pub(super) mod closeup;
+mod fields;
+mod segments;
+mod table;
+
+use super::{Drawing, layout::Heights};
+use engine::base::Index;
+use model::{
+    present::pictures::{
+        inside::wal::Wal,
+        parts::staging::CardId,
+        rows::{
+            Blank,
+            log::{Entry, Safety},
+        },
+    },
+    scene::{
+        Anchor, Beat, Element, ElementKind, Gauge, Inner, Origin, Rect, Scene, Style, Text, Theme,
+        Tone,
+    },
+};
+
+pub(super) fn heights(theme: &Theme, is_subject: bool, shows_segments: bool) -> Heights {
+    let (line, tile) = (theme.chip_pitch(), theme.tile_height);
+    if shows_segments {
+        let frame = segments::segment_frame_height(theme);
+        return Heights { compact: frame + theme.line_height, usual: frame + tile + line };
+    }
+    Heights { compact: line, usual: line + if is_subject { tile } else { line } }
+}
+
+impl Drawing<'_> {
+    pub(super) fn wal_facts(&self) -> Result<Vec<String>, Blank> {
+        let (words, text) = (self.painter.words, &self.painter.words.inside);
+        let wal = self.inside.wal.as_ref().map_err(|blank| *blank)?;
+        let syncing = (wal.written > wal.synced).then(|| text.syncing(wal.written));
+        let slow = self.row.has_slow_disk.then(|| words.rows.slow_disk.into());
+        let snapshot = self.inside.snapshot.map(|it| text.snapshot_at(it));
+        Ok([syncing, Some(text.up_to(wal.synced)), slow, snapshot].into_iter().flatten().collect())
+    }
+
+    pub(super) fn wal(&self, scene: &mut Scene, body: Rect) {
+        let Ok(wal) = &self.inside.wal else { return };
+        if self.halves.shows_segments {
+            return self.segments(scene, wal, body);
+        }
+
+        // the log above says it all, unless it's gone or the WAL is the subject
+        let is_subject = self.halves.subjects.contains(&CardId::Wal) || !self.inside.is_running;
+        let height = if is_subject { self.theme.tile_height } else { self.theme.button_height };
+        let (line, footer) = self.tiles_and_footer(body, self.theme.chip_height, height);
+        let scale = self.index_scale(body);
+        for (piece, entry) in &wal.records {
+            let rect = self.painter.in_column(scale.piece(*piece, line));
+            scene.add(match entry {
+                Some(entry) => self.record(wal, entry, rect),
+                None => self.records(wal, piece.from as Index, piece.to as Index, rect),
+            });
+        }
+        let used = wal.records.last().map_or(0, |(piece, _)| piece.column + 1);
+        self.vacant_columns(scene, CardId::Wal, scale, used, line);
+
+        let (Some(mut footer), Some(newest)) = (footer, wal.segments.last()) else { return };
+        if self.cues.wal.shows_snapshot {
+            return self.snapshot(scene, footer);
+        }
+        if self.cues.has_one_subject && !is_subject {
+            return;
+        }
+        let text = &self.painter.words.inside;
+        let name = Text::note(format!(
+            "{} · {}",
+            text.segment(newest.seq),
+            text.filled(wal.percent_full(newest))
+        ));
+        let name = self.theme.fit([name], footer.width());
+        let label =
+            self.theme.label(self.id(Inner::Segment(newest.seq)), &name, footer, Anchor::Start);
+        footer.left = label.rect.right + self.theme.padding;
+        scene.add(label.aliases([newest.file_name()]));
+        self.painter.gauge(
+            scene,
+            self.inside.member,
+            Gauge::Segment(newest.seq),
+            footer,
+            newest.bytes,
+            wal.segment_bytes,
+        );
+    }
+
+    /// Divides a body into a line of tiles with a height between two limits, and a line of text if
+    /// that fits too.
+    pub(super) fn tiles_and_footer(
+        &self,
+        body: Rect,
+        min_height: i32,
+        max_height: i32,
+    ) -> (Rect, Option<Rect>) {
+        let footer = self.theme.chip_pitch();
+        if body.height() < min_height + footer {
+            return (body.with_height(body.height().min(max_height)), None);
+        }
+        let mut block = body.with_height(body.height().min(max_height + footer));
+        let footer = block.take_bottom(self.theme.chip_height);
+        block.take_bottom(self.theme.gap);
+        (block, Some(footer))
+    }
+
+    fn record(&self, wal: &Wal, entry: &Entry, rect: Rect) -> Element {
+        let Entry { index, term, .. } = *entry;
+        let is_committed = self.row.log.as_ref().is_ok_and(|log| index <= log.committed);
+        let safety = if index > wal.synced {
+            Safety::NotOnDisk
+        } else if is_committed {
+            Safety::Committed
+        } else {
+            Safety::Stored
+        };
+        // a leader sends and writes at once, but a follower has to get the entry first
+        let is_leader = self.row.member.lead.machine == Some(self.inside.member);
+        let record =
+            self.painter.entry(self.id(Inner::Record { index, term }), entry, safety, rect);
+        record
+            .origin(Origin::Copy(ElementKind::Entry { index, term }.of(self.inside.member)))
+            .beat(if is_leader { Beat::Send } else { Beat::Replace })
+    }
+
+    fn records(&self, wal: &Wal, from: Index, to: Index, rect: Rect) -> Element {
+        let style = if to > wal.synced { Style::Dashed } else { Style::Folded };
+        let text = self.painter.range(from as i64, to as i64, rect.width()).tone(Tone::Muted);
+        self.theme.tile(self.id(Inner::Records { from }), &[text], style, rect)
+    }
+}

@@ -104,7 +104,20 @@ async fn figures_of_the_rows() -> Answer {
     // a browser that has just started is busy with its own work
     tokio::time::sleep(SETTLED).await;
     rows(&browser, &site, "rows", open_rows).await?;
-    rows(&browser, &site, "member", open_leader).await
+    rows(&browser, &site, "member", open_leader).await?;
+
+    // the large store is still there
+    let mut slowest_ms: f64 = 0.0;
+    for part in e2e::level::PARTS {
+        let (action, element) = (
+            format!("location.hash = 'inside=n1.{part}'"),
+            format!("[data-close-up={part}] .scene text"),
+        );
+        tokio::time::sleep(SETTLED).await;
+        slowest_ms = slowest_ms.max(until_painted(&browser, &action, &element).await?);
+    }
+    println!("close_up_open_100000_keys: {slowest_ms:.0} ms");
+    Ok(())
 }
 
 async fn rows(
@@ -215,9 +228,15 @@ async fn open_leader(browser: &Browser) -> Answer<f64> {
 /// Presses a key on the ring, and returns the milliseconds until an element is painted.
 async fn open(browser: &Browser, key: &str, element: &str) -> Answer<f64> {
     browser.until("!!document.querySelector('.middle .member.leader')").await?;
+    let press = format!(
+        "document.body.dispatchEvent(new KeyboardEvent('keydown', {{ key: {key}, bubbles: true }}))"
+    );
+    until_painted(browser, &press, element).await
+}
+
+async fn until_painted(browser: &Browser, action: &str, element: &str) -> Answer<f64> {
     let open = format!(
-        "new Promise(done => {{ const begun = performance.now();
-        document.body.dispatchEvent(new KeyboardEvent('keydown', {{ key: {key}, bubbles: true }}));
+        "new Promise(done => {{ const begun = performance.now(); {action};
         const look = () => document.querySelector('{element}')
             ? setTimeout(() => done(performance.now() - begun)) : requestAnimationFrame(look);
         requestAnimationFrame(look); }})"

@@ -128,13 +128,13 @@ fn is_true_of_server(
 
 /// Returns how many pages a member's last commit has written.
 fn last_commit(timeline: &Timeline, machine: &Machine) -> Option<u64> {
-    let begins_commit = |it: &engine::sim::Trace| {
+    let writes_meta = |it: &engine::sim::Trace| {
         it.member == machine.id
-            && matches!(it.what, What::Server(Trace::Database(Database::BatchCommitting { .. })))
+            && matches!(it.what, What::Server(Trace::Database(Database::MetaWriting { .. })))
     };
     let began = timeline.moments()[..=timeline.cursor() as usize]
         .iter()
-        .rposition(|it| it.traces.iter().any(begins_commit))?;
+        .rposition(|it| it.traces.iter().any(writes_meta))?;
     let world = timeline.world_at(began.try_into().ok()?);
     let commit = world.machine(machine.id)?.server.as_ref()?.commits().current()?;
     Some(commit.written.pages.iter().map(|(_, bytes)| bytes.len().div_ceil(4096) as u64).sum())

@@ -64,7 +64,9 @@ impl Visitor {
             self.tab.wait(200.0);
             let picture = self.picture();
             assert_eq!(faults(&picture.scene), [""; 0]);
-            if wanted.iter().all(|text| texts(&picture).iter().any(|it| it.contains(text))) {
+            if wanted.iter().all(|text| {
+                texts(&picture).iter().any(|it| it.contains(text) && !it.starts_with("$ "))
+            }) {
                 return;
             }
         }
@@ -122,7 +124,7 @@ fn only_a_defragmentation_shrinks_the_file() {
 #[test]
 fn a_watcher_catches_up_and_then_becomes_a_victim() {
     let mut visitor = Visitor::open(Part::Watchers);
-    visitor.click(Write, &["cat"]);
+    visitor.click(Write, &["How pet finds"]);
     visitor.click(WatchPast, &["has to read the database from 2 on"]);
     visitor.sees(&["has caught up", "✓"]);
     visitor.click(StopReading, &["not reading"]);

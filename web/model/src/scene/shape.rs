@@ -97,7 +97,7 @@ impl Shape {
                     (-x, -y),
                     (0.0, -y),
                 ];
-                Polyline(points.map(|(x, y)| PointF { x, y }).into()).rounded_path(corner / 2.0)
+                Polyline(points.map(|(x, y)| PointF { x, y }).into()).rounded_path(corner / 3.0)
                     + "Z"
             }
             Shape::Connector(ref points) => connector(points),

@@ -126,7 +126,7 @@ impl Cue {
             Confirming { .. } | Appended { .. } | Notified { .. } => {
                 CueKind::Messages(ROUND_TRIP_MS, ROUND_TRIP_MS)
             }
-            Proposed => CueKind::Messages(LONG_MS, LONG_MS),
+            Proposed | Defragmenting => CueKind::Messages(LONG_MS, LONG_MS),
             Answered { .. } | Failed { .. } | Follows { .. } | Mismatch { .. } => {
                 CueKind::Messages(2.0 * BRIEF_MS, LONG_MS)
             }

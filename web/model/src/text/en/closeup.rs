@@ -297,7 +297,6 @@ words! {
         freed: "freed";
         given_back(size: &str): "{size} given back";
         file_replaced: "The new file has taken the place of the old one.";
-        compaction_frees: "A compaction never shrinks the file. The pages that it frees count as in use until the next commit.";
         defrag_copies: "A defragmentation copies the rows to a new file.";
         revisions: "revisions";
         piling_up(n: usize): { 1 => "{n} response waits for its client", _ => "{n} responses wait for its client" };
@@ -321,8 +320,9 @@ words! {
         heartbeat_timer: "Heartbeat timer";
         have_entry(index: Index): "with entry {index}";
         gets_rows(n: usize): { 1 => "gets a copy of the {n} row that is left", _ => "gets copies of the {n} rows" };
-        compaction_removes: "A compaction searches the pages with rows, and deletes the old revisions.";
         nodes(n: usize): { 1 => "more keys", _ => "{n} more subtrees" };
         copied_pages(n: usize): { 1 => "The last commit wrote {n} new page.", _ => "The last commit wrote {n} new pages." };
+        compaction_removes: "A compaction deletes the rows of old revisions.";
+        compaction_frees: "The file hasn’t shrunk. Freed pages count as in use until the next commit.";
     }
 }

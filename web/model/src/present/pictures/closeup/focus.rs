@@ -155,15 +155,17 @@ fn cause(lab: &Lab) -> Option<String> {
     if !is_playing || timeline.now().since(act.at) > CAUSE_SPAN {
         return None;
     }
-    // the commands of a loop would only flicker
-    if recent_acts(timeline).nth(2).is_some_and(|it| it.at == act.at) {
-        return None;
-    }
     let command = print::readable(&act.action);
-    Some(
-        Vec::from_iter(command.split(' ').filter(|word| !word.starts_with("--endpoints=")))
-            .join(" "),
-    )
+    let mut words =
+        Vec::from_iter(command.split(' ').filter(|word| !word.starts_with("--endpoints=")));
+    // the values of a loop would only flicker
+    if recent_acts(timeline).nth(2).is_some_and(|it| it.at == act.at)
+        && matches!(act.action.request(), Some(Request::Put(_)))
+    {
+        words.pop();
+        words.push("…");
+    }
+    Some(words.join(" "))
 }
 
 /// Names the keys and values of a close-up beside the last keys that were used, so that a key has

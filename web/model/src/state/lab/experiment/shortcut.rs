@@ -143,7 +143,7 @@ impl Lab {
         let round =
             format!("for j in {{1..{each}}}; do {}; done; sleep {ROUND_SECONDS}", put("$i.$j"));
         let line = format!(
-            "{large}; for i in {{1..{FILLING_ROUNDS}}}; do {round}; done; sleep {ROUND_SECONDS}; {}",
+            "{large}; for i in {{1..{FILLING_ROUNDS}}}; do {round}; done; sleep {PAUSE_SECONDS}; {}",
             put("last")
         );
         self.type_line(FIRST, &line);
@@ -178,6 +178,8 @@ fn room_in_segment(world: &World, member: MachineId) -> Option<u64> {
 
 /// A buffer fills in a few rounds, which you can follow.
 const FILLING_ROUNDS: u64 = 4;
-const ROUND_SECONDS: &str = "0.04";
+const ROUND_SECONDS: &str = "0.05";
+/// The full buffer is seen for this long, before one more put finds no room in it.
+const PAUSE_SECONDS: &str = "0.1";
 /// More bytes than this would slow the page down.
 pub(super) const FILLED_MAX: u64 = 1_000_000;

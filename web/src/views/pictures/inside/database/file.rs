@@ -11,7 +11,7 @@ use model::{
         cluster,
         pictures::closeup::pages::{CrashState, Database, PageUse},
     },
-    scene::{Anchor, Beat, Element, Em, Hue, Layer, Point, Rect, Shape, Style, Text, Tone},
+    scene::{Anchor, Beat, CubicBezier, Element, Em, Hue, Layer, Rect, Shape, Style, Text, Tone},
     state::{lab::steps::StepKind, ui::options::Choice},
     text::size,
 };
@@ -83,11 +83,12 @@ pub(super) fn enlarged(out: &mut CloseUpBuilder, db: &Database, quota: Option<u6
             Text::words(text.gets_rows(rows)),
         ];
         let copy = out.tile("", &lines, Style::Dashed, scaled(out, db, new, below));
-        let arrow = vec![
-            Point { x: copy.rect.left + theme.margin, y: captions.bottom },
-            Point { x: copy.rect.left + theme.margin, y: below.top - theme.gap },
-        ];
-        out.add(out.line("copying", Shape::Connector(arrow), Style::Line).hue(Hue::You));
+        let source = file.column(db.pages.iter().position(has_rows).unwrap_or(0), db.pages.len());
+        let arrow = CubicBezier::vertical(
+            captions.with_x_of(source).center_bottom(),
+            copy.rect.expand(theme.gap).center_top(),
+        );
+        out.add(out.line("copying", Shape::Arrow(arrow), Style::Line).hue(Hue::You));
         return out.add(Element { id: out.id(Layer::Frames, "new file"), ..copy }.hue(Hue::You));
     } else if old_size > db.size {
         let shape = Shape::Box(theme.padding);
@@ -188,11 +189,14 @@ fn pages(out: &mut CloseUpBuilder, db: &Database, strip: Rect, captions: Rect, i
         let place = strip.column(at, boxes.len());
         let name = format!("file page {at}");
         let tile = out.tile(name, &number, style, place);
-        out.add(tile.hue(if style == Style::Wash {
-            Hue::Alarm
-        } else {
-            blue_if(style == Style::Outlined)
-        }));
+        out.add(
+            tile.hue(if style == Style::Wash {
+                Hue::Alarm
+            } else {
+                blue_if(style == Style::Outlined)
+            })
+            .changes(if is_large { Beat::Store } else { Beat::Room }),
+        );
     }
 
     name_uses(out, &boxes, strip, captions);

@@ -315,7 +315,7 @@ impl Plot<'_> {
                     to,
                 };
                 let name = format!("lift {id} {at}");
-                out.add(out.line(name, Shape::Arrow(lift), Style::Line).hue(hue));
+                out.add(out.line(name, Shape::DottedArrow(lift), Style::Line).hue(hue));
                 if let Some(end) = line.stretches[at - 1].points.last() {
                     let words = Text::words(text.left(&duration(*out.words, end.left)))
                         .bold()

@@ -252,7 +252,7 @@ impl<'a> Logs<'a> {
             let (style, mut word) = if from > peer.matched.max(sent) {
                 break;
             } else if from > peer.matched {
-                (Style::Dashed, Text::note(if from == peer.matched + 1 { text.sent } else { "" }))
+                (Style::Dashed, Text::note(text.sent))
             } else if column.is_fold() {
                 (Style::Folded, Text::default())
             } else {

@@ -221,6 +221,9 @@ fn jobs(out: &mut CloseUpBuilder, ready: &Ready, is_writing: bool, body: Rect) {
             None => (Text::note(text.nothing), Style::Hollow),
         };
         let name = format!("content {at}");
-        out.add(out.tile(name, &[content], style, tiles.column(at, count)).hue(blue_if(is_yours)));
+        out.add(
+            out.tile(name, &[content], style, tiles.column(at, count).shrink_x(out.theme.stroke))
+                .hue(blue_if(is_yours)),
+        );
     }
 }

@@ -106,14 +106,14 @@ pub fn draw(source: &Source, index: &mut WalIndex) -> CloseUp {
     out.finish(answer, more)
 }
 
-/// If your write fills a segment, that one stays in sight until the write is through.
+/// If your write fills a segment, that one stays in sight with your record.
 fn shown_segment(source: &Source, all: &[SegmentView]) -> Option<u64> {
     let focus = source.focus;
     let has_cut = focus
         .steps
         .iter()
         .any(|it| it.kind == StepKind::SegmentCut && it.member == source.machine.id);
-    if source.choice.of.is_some() || !(has_cut && focus.is_write() && focus.is_pending) {
+    if source.choice.of.is_some() || !(has_cut && focus.is_write()) {
         return source.choice.of;
     }
     all.iter().rfind(|it| it.index <= focus.last_index + 1).map(|it| it.seq)
@@ -230,9 +230,10 @@ fn files(out: &mut CloseUpBuilder, all: &[SegmentView], chosen: &SegmentView, li
         let lines =
             [words.closeup.next_file.into(), words.closeup.reserved(&bytes)].map(Text::note);
         let place = place(columns.len());
-        let tile = out.tile(path, &lines, Style::Hollow, place);
+        let tile = out.tile("next file", &lines, Style::Hollow, place);
         out.add(
             tile.shape(Shape::File(theme.line_height))
+                .changes(Beat::Answer)
                 .aliases([format!("{} {bytes}", &path[DIR.len()..])]),
         );
     }
@@ -302,8 +303,17 @@ fn file(
         .hue(hue)
         .classes(if is_chosen { "chosen" } else { "" })
         .aliases([last.file.clone(), format!("{} / {}", size(last.written), size(last.len))]);
-    out.choice(sheet, &last.file, Choice { of: next.and(Some(last.seq)), ..Choice::default() });
+    // a file fills before it closes, and closes before the next one begins
+    out.choice(
+        sheet.beat(Beat::Answer).changes(Beat::Notify),
+        &last.file,
+        Choice { of: next.and(Some(last.seq)), ..Choice::default() },
+    );
+    let drawn = out.result.scene.elements.len();
     out.gauge(Gauge::Segment(first.seq), bar, (percent, 100), hue);
+    for part in &mut out.result.scene.elements[drawn..] {
+        (part.beat, part.change) = (Beat::Answer, Beat::Room);
+    }
 }
 
 /// Draws the records with their checksums, and the rest of the file. Returns the place of the chosen one.
@@ -392,6 +402,7 @@ fn verdict(out: &mut CloseUpBuilder, slot: &Slot, cell: Rect, line: Rect) {
     let id = out.id(Layer::Losses, format!("verdict {}", slot.column.from));
     let beat = READING_BEATS
         [(cell.center_x() - line.left) as usize * READING_BEATS.len() / line.width() as usize];
+    let beat = if hue == Hue::Alarm { Beat::Notify } else { beat };
     let mark =
         out.theme.tile(id, &[Text::literal(sign).bold().tone(Tone::Hue)], Style::Outlined, rect);
     out.add(mark.shape(Shape::Round).hue(hue).beat(beat));

@@ -251,14 +251,15 @@ impl Lanes<'_> {
             .filter(|(_, it)| it.from <= self.server.store().revision())
         {
             let (cell, is_yours) = (self.cell(out, at, tiles), self.is_yours(out, at));
-            let number = out.painter.range(column.from, column.to, cell.width()).tone(Tone::Muted);
+            let last = column.to.min(self.server.store().revision());
+            let number = out.painter.range(column.from, last, cell.width()).tone(Tone::Muted);
             let own_name = format!("revision {}", column.from);
             out.add(out.label(own_name, [number], axis.with_x_of(cell), Anchor::Middle));
 
             let name = format!("change {}", column.from);
             let tile = match &self.rows[at][..] {
                 _ if column.is_fold() => {
-                    let count = column.to.min(self.server.store().revision()) - column.from + 1;
+                    let count = last - column.from + 1;
                     out.tile(
                         name,
                         &[

@@ -15,7 +15,7 @@ use model::{
         inside::watchers::is_watched,
         parts::label,
     },
-    scene::{Anchor, Beat, CubicBezier, Em, Hue, Rect, Shape, Style, Text, Tone},
+    scene::{Anchor, CubicBezier, Em, Hue, Rect, Shape, Style, Text, Tone},
     state::ui::options::Choice,
     text::measure::count,
 };
@@ -151,7 +151,7 @@ fn cells(
             let place = pointer.above(theme.line_height);
             out.add(out.label("pointer", wordings, place, Anchor::Middle).hue(hue));
         }
-        let tile = tile.beat(Beat::Answer).changes(Beat::Room);
+
         match watched {
             Watched::Key(key) if out.source.choice.is_expanded => out.choice(
                 tile,

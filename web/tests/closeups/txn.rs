@@ -34,6 +34,8 @@ fn each_condition_holds_only_once_for_any_key() {
 fn of_two_that_race_one_writes_and_the_other_changes_nothing() {
     let mut visitor = Visitor::open(Part::Txn);
     visitor.click(OfferKind::Race, &["Entry 13", "Entry 14", "not applied yet"]);
+    let picture = visitor.picture();
+    assert!(!texts(&picture).contains(&"SUCCESS"), "both are in the log before one is applied");
     visitor.sees(&[
         "SUCCESS",
         "FAILURE",

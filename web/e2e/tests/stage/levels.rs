@@ -11,9 +11,8 @@ use std::{cell::Cell, fs};
 
 /// The member and the tab that the stage shows, such as `n2 WAL`.
 const PLACE: &str = "(find => [
-    find('[data-open]')?.dataset.open ?? find('[data-picker=shown]')?.textContent,
-    (find('.summaries [aria-pressed=true] b')
-        ?? find('header :is(.switch [aria-pressed=true], h2:not(.switch))'))?.textContent,
+    find('[data-open]')?.dataset.open ?? find(':is([data-picker=shown], .member-menu .symbol)')?.textContent,
+    find('header :is(.switch [aria-pressed=true], h2:not(.switch))')?.textContent,
 ])(it => document.querySelector(`.middle ${it}`)).filter(Boolean).join(' ')";
 
 const PART_NAMES: [&str; PARTS.len()] =

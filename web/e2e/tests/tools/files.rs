@@ -130,7 +130,7 @@ async fn a_real_etcd_starts_from_an_exported_disk_and_the_page_opens_the_result(
     let pane = "document.querySelector('.part-picture')";
     for (part, shown) in [
         ("database", "textContent.includes('pages of 4 KiB')"),
-        ("wal", "querySelectorAll('[aria-label^=Record]').length > 3"),
+        ("wal", "querySelectorAll('[aria-label*=Record]').length > 3"),
         ("key-index", "textContent.includes('color')"),
     ] {
         show(&browser, part).await?;

@@ -61,9 +61,11 @@ async fn a_member_has_the_same_menu_in_every_view_and_a_double_click_opens_it() 
         go(&browser, address).await?;
         browser.tap(Hand::Mouse, &format!("{member}, .member-menu"), "").await?;
         browser.assert_in_sight(".popover button", "crash n2").await?;
-        menus.insert(
-            browser.eval("document.querySelector('.popover').textContent").await?.to_string(),
-        );
+        // a close-up adds two folded lists: the other members, and its part's stories
+        let common = "[...document.querySelectorAll('.popover details')].map(it => it.textContent)
+            .filter(list => /^(Another member|See it in a story)/.test(list))
+            .reduce((all, list) => all.replace(list, ''), document.querySelector('.popover').textContent)";
+        menus.insert(browser.eval(common).await?.to_string());
         browser.assert_no_barriers(address).await?;
         browser.press("Escape").await?;
         browser.until("!document.querySelector('.popover')").await?;

@@ -54,7 +54,8 @@ impl Plan {
         let timeline = lab.timeline();
         let steps =
             lab.steps().after(self.start).iter().take_while(|step| step.moment <= self.decisive);
-        let mut cues = Vec::from_iter(steps.filter(|step| step.is_told(None)).map(Cue::of));
+        let close_up = lab.viewing.opened.filter(|it| it.part.is_some());
+        let mut cues = Vec::from_iter(steps.filter(|step| step.is_told(close_up)).map(Cue::of));
         cues.retain(|cue| cue.at < time(timeline, self.decisive));
         cues.push(Cue::at(time(timeline, self.decisive)));
         cues.dedup_by_key(|cue| cue.at);

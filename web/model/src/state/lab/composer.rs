@@ -131,7 +131,13 @@ impl Composer {
                 let lease = self.lease.map(|lease| format!(" --lease={lease:x}"));
                 ("put".into(), vec![key, value()], lease.unwrap_or_default())
             }
-            Verb::Txn => return self.txn_command(timeline),
+            Verb::Txn => {
+                return self.txn_command(
+                    timeline,
+                    self.condition,
+                    self.condition == Condition::Race,
+                );
+            }
             Verb::Get if self.is_serializable => {
                 ("get".into(), vec![key], range + " --consistency=s")
             }
@@ -169,20 +175,28 @@ impl Composer {
         format!("for i in {{1..{}}}; do request c1 {numbered}; done; {line}", self.extra_puts)
     }
 
-    fn txn_command(&self, timeline: &Timeline) -> String {
+    /// Returns a transaction, after the same one from another client if it has a rival.
+    pub fn txn_command(
+        &self,
+        timeline: &Timeline,
+        condition: Condition,
+        has_rival: bool,
+    ) -> String {
         let key = self.key(timeline);
-        let compare = match (self.condition, mod_revision(timeline.world(), &key)) {
+        let compare = match (condition, mod_revision(timeline.world(), &key)) {
             (Condition::Missing, _) | (Condition::Race, 0) => ("create", 0),
             (Condition::Unchanged(revision), _) | (Condition::Race, revision) => ("mod", revision),
         };
         let flags = self.member.map(|member| format!(" --endpoints={member}")).unwrap_or_default();
-        let mut lines = fresh_values(timeline).map(|value| only_if(&key, compare, &value, &flags));
-
-        let first = lines.next().unwrap_or_default();
-        if self.condition != Condition::Race {
-            return first;
+        let mut values = fresh_values(timeline);
+        let own = only_if(&key, compare, &values.next().unwrap_or_default(), &flags);
+        if !has_rival {
+            return own;
         }
-        format!("c{}: {first}; {}", new_client(timeline.world()), lines.next().unwrap_or_default())
+
+        // `request` doesn't wait for its answer, so both are on their way at once
+        let rival = long_txn(&key, compare, &values.next().unwrap_or_default(), &flags);
+        format!("request c{} {rival}; {own}", new_client(timeline.world()))
     }
 
     /// Returns the keys to choose from. They're sorted, so that using one doesn't move it.
@@ -248,6 +262,10 @@ fn only_if(key: &Bytes, (target, revision): (&str, i64), value: &str, flags: &st
     }
 
     // the short form would take this key for one of its own words
+    long_txn(key, (target, revision), value, flags)
+}
+
+fn long_txn(key: &Bytes, (target, revision): (&str, i64), value: &str, flags: &str) -> String {
     let name = quote::go(key);
     let input =
         format!("{target}({name}) = \"{revision}\"\n\nput -- {name} {value}\n\nget -- {name}\n\n");

@@ -1,4 +1,4 @@
-//! A member's menu, which is the same in every view.
+//! A member's menu, which is the same in every view. A close-up adds the ways to another member and to its stories.
 
 use super::actions::{ActionButton, cut_direction, offer};
 use crate::{

@@ -108,7 +108,9 @@ pub(super) fn contents(element: &Element, pose: Pose) -> Vec<Tag> {
         tags.push(tag);
     }
     if !element.hint.is_empty() {
-        tags.push(Tag { text: element.hint.clone(), ..Tag::new("title") });
+        let gap =
+            if element.control.name().is_some() && !element.captions.is_empty() { " " } else { "" };
+        tags.push(Tag { text: format!("{gap}{}", element.hint), ..Tag::new("title") });
     }
     tags
 }

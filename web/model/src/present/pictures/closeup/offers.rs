@@ -19,11 +19,10 @@ use crate::{
     state::{
         lab::{
             Lab,
-            composer::{Composer, LeaseRequest, Verb, mod_revision},
+            composer::{Composer, Condition, LeaseRequest, Verb, mod_revision},
             experiment::Shortcut,
             survey::{
-                SLOW_FSYNC, has_slow_disk, is_removed, needs_login, new_client, reaches,
-                recent_acts, renewer,
+                SLOW_FSYNC, has_slow_disk, is_removed, needs_login, reaches, recent_acts, renewer,
             },
             wait::{LONGEST, leader},
         },
@@ -343,13 +342,8 @@ impl Offers<'_> {
 
     fn race(&self) -> Offer {
         let member = self.machine.id;
-        let attempt = |value| {
-            format!(
-                "only-if create lock = 0 then put lock {value} else get lock --endpoints={member}"
-            )
-        };
-        let race =
-            format!("c{}: {}; {}", new_client(self.world), attempt("web-1"), attempt("web-2"));
+        let request = Composer { key: Some("lock".into()), ..self.request(Verb::Txn) };
+        let race = request.txn_command(self.lab.timeline(), Condition::Missing, true);
         if mod_revision(self.world, &"lock".into()) == 0 {
             return command(OfferKind::Race, race);
         }

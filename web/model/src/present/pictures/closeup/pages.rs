@@ -124,6 +124,17 @@ pub enum PageUse {
 }
 
 impl Database {
+    /// Forgets the last commit once changes wait for the next one, which is then the subject.
+    pub fn before_next_commit(mut self) -> Database {
+        if let CrashState::Behind { .. } = self.state {
+            self.copied.clear();
+            for level in &mut self.levels {
+                level.replaces = None;
+            }
+        }
+        self
+    }
+
     pub fn use_of(&self, page: usize) -> PageUse {
         match self.pages[page].kind {
             _ if self.copied.contains(&(page as u64)) => PageUse::Written,

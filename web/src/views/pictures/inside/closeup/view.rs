@@ -100,12 +100,16 @@ pub fn stage(
 
 fn member_button(words: Words, member: &MemberView, on: &Callback<Msg>) -> Html {
     let circle = Rect::around(0, 0, CIRCLE, CIRCLE).expand(-1);
+    let (state, term) = (
+        state_word(words, member),
+        member.revision.map(|_| words.inside.term(member.term)).unwrap_or_default(),
+    );
     html! {
         <button class="quiet member-menu" aria-haspopup="dialog" title={words.stage.actions(&member.id.to_string())}
-            onclick={send(on, Msg::MemberMenu(Some(member.id)))}>
-            { symbol(&[body(member, circle, 0)], CIRCLE) }
-            <b>{ state_word(words, member) }</b>{ " " }
-            <span>{ member.revision.map(|_| words.inside.term(member.term)) }</span>
+            aria-label={format!("{} {state} {term}", member.id)} onclick={send(on, Msg::MemberMenu(Some(member.id)))}>
+            { symbol(&[body(member, circle, 0)], CIRCLE) }{ " " }
+            <b>{ state }</b>{ " " }
+            <span>{ &term }</span>
             { icon::chevron() }
         </button>
     }

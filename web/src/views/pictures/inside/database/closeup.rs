@@ -54,7 +54,8 @@ fn newest(rows: &[Row], count: usize) -> &[Row] {
 
 pub fn draw(source: &Source) -> CloseUp {
     let (words, text, theme) = (source.words, &source.words.closeup, source.theme);
-    let Some(db) = &Database::read(source.machine, source.choice) else {
+    let Some(db) = &Database::read(source.machine, source.choice).map(Database::before_next_commit)
+    else {
         return source.draw_empty(
             Part::Database,
             words.pages.none.into(),

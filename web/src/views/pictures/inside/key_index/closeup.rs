@@ -313,7 +313,10 @@ impl History<'_> {
         for (at, column) in self.columns.iter().enumerate() {
             began = began.or(self.read.changes_in(column).first().map(|_| column));
             let is_over = index.get(column.to).is_none();
+            let ends_gap =
+                self.columns.get(at + 1).is_none_or(|it| !self.read.changes_in(it).is_empty());
             if began.is_none()
+                && (ends_gap || column.has(self.read.at))
                 && (self.read.store.compact_revision()..=self.read.store.revision())
                     .contains(&column.from)
             {

@@ -167,7 +167,12 @@ fn cells(
         let lines = [Text::note(out.words.inside.empty)];
         out.add(out.tile(format!("no {name}"), &lines, Style::Hollow, line.take_left(width)));
     } else if items.len() > room {
-        out.note(format!("more {name}"), count((items.len() - room) as i64), line, Anchor::Start);
+        out.note(
+            format!("more {name}"),
+            count((items.len() - room) as i64),
+            line.row(0, 2),
+            Anchor::Start,
+        );
     }
 }
 

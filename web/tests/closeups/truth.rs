@@ -28,6 +28,9 @@ use model::{
 use std::collections::BTreeMap;
 use web::views::pictures::inside::closeup::CloseUp;
 
+/// The run in which a keepalive comes between two promotions of one moment.
+const RENEWED_AT_PROMOTION: u64 = 210;
+
 /// Returns the elements whose names begin with these words, each with the rest of its name.
 fn named<'a>(
     close_up: &'a CloseUp,
@@ -275,7 +278,7 @@ impl Checks {
 #[test]
 fn nothing_that_is_drawn_is_false_in_random_runs_with_faults() {
     let mut checks = Checks::default();
-    for number in 0..runs() {
+    for number in (0..runs()).chain([RENEWED_AT_PROMOTION]) {
         let mut rng = Rng::stream(number, "close-ups", 0);
         at_moments_of_run(number, |lab| {
             let world = lab.timeline().world();

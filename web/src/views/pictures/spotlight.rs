@@ -91,7 +91,7 @@ pub fn mark(words: Words, scene: &mut Scene, subjects: &[Subject], world: &World
 }
 
 fn glow(scene: &Scene, at: usize, element: &Element) -> Element {
-    let shape = if let Shape::Box(radius) = element.shape {
+    let shape = if let Shape::Box(radius) | Shape::File(radius) = element.shape {
         Shape::Box(radius + 2)
     } else if element.shape == Shape::Hatch {
         Shape::Box(2)

@@ -324,5 +324,6 @@ words! {
         copied_pages(n: usize): { 1 => "The last commit wrote {n} new page.", _ => "The last commit wrote {n} new pages." };
         compaction_removes: "A compaction deletes the rows of old revisions.";
         compaction_frees: "The file hasn’t shrunk. Freed pages count as in use until the next commit.";
+        real_segment_size: "each has 64 MB, as in etcd";
     }
 }

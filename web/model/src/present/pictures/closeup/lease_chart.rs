@@ -135,7 +135,8 @@ fn time_of(timeline: &Timeline, moment: MomentId) -> Time {
 fn window(timeline: &Timeline, log: &LeaseLog, lines: &[LeaseLine]) -> (Time, Time) {
     let ttls = || lines.iter().map(|line| line.ttl);
     let shortest = ttls().min().unwrap_or(1);
-    let unit = seconds(ttls().max().unwrap_or(1).min(shortest.saturating_mul(MAX_TTL_RATIO))).us();
+    let unit =
+        seconds(ttls().filter(|ttl| ttl / MAX_TTL_RATIO <= shortest).max().unwrap_or(1)).us();
     let grants = lines.iter().map(|line| log.get(line.id).map_or(0, |it| it.granted));
     let first = time_of(timeline, grants.min().unwrap_or(timeline.cursor()).min(timeline.cursor()));
 
@@ -206,7 +207,8 @@ impl LeaseLine {
         let count = refills.partition_point(|it| {
             it.moment <= timeline.cursor() && time_of(timeline, it.moment) <= end
         });
-        let first = refills[..count].partition_point(|it| it.moment < primary.start);
+        // what was given has the keepalives of that moment in it
+        let first = refills[..count].partition_point(|it| it.moment <= primary.start);
         let given = if count - first > MAX_REFILLS { None } else { given };
         let mut points = Vec::from_iter(given.map(|left| Sample { at: counter.from, left }));
         for refill in refills[first.max(count.saturating_sub(MAX_REFILLS))..count]

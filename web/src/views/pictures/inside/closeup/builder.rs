@@ -1,7 +1,7 @@
 //! Collects a close-up: its sheets, its elements and what a click on them chooses. An element has a
 //! name, by which it stays the same one in the next scene.
 
-use super::{CloseUp, Source};
+use super::{CloseUp, LEAST, Source};
 use crate::views::pictures::parts::Painter;
 use model::{
     present::pictures::parts::{Label, short_names::ShortNames},
@@ -14,7 +14,7 @@ use model::{
 };
 use std::fmt::Display;
 
-/// A lower stage has no small sheets, and tighter titles.
+/// A lower stage has tighter titles.
 const TALL_STAGE: Em = Em(36.0);
 const TITLE_TYPE_SIZE: i32 = 15;
 /// More words of a command would never fit.
@@ -76,7 +76,8 @@ impl<'a> CloseUpBuilder<'a> {
         if self.source.choice.is_expanded {
             return (None, Some(self.expanded()));
         }
-        if !self.is_tall() || self.source.is_narrow() {
+        let rest = main.height() - self.theme.px(height) - self.theme.margin;
+        if rest < LEAST.1 || self.source.is_narrow() {
             self.hidden = Some(name);
             return (Some(main), None);
         }

@@ -52,7 +52,10 @@ pub fn draw(source: &Source, server: &EtcdServer) -> CloseUp {
     let (words, text, lessor) = (source.words, &source.words.closeup, server.lessor());
     let (log, member) = (&source.steps.leases, source.machine.id);
     let chosen = source.choice.at.or(source.focus.lease).filter(|id| lessor.lookup(*id).is_some());
-    let chosen = chosen.or_else(|| Some(log.newest_of(lessor).first()?.id));
+    // with nothing of yours to follow, the subject is the next lease to end
+    let leases =
+        if source.focus.steps.is_empty() { lessor.leases() } else { log.newest_of(lessor) };
+    let chosen = chosen.or(leases.first().map(|it| it.id));
     let chart = LeaseChart::new(
         source.timeline,
         log,

@@ -4,7 +4,10 @@ use super::fields;
 use crate::views::pictures::inside::closeup::{CloseUp, CloseUpBuilder, Source};
 use engine::{
     base::Names,
-    etcd::{server::EtcdServer, wal::DIR},
+    etcd::{
+        server::EtcdServer,
+        wal::{DIR, segment::SEGMENT_BYTES},
+    },
 };
 use model::{
     present::pictures::{
@@ -71,7 +74,10 @@ pub fn draw(source: &Source, index: &mut WalIndex) -> CloseUp {
     out.result.neighbours = Some([at.saturating_sub(1), at + 1].map(|at| choose(&segment, at)));
 
     let theme = out.theme;
-    let note = text.segment_size(&size(source.timeline.scenario().segment_bytes));
+    let note = match source.timeline.scenario().segment_bytes {
+        SEGMENT_BYTES => text.real_segment_size.into(),
+        bytes => text.segment_size(&size(bytes)),
+    };
     let body = out.main_sheet(out.stage, words.wal.segments, &note, words.inside.disk);
     let beam = (theme.button_height, 2);
     let [file_line, upper, _, record_line, checksums, lower, _, bytes] = body.bands([

@@ -274,6 +274,10 @@ mod tests {
         assert_eq!(old, [Part::Database, Part::KeyIndex, Part::Watchers].map(Level::Part));
         assert_eq!(["rows", "log", "logs"].map(Level::named), [Some(Level::Rows); 3]);
         assert!(VIEWS.into_iter().all(|name| Level::named(name).is_some()));
-        assert!(Part::ALL.iter().all(|it| [&PANELS[..], &VIEWS].concat().contains(&it.name())));
+
+        // a transaction isn't a card of the member, and lessons have no name for it
+        let names = [&PANELS[..], &VIEWS].concat();
+        let unnamed = Vec::from_iter(Part::ALL.iter().filter(|it| !names.contains(&it.name())));
+        assert_eq!(unnamed, [&Part::Txn]);
     }
 }

@@ -43,7 +43,8 @@ const NAME_WIDTH: Em = Em(12.0);
 const QUEUE_WIDTH: Em = Em(9.4);
 const SHORT_NAME_WIDTH: Em = Em(3.8);
 const FULL_STAGE: Em = Em(58.0);
-const COLUMN_WIDTH: Em = Em(6.4);
+/// Holds a word as long as "deployments".
+const COLUMN_WIDTH: Em = Em(7.4);
 const MIN_COLUMNS: usize = 3;
 const LANE_HEIGHT: Em = Em(3.9);
 /// The rows of one revision in which a watcher's key is looked for.
@@ -73,20 +74,23 @@ pub fn draw(source: &Source, server: &EtcdServer) -> CloseUp {
     let last = source.focus.last_revision(store);
     let held = watchers.iter().filter_map(|it| it.held).take(1);
     // while a queue fills, single changes would only flicker
-    let mut columns = if let [only] = &watchers[..]
+    let columns = if let [only] = &watchers[..]
         && let Some(first) = only.first_queued
         && only.queued > capacity
     {
         let sent = (first - capacity as i64 / 2..first).filter(|it| *it >= 2);
         around(2, last, &Vec::from_iter(sent.chain(held)))
     } else {
-        columns(2, last, &Vec::from_iter([last].into_iter().chain(held)), capacity + 1)
+        let subjects = Vec::from_iter([last].into_iter().chain(held));
+        let needed = watchers.iter().map(|it| it.held.unwrap_or(it.next)).min().unwrap_or(last);
+        let mut wider = columns(2, last, &subjects, capacity + 1);
+        // a past that no watcher still needs has no column
+        if wider.len() > capacity && wider[0].to < needed {
+            wider.split_off(1)
+        } else {
+            columns(2, last, &subjects, capacity)
+        }
     };
-    // a past that no watcher still needs has no column
-    let needed = watchers.iter().map(|it| it.held.unwrap_or(it.next)).min().unwrap_or(last);
-    if columns.len() > capacity && columns[0].to < needed {
-        columns.remove(0);
-    }
     let capacity = capacity.max(columns.len());
     let rows = Vec::from_iter(
         columns

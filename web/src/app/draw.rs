@@ -41,6 +41,8 @@ pub(super) struct RenderCache {
     /// What screen readers announce, and when the next announcement may come.
     spoken: Option<Step>,
     calm_until_ms: f64,
+    /// True until the page shows `spoken`.
+    is_spoken_pending: bool,
     /// When the whole page was last drawn, and what it said.
     page: RefCell<Option<(f64, PageWords)>>,
 }
@@ -81,11 +83,18 @@ impl RenderCache {
         self.twin =
             lab.session.twin.as_ref().map(|twin| Rc::new(TwinView::new(lab.timeline(), twin)));
         self.lanes = Scene::new(words, state, self.lanes.as_deref()).map(Rc::new);
-        if self.spoken != lab.announced
-            && (!lab.playback.playing || self.at_ms >= self.calm_until_ms)
-        {
+
+        let may_speak = !self.is_spoken_pending && self.at_ms >= self.calm_until_ms;
+        if self.spoken != lab.announced && (!lab.playback.playing || may_speak) {
             self.spoken = lab.announced.clone();
-            self.calm_until_ms = self.at_ms + CALM_MS;
+            self.is_spoken_pending = true;
+        }
+    }
+
+    /// Starts the pause after an announcement. Any earlier, and slow drawing would use it up.
+    pub(super) fn page_rendered(&mut self) {
+        if std::mem::take(&mut self.is_spoken_pending) {
+            self.calm_until_ms = dom::clock_ms() + CALM_MS;
         }
     }
 

@@ -166,6 +166,7 @@ impl Component for App {
     }
 
     fn rendered(&mut self, _ctx: &Context<App>, first: bool) {
+        self.drawn.page_rendered();
         if first {
             self._observers = [
                 browser::watch_stage(&self.places.canvas, self.on.reform(Msg::Resize)),

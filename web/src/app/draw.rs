@@ -116,7 +116,7 @@ impl App {
         let State { lab, ui, .. } = state;
         let has_picture = match ui.level {
             Level::Cluster => !ui.as_table,
-            Level::Rows | Level::Member => !ui.options.tables,
+            Level::Rows | Level::Terms | Level::Member => !ui.options.tables,
             Level::Part(_) | Level::Tool(_) => false,
         };
         let has_more_motion = self.drawn.twin.is_some()

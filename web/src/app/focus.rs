@@ -58,10 +58,12 @@ impl FocusMove {
                 let member = self.member.filter(|_| uses_keys)?;
                 return Some(format!(".middle [data-member={member}] .member"));
             }
-            Level::Member | Level::Rows if uses_keys && plot.is_some() && plot != self.plot => {
+            Level::Member | Level::Rows | Level::Terms
+                if uses_keys && plot.is_some() && plot != self.plot =>
+            {
                 ".story .forward"
             }
-            Level::Rows | Level::Member | Level::Part(_) | Level::Tool(_) => TEXT,
+            Level::Rows | Level::Terms | Level::Member | Level::Part(_) | Level::Tool(_) => TEXT,
         };
         Some(selector.into())
     }

@@ -75,8 +75,8 @@ pub const PANELS: [&str; 17] = [
 ];
 /// More names that a step can show: a member's map, and the views whose names in addresses aren't in [`PANELS`].
 pub const VIEWS: [&str; 6] = ["inside", "log", "database", "key-index", "watchers", "programs"];
-/// The two views of all members. The lengths of the lists above are part of the released API.
-const OVERVIEWS: [&str; 2] = ["rows", "ring"];
+/// The other views. The lengths of the lists above are part of the released API.
+const MORE_VIEWS: [&str; 5] = ["rows", "ring", "lanes", "terms", "txn"];
 
 /// What is wrong with the text of a lesson.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -390,7 +390,7 @@ fn mistyped(line: &str) -> Result<(), Wrong> {
 pub(super) fn shown(text: &str) -> Result<(String, Option<MachineId>), Wrong> {
     let mut words = text.split_whitespace();
     let panel = words.next().unwrap_or_default();
-    let known = [&PANELS[..], &VIEWS, &OVERVIEWS].concat();
+    let known = [&PANELS[..], &VIEWS, &MORE_VIEWS].concat();
     if !known.contains(&panel) {
         return Err((
             text!("there's no view called {}", panel),

@@ -17,7 +17,7 @@ pub(super) fn of_page(view: &View) -> Classes {
     let reading = guide.reading();
     let level = match ui.level {
         Level::Cluster => "at-cluster",
-        Level::Rows => "off-cluster at-rows",
+        Level::Rows | Level::Terms => "off-cluster at-rows",
         Level::Member => "off-cluster at-member",
         Level::Part(_) => "off-cluster at-part",
         Level::Tool(_) => "off-cluster at-tool",
@@ -80,7 +80,7 @@ fn has_bet_above(view: &View) -> bool {
         reading.step().predict.is_some() && !reading.needs_prompt() && !has_summary(reading)
     };
     can_use_full_width(view)
-        && matches!(view.ui.level, Level::Rows | Level::Member)
+        && matches!(view.ui.level, Level::Rows | Level::Terms | Level::Member)
         && view.state.guide.detour().is_none()
         && view.state.guide.reading().is_some_and(is_bet)
 }
@@ -98,7 +98,7 @@ fn is_captioned(view: &View) -> bool {
 
     let Some(reading) = guide.reading() else {
         let has_steps = guide.telling().is_some_and(|it| !it.following.shows_why);
-        return has_steps && matches!(ui.level, Level::Rows | Level::Member);
+        return has_steps && matches!(ui.level, Level::Rows | Level::Terms | Level::Member);
     };
     let has_more = reading.needs_prompt()
         || reading.has_quotes()

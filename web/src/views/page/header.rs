@@ -107,7 +107,11 @@ fn languages(words: Words, on: &Callback<Msg>) -> Html {
 /// Ring, Side by side and Inside.
 fn views(HeaderProps { words, level, on, .. }: &HeaderProps) -> Html {
     let text = &words.rows;
-    let shown = if let Level::Part(_) = level { Level::Member } else { *level };
+    let shown = match *level {
+        Level::Part(_) => Level::Member,
+        Level::Terms => Level::Rows,
+        Level::Cluster | Level::Rows | Level::Member | Level::Tool(_) => *level,
+    };
     let views =
         [(Level::Cluster, text.ring), (Level::Rows, text.name), (Level::Member, text.inside)];
     let buttons = views.map(|(level, name)| {

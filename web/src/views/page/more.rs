@@ -122,7 +122,7 @@ fn pictures(props: &MoreProps) -> Vec<Item> {
         _ if props.is_table => return Vec::new(),
         Level::Tool(_) => return Vec::new(),
         Level::Cluster => "cluster",
-        Level::Rows | Level::Member => "rows",
+        Level::Rows | Level::Terms | Level::Member => "rows",
         Level::Part(part) => part.name(),
     };
     let item = |kind: &str, save: fn(&'static str, &'static str)| Item {

@@ -218,7 +218,7 @@ impl Slots {
         }
         match ui.level {
             Level::Cluster => parts.stage = self.picture.around(self.members(view)),
-            Level::Rows | Level::Member => {
+            Level::Rows | Level::Terms | Level::Member => {
                 parts.stage = self.picture.around(self.members(view));
                 self.story(view, &mut parts);
             }

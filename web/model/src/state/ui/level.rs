@@ -11,6 +11,8 @@ pub enum Level {
     Cluster,
     /// All members side by side.
     Rows,
+    /// The rows with their logs alone: each entry's term, and each member's answer.
+    Terms,
     Member,
     Part(Part),
     Tool(Tool),
@@ -151,6 +153,7 @@ impl Level {
         let part = match name {
             "inside" | "path" => return Some(Level::Member),
             "rows" | "log" | "logs" => return Some(Level::Rows),
+            "terms" => return Some(Level::Terms),
             "pages" => Some(Part::Database),
             "storage" => Some(Part::KeyIndex),
             "watch" => Some(Part::Watchers),
@@ -159,9 +162,9 @@ impl Level {
         part.map(Level::Part).or_else(|| Tool::named(name).map(Level::Tool))
     }
 
-    /// Returns true for the two views of all members.
+    /// Returns true for the views of all members.
     pub fn is_overview(self) -> bool {
-        matches!(self, Level::Cluster | Level::Rows)
+        matches!(self, Level::Cluster | Level::Rows | Level::Terms)
     }
 
     pub fn part(self) -> Option<Part> {
@@ -176,7 +179,7 @@ impl Level {
     /// The panel that fills the stage, if one does.
     pub fn tab(self) -> Option<Tab> {
         match self {
-            Level::Cluster | Level::Rows | Level::Member | Level::Part(_) => None,
+            Level::Cluster | Level::Rows | Level::Terms | Level::Member | Level::Part(_) => None,
             Level::Tool(tool) => Some(tool.tab()),
         }
     }
@@ -184,7 +187,7 @@ impl Level {
     /// Returns true if the picture is about one member.
     pub fn has_member(self) -> bool {
         match self {
-            Level::Cluster | Level::Rows => false,
+            Level::Cluster | Level::Rows | Level::Terms => false,
             Level::Member | Level::Part(_) => true,
             Level::Tool(tool) => matches!(tool, Tool::Journal | Tool::Metrics | Tool::Users),
         }
@@ -196,6 +199,7 @@ impl Level {
         let (key, words) = match self {
             Level::Cluster => return String::new(),
             Level::Rows => ("view", [Some("rows"), None]),
+            Level::Terms => ("view", [Some("terms"), None]),
             Level::Member => ("inside", [member.as_deref(), None]),
             Level::Part(part) => ("inside", [member.as_deref(), Some(part.name())]),
             Level::Tool(tool) => ("tool", [Some(tool.name()), member.as_deref()]),
@@ -243,7 +247,7 @@ mod tests {
     fn a_link_opens_the_same_level() {
         let parts = Part::ALL.iter().map(|part| Level::Part(*part));
         let tools = Tool::ALL.iter().map(|tool| Level::Tool(*tool));
-        for level in parts.chain(tools).chain([Level::Member, Level::Rows]) {
+        for level in parts.chain(tools).chain([Level::Member, Level::Rows, Level::Terms]) {
             for member in [None, N2] {
                 let link = format!("s=abc{}&lang=zh", level.to_link(member));
                 let member = member.filter(|_| level.has_member());

@@ -91,7 +91,7 @@ impl Figure {
         let machine = || world.machine(self.ui.member.or(world.leader())?);
         let axis = |recipe| beliefs::scene(words, &Beliefs::default().read(timeline), recipe, AXIS);
         match self.ui.level {
-            Level::Rows => Some(self.rows(words, None)),
+            Level::Rows | Level::Terms => Some(self.rows(words, None)),
             Level::Member => {
                 let story = self.reading.following.as_ref().map(|it| (&it.story, it.done));
                 Some(self.rows(words, Some(Opened { member: machine()?.id, story })))

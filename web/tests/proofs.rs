@@ -77,7 +77,7 @@ fn scene(state: &State) -> Option<Scene> {
             };
             source.draw(part, &mut WalIndex::default()).scene
         }
-        Level::Tool(_) => return None,
+        Level::Terms | Level::Lanes | Level::Tool(_) => return None,
     };
     spotlight::add(words, &mut scene, state.guide.reading()?, timeline.world());
     Some(scene)

@@ -39,7 +39,7 @@ pub async fn reach(browser: &Browser, says: &str, key: &str) -> Answer {
     panic!("{says} is not reached; {} is", browser.eval(here).await?)
 }
 
-/// Opens a pane: `terminal` or `lanes`. On a phone it covers the cluster.
+/// Opens a pane. On a phone it covers the cluster.
 pub async fn pane(browser: &Browser, name: &str) -> Answer {
     press_switch(browser, &format!("#switch-{name}[aria-pressed=false]")).await
 }

@@ -38,12 +38,14 @@ fn steady_puts() -> String {
     format!("request c2 load {PUT_RATE}/s put --keys=2 --for=60s; run 1s")
 }
 
-/// Measures the three views while things move, and once they stand still.
+/// Measures the four views while things move, and once they stand still.
 #[tokio::test]
 #[ignore = "measures for some seconds: cargo xtask bench"]
 async fn figures_of_motion() -> Answer {
     let site = Site::start();
-    for (view, address) in [("ring", ""), ("rows", "view=rows"), ("member", "inside=n4")] {
+    for (view, address) in
+        [("ring", ""), ("rows", "view=rows"), ("lanes", "view=lanes"), ("member", "inside=n4")]
+    {
         let play = async |browser: Browser| -> Answer<Browser> {
             browser.prefers(Scheme::Light, false).await?;
             lead(&browser, &site, 5, 7).await?;

@@ -3,10 +3,7 @@
 use super::App;
 use crate::{
     browser::{device, dom, loaded},
-    views::{
-        page::{self, PageParts, view::View},
-        pictures::lanes::{Lanes, Scene},
-    },
+    views::page::{self, PageParts, view::View},
 };
 use engine::sim::MomentId;
 use model::{
@@ -20,7 +17,6 @@ use model::{
         lab::{Selection, scrollback::Scrollback, steps::Step},
         ui::{Dialog, Why, level::Level},
     },
-    text::Words,
 };
 use std::{cell::RefCell, rc::Rc};
 use yew::prelude::*;
@@ -33,8 +29,7 @@ pub(super) struct RenderCache {
     frame: Rc<Frame>,
     /// The run beside yours.
     twin: Option<Rc<TwinView>>,
-    /// The space-time diagram, or `None` while it's hidden.
-    lanes: Option<Rc<Scene>>,
+
     /// What the headline has looked up in a recording, and the ID of that recording.
     headline_cache: HeadlineCache,
     record_id: u32,
@@ -69,7 +64,7 @@ impl PageWords {
 }
 
 impl RenderCache {
-    pub(super) fn update(&mut self, words: Words, state: &mut State) {
+    pub(super) fn update(&mut self, state: &mut State) {
         state.lab.follow_with_twin();
         let lab = &state.lab;
         self.at_ms = dom::clock_ms();
@@ -82,7 +77,6 @@ impl RenderCache {
         }
         self.twin =
             lab.session.twin.as_ref().map(|twin| Rc::new(TwinView::new(lab.timeline(), twin)));
-        self.lanes = Scene::new(words, state, self.lanes.as_deref()).map(Rc::new);
 
         let may_speak = !self.is_spoken_pending && self.at_ms >= self.calm_until_ms;
         if self.spoken != lab.announced && (!lab.playback.playing || may_speak) {
@@ -116,12 +110,11 @@ impl App {
         let State { lab, ui, .. } = state;
         let has_picture = match ui.level {
             Level::Cluster => !ui.as_table,
-            Level::Rows | Level::Terms | Level::Member => !ui.options.tables,
+            Level::Rows | Level::Terms | Level::Lanes | Level::Member => !ui.options.tables,
             Level::Part(_) | Level::Tool(_) => false,
         };
-        let has_more_motion = self.drawn.twin.is_some()
-            || self.drawn.lanes.is_some()
-            || matches!(lab.selection, Selection::Packet(_));
+        let has_more_motion =
+            self.drawn.twin.is_some() || matches!(lab.selection, Selection::Packet(_));
         let Some((drawn_ms, words)) = &*self.drawn.page.borrow() else { return false };
         let is_due = self.drawn.at_ms + next_ms > drawn_ms + PAGE_MS;
         if !has_picture || has_more_motion || is_due || !lab.playback.playing {
@@ -143,11 +136,8 @@ impl App {
         let advised = view.rehearsal.as_ref().map(|it| it.advice.command());
         let terminal = self.slots.terminal(&view);
         let card = self.slots.card(&view, advised.or(level.command.clone()));
-        let lanes = html! {
-            <Lanes words={self.words} scene={self.drawn.lanes.clone()} size={state.ui.lanes.size}
-                table={state.ui.lanes.table} on={self.on.clone()} />
-        };
-        page::draw(&view, &self.places, PageParts { card, terminal, lanes }, level, &self.on)
+
+        page::draw(&view, &self.places, PageParts { card, terminal }, level, &self.on)
     }
 
     fn view_of<'a>(&'a self, state: &'a State) -> View<'a> {

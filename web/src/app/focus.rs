@@ -63,7 +63,12 @@ impl FocusMove {
             {
                 ".story .forward"
             }
-            Level::Rows | Level::Terms | Level::Member | Level::Part(_) | Level::Tool(_) => TEXT,
+            Level::Rows
+            | Level::Terms
+            | Level::Lanes
+            | Level::Member
+            | Level::Part(_)
+            | Level::Tool(_) => TEXT,
         };
         Some(selector.into())
     }

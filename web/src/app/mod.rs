@@ -160,7 +160,7 @@ impl Component for App {
         }
         self.words = language::known(state.language).unwrap_or(Words::EN);
         self.serve(state);
-        self.drawn.update(self.words, state);
+        self.drawn.update(state);
         let is_drawn = is_wake && next_ms.is_some_and(|ms| self.draw_only_picture(state, ms));
         !is_drawn
     }

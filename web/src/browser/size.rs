@@ -41,7 +41,7 @@ fn prompt_beside(canvas: &web_sys::Element) -> Option<(i32, i32)> {
     let is_beside = card.right() <= stage.left() + 1.0;
     let (x, y) = match () {
         () if prompt.width() == 0.0 || stage.width() == 0.0 => return None,
-        // beside the lanes, which are below the stage
+        // beside the terminals, which are below the stage
         () if is_beside && middle > stage.bottom() => return None,
         () if is_beside => (card.right(), middle),
         () if prompt.top() >= stage.bottom() - 1.0 => (prompt.left() + PROMPT_SIGN, card.top()),

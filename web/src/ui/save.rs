@@ -106,7 +106,7 @@ fn styles() -> String {
 }
 
 /// Saves a drawing as a PNG. It's twice as large as on the page, so that it's sharp on a projector.
-pub fn save_png(name: &'static str, drawn: &Drawn) -> Option<()> {
+fn save_png(name: &'static str, drawn: &Drawn) -> Option<()> {
     let image = HtmlImageElement::new().ok()?;
     let (width, height, source) = (drawn.width * 2.0, drawn.height * 2.0, image.clone());
     let on_load = Closure::once_into_js(move || {

@@ -86,7 +86,7 @@ impl Visitor {
         assert_eq!(self.browser.eval("!document.querySelector('.composer, .grip')").await?, true);
         self.send("put pet cat").await?;
         self.has_revisions("22222").await?;
-        self.tap(".views button", "Side by side").await?;
+        self.tap(".views button:nth-child(2)", "").await?;
         self.pick("[data-picker=key]", "new key").await?;
         self.send("put toy dog").await?;
         self.has_revisions("33333").await?;

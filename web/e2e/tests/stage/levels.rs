@@ -55,10 +55,10 @@ async fn an_address_opens_a_member_a_close_up_or_a_tool() -> Answer {
 async fn the_panes_of_an_old_link_open_the_matching_view() -> Answer {
     let (site, browser) = (Site::start(), Browser::start().await?);
     for (panes, classes) in [
-        ("terminal", ".at-cluster.terminal-open:not(.lanes-open)"),
-        ("lanes", ".at-cluster.lanes-open:not(.terminal-open)"),
-        ("inside", ".at-member:not(.terminal-open, .lanes-open) [data-open]"),
-        ("terminal.lanes.inside", ".at-member.terminal-open.lanes-open [data-open]"),
+        ("terminal", ".at-cluster.terminal-open"),
+        ("lanes", ".at-lanes:not(.terminal-open)"),
+        ("inside", ".at-member:not(.terminal-open) [data-open]"),
+        ("terminal.lanes.inside", ".at-member.terminal-open [data-open]"),
     ] {
         load(&browser, &site, &format!("#panes={panes}")).await?;
         browser.until(&format!("!!document.querySelector('{classes}')")).await?;

@@ -132,24 +132,23 @@ async fn one_click_writes_a_key_and_the_next_reads_it() -> Answer {
 async fn open_panes_are_remembered_and_shared() -> Answer {
     let (site, browser) = led(3, 7).await?;
     run(&browser, "put a 1").await?;
-    for name in ["terminal", "lanes"] {
-        pane(&browser, name).await?;
-    }
+    pane(&browser, "terminal").await?;
+    browser.point_and_click(".views button", "Lanes").await?;
     let open =
         "[...document.querySelectorAll('.switches [aria-pressed=true]')].map(it => it.id).join()";
-    let both = "switch-terminal,switch-lanes";
-    assert_eq!(browser.eval(open).await?, both);
+    let terminal = "switch-terminal";
+    assert_eq!(browser.eval(open).await?, terminal);
     browser.eval("document.querySelector('.share').click()").await?;
-    browser.until("location.hash.includes('&panes=terminal.lanes')").await?;
+    browser.until("location.hash.includes('&panes=terminal&view=lanes')").await?;
     let link = browser.eval("location.href").await?;
     browser.open("about:blank").await?;
     browser.open(&site.url).await?;
-    browser.until(&format!("{open} === '{both}'")).await?;
+    browser.until(&format!("{open} === '{terminal}'")).await?;
     let other = Browser::start().await?;
     other.open(link.as_str().unwrap_or_default()).await?;
-    other.until(&format!("{open} === '{both}'")).await?;
+    other.until(&format!("{open} === '{terminal}'")).await?;
     other.press("t").await?;
-    other.until(&format!("{open} === 'switch-lanes'")).await
+    other.until(&format!("{open} === '' && !!document.querySelector('.lanes')")).await
 }
 
 /// Returns the controls that something else covers, among those in `within`, and the controls that a notice covers.

@@ -153,7 +153,7 @@ impl Inspection {
         self.browser.press("Escape").await?;
         self.go("panes=lanes", "true").await?;
         self.look("lanes").await?;
-        self.go("panes=terminal", "true").await?;
+        self.go("panes=terminal&view=ring", "true").await?;
         self.look("terminal").await?;
         self.go("panes=&view=rows", "!!document.querySelector('[data-row]')").await?;
         self.look("rows").await?;
@@ -173,7 +173,6 @@ impl Inspection {
             .await?;
             self.look(&address).await?;
         }
-        self.go("panes=lanes", "true").await?;
         up(&self.browser).await?;
         run(
             &self.browser,

@@ -264,10 +264,10 @@ async fn notices_do_not_shift_the_cluster_on_the_screen() -> Answer {
         run(&browser, "heal").await?;
         browser.until(&format!("{places} === {before}")).await?;
     }
-    // visitors can change the height of the lanes
+    // visitors can change the height of the terminals
     browser.viewport(Viewport::DESKTOP).await?;
-    pane(&browser, "lanes").await?;
-    let height = "document.querySelector('.lanes-place').clientHeight";
+    pane(&browser, "terminal").await?;
+    let height = "document.querySelector('.terminal-place').clientHeight";
     let before = browser.eval(height).await?.as_f64().unwrap_or_default();
     let press = "document.querySelector('.splitter').dispatchEvent(\
                  new KeyboardEvent('keydown', {key: 'ArrowUp', bubbles: true}))";

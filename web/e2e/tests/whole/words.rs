@@ -154,7 +154,6 @@ impl Plain<'_> {
     /// Looks at every level and everything that opens in it, at both forms of the cluster map and the lanes, at selections, and at
     /// every dialog.
     async fn everywhere(&mut self, state: &str) -> Answer {
-        self.press("#switch-lanes[aria-pressed=false]").await?;
         let open = "document.querySelectorAll('details').forEach(menu => menu.open = true)";
         self.browser.eval(open).await?;
         self.look(state).await?;
@@ -185,12 +184,14 @@ impl Plain<'_> {
             self.press(chosen).await?;
             self.look(&format!("{state}, {chosen}")).await?;
         }
-        for toggle in [TABLE, ".lanes-tools button.quiet.small"] {
+        for view in [".views button:nth-child(3)", ".views button"] {
+            self.press(view).await?;
             for _ in 0..2 {
-                self.press(toggle).await?;
-                self.press(".lanes-canvas tbody button").await?;
-                self.look(&format!("{state}, {toggle}")).await?;
+                self.press(TABLE).await?;
+                self.press(".lanes .arrow").await?;
+                self.look(&format!("{state}, {view}")).await?;
             }
+            self.browser.eval("window.lab.seek(window.lab.state().head)").await?;
         }
         for dialog in [HELP, "[data-item=checks]", RULES] {
             self.press(dialog).await?;

@@ -26,7 +26,11 @@ mod save;
 mod story;
 mod update;
 
-use engine::{base::MachineId, etcd::server::Request, lab::script::TERMINAL};
+use engine::{
+    base::MachineId,
+    etcd::{etcdctl::example::Side, server::Request},
+    lab::script::TERMINAL,
+};
 use guide::Guide;
 use history::AddressBar;
 use lab::Lab;
@@ -43,7 +47,11 @@ use storage::{
 };
 use ui::level::Part;
 use ui::panes::Pane;
-use ui::{UiState, level::Level, panes::Panes};
+use ui::{
+    UiState,
+    level::{Level, Tool},
+    panes::Panes,
+};
 
 /// Everything that the page knows.
 pub struct State {
@@ -168,7 +176,7 @@ impl State {
         }
         self.open_new_txn();
         self.lab.forget_ended_lease();
-        self.ui.lanes.keep_up(self.lab.timeline());
+        self.ui.lanes.keep_up(&self.lab);
         self.drop_outdated_draft();
     }
 
@@ -188,6 +196,12 @@ impl State {
                 self.ui.options.choice = Default::default();
             }
         }
+    }
+
+    /// Returns the version of a program that's shown alone. A slide has no room for both.
+    pub fn program_version(&self) -> Option<Side> {
+        let is_slide = self.ui.presenting && self.ui.level == Level::Tool(Tool::Programs);
+        is_slide.then(|| self.ui.options.version.unwrap_or(Side::A))
     }
 
     /// The visitor's own run, on the stage or waiting.

@@ -16,7 +16,6 @@ use super::{
         Dialog, Sight,
         level::Level,
         notice::{Noticed, Source, Torn},
-        panes,
     },
 };
 use engine::{
@@ -86,12 +85,9 @@ impl State {
                 ..Place::default()
             });
         }
-        self.device.get(Shelf::Lasting, storage::PANES).filter(|text| panes::has_inside(text))?;
+        let level = Level::in_panes(&self.device.get(Shelf::Lasting, storage::PANES)?)?;
         let _ = self.device.set(Shelf::Lasting, storage::PANES, &self.ui.panes.write());
-        Some(Place {
-            sight: Some(Sight { level: Level::Member, member: None }),
-            ..Place::default()
-        })
+        Some(Place { sight: Some(Sight { level, member: None }), ..Place::default() })
     }
 
     fn read_fragment(&mut self, fragment: String) {

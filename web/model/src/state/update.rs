@@ -110,7 +110,10 @@ impl State {
             Msg::Prompt => self.ui.panes.uncover(),
             Msg::AsTable if self.ui.level == Level::Cluster => self.ui.as_table ^= true,
             Msg::AsTable => self.ui.options.tables ^= true,
-            Msg::Lanes(msg) => self.ui.lanes.change(msg),
+            Msg::Lanes(msg) => {
+                self.hold();
+                self.ui.lanes.change(msg, &mut self.lab);
+            }
             Msg::Theme(theme) => self.ui.theme = theme,
             Msg::Speak(language) => self.speak(language),
             Msg::Present => self.ui.presenting ^= true,
@@ -235,6 +238,8 @@ impl State {
             ui.panes.uncover();
         } else if ui.level == Level::Cluster && self.lab.selection != Selection::Nothing {
             self.lab.selection = Selection::Nothing;
+        } else if ui.level == Level::Lanes && ui.lanes.chosen.is_some() {
+            ui.lanes.chosen = None;
         } else if ui.pointed.is_some() {
             ui.pointed = None;
         } else if self.lab.composer.revision(self.lab.timeline().world()).is_some() {

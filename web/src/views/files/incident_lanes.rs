@@ -1,8 +1,7 @@
-//! The lanes of the visitor's own logs, in the look of the space-time diagram: a band for each role in its term's colour, and a
+//! The lanes of the visitor's own logs: a band for each role in its term's colour, and a
 //! mark for each warning. Positions are percentages, so the picture fits any width.
 
 use super::incident::Shown;
-use crate::views::pictures::lanes::symbols::state_class;
 use engine::{
     base::Time,
     lab::{
@@ -142,10 +141,7 @@ fn legend(shown: Shown<'_>) -> Html {
         MemberState::Candidate,
     ];
     let keys = states.into_iter().map(|state| {
-        key(
-            stroke(format!("band {} of-ink", state_class(state)), 0, 1000),
-            words.lanes.state(state),
-        )
+        key(stroke(format!("band {}", state_class(state)), 0, 1000), words.lanes.state(state))
     });
     let names = ZOOMS.iter().map(|zoom| zoom.map_or(text.whole.into(), |it| text.around(it)));
     let chosen = ZOOMS.iter().position(|zoom| *zoom == shown.ui.seconds);
@@ -155,6 +151,18 @@ fn legend(shown: Shown<'_>) -> Html {
             { key(html! { <circle class="warning-dot" cx="70%" cy="50%" r="4" /> }, text.mark) }
             { shown.select(text.zoom, names.collect(), chosen, |ui, at| ui.seconds = ZOOMS[at % ZOOMS.len()]) }
         </p>
+    }
+}
+
+fn state_class(state: MemberState) -> &'static str {
+    match state {
+        MemberState::Follower => "follower",
+        MemberState::Learner => "learner",
+        MemberState::PreCandidate => "pre-candidate",
+        MemberState::Candidate => "candidate",
+        MemberState::Leader => "leader",
+        MemberState::Crashed => "crashed",
+        MemberState::Removed => "crashed removed",
     }
 }
 

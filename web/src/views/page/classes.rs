@@ -18,6 +18,7 @@ pub(super) fn of_page(view: &View) -> Classes {
     let level = match ui.level {
         Level::Cluster => "at-cluster",
         Level::Rows | Level::Terms => "off-cluster at-rows",
+        Level::Lanes => "off-cluster at-lanes",
         Level::Member => "off-cluster at-member",
         Level::Part(_) => "off-cluster at-part",
         Level::Tool(_) => "off-cluster at-tool",
@@ -26,7 +27,6 @@ pub(super) fn of_page(view: &View) -> Classes {
         ("narrow", ui.width == Width::Narrow),
         ("first-screen", is_first_screen(view)),
         ("terminal-open", ui.panes.is_visible(Pane::Terminal, ui.width)),
-        ("lanes-open", ui.panes.is_visible(Pane::Lanes, ui.width)),
         ("why-open", ui.why.is_some()),
         ("composing", composer::is_shown(view.state)),
         ("comparing", view.twin.is_some() && ui.level == Level::Cluster),
@@ -80,7 +80,7 @@ fn has_bet_above(view: &View) -> bool {
         reading.step().predict.is_some() && !reading.needs_prompt() && !has_summary(reading)
     };
     can_use_full_width(view)
-        && matches!(view.ui.level, Level::Rows | Level::Terms | Level::Member)
+        && matches!(view.ui.level, Level::Lanes | Level::Rows | Level::Terms | Level::Member)
         && view.state.guide.detour().is_none()
         && view.state.guide.reading().is_some_and(is_bet)
 }

@@ -1,4 +1,4 @@
-//! The bar at the top: the menus, the three views, sharing and the language.
+//! The bar at the top: the menus, the four views, sharing and the language.
 
 use super::more::{More, MoreProps};
 use crate::{
@@ -27,6 +27,7 @@ use model::{
         ui::{
             Dialog,
             level::{Level, Tool},
+            panes::Width,
         },
     },
     text::Words,
@@ -51,6 +52,7 @@ pub struct HeaderProps {
     /// Nothing was done to the cluster yet, so there's nothing to share.
     pub fresh: bool,
     pub level: Level,
+    pub width: Width,
     /// The answer of each tool, while their menu is open.
     pub answers: Vec<Html>,
     pub on: Callback<Msg>,
@@ -104,16 +106,20 @@ fn languages(words: Words, on: &Callback<Msg>) -> Html {
     html! { <>{ for buttons }</> }
 }
 
-/// Ring, Side by side and Inside.
-fn views(HeaderProps { words, level, on, .. }: &HeaderProps) -> Html {
+/// Ring, Side by side, Lanes and Inside.
+fn views(HeaderProps { words, level, width, on, .. }: &HeaderProps) -> Html {
     let text = &words.rows;
     let shown = match *level {
         Level::Part(_) => Level::Member,
         Level::Terms => Level::Rows,
-        Level::Cluster | Level::Rows | Level::Member | Level::Tool(_) => *level,
+        Level::Cluster | Level::Rows | Level::Lanes | Level::Member | Level::Tool(_) => *level,
     };
-    let views =
-        [(Level::Cluster, text.ring), (Level::Rows, text.name), (Level::Member, text.inside)];
+    let views = [
+        (Level::Cluster, text.ring),
+        (Level::Rows, if *width == Width::Narrow { words.lanes.rows } else { text.name }),
+        (Level::Lanes, words.lanes.show),
+        (Level::Member, text.inside),
+    ];
     let buttons = views.map(|(level, name)| {
         html! { <button aria-pressed={(level == shown).to_string()} onclick={send(on, Msg::Show(level))}>{ name }</button> }
     });

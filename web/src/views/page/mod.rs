@@ -52,7 +52,6 @@ pub struct Places {
 pub struct PageParts {
     pub card: Html,
     pub terminal: Html,
-    pub lanes: Html,
 }
 
 pub fn draw(
@@ -80,7 +79,6 @@ pub fn draw(
                     <Splitter label={words.page.pane_height} of=".panes" property="--panes-height"
                         least={PANES_MIN_PX} most={PANES_MAX_PX} />
                     { parts.terminal }
-                    <div class="lanes-place" id="lanes">{ parts.lanes }</div>
                 </div>
                 { transport(view, on) }
             </main>
@@ -160,6 +158,6 @@ fn header(view: &View, answers: Vec<Html>, on: &Callback<Msg>) -> Html {
             learners={frame.ids(true)} next={(frame.next, awaited)}
             down={down.map(|m| m.id).collect::<Vec<_>>()}
             leader={view.frame.leader().map(|m| m.id)} more={MoreProps::new(view, on)} level={crate::views::pictures::stage::shown_level(view.state)} {answers}
-            fresh={view.fresh && view.state.guide.reading().is_none()} {on} />
+            width={view.ui.width} fresh={view.fresh && view.state.guide.reading().is_none()} {on} />
     }
 }

@@ -122,6 +122,7 @@ fn pictures(props: &MoreProps) -> Vec<Item> {
         _ if props.is_table => return Vec::new(),
         Level::Tool(_) => return Vec::new(),
         Level::Cluster => "cluster",
+        Level::Lanes => "lanes",
         Level::Rows | Level::Terms | Level::Member => "rows",
         Level::Part(part) => part.name(),
     };

@@ -42,10 +42,12 @@ pub(super) fn share(View { state, ui, claim, frame, .. }: &View) -> Share {
         || state.member().and_then(|id| frame.member(id)).is_some_and(|it| it.revision.is_none());
     match ui.level {
         Level::Cluster => Share::Whole,
-        Level::Rows | Level::Terms | Level::Member if state.guide.following().is_some() => {
+        Level::Rows | Level::Terms | Level::Lanes | Level::Member
+            if state.guide.following().is_some() =>
+        {
             Share::Nothing
         }
-        Level::Rows | Level::Terms => Share::Whole,
+        Level::Rows | Level::Terms | Level::Lanes => Share::Whole,
         Level::Member if matches!(claim.headline, Headline::Past { .. }) => Share::Paragraph,
         // of a member that's down, its own words say more
         Level::Member if is_asked_for || claim.is_trouble() && !is_down() => Share::Whole,

@@ -11,14 +11,14 @@ use crate::{
     views::{
         pictures::{
             inside::closeup,
-            menus,
+            lanes, menus,
             pace::{Pacer, Playing},
             player::Player,
             stage,
         },
         story,
         terminal::{Card, Completion, RequestList, Terminals, TerminalsProps},
-        tools::{Inspector, Panel, Seen, Subject, beliefs},
+        tools::{Inspector, Panel, Seen, Subject, beliefs, history},
     },
 };
 use engine::{etcd::server::Request, lab::script::complete};
@@ -218,7 +218,7 @@ impl Slots {
         }
         match ui.level {
             Level::Cluster => parts.stage = self.picture.around(self.members(view)),
-            Level::Rows | Level::Terms | Level::Member => {
+            Level::Rows | Level::Terms | Level::Lanes | Level::Member => {
                 parts.stage = self.picture.around(self.members(view));
                 self.story(view, &mut parts);
             }
@@ -228,7 +228,7 @@ impl Slots {
         parts
     }
 
-    /// Draws the ring, the rows or the cards again, and leaves the rest of the page as it is.
+    /// Draws the ring, the rows, the lanes or the cards again, and leaves the rest of the page as it is.
     pub fn redraw_picture(&self, view: &View) {
         self.picture.replace(self.members(view));
     }
@@ -242,8 +242,11 @@ impl Slots {
         self.pacer.borrow_mut().subjects = if is_told { view.claim.subjects() } else { Vec::new() };
     }
 
-    /// The ring, the rows or the cards.
+    /// The ring, the rows, the lanes or the cards.
     fn members(&self, View { words, state, frame, .. }: &View) -> Html {
+        if state.ui.level == Level::Lanes {
+            return lanes::stage(*words, state, frame, &mut self.pacer.borrow_mut(), &self.on);
+        }
         let draw = if state.ui.level == Level::Cluster { stage::ring } else { stage::stage };
         draw(
             *words,
@@ -313,9 +316,20 @@ impl Slots {
         }
     }
 
-    /// The time axis of the programs that a tool is about.
-    fn beliefs(&self, tab: Tab, view: &View) -> Option<Html> {
+    /// The picture of a tool: the history, or the time axis of programs.
+    fn figure(&self, tab: Tab, view: &View) -> Option<Html> {
         let State { lab, ui, .. } = view.state;
+        let width = (ui.stage.width as i32 - AXIS_MARGIN).max(240);
+        if tab == Tab::History {
+            let operations = self.read(lab).history.view(lab.timeline(), &ui.options.history_key);
+            return Some(history::figure(
+                view.words,
+                operations,
+                (width, ui.stage.height as i32 * 2 / 3),
+                &self.on,
+            ));
+        }
+
         let world = lab.timeline().world();
         let mut commands = world.clients().flat_map(|client| client.commands());
         let recipe = if tab == Tab::Programs {
@@ -328,8 +342,10 @@ impl Slots {
             return None;
         };
         let samples = self.read(lab).beliefs.read(lab.timeline());
-        let size = ((ui.stage.width as i32 - AXIS_MARGIN).max(240), ui.stage.height as i32 * 2 / 5);
-        let scene = beliefs::scene(view.words, &samples, recipe, size)?;
+        let version = view.state.program_version();
+        let fifths = if version.is_some() { 3 } else { 2 };
+        let size = (width, ui.stage.height as i32 * fifths / 5);
+        let scene = beliefs::scene(view.words, &samples, recipe, version, size)?;
         let Playing { scene, timing, .. } = Playing::new(scene, lab);
         Some(html! {
                     <div class="time-axis">
@@ -350,10 +366,11 @@ impl Slots {
         let context =
             Seen { words, timeline, frame, steps, read: &self.read, member, machine, study };
         let draw = |tab, header: Option<Header>, has_first_line: bool| {
-            let figure = self.beliefs(tab, view).unwrap_or_default();
+            let figure = self.figure(tab, view).unwrap_or_default();
             let answer = context.answer(tab);
             let event = answer.as_ref().and_then(|answer| answer.moment);
-            let (options, read) = (ui.options.clone(), &mut *self.read(lab));
+            let options = Options { version: view.state.program_version(), ..ui.options.clone() };
+            let read = &mut *self.read(lab);
             let panel = Panel::new(
                 timeline,
                 member.id,

@@ -12,14 +12,15 @@ use model::{
     text::{Words, measure::head},
 };
 
-/// Draws the copies of one program, or else the workers, if any has run.
+/// Draws the copies of one program or of one version of it, or else the workers, if any has run.
 pub fn scene(
     words: Words,
     samples: &[Sample],
     recipe: Option<Recipe>,
+    version: Option<Side>,
     (width, height): (i32, i32),
 ) -> Option<Scene> {
-    let lanes = lanes(samples, recipe);
+    let lanes = lanes(samples, recipe, version);
     let has_lease =
         |lane: &Lane| samples.iter().flat_map(|it| &it.leases).any(|it| it.lane == *lane);
     let lines = lanes.len() + lanes.iter().filter(|lane| has_lease(lane)).count();
@@ -43,11 +44,12 @@ pub fn scene(
 }
 
 /// Returns the lanes from the top: the fault, and then each version's copies above what etcd holds for it.
-fn lanes(samples: &[Sample], recipe: Option<Recipe>) -> Vec<Lane> {
+fn lanes(samples: &[Sample], recipe: Option<Recipe>, version: Option<Side>) -> Vec<Lane> {
     let mut lanes = vec![Lane::Fault];
     for entry in samples.iter().flat_map(|sample| &sample.entries) {
         if let Lane::Belief(example, _) | Lane::Etcd(example) = entry.lane
             && example.map(|it| it.recipe) == recipe
+            && example.zip(version).is_none_or(|(it, side)| [side, Side::Caller].contains(&it.side))
             && !lanes.contains(&entry.lane)
             && lanes.len() < LANES_MAX
         {
@@ -176,7 +178,7 @@ impl Axis<'_> {
                 if entry.is_wrong { (Style::Solid, Hue::Alarm) } else { (style, hue) };
             let whole = words.engine(&entry.text);
             let value = whole.rsplit_once(" = ").filter(|_| !whole.contains(", ")).map(|it| it.1);
-            let start = (rect.width() > 48).then(|| head(&whole, rect.width() - 8));
+            let start = (rect.width() > NOW / 2).then(|| head(&whole, rect.width() - 8));
             let mut forms = [whole.as_str()]
                 .into_iter()
                 .chain(value)

@@ -1,13 +1,19 @@
-//! The History panel: each operation as a bar from its request to its answer, with a dot where it takes effect.
+//! The History panel: the verdict on one key, above its operations as lanes.
 
 use super::{Answer, PanelProps, Seen, command_button, inspector::select};
-use crate::ui::{send, translatable};
-use engine::{lab::script::TERMINAL, sim::history::brief};
+use crate::{
+    browser::measure,
+    ui::translatable,
+    views::pictures::{lanes::history, player::Player},
+};
+use engine::sim::history::brief;
 use model::{
-    present::tools::history::{HistoryView, Overall, Row},
+    present::tools::history::{HistoryView, Overall},
+    scene::Id,
     state::{msg::Msg, ui::options::Options},
     text::Words,
 };
+use std::rc::Rc;
 use yew::prelude::*;
 
 pub(super) fn answer(context: &Seen) -> Answer {
@@ -44,30 +50,28 @@ pub(super) fn HistoryPanel(props: &PanelProps<HistoryView>) -> Html {
     let is_wrong = view.is_linearizable == Some(false);
     translatable(html! {
         <>
-            <p class="verdict bar-row">
+            <p class="verdict bar-row above-lanes">
                 { select("history-key", text.key, &names, &brief(key), on_key) }<b class={is_wrong.then_some("at-risk")}>{ verdict }</b>
                 <span class="aside">{ (view.hidden > 0).then(|| text.earlier(view.hidden)) }</span>
             </p>
-            <ol class={classes!("history", is_wrong.then_some("wrong"))}>{ for view.rows.iter().map(|it| row(*words, it, on)) }</ol>
             <p class="remark">{ remark }{ " " }<span class="roomy">{ text.left_out }</span></p>
         </>
     })
 }
 
-fn row(words: Words, row: &Row, on: &Callback<Msg>) -> Html {
-    let style = format!(
-        "left: {:.1}%; right: {:.1}%",
-        100.0 * row.begin,
-        100.0 * (1.0 - row.end.unwrap_or(1.0))
-    );
+/// The operations as lanes. A click on one tells its story.
+pub fn figure(words: Words, view: Rc<HistoryView>, size: (i32, i32), on: &Callback<Msg>) -> Html {
+    if view.rows.is_empty() {
+        return Html::default();
+    }
+    let scene = Rc::new(history::scene(words, measure::theme(), &view, size));
+    let follow = on.filter_reform(move |id: Id| {
+        let nth = (0..view.rows.len()).find(|nth| history::operation_id(*nth) == id)?;
+        Some(Msg::Follow(view.rows[nth].moment))
+    });
     html! {
-        <li><button class="quiet" onclick={send(on, Msg::Follow(row.moment))}>
-            <code translate="no">{ format!("c{} {}", row.client, words.engine(&row.kind)) }</code>
-            <span class="track">
-                <i class={classes!("span", row.end.is_none().then_some("open"), (row.client == TERMINAL).then_some("yours"))} {style}></i>
-                if let Some(at) = row.instant { <i class="instant" style={format!("left: {:.1}%", 100.0 * at)}></i> }
-                if row.end.is_none() { <span class="unseen">{ words.what_if.unanswered }</span> }
-            </span>
-        </button></li>
+        <div class="history">
+            <Player {scene} name={words.lanes.operations} choose={move |id| _ = follow.emit(id)} />
+        </div>
     }
 }

@@ -8,7 +8,7 @@ mod ask;
 pub mod beliefs;
 mod clients;
 mod curve;
-mod history;
+pub(crate) mod history;
 mod inspector;
 pub(crate) mod journal;
 mod metrics;

@@ -49,12 +49,20 @@ pub(super) fn ProgramsPanel(props: &PanelProps<ProgramsView>) -> Html {
         html! { <button class="free" onclick={send(on, Msg::RunLine(FIRST, line.clone()))}>{ label }</button> }
     });
     let whole = send(go, Options { tables: !options.tables, ..options.clone() });
-    let sides = [Side::A, Side::B].map(|side| version(*words, view, side, &files));
+    let shown =
+        [Side::A, Side::B].into_iter().filter(|side| options.version.is_none_or(|it| it == *side));
+    let sides = shown.map(|side| version(*words, view, side, &files));
+    let versions = [Side::A, Side::B].map(|side| {
+        let onclick = send(go, Options { version: Some(side), ..options.clone() });
+        let name = text.program(&letter(Example { recipe: view.recipe, side }));
+        html! { <button aria-pressed={(options.version == Some(side)).to_string()} {onclick}>{ name }</button> }
+    });
     translatable(html! {
         <div class={classes!("programs", options.tables.then_some("whole"))}>
-            { sides.to_vec() }
+            { for sides }
             { beliefs(*words, view, Side::Caller) }
             <p class="ways">
+                if options.version.is_some() { <span class="switch">{ for versions }</span> }
                 <span class="switch free">{ for recipes }</span>
                 { for steps }
                 <button class="quiet all-lines" aria-pressed={options.tables.to_string()} onclick={whole}>{ text.all_lines }</button>

@@ -4,7 +4,6 @@ pub mod frame;
 pub mod group;
 pub mod members;
 pub mod message;
-pub mod path;
 pub mod tally;
 
 use super::pictures::handles::sides::Sides;
@@ -292,7 +291,7 @@ fn packet_view(world: &World, packet: &Packet, held: bool) -> PacketView {
 }
 
 #[expect(clippy::wildcard_enum_match_arm, reason = "a new response shows its fields")]
-fn response_brief(world: &World, response: &Response) -> String {
+pub fn response_brief(world: &World, response: &Response) -> String {
     match response {
         Response::Put(_) => "OK".to_string(),
         Response::Range(get) => format!("{}", get.count),

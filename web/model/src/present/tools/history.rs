@@ -5,7 +5,7 @@ use engine::{
     lab::script::HISTORY_STEPS,
     sim::{
         MomentId,
-        history::{Kind, Operation, Verdict, instants, judge},
+        history::{Kind, Operation, Value, Verdict, instants, judge},
         timeline::{Timeline, moment_of},
     },
 };
@@ -49,6 +49,21 @@ pub struct Row {
     pub instant: Option<f64>,
 }
 
+impl Row {
+    /// Returns the key's value right after it, if it tells that.
+    pub fn value(&self) -> Option<&Value> {
+        match &self.kind {
+            Kind::Read(value) | Kind::Write(value) | Kind::Swap { to: value, .. } => Some(value),
+            Kind::Expiry => Some(&None),
+            Kind::FailedSwap { .. } => None,
+        }
+    }
+
+    fn ends_before(&self, other: &Row) -> bool {
+        self.end.is_some_and(|end| end < other.begin)
+    }
+}
+
 /// The last view, with the numbers of operations and the key that it was made for.
 #[derive(Clone, Default, Debug)]
 pub struct HistoryCache {
@@ -72,6 +87,43 @@ impl HistoryCache {
 }
 
 impl HistoryView {
+    /// Returns the rows of each lane. A client whose operations overlap has several lanes.
+    pub fn tracks(&self) -> Vec<Vec<usize>> {
+        let mut order = Vec::from_iter(self.rows.iter().enumerate());
+        order.sort_by_key(|(_, row)| (row.client, row.moment));
+
+        let mut tracks: Vec<Vec<usize>> = Vec::new();
+        for (nth, row) in order {
+            let has_room = |track: &&mut Vec<usize>| {
+                track
+                    .iter()
+                    .map(|it| &self.rows[*it])
+                    .all(|it| it.client == row.client && it.ends_before(row))
+            };
+            match tracks.iter_mut().find(has_room) {
+                Some(track) => track.push(nth),
+                None => tracks.push(vec![nth]),
+            }
+        }
+        tracks
+    }
+
+    /// Of a history without an order, returns two rows: one that had ended before the last read
+    /// began and has another value, and that read.
+    pub fn stale_read(&self) -> Option<(usize, usize)> {
+        if self.is_linearizable != Some(false) {
+            return None;
+        }
+        let rows = || self.rows.iter().enumerate();
+        let (nth, read) = rows()
+            .filter(|(_, it)| matches!(it.kind, Kind::Read(_)))
+            .max_by_key(|(_, it)| it.moment)?;
+        let others = rows().filter(|(_, it)| {
+            it.ends_before(read) && it.value().is_some() && it.value() != read.value()
+        });
+        Some((others.max_by_key(|(_, it)| it.moment)?.0, nth))
+    }
+
     /// Without a chosen key, it shows one that has no order, or else the busiest.
     fn new(timeline: &Timeline, chosen: &Option<Bytes>) -> HistoryView {
         let mut keys = if timeline.has_files() { Vec::new() } else { timeline.used_keys() };

@@ -1,76 +1,114 @@
-//! What the visitor has chosen to see in the space-time diagram. Links don't include it.
+//! What the visitor has chosen to see in the lanes. Links don't include it.
 
-use super::window::{self, Window};
+use crate::state::lab::Lab;
 use engine::{
     base::Time,
-    sim::{PacketId, timeline::Timeline},
+    sim::{MomentId, PacketId},
 };
 
-/// What a visitor can change in the diagram.
+/// A span of virtual time.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Window {
+    pub from: Time,
+    pub to: Time,
+}
+
+impl Window {
+    pub fn span(self) -> Time {
+        self.to.since(self.from)
+    }
+
+    pub fn contains(self, at: Time) -> bool {
+        self.from <= at && at <= self.to
+    }
+
+    /// Returns true if it shares time with something that may not have ended.
+    pub fn overlaps(self, from: Time, to: Option<Time>) -> bool {
+        from < self.to && to.is_none_or(|to| to > self.from)
+    }
+}
+
+/// What the lanes are fitted to.
+#[derive(Clone, Copy, Default, PartialEq, Eq, Debug)]
+pub enum Scope {
+    /// The last action before the playhead.
+    #[default]
+    Latest,
+    Action(MomentId),
+    WholeRun,
+}
+
 #[derive(Clone, PartialEq, Debug)]
 pub enum LanesMsg {
-    /// The diagram has this size in CSS pixels; 0 while it's hidden.
-    Size(u32, u32),
-    /// Show this part of time.
-    Show(Window),
-    /// Show a window of this length. If the diagram follows the playhead, it continues to.
-    Zoom(Window),
-    Follow,
-    Heartbeats,
-    Table,
-    Choose(Option<PacketId>),
+    Fit(Scope),
+    ZoomIn(Window),
+    ZoomOut,
+    Pan(Window),
+    ToggleOthers,
+    /// Goes to the moment at which a message was sent, while the picture stays as it is.
+    Choose {
+        packet: PacketId,
+        sent: MomentId,
+        scope: Scope,
+    },
+    Deselect,
 }
 
-/// What the visitor has chosen to see.
-#[derive(Clone, PartialEq, Debug)]
+#[derive(Clone, Default, PartialEq, Debug)]
 pub struct LanesState {
-    pub size: (u32, u32),
-    pub table: bool,
-    pub heartbeats: bool,
+    pub scope: Scope,
+    /// Each is shorter than the one before, and the last one is shown.
+    pub zooms: Vec<Window>,
+    /// Messages that don't belong to the action are drawn too.
+    pub shows_others: bool,
     pub chosen: Option<PacketId>,
-    /// Where the window begins. `None` follows the playhead.
-    pub from: Option<Time>,
-    pub span: Time,
-    last: Time,
-}
-
-impl Default for LanesState {
-    fn default() -> LanesState {
-        LanesState {
-            size: (0, 0),
-            table: false,
-            heartbeats: true,
-            chosen: None,
-            from: None,
-            span: window::SPAN,
-            last: Time(0),
-        }
-    }
+    /// The recording and its number of actions, when these choices were made.
+    made_for: (u32, usize),
 }
 
 impl LanesState {
-    pub fn change(&mut self, msg: LanesMsg) {
+    pub fn change(&mut self, msg: LanesMsg, lab: &mut Lab) {
         match msg {
-            LanesMsg::Size(width, height) => self.size = (width, height),
-            LanesMsg::Show(window) => (self.from, self.span) = (Some(window.from), window.span()),
-            LanesMsg::Zoom(window) => {
-                (self.from, self.span) = (self.from.map(|_| window.from), window.span());
+            LanesMsg::Fit(scope) => {
+                self.fit(scope);
+                // an action after the playhead would have an empty picture
+                if lab.timeline().in_the_past() {
+                    lab.seek(lab.timeline().head());
+                }
             }
-            LanesMsg::Follow => self.from = None,
-            LanesMsg::Heartbeats => self.heartbeats = !self.heartbeats,
-            LanesMsg::Table => self.table = !self.table,
-            LanesMsg::Choose(packet) => self.chosen = packet,
+            LanesMsg::ZoomIn(window) => self.zooms.push(window),
+            LanesMsg::ZoomOut if self.zooms.is_empty() => self.fit(Scope::WholeRun),
+            LanesMsg::ZoomOut => _ = self.zooms.pop(),
+            LanesMsg::Pan(window) => {
+                self.zooms.pop();
+                self.zooms.push(window);
+            }
+            LanesMsg::ToggleOthers => self.shows_others ^= true,
+            LanesMsg::Choose { packet, sent, scope } => {
+                self.chosen = Some(packet);
+                self.scope = scope;
+                lab.seek(sent);
+            }
+            LanesMsg::Deselect => self.chosen = None,
         }
     }
 
-    /// Follows the playhead again if it leaves the window, or if another cluster ends before the window.
-    pub fn keep_up(&mut self, timeline: &Timeline) {
-        let before = std::mem::replace(&mut self.last, timeline.now());
-        let Some(from) = self.from else { return };
-        let window = Window::new(from, self.span);
-        let has_left = window.contains(before) && !window.contains(timeline.now());
-        if has_left || from > timeline.end() {
-            self.from = None;
+    /// Turns to a new action. Those of a live cluster come too often for that.
+    pub fn keep_up(&mut self, lab: &Lab) {
+        let run = (lab.record_id, if lab.is_live() { 0 } else { lab.timeline().acts().len() });
+        let before = std::mem::replace(&mut self.made_for, run);
+        if before != run {
+            let stays = self.scope == Scope::WholeRun && before.0 == run.0;
+            self.fit(if stays { Scope::WholeRun } else { Scope::Latest });
         }
+        if lab.playback.playing {
+            self.chosen = None;
+        }
+    }
+
+    fn fit(&mut self, scope: Scope) {
+        self.scope = scope;
+        self.zooms.clear();
+        self.chosen = None;
     }
 }

@@ -1,6 +1,5 @@
-//! What the stage shows: the cluster as a ring or in rows, a member, a close-up of one of its parts, or a tool. Links and lessons name these levels.
+//! What the stage shows: the cluster as a ring, in rows or in lanes, a member, a close-up of one of its parts, or a tool. Links and lessons name these levels.
 
-use crate::state::ui::panes;
 use engine::{base::MachineId, etcd::etcdctl::parse::value::node};
 
 /// The picture on the stage. `UiState::member` says which member it's about.
@@ -13,6 +12,8 @@ pub enum Level {
     Rows,
     /// The rows with their logs alone: each entry's term, and each member's answer.
     Terms,
+    /// Messages over time.
+    Lanes,
     Member,
     Part(Part),
     Tool(Tool),
@@ -154,6 +155,7 @@ impl Level {
             "inside" | "path" => return Some(Level::Member),
             "rows" | "log" | "logs" => return Some(Level::Rows),
             "terms" => return Some(Level::Terms),
+            "lanes" => return Some(Level::Lanes),
             "pages" => Some(Part::Database),
             "storage" => Some(Part::KeyIndex),
             "watch" => Some(Part::Watchers),
@@ -164,7 +166,7 @@ impl Level {
 
     /// Returns true for the views of all members.
     pub fn is_overview(self) -> bool {
-        matches!(self, Level::Cluster | Level::Rows | Level::Terms)
+        matches!(self, Level::Cluster | Level::Rows | Level::Terms | Level::Lanes)
     }
 
     pub fn part(self) -> Option<Part> {
@@ -179,7 +181,12 @@ impl Level {
     /// The panel that fills the stage, if one does.
     pub fn tab(self) -> Option<Tab> {
         match self {
-            Level::Cluster | Level::Rows | Level::Terms | Level::Member | Level::Part(_) => None,
+            Level::Cluster
+            | Level::Rows
+            | Level::Terms
+            | Level::Lanes
+            | Level::Member
+            | Level::Part(_) => None,
             Level::Tool(tool) => Some(tool.tab()),
         }
     }
@@ -187,7 +194,7 @@ impl Level {
     /// Returns true if the picture is about one member.
     pub fn has_member(self) -> bool {
         match self {
-            Level::Cluster | Level::Rows | Level::Terms => false,
+            Level::Cluster | Level::Rows | Level::Terms | Level::Lanes => false,
             Level::Member | Level::Part(_) => true,
             Level::Tool(tool) => matches!(tool, Tool::Journal | Tool::Metrics | Tool::Users),
         }
@@ -200,6 +207,7 @@ impl Level {
             Level::Cluster => return String::new(),
             Level::Rows => ("view", [Some("rows"), None]),
             Level::Terms => ("view", [Some("terms"), None]),
+            Level::Lanes => ("view", [Some("lanes"), None]),
             Level::Member => ("inside", [member.as_deref(), None]),
             Level::Part(part) => ("inside", [member.as_deref(), Some(part.name())]),
             Level::Tool(tool) => ("tool", [Some(tool.name()), member.as_deref()]),
@@ -207,11 +215,18 @@ impl Level {
         format!("&{key}={}", words.into_iter().flatten().collect::<Vec<_>>().join("."))
     }
 
+    /// Returns the level in a list of panes. Earlier releases had the lanes and the inside as panes.
+    pub fn in_panes(panes: &str) -> Option<Level> {
+        Level::named(
+            ["inside", "lanes"].into_iter().find(|name| panes.split('.').any(|it| it == *name))?,
+        )
+    }
+
     /// Returns the level and the member that a link asks for.
     pub fn in_link(link: &str) -> Option<(Level, Option<MachineId>)> {
         let value = |key| link.split('&').find_map(|part| part.strip_prefix(key));
         let Some(value) = value("tool=").or(value("inside=")).or(value("view=")) else {
-            return value("panes=").is_some_and(panes::has_inside).then_some((Level::Member, None));
+            return Some((Level::in_panes(value("panes=")?)?, None));
         };
         // a link at the end of a sentence may have taken the punctuation with it
         let words = || value.split(|sign: char| !sign.is_ascii_alphanumeric() && sign != '-');
@@ -239,7 +254,7 @@ pub enum Tab {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use engine::lab::lesson::read::{PANELS, VIEWS};
+    use engine::lab::lesson::read::{PANELS, VIEWS, read};
 
     const N2: Option<MachineId> = Some(MachineId(2));
 
@@ -247,7 +262,9 @@ mod tests {
     fn a_link_opens_the_same_level() {
         let parts = Part::ALL.iter().map(|part| Level::Part(*part));
         let tools = Tool::ALL.iter().map(|tool| Level::Tool(*tool));
-        for level in parts.chain(tools).chain([Level::Member, Level::Rows, Level::Terms]) {
+        for level in
+            parts.chain(tools).chain([Level::Member, Level::Rows, Level::Terms, Level::Lanes])
+        {
             for member in [None, N2] {
                 let link = format!("s=abc{}&lang=zh", level.to_link(member));
                 let member = member.filter(|_| level.has_member());
@@ -264,7 +281,7 @@ mod tests {
         assert_eq!(Level::in_link("inside=n2.nothing"), Some((Level::Member, N2)));
         assert_eq!(Level::in_link("inside=n2.wal)."), Some((Level::Part(Part::Wal), N2)));
         assert_eq!(Level::in_link("inside=n2.log"), Some((Level::Rows, None)));
-        for link in ["", "view=ring", "panes=lanes", "tool=nothing", "s=abc"] {
+        for link in ["", "view=ring", "panes=terminal", "tool=nothing", "s=abc"] {
             assert_eq!(Level::in_link(link), None, "{link}");
         }
     }
@@ -279,9 +296,9 @@ mod tests {
         assert_eq!(["rows", "log", "logs"].map(Level::named), [Some(Level::Rows); 3]);
         assert!(VIEWS.into_iter().all(|name| Level::named(name).is_some()));
 
-        // a transaction isn't a card of the member, and lessons have no name for it
-        let names = [&PANELS[..], &VIEWS].concat();
-        let unnamed = Vec::from_iter(Part::ALL.iter().filter(|it| !names.contains(&it.name())));
-        assert_eq!(unnamed, [&Part::Txn]);
+        for name in Part::ALL.iter().map(|it| it.name()).chain(["lanes", "terms"]) {
+            let text = format!("# A lesson\n\n## A step\n\nSome words.\n\nshow: {name}\n");
+            assert_eq!(read("views", &text).err(), None, "{name}");
+        }
     }
 }

@@ -7,7 +7,6 @@ pub mod notice;
 pub mod options;
 pub mod panes;
 pub mod pointed;
-pub mod window;
 
 use engine::{base::MachineId, sim::MomentId};
 use lanes::LanesState;
@@ -25,7 +24,7 @@ pub struct UiState {
     pub stage: Room,
     pub width: Width,
     pub level: Level,
-    /// The ring or the rows, whichever was shown last.
+    /// The view of all members that was shown last.
     pub overview: Level,
     /// The member that the level is about, if one was chosen. `State::member` has the default.
     pub member: Option<MachineId>,
@@ -108,6 +107,7 @@ impl UiState {
         self.draft.drop_composed();
         self.options.choice = Default::default();
         self.options.tables = false;
+        self.options.version = None;
         self.options.half = Default::default();
         self.panes.uncover();
     }

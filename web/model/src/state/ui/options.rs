@@ -2,6 +2,7 @@
 
 use engine::{
     base::{Bytes, MachineId, Time},
+    etcd::etcdctl::example::Side,
     lab::insight::{
         Question,
         journal::{Level, form::Form, read::Filter},
@@ -28,6 +29,8 @@ pub struct Options {
     pub outcome: String,
     /// The key whose history is shown.
     pub history_key: Option<Bytes>,
+    /// The version of a program that a slide shows.
+    pub version: Option<Side>,
     /// Show tables instead of pictures.
     pub tables: bool,
     /// Without a choice, a story shows the half that its step is about.

@@ -88,12 +88,7 @@ impl Panes {
     }
 }
 
-pub const ALL: [Pane; 2] = [Pane::Terminal, Pane::Lanes];
-
-/// Returns true if a list of panes names `inside`. That was a pane in earlier versions, and now opens your member.
-pub fn has_inside(text: &str) -> bool {
-    text.split('.').any(|name| name == "inside")
-}
+pub const ALL: [Pane; 1] = [Pane::Terminal];
 
 /// The name of a pane in links and style sheets.
 pub fn name(pane: Pane) -> &'static str {

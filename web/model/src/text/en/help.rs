@@ -18,13 +18,14 @@ words! {
             ("N", "in presentation mode: show the step’s text"),
             ("Home", "in a lesson: start this step again"),
             ("/", "go to the prompt"),
-            ("T L", "open or close Terminal, Lanes"),
+            ("T", "open or close the terminal"),
+            ("L", "the lanes, or back to the ring"),
             ("I", "open your member, or go back to the cluster"),
             ("S", "all members side by side, or back to the ring"),
             ("1–9", "open n1 to n9"),
             ("?", "this help"),
             ("Esc", "close what you opened last, or go up a level"),
-            ("← → ↑ ↓ Enter + −", "in the lanes: choose a message, go to it, zoom"),
+            ("← → + −", "in the lanes: go from message to message, zoom"),
         ];
         lead: "Click a member for its menu, double-click to look inside, or drag it away. Draw a line across the \
             ring to cut the network. Click a message or a link to see what you can do with it. Every action is also a \

@@ -1,32 +1,19 @@
-//! The space-time diagram: its tools, legend, tables and file.
+//! The lanes: their tools, their labels, the chosen message and the tables.
 
 use crate::{text::Exact, words};
 use engine::{lab::insight::spans::MemberState, sim::MomentId};
 
 words! {
-    /// The space-time diagram.
+    /// What the ring also says is in its group.
     pub struct LanesWords {
         title: "Lanes: who sent what to whom, and when";
         /// On the button that shows the diagram.
         show: "Lanes";
-        hide: "Hide lanes";
-        hint: "Arrow keys choose a message, Enter goes to it, plus and minus zoom, Shift with an arrow \
-            moves through time.";
-        heartbeats: "Heartbeats";
         zoom_in: "Zoom in";
-        span_title: "How much time is shown";
         zoom_out: "Zoom out";
         earlier: "Earlier";
         later: "Later";
-        follow: "Follow";
-        as_table: "As a table";
-        as_picture: "As a picture";
-        save: "SVG";
-        save_title: "Save this picture as an SVG file";
-        thinned(n: u32): "Only one message in {n} is drawn. Zoom in to see them all.";
 
-        legend: "Legend";
-        legend_lost: "lost";
         state(MemberState): {
             Leader => "leader",
             Follower => "follower",
@@ -36,18 +23,7 @@ words! {
             Crashed => "crashed",
             Removed => "removed",
         };
-        /// In the legend: what each kind of line means.
-        append: "append";
-        heartbeat: "heartbeat";
-        pre_vote: "pre-vote";
-        vote: "vote";
-        read: "ReadIndex";
-        snapshot: "snapshot";
-        client: "client";
-        its_answer: "its answer";
 
-        /// A message as screen readers announce it.
-        message(name: &str, from: &str, to: &str, end: &str): "{name} from {from} to {to}, {end}";
         arrived(at: Exact): "arrived at {at}";
         lost(at: Exact, why: &str): "lost at {at}: {why}";
         flying(due: Exact): "on its way, due at {due}";
@@ -75,10 +51,6 @@ words! {
         decided_nothing: "No decision was made then.";
         close: "Deselect";
 
-        file_title(from: Exact, to: Exact): "Space-time diagram of an etcd cluster, {from} to {to}";
-        file_desc(members: usize, messages: usize, moment: MomentId): "Lanes of {members} members and \
-            their clients with {messages} messages between them, drawn by etcdscope. The playhead is at \
-            moment {moment}.";
 
         table_messages: "Messages";
         table_roles: "Roles and terms";
@@ -89,6 +61,7 @@ words! {
         columns_message: ["Message", "From", "To", "Sent", "Then", "Term"];
         columns_role: ["Member", "Role", "Term", "From", "To"];
         columns_request: ["Client", "Request", "From", "To", "Outcome"];
+        columns_wait: ["Member", "What it does", "From", "To"];
         columns_fault: ["Fault", "From", "To"];
         waits: "waiting";
         answered: "answered";
@@ -96,7 +69,63 @@ words! {
         keeps_running: "ongoing";
         /// On arrows.
         connects: "connects";
-        proposal: "proposal";
-        read_answer: "the index";
+        hint: "The left and right arrows go from message to message. Plus and minus zoom.";
+        hidden_clients(n: usize): "Clients without a lane: {n}.";
+        others: "other messages";
+        whole_run: "The whole run";
+        start: "The first election";
+        two_reads: "Two kinds of read";
+        partition: "The partition";
+        you: "you";
+        you_waited(time: &str): "you wait {time}";
+        you_wait: "you still wait";
+        gave_up(time: &str): "fails after {time}";
+        stream: "its stream is open";
+        serializable: "serializable";
+        linearizable: "linearizable";
+        passes(time: &str): "{time} pass";
+        cut: "the network is cut";
+        leads(term: u64): "leader of term {term}";
+        pre_vote: "pre-vote";
+        vote: "vote";
+        down: "isn’t running";
+        steps_down: "steps down";
+        own_store: "reads its own store, and asks no other member";
+        replaced(what: &str): "{what} is replaced";
+        for_leader: "waits for a leader";
+        for_round: "waits for the next round";
+        for_read_index: "waits for the read index";
+        for_first_commit: "waits for its first commit";
+        for_confirmation(index: u64): "notes {index}, and waits for a majority";
+        for_copies(index: u64): "waits until a majority has entry {index}";
+        for_majority: "waits for a majority";
+        for_entry(index: u64): "waits for entry {index}";
+        for_commit: "waits for the commit";
+        for_disk(time: &str): "waits for its own disk: the fsync takes {time}";
+        proposal: "please append this";
+        proposal_short: "proposal";
+        entry(index: u64): "entry {index}";
+        entries(first: u64, last: u64): "entries {first}–{last}";
+        committed(index: u64): "{index} is committed";
+        probe(index: u64): "do you have my {index}?";
+        how_far: "how far must I be?";
+        fields: "Fields";
+        table_waits: "Waits";
+        value: "value";
+        settled(value: &str): "by now, the value has become {value}";
+        stale(value: &str): "begins later, but gets {value}";
+        time_order: "time, in the order of requests and answers →";
+        compare_serializable: "Compare with a serializable read";
+        compare_linearizable: "Compare with a linearizable read";
+        for_disk_short: "waits for its disk";
+        choose(title: &str): "{title}: choose another action";
+        operations: "Each client’s operations over time";
+        its_own(member: &str, what: &str): "{member}’s {what}";
+        thinned: "Zoom in to see every message.";
+        sample: "One of its requests.";
+        rows: "Rows";
+        by_two(what: &str, one: &str, other: &str): "{what}, say {one} and {other}";
+        leads_and_waits(term: u64): "leader of term {term}, but waits for a majority";
+        too_late: "later answers aren’t needed";
     }
 }

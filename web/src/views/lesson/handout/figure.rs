@@ -6,6 +6,7 @@ use crate::{
     views::{
         pictures::{
             inside::closeup,
+            lanes,
             parts::LayoutHints,
             player::markup,
             ring::RingOptions,
@@ -21,6 +22,7 @@ use model::{
         cluster,
         pictures::{
             closeup::{focus::Focus, wal_index::WalIndex},
+            lanes::LanesView,
             parts::Disks,
             rows::{Opened, Source},
         },
@@ -89,9 +91,20 @@ impl Figure {
         let timeline = self.timeline();
         let world = timeline.world();
         let machine = || world.machine(self.ui.member.or(world.leader())?);
-        let axis = |recipe| beliefs::scene(words, &Beliefs::default().read(timeline), recipe, AXIS);
+        let axis =
+            |recipe| beliefs::scene(words, &Beliefs::default().read(timeline), recipe, None, AXIS);
         match self.ui.level {
             Level::Rows | Level::Terms => Some(self.rows(words, None)),
+            Level::Lanes => {
+                let view = LanesView::new(&self.lab, &self.ui.lanes);
+                Some(lanes::scene(
+                    words,
+                    Theme::estimated(),
+                    &view,
+                    &cluster::frame(timeline),
+                    MEMBERS,
+                ))
+            }
             Level::Member => {
                 let story = self.reading.following.as_ref().map(|it| (&it.story, it.done));
                 Some(self.rows(words, Some(Opened { member: machine()?.id, story })))

@@ -1,99 +1,116 @@
-//! The chosen message in full, with links to its moments.
+//! The chosen message in full: its fields, its cause, and what its receiver has decided.
 
-use super::detail::{Decided, Detail, name};
+use super::wordings::{ended, name};
 use crate::ui::{icon, send};
 use engine::{
-    base::NOWHERE,
-    sim::{MomentId, PacketKind},
+    lab::script::syntax::print,
+    sim::{Body, MomentId, timeline::Timeline},
 };
 use model::{
-    present::cluster::message::Class,
-    scene::term_class,
+    explain,
+    present::{
+        cluster::{message::Class, response_brief},
+        pictures::{
+            lanes::{LanesView, message::Message},
+            parts::Label,
+        },
+        tools::why::Happened,
+    },
     state::{msg::Msg, ui::lanes::LanesMsg},
-    text::Words,
+    text::{Exact, Words, latency},
 };
 use yew::prelude::*;
 
-pub(super) fn card(words: Words, detail: &Detail, on: &Callback<Msg>) -> Html {
-    let text = &words.lanes;
-    let hue = detail.term.map_or("no-term", term_class);
-    let seek = |moment: MomentId, label: &str| {
-        let onclick = send(on, Msg::Seek(moment));
-        let title = text.go(moment);
-        html! { <button class="go" {title} {onclick}>{ label }</button> }
-    };
-    let let_go = send(on, Msg::Lanes(LanesMsg::Choose(None)));
-    let term = detail.term.map(|term| words.stage.term(term));
+/// Of a message with many entries, only this much is printed.
+const MAX_FIELD_LETTERS: usize = 400;
+
+pub(super) fn card(words: Words, view: &LanesView, message: &Message, on: &Callback<Msg>) -> Html {
+    let (text, timeline) = (&words.lanes, view.lab.timeline());
+    let seek = |moment: MomentId, label: String| html! { <button class="link" title={text.go(moment)} onclick={send(on, Msg::Seek(moment))}>{ label }</button> };
+    let (paper, meaning) = words.signs.message(message.class());
+    let cause =
+        timeline.moment(message.cause).map(|it| words.happened(&Happened::at(timeline, it)));
+    let arrival = message.ended().and_then(|id| timeline.moment(id));
+    let took = arrival.map_or(timeline.now(), |it| it.at).since(message.sent);
+    // it mustn't cover its own arrow
+    let side = if view.scale.share(message.sent) > 0.45 { "at-start" } else { "at-end" };
+
     html! {
-        <aside class={classes!("lanes-card", hue)} aria-label={text.detail} tabindex="0">
+        <aside class={classes!("lanes-card", side)} aria-label={text.detail} tabindex="0">
             <header>
-                <h3>
-                    <b>{ message_name(words, detail.line.kind) }</b>{ " " }
-                    <span translate="no">
-                        { detail.line.from.to_string() }{ " → " }{ detail.line.to.to_string() }
-                    </span>
-                </h3>
-                { icon::button(text.close, icon::cross(), let_go) }
+                <h2 translate="no" aria-live="polite">{ format!("{} {} → {}", name(message.kind, words), message.from, message.to) }</h2>
+                { icon::button(text.close, icon::cross(), send(on, Msg::Lanes(LanesMsg::Deselect))) }
             </header>
             <dl>
-                <dt>{ words.signs.what }</dt><dd>{ what(words, detail.line.class()) }</dd>
-                <dt>{ text.sent }</dt>
-                <dd>
-                    { seek(detail.cause.0, &detail.sent) }
-                    { term.map(|term| format!(" · {term}")) }
-                </dd>
+                <dt>{ words.signs.what }</dt><dd>{ format!("{paper}: {meaning}") }</dd>
+                if let Some(fields) = fields(timeline, message) { <dt>{ text.fields }</dt><dd><pre translate="no">{ fields }</pre></dd> }
+                <dt>{ text.sent }</dt><dd>{ seek(message.cause, Exact(message.sent).to_string()) }</dd>
                 <dt>{ text.end }</dt>
                 <dd>
-                    { match detail.ended {
-                        Some(moment) => seek(moment, &detail.end),
-                        None => detail.end.clone().into(),
-                    } }
-                    { format!(" · {}", text.took(&detail.took)) }
+                    if let Some(moment) = message.ended() { { seek(moment, ended(message, words)) } } else { { ended(message, words) } }
+                    { format!(" · {}", text.took(&latency(took))) }
                 </dd>
-                <dt>{ text.cause }</dt><dd>{ &detail.cause.1 }</dd>
+                <dt>{ text.cause }</dt><dd>{ cause }</dd>
             </dl>
-            if detail.ended.is_some() {
+            if let Some(arrival) = arrival {
                 <h3>{ text.decided }</h3>
-                if detail.decisions.is_empty() {
-                    <p class="none">{ text.decided_nothing }</p>
-                }
-                <ul>{ for detail.decisions.iter().map(decided) }</ul>
+                if arrival.traces.is_empty() { <p>{ text.decided_nothing }</p> }
+                <ul>
+                    { for arrival.traces.iter().map(|trace| html! {
+                        <li><b>{ words.rule(explain::rule(trace)).title }</b><pre translate="no">{ trace.to_string() }</pre></li>
+                    }) }
+                </ul>
             }
         </aside>
     }
 }
 
-/// The message's name in the Raft paper, and its meaning.
-fn what(words: Words, class: Class) -> String {
-    let (paper, meaning) = words.signs.message(class);
-    format!("{paper}: {meaning}")
-}
-
-/// Describes the message for screen readers.
-pub(super) fn sentence(words: Words, detail: &Detail) -> String {
-    let (from, to) = (detail.line.from.to_string(), detail.line.to.to_string());
-    words.lanes.message(&detail.name, &from, &to, &detail.end)
-}
-
-/// The name of a message. etcd's own names aren't translated.
-pub(super) fn message_name(words: Words, kind: PacketKind) -> Html {
-    let name = name(kind, words);
-    match matches!(kind, PacketKind::Raft(_)) {
-        true => html! { <span translate="no">{ name }</span> },
-        false => name.into(),
-    }
-}
-
-fn decided(decided: &Decided) -> Html {
-    html! {
-        <li>
-            <b>
-                if decided.member != NOWHERE {
-                    <span translate="no">{ format!("{} ", decided.member) }</span>
-                }
-                { decided.title }
-            </b>
-            <pre translate="no">{ &decided.log }</pre>
-        </li>
-    }
+/// Returns a message's fields by etcd's names. Only a world in which it's on its way has them.
+#[expect(clippy::wildcard_enum_match_arm, reason = "the others say nothing beyond their kind")]
+fn fields(timeline: &Timeline, message: &Message) -> Option<String> {
+    let earlier =
+        message.packet_in(timeline.world()).is_none().then(|| timeline.world_at(message.cause));
+    let world = earlier.as_ref().unwrap_or(timeline.world());
+    let packet = message.packet_in(world)?;
+    let whole = match &packet.body {
+        Body::Raft(raft) | Body::Snapshot { message: raft, .. } => {
+            let numbers = [
+                ("Term", raft.term),
+                ("Index", raft.index),
+                ("LogTerm", raft.log_term),
+                ("Commit", raft.commit),
+                ("RejectHint", raft.reject_hint),
+            ];
+            let mut lines = Vec::from_iter(
+                numbers
+                    .iter()
+                    .filter(|(_, value)| *value > 0)
+                    .map(|(name, value)| format!("{name}: {value}")),
+            );
+            lines.extend(raft.reject.then(|| "Reject: true".into()));
+            // a read's context travels as an entry without an index
+            let is_read = matches!(message.class(), Class::ReadIndex | Class::ReadIndexAnswer);
+            let context = if is_read { &raft.entries.first()?.data[..] } else { &raft.context[..] };
+            if !context.is_empty() {
+                lines.push(format!(
+                    "Context: {}",
+                    String::from_iter(context.iter().map(|byte| format!("{byte:02x}")))
+                ));
+            }
+            if !is_read && !raft.entries.is_empty() {
+                let entries =
+                    raft.entries.iter().map(|it| Label::of_entry(&world.names(), it).line());
+                lines.push(format!("Entries: [{}]", Vec::from_iter(entries).join(", ")));
+            }
+            lines.join("\n")
+        }
+        Body::Request { request, .. } | Body::Say { request, .. } => print::request(request),
+        Body::Reply { result: Ok(response), .. } | Body::Push { response, .. } => {
+            format!("{} {}", response.name(), response_brief(world, response))
+        }
+        Body::Reply { result: Err(error), .. } => error.to_string(),
+        _ => return None,
+    };
+    let end = whole.floor_char_boundary(MAX_FIELD_LETTERS);
+    Some(format!("{}{}", &whole[..end], if end < whole.len() { " …" } else { "" }))
 }

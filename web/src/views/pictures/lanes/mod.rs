@@ -1,230 +1,193 @@
-//! The space-time diagram on the page: its tools, the picture with pointer and keys, the chosen message, and the same data as
-//! tables.
+//! The lanes: one action as messages over time.
+//!
+//! ```text
+//! you  ━━━━━━━━ you wait 98 ms ━━━━━━━━
+//!       ╲                            ╱
+//! n5   ──━━ waits for the read index ━──
+//!         ╲ ①                   ④ ╱
+//! n1   ────━━ waits for a majority ━────
+//! ```
 
-mod axis;
+mod arrows;
+mod bars;
 mod card;
-pub mod detail;
-mod labels;
-pub mod picture;
-mod pointer;
-mod scene;
-pub mod svg;
-pub(crate) mod symbols;
-mod table;
+pub mod chart;
+mod ground;
+pub mod history;
+pub mod table;
+mod view;
+mod wordings;
 
-pub use scene::Scene;
-
-use crate::{
-    browser::dom,
-    ui::{icon, save::save_png, send, translatable},
-};
+use crate::views::pictures::parts::member::{body, state_word};
+use chart::Chart;
+use engine::{base::Time, lab::insight::spans::MemberState, sim::Peer};
 use model::{
-    state::{
-        msg::Msg,
-        ui::{lanes::LanesMsg, panes::Pane},
+    present::{
+        cluster::frame::Frame,
+        pictures::lanes::{Activity, Bar, LanesView, side},
     },
-    text::{Words, span},
+    scene::{
+        Anchor, Control, Element, ElementKind, Em, Hue, Layer, Point, Rect, Scene, Style, Text,
+        Theme, Tone,
+    },
+    state::lab::steps::{Rank, StepKind},
+    text::Words,
 };
-use picture::{Geometry, Layer, Shape, draw};
-use pointer::Hand;
-use std::rc::Rc;
-use symbols::legend;
-use yew::prelude::*;
 
-#[derive(Properties, PartialEq)]
-pub struct LanesProps {
-    pub words: Words,
-    /// `None` while the diagram is hidden.
-    pub scene: Option<Rc<Scene>>,
-    pub size: (u32, u32),
-    pub table: bool,
-    pub on: Callback<Msg>,
+pub use view::{compare_reads, stage};
+
+/// With less room between two lanes, the picture scrolls.
+const MIN_PITCH: Em = Em(2.3);
+const MAX_PITCH: Em = Em(13.0);
+const CIRCLE: Em = Em(2.9);
+
+struct LanesBuilder<'a> {
+    view: &'a LanesView<'a>,
+    chart: Chart,
+    theme: Theme,
+    words: Words,
+    /// The height of each lane.
+    lane_ys: Vec<i32>,
 }
 
-#[component]
-pub fn Lanes(props: &LanesProps) -> Html {
-    let LanesProps { words, scene, on, .. } = props;
-    let (words, place) = (*words, use_node_ref());
-    use_effect_with(place.clone(), {
-        let on = on.reform(Msg::Lanes);
-        move |place| {
-            let watch = crate::browser::watch(place, move |width, height| {
-                on.emit(LanesMsg::Size(width, height));
-            });
-            move || drop(watch)
+pub fn scene(
+    words: Words,
+    theme: Theme,
+    view: &LanesView,
+    frame: &Frame,
+    (width, height): (i32, i32),
+) -> Scene {
+    let min_height = theme.px(MIN_PITCH) * view.lanes.len() as i32 + theme.request_height;
+    let chart = Chart::new(words, theme, (width, height.max(min_height)));
+    let lane_ys = place_lanes(view, &chart);
+    let mut out = LanesBuilder { view, chart, theme, words, lane_ys };
+
+    // labels that come earlier get the better places
+    let folds = out.time_axis();
+    out.chart.reserve(out.chart.footer);
+    out.names(frame);
+    let bars = out.bars();
+    let arrows = out.arrows(&bars);
+    out.finish_bars(bars, folds);
+    out.arrow_labels(&arrows);
+    out.faults();
+    out.notes();
+    out.minor_labels(&arrows);
+    out.chart.scene
+}
+
+/// Gives more room to the gaps that have the labels: those beside the members that ask the others.
+fn place_lanes(view: &LanesView, chart: &Chart) -> Vec<i32> {
+    let is_hub = |peer: &Peer| {
+        let mut steps = view.episode.steps.iter().filter(|it| Peer::Member(it.member) == *peer);
+        let leads = |it: &Bar| {
+            it.peer == *peer && matches!(it.activity, Activity::Role(MemberState::Leader, _))
+        };
+        view.bars.iter().any(leads)
+            || steps.any(|it| matches!(it.kind, StepKind::Sent { .. } | StepKind::Elected { .. }))
+    };
+    let weight = |pair: &[Peer]| match *pair {
+        [Peer::Client(_), Peer::Client(_)] => 1,
+        [Peer::Client(_), _] => 3,
+        [Peer::Member(one), Peer::Member(other)]
+            if view.faults.iter().any(|it| side(it, one) != side(it, other)) =>
+        {
+            5
         }
-    });
-    let chosen = scene.as_ref().and_then(|scene| scene.detail.as_ref());
-    let is_crowded = scene.as_ref().is_some_and(|scene| scene.view.lanes.len() > 7);
-    translatable(html! {
-        <section class={classes!("lanes", is_crowded.then_some("crowded"))} aria-label={words.lanes.title}>
-            if let Some(scene) = scene {
-                { tools(props, scene) }
-            }
-            <p class="unseen" role="status" aria-live="polite">
-                { chosen.map(|detail| card::sentence(words, detail)) }
-            </p>
-            <div class="lanes-body">
-                <div class="lanes-canvas" ref={place}>
-                    if let Some(scene) = scene {
-                        if props.table {
-                            <table::LanesTable {words} scene={scene.clone()} {on} />
-                        } else {
-                            <Chart {words} scene={scene.clone()} size={props.size} {on} />
-                        }
+        _ if pair.iter().any(is_hub) => 4,
+        _ if view.episode.is_about_requests() => 1,
+        _ => 2,
+    };
+    let weights = Vec::from_iter(view.lanes.windows(2).map(weight));
+
+    let theme = chart.theme;
+    let (least, total) = (theme.px(MIN_PITCH), weights.iter().sum::<i32>());
+    // a member has notes above its lane
+    let top = if let Some(Peer::Member(_)) = view.lanes.first() {
+        theme.tile_height
+    } else {
+        theme.button_height
+    };
+    let spare =
+        (chart.plot.height() - top - theme.chip_height - least * weights.len() as i32).max(0);
+    let mut ys = vec![top];
+    for weight in weights {
+        ys.push(ys[ys.len() - 1] + (least + spare * weight / total).min(theme.px(MAX_PITCH)));
+    }
+    ys
+}
+
+impl LanesBuilder<'_> {
+    /// Returns the place of a time, or the end of the lanes that it lies beyond.
+    fn x(&self, at: Time) -> i32 {
+        self.chart.x(self.view.scale.share(at)).clamp(self.chart.plot.left, self.chart.plot.right)
+    }
+
+    fn y(&self, peer: Peer) -> Option<i32> {
+        Some(self.lane_ys[self.view.lanes.iter().position(|it| *it == peer)?])
+    }
+
+    /// Returns the ends of something that lasts, as far as it has come.
+    fn extent(&self, from: Time, to: Option<Time>) -> (i32, i32) {
+        (self.x(from), self.x(to.unwrap_or(self.view.now).min(self.view.now)))
+    }
+
+    fn names(&mut self, frame: &Frame) {
+        let gaps = self.lane_ys.windows(2).map(|pair| pair[1] - pair[0] - self.theme.gap);
+        let diameter = gaps.fold(self.theme.px(CIRCLE).min(self.chart.names.width()), i32::min);
+        for (nth, (peer, &y)) in self.view.lanes.iter().zip(&self.lane_ys).enumerate() {
+            self.chart.lane(nth, y);
+            let circle = Rect::square(Point { x: self.chart.names.center_x(), y }, diameter);
+            match *peer {
+                Peer::Client(client) => self.chart.client(nth, client, y),
+                Peer::Member(id) if let Some(member) = frame.member(id) => {
+                    let name = format!("{id}, {}", state_word(self.words, member));
+                    let mut circle = body(member, circle, 0).control(Control::Button(name));
+                    // at the start of a lane, the present role would pass for the first one
+                    if self.view.steps().any(|it| matches!(it.kind, StepKind::Elected { .. })) {
+                        circle = Element { style: Style::Outlined, hue: Hue::Grey, ..circle };
+                        circle.captions[0].tone = Tone::Ink;
                     }
-                </div>
-                if let Some(detail) = chosen {
-                    { card::card(words, detail, on) }
+                    self.chart
+                        .scene
+                        .add(Element { type_size: self.theme.heading().type_size, ..circle });
                 }
-            </div>
-        </section>
-    })
-}
-
-fn tools(props: &LanesProps, scene: &Rc<Scene>) -> Html {
-    let LanesProps { words, on, .. } = props;
-    let (text, window) = (&words.lanes, scene.view.window);
-    let emit = |msg: LanesMsg| send(on, Msg::Lanes(msg));
-    let button = |label, sign, msg| icon::button(label, sign, emit(msg));
-    let (saved, words) = (scene.clone(), *words);
-    let save = Callback::from(move |_: MouseEvent| {
-        let file = svg::file(&saved.view, FILE_WIDTH, words);
-        let _ = dom::save(&svg::file_name(&saved.view), &file.text, "image/svg+xml");
-    });
-    let saved = scene.clone();
-    let png = Callback::from(move |_: MouseEvent| {
-        let _ = save_png("lanes", &svg::file(&saved.view, FILE_WIDTH, words));
-    });
-    html! {
-        <div class="lanes-tools">
-            <h2>{ text.show }</h2>
-            <div class="row">
-                { button(text.earlier, icon::left(), LanesMsg::Show(window.panned(-0.5))) }
-                { button(text.zoom_out, icon::minus(), LanesMsg::Zoom(scene.zoomed(2.0))) }
-                <span class="mono" title={text.span_title} translate="no">{ span(window.span()) }</span>
-                { button(text.zoom_in, icon::plus(), LanesMsg::Zoom(scene.zoomed(0.5))) }
-                { button(text.later, icon::right(), LanesMsg::Show(window.panned(0.5))) }
-            </div>
-            <button class="small" aria-pressed={scene.follows.to_string()}
-                onclick={emit(LanesMsg::Follow)}>{ text.follow }</button>
-            <button class="small" aria-pressed={scene.view.heartbeats.to_string()}
-                onclick={emit(LanesMsg::Heartbeats)}>{ text.heartbeats }</button>
-            <Keys {words} />
-            if scene.view.one_of > 1 {
-                <span class="thinned" role="note">
-                    { text.thinned(scene.view.one_of) }
-                </span>
-            }
-            <span class="grow"></span>
-            <button class="quiet small" onclick={emit(LanesMsg::Table)}>
-                { if props.table { text.as_picture } else { text.as_table } }
-            </button>
-            <button class="quiet small" id="lanes-save" title={text.save_title} onclick={save}>
-                { text.save }
-            </button>
-            <button class="quiet small png" translate="no" title={text.save_title} onclick={png}>{ "PNG" }</button>
-            <button class="quiet icon lanes-hide" aria-label={text.hide} title={text.hide}
-                onclick={send(on, Msg::Pane(Pane::Lanes))}>{ icon::cross() }</button>
-        </div>
-    }
-}
-
-#[derive(Properties, PartialEq)]
-struct KeysProps {
-    words: Words,
-}
-
-/// The legend, which is drawn only once.
-#[component]
-fn Keys(props: &KeysProps) -> Html {
-    let keys = legend(props.words).into_iter().map(|(shapes, word)| {
-        html! {
-            <li>
-                <svg class="lanes-picture" style={dom::scaled_size(30, 14)} viewBox="0 0 30 14" aria-hidden="true">
-                    { for shapes.iter().map(shape) }
-                </svg>
-                { word }
-            </li>
-        }
-    });
-    translatable(html! {
-        <details class="menu lanes-legend">
-            <summary class="pill">{ props.words.lanes.legend }</summary>
-            <ul>{ for keys }</ul>
-        </details>
-    })
-}
-
-#[derive(Properties, PartialEq)]
-struct ChartProps {
-    words: Words,
-    scene: Rc<Scene>,
-    size: (u32, u32),
-    on: Callback<Msg>,
-}
-
-/// The picture, and the handling of pointer and keys.
-#[component]
-fn Chart(props: &ChartProps) -> Html {
-    let ChartProps { words, scene, size, on } = props;
-    let view = &scene.view;
-    let at = Geometry::new(size.0.into(), size.1.into(), view.lanes.len(), view.window);
-    let chosen = scene.detail.as_ref().map(|detail| detail.line.packet);
-    let picture = draw(view, &at, chosen, *words);
-    let place = use_node_ref();
-    let hand = use_memo((), |()| Hand::default());
-    hand.sees(scene.clone(), at, place.clone(), on.clone());
-    use_effect_with(place.clone(), {
-        let hand = hand.clone();
-        move |place| {
-            let wheel = hand.listens_to_the_wheel(place);
-            move || drop(wheel)
-        }
-    });
-    let does = |what: fn(&Hand, PointerEvent)| {
-        let hand = hand.clone();
-        Callback::from(move |event: PointerEvent| what(&hand, event))
-    };
-    let onkeydown = {
-        let hand = hand.clone();
-        Callback::from(move |event: KeyboardEvent| hand.key(&event))
-    };
-    let (width, height) = (format!("{:.0}", picture.width), format!("{:.0}", picture.height));
-    translatable(html! {
-        <div class="lanes-picture chart" ref={place} tabindex="0" role="application"
-            aria-label={words.lanes.title} aria-description={words.lanes.hint} {onkeydown}
-            onpointerdown={does(Hand::down)} onpointermove={does(Hand::moves)}
-            onpointerup={does(Hand::up)} onpointercancel={does(Hand::up)}>
-            <svg style={dom::scaled_size(&width, &height)} viewBox={format!("0 0 {width} {height}")} aria-hidden="true">
-                { for picture.layers.iter().map(layer) }
-            </svg>
-        </div>
-    })
-}
-
-fn layer(layer: &Layer) -> Html {
-    html! { <g key={layer.class} class={layer.class}>{ for layer.shapes.iter().map(shape) }</g> }
-}
-
-fn shape(shape: &Shape) -> Html {
-    let place = |at: f64| AttrValue::from(format!("{at:.1}"));
-    match shape {
-        Shape::Rect { class, x, y, width, height, title } => html! {
-            <rect class={class.clone()} x={place(*x)} y={place(*y)} width={place(*width)}
-                height={place(*height)}>
-                if !title.is_empty() { <title translate="no">{ title }</title> }
-            </rect>
-        },
-        Shape::Path { class, d } => html! { <path class={class.clone()} d={d.clone()} /> },
-        Shape::Text { class, x, y, text, verbatim } => {
-            let translate = verbatim.then_some("no");
-            html! {
-                <text class={class.clone()} x={place(*x)} y={place(*y)} {translate}>{ text }</text>
+                // it isn't part of the cluster at the playhead
+                Peer::Member(id) => {
+                    let name = self.theme.label(
+                        ElementKind::Member.of(id),
+                        &Text::literal(id),
+                        circle,
+                        Anchor::Middle,
+                    );
+                    self.chart.scene.add(name);
+                }
             }
         }
     }
-}
 
-/// The width of a saved file.
-const FILE_WIDTH: f64 = 1200.0;
+    /// Says beside a lane what its member has decided, where no arrow tells that.
+    fn notes(&mut self) {
+        let mut written = Vec::new();
+        for step in self.view.steps() {
+            let Some(y) = self.y(Peer::Member(step.member)) else { continue };
+            let wordings = wordings::of_step(self.words, self.view, step);
+            if wordings.is_empty()
+                || written.contains(&wordings) && step.kind.is_unrest() && step.rank == Rank::Joined
+            {
+                continue;
+            }
+
+            let (at, nth) = (Point { x: self.x(step.at), y }, written.len());
+            let spots = self.chart.spots_around(at);
+            self.chart.label(
+                chart::id(Layer::Elements, "note", nth),
+                self.theme,
+                &wordings,
+                Hue::You,
+                &spots,
+            );
+            written.push(wordings);
+        }
+    }
+}

@@ -1,127 +1,82 @@
-//! The diagram as tables: the same window in words and numbers.
+//! The lanes as tables: the same window in words and numbers.
 
-use super::{Scene, card::message_name, detail::ended};
-use crate::ui::{
-    send,
-    table::{plain, table},
-    translatable,
-};
-use engine::{base::Time, lab::insight::spans::Answered, sim::Peer};
+use super::wordings;
+use crate::views::pictures::parts::details::{Detail, cells};
+use engine::{base::Time, lab::script::syntax::print, sim::Peer};
 use model::{
-    present::pictures::lanes::{FaultSpan, Line, RequestSpan},
-    state::{msg::Msg, ui::lanes::LanesMsg},
+    present::pictures::lanes::{Activity, Bar, LanesView, request::RequestView},
     text::{Exact, Words},
 };
-use std::rc::Rc;
-use yew::prelude::*;
 
-#[derive(Properties, PartialEq)]
-pub(super) struct LanesTableProps {
-    pub words: Words,
-    pub scene: Rc<Scene>,
-    pub on: Callback<Msg>,
-}
+const MAX_ROWS: usize = 200;
 
-#[component]
-pub(super) fn LanesTable(props: &LanesTableProps) -> Html {
-    let LanesTableProps { words, scene, on } = props;
-    let (text, view) = (&words.lanes, &scene.view);
-    let messages: Vec<Html> =
-        view.lines.iter().take(ROWS_MAX).map(|line| message(*words, line, on)).collect();
-    let bands = view.lanes.iter().flat_map(|lane| lane.bands.iter().map(move |band| (lane, band)));
-    let roles: Vec<Html> = bands
-        .take(ROWS_MAX)
-        .map(|(lane, band)| {
-            let to = (band.to < view.end).then_some(band.to);
-            let cells = [
-                text.state(band.state).into(),
-                band.term.into(),
-                time(band.from),
-                until(*words, to),
-            ];
-            row(verbatim(&lane.peer.to_string()), cells)
-        })
-        .collect();
-    let requests = view.lanes.iter().flat_map(|lane| &lane.requests);
-    let requests: Vec<Html> = requests.map(|span| request(*words, span)).collect();
-    let faults: Vec<Html> = view.faults.iter().map(|found| fault(*words, found)).collect();
-    let part = |title: &'static str, columns: &'static [&'static str], rows: Vec<Html>| {
-        let more = rows.len() == ROWS_MAX;
-        html! {
-            <>
-                <h3>{ title }</h3>
-                if rows.is_empty() {
-                    <p class="none">{ text.none }</p>
-                } else {
-                    { table("", &plain(columns), rows.into_iter()) }
-                }
-                if more {
-                    <p class="none">{ text.table_more(ROWS_MAX) }</p>
-                }
-            </>
+pub fn tables(words: Words, view: &LanesView) -> Vec<Detail> {
+    let text = &words.lanes;
+    let until = |to: Option<Time>| {
+        to.filter(|to| *to <= view.now)
+            .map_or(text.keeps_running.into(), |to| Exact(to).to_string())
+    };
+
+    let messages = view.messages.iter().map(|it| {
+        let term = view.term(it).map_or("–".into(), |term| term.to_string());
+        cells![
+            wordings::name(it.kind, words),
+            it.from,
+            it.to,
+            Exact(it.sent),
+            wordings::ended(it, words),
+            term
+        ]
+    });
+    let requests = view.requests.iter().map(|RequestView { sent, request, .. }| {
+        let outcome =
+            sent.end.map_or(text.waits, |end| if end.ok { text.answered } else { text.failed });
+        let line = request.as_ref().map_or("–".into(), print::request);
+        cells![
+            Peer::Client(sent.client),
+            line,
+            Exact(sent.from),
+            until(sent.end.map(|it| it.at)),
+            outcome
+        ]
+    });
+    let faults =
+        view.faults.iter().map(|it| cells![wordings::fault_line(it), Exact(it.from), until(it.to)]);
+
+    let (mut roles, mut waits) = (Vec::new(), Vec::new());
+    for &Bar { peer, from, to, activity } in &view.bars {
+        let took = to.unwrap_or(view.now).since(from);
+        match activity {
+            Activity::Role(state, term) => {
+                roles.push(cells![peer, text.state(state), term, Exact(from), until(to)])
+            }
+            Activity::Wait(wait) => waits.push(cells![
+                peer,
+                wordings::wait(words, wait, took)[0],
+                Exact(from),
+                until(to)
+            ]),
+            Activity::Fsync(_) => waits.push(cells![peer, "fsync", Exact(from), until(to)]),
+            Activity::Replaced(_) => {}
         }
-    };
-    translatable(html! {
-        <div class="as-table" tabindex="0" role="region" aria-label={text.title}>
-            { part(text.table_messages, text.columns_message, messages) }
-            { part(text.table_requests, text.columns_request, requests) }
-            { part(text.table_faults, text.columns_fault, faults) }
-            { part(text.table_roles, text.columns_role, roles) }
-        </div>
-    })
-}
-
-fn row<const N: usize>(head: Html, cells: [Html; N]) -> Html {
-    html! {
-        <tr>
-            <th scope="row">{ head }</th>
-            { for cells.into_iter().map(|cell| html! { <td>{ cell }</td> }) }
-        </tr>
     }
-}
 
-fn message(words: Words, line: &Line, on: &Callback<Msg>) -> Html {
-    let choose = send(on, Msg::Lanes(LanesMsg::Choose(Some(line.packet))));
-    let term = line.term.map_or("–".to_string(), |term| term.to_string());
-    html! {
-        <tr>
-            <th scope="row"><button class="quiet small" onclick={choose}>{ message_name(words, line.kind) }</button></th>
-            <td>{ verbatim(&line.from.to_string()) }</td><td>{ verbatim(&line.to.to_string()) }</td>
-            <td class="mono">{ time(line.sent) }</td><td>{ ended(line, words) }</td>
-            <td class="mono">{ term }</td>
-        </tr>
+    let mut details = Vec::new();
+    for (title, columns, mut rows) in [
+        (text.table_messages, text.columns_message, messages.collect()),
+        (text.table_requests, text.columns_request, requests.collect()),
+        (text.table_waits, text.columns_wait, waits),
+        (text.table_faults, text.columns_fault, faults.collect()),
+        (text.table_roles, text.columns_role, roles),
+    ] {
+        details.push(Detail::Title(title.into()));
+        details.extend((rows.len() > MAX_ROWS).then(|| Detail::Line(text.table_more(MAX_ROWS))));
+        rows.truncate(MAX_ROWS);
+        details.push(if rows.is_empty() {
+            Detail::Line(text.none.into())
+        } else {
+            Detail::Table(columns.into(), rows)
+        });
     }
+    details
 }
-
-fn request(words: Words, span: &RequestSpan) -> Html {
-    let RequestSpan { asked, line } = span;
-    let outcome = match asked.end {
-        None => words.lanes.waits,
-        Some(Answered { ok: true, .. }) => words.lanes.answered,
-        Some(Answered { ok: false, .. }) => words.lanes.failed,
-    };
-    let to = until(words, asked.end.map(|end| end.at));
-    let cells = [verbatim(line), time(asked.from), to, outcome.into()];
-    row(verbatim(&Peer::Client(asked.client).to_string()), cells)
-}
-
-fn fault(words: Words, span: &FaultSpan) -> Html {
-    let FaultSpan { fault, line } = span;
-    row(verbatim(line), [time(fault.from), until(words, fault.to)])
-}
-
-fn until(words: Words, to: Option<Time>) -> Html {
-    to.map_or(words.lanes.keeps_running.into(), time)
-}
-
-fn time(at: Time) -> Html {
-    verbatim(&Exact(at).to_string())
-}
-
-/// A name, number or command, which is the same in every language.
-fn verbatim(text: &str) -> Html {
-    html! { <span translate="no">{ text }</span> }
-}
-
-/// The most rows that a table shows.
-const ROWS_MAX: usize = 200;

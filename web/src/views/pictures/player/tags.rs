@@ -3,7 +3,9 @@
 use crate::{browser::dom, ui::prose::escape};
 use engine::base::MachineId;
 use model::{
-    scene::{Anchor, Caption, Control, Element, ElementKind, Id, Inner, Layer, Pose, Scene, Shape},
+    scene::{
+        Anchor, Caption, Control, Element, ElementKind, Id, Inner, Layer, Pose, Scene, Shape, Style,
+    },
     state::ui::level::MapPart,
 };
 use yew::{prelude::*, virtual_dom::VTag};
@@ -97,6 +99,17 @@ pub(super) fn contents(element: &Element, pose: Pose) -> Vec<Tag> {
             Tag::new("circle")
                 .with("r", (pose.width / 2.0).max(MIN_HIT_RADIUS))
                 .with("fill", "none"),
+        );
+    }
+    // and a message's line is too thin
+    if element.control == Control::Pointer
+        && element.style != Style::Reach
+        && let Shape::Arrow(route) | Shape::Curve(route) = element.shape
+    {
+        tags.push(
+            Tag::new("path")
+                .with("class", Style::Reach.class())
+                .with("d", Shape::Curve(route).outline(0.0, 0.0)),
         );
     }
     for (at, text) in element.captions.iter().enumerate() {

@@ -1,444 +1,355 @@
-//! The space-time diagram as values: a lane for each member and client, with everything that
-//! happens in one window of time. Only the moments of that window are read. What came before it is
-//! taken from [`Spans`], so a recording of a million moments costs no more than one of a thousand.
+//! The lanes as values: who has a lane, which messages pass between them, and what each is doing.
 
-use crate::{present::cluster::message::Class, state::ui::window::Window};
-use engine::{
-    base::{Term, Time},
-    etcd::{
-        raft::{self, trace::Log},
-        server::{self, trace::Apply},
-    },
-    lab::{
-        insight::{
-            faults::Fault,
-            path::Path,
-            spans::{FLIGHT, MemberState, SentRequest, Spans},
+pub mod episode;
+pub mod message;
+pub mod request;
+pub mod scale;
+
+use crate::{
+    present::{cluster::message::Class, pictures::ring::Phrase},
+    state::{
+        lab::{
+            Lab,
+            steps::{Step, StepKind},
         },
-        script::{Command, TERMINAL, syntax::print},
-    },
-    sim::{
-        Action, ClientId, Event, Loss, Moment, MomentId, Packet, PacketId, PacketKind, Peer, What,
-        timeline::Timeline, trace::Network,
+        ui::lanes::{LanesState, Window},
     },
 };
+use engine::{
+    base::{Index, MachineId, Term, Time},
+    lab::insight::{
+        faults::Fault,
+        spans::{MemberState, Spans},
+    },
+    sim::{Action, MomentId, PacketKind, Peer},
+};
+use episode::{Episode, EpisodeKind};
+use message::{Emphasis, End, Gist, Message, Messages};
+use request::RequestView;
+use scale::TimeScale;
 use std::collections::BTreeSet;
 
-/// Everything that happens in one window of time.
-#[derive(Clone, Default, PartialEq, Debug)]
-pub struct LanesView {
-    pub window: Window,
-    pub moment: MomentId,
-    /// The playhead.
+/// The most messages outside the action that are drawn.
+pub const MAX_OTHERS: usize = 400;
+
+const MAX_FOLLOWED: usize = 6;
+const MAX_CLIENTS: usize = 4;
+/// Earlier requests and roles of a window aren't looked at.
+const MAX_REQUESTS: usize = 200;
+const MAX_ROLES: usize = 100;
+
+pub struct LanesView<'a> {
+    pub lab: &'a Lab,
+    pub episode: Episode<'a>,
+    pub scale: TimeScale,
+    /// How far the picture has grown.
+    pub until: MomentId,
     pub now: Time,
-    /// The end of the recording.
-    pub end: Time,
-    /// Clients first, then members by id.
-    pub lanes: Vec<Lane>,
-    /// Sorted by the time they were sent.
-    pub lines: Vec<Line>,
-    pub faults: Vec<FaultSpan>,
-    /// Only one in this many messages is shown; 1 means all of them.
-    pub one_of: u32,
-    /// Whether heartbeats and their answers are shown.
-    pub heartbeats: bool,
-    /// The messages of the request that the visitor follows. All others are drawn faintly.
-    pub followed: Vec<PacketId>,
+    /// From the top down.
+    pub lanes: Vec<Peer>,
+    pub hidden_clients: usize,
+    pub requests: Vec<RequestView>,
+    /// In the order in which they were sent.
+    pub messages: Vec<Message>,
+    /// There are too many messages to draw them all.
+    pub is_thinned: bool,
+    /// A later one lies on an earlier one.
+    pub bars: Vec<Bar>,
+    pub faults: Vec<&'a Fault>,
+    pub chosen: Option<Message>,
 }
 
-/// The lane of one member or client.
-#[derive(Clone, PartialEq, Debug)]
-pub struct Lane {
+/// Something that lasts, on a member's lane.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Bar {
     pub peer: Peer,
-    pub bands: Vec<Band>,
-    pub requests: Vec<RequestSpan>,
-    pub ticks: Vec<Tick>,
-}
-
-/// A span of one state in one term.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Band {
     pub from: Time,
-    pub to: Time,
-    pub state: MemberState,
-    pub term: Term,
+    pub to: Option<Time>,
+    pub activity: Activity,
 }
 
-/// A member advanced its commit index, or applied an entry.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Tick {
-    pub at: Time,
-    pub applied: bool,
+pub enum Activity {
+    Role(MemberState, Term),
+    Wait(Wait),
+    /// It writes the entry of the picture's nth request to its disk, or loses that entry.
+    Fsync(usize),
+    Replaced(usize),
 }
 
-/// One message.
+/// What a request waits for at a member.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Line {
-    pub packet: PacketId,
-    pub from: Peer,
-    pub to: Peer,
-    pub kind: PacketKind,
-    /// The moment at which the message was sent, and its time.
-    pub cause: MomentId,
-    pub sent: Time,
-    pub end: End,
-    /// The sender's term.
-    pub term: Option<Term>,
+pub enum Wait {
+    Leader,
+    NextRound,
+    ReadIndex,
+    FirstCommit,
+    Confirmation(Index),
+    Entry(Index),
+    Commit,
+    Majority(Index),
+    Disk,
 }
 
-/// What became of a message.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum End {
-    Arrived {
-        moment: MomentId,
-        at: Time,
-    },
-    Lost {
-        moment: MomentId,
-        at: Time,
-        why: Loss,
-    },
-    Flying {
-        due: Time,
-    },
-    /// The message is held back until its link is released.
-    Held,
-}
-
-/// A client's request.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub struct RequestSpan {
-    pub asked: SentRequest,
-    /// The request as the visitor would type it, even if another client sent it.
-    pub line: String,
-}
-
-/// A fault of the network or of a clock.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub struct FaultSpan {
-    pub fault: Fault,
-    /// The command that caused the fault.
-    pub line: String,
-}
-
-/// The window to show, and whether to include heartbeats.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Asks {
-    pub window: Window,
-    pub heartbeats: bool,
-}
-
-impl LanesView {
-    /// Builds the view of one window of a timeline. `spans` must have seen the whole timeline.
-    pub fn new(timeline: &Timeline, spans: &Spans, asks: Asks) -> LanesView {
-        let window = asks.window;
-        let end = timeline.moments().last().map_or(Time(0), |moment| moment.at);
-        let end = end.max(timeline.now());
-        let mut found = Collector { timeline, spans, asks, lines: Vec::new(), ticks: Vec::new() };
-        let stride = found.read();
-        found.flying(end);
-        let (lines, thinned) = found.thin();
-        let ticks = found.ticks;
-        // the terminal is there from the start
-        let clients: BTreeSet<ClientId> = spans.clients().chain([TERMINAL]).collect();
-        let clients = clients.into_iter().map(Peer::Client);
-        let members = spans.members().keys().map(|id| Peer::Member(*id));
-        let lane = |peer| Lane {
-            peer,
-            bands: bands(spans, peer, window, end),
-            requests: requests(timeline, spans, peer, window),
-            ticks: ticks.iter().filter(|(of, _)| *of == peer).map(|(_, tick)| *tick).collect(),
+impl<'a> LanesView<'a> {
+    pub fn new(lab: &'a Lab, state: &LanesState) -> LanesView<'a> {
+        let timeline = lab.timeline();
+        let episode = Episode::new(lab, state.scope);
+        let scale = episode.scale(state);
+        // going to a message mustn't take away the ones after it
+        let (until, now) = if state.chosen.is_some() {
+            (timeline.head(), timeline.end())
+        } else {
+            (timeline.cursor(), timeline.now())
         };
-        let faults = spans.faults().found().iter();
-        let is_in_window =
-            |fault: &&Fault| fault.from <= window.to && fault.to.is_none_or(|to| to >= window.from);
+        let shown = Window { to: scale.window.to.min(now + Time(1)), ..scale.window };
+
+        let mut found = Messages::read(lab, &scale, until);
+        let mut bars = roles(lab.spans(), shown, until);
+        let mut requests = requests(lab, &episode, shown, until);
+        requests.retain(|it| it.is_followed || state.shows_others || !episode.is_about_requests());
+        for (nth, request) in requests.iter().enumerate().filter(|(_, it)| it.is_followed) {
+            bars.extend(request::follow(lab, &request.sent, nth, &mut found));
+        }
+        bars.retain(|it| shown.overlaps(it.from, it.to));
+        mark_steps(&episode, &mut found);
+
+        let (mut messages, is_thinned) = thin(found, state);
+        messages.retain(|it| shown.overlaps(it.sent, it.end_time()));
+        let faults = lab.spans().faults().found().iter();
+        let faults = Vec::from_iter(
+            faults.filter(|it| it.moment <= until && shown.overlaps(it.from, it.to)),
+        );
+
+        let mut lanes = clients(&episode, &requests, &messages);
+        let hidden_clients = lanes.len().saturating_sub(MAX_CLIENTS);
+        lanes.truncate(MAX_CLIENTS);
+        lanes.sort();
+        lanes.extend(
+            members(lab.spans(), &episode, &messages, &faults).into_iter().map(Peer::Member),
+        );
+
+        let chosen = messages.iter().find(|it| Some(it.packet) == state.chosen).copied();
         LanesView {
-            window,
-            moment: timeline.cursor(),
-            now: timeline.now(),
-            end,
-            lanes: clients.chain(members).map(lane).collect(),
-            lines,
-            faults: faults.filter(is_in_window).map(FaultSpan::new).collect(),
-            one_of: stride * thinned,
-            heartbeats: asks.heartbeats,
-            followed: Vec::new(),
+            lab,
+            episode,
+            scale,
+            until,
+            now,
+            lanes,
+            hidden_clients,
+            requests,
+            messages,
+            is_thinned,
+            bars,
+            faults,
+            chosen,
         }
     }
 
-    /// Marks the messages of a path. Not each of them is a step: a heartbeat belongs to a read because its answer does.
-    pub fn follow(&mut self, timeline: &Timeline, path: &Path) {
-        let flying = path.packets(timeline);
-        let mut moments: Vec<MomentId> = path.steps.iter().map(|step| step.moment).collect();
-        for line in self.lines.iter().rev().filter(|line| line.sent >= path.from) {
-            if flying.contains(&line.packet) || line.ended().is_some_and(|it| moments.contains(&it))
-            {
-                self.followed.push(line.packet);
-                moments.push(line.cause);
-            }
-        }
+    /// Returns the term that a message's sender was in.
+    pub fn term(&self, message: &Message) -> Option<Term> {
+        let Peer::Member(sender) = message.from else { return None };
+        Some(self.lab.spans().member_at(sender, message.cause)?.term)
     }
 
-    /// For each followed message that a member sends: its lane, when the path last arrived there, and when it leaves.
-    pub fn stays(&self) -> Vec<(usize, Time, Time)> {
-        let followed = || self.lines.iter().filter(|line| self.followed.contains(&line.packet));
-        let stay = |line: &Line| {
-            let arrivals = followed().filter_map(|it| match it.end {
-                End::Arrived { at, .. } => (it.to == line.from && at <= line.sent).then_some(at),
-                End::Lost { .. } | End::Flying { .. } | End::Held => None,
-            });
-            Some((self.lane(line.from)?, arrivals.max()?, line.sent))
+    /// Returns what a message says. Of a request's own, we know more than its receiver has noted.
+    #[expect(clippy::wildcard_enum_match_arm, reason = "only these leave no decision")]
+    pub fn gist(&self, message: &Message) -> Option<Gist> {
+        let gist = message.gist(self.lab.timeline());
+        if message.request.is_none() {
+            return gist;
+        }
+        let confirms = |it: &Bar| {
+            matches!(it.activity, Activity::Wait(Wait::Confirmation(_)))
+                && it.peer == message.from
+                && it.from <= message.sent
+                && it.to.is_none_or(|to| message.sent <= to)
         };
-        followed().filter(|line| matches!(line.from, Peer::Member(_))).filter_map(stay).collect()
-    }
-
-    /// True if the visitor's own requests can be seen.
-    pub fn has_requests(&self) -> bool {
-        let own = self.lanes.iter().filter(|lane| lane.peer == Peer::Client(TERMINAL));
-        own.flat_map(|lane| &lane.requests).next().is_some()
-    }
-
-    /// Returns the message with this packet ID.
-    pub fn line(&self, packet: PacketId) -> Option<&Line> {
-        self.lines.iter().find(|line| line.packet == packet)
-    }
-
-    /// Returns the position of a member's or client's lane.
-    pub fn lane(&self, peer: Peer) -> Option<usize> {
-        self.lanes.iter().position(|lane| lane.peer == peer)
-    }
-
-    /// Returns the message that was sent `by` places after the given one (before it, if `by` is
-    /// negative). Without a message, returns the last one that was sent up to the playhead.
-    pub fn beside(&self, packet: Option<PacketId>, by: isize) -> Option<&Line> {
-        let here = packet.and_then(|id| self.lines.iter().position(|line| line.packet == id));
-        let at = match here {
-            Some(at) => at.saturating_add_signed(by).min(self.lines.len().saturating_sub(1)),
-            None => self.lines.partition_point(|line| line.sent <= self.now).saturating_sub(1),
-        };
-        self.lines.get(at)
-    }
-
-    /// Returns the message nearest in time whose sender is on the next lane, down or up, that has sent any.
-    pub fn across(&self, packet: PacketId, down: bool) -> Option<&Line> {
-        let here = self.line(packet)?;
-        let lane = self.lane(here.from)?;
-        let further = |line: &&Line| {
-            self.lane(line.from).is_some_and(|at| if down { at > lane } else { at < lane })
-        };
-        self.lines.iter().filter(further).min_by_key(|line| {
-            let aside = self.lane(line.from).unwrap_or_default().abs_diff(lane);
-            (aside, line.sent.us().abs_diff(here.sent.us()))
-        })
-    }
-}
-
-impl FaultSpan {
-    fn new(fault: &Fault) -> FaultSpan {
-        let mut command = Command::from(&fault.action);
-        if let Command::Link { both, .. } = &mut command {
-            *both = fault.both;
-        }
-        FaultSpan { fault: fault.clone(), line: command.to_string() }
-    }
-}
-
-impl Line {
-    pub fn class(&self) -> Class {
-        Class::for_kind(self.kind)
-    }
-
-    /// Returns the moment at which the message arrived or was lost.
-    pub fn ended(&self) -> Option<MomentId> {
-        match self.end {
-            End::Arrived { moment, .. } | End::Lost { moment, .. } => Some(moment),
-            End::Flying { .. } | End::Held => None,
-        }
-    }
-}
-
-/// Collects messages and ticks while the window is read.
-struct Collector<'a> {
-    timeline: &'a Timeline,
-    spans: &'a Spans,
-    asks: Asks,
-    lines: Vec<Line>,
-    ticks: Vec<(Peer, Tick)>,
-}
-
-impl Collector<'_> {
-    /// Reads the moments of the window, or only every n-th of them if there are too many. Returns n.
-    fn read(&mut self) -> u32 {
-        let (moments, window) = (self.timeline.moments(), self.asks.window);
-        let late = window.to + FLIGHT;
-        let first = moments.partition_point(|moment| moment.at < window.from);
-        let last = moments.partition_point(|moment| moment.at <= late);
-        let stride = (last - first).div_ceil(READ_MAX).next_power_of_two().max(1);
-        for id in (first.next_multiple_of(stride)..last).step_by(stride) {
-            self.look_at(id as MomentId, &moments[id]);
-        }
-        // messages that were sent by the end of the window and arrived much later
-        let slow = self.spans.slow();
-        let begin = slow.partition_point(|slow| slow.at <= late);
-        for slow in slow[begin..].iter().take(READ_MAX).filter(|slow| slow.sent <= window.to) {
-            if let Some(moment) = moments.get(slow.moment as usize) {
-                self.look_at(slow.moment, moment);
+        match message.class() {
+            Class::Heartbeat if self.bars.iter().any(confirms) => {
+                Some(Gist::Phrase(Phrase::StillLeader))
             }
-        }
-        stride as u32
-    }
-
-    fn look_at(&mut self, id: MomentId, moment: &Moment) {
-        let at = moment.at;
-        if let Some(line) = self.line(id, moment) {
-            self.push(line);
-        }
-        if at > self.asks.window.to {
-            return;
-        }
-        for trace in &moment.traces {
-            let What::Server(what) = &trace.what else { continue };
-            let applied = matches!(what, server::Trace::Apply(Apply::Applied { .. }));
-            let committed = matches!(
-                what,
-                server::Trace::Raft(raft::Trace::Log(
-                    Log::CommitAdvanced { .. } | Log::CommitLearned { .. }
-                ))
-            );
-            if applied || committed {
-                self.ticks.push((Peer::Member(trace.member), Tick { at, applied }));
-            }
+            Class::HeartbeatAnswer => gist.or(Some(Gist::Phrase(Phrase::Yes))),
+            Class::AppendAnswer => gist.or(Some(Gist::Phrase(Phrase::Stored))),
+            _ => gist,
         }
     }
 
-    fn line(&self, id: MomentId, moment: &Moment) -> Option<Line> {
-        let at = moment.at;
-        let line = |packet, from, to, kind, cause, end| {
-            let sent = self.timeline.moment(cause)?.at;
-            Some(Line { packet, from, to, kind, cause, sent, end, term: self.term(from, cause) })
-        };
-        let lost = |why| End::Lost { moment: id, at, why };
-        if let Event::Deliver { packet, from, to, kind } = moment.event {
-            return line(packet, from, to, kind, moment.cause, End::Arrived { moment: id, at });
-        }
-        if let Event::Lost { packet, from, to, kind, why } = moment.event {
-            return line(packet, from, to, kind, moment.cause, lost(why));
-        }
-        let Event::Act { .. } = moment.event else { return None };
-        moment.traces.iter().find_map(|trace| {
-            let What::Network(dropped) = &trace.what else { return None };
-            let Network::PacketDropped { packet, from, to, kind, sent } = *dropped else {
-                return None;
-            };
-            line(packet, from, to, kind, sent, lost(Loss::Dropped))
-        })
-    }
-
-    fn term(&self, from: Peer, cause: MomentId) -> Option<Term> {
-        match from {
-            Peer::Member(id) => {
-                self.spans.member_at(id, cause).map(|then| then.term).filter(|term| *term > 0)
-            }
-            Peer::Client(_) => None,
-        }
-    }
-
-    fn push(&mut self, line: Line) {
-        let beat = matches!(line.class(), Class::Heartbeat | Class::HeartbeatAnswer);
-        if line.sent <= self.asks.window.to && (self.asks.heartbeats || !beat) {
-            self.lines.push(line);
-        }
-    }
-
-    /// Adds the messages in flight at the playhead whose arrival isn't recorded.
-    fn flying(&mut self, end: Time) {
-        let world = self.timeline.world();
-        let past = self.timeline.in_the_past();
-        let drawn: BTreeSet<PacketId> = self.lines.iter().map(|line| line.packet).collect();
-        let flying = world.packets().map(|packet| (packet, false));
-        let held = world.held().iter().map(|packet| (packet, true));
-        let all = flying.chain(held).filter(|(packet, held)| {
-            let recorded = past && !held && packet.due <= end;
-            !recorded && !drawn.contains(&packet.id)
-        });
-        let lines: Vec<Line> = all.map(|(packet, held)| self.in_flight(packet, held)).collect();
-        lines.into_iter().for_each(|line| self.push(line));
-    }
-
-    fn in_flight(&self, packet: &Packet, held: bool) -> Line {
-        let Packet { id, from, to, sent, due, cause, .. } = *packet;
-        Line {
-            packet: id,
-            from,
-            to,
-            kind: packet.kind(),
-            cause,
-            sent,
-            end: if held { End::Held } else { End::Flying { due } },
-            term: self.term(from, cause),
-        }
-    }
-
-    /// Returns the lines sorted by send time. If there are too many, only one in n is kept; n is returned too.
-    fn thin(&mut self) -> (Vec<Line>, u32) {
-        let mut lines = std::mem::take(&mut self.lines);
-        let keep = lines.len().div_ceil(LINES_MAX).next_power_of_two().max(1) as u32;
-        if keep > 1 {
-            lines.retain(|line| line.packet.is_multiple_of(u64::from(keep)));
-        }
-        lines.sort_by_key(|line| (line.sent, line.packet));
-        (lines, keep)
+    /// Returns the steps that have happened in the window.
+    pub fn steps(&self) -> impl Iterator<Item = &Step> {
+        self.episode
+            .steps
+            .iter()
+            .copied()
+            .filter(|it| it.moment <= self.until && self.scale.window.contains(it.at))
     }
 }
 
-fn bands(spans: &Spans, peer: Peer, window: Window, end: Time) -> Vec<Band> {
-    let Peer::Member(id) = peer else { return Vec::new() };
-    let Some(changes) = spans.members().get(&id) else { return Vec::new() };
-    let first = changes.partition_point(|change| change.at <= window.from).saturating_sub(1);
-    let shown = changes[first..].iter().take_while(|change| change.at <= window.to);
-    // a band too narrow to be drawn takes over the state that comes next
-    let least = window.span().us() / BANDS_MAX;
-    let mut bands: Vec<Band> = Vec::new();
-    for change in shown {
-        if let Some(before) = bands.last_mut() {
-            if change.at.since(before.from).us() < least && before.from > window.from {
-                (before.state, before.term) = (change.state, change.term);
-                continue;
-            }
-            before.to = change.at;
-        }
-        bands.push(Band { from: change.at, to: end, state: change.state, term: change.term });
+fn roles(spans: &Spans, window: Window, until: MomentId) -> Vec<Bar> {
+    let mut bars = Vec::new();
+    for (member, changes) in spans.members().iter() {
+        let changes = &changes[..changes.partition_point(|it| it.moment <= until)];
+        let count = changes.partition_point(|it| it.at < window.to);
+        bars.extend((count.saturating_sub(MAX_ROLES)..count).map(|at| Bar {
+            peer: Peer::Member(*member),
+            from: changes[at].at,
+            to: changes.get(at + 1).map(|it| it.at),
+            activity: Activity::Role(changes[at].state, changes[at].term),
+        }));
     }
-    bands
+    bars
 }
 
-fn requests(timeline: &Timeline, spans: &Spans, peer: Peer, window: Window) -> Vec<RequestSpan> {
-    let Peer::Client(client) = peer else { return Vec::new() };
-    let all = spans.requests();
-    let last = all.partition_point(|request| request.from <= window.to);
-    // look only at the latest requests, because earlier ones are long over
-    let near = all[..last].iter().rev().take(REQUESTS_MAX).filter(|request| {
-        request.client == client && request.end.is_none_or(|end| end.at >= window.from)
+/// Returns the requests of a window. The episode's own last ones are followed, or one of a load.
+fn requests(lab: &Lab, episode: &Episode, window: Window, until: MomentId) -> Vec<RequestView> {
+    let (timeline, all) = (lab.timeline(), lab.spans().requests());
+    let all = &all[..all.partition_point(|it| it.from < window.to && it.moment <= until)];
+    let is_shown = |at: &usize| {
+        let Some(sent) = all.get(*at) else { return false };
+        let act = &timeline.acts()[sent.act as usize];
+        let is_whole_load = act.moment == sent.moment && matches!(act.action, Action::Load { .. });
+        !is_whole_load && window.overlaps(sent.from, sent.end.map(|it| it.at))
+    };
+
+    let actions = episode.steps.iter().rev().filter(|it| matches!(it.kind, StepKind::Request(_)));
+    let own =
+        actions.filter_map(|step| all.binary_search_by_key(&step.moment, |it| it.moment).ok());
+    let mut followed = Vec::from_iter(own.filter(is_shown).take(MAX_FOLLOWED));
+    if episode.kind == EpisodeKind::Load {
+        followed
+            .extend((all.partition_point(|it| it.from < window.from)..all.len()).find(is_shown));
+    }
+
+    let recent = (all.len().saturating_sub(MAX_REQUESTS)..all.len()).filter(is_shown);
+    let shown = BTreeSet::from_iter(recent.chain(followed.iter().copied()));
+    let view = |at: usize| RequestView {
+        is_followed: followed.contains(&at),
+        ..RequestView::new(timeline, &all[at], until)
+    };
+    shown.into_iter().map(view).collect()
+}
+
+/// Marks the messages of elections, and those that have caused any other step.
+fn mark_steps(episode: &Episode, messages: &mut Messages) {
+    let timeline = messages.timeline;
+    messages.mark(Emphasis::Major, None, |it| {
+        let is_rare = matches!(it.class(), Class::Vote | Class::Snapshot | Class::Other);
+        let is_counted = it.class() == Class::VoteAnswer && it.gist(timeline).is_some();
+        let is_refusal = it.class() == Class::PreVoteAnswer
+            && it.gist(timeline) == Some(Gist::Phrase(Phrase::No));
+        is_rare && !matches!(it.end, End::Lost { .. }) || is_counted || is_refusal
     });
-    let span = |sent: &SentRequest| RequestSpan { asked: *sent, line: line_of(timeline, sent) };
-    let mut found: Vec<RequestSpan> = near.map(span).collect();
-    found.reverse();
-    found
-}
+    let is_won = episode.steps.iter().any(|it| matches!(it.kind, StepKind::Elected { .. }));
+    messages.mark(Emphasis::Minor, None, |it| {
+        // a lost question only matters if the others were too few
+        !(is_won && matches!(it.end, End::Lost { .. }))
+            && matches!(
+                it.class(),
+                Class::Vote | Class::VoteAnswer | Class::PreVote | Class::PreVoteAnswer
+            )
+    });
 
-/// The command of a request, without its client.
-fn line_of(timeline: &Timeline, sent: &SentRequest) -> String {
-    match timeline.acts().get(sent.act as usize).map(|act| &act.action) {
-        Some(Action::Call { call, .. }) if call.relayed().is_none() => print::call(call),
-        other => other.and_then(Action::request).map(print::request).unwrap_or_default(),
+    for (at, step) in episode.steps.iter().enumerate() {
+        let is_event = matches!(
+            step.kind,
+            StepKind::Received { .. } | StepKind::Watching { .. } | StepKind::Unsynced { .. }
+        );
+        if step.kind.is_routine() && !is_event || step.kind.is_unrest() {
+            continue;
+        }
+        // a request has marked the repair that it waits for
+        if episode.is_about_requests() && !is_event && !is_won {
+            continue;
+        }
+        // after a mismatch, the rejection is part of the story
+        let was_rejected = episode.steps[..at]
+            .iter()
+            .any(|it| it.member == step.member && matches!(it.kind, StepKind::Mismatch { .. }));
+        let count =
+            if was_rejected || matches!(step.kind, StepKind::Received { .. }) { 2 } else { 1 };
+        messages.mark_causes(episode.first.moment..=step.moment, count, Emphasis::Major, None);
     }
 }
 
-/// The most moments that are read for one picture.
-const READ_MAX: usize = 16_000;
-/// The most messages that are drawn in one picture.
-pub const LINES_MAX: usize = 1200;
-/// The most bands that are drawn on one lane.
-const BANDS_MAX: u64 = 1000;
-/// The most requests that are looked at for one lane.
-const REQUESTS_MAX: usize = 500;
+/// Returns the messages to draw, and whether some are left out.
+fn thin(found: Messages, state: &LanesState) -> (Vec<Message>, bool) {
+    let (others, mut messages): (Vec<_>, Vec<_>) = found
+        .all
+        .into_values()
+        .partition(|it| it.emphasis == Emphasis::Unrelated && Some(it.packet) != state.chosen);
+    let others = if state.shows_others { others } else { Vec::new() };
+
+    // with an even number of followers, an even step would always skip the same links
+    let step = others.len().div_ceil(MAX_OTHERS).next_power_of_two() | 1;
+
+    messages.extend(others.into_iter().step_by(step));
+    messages.sort_by_key(|it| (it.sent, it.packet));
+    (messages, step > 1 || found.stride > 1)
+}
+
+/// Returns the clients that take part, those that are followed first.
+fn clients(episode: &Episode, requests: &[RequestView], messages: &[Message]) -> Vec<Peer> {
+    let senders = requests.iter().map(|it| (!it.is_followed, Peer::Client(it.sent.client)));
+    let ends = messages
+        .iter()
+        .flat_map(|it| [it.from, it.to].map(|peer| (it.emphasis == Emphasis::Unrelated, peer)));
+    let watchers = episode.steps.iter().filter_map(|it| {
+        if let StepKind::Received { client } = it.kind {
+            Some((false, Peer::Client(client)))
+        } else {
+            None
+        }
+    });
+    let ranked = BTreeSet::from_iter(senders.chain(watchers).chain(ends));
+    let mut seen = BTreeSet::new();
+    ranked
+        .into_iter()
+        .map(|(_, peer)| peer)
+        .filter(|peer| matches!(peer, Peer::Client(_)) && seen.insert(*peer))
+        .collect()
+}
+
+/// Orders the members so that few arrows cross a lane: the one that is asked, the leaders, and then
+/// the others. The sides of a cut stay together.
+fn members(
+    spans: &Spans,
+    episode: &Episode,
+    messages: &[Message],
+    faults: &[&Fault],
+) -> Vec<MachineId> {
+    let planned = episode.steps.iter().find(|it| matches!(it.kind, StepKind::Sent { .. }));
+    let sent = messages.iter().find(|it| it.request.is_some() && it.kind == PacketKind::Request);
+    let asked = planned.map(|it| Peer::Member(it.member)).or(sent.map(|it| it.to));
+    let winner = episode
+        .steps
+        .iter()
+        .find(|it| matches!(it.kind, StepKind::Elected { .. }))
+        .map(|it| it.member);
+    let before = episode.first.moment.saturating_sub(1);
+    let was = |id, state| spans.member_at(id, before).is_some_and(|it| it.state == state);
+    let mut members = Vec::from_iter(
+        spans.members().keys().copied().filter(|id| !was(*id, MemberState::Removed)),
+    );
+    members.sort_by_key(|id| {
+        (asked != Some(Peer::Member(*id)), !was(*id, MemberState::Leader), winner != Some(*id))
+    });
+
+    if let Some(&top) = members.first()
+        && let Some(fault) = faults.iter().find(|it| side(it, top).is_some())
+    {
+        members.sort_by_key(|id| (side(fault, *id) != side(fault, top), side(fault, *id)));
+    }
+    members
+}
+
+/// Returns the side that a member is on, if a fault cuts the network into sides.
+pub fn side(fault: &Fault, id: MachineId) -> Option<usize> {
+    if let Action::Partition { groups } = &fault.action {
+        Some(groups.iter().position(|group| group.contains(&id)).unwrap_or(groups.len()))
+    } else if let Action::Isolate { member } = fault.action {
+        Some(usize::from(member == id))
+    } else {
+        None
+    }
+}

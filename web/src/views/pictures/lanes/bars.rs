@@ -1,0 +1,202 @@
+//! What lasts on a lane: a role, a client's request, a wait, an fsync.
+
+use super::{
+    LanesBuilder,
+    chart::{Spot, id},
+    wordings,
+};
+use crate::ui::icon::CROWN;
+use engine::{
+    lab::insight::spans::{MemberState, SentRequest},
+    sim::Peer,
+};
+use model::{
+    present::pictures::lanes::{Activity, Bar, Wait, request::RequestView},
+    scene::{Anchor, Element, Hue, Layer, Point, Rect, Shape, Style, Text},
+};
+
+/// A bar whose words are written once the arrows are known.
+pub(super) struct BarDraft {
+    pub element: Element,
+    wordings: Vec<Text>,
+    /// If no wording fits on it, one stands beside it.
+    needs_name: bool,
+}
+
+impl LanesBuilder<'_> {
+    /// Returns the bars, the lowest first.
+    pub(super) fn bars(&self) -> Vec<BarDraft> {
+        let mut requests = Vec::from_iter(&self.view.requests);
+        requests.sort_by_key(|it| it.is_followed);
+        let of_clients = requests.into_iter().filter_map(|it| self.request_bar(it));
+        let of_members =
+            self.view.bars.iter().enumerate().filter_map(|(nth, it)| self.member_bar(nth, it));
+        of_clients.chain(of_members).collect()
+    }
+
+    fn request_bar(&self, request: &RequestView) -> Option<BarDraft> {
+        let SentRequest { client, request: number, from, end, .. } = request.sent;
+        let extent = self.extent(from, end.map(|it| it.at));
+        let id = id(Layer::Frames, &format!("request c{client} {number}"), 0);
+        let bar = self
+            .chart
+            .bar(id, extent, self.y(Peer::Client(client))?, Style::Soft)
+            .classes("request");
+        if !request.is_followed {
+            return Some(BarDraft {
+                element: bar.hue(Hue::Grey),
+                wordings: Vec::new(),
+                needs_name: false,
+            });
+        }
+
+        let hue = if end.is_some_and(|it| !it.ok) { Hue::Alarm } else { Hue::You };
+        Some(BarDraft {
+            element: bar.hue(hue),
+            wordings: wordings::of_client(self.words, self.view, request),
+            needs_name: false,
+        })
+    }
+
+    fn member_bar(&self, nth: usize, bar: &Bar) -> Option<BarDraft> {
+        let view = self.view;
+        let is_folded = |at| view.scale.folds.iter().any(|it| it.contains(at));
+        let (style, hue) = match bar.activity {
+            // its messages are folded away too
+            Activity::Role(MemberState::PreCandidate, _) if is_folded(bar.from) => return None,
+            Activity::Wait(Wait::Majority(_) | Wait::Confirmation(_))
+                if view
+                    .scale
+                    .folds
+                    .iter()
+                    .any(|it| it.overlaps(bar.from, bar.to.or(Some(view.now)))) =>
+            {
+                return self.long_wait(nth, bar);
+            }
+            Activity::Role(MemberState::Follower, _) => return None,
+            Activity::Role(MemberState::Leader, term) => (Style::Tinted, Hue::Term(term)),
+            Activity::Role(MemberState::Candidate, term) => (Style::Soft, Hue::Term(term)),
+            Activity::Role(MemberState::PreCandidate, _) => (Style::Band, Hue::Grey),
+            Activity::Role(
+                MemberState::Learner | MemberState::Crashed | MemberState::Removed,
+                _,
+            ) => (Style::Folded, Hue::Grey),
+            Activity::Wait(Wait::ReadIndex | Wait::Commit) => (Style::Soft, Hue::You),
+            Activity::Wait(_) => (Style::Solid, Hue::You),
+            Activity::Fsync(_) => (Style::Outlined, Hue::You),
+            Activity::Replaced(_) => (Style::Soft, Hue::Alarm),
+        };
+
+        let wordings = wordings::of_bar(self.words, self.view, bar);
+        let (left, mut right) = self.extent(bar.from, bar.to);
+        // these are signs, which are as wide as their words
+        let is_entry =
+            matches!(bar.activity, Activity::Fsync(_)) && !view.episode.is_about_requests();
+        if is_entry || matches!(bar.activity, Activity::Replaced(_)) {
+            right = (left + self.theme.width(&wordings[0]) + self.theme.margin)
+                .min(self.chart.plot.right);
+        }
+        if left == right {
+            return None;
+        }
+
+        // arrows pass behind the small ones
+        let layer = if matches!(bar.activity, Activity::Fsync(_) | Activity::Wait(Wait::Disk)) {
+            Layer::Elements
+        } else {
+            Layer::Frames
+        };
+        let element =
+            self.chart.bar(id(layer, "bar", nth), (left, right), self.y(bar.peer)?, style).hue(hue);
+        let is_over =
+            bar.to.is_some() && matches!(bar.activity, Activity::Wait(_) | Activity::Fsync(_));
+        let needs_name = is_over && view.episode.is_about_requests() || hue == Hue::Alarm;
+        Some(BarDraft { element, wordings, needs_name })
+    }
+
+    /// A leader's wait that lasts would hide its leadership, so it keeps the colour of its term.
+    fn long_wait(&self, nth: usize, wait: &Bar) -> Option<BarDraft> {
+        let mut earlier =
+            self.view.bars.iter().rev().filter(|it| it.peer == wait.peer && it.from <= wait.from);
+        let term = earlier.find_map(|it| {
+            if let Activity::Role(_, term) = it.activity { Some(term) } else { None }
+        })?;
+        let bar = self.chart.bar(
+            id(Layer::Frames, "bar", nth),
+            self.extent(wait.from, wait.to),
+            self.y(wait.peer)?,
+            Style::Tinted,
+        );
+        let text = &self.words.lanes;
+        let wordings = [
+            text.leads_and_waits(term),
+            text.for_majority.into(),
+            text.state(MemberState::Leader).into(),
+        ]
+        .map(Text::words)
+        .into();
+        Some(BarDraft { element: bar.hue(Hue::Term(term)), wordings, needs_name: false })
+    }
+
+    /// Puts a crown at the start of each leader's bar, if that's long enough.
+    fn crowns(&mut self, covers: &mut Vec<Rect>) {
+        for (nth, bar) in self.view.bars.iter().enumerate() {
+            let (Activity::Role(MemberState::Leader, term), Some(y)) =
+                (bar.activity, self.y(bar.peer))
+            else {
+                continue;
+            };
+            let (left, right) = self.extent(bar.from, bar.to);
+            let rect =
+                Rect::square(Point { x: left + self.theme.line_height, y }, self.theme.chip_height);
+            let is_busy = self.view.bars[nth + 1..]
+                .iter()
+                .any(|it| it.peer == bar.peer && self.x(it.from) < rect.right);
+            if rect.right < right && !is_busy {
+                let crown = Element::new(
+                    id(Layer::Badges, "crown", nth),
+                    rect,
+                    Shape::Sign(CROWN),
+                    Style::Solid,
+                );
+                self.chart.scene.add(crown.hue(Hue::Term(term)));
+                covers.push(rect);
+            }
+        }
+    }
+
+    /// Writes on the bars where neither a fold nor another bar covers them, and adds them.
+    pub(super) fn finish_bars(&mut self, mut bars: Vec<BarDraft>, mut covers: Vec<Rect>) {
+        self.crowns(&mut covers);
+        let mut unnamed = Vec::new();
+        for bar in bars.iter_mut().rev() {
+            let rect = bar.element.rect;
+            let is_hidden = covers.iter().any(|it| it.contains_rect(rect));
+            if !self.chart.write_on(&mut bar.element, &bar.wordings, &covers)
+                && bar.needs_name
+                && !is_hidden
+            {
+                unnamed.push((rect, bar.element.hue, bar.wordings.pop().unwrap_or_default()));
+            }
+            covers.push(rect);
+        }
+        for bar in bars {
+            self.chart.occupy(bar.element);
+        }
+
+        // of several that look alike, one name is enough
+        unnamed.sort_by_key(|(rect, ..)| -rect.top);
+        unnamed.dedup_by(|one, other| one.2 == other.2);
+        for (nth, (rect, hue, name)) in unnamed.into_iter().enumerate() {
+            let mut spots = self.chart.spots_around(rect.center());
+            spots.push(Spot::new(rect.right + self.theme.line_height, rect.top, Anchor::Start));
+            self.chart.label(
+                id(Layer::Elements, "bar name", nth),
+                self.theme,
+                &[name],
+                hue,
+                &spots,
+            );
+        }
+    }
+}

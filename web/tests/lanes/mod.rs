@@ -100,16 +100,10 @@ fn a_read_has_four_numbered_hops_and_names_each_wait() {
     );
 
     let scene = draw(Words::EN, &view(&tab), DESKTOP);
-    let hops = [
-        "how far must I be?",
-        "1",
-        "still leader?",
-        "2",
-        "yes, say n1 and n2",
-        "3",
-        "read index 16",
-        "4",
-    ];
+    // n1 and n2 make the majority, and lie on either side of the leader
+    let hops = Vec::from_iter(
+        "how far must I be?|1|still leader?|2|2|yes|3|yes|3|read index 16|4".split('|'),
+    );
     assert!(texts(&scene).windows(hops.len()).any(|it| it == hops), "{:?}", texts(&scene));
 }
 
@@ -140,17 +134,17 @@ fn a_repair_is_shown_with_its_fault_and_quiet_time_is_folded() {
         &[
             "put pet fox",
             "the network is cut",
-            "vote for me?",
+            "gets 2 votes",
             "steps down",
             "fox is replaced",
-            "s pass",
+            "s skipped",
         ],
     );
     assert_eq!(view(&tab).lanes[1..3], [4, 1].map(|id| Peer::Member(MachineId(id))));
 
     assert_says(
         &after("crash n4; run 3s; restart n4; run 1s"),
-        &["isn’t running", "vote for me?", "entry 16"],
+        &["isn’t running", "gets 2 votes", "entry 16"],
     );
 }
 

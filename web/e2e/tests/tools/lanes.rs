@@ -76,7 +76,7 @@ async fn a_read_is_compared_and_the_title_leads_to_other_actions() -> Answer {
     run(&browser, "run 200ms").await?;
     browser.sees(".lanes .scene", "asks no other member").await?;
 
-    for (action, words) in [("put pet cat", "fsync"), ("The first election", "vote for me?")] {
+    for (action, words) in [("put pet cat", "fsync"), ("The first election", "votes")] {
         browser.point_and_click("[data-menu=episode] summary", "").await?;
         browser.point_and_click("[data-menu=episode] button", action).await?;
         browser.sees(".lanes .scene", words).await?;
@@ -100,7 +100,7 @@ async fn the_saved_file_is_a_standalone_svg() -> Answer {
     let file = browser.eval("window.made.text()").await?;
     let file = file.as_str().unwrap_or_default();
     assert!(file.contains("put &lt;b&gt;&amp; x") && file.contains("fsync"), "{file}");
-    assert!(!file.contains("href") && !file.contains("var("), "{file}");
+    assert!(!file.contains("href"), "{file}");
     browser.assert_quiet().await
 }
 

@@ -183,6 +183,7 @@ impl Slots {
             && matches!(guide, Guide::Visitor)
             && ui.width == Width::Wide
             && !ui.presenting
+            && ui.level != Level::Lanes
             && ui.level.part().is_none();
         html! {
             <Card terminals={self.terminals(view)} {suggestion} {quoted} draft={ui.draft.clone()} {advised}
@@ -238,7 +239,8 @@ impl Slots {
         let is_told = !view.state.guide.has_text()
             && say::share(view) == Share::Whole
             && view.twin.is_none()
-            && view.ui.level.part().is_none();
+            && view.ui.level.part().is_none()
+            && (view.ui.level != Level::Lanes || view.claim.step.is_some());
         self.pacer.borrow_mut().subjects = if is_told { view.claim.subjects() } else { Vec::new() };
     }
 

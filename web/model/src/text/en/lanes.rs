@@ -83,7 +83,6 @@ words! {
         stream: "its stream is open";
         serializable: "serializable";
         linearizable: "linearizable";
-        passes(time: &str): "{time} pass";
         cut: "the network is cut";
         leads(term: u64): "leader of term {term}";
         pre_vote: "pre-vote";
@@ -124,8 +123,10 @@ words! {
         thinned: "Zoom in to see every message.";
         sample: "One of its requests.";
         rows: "Rows";
-        by_two(what: &str, one: &str, other: &str): "{what}, say {one} and {other}";
-        leads_and_waits(term: u64): "leader of term {term}, but waits for a majority";
         too_late: "later answers aren’t needed";
+        no_majority: "no majority yet";
+        passes(time: &str): "{time} skipped";
+        votes(n: usize): { 1 => "gets a vote", _ => "gets {n} votes" };
+        has_it(member: &str): "{member} has it";
     }
 }

@@ -25,19 +25,17 @@ use model::{
 };
 use std::collections::BTreeSet;
 
-const LABEL_TYPE_SIZE: i32 = 15;
 /// The room in which a request or an election can have its labels.
 const MIN_EVENT_WIDTH: Em = Em(18.0);
 /// Like messages that are sent within this many hops are one round.
 const ROUND_HOPS: u64 = 3;
-/// How far a cross gives way to others, in its own widths.
-const MAX_CROSS_SHIFT: i32 = 3;
+
 /// Near the last lane, the words on late answers would seem to be about its member.
 const LATE_LABEL_HEIGHT: Em = Em(6.0);
 /// More numbers than these wouldn't help to read the picture.
 const MAX_NUMBER: usize = 9;
 /// The places of a label between two lanes, in hundredths of their distance. The best comes first.
-const LABEL_HEIGHTS: [i32; 7] = [50, 38, 62, 27, 73, 18, 82];
+const LABEL_HEIGHTS: [i32; 5] = [50, 42, 58, 33, 67];
 
 pub(super) struct Arrow<'a> {
     message: &'a Message,
@@ -52,21 +50,6 @@ struct Round<'a> {
     arrows: Vec<&'a Arrow<'a>>,
 }
 
-/// Returns true for a read's heartbeat to the member that has asked, and for its answer, if others
-/// make the same trip below the leader. Drawn strong, it would look like the answer to the question.
-fn is_aside(arrow: &Arrow, all: &[Arrow]) -> bool {
-    let own = arrow.message;
-    let goes_down = |it: &Arrow| it.from.y < it.to.y;
-    matches!(own.class(), Class::Heartbeat | Class::HeartbeatAnswer)
-        && own.request.is_some()
-        && goes_down(arrow) == own.class().is_answer()
-        && all.iter().any(|it| {
-            (it.message.kind, it.message.request, it.message.emphasis)
-                == (own.kind, own.request, Emphasis::Major)
-                && goes_down(it) != goes_down(arrow)
-        })
-}
-
 pub(super) fn arrow_id(message: &Message) -> Id {
     id(Layer::Ways, "arrow", message.packet as usize)
 }
@@ -77,7 +60,7 @@ impl<'a> LanesBuilder<'a> {
             Vec::from_iter(self.view.messages.iter().filter_map(|it| self.route(it, bars)));
         for emphasis in [Emphasis::Unrelated, Emphasis::Minor, Emphasis::Major] {
             for arrow in arrows.iter().filter(|it| it.message.emphasis == emphasis) {
-                self.arrow(arrow, is_aside(arrow, &arrows));
+                self.arrow(arrow);
             }
         }
         arrows
@@ -99,7 +82,7 @@ impl<'a> LanesBuilder<'a> {
             End::Lost { why: Loss::Cut, .. }
                 if let Some(y) = self.tear_between(message.from, message.to, end) =>
             {
-                to.y = y
+                to = Point { x: self.place_on_tear(message, from.x).unwrap_or(to.x), y }
             }
             End::Lost { .. } | End::Held => to.y -= 2 * half_bar,
             End::Arrived { .. } | End::Flying { .. } if is_on_bar(to) => to.y -= half_bar,
@@ -127,12 +110,25 @@ impl<'a> LanesBuilder<'a> {
         Some(Arrow { message, from: clip(from), to: clip(to), hue })
     }
 
-    fn arrow(&mut self, &Arrow { message, from, to, hue }: &Arrow, is_aside: bool) {
+    /// No time is recorded for a message's passing the tear. So those of a request fan out there, and
+    /// can be counted.
+    fn place_on_tear(&self, message: &Message, start_x: i32) -> Option<i32> {
+        let mut lost = self.view.messages.iter().filter(|it| {
+            it.cause == message.cause && it.request.is_some() && matches!(it.end, End::Lost { .. })
+        });
+        Some(
+            start_x
+                + self.theme.stroke
+                + self.theme.button_height * lost.position(|it| it == message)? as i32,
+        )
+    }
+
+    fn arrow(&mut self, &Arrow { message, from, to, hue }: &Arrow) {
         let (theme, nth) = (self.theme, message.packet as usize);
         let route = CubicBezier::straight(from, to);
         let is_major = message.emphasis == Emphasis::Major;
         let is_whole = to.x < self.chart.plot.right;
-        let is_thin = self.is_crowded() || is_aside;
+        let is_thin = self.is_crowded();
         let strong = if is_thin { Style::Thin } else { Style::Line };
         let style = if is_major { strong } else { Style::Faint };
         let (shape, style) = match message.end {
@@ -166,6 +162,7 @@ impl<'a> LanesBuilder<'a> {
                     .hue(hue)
                     .classes("arrowhead"),
             );
+            self.chart.scene.add(dot("start", theme.radius));
         }
         match message.end {
             End::Flying { due } if is_whole && message.emphasis > Emphasis::Unrelated => {
@@ -186,97 +183,128 @@ impl<'a> LanesBuilder<'a> {
         }
     }
 
-    /// The messages of one round are lost at almost the same place, so their crosses stand in a row.
     fn cross(&mut self, message: &Message, at: Point, hue: Hue) {
         let (size, shape, style, hue) = if message.request.is_some() {
             (self.theme.line_height + self.theme.gap, Shape::Lost, Style::Outlined, Hue::Alarm)
         } else {
             (self.theme.radius, Shape::Cross, Style::Thin, hue)
         };
-        let shifts = (0..MAX_CROSS_SHIFT * size).flat_map(|shift| [shift, -shift]);
-        let mut places = shifts.map(|shift| Rect::square(Point { x: at.x + shift, ..at }, size));
+        let cross = Element::new(
+            id(Layer::Losses, "lost", message.packet as usize),
+            Rect::square(at, size),
+            shape,
+            style,
+        )
+        .hue(hue);
         if message.emphasis == Emphasis::Unrelated {
-            self.chart.scene.add(
-                Element::new(
-                    id(Layer::Ways, "lost", message.packet as usize),
-                    Rect::square(at, size),
-                    shape,
-                    style,
-                )
-                .hue(hue),
-            );
-        } else if let Some(rect) =
-            places.find(|it| self.chart.is_free(it.expand(self.theme.stroke)))
-        {
-            self.chart.occupy(
-                Element::new(
-                    id(Layer::Losses, "lost", message.packet as usize),
-                    rect,
-                    shape,
-                    style,
-                )
-                .hue(hue),
-            );
+            self.chart.scene.add(cross)
+        } else {
+            self.chart.occupy(cross)
         }
     }
 
     pub(super) fn arrow_labels(&mut self, all: &[Arrow]) {
-        let is_roomy = !self.chart.is_narrow() && self.view.scale.folds.is_empty();
-        let theme = if is_roomy {
-            self.theme.with_type_size(LABEL_TYPE_SIZE)
-        } else if self.chart.is_narrow() {
-            self.theme
-        } else {
-            self.theme.heading()
-        };
-        let diameter = theme.chip_height;
-
         let mut next_number = 1;
-        for Round { gist, mut arrows } in self.rounds(all) {
-            let Arrow { message, hue, .. } = *arrows[0];
-            if self.is_crowded() && message.kind != PacketKind::Request {
+        for Round { gist, arrows } in self.rounds(all) {
+            let first = arrows[0].message;
+            // in the picture of a fault, a whole round trip is one step, which its answer tells
+            let answers = |it: &Arrow| {
+                it.message.emphasis == Emphasis::Major
+                    && it.message.to == first.from
+                    && it.message.request == first.request
+                    && it.message.sent > first.sent
+                    && matches!(
+                        (first.class(), it.message.class(), first.request),
+                        (Class::Vote, Class::VoteAnswer, _)
+                            | (Class::Append, Class::AppendAnswer, Some(_))
+                    )
+            };
+            let is_answered = !self.view.episode.is_about_requests() && all.iter().any(answers);
+            if is_answered || self.is_crowded() && first.kind != PacketKind::Request {
                 continue;
             }
-            let senders = BTreeSet::from_iter(arrows.iter().map(|it| it.message.from));
-            if arrows.iter().any(|it| !is_aside(it, all)) {
-                arrows.retain(|it| !is_aside(it, all));
-            }
-            let wordings = wordings::of_message(
-                self.words,
-                self.view,
-                message,
-                gist,
-                &Vec::from_iter(senders),
-            );
 
-            let is_own = message.request.is_some() || !self.view.episode.is_about_requests();
-            let is_numbered = gist.is_some() && is_own && next_number <= MAX_NUMBER;
-            let mut points = self.points_on(&arrows);
-            points.retain(|it| !is_numbered || self.chart.is_free(Rect::square(*it, diameter)));
-            let distance = if is_numbered { diameter / 2 + theme.padding } else { theme.margin };
-            // a round trip is a V, whose labels stand best outside of it
-            let sides = if message.class().is_answer() || gist.is_none() {
-                [Anchor::Start, Anchor::End]
+            let is_own = first.request.is_some() || !self.view.episode.is_about_requests();
+            let number =
+                (gist.is_some() && is_own && next_number <= MAX_NUMBER).then_some(next_number);
+            // answers from both sides of a member each have a label, so that they can be counted
+            let (down, up): (Vec<_>, Vec<_>) = arrows.iter().partition(|it| it.from.y < it.to.y);
+            let is_answer = first.class().is_answer();
+            let is_written = if up.is_empty() || down.is_empty() || self.chart.is_narrow() {
+                self.round_label(&arrows, gist, number)
+            } else if is_answer {
+                self.round_label(&down, gist, number) | self.round_label(&up, gist, number)
             } else {
-                [Anchor::End, Anchor::Start]
+                let is_written = self.round_label(&down, gist, number);
+                // the same question on the other side only repeats its number
+                if is_written
+                    && let Some((number, point)) = number.zip(self.points_on(&up).first().copied())
+                {
+                    self.number(up[0], point, number);
+                }
+                is_written
             };
-            let spots = sides.map(|anchor| self.beside(&points, distance, anchor)).concat();
-            let nth = message.packet as usize;
-            let spot =
-                self.chart.label(id(Layer::Elements, "gist", nth), theme, &wordings, hue, &spots);
+            next_number += usize::from(is_written && number.is_some());
+        }
+    }
 
-            // a number without its words would be a riddle
-            if is_numbered && let Some(spot) = spot {
-                let rect = Rect::square(points[spot / 2 % points.len()], diameter);
-                let disc = self.theme.tile(
-                    id(Layer::Badges, "number", nth),
-                    &[Text::literal(next_number).bold()],
-                    Style::Solid,
-                    rect,
-                );
-                self.chart.occupy(disc.shape(Shape::Round).hue(hue).classes("lane-number"));
-                next_number += 1;
-            }
+    /// Returns false if there's no room. A number without its words would be a riddle.
+    fn round_label(
+        &mut self,
+        arrows: &[&Arrow],
+        gist: Option<Gist>,
+        number: Option<usize>,
+    ) -> bool {
+        let theme = if self.chart.is_narrow() { self.theme } else { self.theme.heading() };
+        let Arrow { message, hue, from, to } = *arrows[0];
+        let senders = BTreeSet::from_iter(arrows.iter().map(|it| it.message.from)).len();
+        let wordings = wordings::of_message(self.words, self.view, message, gist, senders);
+
+        let disc_at = |point| Rect::square(point, theme.chip_height);
+        let mut points = self.points_on(arrows);
+        points.retain(|it| number.is_none() || self.chart.is_free(disc_at(*it)));
+        // a round trip is a V, whose labels stand best outside of it
+        let is_right = message.class().is_answer()
+            || number.is_none()
+            || message.request.is_none() && to.y < from.y;
+        for level in points.chunk_by_mut(|one, other| one.y == other.y) {
+            level.sort_by_key(|it| if is_right { -it.x } else { it.x });
+        }
+        let sides =
+            if is_right { [Anchor::Start, Anchor::End] } else { [Anchor::End, Anchor::Start] };
+        let distance = if number.is_some() {
+            theme.chip_height / 2 + theme.padding
+        } else {
+            theme.line_height
+        };
+        // the farther spot is clear of a fan
+        let both = |point: &Point, anchor| {
+            [distance, distance + theme.padding].map(|it| beside(*point, it, anchor))
+        };
+        let spots = Vec::from_iter(
+            sides.into_iter().flat_map(|anchor| points.iter().flat_map(move |it| both(it, anchor))),
+        );
+
+        let nth = message.packet as usize;
+        let Some(spot) =
+            self.chart.label(id(Layer::Elements, "gist", nth), theme, &wordings, hue, &spots)
+        else {
+            return false;
+        };
+        if let Some(number) = number {
+            self.number(arrows[0], points[spot / 2 % points.len()], number);
+        }
+        true
+    }
+
+    fn number(&mut self, arrow: &Arrow, at: Point, number: usize) {
+        let (id, rect) = (
+            id(Layer::Badges, "number", arrow.message.packet as usize),
+            Rect::square(at, self.theme.chip_height),
+        );
+        if self.chart.is_free(rect) {
+            let disc = self.theme.tile(id, &[Text::literal(number).bold()], Style::Solid, rect);
+            self.chart.occupy(disc.shape(Shape::Round).hue(arrow.hue).classes("lane-number"));
         }
     }
 
@@ -315,7 +343,8 @@ impl<'a> LanesBuilder<'a> {
             ("connects", words.lanes.connects, connecting, Anchor::End),
             ("late", words.lanes.too_late, late, Anchor::Start),
         ] {
-            let spots = self.beside(&points, self.theme.padding, anchor);
+            let spots =
+                Vec::from_iter(points.iter().map(|it| beside(*it, self.theme.margin, anchor)));
             self.chart.label(
                 id(Layer::Elements, name, 0),
                 self.theme,
@@ -331,18 +360,6 @@ impl<'a> LanesBuilder<'a> {
         let count = self.view.requests.iter().filter(|it| it.is_followed).count()
             + self.view.scale.folds.len() / 2;
         count > 2 && self.chart.plot.width() < count as i32 * self.theme.px(MIN_EVENT_WIDTH)
-    }
-
-    /// Returns two spots for each point. The farther one is clear of a flat arrow, or of a fan.
-    fn beside(&self, points: &[Point], distance: i32, anchor: Anchor) -> Vec<Spot> {
-        let direction = if anchor == Anchor::End { -1 } else { 1 };
-        let distances = [distance, distance + self.theme.chip_height];
-        points
-            .iter()
-            .flat_map(|it| {
-                distances.map(|distance| Spot::new(it.x + direction * distance, it.y, anchor))
-            })
-            .collect()
     }
 
     fn rounds<'b>(&self, arrows: &'b [Arrow]) -> Vec<Round<'b>> {
@@ -384,4 +401,8 @@ impl<'a> LanesBuilder<'a> {
         }
         points
     }
+}
+
+fn beside(point: Point, distance: i32, anchor: Anchor) -> Spot {
+    Spot::new(point.x + if anchor == Anchor::End { -distance } else { distance }, point.y, anchor)
 }

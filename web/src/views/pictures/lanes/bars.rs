@@ -12,7 +12,7 @@ use engine::{
 };
 use model::{
     present::pictures::lanes::{Activity, Bar, Wait, request::RequestView},
-    scene::{Anchor, Element, Hue, Layer, Point, Rect, Shape, Style, Text},
+    scene::{Anchor, Element, Hue, Layer, Point, Rect, Shape, Style, Text, Tone},
 };
 
 /// A bar whose words are written once the arrows are known.
@@ -108,34 +108,27 @@ impl LanesBuilder<'_> {
         };
         let element =
             self.chart.bar(id(layer, "bar", nth), (left, right), self.y(bar.peer)?, style).hue(hue);
-        let is_over =
-            bar.to.is_some() && matches!(bar.activity, Activity::Wait(_) | Activity::Fsync(_));
-        let needs_name = is_over && view.episode.is_about_requests() || hue == Hue::Alarm;
+        let is_wait = matches!(bar.activity, Activity::Wait(_) | Activity::Fsync(_));
+        let needs_name = is_wait && view.episode.is_about_requests() || hue == Hue::Alarm;
         Some(BarDraft { element, wordings, needs_name })
     }
 
-    /// A leader's wait that lasts would hide its leadership, so it keeps the colour of its term.
+    /// A leader's wait that lasts would hide its leadership, so it only gets words, before the first fold.
     fn long_wait(&self, nth: usize, wait: &Bar) -> Option<BarDraft> {
-        let mut earlier =
-            self.view.bars.iter().rev().filter(|it| it.peer == wait.peer && it.from <= wait.from);
-        let term = earlier.find_map(|it| {
-            if let Activity::Role(_, term) = it.activity { Some(term) } else { None }
-        })?;
+        let fold = self.view.scale.folds.iter().find(|it| it.from > wait.from).map(|it| it.from);
         let bar = self.chart.bar(
             id(Layer::Frames, "bar", nth),
-            self.extent(wait.from, wait.to),
+            self.extent(wait.from, fold.into_iter().chain(wait.to).min()),
             self.y(wait.peer)?,
             Style::Tinted,
         );
         let text = &self.words.lanes;
-        let wordings = [
-            text.leads_and_waits(term),
-            text.for_majority.into(),
-            text.state(MemberState::Leader).into(),
-        ]
-        .map(Text::words)
-        .into();
-        Some(BarDraft { element: bar.hue(Hue::Term(term)), wordings, needs_name: false })
+        let wordings = vec![Text::words(text.no_majority).bold().tone(Tone::Hue)];
+        Some(BarDraft {
+            element: Element { shape: Shape::None, ..bar.hue(Hue::You) },
+            wordings,
+            needs_name: false,
+        })
     }
 
     /// Puts a crown at the start of each leader's bar, if that's long enough.

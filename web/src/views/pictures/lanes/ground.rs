@@ -198,7 +198,7 @@ impl LanesBuilder<'_> {
                 {
                     let spot = Spot::new(
                         rect.right + self.theme.padding,
-                        rect.top + self.theme.margin,
+                        rect.top + self.theme.padding,
                         Anchor::Start,
                     );
                     let text = Text::note(self.words.ring.reconnected);

@@ -94,9 +94,9 @@ fn place_lanes(view: &LanesView, chart: &Chart) -> Vec<i32> {
         {
             5
         }
-        _ if pair.iter().any(is_hub) => 4,
-        _ if view.episode.is_about_requests() => 1,
-        _ => 2,
+        _ if pair.iter().any(is_hub) => 5,
+        _ if view.episode.is_about_requests() => 2,
+        _ => 3,
     };
     let weights = Vec::from_iter(view.lanes.windows(2).map(weight));
 

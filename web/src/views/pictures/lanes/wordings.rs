@@ -7,19 +7,22 @@ use engine::{
         insight::{faults::Fault, spans::MemberState},
         script::{Command, TERMINAL},
     },
-    sim::{Event, PacketKind, Peer},
+    sim::{Event, PacketKind},
 };
 use model::{
-    present::pictures::{
-        lanes::{
-            Activity, Bar, LanesView, Wait,
-            episode::EpisodeKind,
-            message::{End, Gist, Message},
-            request::RequestView,
+    present::{
+        cluster::message::Class,
+        pictures::{
+            lanes::{
+                Activity, Bar, LanesView, Wait,
+                episode::EpisodeKind,
+                message::{End, Gist, Message},
+                request::RequestView,
+            },
+            parts::{Label, label},
+            ring::Phrase,
+            rows::narration::Remark,
         },
-        parts::{Label, label},
-        ring::Phrase,
-        rows::narration::Remark,
     },
     scene::{Text, Tone},
     state::lab::steps::{Refusal, Step, StepKind},
@@ -138,19 +141,20 @@ pub(super) fn of_message(
     view: &LanesView,
     message: &Message,
     gist: Option<Gist>,
-    senders: &[Peer],
+    senders: usize,
 ) -> Vec<Text> {
     let request = message.request.map(|nth| &view.requests[nth]);
     let is_last =
         request.and_then(|it| it.sent.end).is_some_and(|end| Some(end.moment) == message.ended());
     let wordings: Vec<Text> = if let Some(gist) = gist {
         let mut wordings = of_gist(words, gist);
-        let what = wordings[0].clone();
-        if senders.len() > 1 {
-            wordings.insert(0, format!("{what} × {}", senders.len()));
+        if senders > 1 {
+            wordings.insert(0, format!("{} × {senders}", wordings[0]));
         }
-        if let [one, other] = senders {
-            wordings.insert(0, words.lanes.by_two(&what, &one.to_string(), &other.to_string()));
+        if gist == Gist::Phrase(Phrase::Yes) && message.class() == Class::VoteAnswer {
+            wordings.insert(0, words.lanes.votes(senders));
+        } else if gist == Gist::Phrase(Phrase::Stored) && senders == 1 {
+            wordings.insert(0, words.lanes.has_it(&message.from.to_string()));
         }
         // the picture has two entries with that index
         if matches!(gist, Gist::Entries { .. })

@@ -70,6 +70,7 @@ pub(super) fn follow(
 
     path.steps.retain(|step| step.moment <= messages.until);
     mark_messages(&path, Some(nth), messages);
+    mark_unfinished(&path, Some(nth), messages);
 
     let mut bars = waits(lab.spans(), &path.steps, sent.end.map(|it| it.at));
     for step in &path.steps {
@@ -172,7 +173,9 @@ fn mark_messages(path: &Path, request: Option<usize>, messages: &mut Messages) {
     messages
         .mark(Emphasis::Minor, request, |it| is_of_round(it) && matches!(it.end, End::Lost { .. }));
     messages.mark(while_open, request, is_of_round);
+}
 
+fn mark_unfinished(path: &Path, request: Option<usize>, messages: &mut Messages) {
     let flying = path.packets(messages.timeline);
     let member = Peer::Member(path.round.member);
     messages.mark(Emphasis::Major, request, |it| {
@@ -183,7 +186,27 @@ fn mark_messages(path: &Path, request: Option<usize>, messages: &mut Messages) {
             && !is_repeated
             && (it.class() != Class::Append || it.to == member)
     });
-    messages.mark(Emphasis::Minor, request, |it| it.ended().is_none() && it.cause == path.id);
+
+    // these only become steps of the path when they arrive
+    let has = |is_it: fn(&StepKind) -> bool| path.steps.iter().find(|it| is_it(&it.what));
+    if let Some(commit) = has(|it| matches!(it, StepKind::Committed { .. })) {
+        messages.mark(Emphasis::Major, request, |it| {
+            it.cause == commit.moment
+                && it.to == member
+                && it.class() == Class::Append
+                && it.ended().is_none()
+        });
+    }
+    if let path::Followed::Request { client, .. } = path.what
+        && has(|it| matches!(it, StepKind::Connected { .. } | StepKind::Arrived { .. })).is_none()
+    {
+        let dials = [PacketKind::Connect, PacketKind::Connected, PacketKind::ConnectionRefused];
+        messages.mark(Emphasis::Minor, request, |it| {
+            it.cause >= path.id
+                && dials.contains(&it.kind)
+                && [it.from, it.to].contains(&Peer::Client(client))
+        });
+    }
 }
 
 fn waits(spans: &Spans, steps: &[PathStep], end: Option<Time>) -> Vec<Bar> {

@@ -13,6 +13,7 @@ mod kind;
 pub mod leases;
 mod reader;
 mod request;
+pub mod rounds;
 mod watch;
 mod words;
 
@@ -89,6 +90,7 @@ pub struct Steps {
     /// The same for all steps that aren't joined. A load can put thousands of joined ones in between.
     heads: Vec<usize>,
     pub leases: leases::LeaseLog,
+    pub rounds: rounds::RoundLog,
     /// The moments in which a member has decided a transaction.
     pub txn_moments: Vec<MomentId>,
     reader: StepReader,
@@ -120,6 +122,7 @@ impl Steps {
             let (id, earlier) = (self.reader.next_moment, self.recorded.len());
             self.reader.read(timeline, moment, &mut self.recorded);
             self.leases.read(id, moment, &self.recorded[earlier..]);
+            self.rounds.read(id, moment);
             if moment
                 .traces
                 .iter()

@@ -38,7 +38,7 @@ impl State {
                 Plot::Recorded(_) => beside(None),
                 Plot::Cluster(story) => in_rows(story.beside(is_forward)),
             },
-            Guide::Visitor if self.ui.level == Level::Rows => {
+            Guide::Visitor if matches!(self.ui.level, Level::Rows | Level::Terms) => {
                 in_rows(is_forward.then_some(ClusterStory::Partition))
             }
             Guide::Visitor if self.ui.presenting || self.ui.level == Level::Member => beside(None),

@@ -11,7 +11,10 @@ use crate::{
             },
         },
     },
-    state::ui::options::Half,
+    state::{
+        lab::steps::rounds::{Decision, Reason},
+        ui::options::Half,
+    },
     words,
 };
 use engine::base::{Index, MachineId, Term};
@@ -118,6 +121,52 @@ words! {
         no_entry: "No log has this entry.";
         columns: ["Member", "Role", "Last", "Commit", "Applied", "Revision", "Values", "Tally"];
         no_change: "no change";
+
+        logs_alone: "Logs alone";
+        with_stores: "With stores";
+        vote_for(candidate: MachineId): "Its vote for {candidate}";
+        pre_vote_for(candidate: MachineId): "Its pre-vote for {candidate}";
+        for_term(term: Term): "as leader of term {term}";
+        with_terms(reason: &str, own: Term, sign: char, theirs: Term): "{reason}: {own} {sign} {theirs}";
+        lost: "lost";
+        out_of_reach(needed: usize): "it can’t get the {needed} votes it needs";
+        no_answer: "no answer yet";
+        cut_from(member: MachineId): "its link with {member} is cut";
+        in_minority: "reaches no majority";
+        probes_of(leader: MachineId): "Where its log matches {leader}’s";
+        probe_missing(index: Index): "{index} was missing";
+        probe_differs(index: Index): "{index} differed";
+        probe_matches(index: Index): "{index} matches";
+        got_snapshot(index: Index): "got a snapshot up to {index}";
+        goes_back(index: Index): "the leader goes back to {index}";
+        replaced_from(index: Index): "replaced its own entries from {index} on";
+        copied_from(index: Index): "takes the leader’s entries from {index} on";
+        who_can_win: "Who can win an election?";
+        voting_rule: "A voter compares the last entries: first their terms, then their indexes.";
+        choose_candidate: "Choose the candidate";
+        another_candidate: "Go back and try another candidate";
+        let_campaign(member: MachineId): "Let {member} campaign";
+        figure_7: "In the Raft paper’s Figure 7, n1 is the top row, and n2 to n7 are (a) to (f). etcd sets itself up first, so our indexes are 16 higher and our terms 1 higher. PreVote is off, and the election timeout is 30 s.";
+        decision(Decision): {
+            Yes => "yes",
+            No => "no",
+            Ignored => "ignored",
+        };
+        reason(Reason): {
+            LowerLastTerm => "its last term is lower",
+            LongerButLower => "longer, but a lower last term",
+            Shorter => "same last term, and shorter",
+            SameLog => "the same last entry",
+            Longer => "same last term, but longer",
+            HigherLastTerm => "its last term is higher",
+            HasVoted => "it has already voted in that term",
+            HasLeader => "it knows that term’s leader",
+            LaterTerm => "it’s already in a later term",
+            StaleRequest => "it’s already in a later term",
+            VoteLease => "its vote lease hasn’t run out",
+        };
+        each_term: ["each entry’s term · outlined until it’s known to be committed", "each entry’s term"];
+        term_columns: ["Member", "Terms of its entries", "Last index", "Answer"];
     }
 }
 

@@ -173,7 +173,7 @@ impl Painter<'_> {
     }
 
     /// Returns the caption that says which entries were in the log before.
-    fn dropped(&self, row: &Row, scale: Scale, line: Rect) -> Option<Element> {
+    pub fn dropped(&self, row: &Row, scale: Scale, line: Rect) -> Option<Element> {
         let Dropped { index, labels, count } = row.dropped.as_ref()?;
         let frame = Rect { left: scale.around(*index as i64, line)?.left, ..scale.span(line) };
         let word = Text::words(format!("× {}", self.words.rows.dropped)).bold();

@@ -32,8 +32,8 @@ const MAX_CUTS: usize = 3;
 const HEIGHT_PER_BULGE: i32 = 5;
 const MAX_BULGE: Em = Em(3.4);
 /// How far a message gets, from 0 to 1: if it's held, on a cut link, and to a member that is down.
-const HELD_AT: f64 = 0.25;
-const CUT_AT: f64 = 0.5;
+pub(super) const HELD_AT: f64 = 0.25;
+pub(super) const CUT_AT: f64 = 0.5;
 const LOST_AT_RECEIVER: f64 = 0.9;
 const MAX_WORDS_WIDTH: Em = Em(11.5);
 
@@ -430,7 +430,7 @@ fn hue(message: &Message) -> Hue {
     }
 }
 
-fn flight(message: &Message, route: CubicBezier) -> Flight {
+pub(super) fn flight(message: &Message, route: CubicBezier) -> Flight {
     Flight {
         way: MotionPath::CubicBezier(route),
         sent: message.packet.sent,

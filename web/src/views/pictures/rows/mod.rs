@@ -1,6 +1,7 @@
 //! All members side by side: a row for each, with its log and its store.
 //!
 //! `plan` chooses each row's level of detail, `layout` places the frames, and the rest draws into them.
+//! `terms` is a picture of its own, with the logs alone.
 
 mod arrows;
 mod gutter;
@@ -13,6 +14,7 @@ mod remarks;
 mod requests;
 mod row;
 mod sheets;
+pub mod terms;
 
 use crate::views::pictures::{
     handles::HandleBuilder,

@@ -10,7 +10,7 @@ use crate::views::pictures::{
     inside::{self, layout::Halves},
     parts::{FormFactor, LayoutHints, Painter},
     ring::{self, Measures, RingOptions},
-    rows::{self, layout::Columns},
+    rows::{self, layout::Columns, terms},
 };
 use engine::{base::MachineId, etcd::server::Request, sim::World};
 use model::{
@@ -25,6 +25,7 @@ use model::{
             rows::{
                 Opened, Rows, Source,
                 log::{Agreement, Chosen},
+                terms::Exchange,
             },
         },
     },
@@ -112,6 +113,8 @@ impl Picture {
             let selection = ui.member_menu.map_or(lab.selection, Selection::Member);
             let options = RingOptions { selection, ..RingOptions::default() };
             Picture::draw_ring(words, &source, &hints, options, disks, handles)
+        } else if ui.level == Level::Terms {
+            Picture::draw_terms(words, &source, &hints, disks)
         } else {
             Picture::draw(words, &source, &hints, disks, handles)
         }
@@ -137,6 +140,21 @@ impl Picture {
         let scene = ring::scene(painter, source, &rows, hints, options, handles.as_mut());
         let gestures = handles.map(|handles| handles.gestures).unwrap_or_default();
         Picture { rows, scene, gestures, form_factor: FormFactor::Wide }
+    }
+
+    /// Draws the logs alone. They have no handles.
+    pub fn draw_terms(
+        words: Words,
+        source: &Source,
+        hints: &LayoutHints,
+        disks: &mut Disks,
+    ) -> Picture {
+        let exchange = source.lab.map(|lab| Exchange::new(lab, source.lesson)).unwrap_or_default();
+        let columns = terms::Columns::new(hints);
+        let rows = Rows::read_terms(source, &exchange, columns.capacity, disks);
+        let painter = Painter { theme: hints.theme, words, names: &rows.short_names() };
+        let scene = terms::scene(painter, &rows, &exchange, &columns);
+        Picture { rows, scene, gestures: Gestures::default(), form_factor: columns.form_factor() }
     }
 
     /// Decides how many columns fit, reads that much of the members, and draws it.

@@ -5,10 +5,12 @@ use crate::{
     browser::measure,
     ui::{icon, send},
     views::pictures::{
+        handles::Visibility,
         menus::actions,
         pace::{Pacer, Playing},
         parts::{FormFactor, content, details::detail},
         player::Player,
+        rows::terms,
     },
 };
 use model::{
@@ -18,7 +20,7 @@ use model::{
             closeup::txn::request_at,
             handles::subject,
             parts::Disks,
-            rows::{Rows, log::Chosen},
+            rows::{Rows, log::Chosen, terms::Exchange},
         },
     },
     scene::{Axis, ElementKind, Id, Inner, Ring},
@@ -56,7 +58,11 @@ pub fn stage(
         Picture::new(words, measure::theme(), state, frame, disks);
     let open = rows.inside.as_ref().map(|inside| inside.member);
     let body = if *is_table {
-        let tables = tables(words, &rows, lab.timeline(), disks);
+        let tables = if ui.level == Level::Terms {
+            terms::table(words, &rows, &Exchange::new(lab, state.guide.reading()))
+        } else {
+            tables(words, &rows, lab.timeline(), disks)
+        };
         html! {
             <div class="details" role="region" aria-label={words.rows.name} tabindex="0">
                 { for tables.iter().map(|table| detail(table, words.rows.name)) }
@@ -77,7 +83,8 @@ pub fn stage(
     };
     html! {
         <section class="rows-view" aria-label={words.rows.name} data-open={open.map(|member| member.to_string())}>
-            if let (FormFactor::Narrow(shown), false) = (form_factor, is_table) { { halves(words, state, shown, on) } }
+            if let (FormFactor::Narrow(shown), false) = (form_factor, *is_table || ui.level == Level::Terms) { { halves(words, state, shown, on) } }
+            if !is_table { { logs_switch(words, state, &rows, form_factor, on) } }
             { body }
             if let Selection::Packet(_) = lab.selection { { actions::bar(words, frame, lab.selection, on) } }
             if let Some(at) = choice.at.filter(|_| !is_table) { { chosen_entries(words, &rows, at, state, on) } }
@@ -124,6 +131,33 @@ fn choose(rows: &Rows, options: &Options, on: &Callback<Msg>) -> Callback<Id> {
 
 fn at_index(options: &Options, at: Option<i64>) -> Msg {
     Msg::InspectAt(Options { choice: Choice { at, ..options.choice.clone() }, ..options.clone() })
+}
+
+/// The way to the logs alone while they matter, and the way back.
+fn logs_switch(
+    words: Words,
+    state: &State,
+    rows: &Rows,
+    form_factor: FormFactor,
+    on: &Callback<Msg>,
+) -> Html {
+    let is_alone = state.ui.level == Level::Terms;
+    let is_offered = is_alone || state.ui.level == Level::Rows && rows.logs_matter();
+    if !is_offered || Visibility::of(state) != Some(Visibility::Shown) {
+        return Html::default();
+    }
+
+    let (name, level) = if is_alone {
+        (words.rows.with_stores, Level::Rows)
+    } else {
+        (words.rows.logs_alone, Level::Terms)
+    };
+    let class = classes!(
+        "link",
+        "logs-switch",
+        (form_factor != FormFactor::Wide).then_some("beside-title")
+    );
+    html! { <button {class} onclick={send(on, Msg::Show(level))}>{ name }</button> }
 }
 
 /// The choice between log and store, if only one fits.

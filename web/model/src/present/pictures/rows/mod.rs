@@ -15,6 +15,7 @@ mod pins;
 pub mod request;
 pub mod script;
 pub mod store;
+pub mod terms;
 
 use crate::{
     present::{
@@ -193,6 +194,16 @@ pub struct Opened<'a> {
 
 impl Rows {
     pub fn read(source: &Source, capacity: Capacity, disks: &mut Disks) -> Rows {
+        Rows::read_with(source, capacity, disks, |_| Vec::new())
+    }
+
+    /// `wanted` names more indexes that shouldn't be folded.
+    fn read_with(
+        source: &Source,
+        capacity: Capacity,
+        disks: &mut Disks,
+        wanted: impl FnOnce(&[Contents]) -> Vec<i64>,
+    ) -> Rows {
         let Source { timeline, frame, choice, opened, .. } = *source;
         let script = opened.and_then(|opened| Script::new(opened, timeline.cursor()));
         let is_pending = script.as_ref().is_some_and(|script| !script.pending.is_empty());
@@ -205,6 +216,7 @@ impl Rows {
         let focus = focus(script.as_ref(), request.as_ref());
         let (outlook, narration) = (source.outlook(), source.narration());
         pins.add_steps(&outlook, narration.step.as_ref(), script.is_some());
+        pins.indexes.extend(wanted(&members));
         let agreement = log::agreement(&members);
         let setup_end = log::setup_end(&members);
         let (indexes, index_count) =

@@ -60,7 +60,7 @@ fn scene(state: &State) -> Option<Scene> {
     let timeline = state.lab.timeline();
     let frame = frame(timeline);
     let mut scene = match state.ui.level {
-        Level::Cluster | Level::Rows | Level::Member => {
+        Level::Cluster | Level::Rows | Level::Terms | Level::Member => {
             Picture::new(words, Theme::estimated(), state, &frame, &mut Disks::default()).scene
         }
         Level::Part(part) => {
@@ -313,6 +313,7 @@ fn a_dropped_entry_leaves_a_trace() {
 #[test]
 fn a_result_is_drawn_with_its_reason() {
     for (address, label) in [
+        ("lesson=10-figure-8.2", "a lower last term"),
         ("lesson=11-one-bit.2", "not read"),
         ("lesson=11-one-bit.3", "fatal error"),
         ("lesson=12-a-put.9", "permission denied"),

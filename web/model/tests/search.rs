@@ -306,3 +306,13 @@ fn every_error_of_our_own_terminal_is_known() {
     errors.retain(|error| known.entries(error).is_empty());
     assert_eq!(errors, [""; 0]);
 }
+
+#[test]
+fn both_figures_of_the_raft_paper_are_found_by_their_numbers() {
+    let index = index();
+    for (question, language) in [("Figure 7", "en"), ("图 7", "zh"), ("论文图 7 谁能当选？", "zh")]
+    {
+        assert_eq!(places(&index, question, language)[0], "experiments.19", "{question}");
+    }
+    assert!(places(&index, "Figure 8", "en").contains(&"experiments.6".into()));
+}

@@ -5,6 +5,7 @@ mod labels;
 mod legible;
 mod motion;
 mod opened;
+mod terms;
 pub mod truth;
 
 use crate::closeups::printed;

@@ -12,5 +12,6 @@ mod packets;
 mod rows;
 mod steps;
 mod stories;
+mod terms;
 mod views;
 mod watches;

@@ -30,7 +30,9 @@ fn actions(tab: &Tab) -> Vec<String> {
 
 #[test]
 fn an_experiment_neither_overwrites_nor_deletes_your_keys() {
-    for classic in Classic::ALL.into_iter().filter(|it| *it != Classic::Snapshot) {
+    for classic in
+        Classic::ALL.into_iter().filter(|it| ![Classic::Snapshot, Classic::Figure7].contains(it))
+    {
         let mut tab = with_thesis();
         tab.script("put pet precious");
         tab.send(Msg::Classic(classic));

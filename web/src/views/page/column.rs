@@ -17,6 +17,8 @@ const NEWCOMER_ACTIONS: usize = 2;
 
 pub(super) fn column(view: &View, card: Html, level: &LevelParts, on: &Callback<Msg>) -> Html {
     let View { words, state, .. } = *view;
+    let figure_7 = if state.ui.level == Level::Terms { state.lab.figure_7() } else { None };
+    let is_at_figure_7 = figure_7 == Some(state.lab.current_step().moment);
     html! {
         <div class="column">
             <div class="words">
@@ -24,16 +26,22 @@ pub(super) fn column(view: &View, card: Html, level: &LevelParts, on: &Callback<
                     { rehearsal::headline(words, versions) }
                 } else if state.guide.reading().is_some() {
                     { lesson::panel(words, state, on) }
+                } else if is_at_figure_7 {
+                    <section class="say" tabindex="-1">
+                        <h1>{ words.rows.who_can_win }</h1>
+                        <p class="more">{ words.rows.voting_rule }</p>
+                    </section>
                 } else {
                     { say::headline(view, level, on) }
                     if let Some(leader) = state.lab.held_leader() {
                         { next::after_cut(view, leader, on) }
                     } else if has_suggestions(view) && !level.offers.is_empty() {
                         { next::offers(view, &level.offers, on) }
-                    } else if has_suggestions(view) && !classes::is_first_screen(view) {
+                    } else if has_suggestions(view) && !classes::is_first_screen(view) && figure_7.is_none() {
                         { next::suggestions(view, on) }
                     }
                 }
+                if figure_7.is_some() { { next::candidates(view, !is_at_figure_7, on) } }
             </div>
             if state.guide.detour().is_some() && !state.is_embedded { { detour(view, on) } }
             <section class="client-card terminal" id="terminal" aria-label={words.terminal.card}>{ card }</section>

@@ -13,7 +13,7 @@ use model::{
         suggest::{self, Try},
     },
     state::{
-        lab::composer::Verb,
+        lab::{composer::Verb, experiment::Shortcut},
         msg::{GestureMsg, LessonMsg, Msg, TourMsg},
         storage::progress::Progress,
         ui::{Dialog, level::Level},
@@ -74,6 +74,24 @@ pub(super) fn after_cut(view: &View, leader: MachineId, on: &Callback<Msg>) -> H
             { link("experiment", text.write_at_cut_leader.into(), Msg::Gesture(GestureMsg::Send(put)), on) }
             { link("shortcut", text.see_what_happens.into(), Msg::Play, on) }
         </div>
+    }
+}
+
+/// The choice of a candidate in Figure 7. A lesson has its own words about the paper.
+pub(super) fn candidates(view: &View, has_tried: bool, on: &Callback<Msg>) -> Html {
+    let text = &view.words.rows;
+    let name = if has_tried { text.another_candidate } else { text.choose_candidate };
+    let buttons = (1..=view.state.lab.timeline().scenario().members).map(MachineId).map(|member| {
+        let shortcut = Shortcut::CampaignInFigure7(member);
+        let onclick = send(on, Msg::Gesture(GestureMsg::Shortcut(shortcut)));
+        html! { <button aria-label={view.words.shortcut(shortcut)} {onclick}>{ member.to_string() }</button> }
+    });
+    html! {
+        <section class="candidates" aria-label={name}>
+            <b>{ name }</b>
+            <div>{ for buttons }</div>
+            if !has_tried && view.state.guide.reading().is_none() { <p>{ text.figure_7 }</p> }
+        </section>
     }
 }
 

@@ -43,6 +43,7 @@ words! {
             LeaseFailover => "Let a lease outlive its leader",
             SegmentEnd => "Fill a segment of the WAL",
             Snapshot => "Make the leader send a snapshot",
+            Figure7 => "Choose a candidate in Raft’s Figure 7",
         };
         in_new_cluster: "in a new cluster; yours is kept";
         fault_heal: "Reconnect the network";

@@ -100,6 +100,7 @@ impl Words {
             Shortcut::SkipHealthInterval => text.skip_health_interval.into(),
             Shortcut::CampaignWithoutLease(_) => text.without_lease.into(),
             Shortcut::CampaignAfterHeartbeat(_) => text.after_heartbeat.into(),
+            Shortcut::CampaignInFigure7(member) => self.rows.let_campaign(member),
             Shortcut::ReadBehind(member) => text.read_behind(member),
             Shortcut::NextElection => text.next_election.into(),
             Shortcut::NextTimeout(member) => text.next_timeout(member),

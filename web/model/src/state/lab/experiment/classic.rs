@@ -1,7 +1,7 @@
 //! The classic experiments of the Faults menu. Each is a few ordinary commands, and the headline's [`Shortcut`](super::Shortcut)
 //! leads on from there.
 
-use super::shortcut::FILLED_MAX;
+use super::{figure_7, shortcut::FILLED_MAX};
 use crate::state::lab::{
     Lab,
     composer::{Composer, TTL, Verb},
@@ -29,16 +29,18 @@ pub enum Classic {
     LeaseFailover,
     SegmentEnd,
     Snapshot,
+    Figure7,
 }
 
 impl Classic {
-    pub const ALL: [Classic; 6] = [
+    pub const ALL: [Classic; 7] = [
         Classic::SplitVote,
         Classic::LaggingFollower,
         Classic::SlowWatcher,
         Classic::LeaseFailover,
         Classic::SegmentEnd,
         Classic::Snapshot,
+        Classic::Figure7,
     ];
 
     fn level(self) -> Level {
@@ -47,6 +49,7 @@ impl Classic {
             Classic::LaggingFollower | Classic::LeaseFailover | Classic::Snapshot => Level::Rows,
             Classic::SlowWatcher => Level::Member,
             Classic::SegmentEnd => Level::Part(Part::Wal),
+            Classic::Figure7 => Level::Terms,
         }
     }
 
@@ -59,6 +62,7 @@ impl Classic {
             Classic::SplitVote | Classic::LeaseFailover => has_spare_voter,
             Classic::LaggingFollower => has_spare_voter && world.reads() == ReadMode::ReadIndex,
             Classic::SlowWatcher => true,
+            Classic::Figure7 => false,
             Classic::SegmentEnd => scenario.segment_bytes <= FILLED_MAX,
             Classic::Snapshot => {
                 has_spare_voter
@@ -73,6 +77,12 @@ impl Classic {
 impl Lab {
     /// Sets up an experiment, in a new cluster with this seed if it needs one. Returns the picture that shows it.
     pub fn set_up(&mut self, classic: Classic, seed: u64) -> Sight {
+        if classic == Classic::Figure7 {
+            self.run_to_end(figure_7::SCRIPT);
+            self.stop_here();
+            return Sight { level: classic.level(), member: None };
+        }
+
         if classic.needs_new_cluster(self) {
             let mut scenario =
                 newest(voters(self.timeline.world()).len().max(VOTERS_MIN) as u64, seed);
@@ -100,7 +110,7 @@ impl Lab {
             Classic::LaggingFollower | Classic::SlowWatcher | Classic::LeaseFailover => {
                 self.composer.new_key(&self.timeline)
             }
-            Classic::SplitVote | Classic::SegmentEnd | Classic::Snapshot => {
+            Classic::SplitVote | Classic::SegmentEnd | Classic::Snapshot | Classic::Figure7 => {
                 self.composer.key(&self.timeline)
             }
         };
@@ -114,6 +124,8 @@ impl Lab {
             Classic::LeaseFailover => self.lease_failover(),
             Classic::SegmentEnd => self.fill_segment(leader),
             Classic::Snapshot => self.snapshot(followers[0]),
+            // its script has done everything
+            Classic::Figure7 => {}
         }
         let level = classic.level();
         Sight { level, member: level.has_member().then_some(leader) }

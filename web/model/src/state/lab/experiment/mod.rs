@@ -2,6 +2,7 @@
 
 mod classic;
 mod click;
+mod figure_7;
 mod shortcut;
 
 pub use classic::Classic;

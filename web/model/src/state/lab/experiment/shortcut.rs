@@ -23,6 +23,7 @@ pub enum Shortcut {
     SkipHealthInterval,
     CampaignWithoutLease(MachineId),
     CampaignAfterHeartbeat(MachineId),
+    CampaignInFigure7(MachineId),
     /// Skips the time until a member asks for votes again after a split vote.
     NextElection,
     /// Skips the time until a follower that's cut off asks for votes.
@@ -57,6 +58,7 @@ impl Shortcut {
             }),
             Shortcut::CampaignWithoutLease(_) => world.rules().vote_lease,
             Shortcut::ReadBehind(member) => can_write && can_ask_leader(world, member),
+            Shortcut::CampaignInFigure7(_) => lab.figure_7().is_some(),
             Shortcut::CatchUp => !lab.playback.playing,
             Shortcut::StopReading(client) => !is_paused(client),
             Shortcut::FillBuffer(..) => can_write,
@@ -86,6 +88,7 @@ impl Lab {
                 self.campaign_after_heartbeat(member);
             }
             Shortcut::CampaignAfterHeartbeat(member) => self.campaign_after_heartbeat(member),
+            Shortcut::CampaignInFigure7(member) => self.campaign_in_figure_7(member),
             Shortcut::ReadBehind(member) => self.read_behind(member),
             Shortcut::NextElection => self.skip_wait(Wait::Election),
             Shortcut::NextTimeout(member) => {

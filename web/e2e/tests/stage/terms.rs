@@ -1,0 +1,30 @@
+//! The logs alone, and the choice of a candidate in Figure 7.
+
+use e2e::{
+    browser::Answer,
+    lab::{led, run},
+    story::choose,
+};
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn in_figure_7_one_candidate_loses_and_another_repairs_the_logs() -> Answer {
+    let (_site, browser) = led(3, 7).await?;
+    choose(&browser, "Figure 7").await?;
+    browser.sees(".candidates", "16 higher").await?;
+
+    browser.point_and_click(".candidates button", "n7").await?;
+    browser.sees("[data-thing^='n7/'][data-thing*=verdict]", "lost").await?;
+    browser.sees("[data-thing^='n3/'][data-thing*=reason]", "its last term is higher").await?;
+
+    browser.point_and_click(".candidates button", "n1").await?;
+    run(&browser, "run 500ms").await?;
+    browser.sees("[data-thing^='n7/'][data-thing*=reason]", "19 matches").await?;
+    browser.assert_no_barriers("in the logs alone").await?;
+
+    browser.point_and_click(".logs-switch", "With stores").await?;
+    browser.sees("[data-thing='Title(Revision)']", "Store").await?;
+    browser.point_and_click(".logs-switch", "Logs alone").await?;
+    browser.sees("[data-thing='Title(Index)']", "term").await?;
+    browser.assert_quiet().await
+}

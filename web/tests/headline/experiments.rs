@@ -414,3 +414,14 @@ fn a_write_does_not_wait_for_one_slow_follower() {
         visitor.reads("Your write is safe.");
     });
 }
+
+#[test]
+fn a_candidate_whose_term_is_over_is_no_longer_said_to_be_asking() {
+    let mut tab = Tab::led();
+    tab.send(Msg::Classic(Classic::Figure7));
+    tab.script(
+        "isolate n7; campaign n3; run 200ms; campaign n3; run 200ms; heal; campaign n7; run 200ms",
+    );
+    let reason = Words::EN.claim(&true_claim(&tab.state.lab, "campaign n7")).reason;
+    assert!(reason.contains("refused"), "{reason}");
+}

@@ -114,7 +114,7 @@ impl Situation<'_> {
     }
 
     fn votes(&self, act: &Act, member: MachineId) -> Votes {
-        use raft::trace::Role::{BecameFollower, HigherTerm};
+        use raft::trace::Role::{BecameFollower, HigherTerm, LowerTerm};
         let moments =
             (act.moment..=self.frame.moment).zip(&self.timeline.moments()[act.moment as usize..]);
         let traces = moments
@@ -140,6 +140,15 @@ impl Situation<'_> {
                 if from == id && self.was_leading(trace.member, term, moment) {
                     votes.deposed = Some((moment, Campaign::Deposed { leader: trace.member }));
                 }
+            } else if let raft::Trace::Role(LowerTerm {
+                id: voter,
+                kind: MessageType::Vote,
+                from,
+                ..
+            }) = *decision
+                && from == id
+            {
+                votes.refusals.push((moment, voter, Campaign::Rejected { voter: trace.member }));
             } else if let Some((ballot, refusal)) = self.refusal(decision, trace.member)
                 && ballot.from == id
             {

@@ -128,7 +128,10 @@ fn campaign(
         Campaign::Deposed { leader } => ensure!(has(leader, "HigherTerm") && !leads(world, member)),
         Campaign::Split => ensure!(matches!(claim.headline, Headline::SplitVote { .. })),
         Campaign::Ignored { .. } => ensure!(world.machine_ids().any(|id| has(id, "VoteIgnored"))),
-        Campaign::LogBehind { voter } | Campaign::Rejected { voter } => {
+        Campaign::Rejected { voter } => {
+            ensure!(has(voter, "VoteRejected") || has(voter, "LowerTerm"))
+        }
+        Campaign::LogBehind { voter } => {
             ensure!(has(voter, "VoteRejected"))
         }
         Campaign::Outrun { leader } => {

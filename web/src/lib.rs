@@ -11,7 +11,7 @@
 //! - **The first screen** is one sentence, one picture and one prompt. A colour stands for a term, for the visitor, or for an
 //!   error. `static/styles/tokens.css` has every colour, once for light and dark.
 //! - **Nothing covers a control.** Notices are part of the page's flow.
-//! - **One grid**: header, words, stage and time. The stage shows one `Level`, and the panes open below it.
+//! - **One grid**: header, words, stage and time. The stage shows one `Level`, and the terminal opens below it.
 //! - **One unit.** Lengths are in `rem`, which grows with the window. `browser::dom::scale` gives a scene's unit in pixels.
 //! - **An element keeps its identity while it moves.** The rows or a close-up are a `scene::Scene`, a plain value. `scene::Transition` is the way
 //!   from one scene to the next, and `views::player` is the only code that draws it.

@@ -18,6 +18,7 @@ use model::{
         cluster::frame,
         pictures::{
             closeup::{focus::Focus, wal_index::WalIndex},
+            lanes::LanesView,
             parts::Disks,
         },
         quote::Quote,
@@ -37,6 +38,7 @@ use std::collections::BTreeMap;
 use web::views::{
     pictures::{
         inside::closeup,
+        lanes,
         spotlight::{self, Stage},
         stage::Picture,
     },
@@ -77,7 +79,11 @@ fn scene(state: &State) -> Option<Scene> {
             };
             source.draw(part, &mut WalIndex::default()).scene
         }
-        Level::Terms | Level::Lanes | Level::Tool(_) => return None,
+        Level::Lanes => {
+            let view = LanesView::new(&state.lab, &state.ui.lanes);
+            lanes::scene(words, Theme::estimated(), &view, &frame, closeup::room(STAGE).0)
+        }
+        Level::Tool(_) => return None,
     };
     spotlight::add(words, &mut scene, state.guide.reading()?, timeline.world());
     Some(scene)

@@ -7,7 +7,7 @@ use model::state::{
     State,
     lab::Selection,
     msg::{LessonMsg, Msg},
-    ui::{Dialog, level::Level, panes::Pane},
+    ui::{Dialog, level::Level},
 };
 use std::{cell::RefCell, rc::Rc};
 use wasm_bindgen::JsCast;
@@ -118,12 +118,14 @@ fn key(event: &web_sys::KeyboardEvent, state: &State) -> Option<Msg> {
         "ArrowRight" => Some(Msg::Forward),
         "?" => Some(Msg::Dialog(Some(Dialog::Help))),
         "/" => Some(Msg::Prompt),
-        "t" => Some(Msg::Pane(Pane::Terminal)),
+        "t" => Some(Msg::ToggleTerminal),
         "l" if state.ui.level == Level::Lanes => Some(Msg::Show(Level::Cluster)),
         "l" => Some(Msg::Show(Level::Lanes)),
         "i" if state.ui.level.is_overview() => Some(Msg::Show(Level::Member)),
         "i" => Some(Msg::Overview),
-        "s" if state.ui.level == Level::Rows => Some(Msg::Show(Level::Cluster)),
+        "s" if matches!(state.ui.level, Level::Rows | Level::Terms) => {
+            Some(Msg::Show(Level::Cluster))
+        }
         "s" => Some(Msg::Show(Level::Rows)),
         key => node(&format!("n{key}")).ok().map(|id| Msg::Select(Selection::Member(id))),
     }

@@ -1,6 +1,6 @@
 //! Icons as paths, so that they look the same on every system. They're decoration: each button also has a name.
 
-use model::{present::cluster::frame::Role, state::ui::panes::Pane};
+use model::present::cluster::frame::Role;
 use yew::prelude::*;
 
 fn icon(d: &'static str, filled: bool) -> Html {
@@ -47,12 +47,8 @@ icons! { false:
     more "M4 9.4a.6 .6 0 1 0 .01 0 M10 9.4a.6 .6 0 1 0 .01 0 M16 9.4a.6 .6 0 1 0 .01 0"
 }
 
-/// The icon of a pane, for a bar without room for its name.
-pub fn pane(pane: Pane) -> Html {
-    match pane {
-        Pane::Terminal => icon("M2 4H18V16H2Z M5.5 7.5L8 10L5.5 12.5 M10 12.5H14", false),
-        Pane::Lanes => icon("M2 4H18 M2 10H18 M2 16H18 M5 4L9 16L14 4", false),
-    }
+pub fn terminal() -> Html {
+    icon("M2 4H18V16H2Z M5.5 7.5L8 10L5.5 12.5 M10 12.5H14", false)
 }
 
 /// The symbol of a role, next to the role's name or colour.

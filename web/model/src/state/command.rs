@@ -10,7 +10,6 @@ use super::{
         Sight,
         level::{Level, Tool},
         options::Choice,
-        panes::Pane,
     },
 };
 use engine::{
@@ -53,7 +52,7 @@ impl State {
     /// Runs a line as commands. An open transaction stays open.
     pub(super) fn run_line(&mut self, terminal: TerminalId, line: &str) {
         if lab::is_help(line) {
-            self.ui.panes.show(Pane::Terminal); // the list is too long for the room below the prompt
+            self.ui.terminal.show(); // the list is too long for the room below the prompt
         }
         if self.lab.is_question(line) || only_looks(self.lab.commands_in(terminal, line)) {
             self.hold().type_line(terminal, line);

@@ -31,7 +31,7 @@ impl State {
             Guide::Visitor | Guide::Story(_) => return,
             Guide::Tour { home, .. } | Guide::Rehearsal { home, .. } => home,
             Guide::Lesson { home, .. } => {
-                self.ui.panes = home.panes.clone();
+                self.ui.terminal = home.terminal;
                 self.library.term = None;
                 home
             }
@@ -50,7 +50,7 @@ impl State {
         self.ui.dialog = None;
         let empty = self.lab.beside(Timeline::new(lab::newest(1, 1)));
         let lab = std::mem::replace(&mut self.lab, empty);
-        Box::new(Home { lab, sight: self.ui.sight(), panes: self.ui.panes.clone() })
+        Box::new(Home { lab, sight: self.ui.sight(), terminal: self.ui.terminal })
     }
 
     /// Shows what the visitor had chosen, or else what the guide shows by itself.

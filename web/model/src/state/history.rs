@@ -159,7 +159,7 @@ impl State {
             link += &self.own_lesson_parts(&venue);
             link += &Place { sight, ..Place::default() }.to_string();
         } else {
-            link += &self.ui.panes.to_link();
+            link += &self.ui.terminal.to_link();
             link += &self.ui.level.to_link(self.ui.member);
         }
         if let Some(following) = self.guide.following().filter(|_| self.shows_story()) {

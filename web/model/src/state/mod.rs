@@ -46,11 +46,10 @@ use storage::{
     visit::Visit,
 };
 use ui::level::Part;
-use ui::panes::Pane;
 use ui::{
     UiState,
     level::{Level, Tool},
-    panes::Panes,
+    panes::TerminalPane,
 };
 
 /// Everything that the page knows.
@@ -86,14 +85,15 @@ impl State {
     pub fn new(device: Rc<dyn Device>, entry: Entry, language: &'static str) -> State {
         let fragment = address::repair::clean(&entry.fragment);
         let visit = entry.visit.and_then(|id| Visit::load(&*device, id));
-        let panes = Panes::read(&device.get(Shelf::Lasting, storage::PANES).unwrap_or_default());
+        let terminal =
+            TerminalPane::read(&device.get(Shelf::Lasting, storage::PANES).unwrap_or_default());
         let mut state = State {
             guide: Guide::Visitor,
             lab: Lab::new(lab::newest(
                 5,
                 if fragment.is_empty() { FIRST_SCREEN_SEED } else { LINK_SEED },
             )),
-            ui: UiState { panes, ..UiState::default() },
+            ui: UiState { terminal, ..UiState::default() },
             library: Library::default(),
             runs: Runs::load(device.clone()),
             language,
@@ -146,7 +146,7 @@ impl State {
                 None
             },
             is_presented: ui.presenting,
-            has_terminal: ui.panes.is_visible(Pane::Terminal, ui.width),
+            has_terminal: ui.shows_terminal(),
             is_occupied: is_at_task || is_typing || has_menu || ui.is_interacting,
         }
     }

@@ -18,7 +18,6 @@ use crate::state::{
         level::{Level, Part},
         notice::Notice,
         options::{Choice, Options},
-        panes::Pane,
         pointed::Pointed,
     },
 };
@@ -120,7 +119,7 @@ pub enum Msg {
     /// Change what the visitor has chosen within a close-up or a tool.
     InspectAt(Options),
     /// Opens or closes a pane.
-    Pane(Pane),
+    ToggleTerminal,
     /// Switch the stage between picture and table.
     AsTable,
     /// Change what the space-time diagram shows.

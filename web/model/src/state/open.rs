@@ -86,7 +86,7 @@ impl State {
             });
         }
         let level = Level::in_panes(&self.device.get(Shelf::Lasting, storage::PANES)?)?;
-        let _ = self.device.set(Shelf::Lasting, storage::PANES, &self.ui.panes.write());
+        let _ = self.device.set(Shelf::Lasting, storage::PANES, self.ui.terminal.write());
         Some(Place { sight: Some(Sight { level, member: None }), ..Place::default() })
     }
 
@@ -265,8 +265,8 @@ impl State {
         } else {
             self.go_to(&address.place);
         }
-        if let Some(panes) = address.panes.filter(|_| self.guide.reading().is_none()) {
-            self.ui.panes = panes;
+        if let Some(terminal) = address.terminal.filter(|_| self.guide.reading().is_none()) {
+            self.ui.terminal = terminal;
         }
         if address.place.lists_lessons {
             self.library.load();

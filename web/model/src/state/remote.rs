@@ -4,8 +4,9 @@ use super::{
     State,
     guide::{Guide, Plot, cluster_story::ClusterStory, lesson_session::LessonSession, stories},
     msg::{GestureMsg, LessonMsg, Msg, StoryMsg},
-    ui::level::Level,
+    ui::{level::Level, options::Options},
 };
+use engine::etcd::etcdctl::example::Side;
 
 impl State {
     /// Returns what a key of the remote does now. With `None`, a frame passes the key on to the slides around it.
@@ -51,6 +52,16 @@ impl State {
     fn remote_in_lesson(&self, reading: &LessonSession, is_forward: bool) -> Option<Msg> {
         let answers = &reading.answers;
         let story = reading.following.as_ref().filter(|_| self.ui.level == Level::Member);
+        // each state of the programs has two slides, one for each version
+        let wanted = if is_forward { Side::B } else { Side::A };
+        if self.program_version().is_some_and(|shown| shown != wanted)
+            && reading.is_at_rest(&self.lab)
+        {
+            return Some(Msg::InspectAt(Options {
+                version: Some(wanted),
+                ..self.ui.options.clone()
+            }));
+        }
         if reading.can_walk(is_forward) {
             return Some(Msg::Lesson(if is_forward { LessonMsg::On } else { LessonMsg::Back }));
         }

@@ -10,7 +10,7 @@ use super::{
         Dialog, Sight, Why,
         level::Level,
         notice::{Noticed, Source},
-        panes::{Pane, Width},
+        panes::Width,
     },
 };
 
@@ -106,8 +106,8 @@ impl State {
                 self.ui.has_acted_here = false;
                 self.ui.pointed = None;
             }
-            Msg::Pane(pane) => self.toggle(pane),
-            Msg::Prompt => self.ui.panes.uncover(),
+            Msg::ToggleTerminal => self.toggle_terminal(),
+            Msg::Prompt => self.ui.terminal.uncover(),
             Msg::AsTable if self.ui.level == Level::Cluster => self.ui.as_table ^= true,
             Msg::AsTable => self.ui.options.tables ^= true,
             Msg::Lanes(msg) => {
@@ -193,11 +193,11 @@ impl State {
         }
     }
 
-    /// Opens or closes a pane. The browser remembers it, unless a lesson has arranged the panes.
-    fn toggle(&mut self, pane: Pane) {
-        self.ui.panes.toggle(pane, self.ui.width);
+    /// The browser remembers it, unless a lesson has arranged the page.
+    fn toggle_terminal(&mut self) {
+        self.ui.terminal.toggle(self.ui.width);
         if self.guide.below_story().reading().is_none() {
-            let _ = self.device.set(Shelf::Lasting, storage::PANES, &self.ui.panes.write());
+            let _ = self.device.set(Shelf::Lasting, storage::PANES, self.ui.terminal.write());
         }
     }
 
@@ -234,8 +234,8 @@ impl State {
             self.library.term = None;
         } else if ui.notice.as_ref().is_some_and(|it| !matches!(it.what, Noticed::Opening { .. })) {
             ui.notice = None;
-        } else if ui.width == Width::Narrow && ui.panes.front().is_some() {
-            ui.panes.uncover();
+        } else if ui.width == Width::Narrow && ui.shows_terminal() {
+            ui.terminal.uncover();
         } else if ui.level == Level::Cluster && self.lab.selection != Selection::Nothing {
             self.lab.selection = Selection::Nothing;
         } else if ui.level == Level::Lanes && ui.lanes.chosen.is_some() {
@@ -247,7 +247,8 @@ impl State {
             self.lab.composer.revision = None;
         } else if ui.why.is_some() {
             ui.why = None;
-        } else if matches!(ui.level, Level::Rows | Level::Member) && ui.options.choice.at.is_some()
+        } else if matches!(ui.level, Level::Rows | Level::Terms | Level::Member)
+            && ui.options.choice.at.is_some()
         {
             ui.options.choice.at = None;
         } else if story_level == Some(ui.level) {

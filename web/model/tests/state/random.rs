@@ -19,7 +19,6 @@ use model::state::{
     ui::{
         Dialog,
         level::{Level, Part, Tool},
-        panes::Pane,
     },
 };
 use std::collections::{BTreeMap, BTreeSet};
@@ -201,7 +200,7 @@ impl Visitor {
             Msg::Escape,
             Msg::Tour(TourMsg::End),
             Msg::Why(true),
-            Msg::Pane(Pane::Terminal),
+            Msg::ToggleTerminal,
             Msg::Dialog(Some(self.one(&[Dialog::Help, Dialog::Lessons]))),
             Msg::Present,
         ];

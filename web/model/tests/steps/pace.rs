@@ -14,7 +14,6 @@ use model::{
             wait::Wait,
         },
         msg::{GestureMsg, Msg},
-        ui::panes::Pane,
     },
     text::Words,
 };
@@ -145,7 +144,7 @@ fn pasted_lines_loads_the_open_terminal_and_a_chosen_speed_are_not_slowed() {
     let mut tab = cluster(7);
     assert!(slowdown(&mut tab, &"put pet dog\nget pet\n".repeat(10)) < 20.5);
     assert!(slowdown(&mut tab, "load 20/s put --keys=2 --for=500ms") < 20.5);
-    tab.send(Msg::Pane(Pane::Terminal));
+    tab.send(Msg::ToggleTerminal);
     assert!(slowdown(&mut tab, "del pet") < 21.0);
 
     let mut tab = cluster(7);

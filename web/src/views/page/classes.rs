@@ -5,10 +5,7 @@ use super::{composer, rules, view::View};
 use model::state::{
     State,
     guide::{Guide, lesson_session::LessonSession, tour::Tour},
-    ui::{
-        level::Level,
-        panes::{Pane, Width},
-    },
+    ui::{level::Level, panes::Width},
 };
 use yew::prelude::*;
 
@@ -26,7 +23,7 @@ pub(super) fn of_page(view: &View) -> Classes {
     let states = [
         ("narrow", ui.width == Width::Narrow),
         ("first-screen", is_first_screen(view)),
-        ("terminal-open", ui.panes.is_visible(Pane::Terminal, ui.width)),
+        ("terminal-open", ui.shows_terminal()),
         ("why-open", ui.why.is_some()),
         ("composing", composer::is_shown(view.state)),
         ("comparing", view.twin.is_some() && ui.level == Level::Cluster),
@@ -71,7 +68,7 @@ fn can_use_full_width(view: &View) -> bool {
     let State { ui, library, .. } = view.state;
     let needs_column =
         ui.why.is_some() || ui.has_typed || rules::has_line(view) || library.term.is_some();
-    is_presented(view.state) && !needs_column && !ui.panes.is_open(Pane::Terminal)
+    is_presented(view.state) && !needs_column && !ui.terminal.is_open
 }
 
 /// Returns true for a slide with its question and its answers above the picture.

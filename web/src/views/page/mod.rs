@@ -142,7 +142,7 @@ fn transport(view: &View, on: &Callback<Msg>) -> Html {
         <Transport {words} playback={view.playback} moment={frame.moment} head={frame.head} now={frame.now}
             zoom={story.and_then(StoryCursor::moments)} trail={timeline::Trail::new(words, state)} wait={view.wait()}
             can_undo={view.can_undo()} ticks={timeline::ticks(state.lab.steps().all(), frame.head, ui.width)}
-            panes={ui.panes.clone()} width={ui.width} breakpoints={view.breakpoints.clone()}
+            shows_terminal={ui.shows_terminal()} width={ui.width} breakpoints={view.breakpoints.clone()}
             way_out={state.is_embedded.then(embed::way_out)} {on} />
     }
 }

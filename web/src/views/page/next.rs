@@ -3,7 +3,7 @@
 use super::say::{self, Share};
 use crate::{
     ui::{icon, send},
-    views::{lesson, page::view::View},
+    views::{lesson, page::view::View, pictures::lanes::compare_reads},
 };
 use engine::{base::MachineId, lab::script::Command};
 use model::{
@@ -105,6 +105,12 @@ fn shortcut(view: &View, on: &Callback<Msg>) -> Option<Html> {
             Msg::Gesture(start),
             on,
         ));
+    }
+
+    if view.ui.level == Level::Lanes
+        && let Some((label, read)) = compare_reads(view.words, lab)
+    {
+        return Some(link("shortcut", label.into(), read, on));
     }
 
     let is_told = matches!(say::share(view), Share::Whole | Share::Paragraph);

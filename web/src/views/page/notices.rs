@@ -12,7 +12,6 @@ use model::{
         ui::{
             Dialog,
             notice::{Notice, Noticed, Source, Torn},
-            panes::Pane,
         },
     },
     text::{Words, grouped},
@@ -120,11 +119,11 @@ pub(super) fn recorded(view: &View, on: &Callback<Msg>) -> Html {
 
 /// Returns a button that opens the list of real programs' requests, unless that's empty or open.
 fn show_requests(view: &View, on: &Callback<Msg>) -> Option<Html> {
-    let is_open = view.ui.panes.is_visible(Pane::Terminal, view.ui.width);
+    let is_open = view.ui.shows_terminal();
     (view.requests > 0 && !is_open).then(|| {
         let label = view.words.page.live_requests(view.requests, &grouped(view.requests));
         // the count changes too often to be read aloud
-        html! { <button class="show-requests" aria-live="off" onclick={send(on, Msg::Pane(Pane::Terminal))}>{ label }</button> }
+        html! { <button class="show-requests" aria-live="off" onclick={send(on, Msg::ToggleTerminal)}>{ label }</button> }
     })
 }
 

@@ -47,7 +47,7 @@ use model::{
         ui::{
             level::{Level, Part, Tab, Tool},
             options::Options,
-            panes::{Pane, Width},
+            panes::Width,
         },
     },
 };
@@ -194,7 +194,7 @@ impl Slots {
     /// The pane with the terminals and the requests of real programs, if it's open.
     pub fn terminal(&self, view: &View) -> Html {
         let State { lab, ui, .. } = view.state;
-        if !ui.panes.is_visible(Pane::Terminal, ui.width) {
+        if !ui.shows_terminal() {
             return Html::default();
         }
 

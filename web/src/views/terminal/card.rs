@@ -8,7 +8,7 @@ use crate::{
 use model::state::{
     lab::scrollback::{Block, FIRST, Line},
     msg::Msg,
-    ui::{draft::Draft, panes::Pane},
+    ui::draft::Draft,
 };
 use std::rc::Rc;
 use web_sys::Element;
@@ -89,7 +89,7 @@ pub fn Card(props: &CardProps) -> Html {
                 if props.shows_answers { { log::lines(&props.terminals, FIRST, &shown) } }
                 if needs_room && running.is_empty() {
                     <div class="line see-all">
-                        <button onclick={send(on, Msg::Pane(Pane::Terminal))}>{ words.terminal.see_all }</button>
+                        <button onclick={send(on, Msg::ToggleTerminal)}>{ words.terminal.see_all }</button>
                     </div>
                 }
             </div>

@@ -1,4 +1,4 @@
-//! The bar at the bottom: play and pause, the steps, the time slider, the speed, and the switches of the panes.
+//! The bar at the bottom: play and pause, the steps, the time slider, the speed, and the terminal's switch.
 
 mod scrubber;
 mod trail;
@@ -26,7 +26,7 @@ use model::{
             wait::Wait,
         },
         msg::{GestureMsg, Msg},
-        ui::panes::{self, Pane, Panes, Width},
+        ui::panes::Width,
     },
     text::{Span, Words, span},
 };
@@ -47,7 +47,7 @@ pub struct TransportProps {
     pub now: Time,
     pub ticks: Rc<[Step]>,
     pub trail: Trail,
-    pub panes: Panes,
+    pub shows_terminal: bool,
     pub width: Width,
     /// What the clock can skip.
     pub wait: Option<Wait>,
@@ -90,26 +90,15 @@ pub fn Transport(props: &TransportProps) -> Html {
                     { icon::undo() }<span class="word">{ words.play.undo }</span>
                 </button>
                 { speeds(props) }
-                <div class="switches" role="group" aria-label={words.page.pane_list}>{ for switches(props) }</div>
+                <div class="switches">
+                    <button id="switch-terminal" class="quiet" title={words.page.terminal}
+                        aria-pressed={props.shows_terminal.to_string()} onclick={emit(Msg::ToggleTerminal)}>
+                        { icon::terminal() }<span class="word">{ words.page.terminal }</span>
+                    </button>
+                </div>
             }
         </section>
     })
-}
-
-/// Terminal and Lanes.
-fn switches(props: &TransportProps) -> Vec<Html> {
-    let TransportProps { words, panes, width, on, .. } = props;
-    let switch = |pane: Pane| {
-        let name = words.page.pane(pane);
-        let is_on = panes.is_visible(pane, *width);
-        html! {
-            <button id={format!("switch-{}", panes::name(pane))} class="quiet" title={name}
-                aria-pressed={is_on.to_string()} onclick={send(on, Msg::Pane(pane))}>
-                { icon::pane(pane) }<span class="word">{ name }</span>
-            </button>
-        }
-    };
-    panes::ALL.map(switch).into()
 }
 
 /// The menu for the speed and for what pauses the clock.

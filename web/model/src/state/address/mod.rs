@@ -7,7 +7,7 @@ pub mod repair;
 
 pub use place::{Place, StoryStep, Venue};
 
-use crate::state::ui::{notice::Torn, panes::Panes};
+use crate::state::ui::{notice::Torn, panes::TerminalPane};
 use engine::sim::MomentId;
 
 /// The part that turns presentation mode on.
@@ -23,7 +23,7 @@ pub const SHOWN: &str = "shown";
 #[derive(Clone, Default, PartialEq, Debug)]
 pub struct Address {
     pub place: Place,
-    pub panes: Option<Panes>,
+    pub terminal: Option<TerminalPane>,
     /// The share text of a run.
     pub run: Option<String>,
     /// The text of a teacher's own lesson.
@@ -70,7 +70,7 @@ impl Address {
         }
         Ok(Address {
             place,
-            panes: Panes::in_link(fragment),
+            terminal: TerminalPane::in_link(fragment),
             run,
             own_lesson,
             since: moment(2),

@@ -8,7 +8,7 @@ use super::{
 };
 use crate::state::{
     lab::{Excerpt, Lab, pace::Cue},
-    ui::{UiState, Why, level::Level, options::Half, panes::Panes},
+    ui::{UiState, Why, level::Level, options::Half, panes::TerminalPane},
 };
 use engine::{
     lab::{
@@ -208,9 +208,9 @@ impl LessonSession {
             && is_plain
     }
 
-    /// Opens the level that the step needs, and closes the panes.
+    /// Opens the level that the step needs, and closes the terminal.
     pub fn show(&self, ui: &mut UiState) {
-        ui.panes = Panes::default();
+        ui.terminal = TerminalPane::default();
         ui.lead_to(self.sight());
         ui.options.choice = self.choice();
         ui.options.half = self.picture().key.as_ref().map(|_| Half::Store);
@@ -256,6 +256,7 @@ impl LessonSession {
 
     /// Replays the outcome that the reader was asked about, in the picture of its step. A second call skips to the end.
     pub fn see(&mut self, lab: &mut Lab, ui: &mut UiState) {
+        ui.options.version = None;
         if let Some(outcome) = &self.answers.outcome {
             return lab.seek(outcome.end);
         }

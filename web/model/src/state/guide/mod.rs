@@ -13,7 +13,7 @@ pub mod tour;
 
 use crate::state::{
     lab::{Lab, playback::Playhead},
-    ui::{Sight, level::Level, panes::Panes},
+    ui::{Sight, level::Level, panes::TerminalPane},
 };
 use cluster_story::ClusterStory;
 use engine::{
@@ -51,7 +51,7 @@ pub enum Guide {
 pub struct Home {
     pub lab: Lab,
     pub sight: Sight,
-    pub panes: Panes,
+    pub terminal: TerminalPane,
 }
 
 /// A story that the visitor has opened.

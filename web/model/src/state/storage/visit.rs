@@ -8,7 +8,7 @@ use super::{
 use crate::state::{
     guide::tour::Tour,
     lab::playback::Playhead,
-    ui::{UiState, Why, options::Choice, panes::Panes},
+    ui::{UiState, Why, level::Level, options::Choice},
 };
 use engine::base::MachineId;
 use serde::{Deserialize, Serialize};
@@ -65,7 +65,7 @@ pub struct LastSeen {
 #[derive(Serialize, Deserialize)]
 pub struct Details {
     member: Option<u64>,
-    panes: Panes,
+    panes: StoredPanes,
     shows_why: bool,
     has_typed: bool,
     as_table: bool,
@@ -75,13 +75,25 @@ pub struct Details {
     of: Option<u64>,
 }
 
+/// The open panes, the one in front last. Earlier releases also had `Lanes` here.
+#[derive(Serialize, Deserialize)]
+struct StoredPanes {
+    open: Vec<String>,
+    covers: bool,
+}
+
+const TERMINAL_PANE: &str = "Terminal";
+
 impl Details {
     /// A chosen key is left out if it comes from the visitor's own files.
     pub fn new(ui: &UiState, has_files: bool) -> Details {
         let Choice { key, at, of, .. } = &ui.options.choice;
         Details {
             member: ui.member.map(|id| id.0),
-            panes: ui.panes.clone(),
+            panes: StoredPanes {
+                open: Vec::from_iter(ui.terminal.is_open.then(|| TERMINAL_PANE.into())),
+                covers: ui.terminal.covers,
+            },
             shows_why: ui.why.is_some(),
             has_typed: ui.has_typed,
             as_table: ui.as_table,
@@ -94,7 +106,12 @@ impl Details {
 
     pub fn restore(self, ui: &mut UiState) {
         ui.member = self.member.map(MachineId);
-        ui.panes = self.panes;
+        let StoredPanes { open, covers } = self.panes;
+        ui.terminal.is_open = open.iter().any(|it| it == TERMINAL_PANE);
+        ui.terminal.covers = covers && open.last().is_some_and(|it| it == TERMINAL_PANE);
+        if ui.level == Level::Cluster && open.iter().any(|it| it == "Lanes") {
+            ui.level = Level::Lanes;
+        }
         ui.why = self.shows_why.then_some(Why::Moment);
         ui.has_typed = self.has_typed;
         ui.as_table = self.as_table;

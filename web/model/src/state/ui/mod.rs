@@ -13,7 +13,7 @@ use lanes::LanesState;
 use level::Level;
 use notice::{Notice, Noticed};
 use options::Options;
-use panes::{Panes, Width};
+use panes::{TerminalPane, Width};
 
 /// The state that only this visitor's page has.
 #[derive(Default)]
@@ -49,7 +49,7 @@ pub struct UiState {
     pub member_menu: Option<MachineId>,
     pub pointed: Option<pointed::Pointed>,
     pub options: Options,
-    pub panes: Panes,
+    pub terminal: TerminalPane,
     /// The ring is shown as tables. The other pictures have that in their options.
     pub as_table: bool,
     pub lanes: LanesState,
@@ -81,6 +81,10 @@ impl UiState {
         if self.room.width > 0 { self.room } else { self.stage }
     }
 
+    pub fn shows_terminal(&self) -> bool {
+        self.terminal.is_visible(self.width)
+    }
+
     pub fn sight(&self) -> Sight {
         Sight { level: self.level, member: self.member.filter(|_| self.level.has_member()) }
     }
@@ -109,7 +113,7 @@ impl UiState {
         self.options.tables = false;
         self.options.version = None;
         self.options.half = Default::default();
-        self.panes.uncover();
+        self.terminal.uncover();
     }
 
     /// Opens a member. A close-up or a tool that is about one member stays, and switches to this one.
@@ -125,7 +129,7 @@ impl UiState {
     pub fn explain(&mut self, why: Why) {
         self.why = Some(why);
         self.dialog = None;
-        self.panes.uncover();
+        self.terminal.uncover();
     }
 
     /// Lets *Why* explain the playhead again, because its headline belongs to a moment that the visitor has left.

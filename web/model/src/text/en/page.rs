@@ -1,8 +1,7 @@
 //! The frame of the page: header, messages, dialogs, panes.
 
-use crate::state::lab::experiment::Classic;
 use crate::{
-    state::ui::{Theme, panes::Pane},
+    state::{lab::experiment::Classic, ui::Theme},
     words,
 };
 use engine::{
@@ -170,9 +169,6 @@ words! {
         disks: "Disks and power…";
         close: "Close";
         dismiss: "Dismiss";
-        pane(Pane): { Terminal => "Terminal", Lanes => "Lanes" };
-        pane_list: "Panes";
-        pane_height: "Height of the panes";
         tools: "Tools";
         ask: "Got an error?";
         /// Links are more often damaged on their way than wrong from the start.
@@ -218,5 +214,7 @@ words! {
         load_failed(name: &str, error: &str): "Couldn’t open {name}: {error} Your cluster hasn’t changed.";
         shared: "Link copied. It contains the whole run, with its branches. Nothing leaves your browser.";
         too_long: "This run is too long to save, so you’d lose it with this tab. You can still download a member’s disk: More → Open…";
+        terminal: "Terminal";
+        pane_height: "Height of the terminal";
     }
 }

@@ -150,6 +150,9 @@ impl Figure {
             lesson: Some(&self.reading),
             lab: Some(&self.lab),
         };
+        if self.ui.level == Level::Terms {
+            return Picture::draw_terms(words, &source, &hints, &mut Disks::default()).scene;
+        }
         Picture::draw(words, &source, &hints, &mut Disks::default(), None).scene
     }
 }

@@ -190,25 +190,8 @@ impl LanesBuilder<'_> {
                     "fault pale"
                 }));
 
-                if is_cut
-                    && part == 0
-                    && fault.to.is_some_and(|to| {
-                        self.view.steps().any(|it| it.at == to && it.kind == StepKind::Reconnected)
-                    })
-                {
-                    let spot = Spot::new(
-                        rect.right + self.theme.padding,
-                        rect.top + self.theme.padding,
-                        Anchor::Start,
-                    );
-                    let text = Text::note(self.words.ring.reconnected);
-                    self.chart.label(
-                        id(Layer::Elements, "repair", nth),
-                        self.theme,
-                        &[text],
-                        Hue::Grey,
-                        &[spot],
-                    );
+                if is_cut && part == 0 {
+                    self.end_of_cut(nth, fault, rect);
                 }
 
                 let inner = rect.shrink_x(self.theme.padding);
@@ -234,6 +217,24 @@ impl LanesBuilder<'_> {
                 &[name.tone(Tone::Hue)],
                 Hue::Alarm,
                 &spots,
+            );
+        }
+    }
+
+    fn end_of_cut(&mut self, nth: usize, fault: &Fault, ground: Rect) {
+        if self.view.steps().any(|it| Some(it.at) == fault.to && it.kind == StepKind::Reconnected) {
+            let spot = Spot::new(
+                ground.right + self.theme.padding,
+                ground.top + self.theme.padding,
+                Anchor::Start,
+            );
+            let text = Text::note(self.words.ring.reconnected);
+            self.chart.label(
+                id(Layer::Elements, "repair", nth),
+                self.theme,
+                &[text],
+                Hue::Grey,
+                &[spot],
             );
         }
     }

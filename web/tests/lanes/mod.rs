@@ -12,14 +12,18 @@ use engine::{
 use model::{
     present::{
         cluster::frame,
-        pictures::lanes::{
-            Activity, LanesView, Wait,
-            episode::{Episode, EpisodeKind},
-            message::End,
+        pictures::{
+            lanes::{
+                Activity, LanesView, Wait,
+                episode::EpisodeKind,
+                message::{End, Gist},
+            },
+            ring::Phrase,
         },
     },
     scene::{Element, Rect, Scene, Theme},
     state::{
+        lab::steps::StepKind,
         msg::Msg,
         ui::lanes::{LanesMsg, Scope},
     },
@@ -171,9 +175,9 @@ fn the_picture_grows_on_an_axis_that_stands_still() {
 #[test]
 fn going_to_a_message_keeps_the_picture_until_the_next_action() {
     let mut tab = after(PARTITION);
-    let LanesView { messages, episode: Episode { scope, .. }, .. } = view(&tab);
+    let messages = view(&tab).messages;
     let first = messages[0];
-    tab.send(Msg::Lanes(LanesMsg::Choose { packet: first.packet, sent: first.cause, scope }));
+    tab.send(Msg::Lanes(LanesMsg::Choose(view(&tab).choice(&first))));
     assert_eq!(tab.state.lab.timeline().cursor(), first.cause);
     assert_eq!((view(&tab).chosen, view(&tab).messages), (Some(first), messages));
 
@@ -249,5 +253,38 @@ fn the_tables_have_messages_waits_faults_and_roles() {
         "pre-candidate",
     ] {
         assert!(tables.contains(cell), "{cell}: {tables}");
+    }
+}
+
+#[test]
+fn after_a_zoom_and_a_chosen_message_the_picture_follows_the_playhead_again() {
+    let mut tab = after("put a 1");
+    let (earlier, scale) = (tab.state.lab.timeline().cursor(), view(&tab).scale);
+    tab.script("run 1s; put b 2");
+    tab.send(Msg::Pause);
+    tab.send(Msg::Lanes(LanesMsg::ZoomIn(view(&tab).scale.zoomed(None).unwrap())));
+    tab.send(Msg::Lanes(LanesMsg::Choose(view(&tab).choice(&view(&tab).messages[0]))));
+    tab.send(Msg::Escape);
+    tab.send(Msg::Seek(earlier));
+    assert_eq!(view(&tab).scale, scale);
+}
+
+#[test]
+fn a_fault_at_the_time_of_another_has_its_own_picture() {
+    for lines in ["isolate n2; run 3s; heal; crash n1", "loss 10%; crash n1"] {
+        assert_eq!(view(&after(lines)).episode.first.kind, StepKind::Crashed, "{lines}");
+    }
+}
+
+#[test]
+fn the_answer_of_a_later_term_is_no_yes() {
+    let mut tab = after(
+        "hold n4 n1; hold n4 n2; hold n4 n3; hold n4 n5; request c1 put a 1 --endpoints=n4; run until became-leader; run 100ms; heal",
+    );
+    for _ in 0..10 {
+        tab.script("run 10ms");
+        let view = view(&tab);
+        assert!(view.messages.iter().any(|it| it.request.is_some()));
+        assert!(view.messages.iter().all(|it| view.gist(it) != Some(Gist::Phrase(Phrase::Stored))));
     }
 }

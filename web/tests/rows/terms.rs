@@ -164,6 +164,17 @@ fn a_candidate_whose_term_is_over_has_lost() {
 }
 
 #[test]
+fn a_yes_stands_when_a_late_copy_of_the_request_is_refused() {
+    let mut tab = figure_7();
+    tab.script("campaign n5; run until became-leader");
+    let mut exchange = Exchange::new(&tab.state.lab, None);
+    let votes = &mut exchange.round.as_mut().expect("its election").votes;
+    let Vote { voter, moment, .. } = votes[0];
+    votes.push(Vote { voter, moment: moment + 1, reason: Reason::HasLeader, last: None });
+    assert_eq!(exchange.vote(voter).map(|it| it.moment), Some(moment));
+}
+
+#[test]
 fn the_logs_alone_are_offered_for_a_conflict_but_not_for_a_write() {
     let is_offered = |lines| draw(&after(3, lines), Words::EN, ROOMS[0]).rows.logs_matter();
     assert!(is_offered("isolate n1; put a 1 --endpoints=n1"));

@@ -38,6 +38,15 @@ pub enum Scope {
     WholeRun,
 }
 
+/// A message, and the picture in which it was chosen. That stays, although the playhead has moved.
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub struct ChosenMessage {
+    pub packet: PacketId,
+    pub sent: MomentId,
+    pub scope: Scope,
+    pub window: Window,
+}
+
 #[derive(Clone, PartialEq, Debug)]
 pub enum LanesMsg {
     Fit(Scope),
@@ -45,12 +54,8 @@ pub enum LanesMsg {
     ZoomOut,
     Pan(Window),
     ToggleOthers,
-    /// Goes to the moment at which a message was sent, while the picture stays as it is.
-    Choose {
-        packet: PacketId,
-        sent: MomentId,
-        scope: Scope,
-    },
+    /// Goes to the moment at which a message was sent.
+    Choose(ChosenMessage),
     Deselect,
 }
 
@@ -61,9 +66,11 @@ pub struct LanesState {
     pub zooms: Vec<Window>,
     /// Messages that don't belong to the action are drawn too.
     pub shows_others: bool,
-    pub chosen: Option<PacketId>,
+    pub chosen: Option<ChosenMessage>,
     /// The recording and its number of actions, when these choices were made.
     made_for: (u32, usize),
+    /// The action that was last at the playhead, which a zoom belongs to.
+    action: MomentId,
 }
 
 impl LanesState {
@@ -84,10 +91,9 @@ impl LanesState {
                 self.zooms.push(window);
             }
             LanesMsg::ToggleOthers => self.shows_others ^= true,
-            LanesMsg::Choose { packet, sent, scope } => {
-                self.chosen = Some(packet);
-                self.scope = scope;
-                lab.seek(sent);
+            LanesMsg::Choose(chosen) => {
+                self.chosen = Some(chosen);
+                lab.seek(chosen.sent);
             }
             LanesMsg::Deselect => self.chosen = None,
         }
@@ -103,6 +109,14 @@ impl LanesState {
         }
         if lab.playback.playing {
             self.chosen = None;
+        }
+
+        let action = lab.steps().of_action(lab.timeline().cursor())[0].moment;
+        if self.scope == Scope::Latest
+            && self.chosen.is_none()
+            && std::mem::replace(&mut self.action, action) != action
+        {
+            self.zooms.clear();
         }
     }
 

@@ -128,5 +128,6 @@ words! {
         passes(time: &str): "{time} skipped";
         votes(n: usize): { 1 => "gets a vote", _ => "gets {n} votes" };
         has_it(member: &str): "{member} has it";
+        latest: "Follow the playhead";
     }
 }

@@ -8,7 +8,7 @@ use super::{
 };
 use engine::{
     etcd::raft::MessageType,
-    sim::{Loss, PacketKind},
+    sim::{Loss, PacketId, PacketKind},
 };
 use model::{
     present::{
@@ -50,8 +50,8 @@ struct Round<'a> {
     arrows: Vec<&'a Arrow<'a>>,
 }
 
-pub(super) fn arrow_id(message: &Message) -> Id {
-    id(Layer::Ways, "arrow", message.packet as usize)
+pub(super) fn arrow_id(packet: PacketId) -> Id {
+    id(Layer::Ways, "arrow", packet as usize)
 }
 
 impl<'a> LanesBuilder<'a> {
@@ -137,7 +137,7 @@ impl<'a> LanesBuilder<'a> {
             End::Arrived { .. } | End::Lost { .. } => (Shape::Curve(route), style),
         };
         let style = if self.view.chosen.as_ref() == Some(message) { Style::Heavy } else { style };
-        let line = Element::new(arrow_id(message), Rect::default(), shape, style);
+        let line = Element::new(arrow_id(message.packet), Rect::default(), shape, style);
         self.chart.scene.add(line.hue(hue).classes("arrow").control(Control::Pointer));
 
         if message.emphasis > Emphasis::Unrelated {

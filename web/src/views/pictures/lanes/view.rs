@@ -27,7 +27,6 @@ use model::{
         pictures::lanes::{
             LanesView,
             episode::{Episode, EpisodeKind},
-            message::Message,
         },
     },
     scene::Id,
@@ -162,7 +161,10 @@ fn episodes(words: Words, view: &LanesView, on: &Callback<LanesMsg>) -> Vec<Grou
     });
     vec![
         Group::new(actions.chain([item(words.lanes.start, Scope::Action(0))]).collect()),
-        Group::new(vec![item(words.lanes.whole_run, Scope::WholeRun).named("whole-run")]),
+        Group::new(vec![
+            item(words.lanes.latest, Scope::Latest),
+            item(words.lanes.whole_run, Scope::WholeRun).named("whole-run"),
+        ]),
     ]
 }
 
@@ -187,14 +189,10 @@ fn tools(words: Words, view: &LanesView, state: &LanesState, on: &Callback<Lanes
     }
 }
 
-fn choose(message: &Message, scope: Scope) -> LanesMsg {
-    LanesMsg::Choose { packet: message.packet, sent: message.cause, scope }
-}
-
 fn on_click(view: &LanesView, on: &Callback<Msg>) -> Callback<Id> {
-    let (messages, scope) = (view.messages.clone(), view.episode.scope);
-    on.reform(move |id: Id| match messages.iter().find(|it| arrow_id(it) == id) {
-        Some(message) => Msg::Lanes(choose(message, scope)),
+    let choices = Vec::from_iter(view.messages.iter().map(|it| view.choice(it)));
+    on.reform(move |id: Id| match choices.iter().find(|it| arrow_id(it.packet) == id) {
+        Some(choice) => Msg::Lanes(LanesMsg::Choose(*choice)),
         None => Msg::MemberMenu(id.member),
     })
 }
@@ -205,7 +203,7 @@ fn on_key(view: &LanesView, on: &Callback<LanesMsg>) -> Callback<KeyboardEvent> 
         None => (view.messages.last(), view.messages.first()),
     };
     let [earlier, later] =
-        [earlier, later].map(|it| it.map(|message| choose(message, view.episode.scope)));
+        [earlier, later].map(|it| it.map(|message| LanesMsg::Choose(view.choice(message))));
     let keys = [
         ("ArrowLeft", earlier),
         ("ArrowRight", later),

@@ -73,7 +73,7 @@ pub(super) fn of_client(words: Words, view: &LanesView, request: &RequestView) -
     };
     let kind = match &request.request {
         Some(Request::Range(read)) if read.serializable => text.serializable,
-        _ if view.episode.kind == EpisodeKind::TwoReads => text.linearizable,
+        Some(Request::Range(_)) if view.episode.kind == EpisodeKind::TwoReads => text.linearizable,
         _ => "",
     };
     let (kind, took) = (Text::words(kind).bold(), Text::literal(took));

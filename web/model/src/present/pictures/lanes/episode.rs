@@ -12,7 +12,7 @@ use crate::state::{
 };
 use engine::{
     base::Time,
-    etcd::server::Request,
+    etcd::server::{RangeRequest, Request},
     lab::insight::{
         path::begun_at,
         spans::{MemberState, Spans},
@@ -199,7 +199,7 @@ fn extent(lab: &Lab, step: &Step) -> (EpisodeKind, MomentId, Option<MomentId>) {
     if begun_at(lab.timeline(), act.moment).is_some() {
         return match (earlier.last().and_then(|it| it.action.request()), act.action.request()) {
             (Some(Request::Range(one)), Some(Request::Range(other)))
-                if one.key == other.key && one.serializable != other.serializable =>
+                if *one == RangeRequest { serializable: !other.serializable, ..other.clone() } =>
             {
                 (EpisodeKind::TwoReads, earlier[earlier.len() - 1].moment, end)
             }
@@ -229,8 +229,14 @@ fn extent(lab: &Lab, step: &Step) -> (EpisodeKind, MomentId, Option<MomentId>) {
 /// Returns the fault that an action begins or ends: its first moment, and the time of its repair.
 fn outage(spans: &Spans, action: &Step) -> Option<(MomentId, Option<Time>)> {
     let faults = spans.faults().found();
-    let begun = faults.iter().find(|it| it.from == action.at && it.moment <= action.moment);
-    if let Some(fault) = begun.or_else(|| faults.iter().find(|it| it.to == Some(action.at))) {
+    // a cut in both directions is two actions
+    let begun = faults
+        .iter()
+        .find(|it| (it.moment..=it.moment + MomentId::from(it.both)).contains(&action.moment));
+    let is_repair = matches!(action.kind, StepKind::Reconnected | StepKind::Command(_));
+    if let Some(fault) =
+        begun.or_else(|| faults.iter().find(|it| is_repair && it.to == Some(action.at)))
+    {
         return Some((fault.moment, fault.to));
     }
 

@@ -268,7 +268,9 @@ impl<'a> Messages<'a> {
         let slow = lab.spans().slow();
         let slow =
             slow[slow.partition_point(|it| it.at < scale.window.from)..].iter().take(MAX_MOMENTS);
-        let ends = sampled.chain(slow.map(|it| it.moment).filter(|it| *it <= until));
+        let ends = sampled.chain(
+            slow.filter(|it| it.moment <= until && it.sent < scale.window.to).map(|it| it.moment),
+        );
 
         let world = timeline.world();
         let flying = world.packets().map(|it| Message::under_way(it, End::Flying { due: it.due }));

@@ -12,7 +12,7 @@ use crate::{
             Lab,
             steps::{Step, StepKind},
         },
-        ui::lanes::{LanesState, Window},
+        ui::lanes::{ChosenMessage, LanesState, Window},
     },
 };
 use engine::{
@@ -94,7 +94,8 @@ pub enum Wait {
 impl<'a> LanesView<'a> {
     pub fn new(lab: &'a Lab, state: &LanesState) -> LanesView<'a> {
         let timeline = lab.timeline();
-        let episode = Episode::new(lab, state.scope);
+        let mut episode = Episode::new(lab, state.chosen.map_or(state.scope, |it| it.scope));
+        episode.window = state.chosen.map_or(episode.window, |it| it.window);
         let scale = episode.scale(state);
         // going to a message mustn't take away the ones after it
         let (until, now) = if state.chosen.is_some() {
@@ -129,7 +130,8 @@ impl<'a> LanesView<'a> {
             members(lab.spans(), &episode, &messages, &faults).into_iter().map(Peer::Member),
         );
 
-        let chosen = messages.iter().find(|it| Some(it.packet) == state.chosen).copied();
+        let chosen =
+            messages.iter().find(|it| Some(it.packet) == state.chosen.map(|it| it.packet)).copied();
         LanesView {
             lab,
             episode,
@@ -144,6 +146,15 @@ impl<'a> LanesView<'a> {
             bars,
             faults,
             chosen,
+        }
+    }
+
+    pub fn choice(&self, message: &Message) -> ChosenMessage {
+        ChosenMessage {
+            packet: message.packet,
+            sent: message.cause,
+            scope: self.episode.scope,
+            window: self.episode.window,
         }
     }
 
@@ -233,7 +244,9 @@ fn requests(lab: &Lab, episode: &Episode, window: Window, until: MomentId) -> Ve
 /// Marks the messages of elections, and those that have caused any other step.
 fn mark_steps(episode: &Episode, messages: &mut Messages) {
     let timeline = messages.timeline;
-    messages.mark(Emphasis::Major, None, |it| {
+    // a sample of the votes would give a wrong count
+    let of_votes = if messages.stride == 1 { Emphasis::Major } else { Emphasis::Minor };
+    messages.mark(of_votes, None, |it| {
         let is_rare = matches!(it.class(), Class::Vote | Class::Snapshot | Class::Other);
         let is_counted = it.class() == Class::VoteAnswer && it.gist(timeline).is_some();
         let is_refusal = it.class() == Class::PreVoteAnswer
@@ -274,10 +287,9 @@ fn mark_steps(episode: &Episode, messages: &mut Messages) {
 
 /// Returns the messages to draw, and whether some are left out.
 fn thin(found: Messages, state: &LanesState) -> (Vec<Message>, bool) {
-    let (others, mut messages): (Vec<_>, Vec<_>) = found
-        .all
-        .into_values()
-        .partition(|it| it.emphasis == Emphasis::Unrelated && Some(it.packet) != state.chosen);
+    let (others, mut messages): (Vec<_>, Vec<_>) = found.all.into_values().partition(|it| {
+        it.emphasis == Emphasis::Unrelated && Some(it.packet) != state.chosen.map(|it| it.packet)
+    });
     let others = if state.shows_others { others } else { Vec::new() };
 
     // with an even number of followers, an even step would always skip the same links

@@ -4,7 +4,7 @@
 
 use super::{
     Activity, Bar, Wait,
-    message::{Emphasis, End, MAX_MOMENTS, Message, Messages},
+    message::{Emphasis, End, Gist, MAX_MOMENTS, Message, Messages},
 };
 use crate::{
     present::{cluster::message::Class, pictures::rows::request::Answer},
@@ -165,8 +165,10 @@ fn mark_messages(path: &Path, request: Option<usize>, messages: &mut Messages) {
         rounds.contains(&it.cause) && matches!(it.class(), Class::Append | Class::Heartbeat)
     };
     let is_answer = |it: &&Message| {
-        matches!(it.class(), Class::AppendAnswer | Class::HeartbeatAnswer)
-            && messages.trigger(it.cause).is_some_and(|asked| is_question(&asked))
+        let Some(question) = messages.trigger(it.cause).filter(is_question) else { return false };
+        // a member that has another log or a later term answers too, but not with a yes
+        let has_taken = matches!(question.gist(messages.timeline), Some(Gist::Entries { .. }));
+        it.class() == Class::HeartbeatAnswer || it.class() == Class::AppendAnswer && has_taken
     };
     let answers = Vec::from_iter(messages.all.values().filter(is_answer).map(|it| it.packet));
     let is_of_round = |it: &Message| is_question(it) || answers.contains(&it.packet);

@@ -99,8 +99,10 @@ impl Exchange {
         exchange
     }
 
+    /// Returns a member's last answer. Its yes stands, even if it refuses a late copy of the request.
     pub fn vote(&self, voter: MachineId) -> Option<&Vote> {
-        self.round.as_ref()?.votes.iter().rfind(|vote| vote.voter == voter)
+        let answers = self.round.as_ref()?.votes.iter().filter(|vote| vote.voter == voter);
+        answers.max_by_key(|vote| vote.reason.decision() == Decision::Yes)
     }
 
     /// Returns the entry of a member that was compared in the round.

@@ -250,7 +250,7 @@ const LOST: &str = "(() => {
     const light = colour => colour.match(/[\\d.]+/g).slice(0, 3).reduce((sum, it) => sum + +it, 0) / 765;
     const all = selector => [...document.querySelectorAll(selector)].filter(it => it.checkVisibility());
     const paper = light(getComputedStyle(document.body).backgroundColor);
-    const pale = all('.scene text:not(.in-inverse), .inspector svg text').filter(it => Math.abs(light(getComputedStyle(it).fill) - paper) < .3);
+    const pale = all('.scene text:not(.in-inverse), .inspector svg:not(.scene) text').filter(it => Math.abs(light(getComputedStyle(it).fill) - paper) < .3);
     const plain = all('.switch [aria-pressed=true], .story-steps [aria-current]').filter(it => getComputedStyle(it).outlineStyle === 'none');
     return [...pale, ...plain].map(it => it.textContent);
 })()";

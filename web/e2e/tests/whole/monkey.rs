@@ -68,7 +68,11 @@ async fn random_use_never_breaks_the_page() -> Answer {
         browser.eval("window.drags").await?
     );
     assert_eq!(has_dragged().await?, true, "a drag has ended in each way");
-    assert_eq!(seen.len(), 5, "the ring, the rows, a member, a part and a tool: {seen:?}");
+    assert_eq!(
+        seen.len(),
+        6,
+        "the ring, the rows, the lanes, a member, a part and a tool: {seen:?}"
+    );
     browser.assert_quiet().await
 }
 

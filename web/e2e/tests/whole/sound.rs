@@ -105,10 +105,8 @@ async fn menus_and_panes_stay_within_a_narrow_window() -> Answer {
             assert_eq!(browser.eval(outside).await?, json!([]), "menu {menu} at {width}x{height}");
             browser.eval(&open(false)).await?;
         }
-        for pane in 0..2 {
-            browser
-                .eval(&format!("document.querySelectorAll('.switches button')[{pane}].click()"))
-                .await?;
+        for button in ["#switch-terminal", ".views button:nth-child(3)"] {
+            browser.act(&format!("document.querySelector('{button}').click()")).await?;
             browser.until("document.documentElement.scrollWidth <= innerWidth").await?;
         }
     }

@@ -7,6 +7,7 @@ pub mod address;
 pub mod files;
 pub mod guide;
 pub mod lab;
+mod lanes;
 pub mod library;
 pub mod msg;
 pub mod storage;
@@ -176,7 +177,7 @@ impl State {
         }
         self.open_new_txn();
         self.lab.forget_ended_lease();
-        self.ui.lanes.keep_up(&self.lab);
+        self.keep_lanes_up();
         self.drop_outdated_draft();
     }
 

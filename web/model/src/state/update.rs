@@ -110,10 +110,7 @@ impl State {
             Msg::Prompt => self.ui.terminal.uncover(),
             Msg::AsTable if self.ui.level == Level::Cluster => self.ui.as_table ^= true,
             Msg::AsTable => self.ui.options.tables ^= true,
-            Msg::Lanes(msg) => {
-                self.hold();
-                self.ui.lanes.change(msg, &mut self.lab);
-            }
+            Msg::Lanes(msg) => self.change_lanes(msg),
             Msg::Theme(theme) => self.ui.theme = theme,
             Msg::Speak(language) => self.speak(language),
             Msg::Present => self.ui.presenting ^= true,

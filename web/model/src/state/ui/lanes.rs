@@ -1,6 +1,5 @@
 //! What the visitor has chosen to see in the lanes. Links don't include it.
 
-use crate::state::lab::Lab;
 use engine::{
     base::Time,
     sim::{MomentId, PacketId},
@@ -68,59 +67,13 @@ pub struct LanesState {
     pub shows_others: bool,
     pub chosen: Option<ChosenMessage>,
     /// The recording and its number of actions, when these choices were made.
-    made_for: (u32, usize),
+    pub(crate) made_for: (u32, usize),
     /// The action that was last at the playhead, which a zoom belongs to.
-    action: MomentId,
+    pub(crate) action: MomentId,
 }
 
 impl LanesState {
-    pub fn change(&mut self, msg: LanesMsg, lab: &mut Lab) {
-        match msg {
-            LanesMsg::Fit(scope) => {
-                self.fit(scope);
-                // an action after the playhead would have an empty picture
-                if lab.timeline().in_the_past() {
-                    lab.seek(lab.timeline().head());
-                }
-            }
-            LanesMsg::ZoomIn(window) => self.zooms.push(window),
-            LanesMsg::ZoomOut if self.zooms.is_empty() => self.fit(Scope::WholeRun),
-            LanesMsg::ZoomOut => _ = self.zooms.pop(),
-            LanesMsg::Pan(window) => {
-                self.zooms.pop();
-                self.zooms.push(window);
-            }
-            LanesMsg::ToggleOthers => self.shows_others ^= true,
-            LanesMsg::Choose(chosen) => {
-                self.chosen = Some(chosen);
-                lab.seek(chosen.sent);
-            }
-            LanesMsg::Deselect => self.chosen = None,
-        }
-    }
-
-    /// Turns to a new action. Those of a live cluster come too often for that.
-    pub fn keep_up(&mut self, lab: &Lab) {
-        let run = (lab.record_id, if lab.is_live() { 0 } else { lab.timeline().acts().len() });
-        let before = std::mem::replace(&mut self.made_for, run);
-        if before != run {
-            let stays = self.scope == Scope::WholeRun && before.0 == run.0;
-            self.fit(if stays { Scope::WholeRun } else { Scope::Latest });
-        }
-        if lab.playback.playing {
-            self.chosen = None;
-        }
-
-        let action = lab.steps().of_action(lab.timeline().cursor())[0].moment;
-        if self.scope == Scope::Latest
-            && self.chosen.is_none()
-            && std::mem::replace(&mut self.action, action) != action
-        {
-            self.zooms.clear();
-        }
-    }
-
-    fn fit(&mut self, scope: Scope) {
+    pub(crate) fn fit(&mut self, scope: Scope) {
         self.scope = scope;
         self.zooms.clear();
         self.chosen = None;

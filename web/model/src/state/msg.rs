@@ -122,7 +122,7 @@ pub enum Msg {
     ToggleTerminal,
     /// Switch the stage between picture and table.
     AsTable,
-    /// Change what the space-time diagram shows.
+    /// Change what the lanes show.
     Lanes(LanesMsg),
     Theme(Theme),
     /// Load another language.

@@ -592,7 +592,7 @@ impl Lab {
         Property::ALL.iter().filter_map(first).collect()
     }
 
-    /// The roles, requests and faults over time, for the space-time diagram.
+    /// The roles, requests and faults over time, for the lanes.
     pub fn spans(&self) -> &Spans {
         &self.spans
     }

@@ -297,7 +297,8 @@ mod tests {
         assert!(VIEWS.into_iter().all(|name| Level::named(name).is_some()));
 
         for name in Part::ALL.iter().map(|it| it.name()).chain(["lanes", "terms"]) {
-            let text = format!("# A lesson\n\n## A step\n\nSome words.\n\nshow: {name}\n");
+            let head = "---\ntitle: Views\nminutes: 1\ncluster: 3\n---";
+            let text = format!("{head}\n\n## A step\n\nSome words.\n\nshow: {name}\n");
             assert_eq!(read("views", &text).err(), None, "{name}");
         }
     }

@@ -288,3 +288,15 @@ fn the_answer_of_a_later_term_is_no_yes() {
         assert!(view.messages.iter().all(|it| view.gist(it) != Some(Gist::Phrase(Phrase::Stored))));
     }
 }
+
+#[test]
+fn a_failover_shows_each_step_as_it_happens() {
+    let mut tab = after("crash n4; run 100ms");
+    assert_says(&tab, &["isn’t running"]);
+    tab.script("run until vote-ignored");
+    assert_says(&tab, &["its timer ran out", "ignores it"]);
+
+    // a third vote is still on its way
+    tab.script("run until became-leader");
+    assert_says(&tab, &["gets 2 votes"]);
+}

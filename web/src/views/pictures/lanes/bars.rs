@@ -109,7 +109,9 @@ impl LanesBuilder<'_> {
         let element =
             self.chart.bar(id(layer, "bar", nth), (left, right), self.y(bar.peer)?, style).hue(hue);
         let is_wait = matches!(bar.activity, Activity::Wait(_) | Activity::Fsync(_));
-        let needs_name = is_wait && view.episode.is_about_requests() || hue == Hue::Alarm;
+        let is_down = matches!(bar.activity, Activity::Role(MemberState::Crashed, _));
+        let needs_name =
+            is_down || is_wait && view.episode.is_about_requests() || hue == Hue::Alarm;
         Some(BarDraft { element, wordings, needs_name })
     }
 

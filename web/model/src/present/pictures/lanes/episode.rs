@@ -74,7 +74,7 @@ impl<'a> Episode<'a> {
         let mut steps = steps_between(lab, kind, first.moment, last, hop);
         let is_whole = steps.first() == Some(&first);
         steps.retain(|step| half_hops(step).is_some());
-        drop_ignored_campaigns(&mut steps);
+        drop_ignored_campaigns(&mut steps, action.moment);
 
         let end = steps.iter().filter_map(|step| busy_time(step, hop)).map(|it| it.to).max();
         let mut window = Window { from: first.at, to: end.unwrap_or_default().max(first.at + hop) };
@@ -249,12 +249,15 @@ fn outage(spans: &Spans, action: &Step) -> Option<(MomentId, Option<Time>)> {
 }
 
 /// Once an election is won, the pre-votes that were neither won nor refused count as quiet time.
-fn drop_ignored_campaigns(steps: &mut Vec<&Step>) {
+/// Those since `action` stay, because the headline tells them.
+fn drop_ignored_campaigns(steps: &mut Vec<&Step>, action: MomentId) {
     if !steps.iter().any(|it| matches!(it.kind, StepKind::Elected { .. })) {
         return;
     }
 
-    steps.retain(|it| !matches!(it.kind, StepKind::Refused { why: Refusal::VoteLease, .. }));
+    steps.retain(|it| {
+        it.moment >= action || !matches!(it.kind, StepKind::Refused { why: Refusal::VoteLease, .. })
+    });
     let candidate = |step: &&Step| {
         if let StepKind::Refused { candidate, .. } = step.kind {
             return Some(candidate);
@@ -262,7 +265,9 @@ fn drop_ignored_campaigns(steps: &mut Vec<&Step>) {
         matches!(step.kind, StepKind::Candidate { .. }).then_some(step.member)
     };
     let answered = Vec::from_iter(steps.iter().filter_map(candidate));
-    steps.retain(|it| it.kind != StepKind::PreVote || answered.contains(&it.member));
+    steps.retain(|it| {
+        it.moment >= action || it.kind != StepKind::PreVote || answered.contains(&it.member)
+    });
 }
 
 fn busy_time(step: &Step, hop: Time) -> Option<Window> {

@@ -248,7 +248,8 @@ fn mark_steps(episode: &Episode, messages: &mut Messages) {
     let of_votes = if messages.stride == 1 { Emphasis::Major } else { Emphasis::Minor };
     messages.mark(of_votes, None, |it| {
         let is_rare = matches!(it.class(), Class::Vote | Class::Snapshot | Class::Other);
-        let is_counted = it.class() == Class::VoteAnswer && it.gist(timeline).is_some();
+        let is_counted =
+            it.class() == Class::VoteAnswer && it.ended().is_some() && it.gist(timeline).is_some();
         let is_refusal = it.class() == Class::PreVoteAnswer
             && it.gist(timeline) == Some(Gist::Phrase(Phrase::No));
         is_rare && !matches!(it.end, End::Lost { .. }) || is_counted || is_refusal

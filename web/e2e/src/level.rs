@@ -22,10 +22,11 @@ pub const TOOLS: [&str; 9] =
 /// Clicks an element, which may be part of a picture or of a closed menu, and waits until the page is drawn.
 pub async fn tap(browser: &Browser, selector: &str) -> Answer {
     let element = format!("document.querySelector({})", Value::from(selector));
-    browser.until(&format!("!!{element}")).await?;
-    browser
-        .act(&format!("{element}.dispatchEvent(new MouseEvent('click', {{ bubbles: true }}))"))
-        .await
+    let click = "dispatchEvent(new MouseEvent('click', { bubbles: true }))";
+
+    // One script finds and clicks, because the picture may be drawn again between two.
+    browser.until(&format!("{element}?.{click} !== undefined")).await?;
+    browser.act("undefined").await
 }
 
 async fn there_is(browser: &Browser, selector: &str) -> Answer<bool> {

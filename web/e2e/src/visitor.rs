@@ -43,10 +43,15 @@ impl Browser {
 
     /// Panics unless an element can be seen without scrolling.
     pub async fn assert_in_sight(&self, selector: &str, text: &str) -> Answer {
-        let [x, y] = self.middle_of(selector, text).await?;
-        let is_on_top =
-            format!("{}.contains(document.elementFromPoint({x}, {y}))", find(selector, text));
-        assert_eq!(self.eval(&is_on_top).await?, true, "{selector} “{text}” at {x}, {y}");
+        self.sees(selector, text).await?;
+
+        // One script measures and looks, because a running cluster moves the words between two.
+        let is_on_top = "it => {
+            const { x, y, width, height } = it.getClientRects()[0];
+            return it.contains(document.elementFromPoint(Math.round(x + width / 2), Math.round(y + height / 2)));
+        }";
+        let look = format!("{DRAWN}.then(() => ({is_on_top})({}))", find(selector, text));
+        assert_eq!(self.eval(&look).await?, true, "{selector} “{text}”");
         Ok(())
     }
 

@@ -78,6 +78,8 @@ pub fn watch(place: &NodeRef, on: impl Fn(u32, u32) + 'static) -> Option<SizeObs
         let scale = dom::scale();
         let units = |pixels: i32| (f64::from(pixels) / scale) as u32;
         on(units(watched.client_width()), units(watched.client_height()));
+        // A new width brings a new player, which is empty until Yew has run its effect.
+        super::render::finish_then(|| ());
     });
     let (callback, frame) = (on_resize.as_ref().clone(), Rc::new(Cell::new(0)));
     let next_frame = frame.clone();

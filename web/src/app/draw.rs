@@ -172,7 +172,7 @@ impl App {
             breakpoints: lab.session.breakpoints.clauses().map(ToString::to_string).collect(),
             claim: drawn.claim(state),
             because: self.because.as_ref().filter(|_| ui.why == Some(Why::Headline)),
-            has_real_messages: (ui.notice.is_some() || shows_qr) && lab.has_real_messages(),
+            has_real_messages: (ui.notice.is_some() || shows_qr) && state.has_real_messages(),
             fresh: !lab.has_actions(),
             rehearsal: self.slots.rehearsal(state),
         }

@@ -11,13 +11,15 @@ use crate::{
     views::{files, lesson, page},
 };
 use model::{
-    present::tools::because::Because,
+    present::{deck, tools::because::Because},
     state::{
         State,
-        address::link::share_text,
+        address::{AUTOPLAY, link::share_text},
+        editor::DeckMsg,
         msg::{LessonMsg, Msg},
-        ui::notice::Noticed,
+        ui::notice::{Notice, Noticed},
     },
+    text::Words,
 };
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
@@ -50,12 +52,13 @@ impl App {
             }
             Msg::Begin(at) => self.begin(at, state),
             Msg::Choose { folder } => browser::choose(folder, &self.on),
-            Msg::Share => self.share(false, state),
-            Msg::Embed => self.share(true, state),
+            Msg::Share | Msg::Embed | Msg::EmbedPlaying => self.share(&msg, state),
             Msg::Save => save_run(state),
-            Msg::SaveLesson => {
-                browser::save_lesson(self.words, state.lab.timeline());
-                warn_of_secrets(state);
+            Msg::MakeDemo => return make_demo(self.words, state),
+            Msg::SaveDemo => save_demo(state),
+            // if the browser refuses the window, the notes appear on the slide
+            Msg::Lesson(LessonMsg::Text) if self.is_presented && self.open_notes() => {
+                return Msg::Refresh;
             }
             Msg::Keep(keep) => {
                 browser::keep(keep, state.lab.timeline(), &state.ui.options.journal, &self.on)
@@ -91,10 +94,13 @@ impl App {
         msg
     }
 
-    fn share(&self, as_frame: bool, state: &mut State) {
+    fn share(&self, msg: &Msg, state: &mut State) {
         match state.link_with_run() {
             Err(why) => state.ui.warn(why),
-            Ok(link) if as_frame => browser::share_frame(&link, self.words, &self.on),
+            Ok(link) if *msg == Msg::EmbedPlaying => {
+                browser::share_frame(&format!("{link}&{AUTOPLAY}"), self.words, &self.on)
+            }
+            Ok(link) if *msg == Msg::Embed => browser::share_frame(&link, self.words, &self.on),
             Ok(link) => {
                 browser::share(&link, &self.on);
                 state.show_link(link);
@@ -124,6 +130,7 @@ impl App {
         self.fade(state);
         self.present(state);
         self.post_place(state);
+        self.update_notes(state);
     }
 
     /// Saves what has changed. A long or live run is saved at most once a second, because that takes time.
@@ -189,9 +196,26 @@ fn save_run(state: &mut State) {
     }
 }
 
+fn make_demo(words: Words, state: &State) -> Msg {
+    if state.guide.deck().is_some() {
+        return Msg::Deck(DeckMsg::Edit);
+    }
+    match deck::of_run(state, words.deck.new_title, |claim| words.caption(claim)) {
+        Ok(deck) => Msg::Deck(DeckMsg::Made(Rc::new(deck))),
+        Err(what) => Msg::Notify(Notice { what, bad: true }),
+    }
+}
+
+fn save_demo(state: &mut State) {
+    if let Some(deck) = state.guide.deck() {
+        let _ = dom::save("demo.md", &deck.to_string(), "text/markdown");
+        warn_of_secrets(state);
+    }
+}
+
 /// Says so if the file that was just saved may have passwords in it.
 fn warn_of_secrets(state: &mut State) {
-    if state.lab.has_real_messages() {
+    if state.has_real_messages() {
         state.ui.warn(Noticed::SavedSecrets);
     }
 }

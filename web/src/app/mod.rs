@@ -6,6 +6,7 @@ mod effects;
 mod files;
 mod focus;
 mod live;
+mod notes;
 mod window;
 
 use crate::{
@@ -66,6 +67,7 @@ pub struct App {
     /// The root element has the styles of presentation mode.
     is_presented: bool,
     live: Option<live::Link>,
+    notes: Option<notes::NotesWindow>,
     /// Wakes the page when the next event is due.
     timer: Option<Timeout>,
     /// The run will be saved soon.
@@ -104,6 +106,7 @@ impl Component for App {
             workers: Workers::default(),
             is_presented: false,
             live: None,
+            notes: None,
             timer: None,
             saving: None,
             fading: None,

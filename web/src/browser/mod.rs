@@ -328,10 +328,3 @@ const THEME_KEY: &str = "etcdscope-theme";
 pub fn save(text: &str) {
     let _ = dom::save("cluster.etcdscope", text, "text/plain");
 }
-
-/// Saves the run as a lesson whose text is still to be written.
-pub fn save_lesson(words: Words, timeline: &Timeline) {
-    let page = &words.page;
-    let text = engine::lab::lesson::write(timeline, page.lesson_title, page.lesson_text);
-    let _ = dom::save("lesson.md", &text, "text/markdown");
-}

@@ -11,6 +11,7 @@ pub mod play;
 pub mod read;
 #[cfg(test)]
 mod read_tests;
+mod timed;
 mod write;
 
 pub use read::is_one;
@@ -60,7 +61,7 @@ pub struct Step {
     /// Questions, messages and alerts that this step answers, like those of a lesson.
     pub answers: Vec<String>,
     pub text: Vec<Paragraph>,
-    /// Commands that lead to this step.
+    /// Commands that lead to this step. One that begins with `@` has its time; [`play::run`] runs both kinds.
     pub lab: Vec<String>,
     /// The panel to show, and the member it belongs to.
     pub show: Option<(String, Option<MachineId>)>,

@@ -43,6 +43,17 @@ pub struct Picture {
     pub quotes: Vec<(Peer, String)>,
     /// An axis of time below the picture says when each thing happened.
     pub has_time_axis: bool,
+    /// What plays when the step opens. Without it, the step opens at its end.
+    pub playback: Option<Playback>,
+}
+
+/// How much of a step's commands plays.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum Playback {
+    All,
+    /// Earlier actions only set the scene, and a wait at the start is skipped.
+    LastAction,
 }
 
 impl Picture {
@@ -60,6 +71,14 @@ impl Picture {
             Some(("axis", "time")) => self.has_time_axis = true,
             Some(("axis", _)) => {
                 return Err((text!("there's no such axis"), text!("write picture axis: time")));
+            }
+            Some(("play", "all")) => self.playback = Some(Playback::All),
+            Some(("play", "last action")) => self.playback = Some(Playback::LastAction),
+            Some(("play", _)) => {
+                return Err((
+                    text!("this doesn't say what plays"),
+                    text!("write {}", "picture play: all"),
+                ));
             }
             Some(("from", rest)) => self.from = Some(story_step(rest)?),
             Some(("light", rest)) => {

@@ -1,6 +1,6 @@
 //! Plays a lesson: builds the cluster as it is at a step, and checks whether the lesson's statements are true.
 
-use super::{Demo, Lesson, Piece, Predict, Step};
+use super::{Demo, Lesson, Piece, Predict, Step, timed::TimedLine};
 use crate::{
     base::Text,
     lab::{
@@ -12,7 +12,7 @@ use crate::{
 
 /// The most moments that a lesson may record, in all of its clusters together, so that no loop lasts forever. Other work counts
 /// too.
-const MOMENTS_MAX: MomentId = 200_000;
+pub const MOMENTS_MAX: MomentId = 200_000;
 /// The most moments for a collection, in which each step has a cluster of its own.
 const COLLECTION_MAX: MomentId = 1_000_000;
 /// A new cluster counts as this many moments.
@@ -58,6 +58,11 @@ pub fn run(timeline: &mut Timeline, line: &str) {
 
 /// Runs a line like `run`, and returns an error of the lab itself, such as `crash n7` in a cluster of three.
 fn tried(timeline: &mut Timeline, line: &str) -> Option<Text> {
+    if let Some(timed) = line.strip_prefix('@') {
+        let error = TimedLine::parse(timed).ok()?.run(timeline)?;
+        return Some(text!("`{}` fails: {}", line, error));
+    }
+
     let Ok(Some(command)) = script::parse_in(timeline.world(), line) else { return None };
     // these change nothing, and they take far more work than a lesson has room for
     if timeline.is_full()

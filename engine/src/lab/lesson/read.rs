@@ -40,6 +40,9 @@
 //!
 //! `story step: committed` shows that step of the newest story that has one. Below a question, it's the step for the result.
 //!
+//! `speaker note:` is a paragraph without markup. With `demo step: left out`, a step's commands go to the next step, and the
+//! rest of it is dropped.
+//!
 //! `made of:` and `old address:` refer to other lessons; see [`super::course`].
 //!
 //! `quiet: yes` stops the page from reporting broken promises while the step is open. Use it where they are the answer.
@@ -49,7 +52,10 @@
 //! With `apart: yes` in the head, each step begins with a fresh cluster. In the glossary each step has a `term: leader`, and
 //! texts refer to it by that term in every language.
 
-use super::{Choice, Demo, Goal, Lesson, Paragraph, Piece, Predict, RealLife, Step, notes::Notes};
+use super::{
+    Choice, Demo, Goal, Lesson, Paragraph, Piece, Predict, RealLife, Step, notes::Notes,
+    timed::TimedLine,
+};
 use crate::{
     base::{
         MachineId, Rng, Text, ToText,
@@ -121,13 +127,19 @@ pub fn read_with_notes(name: &str, text: &str) -> Result<(Lesson, Notes), Mistak
     let mut lesson = head(name, &lines[..end])?;
     let mut notes = summary(&lines[..end])?;
     let mut list = List::None;
+    let mut is_left_out = false;
     for (at, line) in lines.iter().enumerate().skip(end + 1) {
         if let Some(title) = line.strip_prefix("## ") {
+            let lab = if std::mem::take(&mut is_left_out) {
+                drop_last_step(&mut lesson, &mut notes)
+            } else {
+                Vec::new()
+            };
             if lesson.steps.len() == STEPS_MAX {
                 let what = text!("this is already step {}", STEPS_MAX + 1);
                 return Err(mistake(at + 1, what, text!("split the lesson in two")));
             }
-            lesson.steps.push(Step { title: title.to_string(), ..Step::default() });
+            lesson.steps.push(Step { title: title.to_string(), lab, ..Step::default() });
             notes.pictures.push(Default::default());
             list = List::None;
             continue;
@@ -140,6 +152,10 @@ pub fn read_with_notes(name: &str, text: &str) -> Result<(Lesson, Notes), Mistak
                 let remedy = text!("write ## and a heading first");
                 mistake(at + 1, text!("this line is before the first step"), remedy)
             })?;
+        if let Some(flags) = line.strip_prefix("demo step: ") {
+            is_left_out |= flags == "left out";
+            continue;
+        }
         let read = pictures[usize::from(step.predict.is_some() || step.goal.is_some())].read(line);
         let read =
             read.and_then(|is_read| if is_read { Ok(()) } else { step.line(line, &mut list) });
@@ -152,17 +168,39 @@ pub fn read_with_notes(name: &str, text: &str) -> Result<(Lesson, Notes), Mistak
             mistake(at + 1, what, if may_be_broken && goes_on { join } else { remedy })
         })?;
     }
+    if is_left_out {
+        drop_last_step(&mut lesson, &mut notes);
+    }
+
     if let Some(seed) = shuffle(&lines[..end])? {
-        for (step, number) in lesson.steps.iter_mut().zip(0..) {
-            let choices = step.predict.iter_mut().map(|predict| &mut predict.choices);
-            choices.for_each(|all| Rng::stream(seed, "choices", number).shuffle(all));
-        }
+        shuffle_choices(&mut lesson, seed);
     }
     if lesson.steps.is_empty() {
         let remedy = text!("write ## and a heading");
         return Err(mistake(lines.len(), text!("the lesson has no steps"), remedy));
     }
     Ok((lesson, notes))
+}
+
+/// Removes the last step, and returns the commands that the next one needs of it.
+fn drop_last_step(lesson: &mut Lesson, notes: &mut Notes) -> Vec<String> {
+    notes.pictures.pop();
+    let mut step = lesson.steps.pop().unwrap_or_default();
+    if lesson.apart {
+        return Vec::new();
+    }
+
+    let mut lines = std::mem::take(&mut step.lab);
+    lines.extend(step.whole().cloned());
+    lines
+}
+
+fn shuffle_choices(lesson: &mut Lesson, seed: u64) {
+    for (step, number) in lesson.steps.iter_mut().zip(0..) {
+        if let Some(predict) = &mut step.predict {
+            Rng::stream(seed, "choices", number).shuffle(&mut predict.choices);
+        }
+    }
 }
 
 /// Returns true if a line looks like the rest of the line above, broken by a mail or text program.
@@ -195,6 +233,10 @@ impl Step {
         if let Some(item) = signs.iter().find_map(|sign| line.strip_prefix(sign)) {
             return self.item(item, line.starts_with('+'), *list);
         }
+        if let Some(note) = line.strip_prefix("speaker note: ") {
+            self.text.push(vec![Piece::Plain(note.into())]);
+            return Ok(());
+        }
         if self.advice(line)? || self.reference(line)? {
             return Ok(());
         }
@@ -208,6 +250,10 @@ impl Step {
         };
         let goal = || (text!("there's no goal yet"), text!("write goal: … above it"));
         match name {
+            "lab" if let Some(timed) = rest.strip_prefix('@') => {
+                TimedLine::parse(timed)?;
+                self.lab.push(rest.into());
+            }
             "lab" => self.lab.extend(checked(rest)?),
             "term" => self.term = Some(rest.to_string()),
             "answers" => self.answers = parts(rest),

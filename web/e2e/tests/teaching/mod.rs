@@ -2,6 +2,7 @@
 
 mod class;
 mod course;
+mod demo;
 mod first;
 mod hall;
 mod lessons;

@@ -209,13 +209,18 @@ async fn a_real_put_is_followed_into_a_member_and_its_recording_opens_in_the_sta
     for (item, warning) in [
         ("Save as a file", "This file has what your programs sent"),
         ("Copy embed code", "This link has everything"),
-        ("Save as a lesson", "This file has what your programs sent"),
     ] {
         choose(&browser, item).await?;
         says(&browser, ".notice", warning).await?;
     }
     choose(&browser, "QR code").await?;
-    says(&browser, "dialog", "passwords and tokens").await
+    says(&browser, "dialog", "passwords and tokens").await?;
+    browser.press("Escape").await?;
+
+    choose(&browser, "Make a demo").await?;
+    browser.point_and_click(".editor summary", "Share or save").await?;
+    browser.point_and_click(".editor .list button", "Save as a lesson file").await?;
+    says(&browser, ".notice", "This file has what your programs sent").await
 }
 
 #[tokio::test]

@@ -2,6 +2,7 @@
 
 pub mod branches;
 pub mod cluster;
+pub mod deck;
 pub mod entry;
 pub mod experiment;
 pub mod headline;

@@ -36,11 +36,23 @@ impl Quote {
         }
     }
 
+    /// Returns the last action if it's a request, with what it has printed so far.
+    pub fn of_last_request(timeline: &Timeline) -> Option<Quote> {
+        let act = recent_acts(timeline).next()?;
+        let (client, _) = timeline.moment(act.moment)?.event.request()?;
+        let printed = output(timeline, act).map(|(_, printed)| printed);
+        Some(Quote::of_output(client, act, printed.unwrap_or(&Printed::default()), ""))
+    }
+
     fn of_client(timeline: &Timeline, client: ClientId, part: &str) -> Option<Quote> {
         let (act, printed) = recent_acts(timeline).find_map(|act| {
             let (by, printed) = output(timeline, act)?;
             (by == client && printed.text().contains(part)).then_some((act, printed))
         })?;
+        Some(Quote::of_output(client, act, printed, part))
+    }
+
+    fn of_output(client: ClientId, act: &Act, printed: &Printed, part: &str) -> Quote {
         let text = printed.text();
         // of a long output, only the lines in question fit
         let is_long = text.len() > WHOLE_MAX;
@@ -48,12 +60,12 @@ impl Quote {
             text.lines().filter(|line| !line.is_empty() && (!is_long || line.contains(part)));
         let command = command(&act.action);
         let words = command.split(' ').filter(|word| !is_noise(word, client));
-        Some(Quote {
+        Quote {
             speaker: Peer::Client(client),
             command: Some(short(&words.collect::<Vec<_>>().join(" "), COMMAND_MAX)),
             text: short(&lines.collect::<Vec<_>>().join(" "), TEXT_MAX),
             is_error: printed.code != 0,
-        })
+        }
     }
 
     fn of_member(timeline: &Timeline, member: MachineId, part: &str) -> Option<Quote> {

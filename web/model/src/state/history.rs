@@ -108,6 +108,9 @@ impl State {
     /// Returns the address of a place.
     pub(super) fn fragment(&self, place: &Place) -> String {
         let mut parts = format!("{place}{}", self.language_part());
+        if self.autoplay.is_some() && place.venue != Venue::FreePlay {
+            parts += &format!("&{}", address::AUTOPLAY);
+        }
         if self.is_embedded {
             let run = self.bar.embedded_run.as_deref().filter(|_| place.venue == Venue::FreePlay);
             parts = format!(
@@ -145,6 +148,16 @@ impl State {
         {
             let place = Place { story, ..Place::default() }.to_string();
             return Ok(place.trim_start_matches('&').to_string() + &self.language_part());
+        }
+        // so does a step that plays, and from the editor you pass on the whole demo
+        if self.is_editing() || self.clip().is_some() {
+            let venue = if self.is_editing() {
+                Venue::Lesson { name: OWN.into(), step: 0 }
+            } else {
+                self.place().venue
+            };
+            let link = format!("{venue}{}{}", self.own_lesson_parts(&venue), self.language_part());
+            return Ok(link.trim_start_matches('&').into());
         }
         let mut link = link::of_run(self.lab.timeline())?;
         if let Some(reading) = self.guide.reading() {

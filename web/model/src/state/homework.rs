@@ -29,12 +29,12 @@ pub(super) enum Removal {
 
 impl State {
     /// Stores the work on the open step. Returns false if the step doesn't keep the run on the
-    /// stage: an untouched step has no work, and a lecture leaves none behind.
+    /// stage: an untouched step has no work, and a lecture or a demo leaves none behind.
     pub(super) fn store_work(&mut self) -> bool {
         let Guide::Lesson { reading, .. } = &mut self.guide else { return false };
         let is_changed = std::mem::take(&mut reading.is_changed);
         let is_touched = is_changed || reading.is_linked || reading.stamp.is_some();
-        if self.ui.presenting || reading.is_off_task() || !is_touched {
+        if self.ui.presenting || reading.deck.is_some() || reading.is_off_task() || !is_touched {
             return false;
         }
 
@@ -206,6 +206,7 @@ impl State {
         }
 
         let before = reading.answers.clone();
+        reading.begin_detour();
         if let Some(goal) = &reading.step().goal
             && !goal.solution.iter().any(|line| line.starts_with("cluster"))
         {

@@ -18,11 +18,7 @@ use super::{
         notice::{Noticed, Source},
     },
 };
-use engine::{
-    base::ToText,
-    lab::lesson::{play, read::read_with_notes},
-    sim::timeline::Timeline,
-};
+use engine::{base::ToText, lab::lesson::play, sim::timeline::Timeline};
 use std::rc::Rc;
 
 impl State {
@@ -68,7 +64,10 @@ impl State {
             }
             LessonMsg::On => self.turn(|step| Some(step + 1)),
             LessonMsg::Next => self.finish_lesson(true),
-            LessonMsg::Again => self.start_step_again(),
+            LessonMsg::Again => {
+                self.start_step_again();
+                self.play_clip();
+            }
             LessonMsg::Leave => self.leave_lesson(),
             LessonMsg::Text => {
                 if let Guide::Lesson { reading, .. } = &mut self.guide {
@@ -81,12 +80,15 @@ impl State {
         }
     }
 
-    /// Opens the step before this one. A story that it leads through opens at its end.
+    /// Opens the step before this one. Whatever it plays or leads through opens at its end.
     fn turn_back(&mut self) {
         if self.guide.below_story().reading().is_some_and(|reading| reading.step > 0) {
             self.turn(|step| Some(step - 1));
             if let Guide::Lesson { reading, .. } = &mut self.guide {
                 reading.walk_to_end(&mut self.lab);
+            }
+            if let Some(clip) = self.clip() {
+                clip.skip(&mut self.lab);
             }
         }
     }
@@ -148,29 +150,29 @@ impl State {
     }
 
     /// Opens a teacher's own lesson, or reports its first mistake.
-    fn open_own_lesson(&mut self, own: OwnLesson) {
+    pub(super) fn open_own_lesson(&mut self, own: OwnLesson) {
         self.ui.dialog = None;
-        let (lesson, notes) = match read_with_notes(&own.name, &own.text) {
-            Ok(read) => read,
+        let first = match LessonSession::of_file(&own.name, &own.text) {
+            Ok(first) => first,
             Err(mistake) => {
                 return self.ui.warn(Noticed::Refused(Source::File(own.name), mistake.to_text()));
             }
         };
         self.ui.notice = None;
         // the author needs to know, and everyone else can still read the lesson
-        if let Some(wrong) = play::untrue(&lesson).into_iter().next() {
+        if let Some(wrong) = play::untrue(&first.lesson).into_iter().next() {
             self.ui.warn(Noticed::Untrue(wrong));
         }
         self.visit.own_lesson = Some(own);
-        self.open_step(LessonSession::new(Rc::new(lesson), Rc::new(notes), 0, false), None);
+        self.visit.is_editing = true;
+        self.open_step(first, None);
     }
 
     /// Returns the step with this address.
     pub(super) fn find_step(&self, name: &str, step: usize) -> Option<LessonSession> {
         let (first, step) = if name == OWN {
             let own = self.visit.own_lesson.as_ref()?;
-            let (lesson, notes) = read_with_notes(&own.name, &own.text).ok()?;
-            (LessonSession::new(Rc::new(lesson), Rc::new(notes), 0, false), step)
+            (LessonSession::of_file(&own.name, &own.text).ok()?, step)
         } else {
             let (lesson, step) = self.library.find(name, step)?;
             (self.library.open(lesson, 0)?, step)
@@ -193,7 +195,11 @@ impl State {
         let stored = self.stored_work();
         let Guide::Lesson { reading, .. } = &mut self.guide else { return };
         let lab = &mut self.lab;
-        if !before_reload.iter().chain(&stored).any(|work| work.resume(reading, lab)) {
+        // a clip that nobody has touched begins again
+        let plays = reading.plays();
+        let mut kept =
+            before_reload.iter().chain(&stored).filter(|work| !plays || work.answers.is_touched());
+        if !kept.any(|work| work.resume(reading, lab)) {
             if before.is_some_and(|before| before.hands_over_to(reading)) {
                 reading.answers.since = lab.timeline().cursor();
                 lab.play();
@@ -203,6 +209,9 @@ impl State {
         }
         reading.show(&mut self.ui);
         self.withdraw_offer_of_open_work();
+        if !self.is_editing() {
+            self.play_clip();
+        }
     }
 
     /// Opens a step beside the run that came with it in a link. A goal that was reached in that run stays reached.

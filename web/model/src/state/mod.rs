@@ -4,6 +4,7 @@
 //! message, so no message can start the clock and forget its timer.
 
 pub mod address;
+pub mod editor;
 pub mod files;
 pub mod guide;
 pub mod lab;
@@ -13,6 +14,7 @@ pub mod msg;
 pub mod storage;
 pub mod ui;
 
+mod autoplay;
 mod command;
 mod embed;
 mod hand;
@@ -72,6 +74,7 @@ pub struct State {
     visit: Visit,
     /// The place that is being opened.
     arrival: Option<Arrival>,
+    autoplay: Option<autoplay::Autoplay>,
     bar: AddressBar,
     saved: Saved,
 }
@@ -104,6 +107,7 @@ impl State {
             visit: visit.unwrap_or_else(|| Visit { id: device.random(), ..Visit::default() }),
             device,
             arrival: None,
+            autoplay: address::has(&fragment, address::AUTOPLAY).then(Default::default),
             bar: AddressBar::default(),
             saved: Saved::default(),
         };
@@ -117,7 +121,7 @@ impl State {
     pub fn is_playing(&self) -> bool {
         match self.guide.telling().filter(|telling| telling.detour.is_none()) {
             Some(telling) => telling.due_ms.is_some(),
-            None => self.lab.playback.playing,
+            None => self.lab.playback.playing || self.is_autoplaying(),
         }
     }
 
@@ -128,9 +132,10 @@ impl State {
         let story = self.play_story(now_ms);
         self.lab.viewing = self.viewing();
         let cluster = self.lab.wake(now_ms, busy);
+        let step = self.continue_autoplay(now_ms);
         self.keep_up();
         self.write_address(false);
-        [opening, story, cluster].into_iter().flatten().reduce(f64::min)
+        [opening, story, cluster, step].into_iter().flatten().reduce(f64::min)
     }
 
     fn viewing(&self) -> Viewing {
@@ -203,6 +208,12 @@ impl State {
     pub fn program_version(&self) -> Option<Side> {
         let is_slide = self.ui.presenting && self.ui.level == Level::Tool(Tool::Programs);
         is_slide.then(|| self.ui.options.version.unwrap_or(Side::A))
+    }
+
+    /// Returns true if a link or a file would have messages of real programs, which may contain secrets.
+    pub fn has_real_messages(&self) -> bool {
+        self.lab.has_real_messages()
+            || self.guide.deck().is_some_and(|deck| deck.has_real_messages())
     }
 
     /// The visitor's own run, on the stage or waiting.

@@ -51,6 +51,7 @@ pub enum Msg {
     /// The tour of the cluster.
     Tour(TourMsg),
     Lesson(LessonMsg),
+    Deck(super::editor::DeckMsg),
     /// Move the playhead to a moment and explain it in the column.
     Explain(MomentId),
     /// Open your member and follow the request that was sent at this moment.
@@ -146,6 +147,8 @@ pub enum Msg {
     Share,
     /// Copy the HTML that shows this moment in another page.
     Embed,
+    /// The same for a demo that plays by itself.
+    EmbedPlaying,
     /// Show a notice.
     Notify(Notice),
     /// Restore an earlier run. `None` closes the offer to restore one.
@@ -155,8 +158,10 @@ pub enum Msg {
     Remember,
     /// Save the scenario and all actions as a file.
     Save,
-    /// Save the scenario and all actions as a lesson whose text is still to be written.
-    SaveLesson,
+    /// Turn the run into a demo, and open the editor.
+    MakeDemo,
+    /// Save the open demo's lesson file.
+    SaveDemo,
     /// Open a saved run: the file's name, which is empty for pasted text, and its text.
     Load(String, String),
     /// The browser went to another entry of its history: back, forward, or to a new address.
@@ -304,7 +309,7 @@ pub enum LessonMsg {
     Hint,
     /// Reach the goal automatically.
     Solve,
-    /// Show or hide the step's text, in a lecture hall and in a frame.
+    /// Show or hide the step's text, in a frame. A presentation has a second window for it.
     Text,
     Leave,
 }

@@ -253,6 +253,7 @@ impl State {
         if let Some(text) = address.own_lesson.take() {
             self.go_home();
             self.visit.own_lesson = Some(OwnLesson { name: OWN.into(), text });
+            self.visit.is_editing = false;
         }
         self.ui.presenting = address.place.is_hall;
         if let Some((source, opening)) = run {

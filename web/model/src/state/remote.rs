@@ -87,8 +87,10 @@ impl State {
             Some(Msg::Lesson(LessonMsg::See))
         } else if self.ui.presenting && has_solution && !reading.is_done() && !answers.is_solved {
             Some(Msg::Lesson(LessonMsg::Solve))
-        } else if reading.is_last() && (self.is_embedded || reading.lesson.is_lecture()) {
-            // one press too many mustn't end a lecture
+        } else if reading.is_last()
+            && (self.is_embedded || reading.lesson.is_lecture() || reading.plays())
+        {
+            // one press too many mustn't end a lecture or a demo
             None
         } else {
             Some(Msg::Lesson(LessonMsg::On))

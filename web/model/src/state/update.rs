@@ -2,6 +2,7 @@
 
 use super::{
     State,
+    editor::DeckMsg,
     guide::Guide,
     lab::{Lab, Selection, scrollback::LineKind},
     msg::{LessonMsg, Msg, StoryMsg},
@@ -23,6 +24,7 @@ impl State {
         if self.lab.timeline().cursor() != cursor {
             self.ui.leave_headline();
         }
+        self.note_slide_view();
         self.keep_up();
         self.write_address(true);
     }
@@ -30,10 +32,13 @@ impl State {
     #[expect(clippy::too_many_lines, reason = "one table is easier to read than two halves")]
     fn handle(&mut self, msg: Msg, now_ms: f64) {
         match msg {
-            Msg::Toggle if self.is_playing() => self.hold().pause(),
+            Msg::Toggle if self.is_playing() => self.handle(Msg::Pause, now_ms),
             Msg::Toggle if self.resume_story(now_ms) => {}
-            Msg::Toggle | Msg::Play => self.without_story().play(),
-            Msg::Pause => self.hold().pause(),
+            Msg::Toggle | Msg::Play => self.play(),
+            Msg::Pause => {
+                self.pause_autoplay();
+                self.hold().pause();
+            }
             Msg::Back if self.shows_story() => self.change_story(StoryMsg::Back),
             Msg::Forward if self.shows_story() => self.change_story(StoryMsg::Next),
             Msg::Back => self.lab.step_back(),
@@ -49,6 +54,7 @@ impl State {
 
             Msg::Tour(msg) => self.change_tour(msg),
             Msg::Lesson(msg) => self.change_lesson(msg),
+            Msg::Deck(msg) => self.change_deck(msg),
             Msg::Story(msg) => self.change_story(msg),
             Msg::Follow(moment) => self.follow(moment),
             Msg::Rehearse(Some(setup)) => self.rehearse(setup),
@@ -113,6 +119,9 @@ impl State {
             Msg::Lanes(msg) => self.change_lanes(msg),
             Msg::Theme(theme) => self.ui.theme = theme,
             Msg::Speak(language) => self.speak(language),
+            Msg::Present if self.has_editor() && self.ui.presenting => {
+                self.change_deck(DeckMsg::Edit)
+            }
             Msg::Present => self.ui.presenting ^= true,
             Msg::Dialog(dialog) => self.show_dialog(dialog),
             // a hidden ring keeps its size, so that it is there at once for the focus
@@ -145,7 +154,9 @@ impl State {
             | Msg::Share
             | Msg::Embed
             | Msg::Save
-            | Msg::SaveLesson
+            | Msg::EmbedPlaying
+            | Msg::MakeDemo
+            | Msg::SaveDemo
             | Msg::Choose { .. }
             | Msg::Files(_)
             | Msg::Begin(_)
@@ -221,6 +232,7 @@ impl State {
 
     /// Closes whatever was opened last. Pressed often enough, Esc leads to free play.
     fn escape(&mut self) {
+        let has_editor = self.has_editor();
         let ui = &mut self.ui;
         let story_level = self.guide.telling().map(|telling| telling.following.level);
         if ui.dialog.is_some() {
@@ -248,6 +260,12 @@ impl State {
             && ui.options.choice.at.is_some()
         {
             ui.options.choice.at = None;
+        } else if has_editor && self.guide.detour().is_some() {
+            self.return_to_step();
+        } else if has_editor && (ui.presenting || ui.is_chosen) {
+            self.change_deck(DeckMsg::Edit);
+        } else if has_editor {
+            self.go_home();
         } else if story_level == Some(ui.level) {
             self.close_story();
         } else if let Some(level) = story_level {

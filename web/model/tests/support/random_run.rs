@@ -13,7 +13,7 @@ pub fn runs() -> u64 {
 }
 
 /// Returns a line that a visitor might type.
-fn visitors_line(rng: &mut Rng, lab: &Lab) -> String {
+pub fn visitors_line(rng: &mut Rng, lab: &Lab) -> String {
     let members = lab.timeline().world().members();
     let (member, other) = (1 + rng.below(members), 1 + rng.below(members));
     let (key, number) = (["color", "size", "/pods/web"][rng.below(3) as usize], rng.below(100_000));

@@ -3,6 +3,7 @@
 mod catalogue;
 mod course;
 mod demo;
+mod editor;
 pub mod handout;
 mod light;
 mod panel;
@@ -14,6 +15,7 @@ mod table;
 mod time_axis;
 
 pub use catalogue::catalogue;
+pub use editor::editor;
 pub use panel::panel;
 pub use quotes::quotes;
 pub use search::look_up;

@@ -16,8 +16,10 @@ use crate::{
 };
 use engine::lab::lesson::{Goal, Lesson, Paragraph, Predict, RealLife};
 use model::{
+    present::quote::Quote,
     state::{
         State,
+        editor::DeckMsg,
         guide::lesson_session::LessonSession,
         msg::{LessonMsg, Msg},
         ui::Dialog,
@@ -38,6 +40,9 @@ struct PanelProps {
     next: Option<String>,
     /// The clock is stopped until the reader acts.
     waits: bool,
+    is_presented: bool,
+    /// The request that a demo's step is about.
+    request: Option<Quote>,
     on: Callback<Msg>,
 }
 
@@ -47,12 +52,15 @@ pub fn panel(words: Words, state: &State, on: &Callback<Msg>) -> Html {
     let term = state.library.term.clone();
     let next = state.library.after(&reading.lesson.name).map(|lesson| lesson.title.clone());
     let waits = state.waits_for_reader();
-    html! { <Panel {words} {reading} {term} {next} {waits} {on} /> }
+    let is_presented = state.ui.presenting && !state.is_embedded;
+    let has_request = reading.deck.is_some() && state.lab.current_step().kind.is_routine();
+    let request = if has_request { Quote::of_last_request(state.lab.timeline()) } else { None };
+    html! { <Panel {words} {reading} {term} {next} {waits} {is_presented} {request} {on} /> }
 }
 
 #[component]
 fn Panel(props: &PanelProps) -> Html {
-    let PanelProps { words, reading, term, next, waits, on } = props;
+    let PanelProps { words, reading, term, waits, request, on, .. } = props;
     let (text, step, lesson) = (&words.lesson, reading.step(), &reading.lesson);
     let page = use_node_ref();
     use_effect_with(
@@ -88,7 +96,8 @@ fn Panel(props: &PanelProps) -> Html {
                 </header>
                 <div ref={page} class="lesson-text" tabindex="0" role="region" aria-label={step.title.clone()}>
                     if is_end && !reading.notes.learned.is_empty() { { learned(*words, reading) } }
-                    <h2>{ step.title.clone() }</h2>
+                    <h2 class={(step.title.len() > LONG_TITLE_BYTES).then_some("long")}>{ step.title.clone() }</h2>
+                    { request.as_ref().map(request_line).unwrap_or_default() }
                     { told(*words, reading).unwrap_or_default() }
                     <div class="prose">
                         { for step.text.iter().map(|pieces| paragraph(*words, pieces, on)) }
@@ -106,9 +115,22 @@ fn Panel(props: &PanelProps) -> Html {
                 </div>
                 { term.as_ref().map(|(lesson, at)| meaning(*words, lesson, *at, on)).unwrap_or_default() }
             </div>
-            { if is_looked_up { ways_back(*words, on) } else { ways_on(*words, reading, next.as_deref(), on) } }
+            { if is_looked_up { ways_back(*words, on) } else { ways_on(props) } }
         </section>
     })
+}
+
+/// On a slide, a longer caption gets smaller type.
+const LONG_TITLE_BYTES: usize = 56;
+
+/// A slide has no client's card, and its caption may not name the answer.
+fn request_line(quote: &Quote) -> Html {
+    html! {
+        <p class="request" translate="no">
+            <code>{ quote.command.clone() }</code>
+            if !quote.text.is_empty() { { " → " }<samp>{ &quote.text }</samp> }
+        </p>
+    }
 }
 
 fn learned(words: Words, reading: &LessonSession) -> Html {
@@ -182,12 +204,7 @@ fn small_print(words: Words, reading: &LessonSession) -> Html {
 }
 
 /// The buttons: back, one for each step, and next.
-fn ways_on(
-    words: Words,
-    reading: &LessonSession,
-    next_lesson: Option<&str>,
-    on: &Callback<Msg>,
-) -> Html {
+fn ways_on(PanelProps { words, reading, next, is_presented, on, .. }: &PanelProps) -> Html {
     let text = &words.lesson;
     let emit = |msg: LessonMsg| send(on, Msg::Lesson(msg));
     let dots = reading.lesson.steps.iter().enumerate().map(|(at, step)| {
@@ -199,7 +216,7 @@ fn ways_on(
         }
     });
     let is_last = reading.step + 1 == reading.lesson.steps.len();
-    let next_lesson = if is_last || reading.step == reading.end() { next_lesson } else { None };
+    let next_lesson = if is_last || reading.step == reading.end() { next.as_deref() } else { None };
     let is_main = !reading.is_undecided() && next_lesson.is_none();
     html! {
         <nav class="turn">
@@ -213,8 +230,12 @@ fn ways_on(
                 <button class="next-lesson primary" title={title.to_string()} onclick={emit(LessonMsg::Next)}>{ text.next_lesson }</button>
             }
             <button class="link to-text" aria-expanded={reading.shows_text.to_string()} onclick={emit(LessonMsg::Text)}>
-                { text.text }
+                { if *is_presented { words.deck.notes } else { text.text } }
             </button>
+            if reading.deck.is_some() && !embed::is_on() {
+                if !is_presented { <button class="link" onclick={send(on, Msg::Deck(DeckMsg::Present))}>{ words.deck.present }</button> }
+                <button class="link to-editor" onclick={send(on, Msg::Deck(DeckMsg::Edit))}>{ words.deck.edit }</button>
+            }
             <button class={classes!("forward", is_main.then_some("primary"))}
                 disabled={is_last && embed::is_on()} onclick={emit(LessonMsg::On)}>
                 { if is_last { text.finish } else { text.next } }

@@ -32,6 +32,8 @@ pub(super) fn of_page(view: &View) -> Classes {
         ("asks-for-menu", guide.tour().is_some_and(Tour::asks_for_menu)),
         ("in-rehearsal", view.rehearsal.is_some()),
         ("in-lesson", reading.is_some()),
+        ("editing", view.state.is_editing()),
+        ("in-demo", guide.deck().is_some()),
         ("on-detour", guide.detour().is_some()),
         ("has-task", reading.is_some_and(|it| it.step().goal.is_some())),
         ("undecided", reading.is_some_and(LessonSession::is_undecided)),
@@ -101,5 +103,7 @@ fn is_captioned(view: &View) -> bool {
         || reading.has_quotes()
         || reading.step().predict.is_some()
         || has_summary(reading);
-    !has_more && (ui.level.is_overview() || ui.level == Level::Member)
+    !has_more
+        && guide.detour().is_none()
+        && (reading.plays() || ui.level.is_overview() || ui.level == Level::Member)
 }

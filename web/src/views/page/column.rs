@@ -24,6 +24,8 @@ pub(super) fn column(view: &View, card: Html, level: &LevelParts, on: &Callback<
             <div class="words">
                 if let Some(versions) = &view.rehearsal {
                     { rehearsal::headline(words, versions) }
+                } else if state.is_editing() {
+                    { lesson::editor(words, state, on) }
                 } else if state.guide.reading().is_some() {
                     { lesson::panel(words, state, on) }
                 } else if is_at_figure_7 {

@@ -82,12 +82,12 @@ pub(super) fn More(props: &MoreProps) -> Html {
         dialog(page.qr, Dialog::Qr),
         Item::new(on, page.embed, Msg::Embed),
         Item::new(on, page.save, Msg::Save),
-        Item::new(on, page.save_lesson, Msg::SaveLesson),
     ];
     files.extend(pictures(props));
     files.push(dialog(page.open, Dialog::Files).named("files"));
 
     let groups = vec![
+        Group::new(vec![Item::new(on, words.deck.make, Msg::MakeDemo).named("demo")]),
         Group::new(help),
         Group::titled(page.more_looks, looks(props)),
         Group::titled(page.more_files, files),

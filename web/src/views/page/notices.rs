@@ -23,6 +23,9 @@ pub(super) fn notice(view: &View, Notice { what, bad }: &Notice, on: &Callback<M
     let url = if let Noticed::ByHand(url) = what { Some(url.clone()) } else { None };
     let is_link = matches!(what, Noticed::Shared | Noticed::SharedHere | Noticed::SharedFrame);
     let mut sentence = noticed(view.words, what);
+    if *what == Noticed::Shared && view.state.guide.deck().is_some() {
+        sentence = view.words.deck.shared.into();
+    }
     if is_link && view.twin.is_some() {
         sentence = format!("{sentence} {}", page.shared_alone);
     }
@@ -153,6 +156,9 @@ fn noticed(words: Words, what: &Noticed) -> String {
         Noticed::SavedSecrets => page.saved_secrets.to_string(),
         Noticed::CopyFailed => page.copy_failed.to_string(),
         Noticed::Began => page.began.to_string(),
+        Noticed::DemoHasFiles => words.deck.has_files.to_string(),
+        Noticed::DemoTooLong => words.deck.too_long.to_string(),
+        Noticed::DemoNotKept => words.deck.not_kept.to_string(),
         Noticed::HasFiles => page.has_files.to_string(),
         Noticed::Loaded(source) => page.loaded(&name(source)),
         Noticed::Opening { source, done, all } => page.opening(&name(source), *done, *all),

@@ -14,6 +14,8 @@ use engine::sim::MomentId;
 pub const HALL: &str = "hall";
 /// The part that reduces the page for a frame.
 pub const EMBED: &str = "embed";
+/// The part that lets the steps of a demo follow each other by themselves.
+pub const AUTOPLAY: &str = "autoplay";
 /// The name of a teacher's own lesson in an address, and of the part with its text.
 pub const OWN: &str = "own";
 /// The part that says that a task was done with “Show me”.

@@ -58,19 +58,25 @@ impl Plan {
         let mut cues = Vec::from_iter(steps.filter(|step| step.is_told(close_up)).map(Cue::of));
         cues.retain(|cue| cue.at < time(timeline, self.decisive));
         cues.push(Cue::at(time(timeline, self.decisive)));
-        cues.dedup_by_key(|cue| cue.at);
-        // a short while before the first command has nothing to show
-        let start = time(timeline, self.start);
-        if cues[0].at.since(start) > AFTERMATH {
-            cues.insert(0, Cue::of_wait(start));
-        }
-
-        cues.drain(1..cues.len().saturating_sub(MAX_CUES).max(1));
-        while cues.len() > 2 && duration_ms(&cues, time(timeline, self.end)) > MAX_RESULT_MS {
-            cues.remove(1);
-        }
-        Excerpt { cues, end: self.end }
+        let cues = fit_cues(cues, time(timeline, self.start), time(timeline, self.end));
+        Excerpt { cues, end: self.end, end_at: None }
     }
+}
+
+/// Drops cues after the first until the others play in a time that a class can wait for.
+pub(super) fn fit_cues(mut cues: Vec<Cue>, start: Time, end: Time) -> Vec<Cue> {
+    cues.dedup_by_key(|cue| cue.at);
+
+    // a short while before the first command has nothing to show
+    if cues.first().is_none_or(|first| first.at.since(start) > AFTERMATH) {
+        cues.insert(0, Cue::of_wait(start));
+    }
+
+    cues.drain(1..cues.len().saturating_sub(MAX_CUES).max(1));
+    while cues.len() > 2 && duration_ms(&cues, end) > MAX_RESULT_MS {
+        cues.remove(1);
+    }
+    cues
 }
 
 fn time(timeline: &Timeline, moment: MomentId) -> Time {

@@ -3,6 +3,8 @@
 
 use super::{
     bet::Plan,
+    clip::Clip,
+    deck::Deck,
     shot::seek_first,
     story_cursor::{StoryCursor, newest_request},
 };
@@ -12,7 +14,13 @@ use crate::state::{
 };
 use engine::{
     lab::{
-        lesson::{Lesson, Step, course::SHORT_COURSE, notes::Notes, play},
+        lesson::{
+            Lesson, Step,
+            course::SHORT_COURSE,
+            notes::Notes,
+            play,
+            read::{Mistake, read_with_notes},
+        },
         script::Clause,
     },
     sim::{
@@ -30,7 +38,11 @@ pub struct LessonSession {
     pub notes: Rc<Notes>,
     /// The lesson came with the page.
     pub is_ours: bool,
+    /// The lesson is a demo, which the page can edit.
+    pub deck: Option<Rc<Deck>>,
     pub step: usize,
+    /// What the step plays, once it has its cluster.
+    pub clip: Option<Clip>,
     pub answers: Answers,
     /// A lecture hall and a frame only show the text on request.
     pub shows_text: bool,
@@ -88,6 +100,12 @@ pub struct Answers {
     pub detour: Option<usize>,
 }
 
+impl Answers {
+    pub fn is_touched(&self) -> bool {
+        self.has_acted || self.bet.is_some() || self.plan.is_some()
+    }
+}
+
 /// How a bet ends.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct Outcome {
@@ -105,7 +123,9 @@ impl LessonSession {
             lesson,
             notes,
             is_ours,
+            deck: None,
             step,
+            clip: None,
             answers: Answers { waits, ..Answers::default() },
             shows_text: false,
             following: None,
@@ -118,7 +138,19 @@ impl LessonSession {
 
     /// Returns an untouched step of the same lesson.
     pub fn at(&self, step: usize) -> LessonSession {
-        LessonSession::new(self.lesson.clone(), self.notes.clone(), step, self.is_ours)
+        let step = LessonSession::new(self.lesson.clone(), self.notes.clone(), step, self.is_ours);
+        LessonSession { deck: self.deck.clone(), ..step }
+    }
+
+    /// Returns the first step of a teacher's own lesson.
+    ///
+    /// # Errors
+    /// The text's first mistake.
+    pub fn of_file(name: &str, text: &str) -> Result<LessonSession, Mistake> {
+        let (lesson, notes) = read_with_notes(name, text)?;
+        let deck = Deck::parse(text).filter(|deck| deck.shown().count() == lesson.steps.len());
+        let first = LessonSession::new(Rc::new(lesson), Rc::new(notes), 0, false);
+        Ok(LessonSession { deck: deck.map(Rc::new), ..first })
     }
 
     /// Returns the step with which the lesson counts as read. Those after it go deeper.
@@ -135,6 +167,7 @@ impl LessonSession {
     /// Returns true for the step that leaves the cluster to the reader.
     fn is_free(&self) -> bool {
         self.lesson.is_free(self.step)
+            && !self.plays()
             && (!self.is_ours || self.step == self.end() && !self.lesson.is_lecture())
     }
 
@@ -226,8 +259,14 @@ impl LessonSession {
             seek_first(&mut timeline, clause, began);
         }
         // a task's terminal is for the reader's own commands
-        let echo = if self.step().goal.is_some() { &[][..] } else { &self.step().lab };
+        let is_recorded = self.step().lab.iter().any(|line| line.starts_with('@'));
+        let is_task = self.step().goal.is_some();
+        let echo = if is_task || is_recorded { &[][..] } else { &self.step().lab };
         lab.turn_to(timeline.with_room(MOMENTS_MAX), echo, self.is_free());
+        if is_recorded && !is_task {
+            lab.recall();
+        }
+        self.clip = self.playback().map(|playback| Clip::new(lab, began, playback, self.sight()));
         // a rule that an earlier scene broke isn't news
         lab.excused = began;
         self.answers.since = lab.timeline().cursor();
@@ -249,6 +288,7 @@ impl LessonSession {
                 lab.play_excerpt(Excerpt {
                     cues: steps.map(|step| Cue::at(step.at)).collect(),
                     end,
+                    end_at: None,
                 });
             }
         }
@@ -342,6 +382,9 @@ impl LessonSession {
 
     /// Notes what has come true by now, and keeps the step's story up to date.
     pub fn keep_up(&mut self, lab: &mut Lab, ui: &mut UiState) {
+        if self.open_clip().is_some_and(|clip| clip.is_over(lab)) {
+            lab.point_at_step();
+        }
         self.mark_bet(lab, ui);
         if !self.is_off_task() {
             self.mark_goal(lab);

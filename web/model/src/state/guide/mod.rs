@@ -3,7 +3,9 @@
 //! Every guide but the visitor has a run of its own. The visitor's run waits inside the guide, where no command reaches it.
 
 pub mod bet;
+pub mod clip;
 pub mod cluster_story;
+pub mod deck;
 pub mod lesson_session;
 mod recipes;
 mod shot;
@@ -117,6 +119,16 @@ impl Guide {
 
     pub fn reading(&self) -> Option<&LessonSession> {
         if let Guide::Lesson { reading, .. } = self { Some(reading) } else { None }
+    }
+
+    /// Returns the lesson that arranges the picture. A step that plays looks as its run did.
+    pub fn director(&self) -> Option<&LessonSession> {
+        self.reading().filter(|reading| !reading.plays() || reading.is_after())
+    }
+
+    /// Returns the open demo.
+    pub fn deck(&self) -> Option<&deck::Deck> {
+        self.reading()?.deck.as_deref()
     }
 
     /// Returns the visitor's own run, if it's waiting.

@@ -1,6 +1,6 @@
 //! The picture of a lesson's step: its view, its subject and its last moment.
 
-use super::lesson_session::LessonSession;
+use super::{clip::Clip, lesson_session::LessonSession};
 use crate::state::{
     lab::Lab,
     ui::{
@@ -12,7 +12,10 @@ use crate::state::{
 use engine::{
     base::MachineId,
     lab::{
-        lesson::{course::LECTURE, notes::Picture},
+        lesson::{
+            course::LECTURE,
+            notes::{Picture, Playback},
+        },
         script::Clause,
     },
     sim::{MomentId, timeline::Timeline},
@@ -27,6 +30,27 @@ impl LessonSession {
 
     pub fn picture(&self) -> &Picture {
         &self.notes.pictures[self.step][usize::from(self.is_after())]
+    }
+
+    /// A task's cluster is the reader's at once, and a story has its own way to play.
+    pub(super) fn playback(&self) -> Option<Playback> {
+        let step = self.step();
+        if step.goal.is_some() || step.tells_story() {
+            None
+        } else {
+            self.notes.pictures[self.step][0].playback
+        }
+    }
+
+    /// Returns true if the step plays its commands when it opens.
+    pub fn plays(&self) -> bool {
+        self.playback().is_some()
+    }
+
+    /// Returns what the step plays, until a bet's result or the reader takes the stage.
+    pub fn open_clip(&self) -> Option<Clip> {
+        let is_taken = self.is_after() || self.answers.has_acted || self.answers.detour.is_some();
+        if is_taken { None } else { self.clip }
     }
 
     pub fn has_quotes(&self) -> bool {

@@ -69,8 +69,7 @@ impl Lab {
         let mut target = self.playback.target(room_ms, self.timeline.now()).min(self.leg_end());
         while self.timeline.step_until(target).is_some() {
             let cursor = self.timeline.cursor();
-            let is_over = self.stepping.excerpt.as_ref().is_some_and(|it| cursor >= it.end);
-            let pauses = self.should_pause() || is_over;
+            let pauses = self.should_pause() || self.is_excerpt_over();
             self.answer_now();
             if pauses {
                 self.pause();
@@ -96,14 +95,23 @@ impl Lab {
         }
         if self.stepping.hold.is_some_and(|(at, _)| at == self.timeline.now()) {
             self.stop_here();
+        } else if self.is_excerpt_over() {
+            self.pause();
         }
         false
     }
 
+    fn is_excerpt_over(&self) -> bool {
+        self.stepping.excerpt.as_ref().is_some_and(|it| it.is_over(&self.timeline))
+    }
+
     /// Returns the time at which the pace changes or time holds.
     fn leg_end(&self) -> Time {
-        let ends =
-            [self.playback.leg.and_then(|leg| leg.until), self.stepping.hold.map(|(at, _)| at)];
+        let ends = [
+            self.playback.leg.and_then(|leg| leg.until),
+            self.stepping.hold.map(|(at, _)| at),
+            self.stepping.excerpt.as_ref().and_then(|it| it.end_at),
+        ];
         ends.into_iter().flatten().min().unwrap_or(Time(u64::MAX))
     }
 
@@ -204,6 +212,12 @@ impl Lab {
         self.settle(|_, _| true);
     }
 
+    /// Moves the playhead to a moment and on to a time before the next one, and pauses.
+    pub fn go_to(&mut self, moment: MomentId, at: Time) {
+        self.seek(moment);
+        self.idle_until(at);
+    }
+
     pub fn playhead(&self) -> Playhead {
         Playhead {
             moment: self.timeline.cursor(),
@@ -219,8 +233,7 @@ impl Lab {
         if playhead.is_live && self.is_live() {
             return self.go_live();
         }
-        self.seek(playhead.moment);
-        self.idle_until(Time(playhead.time_us));
+        self.go_to(playhead.moment, Time(playhead.time_us));
         self.playback.speed = playhead.speed.min(playback::SPEEDS.len() - 1);
         if playhead.playing {
             self.play();
@@ -345,7 +358,7 @@ mod tests {
         let _ = lab.run_to_end("run until leader; cut n1 -> n2; cut n1 -> n3");
         let end = lab.timeline().cursor();
         lab.seek(end - 1);
-        lab.play_excerpt(Excerpt { cues: vec![Cue::at(lab.timeline().now())], end });
+        lab.play_excerpt(Excerpt { cues: vec![Cue::at(lab.timeline().now())], end, end_at: None });
         (0..50).for_each(|tick| _ = lab.wake(100.0 * f64::from(tick), || false));
         assert_eq!((lab.timeline().cursor(), lab.playback.playing), (end, false));
     }

@@ -10,7 +10,7 @@ use super::{
 use crate::state::ui::level::Part;
 use engine::{
     base::{MachineId, Time},
-    sim::{Action, MomentId},
+    sim::{Action, MomentId, timeline::Timeline},
 };
 
 /// What happens later than this isn't taken for the consequence of an action.
@@ -68,6 +68,14 @@ pub struct Excerpt {
     /// In the order of time. Whatever happens between them is only a wait.
     pub cues: Vec<Cue>,
     pub end: MomentId,
+    /// Time goes on after that moment until then, because a message is on its way.
+    pub end_at: Option<Time>,
+}
+
+impl Excerpt {
+    pub(super) fn is_over(&self, timeline: &Timeline) -> bool {
+        (timeline.cursor(), Some(timeline.now())) >= (self.end, self.end_at)
+    }
 }
 
 impl Lab {
@@ -115,10 +123,13 @@ impl Lab {
     /// Decides how time passes from the playhead on, and which step the headline shows.
     pub(super) fn plan_leg(&mut self) {
         let now = self.timeline.now();
-        let leg = if let Some(Excerpt { cues, end }) = &self.stepping.excerpt {
+        let leg = if let Some(Excerpt { cues, end, end_at }) = &self.stepping.excerpt {
             let (past, later) = cues.split_at(cues.partition_point(|cue| cue.at <= now));
-            let next =
-                later.first().map(|cue| cue.at).or(self.timeline.moment(*end).map(|it| it.at));
+            let next = later
+                .first()
+                .map(|cue| cue.at)
+                .or(*end_at)
+                .or(self.timeline.moment(*end).map(|it| it.at));
             Some(past.last().map_or(Leg::USUAL, |cue| pace::leg(*cue, next, true, now)))
         } else if let Some(leg) = self.hurried_leg() {
             Some(leg)
@@ -272,7 +283,7 @@ impl Lab {
 
     /// Plays from the playhead to the end of an excerpt, and pauses there.
     pub fn play_excerpt(&mut self, excerpt: Excerpt) {
-        if self.timeline.cursor() < excerpt.end {
+        if !excerpt.is_over(&self.timeline) {
             self.stepping.excerpt = Some(excerpt);
             self.play();
         }
@@ -327,6 +338,11 @@ impl Lab {
         self.seek(moment);
         self.tell_step();
         self.playback.resumes = true;
+    }
+
+    /// Lets the picture point at the subject of the step that the playhead is in.
+    pub fn point_at_step(&mut self) {
+        self.stepping.told = Some(self.current_step().moment);
     }
 
     fn tell_step(&mut self) {

@@ -21,6 +21,8 @@ pub struct Visit {
     pub id: u32,
     /// The teacher's own lesson that was opened last.
     pub own_lesson: Option<OwnLesson>,
+    /// If that's a demo, it opens in the editor.
+    pub is_editing: bool,
     /// What the last link to a lesson has called it, which may be its name in an earlier release.
     pub linked_lesson: Option<String>,
     /// The stops of the tour as the visitor left them, by number.

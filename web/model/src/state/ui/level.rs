@@ -164,6 +164,19 @@ impl Level {
         part.map(Level::Part).or_else(|| Tool::named(name).map(Level::Tool))
     }
 
+    /// Returns its name in a lesson's `show:`.
+    pub fn name(self) -> &'static str {
+        match self {
+            Level::Cluster => "ring",
+            Level::Rows => "rows",
+            Level::Terms => "terms",
+            Level::Lanes => "lanes",
+            Level::Member => "inside",
+            Level::Part(part) => part.name(),
+            Level::Tool(tool) => tool.name(),
+        }
+    }
+
     /// Returns true for the views of all members.
     pub fn is_overview(self) -> bool {
         matches!(self, Level::Cluster | Level::Rows | Level::Terms | Level::Lanes)
@@ -205,9 +218,7 @@ impl Level {
         let member = member.filter(|_| self.has_member()).map(|id| id.to_string());
         let (key, words) = match self {
             Level::Cluster => return String::new(),
-            Level::Rows => ("view", [Some("rows"), None]),
-            Level::Terms => ("view", [Some("terms"), None]),
-            Level::Lanes => ("view", [Some("lanes"), None]),
+            Level::Rows | Level::Terms | Level::Lanes => ("view", [Some(self.name()), None]),
             Level::Member => ("inside", [member.as_deref(), None]),
             Level::Part(part) => ("inside", [member.as_deref(), Some(part.name())]),
             Level::Tool(tool) => ("tool", [Some(tool.name()), member.as_deref()]),

@@ -57,6 +57,10 @@ pub enum Noticed {
     Began,
     /// The run can't be shared or saved because a member runs on files from the visitor.
     HasFiles,
+    /// A run can't become a demo, or a demo can't grow.
+    DemoHasFiles,
+    DemoTooLong,
+    DemoNotKept,
     /// The run is longer than a saved run may be.
     TooLong,
     /// The run will soon be longer than a saved run may be.

@@ -15,7 +15,7 @@ words! {
             ("→", "one step forward"),
             ("Shift+← →", "one moment back or forward"),
             ("PgUp PgDn", "back and on: a story’s steps, a bet’s result, a lesson’s steps"),
-            ("N", "in presentation mode: show the step’s text"),
+            ("N", "in presentation mode: open the notes in a second window"),
             ("Home", "in a lesson: start this step again"),
             ("/", "go to the prompt"),
             ("T", "open or close the terminal"),

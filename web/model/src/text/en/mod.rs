@@ -5,6 +5,7 @@ mod answers;
 mod ask;
 mod clients;
 mod closeup;
+mod deck;
 mod disks;
 mod files;
 mod headline;
@@ -55,6 +56,7 @@ crate::groups! {
         inspect: inspect::InspectWords,
         answers: answers::AnswersWords,
         tour: tour::TourWords,
+        deck: deck::DeckWords,
         lesson: lesson::LessonWords,
         print: print::PrintWords,
         disks: disks::DisksWords,

@@ -119,9 +119,6 @@ words! {
         no_words: "Some texts didn’t load. Your network may be slow or down. Try again later.";
         /// `kind` is a file type.
         save_picture(kind: &str): "Save the picture as {kind}";
-        save_lesson: "Save as a lesson…";
-        lesson_title: "What’s the surprise here?";
-        lesson_text: "What happens, and why? Delete the steps and lines you don’t need.";
         by_hand: "Your browser doesn’t allow copying here. Copy this link yourself:";
         nearly_too_long: "This run will soon be too long to save. Save it as a file now and continue in a new cluster.";
         no_link: "This run is too long for a link. Save it as a file and send that.";

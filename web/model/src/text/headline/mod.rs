@@ -6,7 +6,10 @@ use super::{Words, names};
 use crate::{
     present::{
         entry::short,
-        headline::{Claim, CutLink, Headline, Loner, Report, change::ChangeKind, request::Asked},
+        headline::{
+            Claim, CutLink, Headline, Loner, Report, answer::Answer, change::ChangeKind,
+            request::Asked,
+        },
     },
     state::lab::experiment::Shortcut,
 };
@@ -83,6 +86,20 @@ impl Words {
             }
             None => speaker.with_lease(speaker.headline()),
         }
+    }
+
+    /// Returns a claim's headline as plain text, for a slide. That's already there while the way
+    /// to it plays, so it mustn't call a write safe or a candidate the leader.
+    pub fn caption(self, claim: &Claim) -> String {
+        let title =
+            match (&claim.step, claim.outcome.as_ref().map(|it| &it.report), &claim.headline) {
+                (None, Some(Report::Answered(Answer::Put { key, revision, .. })), _) => {
+                    self.deck.put(key, *revision)
+                }
+                (None, None, Headline::Elected { leader, .. }) => self.deck.elected(*leader),
+                _ => self.claim(claim).title,
+            };
+        title.replace('`', "").replace('\'', "’")
     }
 
     /// Labels the way into the request that began at a moment. “It” is what the headline is about.

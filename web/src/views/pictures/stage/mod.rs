@@ -81,7 +81,7 @@ impl Picture {
                 .filter(|it| !it.is_too_old())
                 .map(|it| it.at)
                 .or_else(|| coming_compaction(lab)),
-            lesson: guide.reading(),
+            lesson: guide.director(),
             lab: Some(lab),
         };
 
@@ -91,7 +91,7 @@ impl Picture {
             if is_ring { (ui.ring_room(), 0) } else { (ui.stage, theme.px(MIN_WIDTH)) };
         let stage = Rect::from_size((room.width as i32).max(min_width), room.height as i32);
         let subjects = match state.member() {
-            Some(member) if guide.reading().is_some() => subjects_of_lesson(world, member),
+            Some(member) if guide.director().is_some() => subjects_of_lesson(world, member),
             _ if lab.composer.verb == Some(Verb::Watch) => &[CardId::Watchers],
             _ => &[],
         };
@@ -103,7 +103,7 @@ impl Picture {
             subjects,
             hides_fate: guide.tour().is_some(),
             is_guided: guide.detour().is_none()
-                && (guide.following().is_some() || guide.reading().is_some()),
+                && (guide.following().is_some() || guide.director().is_some()),
             ..LayoutHints::new(theme, stage, world)
         };
 

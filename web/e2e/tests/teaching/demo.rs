@@ -1,0 +1,87 @@
+//! A teacher makes a demo of a run, presents it, and passes it on.
+
+use e2e::{
+    Browser, Site, Viewport,
+    browser::Answer,
+    lab::{READY, led, run},
+    visitor::arrive,
+};
+
+const CAPTION: &str = "<b>lab: `crash n1`</b> & 两个领导者";
+
+/// Remembers the second window, which has no script of its own.
+const CATCH_NOTES: &str = "void (window.open = (open => (...all) => window.notes = open(...all))(window.open.bind(window)))";
+
+async fn in_editor() -> Answer<(Site, Browser)> {
+    let (site, browser) = led(3, 7).await?;
+    run(&browser, "put pet dog; run 300ms; crash leader; run 3s").await?;
+    browser.point_and_click("[data-menu=more] > summary", "").await?;
+    browser.point_and_click(".list button", "Make a demo").await?;
+    browser.sees(".slides", "has crashed").await?;
+    Ok((site, browser))
+}
+
+/// Replaces the text that has the focus.
+async fn retype(browser: &Browser, text: &str) -> Answer {
+    browser.eval("document.activeElement.select()").await?;
+    browser.driver.active_element().await?.send_keys(text).await
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn an_edited_demo_outlasts_a_reload_and_its_caption_stays_text() -> Answer {
+    let (site, browser) = in_editor().await?;
+    browser.point_and_click(".slides .caption", "A put of pet").await?;
+    browser.assert_focus(".slide-caption textarea").await?;
+    retype(&browser, CAPTION).await?;
+    browser.point_and_click(".views button", "Lanes").await?;
+    browser.point_and_click(".slides input", "").await?;
+    browser.assert_no_barriers("the editor").await?;
+
+    browser.reload().await?;
+    browser.point_and_click(".editor summary", "Share or save").await?;
+    browser.point_and_click(".editor .list button", "Copy a link").await?;
+    browser.until("location.hash.includes('own=')").await?;
+    let link = browser.eval("location.hash").await?;
+
+    browser.open("about:blank").await?;
+    browser.open(&format!("{}{}&embed", site.url, link.as_str().unwrap_or_default())).await?;
+    browser.until(READY).await?;
+    browser.assert_in_sight(".at-lanes .lesson h2", CAPTION).await?;
+    browser.assert_quiet().await
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn the_third_click_presents_and_escape_returns_to_the_editor() -> Answer {
+    let (_site, browser) = in_editor().await?;
+    browser.point_and_click(".editor button", "Present").await?;
+    browser.sees("[data-present] .captioned h2", "wins the election").await?;
+
+    for key in ["PageDown", "PageDown", "PageUp"] {
+        browser.press(key).await?;
+    }
+    browser.assert_in_sight(".captioned .request", "put pet dog → OK").await?;
+    browser.press("Escape").await?;
+    browser.sees(".slides", "has crashed").await?;
+    browser.assert_quiet().await
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn the_notes_of_the_lecture_open_in_a_window_whose_keys_turn_the_slides() -> Answer {
+    let (_site, browser) = arrive(Viewport::LAPTOP, "#lesson=how-etcd-works&hall").await?;
+    browser.sees(".lesson h2", "").await?;
+    browser.eval(CATCH_NOTES).await?;
+    browser.press("n").await?;
+    let has_notes = "!!window.notes?.document.body.textContent.includes(document.querySelector('.prose p').textContent.slice(0, 12))";
+    browser.until(has_notes).await?;
+    assert_eq!(browser.eval("document.querySelector('.prose').checkVisibility()").await?, false);
+
+    browser
+        .eval("notes.dispatchEvent(new notes.KeyboardEvent('keydown', { key: 'PageDown' }))")
+        .await?;
+    browser.until(&format!("location.hash.includes('works.2') && {has_notes}")).await?;
+    browser.eval("notes.close()").await?;
+    browser.assert_quiet().await
+}

@@ -1,0 +1,139 @@
+//! Turns a run into a demo: a slide for each step, with its headline as the caption.
+
+use super::{
+    cluster,
+    headline::{self, Claim, HeadlineCache},
+};
+use crate::state::{
+    State,
+    guide::{
+        clip::MARGIN,
+        deck::{Deck, Slide},
+    },
+    lab::{
+        Lab,
+        steps::{Rank, Step, StepKind},
+    },
+    ui::{Sight, notice::Noticed},
+};
+use engine::{
+    base::Time,
+    lab::{
+        lesson::{play::MOMENTS_MAX, read::BYTES_MAX},
+        script::{Command, syntax::print},
+    },
+    sim::MomentId,
+};
+
+/// A slide rests once its messages have gone there and back, unless the next step is near.
+const AFTERMATH: Time = Time::from_ms(60);
+const NEAR: Time = Time::from_ms(150);
+/// No slide's text is shorter, which tells early that a run has too many steps for a file.
+const SLIDE_BYTES_MIN: usize = 60;
+
+/// Returns the demo of the run on the stage, in the view that it has now. `caption` puts a claim into words.
+///
+/// # Errors
+/// The run began with the visitor's own files, or a lesson has no room for it.
+pub fn of_run(
+    state: &State,
+    title: &str,
+    caption: impl Fn(&Claim) -> String,
+) -> Result<Deck, Noticed> {
+    let run = state.lab.timeline();
+    if run.has_files() {
+        return Err(Noticed::DemoHasFiles);
+    }
+
+    let steps = told_steps(&state.lab);
+    if steps.len() > BYTES_MAX / SLIDE_BYTES_MIN || steps.iter().any(|it| it.moment >= MOMENTS_MAX)
+    {
+        return Err(Noticed::DemoTooLong);
+    }
+
+    // the last step's messages may still be on their way
+    let mut timeline = run.clone();
+    timeline.end_feed();
+    timeline.seek(run.head());
+    timeline.advance(run.end() + NEAR);
+    let mut lab = Lab::paused(timeline);
+    lab.viewing = state.lab.viewing;
+
+    let level = if state.ui.level.tab().is_some() { state.ui.overview } else { state.ui.level };
+    let sight = Sight { level, member: if level.has_member() { state.member() } else { None } };
+    // what was undone is still in the recording
+    let undone = run.acts().iter().map(|act| act.moment).find(|moment| *moment > run.cursor());
+    let cache = HeadlineCache::default();
+    let mut acts = run.acts().iter().peekable();
+    let mut slides = Vec::new();
+
+    for (at, step) in steps.iter().enumerate() {
+        let (end, end_at) = end_of(step, &lab);
+        let mut script = Vec::new();
+        while let Some(act) = acts.next_if(|act| act.moment <= end) {
+            script.push(format!("@{} {} {}", act.moment, act.at.us(), print::action(&act.action)));
+        }
+        script.push(format!("@{end} {}", end_at.us()));
+
+        lab.seek(step.moment);
+        lab.point_at_step();
+        // a broken rule is only news in the step that breaks it
+        let claim = headline::claim(
+            &lab,
+            &cluster::frame(lab.timeline()),
+            &cache,
+            step.moment.saturating_sub(1),
+        );
+        let is_folded = steps.get(at + 1).is_some_and(|next| leads_up_to(step, next));
+        let is_shown = !is_folded && undone.is_none_or(|undone| step.moment < undone);
+        slides.push(Slide {
+            caption: caption(&claim),
+            notes: String::new(),
+            sight,
+            is_shown,
+            is_folded,
+            script,
+        });
+    }
+
+    let cluster = Command::Cluster(run.scenario().clone()).to_string().replacen(' ', ": ", 1);
+    Ok(Deck { title: title.into(), head: vec!["minutes: 5".into(), cluster], slides })
+}
+
+/// Of several steps at one moment, the headline tells the last.
+fn told_steps(lab: &Lab) -> Vec<&Step> {
+    let mut steps =
+        Vec::from_iter(lab.steps().told_up_to(lab.timeline().head(), lab.viewing.opened));
+    steps.dedup_by_key(|step| step.moment);
+    steps.reverse();
+    steps
+}
+
+/// Returns the moment and the time at which a step's slide rests.
+fn end_of(step: &Step, lab: &Lab) -> (MomentId, Time) {
+    let next = lab.steps().told_after(step.moment, lab.viewing.opened).next();
+    let is_wait = matches!(step.kind, StepKind::Silence { .. } | StepKind::Started { .. });
+    let at = match next {
+        Some(next) if next.at <= step.at + NEAR || is_wait => next.at.since(MARGIN).max(step.at),
+        _ => step.at + AFTERMATH,
+    };
+
+    let after = lab.timeline().moments().partition_point(|moment| moment.at <= at) as MomentId;
+    (next.map_or(after, |next| after.min(next.moment)) - 1, at)
+}
+
+/// Returns true if both steps are on the way of one request, one election or one repair.
+fn leads_up_to(step: &Step, next: &Step) -> bool {
+    use StepKind::*;
+
+    let is_request =
+        step.kind.is_routine() && !matches!(step.kind, Answered { .. }) && next.kind.is_routine();
+    let is_election = (step.kind.is_unrest() || matches!(step.kind, Started { .. }))
+        && (next.kind.is_unrest() || matches!(next.kind, Elected { .. } | SteppedDown));
+    let is_repair = matches!(step.kind, Follows { .. } | Mismatch { .. })
+        && matches!(
+            next.kind,
+            Mismatch { .. } | Dropped { .. } | CaughtUp { .. } | SnapshotSent { .. }
+        );
+    next.rank != Rank::Action && (is_request || is_election || is_repair)
+}

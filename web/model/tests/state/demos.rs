@@ -1,0 +1,348 @@
+//! A run becomes a demo, which is edited, presented and passed on.
+
+use crate::support::{
+    random_run::visitors_line,
+    tab::{EXAM, Tab},
+};
+use engine::{
+    base::{MachineId, Rng},
+    lab::{
+        lesson::{Piece, read::read},
+        script::Command,
+    },
+    sim::{Action, Nemesis, Scenario, timeline::Timeline},
+};
+use model::{
+    present::deck,
+    state::{
+        editor::DeckMsg,
+        guide::{deck::Deck, lesson_session::LessonSession},
+        lab::experiment::Classic,
+        msg::{GestureMsg, LessonMsg, Msg},
+        storage::device::NotStored,
+        ui::{
+            level::{Level, Part},
+            notice::Noticed,
+        },
+    },
+    text::Words,
+};
+use std::rc::Rc;
+
+const RUN: &str = "put pet dog; run 300ms; crash leader; run 3s; get pet; run 300ms";
+/// Longer than any step plays.
+const PLAYED_MS: f64 = 30_000.0;
+
+impl Tab {
+    fn with_demo() -> Tab {
+        let mut tab = Tab::led();
+        tab.script(RUN);
+        tab.make_demo();
+        tab
+    }
+
+    fn make_demo(&mut self) {
+        match deck::of_run(&self.state, "Mine", |claim| Words::EN.caption(claim)) {
+            Ok(deck) => self.edit(DeckMsg::Made(Rc::new(deck))),
+            Err(why) => self.state.ui.warn(why),
+        }
+    }
+
+    fn edit(&mut self, msg: DeckMsg) {
+        self.send(Msg::Deck(msg));
+    }
+
+    fn deck(&self) -> Deck {
+        self.state.guide.deck().expect("a demo is open").clone()
+    }
+
+    fn session(&self) -> &LessonSession {
+        self.state.guide.reading().expect("a lesson is open")
+    }
+
+    fn turn_page(&mut self, is_forward: bool) {
+        self.send(self.state.remote(is_forward).expect("the remote does something"));
+    }
+}
+
+fn random_run(number: u64) -> Tab {
+    let (mut rng, mut nemesis) = (Rng::stream(number, "demo", 0), Nemesis::new(number));
+    let mut tab = Tab::open("");
+    tab.script(&format!("cluster {} --seed={number}; run until leader", 3 + number % 3));
+    for round in 0..12 {
+        match rng.below(4) {
+            0 => {
+                let fault = nemesis.next(tab.state.lab.timeline().world());
+                tab.send(Msg::Gesture(GestureMsg::Run(vec![Command::Act(fault)])));
+            }
+            1 => tab
+                .type_line(&format!("request c{} put pet '“猫”\u{a0}; {round}'", 1 + rng.below(3))),
+            _ => tab.type_line(&visitors_line(&mut rng, &tab.state.lab)),
+        }
+        tab.wait([0.0, 500.0, 4000.0, 12_000.0][rng.below(4) as usize]);
+        if round == number % 12 {
+            tab.send(Msg::Gesture(GestureMsg::Undo));
+        }
+    }
+    tab.send(Msg::Show(
+        [Level::Cluster, Level::Member, Level::Part(Part::Wal), Level::Lanes][number as usize % 4],
+    ));
+    tab
+}
+
+#[test]
+fn each_step_of_a_random_demo_has_the_cluster_of_its_run() {
+    for number in 0..sweep::size(12, 200) {
+        let mut tab = random_run(number);
+        let mut run = tab.state.lab.timeline().clone();
+        tab.make_demo();
+        assert_eq!(tab.notice(), None, "run {number}");
+
+        let mut rng = Rng::stream(number, "ticks", 0);
+        for _ in 0..4 {
+            tab.edit(DeckMsg::Toggle(rng.below(tab.deck().slides.len() as u64) as usize));
+        }
+        let deck = tab.deck();
+        let mut class = Tab::open(&format!("{}&hall", tab.share()));
+        run.seek(0);
+        for (step, slide) in deck.shown().enumerate() {
+            if step > 0 {
+                class.turn_page(true);
+            }
+            class.wait(PLAYED_MS);
+
+            while Some(run.cursor()) < deck.slides[slide].last_moment() {
+                run.step();
+            }
+            let shown = class.state.lab.timeline();
+            assert_eq!(
+                (shown.cursor(), shown.digest()),
+                (run.cursor(), run.digest()),
+                "run {number}, step {step}"
+            );
+            assert!(
+                class.session().open_clip().is_some_and(|clip| clip.is_over(&class.state.lab)),
+                "run {number}, step {step}"
+            );
+        }
+        assert_eq!(class.state.remote(true), None, "one press too many doesn't end it");
+    }
+}
+
+#[test]
+fn a_request_and_an_election_are_one_slide_each() {
+    let tab = Tab::with_demo();
+    let captions =
+        Vec::from_iter(tab.session().lesson.steps.iter().map(|step| step.title.as_str()));
+    assert_eq!(
+        captions,
+        [
+            "n1 wins the election.",
+            "A put of pet becomes revision 2.",
+            "n1, the leader, has crashed.",
+            "n3 wins the election.",
+            "n3 returned dog."
+        ]
+    );
+}
+
+#[test]
+fn an_action_that_was_undone_starts_without_a_tick() {
+    let mut tab = Tab::led();
+    tab.script("put pet dog; crash n2; run 1s");
+    tab.send(Msg::Gesture(GestureMsg::Undo));
+    tab.make_demo();
+    let is_crash = |line: &String| line.ends_with("crash n2");
+    assert!(tab.deck().slides.iter().flat_map(|slide| &slide.script).any(is_crash));
+    assert!(!tab.session().lesson.steps.iter().flat_map(|step| &step.lab).any(is_crash));
+}
+
+#[test]
+fn captions_and_notes_stay_text() {
+    let mut tab = Tab::with_demo();
+    let before = tab.session().lesson.clone();
+    for text in [
+        "<script>alert(1)</script> &amp; ]]>",
+        "`open **bold {n1",
+        "lab: crash all",
+        "a\nlab: crash all\r## b",
+        "demo step: left out",
+        "cluster: 9",
+        "---",
+        "```",
+        "etcdscope 5",
+        "现在有两个“领导者”：n1 和 n3。",
+    ] {
+        for edit in [DeckMsg::Title, DeckMsg::Caption, DeckMsg::Notes] {
+            tab.edit(edit(text.into()));
+        }
+        let mut from_file = Tab::open("");
+        from_file.lesson(LessonMsg::Own("demo.md".into(), tab.deck().to_string()));
+        let link = tab.share();
+
+        let line = text.replace(['\n', '\r'], " ");
+        for other in [from_file, Tab::open(&link), Tab::open(&format!("{link}&embed"))] {
+            let (lesson, step) = (&other.session().lesson, other.session().step());
+            let notes = Vec::from_iter(step.text.iter().flatten().map(Piece::text)).join(" ");
+            assert_eq!([&lesson.title, &step.title, &notes], [&line; 3]);
+            assert_eq!(
+                (lesson.steps.len(), &lesson.cluster, &step.lab),
+                (before.steps.len(), &before.cluster, &before.steps[0].lab)
+            );
+            assert_eq!(other.deck().to_string(), tab.deck().to_string());
+        }
+    }
+
+    tab.edit(DeckMsg::Caption(" \u{200b}".into()));
+    assert_eq!(tab.session().step().title, "…");
+}
+
+#[test]
+fn edits_outlast_a_reload_a_file_and_a_longer_run() {
+    let mut tab = Tab::with_demo();
+    let shown = Vec::from_iter(tab.deck().shown());
+    tab.share();
+    tab.edit(DeckMsg::Caption("Left out, but not lost".into()));
+    tab.edit(DeckMsg::Toggle(shown[0]));
+    tab.edit(DeckMsg::Notes("One\nTwo".into()));
+    tab.send(Msg::Show(Level::Part(Part::Wal)));
+    tab.click_member(2);
+    let edited = tab.deck();
+    assert_eq!(tab.session().step().show, Some(("wal".into(), Some(MachineId(2)))));
+
+    tab.reload();
+    assert!(tab.state.is_editing());
+    assert_eq!((tab.deck(), tab.state.open_slide()), (edited.clone(), Some(shown[1])));
+
+    let mut other = Tab::open("");
+    other.lesson(LessonMsg::Own("demo.md".into(), edited.to_string().replace('\n', "\r\n")));
+    assert!(other.state.is_editing());
+    assert_eq!(other.deck(), edited);
+
+    tab.send(Msg::Escape);
+    tab.script("put pet owl");
+    let mut tomorrow = tab.beside("");
+    tomorrow.send(Msg::BringBack(tomorrow.state.offered_run()));
+    tomorrow.make_demo();
+    assert!(tomorrow.deck().slides.starts_with(&edited.slides));
+    assert_eq!(tomorrow.deck().shown().count(), edited.shown().count() + 1);
+}
+
+#[test]
+fn the_page_says_so_if_it_cant_keep_an_edit() {
+    let mut tab = Tab::with_demo();
+    tab.window.profile.refusal.set(Some(NotStored::Full));
+    tab.edit(DeckMsg::Caption("Mine".into()));
+    assert_eq!(
+        (tab.notice(), tab.session().step().title.as_str()),
+        (Some(Noticed::DemoNotKept), "Mine")
+    );
+}
+
+#[test]
+fn a_lesson_with_a_question_or_a_task_isnt_edited() {
+    let with_task =
+        format!("{}goal: Lose the leader.\n- no-leader :: it's gone\n", Tab::with_demo().deck());
+    for text in [EXAM, &with_task] {
+        let mut tab = Tab::open("");
+        tab.lesson(LessonMsg::Own("mine.md".into(), text.into()));
+        assert!(tab.session().deck.is_none() && !tab.state.is_editing());
+    }
+}
+
+#[test]
+fn every_what_if_returns_to_its_slide() {
+    let mut demo = Tab::with_demo();
+    demo.edit(DeckMsg::Present);
+    demo.turn_page(true);
+    let isolate = Command::Act(Action::Isolate { member: MachineId(1) });
+
+    for mut tab in [demo, Tab::open("lesson=how-etcd-works.4&hall")] {
+        tab.wait(PLAYED_MS);
+        let slide = tab.screen();
+        let others = [
+            Msg::NewCluster(5),
+            Msg::Run(isolate.clone()),
+            Msg::Gesture(GestureMsg::Run(vec![isolate.clone()])),
+        ];
+        let typed = ["crash n1", "cluster 1", "run 2s"]
+            .map(|line| Msg::Type(model::state::lab::scrollback::FIRST, line.into()));
+        for what_if in Classic::ALL.map(Msg::Classic).into_iter().chain(others).chain(typed) {
+            tab.send(what_if.clone());
+            tab.wait(3000.0);
+            assert!(tab.state.guide.detour().is_some(), "{what_if:?}");
+            tab.turn_page(true);
+            assert_eq!(tab.screen(), slide, "{what_if:?}");
+        }
+    }
+}
+
+#[test]
+fn a_step_that_is_written_by_hand_plays_and_stays_within_its_commands() {
+    let text = "---\ntitle: A\nminutes: 1\ncluster: 3\n---\n## One\nlab: run until leader\n\
+        ## Two\nlab: crash leader; run 3s\npicture play: all\n";
+    let mut tab = Tab::open("");
+    tab.lesson(LessonMsg::Own("mine.md".into(), text.into()));
+    let start = tab.state.lab.timeline().now();
+    tab.turn_page(true);
+    tab.wait(1000.0);
+    assert_eq!(tab.state.lab.timeline().world().leader(), None);
+
+    tab.send(Msg::Toggle);
+    tab.send(Msg::Toggle);
+    tab.wait(PLAYED_MS);
+    assert!(!tab.state.is_playing());
+    assert_eq!(tab.state.lab.timeline().now().since(start).us(), 3_000_000);
+}
+
+#[test]
+fn a_frame_plays_all_steps_in_a_loop_until_its_paused() {
+    let mut tab = Tab::open(&format!("{}&autoplay&embed", Tab::with_demo().share()));
+    let mut steps = Vec::new();
+    for _ in 0..120 {
+        steps.push(tab.session().step);
+        tab.wait(1000.0);
+    }
+    steps.dedup();
+    assert_eq!(steps[..7], [0, 1, 2, 3, 4, 0, 1]);
+
+    tab.send(Msg::Toggle);
+    let paused = tab.screen();
+    tab.wait(PLAYED_MS);
+    assert_eq!(tab.screen(), paused);
+}
+
+#[test]
+fn a_run_from_files_or_above_the_limits_is_refused_with_that_reason() {
+    let mut tab = Tab::led();
+    tab.script(&"put a 1; ".repeat(201));
+    tab.make_demo();
+    assert_eq!(tab.notice(), Some(Noticed::DemoTooLong));
+    assert!(tab.state.guide.reading().is_none());
+
+    tab.state.take_run(Timeline::from_disks(Scenario::new(1, 1), &[]), None);
+    tab.make_demo();
+    assert_eq!(tab.notice(), Some(Noticed::DemoHasFiles));
+}
+
+#[test]
+fn a_bad_timed_line_is_reported() {
+    let lesson = |line| {
+        format!(
+            "---\ntitle: A\nminutes: 1\ncluster: 1\n---\n## A\nlab: {line}\npicture play: last action\n"
+        )
+    };
+    for line in ["@", "@1", "@x 1", "@1 18446744073709551615", "@1 1 run 1s", "@1 1 crsh n1"] {
+        assert_eq!(read("a", &lesson(line)).err().map(|it| it.line), Some(7), "{line}");
+    }
+
+    let mut tab = Tab::open("");
+    for line in [
+        "@0 0 crash n7",
+        "@4294967295 30000000000000",
+        "@1 0 crash n1\nlab: @2 30000000000000 crash n1",
+    ] {
+        tab.lesson(LessonMsg::Own("a.md".into(), lesson(line)));
+        assert!(matches!(tab.notice(), Some(Noticed::Untrue(_))), "{line}");
+    }
+}

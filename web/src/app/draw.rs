@@ -140,7 +140,7 @@ impl App {
         page::draw(&view, &self.places, PageParts { card, terminal }, level, &self.on)
     }
 
-    fn view_of<'a>(&'a self, state: &'a State) -> View<'a> {
+    pub(super) fn view_of<'a>(&'a self, state: &'a State) -> View<'a> {
         let State { lab, ui, .. } = state;
         let drawn = &self.drawn;
         let timeline = lab.timeline();

@@ -50,6 +50,7 @@ impl App {
             {
                 return Msg::Refresh;
             }
+            Msg::Export(msg) => self.export(msg, state),
             Msg::Begin(at) => self.begin(at, state),
             Msg::Choose { folder } => browser::choose(folder, &self.on),
             Msg::Share | Msg::Embed | Msg::EmbedPlaying => self.share(&msg, state),

@@ -3,8 +3,10 @@
 
 mod draw;
 mod effects;
+mod export;
 mod files;
 mod focus;
+mod gif_writer;
 mod live;
 mod notes;
 mod window;
@@ -64,6 +66,7 @@ pub struct App {
     /// The explanation of the headline that the visitor last asked about.
     because: Option<Rc<Because>>,
     workers: Workers,
+    export: Option<export::ExportHandle>,
     /// The root element has the styles of presentation mode.
     is_presented: bool,
     live: Option<live::Link>,
@@ -104,6 +107,7 @@ impl Component for App {
             files: None,
             because: None,
             workers: Workers::default(),
+            export: None,
             is_presented: false,
             live: None,
             notes: None,

@@ -7,6 +7,7 @@ use crate::{
 use gloo_events::EventListener;
 use model::state::State;
 use std::{cell::RefCell, rc::Rc};
+use wasm_bindgen::JsValue;
 
 pub(super) fn listen(state: &Rc<RefCell<State>>) -> [EventListener; 4] {
     let listen = |name: &'static str, handle: fn(&mut State)| {
@@ -21,23 +22,32 @@ pub(super) fn listen(state: &Rc<RefCell<State>>) -> [EventListener; 4] {
         listen("pagehide", State::save),
         // a phone may drop a hidden page without notice
         listen("visibilitychange", State::save),
-        listen("beforeprint", |state| _ = add_handout(state)),
-        listen("afterprint", |_| remove_handout()),
+        listen("beforeprint", |state| add_handout(state)),
+        listen("afterprint", |_| remove_printed()),
     ]
 }
 
 /// Lets the browser print the whole of an open lesson instead of the page.
-fn add_handout(state: &State) -> Option<()> {
-    remove_handout();
-    let reading = state.guide.reading().filter(|it| !it.is_looked_up() && !state.is_embedded)?;
-    let handout =
-        Handout { words: language::known(state.language)?, reading, extra: &|_| String::new() };
-    let sheet = dom::document().create_element("div").ok()?;
-    sheet.set_class_name("printed handout");
-    sheet.set_inner_html(&handout.html());
-    dom::find("#app")?.before_with_node_1(&sheet).ok()
+fn add_handout(state: &State) {
+    if let Some(reading) = state.guide.reading().filter(|it| !it.is_looked_up())
+        && let Some(words) = language::known(state.language)
+        && !state.is_embedded
+        && dom::find("body > .slides").is_none()
+    {
+        let handout = Handout { words, reading, extra: &|_| String::new() };
+        _ = print_instead("printed handout", &handout.html());
+    }
 }
 
-fn remove_handout() {
-    dom::all(".handout").iter().for_each(web_sys::Element::remove);
+/// Puts this HTML in the page's place for the next print.
+pub(super) fn print_instead(class: &str, html: &str) -> Result<(), JsValue> {
+    remove_printed();
+    let sheet = dom::document().create_element("div")?;
+    sheet.set_class_name(class);
+    sheet.set_inner_html(html);
+    dom::find("#app").ok_or(JsValue::NULL)?.before_with_node_1(&sheet)
+}
+
+fn remove_printed() {
+    dom::all(".handout, body > .slides").iter().for_each(web_sys::Element::remove);
 }

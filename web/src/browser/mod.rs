@@ -1,6 +1,7 @@
 //! Connects the page to the browser: keys, pasted and dropped files, the theme, the language, the address and
 //! the clipboard.
 
+pub(crate) mod canvas;
 pub mod device;
 pub mod dom;
 pub(crate) mod embed;

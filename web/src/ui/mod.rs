@@ -10,7 +10,6 @@ pub mod pager;
 pub mod popover;
 pub mod prose;
 pub mod qr;
-pub mod save;
 pub mod splitter;
 pub mod table;
 mod translatable;

@@ -1,5 +1,7 @@
 //! The views: each draws values, and reports what the visitor does as a message. `page` puts the others together.
 
+pub mod export;
+pub mod figure;
 pub mod files;
 pub mod lesson;
 pub mod page;

@@ -38,21 +38,27 @@ use model::{
 };
 use yew::prelude::*;
 
-/// The headline and the sentence below it.
-pub fn headline(words: Words, state: &State, on: &Callback<Msg>) -> Html {
+/// Returns the headline of the open step or member, and the sentence below it.
+pub fn sentences(words: Words, state: &State) -> Option<(String, String)> {
     let text = &words.story;
-    let Some(member) = state.member() else { return Html::default() };
+    let member = state.member()?;
     let open = state.guide.following();
     let step = open.and_then(|open| open.story.steps[..open.done].last());
     let server = state.lab.timeline().world().machine(member).and_then(|it| it.server.as_ref());
-    let (title, more) = match (step, server.map(|server| server.store().revision())) {
+    Some(match (step, server.map(|server| server.store().revision())) {
         (Some(step), _) if step.kind == Kind::Other => words.other_step(step),
         (Some(step), _) => (words.engine(&step.headline), words.engine(&step.text)),
         (None, None) => {
             (text.down(member), why_down(words, state.lab.timeline().world(), member).into())
         }
         (None, Some(revision)) => (text.holds(member, revision), text.holds_more.into()),
-    };
+    })
+}
+
+/// Those two sentences, below the story's name.
+pub fn headline(words: Words, state: &State, on: &Callback<Msg>) -> Html {
+    let (text, open) = (&words.story, state.guide.following());
+    let Some((title, more)) = sentences(words, state) else { return Html::default() };
     // a live member changes too often to be read aloud
     html! {
         <>
@@ -85,6 +91,14 @@ fn reasons(words: Words, lab: &Lab, open: &StoryCursor, on: &Callback<Msg>) -> H
 /// A sentence of the engine. Keys and values stand between backticks.
 pub fn sentence(text: &str) -> Html {
     prose::with_code(text, |plain| plain.replace('\'', "’").into())
+}
+
+/// The same as plain text.
+pub fn plain_sentence(text: &str) -> String {
+    let parts = text.split('`').enumerate();
+    parts
+        .map(|(at, part)| if at % 2 == 0 { part.replace('\'', "’") } else { part.into() })
+        .collect()
 }
 
 /// The lines of the menu of stories.

@@ -10,11 +10,12 @@ use engine::{
             Level, Setting,
             read::{Filter, newest},
         },
-        script::syntax::print,
+        script::{TERMINAL, syntax::print},
     },
     sim::{
-        Action, ClientId, Peer,
+        Action, ClientId, MomentId, Peer,
         timeline::{Act, Timeline},
+        trace::{self, What},
     },
 };
 
@@ -36,12 +37,24 @@ impl Quote {
         }
     }
 
-    /// Returns the last action if it's a request, with what it has printed so far.
-    pub fn of_last_request(timeline: &Timeline) -> Option<Quote> {
-        let act = recent_acts(timeline).next()?;
-        let (client, _) = timeline.moment(act.moment)?.event.request()?;
+    /// Returns the command that began at the moment `followed`, or else the one that has last begun or ended, with its output so far.
+    pub fn newest(timeline: &Timeline, followed: Option<MomentId>) -> Option<Quote> {
+        let newest = recent_acts(timeline).next()?;
+        let followed = recent_acts(timeline).find(|act| Some(act.moment) == followed);
+        let act = followed.or_else(|| last_ended(timeline, newest.moment)).unwrap_or(newest);
+
         let printed = output(timeline, act).map(|(_, printed)| printed);
-        Some(Quote::of_output(client, act, printed.unwrap_or(&Printed::default()), ""))
+        let is_error = printed.is_some_and(|it| it.code != 0);
+        let text = printed.map(Printed::text).unwrap_or_default();
+        let mut lines = text.lines().filter(|line| !line.is_empty());
+        // an error comes after the client's own warnings
+        let lines = if is_error { Vec::from_iter(lines.next_back()) } else { lines.collect() };
+        Some(Quote {
+            speaker: Peer::Client(act.action.client().unwrap_or(TERMINAL)),
+            command: Some(short(&command(&act.action), COMMAND_MAX)),
+            text: short(&lines.join(" "), TEXT_MAX),
+            is_error,
+        })
     }
 
     fn of_client(timeline: &Timeline, client: ClientId, part: &str) -> Option<Quote> {
@@ -49,10 +62,6 @@ impl Quote {
             let (by, printed) = output(timeline, act)?;
             (by == client && printed.text().contains(part)).then_some((act, printed))
         })?;
-        Some(Quote::of_output(client, act, printed, part))
-    }
-
-    fn of_output(client: ClientId, act: &Act, printed: &Printed, part: &str) -> Quote {
         let text = printed.text();
         // of a long output, only the lines in question fit
         let is_long = text.len() > WHOLE_MAX;
@@ -60,12 +69,12 @@ impl Quote {
             text.lines().filter(|line| !line.is_empty() && (!is_long || line.contains(part)));
         let command = command(&act.action);
         let words = command.split(' ').filter(|word| !is_noise(word, client));
-        Quote {
+        Some(Quote {
             speaker: Peer::Client(client),
             command: Some(short(&words.collect::<Vec<_>>().join(" "), COMMAND_MAX)),
             text: short(&lines.collect::<Vec<_>>().join(" "), TEXT_MAX),
             is_error: printed.code != 0,
-        }
+        })
     }
 
     fn of_member(timeline: &Timeline, member: MachineId, part: &str) -> Option<Quote> {
@@ -89,6 +98,20 @@ impl Quote {
             is_error: line.level > Level::Warn,
         })
     }
+}
+
+/// Returns the command that has ended last, between a moment and the playhead.
+fn last_ended(timeline: &Timeline, since: MomentId) -> Option<&Act> {
+    let moments =
+        (since..=timeline.cursor()).rev().take(REACH).filter_map(|id| timeline.moment(id));
+    let ended = moments.flat_map(|moment| &moment.traces).find_map(|trace| {
+        let What::Client(trace::Client::CommandEnded { client, command, .. }) = trace.what else {
+            return None;
+        };
+        Some((client, command))
+    })?;
+    recent_acts(timeline)
+        .find(|act| timeline.moment(act.moment).and_then(|it| it.event.request()) == Some(ended))
 }
 
 /// Returns a command in one line. Of a transaction, that's its comparisons and what it does if they hold.
@@ -118,5 +141,5 @@ fn is_noise(word: &str, client: ClientId) -> bool {
 const WHOLE_MAX: usize = 80;
 const TEXT_MAX: usize = 130;
 const COMMAND_MAX: usize = 64;
-/// The most moments that are searched for a log line.
+/// The most moments that are searched for a log line or an answer.
 const REACH: usize = 2000;

@@ -94,11 +94,22 @@ impl Theme {
 
     /// Breaks a sentence into lines. Chinese may break after any character, but not before a stop.
     pub fn wrap(&self, sentence: &str, width: i32) -> Vec<String> {
+        self.wrap_in(Font::Word, sentence, width)
+    }
+
+    /// The same in any font. A word that is wider than a line may break anywhere.
+    pub fn wrap_in(&self, font: Font, sentence: &str, width: i32) -> Vec<String> {
+        let width_of = |text: String| self.width(&Text::new(text, font));
+        let words = sentence.split_inclusive(|sign: char| sign == ' ' || sign >= '\u{3000}');
+        let words = words.flat_map(|word| {
+            let is_too_wide = width_of(word.trim_end().into()) > width;
+            word.split_inclusive(move |_| is_too_wide)
+        });
+
         let mut lines = Vec::new();
         let mut line = String::new();
-        for word in sentence.split_inclusive(|sign: char| sign == ' ' || sign >= '\u{3000}') {
-            let is_full =
-                self.width(&Text::words(format!("{line}{word}"))) > width - self.type_size;
+        for word in words {
+            let is_full = width_of(format!("{line}{word}")) > width - self.type_size;
             if is_full && !word.starts_with(['，', '。', '：']) {
                 lines.push(std::mem::take(&mut line).trim_end().into());
             }

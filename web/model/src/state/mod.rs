@@ -5,6 +5,7 @@
 
 pub mod address;
 pub mod editor;
+pub mod export;
 pub mod files;
 pub mod guide;
 pub mod lab;

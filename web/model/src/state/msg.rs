@@ -1,6 +1,7 @@
 //! Everything that can happen to the page. Views send messages, and [`State::update`](super::State::update) turns them into changes.
 
 use crate::state::{
+    export::ExportMsg,
     files::FilesMsg,
     guide::{cluster_story::ClusterStory, stories::StoryId},
     lab::{
@@ -143,6 +144,8 @@ pub enum Msg {
     // Keeping and sharing.
     /// Copy or save the lines that a panel shows.
     Keep(Keep),
+    /// Save pictures, or print them.
+    Export(ExportMsg),
     /// Copy a link to the current moment.
     Share,
     /// Copy the HTML that shows this moment in another page.

@@ -7,7 +7,7 @@ use super::{
         stories::{self, PreparedStory, StandIn},
         story_cursor::StoryCursor,
     },
-    lab::{Lab, pace::reading_ms},
+    lab::{Lab, pace::story_step_ms},
     msg::StoryMsg,
     ui::{Sight, level::Level},
 };
@@ -179,5 +179,5 @@ impl State {
 /// Returns when a step that opens now has been read, or `None` at the story's end.
 fn next_step_due(following: &StoryCursor, now_ms: f64) -> Option<f64> {
     let step = following.story.steps[..following.done].last();
-    following.has_more().then_some(now_ms + step.map_or(0.0, reading_ms))
+    following.has_more().then_some(now_ms + step.map_or(0.0, story_step_ms))
 }

@@ -117,6 +117,7 @@ impl State {
             Msg::AsTable if self.ui.level == Level::Cluster => self.ui.as_table ^= true,
             Msg::AsTable => self.ui.options.tables ^= true,
             Msg::Lanes(msg) => self.change_lanes(msg),
+            Msg::Export(msg) => self.change_export(msg),
             Msg::Theme(theme) => self.ui.theme = theme,
             Msg::Speak(language) => self.speak(language),
             Msg::Present if self.has_editor() && self.ui.presenting => {

@@ -8,7 +8,7 @@ pub mod handout;
 mod light;
 mod panel;
 mod pieces;
-mod quotes;
+pub(super) mod quotes;
 mod results;
 mod search;
 mod table;

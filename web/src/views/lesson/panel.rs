@@ -54,7 +54,7 @@ pub fn panel(words: Words, state: &State, on: &Callback<Msg>) -> Html {
     let waits = state.waits_for_reader();
     let is_presented = state.ui.presenting && !state.is_embedded;
     let has_request = reading.deck.is_some() && state.lab.current_step().kind.is_routine();
-    let request = if has_request { Quote::of_last_request(state.lab.timeline()) } else { None };
+    let request = if has_request { Quote::newest(state.lab.timeline(), None) } else { None };
     html! { <Panel {words} {reading} {term} {next} {waits} {is_presented} {request} {on} /> }
 }
 

@@ -27,13 +27,13 @@ pub fn quotes(words: Words, state: &State) -> Option<Html> {
     Some(html! { <div class="quotes">{ for cards }</div> })
 }
 
-pub(super) fn find(reading: &LessonSession, timeline: &Timeline) -> Vec<Quote> {
+pub fn find(reading: &LessonSession, timeline: &Timeline) -> Vec<Quote> {
     let wanted = reading.picture().quotes.iter();
     wanted.filter_map(|(speaker, part)| Quote::find(timeline, *speaker, part)).collect()
 }
 
 /// Says whose words they are.
-pub(super) fn source(words: Words, quote: &Quote) -> String {
+pub fn source(words: Words, quote: &Quote) -> String {
     match &quote.command {
         Some(command) => format!("{} $ {command}", quote.speaker),
         None => words.lesson.log_of(&quote.speaker.to_string()),

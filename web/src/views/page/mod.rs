@@ -14,6 +14,7 @@ mod pointed;
 mod rehearsal;
 mod rules;
 mod say;
+mod slide;
 pub(crate) mod slots;
 mod tour;
 mod twin;
@@ -23,7 +24,7 @@ use crate::{
     browser::embed,
     ui::splitter::Splitter,
     views::{
-        lesson,
+        export, lesson,
         page::{header::Header, more::MoreProps, slots::LevelParts, view::View},
         pictures::menus,
         timeline::{self, Transport},
@@ -100,6 +101,7 @@ fn notices(view: &View, on: &Callback<Msg>) -> Html {
             <div class="notices" aria-live="polite">
                 if let Some(is_fleeting) = view.outdated { { notices::outdated(view, is_fleeting) } }
                 if let Some(what) = &view.ui.notice { { notices::notice(view, what, on) } }
+                if let Some(percent) = view.ui.export_percent { { export::progress(view.words, percent, on) } }
                 if let Some(run) = view.offered { { notices::before(view, run, on) } }
                 if let Some(live) = &view.live { { notices::live(view, live.as_deref(), on) } } else { { notices::recorded(view, on) } }
                 if view.full { { notices::full(view, on) } }

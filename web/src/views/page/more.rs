@@ -6,14 +6,16 @@ use crate::{
     ui::{
         icon,
         menu::{Group, Item, Menu},
-        save, translatable,
+        translatable,
     },
+    views::export::export_items,
 };
 use engine::{base::Bytes, lab::script::study::Question, sim::check::Property};
 use model::{
     present::pictures::parts::label,
     state::{
         State,
+        export::ExportMsg,
         msg::Msg,
         ui::{
             Dialog, Theme,
@@ -33,6 +35,7 @@ pub struct MoreProps {
     is_presenting: bool,
     has_table: bool,
     is_table: bool,
+    can_export_steps: bool,
     rules_holding: usize,
     /// The keys that the rows can show, if the card doesn't offer them.
     keys: Vec<Bytes>,
@@ -52,6 +55,7 @@ impl MoreProps {
             is_presenting: ui.presenting,
             has_table: has_table(state),
             is_table: if ui.level == Level::Cluster { ui.as_table } else { ui.options.tables },
+            can_export_steps: state.can_export_steps(),
             rules_holding: Property::ALL.len() - view.broken.len(),
             keys: if has_keys { state.lab.composer.keys(state.lab.timeline()) } else { Vec::new() },
             options: ui.options.clone(),
@@ -118,20 +122,20 @@ fn looks(props: &MoreProps) -> Vec<Item> {
 }
 
 fn pictures(props: &MoreProps) -> Vec<Item> {
-    let file = match props.level {
-        _ if props.is_table => return Vec::new(),
-        Level::Tool(_) => return Vec::new(),
-        Level::Cluster => "cluster",
-        Level::Lanes => "lanes",
-        Level::Rows | Level::Terms | Level::Member => "rows",
-        Level::Part(part) => part.name(),
-    };
-    let item = |kind: &str, save: fn(&'static str, &'static str)| Item {
-        label: props.words.page.save_picture(kind),
-        on: Callback::from(move |()| save(".middle .scene", file)),
-        ..Item::default()
-    };
-    vec![item("SVG", save::as_svg), item("PNG", save::as_png)]
+    let MoreProps { words, on, .. } = props;
+    let mut items = Vec::new();
+    if !props.is_table && !matches!(props.level, Level::Tool(_)) {
+        for (kind, msg) in [("SVG", ExportMsg::Svg), ("PNG", ExportMsg::Png)] {
+            items.push(
+                Item::new(on, words.page.save_picture(kind), Msg::Export(msg))
+                    .named(kind.to_lowercase()),
+            );
+        }
+    }
+    if props.can_export_steps {
+        items.extend(export_items(*words, on));
+    }
+    items
 }
 
 fn keys(MoreProps { words, keys, options, on, .. }: &MoreProps) -> Vec<Item> {

@@ -11,7 +11,7 @@ use model::{
         msg::{LiveMsg, Msg},
         ui::{
             Dialog,
-            notice::{Notice, Noticed, Source, Torn},
+            notice::{ExportError, Notice, Noticed, Source, Torn},
         },
     },
     text::{Words, grouped},
@@ -155,6 +155,9 @@ fn noticed(words: Words, what: &Noticed) -> String {
         Noticed::Copied | Noticed::SharedFrame => page.copied.to_string(),
         Noticed::SavedSecrets => page.saved_secrets.to_string(),
         Noticed::CopyFailed => page.copy_failed.to_string(),
+        Noticed::NotExported(ExportError::TooLong) => words.export.too_long.to_string(),
+        Noticed::NotExported(ExportError::StepTooLong) => words.export.step_too_long.to_string(),
+        Noticed::NotExported(ExportError::Failed) => words.export.failed.to_string(),
         Noticed::Began => page.began.to_string(),
         Noticed::DemoHasFiles => words.deck.has_files.to_string(),
         Noticed::DemoTooLong => words.deck.too_long.to_string(),

@@ -64,22 +64,23 @@ pub(super) fn share(View { state, ui, claim, frame, .. }: &View) -> Share {
     }
 }
 
+/// Returns the claim in words. If two runs share the stage, the headline is about both, and yours comes second.
+pub(super) fn sentences(view: &View) -> Sentences {
+    let (text, yours) = (&view.words.headline, view.words.claim(&view.claim));
+    let Some(twin) = view.twin.as_ref().filter(|_| view.ui.level == Level::Cluster) else {
+        return yours;
+    };
+    let first = twin.difference.as_ref().map(|first| text.runs_differ(Span(first.at)));
+    Sentences { title: first.unwrap_or(text.two_runs.into()), reason: text.your_run(&yours.title) }
+}
+
 pub(super) fn headline(view: &View, level: &LevelParts, on: &Callback<Msg>) -> Html {
     if let Some(tour) = view.state.guide.tour() {
         return tour::bar(view.words, tour, on);
     }
     let text = &view.words.headline;
-    let Sentences { title, reason } = view.words.claim(&view.claim);
-    let links = way_on(view, &title, on);
-
-    // two runs share the stage, so the headline is about both, and yours comes second
-    let (title, reason) = match view.twin.as_ref().filter(|_| view.ui.level == Level::Cluster) {
-        Some(twin) => {
-            let first = twin.difference.as_ref().map(|first| text.runs_differ(Span(first.at)));
-            (first.unwrap_or(text.two_runs.into()), text.your_run(&title))
-        }
-        None => (title, reason),
-    };
+    let links = way_on(view, &view.words.claim(&view.claim).title, on);
+    let Sentences { title, reason } = sentences(view);
     // there's only time for the longer sentence at the outcome, or in a pause
     let lab = &view.state.lab;
     let is_passing = view.claim.step.is_some() && lab.playback.motion() != Motion::Usual;

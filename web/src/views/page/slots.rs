@@ -3,12 +3,15 @@
 use super::{
     composer,
     say::{self, Share},
+    slide,
     view::View,
 };
 use crate::{
     browser::measure,
     ui::outlet::OutletHandle,
     views::{
+        export::Slide,
+        figure::FigurePainter,
         pictures::{
             inside::closeup,
             lanes, menus,
@@ -25,10 +28,7 @@ use engine::{etcd::server::Request, lab::script::complete};
 use model::{
     present::{
         pictures::{
-            closeup::{
-                focus::Focus,
-                offers::{Offer, offers},
-            },
+            closeup::offers::{Offer, offers},
             parts::Disks,
         },
         requests::{List, Page, Requests},
@@ -234,6 +234,11 @@ impl Slots {
         self.picture.replace(self.members(view));
     }
 
+    /// Returns the picture on the stage with its headline.
+    pub fn slide(&self, view: &View, painter: FigurePainter) -> Slide {
+        slide::of_stage(view, self.pacer.borrow().subjects.clone(), painter)
+    }
+
     /// Has the picture mark what the headline names. A text that leads has its own marks.
     fn mark_subjects(&self, view: &View) {
         let is_told = !view.state.guide.has_text()
@@ -275,23 +280,12 @@ impl Slots {
     fn close_up(&self, part: Part, view: &View, parts: &mut LevelParts) {
         let View { words, state, .. } = *view;
         let State { lab, ui, guide, .. } = state;
-        let (timeline, choice) = (lab.timeline(), &ui.options.choice);
         let Some(member) = state.member().and_then(|id| view.frame.member(id)) else { return };
-        let Some(machine) = timeline.world().machine(member.id) else { return };
 
-        // a lesson chooses its own subject, until its reader acts
-        let is_directed = guide.reading().is_some_and(|it| !it.answers.has_acted);
-        let focus = &if is_directed { Focus::default() } else { Focus::new(lab) };
+        let focus = &closeup::focus(state);
         let (size, percent) = closeup::room(ui.stage.size());
-        let source = closeup::Source {
-            words,
-            theme: measure::theme(),
-            size,
-            timeline,
-            steps: lab.steps(),
-            machine,
-            choice,
-            focus,
+        let Some(source) = closeup::Source::new(words, measure::theme(), size, state, focus) else {
+            return;
         };
         let index = &mut self.read(lab).wal;
         let mut close_up = source.draw(part, index);
@@ -314,7 +308,7 @@ impl Slots {
         parts.about = close_up.more;
         parts.command = close_up.command;
         if !guide.has_text() {
-            parts.offers = offers(lab, machine, part, choice, index);
+            parts.offers = offers(lab, source.machine, part, source.choice, index);
         }
     }
 

@@ -29,6 +29,24 @@ pub struct Pacer {
     rolled_ms: Option<f64>,
 }
 
+/// Where a scene is shown.
+#[derive(Clone, Copy)]
+pub struct Screen {
+    pub real_ms: f64,
+    pub allows_motion: bool,
+}
+
+impl Screen {
+    pub const PAPER: Screen = Screen { real_ms: 0.0, allows_motion: false };
+
+    fn of_page() -> Screen {
+        Screen {
+            real_ms: dom::clock_ms(),
+            allows_motion: !dom::media("(prefers-reduced-motion: reduce)"),
+        }
+    }
+}
+
 /// What a player needs.
 #[derive(Clone)]
 pub struct Playing {
@@ -40,17 +58,21 @@ pub struct Playing {
 
 impl Playing {
     /// Returns a scene that moves while a lab's clock runs, and else snaps.
-    pub fn new(mut scene: Scene, lab: &Lab) -> Playing {
+    pub fn new(scene: Scene, lab: &Lab) -> Playing {
+        Playing::on(Screen::of_page(), scene, lab)
+    }
+
+    fn on(screen: Screen, mut scene: Scene, lab: &Lab) -> Playing {
         let is_playing = lab.playback.playing;
         // beyond real time, a message would arrive within one frame
         let is_too_fast = is_playing && (lab.playback.rate() > 1.0 || is_flood(lab.timeline()));
-        let can_move = !is_too_fast && !dom::media("(prefers-reduced-motion: reduce)");
+        let can_move = !is_too_fast && screen.allows_motion;
         let is_live = is_playing && can_move;
         if !is_live {
             scene.freeze();
         }
         let rate = if is_live { lab.playback.rate() } else { 0.0 };
-        let timing = Timing { now: lab.timeline().now(), real_ms: dom::clock_ms(), rate };
+        let timing = Timing { now: lab.timeline().now(), real_ms: screen.real_ms, rate };
         Playing {
             scene: Rc::new(scene),
             pace: if is_live { Pace::Live } else { Pace::Snap },
@@ -108,8 +130,13 @@ impl Place {
 
 impl Pacer {
     /// Takes the next scene. One that hasn't changed keeps its pace, so that a step plays to its end.
-    pub fn show(
+    pub fn show(&mut self, words: Words, scene: Scene, state: &State) -> Playing {
+        self.show_on(Screen::of_page(), words, scene, state)
+    }
+
+    pub fn show_on(
         &mut self,
+        screen: Screen,
         words: Words,
         mut scene: Scene,
         State { lab, ui, guide, .. }: &State,
@@ -133,7 +160,7 @@ impl Pacer {
             sight: ui.sight(),
             has_cards: scene.find(&ElementKind::Inner(Inner::Outline).shared()).is_some(),
         };
-        let mut playing = Playing::new(scene, lab);
+        let mut playing = Playing::on(screen, scene, lab);
         let Playing { timing, can_move, .. } = playing;
         if let Some((old, before)) = self.shown.take() {
             if before.sight.level != place.sight.level {

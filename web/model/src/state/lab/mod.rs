@@ -169,6 +169,11 @@ impl Lab {
         }
     }
 
+    /// Returns the moment at which the clock will stop, while an excerpt plays.
+    pub fn excerpt_end(&self) -> Option<MomentId> {
+        self.stepping.excerpt.as_ref().map(|excerpt| excerpt.end)
+    }
+
     /// Shows another timeline, paused, such as one from a link or file.
     pub fn put(&mut self, timeline: Timeline) {
         self.replace(timeline, false);

@@ -41,6 +41,10 @@ pub const LEAD_IN: Time = Time::from_ms(8);
 /// A step of a story rests for this long, and for each of its English words.
 const LOOK_MS: f64 = 1000.0;
 const WORD_MS: f64 = 180.0;
+/// A class reads this many characters of a caption in a second.
+const LETTERS_A_SECOND: f64 = 15.0;
+const CHINESE_A_SECOND: f64 = 7.0;
+const MIN_READING_MS: f64 = 2000.0;
 
 /// A stretch of virtual time that passes at one rate.
 #[derive(Clone, Copy, PartialEq, Debug)]
@@ -225,8 +229,14 @@ pub fn duration_ms(cues: &[Cue], end: Time) -> f64 {
 
 /// Returns how long a story that plays by itself rests on a step. Its clock is stopped there, and
 /// the longer sentence is shown too.
-pub fn reading_ms(step: &story::Step) -> f64 {
+pub fn story_step_ms(step: &story::Step) -> f64 {
     LOOK_MS + WORD_MS * step.headline.split(' ').chain(step.text.split(' ')).count() as f64
+}
+
+/// Returns how long a caption has to stay, counting the time in which its step plays.
+pub fn reading_ms(caption: &str) -> f64 {
+    let speed = |sign| if sign >= '\u{3000}' { CHINESE_A_SECOND } else { LETTERS_A_SECOND };
+    caption.chars().map(|sign| 1000.0 / speed(sign)).sum::<f64>().round().max(MIN_READING_MS)
 }
 
 fn millis(span: Time) -> f64 {

@@ -53,6 +53,8 @@ pub struct UiState {
     /// The ring is shown as tables. The other pictures have that in their options.
     pub as_table: bool,
     pub lanes: LanesState,
+    /// How much of a GIF or of the slides is drawn, while they're being made.
+    pub export_percent: Option<u8>,
     pub theme: Theme,
     pub presenting: bool,
     pub dialog: Option<Dialog>,

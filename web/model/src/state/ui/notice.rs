@@ -46,6 +46,7 @@ pub enum Noticed {
     /// Whether text could be copied to the clipboard.
     Copied,
     CopyFailed,
+    NotExported(ExportError),
     Loaded(Source),
     /// The engine was corrected after the run was recorded, so the run has a different result now.
     Drifted {
@@ -100,6 +101,15 @@ pub enum Source {
     File(String),
     /// The visitor's run from before a reload.
     Reload,
+}
+
+/// Why a picture or a GIF wasn't saved.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum ExportError {
+    TooLong,
+    StepTooLong,
+    /// The browser has refused to draw it.
+    Failed,
 }
 
 /// Why files can't be opened.

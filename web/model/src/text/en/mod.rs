@@ -7,6 +7,7 @@ mod clients;
 mod closeup;
 mod deck;
 mod disks;
+mod export;
 mod files;
 mod headline;
 mod help;
@@ -60,6 +61,7 @@ crate::groups! {
         lesson: lesson::LessonWords,
         print: print::PrintWords,
         disks: disks::DisksWords,
+        export: export::ExportWords,
         files: files::FilesWords,
         closeup: closeup::CloseUpWords,
         raft: raft::RaftWords,

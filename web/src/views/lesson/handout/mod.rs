@@ -41,7 +41,7 @@ impl Handout<'_> {
             if let Some(demo) = step.demo.as_ref().filter(|_| room > 0) {
                 let timeline = play::demo(lesson, demo);
                 room = room.saturating_sub(timeline.head());
-                let picture = markup(&figure::ring(words, &timeline, None), words.stage.title);
+                let picture = markup(&figure::ring(words, &timeline), words.stage.title);
                 html += &format!(
                     "<figure>{picture}<figcaption>{}</figcaption></figure>",
                     inline(&demo.caption)

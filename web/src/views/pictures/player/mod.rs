@@ -7,6 +7,7 @@
 mod animation;
 mod nodes;
 mod pointer;
+mod styles;
 mod tags;
 
 use crate::{browser::dom, ui::translatable};
@@ -20,7 +21,8 @@ use model::{
 use nodes::Nodes;
 use pointer::PointerInput;
 use std::{cell::RefCell, rc::Rc};
-pub use tags::{markup, symbol};
+pub use styles::PlainStyles;
+pub use tags::{markup, plain_markup, symbol};
 use yew::prelude::*;
 
 /// How the engine's time goes on from when the scene was read.
@@ -33,7 +35,7 @@ pub struct Timing {
 }
 
 impl Timing {
-    fn clock(self, real_ms: f64) -> Clock {
+    pub fn clock(self, real_ms: f64) -> Clock {
         let passed_us = (real_ms - self.real_ms) * self.rate * 1000.0;
         Clock { real_ms, virtual_us: (self.rate > 0.0).then_some(self.now.us() as f64 + passed_us) }
     }

@@ -1,10 +1,12 @@
-//! An element as SVG tags. The player puts them into the page, a symbol hands them to Yew, and a handout has them as text.
+//! An element as SVG tags. The player puts them into the page, a symbol hands them to Yew, and a handout or a slide has them as text.
 
+use super::styles::{PlainStyles, is_for_styles};
 use crate::{browser::dom, ui::prose::escape};
 use engine::base::MachineId;
 use model::{
     scene::{
-        Anchor, Caption, Control, Element, ElementKind, Id, Inner, Layer, Pose, Scene, Shape, Style,
+        Anchor, Caption, Clock, Control, Element, ElementKind, Id, Inner, Layer, Pose, Scene,
+        Shape, Style, Transition,
     },
     state::ui::level::MapPart,
 };
@@ -35,7 +37,7 @@ impl Tag {
     }
 
     /// Returns the element as text, around the markup of its children.
-    fn markup(&self, children: &str) -> String {
+    pub fn markup(&self, children: &str) -> String {
         let mut text = format!("<{}", self.name);
         for (name, value) in &self.attributes {
             text += &format!(" {name}=\"{}\"", escape(value));
@@ -142,22 +144,56 @@ pub(super) fn transform(Pose { x, y, tilt, .. }: Pose) -> String {
 /// Returns a scene as SVG text, for a figure on paper.
 pub fn markup(scene: &Scene, name: &str) -> String {
     let Scene { width, height, .. } = scene;
-    let mut elements: Vec<&Element> = scene.elements.iter().collect();
-    elements.sort_by_key(|element| depth(&element.id));
-    let groups = elements.into_iter().map(|element| {
-        let pose = Pose::of(element.rect);
-        let tags: String = contents(element, pose).iter().map(|tag| tag.markup("")).collect();
-        Tag::new("g")
-            .with("class", element.hue.class())
-            .with("font-size", element.type_size)
-            .with("transform", transform(pose))
-            .markup(&tags)
-    });
+    let groups = groups(&Transition::at_rest(scene), Clock::default(), |_, _| {});
     let svg = Tag::new("svg").with("class", "scene").with("role", "img").with("aria-label", name);
     svg.with("width", width)
         .with("height", height)
         .with("viewBox", format!("0 0 {width} {height}"))
-        .markup(&groups.collect::<String>())
+        .markup(&groups)
+}
+
+/// Returns one frame of a transition as SVG groups that need no styles. `view_class` is that of the view around the scene.
+pub fn plain_markup(
+    transition: &Transition,
+    clock: Clock,
+    view_class: &str,
+    styles: &mut PlainStyles,
+) -> String {
+    groups(transition, clock, |group, tags| {
+        for tag in tags {
+            styles.inline(view_class, group, tag);
+        }
+        group.attributes.retain(|(name, _)| !is_for_styles(name));
+    })
+}
+
+/// Returns what can be seen of each element at a time. `restyle` may change its group and the tags in that.
+fn groups(
+    transition: &Transition,
+    clock: Clock,
+    mut restyle: impl FnMut(&mut Tag, &mut [Tag]),
+) -> String {
+    let mut actors = Vec::from_iter(&transition.actors);
+    actors.sort_by_key(|actor| depth(&actor.element.id));
+
+    let mut text = String::new();
+    for actor in actors {
+        let (element, pose) = (actor.look(clock), actor.pose(clock));
+        if pose.opacity == 0.0 || element.style == Style::Reach {
+            continue;
+        }
+        let mut group = Tag::new("g")
+            .with("class", [element.hue.class(), &element.classes].join(" "))
+            .with_if(element.id.kind.is_tally(), "data-tally", "")
+            .with("font-size", element.type_size)
+            .with("transform", transform(pose))
+            .with_if(pose.opacity < 1.0, "opacity", &format!("{:.2}", pose.opacity));
+        let mut tags = Vec::from_iter(outline(element, pose));
+        tags.extend(element.captions.iter().map(|it| caption(element, it)));
+        restyle(&mut group, &mut tags);
+        text += &group.markup(&tags.iter().map(|tag| tag.markup("")).collect::<String>());
+    }
+    text
 }
 
 /// Draws elements that lie around the origin as a symbol beside a text.

@@ -38,7 +38,7 @@ use model::{
             steps::StepKind,
             survey::{foremost, recent_acts},
         },
-        ui::{level::Level, options::Choice},
+        ui::{Room, level::Level, options::Choice},
     },
     text::Words,
 };
@@ -67,6 +67,30 @@ impl Picture {
         frame: &Frame,
         disks: &mut Disks,
     ) -> Picture {
+        // beside a second run, the ring has only half of the stage
+        let room =
+            if state.ui.level == Level::Cluster { state.ui.ring_room() } else { state.ui.stage };
+        Picture::in_room(
+            words,
+            theme,
+            state,
+            frame,
+            disks,
+            room,
+            HandleBuilder::new(words, state, frame),
+        )
+    }
+
+    /// The same in any room. The ring stands in for a tool.
+    pub fn in_room(
+        words: Words,
+        theme: Theme,
+        state: &State,
+        frame: &Frame,
+        disks: &mut Disks,
+        room: Room,
+        handles: Option<HandleBuilder>,
+    ) -> Picture {
         let State { lab, ui, guide, .. } = state;
         let (timeline, world) = (lab.timeline(), lab.timeline().world());
         let key = ui.options.choice.key.clone().or(lab.composer.key.clone());
@@ -85,10 +109,8 @@ impl Picture {
             lab: Some(lab),
         };
 
-        // beside a second run, the ring has only half of the stage
-        let is_ring = ui.level == Level::Cluster;
-        let (room, min_width) =
-            if is_ring { (ui.ring_room(), 0) } else { (ui.stage, theme.px(MIN_WIDTH)) };
+        let is_ring = matches!(ui.level, Level::Cluster | Level::Tool(_));
+        let min_width = if is_ring { 0 } else { theme.px(MIN_WIDTH) };
         let stage = Rect::from_size((room.width as i32).max(min_width), room.height as i32);
         let subjects = match state.member() {
             Some(member) if guide.director().is_some() => subjects_of_lesson(world, member),
@@ -107,8 +129,7 @@ impl Picture {
             ..LayoutHints::new(theme, stage, world)
         };
 
-        let (disks, handles) =
-            (disks.of_record(lab.record_id), HandleBuilder::new(words, state, frame));
+        let disks = disks.of_record(lab.record_id);
         if is_ring {
             let selection = ui.member_menu.map_or(lab.selection, Selection::Member);
             let options = RingOptions { selection, ..RingOptions::default() };
@@ -230,7 +251,7 @@ fn opened(state: &State) -> Option<Opened<'_>> {
 
 /// Returns the cards that a lesson opens a member for, if it tells no story. For the logs it would
 /// show the rows, and it only sets up watchers or leases in order to talk about them.
-pub fn subjects_of_lesson(world: &World, member: MachineId) -> &'static [CardId] {
+fn subjects_of_lesson(world: &World, member: MachineId) -> &'static [CardId] {
     let Some(server) = world.machine(member).and_then(|machine| machine.server.as_ref()) else {
         return &[CardId::Database, CardId::Wal];
     };

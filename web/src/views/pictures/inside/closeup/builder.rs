@@ -86,7 +86,7 @@ impl<'a> CloseUpBuilder<'a> {
         main.take_bottom(self.theme.margin);
         let area = self.shape(
             Layer::Lines,
-            "expand",
+            super::EXPAND,
             small,
             Shape::Box(self.theme.card_radius),
             Style::Clear,

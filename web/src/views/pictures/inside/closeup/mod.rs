@@ -15,8 +15,9 @@ use model::{
         closeup::{focus::Focus, wal::SegmentView, wal_index::WalIndex},
         parts::short_names::ShortNames,
     },
-    scene::{Em, Id, Scene, Style, Text, Theme},
+    scene::{ElementKind, Em, Id, Scene, Style, Text, Theme},
     state::{
+        State,
         lab::steps::Steps,
         ui::{level::Part, options::Choice},
     },
@@ -29,6 +30,8 @@ pub use view::{Placement, room, stage};
 
 /// The least room in which every close-up is whole.
 pub const LEAST: (i32, i32) = (344, 336);
+/// The name of the button that leads to the small sheets.
+const EXPAND: &str = "expand";
 
 /// What a close-up is drawn from.
 #[derive(Clone, Copy)]
@@ -58,7 +61,45 @@ pub struct CloseUp {
     pub neighbours: Option<[Choice; 2]>,
 }
 
-impl Source<'_> {
+impl CloseUp {
+    /// Returns the scene without the button that leads to the small sheets.
+    pub fn without_controls(mut self) -> Scene {
+        self.scene.elements.retain(
+            |it| !matches!(&it.id.kind, ElementKind::Detail { name, .. } if name == EXPAND),
+        );
+        self.scene
+    }
+}
+
+/// Returns what a close-up is about. A lesson chooses its own subject, until its reader acts.
+pub fn focus(State { guide, lab, .. }: &State) -> Focus<'_> {
+    let is_directed = guide.reading().is_some_and(|it| !it.answers.has_acted);
+    if is_directed { Focus::default() } else { Focus::new(lab) }
+}
+
+impl<'a> Source<'a> {
+    /// Returns the source for the open member.
+    pub fn new(
+        words: Words,
+        theme: Theme,
+        size: (i32, i32),
+        state: &'a State,
+        focus: &'a Focus<'a>,
+    ) -> Option<Self> {
+        let (timeline, steps) = (state.lab.timeline(), state.lab.steps());
+        let machine = timeline.world().machine(state.member()?)?;
+        Some(Source {
+            words,
+            theme,
+            size,
+            timeline,
+            steps,
+            machine,
+            choice: &state.ui.options.choice,
+            focus,
+        })
+    }
+
     /// Draws a part. `index` remembers where the WAL's records begin.
     pub fn draw(&self, part: Part, index: &mut WalIndex) -> CloseUp {
         match (part, self.machine.server.as_ref()) {

@@ -1,0 +1,248 @@
+//! What leaves the page as a GIF or as slides: the open lesson or story, played again in a second [`State`] that no one sees.
+
+use super::{
+    State,
+    guide::{
+        Guide, Interrupted, StorySession, lesson_session::LessonSession, stories::can_copy,
+        story_cursor::StoryCursor,
+    },
+    msg::{LessonMsg, Msg, StoryMsg},
+    storage::device::{Device, Entry, NotStored, Shelf},
+    ui::notice::{ExportError, Noticed},
+};
+use engine::base::Text;
+use std::{ops::Range, rc::Rc};
+
+/// No step takes more presses of a remote, even with a story in it.
+const MAX_PRESSES: usize = 100;
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum ExportMsg {
+    /// Save the picture on the stage.
+    Svg,
+    Png,
+    GifOfStep,
+    GifOfAll,
+    /// Print a page for each step.
+    Print,
+    Cancel,
+    /// This many percent are done.
+    Progress(u8),
+    Finished(Result<(), ExportError>),
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum ExportScope {
+    OpenStep,
+    AllSteps,
+}
+
+impl State {
+    /// Returns the lesson that an export is made of, untouched and at its open step.
+    pub fn exported_step(&self) -> Option<LessonSession> {
+        self.guide.reading().map(|reading| reading.at(reading.step))
+    }
+
+    /// A detour has dropped the story's later steps, and a live or very long run can't be copied.
+    fn exported_story(&self) -> Option<&StorySession> {
+        self.guide.telling().filter(|telling| telling.detour.is_none() && can_copy(&self.lab))
+    }
+
+    pub fn can_export_steps(&self) -> bool {
+        self.exported_story().is_some() || self.exported_step().is_some()
+    }
+
+    pub(super) fn change_export(&mut self, msg: ExportMsg) {
+        match msg {
+            ExportMsg::Svg | ExportMsg::Png => {}
+            ExportMsg::GifOfStep | ExportMsg::GifOfAll | ExportMsg::Print => {
+                self.ui.notice.take_if(|it| matches!(it.what, Noticed::NotExported(_)));
+                self.ui.export_percent = self.can_export_steps().then_some(0);
+            }
+            // one more may have been on its way when the visitor cancelled
+            ExportMsg::Progress(percent) => {
+                self.ui.export_percent = self.ui.export_percent.and(Some(percent));
+            }
+            ExportMsg::Cancel | ExportMsg::Finished(Ok(())) => self.ui.export_percent = None,
+            ExportMsg::Finished(Err(error)) => {
+                self.ui.export_percent = None;
+                self.ui.warn(Noticed::NotExported(error));
+            }
+        }
+    }
+
+    /// Returns a state of its own, at the last picture of a step. Its bet is still open.
+    pub fn at_end_of_step(reading: LessonSession) -> State {
+        let mut state = State::off_screen();
+        state.open_step(reading, None);
+        state.skip_excerpt();
+        if let Guide::Lesson { reading, .. } = &mut state.guide {
+            reading.walk_to_end(&mut state.lab);
+        }
+        state
+    }
+
+    fn off_screen() -> State {
+        State::new(Rc::new(NoDevice), Entry::default(), "en")
+    }
+
+    fn skip_excerpt(&mut self) {
+        match self.lab.excerpt_end() {
+            Some(end) => self.lab.seek(end),
+            None => self.lab.pause(),
+        }
+        self.keep_up();
+    }
+}
+
+/// Goes through steps as a teacher with a remote would, by a clock of its own.
+pub struct Slideshow {
+    pub state: State,
+    pub now_ms: f64,
+    /// The steps that haven't been opened yet.
+    pub steps: Range<usize>,
+    /// `None` for a story.
+    lesson: Option<LessonSession>,
+    presses_left: usize,
+}
+
+impl Slideshow {
+    /// Copies the visitor's open story or lesson. A story waits at the step before the first one, which it moves on from.
+    pub fn new(visitor: &State, scope: ExportScope) -> Option<Slideshow> {
+        let mut state = State::off_screen();
+        state.ui.presenting = true;
+        let steps_of = |open: usize, count: usize| match scope {
+            ExportScope::OpenStep => open..open + 1,
+            ExportScope::AllSteps => 0..count,
+        };
+        let Some(StorySession { plot, following: open, .. }) = visitor.exported_story() else {
+            let lesson = visitor.exported_step()?;
+            let steps = steps_of(lesson.step, lesson.lesson.steps.len());
+            return Some(Slideshow {
+                state,
+                now_ms: 0.0,
+                steps,
+                lesson: Some(lesson),
+                presses_left: 0,
+            });
+        };
+
+        let steps = steps_of(open.done.saturating_sub(1), open.story.steps.len());
+        state.lab = state.lab.beside(visitor.lab.timeline().clone());
+        let mut following = StoryCursor::new(open.story.clone(), &state.lab);
+        following.level = open.level;
+        following.go(steps.start.saturating_sub(1), &mut state.lab);
+        state.ui.lead_to(following.sight());
+        let playhead = state.lab.playhead();
+        state.guide = Guide::Story(Box::new(StorySession {
+            plot: *plot,
+            following,
+            stand_in: None,
+            due_ms: None,
+            detour: None,
+            back: Interrupted { guide: Guide::Visitor, lab: None, playhead, sight: None },
+        }));
+        Some(Slideshow { state, now_ms: 0.0, steps, lesson: None, presses_left: 0 })
+    }
+
+    pub fn is_story(&self) -> bool {
+        self.lesson.is_none()
+    }
+
+    /// Returns false after the last step.
+    pub fn open_next_step(&mut self) -> bool {
+        let Some(step) = self.steps.next() else { return false };
+        if let Some(lesson) = &self.lesson {
+            self.state.open_step(lesson.at(step), None);
+            self.presses_left = MAX_PRESSES;
+        } else {
+            self.state.change_story(StoryMsg::Go(step));
+        }
+        self.advance(0.0);
+        true
+    }
+
+    /// Goes on within the step: through its story, to its bet's result, or to its solution. Returns false at its end.
+    pub fn continue_step(&mut self) -> bool {
+        let Some(msg) = self.state.remote(true) else { return false };
+        let stays = self.state.guide.reading().is_some_and(|reading| reading.can_walk(true))
+            || matches!(
+                msg,
+                Msg::Lesson(LessonMsg::See | LessonMsg::Solve)
+                    | Msg::Story(StoryMsg::Next)
+                    | Msg::InspectAt(_)
+            );
+        if !stays || self.presses_left == 0 {
+            return false;
+        }
+
+        self.presses_left -= 1;
+        self.state.update(msg, self.now_ms);
+        self.advance(0.0);
+        true
+    }
+
+    pub fn advance(&mut self, ms: f64) {
+        // the last step of a lesson would play forever
+        if self.state.is_playing() && self.state.lab.excerpt_end().is_none() {
+            self.state.lab.pause();
+        }
+        self.now_ms += ms;
+        self.state.advance(self.now_ms, || false);
+    }
+
+    /// Goes to the last picture of the open step.
+    pub fn finish_step(&mut self) {
+        const STRIDE_MS: f64 = 1000.0;
+        const MAX_STRIDES: usize = 1000;
+
+        // unlike a jump, playing leaves the marks of what has just happened in the picture
+        for _ in 0..MAX_STRIDES {
+            if self.state.is_playing() {
+                self.advance(STRIDE_MS);
+            } else if !self.continue_step() {
+                return;
+            }
+        }
+        self.state.skip_excerpt();
+    }
+}
+
+/// A browser that keeps nothing.
+struct NoDevice;
+
+impl Device for NoDevice {
+    fn get(&self, _: Shelf, _: &str) -> Option<String> {
+        None
+    }
+
+    fn set(&self, _: Shelf, _: &str, _: &str) -> Result<(), NotStored> {
+        Ok(())
+    }
+
+    fn remove(&self, _: Shelf, _: &str) {}
+
+    fn names(&self, _: Shelf) -> Vec<String> {
+        Vec::new()
+    }
+
+    fn push_entry(&self, _: Entry) {}
+
+    fn replace_entry(&self, _: Entry) {}
+
+    fn is_framed(&self) -> bool {
+        false
+    }
+
+    fn date(&self) -> f64 {
+        0.0
+    }
+
+    fn random(&self) -> u32 {
+        0
+    }
+
+    fn translate(&self, text: &Text) -> String {
+        text.to_string()
+    }
+}

@@ -1,0 +1,143 @@
+//! The words of a slide: its sentence above the picture, and commands with their answers below it.
+
+use crate::views::{lesson::quotes, story};
+use engine::lab::lesson::Piece;
+use model::{
+    present::{entry::short, quote::Quote},
+    scene::{
+        Anchor, Element, ElementKind, Font, Hue, Id, Layer, Rect, Scene, TYPE_SIZE, Text, Theme,
+        Tone,
+    },
+    state::{State, guide::lesson_session::LessonSession},
+    text::Words,
+};
+
+/// The largest type sizes, in the units of a scene.
+const TITLE_SIZE: i32 = 30;
+const DETAIL_SIZE: i32 = 17;
+const COMMAND_SIZE: i32 = 16;
+/// No slide has room for more characters in one text.
+const MAX_CHARACTERS: usize = 400;
+
+#[derive(Clone, Default, PartialEq, Eq, Debug)]
+pub struct SlideCaption {
+    pub title: String,
+    /// A smaller sentence below the title.
+    pub detail: String,
+}
+
+impl SlideCaption {
+    /// Takes two of the page's own sentences, in which backticks only mark keys and values.
+    pub fn from_sentences(title: &str, detail: &str) -> SlideCaption {
+        let [title, detail] = [title, detail].map(story::plain_sentence);
+        SlideCaption { title, detail }
+    }
+
+    /// Returns the caption of a lesson's step, or else of a story's step or the open member.
+    pub fn of_step(words: Words, state: &State) -> SlideCaption {
+        let (title, detail) = story::sentences(words, state).unwrap_or_default();
+        let of_story = SlideCaption::from_sentences(&title, &detail);
+        let Some(reading) = state.guide.reading() else { return of_story };
+
+        let story_title = reading.following.is_some().then_some(of_story.title);
+        let detail = question_or_task(reading).or(story_title).unwrap_or_default();
+        SlideCaption { title: reading.step().title.clone(), detail }
+    }
+
+    /// Writes the caption in the largest type that fits.
+    pub(super) fn draw(&self, scene: &mut Scene, theme: Theme, frame: Rect) {
+        let height =
+            |lines: &[(Theme, Text)]| lines.iter().map(|(it, _)| it.line_height).sum::<i32>();
+        let mut lines = Vec::new();
+        for title_size in (TYPE_SIZE..=TITLE_SIZE).rev() {
+            lines = self.lines(theme, title_size, frame.width());
+            if height(&lines) <= frame.height() {
+                break;
+            }
+        }
+
+        let mut block = frame.with_height(height(&lines).min(frame.height()));
+        for (theme, text) in lines {
+            if block.height() >= theme.line_height {
+                scene.add(theme.label(
+                    text_id(),
+                    &text,
+                    block.take_top(theme.line_height),
+                    Anchor::Start,
+                ));
+            }
+        }
+    }
+
+    fn lines(&self, theme: Theme, title_size: i32, width: i32) -> Vec<(Theme, Text)> {
+        let wrap = |text: &str, theme: Theme, font| {
+            let lines = theme.wrap_in(font, &short(text, MAX_CHARACTERS), width);
+            lines.into_iter().filter(|line| !line.is_empty())
+        };
+        let large = theme.with_type_size(title_size);
+        let small = theme.with_type_size(DETAIL_SIZE.min(title_size * 2 / 3));
+        let title =
+            wrap(&self.title, large, Font::BoldWord).map(|it| (large, Text::words(it).bold()));
+        let detail = wrap(&self.detail, small, Font::Word).map(|it| (small, Text::note(it)));
+        title.chain(detail).collect()
+    }
+}
+
+/// Returns a bet's question, with its answer once that has been seen, or else the task.
+fn question_or_task(reading: &LessonSession) -> Option<String> {
+    let step = reading.step();
+    let plain = |pieces: &[Piece]| pieces.iter().map(Piece::text).collect::<String>();
+    match &step.predict {
+        Some(bet) if reading.is_undecided() => Some(plain(&bet.question)),
+        Some(bet) if !reading.answers.is_solved => {
+            let answer = bet.choices.iter().find(|it| Some(&it.clause) == reading.proven())?;
+            Some(format!("{} → {}", plain(&bet.question), plain(&answer.text)))
+        }
+        Some(_) | None => step.goal.as_ref().map(|goal| plain(&goal.text)),
+    }
+}
+
+/// A command and its answer, or a member and a line of its log.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct FooterLine {
+    pub source: String,
+    pub answer: String,
+    is_error: bool,
+}
+
+impl FooterLine {
+    /// Returns what a lesson's step quotes, or else the command that the picture is about.
+    pub(super) fn all(words: Words, State { guide, lab, .. }: &State) -> Vec<FooterLine> {
+        let reading = guide.reading().filter(|it| it.is_at_rest(lab));
+        let quoted = reading.map(|it| quotes::find(it, lab.timeline())).unwrap_or_default();
+        let line = |source, quote: Quote| FooterLine {
+            source,
+            answer: quote.text,
+            is_error: quote.is_error,
+        };
+        if !quoted.is_empty() {
+            return quoted.into_iter().map(|it| line(quotes::source(words, &it), it)).collect();
+        }
+
+        let newest = Quote::newest(lab.timeline(), guide.followed());
+        Vec::from_iter(
+            newest.map(|it| line(format!("$ {}", it.command.as_deref().unwrap_or_default()), it)),
+        )
+    }
+
+    pub(super) fn element(&self, theme: Theme, frame: Rect) -> Element {
+        let theme = theme.with_type_size(COMMAND_SIZE);
+        let source = Text::literal(&self.source).bold().tone(Tone::Hue);
+        let tone = if self.is_error { Tone::Alarm } else { Tone::Ink };
+        let answered = (1..=self.answer.chars().count()).rev().map(|length| {
+            source.clone() + Text::note("→") + Text::literal(short(&self.answer, length)).tone(tone)
+        });
+        let text = theme.fit(answered.chain([source.clone()]), frame.width());
+        theme.label(text_id(), &text, frame, Anchor::Start).hue(Hue::You)
+    }
+}
+
+/// A slide's words never move, so they can share one identity.
+fn text_id() -> Id {
+    ElementKind::Detail { layer: Layer::Elements, name: "caption".into(), nth: 0 }.shared()
+}

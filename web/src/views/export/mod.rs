@@ -1,0 +1,37 @@
+//! Pictures that leave the page. A [`Slide`] is a scene with its caption, and becomes an SVG, a PNG or a printed page. A [`Film`]
+//! is a slide for each frame of a GIF.
+
+mod caption;
+mod film;
+mod slide;
+
+use crate::ui::{menu::Item, send};
+pub use caption::SlideCaption;
+pub use film::{Film, FilmFrame};
+use model::{
+    state::{export::ExportMsg, msg::Msg},
+    text::Words,
+};
+pub use slide::{SLIDE_PIXELS, Slide};
+use yew::prelude::*;
+
+/// Returns the lines of a menu that save the open lesson or story.
+pub(in crate::views) fn export_items(words: Words, on: &Callback<Msg>) -> Vec<Item> {
+    let text = &words.export;
+    vec![
+        Item::new(on, text.print, Msg::Export(ExportMsg::Print)).named("print"),
+        Item::new(on, text.gif_of_all, Msg::Export(ExportMsg::GifOfAll)).named("gif-of-all"),
+        Item::new(on, text.gif_of_step, Msg::Export(ExportMsg::GifOfStep)).named("gif-of-step"),
+    ]
+}
+
+pub(in crate::views) fn progress(words: Words, percent: u8, on: &Callback<Msg>) -> Html {
+    let text = &words.export;
+    html! {
+        <div class="notice exporting">
+            <span>{ text.drawing }</span>
+            <progress max="100" value={percent.to_string()} aria-label={text.drawing} aria-live="off" />
+            <button onclick={send(on, Msg::Export(ExportMsg::Cancel))}>{ text.cancel }</button>
+        </div>
+    }
+}

@@ -1,0 +1,159 @@
+//! One slide: a caption, a picture, and the client's command with its answer.
+
+use super::caption::{FooterLine, SlideCaption};
+use crate::{
+    ui::prose::escape,
+    views::{
+        figure::FigurePainter,
+        pictures::{
+            pace::{Pacer, Playing, Screen},
+            player::{PlainStyles, plain_markup},
+        },
+    },
+};
+use model::{
+    scene::{Clock, Element, ElementKind, Rect, Scene, Shape, Style, Theme, Transition},
+    state::{State, ui::level::Level},
+};
+
+pub const SLIDE_PIXELS: (u16, u16) = (1280, 720);
+
+/// The measures of a slide in the units of a scene. Its smallest type is then 17 pixels high.
+const WIDTH: i32 = 960;
+const HEIGHT: i32 = 540;
+const MARGIN: i32 = 21;
+const GAP: i32 = 6;
+const CAPTION_HEIGHT: i32 = 75;
+const FOOTER_LINE_HEIGHT: i32 = 24;
+const MAX_FOOTER_LINES: usize = 3;
+
+struct SlideLayout {
+    caption: Rect,
+    picture: Rect,
+    footer: Rect,
+}
+
+impl SlideLayout {
+    /// The frames don't depend on the words, so the picture keeps its place when those change.
+    fn new(state: &State) -> SlideLayout {
+        let pictures = state.guide.reading().into_iter().flat_map(|it| &it.notes.pictures[it.step]);
+        let quotes = pictures.map(|picture| picture.quotes.len()).max().unwrap_or_default();
+
+        let mut rest =
+            Rect::from_size(WIDTH, HEIGHT).shrink_x(MARGIN).with_height(HEIGHT - 2 * GAP);
+        let caption = rest.take_top(CAPTION_HEIGHT);
+        let footer =
+            rest.take_bottom(FOOTER_LINE_HEIGHT * quotes.clamp(1, MAX_FOOTER_LINES) as i32);
+        SlideLayout { caption, picture: rest.with_height(rest.height() - GAP), footer }
+    }
+}
+
+pub struct Slide {
+    pub caption: SlideCaption,
+    pub footer: Vec<FooterLine>,
+    /// The picture is this transition at the time of the clock.
+    pub transition: Transition,
+    pub clock: Clock,
+    scene_size: (i32, i32),
+    level: Level,
+    layout: SlideLayout,
+    theme: Theme,
+    language: &'static str,
+}
+
+impl Slide {
+    /// Returns the room that a slide has for its scene.
+    pub fn room(state: &State) -> (i32, i32) {
+        SlideLayout::new(state).picture.size()
+    }
+
+    /// Returns the scene of the open level. The ring stands in for a tool without one.
+    pub fn scene(painter: &mut FigurePainter, state: &State) -> Scene {
+        let size = Slide::room(state);
+        painter.scene(state, size).unwrap_or_else(|| painter.members(state, size))
+    }
+
+    /// Returns the slide of a lesson's or a story's open step, at rest.
+    pub fn of_step(painter: &mut FigurePainter, state: &State) -> Slide {
+        let scene = Slide::scene(painter, state);
+        let Playing { scene, .. } =
+            Pacer::default().show_on(Screen::PAPER, painter.words, scene, state);
+        Slide::new(painter, state, SlideCaption::of_step(painter.words, state), &scene)
+    }
+
+    pub fn new(
+        painter: &FigurePainter,
+        state: &State,
+        caption: SlideCaption,
+        scene: &Scene,
+    ) -> Slide {
+        Slide {
+            caption,
+            footer: FooterLine::all(painter.words, state),
+            transition: Transition::at_rest(scene),
+            clock: Clock::default(),
+            scene_size: (scene.width, scene.height),
+            level: state.ui.level,
+            layout: SlideLayout::new(state),
+            theme: painter.theme,
+            language: painter.words.code(),
+        }
+    }
+
+    /// Returns all that is around the picture.
+    pub fn surroundings(&self) -> Scene {
+        let Slide { theme, ref layout, .. } = *self;
+        let mut scene = Scene { width: WIDTH, height: HEIGHT, elements: Vec::new() };
+        let sheet = |rect, radius| {
+            Element::new(ElementKind::Sheet(0).shared(), rect, Shape::Box(radius), Style::Sheet)
+        };
+        scene.add(sheet(Rect::from_size(WIDTH, HEIGHT), 0).classes("slide-ground"));
+        // the other scenes bring their own sheets
+        if matches!(self.level, Level::Lanes | Level::Tool(_)) {
+            scene.add(sheet(layout.picture, theme.card_radius));
+        }
+
+        self.caption.draw(&mut scene, theme, layout.caption);
+        let mut footer = layout.footer;
+        for line in self.footer.iter().take(MAX_FOOTER_LINES) {
+            scene.add(line.element(theme, footer.take_top(FOOTER_LINE_HEIGHT)));
+        }
+        scene
+    }
+
+    /// Returns the slide as an SVG file that needs no styles.
+    pub fn svg(&self, styles: &mut PlainStyles) -> String {
+        let view_class = match self.level {
+            Level::Rows | Level::Terms | Level::Member => "rows-view",
+            Level::Part(_) => "part-picture",
+            Level::Cluster | Level::Lanes | Level::Tool(_) => "",
+        };
+        let around =
+            plain_markup(&Transition::at_rest(&self.surroundings()), self.clock, "", styles);
+        let picture = plain_markup(&self.transition, self.clock, view_class, styles);
+
+        // a scene that would scroll on the page shrinks here
+        let room = self.layout.picture;
+        let (width, height) = (f64::from(self.scene_size.0), f64::from(self.scene_size.1));
+        let scale =
+            (f64::from(room.width()) / width).min(f64::from(room.height()) / height).min(1.0);
+        let left = f64::from(room.left) + (f64::from(room.width()) - width * scale) / 2.0;
+        let top = f64::from(room.top) + (f64::from(room.height()) - height * scale) / 2.0;
+
+        let svg = format!(
+            "<svg xmlns=\"http://www.w3.org/2000/svg\" xml:lang=\"{}\" role=\"img\" width=\"{}\" height=\"{}\" \
+             viewBox=\"0 0 {WIDTH} {HEIGHT}\" text-rendering=\"geometricPrecision\"><title>{}</title>{around}\
+             <g transform=\"translate({left:.1} {top:.1}) scale({scale:.3})\">{picture}</g></svg>",
+            self.language,
+            SLIDE_PIXELS.0,
+            SLIDE_PIXELS.1,
+            escape(&self.caption.title),
+        );
+        svg.replace(is_forbidden_in_xml, "\u{fffd}")
+    }
+}
+
+/// With one such character, no program could open the file.
+fn is_forbidden_in_xml(sign: char) -> bool {
+    matches!(sign, '\u{fffe}' | '\u{ffff}') || sign < ' ' && !matches!(sign, '\t' | '\n' | '\r')
+}

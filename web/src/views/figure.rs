@@ -1,0 +1,99 @@
+//! The picture of any level without its controls, in any size: for a handout, a slide or a GIF.
+
+use crate::views::{
+    pictures::{inside::closeup, lanes, stage::Picture},
+    tools::beliefs,
+};
+use model::{
+    present::{
+        cluster,
+        pictures::{closeup::wal_index::WalIndex, lanes::LanesView, parts::Disks},
+        tools::{beliefs::Beliefs, programs::ProgramsView},
+    },
+    scene::{Scene, Theme},
+    state::{
+        State,
+        ui::{
+            Room,
+            level::{Level, Part, Tool},
+        },
+    },
+    text::Words,
+};
+
+/// Draws figures, and keeps what it has read of a recording for the next one.
+pub struct FigurePainter {
+    pub words: Words,
+    pub theme: Theme,
+    record_id: u32,
+    disks: Disks,
+    wal: WalIndex,
+    beliefs: Beliefs,
+}
+
+impl FigurePainter {
+    pub fn new(words: Words, theme: Theme) -> FigurePainter {
+        let (disks, wal, beliefs) = Default::default();
+        FigurePainter { words, theme, record_id: 0, disks, wal, beliefs }
+    }
+
+    /// Returns the scene of the open level, or `None` for a tool that has none.
+    pub fn scene(&mut self, state: &State, size: (i32, i32)) -> Option<Scene> {
+        let State { lab, ui, .. } = state;
+        let (words, theme, timeline) = (self.words, self.theme, lab.timeline());
+        self.forget_other_recording(state);
+
+        let mut time_axis = |recipe| {
+            beliefs::scene(
+                words,
+                &self.beliefs.read(timeline),
+                recipe,
+                state.program_version(),
+                size,
+            )
+        };
+        match ui.level {
+            Level::Cluster | Level::Rows | Level::Terms | Level::Member => {
+                Some(self.members(state, size))
+            }
+            Level::Lanes => {
+                let view = LanesView::new(lab, &ui.lanes);
+                Some(lanes::scene(words, theme, &view, &cluster::frame(timeline), size))
+            }
+            Level::Part(part) => Some(self.close_up(state, part, size)?.without_controls()),
+            Level::Tool(Tool::Programs) => {
+                time_axis(Some(ProgramsView::new(timeline.world(), &ui.options).recipe))
+            }
+            Level::Tool(Tool::Clients) => time_axis(None),
+            Level::Tool(_) => None,
+        }
+    }
+
+    /// Returns the rows or the cards if they're open, and otherwise the ring.
+    pub fn members(&mut self, state: &State, (width, height): (i32, i32)) -> Scene {
+        let (frame, room) =
+            (cluster::frame(state.lab.timeline()), Room::new(width as u32, height as u32));
+        Picture::in_room(self.words, self.theme, state, &frame, &mut self.disks, room, None).scene
+    }
+
+    pub fn close_up(
+        &mut self,
+        state: &State,
+        part: Part,
+        size: (i32, i32),
+    ) -> Option<closeup::CloseUp> {
+        self.forget_other_recording(state);
+        let focus = closeup::focus(state);
+        let source = closeup::Source::new(self.words, self.theme, size, state, &focus)?;
+        Some(source.draw(part, &mut self.wal))
+    }
+
+    fn forget_other_recording(&mut self, State { lab, .. }: &State) {
+        if self.record_id != lab.record_id {
+            *self = FigurePainter {
+                record_id: lab.record_id,
+                ..FigurePainter::new(self.words, self.theme)
+            };
+        }
+    }
+}

@@ -1,0 +1,81 @@
+//! What the page shows right now, as a slide.
+
+use super::{
+    say::{self, Share},
+    view::View,
+};
+use crate::views::{
+    export::{Slide, SlideCaption},
+    figure::FigurePainter,
+    pictures::{
+        pace::{Pacer, Playing, Screen},
+        ring::RingOptions,
+        stage::other_ring,
+    },
+};
+use model::{
+    present::{headline::Subject, pictures::parts::Disks},
+    scene::{Element, Point, Rect, Scene},
+    state::ui::level::Level,
+    text::headline::Sentences,
+};
+
+/// `subjects` is what the headline names.
+pub(super) fn of_stage(view: &View, subjects: Vec<Subject>, mut painter: FigurePainter) -> Slide {
+    let View { words, state, .. } = *view;
+    let caption = caption(view, &mut painter);
+    if let Some(scene) = two_rings(view, &mut painter) {
+        return Slide::new(&painter, state, caption, &scene);
+    }
+
+    let mut pacer = Pacer::default();
+    pacer.subjects = subjects;
+    let Playing { scene, .. } =
+        pacer.show_on(Screen::PAPER, words, Slide::scene(&mut painter, state), state);
+    Slide::new(&painter, state, caption, &scene)
+}
+
+fn caption(view: &View, painter: &mut FigurePainter) -> SlideCaption {
+    let View { words, state, ui, .. } = *view;
+    if state.guide.reading().is_some() && state.guide.detour().is_none() {
+        return SlideCaption::of_step(words, state);
+    }
+    if say::share(view) == Share::Whole {
+        let Sentences { title, reason } = say::sentences(view);
+        return SlideCaption::from_sentences(&title, &reason);
+    }
+    match ui.level.part().and_then(|part| painter.close_up(state, part, Slide::room(state))) {
+        Some(close_up) => SlideCaption { title: close_up.answer, detail: close_up.more },
+        None => SlideCaption::of_step(words, state),
+    }
+}
+
+/// Returns your ring beside the one that it's compared with, if there is one.
+fn two_rings(
+    View { words, state, ui, twin, .. }: &View,
+    painter: &mut FigurePainter,
+) -> Option<Scene> {
+    if ui.level != Level::Cluster {
+        return None;
+    }
+    let (twin, run) = twin.as_ref().zip(state.lab.session.twin.as_ref())?;
+    let (width, height) = Slide::room(state);
+    let half = Rect::from_size((width - painter.theme.margin) / 2, height);
+
+    let mut yours = painter.members(state, half.size());
+    let mut other = other_ring(
+        *words,
+        &run.timeline,
+        &twin.frame,
+        half,
+        RingOptions::default(),
+        &mut Disks::default(),
+    );
+    yours.freeze();
+    other.freeze();
+    let shift = Point { x: width - half.width(), y: 0 };
+    yours.elements.extend(
+        other.elements.into_iter().map(|it| Element { rect: it.rect.translate(shift), ..it }),
+    );
+    Some(Scene { width, ..yours })
+}

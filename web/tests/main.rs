@@ -8,6 +8,7 @@ mod render;
 pub mod support;
 
 mod closeups;
+mod export;
 mod handout;
 mod hands;
 mod headline;

@@ -6,7 +6,7 @@ use crate::{
     step::{cargo, cargo_test, root, run, run_lines, target_dir},
 };
 use anyhow::{Result, bail};
-use std::process::Command;
+use std::{path::PathBuf, process::Command};
 
 /// Runs both builds, then prints all figures together, one on each line.
 pub fn figures(words: &[String]) -> Result<()> {
@@ -46,11 +46,13 @@ fn page_figures() -> Result<Vec<String>> {
 }
 
 /// Records the README's pictures in a real browser.
-pub fn picture() -> Result<()> {
+pub fn picture(lesson: Option<PathBuf>) -> Result<()> {
+    let lesson = lesson.map(fs_err::canonicalize).transpose()?;
     setup::browsers::chromium()?;
     page::dist(&[])?;
     let mut record = cargo_test(&["--package=e2e", "--test=page", "--", "--ignored", "picture::"]);
-    run("record the page", &mut record)
+    record.envs(lesson.map(|path| ("PICTURE_LESSON", path)));
+    run("save the pictures", &mut record)
 }
 
 /// Runs a program and returns the figures that it prints.

@@ -88,8 +88,11 @@ enum Task {
     /// Play lessons and list what isn't true: `cargo xtask lesson check FILE…`
     #[command(subcommand)]
     Lesson(LessonTask),
-    /// Record the README's pictures from the page. Needs the typeface Inter
-    Picture,
+    /// Save the README's pictures from the page. Needs the typeface Inter
+    Picture {
+        /// A lesson file to make the GIF of, in place of the story of a put
+        lesson: Option<PathBuf>,
+    },
     /// Click and type at random in the page
     Monkey {
         #[arg(long, default_value_t = 20)]
@@ -167,7 +170,7 @@ fn run(task: Option<Task>) -> Result<()> {
         Task::Mutants(flags) => mutants::run(&flags),
         Task::Bench { words } => bench::figures(&words),
         Task::Lesson(LessonTask::Check { files }) => lessons::check(&files),
-        Task::Picture => bench::picture(),
+        Task::Picture { lesson } => bench::picture(lesson),
         Task::Monkey { minutes, seed } => test::monkey(minutes, seed),
         Task::Api => api::check(),
         Task::Scripts => scripts::check(),

@@ -220,6 +220,9 @@ fn in_browsers(report: &mut Report) -> Result<Command> {
     if report.tool("the page in WebKitGTK", browsers::webkit()).is_none() {
         tests.args(["--skip", "_in_webkitgtk"]);
     }
+    if report.tool("saved pictures in librsvg", browsers::librsvg()).is_none() {
+        tests.args(["--skip", "_in_librsvg"]);
+    }
     match report.tool("the page with a real etcd or etcdctl", etcd::three_five()) {
         Some([etcd, etcdctl]) => tests.env("ETCD_3_5", etcd).env("ETCDCTL_3_5", etcdctl),
         None => tests.args(["--skip", "whole::live::", "--skip", "files::a_real_etcd"]),

@@ -13,6 +13,7 @@ pub mod course;
 pub mod display;
 pub mod driver;
 pub mod engine;
+pub mod export;
 pub mod hand;
 pub mod keys;
 pub mod lab;

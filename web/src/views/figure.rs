@@ -43,15 +43,8 @@ impl FigurePainter {
         let (words, theme, timeline) = (self.words, self.theme, lab.timeline());
         self.forget_other_recording(state);
 
-        let mut time_axis = |recipe| {
-            beliefs::scene(
-                words,
-                &self.beliefs.read(timeline),
-                recipe,
-                state.program_version(),
-                size,
-            )
-        };
+        let mut time_axis =
+            |recipe| beliefs::scene(words, &self.beliefs.read(timeline), recipe, None, size);
         match ui.level {
             Level::Cluster | Level::Rows | Level::Terms | Level::Member => {
                 Some(self.members(state, size))

@@ -62,6 +62,14 @@ fn typefaces() -> Result<()> {
     Ok(())
 }
 
+/// Installs librsvg's program, which draws a saved picture without a browser.
+pub fn librsvg() -> Result<()> {
+    if succeeds(Command::new("rsvg-convert").arg("--version")) {
+        return Ok(());
+    }
+    apt::install("rsvg-convert", &["librsvg2-bin"])
+}
+
 /// Installs Firefox, and returns the geckodriver to call.
 pub fn firefox() -> Result<PathBuf> {
     if let Some(named) = env::var_os("GECKODRIVER") {

@@ -77,6 +77,7 @@ pub fn everything() -> Result<()> {
         browsers::chromium(),
         browsers::firefox().map(drop),
         browsers::webkit(),
+        browsers::librsvg(),
         etcd::debians().map(drop),
         etcd::three_five().map(drop),
         wasm_opt::command().map(drop),

@@ -159,7 +159,8 @@ async fn the_saved_picture_is_valid_xml_whatever_the_values_are() -> Answer {
     browser.until("window.made.length === 1").await?;
     let parts =
         "window.made[0].text().then(text => new DOMParser().parseFromString(text, 'image/svg+xml'))
-        .then(svg => ['parsererror', '[data-row]'].map(what => svg.querySelectorAll(what).length))";
+        .then(svg => [svg.querySelectorAll('parsererror').length,
+            new Set([...svg.querySelectorAll('text')].map(it => it.textContent).filter(it => /^n[1-5]$/.test(it))).size])";
     assert_eq!(browser.eval(parts).await?, json!([0, 5]));
     Ok(())
 }

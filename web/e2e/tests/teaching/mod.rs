@@ -3,6 +3,7 @@
 mod class;
 mod course;
 mod demo;
+mod export;
 mod first;
 mod hall;
 mod lessons;

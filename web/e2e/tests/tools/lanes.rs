@@ -100,7 +100,7 @@ async fn the_saved_file_is_a_standalone_svg() -> Answer {
     let file = browser.eval("window.made.text()").await?;
     let file = file.as_str().unwrap_or_default();
     assert!(file.contains("put &lt;b&gt;&amp; x") && file.contains("fsync"), "{file}");
-    assert!(!file.contains("href"), "{file}");
+    assert!(!file.contains("href") && !file.contains("var("), "{file}");
     browser.assert_quiet().await
 }
 

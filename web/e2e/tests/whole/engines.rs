@@ -1,4 +1,4 @@
-//! The page in Firefox and in WebKitGTK: the first screen, one story, and the same digests as natively.
+//! The page in Firefox and in WebKitGTK: the first screen, one story, a GIF, and the same digests as natively.
 
 use e2e::{Browser, Engine, Site, browser::Answer, hand::thing, lab, sight::HALL, story};
 use serde_json::Value;
@@ -69,7 +69,8 @@ async fn works_in(engine: Engine, name: &str) -> Answer {
     browser.open(&e2e::single_file()).await?;
     browser.until(lab::READY).await?;
     lab::run(&browser, "run until leader").await?;
-    browser.until(FIRST_SCREEN).await
+    browser.until(FIRST_SCREEN).await?;
+    e2e::export::check_gif_of_step(&browser).await
 }
 
 /// Runs the scripts whose digests `engine/tests/digests.rs` checks natively. The results must be the same.

@@ -1,10 +1,13 @@
 //! What a client has printed or a member has logged, as evidence below the picture of a lesson's step.
 
-use super::entry::short;
+use super::entry::{self, short};
 use crate::state::lab::survey::recent_acts;
 use engine::{
     base::MachineId,
-    etcd::{etcdctl::Printed, server::Request},
+    etcd::{
+        etcdctl::Printed,
+        server::{Request, Response},
+    },
     lab::{
         insight::journal::{
             Level, Setting,
@@ -43,16 +46,17 @@ impl Quote {
         let followed = recent_acts(timeline).find(|act| Some(act.moment) == followed);
         let act = followed.or_else(|| last_ended(timeline, newest.moment)).unwrap_or(newest);
 
-        let printed = output(timeline, act).map(|(_, printed)| printed);
-        let is_error = printed.is_some_and(|it| it.code != 0);
-        let text = printed.map(Printed::text).unwrap_or_default();
-        let mut lines = text.lines().filter(|line| !line.is_empty());
-        // an error comes after the client's own warnings
-        let lines = if is_error { Vec::from_iter(lines.next_back()) } else { lines.collect() };
+        let client = act.action.client().unwrap_or(TERMINAL);
+        let (text, is_error) = answer(timeline, act).unwrap_or_default();
+        // a request that doesn't block its terminal reads like any other command
+        let mut command = command(&act.action);
+        if let Some(rest) = command.strip_prefix(&format!("request c{client} ")) {
+            command = if client == TERMINAL { rest.into() } else { format!("c{client}: {rest}") };
+        }
         Some(Quote {
-            speaker: Peer::Client(act.action.client().unwrap_or(TERMINAL)),
-            command: Some(short(&command(&act.action), COMMAND_MAX)),
-            text: short(&lines.join(" "), TEXT_MAX),
+            speaker: Peer::Client(client),
+            command: Some(short(&command, COMMAND_MAX)),
+            text: short(&text, TEXT_MAX),
             is_error,
         })
     }
@@ -104,14 +108,46 @@ impl Quote {
 fn last_ended(timeline: &Timeline, since: MomentId) -> Option<&Act> {
     let moments =
         (since..=timeline.cursor()).rev().take(REACH).filter_map(|id| timeline.moment(id));
-    let ended = moments.flat_map(|moment| &moment.traces).find_map(|trace| {
-        let What::Client(trace::Client::CommandEnded { client, command, .. }) = trace.what else {
+    moments.flat_map(|moment| &moment.traces).find_map(|trace| {
+        let What::Client(
+            trace::Client::CommandEnded { client, command: id, .. }
+            | trace::Client::RequestEnded { client, request: id, .. },
+        ) = trace.what
+        else {
             return None;
         };
-        Some((client, command))
-    })?;
-    recent_acts(timeline)
-        .find(|act| timeline.moment(act.moment).and_then(|it| it.event.request()) == Some(ended))
+        recent_acts(timeline).find(|act| {
+            timeline.moment(act.moment).and_then(|it| it.event.request()) == Some((client, id))
+        })
+    })
+}
+
+/// Returns a command's answer so far in one line, and true if it's an error.
+fn answer(timeline: &Timeline, act: &Act) -> Option<(String, bool)> {
+    if !matches!(act.action, Action::Request { .. }) {
+        let (_, printed) = output(timeline, act)?;
+        let (text, is_error) = (printed.text(), printed.code != 0);
+        let lines: Vec<&str> = text.lines().filter(|line| !line.is_empty()).collect();
+        // an error comes after the client's own warnings
+        return Some((
+            if is_error { lines.last()?.to_string() } else { lines.join(" ") },
+            is_error,
+        ));
+    }
+
+    // such a request has no etcdctl that would print its answer
+    let (client, id) = timeline.moment(act.moment)?.event.request()?;
+    let outcome = timeline.outcome(client, id)?;
+    let text = match outcome {
+        Ok(Response::Range(found)) => {
+            let words = found.kvs.iter().take(TEXT_MAX).flat_map(|kv| [&kv.key, &kv.value]);
+            words.map(|it| entry::text(it, TEXT_MAX)).collect::<Vec<_>>().join(" ")
+        }
+        Ok(Response::Txn(txn)) => if txn.succeeded { "SUCCESS" } else { "FAILURE" }.into(),
+        Ok(_) => "OK".into(),
+        Err(error) => format!("Error: {error}"),
+    };
+    Some((text, outcome.is_err()))
 }
 
 /// Returns a command in one line. Of a transaction, that's its comparisons and what it does if they hold.

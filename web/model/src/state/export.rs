@@ -10,7 +10,7 @@ use super::{
     storage::device::{Device, Entry, NotStored, Shelf},
     ui::notice::{ExportError, Noticed},
 };
-use engine::base::Text;
+use engine::{base::Text, etcd::etcdctl::example::Side};
 use std::{ops::Range, rc::Rc};
 
 /// No step takes more presses of a remote, even with a story in it.
@@ -83,7 +83,10 @@ impl State {
     }
 
     fn off_screen() -> State {
-        State::new(Rc::new(NoDevice), Entry::default(), "en")
+        let mut state = State::new(Rc::new(NoDevice), Entry::default(), "en");
+        // otherwise it would go on to open its empty address
+        state.stop_arrival();
+        state
     }
 
     fn skip_excerpt(&mut self) {
@@ -164,13 +167,13 @@ impl Slideshow {
 
     /// Goes on within the step: through its story, to its bet's result, or to its solution. Returns false at its end.
     pub fn continue_step(&mut self) -> bool {
+        // a slide has both versions of a program, so there's none to turn to
+        self.state.ui.options.version = Some(Side::B);
         let Some(msg) = self.state.remote(true) else { return false };
         let stays = self.state.guide.reading().is_some_and(|reading| reading.can_walk(true))
             || matches!(
                 msg,
-                Msg::Lesson(LessonMsg::See | LessonMsg::Solve)
-                    | Msg::Story(StoryMsg::Next)
-                    | Msg::InspectAt(_)
+                Msg::Lesson(LessonMsg::See | LessonMsg::Solve) | Msg::Story(StoryMsg::Next)
             );
         if !stays || self.presses_left == 0 {
             return false;

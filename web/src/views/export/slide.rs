@@ -64,7 +64,9 @@ pub struct Slide {
 impl Slide {
     /// Returns the room that a slide has for its scene.
     pub fn room(state: &State) -> (i32, i32) {
-        SlideLayout::new(state).picture.size()
+        // a time axis has no margins of its own
+        let margin = if matches!(state.ui.level, Level::Tool(_)) { MARGIN } else { 0 };
+        SlideLayout::new(state).picture.shrink_x(margin).size()
     }
 
     /// Returns the scene of the open level. The ring stands in for a tool without one.

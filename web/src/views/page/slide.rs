@@ -45,7 +45,8 @@ fn caption(view: &View, painter: &mut FigurePainter) -> SlideCaption {
         return SlideCaption::from_sentences(&title, &reason);
     }
     match ui.level.part().and_then(|part| painter.close_up(state, part, Slide::room(state))) {
-        Some(close_up) => SlideCaption { title: close_up.answer, detail: close_up.more },
+        // its second sentence may ask you to drag something
+        Some(close_up) => SlideCaption { title: close_up.answer, detail: String::new() },
         None => SlideCaption::of_step(words, state),
     }
 }

@@ -86,7 +86,7 @@ impl<'a> CloseUpBuilder<'a> {
         main.take_bottom(self.theme.margin);
         let area = self.shape(
             Layer::Lines,
-            super::EXPAND,
+            "expand",
             small,
             Shape::Box(self.theme.card_radius),
             Style::Clear,
@@ -126,7 +126,7 @@ impl<'a> CloseUpBuilder<'a> {
             anchor,
         );
         let button =
-            self.theme.tile(self.id(Layer::Elements, "toggle"), &[text], Style::Clear, rect);
+            self.theme.tile(self.id(Layer::Elements, super::LINK), &[text], Style::Clear, rect);
         self.choice(button.hue(Hue::You), name, to);
         rect
     }

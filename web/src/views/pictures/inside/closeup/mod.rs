@@ -30,8 +30,8 @@ pub use view::{Placement, room, stage};
 
 /// The least room in which every close-up is whole.
 pub const LEAST: (i32, i32) = (344, 336);
-/// The name of the button that leads to the small sheets.
-const EXPAND: &str = "expand";
+/// The name of the link to the small sheets, and back.
+const LINK: &str = "toggle";
 
 /// What a close-up is drawn from.
 #[derive(Clone, Copy)]
@@ -62,11 +62,17 @@ pub struct CloseUp {
 }
 
 impl CloseUp {
-    /// Returns the scene without the button that leads to the small sheets.
+    /// Returns the scene without its link, and without the arrows on its handle.
     pub fn without_controls(mut self) -> Scene {
-        self.scene.elements.retain(
-            |it| !matches!(&it.id.kind, ElementKind::Detail { name, .. } if name == EXPAND),
-        );
+        self.scene
+            .elements
+            .retain(|it| !matches!(&it.id.kind, ElementKind::Detail { name, .. } if name == LINK));
+        for caption in self.scene.elements.iter_mut().flat_map(|it| &mut it.captions) {
+            if let Some(name) = caption.text.strip_prefix('‹').and_then(|it| it.strip_suffix('›'))
+            {
+                caption.text = name.trim().into();
+            }
+        }
         self.scene
     }
 }

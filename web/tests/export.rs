@@ -1,0 +1,110 @@
+//! Slides and the frames of a GIF, before a browser paints them.
+
+use crate::support::tab::{EXAM, Tab};
+use model::{
+    scene::{Element, Rect, Theme},
+    state::{
+        export::{ExportScope, Slideshow},
+        guide::{cluster_story::ClusterStory, stories::GROUPS},
+        lab::pace::reading_ms,
+        msg::{LessonMsg, Msg, StoryMsg},
+    },
+    text::Words,
+};
+use web::views::{
+    export::{Film, FilmFrame, Slide, SlideCaption},
+    figure::FigurePainter,
+};
+
+fn painter() -> FigurePainter {
+    FigurePainter::new(Words::EN, Theme::estimated())
+}
+
+fn film(tab: &Tab, scope: ExportScope) -> Film {
+    Film::new(Slideshow::new(&tab.state, scope).expect("something to export"), painter())
+}
+
+/// Returns the length that the page checks before it draws a GIF.
+fn length_ms(mut film: Film) -> f64 {
+    while film.skip_frame() && film.elapsed_ms() <= Film::MAX_MS {}
+    film.elapsed_ms()
+}
+
+/// Returns the titles of a film, and checks that there's time to read each.
+fn titles(frames: &[FilmFrame]) -> Vec<&str> {
+    let steps = frames.chunk_by(|a, b| a.slide.caption.title == b.slide.caption.title);
+    let titles = steps.map(|frames| {
+        let title = frames[0].slide.caption.title.as_str();
+        assert!(
+            frames.iter().map(|it| it.duration_ms).sum::<f64>() >= reading_ms(title),
+            "{title}"
+        );
+        title
+    });
+    titles.collect()
+}
+
+#[test]
+fn chinese_takes_longer_to_read_and_nothing_less_than_two_seconds() {
+    assert_eq!(["OK", &"a".repeat(60), &"字".repeat(21)].map(reading_ms), [2000.0, 4000.0, 3000.0]);
+}
+
+#[test]
+fn every_story_fits_into_one_gif() {
+    let of_members = GROUPS.iter().flat_map(|group| group.iter().copied().map(StoryMsg::Begin));
+    for begin in of_members.chain(ClusterStory::ALL.map(StoryMsg::BeginInRows)) {
+        let mut tab = Tab::led();
+        tab.send(Msg::Story(begin));
+        let length_ms = length_ms(film(&tab, ExportScope::AllSteps));
+        assert!(length_ms <= Film::MAX_MS, "{begin:?}");
+    }
+}
+
+#[test]
+fn a_storys_film_has_the_pages_headlines_and_the_clients_answer() {
+    for address in ["story=put.n1.1", "story=partition.1"] {
+        let mut tab = Tab::open(address);
+        let frames = Vec::from_iter(film(&tab, ExportScope::AllSteps).take(2000));
+        for title in titles(&frames) {
+            assert_eq!(title, SlideCaption::of_step(Words::EN, &tab.state).title);
+            tab.send(Msg::Story(StoryMsg::Next));
+        }
+        assert!(tab.state.guide.following().is_some_and(|it| !it.has_more()));
+
+        let lines = frames.iter().flat_map(|frame| &frame.slide.footer);
+        let puts = lines.filter(|line| line.source.starts_with("$ put pet owl"));
+        let mut answers = Vec::from_iter(puts.map(|line| line.answer.as_str()));
+        answers.dedup();
+        assert_eq!(answers, ["", "OK"], "{address}");
+    }
+}
+
+#[test]
+fn a_lessons_film_plays_its_bet_and_ends() {
+    let mut tab = Tab::open("");
+    tab.lesson(LessonMsg::Own("exam.md".into(), format!("{EXAM}\n## The end\nTry it.\n")));
+    let frames = Vec::from_iter(film(&tab, ExportScope::AllSteps).take(2000));
+    let steps = &tab.state.guide.reading().expect("a lesson").lesson.steps;
+    assert_eq!(titles(&frames), Vec::from_iter(steps.iter().map(|step| &step.title)));
+    assert!(frames.iter().any(|frame| frame.slide.clock.virtual_us.is_some()));
+
+    let drawn_ms: f64 = frames.iter().map(|frame| frame.duration_ms).sum();
+    assert!((length_ms(film(&tab, ExportScope::AllSteps)) - drawn_ms).abs() < 2000.0);
+    assert_eq!(titles(&Vec::from_iter(film(&tab, ExportScope::OpenStep))), [&steps[0].title]);
+}
+
+#[test]
+fn a_long_caption_is_whole_and_stays_above_the_picture() {
+    let mut slide = Slide::of_step(&mut painter(), &Tab::led().state);
+    slide.footer.clear();
+    for title in ["word ".repeat(40), "W".repeat(200), "领导者，".repeat(50)] {
+        slide.caption = SlideCaption { title: title.clone(), detail: String::new() };
+        let scene = slide.surroundings();
+        let written: String = scene.elements.iter().flat_map(Element::texts).collect();
+        assert_eq!(written.replace(' ', ""), title.replace(' ', ""));
+        let top = Rect::from_size(scene.width, scene.height / 6);
+        assert!(
+            scene.elements.iter().flat_map(Element::text_places).all(|it| top.contains_rect(it))
+        );
+    }
+}

@@ -1,9 +1,6 @@
 //! Playing the steps of a lesson: the open one, or all of them in a loop if the address says `autoplay`.
 
-use super::{State, guide::clip::Clip};
-
-/// How long a step's last picture stays.
-const REST_MS: f64 = 2500.0;
+use super::{State, guide::clip::Clip, lab::pace::reading_ms};
 
 #[derive(Clone, Copy, Default)]
 pub(super) struct Autoplay {
@@ -57,7 +54,8 @@ impl State {
         let reading = self.guide.reading()?;
         let due = &mut self.autoplay.as_mut()?.due;
         due.take_if(|(record_id, _)| *record_id != self.lab.record_id);
-        let (_, due_ms) = *due.get_or_insert((self.lab.record_id, now_ms + REST_MS));
+        let (_, due_ms) =
+            *due.get_or_insert((self.lab.record_id, now_ms + reading_ms(&reading.step().title)));
         if due_ms <= now_ms {
             self.open_step(reading.at((reading.step + 1) % reading.lesson.steps.len()), None);
         }

@@ -7,6 +7,7 @@ use crate::{
         menu::{Group, Item, Menu},
         send, translatable,
     },
+    views::export::export_items,
 };
 use engine::base::MachineId;
 use model::{
@@ -52,7 +53,7 @@ fn Editor(props: &EditorProps) -> Html {
     let text = &words.deck;
     let unfolded = use_state(BTreeSet::<usize>::new);
     use_effect_with(*open, |_| {
-        if let Some(card) = dom::find(".slides .open") {
+        if let Some(card) = dom::find(".slide-list .open") {
             dom::reveal(&card);
         }
     });
@@ -84,7 +85,7 @@ fn Editor(props: &EditorProps) -> Html {
                 </header>
                 { field(Field::Title, &deck.title, props) }
                 <p class="ticks">{ text.ticks }</p>
-                <ol class="slides" tabindex="-1">{ for rows }</ol>
+                <ol class="slide-list" tabindex="-1">{ for rows }</ol>
             </div>
             <nav class="turn">
                 <button class="present primary" onclick={send(on, Msg::Deck(DeckMsg::Present))}>{ text.present }</button>
@@ -104,7 +105,7 @@ fn row(props: &EditorProps, group: RangeInclusive<usize>, fold: Option<Html>) ->
     let click = if slide.is_shown { Msg::Deck(DeckMsg::Open(at)) } else { toggle.clone() };
     let onclick = on.reform(move |_| {
         if click == Msg::Deck(DeckMsg::Open(at)) {
-            focus::request(".slides .open textarea", focus::When::Always);
+            focus::request(".slide-list .open textarea", focus::When::Always);
         }
         click.clone()
     });
@@ -207,7 +208,7 @@ fn field(field: Field, value: &str, EditorProps { words, on, .. }: &EditorProps)
     let onkeydown = move |event: KeyboardEvent| {
         if event.key() == "Escape" || event.key() == "Enter" && is_one_line {
             event.prevent_default();
-            focus::move_to(".slides");
+            focus::move_to(".slide-list");
         }
     };
     html! {
@@ -226,6 +227,7 @@ fn share_menu(words: Words, on: &Callback<Msg>) -> Html {
             Item::new(on, words.page.embed, Msg::Embed),
             Item::new(on, text.embed_playing, Msg::EmbedPlaying),
         ]),
+        Group::new(export_items(words, on)),
         Group::new(vec![Item::new(on, text.save, Msg::SaveDemo)]),
     ];
     let face = html! { <>{ text.share }{ icon::chevron() }</> };

@@ -53,7 +53,8 @@ pub fn panel(words: Words, state: &State, on: &Callback<Msg>) -> Html {
     let next = state.library.after(&reading.lesson.name).map(|lesson| lesson.title.clone());
     let waits = state.waits_for_reader();
     let is_presented = state.ui.presenting && !state.is_embedded;
-    let has_request = reading.deck.is_some() && state.lab.current_step().kind.is_routine();
+    let kind = &state.lab.current_step().kind;
+    let has_request = reading.deck.is_some() && (kind.is_routine() || kind.is_loss());
     let request = if has_request { Quote::newest(state.lab.timeline(), None) } else { None };
     html! { <Panel {words} {reading} {term} {next} {waits} {is_presented} {request} {on} /> }
 }

@@ -177,7 +177,7 @@ impl Slots {
         let suggestion = view.state.suggestion(advised.clone());
         let quoted = if is_story { story::command(view.state) } else { None };
 
-        let is_guided = is_story || guide.reading().is_some_and(|it| !it.answers.has_acted);
+        let is_guided = is_story || guide.director().is_some_and(|it| !it.answers.has_acted);
         let composer = is_composing.then(|| composer::composer(view, &self.on));
         let keeps_answers = is_composing
             && matches!(guide, Guide::Visitor)

@@ -79,7 +79,7 @@ impl CloseUp {
 
 /// Returns what a close-up is about. A lesson chooses its own subject, until its reader acts.
 pub fn focus(State { guide, lab, .. }: &State) -> Focus<'_> {
-    let is_directed = guide.reading().is_some_and(|it| !it.answers.has_acted);
+    let is_directed = guide.director().is_some_and(|it| !it.answers.has_acted);
     if is_directed { Focus::default() } else { Focus::new(lab) }
 }
 

@@ -80,6 +80,20 @@ fn a_storys_film_has_the_pages_headlines_and_the_clients_answer() {
 }
 
 #[test]
+fn an_answer_never_shows_before_its_majority() {
+    let frames = film(&Tab::open("story=partition.9"), ExportScope::OpenStep);
+    let mut seen = Vec::from_iter(frames.map(|FilmFrame { slide, .. }| {
+        let looks = slide.transition.actors.iter().map(|actor| actor.look(slide.clock));
+        let texts =
+            looks.flat_map(|it| it.texts()).chain(slide.footer.iter().map(|it| it.answer.as_str()));
+        let texts: String = texts.collect();
+        (texts.contains("needs"), texts.contains("OK"))
+    }));
+    seen.dedup();
+    assert_eq!(seen, [(true, false), (false, false), (false, true)]);
+}
+
+#[test]
 fn a_lessons_film_plays_its_bet_and_ends() {
     let mut tab = Tab::open("");
     tab.lesson(LessonMsg::Own("exam.md".into(), format!("{EXAM}\n## The end\nTry it.\n")));

@@ -33,6 +33,26 @@ pub fn decode(text: &Value) -> Vec<u8> {
     STANDARD.decode(text.as_str().expect("a string")).expect("base64")
 }
 
+/// Returns the mean of each channel in each of 32×18 squares of a PNG. Two programs never agree on single pixels.
+pub async fn mean_colours(browser: &Browser, png: &[u8]) -> Answer<Vec<u8>> {
+    let means = "async base64 => {
+        const image = Object.assign(new Image(), { src: 'data:image/png;base64,' + base64 });
+        await image.decode();
+        const [width, height, side] = [1280, 720, 40];
+        const context = new OffscreenCanvas(width, height).getContext('2d');
+        context.drawImage(image, 0, 0, width, height);
+        const sums = Array(width * height * 4 / side ** 2).fill(0);
+        context.getImageData(0, 0, width, height).data.forEach((byte, at) => {
+            const [column, row] = [Math.floor(at / 4 % width / side), Math.floor(at / 4 / width / side)];
+            sums[(row * width / side + column) * 4 + at % 4] += byte;
+        });
+        return sums.map(sum => Math.round(sum / side ** 2));
+    }";
+    Ok(serde_json::from_value(
+        browser.eval(&format!("({means})('{}')", STANDARD.encode(png))).await?,
+    )?)
+}
+
 /// Opens a teacher's own lesson, as if its file were dropped on the page.
 pub async fn drop_lesson(browser: &Browser, text: &str) -> Answer {
     let drop = format!(

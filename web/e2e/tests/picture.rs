@@ -1,7 +1,7 @@
 //! Saves the README's pictures through the page's own menu: `cargo xtask picture`.
 
 use e2e::{
-    Browser, Site,
+    Browser, Site, Viewport,
     browser::Answer,
     export::{drop_lesson, save},
     lab::lead,
@@ -11,6 +11,7 @@ use std::{env, fs};
 /// Opens the page on a cluster with a leader.
 async fn studio() -> Answer<(Site, Browser)> {
     let (site, browser) = (Site::start(), Browser::start().await?);
+    browser.viewport(Viewport { width: 1280, height: 720, mobile: false }).await?;
     lead(&browser, &site, 3, 7).await?;
 
     let has_inter = "new FontFace('probe', 'local(Inter), local(\"Inter Regular\")').load().then(() => true, () => false)";

@@ -3,16 +3,18 @@
 use e2e::{
     Browser, Scheme, Viewport,
     browser::Answer,
-    export::{check_gif_of_step, decode, drop_lesson, gif_frames, has_caption, save},
+    export::{check_gif_of_step, decode, drop_lesson, gif_frames, has_caption, mean_colours, save},
     lab::{self, led, run},
     level::tap,
     scratch::Scratch,
     visitor::arrive,
 };
 use serde_json::{Value, json};
-use std::{fs, io::Cursor, process::Command};
+use std::{fs, process::Command};
 
 const CAPTION: &str = "</text><script>`a` & \"b\" 领导者";
+/// The most that two drawings of one picture may differ in a mean colour, out of 255.
+const MAX_DIFFERENCE: u8 = 32;
 
 fn lesson() -> String {
     format!(
@@ -122,39 +124,12 @@ async fn each_view_looks_the_same_in_librsvg() -> Answer {
         }
 
         fs::write(&path, svg)?;
-        let theirs = block_colours(
-            &Command::new("rsvg-convert").arg("--zoom=2").arg(&path).output()?.stdout,
-        );
-        let ours = block_colours(&save(&browser, "png").await?);
+        let theirs =
+            mean_colours(&browser, &Command::new("rsvg-convert").arg(&path).output()?.stdout)
+                .await?;
+        let ours = mean_colours(&browser, &save(&browser, "png").await?).await?;
         let worst = ours.iter().zip(theirs).map(|(ours, theirs)| ours.abs_diff(theirs)).max();
         assert!(worst < Some(MAX_DIFFERENCE), "#{address} differs by {worst:?}");
     }
     browser.assert_quiet().await
-}
-
-/// Two programs never agree on the edges of letters, so the pictures are compared in squares of this many pixels a side.
-const BLOCK: usize = 80;
-/// The most that a channel may differ in one of them, out of 255.
-const MAX_DIFFERENCE: usize = 32;
-
-/// Returns the mean red, green and blue of each square in a saved PNG.
-fn block_colours(file: &[u8]) -> Vec<usize> {
-    const WIDTH: usize = 2560;
-    const HEIGHT: usize = 1440;
-    const STRIDE: usize = 2;
-    let mut reader = png::Decoder::new(Cursor::new(file)).read_info().expect("a PNG");
-    assert_eq!(reader.info().size(), (WIDTH as u32, HEIGHT as u32));
-    let mut bytes = vec![0; reader.output_buffer_size().unwrap_or_default()];
-    let samples = reader.next_frame(&mut bytes).expect("a picture").color_type.samples();
-
-    let mut sums = vec![[0; 3]; WIDTH * HEIGHT / BLOCK.pow(2)];
-    for y in (0..HEIGHT).step_by(STRIDE) {
-        for x in (0..WIDTH).step_by(STRIDE) {
-            let block = &mut sums[y / BLOCK * (WIDTH / BLOCK) + x / BLOCK];
-            for (sum, byte) in block.iter_mut().zip(&bytes[(y * WIDTH + x) * samples..]) {
-                *sum += usize::from(*byte);
-            }
-        }
-    }
-    sums.concat().iter().map(|sum| sum / (BLOCK / STRIDE).pow(2)).collect()
 }

@@ -284,7 +284,13 @@ fn earlier_look(old: &Element, new: &Element, waits_in_place: bool) -> Option<El
         return None;
     }
 
-    if old.rect.height() == new.rect.height() || waits_in_place && changes_part(old, new) {
+    // a request that leaves its tally is only a text until its answer, and that fits any box
+    let is_bare_request =
+        old.shape == Shape::None && matches!(old.id.kind, ElementKind::Request(_));
+    if old.rect.height() == new.rect.height()
+        || is_bare_request
+        || waits_in_place && changes_part(old, new)
+    {
         Some(if waits_in_place { old.clone() } else { Element { rect: new.rect, ..old.clone() } })
     } else {
         // the old captions wouldn't fit a box of another height

@@ -1,6 +1,6 @@
 //! The frames of a GIF. Each step plays, and then holds its last picture until its caption has been read.
 
-use super::{Slide, SlideCaption};
+use super::{Slide, SlideCaption, caption::FooterLine};
 use crate::views::{
     figure::FigurePainter,
     pictures::pace::{Pacer, Playing, Screen},
@@ -14,6 +14,8 @@ use std::rc::Rc;
 const FRAME_MS: f64 = 80.0;
 /// Even if its caption has been read by then, a step's result stays this long.
 const MIN_HOLD_MS: f64 = 1000.0;
+/// The same for the last step, after which the GIF starts again.
+const MIN_LAST_HOLD_MS: f64 = 2500.0;
 
 pub struct FilmFrame {
     pub slide: Slide,
@@ -29,6 +31,8 @@ pub struct Film {
     transition: Transition,
     clock: Clock,
     caption: SlideCaption,
+    /// The lines of the footer whose answers have been shown.
+    footer: Vec<FooterLine>,
     /// When the caption will have been read.
     read_at_ms: f64,
     /// The last frame was a hold, so the next one needs a press of the remote.
@@ -48,12 +52,14 @@ impl Film {
             transition: Transition::default(),
             clock: Clock::default(),
             caption: SlideCaption::default(),
+            footer: Vec::new(),
             read_at_ms: 0.0,
             is_held: true,
         };
         // a story's step is the way from the picture before it
         if film.show.is_story() && film.show.steps.start > 0 {
             film.draw_scene();
+            film.footer = FooterLine::all(film.painter.words, &film.show.state);
         }
         film
     }
@@ -96,8 +102,9 @@ impl Film {
     fn end_frame(&mut self) -> f64 {
         let (now_ms, was_playing) = (self.show.now_ms, self.show.state.is_playing());
         self.is_held = !was_playing && self.transition.end_ms() <= now_ms;
+        let min_hold_ms = if self.show.steps.is_empty() { MIN_LAST_HOLD_MS } else { MIN_HOLD_MS };
         let duration_ms =
-            if self.is_held { (self.read_at_ms - now_ms).max(MIN_HOLD_MS) } else { FRAME_MS };
+            if self.is_held { (self.read_at_ms - now_ms).max(min_hold_ms) } else { FRAME_MS };
 
         self.show.advance(duration_ms);
         self.clock.real_ms = self.show.now_ms;
@@ -160,6 +167,15 @@ impl Iterator for Film {
             Slide::new(&self.painter, &self.show.state, self.caption.clone(), &self.scene);
         slide.transition = self.transition.at(self.clock.real_ms);
         slide.clock = self.clock;
-        Some(FilmFrame { slide, duration_ms: self.end_frame() })
+        let duration_ms = self.end_frame();
+
+        // a story's step has already happened while its beats play, and the answer mustn't come before them
+        if self.is_held || self.show.state.is_playing() {
+            self.footer.clone_from(&slide.footer);
+        }
+        for line in slide.footer.iter_mut().filter(|line| !self.footer.contains(line)) {
+            line.answer.clear();
+        }
+        Some(FilmFrame { slide, duration_ms })
     }
 }

@@ -538,7 +538,7 @@ fn a_detour_is_shared_and_page_down_returns_to_its_step() {
 #[test]
 fn gestures_solve_a_task() {
     let mut tab = Tab::open("lesson=01-three-machines.4");
-    assert_eq!(tab.state.composed(), "get color");
+    assert_eq!(tab.state.composed(), "get pet");
     tab.by_hand("restart n3");
     tab.skip();
     tab.hand(GestureMsg::Send(Composer {

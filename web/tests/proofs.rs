@@ -303,8 +303,8 @@ fn a_new_leaders_lease_is_shown_with_its_whole_ttl_and_a_second_more() {
 #[test]
 fn a_dropped_entry_leaves_a_trace() {
     for (address, entry) in [
-        ("lesson=07-taken-back.2", "color=red"),
-        ("lesson=10-figure-8.3", "color=red"),
+        ("lesson=07-taken-back.2", "pet=dog"),
+        ("lesson=10-figure-8.3", "pet=dog"),
         ("lesson=lecture.6", "pet=dog"),
     ] {
         let mut tab = open(address);

@@ -17,19 +17,19 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// The refusals that a text is about: its lesson, the command, and a part of the error.
 const REFUSALS: &[(&str, &str, &str)] = &[
-    ("01-three-machines", "put color red", TIMEOUT),
+    ("01-three-machines", "put pet dog", TIMEOUT),
     ("02-one-slow-disk", "put size 9", TIMEOUT),
-    ("03-revision-two", "get color --rev=99", "future revision"),
+    ("03-revision-two", "get pet --rev=99", "future revision"),
     ("05-compacted", "compact 9999", "future revision"),
-    ("12-a-put", "put color gold", TIMEOUT),
-    ("12-a-put", "put color red", TIMEOUT),
-    ("13-a-get", "get color --rev=9999", "future revision"),
+    ("12-a-put", "put pet bee", TIMEOUT),
+    ("12-a-put", "put pet dog", TIMEOUT),
+    ("13-a-get", "get pet --rev=9999", "future revision"),
     ("22-four-errors", "path", "no request to follow yet"),
-    ("experiments", "get color --endpoints=n1", TIMEOUT),
-    ("experiments", "get color --endpoints=n2", TIMEOUT),
-    ("experiments", "put color red --endpoints=n4", TIMEOUT),
+    ("experiments", "get pet --endpoints=n1", TIMEOUT),
+    ("experiments", "get pet --endpoints=n2", TIMEOUT),
+    ("experiments", "put pet dog --endpoints=n4", TIMEOUT),
     ("messages", "endpoint status -w table", "status of endpoint n2"),
-    ("messages", "put color red --ignore-value --ignore-lease", "needs only 1 argument"),
+    ("messages", "put pet dog --ignore-value --ignore-lease", "needs only 1 argument"),
     ("messages", "restart n1 --enable-v2", NO_V2),
     ("messages", "restart n1 --enable-v2 --proxy", NO_V2),
     ("messages", "restart n1 --enable-v2 --snapshot-count=1", NO_V2),
@@ -78,9 +78,9 @@ const PLACEHOLDERS: &[(&str, &str)] = &[
 
 /// Commands and their arguments, for flags that stand alone. The first that takes a flag gets it.
 const FLAG_TAKERS: &[(&str, &str)] = &[
-    ("get", "color"),
-    ("put", "color red"),
-    ("watch", "color"),
+    ("get", "pet"),
+    ("put", "pet dog"),
+    ("watch", "pet"),
     ("endpoint status", ""),
     ("member add", "n6 --peer-urls=http://127.0.0.1:23806"),
     ("user add", "ben"),
@@ -138,7 +138,7 @@ impl Review {
             "cluster 5 --seed=7 --version={}; run until leader; run 6s; {} user add ann:secret; \
              snapshot save backup.db --endpoints=n1",
             Release::NEWEST.version,
-            "put color blue; ".repeat(10)
+            "put pet cat; ".repeat(10)
         );
         let output = run_line(&mut healthy, &setup);
         assert!(output.ok, "{}", output.text);
@@ -223,7 +223,7 @@ impl Review {
     fn try_flags(&mut self, command: &str) {
         let mut timeline = self.healthy.clone();
         let lines = if command.starts_with("restart") {
-            format!("crash n1; {command}; run 4s; get color --endpoints=n1")
+            format!("crash n1; {command}; run 4s; get pet --endpoints=n1")
         } else {
             command.into()
         };

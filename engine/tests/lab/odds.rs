@@ -148,7 +148,7 @@ fn in_lesson_24_the_odds_of_the_write_drop_when_the_switch_fails() {
     )
     .expect("a lesson");
     let timeline = engine::lab::lesson::play::at(&lesson, 2);
-    let study = study(&timeline, "decided key color = red");
+    let study = study(&timeline, "decided key pet = dog");
     let report = study.report(&timeline).to_string();
     assert!(
         report.contains("to 0%\nthat's the command isolate n3") && study.contrary().is_some(),

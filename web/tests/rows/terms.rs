@@ -329,6 +329,6 @@ fn figure_8_names_its_entries_in_every_room() {
     let tab = Tab::open("lesson=10-figure-8.1");
     for room in ROOMS {
         let scene = draw(&tab.state.lab, Words::EN, room).scene;
-        assert!(texts(&scene, Some(3)).iter().any(|it| it.contains("red")), "{room:?}");
+        assert!(texts(&scene, Some(3)).iter().any(|it| it.contains("dog")), "{room:?}");
     }
 }

@@ -111,7 +111,7 @@ async fn a_remote_control_works_after_a_command_and_one_key_shows_the_text() -> 
         assert_eq!(is_visible(&browser, ".prose").await?, is_shown);
     }
     press(&browser, "/").await?;
-    type_line(&browser, "get color").await?;
+    type_line(&browser, "get pet").await?;
     assert!(is_visible(&browser, ".prompt:focus-within").await?);
     browser.sees(".detour", "PageDown").await?;
     browser.press("PageDown").await?;

@@ -94,7 +94,7 @@ fn a_solved_task_that_another_tab_replaces_is_offered_in_both_and_can_be_handed_
     let mut second = first.beside(TASK);
     first.script(&format!("isolate n3; {HOMEWORK} --endpoints=n3; run 6s; heal; run 2s"));
     assert!(is_done(&first));
-    second.script("get color");
+    second.script("get pet");
     assert!(second.state.offered_run().is_some());
 
     first.lesson(LessonMsg::On);

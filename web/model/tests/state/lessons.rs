@@ -291,7 +291,7 @@ fn the_last_write_of_the_short_course_needs_no_crashed_follower() {
         let followers: Vec<_> =
             world.machine_ids().filter(|id| Some(*id) != world.leader()).collect();
         tab.script(&format!("crash {}", followers[follower]));
-        assert_eq!(tab.script("put color pink --command-timeout=500ms").trim(), "OK", "{wait}");
+        assert_eq!(tab.script("put pet hen --command-timeout=500ms").trim(), "OK", "{wait}");
     }
 }
 

@@ -8,7 +8,7 @@ mod lesson;
 
 use engine::lab::lesson::{
     Lesson,
-    course::{CLASS, COURSE},
+    course::{CLASS, SHORT_COURSE},
     read::read_with_notes,
 };
 use html::Page;
@@ -43,7 +43,7 @@ fn all(folder: &Path) -> Result<usize, String> {
         let place = folder.join(short);
         fs::create_dir_all(&place).map_err(|error| format!("{}: {error}", place.display()))?;
         let Course { lessons, notes } = course(&sources.join("static/lessons").join(short))?;
-        for one in lessons.iter().filter(|it| it.name != COURSE) {
+        for one in lessons.iter().filter(|it| !it.is_list()) {
             let reading = LessonSession::new(one.clone(), notes[&one.name].clone(), 0, true);
             let page = lesson::page(words, short, &reading);
             // a lesson that was renamed stays at its old address too
@@ -82,10 +82,11 @@ fn index(words: Words, lessons: &[Rc<Lesson>]) -> Page {
     page.add(&format!("<h1>{}</h1><p>{}</p>", escape(text.index), escape(text.about)));
     let list = |page: &mut Page, apart: bool| {
         page.add("<ol>");
-        for lesson in lessons
-            .iter()
-            .filter(|lesson| lesson.apart == apart && ![COURSE, CLASS].contains(&&*lesson.name))
-        {
+        for lesson in lessons.iter().filter(|lesson| {
+            lesson.apart == apart
+                && !lesson.is_list()
+                && ![SHORT_COURSE, CLASS].contains(&&*lesson.name)
+        }) {
             let (name, title) = (&lesson.name, escape(&lesson.title));
             page.add(&format!("<li><a href=\"{name}.html\">{title}</a></li>"));
         }

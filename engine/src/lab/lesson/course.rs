@@ -12,13 +12,24 @@ pub const LECTURE: &str = "how-etcd-works";
 const OLD_LECTURE: &str = "lecture";
 /// An older lecture. Its list of steps never changes, because links point into it.
 pub const CLASS: &str = "class";
-/// The file with a short way through the course. Its steps are those of other lessons.
+/// An earlier way into the course, which only links lead to. Its steps are those of other lessons.
 pub const SHORT_COURSE: &str = "half-an-hour";
+/// The lesson to begin with. It's in no chapter.
+pub const FIRST_LESSON: &str = "build-etcd";
+/// The file whose steps are the challenges. Each has a question, and is made of a lesson's task.
+pub const CHALLENGES: &str = "challenges";
+/// The file with tasks as they were before their commands changed. Each is made of today's step.
+pub const EARLIER_TASKS: &str = "earlier-tasks";
 
 impl Lesson {
     /// Returns true if readers look up one step instead of reading one after the other.
     pub fn is_collection(&self) -> bool {
-        self.apart && self.name != COURSE && !self.borrows_steps()
+        self.apart && !self.is_list() && !self.borrows_steps()
+    }
+
+    /// Returns true if its steps only refer to other lessons, and aren't read one by one.
+    pub fn is_list(&self) -> bool {
+        [COURSE, CHALLENGES, EARLIER_TASKS].contains(&&*self.name)
     }
 
     /// Returns true if its steps are slides, which a teacher talks about.
@@ -58,7 +69,7 @@ pub fn arrange_with_notes(
     let chapters = rest.iter().filter(|it| it.name == COURSE).flat_map(|it| &it.steps);
     let order: Vec<String> = chapters.flat_map(|chapter| &chapter.made_of).cloned().collect();
     let mut all = Vec::new();
-    for name in order {
+    for name in std::iter::once(FIRST_LESSON.into()).chain(order) {
         all.extend(rest.iter().position(|it| it.name == name).map(|at| rest.remove(at)));
     }
     all.append(&mut rest);

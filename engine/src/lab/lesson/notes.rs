@@ -45,6 +45,8 @@ pub struct Picture {
     pub has_time_axis: bool,
     /// What plays when the step opens. Without it, the step opens at its end.
     pub playback: Option<Playback>,
+    /// It only plays once the reader presses a button with this label.
+    pub button: Option<String>,
 }
 
 /// How much of a step's commands plays.
@@ -54,6 +56,8 @@ pub enum Playback {
     All,
     /// Earlier actions only set the scene, and a wait at the start is skipped.
     LastAction,
+    /// In a presentation, a bet's result waits for the remote after each of its steps.
+    StepByStep,
 }
 
 impl Picture {
@@ -74,6 +78,8 @@ impl Picture {
             }
             Some(("play", "all")) => self.playback = Some(Playback::All),
             Some(("play", "last action")) => self.playback = Some(Playback::LastAction),
+            Some(("play", "step by step")) => self.playback = Some(Playback::StepByStep),
+            Some(("button", label)) => self.button = Some(label.into()),
             Some(("play", _)) => {
                 return Err((
                     text!("this doesn't say what plays"),

@@ -14,9 +14,23 @@ impl State {
         self.guide.reading()?.open_clip()
     }
 
+    /// Plays the open step, unless it waits for its button.
     pub(super) fn play_clip(&mut self) {
-        if let Some(clip) = self.clip() {
-            clip.play(&mut self.lab);
+        match self.clip() {
+            Some(clip) if self.guide.reading().is_some_and(|it| it.is_before_trouble()) => {
+                clip.rewind(&mut self.lab)
+            }
+            Some(clip) => clip.play(&mut self.lab),
+            None => {}
+        }
+    }
+
+    /// Handles that button. A second press skips to the end.
+    pub(super) fn cause_trouble(&mut self) {
+        match self.clip() {
+            Some(clip) if self.lab.playback.playing => clip.skip(&mut self.lab),
+            Some(_) => self.play(),
+            None => {}
         }
     }
 

@@ -4,13 +4,16 @@
 //! frame that was opened with an old name takes and reports those.
 
 use super::{State, msg::LessonMsg};
-use engine::lab::lesson::Step;
+use engine::lab::lesson::{Step, course::CHALLENGES};
 
 impl State {
     /// Returns what a frame reports: the lesson's name, its step counted from 1, and its number of
     /// steps.
     pub fn reported_step(&self) -> Option<(String, usize, usize)> {
         let reading = self.guide.below_story().reading()?;
+        if let Some(at) = reading.challenge {
+            return Some((CHALLENGES.into(), at + 1, self.library.named(CHALLENGES)?.steps.len()));
+        }
         let Some((name, number)) = self.old_address() else {
             let lesson = &reading.lesson;
             return Some((lesson.name.clone(), reading.step + 1, lesson.steps.len()));

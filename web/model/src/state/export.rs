@@ -90,6 +90,9 @@ impl State {
     }
 
     fn skip_excerpt(&mut self) {
+        if let Some(clip) = self.clip() {
+            clip.skip(&mut self.lab);
+        }
         match self.lab.excerpt_end() {
             Some(end) => self.lab.seek(end),
             None => self.lab.pause(),
@@ -173,7 +176,8 @@ impl Slideshow {
         let stays = self.state.guide.reading().is_some_and(|reading| reading.can_walk(true))
             || matches!(
                 msg,
-                Msg::Lesson(LessonMsg::See | LessonMsg::Solve) | Msg::Story(StoryMsg::Next)
+                Msg::Lesson(LessonMsg::Cause | LessonMsg::See | LessonMsg::Solve)
+                    | Msg::Story(StoryMsg::Next)
             );
         if !stays || self.presses_left == 0 {
             return false;

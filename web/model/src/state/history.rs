@@ -8,6 +8,7 @@ use super::{
     storage::{device::Entry, work::name_in_address},
     ui::{Dialog, level::Level, notice::Noticed},
 };
+use engine::lab::lesson::course::CHALLENGES;
 
 /// What the browser's address bar has.
 #[derive(Default)]
@@ -29,6 +30,9 @@ impl State {
         let venue = match self.guide.below_story() {
             Guide::Visitor | Guide::Story(_) => Venue::FreePlay,
             Guide::Tour { tour, .. } => Venue::Tour(tour.stop),
+            Guide::Lesson { reading, .. } if let Some(step) = reading.challenge => {
+                Venue::Lesson { name: CHALLENGES.into(), step }
+            }
             Guide::Lesson { reading, .. } => {
                 Venue::Lesson { name: name_in_address(reading).into(), step: reading.step }
             }

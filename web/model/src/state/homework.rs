@@ -164,10 +164,11 @@ impl State {
     /// run, if the timeline has all of it.
     pub(super) fn resume_homework(
         &mut self,
-        reading: LessonSession,
+        mut reading: LessonSession,
         timeline: Timeline,
         id: Option<u32>,
     ) {
+        reading.recognize_start(&timeline);
         let name = work::name(&reading);
         self.runs.withdraw_offers(|kept| kept.is_from(&reading));
         self.enter_step(LessonSession { is_changed: true, ..reading });

@@ -18,7 +18,11 @@ use super::{
         notice::{Noticed, Source},
     },
 };
-use engine::{base::ToText, lab::lesson::play, sim::timeline::Timeline};
+use engine::{
+    base::ToText,
+    lab::lesson::{course::CHALLENGES, play},
+    sim::timeline::Timeline,
+};
 use std::rc::Rc;
 
 impl State {
@@ -56,6 +60,12 @@ impl State {
             LessonMsg::Own(name, text) => self.open_own_lesson(OwnLesson { name, text }),
             LessonMsg::Go(step) => self.turn(|_| Some(step)),
             LessonMsg::Posted(step) => self.open_posted_step(step),
+            LessonMsg::Cause => self.cause_trouble(),
+            LessonMsg::Replay => {
+                if let Some(reading) = self.guide.reading() {
+                    reading.replay_task(&mut self.lab);
+                }
+            }
             LessonMsg::Back if self.walk(false) => {}
             LessonMsg::On if self.walk(true) => {}
             LessonMsg::Back => self.turn_back(),
@@ -83,7 +93,7 @@ impl State {
     /// Opens the step before this one. Whatever it plays or leads through opens at its end.
     fn turn_back(&mut self) {
         if self.guide.below_story().reading().is_some_and(|reading| reading.step > 0) {
-            self.turn(|step| Some(step - 1));
+            self.turn(|step| step.checked_sub(1));
             if let Guide::Lesson { reading, .. } = &mut self.guide {
                 reading.walk_to_end(&mut self.lab);
             }
@@ -146,6 +156,7 @@ impl State {
         {
             reading.lesson = translated.lesson;
             reading.notes = translated.notes;
+            reading.earlier_tasks = translated.earlier_tasks;
         }
     }
 
@@ -170,21 +181,37 @@ impl State {
 
     /// Returns the step with this address.
     pub(super) fn find_step(&self, name: &str, step: usize) -> Option<LessonSession> {
-        let (first, step) = if name == OWN {
-            let own = self.visit.own_lesson.as_ref()?;
-            (LessonSession::of_file(&own.name, &own.text).ok()?, step)
-        } else {
-            let (lesson, step) = self.library.find(name, step)?;
-            (self.library.open(lesson, 0)?, step)
-        };
         // the lesson may have had more steps when the link was made
-        Some(first.at(step.min(first.lesson.steps.len() - 1)))
+        if name == OWN {
+            let own = self.visit.own_lesson.as_ref()?;
+            let first = LessonSession::of_file(&own.name, &own.text).ok()?;
+            return Some(first.at(step.min(first.lesson.steps.len() - 1)));
+        }
+        let (lesson, step) = self.library.find(name, step)?;
+        let step = step.min(lesson.steps.len() - 1);
+        self.library.open(lesson, step)
     }
 
-    /// Opens another step of the lesson, if it exists.
+    /// Remembers the open task if the reader has solved it.
+    pub(super) fn note_win(&mut self) {
+        if let Some(reading) = self.guide.reading()
+            && reading.is_ours
+            && reading.answers.has_acted
+            && let Some(moves) = reading.moves(self.lab.timeline())
+        {
+            self.library.progress.solve(&*self.device, reading.address(), moves);
+        }
+    }
+
+    /// Opens another step of the lesson or another challenge, if it exists.
     fn turn(&mut self, to: impl FnOnce(usize) -> Option<usize>) {
         let Some(open) = self.guide.below_story().reading() else { return };
-        if let Some(step) = to(open.step).filter(|step| *step < open.lesson.steps.len()) {
+        if let Some(challenge) = open.challenge {
+            let next = self.library.named(CHALLENGES).zip(to(challenge));
+            if let Some(next) = next.and_then(|(all, at)| self.library.open(all.clone(), at)) {
+                self.open_step(next, None);
+            }
+        } else if let Some(step) = to(open.step).filter(|step| *step < open.lesson.steps.len()) {
             self.open_step(open.at(step), None);
         }
     }
@@ -237,6 +264,7 @@ impl State {
         if reading.step().goal.is_some() && begun.is_some_and(|work| work.resume(reading, lab)) {
             self.ui.inform(Noticed::WorkIsBack);
         } else {
+            reading.recognize_start(&timeline);
             lab.put(timeline);
             lab.keeping.owner = Owner::Guide;
             lab.recall();
@@ -262,7 +290,7 @@ impl State {
         self.ui.dialog = None;
         self.library.term = None;
         self.library.load(); // the glossary explains the terms of a teacher's lesson, too
-        if next.is_ours && next.is_in_course() {
+        if next.is_ours && next.is_in_course() && next.challenge.is_none() {
             if next.step < next.end() {
                 progress::reach(&*self.device, &next.lesson.name, next.step);
             } else {
@@ -306,13 +334,18 @@ impl State {
 
         let before = reading.answers.clone();
         self.start_step_again();
+        if !before.has_played && self.guide.reading().is_some_and(LessonSession::is_before_trouble)
+        {
+            self.play_clip();
+        }
         if let Some(choice) = before.bet {
             self.answer(&LessonMsg::Bet(choice));
         }
         if before.correct_choices.is_some() {
-            // the second one skips to the end
             self.answer(&LessonMsg::See);
-            self.answer(&LessonMsg::See);
+            if let Some(plan) = self.guide.reading().and_then(|reading| reading.answers.plan) {
+                self.lab.seek(plan.end);
+            }
         }
     }
 

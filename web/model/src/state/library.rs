@@ -3,7 +3,7 @@
 use super::{guide::lesson_session::LessonSession, storage::progress::Progress};
 use engine::lab::lesson::{
     Lesson,
-    course::{SHORT_COURSE, arrange_with_notes, moved},
+    course::{CHALLENGES, EARLIER_TASKS, FIRST_LESSON, SHORT_COURSE, arrange_with_notes, moved},
     notes::Notes,
     read::read_with_notes,
 };
@@ -74,23 +74,34 @@ impl Library {
 
     /// Returns a step of one of these lessons, once they've arrived.
     pub(super) fn open(&self, lesson: Rc<Lesson>, step: usize) -> Option<LessonSession> {
+        if lesson.name == CHALLENGES {
+            let (name, number) = lesson.steps.get(step)?.made_of.first()?.split_once('.')?;
+            let task = self.open(self.named(name)?.clone(), number.parse::<usize>().ok()? - 1)?;
+            return Some(LessonSession { challenge: Some(step), ..task });
+        }
+
         let notes = self.course.as_ref()?.notes.get(&lesson.name)?.clone();
-        (notes.pictures.len() == lesson.steps.len())
-            .then(|| LessonSession::new(lesson, notes, step, true))
+        let earlier_tasks = self.named(EARLIER_TASKS).cloned();
+        (notes.pictures.len() == lesson.steps.len()).then(|| LessonSession {
+            earlier_tasks,
+            ..LessonSession::new(lesson, notes, step, true)
+        })
+    }
+
+    pub fn named(&self, name: &str) -> Option<&Rc<Lesson>> {
+        self.lessons().iter().find(|lesson| lesson.name == name)
     }
 
     /// The lesson that comes after this one in the course.
     pub fn after(&self, name: &str) -> Option<&Rc<Lesson>> {
-        let mut course = self.lessons().iter().filter(|lesson| !lesson.apart);
-        if name == SHORT_COURSE {
-            return course.next();
-        }
+        let course = self.lessons().iter().filter(|lesson| !lesson.apart);
+        let name = if name == SHORT_COURSE { FIRST_LESSON } else { name };
         course.skip_while(|lesson| lesson.name != name).nth(1)
     }
 
     /// Returns the lesson and the step with this address, which may be from an earlier release.
     pub(super) fn find(&self, name: &str, step: usize) -> Option<(Rc<Lesson>, usize)> {
-        match self.lessons().iter().find(|lesson| lesson.name == name) {
+        match self.named(name) {
             Some(lesson) => Some((lesson.clone(), step)),
             None => self.lessons().iter().find_map(|it| Some((it.clone(), moved(it, name, step)?))),
         }

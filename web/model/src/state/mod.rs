@@ -174,7 +174,13 @@ impl State {
             Guide::Story(telling) if telling.detour.is_some() => {}
             Guide::Story(telling) => _ = telling.following.keep_up(&self.lab),
             Guide::Tour { tour, .. } => tour.keep_up(&mut self.lab, &mut self.ui),
-            Guide::Lesson { reading, .. } => reading.keep_up(&mut self.lab, &mut self.ui),
+            Guide::Lesson { reading, .. } => {
+                let was_done = reading.answers.reached_at.is_some();
+                reading.keep_up(&mut self.lab, &mut self.ui);
+                if !was_done {
+                    self.note_win();
+                }
+            }
         }
         // the map stays at its member, even if your client or the leadership moves on
         let is_own_close_up = self.ui.level.part().is_some() && !self.guide.has_text();

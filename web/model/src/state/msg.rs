@@ -304,6 +304,10 @@ pub enum LessonMsg {
     Back,
     /// Start the open step again.
     Again,
+    /// Play the step's own commands, or skip to their end.
+    Cause,
+    /// Play the reader's way to the goal once more.
+    Replay,
     Bet(usize),
     /// Show what the question is about, or skip to the end if it's being shown.
     See,

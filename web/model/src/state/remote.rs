@@ -81,7 +81,9 @@ impl State {
         // a story doesn't go beyond what has happened, because that may be the bet's result, nor beyond a step that the lesson names
         let has_more = !reading.step().tells_story() && story.is_some_and(|it| it.has_more());
         let has_solution = reading.step().goal.as_ref().is_some_and(|it| !it.solution.is_empty());
-        if has_more && !reading.is_shown() {
+        if reading.is_before_trouble() {
+            Some(Msg::Lesson(LessonMsg::Cause))
+        } else if has_more && !reading.is_shown() {
             Some(Msg::Story(StoryMsg::Next))
         } else if reading.is_undecided() {
             Some(Msg::Lesson(LessonMsg::See))

@@ -1,10 +1,10 @@
 //! The course: its chapters in reading order, the reader's progress, and the way to continue.
 
-use super::catalogue::open;
+use super::{catalogue::open, challenge::Ladder};
 use crate::ui::icon;
 use engine::lab::lesson::{
     Lesson, Step,
-    course::{COURSE, SHORT_COURSE},
+    course::{CHALLENGES, COURSE, FIRST_LESSON},
 };
 use model::{
     state::{msg::Msg, storage::progress::Progress},
@@ -27,19 +27,15 @@ impl Course<'_> {
     }
 
     fn chapters(&self) -> &[Step] {
-        self.all.iter().find(|it| it.name == COURSE).map_or(&[], |course| &course.steps)
+        self.named(COURSE).map_or(&[], |course| &course.steps)
     }
 
-    fn short_course(&self) -> Option<&Rc<Lesson>> {
-        self.all.iter().find(|it| it.name == SHORT_COURSE)
+    fn named(&self, name: &str) -> Option<&Rc<Lesson>> {
+        self.all.iter().find(|it| it.name == name)
     }
 
     /// Returns the lesson to continue with, and its step: where the reader stopped, or else the next unread one.
     fn next(&self) -> Option<(&Rc<Lesson>, usize)> {
-        if let Some(short) = self.short_course().filter(|_| *self.progress == Progress::default()) {
-            return Some((short, 0));
-        }
-
         let begun = self.all.iter().find_map(|it| Some((it, self.progress.step_in(&it.name)?)));
         let begun = begun.filter(|(lesson, step)| *step < lesson.steps.len());
         let later = self.lessons().skip_while(|it| Some(&*it.name) != self.progress.last_read());
@@ -56,12 +52,10 @@ impl Course<'_> {
         let chapter = self.chapters().iter().position(|it| it.made_of.contains(&lesson.name));
         let place = match chapter {
             Some(at) => text.in_chapter(at + 1, step + 1, lesson.steps.len()),
-            None if lesson.name == SHORT_COURSE => {
-                text.in_short_course(step + 1, lesson.steps.len())
-            }
+            None if lesson.name == FIRST_LESSON => text.in_first(step + 1, lesson.steps.len()),
             None => text.place(step + 1, lesson.steps.len()),
         };
-        let is_new = *self.progress == Progress::default();
+        let is_new = !self.progress.has_begun_reading();
         html! {
             <div class="way-on">
                 <small>{ place }</small>
@@ -73,14 +67,27 @@ impl Course<'_> {
         }
     }
 
-    /// The short course, and all chapters, of which one is open. Lessons that no chapter names come after them.
+    /// The three ways in: the first lesson, the challenges, and the chapters, of which one is open. Lessons that no chapter names come after them.
     pub fn contents(&self) -> Html {
         let chapters = self.chapters();
-        let is_loose = |it: &&Rc<Lesson>| chapters.iter().all(|of| !of.made_of.contains(&it.name));
+        let is_loose = |it: &&Rc<Lesson>| {
+            it.name != FIRST_LESSON && chapters.iter().all(|of| !of.made_of.contains(&it.name))
+        };
         let loose: Html = self.lessons().filter(is_loose).map(|it| self.row(it)).collect();
         let chapters: Html = chapters.iter().zip(1..).map(|(it, n)| self.chapter(it, n)).collect();
-        let short = self.short_course().map(|it| self.row(it)).unwrap_or_default();
-        html! { <div class="chapters"><ol class="short">{ short }</ol>{ chapters }<ol>{ loose }</ol></div> }
+        let text = &self.words.lesson;
+        html! {
+            <div class="chapters">
+                <h3>{ text.first }</h3>
+                <ol class="short">{ self.named(FIRST_LESSON).map(|it| self.row(it)) }</ol>
+                if let Some(all) = self.named(CHALLENGES) {
+                    <h3>{ &all.title }<small>{ text.challenges_about }</small></h3>
+                    { Ladder::new(all, self.progress, None).rungs(self.words, self.on) }
+                }
+                <h3>{ text.course }</h3>
+                { chapters }<ol>{ loose }</ol>
+            </div>
+        }
     }
 
     fn chapter(&self, chapter: &Step, number: usize) -> Html {
@@ -94,7 +101,7 @@ impl Course<'_> {
         }
         let state = if read == 0 { text.short(minutes) } else { text.done(read, rows.len()) };
         let is_open = self.next().is_some_and(|(it, _)| {
-            chapter.made_of.contains(&it.name) || number == 1 && it.name == SHORT_COURSE
+            chapter.made_of.contains(&it.name) || number == 1 && it.name == FIRST_LESSON
         });
         let picture: Html = (0..PICTURE_PARTS).map(|_| html! { <i /> }).collect();
         html! {
@@ -123,6 +130,7 @@ impl Course<'_> {
         let step = self.progress.step_in(&lesson.name).filter(|step| *step < lesson.steps.len());
         let state = match step {
             Some(step) => text.at_step(step + 1),
+            None if self.progress.has_solved(&lesson.name) => text.solved.into(),
             None if self.progress.has_read(&lesson.name) => text.read.into(),
             None => text.short(lesson.minutes),
         };

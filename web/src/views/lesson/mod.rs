@@ -1,6 +1,7 @@
 //! The views of lessons: the open step, the catalogue, and the search.
 
 mod catalogue;
+mod challenge;
 mod course;
 mod demo;
 mod editor;
@@ -12,6 +13,7 @@ pub(super) mod quotes;
 mod results;
 mod search;
 mod table;
+mod task;
 mod time_axis;
 
 pub use catalogue::catalogue;

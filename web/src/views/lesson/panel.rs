@@ -2,9 +2,11 @@
 //! move.
 
 use super::{
-    catalogue::on_paper,
+    catalogue::{on_paper, open},
+    challenge::Ladder,
     demo::Demo,
     pieces::{paragraph, still},
+    task::{self, TaskStatus},
 };
 use crate::{
     browser::{
@@ -14,7 +16,7 @@ use crate::{
     ui::{icon, send, translatable},
     views::story::sentence,
 };
-use engine::lab::lesson::{Goal, Lesson, Paragraph, Predict, RealLife};
+use engine::lab::lesson::{Lesson, Paragraph, Predict, RealLife, course::CHALLENGES};
 use model::{
     present::quote::Quote,
     state::{
@@ -38,8 +40,12 @@ struct PanelProps {
     term: Option<(Rc<Lesson>, usize)>,
     /// The title of the next lesson.
     next: Option<String>,
-    /// The clock is stopped until the reader acts.
-    waits: bool,
+    status: TaskStatus,
+    /// The step is open as a challenge.
+    ladder: Option<Ladder>,
+    /// The sentence of the step that a remote has gone to.
+    narration: Option<String>,
+    is_playing: bool,
     is_presented: bool,
     /// The request that a demo's step is about.
     request: Option<Quote>,
@@ -51,22 +57,26 @@ pub fn panel(words: Words, state: &State, on: &Callback<Msg>) -> Html {
     let Some(reading) = state.guide.reading().cloned() else { return Html::default() };
     let term = state.library.term.clone();
     let next = state.library.after(&reading.lesson.name).map(|lesson| lesson.title.clone());
-    let waits = state.waits_for_reader();
+    let status = TaskStatus::new(state, &reading);
+    let challenges = reading.challenge.and(state.library.named(CHALLENGES));
+    let ladder = challenges.map(|all| Ladder::new(all, &state.library.progress, reading.challenge));
+    let narration = narration(words, state, &reading);
+    let is_playing = reading.is_before_trouble() && state.is_playing();
     let is_presented = state.ui.presenting && !state.is_embedded;
     let kind = &state.lab.current_step().kind;
     let has_request = reading.deck.is_some() && (kind.is_routine() || kind.is_loss());
     let request = if has_request { Quote::newest(state.lab.timeline(), None) } else { None };
-    html! { <Panel {words} {reading} {term} {next} {waits} {is_presented} {request} {on} /> }
+    html! { <Panel {words} {reading} {term} {next} {status} {ladder} {narration} {is_playing} {is_presented} {request} {on} /> }
 }
 
 #[component]
 fn Panel(props: &PanelProps) -> Html {
-    let PanelProps { words, reading, term, waits, request, on, .. } = props;
+    let PanelProps { words, reading, term, ladder, on, .. } = props;
     let (text, step, lesson) = (&words.lesson, reading.step(), &reading.lesson);
     let page = use_node_ref();
     use_effect_with(
         (
-            reading.step,
+            (reading.address(), reading.is_before_trouble()),
             reading.answers.correct_choices.is_some(),
             reading.is_done(),
             reading.answers.hint,
@@ -82,43 +92,83 @@ fn Panel(props: &PanelProps) -> Html {
         move || drop(observer)
     });
     let is_looked_up = reading.is_looked_up();
-    let is_end = reading.step == reading.end();
     let emit = |msg: LessonMsg| send(on, Msg::Lesson(msg));
     translatable(html! {
         <section class={classes!("lesson", reading.shows_text.then_some("shows-text"))} aria-label={lesson.title.clone()}>
             <div class="lesson-page">
                 <header class="where">
-                    <span>
-                        { lesson.title.clone() }
-                        if !is_looked_up { { " · " }<small>{ text.place(reading.step + 1, lesson.steps.len()) }</small> }
-                    </span>
-                    { icon::button(text.to_step, icon::again(), emit(LessonMsg::Again)) }
+                    if let Some(ladder) = ladder {
+                        { ladder.rungs(*words, on) }
+                    } else {
+                        <span>
+                            { lesson.title.clone() }
+                            if !is_looked_up { { " · " }<small>{ text.place(reading.step + 1, lesson.steps.len()) }</small> }
+                        </span>
+                        { icon::button(text.to_step, icon::again(), emit(LessonMsg::Again)) }
+                    }
                     { icon::button(text.leave, icon::cross(), emit(LessonMsg::Leave)) }
                 </header>
                 <div ref={page} class="lesson-text" tabindex="0" role="region" aria-label={step.title.clone()}>
-                    if is_end && !reading.notes.learned.is_empty() { { learned(*words, reading) } }
-                    <h2 class={(step.title.len() > LONG_TITLE_BYTES).then_some("long")}>{ step.title.clone() }</h2>
-                    { request.as_ref().map(request_line).unwrap_or_default() }
-                    { told(*words, reading).unwrap_or_default() }
-                    <div class="prose">
-                        { for step.text.iter().map(|pieces| paragraph(*words, pieces, on)) }
-                    </div>
-                    // absent parts still take their place in the list, so that Yew keeps the others as they are
-                    { step.demo.clone().map(|script| figure(*words, reading, script, on)).unwrap_or_default() }
-                    { step.predict.as_ref().map(|it| predict(*words, reading, it, on)).unwrap_or_default() }
-                    { step.goal.as_ref().map(|it| goal(*words, reading, it, *waits, on)).unwrap_or_default() }
-                    { step.advice.as_ref().map(|it| super::results::advice(*words, it)).unwrap_or_default() }
-                    { step.real_life.as_ref().map(|it| real_life(*words, it, on)).unwrap_or_default() }
-                    if is_end && !reading.notes.newest_release.is_empty() {
-                        <p class="runs">{ text.runs(lesson.cluster.release.version) }{ " " }{ still(&reading.notes.newest_release) }</p>
-                    }
-                    if !is_looked_up { { small_print(*words, reading) } }
+                    { ladder.as_ref().map_or_else(|| step_text(props), |ladder| challenge_text(props, ladder)) }
                 </div>
                 { term.as_ref().map(|(lesson, at)| meaning(*words, lesson, *at, on)).unwrap_or_default() }
             </div>
-            { if is_looked_up { ways_back(*words, on) } else { ways_on(props) } }
+            if let Some(ladder) = ladder {
+                { ladder.buttons(*words, reading, on) }
+            } else if is_looked_up {
+                { ways_back(*words, on) }
+            } else {
+                { ways_on(props) }
+            }
         </section>
     })
+}
+
+fn step_text(
+    PanelProps { words, reading, status, request, narration, on, .. }: &PanelProps,
+) -> Html {
+    let (step, notes) = (reading.step(), &reading.notes);
+    let is_end = reading.step == reading.end();
+    let question = if reading.is_before_trouble() { None } else { step.predict.as_ref() };
+
+    html! {
+        <>
+            if is_end && !notes.learned.is_empty() { { learned(*words, reading) } }
+            <h2 class={(step.title.len() > LONG_TITLE_BYTES).then_some("long")}>{ step.title.clone() }</h2>
+            { request.as_ref().map(request_line).unwrap_or_default() }
+            if let Some(narration) = narration { <p class="walked" aria-live="polite">{ sentence(narration) }</p> }
+            <div class="prose">
+                { for step.text.iter().map(|pieces| paragraph(*words, pieces, on)) }
+            </div>
+            // absent parts still take their place in the list, so that Yew keeps the others as they are
+            { step.demo.clone().map(|script| figure(*words, reading, script, on)).unwrap_or_default() }
+            { question.map(|it| predict(*words, reading, it, on)).unwrap_or_default() }
+            { step.goal.as_ref().map(|it| task::card(*words, reading, it, *status, on)).unwrap_or_default() }
+            { step.advice.as_ref().map(|it| super::results::advice(*words, it)).unwrap_or_default() }
+            { step.real_life.as_ref().map(|it| real_life(*words, it, on)).unwrap_or_default() }
+            if is_end && !notes.newest_release.is_empty() {
+                <p class="runs">{ words.lesson.runs(reading.lesson.cluster.release.version) }{ " " }{ still(&notes.newest_release) }</p>
+            }
+            if !reading.is_looked_up() { { small_print(*words, reading) } }
+        </>
+    }
+}
+
+fn challenge_text(
+    PanelProps { words, reading, status, on, .. }: &PanelProps,
+    ladder: &Ladder,
+) -> Html {
+    html! {
+        <>
+            { ladder.question(*words, reading, on) }
+            { reading.step().goal.as_ref().map(|it| task::card(*words, reading, it, *status, on)) }
+            if reading.is_done() {
+                <p class="small-print">
+                    <button class="link" onclick={open(&reading.lesson, 0, on)}>{ words.lesson.to_lesson_of_task }</button>
+                </p>
+            }
+        </>
+    }
 }
 
 /// On a slide, a longer caption gets smaller type.
@@ -143,12 +193,13 @@ fn learned(words: Words, reading: &LessonSession) -> Html {
     }
 }
 
-/// The headline of the story that the step leads through.
-fn told(words: Words, reading: &LessonSession) -> Option<Html> {
+/// Returns the headline of the story or the result that a remote leads through.
+fn narration(words: Words, state: &State, reading: &LessonSession) -> Option<String> {
+    if state.ui.presenting && reading.is_stepwise() && reading.is_shown() {
+        return Some(words.engine(&state.lab.current_step().words().headline).to_string());
+    }
     let step = reading.following.as_ref()?.story.steps.get(reading.walked()?)?;
-    Some(
-        html! { <p class="walked" aria-live="polite">{ sentence(&words.engine(&step.headline)) }</p> },
-    )
+    Some(words.engine(&step.headline).to_string())
 }
 
 /// A cluster within the text, with its caption. It's folded, because the stage already has a picture.
@@ -205,7 +256,9 @@ fn small_print(words: Words, reading: &LessonSession) -> Html {
 }
 
 /// The buttons: back, one for each step, and next.
-fn ways_on(PanelProps { words, reading, next, is_presented, on, .. }: &PanelProps) -> Html {
+fn ways_on(
+    PanelProps { words, reading, next, is_presented, is_playing, on, .. }: &PanelProps,
+) -> Html {
     let text = &words.lesson;
     let emit = |msg: LessonMsg| send(on, Msg::Lesson(msg));
     let dots = reading.lesson.steps.iter().enumerate().map(|(at, step)| {
@@ -218,14 +271,16 @@ fn ways_on(PanelProps { words, reading, next, is_presented, on, .. }: &PanelProp
     });
     let is_last = reading.step + 1 == reading.lesson.steps.len();
     let next_lesson = if is_last || reading.step == reading.end() { next.as_deref() } else { None };
-    let is_main = !reading.is_undecided() && next_lesson.is_none();
+    let is_main = !reading.is_undecided() && !reading.is_before_trouble() && next_lesson.is_none();
     html! {
         <nav class="turn">
             <button disabled={reading.step == 0 && !reading.can_walk(false)} onclick={emit(LessonMsg::Back)}>{ text.back }</button>
             <span class="dots">{ for dots }</span>
-            if reading.is_undecided() {
+            if let Some(label) = reading.trouble() {
+                <button class="see cause primary" onclick={emit(LessonMsg::Cause)}>{ if *is_playing { text.skip } else { label } }</button>
+            } else if reading.is_undecided() {
                 <button class="see primary" onclick={emit(LessonMsg::See)}>
-                    { if reading.is_shown() { text.skip } else { text.see } }
+                    { if !reading.is_shown() { text.see } else if *is_presented && reading.is_stepwise() { text.next } else { text.skip } }
                 </button>
             } else if let Some(title) = next_lesson {
                 <button class="next-lesson primary" title={title.to_string()} onclick={emit(LessonMsg::Next)}>{ text.next_lesson }</button>
@@ -277,7 +332,7 @@ fn turned(page: &NodeRef, came: bool, is_goal: bool) {
     let Some(page) = page.cast::<HtmlElement>() else { return };
     if is_goal {
         reveal(".goal");
-        reveal(".goal .hint");
+        reveal(".goal :is(.hint, .win)");
     } else if came {
         // as much as fits, and the most important last
         reveal(".predict");
@@ -341,57 +396,10 @@ fn predict(words: Words, reading: &LessonSession, predict: &Predict, on: &Callba
         }
     });
     html! {
-        <section class="card-in predict" aria-label={text.predict}>
+        // the programs are called A and B
+        <section class={classes!("card-in", "predict", reading.shows("programs").then_some("numbered"))} aria-label={text.predict}>
             <h3>{ still(&predict.question) }</h3>
             <ul>{ for choices }</ul>
-        </section>
-    }
-}
-
-fn goal(
-    words: Words,
-    reading: &LessonSession,
-    goal: &Goal,
-    waits: bool,
-    on: &Callback<Msg>,
-) -> Html {
-    let text = &words.lesson;
-    let reached = reading.answers.reached.iter().filter(|reached| **reached).count();
-    let done = reading.is_done();
-    let marks = goal.marks.iter().enumerate().map(|(at, (_, pieces))| {
-        let done = reading.answers.reached.get(at) == Some(&true);
-        html! {
-            <li class={classes!(done.then_some("done"))}>
-                { if done { icon::tick() } else { html! { <i aria-hidden="true"></i> } } }
-                { still(pieces) }
-            </li>
-        }
-    });
-    let all = goal.marks.len();
-    let emit = |msg: LessonMsg| send(on, Msg::Lesson(msg));
-    html! {
-        <section class={classes!("card-in", "goal", done.then_some("done"))}
-            aria-label={text.goal}>
-            <h3>{ still(&goal.text) }</h3>
-            <ul>{ for marks }</ul>
-            <p role="status">{ text.done(reached, all) }</p>
-            if reading.answers.is_solved { <p class="waits shown">{ text.was_shown }</p> }
-            if waits { <p class="waits">{ text.stopped }</p> }
-            if !done {
-                // a copy for an exam has neither hint nor solution
-                if reading.answers.hint { <div class="hint">{ paragraph(words, &goal.hint, on) }</div> }
-                else if !goal.hint.is_empty() {
-                    <button class="quiet" onclick={emit(LessonMsg::Hint)}>{ text.hint }</button>
-                }
-                if !goal.solution.is_empty() {
-                    <button class="quiet" onclick={emit(LessonMsg::Solve)}>{ text.solution }</button>
-                }
-            } else {
-                { for goal.after.iter().map(|pieces| paragraph(words, pieces, on)) }
-                <button class="quiet" title={text.answer_hint} onclick={send(on, Msg::Share)}>
-                    { text.answer }
-                </button>
-            }
         </section>
     }
 }

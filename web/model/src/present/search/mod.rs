@@ -9,7 +9,10 @@ mod terms;
 pub use quote::first_sentence;
 
 use crate::state::lab::scrollback::Found;
-use engine::lab::{incident::Known, lesson::Lesson};
+use engine::lab::{
+    incident::Known,
+    lesson::{Lesson, course::FIRST_LESSON},
+};
 use quote::{plain, quote};
 use std::{collections::HashMap, rc::Rc};
 use terms::{Kind, Term, distinct, has, terms};
@@ -69,7 +72,9 @@ impl Index {
         let mut index = Index::default();
         let lessons = editions.iter().take(1).flat_map(|(_, all)| all);
         // the others repeat the steps of these
-        for lesson in lessons.filter(|it| !it.apart || it.is_collection()) {
+        for lesson in
+            lessons.filter(|it| !it.apart && it.name != FIRST_LESSON || it.is_collection())
+        {
             for step in 0..lesson.steps.len() {
                 let mut place =
                     Place { lesson: lesson.clone(), step, length: 0.0, names: Vec::new() };

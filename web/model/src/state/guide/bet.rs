@@ -63,6 +63,24 @@ impl Plan {
     }
 }
 
+/// Plays the next step of a result that ends at a moment, and pauses before the one after it.
+pub(super) fn play_next_step(lab: &mut Lab, end: MomentId) {
+    // a press while a step is playing goes on from that step's end
+    if let Some(playing) = lab.excerpt_end() {
+        lab.seek(playing);
+    }
+
+    let timeline = lab.timeline();
+    let steps = lab.steps().told_after(timeline.cursor(), None);
+    let mut steps = steps.take_while(|step| step.moment <= end);
+    let step = steps.next();
+    let end =
+        steps.find(|next| Some(next.at) > step.map(|it| it.at)).map_or(end, |next| next.moment - 1);
+    let cues = fit_cues(Vec::from_iter(step.map(Cue::of)), timeline.now(), time(timeline, end));
+    drop(steps);
+    lab.play_excerpt(Excerpt { cues, end, end_at: None });
+}
+
 /// Drops cues after the first until the others play in a time that a class can wait for.
 pub(super) fn fit_cues(mut cues: Vec<Cue>, start: Time, end: Time) -> Vec<Cue> {
     cues.dedup_by_key(|cue| cue.at);

@@ -43,13 +43,17 @@ impl Clip {
     /// Plays the rest of it, or else all of it again.
     pub fn play(self, lab: &mut Lab) {
         if !(self.start..self.end).contains(&position(lab)) {
-            lab.go_to(self.start.0, self.start.1);
+            self.rewind(lab);
         }
 
         let steps = lab.steps().told_after(self.start.0, self.opened);
         let cues = steps.take_while(|step| step.moment <= self.end.0).map(Cue::of).collect();
         let cues = fit_cues(cues, self.start.1, self.end.1);
         lab.play_excerpt(Excerpt { cues, end: self.end.0, end_at: Some(self.end.1) });
+    }
+
+    pub fn rewind(self, lab: &mut Lab) {
+        lab.go_to(self.start.0, self.start.1);
     }
 
     pub fn skip(self, lab: &mut Lab) {

@@ -2,7 +2,7 @@
 //! lessons' content, and whether it's true, is up to [`engine::lab::lesson`].
 
 use super::{
-    bet::Plan,
+    bet::{Plan, play_next_step},
     clip::Clip,
     deck::Deck,
     shot::seek_first,
@@ -44,6 +44,11 @@ pub struct LessonSession {
     /// What the step plays, once it has its cluster.
     pub clip: Option<Clip>,
     pub answers: Answers,
+    /// The step is open as the challenge with this index.
+    pub challenge: Option<usize>,
+    /// Our tasks as earlier releases had them, and whether the run on the stage began in one.
+    pub earlier_tasks: Option<Rc<Lesson>>,
+    pub is_earlier_task: bool,
     /// A lecture hall and a frame only show the text on request.
     pub shows_text: bool,
     pub following: Option<StoryCursor>,
@@ -62,6 +67,7 @@ impl PartialEq for LessonSession {
     fn eq(&self, other: &LessonSession) -> bool {
         Rc::ptr_eq(&self.lesson, &other.lesson)
             && self.step == other.step
+            && self.is_earlier_task == other.is_earlier_task
             && self.answers == other.answers
             && self.walked() == other.walked()
             && self.shows_text == other.shows_text
@@ -96,6 +102,8 @@ pub struct Answers {
     pub reached_at: Option<MomentId>,
     /// The step's story was put back to its start, for a presentation remote.
     pub is_rewound: bool,
+    /// The step's own commands have played to their end.
+    pub has_played: bool,
     /// The reader is trying something that the text isn't about, after this many steps of its story.
     pub detour: Option<usize>,
 }
@@ -126,6 +134,9 @@ impl LessonSession {
             deck: None,
             step,
             clip: None,
+            challenge: None,
+            earlier_tasks: None,
+            is_earlier_task: false,
             answers: Answers { waits, ..Answers::default() },
             shows_text: false,
             following: None,
@@ -138,8 +149,12 @@ impl LessonSession {
 
     /// Returns an untouched step of the same lesson.
     pub fn at(&self, step: usize) -> LessonSession {
-        let step = LessonSession::new(self.lesson.clone(), self.notes.clone(), step, self.is_ours);
-        LessonSession { deck: self.deck.clone(), ..step }
+        LessonSession {
+            deck: self.deck.clone(),
+            challenge: if step == self.step { self.challenge } else { None },
+            earlier_tasks: self.earlier_tasks.clone(),
+            ..LessonSession::new(self.lesson.clone(), self.notes.clone(), step, self.is_ours)
+        }
     }
 
     /// Returns the first step of a teacher's own lesson.
@@ -184,7 +199,8 @@ impl LessonSession {
     }
 
     pub fn step(&self) -> &Step {
-        &self.lesson.steps[self.step]
+        let earlier = if self.is_earlier_task { self.earlier_task() } else { None };
+        earlier.unwrap_or(&self.lesson.steps[self.step])
     }
 
     pub fn is_last(&self) -> bool {
@@ -238,6 +254,7 @@ impl LessonSession {
             && self.step + 1 == next.step
             && self.is_done()
             && !self.is_off_task()
+            && !self.is_earlier_task
             && is_plain
     }
 
@@ -297,7 +314,11 @@ impl LessonSession {
     /// Replays the outcome that the reader was asked about, in the picture of its step. A second call skips to the end.
     pub fn see(&mut self, lab: &mut Lab, ui: &mut UiState) {
         ui.options.version = None;
+        let is_stepwise = ui.presenting && self.is_stepwise();
         if let Some(outcome) = &self.answers.outcome {
+            if is_stepwise {
+                return play_next_step(lab, outcome.end);
+            }
             return lab.seek(outcome.end);
         }
         let step = &self.lesson.steps[self.step];
@@ -326,7 +347,11 @@ impl LessonSession {
         self.answers.plan = Some(plan);
         lab.turn_to(timeline.with_room(MOMENTS_MAX), &predict.then, false);
         lab.seek(plan.start);
-        self.replay_outcome(lab);
+        if is_stepwise {
+            play_next_step(lab, plan.end);
+        } else {
+            self.replay_outcome(lab);
+        }
         self.following = story.map(|(story, _)| StoryCursor::new(story, lab));
         self.show(ui);
     }
@@ -372,6 +397,7 @@ impl LessonSession {
         self.answers.since = timeline.cursor();
         self.answers.detour = None;
         self.answers.has_acted = false;
+        self.is_earlier_task = false;
         self.answers.is_solved = true;
         self.answers.waits = true;
         self.answers.reached_at = None;
@@ -383,6 +409,7 @@ impl LessonSession {
     /// Notes what has come true by now, and keeps the step's story up to date.
     pub fn keep_up(&mut self, lab: &mut Lab, ui: &mut UiState) {
         if self.open_clip().is_some_and(|clip| clip.is_over(lab)) {
+            self.answers.has_played = true;
             lab.point_at_step();
         }
         self.mark_bet(lab, ui);
@@ -446,13 +473,13 @@ impl LessonSession {
     }
 
     fn mark_goal(&mut self, lab: &Lab) {
-        let Some(goal) = &self.lesson.steps[self.step].goal else { return };
         let timeline = lab.timeline();
         // a reached goal stays reached, unless that part of the history was dropped
         self.answers.reached_at.take_if(|at| *at > timeline.head());
         if self.answers.reached_at.is_some() {
             return;
         }
+        let Some(goal) = &self.step().goal else { return };
         // single parts come and go; the goal is reached once all hold together
         let marks = goal.marks.iter().map(|(clause, _)| clause.holds(timeline, self.answers.since));
         self.answers.reached = marks.collect();

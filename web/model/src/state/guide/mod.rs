@@ -11,6 +11,7 @@ mod recipes;
 mod shot;
 pub mod stories;
 pub mod story_cursor;
+pub mod task;
 pub mod tour;
 
 use crate::state::{
@@ -121,9 +122,9 @@ impl Guide {
         if let Guide::Lesson { reading, .. } = self { Some(reading) } else { None }
     }
 
-    /// Returns the lesson that arranges the picture. A step that plays looks as its run did.
+    /// Returns the lesson that arranges the picture. A demo looks as its run did.
     pub fn director(&self) -> Option<&LessonSession> {
-        self.reading().filter(|reading| !reading.plays() || reading.is_after())
+        self.reading().filter(|reading| reading.deck.is_none())
     }
 
     /// Returns the open demo.

@@ -53,6 +53,23 @@ impl LessonSession {
         if is_taken { None } else { self.clip }
     }
 
+    /// Returns the label of the button with which the reader causes the step's trouble, until that has played.
+    pub fn trouble(&self) -> Option<&str> {
+        if self.answers.has_played || self.open_clip().is_none() {
+            None
+        } else {
+            self.picture().button.as_deref()
+        }
+    }
+
+    pub fn is_before_trouble(&self) -> bool {
+        self.trouble().is_some()
+    }
+
+    pub fn is_stepwise(&self) -> bool {
+        self.notes.pictures[self.step][1].playback == Some(Playback::StepByStep)
+    }
+
     pub fn has_quotes(&self) -> bool {
         let [first, result] = &self.notes.pictures[self.step];
         // readers who do a task themselves have their answers in the terminal
@@ -96,6 +113,9 @@ impl LessonSession {
     }
 
     pub(super) fn choice(&self) -> Choice {
+        if self.is_earlier_task {
+            return Choice::default();
+        }
         let picture = self.picture();
         let at = picture.revision.filter(|_| self.sight().level == Level::Part(Part::KeyIndex));
         Choice { key: picture.key.as_deref().map(Into::into), at, ..Choice::default() }

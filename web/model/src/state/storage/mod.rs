@@ -5,7 +5,7 @@
 //! | `etcdscope-run-ID`, `etcdscope-run` | lasting | a run: [`runs`] |
 //! | `etcdscope-work-LESSON.STEP` | lasting | the work on a lesson's step: [`work`] |
 //! | `etcdscope-demo-RUN` | lasting | the edited demo of a run, as a packed lesson |
-//! | `etcdscope-lessons`, `etcdscope-lesson-place` | lasting | what was read: [`progress`] |
+//! | `etcdscope-lessons`, `etcdscope-lesson-place`, `etcdscope-solved` | lasting | what was read and solved: [`progress`] |
 //! | `etcdscope-panes`, `etcdscope-theme`, `etcdscope-language` | lasting | settings |
 //! | `etcdscope-visit-ID` | tab | what a reload returns to: [`visit`] |
 //! | `etcdscope-own-run` | tab | the run to offer first |

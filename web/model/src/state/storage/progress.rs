@@ -1,10 +1,16 @@
 //! Which lessons were read, and where the reader stopped. Only this device knows that.
 
-use super::device::{Device, Shelf};
+use super::{
+    device::{Device, Shelf},
+    work,
+};
+use std::collections::BTreeMap;
 
 #[derive(Clone, Default, PartialEq, Debug)]
 pub struct Progress {
     read: Vec<String>,
+    /// The fewest moves for each solved task, by its address. Earlier releases didn't count them.
+    pub solved: BTreeMap<String, Option<usize>>,
     /// The lesson that was open last and isn't finished, and its step.
     pub place: Option<(String, usize)>,
 }
@@ -14,7 +20,12 @@ impl Progress {
         let read = device.get(Shelf::Lasting, READ).unwrap_or_default();
         let place = device.get(Shelf::Lasting, PLACE);
         let place = place.as_ref().and_then(|it| it.split_once(' '));
+        let solved =
+            device.get(Shelf::Lasting, SOLVED).and_then(|text| serde_json::from_str(&text).ok());
+        let uncounted =
+            || work::solved_tasks(device).into_iter().map(|task| (task, None)).collect();
         Progress {
+            solved: solved.unwrap_or_else(uncounted),
             read: read.split_whitespace().map(str::to_string).collect(),
             place: place.and_then(|(name, step)| Some((name.into(), step.parse().ok()?))),
         }
@@ -22,6 +33,31 @@ impl Progress {
 
     pub fn has_read(&self, name: &str) -> bool {
         self.read.iter().any(|known| known == name)
+    }
+
+    pub fn has_solved(&self, lesson: &str) -> bool {
+        self.solved.keys().any(|address| address.split('.').next() == Some(lesson))
+    }
+
+    pub fn has_begun_reading(&self) -> bool {
+        self.place.is_some() || !self.read.is_empty()
+    }
+
+    /// Remembers a solved task, unless it was solved in as few moves before.
+    pub fn solve(&mut self, device: &dyn Device, address: String, moves: usize) {
+        if self.solved.get(&address).is_some_and(|best| best.is_some_and(|best| best <= moves)) {
+            return;
+        }
+
+        // another tab may have solved more
+        self.solved.extend(Progress::load(device).solved);
+        let best = self.solved.entry(address).or_default();
+        *best = Some(best.map_or(moves, |best| best.min(moves)));
+        let _ = device.set(
+            Shelf::Lasting,
+            SOLVED,
+            &serde_json::to_string(&self.solved).expect("it's plain data"),
+        );
     }
 
     pub fn last_read(&self) -> Option<&str> {
@@ -50,8 +86,10 @@ pub fn finish(device: &dyn Device, name: &str) {
 
 pub fn forget(device: &dyn Device) {
     device.remove(Shelf::Lasting, READ);
+    device.remove(Shelf::Lasting, SOLVED);
     device.remove(Shelf::Lasting, PLACE);
 }
 
 const READ: &str = "etcdscope-lessons";
+const SOLVED: &str = "etcdscope-solved";
 const PLACE: &str = "etcdscope-lesson-place";

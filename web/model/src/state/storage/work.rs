@@ -17,7 +17,10 @@ use crate::state::{
 };
 use engine::{
     base::{MachineId, hash::sum::fnv1a},
-    lab::script::{Command, share::open},
+    lab::{
+        lesson::Step,
+        script::{Command, share::open},
+    },
     sim::MomentId,
 };
 use serde::{Deserialize, Serialize};
@@ -132,7 +135,7 @@ impl Work {
 
     /// Returns false if the step has other commands or asks something else by now.
     pub fn fits(&self, reading: &LessonSession) -> bool {
-        self.task == task(reading)
+        is_task_of(self.task, reading)
     }
 
     /// Continues the work. Returns false, and changes nothing, if that isn't possible.
@@ -142,6 +145,7 @@ impl Work {
         }
         lab.keeping.owner = if self.answers.has_acted { Owner::Reader } else { Owner::Guide };
         reading.answers = self.answers.clone();
+        reading.recognize_start(lab.timeline());
         reading.stamp = self.stamp;
         reading.is_linked = self.is_linked;
         reading.following = self.bookmark.following(lab);
@@ -192,7 +196,7 @@ impl Origin {
     pub fn fits(&self, reading: &LessonSession) -> bool {
         self.step == reading.step
             && self.lesson == name_in_address(reading)
-            && self.task == task(reading)
+            && is_task_of(self.task, reading)
     }
 }
 
@@ -227,10 +231,21 @@ pub fn forget(device: &dyn Device) {
 /// Returns a checksum of the step's cluster, bet and goal. Other wording and another language leave it as it is.
 fn task(reading: &LessonSession) -> u64 {
     let lesson = &reading.lesson;
-    let step = reading.step();
+    let step = &lesson.steps[reading.step];
     let earlier = if lesson.apart { &[] } else { &lesson.steps[..reading.step] };
     let mut lines = vec![Command::Cluster(lesson.cluster.clone()).to_string()];
     lines.extend(earlier.iter().flat_map(|step| step.whole()).chain(&step.lab).cloned());
+    checksum(lines, step)
+}
+
+/// Returns true if a checksum is that of the step, today or in an earlier release.
+fn is_task_of(sum: u64, reading: &LessonSession) -> bool {
+    sum == task(reading)
+        || reading.earlier_task().is_some_and(|step| sum == checksum(step.lab.clone(), step))
+}
+
+/// Sums up the commands that lead to a step, and what it asks.
+fn checksum(mut lines: Vec<String>, step: &Step) -> u64 {
     if let Some(predict) = &step.predict {
         lines.extend(predict.then.iter().cloned());
         lines.extend(predict.choices.iter().map(|choice| choice.clause.to_string()));
@@ -239,6 +254,16 @@ fn task(reading: &LessonSession) -> u64 {
         lines.extend(goal.marks.iter().map(|(clause, _)| clause.to_string()));
     }
     fnv1a(lines.join("\n").as_bytes())
+}
+
+/// Returns the addresses of the tasks whose stored work has reached the goal.
+pub(super) fn solved_tasks(device: &dyn Device) -> Vec<String> {
+    let is_solved = |work: Work| work.answers.reached_at.is_some() && !work.answers.is_solved;
+    let solved = device.names(Shelf::Lasting).into_iter().filter_map(|name| {
+        let address = name.strip_prefix(WORK)?;
+        is_solved(Work::load(device, &name)?).then(|| address.into())
+    });
+    solved.collect()
 }
 
 const WORK: &str = "etcdscope-work-";

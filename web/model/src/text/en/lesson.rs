@@ -14,7 +14,6 @@ words! {
         about: "Each lesson starts with a surprise. You bet on what happens, and then a cluster shows you. Read them in \
             order, or start anywhere.";
         in_chapter(chapter: usize, step: usize, all: usize): "Chapter {chapter} · step {step} of {all}";
-        in_short_course(step: usize, all: usize): "The short way in · step {step} of {all}";
         start: "Start";
         go_on: "Continue";
         all_read: "You’ve read every lesson.";
@@ -82,5 +81,17 @@ words! {
         as_log: "Read it as a log";
         causes: "Likely causes";
         to_lesson: "Open the lesson";
+        in_first(step: usize, all: usize): "The first lesson · step {step} of {all}";
+        first: "The first lesson";
+        course: "The course";
+        challenges_about: "One question each. You need no lesson first.";
+        next_challenge: "Next challenge";
+        solved: "solved";
+        won(moves: usize): { 1 => "Solved, in {moves} move.", _ => "Solved, in {moves} moves." };
+        par(moves: usize): "Our solution takes {moves}.";
+        best(moves: usize): "Your best is {moves}.";
+        replay: "Watch it again";
+        to_lesson_of_task: "The lesson behind it";
+        earlier_task: "This run began in an earlier version of the task. Start the step again for today’s.";
     }
 }

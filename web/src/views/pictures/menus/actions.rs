@@ -126,21 +126,23 @@ fn of_member(words: Words, frame: &Frame, view: &MemberView) -> Offer {
     let ask = |label, request| ActionButton::new(label, Command::send(request)).rare();
     let stage = &words.stage;
     let up = view.role != Role::Crashed;
+    let link = if frame.is_isolated(member) {
+        act(stage.heal_all, Action::Heal)
+    } else {
+        act(stage.isolate, Action::Isolate { member })
+    };
     let mut actions = match view.standing {
         Standing::Awaited => vec![ActionButton::gesture(stage.start, frame.sides.start(member))],
         Standing::Member | Standing::Removed if view.paused => vec![
             act(stage.resume, Action::Resume { member }),
             act(stage.crash, Action::Crash { member }),
         ],
-        Standing::Member | Standing::Removed if up => vec![
-            act(stage.crash, Action::Crash { member }),
-            match frame.is_isolated(member) {
-                true => act(stage.heal_all, Action::Heal),
-                false => act(stage.isolate, Action::Isolate { member }),
-            },
-        ],
+        Standing::Member | Standing::Removed if up => {
+            vec![act(stage.crash, Action::Crash { member }), link]
+        }
         Standing::Member | Standing::Removed => vec![
             act(stage.restart, Action::Restart { member }),
+            link,
             act(stage.wipe, Action::Wipe { member, state: ClusterState::Existing }).rare(),
         ],
     };

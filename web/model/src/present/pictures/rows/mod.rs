@@ -176,7 +176,8 @@ impl<'a> Source<'a> {
     }
 
     fn narration(&self) -> Narration {
-        let is_played = self.lesson.is_some_and(LessonSession::is_shown) && self.opened.is_none();
+        let is_played = self.lesson.is_some_and(|it| it.is_shown() || it.is_before_trouble())
+            && self.opened.is_none();
         match self.lab {
             Some(lab) if is_played || !self.is_scripted() => Narration::new(lab),
             Some(_) | None => Narration::default(),

@@ -1,0 +1,70 @@
+//! A lesson's task: how many moves it took, and how earlier releases had it.
+
+use super::{bet::Plan, lesson_session::LessonSession};
+use crate::state::lab::Lab;
+use engine::{
+    lab::{
+        lesson::{Lesson, Step, play},
+        script::syntax::parse::parse_for_any,
+    },
+    sim::{
+        Action,
+        timeline::{Act, Timeline},
+    },
+};
+
+impl LessonSession {
+    /// Returns the step's address, such as `07-taken-back.4`.
+    pub fn address(&self) -> String {
+        format!("{}.{}", self.lesson.name, self.step + 1)
+    }
+
+    /// Returns how many moves the goal took, unless “Show me” has reached it. Letting time pass isn't one.
+    pub fn moves(&self, timeline: &Timeline) -> Option<usize> {
+        let end = self.answers.reached_at?;
+        let acts = timeline.acts();
+        let acts = &acts[..acts.partition_point(|act| act.moment <= end)];
+        let acts = &acts[acts.partition_point(|act| act.moment <= self.answers.since)..];
+
+        // one gesture changes several links at one instant
+        let is_link = |act: &Act| matches!(act.action, Action::Cut { .. } | Action::Mend { .. });
+        let moves = acts.chunk_by(|one, next| one.at == next.at && is_link(one) && is_link(next));
+        (!self.answers.is_solved).then(|| moves.count())
+    }
+
+    /// Returns the moves of our solution, if the task has one.
+    pub fn par(&self) -> Option<usize> {
+        let solution = &self.step().goal.as_ref()?.solution;
+        let commands = solution.iter().filter_map(|line| parse_for_any(line).ok()?);
+        Some(commands.filter(|command| command.is_action()).count()).filter(|moves| *moves > 0)
+    }
+
+    /// Plays the way to the goal again.
+    pub fn replay_task(&self, lab: &mut Lab) {
+        if let Some(end) = self.answers.reached_at {
+            let plan = Plan { start: self.answers.since.min(end), decisive: end, end };
+            lab.seek(plan.start);
+            lab.play_excerpt(plan.excerpt(lab));
+        }
+    }
+
+    /// Returns the task as it was before its commands changed. Its `lab` is all that led to it.
+    pub fn earlier_task(&self) -> Option<&Step> {
+        let address = self.address();
+        self.earlier_tasks.as_ref()?.steps.iter().find(|step| step.made_of.contains(&address))
+    }
+
+    /// Lets the earlier task judge a run that follows its start further than today's.
+    pub fn recognize_start(&mut self, run: &Timeline) {
+        let Some(earlier) = self.earlier_task() else { return };
+        let shared = |lesson: &Lesson, step| {
+            let start = play::at(lesson, step);
+            let pairs = start.acts().iter().zip(run.acts());
+            pairs.take_while(|(ours, theirs)| ours.action == theirs.action).count()
+        };
+
+        let with_earlier =
+            shared(&Lesson { steps: vec![earlier.clone()], ..(*self.lesson).clone() }, 0);
+        self.is_earlier_task = with_earlier > 0 && with_earlier > shared(&self.lesson, self.step);
+    }
+}

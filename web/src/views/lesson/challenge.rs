@@ -1,0 +1,76 @@
+//! A task as a challenge: the ladder, one question, and the way to the next one.
+
+use super::{catalogue::open, pieces::paragraph};
+use crate::ui::{icon, send};
+use engine::lab::lesson::Lesson;
+use model::{
+    state::{
+        guide::lesson_session::LessonSession,
+        msg::{LessonMsg, Msg},
+        storage::progress::Progress,
+        ui::Dialog,
+    },
+    text::Words,
+};
+use std::rc::Rc;
+use yew::prelude::*;
+
+#[derive(Clone, PartialEq)]
+pub(super) struct Ladder {
+    pub challenges: Rc<Lesson>,
+    pub solved: Vec<bool>,
+    /// The open challenge, or else the first one that isn't solved.
+    pub current: usize,
+}
+
+impl Ladder {
+    pub fn new(challenges: &Rc<Lesson>, progress: &Progress, open: Option<usize>) -> Ladder {
+        let tasks = challenges.steps.iter().flat_map(|step| &step.made_of);
+        let solved = Vec::from_iter(tasks.map(|task| progress.solved.contains_key(task)));
+        let current = open.or(solved.iter().position(|is_solved| !is_solved)).unwrap_or(0);
+        Ladder { challenges: challenges.clone(), solved, current }
+    }
+
+    pub fn rungs(&self, words: Words, on: &Callback<Msg>) -> Html {
+        let text = &words.lesson;
+        let rungs = self.challenges.steps.iter().zip(&self.solved).enumerate().map(|(at, (step, is_solved))| {
+            let name = text.step(at + 1, &step.title);
+            let label = if *is_solved { format!("{name} ({})", text.solved) } else { name };
+            html! {
+                <button class={classes!(is_solved.then_some("solved"))} title={label.clone()} aria-label={label}
+                    aria-current={(at == self.current).then_some("step")} onclick={open(&self.challenges, at, on)}>
+                    if *is_solved { { icon::tick() } } else { { at + 1 } }
+                </button>
+            }
+        });
+        html! { <span class="rungs" role="group" aria-label={self.challenges.title.clone()}>{ for rungs }</span> }
+    }
+
+    /// The question, and what you need to know for it. A hint or the win takes that room.
+    pub fn question(&self, words: Words, reading: &LessonSession, on: &Callback<Msg>) -> Html {
+        let step = &self.challenges.steps[self.current];
+        html! {
+            <>
+                <h2>{ &step.title }</h2>
+                if !reading.is_done() && !reading.answers.hint && !reading.is_earlier_task {
+                    <div class="prose">{ for step.text.iter().map(|pieces| paragraph(words, pieces, on)) }</div>
+                }
+            </>
+        }
+    }
+
+    pub fn buttons(&self, words: Words, reading: &LessonSession, on: &Callback<Msg>) -> Html {
+        let text = &words.lesson;
+        let (label, next) = if self.current + 1 < self.solved.len() {
+            (text.next_challenge, Msg::Lesson(LessonMsg::Go(self.current + 1)))
+        } else {
+            (text.all, Msg::Dialog(Some(Dialog::Lessons)))
+        };
+        html! {
+            <nav class="turn">
+                <button onclick={send(on, Msg::Lesson(LessonMsg::Again))}>{ text.again }</button>
+                <button class={classes!("forward", reading.is_done().then_some("primary"))} onclick={send(on, next)}>{ label }</button>
+            </nav>
+        }
+    }
+}

@@ -1,0 +1,93 @@
+//! The card of a task: its parts with their ticks, its help, and the win.
+
+use super::pieces::{paragraph, still};
+use crate::ui::{icon, send};
+use engine::lab::lesson::Goal;
+use model::{
+    state::{
+        State,
+        guide::lesson_session::LessonSession,
+        msg::{LessonMsg, Msg},
+    },
+    text::Words,
+};
+use yew::prelude::*;
+
+/// What the card shows besides the reader's answers.
+#[derive(Clone, Copy, PartialEq)]
+pub(super) struct TaskStatus {
+    /// The clock is stopped until the reader acts.
+    waits: bool,
+    /// The moves of this win, and the fewest that the reader has ever needed.
+    moves: Option<usize>,
+    best: Option<usize>,
+}
+
+impl TaskStatus {
+    pub fn new(state: &State, reading: &LessonSession) -> TaskStatus {
+        TaskStatus {
+            waits: state.waits_for_reader(),
+            moves: reading.moves(state.lab.timeline()),
+            best: state.library.progress.solved.get(&reading.address()).copied().flatten(),
+        }
+    }
+}
+
+pub(super) fn card(
+    words: Words,
+    reading: &LessonSession,
+    goal: &Goal,
+    status: TaskStatus,
+    on: &Callback<Msg>,
+) -> Html {
+    let (text, answers) = (&words.lesson, &reading.answers);
+    let marks = goal.marks.iter().enumerate().map(|(at, (_, pieces))| {
+        let is_reached = answers.reached.get(at) == Some(&true);
+        html! {
+            <li class={classes!(is_reached.then_some("done"))}>
+                { if is_reached { icon::tick() } else { html! { <i aria-hidden="true"></i> } } }
+                { still(pieces) }
+            </li>
+        }
+    });
+    let reached = answers.reached.iter().filter(|reached| **reached).count();
+    let emit = |msg: LessonMsg| send(on, Msg::Lesson(msg));
+
+    html! {
+        <section class={classes!("card-in", "goal", reading.is_done().then_some("done"))} aria-label={text.goal}>
+            <h3>{ still(&goal.text) }</h3>
+            <ul>{ for marks }</ul>
+            <p role="status" class={status.moves.map(|_| "unseen")}>{ text.done(reached, goal.marks.len()) }</p>
+            if let Some(moves) = status.moves { { win(words, moves, reading.par(), status.best) } }
+            if answers.is_solved { <p class="waits shown">{ text.was_shown }</p> }
+            if status.waits && !reading.is_done() { <p class="waits">{ text.stopped }</p> }
+            if reading.is_earlier_task { <p class="waits">{ text.earlier_task }</p> }
+            if reading.is_done() {
+                { for goal.after.iter().map(|pieces| paragraph(words, pieces, on)) }
+                <button onclick={emit(LessonMsg::Replay)}>{ text.replay }</button>
+                <button title={text.answer_hint} onclick={send(on, Msg::Share)}>{ text.answer }</button>
+            } else {
+                // a copy for an exam has neither hint nor solution
+                if answers.hint {
+                    <div class="hint">{ paragraph(words, &goal.hint, on) }</div>
+                } else if !goal.hint.is_empty() {
+                    <button class="quiet" onclick={emit(LessonMsg::Hint)}>{ text.hint }</button>
+                }
+                if !goal.solution.is_empty() {
+                    <button class="quiet" onclick={emit(LessonMsg::Solve)}>{ text.solution }</button>
+                }
+            }
+        </section>
+    }
+}
+
+fn win(words: Words, moves: usize, par: Option<usize>, best: Option<usize>) -> Html {
+    let text = &words.lesson;
+    html! {
+        <div class="win">
+            <b>{ text.won(moves) }</b>
+            { par.map(|par| text.par(par)) }{ " " }
+            { best.filter(|best| *best < moves).map(|best| text.best(best)) }
+        </div>
+    }
+}

@@ -14,12 +14,12 @@
 //! - **One grid**: header, words, stage and time. The stage shows one `Level`, and the terminal opens below it.
 //! - **One unit.** Lengths are in `rem`, which grows with the window. `browser::dom::scale` gives a scene's unit in pixels.
 //! - **An element keeps its identity while it moves.** The rows or a close-up are a `scene::Scene`, a plain value. `scene::Transition` is the way
-//!   from one scene to the next, and `views::player` is the only code that draws it.
-//! - **The engine tells a member's stories.** `views::rows` only draws their steps. `state::guide::cluster_story` has those of the
+//!   from one scene to the next, and `views::pictures::player` is the only code that draws it.
+//! - **The engine tells a member's stories.** `views::pictures::inside` only draws their steps. `state::guide::cluster_story` has those of the
 //!   whole cluster.
-//! - **The map folds, and its type never shrinks.** `present::rows` looks at a bounded part of a member, however large it is.
+//! - **The map folds, and its type never shrinks.** `present::pictures::rows` looks at a bounded part of a member, however large it is.
 //! - **A list with keys gets a parent of its own.** Otherwise Yew rebuilds every item when one is added.
-//! - **Pictures of long histories stay cheap.** `present::closeup::wal_index` and `present::tools::journal_index` remember what they've found, and
+//! - **Pictures of long histories stay cheap.** `present::pictures::closeup::wal_index` and `present::tools::journal_index` remember what they've found, and
 //!   look at a bounded part of the rest.
 //! - **A browser may translate any text**, so every component returns its markup through `ui::translatable`.
 //! - **Every word is declared** in `text`. Text that's the same in every language is marked `translate="no"`, or `data-verbatim`

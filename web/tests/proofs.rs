@@ -198,12 +198,11 @@ fn tool_shows(state: &State, clause: &Clause) -> bool {
 }
 
 /// A tool has no element to light, so these are the words that prove a clause, in it or below it.
-const IN_TOOLS: [(&str, &str); 9] = [
+const IN_TOOLS: [(&str, &str); 8] = [
     ("key job-done = 1", "0 done so far 1 is written"),
     ("key job-done = 2", "0 done so far 1 is refused"),
     ("happened watcher-created n1", "c4 after c2"),
     ("key order gone", "FAILURE"),
-    ("happened transfer-started n1", "starts to transfer"),
     ("role n3 down", "doesn’t start: the cluster is newer n3"),
     ("runs n1 3.5", "n1 wouldn’t start: too many learners"),
     ("happened row-rewritten n1", "learners in its database: n3 n1"),
@@ -238,6 +237,10 @@ fn every_bet_ends_with_its_subject_lit() {
         for (step, number) in lesson.steps.iter().zip(1..) {
             let address = format!("lesson={}.{number}", lesson.name);
             let mut tab = open(&address);
+            if tab.state.guide.reading().is_some_and(|it| it.is_before_trouble()) {
+                tab.lesson(LessonMsg::Cause);
+                tab.wait(2.0 * LONGEST_MS);
+            }
             let is_bet = step.predict.is_some() && !NEW_LEADERS_LEASE.contains(&&*address);
             let found = check_directions(&tab.state)
                 .and_then(|()| is_bet.then(|| proof(&mut tab)).transpose());
@@ -257,7 +260,7 @@ fn every_bet_ends_with_its_subject_lit() {
         }
     }
     assert!(faults.is_empty(), "{}\n{counts:?}", faults.join("\n"));
-    assert_eq!(Vec::from_iter(counts), [(Proof::Scene, 70), (Proof::Quote, 23), (Proof::Tool, 17)]);
+    assert_eq!(Vec::from_iter(counts), [(Proof::Scene, 76), (Proof::Quote, 27), (Proof::Tool, 16)]);
 }
 
 /// Returns the events on the axis of a bet that has played.

@@ -88,9 +88,9 @@ enum Task {
     /// Play lessons and list what isn't true: `cargo xtask lesson check FILE…`
     #[command(subcommand)]
     Lesson(LessonTask),
-    /// Save the README's pictures from the page. Needs the typeface Inter
+    /// Save the pictures of the docs from the page. Needs the typeface Inter
     Picture {
-        /// A lesson file to make the GIF of, in place of the story of a put
+        /// A lesson file to make the GIF of, in place of our own
         lesson: Option<PathBuf>,
     },
     /// Click and type at random in the page

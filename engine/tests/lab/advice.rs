@@ -21,7 +21,7 @@ const REFUSALS: &[(&str, &str, &str)] = &[
     ("02-one-slow-disk", "put size 9", TIMEOUT),
     ("03-revision-two", "get pet --rev=99", "future revision"),
     ("05-compacted", "compact 9999", "future revision"),
-    ("12-a-put", "put pet bee", TIMEOUT),
+    ("earlier-tasks", "put color gold", TIMEOUT),
     ("12-a-put", "put pet dog", TIMEOUT),
     ("13-a-get", "get pet --rev=9999", "future revision"),
     ("22-four-errors", "path", "no request to follow yet"),

@@ -3,7 +3,7 @@
 use super::lessons::lessons;
 use engine::lab::lesson::{
     Choice, Lesson, Piece, Predict, Step,
-    course::{CLASS, COURSE, LECTURE, SHORT_COURSE, arrange, moved},
+    course::{CLASS, COURSE, EARLIER_TASKS, FIRST_LESSON, LECTURE, SHORT_COURSE, arrange, moved},
     play,
     read::{read, read_with_notes},
 };
@@ -26,7 +26,8 @@ fn six_chapters_have_each_of_thirty_lessons_once_with_its_topic() {
         let all = arrange(written(language));
         let chapters = &named(&all, COURSE).steps;
         let listed: Vec<&String> = chapters.iter().flat_map(|it| &it.made_of).collect();
-        let lessons: Vec<&Lesson> = all.iter().filter(|it| !it.apart).collect();
+        let lessons: Vec<&Lesson> =
+            all.iter().filter(|it| !it.apart && it.name != FIRST_LESSON).collect();
         assert_eq!(listed, lessons.iter().map(|it| &it.name).collect::<Vec<_>>());
         assert_eq!((chapters.len(), lessons.len()), (6, 30));
         for lesson in lessons {
@@ -94,12 +95,39 @@ fn released(kept: &str) -> Vec<Lesson> {
     numbered.map(|(name, text)| read(name.trim_end_matches(".md"), text).expect(name)).collect()
 }
 
-/// Returns how many steps a release had, and those whose commands or clauses differ today.
+/// The released lessons had colours as values.
+fn with_pets(text: &str) -> String {
+    let pets = [
+        ("color", "pet"),
+        ("blue", "cat"),
+        ("red", "dog"),
+        ("green", "fox"),
+        ("white", "owl"),
+        ("gold", "bee"),
+        ("black", "yak"),
+        ("lime", "elk"),
+        ("pink", "hen"),
+    ];
+    // the n of an escaped line break is no part of a word
+    let text = text.replace("\\n", "\\0");
+    let words = text
+        .as_bytes()
+        .chunk_by(|one, next| one.is_ascii_alphabetic() == next.is_ascii_alphabetic());
+    words
+        .map(|word| str::from_utf8(word).expect("whole characters"))
+        .map(|word| pets.iter().find(|(colour, _)| *colour == word).map_or(word, |(_, pet)| pet))
+        .collect::<String>()
+        .replace("\\0", "\\n")
+}
+
+/// Returns how many steps a release had, and those whose commands or clauses differ in more than their colours.
 fn changed_steps(kept: &str) -> (usize, Vec<String>) {
     let all = written("en");
     let mut count = 0;
     let mut changed = Vec::new();
-    for old in released(kept) {
+    // Figure 8 needs an entry of the same size as before
+    let kept = kept.replace("n1 n2 n5; put color blue", "n1 n2 n5; put color hamster");
+    for old in released(&with_pets(&kept)) {
         let new = named(&all, &old.name);
         assert_eq!(new.cluster, old.cluster, "{}", old.name);
         for (at, step) in old.steps.iter().enumerate() {
@@ -125,6 +153,31 @@ fn every_released_step_has_its_address_its_commands_and_its_clauses() {
 }
 
 #[test]
+fn a_changed_task_keeps_its_released_start_and_clauses() {
+    let task_at = |lesson: &Lesson, at: usize| {
+        let marks = &lesson.steps[at].goal.as_ref().expect("a task").marks;
+        (
+            play::at(lesson, at).digest(),
+            Vec::from_iter(marks.iter().map(|(clause, _)| clause.clone())),
+        )
+    };
+    let all = written("en");
+    let earlier = named(&all, EARLIER_TASKS);
+
+    for old in released(include_str!("../kept_lessons/adf0f144.md")) {
+        for at in (0..old.steps.len()).filter(|at| old.steps[*at].goal.is_some()) {
+            let address = format!("{}.{}", old.name, at + 1);
+            let judge = match earlier.steps.iter().position(|step| step.made_of.contains(&address))
+            {
+                Some(kept) => task_at(earlier, kept),
+                None => task_at(named(&all, &old.name), at),
+            };
+            assert_eq!(judge, task_at(&old, at), "{address}");
+        }
+    }
+}
+
+#[test]
 fn the_released_lecture_and_short_course_have_their_steps_in_the_same_places() {
     let all = written("en");
     let steps = |lesson: &Lesson| {
@@ -133,7 +186,11 @@ fn the_released_lecture_and_short_course_have_their_steps_in_the_same_places() {
     for name in [LECTURE, SHORT_COURSE] {
         let mut files = include_str!("../kept_lessons/adf0f144.md").split("=== ");
         let text = files.find_map(|file| file.strip_prefix(name)?.strip_prefix('\n')).expect(name);
-        assert_eq!(steps(named(&all, name)), steps(&read(name, text).expect(name)), "{name}");
+        assert_eq!(
+            steps(named(&all, name)),
+            steps(&read(name, &with_pets(text)).expect(name)),
+            "{name}"
+        );
     }
 }
 
@@ -208,9 +265,12 @@ fn every_lesson_has_its_summary_and_the_same_pictures_in_both_languages() {
         let [english, chinese] = LANGUAGES.map(|language| {
             let path = format!("../static/lessons/{language}/{}.md", lesson.name);
             let text = std::fs::read_to_string(&path).expect("a lesson");
-            let (_, notes) = read_with_notes(&lesson.name, &text).expect(&path);
+            let (_, mut notes) = read_with_notes(&lesson.name, &text).expect(&path);
             assert!(notes.learned.len() >= 2, "{path}");
             assert!(lesson.apart || !notes.newest_release.is_empty(), "{path}");
+            for label in notes.pictures.iter_mut().flatten().flat_map(|it| &mut it.button) {
+                label.clear();
+            }
             notes.pictures
         });
         assert_eq!(english, chinese, "{}", lesson.name);

@@ -1,4 +1,4 @@
-//! Saves the README's pictures through the page's own menu: `cargo xtask picture`.
+//! Saves the pictures of the README and the guide through the page's own menu: `cargo xtask picture`.
 
 use e2e::{
     Browser, Site, Viewport,
@@ -25,13 +25,10 @@ async fn studio() -> Answer<(Site, Browser)> {
 
 #[tokio::test]
 #[ignore = "writes docs/put.gif: cargo xtask picture"]
-async fn the_animation_shows_a_put_or_the_given_lesson() -> Answer {
+async fn the_animation_shows_a_partition_or_the_given_lesson() -> Answer {
     let (_site, browser) = studio().await?;
-    if let Some(path) = env::var_os("PICTURE_LESSON") {
-        drop_lesson(&browser, &fs::read_to_string(path)?).await?;
-    } else {
-        browser.eval("location.hash = '#story=put.n1.1'").await?;
-    }
+    let given = env::var_os("PICTURE_LESSON").map(fs::read_to_string).transpose()?;
+    drop_lesson(&browser, given.as_deref().unwrap_or(include_str!("given/animation.md"))).await?;
     Ok(fs::write(e2e::root().join("docs/put.gif"), save(&browser, "gif-of-all").await?)?)
 }
 
@@ -56,6 +53,18 @@ async fn three_slides_show_a_partition_a_read_index_and_generations() -> Answer 
         }
         browser.sees(".scene", text).await?;
         fs::write(e2e::root().join(format!("docs/{name}.png")), save(&browser, "png").await?)?;
+    }
+    Ok(())
+}
+
+#[tokio::test]
+#[ignore = "writes pictures in docs/: cargo xtask picture"]
+async fn the_guide_has_a_picture_of_each_other_view() -> Answer {
+    let (_site, browser) = studio().await?;
+    drop_lesson(&browser, include_str!("given/stills.md")).await?;
+    for name in ["ring", "terms", "lanes", "wal"] {
+        fs::write(e2e::root().join(format!("docs/{name}.png")), save(&browser, "png").await?)?;
+        browser.point_and_click(".lesson .forward", "").await?;
     }
     Ok(())
 }

@@ -198,7 +198,7 @@ fn save_run(state: &mut State) {
 }
 
 fn make_demo(words: Words, state: &State) -> Msg {
-    if state.guide.deck().is_some() {
+    if state.guide.below_story().deck().is_some() {
         return Msg::Deck(DeckMsg::Edit);
     }
     match deck::of_run(state, words.deck.new_title, |claim| words.caption(claim)) {

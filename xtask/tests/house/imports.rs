@@ -102,7 +102,7 @@ const IMPORTS: &[(&str, &[&str])] = &[
 const BELOW_SERVER: &str = "what the server imports";
 
 /// The page's folders from the bottom up. Each may only import earlier ones. A folder without a line is a part of its parent.
-const FLOORS: &[&str] = &[
+const PAGE_LAYERS: &[&str] = &[
     "state::ui",
     "state::lab",
     "state::guide",
@@ -140,18 +140,20 @@ const FLOORS: &[&str] = &[
     "bin",
 ];
 
-fn floor_of(path: &str) -> Option<usize> {
-    FLOORS.iter().position(|floor| is_within(path, floor))
+fn page_layer_of(path: &str) -> Option<usize> {
+    PAGE_LAYERS.iter().position(|layer| is_within(path, layer))
 }
 
-/// Returns the paths that a file of the page imports from later floors.
+/// Returns the paths that a file of the page imports from later layers.
 fn upward_imports(facts: &Facts) -> Vec<&str> {
     let name = &facts.source.name;
-    let own = floor_of(&facts.source.module().join("::"))
-        .unwrap_or_else(|| panic!("{name} isn't on any floor"));
+    let own = page_layer_of(&facts.source.module().join("::"))
+        .unwrap_or_else(|| panic!("{name} isn't in any layer"));
     // `use crate::views;` would hide where its later paths lead
     below(facts, "crate")
-        .filter(|path| ["views", "views::pictures"].contains(path) || floor_of(path) > Some(own))
+        .filter(|path| {
+            ["views", "views::pictures"].contains(path) || page_layer_of(path) > Some(own)
+        })
         .collect()
 }
 
@@ -319,7 +321,7 @@ fn imports_of_the_page_go_one_way() {
 }
 
 #[test]
-fn an_import_from_a_later_floor_of_the_page_is_found() {
+fn an_import_from_a_later_layer_of_the_page_is_found() {
     let text =
         "use crate::{state::{State, ui::UiState}, text::Words}; use super::{Lab, super::guide};";
     let facts =

@@ -59,8 +59,12 @@ pub fn run(timeline: &mut Timeline, line: &str) {
 /// Runs a line like `run`, and returns an error of the lab itself, such as `crash n7` in a cluster of three.
 fn tried(timeline: &mut Timeline, line: &str) -> Option<Text> {
     if let Some(timed) = line.strip_prefix('@') {
-        let error = TimedLine::parse(timed).ok()?.run(timeline)?;
-        return Some(text!("`{}` fails: {}", line, error));
+        let timed = TimedLine::parse(timed).ok()?;
+        // a restart, for example, reads the member's whole WAL
+        if timed.has_action() {
+            look(timeline);
+        }
+        return Some(text!("`{}` fails: {}", line, timed.run(timeline)?));
     }
 
     let Ok(Some(command)) = script::parse_in(timeline.world(), line) else { return None };

@@ -42,6 +42,10 @@ impl TimedLine {
         Ok(TimedLine { moment, at, action: Some(action) })
     }
 
+    pub(super) fn has_action(&self) -> bool {
+        self.action.is_some()
+    }
+
     /// Lets time pass, and acts. Returns the reason if the action doesn't fit the cluster.
     pub(super) fn run(self, timeline: &mut Timeline) -> Option<Text> {
         let last = self.moment.saturating_sub(self.action.is_some().into());
@@ -52,6 +56,7 @@ impl TimedLine {
             }
         }
 
-        timeline.act_at(self.at, self.action?).err().map(|error| error.to_text())
+        let action = self.action.filter(|_| !timeline.is_full())?;
+        timeline.act_at(self.at, action).err().map(|error| error.to_text())
     }
 }

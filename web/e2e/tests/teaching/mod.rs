@@ -1,5 +1,6 @@
 //! The tour, the lessons and the lecture hall.
 
+mod challenges;
 mod class;
 mod course;
 mod demo;

@@ -99,7 +99,7 @@ async fn bet(browser: &Browser, answer: &str) -> Answer {
 async fn the_first_lesson_keeps_its_bets_and_its_task_and_leads_to_the_second() -> Answer {
     let (_site, browser) = arrive(Viewport::LAPTOP, "").await?;
     browser.point_and_click("header.top button", "Lessons").await?;
-    browser.sees(".way-on", "etcd in half an hour").await?;
+    browser.sees(".way-on", "Build etcd").await?;
     browser.point_and_click(".chapters button", "Two machines are down").await?;
     bet(&browser, "Once n1 and n2").await?;
     bet(&browser, "until you time out").await?;
@@ -179,7 +179,7 @@ async fn an_answer_shows_although_you_did_something_else_while_it_was_owed() -> 
     for viewport in [Viewport::LAPTOP, Viewport::PHONE] {
         let (_site, browser) = arrive(viewport, "").await?;
         browser.sees(".say h1", "elected a leader").await?;
-        for line in ["isolate n1", "get color --endpoints=n1", "crash n2", "run 6s"] {
+        for line in ["isolate n1", "get pet --endpoints=n1", "crash n2", "run 6s"] {
             type_line(&browser, line).await?;
         }
         let error = ".client-card .stderr pre";

@@ -123,10 +123,11 @@ impl Inspection {
                 );
                 self.go(&address, &is_there).await?;
                 self.look(&address).await?;
-                if self.browser.eval("!!document.querySelector('.see')").await? == true {
-                    // the second click skips to the result
-                    let see = "document.querySelector('.see')?.click()";
-                    self.browser.eval(&format!("{see}, {DRAWN}.then(() => {see})")).await?;
+                if self.play_and_skip(".trouble").await? {
+                    self.browser.until("!document.querySelector('.trouble')").await?;
+                    self.look(&format!("{address}-trouble")).await?;
+                }
+                if self.play_and_skip(".see").await? {
                     self.browser.until("!!document.querySelector('.choice-row.true')").await?;
                     self.look(&format!("{address}-result")).await?;
                 }
@@ -134,6 +135,15 @@ impl Inspection {
             clear_terminal(&self.browser).await?;
         }
         Ok(())
+    }
+
+    /// Clicks a button twice, which skips to the end of what it plays. Returns false if it isn't there.
+    async fn play_and_skip(&self, button: &str) -> Answer<bool> {
+        let button = format!("document.querySelector('{button}')");
+        let twice = format!(
+            "!!{button} && ({button}.click(), {DRAWN}.then(() => ({button}?.click(), true)))"
+        );
+        Ok(self.browser.eval(&twice).await? == true)
     }
 
     async fn levels(&mut self) -> Answer {

@@ -33,7 +33,9 @@ impl State {
         });
         self.act_and_show(|lab| lab.run(command));
         // that leaves time to write at the old leader
-        if cuts && !self.guide.has_text() && !self.ui.presenting {
+        let is_task =
+            self.guide.reading().is_some_and(|it| it.step().goal.is_some() && !it.is_done());
+        if cuts && (is_task || !self.guide.has_text()) && !self.ui.presenting {
             self.lab.hold_after_cut();
         }
     }

@@ -10,7 +10,11 @@ use super::{
     storage::{device::Shelf, visit::OwnLesson},
     ui::{Sight, notice::Noticed},
 };
+use engine::lab::lesson::{Lesson, play, read::read};
 use std::rc::Rc;
+
+/// The browser keeps an edited demo under this, followed by its run's checksum.
+const STORED: &str = "etcdscope-demo-";
 
 /// A slide is named by its index in the deck. Without one, a message is about the open slide.
 #[derive(Clone, PartialEq, Debug)]
@@ -47,6 +51,7 @@ impl State {
         match msg {
             DeckMsg::Made(deck) => self.open_deck(Rc::unwrap_or_clone(deck)),
             DeckMsg::Edit => {
+                self.close_story();
                 self.visit.is_editing = true;
                 self.ui.presenting = false;
                 if let Some(slide) = self.open_slide() {
@@ -75,14 +80,18 @@ impl State {
     }
 
     fn open_deck(&mut self, mut deck: Deck) {
-        let stored =
-            self.device.get(Shelf::Lasting, &stored_name(&deck)).and_then(|it| unpack_kept(&it));
-        if let Some(earlier) = stored.and_then(|text| Deck::parse(&text)) {
+        let names = self.device.names(Shelf::Lasting);
+        let stored = names
+            .iter()
+            .filter(|name| name.starts_with(STORED))
+            .filter_map(|name| Deck::parse(&unpack_kept(&self.device.get(Shelf::Lasting, name)?)?));
+        if let Some(earlier) = deck.closest(stored) {
             deck.continue_from(earlier);
         }
 
         let text = deck.to_string();
-        if LessonSession::of_file(OWN, &text).is_err() {
+        let has_room = |lesson: &Lesson| !play::at(lesson, lesson.steps.len() - 1).is_full();
+        if !read(OWN, &text).is_ok_and(|lesson| has_room(&lesson)) {
             return self.ui.warn(Noticed::DemoTooLong);
         }
         self.go_home();
@@ -131,7 +140,7 @@ impl State {
             return self.ui.warn(Noticed::DemoTooLong);
         };
 
-        let name = stored_name(&deck);
+        let name = format!("{STORED}{:x}", deck.run_id());
         if self.device.set(Shelf::Lasting, &name, &pack_to_keep(&text)).is_err() {
             self.device.remove(Shelf::Lasting, &name);
             self.ui.warn(Noticed::DemoNotKept);
@@ -151,8 +160,4 @@ impl State {
             self.show_link(fragment);
         }
     }
-}
-
-fn stored_name(deck: &Deck) -> String {
-    format!("etcdscope-demo-{:x}", deck.run_id())
 }

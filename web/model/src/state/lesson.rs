@@ -69,7 +69,12 @@ impl State {
             LessonMsg::Back if self.walk(false) => {}
             LessonMsg::On if self.walk(true) => {}
             LessonMsg::Back => self.turn_back(),
-            LessonMsg::On if self.guide.reading().is_some_and(LessonSession::is_last) => {
+            // one press too many mustn't end a demo
+            LessonMsg::On
+                if self.guide.reading().is_some_and(|it| {
+                    it.is_last() && it.deck.is_none() && it.challenge.is_none()
+                }) =>
+            {
                 self.finish_lesson(false)
             }
             LessonMsg::On => self.turn(|step| Some(step + 1)),
@@ -222,16 +227,23 @@ impl State {
         let stored = self.stored_work();
         let Guide::Lesson { reading, .. } = &mut self.guide else { return };
         let lab = &mut self.lab;
-        // a clip that nobody has touched begins again
+        // a clip begins again, unless its cluster has gone on
         let plays = reading.plays();
-        let mut kept =
-            before_reload.iter().chain(&stored).filter(|work| !plays || work.answers.is_touched());
+        let mut kept = before_reload
+            .iter()
+            .chain(&stored)
+            .filter(|work| !plays || work.answers.has_acted || work.answers.plan.is_some());
         if !kept.any(|work| work.resume(reading, lab)) {
             if before.is_some_and(|before| before.hands_over_to(reading)) {
                 reading.answers.since = lab.timeline().cursor();
                 lab.play();
             } else {
                 reading.set_up(lab);
+            }
+            if let Some(work) = before_reload.iter().chain(&stored).find(|work| work.fits(reading))
+            {
+                reading.answers.bet = work.answers.bet;
+                reading.stamp = work.stamp;
             }
         }
         reading.show(&mut self.ui);

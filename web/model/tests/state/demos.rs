@@ -7,7 +7,7 @@ use crate::support::{
 use engine::{
     base::{MachineId, Rng},
     lab::{
-        lesson::{Piece, read::read},
+        lesson::{Piece, play, read::read},
         script::Command,
     },
     sim::{Action, Nemesis, Scenario, timeline::Timeline},
@@ -16,7 +16,7 @@ use model::{
     present::deck,
     state::{
         editor::DeckMsg,
-        guide::{deck::Deck, lesson_session::LessonSession},
+        guide::deck::Deck,
         lab::experiment::Classic,
         msg::{GestureMsg, LessonMsg, Msg},
         storage::device::NotStored,
@@ -54,10 +54,6 @@ impl Tab {
 
     fn deck(&self) -> Deck {
         self.state.guide.deck().expect("a demo is open").clone()
-    }
-
-    fn session(&self) -> &LessonSession {
-        self.state.guide.reading().expect("a lesson is open")
     }
 
     fn turn_page(&mut self, is_forward: bool) {
@@ -226,6 +222,42 @@ fn edits_outlast_a_reload_a_file_and_a_longer_run() {
     tomorrow.make_demo();
     assert!(tomorrow.deck().slides.starts_with(&edited.slides));
     assert_eq!(tomorrow.deck().shown().count(), edited.shown().count() + 1);
+}
+
+#[test]
+fn a_slide_that_a_later_action_cuts_short_keeps_its_caption() {
+    for wait in ["1ms", "30ms", "59ms", "1s"] {
+        let mut tab = Tab::led();
+        tab.script("put pet dog");
+        tab.make_demo();
+        tab.edit(DeckMsg::Open(tab.deck().slides.len() - 1));
+        tab.edit(DeckMsg::Caption("Mine".into()));
+        tab.send(Msg::Escape);
+        tab.script(&format!("run {wait}; crash n2"));
+        let acts = tab.state.lab.timeline().acts().to_vec();
+
+        tab.make_demo();
+        let lesson = &tab.session().lesson;
+        assert_eq!(lesson.steps[1].title, "Mine", "{wait}");
+        assert_eq!(play::at(lesson, 2).acts(), acts, "{wait}");
+    }
+}
+
+#[test]
+fn two_runs_that_begin_alike_keep_their_own_edits() {
+    let browser = Tab::open("");
+    let demo_of = |fault: &str| {
+        let mut tab = browser.beside("");
+        tab.script(&format!("cluster 3 --seed=7; run until leader; put pet dog; {fault}"));
+        tab.make_demo();
+        tab
+    };
+
+    let faults = ["crash n2", "isolate n3"];
+    for fault in faults {
+        demo_of(fault).edit(DeckMsg::Title(fault.into()));
+    }
+    assert_eq!(faults.map(|fault| demo_of(fault).deck().title), faults);
 }
 
 #[test]

@@ -19,14 +19,10 @@ const TASK: &str = "lesson=01-three-machines.4";
 const SOLUTION: &str = "restart n2; run until leader; run 1s; put size 7";
 const EXAM_SOLUTION: &str = "partition n1 | n2 | n3; run 4s";
 
-fn reading(tab: &Tab) -> &LessonSession {
-    tab.state.guide.reading().expect("a lesson is open")
-}
-
 fn solved() -> Tab {
     let mut tab = Tab::open(TASK);
     tab.script(SOLUTION);
-    assert!(reading(&tab).is_done());
+    assert!(tab.session().is_done());
     tab
 }
 
@@ -46,7 +42,7 @@ fn a_task_comes_back_with_its_ticks_after_a_step_back_a_reload_and_a_closed_tab(
     tab.reload();
     assert_eq!(tab.screen(), screen);
     assert_eq!(tab.beside(TASK).screen(), screen);
-    assert_eq!(reading(&tab).answers.reached, [true; 3]);
+    assert_eq!(tab.session().answers.reached, [true; 3]);
 }
 
 #[test]
@@ -58,8 +54,8 @@ fn a_bet_is_kept_for_a_reader_but_not_for_a_lecture() {
     tab.reload();
     tab.wait(15_000.0);
     let later = tab.beside("lesson=01-three-machines.2");
-    assert!(reading(&later).answers.bet == Some(1) && !reading(&later).is_undecided());
-    assert!(reading(&tab.beside("lesson=01-three-machines.2&hall")).is_undecided());
+    assert!(later.session().answers.bet == Some(1) && !later.session().is_undecided());
+    assert!(tab.beside("lesson=01-three-machines.2&hall").session().is_undecided());
 }
 
 #[test]
@@ -91,7 +87,7 @@ fn two_tabs_at_one_task_lose_neither_work() {
     other.script(SOLUTION);
     one.send(Msg::Remember); // closing the idle tab doesn't bring its older work back
     let later = one.beside(TASK);
-    assert!(reading(&later).is_done());
+    assert!(later.session().is_done());
     assert_eq!(later.earlier(), [one.state.lab.timeline().acts_in_all()]);
 }
 
@@ -103,7 +99,7 @@ fn without_storage_the_work_lasts_as_long_as_the_page_and_the_page_says_so() {
     assert_eq!(tab.notice(), Some(Noticed::NoStorage));
     tab.lesson(LessonMsg::Back);
     tab.lesson(LessonMsg::On);
-    assert!(reading(&tab).is_done() && tab.state.is_fleeting());
+    assert!(tab.session().is_done() && tab.state.is_fleeting());
 }
 
 #[test]
@@ -132,11 +128,11 @@ fn the_edited_lesson_comes_back_and_is_shared() {
     open_exam(&mut tab, &EXAM.replace("## No leader", "## Leaderless"));
     tab.reload();
     for tab in [&Tab::open(&tab.share()), &tab] {
-        assert_eq!(reading(tab).step().title, "Leaderless");
-        assert!(reading(tab).is_done(), "other words are the same task");
+        assert_eq!(tab.session().step().title, "Leaderless");
+        assert!(tab.session().is_done(), "other words are the same task");
     }
     open_exam(&mut tab, &EXAM.replace("blue", "pink"));
-    assert!(!reading(&tab).is_done(), "other commands are another task");
+    assert!(!tab.session().is_done(), "other commands are another task");
 }
 
 #[test]
@@ -150,12 +146,12 @@ fn homework_continues_from_its_link_and_an_answer_never_replaces_the_teachers_wo
     let mut student = Tab::open(&homework);
     student.script(EXAM_SOLUTION);
     let mut next_day = student.beside(&homework);
-    assert!(reading(&next_day).is_done() && next_day.notice() == Some(Noticed::WorkIsBack));
+    assert!(next_day.session().is_done() && next_day.notice() == Some(Noticed::WorkIsBack));
 
     let mut marking = teacher.beside(&next_day.share());
     marking.lesson(LessonMsg::Back);
     marking.lesson(LessonMsg::On);
-    assert!(reading(&marking).is_done());
+    assert!(marking.session().is_done());
     assert_eq!(teacher.beside(&homework).screen(), tried);
 }
 
@@ -190,7 +186,7 @@ fn reaching_the_end_counts_as_read_and_a_new_tab_can_continue_an_unfinished_less
     let mut later = tab.beside("");
     let (name, step) = later.state.library.progress.place.clone().expect("a place");
     later.lesson(LessonMsg::Visit(name, step));
-    assert_eq!((later.address().as_str(), reading(&later).step), ("lesson=07-taken-back.4", 3));
+    assert_eq!((later.address().as_str(), later.session().step), ("lesson=07-taken-back.4", 3));
     // the end, and a step that goes deeper
     for _ in 0..2 {
         tab.lesson(LessonMsg::On);
@@ -203,10 +199,10 @@ fn reaching_the_end_counts_as_read_and_a_new_tab_can_continue_an_unfinished_less
 fn a_remote_goes_through_the_lecture_and_all_the_way_back() {
     let mut tab = Tab::open("lesson=lecture&hall");
     let mut press_all = |is_forward| {
-        let mut places = vec![(reading(&tab).step, reading(&tab).walked())];
+        let mut places = vec![(tab.session().step, tab.session().walked())];
         while let Some(msg) = tab.state.remote(is_forward) {
             tab.send(msg);
-            places.push((reading(&tab).step, reading(&tab).walked()));
+            places.push((tab.session().step, tab.session().walked()));
             assert!(places.len() < 200, "it's stuck at {:?}", places.last());
         }
         places.dedup();
@@ -254,7 +250,7 @@ fn a_link_to_any_task_that_was_solved_in_a_release_is_still_solved() {
                 at + 1,
                 timeline.cursor()
             ));
-            assert!(reading(&tab).is_done(), "{name}");
+            assert!(tab.session().is_done(), "{name}");
             count += 1;
         }
     }
@@ -267,12 +263,12 @@ fn answers_that_were_copied_in_a_release_open_in_their_tasks_with_all_ticks() {
     let answers: [serde_json::Value; 3] = serde_json::from_str(answers).expect("three answers");
     for answer in answers {
         let tab = Tab::open(answer["hash"].as_str().expect("a link"));
-        let LessonSession { lesson, step, answers, .. } = reading(&tab);
+        let LessonSession { lesson, step, answers, .. } = tab.session();
         let ticks = answers.reached.iter().filter(|is_reached| **is_reached).count();
 
         assert_eq!(answer["name"], format!("{}.{}", lesson.name, step + 1));
         assert_eq!(answer["ticks"], format!("{ticks} of {}", answers.reached.len()));
-        assert!(reading(&tab).is_done() && !answers.is_solved);
+        assert!(tab.session().is_done() && !answers.is_solved);
     }
 }
 
@@ -281,7 +277,7 @@ fn the_last_write_of_the_short_course_needs_no_crashed_follower() {
     // the reader may go on before, during or after the election
     for (wait, follower) in [("10ms", 0), ("1500ms", 1), ("6s", 0), ("6s", 1)] {
         let mut tab = Tab::open("lesson=half-an-hour.15");
-        for piece in reading(&tab).step().text.concat() {
+        for piece in tab.session().step().text.concat() {
             if let Piece::Code(line) = piece {
                 tab.script(&format!("{line}; run {wait}"));
             }

@@ -1,8 +1,10 @@
 //! The page's state, used as a visitor does, in a browser that is only a few maps and a list.
 
+mod challenges;
 mod demos;
 mod embed;
 mod experiments;
+mod first_lesson;
 mod history;
 mod homework;
 mod lessons;

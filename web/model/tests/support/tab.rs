@@ -6,6 +6,7 @@ use engine::{
 };
 use model::state::{
     State,
+    guide::lesson_session::LessonSession,
     lab::{Selection, scrollback::FIRST},
     library,
     msg::{LessonMsg, Msg},
@@ -244,6 +245,10 @@ impl Tab {
 
     pub fn address(&self) -> String {
         self.window.entry().fragment
+    }
+
+    pub fn session(&self) -> &LessonSession {
+        self.state.guide.reading().expect("a lesson is open")
     }
 
     pub fn notice(&self) -> Option<Noticed> {

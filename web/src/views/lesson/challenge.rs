@@ -2,7 +2,7 @@
 
 use super::{catalogue::open, pieces::paragraph};
 use crate::ui::{icon, send};
-use engine::lab::lesson::Lesson;
+use engine::lab::lesson::{Lesson, Paragraph};
 use model::{
     state::{
         guide::lesson_session::LessonSession,
@@ -46,17 +46,22 @@ impl Ladder {
         html! { <span class="rungs" role="group" aria-label={self.challenges.title.clone()}>{ for rungs }</span> }
     }
 
-    /// The question, and what you need to know for it. A hint or the win takes that room.
+    /// The question, and its first paragraph: what you need to know. A hint or the win takes that room.
     pub fn question(&self, words: Words, reading: &LessonSession, on: &Callback<Msg>) -> Html {
         let step = &self.challenges.steps[self.current];
         html! {
             <>
                 <h2>{ &step.title }</h2>
                 if !reading.is_done() && !reading.answers.hint && !reading.is_earlier_task {
-                    <div class="prose">{ for step.text.iter().map(|pieces| paragraph(words, pieces, on)) }</div>
+                    <div class="prose">{ for step.text.first().map(|pieces| paragraph(words, pieces, on)) }</div>
                 }
             </>
         }
+    }
+
+    /// The other paragraphs say why the win works.
+    pub fn moral(&self) -> &[Paragraph] {
+        self.challenges.steps[self.current].text.get(1..).unwrap_or_default()
     }
 
     pub fn buttons(&self, words: Words, reading: &LessonSession, on: &Callback<Msg>) -> Html {

@@ -76,14 +76,15 @@ fn Panel(props: &PanelProps) -> Html {
     let page = use_node_ref();
     use_effect_with(
         (
-            (reading.address(), reading.is_before_trouble()),
-            reading.answers.correct_choices.is_some(),
+            (reading.address(), reading.is_undecided()),
+            reading.answers.correct_choices.is_some()
+                || reading.answers.has_played && reading.picture().button.is_some(),
             reading.is_done(),
             reading.answers.hint,
         ),
         {
             let page = page.clone();
-            move |(_, came, done, hint)| turned(&page, *came, *done || *hint)
+            move |(_, is_bet, done, hint)| turned(&page, *is_bet, *done || *hint)
         },
     );
     use_effect_with(term.is_some(), |_| focus::request(".lesson-text", When::Lost));
@@ -143,7 +144,7 @@ fn step_text(
             // absent parts still take their place in the list, so that Yew keeps the others as they are
             { step.demo.clone().map(|script| figure(*words, reading, script, on)).unwrap_or_default() }
             { question.map(|it| predict(*words, reading, it, on)).unwrap_or_default() }
-            { step.goal.as_ref().map(|it| task::card(*words, reading, it, *status, on)).unwrap_or_default() }
+            { step.goal.as_ref().map(|it| task::card(*words, reading, it, &it.after, *status, on)).unwrap_or_default() }
             { step.advice.as_ref().map(|it| super::results::advice(*words, it)).unwrap_or_default() }
             { step.real_life.as_ref().map(|it| real_life(*words, it, on)).unwrap_or_default() }
             if is_end && !notes.newest_release.is_empty() {
@@ -161,7 +162,7 @@ fn challenge_text(
     html! {
         <>
             { ladder.question(*words, reading, on) }
-            { reading.step().goal.as_ref().map(|it| task::card(*words, reading, it, *status, on)) }
+            { reading.step().goal.as_ref().map(|it| task::card(*words, reading, it, ladder.moral(), *status, on)) }
             if reading.is_done() {
                 <p class="small-print">
                     <button class="link" onclick={open(&reading.lesson, 0, on)}>{ words.lesson.to_lesson_of_task }</button>
@@ -271,13 +272,14 @@ fn ways_on(
     });
     let is_last = reading.step + 1 == reading.lesson.steps.len();
     let next_lesson = if is_last || reading.step == reading.end() { next.as_deref() } else { None };
+    let forward = if is_last && reading.deck.is_some() { LessonMsg::Leave } else { LessonMsg::On };
     let is_main = !reading.is_undecided() && !reading.is_before_trouble() && next_lesson.is_none();
     html! {
         <nav class="turn">
             <button disabled={reading.step == 0 && !reading.can_walk(false)} onclick={emit(LessonMsg::Back)}>{ text.back }</button>
             <span class="dots">{ for dots }</span>
             if let Some(label) = reading.trouble() {
-                <button class="see cause primary" onclick={emit(LessonMsg::Cause)}>{ if *is_playing { text.skip } else { label } }</button>
+                <button class="see trouble primary" onclick={emit(LessonMsg::Cause)}>{ if *is_playing { text.skip } else { label } }</button>
             } else if reading.is_undecided() {
                 <button class="see primary" onclick={emit(LessonMsg::See)}>
                     { if !reading.is_shown() { text.see } else if *is_presented && reading.is_stepwise() { text.next } else { text.skip } }
@@ -293,7 +295,7 @@ fn ways_on(
                 <button class="link to-editor" onclick={send(on, Msg::Deck(DeckMsg::Edit))}>{ words.deck.edit }</button>
             }
             <button class={classes!("forward", is_main.then_some("primary"))}
-                disabled={is_last && embed::is_on()} onclick={emit(LessonMsg::On)}>
+                disabled={is_last && embed::is_on()} onclick={emit(forward)}>
                 { if is_last { text.finish } else { text.next } }
             </button>
         </nav>
@@ -328,12 +330,12 @@ fn meaning(words: Words, lesson: &Rc<Lesson>, at: usize, on: &Callback<Msg>) -> 
 }
 
 /// Scrolls to the card that changed. Without one, a step has just opened, so its text scrolls to the top and gets the focus.
-fn turned(page: &NodeRef, came: bool, is_goal: bool) {
+fn turned(page: &NodeRef, is_bet: bool, is_goal: bool) {
     let Some(page) = page.cast::<HtmlElement>() else { return };
     if is_goal {
         reveal(".goal");
         reveal(".goal :is(.hint, .win)");
-    } else if came {
+    } else if is_bet {
         // as much as fits, and the most important last
         reveal(".predict");
         reveal(".choice-row.bet");

@@ -2,7 +2,10 @@
 
 use super::pieces::{paragraph, still};
 use crate::ui::{icon, send};
-use engine::lab::lesson::Goal;
+use engine::{
+    base::MachineId,
+    lab::lesson::{Goal, Paragraph},
+};
 use model::{
     state::{
         State,
@@ -18,6 +21,8 @@ use yew::prelude::*;
 pub(super) struct TaskStatus {
     /// The clock is stopped until the reader acts.
     waits: bool,
+    /// Time holds, so that you can still write at this leader.
+    held_leader: Option<MachineId>,
     /// The moves of this win, and the fewest that the reader has ever needed.
     moves: Option<usize>,
     best: Option<usize>,
@@ -27,6 +32,7 @@ impl TaskStatus {
     pub fn new(state: &State, reading: &LessonSession) -> TaskStatus {
         TaskStatus {
             waits: state.waits_for_reader(),
+            held_leader: state.lab.held_leader(),
             moves: reading.moves(state.lab.timeline()),
             best: state.library.progress.solved.get(&reading.address()).copied().flatten(),
         }
@@ -37,6 +43,7 @@ pub(super) fn card(
     words: Words,
     reading: &LessonSession,
     goal: &Goal,
+    moral: &[Paragraph],
     status: TaskStatus,
     on: &Callback<Msg>,
 ) -> Html {
@@ -60,10 +67,11 @@ pub(super) fn card(
             <p role="status" class={status.moves.map(|_| "unseen")}>{ text.done(reached, goal.marks.len()) }</p>
             if let Some(moves) = status.moves { { win(words, moves, reading.par(), status.best) } }
             if answers.is_solved { <p class="waits shown">{ text.was_shown }</p> }
-            if status.waits && !reading.is_done() { <p class="waits">{ text.stopped }</p> }
+            if status.waits && !reading.is_done() { <p class="waits stopped">{ text.stopped }</p> }
+            if let Some(leader) = status.held_leader { <p class="waits" role="status">{ text.held(leader) }</p> }
             if reading.is_earlier_task { <p class="waits">{ text.earlier_task }</p> }
             if reading.is_done() {
-                { for goal.after.iter().map(|pieces| paragraph(words, pieces, on)) }
+                { for moral.iter().map(|pieces| paragraph(words, pieces, on)) }
                 <button onclick={emit(LessonMsg::Replay)}>{ text.replay }</button>
                 <button title={text.answer_hint} onclick={send(on, Msg::Share)}>{ text.answer }</button>
             } else {

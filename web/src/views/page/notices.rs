@@ -23,7 +23,7 @@ pub(super) fn notice(view: &View, Notice { what, bad }: &Notice, on: &Callback<M
     let url = if let Noticed::ByHand(url) = what { Some(url.clone()) } else { None };
     let is_link = matches!(what, Noticed::Shared | Noticed::SharedHere | Noticed::SharedFrame);
     let mut sentence = noticed(view.words, what);
-    if *what == Noticed::Shared && view.state.guide.deck().is_some() {
+    if is_link && view.state.guide.deck().is_some() {
         sentence = view.words.deck.shared.into();
     }
     if is_link && view.twin.is_some() {

@@ -181,6 +181,12 @@ impl<'a> Stage<'a> {
             Clause::Happened { name, member } if name == "alarm-raised" => {
                 self.labelled(*member, "NOSPACE")
             }
+            // the close-up of the watchers has no circles
+            Clause::Happened { member, .. } if member.is_some() && circle(*member).is_empty() => {
+                self.at(*member, |element| {
+                    matches!(element.id.kind, ElementKind::Inner(Inner::Watcher(_)))
+                })
+            }
             Clause::Happened { member, .. } => circle(*member),
             Clause::Figure { figure, value, on, .. } => self.figure(*figure, *value, on),
             Clause::Key { key, value, at } => {

@@ -12,11 +12,14 @@
 
 use crate::state::ui::{Sight, level::Level};
 use engine::{
-    base::{hash::sum::fnv1a, pasted::plain},
+    base::{Time, hash::sum::fnv1a, pasted::plain},
     etcd::etcdctl::parse::value::node,
     sim::MomentId,
 };
-use std::fmt::{self, Display};
+use std::{
+    cmp::Reverse,
+    fmt::{self, Display},
+};
 
 /// The most characters of a caption or a title. More wouldn't fit on a slide.
 pub const CAPTION_MAX: usize = 200;
@@ -73,33 +76,56 @@ impl Deck {
         self.shown().filter(|at| *at < slide).count().min(self.shown().count() - 1)
     }
 
-    /// Identifies the run, however long it has gone on after its first action.
+    fn cluster(&self) -> Option<&String> {
+        self.head.iter().find(|line| line.starts_with("cluster"))
+    }
+
+    fn actions(&self) -> impl Iterator<Item = &String> {
+        self.slides.iter().flat_map(Slide::actions)
+    }
+
+    /// Returns a checksum of the run, which no edit changes.
     pub fn run_id(&self) -> u64 {
-        let first_action = self.slides.iter().flat_map(Slide::actions).next();
-        let cluster = self.head.iter().find(|line| line.starts_with("cluster"));
-        let start: String = cluster.into_iter().chain(first_action).cloned().collect();
-        fnv1a(start.as_bytes())
+        let run: String = self.cluster().into_iter().chain(self.actions()).cloned().collect();
+        fnv1a(run.as_bytes())
+    }
+
+    fn shared_actions(&self, other: &Deck) -> usize {
+        self.actions().zip(other.actions()).take_while(|(ours, theirs)| ours == theirs).count()
+    }
+
+    /// Returns the demo whose run is most like this one's, among those that begin in the same way.
+    pub fn closest(&self, others: impl Iterator<Item = Deck>) -> Option<Deck> {
+        others
+            .filter(|other| other.cluster() == self.cluster())
+            .filter(|other| self.shared_actions(other) > 0 || other.actions().next().is_none())
+            .max_by_key(|other| (self.shared_actions(other), Reverse(other.actions().count())))
     }
 
     /// Takes over an earlier demo of the same run, as far as both have the same actions.
     pub fn continue_from(&mut self, earlier: Deck) {
-        let actions =
-            |slides: &[Slide]| Vec::from_iter(slides.iter().flat_map(Slide::actions).cloned());
-        let (old, new) = (actions(&earlier.slides), actions(&self.slides));
-        let shared = old.iter().zip(&new).take_while(|(old, new)| old == new).count();
-        let fork = [old.get(shared), new.get(shared)]
-            .into_iter()
-            .flatten()
-            .filter_map(|line| moment_of(line))
-            .min();
+        let shared = self.shared_actions(&earlier);
+        let forks = [&earlier, self].map(|deck| position_of(deck.actions().nth(shared)?));
+        let is_shared = |slide: &Slide| {
+            let (end, end_at) = slide.end().unwrap_or_default();
+            forks.iter().flatten().all(|(moment, at)| end < *moment && end_at <= *at)
+        };
 
         // the two may have other steps, because a member's view has finer ones
-        let mut slides = earlier.slides;
-        slides.retain(|slide| fork.is_none() || slide.last_moment() < fork);
-        let kept = slides.last().and_then(Slide::last_moment);
-        for mut slide in self.slides.iter().filter(|it| it.last_moment() > kept).cloned() {
-            slide.script.retain(|line| moment_of(line) > kept);
+        let (mut slides, dropped): (Vec<_>, Vec<_>) =
+            earlier.slides.into_iter().partition(is_shared);
+        let (kept, last_kept) = (slides.len(), slides.last().and_then(Slide::last_moment));
+        for mut slide in self.slides.iter().filter(|it| it.last_moment() > last_kept).cloned() {
+            slide.script.retain(|line| position_of(line).map(|(moment, _)| moment) > last_kept);
             slides.push(slide);
+        }
+
+        // a new action may only have cut a slide short
+        if let (Some(new), Some(old)) = (slides.get_mut(kept), dropped.first())
+            && is_shared(new)
+            && new.actions().eq(old.actions())
+        {
+            *new = Slide { script: new.script.clone(), ..old.clone() };
         }
 
         self.title = earlier.title;
@@ -146,12 +172,17 @@ impl Slide {
     }
 
     pub fn last_moment(&self) -> Option<MomentId> {
-        moment_of(self.script.last()?)
+        self.end().map(|(moment, _)| moment)
+    }
+
+    fn end(&self) -> Option<(MomentId, Time)> {
+        position_of(self.script.last()?)
     }
 }
 
-fn moment_of(timed_line: &str) -> Option<MomentId> {
-    timed_line.strip_prefix('@')?.split(' ').next()?.parse().ok()
+fn position_of(timed_line: &str) -> Option<(MomentId, Time)> {
+    let mut words = timed_line.strip_prefix('@')?.split(' ');
+    Some((words.next()?.parse().ok()?, Time(words.next()?.parse().ok()?)))
 }
 
 fn parse_sight(text: &str) -> Option<Sight> {

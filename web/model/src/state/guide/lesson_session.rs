@@ -108,12 +108,6 @@ pub struct Answers {
     pub detour: Option<usize>,
 }
 
-impl Answers {
-    pub fn is_touched(&self) -> bool {
-        self.has_acted || self.bet.is_some() || self.plan.is_some()
-    }
-}
-
 /// How a bet ends.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct Outcome {

@@ -120,7 +120,7 @@ words! {
         send: "Send";
         write: "Write, fsync";
         wal_more: "What the last fsync has passed survives a power cut.";
-        segment_size(size: &str): "each has {size} here, and 64 MB in etcd";
+        segment_size(size: &str): "each is {size} here, and 64 MB in etcd";
         records: "Its records";
         records_more: "only added at the end";
         your_record: "Your record";
@@ -183,7 +183,7 @@ words! {
         };
         sent_to_whom: "Who gets which change";
         group_rule(Group): {
-            Synced => "told at once",
+            Synced => "notified at once",
             Unsynced => "catch up every 100 ms",
             Victim => "retried every 10 ms",
         };
@@ -194,7 +194,7 @@ words! {
         held: "held";
         not_reading: "not reading";
         reads_from(revision: i64): "has to read the database from {revision} on";
-        waits_for_room: "goes on when its queue has room";
+        waits_for_room: "resumes when there’s room";
         lookup: "Lookup";
         finds_watchers(key: &str): "How {key} finds its synced watchers";
         key_map: "single keys: a map";
@@ -225,7 +225,7 @@ words! {
         race_more: "Both compare the same, but the log puts one first.";
         txn_undecided: "A transaction is in the log.";
         txn_refused: "The transaction was refused.";
-        took_then: "No comparison was false, so “then” ran.";
+        took_then: "All comparisons passed, so “then” ran.";
         took_else: "A comparison was false, so “else” ran.";
         the_store: "The store";
         entry(index: Index): "Entry {index}";

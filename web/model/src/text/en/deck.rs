@@ -8,7 +8,7 @@ words! {
     pub struct DeckWords {
         make: "Make a demo";
         place(count: usize): "Your demo · slides: {count}";
-        close: "Back to your run. Your edits are kept.";
+        close: "Back to your run. To edit again, make a demo of the same run, or open the saved file.";
         new_title: "My demo";
         title: "Title of the demo";
         ticks: "Each ticked step is a slide. Click one to reword it.";

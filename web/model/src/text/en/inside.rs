@@ -43,7 +43,7 @@ words! {
         segment(seq: u64): "segment {seq}";
         covers(index: u64): "the snapshot covers entries up to {index}";
         snapshot_at(index: u64): "snapshot at {index}";
-        snapshot_of(index: i64): "cut up to {index}: in a snapshot";
+        snapshot_of(index: i64): "in a snapshot up to {index}";
         to_all: "to all";
         unseen(client: u64): "c{client} is behind by these revisions";
         segments(first: i64, last: i64): "segments {first}–{last}";

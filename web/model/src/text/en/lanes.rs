@@ -78,7 +78,7 @@ words! {
         partition: "The partition";
         you: "you";
         you_waited(time: &str): "you wait {time}";
-        you_wait: "you still wait";
+        you_wait: "you’re waiting";
         gave_up(time: &str): "fails after {time}";
         stream: "its stream is open";
         serializable: "serializable";
@@ -101,7 +101,7 @@ words! {
         for_entry(index: u64): "waits for entry {index}";
         for_commit: "waits for the commit";
         for_disk(time: &str): "waits for its own disk: the fsync takes {time}";
-        proposal: "please append this";
+        proposal: "forwards the write";
         proposal_short: "proposal";
         entry(index: u64): "entry {index}";
         entries(first: u64, last: u64): "entries {first}–{last}";

@@ -1,6 +1,7 @@
 //! The words around a lesson. The lesson itself is in its own file, one per language.
 
 use crate::words;
+use engine::base::MachineId;
 
 words! {
     /// The catalogue, and the frame of a step.
@@ -41,6 +42,7 @@ words! {
         skip: "Skip";
         /// In an exercise, before the reader does anything.
         stopped: "The clock is stopped. It starts when you act.";
+        held(leader: MachineId): "{leader} still thinks it leads. The clock waits for your next move, or for Play.";
         next_lesson: "Next lesson";
         learned: "What you’ve learned";
         time_axis: "What happened when";
@@ -62,7 +64,7 @@ words! {
         first_command: "Start with";
         fix: "Fix";
         read_on: "etcd’s documentation";
-        /// For steps that aren't questions: an experiment, a message, a term.
+        /// For steps that aren't questions: a situation, a message, a term.
         done_here: "Done";
         lesson: "Lesson";
         search: "Ask, or paste a log line or an error";

@@ -53,7 +53,8 @@ words! {
         committed_unknown: "committed, but it doesn’t know";
         committed_forgotten: "committed, but it forgot that in its crash";
         refused: "refused";
-        on_its_disk: "on its disk, which may not know the last commit";
+        on_its_disk: "its WAL on disk, which notes commits late";
+        its_wal: "its WAL on disk";
         differ: "≠ differ";
         dropped: "dropped";
         not_yet: "not yet";

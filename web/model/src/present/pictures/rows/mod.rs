@@ -332,7 +332,13 @@ fn requests(
         return (Request::of_story(timeline, script), None);
     }
     let followed = Request::followed(timeline, source.followed)
-        .filter(|request| !source.lesson.is_some_and(|it| pins.outshine(it, request)));
+        .filter(|request| !source.lesson.is_some_and(|it| pins.outshine(it, request)))
+        // in a challenge, you haven't seen the requests that led to it
+        .filter(|request| {
+            !source
+                .lesson
+                .is_some_and(|it| it.challenge.is_some() && request.began <= it.answers.since)
+        });
     let second =
         if is_flood(timeline) { None } else { Request::second(timeline, followed.as_ref()) };
     (followed, second)

@@ -387,7 +387,7 @@ impl Step {
             ],
             LeasesRestarted => [
                 text!("leases restart"),
-                text!("{} counts the time of the leases again.", member),
+                text!("{} restarts the countdown of every lease.", member),
                 text!("Only a leader counts their time."),
             ],
             Compacted { revision } => [

@@ -1,0 +1,95 @@
+//! Challenges are won, counted and remembered.
+
+use crate::support::tab::{Tab, lesson};
+use engine::lab::{
+    lesson::course::CHALLENGES,
+    script::{Command, syntax::parse::parse_for_any},
+};
+use model::state::msg::{GestureMsg, LessonMsg, Msg};
+
+const SECOND: &str = "lesson=challenges.2";
+const ITS_TASK: &str = "01-three-machines.4";
+
+/// Returns the fewest moves that a later visit knows of.
+fn best(tab: &Tab, task: &str) -> Option<usize> {
+    *tab.beside("").state.library.progress.solved.get(task)?
+}
+
+#[test]
+fn every_challenge_is_won_through_the_pages_messages_in_the_moves_of_our_solution() {
+    let mut pars = Vec::new();
+    for (challenge, number) in lesson(CHALLENGES).steps.iter().zip(1..) {
+        let mut tab = Tab::open(&format!("lesson=challenges.{number}"));
+        assert_eq!([tab.session().address()], *challenge.made_of);
+        assert!(!tab.session().is_done());
+
+        for line in tab.session().step().goal.clone().expect("a task").solution {
+            let command = parse_for_any(&line).expect("it parses").expect("a command");
+            let is_request = matches!(command, Command::Call { .. });
+            tab.send(Msg::Gesture(GestureMsg::Run(vec![command])));
+            if is_request {
+                tab.wait(15_000.0);
+            }
+        }
+        tab.wait(120_000.0);
+
+        assert!(tab.session().is_done(), "challenge {number}");
+        assert_eq!(best(&tab, &challenge.made_of[0]), tab.session().par(), "challenge {number}");
+        pars.extend(tab.session().par());
+    }
+    assert_eq!((pars.len(), pars[0]), (12, 1));
+}
+
+#[test]
+fn you_can_write_at_a_cut_off_leader_without_haste() {
+    let mut tab = Tab::open("lesson=challenges.11");
+    tab.send(Msg::Run(parse_for_any("isolate n1").expect("it parses").expect("a command")));
+    tab.wait(120_000.0);
+    tab.type_line("put pet bee --endpoints=n1");
+    tab.wait(30_000.0);
+    assert!(tab.session().is_done());
+}
+
+#[test]
+fn time_is_no_move_and_the_best_win_is_remembered() {
+    let mut tab = Tab::open(SECOND);
+    for (extra, fewest) in [("restart n3", 3), ("run 5s", 2), ("restart n3", 2)] {
+        tab.script(&format!("restart n2; {extra}; run until leader; run 1s; put size 7"));
+        assert_eq!(best(&tab, ITS_TASK), Some(fewest));
+        tab.lesson(LessonMsg::Again);
+    }
+}
+
+#[test]
+fn neither_a_shown_solution_nor_a_friends_link_is_your_win() {
+    let mut shown = Tab::open(SECOND);
+    shown.lesson(LessonMsg::Solve);
+
+    let mut friend = Tab::open(SECOND);
+    friend.script("restart n2; run until leader; run 1s; put size 7");
+
+    for mut tab in [shown, Tab::open(&friend.share())] {
+        tab.script("get size");
+        assert!(tab.session().is_done());
+        assert_eq!(best(&tab, ITS_TASK), None);
+    }
+}
+
+#[test]
+fn a_challenge_keeps_its_address_and_leads_to_the_next() {
+    let mut tab = Tab::open(SECOND);
+    tab.script("restart n2");
+    tab.reload();
+    assert_eq!((tab.address().as_str(), tab.session().challenge), (SECOND, Some(1)));
+
+    tab.lesson(LessonMsg::On);
+    assert_eq!(tab.address(), "lesson=challenges.3");
+    assert!(!tab.state.library.progress.has_begun_reading());
+}
+
+#[test]
+fn old_values_dont_reach_todays_goal() {
+    let mut tab = Tab::open("lesson=04-deleted.4");
+    tab.script("put color a; put color b; put color gold");
+    assert!(!Tab::open(&tab.share()).session().is_done());
+}

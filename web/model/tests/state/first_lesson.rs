@@ -1,0 +1,43 @@
+//! The first lesson: you cause the trouble, and guess the cure.
+
+use crate::support::tab::{Tab, lesson};
+use engine::lab::lesson::{Piece, course::FIRST_LESSON};
+use model::state::msg::LessonMsg;
+
+/// Longer than any trouble plays.
+const PLAYED_MS: f64 = 30_000.0;
+
+#[test]
+fn the_trouble_waits_for_its_button_and_the_clock_stops_after_it() {
+    let mut tab = Tab::open("lesson=build-etcd.5");
+    let leader = |tab: &Tab| tab.state.lab.timeline().world().leader();
+    tab.wait(PLAYED_MS);
+    assert!(tab.session().is_before_trouble() && leader(&tab).is_some());
+
+    tab.lesson(LessonMsg::Cause);
+    tab.wait(PLAYED_MS);
+    assert!(!tab.session().is_before_trouble() && !tab.state.is_playing());
+    assert_eq!(leader(&tab), None, "the election is the bet's answer");
+}
+
+#[test]
+fn a_reload_keeps_the_bet_and_gives_nothing_away() {
+    let mut tab = Tab::open("lesson=build-etcd.5");
+    tab.lesson(LessonMsg::Cause);
+    tab.wait(PLAYED_MS);
+    tab.lesson(LessonMsg::Bet(1));
+    tab.reload();
+    tab.lesson(LessonMsg::Cause);
+    tab.wait(PLAYED_MS);
+
+    assert_eq!(tab.session().answers.bet, Some(1));
+    assert_eq!(tab.state.lab.timeline().world().leader(), None);
+}
+
+#[test]
+fn a_step_has_about_forty_words() {
+    for step in &lesson(FIRST_LESSON).steps {
+        let text: String = step.text.iter().flatten().map(Piece::text).collect();
+        assert!(text.split_whitespace().count() <= 45, "{}", step.title);
+    }
+}

@@ -123,7 +123,7 @@ pub fn offer(words: Words, frame: &Frame, selection: Selection) -> Option<Offer>
 fn of_member(words: Words, frame: &Frame, view: &MemberView) -> Offer {
     let member = view.id;
     let act = |label, action| ActionButton::new(label, Command::Act(action));
-    let ask = |label, request| ActionButton::new(label, Command::send(request)).rare();
+    let ask = |label, request| ActionButton::new(label, Command::send(request));
     let stage = &words.stage;
     let up = view.role != Role::Crashed;
     let link = if frame.is_isolated(member) {
@@ -164,7 +164,7 @@ fn of_member(words: Words, frame: &Frame, view: &MemberView) -> Offer {
     }
     if view.standing != Standing::Removed {
         let request = MemberRemoveRequest { id: view.member };
-        actions.push(ask(stage.remove, Request::MemberRemove(request)));
+        actions.push(ask(stage.remove, Request::MemberRemove(request)).rare());
     }
     let detail = match (&view.crash, up) {
         (Some(crash), _) => crash.clone(),

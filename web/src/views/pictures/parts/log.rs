@@ -184,7 +184,11 @@ impl Painter<'_> {
         };
 
         let wordings = (1..=labels.len()).rev().map(naming).chain([word.clone()]);
-        let text = self.theme.fit(wordings.map(|it| it.tone(Tone::Alarm)), frame.width());
+        let text =
+            self.theme.fit(wordings.map(|it| it.tone(Tone::Alarm)), scale.span(line).width());
+
+        // without a name, it would seem to mean the entry above it
+        let frame = Rect { left: frame.left.min(frame.right - self.theme.width(&text)), ..frame };
         let id = ElementKind::PendingCaption.of(row.member.id);
         Some(self.theme.label(id, &text, frame, Anchor::Start).beat(Beat::Apply))
     }

@@ -106,6 +106,8 @@ async fn a_remote_control_works_after_a_command_and_one_key_shows_the_text() -> 
     browser.until("!!document.querySelector('.predict')").await?;
     choose(&browser, "Presentation mode").await?;
     browser.until("location.hash === '#lesson=01-three-machines.2&hall'").await?;
+    // if the browser refuses a second window, the notes open in this one
+    browser.eval("void (window.open = () => null)").await?;
     for is_shown in [true, false] {
         press(&browser, "n").await?;
         assert_eq!(is_visible(&browser, ".prose").await?, is_shown);

@@ -65,7 +65,7 @@ pub fn stage(
     let body = if ui.options.tables {
         tables(words, &view).iter().map(|it| detail(it, text.show)).collect()
     } else {
-        let (size, percent) = closeup::room(ui.stage.size());
+        let (size, percent) = closeup::visible_room(ui.stage.size());
         let scene = super::scene(words, measure::theme(), &view, frame, size);
         // an arrow can't glide, so nothing else does either
         let Playing { scene, timing, .. } = pacer.show(words, scene, state);

@@ -38,11 +38,17 @@ const MAX_PERCENT: i32 = 150;
 const LARGEST: (i32, i32) = (1300, 640);
 
 /// Returns the size to draw in, and the percentage by which it's enlarged.
-pub fn room((width, height): (u32, u32)) -> ((i32, i32), i32) {
+pub fn room(stage: (u32, u32)) -> ((i32, i32), i32) {
+    let ((width, height), percent) = visible_room(stage);
+    ((width, height.max(LEAST.1)), percent)
+}
+
+/// Returns the same for a picture that knows its own least height.
+pub fn visible_room((width, height): (u32, u32)) -> ((i32, i32), i32) {
     let (width, height) = (width as i32, height as i32 - HEAD - FOOT);
     let percent = (width * 100 / USUAL.0).min(height * 100 / USUAL.1).clamp(100, MAX_PERCENT);
     let (width, height) = (width * 100 / percent, height * 100 / percent);
-    ((width.clamp(LEAST.0, LARGEST.0), height.clamp(LEAST.1, LARGEST.1)), percent)
+    ((width.clamp(LEAST.0, LARGEST.0), height.min(LARGEST.1)), percent)
 }
 
 /// Which close-up is on the stage, and how it's shown.

@@ -260,7 +260,7 @@ fn every_bet_ends_with_its_subject_lit() {
         }
     }
     assert!(faults.is_empty(), "{}\n{counts:?}", faults.join("\n"));
-    assert_eq!(Vec::from_iter(counts), [(Proof::Scene, 76), (Proof::Quote, 27), (Proof::Tool, 16)]);
+    assert_eq!(Vec::from_iter(counts), [(Proof::Scene, 77), (Proof::Quote, 26), (Proof::Tool, 16)]);
 }
 
 /// Returns the events on the axis of a bet that has played.

@@ -5,7 +5,7 @@ mod caption;
 mod film;
 mod slide;
 
-use crate::ui::{menu::Item, send};
+use crate::ui::send;
 pub use caption::SlideCaption;
 pub use film::{Film, FilmFrame};
 use model::{
@@ -15,17 +15,7 @@ use model::{
 pub use slide::{SLIDE_PIXELS, Slide};
 use yew::prelude::*;
 
-/// Returns the lines of a menu that save the open lesson or story.
-pub(in crate::views) fn export_items(words: Words, on: &Callback<Msg>) -> Vec<Item> {
-    let text = &words.export;
-    vec![
-        Item::new(on, text.print, Msg::Export(ExportMsg::Print)).named("print"),
-        Item::new(on, text.gif_of_all, Msg::Export(ExportMsg::GifOfAll)).named("gif-of-all"),
-        Item::new(on, text.gif_of_step, Msg::Export(ExportMsg::GifOfStep)).named("gif-of-step"),
-    ]
-}
-
-pub(in crate::views) fn progress(words: Words, percent: u8, on: &Callback<Msg>) -> Html {
+pub(super) fn progress(words: Words, percent: u8, on: &Callback<Msg>) -> Html {
     let text = &words.export;
     html! {
         <div class="notice exporting">

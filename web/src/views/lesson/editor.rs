@@ -7,7 +7,6 @@ use crate::{
         menu::{Group, Item, Menu},
         send, translatable,
     },
-    views::export::export_items,
 };
 use engine::base::MachineId;
 use model::{
@@ -15,6 +14,7 @@ use model::{
     state::{
         State,
         editor::DeckMsg,
+        export::ExportMsg,
         guide::deck::{CAPTION_MAX, Deck, Slide},
         lab::Selection,
         msg::{LessonMsg, Msg},
@@ -232,4 +232,14 @@ fn share_menu(words: Words, on: &Callback<Msg>) -> Html {
     ];
     let face = html! { <>{ text.share }{ icon::chevron() }</> };
     html! { <Menu name="deck" label={text.share} {face} {groups} /> }
+}
+
+/// Returns the lines of a menu that save the open lesson or story.
+pub fn export_items(words: Words, on: &Callback<Msg>) -> Vec<Item> {
+    let text = &words.export;
+    vec![
+        Item::new(on, text.print, Msg::Export(ExportMsg::Print)).named("print"),
+        Item::new(on, text.gif_of_all, Msg::Export(ExportMsg::GifOfAll)).named("gif-of-all"),
+        Item::new(on, text.gif_of_step, Msg::Export(ExportMsg::GifOfStep)).named("gif-of-step"),
+    ]
 }

@@ -17,7 +17,7 @@ mod task;
 mod time_axis;
 
 pub use catalogue::catalogue;
-pub use editor::editor;
+pub use editor::{editor, export_items};
 pub use panel::panel;
 pub use quotes::quotes;
 pub use search::look_up;

@@ -8,7 +8,7 @@ use crate::{
         menu::{Group, Item, Menu},
         translatable,
     },
-    views::export::export_items,
+    views::lesson::export_items,
 };
 use engine::{base::Bytes, lab::script::study::Question, sim::check::Property};
 use model::{

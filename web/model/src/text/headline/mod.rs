@@ -91,14 +91,18 @@ impl Words {
     /// Returns a claim's headline as plain text, for a slide. That's already there while the way
     /// to it plays, so it mustn't call a write safe or a candidate the leader.
     pub fn caption(self, claim: &Claim) -> String {
-        let title =
-            match (&claim.step, claim.outcome.as_ref().map(|it| &it.report), &claim.headline) {
-                (None, Some(Report::Answered(Answer::Put { key, revision, .. })), _) => {
-                    self.deck.put(key, *revision)
-                }
-                (None, None, Headline::Elected { leader, .. }) => self.deck.elected(*leader),
-                _ => self.claim(claim).title,
-            };
+        let report = claim.outcome.as_ref().map(|it| &it.report);
+        let title = if let (None, Some(Report::Answered(Answer::Put { key, revision, .. }))) =
+            (&claim.step, report)
+        {
+            self.deck.put(key, *revision)
+        } else if let (None, None, Headline::Elected { leader, .. }) =
+            (&claim.step, report, &claim.headline)
+        {
+            self.deck.elected(*leader)
+        } else {
+            self.claim(claim).title
+        };
         title.replace('`', "").replace('\'', "’")
     }
 

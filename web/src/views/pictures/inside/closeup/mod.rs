@@ -26,7 +26,7 @@ use model::{
 use std::collections::BTreeMap;
 
 pub(super) use builder::CloseUpBuilder;
-pub use view::{Placement, room, stage};
+pub use view::{Placement, room, stage, visible_room};
 
 /// The least room in which every close-up is whole.
 pub const LEAST: (i32, i32) = (344, 336);

@@ -145,6 +145,11 @@ impl State {
         if let Guide::Lesson { reading, .. } = &mut self.guide {
             // the clock of an exercise starts with the reader's first action
             starts_clock |= std::mem::take(&mut reading.answers.waits);
+            // the end of a clip that's still playing mustn't stop the detour
+            if reading.open_clip().is_some() && self.lab.playback.playing {
+                self.lab.pause();
+                starts_clock = true;
+            }
             reading.begin_detour();
             // a class has to see what the command leads to
             starts_clock |= self.ui.presenting;

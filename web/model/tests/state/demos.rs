@@ -310,6 +310,17 @@ fn every_what_if_returns_to_its_slide() {
 }
 
 #[test]
+fn a_what_if_during_a_slide_plays_beyond_its_end() {
+    let mut tab = Tab::with_demo();
+    tab.edit(DeckMsg::Present);
+    tab.turn_page(true);
+    tab.wait(1000.0);
+    tab.type_line("crash n1");
+    tab.wait(PLAYED_MS);
+    assert!(tab.state.lab.timeline().world().leader().is_some());
+}
+
+#[test]
 fn a_step_that_is_written_by_hand_plays_and_stays_within_its_commands() {
     let text = "---\ntitle: A\nminutes: 1\ncluster: 3\n---\n## One\nlab: run until leader\n\
         ## Two\nlab: crash leader; run 3s\npicture play: all\n";

@@ -11,7 +11,7 @@ words! {
         close: "Back to your run. To edit again, make a demo of the same run, or open the saved file.";
         new_title: "My demo";
         title: "Title of the demo";
-        ticks: "Each ticked step is a slide. Click one to reword it.";
+        ticks: "Each ticked step is a slide. Click one to reword it. For a “what if” in class, click a member or press /.";
         steps(count: usize): "{count} steps";
         caption: "Caption";
         notes: "Notes";

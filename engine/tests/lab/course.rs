@@ -1,11 +1,16 @@
 //! The course as a whole: its chapters, its bets, its old addresses, and the class that's made of its steps.
 
 use super::lessons::lessons;
-use engine::lab::lesson::{
-    Choice, Lesson, Piece, Predict, Step,
-    course::{CLASS, COURSE, EARLIER_TASKS, FIRST_LESSON, LECTURE, SHORT_COURSE, arrange, moved},
-    play,
-    read::{read, read_with_notes},
+use engine::lab::{
+    lesson::{
+        Choice, Lesson, Piece, Predict, Step,
+        course::{
+            CLASS, COURSE, EARLIER_TASKS, FIRST_LESSON, LECTURE, SHORT_COURSE, arrange, moved,
+        },
+        play,
+        read::{read, read_with_notes},
+    },
+    script::Command,
 };
 use std::collections::BTreeSet;
 
@@ -154,12 +159,21 @@ fn every_released_step_has_its_address_its_commands_and_its_clauses() {
 
 #[test]
 fn a_changed_task_keeps_its_released_start_and_clauses() {
+    // stored work has a checksum of these very lines
     let task_at = |lesson: &Lesson, at: usize| {
-        let marks = &lesson.steps[at].goal.as_ref().expect("a task").marks;
-        (
-            play::at(lesson, at).digest(),
-            Vec::from_iter(marks.iter().map(|(clause, _)| clause.clone())),
-        )
+        let step = &lesson.steps[at];
+        let mut lines = Vec::new();
+        if !lesson.apart {
+            lines.push(Command::Cluster(lesson.cluster.clone()).to_string());
+            lines.extend(lesson.steps[..at].iter().flat_map(Step::whole).cloned());
+        }
+
+        assert!(step.predict.is_none());
+        lines.extend(step.lab.iter().cloned());
+        lines.extend(
+            step.goal.iter().flat_map(|goal| &goal.marks).map(|(clause, _)| clause.to_string()),
+        );
+        lines
     };
     let all = written("en");
     let earlier = named(&all, EARLIER_TASKS);

@@ -6,10 +6,10 @@ use e2e::{Viewport, browser::Answer, visitor::arrive};
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn the_question_comes_after_the_trouble_that_you_cause() -> Answer {
     let (_site, browser) = arrive(Viewport::LAPTOP, "#lesson=build-etcd.2").await?;
-    browser.sees(".trouble", "cut the power").await?;
+    browser.sees(".play-trouble", "cut the power").await?;
     assert_eq!(browser.eval("!!document.querySelector('.predict')").await?, false);
 
-    browser.point_and_click(".trouble", "").await?;
+    browser.point_and_click(".play-trouble", "").await?;
     browser.point_and_click(".choice-row button", "A note on disk").await?;
     browser.point_and_click(".see", "See what happens").await?;
     browser.sees(".choice-row.bet.true", "WAL").await?;

@@ -123,8 +123,8 @@ impl Inspection {
                 );
                 self.go(&address, &is_there).await?;
                 self.look(&address).await?;
-                if self.play_and_skip(".trouble").await? {
-                    self.browser.until("!document.querySelector('.trouble')").await?;
+                if self.play_and_skip(".play-trouble").await? {
+                    self.browser.until("!document.querySelector('.play-trouble')").await?;
                     self.look(&format!("{address}-trouble")).await?;
                 }
                 if self.play_and_skip(".see").await? {

@@ -11,6 +11,7 @@ use super::{
     lab::Owner,
     storage::{
         device::Shelf,
+        progress,
         runs::Run,
         work::{self, Origin, Work},
     },
@@ -61,6 +62,9 @@ impl State {
                 return true; // another tab has gone on with this step, or the reader had it forgotten
             }
             self.retire_work(&name, Removal::Replaced);
+        }
+        if work.answers.reached_at.is_some() {
+            progress::end_migration(&*self.device);
         }
         if let Err(why) = work.store(&*self.device, &name) {
             self.saved.refusal = Some(why);
@@ -156,6 +160,11 @@ impl State {
         // the run opens paused, so the reader's next command starts the clock
         Some(LessonSession {
             answers: Answers { waits: true, ..origin.answers.clone() },
+            challenge: self
+                .guide
+                .reading()
+                .filter(|open| origin.fits(open))
+                .and_then(|open| open.challenge),
             ..reading
         })
     }

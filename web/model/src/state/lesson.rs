@@ -316,7 +316,10 @@ impl State {
             return None;
         };
         if next.is_looked_up() {
-            let here = (name_in_address(reading).to_string(), reading.step);
+            let here = match reading.challenge {
+                Some(challenge) => (CHALLENGES.into(), challenge),
+                None => (name_in_address(reading).to_string(), reading.step),
+            };
             let from = reading.looked_up_from.take().unwrap_or(here);
             next.looked_up_from = (from.0 != next.lesson.name).then_some(from);
         }

@@ -75,7 +75,8 @@ impl State {
             } else if has_result && may_restart {
                 Some(Msg::Lesson(LessonMsg::Again))
             } else {
-                (reading.step > 0).then_some(Msg::Lesson(LessonMsg::Back))
+                (reading.challenge.unwrap_or(reading.step) > 0)
+                    .then_some(Msg::Lesson(LessonMsg::Back))
             };
         }
         // a story doesn't go beyond what has happened, because that may be the bet's result, nor beyond a step that the lesson names

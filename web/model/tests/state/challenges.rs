@@ -71,7 +71,8 @@ fn neither_a_shown_solution_nor_a_friends_link_is_your_win() {
     for mut tab in [shown, Tab::open(&friend.share())] {
         tab.script("get size");
         assert!(tab.session().is_done());
-        assert_eq!(best(&tab, ITS_TASK), None);
+        tab.lesson(LessonMsg::On);
+        assert!(tab.beside("").state.library.progress.solved.is_empty());
     }
 }
 
@@ -79,12 +80,25 @@ fn neither_a_shown_solution_nor_a_friends_link_is_your_win() {
 fn a_challenge_keeps_its_address_and_leads_to_the_next() {
     let mut tab = Tab::open(SECOND);
     tab.script("restart n2");
+    tab.lesson(LessonMsg::Open(lesson("glossary"), 1));
+    tab.lesson(LessonMsg::Leave);
     tab.reload();
     assert_eq!((tab.address().as_str(), tab.session().challenge), (SECOND, Some(1)));
 
     tab.lesson(LessonMsg::On);
     assert_eq!(tab.address(), "lesson=challenges.3");
     assert!(!tab.state.library.progress.has_begun_reading());
+}
+
+#[test]
+fn a_task_that_was_solved_before_wins_were_stored_stays_solved() {
+    let mut tab = Tab::open(SECOND);
+    tab.script("restart n2; run until leader; run 1s; put size 7");
+    tab.lesson(LessonMsg::Leave);
+    tab.window.profile.storage.borrow_mut().remove("etcdscope-solved");
+
+    tab.beside(SECOND).lesson(LessonMsg::Again);
+    assert_eq!(tab.beside("").state.library.progress.solved.get(ITS_TASK), Some(&None));
 }
 
 #[test]

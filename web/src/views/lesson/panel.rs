@@ -279,7 +279,7 @@ fn ways_on(
             <button disabled={reading.step == 0 && !reading.can_walk(false)} onclick={emit(LessonMsg::Back)}>{ text.back }</button>
             <span class="dots">{ for dots }</span>
             if let Some(label) = reading.trouble() {
-                <button class="see trouble primary" onclick={emit(LessonMsg::Cause)}>{ if *is_playing { text.skip } else { label } }</button>
+                <button class="see play-trouble primary" onclick={emit(LessonMsg::Cause)}>{ if *is_playing { text.skip } else { label } }</button>
             } else if reading.is_undecided() {
                 <button class="see primary" onclick={emit(LessonMsg::See)}>
                     { if !reading.is_shown() { text.see } else if *is_presented && reading.is_stepwise() { text.next } else { text.skip } }

@@ -15,7 +15,6 @@ use model::{
     state::{
         lab::{composer::Verb, experiment::Shortcut},
         msg::{GestureMsg, LessonMsg, Msg, TourMsg},
-        storage::progress::Progress,
         ui::{Dialog, level::Level},
     },
 };
@@ -156,7 +155,7 @@ pub(super) fn doors(view: &View, on: &Callback<Msg>) -> Html {
     let text = &view.words.headline;
     let progress = &view.state.library.progress;
     let lessons =
-        if *progress == Progress::default() { view.words.lesson.all } else { text.continue_course };
+        if progress.has_begun_reading() { text.continue_course } else { view.words.lesson.all };
     let to_lessons = match progress.place.clone() {
         Some((name, step)) => send(on, Msg::Lesson(LessonMsg::Visit(name, step))),
         None => lesson::library(on, Dialog::Lessons),

@@ -22,10 +22,8 @@ impl Progress {
         let place = place.as_ref().and_then(|it| it.split_once(' '));
         let solved =
             device.get(Shelf::Lasting, SOLVED).and_then(|text| serde_json::from_str(&text).ok());
-        let uncounted =
-            || work::solved_tasks(device).into_iter().map(|task| (task, None)).collect();
         Progress {
-            solved: solved.unwrap_or_else(uncounted),
+            solved: solved.unwrap_or_else(|| migrate_solved(device)),
             read: read.split_whitespace().map(str::to_string).collect(),
             place: place.and_then(|(name, step)| Some((name.into(), step.parse().ok()?))),
         }
@@ -53,11 +51,7 @@ impl Progress {
         self.solved.extend(Progress::load(device).solved);
         let best = self.solved.entry(address).or_default();
         *best = Some(best.map_or(moves, |best| best.min(moves)));
-        let _ = device.set(
-            Shelf::Lasting,
-            SOLVED,
-            &serde_json::to_string(&self.solved).expect("it's plain data"),
-        );
+        store_solved(device, &self.solved);
     }
 
     pub fn last_read(&self) -> Option<&str> {
@@ -68,6 +62,29 @@ impl Progress {
     pub fn step_in(&self, name: &str) -> Option<usize> {
         self.place.as_ref().filter(|(open, _)| open == name).map(|(_, step)| *step)
     }
+}
+
+/// In earlier releases, only the work said that a task was solved. Starting again removes that work.
+fn migrate_solved(device: &dyn Device) -> BTreeMap<String, Option<usize>> {
+    let solved =
+        BTreeMap::from_iter(work::solved_tasks(device).into_iter().map(|task| (task, None)));
+    if !solved.is_empty() {
+        store_solved(device, &solved);
+    }
+    solved
+}
+
+/// From now on, solved work is no proof of a win. It may have come in a friend's link.
+pub fn end_migration(device: &dyn Device) {
+    store_solved(device, &Progress::load(device).solved);
+}
+
+fn store_solved(device: &dyn Device, solved: &BTreeMap<String, Option<usize>>) {
+    let _ = device.set(
+        Shelf::Lasting,
+        SOLVED,
+        &serde_json::to_string(solved).expect("it's plain data"),
+    );
 }
 
 pub fn reach(device: &dyn Device, name: &str, step: usize) {

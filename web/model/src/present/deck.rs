@@ -2,7 +2,7 @@
 
 use super::{
     cluster,
-    headline::{self, Claim, HeadlineCache},
+    headline::{self, Claim, Headline, HeadlineCache, Report, answer::Answer},
 };
 use crate::state::{
     State,
@@ -17,7 +17,7 @@ use crate::state::{
     ui::{Sight, notice::Noticed},
 };
 use engine::{
-    base::Time,
+    base::{MachineId, Time},
     lab::{
         lesson::{play::MOMENTS_MAX, read::BYTES_MAX},
         script::{Command, syntax::print},
@@ -98,6 +98,24 @@ pub fn of_run(
 
     let cluster = Command::Cluster(run.scenario().clone()).to_string().replacen(' ', ": ", 1);
     Ok(Deck { title: title.into(), head: vec!["minutes: 5".into(), cluster], slides })
+}
+
+impl Claim {
+    /// Returns the key and the revision, if the headline is the answer to a put.
+    pub fn answered_put(&self) -> Option<(&str, i64)> {
+        match (&self.step, &self.outcome.as_ref()?.report) {
+            (None, Report::Answered(Answer::Put { key, revision, .. })) => Some((key, *revision)),
+            _ => None,
+        }
+    }
+
+    /// Returns the winner, if the headline is the end of an election.
+    pub fn elected_leader(&self) -> Option<MachineId> {
+        match (&self.step, &self.outcome, &self.headline) {
+            (None, None, Headline::Elected { leader, .. }) => Some(*leader),
+            _ => None,
+        }
+    }
 }
 
 /// Of several steps at one moment, the headline tells the last.

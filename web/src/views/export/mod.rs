@@ -15,7 +15,7 @@ use model::{
 pub use slide::{SLIDE_PIXELS, Slide};
 use yew::prelude::*;
 
-pub(super) fn progress(words: Words, percent: u8, on: &Callback<Msg>) -> Html {
+pub fn progress(words: Words, percent: u8, on: &Callback<Msg>) -> Html {
     let text = &words.export;
     html! {
         <div class="notice exporting">

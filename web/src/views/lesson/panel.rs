@@ -272,7 +272,14 @@ fn ways_on(
     });
     let is_last = reading.step + 1 == reading.lesson.steps.len();
     let next_lesson = if is_last || reading.step == reading.end() { next.as_deref() } else { None };
-    let forward = if is_last && reading.deck.is_some() { LessonMsg::Leave } else { LessonMsg::On };
+    let forward = if is_last && reading.deck.is_some() {
+        LessonMsg::Leave
+    } else if reading.answers.bet.is_some() && reading.is_undecided() {
+        // if you've placed a bet, you want to know how it ends
+        LessonMsg::See
+    } else {
+        LessonMsg::On
+    };
     let is_main = !reading.is_undecided() && !reading.is_before_trouble() && next_lesson.is_none();
     html! {
         <nav class="turn">

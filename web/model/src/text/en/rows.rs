@@ -53,7 +53,6 @@ words! {
         committed_unknown: "committed, but it doesn’t know";
         committed_forgotten: "committed, but it forgot that in its crash";
         refused: "refused";
-        on_its_disk: "its WAL on disk, which notes commits late";
         its_wal: "its WAL on disk";
         differ: "≠ differ";
         dropped: "dropped";

@@ -6,10 +6,7 @@ use super::{Words, names};
 use crate::{
     present::{
         entry::short,
-        headline::{
-            Claim, CutLink, Headline, Loner, Report, answer::Answer, change::ChangeKind,
-            request::Asked,
-        },
+        headline::{Claim, CutLink, Headline, Loner, Report, change::ChangeKind, request::Asked},
     },
     state::lab::experiment::Shortcut,
 };
@@ -91,15 +88,10 @@ impl Words {
     /// Returns a claim's headline as plain text, for a slide. That's already there while the way
     /// to it plays, so it mustn't call a write safe or a candidate the leader.
     pub fn caption(self, claim: &Claim) -> String {
-        let report = claim.outcome.as_ref().map(|it| &it.report);
-        let title = if let (None, Some(Report::Answered(Answer::Put { key, revision, .. }))) =
-            (&claim.step, report)
-        {
-            self.deck.put(key, *revision)
-        } else if let (None, None, Headline::Elected { leader, .. }) =
-            (&claim.step, report, &claim.headline)
-        {
-            self.deck.elected(*leader)
+        let title = if let Some((key, revision)) = claim.answered_put() {
+            self.deck.put(key, revision)
+        } else if let Some(leader) = claim.elected_leader() {
+            self.deck.elected(leader)
         } else {
             self.claim(claim).title
         };

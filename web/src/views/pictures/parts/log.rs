@@ -122,7 +122,7 @@ impl Painter<'_> {
         let Some(applied) = log.applied else {
             return caption(
                 ElementKind::PendingCaption,
-                &[text.on_its_disk, text.its_wal, self.words.inside.on_disk],
+                &[text.its_wal, self.words.inside.on_disk],
                 rest,
                 Anchor::Start,
             );

@@ -45,7 +45,7 @@ async fn random_use_never_breaks_the_page() -> Answer {
     let has_dragged = async || browser.eval("Object.keys(window.drags).length === 4").await;
     while start.elapsed() < time
         || done.len() < STEPS_MIN
-        || done.len() < 5 * STEPS_MIN && has_dragged().await? == false
+        || done.len() < 5 * STEPS_MIN && (seen.len() < LEVELS || has_dragged().await? == false)
     {
         let did = browser.eval(&format!("window.step({levels})")).await;
         done.push(format!("{did:?}"));
@@ -70,10 +70,11 @@ async fn random_use_never_breaks_the_page() -> Answer {
     assert_eq!(has_dragged().await?, true, "a drag has ended in each way");
     assert_eq!(
         seen.len(),
-        6,
+        LEVELS,
         "the ring, the rows, the lanes, a member, a part and a tool: {seen:?}"
     );
     browser.assert_quiet().await
 }
 
 const STEPS_MIN: usize = 300;
+const LEVELS: usize = 6;

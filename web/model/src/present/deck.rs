@@ -3,6 +3,7 @@
 use super::{
     cluster,
     headline::{self, Claim, Headline, HeadlineCache, Report, answer::Answer},
+    quote::ends_earlier_command,
 };
 use crate::state::{
     State,
@@ -84,7 +85,11 @@ pub fn of_run(
             &cache,
             step.moment.saturating_sub(1),
         );
-        let is_folded = steps.get(at + 1).is_some_and(|next| leads_up_to(step, next));
+
+        let is_folded = steps.get(at + 1).is_some_and(|next| {
+            lab.seek(next.moment);
+            leads_up_to(step, next) && !ends_earlier_command(lab.timeline())
+        });
         let is_shown = !is_folded && undone.is_none_or(|undone| step.moment < undone);
         slides.push(Slide {
             caption: caption(&claim),

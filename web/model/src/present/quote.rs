@@ -1,7 +1,7 @@
 //! What a client has printed or a member has logged, as evidence below the picture of a lesson's step.
 
 use super::entry::{self, short};
-use crate::state::lab::survey::recent_acts;
+use crate::state::lab::{Lab, survey::recent_acts};
 use engine::{
     base::MachineId,
     etcd::{
@@ -40,11 +40,14 @@ impl Quote {
         }
     }
 
-    /// Returns the command that began at the moment `followed`, or else the one that has last begun or ended, with its output so far.
-    pub fn newest(timeline: &Timeline, followed: Option<MomentId>) -> Option<Quote> {
+    /// Returns the command that began at the moment `followed`, or else one that has ended in the
+    /// current step, or else the newest. It has its output so far.
+    pub fn newest(lab: &Lab, followed: Option<MomentId>) -> Option<Quote> {
+        let timeline = lab.timeline();
         let newest = recent_acts(timeline).next()?;
         let followed = recent_acts(timeline).find(|act| Some(act.moment) == followed);
-        let act = followed.or_else(|| last_ended(timeline, newest.moment)).unwrap_or(newest);
+        let since = newest.moment.max(lab.current_step().moment);
+        let act = followed.or_else(|| last_ended(timeline, since)).unwrap_or(newest);
 
         let client = act.action.client().unwrap_or(TERMINAL);
         let (text, is_error) = answer(timeline, act).unwrap_or_default();
@@ -102,6 +105,12 @@ impl Quote {
             is_error: line.level > Level::Warn,
         })
     }
+}
+
+/// Returns true if a command ends at the playhead, and another one has been given since it began.
+pub(super) fn ends_earlier_command(timeline: &Timeline) -> bool {
+    let newest = recent_acts(timeline).next().map(|act| act.moment);
+    last_ended(timeline, timeline.cursor()).is_some_and(|ended| Some(ended.moment) < newest)
 }
 
 /// Returns the command that has ended last, between a moment and the playhead.

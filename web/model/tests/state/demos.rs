@@ -13,7 +13,7 @@ use engine::{
     sim::{Action, Nemesis, Scenario, timeline::Timeline},
 };
 use model::{
-    present::deck,
+    present::{deck, quote::Quote},
     state::{
         editor::DeckMsg,
         guide::deck::Deck,
@@ -140,6 +140,24 @@ fn a_request_and_an_election_are_one_slide_each() {
             "n3 returned dog."
         ]
     );
+}
+
+#[test]
+fn a_write_isnt_shown_with_the_answer_to_the_one_before() {
+    let mut tab = Tab::led();
+    tab.script("run 1s");
+    tab.type_line("put pet cat --endpoints=n1");
+    tab.script("run until key pet = cat at n1; isolate n1");
+    tab.type_line("put pet dog --endpoints=n1");
+    tab.script("run 3s");
+
+    let quoted = Quote::newest(&tab.state.lab, None).and_then(|quote| quote.command);
+    assert_eq!(quoted.as_deref(), Some("put pet dog --endpoints=n1"));
+
+    tab.make_demo();
+    let steps = &tab.session().lesson.steps;
+    let answer = steps.iter().find(|step| step.title.contains("revision 2")).expect("cat's answer");
+    assert!(!answer.lab.iter().any(|line| line.contains("dog")), "{answer:?}");
 }
 
 #[test]

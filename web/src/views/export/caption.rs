@@ -119,7 +119,7 @@ impl FooterLine {
             return quoted.into_iter().map(|it| line(quotes::source(words, &it), it)).collect();
         }
 
-        let newest = Quote::newest(lab.timeline(), guide.followed());
+        let newest = Quote::newest(lab, guide.followed());
         Vec::from_iter(
             newest.map(|it| line(format!("$ {}", it.command.as_deref().unwrap_or_default()), it)),
         )

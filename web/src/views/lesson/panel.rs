@@ -65,7 +65,7 @@ pub fn panel(words: Words, state: &State, on: &Callback<Msg>) -> Html {
     let is_presented = state.ui.presenting && !state.is_embedded;
     let kind = &state.lab.current_step().kind;
     let has_request = reading.deck.is_some() && (kind.is_routine() || kind.is_loss());
-    let request = if has_request { Quote::newest(state.lab.timeline(), None) } else { None };
+    let request = if has_request { Quote::newest(&state.lab, None) } else { None };
     html! { <Panel {words} {reading} {term} {next} {status} {ladder} {narration} {is_playing} {is_presented} {request} {on} /> }
 }
 

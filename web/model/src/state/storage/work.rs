@@ -244,7 +244,7 @@ fn is_task_of(sum: u64, reading: &LessonSession) -> bool {
         || reading.earlier_task().is_some_and(|step| sum == checksum(step.lab.clone(), step))
 }
 
-/// Sums up the commands that lead to a step, and what it asks.
+/// Returns a checksum of the commands that lead to a step, and of what it asks.
 fn checksum(mut lines: Vec<String>, step: &Step) -> u64 {
     if let Some(predict) = &step.predict {
         lines.extend(predict.then.iter().cloned());

@@ -2,12 +2,15 @@
 
 use crate::{
     render::inspector,
-    support::tab::{LESSONS, Tab},
+    support::tab::{LESSONS, Tab, lesson},
 };
 use engine::{
     base::{MachineId, Time},
     lab::{
-        lesson::{course::LECTURE, play},
+        lesson::{
+            course::{FIRST_LESSON, LECTURE},
+            play,
+        },
         script::{Clause, TERMINAL},
     },
     sim::Peer,
@@ -16,11 +19,7 @@ use model::{
     explain::rule::Rule,
     present::{
         cluster::frame,
-        pictures::{
-            closeup::{focus::Focus, wal_index::WalIndex},
-            lanes::LanesView,
-            parts::Disks,
-        },
+        pictures::{closeup::wal_index::WalIndex, lanes::LanesView, parts::Disks},
         quote::Quote,
         time_axis::{Milestone, TimeAxis},
         tools::inspect::Read,
@@ -75,7 +74,7 @@ fn scene(state: &State) -> Option<Scene> {
                 theme: Theme::estimated(),
                 size: closeup::room(STAGE).0,
                 steps: state.lab.steps(),
-                focus: &Focus::default(),
+                focus: &closeup::focus(state),
             };
             source.draw(part, &mut WalIndex::default()).scene
         }
@@ -261,6 +260,25 @@ fn every_bet_ends_with_its_subject_lit() {
     }
     assert!(faults.is_empty(), "{}\n{counts:?}", faults.join("\n"));
     assert_eq!(Vec::from_iter(counts), [(Proof::Scene, 77), (Proof::Quote, 26), (Proof::Tool, 16)]);
+}
+
+#[test]
+fn the_first_lessons_pictures_name_no_data_structure() {
+    let names = |address: &str| {
+        let mut tab = open(address);
+        tab.lesson(LessonMsg::See);
+        tab.wait(2.0 * LONGEST_MS);
+
+        let scene = scene(&tab.state).expect("a picture");
+        let captions = scene.elements.iter().flat_map(|element| &element.captions);
+        let text = String::from_iter(captions.map(|caption| caption.text.to_lowercase()));
+        Vec::from_iter(["tree", "heap", "_revision"].into_iter().filter(|name| text.contains(name)))
+    };
+
+    for number in 1..=lesson(FIRST_LESSON).steps.len() {
+        assert_eq!(names(&format!("lesson={FIRST_LESSON}.{number}")), [""; 0], "step {number}");
+    }
+    assert_eq!(names("lesson=16-lease-ttl.2"), ["heap"]);
 }
 
 /// Returns the events on the axis of a bet that has played.

@@ -52,6 +52,8 @@ pub struct Focus<'a> {
     pub cause: Option<String>,
     /// The time that is passing in a hurry.
     pub wait: Option<Time>,
+    /// A newcomer doesn't know the data structures on the small sheets, so they're left out.
+    pub is_for_newcomer: bool,
 }
 
 impl<'a> Focus<'a> {

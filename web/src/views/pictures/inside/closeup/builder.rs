@@ -76,6 +76,9 @@ impl<'a> CloseUpBuilder<'a> {
         if self.source.choice.is_expanded {
             return (None, Some(self.expanded()));
         }
+        if self.source.focus.is_for_newcomer {
+            return (Some(main), None);
+        }
         let rest = main.height() - self.theme.px(height) - self.theme.margin;
         if rest < LEAST.1 || self.source.is_narrow() {
             self.hidden = Some(name);

@@ -8,6 +8,7 @@ use super::{database, key_index, leases, raft, txn, wal, watchers};
 use crate::views::pictures::parts::{details::Detail, member::why_down};
 use engine::{
     etcd::snap,
+    lab::lesson::course::FIRST_LESSON,
     sim::{Machine, timeline::Timeline},
 };
 use model::{
@@ -79,8 +80,12 @@ impl CloseUp {
 
 /// Returns what a close-up is about. A lesson chooses its own subject, until its reader acts.
 pub fn focus(State { guide, lab, .. }: &State) -> Focus<'_> {
-    let is_directed = guide.director().is_some_and(|it| !it.answers.has_acted);
-    if is_directed { Focus::default() } else { Focus::new(lab) }
+    match guide.director().filter(|session| !session.answers.has_acted) {
+        Some(session) => {
+            Focus { is_for_newcomer: session.lesson.name == FIRST_LESSON, ..Focus::default() }
+        }
+        None => Focus::new(lab),
+    }
 }
 
 impl<'a> Source<'a> {

@@ -139,9 +139,22 @@ fn watch_result(tab: &mut Tab) -> Result<(), String> {
     is_seen.then_some(()).ok_or("it jumps from its decisive event to its end".into())
 }
 
+/// Plays the open step's solution in real time, and checks that it rests at the goal.
+fn watch_solution(tab: &mut Tab) -> Result<(), String> {
+    tab.lesson(LessonMsg::Solve);
+    if !tab.state.is_playing() {
+        return Err("it doesn't play".into());
+    }
+
+    tab.wait(LONGEST_SOLUTION_MS);
+    let is_over = !tab.state.is_playing() && tab.session().is_at_rest(&tab.state.lab);
+    is_over.then_some(()).ok_or("it doesn't come to rest at its goal".into())
+}
+
 /// Within one heartbeat interval, the picture still shows the same event.
 const SAME_EVENT: Time = Time::from_ms(100);
 const LONGEST_MS: f64 = 15_000.0;
+const LONGEST_SOLUTION_MS: f64 = 45_000.0;
 
 /// Plays the open step's bet, and looks for its proof.
 fn proof(tab: &mut Tab) -> Result<Proof, String> {
@@ -244,12 +257,8 @@ fn every_bet_ends_with_its_subject_lit() {
             let found = check_directions(&tab.state)
                 .and_then(|()| is_bet.then(|| proof(&mut tab)).transpose());
             if step.goal.is_some() {
-                tab.lesson(LessonMsg::Solve);
-                faults.extend(
-                    check_directions(&tab.state)
-                        .err()
-                        .map(|fault| format!("{address}, solved: {fault}")),
-                );
+                let shown = watch_solution(&mut tab).and_then(|()| check_directions(&tab.state));
+                faults.extend(shown.err().map(|fault| format!("{address}, solved: {fault}")));
             }
             match found {
                 Ok(Some(proof)) if !lesson.apart => *counts.entry(proof).or_insert(0) += 1,

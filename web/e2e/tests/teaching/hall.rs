@@ -67,6 +67,7 @@ async fn a_remote_control_steps_through_a_lesson_and_shows_every_result() -> Ans
     }
     bets.dedup();
     results.dedup();
+    solved.dedup();
     assert_eq!([bets, results, solved], [has("\npredict:"), has("\npredict:"), has("\ngoal:")]);
     browser.until("!document.querySelector('.lesson') && location.hash === '#hall'").await?;
     // a result that names no step of its story is gone through from the start

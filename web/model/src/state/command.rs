@@ -104,6 +104,10 @@ impl State {
     pub(super) fn act<T>(&mut self, action: impl FnOnce(&mut Lab) -> T) -> T {
         let had_twin = self.without_story().session.twin.is_some();
         if let Guide::Lesson { reading, .. } = &mut self.guide {
+            // in the middle of a replay, the action would undo the reached goal
+            if reading.skip_replay(&mut self.lab) {
+                self.lab.play();
+            }
             reading.answers.has_acted = true;
             reading.is_changed = true;
             if self.lab.keeping.owner == Owner::Guide {

@@ -61,11 +61,7 @@ impl State {
             LessonMsg::Go(step) => self.turn(|_| Some(step)),
             LessonMsg::Posted(step) => self.open_posted_step(step),
             LessonMsg::Cause => self.cause_trouble(),
-            LessonMsg::Replay => {
-                if let Some(reading) = self.guide.reading() {
-                    reading.replay_task(&mut self.lab);
-                }
-            }
+            LessonMsg::Replay => self.replay_task(),
             LessonMsg::Back if self.walk(false) => {}
             LessonMsg::On if self.walk(true) => {}
             LessonMsg::Back => self.turn_back(),
@@ -89,9 +85,22 @@ impl State {
                     reading.shows_text ^= true;
                 }
             }
-            LessonMsg::Bet(_) | LessonMsg::Hint | LessonMsg::See | LessonMsg::Solve => {
-                self.answer(&msg)
+            LessonMsg::Bet(_) | LessonMsg::Hint | LessonMsg::See => self.answer(&msg),
+            LessonMsg::Solve => {
+                self.answer(&msg);
+                self.replay_task();
             }
+        }
+    }
+
+    /// Plays the way to the reached goal. A second call skips to its end.
+    fn replay_task(&mut self) {
+        // a solution may have opened another view, which has other steps
+        self.lab.viewing = self.viewing();
+        if let Some(reading) = self.guide.reading()
+            && !reading.skip_replay(&mut self.lab)
+        {
+            reading.replay_task(&mut self.lab);
         }
     }
 
@@ -223,6 +232,11 @@ impl State {
 
     /// Opens a step as it was `before_reload`, or with the reader's work on it, or else untouched.
     pub(super) fn open_step(&mut self, reading: LessonSession, before_reload: Option<Work>) {
+        // the next step may continue with the cluster of a solved task
+        if let Some(open) = self.guide.reading() {
+            open.skip_replay(&mut self.lab);
+        }
+
         let before = self.enter_step(reading);
         let stored = self.stored_work();
         let Guide::Lesson { reading, .. } = &mut self.guide else { return };

@@ -306,7 +306,7 @@ pub enum LessonMsg {
     Again,
     /// Play the step's own commands, or skip to their end.
     Cause,
-    /// Play the reader's way to the goal once more.
+    /// Play the way to the goal once more, or skip to its end while it plays.
     Replay,
     Bet(usize),
     /// Show what the question is about, or skip to the end if it's being shown.

@@ -90,6 +90,8 @@ impl State {
             Some(Msg::Lesson(LessonMsg::See))
         } else if self.ui.presenting && has_solution && !reading.is_done() && !answers.is_solved {
             Some(Msg::Lesson(LessonMsg::Solve))
+        } else if self.ui.presenting && reading.is_replaying(&self.lab) {
+            Some(Msg::Lesson(LessonMsg::Replay))
         } else if reading.is_last()
             && (self.is_embedded || reading.lesson.is_lecture() || reading.plays())
         {

@@ -77,6 +77,41 @@ fn neither_a_shown_solution_nor_a_friends_link_is_your_win() {
 }
 
 #[test]
+fn a_shown_solution_plays_from_the_tasks_start_and_can_be_skipped() {
+    let mut tab = Tab::open(SECOND);
+    let start = tab.state.lab.timeline().now();
+    tab.lesson(LessonMsg::Solve);
+    assert!(tab.state.is_playing());
+    assert_eq!(tab.state.lab.timeline().now(), start);
+
+    tab.lesson(LessonMsg::Replay);
+    assert!(!tab.state.is_playing() && tab.session().is_at_rest(&tab.state.lab));
+}
+
+#[test]
+fn a_command_a_link_and_the_next_step_dont_cut_a_playing_solution_short() {
+    let playing = |address| {
+        let mut tab = Tab::open(address);
+        tab.lesson(LessonMsg::Solve);
+        tab.wait(500.0);
+        tab
+    };
+
+    let mut typed = playing(SECOND);
+    typed.type_line("get size");
+    typed.wait(30_000.0);
+    assert!(typed.session().is_done());
+    assert_eq!(typed.terminal().last().map(|it| it.trim()), Some("size\n7"));
+
+    assert!(Tab::open(&playing(SECOND).share()).session().is_done());
+
+    let mut turned = playing("lesson=07-taken-back.4");
+    let end = turned.session().answers.reached_at;
+    turned.lesson(LessonMsg::On);
+    assert_eq!(Some(turned.session().answers.since), end);
+}
+
+#[test]
 fn a_challenge_keeps_its_address_and_leads_to_the_next() {
     let mut tab = Tab::open(SECOND);
     tab.script("restart n2");

@@ -21,6 +21,7 @@ use yew::prelude::*;
 pub(super) struct TaskStatus {
     /// The clock is stopped until the reader acts.
     waits: bool,
+    is_replaying: bool,
     /// Time holds, so that you can still write at this leader.
     held_leader: Option<MachineId>,
     /// The moves of this win, and the fewest that the reader has ever needed.
@@ -32,6 +33,7 @@ impl TaskStatus {
     pub fn new(state: &State, reading: &LessonSession) -> TaskStatus {
         TaskStatus {
             waits: state.waits_for_reader(),
+            is_replaying: reading.is_replaying(&state.lab),
             held_leader: state.lab.held_leader(),
             moves: reading.moves(state.lab.timeline()),
             best: state.library.progress.solved.get(&reading.address()).copied().flatten(),
@@ -72,7 +74,7 @@ pub(super) fn card(
             if reading.is_earlier_task { <p class="waits">{ text.earlier_task }</p> }
             if reading.is_done() {
                 { for moral.iter().map(|pieces| paragraph(words, pieces, on)) }
-                <button onclick={emit(LessonMsg::Replay)}>{ text.replay }</button>
+                <button onclick={emit(LessonMsg::Replay)}>{ if status.is_replaying { text.skip } else { text.replay } }</button>
                 <button title={text.answer_hint} onclick={send(on, Msg::Share)}>{ text.answer }</button>
             } else {
                 // a copy for an exam has neither hint nor solution

@@ -397,6 +397,7 @@ impl LessonSession {
         self.answers.reached_at = None;
         goal.solution.iter().for_each(|line| play::run(&mut timeline, line));
         lab.turn_to(timeline.with_room(MOMENTS_MAX), &goal.solution, false);
+        self.mark_goal(lab);
         self.show(ui);
     }
 

@@ -1,7 +1,7 @@
-//! A lesson's task: how many moves it took, and how earlier releases had it.
+//! A lesson's task: how many moves it took, its replay, and how earlier releases had it.
 
-use super::{bet::Plan, lesson_session::LessonSession};
-use crate::state::lab::Lab;
+use super::lesson_session::LessonSession;
+use crate::state::lab::{Excerpt, Lab, pace::Cue, steps::Rank};
 use engine::{
     lab::{
         lesson::{Lesson, Step, play},
@@ -12,6 +12,11 @@ use engine::{
         timeline::{Act, Timeline},
     },
 };
+
+/// A replay with many steps hurries through the usual way of its requests.
+const MANY_STEPS: usize = 10;
+/// With too many left, it would take minutes, so only the actions get their time.
+const TOO_MANY_STEPS: usize = 18;
 
 impl LessonSession {
     /// Returns the step's address, such as `07-taken-back.4`.
@@ -39,13 +44,38 @@ impl LessonSession {
         Some(commands.filter(|command| command.is_action()).count()).filter(|moves| *moves > 0)
     }
 
-    /// Plays the way to the goal again.
+    /// Plays the way to the goal, step by step.
     pub fn replay_task(&self, lab: &mut Lab) {
-        if let Some(end) = self.answers.reached_at {
-            let plan = Plan { start: self.answers.since.min(end), decisive: end, end };
-            lab.seek(plan.start);
-            lab.play_excerpt(plan.excerpt(lab));
+        let Some(end) = self.answers.reached_at else { return };
+        let start = self.answers.since.min(end);
+        lab.seek(start);
+
+        let steps = lab.steps().told_after(start, lab.viewing.opened);
+        let mut steps = Vec::from_iter(steps.take_while(|step| step.moment <= end));
+        if steps.len() > MANY_STEPS {
+            steps.retain(|step| step.rank == Rank::Action || !step.kind.is_routine());
         }
+        if steps.len() > TOO_MANY_STEPS {
+            steps.retain(|step| step.rank == Rank::Action);
+        }
+
+        let mut cues = Vec::from_iter(steps.into_iter().map(Cue::of));
+        cues.dedup_by_key(|cue| cue.at);
+        cues.insert(0, Cue::of_wait(lab.timeline().now()));
+        lab.play_excerpt(Excerpt { cues, end, end_at: None });
+    }
+
+    pub fn is_replaying(&self, lab: &Lab) -> bool {
+        lab.excerpt_end().is_some_and(|end| Some(end) == self.answers.reached_at)
+    }
+
+    /// Goes to the end of a replay that's still playing. Returns false if there's none.
+    pub fn skip_replay(&self, lab: &mut Lab) -> bool {
+        let is_replaying = self.is_replaying(lab);
+        if is_replaying && let Some(end) = self.answers.reached_at {
+            lab.seek(end);
+        }
+        is_replaying
     }
 
     /// Returns the task as it was before its commands changed. Its `lab` is all that led to it.

@@ -83,9 +83,11 @@ fn a_shown_solution_plays_from_the_tasks_start_and_can_be_skipped() {
     tab.lesson(LessonMsg::Solve);
     assert!(tab.state.is_playing());
     assert_eq!(tab.state.lab.timeline().now(), start);
+    assert_eq!(tab.session().ticks(&tab.state.lab), [false; 3]);
 
     tab.lesson(LessonMsg::Replay);
     assert!(!tab.state.is_playing() && tab.session().is_at_rest(&tab.state.lab));
+    assert_eq!(tab.session().ticks(&tab.state.lab), [true; 3]);
 }
 
 #[test]

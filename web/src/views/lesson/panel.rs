@@ -144,7 +144,7 @@ fn step_text(
             // absent parts still take their place in the list, so that Yew keeps the others as they are
             { step.demo.clone().map(|script| figure(*words, reading, script, on)).unwrap_or_default() }
             { question.map(|it| predict(*words, reading, it, on)).unwrap_or_default() }
-            { step.goal.as_ref().map(|it| task::card(*words, reading, it, &it.after, *status, on)).unwrap_or_default() }
+            { step.goal.as_ref().map(|it| task::card(*words, reading, it, &it.after, status, on)).unwrap_or_default() }
             { step.advice.as_ref().map(|it| super::results::advice(*words, it)).unwrap_or_default() }
             { step.real_life.as_ref().map(|it| real_life(*words, it, on)).unwrap_or_default() }
             if is_end && !notes.newest_release.is_empty() {
@@ -162,7 +162,7 @@ fn challenge_text(
     html! {
         <>
             { ladder.question(*words, reading, on) }
-            { reading.step().goal.as_ref().map(|it| task::card(*words, reading, it, ladder.moral(), *status, on)) }
+            { reading.step().goal.as_ref().map(|it| task::card(*words, reading, it, ladder.moral(), status, on)) }
             if reading.is_done() {
                 <p class="small-print">
                     <button class="link" onclick={open(&reading.lesson, 0, on)}>{ words.lesson.to_lesson_of_task }</button>

@@ -17,8 +17,10 @@ use model::{
 use yew::prelude::*;
 
 /// What the card shows besides the reader's answers.
-#[derive(Clone, Copy, PartialEq)]
+#[derive(Clone, PartialEq)]
 pub(super) struct TaskStatus {
+    /// One for each part of the goal.
+    ticks: Vec<bool>,
     /// The clock is stopped until the reader acts.
     waits: bool,
     is_replaying: bool,
@@ -32,6 +34,7 @@ pub(super) struct TaskStatus {
 impl TaskStatus {
     pub fn new(state: &State, reading: &LessonSession) -> TaskStatus {
         TaskStatus {
+            ticks: reading.ticks(&state.lab),
             waits: state.waits_for_reader(),
             is_replaying: reading.is_replaying(&state.lab),
             held_leader: state.lab.held_leader(),
@@ -46,12 +49,12 @@ pub(super) fn card(
     reading: &LessonSession,
     goal: &Goal,
     moral: &[Paragraph],
-    status: TaskStatus,
+    status: &TaskStatus,
     on: &Callback<Msg>,
 ) -> Html {
     let (text, answers) = (&words.lesson, &reading.answers);
     let marks = goal.marks.iter().enumerate().map(|(at, (_, pieces))| {
-        let is_reached = answers.reached.get(at) == Some(&true);
+        let is_reached = status.ticks.get(at) == Some(&true);
         html! {
             <li class={classes!(is_reached.then_some("done"))}>
                 { if is_reached { icon::tick() } else { html! { <i aria-hidden="true"></i> } } }
@@ -59,7 +62,7 @@ pub(super) fn card(
             </li>
         }
     });
-    let reached = answers.reached.iter().filter(|reached| **reached).count();
+    let reached = status.ticks.iter().filter(|reached| **reached).count();
     let emit = |msg: LessonMsg| send(on, Msg::Lesson(msg));
 
     html! {

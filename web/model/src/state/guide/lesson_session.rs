@@ -471,13 +471,11 @@ impl LessonSession {
         let timeline = lab.timeline();
         // a reached goal stays reached, unless that part of the history was dropped
         self.answers.reached_at.take_if(|at| *at > timeline.head());
-        if self.answers.reached_at.is_some() {
+        if self.answers.reached_at.is_some() || self.step().goal.is_none() {
             return;
         }
-        let Some(goal) = &self.step().goal else { return };
         // single parts come and go; the goal is reached once all hold together
-        let marks = goal.marks.iter().map(|(clause, _)| clause.holds(timeline, self.answers.since));
-        self.answers.reached = marks.collect();
+        self.answers.reached = self.parts_that_hold(timeline);
         self.answers.reached_at = self.is_done().then_some(timeline.cursor());
     }
 }

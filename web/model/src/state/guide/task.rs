@@ -65,6 +65,20 @@ impl LessonSession {
         lab.play_excerpt(Excerpt { cues, end, end_at: None });
     }
 
+    /// Returns the parts of the goal that have a tick. In a replay, each gets it when it comes true.
+    pub fn ticks(&self, lab: &Lab) -> Vec<bool> {
+        if self.is_replaying(lab) {
+            self.parts_that_hold(lab.timeline())
+        } else {
+            self.answers.reached.clone()
+        }
+    }
+
+    pub(super) fn parts_that_hold(&self, timeline: &Timeline) -> Vec<bool> {
+        let marks = self.step().goal.iter().flat_map(|goal| &goal.marks);
+        marks.map(|(clause, _)| clause.holds(timeline, self.answers.since)).collect()
+    }
+
     pub fn is_replaying(&self, lab: &Lab) -> bool {
         lab.excerpt_end().is_some_and(|end| Some(end) == self.answers.reached_at)
     }

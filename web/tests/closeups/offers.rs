@@ -125,7 +125,7 @@ fn only_a_defragmentation_shrinks_the_file() {
 fn a_watcher_catches_up_and_then_becomes_a_victim() {
     let mut visitor = Visitor::open(Part::Watchers);
     visitor.click(Write, &["How pet finds"]);
-    visitor.click(WatchPast, &["has to read the database from 2 on"]);
+    visitor.click(WatchPast, &["has to read the history from 2 on"]);
     visitor.sees(&["has caught up", "✓"]);
     visitor.click(StopReading, &["not reading"]);
     visitor.click(FillQueue, &["held", "full"]);

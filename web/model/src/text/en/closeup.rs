@@ -193,7 +193,7 @@ words! {
         queued: "queued";
         held: "held";
         not_reading: "not reading";
-        reads_from(revision: i64): "has to read the database from {revision} on";
+        reads_from(revision: i64): "has to read the history from {revision} on";
         waits_for_room: "resumes when there’s room";
         lookup: "Lookup";
         finds_watchers(key: &str): "How {key} finds its synced watchers";
@@ -204,7 +204,7 @@ words! {
         time_left: "Time left";
         leader_counts: "only the leader counts";
         unknown_here(member: MachineId): "only the leader counts, so {member} doesn’t know these times";
-        from_recording: "from the recording";
+        from_recording: "recorded by this page";
         no_leases_hint: "Each lease gets a line here. It falls as time passes, and a keepalive lifts it.";
         no_counter: "no leader";
         counts(member: MachineId): "{member} counts";

@@ -73,7 +73,7 @@ words! {
             StillLeader => "still leader?",
             AskReadIndex => "read index?",
             Stored => "have it",
-            Mismatch => "doesn’t fit",
+            Mismatch => "logs differ",
             Committed => "committed",
             Snapshot => "snapshot",
             TakeOver => "take over",

@@ -63,7 +63,7 @@ fn kept_runs_of_earlier_releases_end_with_the_same_state() {
             }
         }
     }
-    assert!(count >= 25 * CHANGES.len(), "{count} runs");
+    assert!(count >= 27 * CHANGES.len(), "{count} runs");
 }
 
 /// Returns each member's ID, whether it's running, and whether it's a learner.

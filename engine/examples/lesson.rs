@@ -12,10 +12,12 @@ fn main() -> ExitCode {
     for path in std::env::args().skip(1) {
         let found = match fs::read(&path) {
             Err(error) => vec![error.to_string()],
-            Ok(bytes) => match read::read(&path, &pasted::decode(&bytes)) {
+            Ok(bytes) => match read::read_with_notes(&path, &pasted::decode(&bytes)) {
                 Err(mistake) => vec![mistake.to_string()],
-                Ok(lesson) => {
-                    let untrue = play::review(&lesson).into_iter().map(|text| text.to_string());
+                Ok((lesson, notes)) => {
+                    let untrue = play::review_with_notes(&lesson, &notes)
+                        .into_iter()
+                        .map(|text| text.to_string());
                     untrue.chain(unknown(&lesson)).collect()
                 }
             },

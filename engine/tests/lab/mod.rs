@@ -6,6 +6,7 @@ mod claims;
 mod course;
 mod files;
 mod followed;
+mod goals;
 mod incident;
 mod incident_damage;
 mod incident_lines;

@@ -16,7 +16,7 @@
 //!   lasts (each member's state, open requests) and [`faults`] what was done to links and clocks, so no part of the past has to
 //!   be read from its start. [`journal`] has the lines that each member would have logged.
 //!   [`monitor`] has its metrics, and the alerts that would have fired. [`programs`] compares what the example programs
-//!   believe with what etcd holds.
+//!   believe with what etcd holds, and `key_events` says what happens to each key, for the goals of tasks.
 //!
 //! Nothing here changes the cluster, and no member sees any of it. Results are values: enums with the numbers that were compared,
 //! each with its sentence. The terminal's `why` and `path` print them ([`crate::lab::script`]), and the page translates them.
@@ -27,6 +27,7 @@ pub mod dropped;
 pub mod fate;
 pub mod faults;
 pub mod journal;
+pub(crate) mod key_events;
 pub mod kubernetes;
 pub mod member_log;
 pub mod monitor;

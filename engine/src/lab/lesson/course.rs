@@ -48,7 +48,7 @@ pub fn arrange(all: Vec<Lesson>) -> Vec<Lesson> {
     arrange_with_notes(all, &mut BTreeMap::new())
 }
 
-/// Like [`arrange`]. A borrowed step brings its pictures along, in the `notes` by their lessons' names.
+/// Like [`arrange`]. A borrowed step brings its pictures and conditions along, in the `notes` by their lessons' names.
 pub fn arrange_with_notes(
     mut rest: Vec<Lesson>,
     notes: &mut BTreeMap<String, Notes>,
@@ -63,8 +63,14 @@ pub fn arrange_with_notes(
             pictures.cloned().unwrap_or_default()
         });
         let pictures = pictures.collect();
+        let conditions = slides.iter().enumerate().filter_map(|(slide, (lesson, step))| {
+            Some((slide, notes.get(&lesson.name)?.conditions.get(step)?.clone()))
+        });
+        let conditions = conditions.collect();
+
         rest[at].steps = slides.iter().map(|(lesson, step)| alone(lesson, *step)).collect();
-        notes.entry(rest[at].name.clone()).or_default().pictures = pictures;
+        let own = notes.entry(rest[at].name.clone()).or_default();
+        (own.pictures, own.conditions) = (pictures, conditions);
     }
     let chapters = rest.iter().filter(|it| it.name == COURSE).flat_map(|it| &it.steps);
     let order: Vec<String> = chapters.flat_map(|chapter| &chapter.made_of).cloned().collect();

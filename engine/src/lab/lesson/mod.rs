@@ -6,6 +6,7 @@
 
 pub mod course;
 mod guess;
+pub mod judge;
 pub mod notes;
 pub mod play;
 pub mod read;
@@ -188,7 +189,7 @@ pub struct Choice {
 #[derive(Clone, Default, PartialEq, Debug)]
 pub struct Goal {
     pub text: Paragraph,
-    /// The goal is reached when all of these clauses hold.
+    /// The goal is reached when all of these clauses hold, and the conditions in its [`notes`].
     pub marks: Vec<(Clause, Paragraph)>,
     pub hint: Paragraph,
     pub solution: Vec<String>,

@@ -1,5 +1,6 @@
-//! What a lesson's file has beside its [`Lesson`](super::Lesson): the summary, and the directions for its pictures. None of it
-//! changes the cluster that a later step begins with. `static/teachers/en.md` describes each line.
+//! What a lesson's file has beside its [`Lesson`](super::Lesson): the summary, the directions for its pictures, and the
+//! conditions of its ticks. None of it changes the cluster that a later step begins with.
+//! `static/teachers/en.md` describes each line.
 
 use super::{
     Paragraph,
@@ -8,9 +9,10 @@ use super::{
 use crate::{
     base::MachineId,
     etcd::etcdctl::{Wrong, node},
-    lab::script::{Clause, syntax::value::client},
+    lab::script::{Clause, clause::condition::Condition, syntax::value::client},
     sim::Peer,
 };
+use std::collections::BTreeMap;
 
 /// The notes of one lesson.
 #[derive(Clone, Default, PartialEq, Debug)]
@@ -22,6 +24,15 @@ pub struct Notes {
     pub newest_release: Paragraph,
     /// For each step, its first picture, and the one of its bet's result or its task's solution.
     pub pictures: Vec<[Picture; 2]>,
+    /// The `tick if:` lines, by the index of their step.
+    pub(super) conditions: BTreeMap<usize, Vec<Condition>>,
+}
+
+impl Notes {
+    /// Returns what narrows the ticks of a step's goal.
+    pub fn conditions(&self, step: usize) -> &[Condition] {
+        self.conditions.get(&step).map_or(&[], Vec::as_slice)
+    }
 }
 
 /// The directions for one picture.

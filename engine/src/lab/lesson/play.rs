@@ -1,11 +1,13 @@
 //! Plays a lesson: builds the cluster as it is at a step, and checks whether the lesson's statements are true.
 
-use super::{Demo, Lesson, Piece, Predict, Step, timed::TimedLine};
+use super::{
+    Demo, Goal, Lesson, Piece, Predict, Step, judge::Judge, notes::Notes, timed::TimedLine,
+};
 use crate::{
     base::Text,
     lab::{
         insight::story::Story,
-        script::{self, Clause, Command, WhatIf, help},
+        script::{self, Clause, Command, WhatIf, clause::condition::Condition, help},
     },
     sim::{MomentId, timeline::Timeline},
 };
@@ -112,27 +114,37 @@ impl Step {
     }
 }
 
-/// Returns the lesson's untrue statements, which every reader should know of.
+/// Like [`untrue_with_notes`], for a lesson without `tick if:` lines.
 pub fn untrue(lesson: &Lesson) -> Vec<Text> {
-    check(lesson, false)
+    untrue_with_notes(lesson, &Notes::default())
+}
+
+/// Returns the lesson's untrue statements, which every reader should know of.
+pub fn untrue_with_notes(lesson: &Lesson, notes: &Notes) -> Vec<Text> {
+    check(lesson, notes, false)
+}
+
+/// Like [`review_with_notes`], for a lesson without `tick if:` lines.
+pub fn review(lesson: &Lesson) -> Vec<Text> {
+    review_with_notes(lesson, &Notes::default())
 }
 
 /// Returns the untrue statements, and advice for the lesson's author. An empty list means that the lesson can be published.
-pub fn review(lesson: &Lesson) -> Vec<Text> {
-    check(lesson, true)
+pub fn review_with_notes(lesson: &Lesson, notes: &Notes) -> Vec<Text> {
+    check(lesson, notes, true)
 }
 
-fn check(lesson: &Lesson, advises: bool) -> Vec<Text> {
+fn check(lesson: &Lesson, notes: &Notes, advises: bool) -> Vec<Text> {
     let begun = || Timeline::new(lesson.cluster.clone());
     let (mut found, mut spent) = (Vec::new(), 0);
     let mut timeline = begun().with_room(MOMENTS_MAX);
-    for step in &lesson.steps {
+    for (at, step) in lesson.steps.iter().enumerate() {
         if lesson.apart {
             let room = MOMENTS_MAX.min(COLLECTION_MAX.saturating_sub(spent));
             timeline = begun().with_room(room);
         }
         let left = timeline.room_left();
-        let wrong = step.untrue(&mut timeline, advises);
+        let wrong = step.untrue(&mut timeline, notes.conditions(at), advises);
         if timeline.is_full() {
             found.push(text!(
                 "“{}”: this is too much for one lesson: let less time pass, or split it in two",
@@ -148,7 +160,12 @@ fn check(lesson: &Lesson, advises: bool) -> Vec<Text> {
 
 impl Step {
     /// Returns the untrue statements of one step. Afterwards the whole step has been played.
-    fn untrue(&self, timeline: &mut Timeline, advises: bool) -> Vec<Text> {
+    fn untrue(
+        &self,
+        timeline: &mut Timeline,
+        conditions: &[Condition],
+        advises: bool,
+    ) -> Vec<Text> {
         let mut found: Vec<Text> =
             self.lab.iter().filter_map(|line| tried(timeline, line)).collect();
         let since = timeline.cursor();
@@ -165,34 +182,7 @@ impl Step {
             found.extend(self.untrue_commands(timeline));
         }
         if let Some(goal) = &self.goal {
-            let since = timeline.cursor();
-            let reached = |timeline: &mut Timeline| {
-                goal.marks.iter().all(|(clause, _)| holds(timeline, clause, since))
-            };
-            if reached(timeline) {
-                found.push(text!("its goal is already reached at the start"));
-            }
-            if advises && goal.wrong.is_empty() && !goal.solution.is_empty() {
-                let remedy = text!("write wrong: and what a student may try first");
-                found.push(text!("its goal may be too easy to reach by chance; {}", remedy));
-            }
-            for lines in &goal.wrong {
-                if timeline.is_full() {
-                    break;
-                }
-                let mut other = timeline.clone();
-                found.extend(lines.iter().filter_map(|line| tried(&mut other, line)));
-                if reached(&mut other) {
-                    let lines = lines.join("; ");
-                    found.push(text!("`{}` reaches its goal, but is listed as wrong", lines));
-                }
-                timeline.spend(timeline.room_left() - other.room_left() + timeline.cursor());
-            }
-            found.extend(goal.solution.iter().filter_map(|line| tried(timeline, line)));
-            // a copy for an exam has no solution
-            if !goal.solution.is_empty() && !reached(timeline) {
-                found.push(text!("its solution doesn't reach its goal"));
-            }
+            found.extend(goal.untrue(timeline, conditions, advises));
         }
         found
     }
@@ -245,6 +235,90 @@ fn is_typed(text: &str) -> bool {
         text.strip_prefix(entry.name).is_some_and(|rest| rest.starts_with(' '))
             && !help::entries().any(|other| other.name == text)
     })
+}
+
+impl Goal {
+    /// Checks that only the solution reaches the goal. Afterwards it has been played.
+    fn untrue(
+        &self,
+        timeline: &mut Timeline,
+        conditions: &[Condition],
+        advises: bool,
+    ) -> Vec<Text> {
+        let mut found = Vec::new();
+        let since = timeline.cursor();
+        if self.is_reached_now(timeline, conditions, since) {
+            found.push(text!("its goal is already reached at the start"));
+        }
+        if advises && self.wrong.is_empty() && !self.solution.is_empty() {
+            let remedy = text!("write wrong: and what a student may try first");
+            found.push(text!("its goal may be too easy to reach by chance; {}", remedy));
+        }
+
+        for lines in &self.wrong {
+            if timeline.is_full() {
+                break;
+            }
+            let mut other = timeline.clone();
+            found.extend(lines.iter().filter_map(|line| tried(&mut other, line)));
+
+            // Only the author hears of a goal that's reached in passing. A reader can't change
+            // the file, and earlier releases opened it without a warning.
+            let is_reached = self.is_reached_now(&mut other, conditions, since)
+                || advises && self.was_reached(&mut other, conditions, start(lines, since));
+            let is_detour = starts_cluster(lines) && !self.needs_new_cluster();
+            if is_reached && !is_detour {
+                let lines = lines.join("; ");
+                found.push(text!("`{}` reaches its goal, but is listed as wrong", lines));
+            }
+            timeline.spend(timeline.room_left() - other.room_left() + timeline.cursor());
+        }
+
+        found.extend(self.solution.iter().filter_map(|line| tried(timeline, line)));
+        // a copy for an exam has no solution
+        let since = start(&self.solution, since);
+        if !self.solution.is_empty() && !self.is_reached_now(timeline, conditions, since) {
+            found.push(text!("its solution doesn't reach its goal"));
+        }
+        found
+    }
+
+    /// Returns true if a new cluster is part of the task. Otherwise nothing in one counts.
+    pub fn needs_new_cluster(&self) -> bool {
+        starts_cluster(&self.solution)
+    }
+
+    /// Returns true if the goal is reached, and its clauses still hold.
+    fn is_reached_now(
+        &self,
+        run: &mut Timeline,
+        conditions: &[Condition],
+        since: MomentId,
+    ) -> bool {
+        self.marks.iter().all(|(clause, _)| holds(run, clause, since))
+            && (conditions.is_empty() || self.was_reached(run, conditions, since))
+    }
+
+    /// Returns true if the goal was reached at any moment up to the playhead.
+    fn was_reached(&self, run: &mut Timeline, conditions: &[Condition], since: MomentId) -> bool {
+        if run.is_full() {
+            return false;
+        }
+
+        let mut judge = Judge::new(self, conditions, run, since);
+        judge.follow(run, run.cursor());
+        run.spend(CLUSTER + judge.cursor().saturating_sub(since));
+        judge.reached_at().is_some()
+    }
+}
+
+/// Returns the moment from which commands are judged. A new cluster has its own moments.
+fn start(lines: &[String], since: MomentId) -> MomentId {
+    if starts_cluster(lines) { 0 } else { since }
+}
+
+fn starts_cluster(lines: &[String]) -> bool {
+    lines.iter().any(|line| line.starts_with("cluster"))
 }
 
 impl Predict {

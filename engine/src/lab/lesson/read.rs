@@ -22,6 +22,7 @@
 //!
 //! goal: Make it happen yourself.
 //! - whole :: the network is whole again
+//! tick if: never happened crash-lost
 //! hint: Which command mends a network?
 //! solution: heal
 //! wrong: run 5s
@@ -64,7 +65,10 @@ use crate::{
     etcd::etcdctl::{Wrong, node},
     lab::{
         insight::story::Kind,
-        script::{Clause, Command, commands, parse, syntax::parse::parse_for_any},
+        script::{
+            Clause, Command, clause::condition::Condition, commands, parse,
+            syntax::parse::parse_for_any,
+        },
     },
 };
 
@@ -147,6 +151,13 @@ pub fn read_with_notes(name: &str, text: &str) -> Result<(Lesson, Notes), Mistak
         if line.is_empty() || line.starts_with("```") {
             continue;
         }
+        if let Some(text) = line.strip_prefix("tick if: ")
+            && list == List::Marks
+        {
+            add_condition(&lesson, &mut notes, text)
+                .map_err(|(what, remedy)| mistake(at + 1, what, remedy))?;
+            continue;
+        }
         let (step, pictures) =
             lesson.steps.last_mut().zip(notes.pictures.last_mut()).ok_or_else(|| {
                 let remedy = text!("write ## and a heading first");
@@ -182,9 +193,25 @@ pub fn read_with_notes(name: &str, text: &str) -> Result<(Lesson, Notes), Mistak
     Ok((lesson, notes))
 }
 
+/// Narrows the last part of the last step's goal.
+fn add_condition(lesson: &Lesson, notes: &mut Notes, text: &str) -> Result<(), Wrong> {
+    let goal = lesson.steps.last().and_then(|step| step.goal.as_ref());
+    let Some(part) = goal.and_then(|goal| goal.marks.len().checked_sub(1)) else {
+        return Err((text!("there's no tick yet"), text!("write - CLAUSE :: the text")));
+    };
+
+    let conditions = notes.conditions.entry(lesson.steps.len() - 1).or_default();
+    if conditions.len() == ITEMS_MAX {
+        return Err((text!("this list already has {} lines", ITEMS_MAX), text!("leave some out")));
+    }
+    conditions.push(Condition::parse(part, &as_typed(text))?);
+    Ok(())
+}
+
 /// Removes the last step, and returns the commands that the next one needs of it.
 fn drop_last_step(lesson: &mut Lesson, notes: &mut Notes) -> Vec<String> {
     notes.pictures.pop();
+    notes.conditions.remove(&notes.pictures.len());
     let mut step = lesson.steps.pop().unwrap_or_default();
     if lesson.apart {
         return Vec::new();
@@ -550,7 +577,7 @@ fn summary(head: &[&str]) -> Result<Notes, Mistake> {
         all.map_err(|(what, remedy)| mistake(at, what, remedy))
     };
     let newest_release = paragraphs("newest release")?.concat();
-    Ok(Notes { learned: paragraphs("learned")?, newest_release, pictures: Vec::new() })
+    Ok(Notes { learned: paragraphs("learned")?, newest_release, ..Notes::default() })
 }
 
 /// Reads the number that decides the order of the answers.

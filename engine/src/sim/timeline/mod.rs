@@ -357,6 +357,11 @@ impl Timeline {
         world
     }
 
+    /// Repeats a recorded moment in a world that's at the moment before it.
+    pub(crate) fn repeat(&self, world: &mut World, id: MomentId) {
+        again(&self.acts, world, id);
+    }
+
     /// The revision that an entry has made, if it was applied before the playhead and changed a key.
     pub fn revision_of(&self, index: Index) -> Option<i64> {
         self.state.revisions.made_by(index)

@@ -1,8 +1,10 @@
 //! Clauses are statements about a world that are true or false. `expect` and the lessons check them, and visitors bet
 //! on them. All of them use this one small language, its parser and its evaluation.
 
+pub mod condition;
 pub mod goal;
 mod holds;
+pub(crate) mod predicate;
 
 use super::{
     TERMINAL,

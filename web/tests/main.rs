@@ -2,11 +2,13 @@
 //!
 //! `rows` and `closeups` check that pictures are whole and agree with the engine, and `proofs` that
 //! each bet ends with its subject lit. `headline` tries every action, and `panels` renders the tools as HTML.
+//! `challenges` tries to cheat with the moves that the page offers.
 
 mod render;
 #[path = "../model/tests/support/mod.rs"]
 pub mod support;
 
+mod challenges;
 mod closeups;
 mod export;
 mod handout;

@@ -1,24 +1,31 @@
 //! The course as a whole: its chapters, its bets, its old addresses, and the class that's made of its steps.
 
-use super::lessons::lessons;
-use engine::lab::{
-    lesson::{
-        Choice, Lesson, Piece, Predict, Step,
-        course::{
-            CLASS, COURSE, EARLIER_TASKS, FIRST_LESSON, LECTURE, SHORT_COURSE, arrange, moved,
-        },
-        play,
-        read::{read, read_with_notes},
+use super::lessons::{lessons, lessons_with_notes};
+use engine::lab::lesson::{
+    Choice, Lesson, Piece, Predict, Step,
+    course::{
+        CLASS, COURSE, EARLIER_TASKS, FIRST_LESSON, LECTURE, SHORT_COURSE, arrange,
+        arrange_with_notes, moved,
     },
-    script::Command,
+    notes::Notes,
+    play,
+    read::{read, read_with_notes},
 };
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 const LANGUAGES: [&str; 2] = ["en", "zh"];
 
 /// Returns the files of a language, as they're written.
 fn written(language: &str) -> Vec<Lesson> {
     lessons().into_iter().filter(|((of, _), _)| of == language).map(|(_, it)| it).collect()
+}
+
+/// Returns the lessons of a language as the page has them, and their notes.
+fn arranged(language: &str) -> (Vec<Lesson>, BTreeMap<String, Notes>) {
+    let files = lessons_with_notes().into_iter().filter(|((of, _), _)| of == language);
+    let (all, mut notes) =
+        files.map(|((_, name), (lesson, notes))| (lesson, (name, notes))).unzip();
+    (arrange_with_notes(all, &mut notes), notes)
 }
 
 fn named<'a>(all: &'a [Lesson], name: &str) -> &'a Lesson {
@@ -86,17 +93,18 @@ fn few_bets_can_be_guessed_from_the_length_or_form_of_the_answers() {
     }
 }
 
-/// Returns what stored work and links to solved tasks depend on: the commands, and the clauses of the bet and the task.
+/// Returns what stored work and links depend on: the commands, and the clauses of the bet.
 fn task(step: &Step) -> Vec<String> {
     let choices = step.predict.iter().flat_map(|it| &it.choices).map(|it| it.clause.to_string());
-    let marks = step.goal.iter().flat_map(|it| &it.marks).map(|(clause, _)| clause.to_string());
-    step.whole().cloned().chain(choices).chain(marks).collect()
+    step.whole().cloned().chain(choices).collect()
 }
 
-/// Returns the numbered lessons in a file of `kept_lessons`.
+/// Returns the first lesson and the numbered ones in a file of `kept_lessons`.
 fn released(kept: &str) -> Vec<Lesson> {
     let files = kept.split("=== ").filter_map(|it| it.split_once('\n'));
-    let numbered = files.filter(|(name, _)| name.starts_with(|sign: char| sign.is_ascii_digit()));
+    let numbered = files.filter(|(name, _)| {
+        *name == FIRST_LESSON || name.starts_with(|sign: char| sign.is_ascii_digit())
+    });
     numbered.map(|(name, text)| read(name.trim_end_matches(".md"), text).expect(name)).collect()
 }
 
@@ -147,7 +155,8 @@ fn changed_steps(kept: &str) -> (usize, Vec<String>) {
 }
 
 #[test]
-fn every_released_step_has_its_address_its_commands_and_its_clauses() {
+fn every_released_step_has_its_address_its_commands_and_its_bet() {
+    assert_eq!(changed_steps(include_str!("../kept_lessons/640cb80e.md")), (212, Vec::new()));
     assert_eq!(changed_steps(include_str!("../kept_lessons/adf0f144.md")), (195, Vec::new()));
     assert_eq!(changed_steps(include_str!("../kept_lessons/fca0bebe.md")), (195, Vec::new()));
 
@@ -155,40 +164,6 @@ fn every_released_step_has_its_address_its_commands_and_its_clauses() {
     assert_eq!(count, 187);
     // these two crashed a member that didn't have the watcher
     assert_eq!(changed, ["15-watch.2", "15-watch.3"]);
-}
-
-#[test]
-fn a_changed_task_keeps_its_released_start_and_clauses() {
-    // stored work has a checksum of these very lines
-    let task_at = |lesson: &Lesson, at: usize| {
-        let step = &lesson.steps[at];
-        let mut lines = Vec::new();
-        if !lesson.apart {
-            lines.push(Command::Cluster(lesson.cluster.clone()).to_string());
-            lines.extend(lesson.steps[..at].iter().flat_map(Step::whole).cloned());
-        }
-
-        assert!(step.predict.is_none());
-        lines.extend(step.lab.iter().cloned());
-        lines.extend(
-            step.goal.iter().flat_map(|goal| &goal.marks).map(|(clause, _)| clause.to_string()),
-        );
-        lines
-    };
-    let all = written("en");
-    let earlier = named(&all, EARLIER_TASKS);
-
-    for old in released(include_str!("../kept_lessons/adf0f144.md")) {
-        for at in (0..old.steps.len()).filter(|at| old.steps[*at].goal.is_some()) {
-            let address = format!("{}.{}", old.name, at + 1);
-            let judge = match earlier.steps.iter().position(|step| step.made_of.contains(&address))
-            {
-                Some(kept) => task_at(earlier, kept),
-                None => task_at(named(&all, &old.name), at),
-            };
-            assert_eq!(judge, task_at(&old, at), "{address}");
-        }
-    }
 }
 
 #[test]
@@ -234,10 +209,10 @@ fn the_class_has_every_step_that_its_notes_name_and_is_true() {
         let files = written(language);
         let addresses: Vec<&String> =
             named(&files, CLASS).steps.iter().flat_map(|it| &it.made_of).collect();
-        let all = arrange(files.clone());
+        let (all, notes) = arranged(language);
         let class = named(&all, CLASS);
         assert_eq!(class.steps.len(), addresses.len());
-        assert_eq!(play::untrue(class), [""; 0]);
+        assert_eq!(play::untrue_with_notes(class, &notes[CLASS]), [""; 0]);
         for (at, address) in addresses.into_iter().enumerate() {
             let (name, number) = address.split_once('.').expect("a step");
             let own = play::at(named(&all, name), number.parse::<usize>().expect("a number") - 1);
@@ -249,13 +224,13 @@ fn the_class_has_every_step_that_its_notes_name_and_is_true() {
 #[test]
 fn the_lecture_and_the_short_course_have_every_step_that_they_name_and_are_true() {
     let files = written("en");
-    let all = arrange(files.clone());
+    let (all, notes) = arranged("en");
     for name in [LECTURE, SHORT_COURSE] {
         let count: usize = named(&files, name).steps.iter().map(|it| it.made_of.len().max(1)).sum();
         let whole = named(&all, name);
         assert_eq!(whole.steps.len(), count);
         assert!(whole.steps.iter().all(|step| step.made_of.is_empty()));
-        assert_eq!(play::untrue(whole), [""; 0]);
+        assert_eq!(play::untrue_with_notes(whole, &notes[name]), [""; 0]);
     }
 }
 

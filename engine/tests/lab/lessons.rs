@@ -3,12 +3,21 @@
 
 use engine::{
     etcd::etcdctl::parse::value::node,
-    lab::lesson::{Lesson, Step, play, read::read},
+    lab::lesson::{
+        Lesson, Step,
+        notes::Notes,
+        play,
+        read::{read, read_with_notes},
+    },
 };
 use std::{collections::BTreeMap, fs, path::Path};
 
 /// Returns the lessons by language and name.
 pub fn lessons() -> BTreeMap<(String, String), Lesson> {
+    lessons_with_notes().into_iter().map(|(place, (lesson, _))| (place, lesson)).collect()
+}
+
+pub fn lessons_with_notes() -> BTreeMap<(String, String), (Lesson, Notes)> {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../static/lessons");
     let files = |folder: &Path| -> Vec<_> {
         let entries = fs::read_dir(folder).expect("the lessons are there").flatten();
@@ -18,7 +27,7 @@ pub fn lessons() -> BTreeMap<(String, String), Lesson> {
     let all = files(&folder).into_iter().flat_map(|language| {
         files(&language).into_iter().map(move |path| {
             let text = fs::read_to_string(&path).expect("a lesson is text");
-            let lesson = read(&name(&path), &text);
+            let lesson = read_with_notes(&name(&path), &text);
             let lesson = lesson.unwrap_or_else(|mistake| panic!("{}: {mistake}", path.display()));
             ((name(&language), name(&path)), lesson)
         })
@@ -29,10 +38,12 @@ pub fn lessons() -> BTreeMap<(String, String), Lesson> {
 /// If a change of the engine makes a sentence of a lesson untrue, this test names it.
 #[test]
 fn every_statement_in_the_lessons_is_true() {
-    let all = lessons();
+    let all = lessons_with_notes();
     assert!(all.len() >= 28, "there are {} lessons", all.len());
-    let wrong = all.iter().flat_map(|(name, lesson)| {
-        play::review(lesson).into_iter().map(move |what| format!("{name:?}: {what}"))
+    let wrong = all.iter().flat_map(|(name, (lesson, notes))| {
+        play::review_with_notes(lesson, notes)
+            .into_iter()
+            .map(move |what| format!("{name:?}: {what}"))
     });
     let wrong: Vec<String> = wrong.collect();
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
@@ -47,13 +58,14 @@ fn lessons_of_earlier_releases_open_without_a_warning() {
         include_str!("../kept_lessons/872ccacf.md"),
         include_str!("../kept_lessons/fca0bebe.md"),
         include_str!("../kept_lessons/adf0f144.md"),
+        include_str!("../kept_lessons/640cb80e.md"),
     ];
     let files =
         kept.iter().flat_map(|all| all.split("=== ").filter_map(|file| file.split_once('\n')));
     let found: Vec<_> =
         files.map(|(name, text)| (name, play::untrue(&read(name, text).expect(name)))).collect();
     let warned: Vec<_> = found.iter().filter(|(_, untrue)| !untrue.is_empty()).collect();
-    assert!(found.len() == 139 && warned.is_empty(), "{} lessons: {warned:#?}", found.len());
+    assert!(found.len() == 174 && warned.is_empty(), "{} lessons: {warned:#?}", found.len());
 }
 
 #[test]
@@ -82,12 +94,14 @@ fn bones(step: &Step) -> String {
 
 #[test]
 fn lessons_are_the_same_in_every_language() {
-    let all = lessons();
-    for ((language, name), lesson) in &all {
-        let other = all.get(&("en".to_string(), name.clone())).expect("English has it too");
+    let all = lessons_with_notes();
+    for ((language, name), (lesson, notes)) in &all {
+        let (other, other_notes) =
+            all.get(&("en".to_string(), name.clone())).expect("English has it too");
         assert_eq!(lesson.steps.len(), other.steps.len(), "{language}/{name}");
         assert_eq!(lesson.cluster, other.cluster, "{language}/{name}");
-        for (step, other) in lesson.steps.iter().zip(&other.steps) {
+        for (at, (step, other)) in lesson.steps.iter().zip(&other.steps).enumerate() {
+            assert_eq!(notes.conditions(at), other_notes.conditions(at), "{language}/{name}");
             assert_eq!(bones(step), bones(other), "{language}/{name}: {}", step.title);
         }
     }

@@ -16,7 +16,7 @@ use super::{
         work::{self, Origin, Work},
     },
 };
-use engine::sim::timeline::Timeline;
+use engine::{lab::lesson::Goal, sim::timeline::Timeline};
 use std::borrow::Cow;
 
 /// Why work leaves its step.
@@ -177,7 +177,7 @@ impl State {
         timeline: Timeline,
         id: Option<u32>,
     ) {
-        reading.recognize_start(&timeline);
+        reading.adopt_run(&timeline);
         let name = work::name(&reading);
         self.runs.withdraw_offers(|kept| kept.is_from(&reading));
         self.enter_step(LessonSession { is_changed: true, ..reading });
@@ -217,10 +217,10 @@ impl State {
 
         let before = reading.answers.clone();
         reading.begin_detour();
-        if let Some(goal) = &reading.step().goal
-            && !goal.solution.iter().any(|line| line.starts_with("cluster"))
-        {
-            reading.answers.detour = Some(0);
+        match reading.step().goal.as_ref().map(Goal::needs_new_cluster) {
+            Some(true) => reading.answers.since = 0,
+            Some(false) => reading.answers.detour = Some(0),
+            None => {}
         }
         self.set_homework_aside(before);
     }

@@ -185,7 +185,8 @@ impl State {
         };
         self.ui.notice = None;
         // the author needs to know, and everyone else can still read the lesson
-        if let Some(wrong) = play::untrue(&first.lesson).into_iter().next() {
+        if let Some(wrong) = play::untrue_with_notes(&first.lesson, &first.notes).into_iter().next()
+        {
             self.ui.warn(Noticed::Untrue(wrong));
         }
         self.visit.own_lesson = Some(own);
@@ -267,7 +268,7 @@ impl State {
         }
     }
 
-    /// Opens a step beside the run that came with it in a link. A goal that was reached in that run stays reached.
+    /// Opens a step beside the run that came with it in a link. Today's goal judges that run.
     pub(super) fn open_linked_step(
         &mut self,
         reading: LessonSession,
@@ -290,15 +291,16 @@ impl State {
         if reading.step().goal.is_some() && begun.is_some_and(|work| work.resume(reading, lab)) {
             self.ui.inform(Noticed::WorkIsBack);
         } else {
-            reading.recognize_start(&timeline);
+            reading.answers.since = since;
+            reading.answers.reached_at = address.reached_at;
+            reading.adopt_run(&timeline);
             lab.put(timeline);
             lab.keeping.owner = Owner::Guide;
             lab.recall();
             reading.is_linked = true;
-            reading.answers.since = since;
             reading.answers.is_solved = address.is_solved;
             // go to the moment of success, because later actions may have undone it
-            if let Some(moment) = address.reached_at {
+            if let Some(moment) = reading.answers.reached_at.or(address.reached_at) {
                 lab.seek(moment);
             }
             if let Some(StoryStep { plot: Plot::Recorded(began), step }) = address.lesson_story {

@@ -80,8 +80,10 @@ impl Library {
             return Some(LessonSession { challenge: Some(step), ..task });
         }
 
-        let notes = self.course.as_ref()?.notes.get(&lesson.name)?.clone();
-        let earlier_tasks = self.named(EARLIER_TASKS).cloned();
+        let all_notes = &self.course.as_ref()?.notes;
+        let notes = all_notes.get(&lesson.name)?.clone();
+        let earlier_tasks =
+            self.named(EARLIER_TASKS).cloned().zip(all_notes.get(EARLIER_TASKS).cloned());
         (notes.pictures.len() == lesson.steps.len()).then(|| LessonSession {
             earlier_tasks,
             ..LessonSession::new(lesson, notes, step, true)

@@ -135,8 +135,12 @@ impl State {
         let cluster = self.lab.wake(now_ms, busy);
         let step = self.continue_autoplay(now_ms);
         self.keep_up();
+        let is_judging = self.guide.reading().is_some_and(|it| it.is_judging(self.lab.timeline()));
         self.write_address(false);
-        [opening, story, cluster, step].into_iter().flatten().reduce(f64::min)
+        [opening, story, cluster, step, is_judging.then_some(0.0)]
+            .into_iter()
+            .flatten()
+            .reduce(f64::min)
     }
 
     fn viewing(&self) -> Viewing {

@@ -144,3 +144,78 @@ fn old_values_dont_reach_todays_goal() {
     tab.script("put color a; put color b; put color gold");
     assert!(!Tab::open(&tab.share()).session().is_done());
 }
+
+/// Types the lines one after the other with the clock running, or runs them all at once.
+fn is_won(challenge: usize, lines: &str, is_played: bool) -> bool {
+    let mut tab = Tab::open(&format!("lesson=challenges.{challenge}"));
+    if !is_played {
+        tab.script(lines);
+        return tab.session().is_done();
+    }
+
+    for line in lines.split("; ") {
+        tab.type_line(line);
+        if !line.starts_with("run") {
+            tab.wait(300.0);
+        }
+    }
+    tab.wait(30_000.0);
+    tab.session().is_done()
+}
+
+#[test]
+fn no_challenge_is_won_without_its_idea_at_any_speed() {
+    for (challenge, lines) in [
+        (1, "put a 9"),
+        (1, "del b"),
+        (3, "put size 7; run 1s; isolate n1; run 3s"),
+        (4, "move-leader 3760a4ec3b84f7fa --endpoints=n3"),
+        (5, "mend n2 -> n1; run 1s; put pet dog --endpoints=n1; run 300ms"),
+        (6, "get pet --endpoints=n3; put pet fox; run 300ms"),
+        (9, "put pet cat; del pet; compact 15; run 300ms"),
+        (10, "c2: watch pet --rev=6; run 300ms; put pet yak; run 300ms"),
+        (11, "put size 1; run 300ms; crash n2; crash n3; run 2s"),
+        (12, "crash n3; restart n5; run 5s; put pet dog; put pet dog; run 300ms"),
+    ] {
+        for is_played in [false, true] {
+            assert!(!is_won(challenge, lines, is_played), "{challenge}: {lines}");
+        }
+    }
+}
+
+#[test]
+fn other_honest_ways_win_at_any_speed() {
+    for (challenge, lines) in [
+        (1, "del ghost"),
+        (3, "shutdown n1; run 3s; put size 7; run 1s"),
+        (3, "crash n1; run 3s; put size 7; run 1s"),
+        (4, "pause n3; run 3s; resume n3; run 1s"),
+        (5, "isolate n1; run 3s; put pet dog --endpoints=n3; run 300ms"),
+        (6, "isolate n2; del pet --endpoints=n1; get pet --endpoints=n2 --consistency=s"),
+        (8, "isolate n3; del pet --endpoints=n3; run 4s; heal; run 3s"),
+        (10, "put pet yak; put pet emu; c2: watch pet --rev=6; run 500ms"),
+        (11, "isolate n1; put toy owl --endpoints=n1; run 2s"),
+        (12, "restart n4; run 5s; crash n3; restart n5; run 3s"),
+    ] {
+        for is_played in [false, true] {
+            assert!(is_won(challenge, lines, is_played), "{challenge}: {lines}");
+        }
+    }
+}
+
+#[test]
+fn a_win_counts_although_it_is_undone_before_the_page_looks() {
+    let mut tab = Tab::open("lesson=challenges.7");
+    tab.script("del pet; put pet a; put pet b; put pet bee; put pet c; run 1s");
+    tab.wait(1000.0);
+    assert_eq!(best(&tab, "04-deleted.4"), Some(4));
+}
+
+#[test]
+fn a_task_offers_the_writes_that_its_conditions_ask_for() {
+    let mut tab = Tab::open("lesson=challenges.10");
+    assert_eq!(tab.session().wanted_writes(), [("pet", "yak")]);
+
+    tab.script("put pet yak");
+    assert_eq!(tab.session().wanted_writes(), []);
+}

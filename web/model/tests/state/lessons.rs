@@ -4,12 +4,9 @@ use crate::support::tab::{EXAM, Tab, lesson};
 use engine::lab::lesson::{
     Piece,
     course::{LECTURE, SHORT_COURSE},
-    play,
-    read::read,
 };
 use model::state::{
-    address::link::{of_run, to_fragment},
-    guide::lesson_session::LessonSession,
+    address::link::to_fragment,
     msg::{LessonMsg, Msg},
     storage::device::NotStored,
     ui::notice::{Noticed, Torn},
@@ -223,53 +220,6 @@ fn the_course_goes_on_after_the_lesson_that_was_read_last() {
         tab.visit(&format!("lesson={name}.5"));
     }
     assert_eq!(tab.beside("").state.library.progress.last_read(), Some("15-watch"));
-}
-
-#[test]
-fn a_link_to_any_task_that_was_solved_in_a_release_is_still_solved() {
-    let kept = concat!(
-        include_str!("../../../../engine/tests/kept_lessons/872ccacf.md"),
-        include_str!("../../../../engine/tests/kept_lessons/fca0bebe.md"),
-        include_str!("../../../../engine/tests/kept_lessons/adf0f144.md")
-    );
-    let files = kept.split("=== ").filter_map(|file| file.split_once('\n'));
-    let mut count = 0;
-    for (name, text) in
-        files.filter(|(name, _)| name.starts_with(|sign: char| sign.is_ascii_digit()))
-    {
-        let old = read(name.trim_end_matches(".md"), text).expect(name);
-        for (at, step) in old.steps.iter().enumerate() {
-            let Some(goal) = &step.goal else { continue };
-            let mut timeline = play::at(&old, at);
-            let since = timeline.cursor();
-            goal.solution.iter().for_each(|line| play::run(&mut timeline, line));
-            let run = of_run(&timeline).expect("it can be shared");
-            let tab = Tab::open(&format!(
-                "{run}&lesson={}.{}.{since}.{}",
-                old.name,
-                at + 1,
-                timeline.cursor()
-            ));
-            assert!(tab.session().is_done(), "{name}");
-            count += 1;
-        }
-    }
-    assert_eq!(count, 90);
-}
-
-#[test]
-fn answers_that_were_copied_in_a_release_open_in_their_tasks_with_all_ticks() {
-    let answers = include_str!("../saved_runs/adf0f144-answers.json");
-    let answers: [serde_json::Value; 3] = serde_json::from_str(answers).expect("three answers");
-    for answer in answers {
-        let tab = Tab::open(answer["hash"].as_str().expect("a link"));
-        let LessonSession { lesson, step, answers, .. } = tab.session();
-        let ticks = answers.reached.iter().filter(|is_reached| **is_reached).count();
-
-        assert_eq!(answer["name"], format!("{}.{}", lesson.name, step + 1));
-        assert_eq!(answer["ticks"], format!("{ticks} of {}", answers.reached.len()));
-        assert!(tab.session().is_done() && !answers.is_solved);
-    }
 }
 
 #[test]

@@ -7,6 +7,7 @@ mod experiments;
 mod first_lesson;
 mod history;
 mod homework;
+mod kept_answers;
 mod lessons;
 mod plug;
 mod programs;

@@ -52,7 +52,7 @@ impl Ladder {
         html! {
             <>
                 <h2>{ &step.title }</h2>
-                if !reading.is_done() && !reading.answers.hint && !reading.is_earlier_task {
+                if !reading.is_done() && !reading.answers.hint && reading.earlier_task.is_none() {
                     <div class="prose">{ for step.text.first().map(|pieces| paragraph(words, pieces, on)) }</div>
                 }
             </>

@@ -74,7 +74,7 @@ pub(super) fn card(
             if answers.is_solved { <p class="waits shown">{ text.was_shown }</p> }
             if status.waits && !reading.is_done() { <p class="waits stopped">{ text.stopped }</p> }
             if let Some(leader) = status.held_leader { <p class="waits" role="status">{ text.held(leader) }</p> }
-            if reading.is_earlier_task { <p class="waits">{ text.earlier_task }</p> }
+            if reading.earlier_task.is_some() { <p class="waits">{ text.earlier_task }</p> }
             if reading.is_done() {
                 { for moral.iter().map(|pieces| paragraph(words, pieces, on)) }
                 <button onclick={emit(LessonMsg::Replay)}>{ if status.is_replaying { text.skip } else { text.replay } }</button>

@@ -9,10 +9,7 @@ use crate::{
     },
     views::pictures::handles::Visibility,
 };
-use engine::{
-    base::{Bytes, MachineId},
-    lab::script::clause::Clause,
-};
+use engine::base::{Bytes, MachineId};
 use model::{
     present::{
         cluster::frame::Standing,
@@ -107,21 +104,13 @@ pub(super) fn composer(view: &View, on: &Callback<Msg>) -> Html {
 
 /// Returns the keys and values that the open task still asks for.
 fn asked(state: &State) -> Vec<(Bytes, Bytes)> {
-    let marks = state.guide.reading().into_iter().flat_map(|reading| {
-        reading.step().goal.iter().flat_map(|goal| &goal.marks).zip(&reading.answers.reached)
-    });
-    let open = marks.filter(|(_, is_reached)| !**is_reached).filter_map(|((clause, _), _)| {
-        let Clause::Key { key, value: Some(value), .. } = clause else { return None };
-        Some((key.as_str().into(), value.as_str().into()))
-    });
+    let wanted = state.guide.reading().into_iter().flat_map(|reading| reading.wanted_writes());
+    let open = wanted.map(|(key, value)| (Bytes::from(key), Bytes::from(value)));
     let store = foremost(state.lab.timeline().world()).map(|server| server.store());
     let stored =
         |key: &Bytes| Some(store?.row(store?.key_index(key)?.modified())?.kv.value.clone());
     // a value that only has to survive mustn't be written again
-    let mut open: Vec<_> =
-        open.filter(|(key, value)| stored(key).as_ref() != Some(value)).collect();
-    open.dedup();
-    open
+    open.filter(|(key, value)| stored(key).as_ref() != Some(value)).collect()
 }
 
 #[derive(Properties, PartialEq)]

@@ -17,6 +17,7 @@ use engine::{
         lesson::{
             Lesson, Step,
             course::SHORT_COURSE,
+            judge::Judge,
             notes::Notes,
             play,
             read::{Mistake, read_with_notes},
@@ -46,9 +47,12 @@ pub struct LessonSession {
     pub answers: Answers,
     /// The step is open as the challenge with this index.
     pub challenge: Option<usize>,
-    /// Our tasks as earlier releases had them, and whether the run on the stage began in one.
-    pub earlier_tasks: Option<Rc<Lesson>>,
-    pub is_earlier_task: bool,
+    /// Our tasks as earlier releases had them.
+    pub earlier_tasks: Option<(Rc<Lesson>, Rc<Notes>)>,
+    /// The index of the one in which the run on the stage began.
+    pub earlier_task: Option<usize>,
+    /// It has seen the run on the stage up to some moment.
+    pub(crate) judge: Option<Rc<Judge>>,
     /// A lecture hall and a frame only show the text on request.
     pub shows_text: bool,
     pub following: Option<StoryCursor>,
@@ -67,7 +71,7 @@ impl PartialEq for LessonSession {
     fn eq(&self, other: &LessonSession) -> bool {
         Rc::ptr_eq(&self.lesson, &other.lesson)
             && self.step == other.step
-            && self.is_earlier_task == other.is_earlier_task
+            && self.earlier_task == other.earlier_task
             && self.answers == other.answers
             && self.walked() == other.walked()
             && self.shows_text == other.shows_text
@@ -130,7 +134,8 @@ impl LessonSession {
             clip: None,
             challenge: None,
             earlier_tasks: None,
-            is_earlier_task: false,
+            earlier_task: None,
+            judge: None,
             answers: Answers { waits, ..Answers::default() },
             shows_text: false,
             following: None,
@@ -193,8 +198,10 @@ impl LessonSession {
     }
 
     pub fn step(&self) -> &Step {
-        let earlier = if self.is_earlier_task { self.earlier_task() } else { None };
-        earlier.unwrap_or(&self.lesson.steps[self.step])
+        match self.earlier_tasks.as_ref().zip(self.earlier_task) {
+            Some(((earlier, _), at)) => &earlier.steps[at],
+            None => &self.lesson.steps[self.step],
+        }
     }
 
     pub fn is_last(&self) -> bool {
@@ -248,7 +255,7 @@ impl LessonSession {
             && self.step + 1 == next.step
             && self.is_done()
             && !self.is_off_task()
-            && !self.is_earlier_task
+            && self.earlier_task.is_none()
             && is_plain
     }
 
@@ -388,16 +395,18 @@ impl LessonSession {
         for line in step.predict.iter().flat_map(|predict| &predict.then) {
             play::run(&mut timeline, line);
         }
-        self.answers.since = timeline.cursor();
+        self.answers.since = if goal.needs_new_cluster() { 0 } else { timeline.cursor() };
         self.answers.detour = None;
         self.answers.has_acted = false;
-        self.is_earlier_task = false;
+        self.earlier_task = None;
         self.answers.is_solved = true;
         self.answers.waits = true;
-        self.answers.reached_at = None;
         goal.solution.iter().for_each(|line| play::run(&mut timeline, line));
         lab.turn_to(timeline.with_room(MOMENTS_MAX), &goal.solution, false);
-        self.mark_goal(lab);
+
+        // its picture is that of the solution's end, even if the goal is reached before
+        self.answers.reached_at = Some(lab.timeline().cursor());
+        self.review_win(lab.timeline());
         self.show(ui);
     }
 
@@ -409,7 +418,7 @@ impl LessonSession {
         }
         self.mark_bet(lab, ui);
         if !self.is_off_task() {
-            self.mark_goal(lab);
+            self.mark_goal(lab.timeline());
         }
         self.follow(lab);
         let Some(following) = &self.following else { return };
@@ -465,17 +474,5 @@ impl LessonSession {
             self.open_story(lab);
             self.show(ui);
         }
-    }
-
-    fn mark_goal(&mut self, lab: &Lab) {
-        let timeline = lab.timeline();
-        // a reached goal stays reached, unless that part of the history was dropped
-        self.answers.reached_at.take_if(|at| *at > timeline.head());
-        if self.answers.reached_at.is_some() || self.step().goal.is_none() {
-            return;
-        }
-        // single parts come and go; the goal is reached once all hold together
-        self.answers.reached = self.parts_that_hold(timeline);
-        self.answers.reached_at = self.is_done().then_some(timeline.cursor());
     }
 }

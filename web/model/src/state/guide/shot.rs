@@ -113,7 +113,7 @@ impl LessonSession {
     }
 
     pub(super) fn choice(&self) -> Choice {
-        if self.is_earlier_task {
+        if self.earlier_task.is_some() {
             return Choice::default();
         }
         let picture = self.picture();

@@ -133,7 +133,7 @@ impl Work {
         device.set(Shelf::Lasting, name, &serde_json::to_string(self).expect("it's plain data"))
     }
 
-    /// Returns false if the step has other commands or asks something else by now.
+    /// Returns false if the step has other commands or another bet by now.
     pub fn fits(&self, reading: &LessonSession) -> bool {
         is_task_of(self.task, reading)
     }
@@ -145,7 +145,7 @@ impl Work {
         }
         lab.keeping.owner = if self.answers.has_acted { Owner::Reader } else { Owner::Guide };
         reading.answers = self.answers.clone();
-        reading.recognize_start(lab.timeline());
+        reading.adopt_run(lab.timeline());
         reading.stamp = self.stamp;
         reading.is_linked = self.is_linked;
         reading.following = self.bookmark.following(lab);
@@ -192,7 +192,7 @@ impl Origin {
         }
     }
 
-    /// Returns true if this is the step, and it still has the same commands and questions.
+    /// Returns true if this is the step, and it still has the same commands and the same bet.
     pub fn fits(&self, reading: &LessonSession) -> bool {
         self.step == reading.step
             && self.lesson == name_in_address(reading)
@@ -230,29 +230,51 @@ pub fn forget(device: &dyn Device) {
 
 /// Returns a checksum of the step's cluster, bet and goal. Other wording and another language leave it as it is.
 fn task(reading: &LessonSession) -> u64 {
+    let step = &reading.lesson.steps[reading.step];
+    checksum(&commands_before(reading), step, &clauses(step))
+}
+
+/// Returns true if a checksum is that of the step, today or in an earlier release. Another goal is
+/// no reason to take work off one of our steps, because today's goal can judge it.
+fn is_task_of(sum: u64, reading: &LessonSession) -> bool {
+    let step = &reading.lesson.steps[reading.step];
+    if !reading.is_ours || step.goal.is_none() {
+        return sum == task(reading);
+    }
+
+    let earlier = reading.earlier_versions().map(|(_, step)| (step.lab.clone(), step));
+    std::iter::once((commands_before(reading), step)).chain(earlier).any(|(commands, step)| {
+        let replaced = EARLIER_GOALS.lines().filter(|line| !line.starts_with('#'));
+        let replaced = replaced.map(|line| line.split(" | ").map(String::from).collect());
+        std::iter::once(clauses(step))
+            .chain(replaced)
+            .any(|goal: Vec<String>| sum == checksum(&commands, step, &goal))
+    })
+}
+
+/// Returns the commands that lead to the open step.
+fn commands_before(reading: &LessonSession) -> Vec<String> {
     let lesson = &reading.lesson;
-    let step = &lesson.steps[reading.step];
     let earlier = if lesson.apart { &[] } else { &lesson.steps[..reading.step] };
     let mut lines = vec![Command::Cluster(lesson.cluster.clone()).to_string()];
-    lines.extend(earlier.iter().flat_map(|step| step.whole()).chain(&step.lab).cloned());
-    checksum(lines, step)
+    lines.extend(earlier.iter().flat_map(Step::whole).cloned());
+    lines.extend(lesson.steps[reading.step].lab.iter().cloned());
+    lines
 }
 
-/// Returns true if a checksum is that of the step, today or in an earlier release.
-fn is_task_of(sum: u64, reading: &LessonSession) -> bool {
-    sum == task(reading)
-        || reading.earlier_task().is_some_and(|step| sum == checksum(step.lab.clone(), step))
+fn clauses(step: &Step) -> Vec<String> {
+    let marks = step.goal.iter().flat_map(|goal| &goal.marks);
+    marks.map(|(clause, _)| clause.to_string()).collect()
 }
 
-/// Returns a checksum of the commands that lead to a step, and of what it asks.
-fn checksum(mut lines: Vec<String>, step: &Step) -> u64 {
+/// Returns a checksum of the commands that lead to a step, of its bet, and of a goal's clauses.
+fn checksum(commands: &[String], step: &Step, goal: &[String]) -> u64 {
+    let mut lines = commands.to_vec();
     if let Some(predict) = &step.predict {
         lines.extend(predict.then.iter().cloned());
         lines.extend(predict.choices.iter().map(|choice| choice.clause.to_string()));
     }
-    if let Some(goal) = &step.goal {
-        lines.extend(goal.marks.iter().map(|(clause, _)| clause.to_string()));
-    }
+    lines.extend_from_slice(goal);
     fnv1a(lines.join("\n").as_bytes())
 }
 
@@ -266,4 +288,5 @@ pub(super) fn solved_tasks(device: &dyn Device) -> Vec<String> {
     solved.collect()
 }
 
+const EARLIER_GOALS: &str = include_str!("earlier-goals.txt");
 const WORK: &str = "etcdscope-work-";

@@ -1,0 +1,205 @@
+//! Answers of earlier releases open in their tasks, as links and as stored work. An honest one keeps
+//! its ticks, whatever has become of the goal.
+
+use crate::support::tab::{LESSONS, Tab, Window};
+use engine::{
+    base::hash::sum::fnv1a,
+    lab::{
+        lesson::{Lesson, Step, course::EARLIER_TASKS, play, read::read},
+        script::Command,
+    },
+    sim::{MomentId, timeline::Timeline},
+};
+use model::state::{
+    address::link::of_run,
+    guide::lesson_session::LessonSession,
+    library::Course,
+    msg::{LessonMsg, Msg},
+};
+use serde_json::{Value, json};
+use std::rc::Rc;
+
+const OLDEST: &str = include_str!("../../../../engine/tests/kept_lessons/872ccacf.md");
+const OLDER: &str = include_str!("../../../../engine/tests/kept_lessons/fca0bebe.md");
+const WITH_COLOURS: &str = include_str!("../../../../engine/tests/kept_lessons/adf0f144.md");
+const WITH_PETS: &str = include_str!("../../../../engine/tests/kept_lessons/640cb80e.md");
+
+/// A task as a release had it.
+struct ReleasedTask {
+    lesson: Rc<Lesson>,
+    step: usize,
+}
+
+/// A run in which the release saw its goal reached.
+struct Answer {
+    run: Timeline,
+    since: MomentId,
+    reached_at: MomentId,
+}
+
+fn tasks(release: &str) -> Vec<ReleasedTask> {
+    let files = release.split("=== ").filter_map(|file| file.split_once('\n'));
+    let mut tasks = Vec::new();
+    for (name, text) in files.filter(|(name, _)| !name.starts_with("template")) {
+        let lesson = Rc::new(read(name.trim_end_matches(".md"), text).expect(name));
+        let steps = (0..lesson.steps.len()).filter(|at| lesson.steps[*at].goal.is_some());
+        tasks.extend(steps.map(|step| ReleasedTask { lesson: lesson.clone(), step }));
+    }
+    tasks
+}
+
+fn released(address: &str) -> ReleasedTask {
+    tasks(WITH_PETS).into_iter().find(|task| task.address() == address).expect(address)
+}
+
+impl ReleasedTask {
+    fn address(&self) -> String {
+        format!("{}.{}", self.lesson.name, self.step + 1)
+    }
+
+    fn solution(&self) -> String {
+        self.lesson.steps[self.step].goal.as_ref().expect("a task").solution.join("; ")
+    }
+
+    fn answer(&self, lines: &str) -> Answer {
+        let mut run = play::at(&self.lesson, self.step);
+        let since = run.cursor();
+        lines.split("; ").for_each(|line| play::run(&mut run, line));
+        Answer { since, reached_at: run.cursor(), run }
+    }
+
+    fn link(&self, Answer { run, since, reached_at }: &Answer) -> String {
+        let run = of_run(run).expect("it can be shared");
+        format!("{run}&lesson={}.{since}.{reached_at}", self.address())
+    }
+
+    /// Returns the checksum by which the release recognized its stored work.
+    fn checksum(&self) -> u64 {
+        let step = &self.lesson.steps[self.step];
+        let mut lines = vec![Command::Cluster(self.lesson.cluster.clone()).to_string()];
+        lines.extend(self.lesson.steps[..self.step].iter().flat_map(Step::whole).cloned());
+        lines.extend(step.lab.iter().cloned());
+        lines.extend(step.goal.iter().flat_map(|it| &it.marks).map(|it| it.0.to_string()));
+        fnv1a(lines.join("\n").as_bytes())
+    }
+
+    /// Opens the task in a browser in which the release has stored this answer as solved.
+    fn open_stored(&self, answer: &Answer) -> Tab {
+        let mut sender = Tab::open(&self.link(answer));
+        sender.lesson(LessonMsg::Hint);
+        sender.send(Msg::Remember);
+
+        let name = format!("etcdscope-work-{}", self.address());
+        let mut work: Value =
+            serde_json::from_str(&sender.window.profile.storage.borrow()[&name]).expect("work");
+        work["task"] = json!(self.checksum());
+        work["answers"] = json!({
+            "has_acted": true, "reached": [true], "since": answer.since,
+            "reached_at": answer.reached_at,
+        });
+
+        let window = Window::default();
+        let solved = json!({ self.address(): 3 }).to_string();
+        let stored = [(name, work.to_string()), ("etcdscope-solved".into(), solved)];
+        window.profile.storage.borrow_mut().extend(stored);
+        Tab::open_in(window, &format!("lesson={}", self.address()))
+    }
+}
+
+#[test]
+fn a_link_to_any_task_that_was_solved_in_a_release_is_still_solved() {
+    let all = Vec::from_iter([OLDEST, OLDER, WITH_COLOURS, WITH_PETS].into_iter().flat_map(tasks));
+    for task in &all {
+        let tab = Tab::open(&task.link(&task.answer(&task.solution())));
+        assert!(tab.session().is_done(), "{}", task.address());
+    }
+    assert_eq!(all.len(), 122);
+}
+
+/// If this fails, add the released goal to `earlier-goals.txt`, or the task to `earlier-tasks.md`.
+#[test]
+fn stored_work_on_any_released_task_opens_with_its_ticks() {
+    let all = Vec::from_iter([WITH_COLOURS, WITH_PETS].into_iter().flat_map(tasks));
+    for task in &all {
+        let answer = task.answer(&task.solution());
+        let tab = task.open_stored(&answer);
+
+        let parts = tab.session().step().goal.as_ref().expect("a task").marks.len();
+        assert_eq!(tab.state.lab.timeline().acts(), answer.run.acts(), "{}", task.address());
+        assert_eq!(tab.session().answers.reached, vec![true; parts], "{}", task.address());
+    }
+    assert_eq!(all.len(), 62);
+}
+
+#[test]
+fn a_false_win_loses_its_ticks_but_not_its_work_or_its_mark() {
+    let task = released("12-a-put.6");
+    let answer = task.answer("put size 1; run 300ms; crash n2; crash n3");
+
+    let mut tab = task.open_stored(&answer);
+    assert_eq!(tab.state.lab.timeline().acts(), answer.run.acts());
+    assert_eq!(tab.session().answers.reached, [true, false]);
+    assert_eq!(tab.state.library.progress.solved[&task.address()], Some(3));
+    assert!(!Tab::open(&task.link(&answer)).session().is_done());
+
+    tab.script("put pet bee --endpoints=n1");
+    assert!(tab.session().is_done());
+}
+
+#[test]
+fn an_answer_that_was_copied_at_the_very_moment_of_its_win_keeps_its_ticks() {
+    let task = released("03-revision-two.4");
+    let answer = task.answer("crash leader; run until became-leader");
+    assert!(Tab::open(&task.link(&answer)).session().is_done());
+}
+
+#[test]
+fn each_earlier_version_of_a_task_judges_the_runs_that_began_in_it() {
+    let version = |value: &str| {
+        format!(
+            "## A\nmade of: 04-deleted.4\nlab: cluster 3 --seed=7; run until leader; put a {value}\n\
+             goal: B\n- changed b :: it\ntick if: applied b = {value}\n"
+        )
+    };
+    let head = "---\ntitle: A\nminutes: 1\ncluster: 3\napart: yes\n---\n";
+    let earlier = format!("{head}{}{}", version("1"), version("2"));
+    let file = Course::read(&format!("=== {EARLIER_TASKS}\n{earlier}"));
+    let versions = (file.lessons[0].clone(), file.notes[EARLIER_TASKS].clone());
+
+    for (start, write, is_done) in [(0, "1", true), (1, "2", true), (1, "1", false)] {
+        let task = ReleasedTask { lesson: versions.0.clone(), step: start };
+        let Answer { run, since, reached_at } = task.answer(&format!("put b {write}"));
+
+        let notes = LESSONS.with(|course| course.notes["04-deleted"].clone());
+        let mut session = LessonSession::new(released("04-deleted.4").lesson, notes, 3, true);
+        session.earlier_tasks = Some(versions.clone());
+        (session.answers.since, session.answers.reached_at) = (since, Some(reached_at));
+        session.adopt_run(&run);
+        assert_eq!((session.earlier_task, session.is_done()), (Some(start), is_done));
+    }
+}
+
+#[test]
+fn answers_that_were_copied_in_a_release_open_in_their_tasks_with_all_ticks() {
+    let answers = include_str!("../saved_runs/adf0f144-answers.json");
+    let answers: [Value; 3] = serde_json::from_str(answers).expect("three answers");
+    for answer in answers {
+        let tab = Tab::open(answer["hash"].as_str().expect("a link"));
+        let LessonSession { answers, .. } = tab.session();
+        let ticks = answers.reached.iter().filter(|is_reached| **is_reached).count();
+
+        assert_eq!(answer["name"], tab.session().address());
+        assert_eq!(answer["ticks"], format!("{ticks} of {}", answers.reached.len()));
+        assert!(tab.session().is_done() && !answers.is_solved);
+    }
+}
+
+#[test]
+fn copied_answers_to_challenges_open_as_solved() {
+    let answers = include_str!("../saved_answers/640cb80e.json");
+    let answers: [Value; 9] = serde_json::from_str(answers).expect("nine answers");
+    for answer in answers {
+        let tab = Tab::open(answer["hash"].as_str().expect("a link"));
+        assert!(tab.session().is_done() && !tab.session().answers.is_solved, "{}", answer["name"]);
+    }
+}

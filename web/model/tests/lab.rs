@@ -77,7 +77,7 @@ fn each_answer_stands_under_its_own_command() {
     lab.type_line(FIRST, "put a 1 --command-timeout=900ms");
     lab.type_line(FIRST, "get a --consistency=s --endpoints=n1");
     lab.type_line(FIRST, "get b --command-timeout=300ms");
-    assert_eq!(lab.owed().len(), 3);
+    assert_eq!(lab.owed().len(), 2, "only the serializable read has an answer");
     play_to_the_answers(&mut lab);
     let new = lab.scrollback.lines().iter().filter(|line| Some(line.id) > before);
     let texts: Vec<&str> = new.map(|line| &*line.text).collect();

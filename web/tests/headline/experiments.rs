@@ -291,7 +291,7 @@ fn one_click_gets_past_the_vote_lease() {
 fn one_click_gets_past_the_five_seconds() {
     in_each_cluster(|visitor| {
         let next = MachineId(visitor.world().members() + 1);
-        visitor.choose(Msg::Run(engine::lab::script::Command::add_member(next, false)));
+        visitor.tab.type_line(&Command::add_member(next, false).to_string());
         visitor.reads("connected for five seconds");
         visitor.click("Skip five seconds");
         visitor.reads("The member is added.");

@@ -6,6 +6,7 @@ pub mod deck;
 pub mod entry;
 pub mod experiment;
 pub mod headline;
+pub mod menus;
 pub mod pictures;
 pub mod quote;
 pub mod requests;

@@ -14,7 +14,7 @@ pub enum Try {
 
 /// Returns what could be broken next, or repaired if it's broken.
 pub fn alternatives(frame: &Frame) -> Vec<(Try, Command)> {
-    let (members, learners) = (frame.ids(false), frame.ids(true));
+    let (members, learners) = (frame.started(false), frame.started(true));
     let leader = frame.leader().map(|view| view.id);
     let down = frame.members.iter().find(|view| view.is_down()).map(|view| view.id);
     let machine = match (down, leader) {

@@ -31,7 +31,7 @@ impl State {
         let cuts = command.actions().iter().any(|it| {
             matches!(it, Action::Partition { .. } | Action::Isolate { .. } | Action::Cut { .. })
         });
-        self.act_and_show(|lab| lab.run(command));
+        self.act_and_show(|lab| lab.click(command));
         // that leaves time to write at the old leader
         let is_task =
             self.guide.reading().is_some_and(|it| it.step().goal.is_some() && !it.is_done());

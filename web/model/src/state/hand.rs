@@ -7,6 +7,7 @@ use super::{
         Lab, UNDO,
         composer::{Composer, Verb},
         experiment::Classic,
+        is_request,
         scrollback::FIRST,
         survey::{is_removed, recent_acts},
     },
@@ -66,6 +67,9 @@ impl State {
         self.act_as_one_click(|lab| {
             lab.play();
             lab.composer = Composer::default().at_member(composer.member);
+            if lab.commands_in_script(setup).iter().flatten().any(is_request) {
+                lab.finish_earlier_requests();
+            }
             lab.run_to_end(setup);
             lab.type_line(FIRST, line);
         });
@@ -140,9 +144,18 @@ impl State {
         self.ui.has_acted_here = true;
     }
 
-    /// Takes back the last click or command.
+    /// Takes back the last click or command, with the reads after it.
     fn undo(&mut self) {
         self.without_story();
+        let resumes = self.lab.playback.playing || self.lab.playback.resumes;
+        // in a task a read is a move, and on a detour the change before it may be the guide's
+        if matches!(self.guide, Guide::Visitor)
+            && let Some(change) = self.lab.last_change()
+            && recent_acts(self.lab.timeline()).next().is_some_and(|act| act.moment > change)
+        {
+            self.lab.seek(change);
+        }
+
         if let Some(click) = self.lab.last_click().cloned() {
             if click.has_left_step {
                 return self.end_detour();
@@ -156,7 +169,6 @@ impl State {
         }
 
         let lab = &mut self.lab;
-        let resumes = lab.playback.playing || lab.playback.resumes;
         if let Some(first) = lab.start_of_click() {
             lab.seek(first);
         }

@@ -9,7 +9,11 @@ use engine::{
     lab::script::Command,
     sim::{Action, DiskFile, Failpoint},
 };
-use model::{present::cluster::frame::Role, state::msg::Msg, text::Words};
+use model::{
+    present::cluster::frame::{Role, Standing},
+    state::msg::Msg,
+    text::Words,
+};
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
@@ -26,7 +30,8 @@ impl DisksProps {
     /// Chooses the leader.
     pub fn new(view: &View, on: &Callback<Msg>) -> DisksProps {
         let frame = &view.frame;
-        let members = frame.members.iter().map(|member| (member.id, member.role != Role::Crashed));
+        let started = frame.members.iter().filter(|member| member.standing == Standing::Member);
+        let members = started.map(|member| (member.id, member.role != Role::Crashed));
         let first = frame.leader().map(|leader| leader.id);
         DisksProps { words: view.words, members: members.collect(), first, on: on.clone() }
     }

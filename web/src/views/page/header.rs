@@ -13,13 +13,10 @@ use crate::{
 use engine::{
     base::{MachineId, Release},
     lab::{insight::rehearsal::Setup, script::Command},
-    sim::{Action, Peer, Scenario},
+    sim::Action,
 };
 use model::{
-    present::{
-        pictures::handles::sides,
-        suggest::{partition, restarts},
-    },
+    present::{menus::MenuEntry, pictures::handles::sides, suggest::restarts},
     state::{
         lab::experiment::Classic,
         msg::{GestureMsg, LessonMsg, Msg},
@@ -37,13 +34,13 @@ use yew::prelude::*;
 #[derive(Properties, PartialEq)]
 pub struct HeaderProps {
     pub words: Words,
-    /// The voters; `learners` are the other members.
-    pub members: Vec<MachineId>,
-    pub learners: Vec<MachineId>,
-    /// The next new machine, and whether it was already added as a member and only has to start.
-    pub next: (MachineId, bool),
+    /// How many members the cluster has.
+    pub size: usize,
+    pub additions: Vec<(MenuEntry, Command)>,
+    pub faults: Vec<(MenuEntry, Command)>,
     pub down: Vec<MachineId>,
-    pub leader: Option<MachineId>,
+    /// The picture shows a story's cluster, so commands about its members have to go there.
+    pub is_story: bool,
     /// The classic experiments that need a new cluster.
     pub elsewhere: Vec<Classic>,
     pub more: MoreProps,
@@ -132,27 +129,43 @@ fn to_prompt(event: MouseEvent) -> Msg {
     Msg::Prompt
 }
 
-fn command(on: &Callback<Msg>, label: impl Into<String>, command: Command) -> Item {
+fn command(props: &HeaderProps, label: impl Into<String>, command: Command) -> Item {
     let line = command.to_string();
-    Item::new(on, label, Msg::Run(command)).hint(line)
+    let msg = if props.is_story {
+        Msg::Gesture(GestureMsg::Run(vec![command]))
+    } else {
+        Msg::Run(command)
+    };
+    Item::new(&props.on, label, msg).hint(line)
+}
+
+fn entries(props: &HeaderProps, entries: &[(MenuEntry, Command)]) -> Vec<Item> {
+    let page = &props.words.page;
+    let label = |entry: MenuEntry| -> String {
+        match entry {
+            MenuEntry::AddMember => page.add_member.into(),
+            MenuEntry::AddLearner => page.add_learner.into(),
+            MenuEntry::Start(member) => page.start_member(member),
+            MenuEntry::Partition => page.fault_partition.into(),
+            MenuEntry::IsolateLeader => page.fault_isolate.into(),
+            MenuEntry::IsolateFollower => page.fault_isolate_follower.into(),
+            MenuEntry::CutOneWay => page.fault_one_way.into(),
+            MenuEntry::CrashFollower => page.fault_crash_follower.into(),
+            MenuEntry::CrashLeader => page.fault_crash.into(),
+            MenuEntry::PauseLeader => page.fault_pause.into(),
+        }
+    };
+    entries.iter().map(|(entry, it)| command(props, label(*entry), it.clone())).collect()
 }
 
 fn sizes(props: &HeaderProps) -> Vec<Group> {
-    let HeaderProps { words, members, learners, next, runs, on, .. } = props;
-    let (page, (next, awaited)) = (&words.page, *next);
-    let all = members.len() + learners.len();
+    let HeaderProps { words, size, additions, runs, on, .. } = props;
+    let page = &words.page;
     let sizes = [1, 3, 5, 7, 9].into_iter().map(|n| {
         let line = format!("cluster {n} --version={}", Release::NEWEST.short_name());
-        Item::new(on, page.members(n), Msg::NewCluster(n as u64)).hint(line).chosen(all == n)
+        Item::new(on, page.members(n), Msg::NewCluster(n as u64)).hint(line).chosen(*size == n)
     });
-    let (sizes, mut items) = (Group::new(sizes.collect()), Vec::new());
-    if awaited {
-        let label = page.start_member(next);
-        items.push(command(on, label, Command::Act(Action::Start { member: next })));
-    } else if (all as u64) < Scenario::MEMBERS_MAX {
-        items.push(command(on, page.add_member, Command::add_member(next, false)));
-        items.push(command(on, page.add_learner, Command::add_member(next, true)));
-    }
+    let (sizes, items) = (Group::new(sizes.collect()), entries(props, additions));
     let all = runs
         .first()
         .map(|_| Item::new(on, page.all_runs, Msg::Dialog(Some(Dialog::Runs))).named("runs"));
@@ -189,37 +202,16 @@ fn date(words: Words, at: f64) -> String {
 }
 
 fn faults(props: &HeaderProps) -> Vec<Item> {
-    let HeaderProps { words, members, learners, down, leader, on, .. } = props;
+    let HeaderProps { words, faults, down, on, .. } = props;
     let page = &words.page;
-    let mut items = Vec::new();
-    let act = |label, action| command(on, label, Command::Act(action));
-    // a cut needs no leader
-    let first = leader.or(members.first().copied()).filter(|_| members.len() > 1);
-    items.extend(
-        first.map(|first| command(on, page.fault_partition, partition(first, members, learners))),
-    );
-    if let Some(leader) = *leader {
-        if let Some(&follower) = members.iter().rfind(|id| **id != leader && !down.contains(id)) {
-            items.extend([
-                act(page.fault_isolate, Action::Isolate { member: leader }),
-                act(page.fault_isolate_follower, Action::Isolate { member: follower }),
-                act(
-                    page.fault_one_way,
-                    Action::Cut { from: Peer::Member(leader), to: Peer::Member(follower) },
-                ),
-                act(page.fault_crash_follower, Action::Crash { member: follower }),
-            ]);
-        }
-        items.push(act(page.fault_crash, Action::Crash { member: leader }));
-        items.push(act(page.fault_pause, Action::Pause { member: leader }));
-    }
+    let mut items = entries(props, faults);
     if !down.is_empty() {
         let commands = restarts(down);
         let line = sides::line(&commands);
         let restart = Msg::Gesture(GestureMsg::Run(commands));
         items.push(Item::new(on, page.fault_restart, restart).hint(line));
     }
-    items.push(command(on, page.fault_heal, Command::Act(Action::Heal)).named("heal"));
+    items.push(command(props, page.fault_heal, Command::Act(Action::Heal)).named("heal"));
     items.push(Item::new(on, words.page.disks, Msg::Dialog(Some(Dialog::Disks))).named("disks"));
     items.push(Item::new(on, words.safety.menu, Msg::Dialog(Some(Dialog::Rules))).named("rules"));
     items

@@ -26,13 +26,16 @@ use crate::{
     views::{
         export, lesson,
         page::{header::Header, more::MoreProps, slots::LevelParts, view::View},
-        pictures::menus,
+        pictures::{handles::Visibility, menus},
         timeline::{self, Transport},
         tools::versions::ladder,
     },
 };
 use model::{
-    present::cluster::frame::{MemberView, Standing},
+    present::{
+        cluster::frame::MemberView,
+        menus::{additions, faults},
+    },
     state::{
         guide::story_cursor::StoryCursor,
         lab::{Selection, experiment::Classic},
@@ -152,14 +155,15 @@ fn transport(view: &View, on: &Callback<Msg>) -> Html {
 fn header(view: &View, answers: Vec<Html>, on: &Callback<Msg>) -> Html {
     let frame = &view.frame;
     let down = frame.members.iter().filter(|view| MemberView::is_down(view));
-    let awaited = frame.members.iter().any(|member| member.standing == Standing::Awaited);
+    let size = frame.ids(false).len() + frame.ids(true).len();
+    let is_story = view.state.guide.telling().is_some() && Visibility::of(view.state).is_some();
     let elsewhere =
         Classic::ALL.into_iter().filter(|it| it.needs_new_cluster(view.state.lab_for_experiment()));
     html! {
-        <Header elsewhere={elsewhere.collect::<Vec<_>>()} words={view.words} members={frame.ids(false)} runs={view.runs.clone()}
-            learners={frame.ids(true)} next={(frame.next, awaited)}
+        <Header elsewhere={elsewhere.collect::<Vec<_>>()} words={view.words} {size} runs={view.runs.clone()}
+            additions={additions(frame)} faults={faults(frame)} {is_story}
             down={down.map(|m| m.id).collect::<Vec<_>>()}
-            leader={view.frame.leader().map(|m| m.id)} more={MoreProps::new(view, on)} level={crate::views::pictures::stage::shown_level(view.state)} {answers}
+            more={MoreProps::new(view, on)} level={crate::views::pictures::stage::shown_level(view.state)} {answers}
             width={view.ui.width} fresh={view.fresh && view.state.guide.reading().is_none()} {on} />
     }
 }

@@ -1,7 +1,7 @@
 //! The members, links, packets and clients at one moment, as values. The headline, the menus and
 //! the pictures all start from a [`Frame`].
 
-use super::message::Class;
+use super::{changes::Changes, message::Class};
 use crate::present::pictures::handles::sides::Sides;
 use engine::{
     base::{Index, MachineId, Name, NodeId, Term, Time},
@@ -31,6 +31,7 @@ pub struct Frame {
     pub groups: Vec<GroupView>,
     /// The same by the links alone, whether the members run or not.
     pub sides: Sides,
+    pub changes: Changes,
     /// The ID of the next new machine.
     pub next: MachineId,
     /// The safety rules in force, and how linearizable reads are served.
@@ -50,6 +51,13 @@ impl Frame {
         let counts =
             |view: &&MemberView| view.standing != Standing::Removed && view.learner == learners;
         self.members.iter().filter(counts).map(|view| view.id).collect()
+    }
+
+    /// Does the same without a member that was never started, which no fault can reach.
+    pub fn started(&self, learners: bool) -> Vec<MachineId> {
+        let mut ids = self.ids(learners);
+        ids.retain(|id| self.member(*id).is_some_and(|it| it.standing == Standing::Member));
+        ids
     }
 
     /// Returns the leader. If several members think that they lead, returns the one with the highest term.
@@ -160,6 +168,11 @@ pub struct MemberView {
 impl MemberView {
     pub fn has_seat(&self) -> bool {
         self.standing != Standing::Removed || self.role != Role::Crashed
+    }
+
+    /// Returns true if its process is up and isn't frozen.
+    pub fn runs(&self) -> bool {
+        self.role != Role::Crashed && !self.paused
     }
 
     /// True for a member whose process isn't running. A member that was never started isn't down.

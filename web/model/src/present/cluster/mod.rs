@@ -1,5 +1,6 @@
 //! Turns a timeline into the [`Frame`] that the stage is drawn from.
 
+pub mod changes;
 pub mod frame;
 pub mod group;
 pub mod members;
@@ -44,6 +45,7 @@ pub fn frame(timeline: &Timeline) -> Frame {
         head: timeline.head(),
         now: timeline.now(),
         sides: Sides::new(world, members.iter().filter(|view| view.has_seat()).map(|view| view.id)),
+        changes: changes::Changes::new(world, &members),
         members,
         alarms,
         request: members::newest_request(timeline),

@@ -4,7 +4,7 @@ use crate::{
     present::pictures::inside::watchers::Cursor,
     state::lab::{
         steps::new_watcher,
-        survey::{foremost_peer, hears},
+        survey::{foremost_peer, hears, resumed_watch},
         wait::leader,
     },
 };
@@ -138,7 +138,7 @@ pub(super) fn in_trouble(world: &World) -> Option<Watcher> {
 /// Returns a watch that a member has served before, if its client has no running member now.
 fn unconnected(world: &World, client: &Client) -> Option<Watcher> {
     client.requests.values().find_map(|open| {
-        let watch = open.stream.watches().iter().find(|watch| watch.heard.is_some())?;
+        let watch = resumed_watch(open)?;
         // until its first event, that's the revision at which it was created, and not the next
         let next = watch.create.start_revision;
         let is_up = world.machine(open.member).is_some_and(Machine::is_up);

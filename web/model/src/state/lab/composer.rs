@@ -11,7 +11,7 @@ use engine::{
         server::{RangeRequest, Request, RequestOp},
     },
     lab::script::{TERMINAL, syntax::print},
-    sim::{World, timeline::Timeline},
+    sim::{Action, World, timeline::Timeline},
 };
 
 /// What the visitor has chosen. Whatever is left open follows from their last requests.
@@ -316,7 +316,12 @@ pub fn key_of(request: &Request) -> Option<Bytes> {
 /// Returns your last requests, the newest first.
 pub fn requests(timeline: &Timeline) -> impl Iterator<Item = &Request> {
     let yours = recent_acts(timeline).filter(|act| act.action.client() == Some(TERMINAL));
-    yours.filter_map(|act| act.action.request())
+    // `endpoint health` reads a key of etcdctl's own at each member
+    let is_health_check = |action: &Action| {
+        matches!(action, Action::Call { call, .. }
+            if matches!(call.request, Request::Range(_)) && call.how != Default::default())
+    };
+    yours.filter(move |act| !is_health_check(&act.action)).filter_map(|act| act.action.request())
 }
 
 /// Returns the keys that you've used last, and then the store's first ones.

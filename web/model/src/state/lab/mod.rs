@@ -10,6 +10,7 @@ pub mod composer;
 pub mod experiment;
 mod live;
 pub mod memory;
+mod order;
 pub mod pace;
 mod pending;
 pub mod playback;
@@ -41,11 +42,13 @@ use engine::{
         },
     },
     sim::{
-        Action, ClientId, MomentId, PacketId, Peer, Scenario,
+        Action, ActionError, ClientId, MomentId, PacketId, Peer, Scenario,
         check::{Property, Violation},
         timeline::{PromiseWatch, Timeline},
     },
+    text,
 };
+pub use order::is_request;
 use pending::{Pending, UnderWay};
 use playback::Playback;
 use printer::Printer;
@@ -341,7 +344,7 @@ impl Lab {
 
     // ---- actions ----
 
-    /// Runs a command that was clicked.
+    /// Runs a command now, whatever is on its way, and echoes it.
     pub fn run(&mut self, command: Command) {
         self.scrollback.end_batch();
         self.stepping.is_batch = false;
@@ -426,7 +429,7 @@ impl Lab {
             }
             Some(command) => {
                 let before = self.edition();
-                let output = memory::refuse(&command, self.timeline.world()).unwrap_or_else(|| {
+                let output = self.refusal(&command).unwrap_or_else(|| {
                     self.session.has_workers = false;
                     self.watched(block, &command, |session, timeline| {
                         script::run::run_in(session, timeline, &command)
@@ -444,6 +447,10 @@ impl Lab {
         &mut self,
         NextCommand { command, line, typed, mut then }: NextCommand,
     ) -> Option<Typed> {
+        if is_request(&command) && std::mem::take(&mut then.is_new) {
+            self.finish_last_request(then.terminal);
+        }
+
         let (block, line) = match &mut then.job {
             Some(job) => self.printer().echo_expanded(job, &line),
             None => (self.printer().echo(then.terminal, &line, typed), line),
@@ -460,7 +467,7 @@ impl Lab {
             self.announced = self.steps.all().first().cloned();
             return Some(then);
         }
-        if let Some(refusal) = memory::refuse(&command, self.timeline.world()) {
+        if let Some(refusal) = self.refusal(&command) {
             self.note_if_impossible(&command, self.edition(), &refusal);
             self.printer().deliver(&refusal, block, then.job.as_mut());
             return Some(then);
@@ -498,6 +505,22 @@ impl Lab {
         self.print_or_wait(started, NextCommand { command, line, typed, then }, block)
     }
 
+    /// Returns an error that the page gives in the engine's place.
+    fn refusal(&self, command: &Command) -> Option<Output> {
+        let world = self.timeline.world();
+        // the engine only counts machines, so it would deny a member that's in the picture
+        if let Some((awaited, _)) = world.awaited()
+            && let Some(action) = command.actions().pop()
+            && let Err(ActionError::NoSuchMember { member, .. }) =
+                world.clone().act(self.timeline.now(), action)
+            && member == awaited
+        {
+            let why = text!("{} was added, but it hasn't started yet: `start {}`", member, member);
+            return Some(Output::failed(why));
+        }
+        memory::refuse(command, world)
+    }
+
     /// Keeps the error of an action that has changed nothing, because the timeline has no record of it.
     fn note_if_impossible(&mut self, command: &Command, before: Edition, output: &Output) {
         if command.is_action() && !output.ok && self.edition() == before {
@@ -522,8 +545,7 @@ impl Lab {
                 Some(then)
             }
             Started::Waiting(waiting) => {
-                let live = None;
-                self.pending.waiting.push(UnderWay { waiting, then, block, line, typed, live });
+                self.pending.waiting.push(UnderWay::new(waiting, then, block, line, typed));
                 self.show_live_output();
                 None
             }

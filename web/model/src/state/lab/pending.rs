@@ -2,6 +2,7 @@
 //! input, or have given way to the page. Each holds the commands that were typed behind it.
 
 use super::{
+    order::is_awaited,
     playback::Playback,
     shell::Shells,
     typed::{OpenTxn, Typed, TypedLine, is_ordered, parse},
@@ -34,6 +35,8 @@ pub(super) struct UnderWay {
     pub typed: bool,
     /// For a command that is still running: the line with its output so far, and the length of that output.
     pub live: Option<(u64, usize)>,
+    /// It keeps running, and has had its first answer. A later search for another member doesn't change that.
+    pub is_established: bool,
 }
 
 /// Commands that have given way.
@@ -56,6 +59,10 @@ pub(super) enum Rest {
 }
 
 impl UnderWay {
+    pub fn new(waiting: Waiting, then: Typed, block: Block, line: String, typed: bool) -> UnderWay {
+        UnderWay { waiting, then, block, line, typed, live: None, is_established: false }
+    }
+
     /// Returns the command that does what Ctrl+C does.
     pub fn cancellation(&self) -> Command {
         let Waiting { client, command, .. } = self.waiting;
@@ -136,8 +143,7 @@ impl Pending {
             let Ok(line) = &line.text else { return false };
             needs_shell(line)
                 || parse(timeline, line).ok().flatten().is_some_and(|command| {
-                    matches!(command, Command::Call { .. } | Command::Load { .. })
-                        || is_strict && is_ordered(&command)
+                    is_awaited(&command) || is_strict && is_ordered(&command)
                 })
         };
         let waits = match is_paused {

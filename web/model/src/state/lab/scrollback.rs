@@ -267,6 +267,11 @@ impl Scrollback {
         self.first_of_batch = Some(self.next);
     }
 
+    /// Keeps the answers from this block on in the card too.
+    pub(super) fn extend_batch(&mut self, block: Block) {
+        self.first_of_batch = Some(block.line.min(self.first_of_batch.unwrap_or(block.line)));
+    }
+
     pub(super) fn end_batch(&mut self) {
         self.first_of_batch = None;
     }

@@ -215,6 +215,11 @@ impl Shells {
 }
 
 impl Job {
+    /// Returns true if the answer that it waits for goes into a pipe, a file or a variable.
+    pub fn is_capturing(&self) -> bool {
+        self.captured != Captured::default()
+    }
+
     /// Keeps a command's output as the shell's next answer, and removes the streams that the terminal doesn't show.
     pub fn capture(&mut self, printed: &mut Printed) {
         let of = |stream| {

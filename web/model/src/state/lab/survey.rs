@@ -4,6 +4,7 @@
 use engine::{
     base::{Index, MachineId, NodeId, Time},
     etcd::{
+        etcdctl::watching::One,
         lease::LeaseId,
         raft::tracker::quorum::{Joint, VoteResult},
         server::{self, EtcdServer, Request},
@@ -57,6 +58,13 @@ pub fn is_removed(world: &World, id: MachineId) -> bool {
 /// Returns true if a machine's process is up and isn't frozen.
 pub fn runs(machine: &Machine) -> bool {
     machine.is_up() && !machine.is_paused()
+}
+
+/// Returns true if a member runs and votes. Only such a member can campaign, or take a write.
+pub fn is_running_voter(world: &World, id: MachineId) -> bool {
+    let Some(machine) = world.machine(id).filter(|it| runs(it)) else { return false };
+    let is_learner = |server: &EtcdServer| server.cluster().is_learner(machine.member());
+    !is_removed(world, id) && !best_informed(world, id).is_some_and(is_learner)
 }
 
 /// Ten times the usual. The others commit without such a member, and no election timer runs out.
@@ -154,6 +162,15 @@ pub fn recent_acts(timeline: &Timeline) -> impl Iterator<Item = &Act> + Clone {
 pub fn renewer(world: &World, lease: LeaseId) -> Option<(&Client, &Outstanding)> {
     let renews = |open: &&Outstanding| matches!(&open.request, Request::LeaseKeepAlive(it) if it.id == lease);
     world.clients().find_map(|client| Some((client, client.requests.values().find(renews)?)))
+}
+
+/// Returns a stream's watch if the stream was opened more than once, and knows where to continue.
+/// A watch with `--rev` knows that even before its first connection.
+pub fn resumed_watch(open: &Outstanding) -> Option<&One> {
+    if open.attempts <= 1 {
+        return None;
+    }
+    open.stream.watches().iter().find(|watch| watch.heard.is_some())
 }
 
 /// Returns a client that doesn't exist yet. A program that has one to itself can be paused alone.

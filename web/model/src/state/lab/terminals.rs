@@ -77,6 +77,10 @@ impl Lab {
                 };
                 under_way.live = Some((id, text.len()));
             }
+            if !under_way.is_established {
+                under_way.is_established =
+                    script::jobs::is_standing(&self.timeline, &under_way.waiting);
+            }
             if !under_way.then.is_empty()
                 && script::jobs::is_standing(&self.timeline, &under_way.waiting)
             {

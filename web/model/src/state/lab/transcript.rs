@@ -154,9 +154,7 @@ impl Lab {
                     });
                     let lines = lines.collect();
                     let then = Typed { terminal, lines, ..Typed::default() };
-                    let under_way =
-                        UnderWay { waiting, then, block, line: text, typed, live: None };
-                    self.pending.waiting.push(under_way);
+                    self.pending.waiting.push(UnderWay::new(waiting, then, block, text, typed));
                 }
                 Started::Done(output) => self.printer().print(&output, block),
             }

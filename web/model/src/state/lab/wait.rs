@@ -6,7 +6,7 @@ use super::{
     pace::LEAD_IN,
     scrollback::Block,
     steps::StepKind,
-    survey::{is_removed, reaches_majority, renewer},
+    survey::{is_removed, reaches_majority, renewer, resumed_watch},
 };
 use engine::{
     base::{NOWHERE, Time},
@@ -91,10 +91,7 @@ fn is_backing_off(world: &World) -> bool {
         world.clients().filter(|it| !it.is_paused()).flat_map(|client| client.requests.values());
     let is_well = world.machines().all(|it| it.serves() || is_removed(world, it.id))
         && world.network().cuts().next().is_none();
-    is_well
-        && open.any(|it| {
-            it.member == NOWHERE && it.stream.watches().iter().any(|watch| watch.heard.is_some())
-        })
+    is_well && open.any(|it| it.member == NOWHERE && resumed_watch(it).is_some())
 }
 
 fn needs_election(world: &World) -> bool {

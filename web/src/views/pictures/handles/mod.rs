@@ -4,8 +4,6 @@ mod subjects;
 
 use engine::{
     base::MachineId,
-    etcd::server::{MemberRemoveRequest, Request},
-    lab::script::Command,
     sim::{MomentId, timeline::Timeline},
 };
 use model::{
@@ -158,11 +156,11 @@ impl<'a> HandleBuilder<'a> {
         if sides.side_of(view.id).is_none() || sides.groups.iter().flatten().count() < 2 {
             return;
         }
-        let remove = Command::send(Request::MemberRemove(MemberRemoveRequest { id: view.member }));
-        let mut targets = vec![Target {
+        let remove = self.frame.changes.remove(view);
+        let mut targets = Vec::from_iter(remove.map(|remove| Target {
             name: self.words.stage.remove,
             ..Target::from_commands(bin, Some(vec![remove]))
-        }];
+        }));
         targets.extend(
             places
                 .iter()

@@ -7,9 +7,7 @@ use crate::{
 };
 use engine::{
     base::Time,
-    etcd::server::{
-        ClusterState, MemberPromoteRequest, MemberRemoveRequest, MoveLeaderRequest, Request,
-    },
+    etcd::server::ClusterState,
     lab::script::{Command, LinkAction},
     sim::{Action, Peer},
 };
@@ -114,7 +112,10 @@ pub fn offer(words: Words, frame: &Frame, selection: Selection) -> Option<Offer>
                 false => (words.stage.pause, Action::PauseClient { client: id }),
             };
             let mut actions = vec![ActionButton::new(label, Command::Act(action))];
-            actions.extend(link_actions(words, frame, me, member));
+            // a client that's still looking for a member has no link
+            if frame.member(client.endpoint).is_some() {
+                actions.extend(link_actions(words, frame, me, member));
+            }
             Some(Offer { title, id: String::new(), detail, actions })
         }
     }
@@ -123,49 +124,43 @@ pub fn offer(words: Words, frame: &Frame, selection: Selection) -> Option<Offer>
 fn of_member(words: Words, frame: &Frame, view: &MemberView) -> Offer {
     let member = view.id;
     let act = |label, action| ActionButton::new(label, Command::Act(action));
-    let ask = |label, request| ActionButton::new(label, Command::send(request));
-    let stage = &words.stage;
+    let (stage, changes) = (&words.stage, &frame.changes);
     let up = view.role != Role::Crashed;
     let link = if frame.is_isolated(member) {
-        act(stage.heal_all, Action::Heal)
+        Some(act(stage.heal_all, Action::Heal))
     } else {
-        act(stage.isolate, Action::Isolate { member })
+        let has_peers = frame.sides.groups.iter().flatten().any(|id| *id != member);
+        has_peers.then(|| act(stage.isolate, Action::Isolate { member }))
     };
-    let mut actions = match view.standing {
-        Standing::Awaited => vec![ActionButton::gesture(stage.start, frame.sides.start(member))],
-        Standing::Member | Standing::Removed if view.paused => vec![
-            act(stage.resume, Action::Resume { member }),
-            act(stage.crash, Action::Crash { member }),
-        ],
-        Standing::Member | Standing::Removed if up => {
-            vec![act(stage.crash, Action::Crash { member }), link]
+    let crash = Some(act(stage.crash, Action::Crash { member }));
+    let wipe = Some(act(stage.wipe, Action::Wipe { member, state: ClusterState::Existing }).rare());
+    let of_process = match view.standing {
+        Standing::Awaited => {
+            vec![Some(ActionButton::gesture(stage.start, frame.sides.start(member)))]
         }
-        Standing::Member | Standing::Removed => vec![
-            act(stage.restart, Action::Restart { member }),
-            link,
-            act(stage.wipe, Action::Wipe { member, state: ClusterState::Existing }).rare(),
-        ],
+        Standing::Member | Standing::Removed if view.paused => {
+            vec![Some(act(stage.resume, Action::Resume { member })), crash]
+        }
+        Standing::Member | Standing::Removed if up => vec![crash, link],
+        Standing::Member => vec![Some(act(stage.restart, Action::Restart { member })), link, wipe],
+        // with this disk, its process would only learn of its removal, and end again
+        Standing::Removed => vec![wipe],
     };
-    if up && !view.paused && view.role != Role::Leader && !view.learner {
+    let mut actions = Vec::from_iter(of_process.into_iter().flatten());
+
+    let is_voter = view.standing == Standing::Member && !view.learner;
+    if is_voter && view.runs() && view.role != Role::Leader {
         actions.push(act(stage.campaign, Action::Campaign { member }));
-        if view.standing == Standing::Member {
-            let request = MoveLeaderRequest { target_id: view.member };
-            actions.push(ask(stage.lead, Request::MoveLeader(request)));
-        }
     }
+    actions.extend(changes.move_leader(view).map(|it| ActionButton::new(stage.lead, it)));
     if frame.sides.groups.len() > 1
         && let Some(commands) = frame.sides.shift(member, 1)
     {
         actions.push(ActionButton::gesture(words.play.other_side, commands));
     }
-    if view.learner {
-        let request = MemberPromoteRequest { id: view.member };
-        actions.push(ask(stage.promote, Request::MemberPromote(request)));
-    }
-    if view.standing != Standing::Removed {
-        let request = MemberRemoveRequest { id: view.member };
-        actions.push(ask(stage.remove, Request::MemberRemove(request)).rare());
-    }
+    actions.extend(changes.promote(view).map(|it| ActionButton::new(stage.promote, it)));
+    actions.extend(changes.remove(view).map(|it| ActionButton::new(stage.remove, it).rare()));
+
     let detail = match (&view.crash, up) {
         (Some(crash), _) => crash.clone(),
         (None, false) => state_word(words, view).to_string(),
@@ -236,10 +231,11 @@ fn of_packet(words: Words, frame: &Frame, packet: &PacketView) -> Offer {
     }
     let (drop, delay) =
         (Action::Drop { packet: packet.id }, Action::Delay { packet: packet.id, by: DELAY });
-    let actions = vec![
-        ActionButton::new(words.stage.drop, Command::Act(drop)),
-        ActionButton::new(words.stage.delay, Command::Act(delay)),
-    ];
+    let mut actions = vec![ActionButton::new(words.stage.drop, Command::Act(drop))];
+    // a held packet has no time of arrival to put off
+    if !packet.held {
+        actions.push(ActionButton::new(words.stage.delay, Command::Act(delay)));
+    }
     let title = format!("{} {}", packet.name, packet.brief).trim().to_string();
     Offer { title, id: String::new(), detail, actions }
 }

@@ -22,7 +22,8 @@ use crate::{
             composer::{Composer, Condition, LeaseRequest, Verb, mod_revision},
             experiment::Shortcut,
             survey::{
-                SLOW_FSYNC, has_slow_disk, is_removed, needs_login, reaches, recent_acts, renewer,
+                SLOW_FSYNC, has_slow_disk, is_removed, is_running_voter, needs_login, reaches,
+                recent_acts, renewer,
             },
             wait::{LONGEST, leader},
         },
@@ -101,7 +102,8 @@ pub fn offers(
     }
 
     let offers = Offers { lab, world, machine, choice };
-    let can_write = leader(world).is_some() && !needs_login(world);
+    let can_write =
+        leader(world).is_some() && !needs_login(world) && is_running_voter(world, machine.id);
     let found = match (part, &machine.server) {
         (Part::Wal, _) => offers.of_wal(index),
         (_, None) => [Some(offers.power()), None, None],

@@ -83,6 +83,8 @@ impl Lab {
             return Sight { level: classic.level(), member: None };
         }
 
+        self.play();
+        self.finish_earlier_requests();
         if classic.needs_new_cluster(self) {
             let mut scenario =
                 newest(voters(self.timeline.world()).len().max(VOTERS_MIN) as u64, seed);

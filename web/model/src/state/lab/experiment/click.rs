@@ -1,7 +1,13 @@
 //! Which actions belong to one click, so that one Undo takes all of them back.
 
 use crate::state::lab::{Lab, composer::Composer, survey::recent_acts};
-use engine::sim::{Action, MomentId, timeline::Timeline};
+use engine::{
+    etcd::server::Request,
+    sim::{
+        Action, MomentId,
+        timeline::{Act, Timeline},
+    },
+};
 use serde::{Deserialize, Serialize};
 
 /// A click that may have given several commands.
@@ -58,6 +64,21 @@ impl Lab {
         })
     }
 
+    /// Returns the last action up to the playhead that is more than a finished read.
+    pub fn last_change(&self) -> Option<MomentId> {
+        let is_finished_read = |act: &Act| {
+            let request = self.timeline.moment(act.moment).and_then(|it| it.event.request());
+            let is_open = request.is_some_and(|(client, number)| {
+                let client = self.timeline.world().client(client);
+                client.is_some_and(|it| it.requests_of(number).next().is_some())
+            });
+            // a program such as `check perf` only begins with a read
+            matches!(&act.action, Action::Call { call, .. }
+                if call.task.is_none() && only_reads(&call.request) && !is_open)
+        };
+        recent_acts(&self.timeline).find(|act| !is_finished_read(act)).map(|act| act.moment)
+    }
+
     /// Returns the first of the actions that Undo takes back together.
     pub fn start_of_click(&self) -> Option<MomentId> {
         if let Some(click) = self.last_click() {
@@ -71,6 +92,18 @@ impl Lab {
         });
         links.last().map(|act| act.moment)
     }
+}
+
+fn only_reads(request: &Request) -> bool {
+    matches!(
+        request,
+        Request::Range(_)
+            | Request::Status(_)
+            | Request::HashKV(_)
+            | Request::MemberList(_)
+            | Request::LeaseTimeToLive(_)
+            | Request::LeaseLeases(_)
+    )
 }
 
 /// Returns the branch on which a moment of the open one was recorded.

@@ -4,7 +4,7 @@ use crate::state::lab::{
     Lab,
     composer::{Composer, Verb, command_line, word},
     scrollback::FIRST,
-    survey::{is_majority, needs_login, recent_acts},
+    survey::{is_majority, is_running_voter, needs_login, recent_acts},
     wait::{Wait, leader},
 };
 use engine::{
@@ -47,24 +47,30 @@ impl Shortcut {
     pub fn is_possible(self, lab: &Lab) -> bool {
         let world = lab.timeline.world();
         let is_paused = |client| world.client(client).is_some_and(|it| it.is_paused());
-        let can_write = leader(world).is_some() && !needs_login(world);
+        let can_write_at = |member| {
+            leader(world).is_some() && !needs_login(world) && is_running_voter(world, member)
+        };
         let is_fitting = match self {
-            Shortcut::SkipHealthInterval
-            | Shortcut::CampaignAfterHeartbeat(_)
-            | Shortcut::NextTimeout(_) => true,
+            Shortcut::SkipHealthInterval => true,
+            Shortcut::CampaignAfterHeartbeat(member) | Shortcut::NextTimeout(member) => {
+                is_running_voter(world, member)
+            }
             Shortcut::NextElection => Wait::of(&lab.timeline) == Some(Wait::Election),
             Shortcut::CrashLeader => leader(world).is_some_and(|leader| {
                 is_majority(world, leader.id, |it| it.id != leader.id && it.is_up())
             }),
-            Shortcut::CampaignWithoutLease(_) => world.rules().vote_lease,
-            Shortcut::ReadBehind(member) => can_write && can_ask_leader(world, member),
+            Shortcut::CampaignWithoutLease(member) => {
+                world.rules().vote_lease && is_running_voter(world, member)
+            }
+            Shortcut::ReadBehind(member) => can_write_at(member) && can_ask_leader(world, member),
             Shortcut::CampaignInFigure7(_) => lab.figure_7().is_some(),
             Shortcut::CatchUp => !lab.playback.playing,
             Shortcut::StopReading(client) => !is_paused(client),
-            Shortcut::FillBuffer(..) => can_write,
+            Shortcut::FillBuffer(_, member) => can_write_at(member),
             Shortcut::ReadAgain(client) => is_paused(client),
             Shortcut::FillSegment(member) => {
-                can_write && room_in_segment(world, member).is_some_and(|it| it <= FILLED_MAX)
+                can_write_at(member)
+                    && room_in_segment(world, member).is_some_and(|it| it <= FILLED_MAX)
             }
         };
         // a live cluster's clock is the real one

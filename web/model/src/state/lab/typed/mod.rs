@@ -1,10 +1,5 @@
 //! Commands that were typed or pasted together. As in a shell, each one starts when the previous
-//! one is over, and a new line first finishes the rest of the line before, at once. A single
-//! request has no rest, so a fault still meets it on its way.
-//!
-//! If the rest doesn't end, requests wait behind it. Actions on the cluster don't, because they may
-//! fix what it waits for. While the clock is paused, no time passes without a `run`: a client's
-//! requests wait for each other, and everything else waits behind those.
+//! one is over. `lab/order.rs` says what a new line does with the line before.
 
 mod plug;
 mod txn;
@@ -53,6 +48,8 @@ pub(super) struct Typed {
     pub job: Option<Job>,
     /// The first lines of a transaction, which were pasted below the last command.
     pub input: Option<TxnInput>,
+    /// None of their requests was sent yet. The first one lets the terminal's last request finish.
+    pub is_new: bool,
 }
 
 /// A command, or a text for the shell.
@@ -117,7 +114,7 @@ impl Typed {
     /// Moves the remaining lines out.
     pub fn take(&mut self) -> Typed {
         let (lines, job) = (std::mem::take(&mut self.lines), self.job.take());
-        Typed { terminal: self.terminal, lines, job, input: self.input.take() }
+        Typed { terminal: self.terminal, lines, job, input: self.input.take(), is_new: false }
     }
 
     /// Moves the lines of `later` to the end.
@@ -222,13 +219,14 @@ impl Lab {
 
         self.stepping.is_batch = self.pending.has_rest(terminal);
         let asks = commands.input.is_some();
-        if asks || self.playback.playing && commands.acts(&self.shells, &self.timeline) {
-            self.finish_rest(terminal);
+        if asks {
+            self.finish_rest(terminal, false);
         }
-        self.run_or_enqueue(commands);
+        self.finish_line_before(&commands);
+        self.run_or_enqueue(Typed { is_new: true, ..commands });
         // the next line is meant for the transaction, so that has to be open by then
         if asks {
-            self.finish_rest(terminal);
+            self.finish_rest(terminal, false);
         }
     }
 
@@ -258,66 +256,6 @@ impl Lab {
             self.run_typed(commands);
         }
         self.pass_to_run();
-    }
-
-    /// Lets time pass until the commands that wait in a terminal have run and have their answers.
-    fn finish_rest(&mut self, terminal: TerminalId) {
-        // a live cluster keeps its own time
-        if self.is_live() || !self.pending.has_rest(terminal) {
-            return;
-        }
-
-        let first_line = self.scrollback.next_id();
-        let last_moment = self.timeline.cursor().saturating_add(MOMENTS_AHEAD);
-        let mut slices = 0..SLICES_AHEAD;
-        for _ in 0..MOMENTS_AHEAD {
-            let is_owed = self.pending.waiting.iter().any(|it| {
-                let is_new = it.block.terminal == terminal && it.block.line >= first_line;
-                is_new && !it.waiting.keeps_running
-            });
-            if !is_owed && !self.pending.has_rest(terminal) || self.timeline.cursor() >= last_moment
-            {
-                break;
-            }
-            if self.pending.parked.iter().any(|it| it.block.terminal == terminal) {
-                if slices.next().is_none() {
-                    break;
-                }
-                self.work(&|| true);
-            } else if !self.step_or_stop() {
-                // without a next event, nothing has asked for a pause
-                if self.timeline.next_at().is_some() {
-                    self.pause();
-                }
-                break;
-            }
-        }
-        self.playback.jump();
-    }
-
-    /// While the clock is paused, lets time pass for the commands in front of a `run`, as a lesson does.
-    fn pass_to_run(&mut self) {
-        let is_due = |lab: &Lab| {
-            let mut lines = lab.pending.waiting.iter().flat_map(|it| it.then.texts());
-            lines.any(|line| {
-                line.starts_with("run")
-                    && parse(&lab.timeline, line).ok().flatten().is_some_and(|it| is_run(&it))
-            })
-        };
-        for _ in 0..MOMENTS_AHEAD {
-            if self.playback.playing || !is_due(self) || !self.step_or_stop() {
-                break;
-            }
-        }
-    }
-
-    /// While the clock is paused, lets time pass until the commands have their answers.
-    pub fn pass_to_answers(&mut self) {
-        for _ in 0..MOMENTS_AHEAD {
-            if self.playback.playing || !self.pending.owes_answer() || !self.step_or_stop() {
-                break;
-            }
-        }
     }
 
     /// Returns the commands of a typed text without its mistakes, or `None` if only the shell can
@@ -445,9 +383,3 @@ impl Lab {
 /// The work of a typed command and of one that the shell asks for, in moments.
 const TYPED_WORK: MomentId = 50;
 const EXPANDED_WORK: MomentId = 1_000;
-
-/// The most slices of a long line that a new line finishes at once. It waits behind the others.
-const SLICES_AHEAD: u32 = 20;
-
-/// The most moments that pass in front of a `run` or a new line. A command may wait for ever.
-const MOMENTS_AHEAD: u32 = 20_000;

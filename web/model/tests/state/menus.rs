@@ -1,0 +1,132 @@
+//! A menu offers only what can work.
+
+use crate::support::tab::Tab;
+use engine::{base::MachineId, lab::script::Command};
+use model::{
+    present::{
+        cluster::frame,
+        menus::{MenuEntry, additions, faults},
+        suggest::alternatives,
+    },
+    state::{
+        lab::{Lab, scrollback::LineKind},
+        msg::{GestureMsg, Msg},
+    },
+};
+
+const ADD: &str = "member add n4 --peer-urls=http://127.0.0.1:23804";
+
+fn choose(tab: &mut Tab, entry: MenuEntry) {
+    let frame = frame(tab.state.lab.timeline());
+    let mut all = additions(&frame).into_iter().chain(faults(&frame));
+    tab.send(Msg::Run(all.find(|(it, _)| *it == entry).expect("it's in the menu").1));
+}
+
+fn awaited(tab: &Tab) -> Option<MachineId> {
+    tab.state.lab.timeline().world().awaited().map(|(machine, _)| machine)
+}
+
+/// Returns what the header, the suggestions and the members' menus offer.
+fn offered(lab: &Lab) -> Vec<Command> {
+    let frame = frame(lab.timeline());
+    let changes = &frame.changes;
+    let of_members = frame.members.iter().flat_map(|member| {
+        [changes.move_leader(member), changes.promote(member), changes.remove(member)]
+    });
+    let entries = additions(&frame).into_iter().chain(faults(&frame)).map(|(_, it)| it);
+    let suggested = alternatives(&frame).into_iter().map(|(_, it)| it);
+    entries.chain(suggested).chain(of_members.flatten()).collect()
+}
+
+#[test]
+fn a_fresh_cluster_ages_and_accepts_a_member_and_then_a_running_follower_crashes() {
+    // before the first election, and after it
+    for arrival_ms in [0.0, 15_000.0] {
+        let mut tab = Tab::open("");
+        tab.wait(arrival_ms);
+        choose(&mut tab, MenuEntry::AddMember);
+        tab.wait(20_000.0);
+        assert_eq!(awaited(&tab), Some(MachineId(6)), "{:#?}", tab.terminal());
+
+        choose(&mut tab, MenuEntry::CrashFollower);
+        let world = tab.state.lab.timeline().world();
+        assert_eq!(world.machines().filter(|it| !it.is_up()).count(), 1);
+    }
+}
+
+#[test]
+fn only_a_young_cluster_ages_and_only_for_a_click() {
+    let mut tab = Tab::led();
+    let began = tab.state.lab.timeline().now();
+    tab.type_line(ADD);
+    assert_eq!(tab.state.lab.timeline().now(), began);
+
+    tab.script("run 6s");
+    let began = tab.state.lab.timeline().now();
+    choose(&mut tab, MenuEntry::AddLearner);
+    assert_eq!(tab.state.lab.timeline().now(), began);
+}
+
+#[test]
+fn aging_repeats_nothing_that_was_undone() {
+    let mut tab = Tab::led();
+    tab.script("put a 1; run 100ms");
+    tab.send(Msg::Gesture(GestureMsg::Undo));
+    choose(&mut tab, MenuEntry::AddMember);
+    tab.script("run 1s");
+    assert_eq!((awaited(&tab), tab.script("get a")), (Some(MachineId(4)), String::new()));
+}
+
+#[test]
+fn a_member_that_has_not_started_is_not_denied() {
+    let mut tab = Tab::led();
+    tab.script(&format!("run 6s; {ADD}; run 100ms"));
+    for line in ["crash n4", "isolate n4", "cut n1 n4", "get a --endpoints=n4"] {
+        assert_eq!(tab.script(line), "Error: n4 was added, but it hasn't started yet: `start n4`");
+    }
+    assert!(tab.script("crash n5").contains("there's no member n5"));
+}
+
+#[test]
+fn every_entry_works_whatever_state_the_members_are_in() {
+    // of three, n1 leads. The number says how many commands are on offer
+    for (members, lines, count) in [
+        (1, "run 1s".to_string(), 5),
+        (3, "run 1s".into(), 16),
+        (3, "crash n3".into(), 11),
+        (3, "pause n3".into(), 11),
+        (3, "pause n1".into(), 9),
+        (3, "crash n2; crash n3; run 3s".into(), 2),
+        (3, "crash all".into(), 1),
+        (3, "isolate n3; run 6s".into(), 11),
+        (3, "run 6s; crash n3; run 1s; restart n3; run 200ms".into(), 16),
+        (3, format!("run 6s; {ADD}; run 200ms"), 16),
+        (3, format!("run 6s; {ADD} --learner; run 200ms"), 16),
+        (3, format!("run 6s; {ADD} --learner; start n4; run 200ms"), 17),
+        (3, format!("run 6s; {ADD} --learner; start n4; run 1s; crash n4"), 16),
+        (3, "run 6s; member remove <n3>; run 3s".into(), 13),
+        (3, "user add root:a; user grant-role root root; auth enable".into(), 9),
+        (5, "crash n5; run 6s".into(), 19),
+        (5, "partition n1 n2 | n3 n4 n5; run 6s".into(), 13),
+    ] {
+        let mut tab = Tab::open("");
+        tab.script(&format!(
+            "cluster {members} --seed=7 --version=3.7; run until leader; run 300ms"
+        ));
+        for line in lines.split("; ") {
+            tab.script(&engine::lab::script::with_ids(tab.state.lab.timeline().world(), line));
+        }
+
+        let commands = offered(&tab.state.lab);
+        assert_eq!(commands.len(), count, "{lines}: {commands:?}");
+        for command in commands {
+            let mut lab = Lab::paused(tab.state.lab.timeline().clone());
+            lab.click(command.clone());
+            lab.pass_to_answers();
+            let has_failed = lab.scrollback.lines().iter().any(|line| {
+                matches!(line.kind, LineKind::Error | LineKind::Printed { exit: 1.., .. })
+            });
+            assert!(!has_failed && lab.owed().is_empty(), "{lines}: {command}");
+        }
+    }
+}

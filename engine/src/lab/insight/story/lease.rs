@@ -87,9 +87,15 @@ pub(super) fn keep_alive(
     builder.step(moment, Kind::Arrives, [title, headline, text]);
     let title = text!("{} s again", ttl);
     let headline = text!("The lease has its {} seconds again.", ttl);
-    let text = text!(
-        "That's no entry, and nothing is written. A new leader simply gives every lease its full time."
-    );
+    let has_checkpoints =
+        builder.server_at(moment).is_some_and(|server| server.lessor().config().checkpoint);
+    let text = if has_checkpoints {
+        text!("A keepalive is no entry. But if the lease had a checkpoint, an entry clears that.")
+    } else {
+        text!(
+            "That's no entry, and nothing is written. A new leader simply gives every lease its full time."
+        )
+    };
     builder.step(moment, Kind::Renewed, [title, headline, text]);
     builder.end()
 }

@@ -50,9 +50,13 @@ pub(super) fn story(
     } else {
         let title = text!("A synced watcher");
         let headline = text!("c{} starts to watch {}.", client, short(&create.key));
-        let text = text!(
-            "A watcher reports a key's changes to a client. This one is synced, so it gets each change as soon as it's applied."
-        );
+        let text = if start > revision + 1 {
+            text!("It's synced, but it gets no change before revision {}.", start)
+        } else {
+            text!(
+                "A watcher reports a key's changes to a client. This one is synced, so it gets each change as soon as it's applied."
+            )
+        };
         builder.step(moment, Kind::Watching, [title, headline, text]);
         if !falls_behind(&mut builder, client, moment) {
             first_event(&mut builder, client, moment);
@@ -171,7 +175,7 @@ fn resynced(builder: &mut Builder<'_>, moment: MomentId) {
     let title = text!("Now it's synced");
     let headline = text!("Now the watcher is synced.");
     let text = text!(
-        "It has reached the newest revision. From here on, it gets each change as soon as it's applied."
+        "It has caught up with this member's store. From here on, it gets each change as soon as this member applies it."
     );
     builder.step(moment, Kind::Resynced, [title, headline, text]);
     builder.story.over = true;

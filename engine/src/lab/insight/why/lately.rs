@@ -39,6 +39,15 @@ pub(crate) fn decisions(timeline: &Timeline) -> Vec<Text> {
 fn sentence(world: &World, trace: &Trace) -> Option<Text> {
     let member = trace.member;
     match trace.server()? {
+        server::Trace::Raft(raft::Trace::Election(Election::VoteIgnored { ballot, .. }))
+            if ballot.lead == ballot.id =>
+        {
+            Some(text!(
+                "{}: ignored the election of {}, because it was still the leader (vote-lease)",
+                member,
+                world.name(ballot.from)
+            ))
+        }
         server::Trace::Raft(raft::Trace::Election(Election::VoteIgnored { ballot, .. })) => {
             Some(text!(
                 "{}: ignored the election of {}, because it still heard from leader {} (vote-lease)",

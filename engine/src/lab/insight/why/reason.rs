@@ -107,7 +107,7 @@ decisions! {
         LogBehind { theirs: EntryId, ours: EntryId } =
             text!("its log is newer: it ends at {}, and the candidate's ends at {}", theirs, ours),
         VotedFor { other: Name } = text!("has already voted for {} in this term", other),
-        Lease { leader: Name, ms: u64 } = text!("still hears from leader {}, so it won't vote for another {} ms \
+        Lease { leader: Name, ms: u64 } = text!("still takes {} for the leader, so it won't vote for another {} ms \
             (vote-lease)", leader, ms),
         Refused = text!("refused"),
     }

@@ -72,6 +72,7 @@ fn is_true_of_server(
         .map(|it| it.since(clock).us())
         .min();
     let role = format!("{:?}", raft.role);
+    let is_alone = raft.tracker.config.voters.ids().len() == 1;
     match (form.as_str(), &numbers[..]) {
         ("n# is the leader of term #.", [me, term]) => {
             is_me(me) && server.is_leader() && *term == server.term()
@@ -84,9 +85,10 @@ fn is_true_of_server(
                 && *term == server.term()
         }
         ("n# knows no leader.", [me]) => is_me(me) && server.leader().is_none(),
-        ("n# asks whether it could win.", _) => role == "PreCandidate",
+        ("n# is electing itself.", _) => role.ends_with("Candidate") && is_alone,
+        ("n# asks whether it could win.", _) => role == "PreCandidate" && !is_alone,
         ("n# asks for votes in term #.", [_, term]) => {
-            role == "Candidate" && *term == server.term()
+            role == "Candidate" && !is_alone && *term == server.term()
         }
         ("A crash now wouldn’t lose an entry.", _) => raft.raft_log.unstable.entries.is_empty(),
         ("A crash now could lose # entry." | "A crash now could lose # entries.", [n]) => {

@@ -393,3 +393,39 @@ fn only_the_leader_knows_how_long_a_lease_lives() {
         shows(&sheet, &["TTL 30 s"]);
     }
 }
+
+/// Returns a close-up of three members after these commands. n1 is their first leader.
+fn after(flags: &str, lines: &str, member: u64, part: Part) -> CloseUp {
+    let mut lab = Lab::paused(Timeline::new(Scenario::new(3, 7)));
+    lab.run_to_end(&format!("cluster 3 --seed=7 {flags}; run until leader; run 6s; {lines}"));
+    following(&lab, MachineId(member), part)
+}
+
+#[test]
+fn a_synced_watcher_is_only_as_far_as_its_member() {
+    let lines = "c2: watch a --endpoints=n2; run 200ms; isolate n2; put a 1 --endpoints=n1";
+    let sheet = after("", lines, 2, Part::Watchers);
+    shows(&sheet, &["No key has changed at n2 yet."]);
+    assert!(sheet.more.contains("once this member has applied it"), "{}", sheet.more);
+}
+
+#[test]
+fn a_lease_that_had_run_out_has_no_time_left() {
+    let lines = "lease grant 3; run 2500ms; isolate n1; run 3200ms";
+    let sheet = after("", lines, 1, Part::Leases);
+    shows(&sheet, &["expired"]);
+    assert!(!texts(&sheet).contains(&"expired left"));
+}
+
+#[test]
+fn the_leases_say_what_a_new_leader_would_give_them() {
+    let checkpoints = "--experimental-enable-lease-checkpoint";
+    for (flags, lines, expected) in [
+        ("", "lease grant 600", "its full time again"),
+        ("", "rule lease-full-ttl off; lease grant 600", "from its grant"),
+        (checkpoints, "lease grant 600; run 320s", "from its last checkpoint"),
+    ] {
+        let more = after(flags, lines, 1, Part::Leases).more;
+        assert!(more.contains(expected), "{lines}: {more}");
+    }
+}

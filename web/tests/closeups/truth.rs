@@ -198,6 +198,12 @@ impl Checks {
         }
 
         let pages = file.map();
+        let tiles = Vec::from_iter(named(close_up, "file page ").map(|(_, tile)| tile));
+        if tiles.len() == pages.len() {
+            let (size, in_use) = store.backend().sizes();
+            let free = tiles.iter().filter(|it| it.style == Style::Hollow).count() as u64;
+            self.that("free pages", tiles[0], free * file.page_size() == size - in_use);
+        }
         for (name, tile) in named(close_up, "page ") {
             let Some(page) =
                 tile.texts().find_map(|it| it.strip_prefix("page ")?.parse::<usize>().ok())
@@ -300,7 +306,21 @@ fn nothing_that_is_drawn_is_false_in_random_runs_with_faults() {
             }
         });
     }
-    assert_eq!(checks.counts.len(), 16, "every kind has come up: {:?}", checks.counts);
+    assert_eq!(checks.counts.len(), 17, "every kind has come up: {:?}", checks.counts);
+}
+
+#[test]
+fn the_pages_that_a_compaction_has_freed_are_drawn_as_they_are_counted() {
+    let mut lab = Lab::paused(Timeline::new(Scenario::new(1, 7)));
+    lab.run_to_end("run until leader; load 100/s put --keys=1 --size=2000 --for=200ms; run 1s");
+    lab.run_to_end("compaction 20; run 500ms");
+    let close_up = following(&lab, MachineId(1), Part::Database);
+    super::shows(&close_up, &["freed, but still counted as in use"]);
+
+    let machine = lab.timeline().world().machine(MachineId(1)).unwrap();
+    let mut checks = Checks::default();
+    checks.database(&close_up, machine, machine.server.as_ref().unwrap().store());
+    assert_eq!((checks.counts["free pages"], checks.lies), (1, Vec::new()));
 }
 
 #[test]

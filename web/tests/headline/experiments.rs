@@ -423,5 +423,5 @@ fn a_candidate_whose_term_is_over_is_no_longer_said_to_be_asking() {
         "isolate n7; campaign n3; run 200ms; campaign n3; run 200ms; heal; campaign n7; run 200ms",
     );
     let reason = Words::EN.claim(&true_claim(&tab.state.lab, "campaign n7")).reason;
-    assert!(reason.contains("refused"), "{reason}");
+    assert!(reason.contains("was already in term 10"), "{reason}");
 }

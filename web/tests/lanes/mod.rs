@@ -23,7 +23,7 @@ use model::{
     },
     scene::{Element, Rect, Scene, Theme},
     state::{
-        lab::steps::StepKind,
+        lab::{composer::unused_lease, steps::StepKind},
         msg::Msg,
         ui::lanes::{LanesMsg, Scope},
     },
@@ -299,4 +299,20 @@ fn a_failover_shows_each_step_as_it_happens() {
     // a third vote is still on its way
     tab.script("run until became-leader");
     assert_says(&tab, &["gets 2 votes"]);
+}
+
+#[test]
+fn a_leader_that_ignores_a_candidate_doesnt_expect_a_leader() {
+    let tab = after("isolate n2; mend n2 n4; campaign n2; run 100ms");
+    assert_says(&tab, &["ignores it: it still leads"]);
+}
+
+#[test]
+fn a_stream_is_only_open_until_its_command_ends() {
+    assert_says(&after("watch pet; run 300ms"), &["its stream is open"]);
+
+    let mut tab = after("lease grant 60");
+    let lease = unused_lease(tab.state.lab.timeline().world()).expect("the lease");
+    tab.script(&format!("lease keep-alive --once {lease:x}; run 1s"));
+    assert_says(&tab, &["its stream ends after"]);
 }

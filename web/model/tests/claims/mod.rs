@@ -215,7 +215,12 @@ fn planted_false_claims_are_caught() {
     let is_fresh = |claim: &mut Claim| {
         let found = headline::answer::Found::Keys(0);
         let freshness = Freshness::Confirmed { revision: 1 };
-        *report(claim) = Report::Answered(Answer::Read { member: MachineId(1), found, freshness });
+        *report(claim) = Report::Answered(Answer::Read {
+            member: MachineId(1),
+            found,
+            freshness,
+            names_revision_zero: false,
+        });
     };
     let stale = "isolate n1; put a 1 --endpoints=n4; get a --consistency=s --endpoints=n1";
     assert!(caught(stale, &is_fresh).contains("is_newest"));

@@ -254,6 +254,61 @@ fn a_change_of_leader_is_told_as_it_happened() {
 }
 
 #[test]
+fn a_lost_election_is_told_with_its_votes() {
+    let down = "cluster 5 --seed=7 --pre-vote=false --vote-lease=false; run until leader; run 1s; \
+        crash n4; run 50ms";
+    let far = format!("{down}; latency n1 n3 | n2 n5 60ms 60ms; campaign n1");
+    says(
+        &format!("{far}; campaign n2; run 200ms"),
+        "n1 and n2 have 2 votes each. n4 is down. So no candidate can get 3 votes in term 3.",
+    );
+    says(
+        &format!("{far}; campaign n2; campaign n5; run 200ms"),
+        "n1 has 2 votes. n2 and n5 only have their own votes. n4 is down.",
+    );
+    says(
+        &format!(
+            "{down}; cut n1 n2; cut n2 n3; campaign n1; run until vote-cast; run 15ms; \
+            mend n2 n3; hold n1 -> n3; hold n1 -> n5; campaign n2; run 100ms"
+        ),
+        "refused, because it had voted for n1.",
+    );
+}
+
+#[test]
+fn the_only_voter_asks_no_one() {
+    let lone = "cluster 1 --seed=7; run until leader; run 1s";
+    says(&format!("{lone}; get a"), "It’s the only voter, so the answer was up to date.");
+    says("cluster 1 --seed=7; run until became-candidate", "n1 is electing itself.");
+    says(&format!("{lone}; run 9s"), "n1 is the leader. It’s a majority by itself");
+}
+
+#[test]
+fn dropped_entries_are_counted() {
+    let put = "request c2 put a 1 --endpoints=n1";
+    for (puts, expected) in [(1, "n1 dropped an entry."), (3, "n1 dropped 3 entries.")] {
+        let puts = format!("{put}; ").repeat(puts);
+        says(&format!("isolate n1; {puts}run 9s; heal; run 1s"), expected);
+    }
+}
+
+#[test]
+fn input_that_only_looks_special_is_told_so() {
+    let (same, now) = ("The value is the same, but revision 3 stores all of it", "means “now”");
+    says("put a 1; put a 1", same);
+    says("put a 1; put a --ignore-value", same);
+    says("put a 1; put a 2", "Revision 3 is version 2");
+    says("put a 1; del a; put a 1", "in a new generation");
+
+    for flag in ["--rev 0", "--rev=0", "--rev=-1"] {
+        says(&format!("put a 1; get a {flag}"), now);
+    }
+    for lines in ["put a 1; get a --rev=0; get a", "put a 1; get a --rev=2"] {
+        assert!(!said(&after(lines)).contains(now), "{lines}");
+    }
+}
+
+#[test]
 fn a_lease_has_only_expired_once_it_is_revoked() {
     says("lease grant 3; run 2500ms; crash n2; crash n3; run 1200ms", "Only one of three voters");
     says("lease grant 3; run 4s", "A lease has expired.");

@@ -2,7 +2,7 @@
 
 use crate::support::random_run::{at_moments_of_run, runs};
 use engine::{
-    base::{ClientId, Index, MachineId, Time},
+    base::{ClientId, Index, MachineId, Term, Time},
     etcd::{
         raft::{MessageType, Raft, Role},
         server::{EtcdServer, Request},
@@ -19,7 +19,7 @@ use model::{
     present::{cluster::frame, headline::claim},
     state::lab::{
         Lab, newest,
-        steps::{Rank, Refusal, Step, StepKind},
+        steps::{Commitment, Rank, Refusal, Step, StepKind},
         survey::{is_quorum, recent_acts},
     },
     text::Words,
@@ -27,7 +27,9 @@ use model::{
 use std::collections::BTreeSet;
 
 /// What random visitors seldom do.
-const RARE_RUNS: [&str; 8] = [
+const RARE_RUNS: [&str; 10] = [
+    "campaign n2; run 500ms; c2: watch a --rev=9; run 300ms",
+    "cluster 1 --seed=7; run until leader; put a 1; crash n1; restart n1; run 3s",
     "defrag; c2: lock job; run 4s",
     "shutdown leader; run 1s; member add n6 --learner --peer-urls=http://127.0.0.1:23806; run 1s",
     "put a 1; put a 2; watch a --rev=2; run 300ms; put a 3; run 100ms; crash all; restart all; run 5s",
@@ -67,6 +69,12 @@ fn open(world: &World, client: ClientId) -> usize {
 }
 
 impl Evidence<'_> {
+    fn is_true(&self, step: &Step) -> bool {
+        let is_alone = |raft: &Raft| raft.tracker.config.voters.ids().ids() == [raft.id];
+        let own = raft(self.timeline.world(), step.member);
+        self.supports(step) == Some(true) && own.is_none_or(|it| is_alone(it) == step.is_only_voter)
+    }
+
     /// Returns `None` if a member that the sentence needs isn't running.
     fn supports(&self, step: &Step) -> Option<bool> {
         use StepKind::*;
@@ -230,8 +238,12 @@ impl Evidence<'_> {
             Refused { why: Refusal::NewerLog, .. } => {
                 message.is_none_or(|it| last(old) > (it.log_term, it.index))
             }
-            Refused { why: Refusal::Taken, .. } => old.vote != 0 || old.lead != 0,
-            Refused { why: Refusal::VoteLease, .. } => old.lead != 0 && now.term == old.term,
+            Refused { why: Refusal::Taken(commitment), .. } => {
+                is_committed(world, now, commitment, message.map(|it| it.term))
+            }
+            Refused { why: Refusal::VoteLease { is_leader }, .. } => {
+                old.lead != 0 && now.term == old.term && is_leader == (old.role == Role::Leader)
+            }
             Elected { term, ref voters } => {
                 now.role == Role::Leader && now.term == term && is_majority(voters)
             }
@@ -263,9 +275,11 @@ impl Evidence<'_> {
             Unsynced { client, start } => {
                 watcher(client).is_some() && start <= now.store().revision()
             }
-            Watching { client } | Notified { client, .. } | WatchResumed { client, .. } => {
-                watcher(client).is_some()
+            Watching { client, later_start } => {
+                let first = watcher(client)?.1.min_revision;
+                later_start == (first > now.store().revision() + 1).then_some(first)
             }
+            Notified { client, .. } | WatchResumed { client, .. } => watcher(client).is_some(),
             Victim => now.watches().watchable().watchers().next().is_some(),
             PagesCopied => now.commits().current().is_some_and(|it| !it.written.pages.is_empty()),
             MetaSwitched { txid } => {
@@ -319,6 +333,21 @@ impl Evidence<'_> {
     }
 }
 
+/// Returns true if a voter has this reason to refuse a request for the term `asked`.
+fn is_committed(world: &World, voter: &Raft, commitment: Commitment, asked: Option<Term>) -> bool {
+    let is_same_term = asked.is_none_or(|term| term == voter.term);
+    match commitment {
+        Commitment::VotedForItself => is_same_term && voter.vote == voter.id,
+        Commitment::VotedFor(other) => {
+            is_same_term && voter.vote != voter.id && other == world.name(voter.vote)
+        }
+        Commitment::Follows(leader) => {
+            is_same_term && voter.vote == 0 && leader == world.name(voter.lead)
+        }
+        Commitment::LaterTerm(term) => voter.term == term && asked.is_none_or(|it| it < term),
+    }
+}
+
 fn first_replaced(old: &Raft, now: &Raft) -> Option<Index> {
     (old.raft_log.committed + 1..=old.raft_log.last_index()).find(|index| {
         now.raft_log.entry(*index).is_ok_and(|it| it.term != old.raft_log.term_or_zero(*index))
@@ -359,7 +388,7 @@ fn every_step_is_true_and_no_leader_conflict_or_answer_goes_untold() {
             let evidence = Evidence { before: &before, timeline: &timeline, moment: &moment };
             let steps = lab.steps().at(timeline.cursor());
 
-            let lies = steps.iter().filter(|step| evidence.supports(step) != Some(true));
+            let lies = steps.iter().filter(|step| !evidence.is_true(step));
             let faults =
                 lies.map(|step| step.words().headline.to_string()).chain(evidence.untold(steps));
             wrong.extend(
@@ -423,5 +452,32 @@ fn what_only_repeats_itself_is_one_step() {
             Vec::from_iter(told.map(|step| step.words().title.to_string())).join(", "),
             expected
         );
+    }
+}
+
+#[test]
+fn a_step_is_told_as_it_is_for_its_member() {
+    let lone = "cluster 1 --seed=7; run until leader; put a 1; crash n1; restart n1; run 3s";
+    for (lines, expected, false_ones) in [
+        (
+            lone,
+            &["n1 votes for itself in term 3.", "its own copy of entry 5 is enough"][..],
+            &["the others", "ollowers learn", "its followers", "asks for votes"][..],
+        ),
+        (
+            "campaign n2; run 500ms",
+            &[
+                "n4 ignores n2, because it's still the leader.",
+                "n1 ignores n2, because it still counts",
+            ],
+            &["n4 ignores n2, because it still counts"],
+        ),
+        ("c2: watch a --rev=9; run 300ms", &["gets no change before revision 9"], &["each change"]),
+    ] {
+        let lab = scripted_run(lines);
+        let words = lab.steps().all().iter().map(Step::words);
+        let told = String::from_iter(words.map(|it| format!("{} {}\n", it.headline, it.text)));
+        assert!(expected.iter().all(|it| told.contains(it)), "{told}");
+        assert!(!false_ones.iter().any(|it| told.contains(it)), "{told}");
     }
 }

@@ -3,13 +3,13 @@
 use super::{Situation, effect::Mismatch, record::Record};
 use crate::{
     present::entry::text,
-    state::lab::{survey::foremost_peer, wait::leader},
+    state::lab::{scrollback::LineKind, survey::foremost_peer, wait::leader},
 };
 use engine::{
     base::{Index, MachineId},
     etcd::{
         lease::{self, LeaseId},
-        mvcc::{self, KeyIndex},
+        mvcc::{self, KeyIndex, KeyValue},
         raft::Raft,
         server::{
             self, DeleteRangeResponse, RangeRequest, RangeResponse, Request, Response, ResponseOp,
@@ -47,6 +47,8 @@ pub enum Answer {
         member: MachineId,
         found: Found,
         freshness: Freshness,
+        /// The command named revision 0, which looks like the past but means now.
+        names_revision_zero: bool,
     },
     /// The member read at `revision`, although `newest` existed when the visitor asked.
     Stale {
@@ -96,6 +98,8 @@ pub enum KeyChange {
     /// An earlier generation has ended with a tombstone.
     Recreated,
     Version(i64),
+    /// This version has the same value as the one before.
+    SameValue(i64),
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -308,15 +312,17 @@ fn put(situation: &Situation, record: &Record, member: MachineId, made: i64) -> 
             _ => KeyChange::Version(version),
         })
     })?;
-    let old_lease = || {
-        let store = situation.world.machine(member)?.server.as_ref()?.store();
-        let life =
-            store.key_index(&put.key)?.generations().rfind(|it| it.created().main <= made)?;
-        let (before, _) = life.versions().rfind(|(at, _)| at.main < made)?;
-        Some(store.row(before)?.kv.lease)
-    };
+
+    let old = version_before(situation, member, &put.key, made);
     let has_left_lease =
-        put.lease == 0 && !put.ignore_lease && old_lease().is_some_and(|it| it != 0);
+        put.lease == 0 && !put.ignore_lease && old.as_ref().is_some_and(|it| it.lease != 0);
+    let change = if let KeyChange::Version(version) = change
+        && old.is_some_and(|it| put.ignore_value || it.value == put.value)
+    {
+        KeyChange::SameValue(version)
+    } else {
+        change
+    };
 
     let key = text(&put.key, KEY_MAX);
     Some(Answer::Put {
@@ -327,6 +333,19 @@ fn put(situation: &Situation, record: &Record, member: MachineId, made: i64) -> 
         has_left_lease,
         on_disk: None,
     })
+}
+
+/// Returns the version of a key that a revision has followed in its generation, if a member still has it.
+fn version_before(
+    situation: &Situation,
+    member: MachineId,
+    key: &[u8],
+    revision: i64,
+) -> Option<KeyValue> {
+    let store = situation.world.machine(member)?.server.as_ref()?.store();
+    let life = store.key_index(key)?.generations().rfind(|it| it.created().main <= revision)?;
+    let (before, _) = life.versions().rfind(|(at, _)| at.main < revision)?;
+    Some(store.row(before)?.kv)
 }
 
 /// Returns the entry of a revision and the running voters that have it on disk, if they make it safe.
@@ -440,7 +459,25 @@ fn read(
             Freshness::Unchecked { revision }
         }
     };
-    Some(Answer::Read { member, found: found(range, response), freshness })
+    let names_revision_zero = range.revision == 0 && has_typed_revision(situation, record.act);
+    Some(Answer::Read { member, found: found(range, response), freshness, names_revision_zero })
+}
+
+/// Returns true if an action's line has `--rev` with 0 or less. etcdctl sends the same request
+/// without that flag, so only the terminal knows.
+fn has_typed_revision(situation: &Situation, act: &Act) -> bool {
+    let mut lines = situation.lab.scrollback.lines_of_cluster().rev();
+    let typed = lines.find(|line| {
+        matches!(line.kind, LineKind::Command { .. } | LineKind::Echo)
+            && line.moment == Some(act.moment)
+            && !line.dropped
+    });
+    let Some(line) = typed else { return false };
+
+    let words = Vec::from_iter(line.text.split([' ', '=', ';']).filter(|it| !it.is_empty()));
+    words.windows(2).any(|pair| {
+        pair[0] == "--rev" && pair[1].parse::<i64>().is_ok_and(|revision| revision <= 0)
+    })
 }
 
 fn found(request: &RangeRequest, response: &RangeResponse) -> Found {

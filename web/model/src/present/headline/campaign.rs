@@ -2,7 +2,7 @@
 
 use super::{Headline, Outcome, Report, Situation};
 use crate::state::lab::{
-    steps::{Step, StepKind},
+    steps::{Commitment, Step, StepKind},
     survey::{is_removed, reaches},
 };
 use engine::{
@@ -32,9 +32,9 @@ pub enum Campaign {
     LogBehind {
         voter: MachineId,
     },
-    /// This voter had given its vote away, or was in a later term.
     Rejected {
         voter: MachineId,
+        why: Commitment,
     },
     /// The candidate heard from this leader before it had won.
     Outrun {
@@ -82,7 +82,7 @@ impl Situation<'_> {
         if let Some(end) = end {
             return outcome(end);
         }
-        if matches!(state, Headline::SplitVote { candidates, .. } if candidates.contains(&member)) {
+        if matches!(state, Headline::SplitVote(split) if split.candidates().contains(&member)) {
             return outcome((refusals.first().map_or(act.moment, |it| it.0), Campaign::Split));
         }
 
@@ -114,7 +114,9 @@ impl Situation<'_> {
     }
 
     fn votes(&self, act: &Act, member: MachineId) -> Votes {
-        use raft::trace::Role::{BecameFollower, HigherTerm, LowerTerm};
+        use raft::trace::Role::{
+            BecameCandidate, BecameFollower, BecamePreCandidate, HigherTerm, LowerTerm,
+        };
         let moments =
             (act.moment..=self.frame.moment).zip(&self.timeline.moments()[act.moment as usize..]);
         let traces = moments
@@ -123,6 +125,7 @@ impl Situation<'_> {
         let id = self.world.member_at(member);
 
         let mut votes = Votes::default();
+        let mut wanted_term = 0;
         for (moment, trace) in traces {
             let Some(decision) = trace.raft() else { continue };
             if trace.member == member {
@@ -130,7 +133,11 @@ impl Situation<'_> {
                     votes.is_over = true;
                     break;
                 }
-                if let raft::Trace::Role(BecameFollower { .. }) = decision {
+                if let raft::Trace::Role(BecamePreCandidate { term, .. }) = *decision {
+                    wanted_term = term + 1;
+                } else if let raft::Trace::Role(BecameCandidate { term, .. }) = *decision {
+                    wanted_term = term;
+                } else if let raft::Trace::Role(BecameFollower { .. }) = decision {
                     votes.outrun = votes
                         .outrun
                         .or(self.sending_leader(moment).map(|leader| Campaign::Outrun { leader }));
@@ -142,14 +149,21 @@ impl Situation<'_> {
                 }
             } else if let raft::Trace::Role(LowerTerm {
                 id: voter,
+                term,
                 kind: MessageType::Vote,
                 from,
                 ..
             }) = *decision
                 && from == id
             {
-                votes.refusals.push((moment, voter, Campaign::Rejected { voter: trace.member }));
-            } else if let Some((ballot, refusal)) = self.refusal(decision, trace.member)
+                let why = Commitment::LaterTerm(term);
+                votes.refusals.push((
+                    moment,
+                    voter,
+                    Campaign::Rejected { voter: trace.member, why },
+                ));
+            } else if let Some((ballot, refusal)) =
+                self.refusal(decision, trace.member, wanted_term)
                 && ballot.from == id
             {
                 votes.refusals.push((moment, ballot.id, refusal));
@@ -177,7 +191,12 @@ impl Situation<'_> {
         self.steps.iter().any(has_won) && self.has_led(member, moment)
     }
 
-    fn refusal(&self, decision: &raft::Trace, voter: MachineId) -> Option<(Ballot, Campaign)> {
+    fn refusal(
+        &self,
+        decision: &raft::Trace,
+        voter: MachineId,
+        wanted_term: Term,
+    ) -> Option<(Ballot, Campaign)> {
         if let raft::Trace::Election(Election::VoteIgnored { ballot, .. }) = *decision {
             return Some((
                 ballot,
@@ -189,10 +208,11 @@ impl Situation<'_> {
         };
         let is_behind =
             (ballot.theirs.term, ballot.theirs.index) < (ballot.last.term, ballot.last.index);
-        Some((
-            ballot,
-            if is_behind { Campaign::LogBehind { voter } } else { Campaign::Rejected { voter } },
-        ))
+        if is_behind {
+            return Some((ballot, Campaign::LogBehind { voter }));
+        }
+        let why = Commitment::new(ballot, wanted_term, |id| self.world.name(id));
+        Some((ballot, Campaign::Rejected { voter, why }))
     }
 }
 

@@ -22,6 +22,7 @@ use engine::{
     },
     sim::{Machine, Peer, World, check::Property, timeline::Timeline},
 };
+use std::cmp::Reverse;
 
 /// What a follower does that is cut off alone.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -50,6 +51,23 @@ pub struct CutLink {
     /// `to` asks for pre-votes, and the vote lease holds off those who still hear the leader.
     pub is_pre_vote_ignored: bool,
     pub leader: MachineId,
+}
+
+/// A term in which no candidate can still get a majority.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct SplitVote {
+    pub term: Term,
+    /// Each candidate, and how many running voters have voted for it. The one with the most is first.
+    pub votes: Vec<(MachineId, usize)>,
+    /// The voters that can't vote.
+    pub down: Vec<MachineId>,
+    pub paused: Vec<MachineId>,
+}
+
+impl SplitVote {
+    pub fn candidates(&self) -> Vec<MachineId> {
+        self.votes.iter().map(|(candidate, _)| *candidate).collect()
+    }
 }
 
 /// The cluster at the playhead, and the steps up to there.
@@ -115,6 +133,11 @@ impl<'a> Situation<'a> {
     pub fn voter_count(&self) -> usize {
         // if no member runs, the IDs come from the disks, and an empty disk has none
         self.config.ids().len().max(self.voters.len())
+    }
+
+    pub fn only_voter(&self) -> Option<MachineId> {
+        let [only] = self.voters[..] else { return None };
+        (self.voter_count() == 1).then_some(only)
     }
 
     /// Returns true if the running voters that count are a majority.
@@ -230,12 +253,18 @@ impl<'a> Situation<'a> {
             .iter()
             .any(|it| matches!(it.kind, StepKind::Elected { term: won, .. } if won == term));
 
-        let is_split =
-            candidates().count() > 1 && !has_winner && !candidates().any(|(_, raft)| can_win(raft));
-        is_split.then(|| Headline::SplitVote {
-            candidates: candidates().map(|it| it.0.id).collect(),
-            term,
-        })
+        if candidates().count() < 2 || has_winner || candidates().any(|(_, raft)| can_win(raft)) {
+            return None;
+        }
+
+        let votes_for = |candidate: NodeId| {
+            self.running.iter().filter(|(_, it)| it.term == term && it.vote == candidate).count()
+        };
+        let mut votes =
+            Vec::from_iter(candidates().map(|(machine, raft)| (machine.id, votes_for(raft.id))));
+        votes.sort_by_key(|(_, count)| Reverse(*count));
+        let (down, paused) = self.absent_voters();
+        Some(Headline::SplitVote(SplitVote { term, votes, down, paused }))
     }
 
     /// Returns the state while a leader has its majority.
@@ -289,13 +318,18 @@ impl<'a> Situation<'a> {
         Some(CutLink { from, to, is_both_ways, is_held, isolated, is_pre_vote_ignored, leader })
     }
 
-    /// Returns the members that are down, or else paused, or else not started yet.
-    fn absent(&self) -> Option<Headline> {
+    /// Returns the voters that are down, and those that are paused.
+    fn absent_voters(&self) -> (Vec<MachineId>, Vec<MachineId>) {
         let voters_that = |is_it: fn(&MemberView) -> bool| -> Vec<MachineId> {
             let is_it = |id: &MachineId| self.frame.member(*id).is_some_and(is_it);
             self.voters.iter().copied().filter(is_it).collect()
         };
-        let (down, paused) = (voters_that(MemberView::is_down), voters_that(|it| it.paused));
+        (voters_that(MemberView::is_down), voters_that(|it| it.paused))
+    }
+
+    /// Returns the members that are down, or else paused, or else not started yet.
+    fn absent(&self) -> Option<Headline> {
+        let (down, paused) = self.absent_voters();
         let running = self.running.len();
 
         if !down.is_empty() {

@@ -20,7 +20,7 @@ use engine::{
         insight::dropped::{asker, dropped},
         script::{TERMINAL, syntax::print},
     },
-    sim::{MomentId, What, timeline::Act},
+    sim::{MomentId, What},
 };
 
 pub(super) struct Event {
@@ -79,7 +79,7 @@ impl Situation<'_> {
         // these states are what an election or many writes have led to
         let is_urgent = matches!(
             state,
-            Headline::TwoLeaders { .. } | Headline::SplitVote { .. } | Headline::Alarm(_)
+            Headline::TwoLeaders { .. } | Headline::SplitVote(_) | Headline::Alarm(_)
         );
         if is_urgent && best.weight < Weight::Rare {
             best.headline = state.clone();
@@ -216,25 +216,23 @@ impl Situation<'_> {
 
     /// Returns the headline for the entries that a member has dropped from an index on.
     fn dropped(&self, step: &Step, member: MachineId, index: Index) -> Headline {
-        let act = self.yours(step, member, index);
+        let (entries, began) = self.cache.dropped.get(step.moment, || {
+            let (first, count) = dropped(self.timeline, step.moment, member, index, DROPPED_MAX);
+            let yours = first.iter().find(|it| it.client == Some(TERMINAL));
+            let request = yours.and_then(|it| asker(self.timeline, &it.entry, step.moment));
+            (count, request.and_then(|it| self.act_of(it)).map(|act| act.moment))
+        });
+
+        // as in Figure 8 of the Raft paper, another member's copy may still be committed
+        let act = began
+            .and_then(|began| recent_acts(self.timeline).find(|act| act.moment == began))
+            .filter(|act| self.follow_write(act).is_lost());
         Headline::Dropped {
             member,
+            entries,
             yours: act.map(|act| print::readable(&act.action)),
             is_earlier: act.is_some_and(|act| self.asked_since(act, Asked::Write).next().is_some()),
         }
-    }
-
-    /// Returns your command, if its entry is among those that a member has dropped from an index on.
-    fn yours(&self, step: &Step, member: MachineId, index: Index) -> Option<&Act> {
-        let began = self.cache.dropped.get(step.moment, || {
-            let (entries, _) = dropped(self.timeline, step.moment, member, index, DROPPED_MAX);
-            let entry = entries.iter().find(|it| it.client == Some(TERMINAL))?;
-            Some(self.act_of(asker(self.timeline, &entry.entry, step.moment)?)?.moment)
-        })?;
-
-        // as in Figure 8 of the Raft paper, another member's copy may still be committed
-        let act = recent_acts(self.timeline).find(|act| act.moment == began)?;
-        self.follow_write(act).is_lost().then_some(act)
     }
 }
 

@@ -32,7 +32,7 @@ use crate::state::lab::{
     survey::{quorum_size, recent_acts},
 };
 use cluster::Situation;
-pub use cluster::{CutLink, Loner};
+pub use cluster::{CutLink, Loner, SplitVote};
 use engine::{
     base::{Index, MachineId, Term, Time},
     etcd::{lease::LeaseId, server::AlarmType},
@@ -54,6 +54,8 @@ pub struct Claim {
     pub headline: Headline,
     /// The number of voters that the words count with.
     pub voters: usize,
+    /// The member that is a majority by itself.
+    pub only_voter: Option<MachineId>,
     /// The old and the new voters of a joint configuration. No single number is a majority then.
     pub joint: Option<(Vec<MachineId>, Vec<MachineId>)>,
     /// Members only confirm what's on their disks. That rule can be switched off.
@@ -102,6 +104,7 @@ pub enum Headline {
     /// `yours` is the visitor's command, if its entry was among the dropped ones.
     Dropped {
         member: MachineId,
+        entries: usize,
         yours: Option<String>,
         /// There's a newer write, such as a retry, that could be taken for yours.
         is_earlier: bool,
@@ -151,11 +154,7 @@ pub enum Headline {
     AsksForVotes {
         member: MachineId,
     },
-    /// None of the candidates of this term can still get a majority.
-    SplitVote {
-        candidates: Vec<MachineId>,
-        term: Term,
-    },
+    SplitVote(SplitVote),
     /// No member leads.
     NoLeader {
         is_first: bool,
@@ -241,7 +240,7 @@ impl Headline {
             Headline::TooFew { .. }
                 | Headline::NoMajority
                 | Headline::AsksForVotes { .. }
-                | Headline::SplitVote { .. }
+                | Headline::SplitVote(_)
                 | Headline::NoLeader { .. }
                 | Headline::Stranded { .. }
                 | Headline::Split { has_leader: false, .. }
@@ -254,8 +253,8 @@ impl Headline {
 pub struct HeadlineCache {
     /// How the request that began at a moment has ended.
     ending: Memo<Option<request::Ending>>,
-    /// Your action whose entry was dropped at a moment.
-    dropped: Memo<Option<MomentId>>,
+    /// How many entries were dropped at a moment, and your action if its entry was among them.
+    dropped: Memo<(usize, Option<MomentId>)>,
     /// The member that stopped or saw a higher term at a moment was a leader.
     has_led: Memo<bool>,
 }
@@ -310,6 +309,7 @@ pub fn claim(lab: &Lab, frame: &Frame, cache: &HeadlineCache, excused: MomentId)
         outcome,
         headline,
         voters: situation.voter_count(),
+        only_voter: situation.only_voter(),
         joint: situation.joint(),
         needs_disks: frame.rules.persist_before_answer,
         uncounted_lease,
@@ -368,7 +368,7 @@ impl Situation<'_> {
             | StepKind::LeasesRestarted => {
                 return Some((None, self.tell(step, &[], state)?));
             }
-            StepKind::Refused { .. } if matches!(state, Headline::SplitVote { .. }) => {
+            StepKind::Refused { .. } if matches!(state, Headline::SplitVote(_)) => {
                 return Some(self.newest(state.clone()));
             }
             StepKind::Dropped { .. } => {

@@ -79,8 +79,8 @@ fn of_headline(headline: &Headline) -> Vec<Subject> {
         | Headline::Elected { leader: member, is_first: false } => members(&[member]),
         Headline::TwoLeaders { leader, old, .. } => members(&[leader, old]),
         Headline::Deposed { leader, by, .. } => members(&[leader, by]),
-        Headline::SplitVote { candidates: ref all, .. }
-        | Headline::Down { members: ref all, .. } => members(all),
+        Headline::SplitVote(ref split) => members(&split.candidates()),
+        Headline::Down { members: ref all, .. } => members(all),
         Headline::LeaseRestarted { leader, lease, .. } => {
             vec![Subject::Member(leader), Subject::Lease(lease)]
         }

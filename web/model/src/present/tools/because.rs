@@ -119,9 +119,9 @@ impl Finder<'_> {
             Headline::Deposed { .. } => self.of_violation(Property::LeaderDisturbed),
             Headline::Clusters { .. } => (Some(Principle::Clusters), None, None),
             Headline::Joint => (Some(Principle::Joint), None, None),
-            Headline::AsksForVotes { .. }
-            | Headline::NoLeader { .. }
-            | Headline::SplitVote { .. } => (Some(Principle::Election), None, self.no_leader()),
+            Headline::AsksForVotes { .. } | Headline::NoLeader { .. } | Headline::SplitVote(_) => {
+                (Some(Principle::Election), None, self.no_leader())
+            }
             Headline::TooFew { .. }
             | Headline::NoMajority
             | Headline::Stranded { .. }

@@ -124,7 +124,7 @@ impl Cue {
             Started { .. }
             | Silence { .. }
             | SteppedDown
-            | Refused { why: Refusal::VoteLease, .. } => CueKind::Timers,
+            | Refused { why: Refusal::VoteLease { .. }, .. } => CueKind::Timers,
             Request(_) => CueKind::Change(CLIENT_WAY),
             HeartbeatLost | Received { .. } => CueKind::Messages(BRIEF_MS, BRIEF_MS),
             Confirming { .. } | Appended { .. } | Notified { .. } => {

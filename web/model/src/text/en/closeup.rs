@@ -80,7 +80,7 @@ words! {
             KeyIndex => "A restart builds the key index again from the database’s rows. Committed entries in the WAL bring back the rest.",
             Database => "A restart opens the tree of the newest whole meta page.",
             Watchers => "Watchers aren’t stored. Their clients have to watch again.",
-            Leases => "A restart reads each lease’s ID and TTL from the database. The countdown isn’t stored.",
+            Leases => "A restart reads each lease’s ID and TTL from the database. The time left is only stored if lease checkpoints are on.",
             Txn => "A transaction that writes is an entry in the WAL. If it’s applied again, it takes the same branch.",
         };
         more(n: usize): "{n} more";
@@ -163,7 +163,7 @@ words! {
         inline: "within that page";
         open_page: "Show the buckets and rows";
         copy: "copied";
-        copy_points: "copied, and never overwritten";
+        copy_points: "copied, not changed in place";
         pages(n: usize): "{n} pages";
         since_row(name: &str): "from {name}";
         shared: "shared by both trees";
@@ -178,7 +178,7 @@ words! {
             Written => "just written",
             Meta => "meta pages",
             Kept => "still in use",
-            Replaced => "free for a later commit",
+            Replaced => "freed, but still counted as in use",
             Free => "free, but part of the file",
         };
         sent_to_whom: "Who gets which change";
@@ -188,7 +188,7 @@ words! {
             Victim => "retried every 10 ms",
         };
         queue: "queue to client";
-        no_changes: "No key has changed yet.";
+        no_changes(member: MachineId): "No key has changed at {member} yet.";
         several: "several";
         queued: "queued";
         held: "held";
@@ -200,7 +200,6 @@ words! {
         key_map: "single keys: a map";
         interval_tree: "ranges: an interval tree";
         interval_tree_more: "· a search skips a subtree by max, its largest range end";
-        primary: "Only the leader counts. A new leader gives each lease its time again.";
         time_left: "Time left";
         leader_counts: "only the leader counts";
         unknown_here(member: MachineId): "only the leader counts, so {member} doesn’t know these times";
@@ -219,6 +218,7 @@ words! {
         no_heap: "Only the leader has it.";
         stored: "What every member stores";
         stored_more: "no countdown";
+        stored_checkpoints: "and checkpoints, but no countdown";
         no_txn(member: MachineId): "{member}’s last entries have no transaction.";
         no_txn_hint: "A transaction compares keys, and then runs one of two branches. Locks and Kubernetes rest on that.";
         txn_more: "A transaction compares and writes in one step, so nothing can come between.";

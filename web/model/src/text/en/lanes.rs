@@ -81,6 +81,7 @@ words! {
         you_wait: "you’re waiting";
         gave_up(time: &str): "fails after {time}";
         stream: "its stream is open";
+        stream_ended(time: &str): "its stream ends after {time}";
         serializable: "serializable";
         linearizable: "linearizable";
         cut: "the network is cut";

@@ -14,7 +14,7 @@ words! {
         queued: "queue";
         group_name(Group): { Synced => "synced", Unsynced => "unsynced", Victim => "victim" };
         group_hint(Group): {
-            Synced => "It has received everything, and every new write reaches it at once.",
+            Synced => "A synced watcher isn’t behind this member’s store. It only hears of a write once this member has applied it.",
             Unsynced => "It still needs older events. Every 100 ms, a loop reads them from the store.",
             Victim => "Its client isn’t reading. The events it missed are set aside and sent again later, so \
                 writes don’t have to wait."
@@ -27,8 +27,10 @@ words! {
     /// The Leases panel.
     pub struct LeasesWords {
         empty: "A lease is a timer that deletes its keys when it runs out.";
-        secondary:
-            "Only the leader knows how much time is left. A new leader gives each lease its full time again.";
+        leader_knows: "Only the leader knows how much time is left.";
+        from_ttl: "A new leader gives each lease its full time again.";
+        from_checkpoint: "A new leader starts each lease from its last checkpoint, or else from its TTL.";
+        from_grant: "A rule is off, so a new leader counts each lease from its grant.";
         id: "lease";
         ttl: "TTL";
         left: "time left";

@@ -6,7 +6,9 @@ use super::{Words, names};
 use crate::{
     present::{
         entry::short,
-        headline::{Claim, CutLink, Headline, Loner, Report, change::ChangeKind, request::Asked},
+        headline::{
+            Claim, CutLink, Headline, Loner, Report, SplitVote, change::ChangeKind, request::Asked,
+        },
     },
     state::lab::experiment::Shortcut,
 };
@@ -151,6 +153,9 @@ impl Speaker<'_> {
 
     /// Says which majority a candidate needs.
     fn votes(&self) -> String {
+        if self.claim.only_voter.is_some() {
+            return self.words.headline.alone_more.into();
+        }
         self.joint().unwrap_or_else(|| self.words.headline.asks_more(&self.quorum, &self.all))
     }
 
@@ -191,13 +196,13 @@ impl Speaker<'_> {
             Headline::SteppedDown { member } => {
                 say(text.stepped_down(member), text.stepped_down_more)
             }
-            Headline::Dropped { member, yours: None, .. } => {
-                say(text.dropped(member), text.dropped_more)
+            Headline::Dropped { member, entries, yours: None, .. } => {
+                say(text.dropped(entries, member), text.dropped_more(entries))
             }
-            Headline::Dropped { member, yours: Some(ref line), is_earlier: true } => {
+            Headline::Dropped { member, yours: Some(ref line), is_earlier: true, .. } => {
                 say(text.dropped_earlier, text.dropped_earlier_more(&command(line), member))
             }
-            Headline::Dropped { member, yours: Some(ref line), is_earlier: false } => {
+            Headline::Dropped { member, yours: Some(ref line), is_earlier: false, .. } => {
                 say(text.dropped_yours, text.dropped_yours_more(&command(line), member))
             }
             Headline::Died { member, error: Some(ref error) } => {
@@ -228,10 +233,11 @@ impl Speaker<'_> {
                 say(text.too_few(&text.number(running), all), text.too_few_more(quorum))
             }
             Headline::NoMajority => say(text.no_majority, text.no_majority_more(quorum, all)),
-            Headline::AsksForVotes { member } => say(text.asks(member), self.votes()),
-            Headline::SplitVote { ref candidates, term } => {
-                say(text.split_vote, text.split_vote_more(&names(words, candidates), term, quorum))
+            Headline::AsksForVotes { member } if claim.only_voter == Some(member) => {
+                say(text.elects_itself(member), self.votes())
             }
+            Headline::AsksForVotes { member } => say(text.asks(member), self.votes()),
+            Headline::SplitVote(ref split) => self.split_vote(split),
             Headline::NoLeader { is_first: true } if claim.voters > 1 => {
                 say(text.no_leader_yet(&first_all), text.no_leader_yet_more)
             }
@@ -261,18 +267,47 @@ impl Speaker<'_> {
             Headline::Cut(link) => self.cut_link(link),
             Headline::Watcher(watcher) => self.watcher(watcher),
             Headline::Down { ref members, are_paused, running } => {
-                let names = names(words, members);
-                let title = match (members.len(), are_paused) {
-                    (1, false) => text.one_down(&names),
-                    (1, true) => text.one_paused(&names),
-                    (_, false) => text.many_down(&names),
-                    (_, true) => text.many_paused(&names),
-                };
+                let title = self.absent(members, are_paused);
                 say(title, text.down_more(&text.first_number(running), all))
             }
             Headline::Awaited { member } => say(text.awaited(member), text.awaited_more),
+            Headline::Leads { leader } if claim.only_voter == Some(leader) => {
+                say(text.leads(leader), text.alone_more)
+            }
             Headline::Leads { leader } => say(text.leads(leader), text.leads_more),
         }
+    }
+
+    /// Returns an empty text if there are no such members.
+    fn absent(&self, members: &[MachineId], are_paused: bool) -> String {
+        let (text, names) = (&self.words.headline, names(self.words, members));
+        match (members.len(), are_paused) {
+            (0, _) => String::new(),
+            (1, false) => text.one_down(&names),
+            (1, true) => text.one_paused(&names),
+            (_, false) => text.many_down(&names),
+            (_, true) => text.many_paused(&names),
+        }
+    }
+
+    /// Says where the votes have gone. Candidates with equally many share a sentence.
+    fn split_vote(&self, split: &SplitVote) -> Sentences {
+        let text = &self.words.headline;
+        let mut tally = String::new();
+        for tied in split.votes.chunk_by(|(_, one), (_, next)| one == next) {
+            let candidates = Vec::from_iter(tied.iter().map(|(candidate, _)| *candidate));
+            let (names, count) = (names(self.words, &candidates), tied[0].1);
+            let sentence = if candidates.len() == 1 {
+                text.has_votes(count, &names)
+            } else {
+                text.have_votes(count, &names)
+            };
+            tally = self.join([&tally, &sentence]);
+        }
+
+        let (down, paused) = (self.absent(&split.down, false), self.absent(&split.paused, true));
+        let result = text.split_vote_more(self.claim.majority(), split.term);
+        say(text.split_vote, self.join([&tally, &down, &paused, &result]))
     }
 
     fn loner(&self, loner: Option<Loner>) -> String {

@@ -16,6 +16,7 @@ use crate::{
         },
         pictures::rows::store::FIRST_CHANGE,
     },
+    state::lab::steps::Commitment,
     text::{names, size},
 };
 use engine::{
@@ -108,7 +109,12 @@ impl Speaker<'_> {
                 say(text.deposes(member, leader), text.deposes_more(member, leader))
             }
             Campaign::LogBehind { voter } => lost(text.log_behind(voter)),
-            Campaign::Rejected { voter } => lost(text.vote_gone(voter)),
+            Campaign::Rejected { voter, why } => lost(match why {
+                Commitment::VotedForItself => text.voted_for_itself(voter),
+                Commitment::VotedFor(other) => text.voted_for(voter, other),
+                Commitment::Follows(leader) => text.had_leader(voter, leader),
+                Commitment::LaterTerm(term) => text.later_term(voter, term),
+            }),
             Campaign::Outrun { leader } => lost(text.outrun(leader)),
             Campaign::Over => lost(text.over.into()),
             Campaign::Unheard => say(text.unheard(member), self.votes()),
@@ -148,7 +154,9 @@ impl Speaker<'_> {
             _ if !obstacle.is_empty() => obstacle,
             Asked::Write if waiting.is_late => text.late_write_more.into(),
             Asked::Write => self.majority(asked),
-            Asked::Read if waiting.is_confirmed => text.read_more.into(),
+            Asked::Read if waiting.is_confirmed && self.claim.only_voter.is_none() => {
+                text.read_more.into()
+            }
             Asked::Read | Asked::Watch | Asked::Other => text.other_more.into(),
         };
         say(title, reason)
@@ -336,6 +344,7 @@ impl Speaker<'_> {
                     KeyChange::Created => text.created(key, revision),
                     KeyChange::Recreated => text.recreated(key, revision),
                     KeyChange::Version(version) => text.updated(key, revision, version),
+                    KeyChange::SameValue(version) => text.same_value(key, revision, version),
                 };
                 let more = match (self.claim.headline.watcher(), on_disk) {
                     _ if has_left_lease => text.left_lease.into(),
@@ -368,7 +377,11 @@ impl Speaker<'_> {
                     self.join([&text.changes_gone(changes), &generations, text.values_stay]),
                 )
             }
-            Answer::Read { member, ref found, freshness } => self.read(member, found, freshness),
+            Answer::Read { member, ref found, freshness, names_revision_zero } => {
+                let Sentences { title, reason } = self.read(member, found, freshness);
+                let zero = if names_revision_zero { text.revision_zero } else { "" };
+                say(title, self.join([zero, &reason]))
+            }
             Answer::Stale { member, revision, newest } => {
                 say(text.stale(member), text.stale_more(revision, newest))
             }
@@ -419,6 +432,9 @@ impl Speaker<'_> {
             Found::Keys(count) => text.found(*count, member),
         };
         let reason = match freshness {
+            Freshness::Confirmed { revision } if self.claim.only_voter == Some(member) => {
+                text.read_alone(revision)
+            }
             Freshness::Confirmed { revision } => text.read_confirmed(revision),
             Freshness::CaughtUp { index, applied } => text.read_caught_up(index, applied),
             Freshness::Serializable { revision } => text.read_serializable(revision),

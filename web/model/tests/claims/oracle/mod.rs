@@ -17,7 +17,7 @@ use engine::{
         timeline::{Act, Timeline},
     },
 };
-use model::present::headline::{Claim, CutLink, Headline, Loner, watcher::Watcher};
+use model::present::headline::{Claim, CutLink, Headline, Loner, SplitVote, watcher::Watcher};
 
 /// Returns early with the condition that doesn't hold.
 macro_rules! ensure {
@@ -104,6 +104,8 @@ pub fn judge(timeline: &Timeline, claim: &Claim) -> Verdict {
         ensure!(leases().count() > 0 && leases().all(|lease| lease.expiry.is_none()));
     }
 
+    ensure!(claim.only_voter.is_none() || claim.voters == 1);
+
     let Headline::Clusters { clusters, broken } = &claim.headline else {
         of_one_cluster(timeline, claim)?;
         return claim.outcome.as_ref().map_or(Ok(()), |it| outcome::judge(timeline, claim, it));
@@ -161,8 +163,8 @@ fn of_one_cluster(timeline: &Timeline, claim: &Claim) -> Verdict {
             let newest = elections_in_cluster(timeline, *leader).max_by_key(|(_, term)| *term);
             ensure!(leads(world, *leader) && newest.is_some_and(|(member, _)| member == *leader));
         }
-        Headline::Dropped { member, yours, .. } => {
-            return dropped(timeline, *member, yours.as_deref());
+        Headline::Dropped { member, entries, yours, .. } => {
+            return dropped(timeline, *member, *entries, yours.as_deref());
         }
         Headline::Split { most, rest, has_leader, loner, .. } => {
             loner.map_or(Ok(()), |loner| alone(world, rest, loner))?;
@@ -227,9 +229,7 @@ fn of_detail(timeline: &Timeline, headline: &Headline) -> Verdict {
             ensure!(!members.is_empty() && members.iter().all(|id| has(*id, "Cut")));
         }
         Headline::SnapshotSent { leader, .. } => ensure!(has(leader, "SnapshotSending")),
-        Headline::SplitVote { ref candidates, term } => {
-            return split_vote(timeline, candidates, term);
-        }
+        Headline::SplitVote(ref split) => return split_vote(timeline, split),
         Headline::TwoLeaders { leader, term, old } => {
             let term_of = |id| server(world, id).map(EtcdServer::term);
             ensure!(
@@ -302,9 +302,22 @@ fn has_decided(timeline: &Timeline, from: MomentId, member: MachineId, name: &st
     since.any(|(_, it)| it.member == member && it.what.variant() == name)
 }
 
-/// Lets time pass on a branch. No member may ever lead that term.
-fn split_vote(timeline: &Timeline, candidates: &[MachineId], term: Term) -> Verdict {
-    let mut world = timeline.world().clone();
+/// Counts the votes, and lets time pass on a branch. No member may ever lead that term.
+fn split_vote(timeline: &Timeline, split: &SplitVote) -> Verdict {
+    let (mut world, term, candidates) = (timeline.world().clone(), split.term, split.candidates());
+    for &(candidate, votes) in &split.votes {
+        let running =
+            world.machines().filter(|it| !it.is_paused()).filter_map(|it| it.server.as_ref());
+        let voters = running.filter(|it| {
+            let raft = &it.raft().raft;
+            (raft.term, raft.vote) == (term, world.member_at(candidate))
+                && raft.tracker.config.voters.contains(raft.id)
+        });
+        ensure!(voters.count() == votes);
+    }
+    ensure!(split.down.iter().all(|id| server(&world, *id).is_none()));
+    ensure!(split.paused.iter().all(|id| world.machine(*id).is_some_and(|it| it.is_paused())));
+
     let is_candidate = |id: &MachineId| {
         server(&world, *id).is_some_and(|it| it.term() == term && it.raft().raft.vote == it.id())
     };
@@ -387,7 +400,12 @@ fn contains(data: &[u8], part: &[u8]) -> bool {
     data.windows(part.len()).any(|window| window == part)
 }
 
-fn dropped(timeline: &Timeline, member: MachineId, command: Option<&str>) -> Verdict {
+fn dropped(
+    timeline: &Timeline,
+    member: MachineId,
+    entries: usize,
+    command: Option<&str>,
+) -> Verdict {
     let conflict = traces(timeline).find_map(|(id, trace)| match trace.raft()? {
         raft::Trace::Log(Log::ConflictFound { index, existing, term })
             if trace.member == member =>
@@ -401,13 +419,16 @@ fn dropped(timeline: &Timeline, member: MachineId, command: Option<&str>) -> Ver
         matches!(it.what, What::Server(server::Trace::Apply(Apply::Applied { index: at, term, .. })) if (at, term) == (index, old))
     });
     ensure!(!was_applied);
+    let before = timeline.world_at(moment - 1);
+    let last = server(&before, member).ok_or("it was down")?.raft().raft.raft_log.last_index();
+    ensure!(index + entries as u64 == last + 1);
+
     let Some(command) = command else { return Ok(()) };
     let act = yours(timeline).find(|(act, _)| print::action(&act.action) == command);
     let (act, _) = act.ok_or("you never gave that command")?;
     if let Some(Request::Put(put)) =
         act.action.request().filter(|it| matches!(it, Request::Put(put) if !put.value.is_empty()))
     {
-        let before = timeline.world_at(moment - 1);
         let log = MemberLog::new(before.machine(member).expect("it dropped them"));
         ensure!(
             (index..=log.last())

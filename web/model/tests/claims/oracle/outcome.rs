@@ -24,6 +24,7 @@ use model::present::headline::{
     request::{Asked, Program, ProgramState, Waiting},
     watcher::{Watcher, WatcherState},
 };
+use model::state::lab::steps::Commitment;
 
 pub(super) fn judge(timeline: &Timeline, claim: &Claim, outcome: &Outcome) -> Verdict {
     if let Report::Impossible(_) = outcome.report {
@@ -126,11 +127,9 @@ fn campaign(
     match campaign {
         Campaign::Won => ensure!(has(member, "BecameLeader")),
         Campaign::Deposed { leader } => ensure!(has(leader, "HigherTerm") && !leads(world, member)),
-        Campaign::Split => ensure!(matches!(claim.headline, Headline::SplitVote { .. })),
+        Campaign::Split => ensure!(matches!(claim.headline, Headline::SplitVote(_))),
         Campaign::Ignored { .. } => ensure!(world.machine_ids().any(|id| has(id, "VoteIgnored"))),
-        Campaign::Rejected { voter } => {
-            ensure!(has(voter, "VoteRejected") || has(voter, "LowerTerm"))
-        }
+        Campaign::Rejected { voter, why } => return rejected(timeline, act, voter, why),
         Campaign::LogBehind { voter } => {
             ensure!(has(voter, "VoteRejected"))
         }
@@ -146,6 +145,24 @@ fn campaign(
         Campaign::NotVoter => ensure!(has(member, "Unpromotable")),
         Campaign::ChangePending => ensure!(has(member, "CampaignHeldByConfChange")),
     }
+    Ok(())
+}
+
+/// Looks at a voter as it was at each of its refusals since an action.
+fn rejected(timeline: &Timeline, act: &Act, voter: MachineId, why: Commitment) -> Verdict {
+    let since = traces(timeline).take_while(|(id, _)| *id >= act.moment);
+    let mut refusals = since.filter(|(_, it)| {
+        it.member == voter && matches!(it.what.variant(), "VoteRejected" | "LowerTerm")
+    });
+    ensure!(refusals.any(|(moment, _)| {
+        let then = timeline.world_at(moment);
+        server(&then, voter).map(|it| &it.raft().raft).is_some_and(|raft| match why {
+            Commitment::VotedForItself => raft.vote == raft.id,
+            Commitment::VotedFor(other) => raft.vote == other.id && other.id != raft.id,
+            Commitment::Follows(leader) => raft.lead == leader.id,
+            Commitment::LaterTerm(term) => raft.term == term,
+        })
+    }));
     Ok(())
 }
 
@@ -402,7 +419,7 @@ impl<'a> Sent<'a> {
                     generations,
                 );
             }
-            Answer::Read { member, ref found, freshness } => {
+            Answer::Read { member, ref found, freshness, .. } => {
                 return self.read(response!(Range), member, found, freshness);
             }
             Answer::Stale { member, revision, newest } => {
@@ -462,13 +479,20 @@ impl<'a> Sent<'a> {
     /// Compares what a put did with its row, in a store that still has that.
     fn key_change(&self, revision: i64, change: KeyChange) -> Verdict {
         let stores = self.world.machines().filter_map(|it| Some(it.server.as_ref()?.store()));
-        let rows = stores.filter_map(|store| store.row(Revision { main: revision, sub: 0 }));
+        let rows = stores
+            .filter_map(|store| Some((store, store.row(Revision { main: revision, sub: 0 })?)));
         let Some(Request::Put(put)) = self.act.action.request() else { return Err("it's no put") };
-        for row in rows.filter(|row| row.kv.key == put.key && row.kv.value == put.value) {
-            ensure!(
-                row.kv.version
-                    == if let KeyChange::Version(version) = change { version } else { 1 }
-            );
+        let (version, is_same) = match change {
+            KeyChange::Created | KeyChange::Recreated => (1, false),
+            KeyChange::Version(version) => (version, false),
+            KeyChange::SameValue(version) => (version, true),
+        };
+        for (store, row) in rows.filter(|(_, it)| it.kv.key == put.key && it.kv.value == put.value)
+        {
+            ensure!(row.kv.version == version);
+            let older =
+                store.rows().filter(|it| it.kv.key == put.key && it.revision.main < revision);
+            ensure!(!is_same || older.last().is_none_or(|it| it.kv.value == put.value));
         }
         Ok(())
     }

@@ -65,7 +65,8 @@ pub(super) fn of_client(words: Words, view: &LanesView, request: &RequestView) -
     let is_stream = request.request.as_ref().is_some_and(Request::is_stream);
     let took = sent.end.map(|end| duration(end.at.since(sent.from))).unwrap_or_default();
     let whole = match sent.end {
-        _ if is_stream => Text::words(text.stream),
+        None if is_stream => Text::words(text.stream),
+        Some(_) if is_stream => Text::words(text.stream_ended(&took)),
         None => Text::words(if sent.client == TERMINAL { text.you_wait } else { text.waits }),
         Some(end) if !end.ok => Text::words(text.gave_up(&took)),
         Some(_) if sent.client == TERMINAL => Text::words(text.you_waited(&took)),
@@ -223,13 +224,10 @@ pub(super) fn of_step(words: Words, view: &LanesView, step: &Step) -> Vec<Text> 
         }
         StepKind::PreVote | StepKind::Candidate { .. } if is_tick => remark(Remark::AsksFirst),
         StepKind::SteppedDown | StepKind::Deposed { .. } => Text::note(words.lanes.steps_down),
-        StepKind::Refused { why: Refusal::NewerLog, .. } => {
-            remark(Remark::NewerLog).tone(Tone::Alarm)
+        StepKind::Refused { why: why @ Refusal::VoteLease { .. }, .. } => {
+            remark(Remark::of_refusal(why))
         }
-        StepKind::Refused { why: Refusal::Taken, .. } => {
-            remark(Remark::HasChosen).tone(Tone::Alarm)
-        }
-        StepKind::Refused { why: Refusal::VoteLease, .. } => remark(Remark::TrustsLeader),
+        StepKind::Refused { why, .. } => remark(Remark::of_refusal(why)).tone(Tone::Alarm),
         StepKind::Dropped { index } if !has_bar() => {
             Text::words(words.lanes.replaced(&words.lanes.entry(index))).tone(Tone::Alarm)
         }

@@ -256,7 +256,8 @@ fn drop_ignored_campaigns(steps: &mut Vec<&Step>, action: MomentId) {
     }
 
     steps.retain(|it| {
-        it.moment >= action || !matches!(it.kind, StepKind::Refused { why: Refusal::VoteLease, .. })
+        it.moment >= action
+            || !matches!(it.kind, StepKind::Refused { why: Refusal::VoteLease { .. }, .. })
     });
     let candidate = |step: &&Step| {
         if let StepKind::Refused { candidate, .. } = step.kind {

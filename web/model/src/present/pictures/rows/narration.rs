@@ -6,7 +6,7 @@ use crate::{
     state::lab::{
         Lab,
         pace::Motion,
-        steps::{Refusal, Step, StepKind},
+        steps::{Commitment, Refusal, Step, StepKind},
     },
 };
 use engine::{
@@ -50,8 +50,11 @@ pub enum Remark {
     NoHeartbeat,
     AsksFirst,
     NewerLog,
-    HasChosen,
+    HasVoted,
+    HasLeader,
+    LaterTerm,
     TrustsLeader,
+    StillLeads,
     NoMajority,
     HigherTerm,
     HearsLeader,
@@ -133,7 +136,10 @@ impl Narration {
 
         let has_ignored = self.past.iter().any(|it| {
             it.member == member
-                && matches!(it.kind, StepKind::Refused { why: Refusal::VoteLease, .. })
+                && matches!(
+                    it.kind,
+                    StepKind::Refused { why: Refusal::VoteLease { is_leader: false }, .. }
+                )
         });
         let has_waited =
             raft.role == Role::Follower && raft.election_elapsed >= raft.config.election_tick;
@@ -172,7 +178,7 @@ impl Narration {
             matches!(
                 it.kind,
                 Sent { client: TERMINAL }
-                    | Watching { client: TERMINAL }
+                    | Watching { client: TERMINAL, .. }
                     | Unsynced { client: TERMINAL, .. }
             )
         });
@@ -249,9 +255,7 @@ impl Remark {
             StepKind::Restarted => Remark::Restarted,
             StepKind::Silence { .. } => Remark::NoHeartbeat,
             StepKind::PreVote => Remark::AsksFirst,
-            StepKind::Refused { why: Refusal::NewerLog, .. } => Remark::NewerLog,
-            StepKind::Refused { why: Refusal::Taken, .. } => Remark::HasChosen,
-            StepKind::Refused { why: Refusal::VoteLease, .. } => Remark::TrustsLeader,
+            StepKind::Refused { why, .. } => Remark::of_refusal(*why),
             StepKind::SteppedDown => Remark::NoMajority,
             StepKind::Deposed { .. } => Remark::HigherTerm,
             StepKind::Follows { .. } => Remark::HearsLeader,
@@ -273,6 +277,19 @@ impl Remark {
             StepKind::LeaseRevoked { .. } => Remark::LeaseRevoked,
             _ => return None,
         })
+    }
+
+    pub fn of_refusal(why: Refusal) -> Remark {
+        match why {
+            Refusal::NewerLog => Remark::NewerLog,
+            Refusal::Taken(Commitment::VotedForItself | Commitment::VotedFor(_)) => {
+                Remark::HasVoted
+            }
+            Refusal::Taken(Commitment::Follows(_)) => Remark::HasLeader,
+            Refusal::Taken(Commitment::LaterTerm(_)) => Remark::LaterTerm,
+            Refusal::VoteLease { is_leader: false } => Remark::TrustsLeader,
+            Refusal::VoteLease { is_leader: true } => Remark::StillLeads,
+        }
     }
 
     /// Returns true for an outcome, which stays until the next action.
@@ -316,8 +333,11 @@ impl Remark {
                 | LeaderCrashed
                 | HeartbeatsLost
                 | NewerLog
-                | HasChosen
+                | HasVoted
+                | HasLeader
+                | LaterTerm
                 | TrustsLeader
+                | StillLeads
                 | NoMajority
                 | HigherTerm
                 | LacksEntries

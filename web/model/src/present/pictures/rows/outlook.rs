@@ -56,7 +56,7 @@ impl Outlook {
         let last_sent = |is_its: fn(ClientId) -> bool| {
             let sent = steps
                 .iter()
-                .rfind(|it| matches!(it.kind, StepKind::Sent { client } | StepKind::Unsynced { client, .. } | StepKind::Watching { client } if is_its(client)));
+                .rfind(|it| matches!(it.kind, StepKind::Sent { client } | StepKind::Unsynced { client, .. } | StepKind::Watching { client, .. } if is_its(client)));
             sent.map(|step| step.member)
         };
 

@@ -2,9 +2,9 @@
 
 #![expect(clippy::wildcard_enum_match_arm, reason = "it picks its steps out of all decisions")]
 
-use super::{Refusal, StepKind, reader::Findings};
+use super::{Commitment, Refusal, StepKind, reader::Findings};
 use engine::{
-    base::{Index, MachineId, Term, Time},
+    base::{Index, MachineId, Name, NodeId, Term, Time},
     etcd::{
         raft::{
             self, MessageType,
@@ -20,11 +20,17 @@ use engine::{
         trace::{Machine, What},
     },
 };
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 #[derive(Clone, Default)]
 pub(super) struct ConsensusReader {
     members: BTreeMap<MachineId, MemberNotes>,
+    /// The machine on which each member has last run.
+    machines: BTreeMap<NodeId, MachineId>,
+    /// The members that know no other voter.
+    only_voters: BTreeSet<MachineId>,
+    /// The term that each member has last asked to lead.
+    wanted_terms: BTreeMap<MachineId, Term>,
     /// The term of the last election that was won.
     term: Term,
     committed: Index,
@@ -64,10 +70,7 @@ impl ConsensusReader {
                 What::Server(decision) => self.read_server(member, decision),
                 // a restored cluster counts its terms and indexes from the start
                 What::Machine(Machine::DiskRestored { .. }) => {
-                    *self = ConsensusReader {
-                        members: std::mem::take(&mut self.members),
-                        ..Default::default()
-                    };
+                    (self.term, self.committed, self.reconfigured) = (0, 0, 0);
                     None
                 }
                 What::Machine(Machine::CrashLost { .. } | Machine::Died(_) | Machine::Exited) => {
@@ -79,6 +82,10 @@ impl ConsensusReader {
             found.extend(kind.map(|kind| (member, kind)));
         }
         found.extend(of_event);
+    }
+
+    pub fn is_only_voter(&self, member: MachineId) -> bool {
+        self.only_voters.contains(&member)
     }
 
     fn notes(&mut self, member: MachineId) -> &mut MemberNotes {
@@ -165,6 +172,15 @@ impl ConsensusReader {
             raft::Trace::Transfer(
                 Transfer::TimeoutNowSent { .. } | Transfer::TimeoutNowSentAtOnce { .. },
             ) => Some(StepKind::HandsOver),
+            raft::Trace::Membership(raft::trace::Membership::SwitchedConfig { id, ref config }) => {
+                self.machines.insert(id, member);
+                if config.voters.contains(id) && config.voters.ids().len() == 1 {
+                    self.only_voters.insert(member);
+                } else {
+                    self.only_voters.remove(&member);
+                }
+                None
+            }
             raft::Trace::Log(Log::CommitAdvanced { to, .. }) => {
                 self.committed = to;
                 None
@@ -189,9 +205,11 @@ impl ConsensusReader {
             // a campaign for a term that already has its leader can't change anything
             Role::BecamePreCandidate { term, .. } => {
                 notes.heard = None;
+                self.wanted_terms.insert(member, term + 1);
                 (term >= self.term).then_some(StepKind::PreVote)
             }
             Role::BecameCandidate { term, .. } => {
+                self.wanted_terms.insert(member, term);
                 let pre_voters = std::mem::take(notes).voters;
                 (term > self.term).then_some(StepKind::Candidate { term, pre_voters })
             }
@@ -236,13 +254,19 @@ impl ConsensusReader {
                 self.notes(member).voters.clear();
                 return None;
             }
-            Election::VoteIgnored { .. } => Refusal::VoteLease,
+            Election::VoteIgnored { ballot, .. } => {
+                Refusal::VoteLease { is_leader: ballot.lead == ballot.id }
+            }
             Election::VoteRejected { ballot: Ballot { last, theirs, .. } }
                 if (last.term, last.index) > (theirs.term, theirs.index) =>
             {
                 Refusal::NewerLog
             }
-            Election::VoteRejected { .. } => Refusal::Taken,
+            Election::VoteRejected { ballot } => {
+                let wanted = self.wanted_terms.get(&sender?).copied().unwrap_or(ballot.term);
+                let name = |id| Name { machine: self.machines.get(&id).copied(), id };
+                Refusal::Taken(Commitment::new(ballot, wanted, name))
+            }
             _ => return None,
         };
         Some(StepKind::Refused { candidate: sender?, why })

@@ -2,7 +2,8 @@
 
 use crate::state::ui::level::Part;
 use engine::{
-    base::{ClientId, Index, MachineId, NodeId, Term},
+    base::{ClientId, Index, MachineId, NONE, Name, NodeId, Term},
+    etcd::raft::trace::Ballot,
     sim::check::Property,
 };
 
@@ -129,6 +130,8 @@ pub enum StepKind {
     // Watchers.
     Watching {
         client: ClientId,
+        /// The revision at which it starts, if it skips changes that are still to come.
+        later_start: Option<i64>,
     },
     Unsynced {
         client: ClientId,
@@ -186,10 +189,37 @@ pub enum StepKind {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Refusal {
     NewerLog,
-    /// Its vote in that term has gone to another member, or that term has a leader.
-    Taken,
+    Taken(Commitment),
     /// It has heard from a leader within the election timeout, or leads itself.
-    VoteLease,
+    VoteLease {
+        is_leader: bool,
+    },
+}
+
+/// Why a member has no vote left for a term, whatever the candidate's log is.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Commitment {
+    VotedForItself,
+    VotedFor(Name),
+    /// It hasn't voted, but knows that term's leader.
+    Follows(Name),
+    LaterTerm(Term),
+}
+
+impl Commitment {
+    /// Reads a rejected request of a candidate that wants to lead the term `wanted`.
+    pub fn new(ballot: Ballot, wanted: Term, name: impl Fn(NodeId) -> Name) -> Commitment {
+        let is_free = ballot.vote == ballot.from || (ballot.vote, ballot.lead) == (NONE, NONE);
+        if ballot.term > wanted || is_free {
+            Commitment::LaterTerm(ballot.term)
+        } else if ballot.vote == ballot.id {
+            Commitment::VotedForItself
+        } else if ballot.vote != NONE {
+            Commitment::VotedFor(name(ballot.vote))
+        } else {
+            Commitment::Follows(name(ballot.lead))
+        }
+    }
 }
 
 impl StepKind {
@@ -326,7 +356,7 @@ impl StepKind {
     pub fn is_like(&self, other: &StepKind) -> bool {
         if let (StepKind::Refused { why, .. }, StepKind::Refused { why: other, .. }) = (self, other)
         {
-            return why == other;
+            return std::mem::discriminant(why) == std::mem::discriminant(other);
         }
         std::mem::discriminant(self) == std::mem::discriminant(other)
     }

@@ -17,7 +17,7 @@ pub mod rounds;
 mod watch;
 mod words;
 
-pub use kind::{Refusal, StepKind};
+pub use kind::{Commitment, Refusal, StepKind};
 pub(crate) use watch::new_watcher;
 pub use words::StepWords;
 
@@ -44,6 +44,8 @@ pub struct Step {
     pub member: MachineId,
     pub kind: StepKind,
     pub rank: Rank,
+    /// Its member needs no other one for a vote or a commit.
+    pub is_only_voter: bool,
     /// The end of the newest leader's log and the newest revision, so far.
     pub last_index: Index,
     pub revision: i64,

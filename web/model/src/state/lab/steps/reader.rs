@@ -83,6 +83,7 @@ impl StepReader {
                 member,
                 kind,
                 rank: Rank::Action,
+                is_only_voter: self.consensus.is_only_voter(member),
                 last_index,
                 revision,
             };

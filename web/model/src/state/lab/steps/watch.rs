@@ -110,7 +110,7 @@ impl WatchReader {
         } else if (1..=revision).contains(&start) {
             StepKind::Unsynced { client, start }
         } else {
-            StepKind::Watching { client }
+            StepKind::Watching { client, later_start: (start > revision + 1).then_some(start) }
         })
     }
 }

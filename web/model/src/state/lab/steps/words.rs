@@ -1,6 +1,6 @@
 //! The words of each step. They say what has happened, and never guess what will.
 
-use super::{Refusal, Step, StepKind};
+use super::{Commitment, Refusal, Step, StepKind};
 use engine::{base::Text, text};
 
 /// The same three as in a step of the engine's stories.
@@ -76,6 +76,11 @@ impl Step {
                 text!("It goes through the log, like a write."),
                 text!("Once it's committed, every member applies it at the same index."),
             ],
+            Appended { index } if self.is_only_voter => [
+                text!("entry {}", index),
+                text!("{} adds it to its log as entry {}.", member, index),
+                text!("It's the only voter, so no other member has to confirm the entry."),
+            ],
             Appended { index } => [
                 text!("entry {}", index),
                 text!("{} adds it to its log as entry {}.", member, index),
@@ -88,6 +93,15 @@ impl Step {
                 text!("in the WAL"),
                 text!("{} has entry {} on disk.", member, index),
                 text!("The fsync of its WAL has finished, so the entry would survive a crash."),
+            ],
+            Committed { index } if self.is_only_voter => [
+                text!("committed"),
+                text!("A majority has it, so it's committed."),
+                text!(
+                    "{} is the only voter, so its own copy of entry {} is enough.",
+                    member,
+                    index
+                ),
             ],
             Committed { index } => [
                 text!("committed"),
@@ -191,10 +205,20 @@ impl Step {
                      tries to become the leader."
                 ),
             ],
+            PreVote if self.is_only_voter => [
+                text!("pre-vote"),
+                text!("{} checks if it could win.", member),
+                text!("It's the only voter, so it asks no other member."),
+            ],
             PreVote => [
                 text!("pre-vote"),
                 text!("{} asks the others if it could win.", member),
                 text!("This pre-vote is only a trial, so no term changes yet."),
+            ],
+            Candidate { term, .. } if self.is_only_voter => [
+                text!("vote"),
+                text!("{} votes for itself in term {}.", member, term),
+                text!("It's the only voter, so it asks no other member."),
             ],
             Candidate { term, ref pre_voters } if !pre_voters.is_empty() => [
                 text!("vote"),
@@ -211,12 +235,32 @@ impl Step {
                 text!("{} refuses {}, because its own log is newer.", member, candidate),
                 text!("This rule keeps a member that lacks a committed entry from winning."),
             ],
-            Refused { candidate, why: Refusal::Taken } => [
+            Refused { candidate, why: Refusal::Taken(Commitment::VotedForItself) } => [
                 text!("{} refuses", member),
-                text!("{} refuses {}, because it has already chosen.", member, candidate),
+                text!("{} refuses {}, because it has voted for itself.", member, candidate),
                 text!("In each term, a member supports only one candidate."),
             ],
-            Refused { candidate, why: Refusal::VoteLease } => [
+            Refused { candidate, why: Refusal::Taken(Commitment::VotedFor(other)) } => [
+                text!("{} refuses", member),
+                text!("{} refuses {}, because it has voted for {}.", member, candidate, other),
+                text!("In each term, a member supports only one candidate."),
+            ],
+            Refused { candidate, why: Refusal::Taken(Commitment::Follows(leader)) } => [
+                text!("{} refuses", member),
+                text!("{} refuses {}, because it follows {}.", member, candidate, leader),
+                text!("In each term, a member supports only one candidate."),
+            ],
+            Refused { candidate, why: Refusal::Taken(Commitment::LaterTerm(term)) } => [
+                text!("{} refuses", member),
+                text!("{} refuses {}, because it's already in term {}.", member, candidate, term),
+                text!("The candidate has asked about an earlier term."),
+            ],
+            Refused { candidate, why: Refusal::VoteLease { is_leader: true } } => [
+                text!("{} ignores it", member),
+                text!("{} ignores {}, because it's still the leader.", member, candidate),
+                text!("Until a leader steps down, it ignores candidates. That's the vote lease."),
+            ],
+            Refused { candidate, why: Refusal::VoteLease { is_leader: false } } => [
                 text!("{} ignores it", member),
                 text!("{} ignores {}, because it still counts on the leader.", member, candidate),
                 text!(
@@ -309,10 +353,15 @@ impl Step {
                     index
                 ),
             ],
-            Watching { client } => [
+            Watching { client, later_start: Some(start) } => [
                 text!("watching"),
                 text!("{} has a watcher for c{}.", member, client),
-                text!("It's synced, so it gets each change as that is applied."),
+                text!("It's synced, but it gets no change before revision {}.", start),
+            ],
+            Watching { client, later_start: None } => [
+                text!("watching"),
+                text!("{} has a watcher for c{}.", member, client),
+                text!("It's synced, so it gets each change as soon as {} applies it.", member),
             ],
             Unsynced { client, start } => [
                 text!("unsynced"),

@@ -83,8 +83,15 @@ words! {
                 out.";
         alone: "One voter, so it leads.";
         alone_more: "It’s a majority by itself, and there’s no other voter to take over.";
-        dropped(member: MachineId): "{member} dropped an entry.";
-        dropped_more: "It wasn’t committed, and a newer leader had another entry at its index.";
+        elects_itself(member: MachineId): "{member} is electing itself.";
+        dropped(entries: usize, member: MachineId): {
+            1 => "{member} dropped an entry.",
+            _ => "{member} dropped {entries} entries.",
+        };
+        dropped_more(entries: usize): {
+            1 => "It wasn’t committed, and a newer leader had another entry at its index.",
+            _ => "None of the {entries} was committed, and a newer leader had another entry at the first one’s index.",
+        };
         dropped_yours: "Your write was dropped.";
         dropped_yours_more(command: &str, member: MachineId):
             "`{command}` was never committed, so {member} has replaced it with a newer leader’s entries.";
@@ -123,9 +130,16 @@ words! {
             "{to} needed entries that the leader’s log no longer had. So the leader sent its \
                 whole store, up to entry {index}.";
         split_vote: "The vote is split.";
-        split_vote_more(candidates: &str, term: Term, quorum: &str):
-            "In term {term}, {candidates} voted for themselves, so none can get {quorum} \
-                votes. Another try needs a new term.";
+        has_votes(votes: usize, candidate: &str): {
+            1 => "{candidate} only has its own vote.",
+            _ => "{candidate} has {votes} votes.",
+        };
+        have_votes(votes: usize, candidates: &str): {
+            1 => "{candidates} only have their own votes.",
+            _ => "{candidates} have {votes} votes each.",
+        };
+        split_vote_more(quorum: usize, term: Term):
+            "So no candidate can get {quorum} votes in term {term}. Another try needs a new term.";
         two_leaders: "Two members think that they lead.";
         two_leaders_more(leader: MachineId, term: Term, old: MachineId):
             "{leader} is the new leader, of term {term}. {old} hasn’t heard of that, but without a majority it can’t \

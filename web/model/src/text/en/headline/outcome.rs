@@ -8,7 +8,7 @@ use crate::{
     words,
 };
 use engine::{
-    base::{Index, MachineId},
+    base::{Index, MachineId, Name, Term},
     sim::ClientId,
 };
 
@@ -136,6 +136,8 @@ words! {
         recreated(key: &str, revision: i64): "Revision {revision} creates `{key}` again, in a new generation.";
         updated(key: &str, revision: i64, version: i64):
             "Revision {revision} is version {version} of `{key}`, in the same generation.";
+        same_value(key: &str, revision: i64, version: i64):
+            "The value is the same, but revision {revision} stores all of it again, as version {version} of `{key}`.";
         on_disks(members: &str): "A majority has it on disk: {members}.";
         on_all_disks: "Every voter has it on disk.";
         leased: "It tied the key to a lease.";
@@ -186,6 +188,9 @@ words! {
             "{member} returned {returned} of {count} keys.";
         read_confirmed(revision: i64):
             "A majority first confirmed the leader, so the answer was up to date. The store was at revision {revision}.";
+        read_alone(revision: i64):
+            "It’s the only voter, so the answer was up to date. The store was at revision {revision}.";
+        revision_zero: "A revision of 0 or less means “now”.";
         read_caught_up(index: Index, applied: Index):
             "Its read index was {index}, and it had only applied entry {applied}. So it caught up before it answered.";
         read_serializable(revision: i64):
@@ -358,9 +363,12 @@ words! {
         log_behind(voter: MachineId):
             "{voter} refused, because its own log was newer. A leader must have every \
                 committed entry.";
-        vote_gone(voter: MachineId):
-            "{voter} refused, because it already had a vote or a leader in that term, or was \
-                in a later one.";
+        voted_for_itself(voter: MachineId): "{voter} refused, because it had voted for itself.";
+        voted_for(voter: MachineId, other: Name): "{voter} refused, because it had voted for {other}.";
+        had_leader(voter: MachineId, leader: Name):
+            "{voter} refused, because it already followed {leader} in that term.";
+        later_term(voter: MachineId, term: Term):
+            "{voter} was already in term {term}, so it gave no vote for an earlier one.";
         outrun(leader: MachineId):
             "It heard from {leader}, the leader, before it had a majority. So it went back to \
                 following.";

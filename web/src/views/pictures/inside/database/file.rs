@@ -151,10 +151,10 @@ fn sizes(out: &mut CloseUpBuilder, db: &Database, quota: Option<u64>, mut title:
 /// If there are many pages, neighbours share a box, which shows the most telling one.
 fn pages(out: &mut CloseUpBuilder, db: &Database, strip: Rect, captions: Rect, is_large: bool) {
     let total = db.pages.len();
-    // by itself, the file is about what's needed, and not about the last commit
+    // By itself, the file is about what's needed, and not about the last commit. Replaced pages
+    // aren't drawn as free, because etcd still counts them as in use.
     let use_of = |page| match db.use_of(page) {
         PageUse::Written if is_large => PageUse::Kept,
-        PageUse::Replaced if is_large => PageUse::Free,
         usage @ (PageUse::Written
         | PageUse::Meta
         | PageUse::Kept

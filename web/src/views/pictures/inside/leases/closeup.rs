@@ -9,7 +9,7 @@ use crate::views::pictures::{
 use engine::{
     base::Time,
     etcd::{
-        lease::{Lease, LeaseId},
+        lease::{Lease, LeaseId, Lessor},
         server::EtcdServer,
     },
 };
@@ -88,11 +88,12 @@ pub fn draw(source: &Source, server: &EtcdServer) -> CloseUp {
     }
 
     let clock = source.machine.clock(source.timeline.now());
-    let who = match server.leader() {
-        _ if lessor.is_empty() => words.leases.empty.into(),
-        _ if lessor.is_primary() => text.primary.into(),
-        Some(_) => words.leases.secondary.into(),
-        None => text.no_countdown(member),
+    let who = if lessor.is_empty() {
+        words.leases.empty.into()
+    } else if lessor.is_primary() || server.leader().is_some() {
+        words.headline.then(words.leases.leader_knows, after_an_election(source, lessor))
+    } else {
+        text.no_countdown(member)
     };
     let answer = match lessor.leases().first().map(|first| first.expiry) {
         None => text.no_leases(member),
@@ -101,6 +102,22 @@ pub fn draw(source: &Source, server: &EtcdServer) -> CloseUp {
         Some(None) => text.has_leases(lessor.len(), member),
     };
     out.finish(answer, who)
+}
+
+pub(super) fn has_checkpoint(lessor: &Lessor) -> bool {
+    lessor.leases().iter().any(|lease| lease.remaining_ttl > 0)
+}
+
+/// Says how much time a new leader would give these leases.
+fn after_an_election(source: &Source, lessor: &Lessor) -> &'static str {
+    let text = &source.words.leases;
+    if !source.timeline.world().rules().lease_full_ttl {
+        text.from_grant
+    } else if has_checkpoint(lessor) {
+        text.from_checkpoint
+    } else {
+        text.from_ttl
+    }
 }
 
 /// The chart's place. Within a lane, `top` seconds left are at its top.
@@ -320,9 +337,9 @@ impl Plot<'_> {
                 let name = format!("lift {id} {at}");
                 out.add(out.line(name, Shape::DottedArrow(lift), Style::Line).hue(hue));
                 if let Some(end) = line.stretches[at - 1].points.last() {
-                    let words = Text::words(text.left(&duration(*out.words, end.left)))
-                        .bold()
-                        .tone(Tone::Hue);
+                    let time = duration(*out.words, end.left);
+                    let left = if end.left == Time(0) { time } else { text.left(&time) };
+                    let words = Text::words(left).bold().tone(Tone::Hue);
                     let name = format!("before {id} {at}");
                     self.annotate(out, name, words, above(above(from)), Anchor::End);
                 }
@@ -341,10 +358,12 @@ impl Plot<'_> {
                 let given = Text::words(duration(*out.words, stretch.points[0].left))
                     .bold()
                     .tone(Tone::Hue);
-                let words = if stretch.is_restart {
-                    Text::note(text.starts_again) + given
-                } else {
+                let words = if !stretch.is_restart {
                     Text::note(text.granted)
+                } else if stretch.points[0].left == Time(0) {
+                    given
+                } else {
+                    Text::note(text.starts_again) + given
                 };
                 self.annotate(out, format!("start {id} {at}"), words, above(first), Anchor::Start);
             }

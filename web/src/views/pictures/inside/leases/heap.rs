@@ -1,6 +1,6 @@
 //! What a member itself has of its leases: the leader's heap, and the rows that every member stores.
 
-use super::closeup::time_left;
+use super::closeup::{has_checkpoint, time_left};
 use crate::views::pictures::{inside::closeup::CloseUpBuilder, parts::blue_if};
 use engine::etcd::{
     backend::Bucket,
@@ -44,7 +44,9 @@ pub(super) fn sheets(
     }
 
     leases.sort_by_key(|lease| lease.id);
-    let body = out.sheet("stored", disk, text.stored, text.stored_more, words.inside.disk);
+    let note =
+        if has_checkpoint(server.lessor()) { text.stored_checkpoints } else { text.stored_more };
+    let body = out.sheet("stored", disk, text.stored, note, words.inside.disk);
     let stored = |lease: &Lease| {
         let is_pending = server
             .store()

@@ -78,6 +78,9 @@ fn answer(source: &Source, raft: &Raft) -> (String, &'static str) {
             text.follows(member, source.timeline.world().name(raft.lead), raft.term),
             text.follows_more,
         ),
+        Role::PreCandidate | Role::Candidate if raft.tracker.is_singleton() => {
+            (words.headline.elects_itself(member), words.headline.alone_more)
+        }
         Role::PreCandidate => (text.asks_first(member), text.asks_first_more),
         Role::Candidate => (text.asks(member, raft.term), text.asks_more),
     };

@@ -245,7 +245,8 @@ impl Lanes<'_> {
         let place = Rect { left: frame.right + 2 * theme.margin, ..tiles.row(1, 2) };
         out.note("queue", words.closeup.queue, place, Anchor::Start);
         if self.server.store().revision() == 1 {
-            return out.placeholder("no changes", words.closeup.no_changes, frame);
+            let text = words.closeup.no_changes(out.source.machine.id);
+            return out.placeholder("no changes", &text, frame);
         }
 
         for (at, column) in self

@@ -108,6 +108,19 @@ fn a_lessons_film_plays_its_bet_and_ends() {
 }
 
 #[test]
+fn a_caption_runs_in_the_direction_of_its_first_letter() {
+    let mut slide = Slide::of_step(&mut painter(), &Tab::led().state);
+    slide.footer.clear();
+    for (title, expected) in
+        [("שלום (n1) مرحبا!", "\u{2067}שלום (n1) مرحبا!\u{2069}"), ("n1: שלום!", "n1: שלום!")]
+    {
+        slide.caption = SlideCaption { title: title.into(), detail: String::new() };
+        let scene = slide.surroundings();
+        assert_eq!(String::from_iter(scene.elements.iter().flat_map(Element::texts)), expected);
+    }
+}
+
+#[test]
 fn a_long_caption_is_whole_and_stays_above_the_picture() {
     let mut slide = Slide::of_step(&mut painter(), &Tab::led().state);
     slide.footer.clear();

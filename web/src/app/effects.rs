@@ -44,12 +44,7 @@ impl App {
                 state.ui.dialog = None;
                 return super::files::restore(client, &path, &state.lab);
             }
-            Msg::RemoveRun(_)
-                if dom::window().confirm_with_message(self.words.files.remove_run_ask)
-                    != Ok(true) =>
-            {
-                return Msg::Refresh;
-            }
+            Msg::RemoveRun(id) if !self.confirm_removal(id, state) => return Msg::Refresh,
             Msg::Export(msg) => self.export(msg, state),
             Msg::Begin(at) => self.begin(at, state),
             Msg::Choose { folder } => browser::choose(folder, &self.on),
@@ -95,6 +90,13 @@ impl App {
         msg
     }
 
+    fn confirm_removal(&self, id: u32, state: &State) -> bool {
+        let is_demo = state.runs.get(id).is_some_and(|kept| kept.demo.is_some());
+        let question =
+            if is_demo { self.words.deck.remove_ask } else { self.words.files.remove_run_ask };
+        dom::window().confirm_with_message(question) == Ok(true)
+    }
+
     fn share(&self, msg: &Msg, state: &mut State) {
         match state.link_with_run() {
             Err(why) => state.ui.warn(why),
@@ -134,14 +136,15 @@ impl App {
         self.update_notes(state);
     }
 
-    /// Saves what has changed. A long or live run is saved at most once a second, because that takes time.
+    /// Saves what has changed. A live run, a long one or a long demo is saved at most once a second, because that takes time.
     fn save_changes(&mut self, state: &mut State) {
         if !state.has_unsaved_changes() {
             return;
         }
         let actions =
             state.lab.timeline().acts_in_all().max(state.own_run().timeline().acts_in_all());
-        if actions <= LONG && !state.lab.is_live() {
+        let slides = state.guide.deck().map_or(0, |deck| deck.slides.len());
+        if actions.max(slides) <= LONG && !state.lab.is_live() {
             self.remember_for_panic(state);
             state.save();
         } else if self.saving.is_none() {
@@ -221,7 +224,7 @@ fn warn_of_secrets(state: &mut State) {
     }
 }
 
-/// Runs with more actions than this take some time to write down.
+/// Runs with more actions than this, and demos with more slides, take some time to write down.
 const LONG: usize = 500;
 /// How long a confirmation is shown.
 const CONFIRMED_MS: u32 = 6000;

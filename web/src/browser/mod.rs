@@ -25,7 +25,6 @@ use engine::{
     lab::{insight::journal::form::Form, script::commands::dump::dump},
     sim::timeline::Timeline,
 };
-use files::text::only_text;
 use gloo_events::{EventListener, EventListenerPhase};
 use model::{
     present::tools::journal::whole,
@@ -87,7 +86,12 @@ fn intercept(name: &'static str, handle: impl FnMut(&Event) + 'static) -> EventL
 fn before_leaving(state: &Rc<RefCell<State>>) -> EventListener {
     let state = state.clone();
     intercept("beforeunload", move |event| {
-        if state.try_borrow().is_ok_and(|state| state.is_fleeting()) {
+        let Ok(mut state) = state.try_borrow_mut() else { return };
+        // the last edits of a long demo may still be waiting for their timer
+        if state.has_unsaved_changes() {
+            state.save();
+        }
+        if state.is_fleeting() {
             event.prevent_default();
         }
     })
@@ -173,7 +177,7 @@ fn pasted(on: &Callback<Msg>) -> EventListener {
             let on = on.clone();
             files::read_dropped(&data, move |given| on.emit(opened(given)));
         } else if let Some(text) = link::pasted(&whole) {
-            on.emit(files::text::open(String::new(), text));
+            on.emit(files::text::open(&(String::new(), text.into_bytes())));
         } else if (!is_field || whole.trim().contains(['\n', '\r']))
             && engine::lab::incident::is_log(whole.as_bytes())
         {
@@ -199,9 +203,9 @@ fn opened(given: Given) -> Msg {
         Given::Refused(why) => Msg::Files(FilesMsg::Refused(why)),
         Given::Read(files) => {
             if let [file] = &files[..]
-                && let Some(text) = only_text(file)
+                && files::text::opens_alone(file)
             {
-                return files::text::open(file.0.clone(), text);
+                return files::text::open(file);
             }
             Msg::Files(FilesMsg::Chosen(files))
         }

@@ -120,14 +120,18 @@ fn is_unseen(c: char) -> bool {
         || matches!(c, '\u{200e}' | '\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}')
 }
 
+fn is_leftward(c: char) -> bool {
+    matches!(c, '\u{590}'..='\u{8ff}' | '\u{fb1d}'..='\u{fdff}' | '\u{fe70}'..='\u{feff}')
+}
+
+/// Returns true if a text's first letter is written from right to left. Browsers go by that letter.
+pub fn begins_leftward(text: &str) -> bool {
+    text.chars().find(|c| c.is_alphabetic()).is_some_and(is_leftward)
+}
+
 /// Isolates text that is written from right to left, so that it doesn't reorder the words around it.
 fn apart(text: String) -> String {
-    let leftward =
-        |c| matches!(c, '\u{590}'..='\u{8ff}' | '\u{fb1d}'..='\u{fdff}' | '\u{fe70}'..='\u{feff}');
-    match text.chars().any(leftward) {
-        true => format!("\u{2068}{text}\u{2069}"),
-        false => text,
-    }
+    if text.chars().any(is_leftward) { format!("\u{2068}{text}\u{2069}") } else { text }
 }
 
 /// Longer commands are cut to this many characters.

@@ -1,12 +1,37 @@
-//! The lesson's name and step numbers in a frame's messages.
+//! A frame's messages: when they take effect, and the lesson's name and step numbers in them.
 //!
 //! Slides that were written for an earlier release have its names and numbers in their scripts. So a
 //! frame that was opened with an old name takes and reports those.
 
-use super::{State, msg::LessonMsg};
+use super::{
+    State,
+    msg::{LessonMsg, Msg},
+};
 use engine::lab::lesson::{Step, course::CHALLENGES};
 
+/// Any page may post messages, and only its newest ones matter.
+const POSTED_MAX: usize = 16;
+
 impl State {
+    /// Holds a message of the outer page back until the frame's place is open, because that would
+    /// undo it. Returns any other message.
+    pub(super) fn hold_back_posted(&mut self, msg: Msg) -> Option<Msg> {
+        let is_posted = matches!(
+            msg,
+            Msg::Lesson(LessonMsg::Posted(_)) | Msg::Seek(_) | Msg::Play | Msg::Pause
+        );
+        match &mut self.arrival {
+            Some(arrival) if is_posted && self.is_embedded => {
+                if arrival.posted.len() == POSTED_MAX {
+                    arrival.posted.remove(0);
+                }
+                arrival.posted.push(msg);
+                None
+            }
+            Some(_) | None => Some(msg),
+        }
+    }
+
     /// Returns what a frame reports: the lesson's name, its step counted from 1, and its number of
     /// steps.
     pub fn reported_step(&self) -> Option<(String, usize, usize)> {

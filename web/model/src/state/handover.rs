@@ -25,6 +25,7 @@ use engine::{
 impl State {
     /// Gives the stage back to the visitor, with their run and their view as they left them.
     pub fn go_home(&mut self) {
+        self.offer_open_demo();
         self.close_story();
         self.leave_guided_run();
         let home = match std::mem::take(&mut self.guide) {

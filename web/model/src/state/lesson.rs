@@ -3,6 +3,7 @@
 use super::{
     State,
     address::{Address, OWN, StoryStep},
+    editor::file::LessonFile,
     guide::{Guide, Plot, lesson_session::LessonSession, story_cursor::StoryCursor},
     homework::Removal,
     lab::Owner,
@@ -10,19 +11,11 @@ use super::{
     msg::LessonMsg,
     storage::{
         progress,
-        visit::OwnLesson,
         work::{self, Work, name_in_address},
     },
-    ui::{
-        Dialog,
-        notice::{Noticed, Source},
-    },
+    ui::{Dialog, notice::Noticed},
 };
-use engine::{
-    base::ToText,
-    lab::lesson::{course::CHALLENGES, play},
-    sim::timeline::Timeline,
-};
+use engine::{lab::lesson::course::CHALLENGES, sim::timeline::Timeline};
 use std::rc::Rc;
 
 impl State {
@@ -57,7 +50,8 @@ impl State {
                 None => self.visit_step(lesson.name.clone(), step),
             },
             LessonMsg::Visit(name, step) => self.visit_step(name, step),
-            LessonMsg::Own(name, text) => self.open_own_lesson(OwnLesson { name, text }),
+            LessonMsg::Own(name, text) => self.open_file(name, LessonFile::from_text(&text)),
+            LessonMsg::File(name, bytes) => self.open_file(name, LessonFile::from_bytes(&bytes)),
             LessonMsg::Go(step) => self.turn(|_| Some(step)),
             LessonMsg::Posted(step) => self.open_posted_step(step),
             LessonMsg::Cause => self.cause_trouble(),
@@ -172,26 +166,6 @@ impl State {
             reading.notes = translated.notes;
             reading.earlier_tasks = translated.earlier_tasks;
         }
-    }
-
-    /// Opens a teacher's own lesson, or reports its first mistake.
-    pub(super) fn open_own_lesson(&mut self, own: OwnLesson) {
-        self.ui.dialog = None;
-        let first = match LessonSession::of_file(&own.name, &own.text) {
-            Ok(first) => first,
-            Err(mistake) => {
-                return self.ui.warn(Noticed::Refused(Source::File(own.name), mistake.to_text()));
-            }
-        };
-        self.ui.notice = None;
-        // the author needs to know, and everyone else can still read the lesson
-        if let Some(wrong) = play::untrue_with_notes(&first.lesson, &first.notes).into_iter().next()
-        {
-            self.ui.warn(Noticed::Untrue(wrong));
-        }
-        self.visit.own_lesson = Some(own);
-        self.visit.is_editing = true;
-        self.open_step(first, None);
     }
 
     /// Returns the step with this address.

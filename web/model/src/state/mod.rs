@@ -129,7 +129,7 @@ impl State {
     /// Does everything that is due when the real clock says `now_ms`. Returns the milliseconds after which to call this again, or
     /// `None` if only a message can change anything. `busy` returns true when it's time to give way to the browser.
     pub fn advance(&mut self, now_ms: f64, busy: impl Fn() -> bool) -> Option<f64> {
-        let opening = self.continue_arrival().then_some(0.0);
+        let opening = self.continue_arrival(now_ms).then_some(0.0);
         let story = self.play_story(now_ms);
         self.lab.viewing = self.viewing();
         let cluster = self.lab.wake(now_ms, busy);

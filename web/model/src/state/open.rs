@@ -5,6 +5,7 @@ use super::{
     State,
     address::{self, Address, OWN, Place, Venue, link, repair},
     guide::{Guide, Plot, story_cursor::StoryCursor},
+    msg::Msg,
     storage::{
         self,
         device::{Entry, Shelf},
@@ -33,6 +34,14 @@ pub(super) struct Arrival {
     address: Address,
     run: Option<(Source, Opening)>,
     cause: Cause,
+    /// What the page around a frame has asked for in the meantime.
+    pub posted: Vec<Msg>,
+}
+
+impl Arrival {
+    fn new(address: Address, run: Option<(Source, Opening)>, cause: Cause) -> Arrival {
+        Arrival { address, run, cause, posted: Vec::new() }
+    }
 }
 
 enum Cause {
@@ -53,6 +62,7 @@ impl State {
 
     /// Opens the page's first address.
     pub(super) fn start(&mut self, fragment: String) {
+        self.runs.restore_demos(std::mem::take(&mut self.visit.refused_demos));
         let Some(last) = self.visit.last.take() else {
             let left_over = if fragment.is_empty() { self.left_over_place() } else { None };
             let fragment = left_over.map_or(fragment, |place| self.fragment(&place));
@@ -69,11 +79,8 @@ impl State {
         self.ui.draft.replace(last.draft.clone());
         let text = last.run.as_ref().and_then(|run| run.text());
         let run = text.and_then(|text| Some((Source::Reload, Opening::parse(&text).ok()?)));
-        self.set_out(Arrival {
-            address: Address { place, ..Address::default() },
-            run,
-            cause: Cause::Reload(Box::new(last)),
-        });
+        let address = Address { place, ..Address::default() };
+        self.set_out(Arrival::new(address, run, Cause::Reload(Box::new(last))));
     }
 
     /// Returns the place that an earlier release kept in the storage and not in the address, but only once.
@@ -108,7 +115,7 @@ impl State {
             // going back changes the place, and never replaces the run
             let place = Place::parse(&fragment).unwrap_or_default();
             let address = Address { place, ..Address::default() };
-            self.set_out(Arrival { address, run: None, cause: Cause::History });
+            self.set_out(Arrival::new(address, None, Cause::History));
         } else if let Err(why) = self.follow_link(&fragment) {
             self.ui.warn(why);
             self.show_link(fragment);
@@ -143,15 +150,16 @@ impl State {
         if is_only_settings {
             address.place = Place { is_hall, ..self.place() };
         }
-        self.set_out(Arrival { address, run, cause: Cause::Link });
+        self.set_out(Arrival::new(address, run, Cause::Link));
         Ok(())
     }
 
     /// Restores an earlier run.
     pub(super) fn bring_back(&mut self, id: u32) {
-        let Some(run) = self.runs.get(id).map(|kept| kept.run.clone()) else { return };
+        let Some(kept) = self.runs.get(id) else { return };
         self.ui.dialog = None;
-        match run {
+        match kept.run.clone() {
+            Run::Text(text) if kept.demo.is_some() => self.open_in_editor(text.to_string()),
             _ if self.own_run().keeping.id == Some(id) => self.go_home(),
             Run::Text(text) => self.open_run(Source::Before(id), &text),
             Run::Here(timeline) => self.take_run(Rc::unwrap_or_clone(timeline), Some(id)),
@@ -173,7 +181,7 @@ impl State {
         }
 
         match parse_run(source, text) {
-            Ok(run) => self.set_out(Arrival { address, run: Some(run), cause: Cause::Choice }),
+            Ok(run) => self.set_out(Arrival::new(address, Some(run), Cause::Choice)),
             Err(why) => self.ui.warn(why),
         }
     }
@@ -219,7 +227,7 @@ impl State {
     }
 
     /// Replays the next part of a run, and opens the place once everything is there. Returns true if there's more to replay.
-    pub(super) fn continue_arrival(&mut self) -> bool {
+    pub(super) fn continue_arrival(&mut self, now_ms: f64) -> bool {
         let has_lessons = self.library.course.is_some();
         let is_ready = |arrival: &mut Arrival| {
             has_lessons
@@ -243,16 +251,20 @@ impl State {
                 }
             }
         }
+        let posted = std::mem::take(&mut arrival.posted);
         self.arrive(arrival);
+        for msg in posted {
+            self.update(msg, now_ms);
+        }
         false
     }
 
-    fn arrive(&mut self, Arrival { mut address, run, cause }: Arrival) {
+    fn arrive(&mut self, Arrival { mut address, run, cause, .. }: Arrival) {
         // the step that is being left is kept by the rules of the mode that it was open in
         self.keep_guided_run();
         if let Some(text) = address.own_lesson.take() {
             self.go_home();
-            self.visit.own_lesson = Some(OwnLesson { name: OWN.into(), text });
+            self.set_own_lesson(OwnLesson { name: OWN.into(), text });
             self.visit.is_editing = false;
         }
         self.ui.presenting = address.place.is_hall;

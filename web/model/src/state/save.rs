@@ -10,7 +10,7 @@ use super::{
     lab::{Edition, Owner},
     storage::{
         device::NotStored,
-        runs::{EarlierRun, Kept, Run, StepLabel},
+        runs::{DemoLabel, EarlierRun, Kept, Run, StepLabel},
         visit::{Details, LastSeen},
         work::{Bookmark, Origin, Work},
     },
@@ -26,6 +26,8 @@ pub(super) struct Saved {
     plug: Option<MachineId>,
     fragment: String,
     answers: Option<Answers>,
+    /// A demo has been edited since.
+    pub has_new_edits: bool,
     /// Why the work on a step was last refused.
     pub refusal: Option<NotStored>,
     /// The last warning that work may get lost.
@@ -37,6 +39,7 @@ impl State {
     pub fn has_unsaved_changes(&self) -> bool {
         let answers = self.guide.reading().map(|reading| &reading.answers);
         self.saved.edition != Some(self.lab.edition())
+            || self.saved.has_new_edits
             || self.saved.plug != self.lab.composer.member
             || self.saved.fragment != self.bar.fragment
             || self.saved.answers.as_ref() != answers
@@ -60,13 +63,18 @@ impl State {
 
     /// Returns the runs that can be restored, newest first.
     pub fn earlier_runs(&self) -> Vec<EarlierRun> {
-        let open = [self.lab.keeping.id, self.own_run().keeping.id];
+        let open = [self.lab.keeping.id, self.own_run().keeping.id, self.open_demo()];
+        let deck = self.guide.below_story().deck();
         let earlier = self.runs.all.iter().filter(|kept| !open.contains(&Some(kept.id)));
         let entries = earlier.map(|kept| EarlierRun {
             id: kept.id,
             at: kept.at,
             actions: kept.actions,
             step: kept.origin.as_ref().map(|origin| self.step_label(origin)),
+            demo: kept.demo.as_ref().map(|demo| DemoLabel {
+                title: demo.deck.title.clone(),
+                is_other_version: deck.is_some_and(|open| open.begins_like(&demo.deck)),
+            }),
         });
         entries.collect()
     }
@@ -82,12 +90,14 @@ impl State {
     }
 
     /// Returns the earlier run that the page offers to restore. Beside a text, that's only the
-    /// reader's work on the open step.
+    /// reader's work on the open step, or an edited demo.
     pub fn offered_run(&self) -> Option<u32> {
         match self.guide.below_story() {
             _ if self.is_arriving() => None,
             Guide::Visitor | Guide::Story(_) => self.runs.offered,
-            Guide::Lesson { reading, .. } if !self.ui.presenting => self.runs.offered_at(reading),
+            Guide::Lesson { reading, .. } if !self.ui.presenting => {
+                self.offered_demo().or(self.runs.offered_at(reading))
+            }
             Guide::Lesson { .. } | Guide::Tour { .. } | Guide::Rehearsal { .. } => None,
         }
     }
@@ -95,7 +105,10 @@ impl State {
     pub(super) fn decline_offer(&mut self) {
         self.runs.offered = None;
         if let Some(reading) = self.guide.below_story().reading() {
-            self.runs.withdraw_offers(|kept| kept.is_from(reading));
+            match reading.deck.as_ref().filter(|_| self.offered_demo().is_some()) {
+                Some(deck) => self.runs.withdraw_versions(deck, self.open_demo()),
+                None => self.runs.withdraw_offers(|kept| kept.is_from(reading)),
+            }
             self.save();
         }
     }
@@ -122,7 +135,14 @@ impl State {
             lab.keeping.id = Some(self.runs.note(Run::Text(text.into()), actions, lab.keeping));
         }
         let refusal = self.runs.store(self.own_run().keeping.id).err().or(self.refused_work());
+        self.visit.refused_demos = self.runs.refused_demos();
+        let is_about_demo = self.is_refusal_about_demo();
+        if std::mem::take(&mut self.saved.has_new_edits) && is_about_demo {
+            // each edit adds to what would be lost
+            self.saved.warning = None;
+        }
         self.warn_once(match refusal {
+            Some(_) if is_about_demo => Some(Noticed::DemoNotKept),
             Some(_) if warning == Some(Noticed::TooLong) => warning,
             Some(NotStored::Forbidden) => Some(Noticed::NoStorage),
             Some(NotStored::Full) => Some(Noticed::NotKept),
@@ -137,6 +157,15 @@ impl State {
         self.saved.plug = self.lab.composer.member;
         self.saved.fragment.clone_from(&self.bar.fragment);
         self.saved.answers = self.guide.reading().map(|reading| reading.answers.clone());
+    }
+
+    /// Returns true if the browser has refused the open demo, or nothing but demos.
+    fn is_refusal_about_demo(&self) -> bool {
+        let refused = Vec::from_iter(self.runs.all.iter().filter(|kept| kept.is_fleeting()));
+        let has_only_demos = self.refused_work().is_none()
+            && !refused.is_empty()
+            && refused.iter().all(|kept| kept.demo.is_some());
+        has_only_demos || refused.iter().any(|kept| Some(kept.id) == self.open_demo())
     }
 
     /// Shows each warning only once, and only as long as it's true.

@@ -7,7 +7,10 @@ use crate::support::{
 use engine::{
     base::{MachineId, Rng},
     lab::{
-        lesson::{Piece, play, read::read},
+        lesson::{
+            Piece, play,
+            read::{BYTES_MAX, read},
+        },
         script::Command,
     },
     sim::{Action, Nemesis, Scenario, timeline::Timeline},
@@ -34,25 +37,25 @@ const RUN: &str = "put pet dog; run 300ms; crash leader; run 3s; get pet; run 30
 const PLAYED_MS: f64 = 30_000.0;
 
 impl Tab {
-    fn with_demo() -> Tab {
+    pub fn with_demo() -> Tab {
         let mut tab = Tab::led();
         tab.script(RUN);
         tab.make_demo();
         tab
     }
 
-    fn make_demo(&mut self) {
+    pub fn make_demo(&mut self) {
         match deck::of_run(&self.state, "Mine", |claim| Words::EN.caption(claim)) {
             Ok(deck) => self.edit(DeckMsg::Made(Rc::new(deck))),
             Err(why) => self.state.ui.warn(why),
         }
     }
 
-    fn edit(&mut self, msg: DeckMsg) {
+    pub fn edit(&mut self, msg: DeckMsg) {
         self.send(Msg::Deck(msg));
     }
 
-    fn deck(&self) -> Deck {
+    pub fn deck(&self) -> Deck {
         self.state.guide.deck().expect("a demo is open").clone()
     }
 
@@ -209,6 +212,49 @@ fn captions_and_notes_stay_text() {
 
     tab.edit(DeckMsg::Caption(" \u{200b}".into()));
     assert_eq!(tab.session().step().title, "…");
+}
+
+#[test]
+fn a_caption_has_its_key_and_its_value_as_they_are() {
+    let mut tab = Tab::led();
+    tab.script(r#"put 'k`ls`' 1; run 1s; put "it's" "l'eau"; run 1s; get "it's"; run 1s"#);
+    tab.make_demo();
+    let captions = Vec::from_iter(tab.session().lesson.steps.iter().map(|it| it.title.as_str()));
+    assert_eq!(
+        captions[1..3],
+        ["A put of k`ls` becomes revision 2.", "A put of it's becomes revision 3."]
+    );
+    assert!(captions[3].ends_with("returned l'eau."), "{captions:?}");
+}
+
+#[test]
+fn a_caption_that_is_too_long_stays_whole_and_gets_a_warning() {
+    let mut tab = Tab::with_demo();
+    tab.edit(DeckMsg::Caption("x".repeat(258)));
+    assert_eq!(
+        (tab.session().step().title.len(), tab.notice()),
+        (258, Some(Noticed::CaptionTooLong))
+    );
+    tab.edit(DeckMsg::Caption("x".repeat(200)));
+    assert_eq!(tab.notice(), None);
+}
+
+#[test]
+fn typing_gives_the_lesson_of_the_file_without_reading_all_of_it_again() {
+    let mut tab = Tab::with_demo();
+    tab.edit(DeckMsg::Open(tab.deck().shown().nth(2).expect("a third slide")));
+    let pictures = tab.session().notes.clone();
+    for edit in [DeckMsg::Title, DeckMsg::Caption, DeckMsg::Notes] {
+        for text in [" One\n\n**two** ", "", "Three"] {
+            tab.edit(edit(text.into()));
+            assert_eq!(Ok(&*tab.session().lesson), read("own", &tab.deck().to_string()).as_ref());
+        }
+    }
+    assert!(Rc::ptr_eq(&pictures, &tab.session().notes));
+
+    tab.edit(DeckMsg::Notes("x".repeat(BYTES_MAX)));
+    assert_eq!(tab.notice(), Some(Noticed::DemoTooLong));
+    assert_eq!(tab.session().step().text, [[Piece::Plain("Three".into())]]);
 }
 
 #[test]

@@ -1,8 +1,13 @@
 //! A frame takes and reports the name and the step numbers that its address has used.
 
-use crate::support::tab::{Tab, Window, lesson};
+use crate::support::tab::{LESSONS, Tab, Window, lesson};
 use engine::lab::lesson::course::LECTURE;
-use model::state::msg::LessonMsg;
+use model::state::{
+    State,
+    msg::{LessonMsg, Msg},
+    storage::device::{Device, Entry},
+};
+use std::rc::Rc;
 
 fn frame(lesson: &str) -> Tab {
     let window = Window { is_framed: true, ..Window::default() };
@@ -44,4 +49,24 @@ fn a_frame_with_todays_name_has_todays_numbers() {
     tab.lesson(LessonMsg::Posted(20));
     assert_eq!(tab.state.guide.reading().map(|it| it.step), Some(20));
     assert_eq!(tab.state.reported_step(), Some((LECTURE.into(), 21, lesson(LECTURE).steps.len())));
+}
+
+#[test]
+fn messages_that_come_before_the_lessons_take_effect_once_those_are_there() {
+    for (name, posted, expected) in
+        [("07-taken-back", 2, 3), ("lecture", 20, 21), ("lecture", 99, 1)]
+    {
+        let window = Rc::new(Window { is_framed: true, ..Window::default() });
+        let entry = Entry { fragment: format!("lesson={name}.1&embed"), visit: None };
+        window.push_entry(entry.clone());
+        let mut state = State::new(window, entry, "en");
+
+        let loaded = LessonMsg::Loaded("en", Some(LESSONS.with(Rc::clone)));
+        for msg in [Msg::Lesson(LessonMsg::Posted(posted)), Msg::Seek(5), Msg::Lesson(loaded)] {
+            state.update(msg, 0.0);
+            state.advance(0.0, || false);
+        }
+        assert_eq!(state.reported_step().map(|(_, step, _)| step), Some(expected), "{name}");
+        assert_eq!(state.lab.timeline().cursor(), 5, "{name}");
+    }
 }

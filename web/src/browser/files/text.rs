@@ -5,20 +5,22 @@ use engine::{
     base::pasted::decode,
     lab::{lesson, script::share},
 };
-use model::state::msg::{LessonMsg, Msg};
+use model::state::{
+    editor::file::is_demo,
+    msg::{LessonMsg, Msg},
+};
 
-/// Returns the text of a saved run or a lesson, even if an editor or a mail program has changed the file.
-pub fn text_of((_, bytes): &Named) -> Option<String> {
-    // only the beginning is decoded first, because the file may be a large database
+/// Returns true for a saved run or a lesson, even if an editor or a mail program has changed the file.
+pub fn is_run_or_lesson((_, bytes): &Named) -> bool {
+    // only the beginning is decoded, because the file may be a large database
     let start = decode(&bytes[..bytes.len().min(START)]);
-    (share::is_one(&start) || lesson::is_one(&start)).then(|| decode(bytes))
+    share::is_one(&start) || lesson::is_one(&start) || is_demo(&start)
 }
 
-/// Does the same for a file that came alone. If the file's name says that it's a run or a lesson, its text is returned anyway, so
-/// that it gets an exact error.
-pub fn only_text(file: &Named) -> Option<String> {
-    let is_named = is_markdown(&file.0) || file.0.ends_with(".etcdscope");
-    text_of(file).or_else(|| is_named.then(|| decode(&file.1)))
+/// Does the same for a file that came alone. If the file's name says that it's a run or a lesson, it's opened anyway, so that it
+/// gets an exact error.
+pub fn opens_alone(file: &Named) -> bool {
+    is_markdown(&file.0) || file.0.ends_with(".etcdscope") || is_run_or_lesson(file)
 }
 
 /// Returns the start of a file if it's a text.
@@ -38,7 +40,7 @@ pub fn is_runbook(start: &str) -> bool {
 
 /// Returns true for a lesson, false for a saved run.
 fn is_lesson(name: &str, text: &str) -> bool {
-    lesson::is_one(text) || is_markdown(name) && !share::is_one(text)
+    lesson::is_one(text) || is_demo(text) || is_markdown(name) && !share::is_one(text)
 }
 
 fn is_markdown(name: &str) -> bool {
@@ -49,11 +51,12 @@ fn is_markdown(name: &str) -> bool {
 const START: usize = 64 << 10;
 
 /// Returns the message that opens a lesson or a saved run. The name is empty for pasted text.
-pub fn open(name: String, text: String) -> Msg {
-    if is_lesson(&name, &text) {
-        Msg::Lesson(LessonMsg::Own(name, text))
+pub fn open((name, bytes): &Named) -> Msg {
+    let text = decode(bytes);
+    if is_lesson(name, &text) {
+        Msg::Lesson(LessonMsg::File(name.clone(), bytes.clone()))
     } else {
-        Msg::Load(name, text)
+        Msg::Load(name.clone(), text)
     }
 }
 
@@ -72,11 +75,11 @@ mod tests {
         let run = "Hi,\n> etcdscope 4\n> cluster 3\n> seek 0\n> end 0\n";
         let lesson = "---\ntitle: A\nminutes: 1\ncluster: cluster 3\n---\n## A\n";
         let file = |name: &str, text: &str| -> Named { (name.into(), text.into()) };
-        assert_eq!(text_of(&file("notes.txt", run)).as_deref(), Some(run));
-        assert_eq!(text_of(&file("a", lesson)).as_deref(), Some(lesson));
-        assert_eq!(text_of(&file("a.md", "hello")), None);
-        assert_eq!(only_text(&file("a.MD", "hello")).as_deref(), Some("hello"));
-        assert_eq!(only_text(&file("a.txt", "hello")), None);
+        let opens = |name, text| opens_alone(&file(name, text));
+        assert!(opens("notes.txt", run) && opens("a", lesson));
+        assert!(!is_run_or_lesson(&file("a.md", "hello")));
+        assert!(opens("a.MD", "hello") && !opens("a.txt", "hello"));
+        assert_eq!(open(&file("a.txt", run)), Msg::Load("a.txt".into(), run.into()));
         assert!(is_lesson("a.txt", lesson) && is_lesson("a.md", "hello"));
         assert!(!is_lesson("a.md", run) && !is_lesson("a.etcdscope", "hello"));
     }

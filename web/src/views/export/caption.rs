@@ -3,7 +3,10 @@
 use crate::views::{lesson::quotes, story};
 use engine::lab::lesson::Piece;
 use model::{
-    present::{entry::short, quote::Quote},
+    present::{
+        entry::{begins_leftward, short},
+        quote::Quote,
+    },
     scene::{
         Anchor, Element, ElementKind, Font, Hue, Id, Layer, Rect, Scene, TYPE_SIZE, Text, Theme,
         Tone,
@@ -72,7 +75,11 @@ impl SlideCaption {
     fn lines(&self, theme: Theme, title_size: i32, width: i32) -> Vec<(Theme, Text)> {
         let wrap = |text: &str, theme: Theme, font| {
             let lines = theme.wrap_in(font, &short(text, MAX_CHARACTERS), width);
-            lines.into_iter().filter(|line| !line.is_empty())
+            // a picture's text runs from left to right, which would put a final "!" at the wrong end
+            let is_leftward = begins_leftward(text);
+            let directed =
+                move |line| if is_leftward { format!("\u{2067}{line}\u{2069}") } else { line };
+            lines.into_iter().filter(|line| !line.is_empty()).map(directed)
         };
         let large = theme.with_type_size(title_size);
         let small = theme.with_type_size(DETAIL_SIZE.min(title_size * 2 / 3));

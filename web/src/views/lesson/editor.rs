@@ -15,7 +15,7 @@ use model::{
         State,
         editor::DeckMsg,
         export::ExportMsg,
-        guide::deck::{CAPTION_MAX, Deck, Slide},
+        guide::deck::{Deck, Slide},
         lab::Selection,
         msg::{LessonMsg, Msg},
         ui::level::{Level, Part},
@@ -65,13 +65,8 @@ fn Editor(props: &EditorProps) -> Html {
         let is_listed = |at: &usize| unfolded.contains(&last) || deck.slides[*at].is_shown;
         rows.extend((first..last).filter(is_listed).map(|at| row(props, at..=at, None)));
 
-        let toggled = &*unfolded ^ &BTreeSet::from([last]);
-        let setter = unfolded.setter();
-        let fold = html! {
-            <button class="fold" aria-expanded={unfolded.contains(&last).to_string()} onclick={move |_| setter.set(toggled.clone())}>
-                { text.steps(group.len()) }{ icon::chevron() }
-            </button>
-        };
+        let is_unfolded = unfolded.contains(&last);
+        let fold = Fold { steps: group.len(), last, is_unfolded, unfolded: unfolded.clone() };
         rows.push(row(props, first..=last, (first < last).then_some(fold)));
         first = last + 1;
     }
@@ -95,41 +90,97 @@ fn Editor(props: &EditorProps) -> Html {
     })
 }
 
+/// The button that lists the steps which lead up to a slide.
+#[derive(Clone, PartialEq)]
+struct Fold {
+    steps: usize,
+    last: usize,
+    is_unfolded: bool,
+    unfolded: UseStateHandle<BTreeSet<usize>>,
+}
+
+impl Fold {
+    fn button(&self, words: Words) -> Html {
+        let Fold { steps, last, is_unfolded, unfolded } = self.clone();
+        let onclick = move |_| unfolded.set(&*unfolded ^ &BTreeSet::from([last]));
+        html! {
+            <button class="fold" aria-expanded={is_unfolded.to_string()} {onclick}>
+                { words.deck.steps(steps) }{ icon::chevron() }
+            </button>
+        }
+    }
+}
+
+/// A line has only its own values, so a key that's typed in one doesn't draw all others again.
+#[derive(Properties, PartialEq)]
+struct RowProps {
+    words: Words,
+    at: usize,
+    caption: String,
+    command: Option<String>,
+    is_shown: bool,
+    is_only_slide: bool,
+    is_folded: bool,
+    fold: Option<Fold>,
+    /// The fields of the open slide.
+    card: Option<Html>,
+    on: Callback<Msg>,
+}
+
 /// The line of the last of these slides, which the others lead up to.
-fn row(props: &EditorProps, group: RangeInclusive<usize>, fold: Option<Html>) -> Html {
-    let EditorProps { deck, open, on, .. } = props;
+fn row(props: &EditorProps, group: RangeInclusive<usize>, fold: Option<Fold>) -> Html {
+    let EditorProps { words, deck, open, on, .. } = props;
     let at = *group.end();
     let slide = &deck.slides[at];
     let command = deck.slides[group].iter().flat_map(Slide::commands).next();
+    let row = RowProps {
+        words: *words,
+        at,
+        caption: slide.caption.clone(),
+        command: command.map(|command| short(command, COMMAND_MAX)),
+        is_shown: slide.is_shown,
+        is_only_slide: deck.shown().eq([at]),
+        is_folded: slide.is_folded,
+        card: (at == *open).then(|| card(props, fold.as_ref().map(|it| it.button(*words)))),
+        fold,
+        on: on.clone(),
+    };
+    html! { <Row key={at} ..row /> }
+}
+
+#[component]
+fn Row(props: &RowProps) -> Html {
+    let RowProps { words, caption, command, fold, card, on, .. } = props;
+    let RowProps { at, is_shown, is_only_slide, is_folded, .. } = *props;
     let toggle = Msg::Deck(DeckMsg::Toggle(at));
-    let click = if slide.is_shown { Msg::Deck(DeckMsg::Open(at)) } else { toggle.clone() };
+    let click = if is_shown { Msg::Deck(DeckMsg::Open(at)) } else { toggle.clone() };
     let onclick = on.reform(move |_| {
-        if click == Msg::Deck(DeckMsg::Open(at)) {
+        if is_shown {
             focus::request(".slide-list .open textarea", focus::When::Always);
         }
         click.clone()
     });
     let class = classes!(
-        (at == *open).then_some("open"),
-        slide.is_folded.then_some("minor"),
-        (!slide.is_shown).then_some("left-out")
+        card.is_some().then_some("open"),
+        is_folded.then_some("minor"),
+        (!is_shown).then_some("left-out")
     );
 
-    html! {
-        <li key={at} {class}>
-            <input type="checkbox" aria-label={slide.caption.clone()} checked={slide.is_shown}
-                disabled={deck.shown().eq([at])} onchange={send(on, toggle)} />
-            if at == *open {
-                { card(props, fold) }
+    translatable(html! {
+        <li {class}>
+            <input type="checkbox" aria-label={caption.clone()} checked={is_shown}
+                disabled={is_only_slide} onchange={send(on, toggle)} />
+            if let Some(card) = card {
+                { card.clone() }
             } else {
                 <button class="caption" {onclick}>
-                    <span>{ &slide.caption }</span>
-                    if let Some(command) = command { <code translate="no">{ short(command, COMMAND_MAX) }</code> }
+                    <span>{ caption }</span>
+                    if let Some(command) = command { <code translate="no">{ command }</code> }
                 </button>
-                { fold }
+                { fold.as_ref().map(|fold| fold.button(*words)) }
             }
         </li>
-    }
+    })
 }
 
 fn card(props: &EditorProps, fold: Option<Html>) -> Html {
@@ -213,8 +264,7 @@ fn field(field: Field, value: &str, EditorProps { words, on, .. }: &EditorProps)
     };
     html! {
         <div class={classes!("growing", class)} data-text={value.to_string()}>
-            <textarea rows="1" aria-label={label} placeholder={label} value={value.to_string()}
-                maxlength={is_one_line.then(|| CAPTION_MAX.to_string())} {oninput} {onkeydown} />
+            <textarea rows="1" aria-label={label} placeholder={label} value={value.to_string()} {oninput} {onkeydown} />
         </div>
     }
 }

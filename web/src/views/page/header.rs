@@ -185,6 +185,12 @@ const RUNS_LISTED: usize = 5;
 /// Returns what an earlier run is called: its lesson and step, its time and its number of actions.
 pub(crate) fn run_name(words: Words, run: &EarlierRun) -> String {
     let page = &words.page;
+    if let Some(demo) = &run.demo {
+        let name = words.deck.earlier(&demo.title);
+        // an earlier release kept no date
+        return if run.at > 0.0 { format!("{name} · {}", date(words, run.at)) } else { name };
+    }
+
     let name = page.earlier_run(run.actions, &date(words, run.at));
     match &run.step {
         Some(step) if step.is_solved => page.earlier_answer(&step.lesson_title, step.number, &name),

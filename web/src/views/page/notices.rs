@@ -7,7 +7,10 @@ use crate::{
 };
 use engine::lab::script::share::{RunSummary, open::Drift};
 use model::{
+    present::entry::short,
     state::{
+        editor::file::Flaw,
+        guide::deck::CAPTION_MAX,
         msg::{LiveMsg, Msg},
         ui::{
             Dialog,
@@ -36,7 +39,7 @@ pub(super) fn notice(view: &View, Notice { what, bad }: &Notice, on: &Callback<M
         <div class={classes!("notice", bad.then_some("bad"))} role={bad.then_some("alert")}>
             { if *bad { icon::warning() } else { icon::tick() } }
             <span>{ sentence }</span>
-            if *what == Noticed::NotKept && !view.runs.is_empty() {
+            if matches!(what, Noticed::NotKept | Noticed::DemoNotKept) && !view.runs.is_empty() {
                 <button onclick={send(on, Msg::Dialog(Some(Dialog::Runs)))}>{ page.all_runs }</button>
             }
             if let Some(url) = url { <ui::by_hand::ByHand name={page.by_hand} {url} /> }
@@ -50,13 +53,19 @@ pub(super) fn notice(view: &View, Notice { what, bad }: &Notice, on: &Callback<M
     }
 }
 
-/// Offers to restore the visitor's previous run, or their work on the open step.
+/// Offers to restore the visitor's previous run, their work on the open step, or an edited demo.
 pub(super) fn before(view: &View, run: u32, on: &Callback<Msg>) -> Html {
     let page = &view.words.page;
     let is_in_lesson = view.state.guide.below_story().reading().is_some();
+    let sentence = match view.runs.iter().find(|it| it.id == run).and_then(|it| it.demo.as_ref()) {
+        Some(demo) if demo.is_other_version => view.words.deck.kept_version.into(),
+        Some(demo) => view.words.deck.kept(&demo.title),
+        None if is_in_lesson => page.kept_work.into(),
+        None => page.kept.into(),
+    };
     html! {
         <div class="notice before">
-            <span>{ if is_in_lesson { page.kept_work } else { page.kept } }</span>
+            <span>{ sentence }</span>
             <button onclick={on.reform(move |_| Msg::BringBack(Some(run)))}>{ page.bring_back }</button>
             <button class="quiet icon" aria-label={page.dismiss} title={page.dismiss}
                 onclick={on.reform(|_| Msg::BringBack(None))}>{ icon::cross() }</button>
@@ -162,6 +171,8 @@ fn noticed(words: Words, what: &Noticed) -> String {
         Noticed::DemoHasFiles => words.deck.has_files.to_string(),
         Noticed::DemoTooLong => words.deck.too_long.to_string(),
         Noticed::DemoNotKept => words.deck.not_kept.to_string(),
+        Noticed::CaptionTooLong => words.deck.caption_too_long(CAPTION_MAX),
+        Noticed::Flawed(flaws) => Vec::from_iter(flaws.iter().map(|it| flaw(words, it))).join(" "),
         Noticed::HasFiles => page.has_files.to_string(),
         Noticed::Loaded(source) => page.loaded(&name(source)),
         Noticed::Opening { source, done, all } => page.opening(&name(source), *done, *all),
@@ -180,6 +191,19 @@ fn noticed(words: Words, what: &Noticed) -> String {
         Noticed::Refused(source, error) => page.load_failed(&name(source), &words.engine(error)),
     }
 }
+
+fn flaw(words: Words, flaw: &Flaw) -> String {
+    let text = &words.deck;
+    match flaw {
+        Flaw::Cut { line } => text.cut(*line),
+        Flaw::Encoding => text.encoding.into(),
+        Flaw::Guessed { line, command } => text.guessed(*line, &short(command, COMMAND_MAX)),
+        Flaw::NotEditable { line } => text.not_editable(*line),
+    }
+}
+
+/// A notice has room for this many characters of a command.
+const COMMAND_MAX: usize = 120;
 
 /// Says that a run now has another outcome than when it was saved, and what differs.
 fn drifted(words: Words, name: &str, drift: &Drift, has_corrected_program: bool) -> String {

@@ -3,6 +3,7 @@
 
 use super::repair;
 use crate::state::{
+    editor::file::is_demo,
     lab::memory,
     ui::notice::{Noticed, Torn},
 };
@@ -59,7 +60,7 @@ pub fn pasted(text: &str) -> Option<String> {
     let is_link = text.starts_with("http") || text.starts_with('#');
     match text.split_once('#').filter(|_| is_link) {
         Some((_, fragment)) => from_fragment(fragment)?.ok(),
-        None => (is_one(text) || lesson::is_one(text)).then(|| text.to_string()),
+        None => (is_one(text) || lesson::is_one(text) || is_demo(text)).then(|| text.to_string()),
     }
 }
 

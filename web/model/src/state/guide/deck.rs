@@ -9,21 +9,33 @@
 //! show: rows
 //! picture play: last action
 //! ```
+//!
+//! A saved file also has an end line, which its head announces, so that a cut is noticed. Files of
+//! earlier releases have neither, and a link has its length instead.
 
 use crate::state::ui::{Sight, level::Level};
 use engine::{
-    base::{Time, hash::sum::fnv1a, pasted::plain},
+    base::{Time, pasted::plain},
     etcd::etcdctl::parse::value::node,
+    lab::lesson::read::BYTES_MAX,
     sim::MomentId,
 };
 use std::{
     cmp::Reverse,
     fmt::{self, Display},
+    rc::Rc,
 };
 
 /// The most characters of a caption or a title. More wouldn't fit on a slide.
 pub const CAPTION_MAX: usize = 200;
 
+/// The line above and below the head.
+pub const RULE: &str = "---";
+pub const ANNOUNCES_END: &str = "last line: demo step: end";
+/// The lines that may follow a slide's view.
+pub const LAST_LINES: [&str; 4] = [PLAYS, FOLDED, LEFT_OUT, END];
+
+const END: &str = "demo step: end";
 const PLAYS: &str = "picture play: last action";
 const LEFT_OUT: &str = "demo step: left out";
 const FOLDED: &str = "demo step: folded";
@@ -49,21 +61,85 @@ pub struct Slide {
     pub script: Vec<String>,
 }
 
-impl Deck {
-    /// Returns `None` if the lesson has any line that the editor would lose, such as a question.
-    pub fn parse(text: &str) -> Option<Deck> {
-        let text = plain(text);
-        let (head, body) = text.strip_prefix("---\n")?.split_once("\n---\n")?;
-        let mut head = head.lines();
-        let title = head.next()?.strip_prefix("title: ")?;
+/// A line of a slide.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Line<'a> {
+    Caption(&'a str),
+    Note(&'a str),
+    Timed(&'a str),
+    Show(Sight),
+    Plays,
+    Folded,
+    LeftOut,
+    End,
+}
 
-        let body = format!("\n{}", body.trim_start());
-        let slides = body.strip_prefix("\n## ")?.split("\n## ").map(Slide::parse);
-        Some(Deck {
+impl Line<'_> {
+    pub fn parse(line: &str) -> Option<Line<'_>> {
+        if let Some(caption) = line.strip_prefix("## ") {
+            return Some(Line::Caption(caption));
+        }
+        match (line, line.split_once(": ")?) {
+            (PLAYS, _) => Some(Line::Plays),
+            (FOLDED, _) => Some(Line::Folded),
+            (LEFT_OUT, _) => Some(Line::LeftOut),
+            (END, _) => Some(Line::End),
+            (_, ("speaker note", note)) => Some(Line::Note(note)),
+            (_, ("lab", timed)) if timed.starts_with('@') => Some(Line::Timed(timed)),
+            (_, ("show", view)) => parse_sight(view).map(Line::Show),
+            _ => None,
+        }
+    }
+}
+
+/// Returns true for a line that a lesson skips.
+pub fn is_blank(line: &str) -> bool {
+    line.is_empty() || line.starts_with("```")
+}
+
+/// Returns the title, if this line of the head has it.
+pub fn title_of(line: &str) -> Option<&str> {
+    let (field, title) = line.split_once(':')?;
+    field.trim().eq_ignore_ascii_case("title").then(|| title.trim())
+}
+
+impl Deck {
+    pub fn parse(text: &str) -> Option<Deck> {
+        Deck::read(text).ok()
+    }
+
+    /// Reads a lesson's text.
+    ///
+    /// # Errors
+    /// The number of the first line that the editor would lose, such as a question.
+    pub fn read(text: &str) -> Result<Deck, usize> {
+        let text = plain(text);
+        let lines = (1..).zip(text.lines().map(str::trim_end));
+        let lines = Vec::from_iter(lines.filter(|(_, line)| !is_blank(line)));
+        let mut parts = lines.splitn(3, |(_, line)| line.trim_start() == RULE);
+        let (Some([]), Some(head), Some(body @ [_, ..])) =
+            (parts.next(), parts.next(), parts.next())
+        else {
+            return Err(1);
+        };
+
+        let head = head.iter().map(|(_, line)| line.trim_start());
+        let Some(title) = head.clone().find_map(title_of) else { return Err(1) };
+        let head = head.filter(|line| title_of(line).is_none() && *line != ANNOUNCES_END);
+        let slides = body.chunk_by(|_, (_, next)| !next.starts_with("## ")).map(Slide::read);
+        Ok(Deck {
             title: title.into(),
             head: head.map(String::from).collect(),
-            slides: slides.collect::<Option<_>>()?,
+            slides: slides.collect::<Result<_, _>>()?,
         })
+    }
+
+    /// Returns the lesson's text, for the page, a link or the browser's storage.
+    pub fn to_lesson(&self) -> String {
+        let mut text =
+            format!("{RULE}\ntitle: {}\n{}\n{RULE}\n", heading(&self.title), self.head.join("\n"));
+        text.extend(self.slides.iter().map(|slide| format!("\n{slide}")));
+        text
     }
 
     /// Returns the indexes of the slides that are the lesson's steps.
@@ -80,26 +156,43 @@ impl Deck {
         self.head.iter().find(|line| line.starts_with("cluster"))
     }
 
-    fn actions(&self) -> impl Iterator<Item = &String> {
+    pub fn actions(&self) -> impl Iterator<Item = &String> {
         self.slides.iter().flat_map(Slide::actions)
-    }
-
-    /// Returns a checksum of the run, which no edit changes.
-    pub fn run_id(&self) -> u64 {
-        let run: String = self.cluster().into_iter().chain(self.actions()).cloned().collect();
-        fnv1a(run.as_bytes())
     }
 
     fn shared_actions(&self, other: &Deck) -> usize {
         self.actions().zip(other.actions()).take_while(|(ours, theirs)| ours == theirs).count()
     }
 
-    /// Returns the demo whose run is most like this one's, among those that begin in the same way.
-    pub fn closest(&self, others: impl Iterator<Item = Deck>) -> Option<Deck> {
+    /// Returns true if another demo's run begins in the same way as this one's.
+    pub fn begins_like(&self, other: &Deck) -> bool {
+        other.cluster() == self.cluster()
+            && other.actions().next().is_none_or(|first| self.actions().next() == Some(first))
+    }
+
+    /// Returns the first of the demos whose runs are most like this one's, with its ID.
+    pub fn closest(&self, others: Vec<(u32, Rc<Deck>)>) -> Option<(u32, Rc<Deck>)> {
         others
-            .filter(|other| other.cluster() == self.cluster())
-            .filter(|other| self.shared_actions(other) > 0 || other.actions().next().is_none())
-            .max_by_key(|other| (self.shared_actions(other), Reverse(other.actions().count())))
+            .into_iter()
+            .filter(|(_, other)| self.begins_like(other))
+            .min_by_key(|(_, other)| (Reverse(self.shared_actions(other)), other.actions().count()))
+    }
+
+    /// Returns true if this demo begins with all slides of an earlier one, as they were edited.
+    pub fn has_edits_of(&self, earlier: &Deck) -> bool {
+        // the last slide may end sooner now
+        let is_same = |(new, old): (&Slide, &Slide)| {
+            new.actions().eq(old.actions())
+                && *old == Slide { script: old.script.clone(), ..new.clone() }
+        };
+        self.slides.len() >= earlier.slides.len()
+            && self.slides.iter().zip(&earlier.slides).all(is_same)
+    }
+
+    /// Returns true if an edit has left all ticks and views as they were.
+    pub fn has_pictures_of(&self, before: &Deck) -> bool {
+        let picture = |slide: &Slide| (slide.is_shown, slide.sight);
+        self.slides.iter().map(picture).eq(before.slides.iter().map(picture))
     }
 
     /// Takes over an earlier demo of the same run, as far as both have the same actions.
@@ -129,6 +222,7 @@ impl Deck {
         }
 
         self.title = earlier.title;
+        self.head = earlier.head;
         if slides.iter().any(|slide| slide.is_shown) {
             self.slides = slides;
         }
@@ -141,25 +235,26 @@ impl Deck {
 }
 
 impl Slide {
-    fn parse(text: &str) -> Option<Slide> {
-        let mut lines = text.lines().map(str::trim_end);
-        let caption = lines.next().filter(|it| !it.is_empty())?.into();
-        let mut slide = Slide { caption, is_shown: true, ..Slide::default() };
+    /// Reads a step's numbered lines, of which there's at least one.
+    fn read(lines: &[(usize, &str)]) -> Result<Slide, usize> {
+        let (first, heading) = lines[0];
+        let Some(Line::Caption(caption)) = Line::parse(heading) else { return Err(first) };
+        let mut slide = Slide { caption: caption.into(), is_shown: true, ..Slide::default() };
         let mut notes = Vec::new();
         let mut plays = false;
 
-        for line in lines.filter(|line| !line.is_empty()) {
-            match (line, line.split_once(": ")?) {
-                (PLAYS, _) => plays = true,
-                (LEFT_OUT, _) => slide.is_shown = false,
-                (FOLDED, _) => slide.is_folded = true,
-                (_, ("speaker note", note)) => notes.push(note),
-                (_, ("lab", timed)) if timed.starts_with('@') => slide.script.push(timed.into()),
-                (_, ("show", view)) => slide.sight = parse_sight(view)?,
-                _ => return None,
+        for (number, line) in lines {
+            match Line::parse(line).ok_or(*number)? {
+                Line::Caption(_) | Line::End => {}
+                Line::Note(note) => notes.push(note),
+                Line::Timed(timed) => slide.script.push(timed.into()),
+                Line::Show(sight) => slide.sight = sight,
+                Line::Plays => plays = true,
+                Line::Folded => slide.is_folded = true,
+                Line::LeftOut => slide.is_shown = false,
             }
         }
-        plays.then(|| Slide { notes: notes.join("\n"), ..slide })
+        if plays { Ok(Slide { notes: notes.join("\n"), ..slide }) } else { Err(first) }
     }
 
     fn actions(&self) -> impl Iterator<Item = &String> {
@@ -193,28 +288,36 @@ fn parse_sight(text: &str) -> Option<Sight> {
     (level.name() == name).then_some(Sight { level, member })
 }
 
-/// Writes the lesson file.
+/// Writes the file to save.
 impl Display for Deck {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        writeln!(f, "---\ntitle: {}\n{}\n---", heading(&self.title), self.head.join("\n"))?;
+        let lesson = self.to_lesson();
+        let end_of_head = format!("\n{RULE}\n");
+        let announced =
+            lesson.replacen(&end_of_head, &format!("\n{ANNOUNCES_END}{end_of_head}"), 1);
+        let file = format!("{announced}{END}\n");
+        // the two lines mustn't make the file too long for a lesson
+        f.write_str(if file.len() <= BYTES_MAX { &file } else { &lesson })
+    }
+}
 
-        for slide in &self.slides {
-            writeln!(f, "\n## {}", heading(&slide.caption))?;
-            for note in slide.notes.lines().map(one_line).filter(|it| !it.is_empty()) {
-                writeln!(f, "speaker note: {note}")?;
-            }
-            for line in &slide.script {
-                writeln!(f, "lab: {line}")?;
-            }
+impl Display for Slide {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        writeln!(f, "## {}", heading(&self.caption))?;
+        for note in self.notes.lines().map(one_line).filter(|it| !it.is_empty()) {
+            writeln!(f, "speaker note: {note}")?;
+        }
+        for line in &self.script {
+            writeln!(f, "lab: {line}")?;
+        }
 
-            let member = slide.sight.member.map(|id| format!(" {id}")).unwrap_or_default();
-            writeln!(f, "show: {}{member}\n{PLAYS}", slide.sight.level.name())?;
-            if slide.is_folded {
-                writeln!(f, "{FOLDED}")?;
-            }
-            if !slide.is_shown {
-                writeln!(f, "{LEFT_OUT}")?;
-            }
+        let member = self.sight.member.map(|id| format!(" {id}")).unwrap_or_default();
+        writeln!(f, "show: {}{member}\n{PLAYS}", self.sight.level.name())?;
+        if self.is_folded {
+            writeln!(f, "{FOLDED}")?;
+        }
+        if !self.is_shown {
+            writeln!(f, "{LEFT_OUT}")?;
         }
         Ok(())
     }

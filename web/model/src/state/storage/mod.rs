@@ -4,13 +4,14 @@
 //! | --- | --- | --- |
 //! | `etcdscope-run-ID`, `etcdscope-run` | lasting | a run: [`runs`] |
 //! | `etcdscope-work-LESSON.STEP` | lasting | the work on a lesson's step: [`work`] |
-//! | `etcdscope-demo-RUN` | lasting | the edited demo of a run, as a packed lesson |
+//! | `etcdscope-demo-ID` | lasting | a version of an edited demo: [`demos`] |
 //! | `etcdscope-lessons`, `etcdscope-lesson-place`, `etcdscope-solved` | lasting | what was read and solved: [`progress`] |
 //! | `etcdscope-panes`, `etcdscope-theme`, `etcdscope-language` | lasting | settings |
 //! | `etcdscope-visit-ID` | tab | what a reload returns to: [`visit`] |
 //! | `etcdscope-own-run` | tab | the run to offer first |
 //! | `etcdscope-own-lesson` | tab | the teacher's lesson that an earlier release had open |
 
+pub mod demos;
 pub mod device;
 pub mod progress;
 pub mod runs;

@@ -1,16 +1,17 @@
 //! The visitor's runs: the open one, and all that were replaced. A run stays until the visitor
-//! removes it, or brings it back to its step of a lesson.
+//! removes it, or brings it back to its step of a lesson. An edited demo is kept as a run, too.
 //!
 //! Each run has its own name in the storage, and a tab only writes names that it made up. When it goes on with a run that it found,
 //! the run moves to a new name. If another tab still works on the old one, that tab stores it again, and there are two runs.
 
 use super::{
+    demos::KeptDemo,
     device::{Device, NotStored, Shelf},
     work::Origin,
 };
 use crate::state::{
     address::link::{pack_to_keep, share_text, unpack_kept},
-    guide::lesson_session::LessonSession,
+    guide::{deck::Deck, lesson_session::LessonSession},
     lab::{Keeping, Lab},
 };
 use engine::{lab::script::share::is_same_work, sim::timeline::Timeline};
@@ -34,6 +35,8 @@ pub struct Kept {
     pub is_work: bool,
     /// For a reader's work on the step of a lesson.
     pub origin: Option<Origin>,
+    /// For an edited demo.
+    pub demo: Option<KeptDemo>,
 }
 
 /// What a menu shows of a [`Kept`] run.
@@ -43,6 +46,15 @@ pub struct EarlierRun {
     pub at: f64,
     pub actions: usize,
     pub step: Option<StepLabel>,
+    pub demo: Option<DemoLabel>,
+}
+
+/// What a menu shows of a [`KeptDemo`].
+#[derive(Clone, PartialEq, Debug)]
+pub struct DemoLabel {
+    pub title: String,
+    /// Another version of it is open.
+    pub is_other_version: bool,
 }
 
 /// What a menu shows of a run's [`Origin`].
@@ -58,7 +70,7 @@ pub struct StepLabel {
 /// How a run is kept.
 #[derive(Clone, Debug)]
 pub enum Run {
-    /// As its share text, which can be stored beyond this visit.
+    /// As its share text or its demo's lesson, which can be stored beyond this visit.
     Text(Rc<str>),
     /// A run that began with the visitor's own files, or is too long for a text. It's lost when the page closes.
     Here(Rc<Timeline>),
@@ -93,19 +105,38 @@ impl Kept {
         self.text().is_none() || self.is_work && !self.is_stored
     }
 
+    /// Returns the name under which the browser has the run, or had it last.
+    pub(super) fn stored_name(&self) -> String {
+        self.found.as_ref().map_or_else(|| self.own_name(), |(name, _)| name.clone())
+    }
+
+    fn own_name(&self) -> String {
+        format!("{}{}", if self.demo.is_some() { DEMO } else { RUN }, self.id)
+    }
+
     fn read(device: &dyn Device, name: String) -> Option<Kept> {
         let stored = device.get(Shelf::Lasting, &name)?;
-        let (at, actions, text, origin) = if name == OLD {
+        let is_demo = name.starts_with(DEMO);
+        let (at, actions, text, details) = if name == OLD {
             // an older version of the page kept only one run
-            (0, count_actions(&stored), stored, None)
+            (0, count_actions(&stored), stored.clone(), "")
+        } else if is_demo && !stored.contains('\n') {
+            // an older version kept one demo of each run, without a date
+            (0, 0, unpack_kept(&stored)?, "")
         } else {
-            let (head, text) = stored.split_once('\n').filter(|_| name.starts_with(RUN))?;
+            let (head, text) =
+                stored.split_once('\n').filter(|_| is_demo || name.starts_with(RUN))?;
             let (at, actions) = head.split_once(' ')?;
-            let (text, origin) = text.split_once('\n').unwrap_or((text, ""));
-            let origin = serde_json::from_str(origin).ok();
+            let (text, details) = text.split_once('\n').unwrap_or((text, ""));
             // whole milliseconds
-            (at.parse::<u64>().ok()?, actions.parse().ok()?, unpack_kept(text)?, origin)
+            (at.parse::<u64>().ok()?, actions.parse().ok()?, unpack_kept(text)?, details)
         };
+        let demo = if is_demo {
+            Some(KeptDemo { deck: Rc::new(Deck::parse(&text)?), is_offered: details != DECLINED })
+        } else {
+            None
+        };
+
         let text: Rc<str> = text.into();
         Some(Kept {
             id: device.random(),
@@ -115,7 +146,8 @@ impl Kept {
             found: Some((name, text)),
             is_stored: true,
             is_work: false,
-            origin,
+            origin: serde_json::from_str(details).ok(),
+            demo,
         })
     }
 
@@ -125,11 +157,14 @@ impl Kept {
         if let Some(origin) = &self.origin {
             text.push('\n');
             text += &serde_json::to_string(origin).expect("it's plain data");
+        } else if self.demo.as_ref().is_some_and(|demo| !demo.is_offered) {
+            text.push('\n');
+            text += DECLINED;
         }
 
         // the run contains the one that was found, and there may not be room for both
         let found = self.take_found(device);
-        let stored = device.set(Shelf::Lasting, &format!("{RUN}{}", self.id), &text);
+        let stored = device.set(Shelf::Lasting, &self.own_name(), &text);
         self.is_stored = stored.is_ok();
         if self.is_stored {
             self.found = None;
@@ -151,7 +186,7 @@ impl Kept {
 
 /// All kept runs.
 pub struct Runs {
-    device: Rc<dyn Device>,
+    pub(super) device: Rc<dyn Device>,
     /// Newest first, with the open one.
     pub all: Vec<Kept>,
     /// The run that a line at the top of the page offers to restore.
@@ -169,20 +204,18 @@ impl Runs {
         Runs { device, offered: all.first().map(|kept| kept.id), all }
     }
 
-    /// Adds the work on lessons that other tabs have put among the runs since this one was opened.
+    /// Adds the demos and the work on lessons that other tabs have kept since this one was opened.
     pub fn load_new_work(&mut self) {
+        self.follow_moved_demos();
         for name in self.device.names(Shelf::Lasting) {
-            let has_name = |kept: &Kept| match &kept.found {
-                Some((found, _)) => *found == name,
-                None => name == format!("{RUN}{}", kept.id),
-            };
-            if !name.starts_with(RUN) || self.all.iter().any(has_name) {
+            let is_run = name.starts_with(RUN) || name.starts_with(DEMO);
+            if !is_run || self.all.iter().any(|kept| kept.stored_name() == name) {
                 continue;
             }
 
             // a run that another tab has moved to a new name is still the same run
             if let Some(new) = Kept::read(&*self.device, name)
-                && new.origin.is_some()
+                && (new.origin.is_some() || new.demo.is_some())
                 && !self.all.iter().any(|kept| kept.at == new.at && kept.text() == new.text())
             {
                 let older = self.all.iter().position(|kept| kept.at <= new.at);
@@ -217,7 +250,7 @@ impl Runs {
     pub fn remove(&mut self, id: u32) {
         if let Some(kept) = self.take(id) {
             kept.take_found(&*self.device);
-            self.device.remove(Shelf::Lasting, &format!("{RUN}{id}"));
+            self.device.remove(Shelf::Lasting, &kept.own_name());
         }
     }
 
@@ -237,6 +270,7 @@ impl Runs {
             is_stored: false,
             is_work: actions > keeping.given,
             origin: None,
+            demo: None,
         };
         if let Some(old) = keeping.id.and_then(|id| self.take(id)) {
             kept.is_stored = old.is_stored && old.text() == kept.text();
@@ -314,5 +348,8 @@ fn count_actions(text: &str) -> usize {
 }
 
 const RUN: &str = "etcdscope-run-";
+const DEMO: &str = "etcdscope-demo-";
+/// Follows the text of a demo whose offer the visitor has closed.
+const DECLINED: &str = "declined";
 const OLD: &str = "etcdscope-run";
 const OWN: &str = "etcdscope-own-run";

@@ -2,6 +2,7 @@
 //! opened, and its entries in the browser's history carry its ID. So two frames in one tab don't get in each other's way.
 
 use super::{
+    demos::RefusedDemo,
     device::{Device, Shelf},
     work::{Bookmark, Work},
 };
@@ -31,6 +32,7 @@ pub struct Visit {
     pub rehearsals: BTreeMap<String, Bookmark>,
     /// Work that isn't on the lasting shelf, by name: it came in a link, or the browser refused it.
     pub work: BTreeMap<String, Work>,
+    pub refused_demos: Vec<RefusedDemo>,
     /// The page when the visit was last stored.
     pub last: Option<LastSeen>,
 }

@@ -1,5 +1,6 @@
 //! Messages from the page itself: about sharing, and about links and files that are opened.
 
+use crate::state::editor::file::Flaw;
 use engine::{base::Text, lab::script::share::open::Drift};
 
 /// A line at the top of the page.
@@ -62,6 +63,9 @@ pub enum Noticed {
     DemoHasFiles,
     DemoTooLong,
     DemoNotKept,
+    CaptionTooLong,
+    /// A lesson file isn't as the page has saved it.
+    Flawed(Vec<Flaw>),
     /// The run is longer than a saved run may be.
     TooLong,
     /// The run will soon be longer than a saved run may be.

@@ -8,7 +8,7 @@ words! {
     pub struct DeckWords {
         make: "Make a demo";
         place(count: usize): "Your demo · slides: {count}";
-        close: "Back to your run. To edit again, make a demo of the same run, or open the saved file.";
+        close: "Back to your run";
         new_title: "My demo";
         title: "Title of the demo";
         ticks: "Each ticked step is a slide. Click one to reword it. For a “what if” in class, click a member or press /.";
@@ -30,6 +30,15 @@ words! {
         has_files: "This run began with your own files, and a demo can’t hold those. Play it again in a new cluster.";
         too_long: "That’s more than a lesson can hold: 200 steps, 200,000 moments and 256 KB of text. Use a shorter run, or less text.";
         not_kept: "This browser doesn’t keep your edits. Save the demo as a lesson file before you leave.";
+        kept(title: &str): "Your edited demo “{title}” is still here.";
+        kept_version: "You have another version of this demo, with other edits.";
+        earlier(title: &str): "Demo “{title}”";
+        remove_ask: "Remove this version of the demo, with its edits? You can’t bring it back.";
+        caption_too_long(most: usize): "A slide has room for {most} characters. Shorten this text, or move some of it to the notes.";
+        cut(line: usize): "This demo is cut off at line {line}, so slides may be missing. Get the whole file again. If you shortened it yourself, add “demo step: end” as its last line.";
+        encoding: "This file was saved in an encoding other than UTF-8, so some characters may be wrong. Save the original as UTF-8 in a text editor, and open it again.";
+        guessed(line: usize, command: &str): "Line {line} has curly quotes or long dashes, and was read as: {command}. If that’s wrong, correct the line in a text editor.";
+        not_editable(line: usize): "This demo plays, but you can’t edit it here, because line {line} isn’t part of a plain slide. Use a text editor, or undo that change.";
         no_notes: "This step has no notes.";
         right_answer: "The right answer";
         coming: "Next step";

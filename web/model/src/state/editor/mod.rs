@@ -1,20 +1,24 @@
 //! Editing a demo. Each edit writes its lesson file again, and the stage shows that file's step.
 
+pub mod file;
+mod opening;
+
 use super::{
     State,
-    address::{
-        OWN,
-        link::{pack_to_keep, unpack_kept},
+    address::OWN,
+    guide::{
+        Guide,
+        deck::{CAPTION_MAX, Deck},
+        lesson_session::LessonSession,
     },
-    guide::{Guide, deck::Deck, lesson_session::LessonSession},
-    storage::{device::Shelf, visit::OwnLesson},
+    storage::visit::OwnLesson,
     ui::{Sight, notice::Noticed},
 };
-use engine::lab::lesson::{Lesson, play, read::read};
+use engine::lab::lesson::{
+    Lesson,
+    read::{BYTES_MAX, read},
+};
 use std::rc::Rc;
-
-/// The browser keeps an edited demo under this, followed by its run's checksum.
-const STORED: &str = "etcdscope-demo-";
 
 /// A slide is named by its index in the deck. Without one, a message is about the open slide.
 #[derive(Clone, PartialEq, Debug)]
@@ -65,9 +69,13 @@ impl State {
             }
             DeckMsg::Open(slide) => self.go_to_slide(slide),
             DeckMsg::Toggle(slide) => self.toggle_slide(slide),
-            DeckMsg::Title(title) => self.edit(|deck, _| deck.title = title),
+            DeckMsg::Title(title) => {
+                self.check_length(&title);
+                self.edit(|deck, _| deck.title = title);
+            }
             DeckMsg::Caption(caption) => {
-                self.edit(|deck, open| deck.slides[open].caption = caption)
+                self.check_length(&caption);
+                self.edit(|deck, open| deck.slides[open].caption = caption);
             }
             DeckMsg::Notes(notes) => self.edit(|deck, open| deck.slides[open].notes = notes),
             DeckMsg::SameView => self.edit(|deck, open| {
@@ -79,24 +87,13 @@ impl State {
         }
     }
 
-    fn open_deck(&mut self, mut deck: Deck) {
-        let names = self.device.names(Shelf::Lasting);
-        let stored = names
-            .iter()
-            .filter(|name| name.starts_with(STORED))
-            .filter_map(|name| Deck::parse(&unpack_kept(&self.device.get(Shelf::Lasting, name)?)?));
-        if let Some(earlier) = deck.closest(stored) {
-            deck.continue_from(earlier);
+    /// A text that is too long stays whole, so that the teacher can choose what to leave out.
+    fn check_length(&mut self, heading: &str) {
+        if heading.chars().count() > CAPTION_MAX {
+            self.ui.warn(Noticed::CaptionTooLong);
+        } else {
+            self.ui.notice.take_if(|notice| notice.what == Noticed::CaptionTooLong);
         }
-
-        let text = deck.to_string();
-        let has_room = |lesson: &Lesson| !play::at(lesson, lesson.steps.len() - 1).is_full();
-        if !read(OWN, &text).is_ok_and(|lesson| has_room(&lesson)) {
-            return self.ui.warn(Noticed::DemoTooLong);
-        }
-        self.go_home();
-        self.ui.presenting = false;
-        self.open_own_lesson(OwnLesson { name: OWN.into(), text });
     }
 
     fn go_to_slide(&mut self, slide: usize) {
@@ -131,27 +128,27 @@ impl State {
 
     /// Changes the deck, given its open slide. The cluster on the stage stays.
     fn edit(&mut self, change: impl FnOnce(&mut Deck, usize)) {
-        let Some((mut deck, open)) = self.guide.deck().cloned().zip(self.open_slide()) else {
-            return;
-        };
+        let Some(open) = self.open_slide() else { return };
+        let Guide::Lesson { reading, .. } = &mut self.guide else { return };
+        let Some(before) = reading.deck.clone() else { return };
+        let mut deck = Deck::clone(&before);
         change(&mut deck, open);
-        let text = deck.to_string();
-        let Ok(edited) = LessonSession::of_file(OWN, &text) else {
-            return self.ui.warn(Noticed::DemoTooLong);
+
+        let text = deck.to_lesson();
+        let edited = if deck.has_pictures_of(&before) && text.len() <= BYTES_MAX {
+            reworded(reading, &deck, open).map(|lesson| (Rc::new(lesson), reading.notes.clone()))
+        } else {
+            LessonSession::of_file(OWN, &text).ok().map(|it| (it.lesson, it.notes))
         };
+        let Some(edited) = edited else { return self.ui.warn(Noticed::DemoTooLong) };
+        let deck = Rc::new(deck);
+        (reading.lesson, reading.notes) = edited;
+        reading.step = deck.step_of(open);
+        reading.deck = Some(deck.clone());
 
-        let name = format!("{STORED}{:x}", deck.run_id());
-        if self.device.set(Shelf::Lasting, &name, &pack_to_keep(&text)).is_err() {
-            self.device.remove(Shelf::Lasting, &name);
-            self.ui.warn(Noticed::DemoNotKept);
-        }
-        self.visit.own_lesson = Some(OwnLesson { name: OWN.into(), text });
-
-        if let Guide::Lesson { reading, .. } = &mut self.guide {
-            reading.lesson = edited.lesson;
-            reading.notes = edited.notes;
-            reading.step = deck.step_of(open);
-            reading.deck = Some(Rc::new(deck));
+        if self.visit.own_lesson.as_ref().is_none_or(|own| own.text != text) {
+            self.keep_demo(deck, &text, self.kept_demo());
+            self.visit.own_lesson = Some(OwnLesson { name: OWN.into(), text });
         }
 
         // a link in the address has the old words
@@ -160,4 +157,24 @@ impl State {
             self.show_link(fragment);
         }
     }
+
+    /// Keeps a demo in place of the kept one with this ID. Any other version of it stays.
+    fn keep_demo(&mut self, deck: Rc<Deck>, text: &str, id: Option<u32>) {
+        self.runs.note_demo(deck, text, id);
+        self.saved.has_new_edits = true;
+    }
+}
+
+/// Returns the lesson with the deck's title and the open slide's words. Reading all slides again
+/// would slow down each key.
+fn reworded(reading: &LessonSession, deck: &Deck, open: usize) -> Option<Lesson> {
+    let slides = vec![deck.slides[open].clone()];
+    let excerpt = Deck { title: deck.title.clone(), head: deck.head.clone(), slides };
+    let Lesson { title, mut steps, .. } = read(OWN, &excerpt.to_lesson()).ok()?;
+    let words = steps.pop()?;
+
+    let mut lesson = Lesson { name: OWN.into(), title, ..Lesson::clone(&reading.lesson) };
+    let step = &mut lesson.steps[reading.step];
+    (step.title, step.text) = (words.title, words.text);
+    Some(lesson)
 }

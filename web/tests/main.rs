@@ -10,6 +10,7 @@ pub mod support;
 
 mod challenges;
 mod closeups;
+mod editor;
 mod export;
 mod handout;
 mod hands;

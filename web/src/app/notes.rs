@@ -5,15 +5,19 @@ use super::App;
 use crate::browser::dom;
 use engine::lab::lesson::{Paragraph, Piece};
 use gloo_events::{EventListener, EventListenerOptions};
+use gloo_timers::callback::Interval;
 use model::{
-    state::{State, guide::lesson_session::LessonSession},
+    state::{State, guide::lesson_session::LessonSession, msg::Msg},
     text::Words,
 };
 use wasm_bindgen::{JsCast, JsValue};
+use wasm_bindgen_futures::spawn_local;
 use web_sys::{Document, KeyboardEvent, Window};
 
 const WINDOW_NAME: &str = "etcdscope-notes";
 const FEATURES: &str = "popup,width=560,height=640";
+/// A reload of that window sends no event to this one, so the page looks this often.
+const LOOK_MS: u32 = 500;
 
 // The page's policy also holds there, and it only allows styles in attributes.
 const BODY: &str = "margin: 0; padding: 12px 28px; font: 22px/1.45 system-ui, sans-serif; \
@@ -24,9 +28,12 @@ const PARAGRAPH: &str = "margin: 4px 0 12px";
 
 pub(super) struct NotesWindow {
     window: Window,
+    /// A reload replaces the document, and takes the notes and the listeners with it.
+    document: Option<Document>,
     /// The tag, the style and the text of each element that it has.
     lines: Vec<Line>,
     _listeners: [EventListener; 2],
+    _reloads: Interval,
 }
 
 type Line = (&'static str, &'static str, String);
@@ -37,7 +44,11 @@ impl App {
         let opened = dom::window().open_with_url_and_target_and_features("", WINDOW_NAME, FEATURES);
         let Ok(Some(window)) = opened else { return false };
         let _ = window.focus();
+        self.attach_notes(window);
+        true
+    }
 
+    fn attach_notes(&mut self, window: Window) {
         let (state, on) = (self.state.clone(), self.on.clone());
         let options = EventListenerOptions::enable_prevent_default();
         let keys = EventListener::new_with_options(&window, "keydown", options, move |event| {
@@ -55,12 +66,30 @@ impl App {
         let orphan = window.clone();
         let closes = EventListener::new(&dom::window(), "pagehide", move |_| _ = orphan.close());
 
-        self.notes = Some(NotesWindow { window, lines: Vec::new(), _listeners: [keys, closes] });
-        true
+        let document = document_of(&window);
+        let (watched, known, on) = (window.clone(), document.clone(), self.on.clone());
+        let reloads = Interval::new(LOOK_MS, move || {
+            if is_reloaded(&watched, known.as_ref()) {
+                // a message at once would drop this timer while it runs
+                let on = on.clone();
+                spawn_local(async move { on.emit(Msg::Refresh) });
+            }
+        });
+
+        self.notes = Some(NotesWindow {
+            window,
+            document,
+            lines: Vec::new(),
+            _listeners: [keys, closes],
+            _reloads: reloads,
+        });
     }
 
     pub(super) fn update_notes(&mut self, state: &State) {
         self.notes.take_if(|notes| notes.window.closed() != Ok(false));
+        if let Some(old) = self.notes.take_if(|it| is_reloaded(&it.window, it.document.as_ref())) {
+            self.attach_notes(old.window);
+        }
         let Some(notes) = &mut self.notes else { return };
         let Some(reading) = state.guide.below_story().reading() else {
             let _ = notes.window.close();
@@ -102,9 +131,18 @@ fn lines(words: Words, reading: &LessonSession) -> Vec<Line> {
     lines
 }
 
+/// Returns `None` if the presenter has gone to another site in that window.
+fn document_of(window: &Window) -> Option<Document> {
+    let document = js_sys::Reflect::get(window, &"document".into()).ok()?;
+    document.is_object().then(|| document.unchecked_into())
+}
+
+fn is_reloaded(window: &Window, known: Option<&Document>) -> bool {
+    document_of(window).is_some_and(|new| Some(&new) != known && new.body().is_some())
+}
+
 fn fill(window: &Window, words: Words, lines: &[Line]) -> Result<(), JsValue> {
-    // this fails if the presenter has gone to another site in that window
-    let document: Document = js_sys::Reflect::get(window, &"document".into())?.unchecked_into();
+    let document = document_of(window).ok_or(JsValue::NULL)?;
     let body = document.body().ok_or(JsValue::NULL)?;
     document.set_title(words.deck.notes);
     body.set_attribute("lang", words.code())?;
@@ -114,6 +152,7 @@ fn fill(window: &Window, words: Words, lines: &[Line]) -> Result<(), JsValue> {
     for (tag, style, text) in lines {
         let element = document.create_element(tag)?;
         element.set_attribute("style", style)?;
+        element.set_attribute("dir", "auto")?;
         element.set_text_content(Some(text));
         body.append_child(&element)?;
     }

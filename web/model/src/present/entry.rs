@@ -131,7 +131,21 @@ pub fn begins_leftward(text: &str) -> bool {
 
 /// Isolates text that is written from right to left, so that it doesn't reorder the words around it.
 fn apart(text: String) -> String {
-    if text.chars().any(is_leftward) { format!("\u{2068}{text}\u{2069}") } else { text }
+    if !text.chars().any(is_leftward) {
+        return text;
+    }
+
+    // after Latin letters, a number that follows such a word would jump before it
+    let is_mixed = !begins_leftward(&text);
+    let mut marked = String::new();
+    for (at, c) in text.char_indices() {
+        marked.push(c);
+        let next = text[at + c.len_utf8()..].chars().find(|c| c.is_alphanumeric());
+        if is_mixed && is_leftward(c) && next.is_some_and(|c| c.is_ascii_digit()) {
+            marked.push('\u{200e}');
+        }
+    }
+    format!("\u{2068}{marked}\u{2069}")
 }
 
 /// Longer commands are cut to this many characters.
@@ -144,6 +158,7 @@ mod tests {
     #[test]
     fn right_to_left_text_does_not_reorder_the_text_around_it() {
         assert_eq!(text("مفتاح".as_bytes(), 9), "\u{2068}مفتاح\u{2069}");
+        assert_eq!(text("k6של ום 12".as_bytes(), 20), "\u{2068}k6של ום\u{200e} 12\u{2069}");
         assert_eq!(text("a\u{202e}b".as_bytes(), 20), "a\\xe2\\x80\\xaeb");
     }
 

@@ -291,6 +291,8 @@ pub enum LessonMsg {
     Visit(String, usize),
     /// Open the visitor's own lesson: the file's name and its text.
     Own(String, String),
+    /// The same with the file's bytes, whose encoding isn't known yet.
+    File(String, Vec<u8>),
     /// Forget what was read, and the work on every step.
     Forget,
     /// Explain this term, or close the explanation.

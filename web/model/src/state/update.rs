@@ -18,6 +18,7 @@ use super::{
 impl State {
     /// Handles a message when the real clock says `now_ms`.
     pub fn update(&mut self, msg: Msg, now_ms: f64) {
+        let Some(msg) = self.hold_back_posted(msg) else { return };
         self.lab.catch_up(now_ms);
         let cursor = self.lab.timeline().cursor();
         self.handle(msg, now_ms);

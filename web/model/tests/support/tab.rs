@@ -29,6 +29,8 @@ type Storage = RefCell<BTreeMap<String, String>>;
 pub struct Profile {
     pub storage: Storage,
     pub refusal: Cell<Option<NotStored>>,
+    /// A tab's shelf still has room.
+    pub is_only_lasting_refused: Cell<bool>,
     dice: Cell<u64>,
 }
 
@@ -59,7 +61,9 @@ impl Device for Window {
     }
 
     fn set(&self, shelf: Shelf, name: &str, text: &str) -> Result<(), NotStored> {
-        self.profile.refusal.get().map_or(Ok(()), Err)?;
+        if shelf == Shelf::Lasting || !self.profile.is_only_lasting_refused.get() {
+            self.profile.refusal.get().map_or(Ok(()), Err)?;
+        }
         self.shelf(shelf).borrow_mut().insert(name.into(), text.into());
         Ok(())
     }

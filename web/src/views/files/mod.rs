@@ -11,7 +11,7 @@ mod view;
 use crate::{
     browser::files::{
         archive::{Named, pack},
-        text::{self, text_of},
+        text,
     },
     views::lesson::Table,
 };
@@ -45,7 +45,7 @@ pub enum Opened {
     /// The data directories that were found, and the paths of files that aren't etcd's.
     Found {
         /// Saved runs and lessons, each with its name.
-        texts: Vec<(String, String)>,
+        texts: Vec<Named>,
         members: Rc<Vec<DataDir>>,
         /// The logs of a cluster, and the part of them that's shown.
         logs: Option<(Rc<Incident>, IncidentState)>,
@@ -70,10 +70,12 @@ impl Opened {
     pub fn from_files(words: Words, chosen: Vec<Named>) -> Opened {
         let (mut texts, mut logs, mut files) = (Vec::new(), Vec::new(), Vec::new());
         for file in chosen {
-            match text_of(&file) {
-                Some(text) => texts.push((file.0, text)),
-                None if is_log(&file.1) => logs.push(file),
-                None => files.push(file),
+            if text::is_run_or_lesson(&file) {
+                texts.push(file);
+            } else if is_log(&file.1) {
+                logs.push(file);
+            } else {
+                files.push(file);
             }
         }
         let stray = files.iter().find_map(text::start_of);

@@ -122,9 +122,9 @@ pub fn found(words: Words, open: &Opened, on: &Callback<Msg>) -> Html {
         .iter()
         .enumerate()
         .map(|(at, found)| member(words, at, found, differs(compared.as_ref(), at), on));
-    let texts = texts.iter().map(|(name, content)| {
-        let onclick = send(on, crate::browser::files::text::open(name.clone(), content.clone()));
-        html! { <button {onclick} translate="no">{ name.clone() }</button> }
+    let texts = texts.iter().map(|file| {
+        let onclick = send(on, crate::browser::files::text::open(file));
+        html! { <button {onclick} translate="no">{ file.0.clone() }</button> }
     });
     html! {
         <>

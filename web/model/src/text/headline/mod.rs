@@ -90,14 +90,17 @@ impl Words {
     /// Returns a claim's headline as plain text, for a slide. That's already there while the way
     /// to it plays, so it mustn't call a write safe or a candidate the leader.
     pub fn caption(self, claim: &Claim) -> String {
-        let title = if let Some((key, revision)) = claim.answered_put() {
-            self.deck.put(key, revision)
-        } else if let Some(leader) = claim.elected_leader() {
-            self.deck.elected(leader)
-        } else {
-            self.claim(claim).title
-        };
-        title.replace('`', "").replace('\'', "’")
+        if let Some((key, revision)) = claim.answered_put() {
+            return self.deck.put(key, revision);
+        }
+        if let Some(leader) = claim.elected_leader() {
+            return self.deck.elected(leader);
+        }
+
+        // keys and values are between backticks, and keep their apostrophes
+        let title = self.claim(claim).title;
+        let parts = title.split('`').enumerate();
+        parts.map(|(at, it)| if at % 2 == 0 { it.replace('\'', "’") } else { it.into() }).collect()
     }
 
     /// Labels the way into the request that began at a moment. “It” is what the headline is about.

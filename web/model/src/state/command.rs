@@ -122,7 +122,9 @@ impl State {
         self.ui.knows_composer |= has_write(self.lab.timeline());
         self.lab.end_click();
         let acts = self.lab.timeline().acts_in_all();
+        let start = self.start_of_task();
         let result = action(&mut self.lab);
+        self.leave_task_with_other_start(&start);
         if self.ui.level.part().is_some() && self.lab.timeline().acts_in_all() != acts {
             // a close-up follows your last request
             self.ui.options.choice =

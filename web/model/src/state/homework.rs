@@ -16,7 +16,10 @@ use super::{
         work::{self, Origin, Work},
     },
 };
-use engine::{lab::lesson::Goal, sim::timeline::Timeline};
+use engine::{
+    lab::lesson::Goal,
+    sim::timeline::{Act, Timeline},
+};
 use std::borrow::Cow;
 
 /// Why work leaves its step.
@@ -204,6 +207,27 @@ impl State {
             if let Guide::Lesson { reading, .. } = &mut self.guide {
                 reading.answers.detour = Some(0);
             }
+        }
+    }
+
+    /// Returns the actions that have led to the open task.
+    pub(super) fn start_of_task(&self) -> Vec<Act> {
+        let Some(reading) = self.guide.reading().filter(|it| it.step().goal.is_some()) else {
+            return Vec::new();
+        };
+        let acts = self.lab.timeline().acts().iter();
+        acts.take_while(|act| act.moment <= reading.answers.since).cloned().collect()
+    }
+
+    /// Begins a detour if the reader has gone back and acted before the task's start. Otherwise
+    /// they could win by undoing its fault.
+    pub(super) fn leave_task_with_other_start(&mut self, before: &[Act]) {
+        // `note_new_cluster` takes care of a new cluster
+        if !self.lab.has_new_cluster
+            && self.start_of_task() != before
+            && let Guide::Lesson { reading, .. } = &mut self.guide
+        {
+            reading.answers.detour = Some(0);
         }
     }
 

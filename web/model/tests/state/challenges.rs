@@ -219,3 +219,13 @@ fn a_task_offers_the_writes_that_its_conditions_ask_for() {
     tab.script("put pet yak");
     assert_eq!(tab.session().wanted_writes(), []);
 }
+
+#[test]
+fn going_back_to_before_the_fault_is_a_detour_and_wins_nothing() {
+    let mut tab = Tab::open(SECOND);
+    let start = tab.state.lab.timeline().acts().to_vec();
+    let last_crash = start[start.len() - 2].moment;
+    tab.script(&format!("seek {}", last_crash - 1));
+    tab.script("run 10ms; get pet; run 5s; put size 7");
+    assert!(tab.session().is_off_task() && !tab.session().is_done());
+}

@@ -1,4 +1,5 @@
-//! What short excerpts show: lines at the level info, work that doesn't finish, and causes in a line's fields.
+//! What short excerpts show: lines at the level info, work that doesn't finish, causes in a line's fields, and which finding
+//! comes first.
 
 use engine::lab::incident::{Incident, Known, known::TABLE};
 
@@ -132,4 +133,142 @@ fn the_error_decides_the_entry_and_not_the_step_that_failed() {
         assert!(advice(&says(&[&line], error)).starts_with(error), "{line}");
         assert!(title(known.entries(&json(&line))[0]).starts_with(error), "{line}");
     }
+}
+
+const DRIFT: &str =
+    r#"01|warn|prober found high clock drift|"remote-peer-id":"b2","clock-drift":"2s""#;
+const UNPUBLISHED: &str = r#"20|warn|failed to publish local member to cluster through raft|"error":"etcdserver: request timed out""#;
+const LEADERLESS: &str = "20|info|a1 no leader at term 4; dropping index reading msg";
+const TIMEOUT: &str = r#"20|warn|failed to revoke lease|"error":"etcdserver: request timed out""#;
+
+#[test]
+fn an_outage_comes_before_findings_that_leave_the_cluster_working() {
+    let token = "02|warn|invalid auth token";
+    let client = r#"02|warn|rejected connection on client endpoint|"error":"tls: bad certificate""#;
+    let alarm = [
+        r#"02|warn|alarm raised|"alarm":"NOSPACE""#,
+        r#"03|warn|alarm disarmed|"alarm":"NOSPACE""#,
+    ];
+    let healed = [
+        "01|info|raft.node: a1 elected leader b2 at term 2",
+        r#"02|warn|lost TCP streaming connection with remote peer|"remote-peer-id":"b2","error":"EOF""#,
+        "03|info|raft.node: a1 lost leader b2 at term 2",
+        "04|info|raft.node: a1 elected leader c3 at term 3",
+    ];
+    for mild in [&[DRIFT][..], &[token], &[client], &alarm, &healed] {
+        for (outage, words) in
+            [(UNPUBLISHED, "couldn't finish its start"), (LEADERLESS, "had no leader")]
+        {
+            let incident = says(&[mild, &[outage]].concat(), words);
+            assert_eq!(incident.findings.len(), 2, "{:#?}", incident.findings);
+        }
+    }
+
+    says(&[&alarm[..], &["20|fatal|failed to open WAL"]].concat(), "fatal error");
+    says(&[DRIFT, TIMEOUT], "request timed out");
+    says(&[token, "03|warn|invalid auth token", TIMEOUT], "request timed out");
+    says(&[DRIFT, "05|info|starting an etcd server"], "doesn't finish");
+    says(&[DRIFT, token, "09|warn|80% of file descriptors are used"], "file descriptors");
+    says(&[DRIFT, token], "clocks");
+}
+
+#[test]
+fn a_clock_drift_hides_no_other_finding() {
+    says(
+        &[DRIFT, "05|warn|a1 stepped down to follower since quorum is not active"],
+        "stepped down",
+    );
+    says(
+        &[DRIFT, r#"05|warn|prober detected unhealthy status|"remote-peer-id":"b2""#],
+        "b2 can't be reached",
+    );
+}
+
+#[test]
+fn a_cause_comes_before_its_outage_and_a_symptom_after_it() {
+    for (cause, words) in [
+        (r#"25|warn|slow fdatasync|"took":"9s""#, "slow disk"),
+        (r#"02|warn|rejected connection on peer endpoint|"error":"tls: bad certificate""#, "TLS"),
+        (r#"02|warn|prober detected unhealthy status|"remote-peer-id":"b2""#, "can't be reached"),
+        ("02|warn|failed to find remote peer in cluster", "remote peer"),
+    ] {
+        for outage in [UNPUBLISHED, LEADERLESS, TIMEOUT] {
+            says(&[cause, outage], words);
+        }
+    }
+
+    let waited =
+        r#"20|info|trace|"duration":"2s","steps":["'agreement among raft nodes' (duration: 2s)"]"#;
+    for symptom in [TIMEOUT, waited, "20|warn|/health error"] {
+        says(&[symptom, LEADERLESS], "had no leader");
+    }
+}
+
+fn read(text: &str) -> Incident {
+    Incident::read(&[("journal".into(), text.into())]).expect("a log")
+}
+
+#[test]
+fn every_line_of_an_old_journal_is_read_with_its_own_time() {
+    let incident = read(
+        "Mar 11 14:02:17.310442 db-a etcd[731]: 5c0e7a19b2d4f683 became follower at term 5
+Mar 11 14:02:17.502118 db-a etcd[731]: starting server... [version: 3.1.4, cluster version: to_be_decided]
+Mar 11 14:02:18.664020 db-a etcd[731]: raft2025/03/11 14:02:18 INFO: 5c0e7a19b2d4f683 is starting a new election at term 5
+Mar 11 14:02:19.000100 db-a systemd[1]: Started Session 4 of user root.
+Mar 11 14:03:08.250917 db-b etcd[702]: the clock difference against peer 91be47c03f6a2d58 is too high [1.48120337s > 1s]
+Mar 11 14:03:11.730055 db-b etcd[702]: publish error: etcdserver: request timed out, possibly due to previous leader failure
+Mar 11 14:06:17.119384 db-a etcd[731]: got unexpected response error (etcdserver: request timed out)",
+    );
+
+    let times: Vec<String> =
+        incident.lines.iter().map(|it| it.timestamp()[14..26].into()).collect();
+    let expected = [
+        "02:17.310442",
+        "02:17.502118",
+        "02:18.664020",
+        "03:08.250917",
+        "03:11.730055",
+        "06:17.119384",
+    ];
+    assert_eq!(times, expected);
+    assert_eq!(incident.skipped, 1);
+
+    let starts = [
+        "db-b couldn't finish its start",
+        "db-a had no leader",
+        "db-a reports trouble",
+        "The clocks of db-b",
+    ];
+    assert_eq!(incident.findings.len(), starts.len(), "{:#?}", incident.findings);
+    for (finding, start) in incident.findings.iter().zip(starts) {
+        assert!(finding.sentence.starts_with(start), "{:#?}", incident.findings);
+    }
+}
+
+#[test]
+fn each_prefix_of_the_journal_gives_a_line_without_a_level_its_time() {
+    for (prefix, time) in [
+        ("Mar 11 14:03:08.25 db-a etcd[731]:", "????-03-11T14:03:08.250000Z"),
+        ("Mar 11 14:03:08 db-a etcd:", "????-03-11T14:03:08.000000Z"),
+        ("2025-03-11T15:03:08.250917+01:00 db-a etcd:", "2025-03-11T14:03:08.250917Z"),
+        ("Tue 2025-03-11 14:03:08 UTC db-a etcd[731]:", "2025-03-11T14:03:08.000000Z"),
+        ("1741701788.250917 db-a etcd[731]:", "2025-03-11T14:03:08.250917Z"),
+    ] {
+        let incident = read(&format!(
+            "{prefix} got unexpected response error (etcdserver: request timed out)"
+        ));
+        assert_eq!(incident.lines[0].timestamp(), time, "{prefix}");
+        assert!(incident.headline().starts_with("db-a reports trouble"), "{prefix}");
+    }
+}
+
+#[test]
+fn a_crash_in_an_old_journal_keeps_its_time_and_its_stack_is_no_other_program() {
+    let incident = read(
+        "Mar 11 14:02:17 db-a etcd[731]: ready to serve client requests
+Mar 11 15:30:00 db-a etcd[731]: panic: invalid page type: 12: 10
+Mar 11 15:30:00 db-a etcd[731]: goroutine 88 [running]:",
+    );
+    assert_eq!((incident.lines.len(), incident.skipped), (2, 0));
+    assert_eq!(incident.lines[1].timestamp(), "????-03-11T15:30:00.000000Z");
 }

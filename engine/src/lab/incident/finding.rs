@@ -66,16 +66,6 @@ impl Finding {
         let at = lines[evidence[0]].at;
         Finding { cause, member, is_leader_lost: false, at, sentence, evidence }
     }
-
-    /// Returns a number that's lower for a more serious finding.
-    pub(super) fn rank(&self) -> u8 {
-        // a leader that's lost for a known reason and by accident comes after wrong data and a full database
-        if self.is_leader_lost && (self.cause as u8) < Cause::Unheard as u8 {
-            2
-        } else {
-            self.cause as u8
-        }
-    }
 }
 
 impl Cause {

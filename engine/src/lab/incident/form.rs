@@ -5,7 +5,7 @@
 //! | `{"level":"warn","ts":"…","msg":"…"}` | zap, the logger since 3.5 |
 //! | `TIME warn wal/wal.go:805 message {"took": "2s"}` | zap with `--log-format=console` |
 //! | `DATE TIME W \| wal: message`, `raftDATE TIME INFO: message` | 3.4 and earlier |
-//! | `etcd[812]: message` | 3.4 and earlier, to systemd's journal |
+//! | `etcd[812]: message`, `etcd: message` | 3.4 and earlier, to systemd's journal or syslog |
 //! | `panic: message` | Go itself, without a logger |
 //!
 //! Any prefix may come first, and the line may be a value in the JSON of a program that collects logs.
@@ -13,7 +13,7 @@
 use super::{
     mend,
     object::{Value, field, members, unescape},
-    time::{is_part_of_date, leading, time},
+    time::{is_part_of_date, leading, of_journal, time},
 };
 use crate::{base::Time, lab::insight::journal::Level};
 
@@ -25,6 +25,8 @@ pub(super) struct Parts {
     /// The program that syslog's prefix names.
     pub program: String,
     pub at: Option<Time>,
+    /// The time in the prefix.
+    pub received: Option<Time>,
     pub level: Option<Level>,
     /// The file or package that has logged the line.
     pub caller: String,
@@ -216,9 +218,13 @@ fn capnslog(parts: Parts, text: &str) -> Parts {
 }
 
 fn journald(line: &str) -> Option<Parts> {
-    let (prefix, message) = line.split_at(line.find("]: ")? + 3);
-    let parts =
-        Parts { at: leading(prefix), message: message.trim().into(), ..Parts::after(prefix) };
+    // without a process ID, only the time in front shows that this is syslog's prefix
+    let first = line.find(": ")? + 2;
+    let is_bare = line[..first].ends_with(" etcd: ") && of_journal(line).is_some();
+    let (prefix, message) = line.split_at(if is_bare { first } else { line.find("]: ")? + 3 });
+
+    let parts = Parts::after(prefix);
+    let parts = Parts { at: parts.received, message: message.trim().into(), ..parts };
     (parts.program.ends_with("etcd") && !parts.message.is_empty()).then_some(parts)
 }
 
@@ -236,10 +242,13 @@ impl Parts {
                 && !["stdout", "stderr", "F", "P", "message", "log"].contains(word)
                 && level(word).is_none()
         };
-        let program =
-            prefix.trim_end().strip_suffix("]:").and_then(|it| it.rsplit([' ', '[']).nth(1));
-        let (source, program) = (names.find(is_name), program.unwrap_or_default().into());
-        Parts { source: source.unwrap_or_default().into(), program, ..Parts::default() }
+        let program = match prefix.trim_end().strip_suffix("]:") {
+            Some(start) => start.rsplit([' ', '[']).nth(1).unwrap_or_default(),
+            None if prefix.trim_end().ends_with(" etcd:") => "etcd",
+            None => "",
+        };
+        let source = names.find(is_name).unwrap_or_default().into();
+        Parts { source, program: program.into(), received: of_journal(prefix), ..Parts::default() }
     }
 
     /// etcd's Go client has the same logger, but its lines aren't a member's.

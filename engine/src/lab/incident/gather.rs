@@ -33,7 +33,11 @@ struct Origin {
 struct Candidate {
     origin: Origin,
     line: Line,
+    /// The time in the prefix.
+    received: Option<Time>,
     is_crash: bool,
+    /// In 3.4, raft has a logger of its own.
+    is_rafts: bool,
     /// The line has a logger's level or file.
     is_logged: bool,
     /// The line has one of etcd's messages or source files.
@@ -100,13 +104,10 @@ impl Incident {
 
     /// Leaves out the lines of other programs that have the same logger, or that crashed on the same machine. If nothing else is
     /// there, all lines count.
-    fn of_etcd(&mut self, all: Vec<Candidate>) -> Vec<(String, Line)> {
-        let mut members: Vec<Origin> = Vec::new();
-        for it in all.iter().filter(|it| it.is_etcds && !it.is_crash) {
-            if members.len() <= MEMBERS_MAX && !members.contains(&it.origin) {
-                members.push(it.origin.clone());
-            }
-        }
+    fn of_etcd(&mut self, mut all: Vec<Candidate>) -> Vec<(String, Line)> {
+        adopt_journal_lines(&mut all);
+
+        let members = origins(&all, |it| it.is_etcds && !it.is_crash);
         let is_kept = |it: &Candidate| {
             let is_named = it.is_crash
                 && (it.origin.source.contains("etcd") || it.origin.program.contains("etcd"));
@@ -162,14 +163,52 @@ impl Incident {
     }
 }
 
+/// Up to 3.4, etcd gives the journal only its message. All lines of such a process are etcd's, whether or not the table has them.
+fn adopt_journal_lines(all: &mut Vec<Candidate>) {
+    // beside a logger, or under another name, unknown lines may be those of a script that starts etcd
+    let with_logger = origins(all, |it| it.is_logged && !it.is_crash && !it.is_rafts);
+    let journals = origins(all, |it| {
+        let program = &it.origin.program;
+        let is_etcd = program == "etcd" || (program.ends_with("etcd") && it.is_etcds);
+        is_etcd && !it.is_logged && !with_logger.contains(&it.origin)
+    });
+
+    let mut has_crashed = vec![false; journals.len()];
+    all.retain_mut(|it| {
+        let Some(at) = journals.iter().position(|origin| *origin == it.origin) else { return true };
+        // a stack trace or the usage follows a crash, and is a part of it
+        if has_crashed[at] && !it.is_logged && !it.is_etcds {
+            return false;
+        }
+        has_crashed[at] = it.is_crash;
+        it.is_etcds = true;
+        // raft's lines have a year and the prefix may have none, which would sort them after all others
+        it.line.at = it.received.unwrap_or(it.line.at);
+        true
+    });
+}
+
+/// Returns the first origins that have such a line.
+fn origins(all: &[Candidate], fits: impl Fn(&Candidate) -> bool) -> Vec<Origin> {
+    let mut origins: Vec<Origin> = Vec::new();
+    for it in all.iter().filter(|it| fits(it)) {
+        if origins.len() <= MEMBERS_MAX && !origins.contains(&it.origin) {
+            origins.push(it.origin.clone());
+        }
+    }
+    origins
+}
+
 impl Candidate {
     fn new(parts: Parts, known: &Known<'static>) -> Candidate {
         let origin = Origin { source: parts.source.clone(), program: parts.program.clone() };
-        let is_crash = parts.is_crash;
+        let (is_crash, received) = (parts.is_crash, parts.received);
         let is_logged = parts.level.is_some() || !parts.caller.is_empty() || parts.is_cut;
         let has_file = PACKAGES.contains(&parts.caller.split('/').next().unwrap_or_default());
+        let is_rafts = parts.caller == "raft";
         let (line, has_message) = Line::new(parts, known);
-        Candidate { origin, line, is_crash, is_logged, is_etcds: has_file || has_message }
+        let is_etcds = has_file || has_message;
+        Candidate { origin, line, received, is_crash, is_rafts, is_logged, is_etcds }
     }
 }
 

@@ -61,6 +61,29 @@ pub(super) enum Weight {
     Cause,
 }
 
+/// What a warning means for the cluster.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(super) enum Impact {
+    /// It concerns one client or one request, and the cluster keeps working.
+    Minor,
+    /// The member can't serve requests. That's a symptom of something else.
+    Unserved,
+    /// Something is wrong with the member or its peers, which may cause an outage.
+    Fault,
+    /// The wording doesn't tell.
+    Unclear,
+}
+
+impl Impact {
+    pub(super) fn named(name: &str) -> Option<Impact> {
+        match name {
+            "minor" => Some(Impact::Minor),
+            "unserved" => Some(Impact::Unserved),
+            _ => None,
+        }
+    }
+}
+
 impl Kind {
     pub(super) fn named(name: &str) -> Option<(Kind, Weight)> {
         use {

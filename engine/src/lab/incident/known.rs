@@ -7,10 +7,11 @@
 //!
 //! Only whole words count, without case and punctuation. `&` joins parts that must all be there, and `^` and `$` stand for the start
 //! and the end of a message. The [kind](super::kind) and the name of the rule that explains the line may be left out.
+//! A word after the kind, as in `warning minor`, gives the whole entry an [`Impact`].
 
 use super::{
     form::{Record, records},
-    kind::{Kind, Weight},
+    kind::{Impact, Kind, Weight},
     line::error_fields,
     slow::Request,
 };
@@ -27,6 +28,7 @@ pub struct Wording<'a> {
     pub kind: Kind,
     pub rule: Option<&'a str>,
     pub(super) weight: Weight,
+    impact: Option<Impact>,
     parts: Vec<String>,
     /// The longest word. Only a text that has it is compared with the parts.
     key: String,
@@ -49,15 +51,16 @@ impl<'a> Known<'a> {
         for (entry, line) in entries.enumerate().flat_map(|(at, it)| it.map(move |it| (at, it))) {
             let mut columns = line.split(" :: ");
             let wordings = columns.next().unwrap_or_default();
-            let Some((kind, weight)) = Kind::named(columns.next().unwrap_or_default()) else {
+            let mut names = columns.next().unwrap_or_default().split(' ');
+            let Some((kind, weight)) = Kind::named(names.next().unwrap_or_default()) else {
                 continue;
             };
-            let rule = columns.next();
+            let (impact, rule) = (names.next().and_then(Impact::named), columns.next());
             for wording in wordings.split(" | ") {
                 let parts: Vec<String> = wording.split(" & ").map(pattern).collect();
                 let key = parts.iter().flat_map(|it| it.split(' ')).max_by_key(|it| it.len());
                 let key = key.unwrap_or_default().into();
-                all.push(Wording { entry, kind, rule, weight, parts, key });
+                all.push(Wording { entry, kind, rule, weight, impact, parts, key });
             }
         }
         all.sort_by_key(|it| it.key.clone());
@@ -66,6 +69,14 @@ impl<'a> Known<'a> {
 
     pub fn wordings(&self) -> &[Wording<'a>] {
         &self.0
+    }
+
+    /// Returns what the warnings of an entry mean for the cluster.
+    pub(super) fn impact(&self, entry: usize) -> Impact {
+        let wordings = || self.0.iter().filter(|it| it.entry == entry);
+        let is_specific = wordings().any(|it| it.weight >= Weight::Logged);
+        let unmarked = if is_specific { Impact::Fault } else { Impact::Unclear };
+        wordings().find_map(|it| it.impact).unwrap_or(unmarked)
     }
 
     /// Returns the entries whose message is in a text, the best one first. The text may be a line of a log.

@@ -2,7 +2,7 @@
 //!
 //! `mend` joins broken lines, `form` takes them apart, [`known`] looks them up, and `gather` gives them to their members. `election`
 //! finds out why each leader was lost, `trouble` finds other events, `slow` the reason for slow requests, `ongoing` the warnings
-//! that are left, and `unfinished` what never came to its end.
+//! that are left, and `unfinished` what never came to its end. `order` puts the worst finding first.
 //!
 //! A log has only what its process saw, so each [`Finding`] comes with the lines that show it, and no cause
 //! is concluded from a line that's missing.
@@ -19,6 +19,7 @@ pub mod line;
 mod mend;
 mod object;
 mod ongoing;
+mod order;
 mod slow;
 mod time;
 mod trouble;
@@ -44,7 +45,7 @@ pub struct Incident {
     pub members: Vec<Member>,
     /// The lines of all members, the oldest first. There's at least one.
     pub lines: Vec<Line>,
-    /// What went wrong, the most serious first. Among equals, the newest comes first.
+    /// What went wrong, the most serious first: an outage and its causes, and then the rest. Among equals, the newest comes first.
     pub findings: Vec<Finding>,
     /// The number of lines that aren't etcd's, or are from more members than we show.
     pub skipped: u64,
@@ -130,8 +131,8 @@ impl Incident {
         incident.findings.extend(trouble::findings(&incident));
         incident.findings.sort_by_key(|it| Reverse(it.at));
         incident.findings.extend(ongoing::findings(&incident));
-        incident.findings.extend(unfinished::findings(&incident));
-        incident.findings.sort_by_key(Finding::rank);
+        let unfinished = unfinished::findings(&incident);
+        incident.findings = order::worst_first(&incident, known, unfinished);
         incident.find_roles();
         Ok(incident)
     }

@@ -23,8 +23,13 @@ pub(super) fn findings(incident: &Incident) -> Vec<Finding> {
     let mut groups: Vec<Vec<usize>> = groups.into_values().collect();
     groups.sort_by_key(|lines| Reverse(lines.len()));
     let found = groups.iter().filter_map(|lines| finding(incident, lines)).take(FINDINGS_MAX);
-    let has_no_cause = incident.findings.iter().all(|it| it.cause == Cause::Stopped);
+    let has_no_cause = causes(incident).all(|it| it.cause == Cause::Stopped);
     found.chain(unexplained(incident).filter(|_| has_no_cause)).chain(loops(incident)).collect()
+}
+
+/// Returns the earlier findings that may explain other lines. Raft doesn't compare clocks, so their difference explains none.
+fn causes(incident: &Incident) -> impl Iterator<Item = &Finding> {
+    incident.findings.iter().filter(|it| it.cause != Cause::ClockDrift)
 }
 
 /// Returns a finding for each line that's routine once, but shows a loop if it keeps coming.
@@ -108,7 +113,7 @@ fn finding(incident: &Incident, group: &[usize]) -> Option<Finding> {
         (member.is_some() && it.member == member)
             || it.evidence.iter().any(|at| lines[*at].peer() == peer)
     };
-    if incident.findings.iter().any(is_about) {
+    if causes(incident).any(is_about) {
         return None;
     }
     let is_back =

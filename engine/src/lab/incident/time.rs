@@ -6,6 +6,7 @@ use crate::base::Time;
 const NO_YEAR: u64 = 1972;
 const MONTHS: [&str; 12] =
     ["Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"];
+const DAYS: [&str; 7] = ["Mon", "Tue", "Wed", "Thu", "Fri", "Sat", "Sun"];
 
 /// Reads a time such as `2025-01-01T08:00:01.5+0800` or `2025/01/01 00:00:01`, or seconds since 1970 such as `1735689601.5`.
 pub(super) fn time(text: &str) -> Option<Time> {
@@ -18,8 +19,7 @@ pub(super) fn time(text: &str) -> Option<Time> {
         _ => (part(0, 10)?, text.get(10..)?),
     };
     let (fraction, zone) = rest.split_at(rest.find(['Z', '+', '-']).unwrap_or(rest.len()));
-    let digits = fraction.chars().skip(1).chain(['0'; 6]).take(6);
-    let us = number(&digits.collect::<String>())?;
+    let us = microseconds(fraction)?;
     let offset =
         || Some(number(zone.get(1..3)?)? * 3600 + number(zone.get(zone.len() - 2..)?)? * 60);
     let seconds = match zone.chars().next() {
@@ -30,7 +30,7 @@ pub(super) fn time(text: &str) -> Option<Time> {
     Some(Time(seconds * 1_000_000 + us))
 }
 
-/// Reads the time at the start of a prefix: that of a container's runtime, or syslog's `Mar  9 04:17:01`.
+/// Reads the time at the start of a prefix: that of a container's runtime, or syslog's `Mar  9 04:17:01.5`.
 pub(super) fn leading(text: &str) -> Option<Time> {
     let mut words = text.split_whitespace();
     let first = words.next()?;
@@ -38,7 +38,25 @@ pub(super) fn leading(text: &str) -> Option<Time> {
         return time(first).filter(|_| first.contains('T') && !first.contains('"'));
     };
     let days = days(NO_YEAR, month as u64 + 1, number(words.next()?)?)?;
-    Some(Time((days * 86_400 + of_day(words.next()?)?) * 1_000_000))
+    let clock = words.next()?;
+    let us = clock.get(8..).and_then(microseconds).unwrap_or(0);
+    Some(Time((days * 86_400 + of_day(clock)?) * 1_000_000 + us))
+}
+
+/// Reads the time of a prefix of `journalctl`. Its other formats begin with `Sun 2025-03-09 04:17:01` or `1741493821.5`.
+pub(super) fn of_journal(prefix: &str) -> Option<Time> {
+    let words: Vec<&str> = prefix.split_whitespace().take(3).collect();
+    leading(prefix).or_else(|| match words[..] {
+        [day, date, clock] if DAYS.contains(&day) => time(&format!("{date} {clock}")),
+        [seconds, ..] => time(seconds),
+        [] => None,
+    })
+}
+
+/// Reads what follows the seconds, such as `.25`. It may be empty.
+fn microseconds(fraction: &str) -> Option<u64> {
+    let digits = fraction.chars().skip(1).chain(['0'; 6]).take(6);
+    number(&digits.collect::<String>())
 }
 
 /// Returns true for a word of a date, such as `Mon`, `Mar`, `09` or `04:17:01+0800`, but not for an IP address.
@@ -46,7 +64,8 @@ pub(super) fn is_part_of_date(word: &str) -> bool {
     let is_numeric = word.chars().all(|sign| sign.is_ascii_digit() || "-:.+/TZ".contains(sign));
     (is_numeric && word.matches('.').count() < 3)
         || MONTHS.contains(&word)
-        || ["Mon", "Tue", "Wed", "Thu", "Fri", "Sat", "Sun", "UTC"].contains(&word)
+        || DAYS.contains(&word)
+        || word == "UTC"
 }
 
 fn number(digits: &str) -> Option<u64> {

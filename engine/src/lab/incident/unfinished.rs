@@ -2,7 +2,7 @@
 //!
 //! An excerpt may simply lack the last line, so these findings say what's missing and claim no cause.
 
-use super::{Cause, Finding, Incident, Kind, Line, shifted};
+use super::{Cause, Finding, Incident, Kind, Line, order::Outage, shifted};
 use crate::lab::insight::{journal::Level, spans::MemberState};
 
 /// What a member's last process has done so far. Lines are given by their indexes.
@@ -65,7 +65,7 @@ impl Process {
         }
     }
 
-    fn finding(&self, incident: &Incident, member: usize) -> Option<Finding> {
+    fn finding(&self, incident: &Incident, member: usize) -> Option<(Finding, Outage)> {
         let name = incident.members[member].name.as_str();
         let quoted = |at: usize| incident.lines[at].quoted();
         let unready = self.start.filter(|_| !self.is_ready);
@@ -103,12 +103,15 @@ impl Process {
             (sentence, vec![self.defrag?])
         };
         evidence.dedup();
-        Some(Finding::new(Cause::Warned, Some(member), sentence, &incident.lines, evidence))
+        let finding =
+            Finding::new(Cause::Warned, Some(member), sentence, &incident.lines, evidence);
+        let is_shown = self.leaderless.is_some() && !self.has_ended;
+        Some((finding, if is_shown { Outage::Member } else { Outage::Suspected }))
     }
 }
 
 /// Returns at most one finding for each member.
-pub(super) fn findings(incident: &Incident) -> Vec<Finding> {
+pub(super) fn findings(incident: &Incident) -> Vec<(Finding, Outage)> {
     let mut processes: Vec<_> = incident.members.iter().map(|_| Process::default()).collect();
     for (at, line) in incident.lines.iter().enumerate() {
         processes[line.member].read(&incident.lines, at);

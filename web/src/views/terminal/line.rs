@@ -156,7 +156,7 @@ fn streams(words: Words, parts: &[(Stream, Text)], exit: u8, why: Option<Html>) 
             Stream::Out => {
                 html! { <div class="stdout">{ without_flags(words, text) }</div> }
             }
-            Stream::Err => html! { <div class="stderr">{ without_usage(words, text) }</div> },
+            Stream::Err => stderr(words, text),
             Stream::Lab => html! { <div class="aside">{ printed(text) }</div> },
             Stream::Log => html! {
                 { folded(words.terminal.client_log, text) }
@@ -171,6 +171,23 @@ fn streams(words: Words, parts: &[(Stream, Text)], exit: u8, why: Option<Html>) 
             }
         </div>
     }
+}
+
+/// Standard error looks like an error, but etcdutl also reports its progress there. Those lines are folded like any other log.
+fn stderr(words: Words, text: &str) -> Html {
+    let is_info = |line: &str| {
+        line.split('\t').nth(1) == Some("info") || line.starts_with(r#"{"level":"info""#)
+    };
+    let lines: Vec<&str> = text.split('\n').collect();
+    let groups = lines.chunk_by(|one, next| is_info(one) == is_info(next)).map(|group| {
+        let text = group.join("\n");
+        if is_info(group[0]) {
+            folded(words.terminal.client_log, &text)
+        } else {
+            html! { <div class="stderr">{ without_usage(words, text.trim_end_matches('\n')) }</div> }
+        }
+    });
+    groups.collect()
 }
 
 fn hinted(words: Words, hint: &Hint) -> String {

@@ -131,6 +131,28 @@ fn the_terminal_tells_commands_clicks_answers_and_mistakes_apart() {
     preview("terminal", &html);
 }
 
+#[test]
+fn the_progress_of_a_restore_does_not_look_like_an_error() {
+    let mut tab = crate::support::tab::Tab::led();
+    tab.script("snapshot save b.db --endpoints=n1; etcdutl snapshot restore b.db --data-dir=new");
+    tab.script("etcdutl snapshot restore missing.db --data-dir=other");
+    let html = render::<Terminals>(TerminalsProps {
+        words: Words::EN,
+        open: vec![FIRST],
+        back: tab.state.lab.scrollback.clone(),
+        pending: Vec::new(),
+        paused: true,
+        playhead: None,
+        complete: Callback::from(|_| Default::default()),
+        on: Callback::noop(),
+    });
+
+    let red = html.split("<div class=\"stderr\">").skip(1);
+    let red: Vec<&str> = red.filter_map(|it| it.split("</div>").next()).collect();
+    assert_eq!(red, ["<pre>Error: open missing.db: no such file or directory</pre>"]);
+    has(&html, &["restored snapshot"]);
+}
+
 fn received(kind: MessageType, from: u64, to: u64) -> Happened {
     let [from, to] = [from, to].map(|id| engine::sim::Peer::Member(MachineId(id)));
     let event = Event::Deliver { packet: 1, from, to, kind: PacketKind::Raft(kind) };

@@ -10,6 +10,7 @@ pub mod menus;
 pub mod pictures;
 pub mod quote;
 pub mod requests;
+pub mod restore;
 pub mod search;
 pub mod suggest;
 pub mod time_axis;

@@ -16,7 +16,12 @@ pub enum Try {
 pub fn alternatives(frame: &Frame) -> Vec<(Try, Command)> {
     let (members, learners) = (frame.started(false), frame.started(true));
     let leader = frame.leader().map(|view| view.id);
-    let down = frame.members.iter().find(|view| view.is_down()).map(|view| view.id);
+
+    // after a restore, a member of the old cluster would come back with the old data
+    let is_any_running = frame.members.iter().any(|view| view.cluster.is_some());
+    let mut down = frame.members.iter().filter(|view| view.is_down());
+    let down = down.find(|view| view.cluster.is_some() || !is_any_running).map(|view| view.id);
+
     let machine = match (down, leader) {
         (Some(member), _) => Some((Try::Restart(member), Action::Restart { member })),
         (None, Some(member)) => Some((Try::Crash, Action::Crash { member })),

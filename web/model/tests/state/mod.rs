@@ -17,6 +17,7 @@ mod programs;
 mod prompt;
 mod random;
 mod request_order;
+mod restore;
 mod runs;
 mod stories;
 mod straying;

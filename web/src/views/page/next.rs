@@ -10,6 +10,7 @@ use model::{
     present::{
         experiment::{self, Experiment},
         pictures::closeup::offers::Offer,
+        restore::start_from_backup,
         suggest::{self, Try},
     },
     state::{
@@ -17,12 +18,13 @@ use model::{
         msg::{GestureMsg, LessonMsg, Msg, TourMsg},
         ui::{Dialog, level::Level},
     },
+    text::names,
 };
 use yew::prelude::*;
 
-/// At most two of these: the headline's shortcut, a request or its story, and a fault or its repair. A repair always has its line.
+/// At most two of these: a restore's next step or the headline's shortcut, a request or its story, and a fault or its repair. A repair always has its line.
 pub(super) fn suggestions(view: &View, on: &Callback<Msg>) -> Html {
-    let shortcut = shortcut(view, on);
+    let shortcut = after_restore(view, on).or_else(|| shortcut(view, on));
 
     let (repairs, faults): (Vec<_>, Vec<_>) = suggest::alternatives(&view.frame)
         .into_iter()
@@ -92,6 +94,23 @@ pub(super) fn candidates(view: &View, has_tried: bool, on: &Callback<Msg>) -> Ht
             if !has_tried && view.state.guide.reading().is_none() { <p>{ text.figure_7 }</p> }
         </section>
     }
+}
+
+/// The start from a directory that was restored. The members of a live cluster belong to real programs.
+fn after_restore(view: &View, on: &Callback<Msg>) -> Option<Html> {
+    let lab = &view.state.lab;
+    if lab.is_live() {
+        return None;
+    }
+
+    let start = start_from_backup(lab.timeline(), view.state.endpoint())?;
+    let (text, members) = (&view.words.disks, names(view.words, &start.members));
+    let label = if start.stops_others {
+        text.stop_others_and_start(&members)
+    } else {
+        text.start_from_backup(&members)
+    };
+    Some(link("shortcut", label, Msg::Gesture(GestureMsg::Run(start.commands)), on))
 }
 
 fn shortcut(view: &View, on: &Callback<Msg>) -> Option<Html> {

@@ -19,6 +19,7 @@ pub mod effect;
 mod event;
 pub mod failure;
 pub mod obstacle;
+pub mod offline;
 mod outcome;
 mod record;
 pub mod request;

@@ -8,6 +8,7 @@ use super::{
     effect::FOLLOWED_MOMENTS,
     failure::Failure,
     obstacle::Obstacle,
+    offline::Offline,
     request::{Program, Waiting, is_program},
     watcher::{self, Watcher, WatcherState},
 };
@@ -44,6 +45,7 @@ pub enum Report {
     Failed(Failure),
     Watcher(Watcher),
     Program(Program),
+    Offline(Offline),
 }
 
 impl Outcome {
@@ -72,7 +74,7 @@ impl Report {
             }
             Report::Change(change) => change.kind.is_fault(),
             Report::Answered(answer) => matches!(answer, Answer::Stale { .. }),
-            Report::Program(_) => false,
+            Report::Program(_) | Report::Offline(_) => false,
         }
     }
 }

@@ -6,6 +6,7 @@ use super::{
     effect::WriteStatus,
     failure::{self, Failure},
     obstacle::{self, Obstacle},
+    offline::Offline,
     record::Record,
     watcher::{self, Watcher, WatcherState},
 };
@@ -278,7 +279,9 @@ impl Situation<'_> {
             {
                 Report::Answered(answer::new(self, &record, member, response))
             }
-            _ if code == Some(0) => program(ProgramState::Finished),
+            _ if code == Some(0) => {
+                Offline::of(&act.action).map_or(program(ProgramState::Finished), Report::Offline)
+            }
             _ => program(ProgramState::Exited),
         };
         ending(ended, report)

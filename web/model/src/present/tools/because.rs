@@ -226,6 +226,7 @@ impl Finder<'_> {
             | Report::Campaign(..)
             | Report::Answered(_)
             | Report::Failed(_)
+            | Report::Offline(_)
             | Report::Program(_) => (None, decided, None),
         }
     }

@@ -4,11 +4,13 @@ use crate::words;
 use engine::sim::Failpoint;
 
 words! {
-    /// The dialog about disk failures.
+    /// The dialog about disk failures, and the way back from a backup.
     pub struct DisksWords {
         title: "What a failing disk does to a member";
         lead: "A member only confirms what’s on its disk. Break its disk or cut its power, start it again, and \
             see what’s left in its WAL and its database.";
+        start_from_backup(members: &str): "Restart {members} from the backup";
+        stop_others_and_start(members: &str): "Restart {members} from the backup, and stop the others";
         who: "Member";
         disk: "The disk";
         slow: "Slow";

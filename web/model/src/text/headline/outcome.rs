@@ -11,6 +11,7 @@ use crate::{
             effect::{Effect, Mismatch},
             failure::{Failure, Grounds, unwrapped},
             obstacle::Obstacle,
+            offline::Offline,
             request::{Asked, Program, Waiting},
             watcher::{Watcher, WatcherState},
         },
@@ -48,6 +49,12 @@ impl Speaker<'_> {
             Report::Watcher(watcher) => self.watcher(watcher),
             Report::Program(Program { client, state }) => {
                 say(text.program(state, client), text.program_more(state))
+            }
+            Report::Offline(Offline::Restored { ref dir }) => {
+                say(text.restored, text.restored_more(&quotable(dir, COMMAND_MAX)))
+            }
+            Report::Offline(Offline::Opened { ref path }) => {
+                say(text.opened, text.opened_more(&quotable(path, COMMAND_MAX)))
             }
         }
     }

@@ -21,6 +21,7 @@ use model::present::headline::{
     change::{Change, ChangeKind},
     failure::{Failure, Grounds},
     obstacle::Obstacle,
+    offline::Offline,
     request::{Asked, Program, ProgramState, Waiting},
     watcher::{Watcher, WatcherState},
 };
@@ -46,6 +47,14 @@ pub(super) fn judge(timeline: &Timeline, claim: &Claim, outcome: &Outcome) -> Ve
         Report::Answered(it) => sent()?.answered(claim, it),
         Report::Failed(it) => sent()?.failed(claim, it),
         Report::Program(it) => sent()?.program(*it),
+        Report::Offline(it) => {
+            let sent = sent()?;
+            // only a later action could start a member from the directory
+            let is_last = timeline.acts().last().is_some_and(|last| last.moment == act.moment);
+            ensure!(is_last || matches!(it, Offline::Opened { .. }));
+            ensure!(matches!(&act.action, Action::Call { call, .. } if call.file.is_some()));
+            sent.program(Program { client: sent.client, state: ProgramState::Finished })
+        }
         Report::Watcher(it) => {
             ensure!(act.action.client() == Some(it.client));
             watcher(timeline, *it)

@@ -309,6 +309,11 @@ words! {
             WatchNegative => "A watch can’t begin at a negative revision.",
             WatchRefused => "The member created no watcher. The terminal has its reason.",
         };
+        restored: "This only wrote a directory.";
+        restored_more(dir: &str):
+            "No member uses `{dir}` yet. To get the backup’s keys, etcd has to start from it.";
+        opened: "This only worked on a file.";
+        opened_more(path: &str): "The command opened `{path}` itself, without asking any member.";
 
         synced(client: ClientId): "c{client}’s watcher is synced.";
         synced_more(member: MachineId):

@@ -49,7 +49,7 @@ pub fn jobs(timeline: &Timeline, of: Option<ClientId>) -> Text {
                 let (sent, all) = load.progress();
                 (line_of(*load.settings()), text!("{} of {} requests sent", sent, all) + "\n")
             }
-            None => (print::call(running.call()?), running.written()?.shown()),
+            None => (print::call(&running.call()?.without_passwords()), running.written()?.shown()),
         };
         Some(Text::from(format!("[c{client} {number}] {line}\n")) + text)
     });

@@ -115,9 +115,9 @@ mod tests {
         let mut timeline = Timeline::new(Scenario::default());
         let mut run = |line: &str| run_line(&mut timeline, line);
         assert_eq!((run("run until leader").printed, run("crash").exit()), (None, 1));
-        let printed = run("put a 1 --user=me").printed.expect("etcdctl");
+        let printed = run("put a 1 --cacert=ca.crt").printed.expect("etcdctl");
         assert_eq!((printed.code, &*printed.stdout(), &*printed.stderr()), (0, "OK\n", ""));
-        assert!(printed.text().contains("--user"), "{printed:?}");
+        assert!(printed.text().contains("--cacert"), "{printed:?}");
         let mistake = run("get a -w yaml");
         let printed = mistake.printed.clone().expect("etcdctl");
         let error = "Error: unsupported output format\n";

@@ -1,5 +1,6 @@
 //! Parses `--user` and the commands about users and roles, and prints their answers, after
-//! `etcdctl/ctlv3/command/{auth,user,role}_command.go`. There's no prompt for passwords: they come from standard input.
+//! `etcdctl/ctlv3/command/{auth,user,role}_command.go`. Passwords come from flags or from standard input. The page's
+//! terminal shows etcdctl's prompts, and puts the answers there.
 
 use super::{
     flags::{ArgError, ErrorStyle, Words},
@@ -31,6 +32,8 @@ pub(crate) fn credentials(words: &Words, input: Option<&[u8]>) -> Option<Credent
     let (name, password) = match (words.filled("password"), user.split_once(':')) {
         (Some((password, _)), _) => (user, password),
         (None, Some((name, password))) => (name.into(), password.into()),
+        // that's how a terminal passes on an empty answer to the prompt
+        (None, None) if words.value("password").is_some() => return None,
         (None, None) => (user, first_word(input?)),
     };
     let is_whole = !name.is_empty() && !password.is_empty();
@@ -44,13 +47,23 @@ fn first_word(input: &[u8]) -> String {
     input.lines().next().and_then(|line| line.split_whitespace().next()).unwrap_or("").into()
 }
 
-/// Reads the password that etcdctl would ask for.
+/// Returns the first line if the second one repeats it, as at etcdctl's two prompts.
+fn confirmed_line(input: &[u8]) -> Option<String> {
+    let input = lossy(input);
+    let mut lines = input.lines();
+    let first = lines.next()?;
+    (lines.next() == Some(first)).then(|| first.into())
+}
+
+/// Reads the password that etcdctl would ask for. Only one from the prompts can have spaces.
 fn read_password(words: &Words, input: Option<&[u8]>) -> Result<String, ArgError> {
+    let has_prompts = words.switch("interactive") != Some(false);
     match input {
+        Some(input) if has_prompts && let Some(line) = confirmed_line(input) => Ok(line),
         Some(input) => Ok(first_word(input)),
-        None if words.switch("interactive") == Some(false) => Ok(String::new()),
+        None if !has_prompts => Ok(String::new()),
         None => Err(words
-            .bad_args(text!("this terminal can't ask for a password"))
+            .bad_args(text!("the password is missing"))
             .remedy(text!("add it at the end of the line, as in <<<secret"))
             .styled(ErrorStyle::ByTheLab)),
     }

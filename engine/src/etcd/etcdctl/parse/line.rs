@@ -72,15 +72,38 @@ impl Call {
 
     /// Returns the call without `--endpoints`, for places that show the endpoint in another way.
     pub fn without_endpoints(&self) -> Call {
-        let mut words = self.typed.words.to_vec();
-        let mut flags = words.iter().take_while(|word| *word != b"--");
-        if let Some(at) = flags.position(|word| word.starts_with(b"--endpoints")) {
-            let count = if words[at].contains(&b'=') { 1 } else { 2 };
-            words.drain(at..words.len().min(at + count));
-        }
+        let words = without_flag(&self.typed.words, "--endpoints");
         let typed = Typed { words: words.into(), ..self.typed.clone() };
         Call { endpoints: Vec::new(), named: Vec::new(), typed, ..self.clone() }
     }
+
+    /// Returns the call for the screen. Its line has no password that may have been typed at a prompt, so it asks again.
+    pub fn without_passwords(&self) -> Call {
+        let mut call = self.clone();
+        if let Request::AuthUserAdd(add) = &mut call.request {
+            add.password.clear();
+        }
+        if matches!(call.request, Request::AuthUserAdd(_) | Request::AuthUserChangePassword(_)) {
+            // a call without words would take its input from the request
+            call.typed = Typed { words: call.words().into(), input: Bytes::new(), ..call.typed };
+        }
+        call.typed.words = without_flag(&call.typed.words, "--password").into();
+        call
+    }
+}
+
+/// Returns the words without a flag and its value.
+fn without_flag(words: &[Vec<u8>], flag: &str) -> Vec<Vec<u8>> {
+    let (mut words, mut kept) = (words.iter(), Vec::new());
+    while let Some(word) = words.next() {
+        match word.strip_prefix(flag.as_bytes()) {
+            Some([]) => _ = words.next(),
+            Some([b'=', ..]) => {}
+            _ if word == b"--" => kept.extend([word].into_iter().chain(&mut words).cloned()),
+            _ => kept.push(word.clone()),
+        }
+    }
+    kept
 }
 
 /// Returns the command that sends a request, or the closest one that etcdctl has, with `global` flags at its end.

@@ -23,15 +23,19 @@ pub fn action(action: &Action) -> String {
     Command::from(action).to_string()
 }
 
-/// Returns an action's line for a reader. A real program's message becomes the command that's closest to it.
+/// Returns an action's line for a reader. A real program's message becomes the command that's closest to it, and
+/// passwords from a prompt are left out.
 pub fn readable(of: &Action) -> String {
-    let Some((client, sent)) = of.relayed() else { return action(of) };
-    format!("c{client}: {}", request(sent))
+    if let Some((client, sent)) = of.relayed() {
+        return format!("c{client}: {}", request(sent));
+    }
+    let Action::Call { client, call } = of else { return action(of) };
+    Command::Call { client: *client, call: Box::new(call.without_passwords()) }.to_string()
 }
 
 /// Returns the command that's closest to a request, for a reader.
 pub fn request(request: &Request) -> String {
-    call(&Call::new(kubernetes::readable(request)))
+    call(&Call::new(kubernetes::readable(request)).without_passwords())
 }
 
 /// Returns the line of an etcdctl call, without the word `etcdctl`.

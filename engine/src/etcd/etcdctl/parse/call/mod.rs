@@ -322,9 +322,6 @@ impl Call {
         }
         call.limits = Limits::parse(words)?;
         call.credentials = auth::credentials(words, input);
-        if call.credentials.is_none() && words.filled("user").is_some() {
-            call.ignored.push("user");
-        }
         resolved(words)?;
         let each = matches!(call.how, SendTo::Each { cluster: false } | SendTo::AtLeader);
         if let Some((text, at)) = words.text("endpoints") {

@@ -30,7 +30,7 @@ fn a_script_gets_the_output_and_the_exit_code_of_the_whole_line() {
     assert_eq!((output.to_string().as_str(), output.ok), ("v=1", true));
     assert!(lab.run_to_end("get --nosuch 2>/dev/null || echo $v").ok);
     assert_eq!(lab.run_to_end("status | grep nothing").exit(), 1);
-    assert!(lab.run_to_end("echo a | vim").to_string().contains("no program called vim"));
+    assert!(lab.run_to_end("echo a | perl").to_string().contains("no program called perl"));
 }
 
 #[test]

@@ -1,6 +1,6 @@
 //! Finds the addresses of other clusters in a command, and decides which member stands in for each host.
 
-use std::collections::BTreeMap;
+use std::{collections::BTreeMap, net::Ipv4Addr};
 
 /// The flags of etcdctl whose values are addresses.
 pub const FLAGS: [&str; 4] =
@@ -34,6 +34,17 @@ pub fn foreign(address: &str) -> Option<Foreign<'_>> {
         return Some(Foreign { label, host, path, member: Some(member) });
     }
     (is_host && port.parse::<u16>().is_ok()).then_some(Foreign { label, host, path, member: None })
+}
+
+/// Removes the brackets around IPv4 hosts in a list of addresses, as in `https://[127.0.0.1]:2379`.
+pub fn without_brackets(list: &str) -> String {
+    let bare = |address: &str| {
+        let (before, rest) = address.split_once('[')?;
+        let (host, after) = rest.split_once("]:")?;
+        let is_host = before.is_empty() || before.ends_with("://");
+        (is_host && host.parse::<Ipv4Addr>().is_ok()).then(|| format!("{before}{host}:{after}"))
+    };
+    list.split(',').map(|one| bare(one).unwrap_or(one.into())).collect::<Vec<_>>().join(",")
 }
 
 /// Returns the number of the member whose name is a part of `name`, as in `etcd-n2`.

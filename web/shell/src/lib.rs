@@ -16,6 +16,7 @@ mod filters;
 #[cfg(feature = "interpreter")]
 mod jobs;
 pub mod messages;
+pub mod password;
 pub mod pasted;
 #[cfg(feature = "interpreter")]
 mod run;

@@ -1,8 +1,12 @@
 //! Finds the commands in a block from a tutorial. Below a prompt, a line without one is the output
-//! that the author got, and the lines below `txn` are its input.
+//! that the author got, and so is a line that is marked with `> `. The lines below `txn` or a
+//! command that asks for a password are its input.
 
+use crate::password::{self, PastedPasswords};
 use crate::pasted::{Cleaned, Open, has_prompt};
 use crate::txn::{self, TxnInput};
+use crate::wanted;
+use std::ops::Range;
 
 /// A typed or pasted text, reduced to its commands.
 #[derive(Default)]
@@ -12,28 +16,35 @@ pub struct Tutorial {
     pub skipped: usize,
     /// If the text ends before the input of its last `txn` does: that input so far.
     pub open_txn: Option<TxnInput>,
+    /// For each command that asks for passwords, in their order.
+    pub passwords: Vec<PastedPasswords>,
+    /// True if commands have a shell's prompt in front of them.
+    pub has_prompts: bool,
 }
 
-/// Reads a text. A `txn` whose input is all there gets it as a here-string.
-pub fn read(text: &str) -> Tutorial {
+/// Reads a text. A `txn` whose input is all there gets it as a here-string. `is_verb` knows the
+/// first words of etcdctl's commands and the lab's.
+pub fn read(text: &str, is_verb: fn(&str) -> bool) -> Tutorial {
     let lines: Vec<&str> = text.split_inclusive('\n').collect();
     let (mut tutorial, mut open) = (Tutorial::default(), Open::default());
     let (mut rest, mut nesting) = (&lines[..], Nesting::default());
-    let (mut has_prompts, mut is_output, mut start) = (false, false, 0);
+    let (mut above, mut start) = (Above::Other, 0);
 
     while let Some(whole) = rest.split_off_first() {
         let line = open.strip_prompt(whole);
         if !open.continues() && !nesting.is_open() {
-            has_prompts |= has_prompt(whole);
-            is_output = if has_prompts {
-                line == *whole
+            tutorial.has_prompts |= has_prompt(whole);
+            let is_output = if tutorial.has_prompts {
+                line == *whole || is_marked(whole)
             } else {
-                // without prompts, only the result of a transaction is known to be output
-                lines.len() > 1 && txn::is_result(line) || is_output && !txn::is_command(line)
+                lines.len() > 1 && above.is_followed_by_output(line, is_verb)
             };
             if is_output {
-                let is_blank = line.trim().is_empty() || line.trim_start().starts_with('#');
+                let is_blank =
+                    ["", ">"].contains(&line.trim()) || line.trim_start().starts_with('#');
                 tutorial.skipped += usize::from(!is_blank);
+                let is_result = above == Above::TxnResult || txn::is_result(line);
+                above = if is_result { Above::TxnResult } else { Above::Output };
                 continue;
             }
         }
@@ -42,24 +53,95 @@ pub fn read(text: &str) -> Tutorial {
         if open.continues() {
             continue;
         }
+        let (was_nested, unread) = (nesting.is_open(), rest);
         let outline = &tutorial.commands.outline[start..];
-        let was_nested = nesting.is_open();
         nesting.read(outline);
+        if !outline.trim().is_empty() {
+            let is_request = outline.contains("etcdctl") || command_words(outline).any(is_verb);
+            above = if is_request { Above::Request } else { Above::Other };
+        }
         // as in bash, a command in a loop can't read the loop's own lines
-        if !was_nested
-            && !nesting.is_open()
-            && let Some(end) = txn::end_of_command(outline)
-        {
-            let mut input = TxnInput::default();
-            input.paste(&mut rest);
-            tutorial.give_input(start + end, input);
+        if !was_nested && !nesting.is_open() {
+            tutorial.take_input(start, &mut rest);
+        }
+        let taken = &unread[..unread.len() - rest.len()];
+        if taken.iter().any(|line| password::after_prompt(line).is_some()) {
+            above = Above::Output;
         }
         start = tutorial.commands.text.len();
     }
     tutorial
 }
 
+/// What is above a line, in a text without prompts.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Above {
+    /// A command of etcdctl or of the lab.
+    Request,
+    Output,
+    /// The result of a transaction, whose keys and values may look like anything.
+    TxnResult,
+    Other,
+}
+
+impl Above {
+    fn is_followed_by_output(self, line: &str, is_verb: fn(&str) -> bool) -> bool {
+        // an alias or a variable may stand for etcdctl
+        let is_command = || {
+            txn::is_command(line)
+                || wanted::begins_with_program(line)
+                || line.split_whitespace().take(2).any(is_verb)
+        };
+        txn::is_result(line)
+            || match self {
+                Above::Request => is_marked(line),
+                Above::Output => is_marked(line) || !is_command(),
+                Above::TxnResult => !txn::is_command(line),
+                Above::Other => false,
+            }
+    }
+}
+
+/// Returns true if a line is marked as output. Some tutorials use the same sign as their prompt.
+fn is_marked(line: &str) -> bool {
+    let Some(rest) = line.trim().strip_prefix('>') else { return false };
+    rest.is_empty() || rest.starts_with(' ') && !txn::is_command(rest)
+}
+
+/// Returns the commands in a line's outline that read from the terminal, without their redirections.
+fn reading_commands(outline: &str) -> Vec<Range<usize>> {
+    let (mut commands, mut start) = (Vec::new(), 0);
+    let last_input = outline.rfind('<');
+    for command in outline.split([';', '\n', '|', '&']) {
+        let is_piped = outline[..start].ends_with('|') && !outline[..start].ends_with("||");
+        let words = command.split(" 2>").next().and_then(|it| it.split('>').next());
+        let words = words.unwrap_or_default().trim_end();
+        if !is_piped && last_input < Some(start) {
+            commands.push(start + words.len() - words.trim_start().len()..start + words.len());
+        }
+        start += command.len() + 1;
+    }
+    commands
+}
+
 impl Tutorial {
+    /// Takes what the commands from `start` on read from the lines below them.
+    fn take_input(&mut self, start: usize, lines: &mut &[&str]) {
+        for span in reading_commands(&self.commands.outline[start..]) {
+            let span = start + span.start..start + span.end;
+            let command = self.commands.text.get(span.clone()).unwrap_or_default();
+            let count = password::count(command);
+            if count > 0 {
+                self.passwords.push(PastedPasswords::take(command, count, lines, self.has_prompts));
+            }
+            if txn::is_txn(&self.commands.outline[span.clone()]) {
+                let mut input = TxnInput::default();
+                input.paste(lines);
+                return self.give_input(span.end, input);
+            }
+        }
+    }
+
     fn give_input(&mut self, at: usize, input: TxnInput) {
         if input.part().is_some() {
             self.open_txn = Some(input);

@@ -28,7 +28,7 @@ impl TxnPart {
     }
 
     /// Recognizes a prompt. etcd's own manual prints them as comments, and with `delete`.
-    fn of_prompt(line: &str) -> Option<TxnPart> {
+    pub(crate) fn of_prompt(line: &str) -> Option<TxnPart> {
         let start =
             line.trim().trim_start_matches(['#', ' ']).split_inclusive([':', '(']).next()?;
         let is_meant = |part: &TxnPart| part.prompt().split_inclusive('(').next() == Some(start);
@@ -98,8 +98,7 @@ impl TxnInput {
     pub fn here_string(&self) -> String {
         let mut lines = self.lines.clone();
         lines.extend((self.finished_parts..TxnPart::ALL.len()).map(|_| String::new()));
-        let text = lines.join("\n").replace('\\', "\\\\").replace('\'', "\\'");
-        format!(" <<<$'{}'", text.replace('\n', "\\n"))
+        format!(" <<<{}", quote(&lines.join("\n")))
     }
 
     /// Returns the input as a terminal shows it, with etcdctl's prompts if `has_prompts`.
@@ -113,9 +112,14 @@ impl TxnInput {
     }
 }
 
+/// Returns typed lines as one word that fits into one line.
+pub fn quote(text: &str) -> String {
+    format!("$'{}'", text.replace('\\', "\\\\").replace('\'', "\\'").replace('\n', "\\n"))
+}
+
 /// Returns true if a line begins the output of a transaction.
 pub(crate) fn is_result(line: &str) -> bool {
-    ["SUCCESS", "FAILURE"].contains(&line.trim())
+    ["SUCCESS", "FAILURE"].contains(&line.trim().trim_start_matches(['>', ' ']))
 }
 
 /// Returns true if a line is meant for a shell, and so is neither a transaction's input nor its
@@ -133,21 +137,8 @@ fn is_request(line: &str) -> bool {
     matches!(line.split_whitespace().next(), Some("put" | "get" | "del"))
 }
 
-/// Finds a `txn` that reads from the terminal in a line's outline, and returns where it ends.
-pub(crate) fn end_of_command(outline: &str) -> Option<usize> {
-    let mut start = 0;
-    for command in outline.split([';', '\n', '|', '&']) {
-        let is_piped = outline[..start].ends_with('|') && !outline[..start].ends_with("||");
-        let command_only = command.split(" 2>").next().and_then(|it| it.split('>').next())?;
-        if !is_piped && is_txn(command_only) && !outline[start..].contains('<') {
-            return Some(start + command_only.trim_end().len());
-        }
-        start += command.len() + 1;
-    }
-    None
-}
-
-fn is_txn(command: &str) -> bool {
+/// Returns true if a command's outline is a `txn`.
+pub(crate) fn is_txn(command: &str) -> bool {
     let words = command.split_whitespace();
     let words: Vec<&str> = words.skip_while(|word| assignment(word).is_some()).collect();
     let program = words.iter().position(|word| word.ends_with("etcdctl"));

@@ -9,9 +9,47 @@ const NAMES: &str = "! [ [[ { awk base64 bash case cat cd chmod chown cp crictl 
     systemctl tail tee test time timeout touch tr true uniq until wait wc while xargs alias \
     docker-compose goreman";
 
+/// Programs for which the shell says that there's no editor.
+const EDITORS: &str = "vi vim nvim nano pico emacs gedit sudoedit";
+/// The same, but without a file these are ordinary words.
+const EDITORS_OF_FILES: &str = "code ed edit view";
+
+/// After `watch`, these words are programs if an argument follows. As keys, they would hardly begin a range.
+const WATCHED: &str = "kubectl oc docker docker-compose podman nerdctl crictl ctr kubeadm helm \
+    systemctl journalctl etcdutl curl ssh sudo ps netstat";
+/// The same, but the argument has to be a flag or a path, because `watch cat dog` is a range.
+const WATCHED_WITH_PATH: &str = "cat date df du free grep head ls ss stat tail wc";
+
+/// How the flags of `etcdctl watch` begin, apart from those in [`VALUED`].
+const WATCH_FLAGS: &str = "--prefix --rev --prev-kv --progress-notify --interactive -i --hex --help \
+    --debug --insecure- --keepalive- --discovery- --max-re --auth-jwt-token";
+
 /// The flags that can come before the value of a `put` and take the next word.
 const VALUED: &str = "--endpoints --cacert --cert --key --user --password -w --write-out --lease \
     --command-timeout --dial-timeout";
+
+fn is_among(list: &str, word: &str) -> bool {
+    list.split(' ').any(|it| it == word)
+}
+
+/// Returns true for the name of an editor.
+#[cfg(feature = "interpreter")]
+pub(crate) fn is_editor(name: &str) -> bool {
+    is_among(EDITORS, name) || is_among(EDITORS_OF_FILES, name)
+}
+
+/// Returns true if a line begins like a command for the shell. A word with a `/` may also be a key.
+pub(crate) fn begins_with_program(line: &str) -> bool {
+    let words: Vec<&str> = line.split_whitespace().take(2).collect();
+    let Some(name) = words.first() else { return false };
+    name.starts_with('$')
+        || ["curl", "read"].contains(name)
+        || is_wanted(&words, true) && (!name.contains('/') || is_program_path(name))
+}
+
+fn is_program_path(word: &str) -> bool {
+    word.starts_with("./") || word.contains("bin/")
+}
 
 /// Returns a line without the prompt that was copied with it, such as `sh-4.4# ` or `[root@cp1 ~]# `.
 pub fn without_prompt(line: &str) -> &str {
@@ -77,9 +115,27 @@ pub(crate) fn is_name(name: &str) -> bool {
 }
 
 /// Returns true if the words after `watch` are meant for the program that repeats a command, and not for etcdctl.
-pub(crate) fn repeats(first: &str) -> bool {
-    let starts = ["-n", "-d", "--interval", "etcdctl ", "curl "];
-    starts.iter().any(|start| first.starts_with(start)) || first == "etcdctl"
+pub(crate) fn repeats(args: &[&str]) -> bool {
+    // the whole command may be in quotes
+    let mut words = args.iter().flat_map(|arg| arg.split_whitespace());
+    let Some(first) = words.next() else { return false };
+    let name = match first.rsplit_once('/') {
+        Some((_, name)) if is_program_path(first) => name,
+        _ => first,
+    };
+    let is_own_flag = ["-n", "-d", "-t", "--interval"].iter().any(|it| first.starts_with(it));
+    if is_own_flag || name == "etcdctl" {
+        return true;
+    }
+
+    let is_etcdctl_flag = |word: &str| {
+        word == "--"
+            || VALUED.split(' ').chain(WATCH_FLAGS.split(' ')).any(|it| word.starts_with(it))
+    };
+    let Some(second) = words.next().filter(|word| !is_etcdctl_flag(word)) else { return false };
+    is_among(WATCHED, name)
+        || is_among(WATCHED_WITH_PATH, name) && second.starts_with(['-', '/', '.', '+'])
+        || assignment(first).is_some_and(|(name, _)| name.starts_with("ETCDCTL_"))
 }
 
 /// Returns true if the words after `export` are variables, and not a member.
@@ -102,17 +158,20 @@ pub fn is_wanted(words: &[&str], has_shell: bool) -> bool {
     let settings = words.iter().take_while(|word| assignment(word).is_some()).count();
     let Some((name, rest)) = words[settings..].split_first() else { return settings > 0 };
     let first = rest.first().copied().unwrap_or_default();
+    let is_file = first.trim_end_matches('.').contains(['/', '.']);
     let is_meant = match *name {
-        "watch" => repeats(first),
+        "watch" => repeats(rest),
         "export" => exports(first),
         "set" => first.starts_with(['-', '+']),
         "rm" => first.starts_with('-') || first.contains(".etcd/") || has_shell,
         "find" | "stat" => first.starts_with('-') || first.contains(['/', '.']),
+        "less" | "more" => is_file,
+        _ if is_among(EDITORS_OF_FILES, name) => is_file,
         "etcdutl" => rest.iter().any(|word| word.contains(['*', '?'])),
         _ if machine_label(name).is_some() => ["ls", "du"].contains(&first),
         "unset" => has_shell || exports(first),
         "exit" | "logout" => has_shell,
-        _ => name.contains('/') || NAMES.split(' ').any(|known| known == *name),
+        _ => name.contains('/') || is_among(NAMES, name) || is_among(EDITORS, name),
     };
     let has_foreign = |list: &str| list.split(',').any(|one| address::foreign(one).is_some());
     let is_foreign = |(word, before): (&&str, &&str)| match word.split_once('=') {

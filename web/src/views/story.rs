@@ -276,9 +276,11 @@ pub fn command(state: &State) -> Option<String> {
     let request = state.guide.following()?.story.focus.request.clone();
     if let Some(request) = request.filter(|request| !request.is_stream()) {
         let is_plain = kubernetes::readable(&request) == request;
-        return is_plain.then(|| print::call(&Call::new(request)));
+        return is_plain.then(|| print::call(&Call::new(request).without_passwords()));
     }
-    let last = print::action(&recent_acts(state.lab.timeline()).next()?.action);
+    let action = &recent_acts(state.lab.timeline()).next()?.action;
+    let last =
+        if action.relayed().is_some() { print::action(action) } else { print::readable(action) };
     (last.len() <= COMMAND_MAX).then_some(last)
 }
 

@@ -1,11 +1,14 @@
 //! What *Run* sends. The state decides that, because the screen may be a click behind.
 
-use super::{State, lab::scrollback::FIRST};
+use super::{
+    State,
+    lab::scrollback::{Awaited, FIRST},
+};
 
 impl State {
     /// Returns the command that the empty prompt offers.
     pub fn suggestion(&self, advised: Option<String>) -> Option<String> {
-        // an empty line ends a part of the transaction
+        // an empty line is an answer too
         if self.lab.is_reading_input(FIRST) {
             return None;
         }
@@ -19,8 +22,10 @@ impl State {
         self.type_line(FIRST, &line.unwrap_or_default());
     }
 
-    /// Removes a composed command from the prompt once the composer would write another one.
+    /// Removes a composed command from the prompt once the composer would write another one, and half a password once no command
+    /// waits for it.
     pub(super) fn drop_outdated_draft(&mut self) {
+        self.ui.draft.set_secret(self.lab.awaited(FIRST) == Some(Awaited::Password));
         if self.ui.draft.is_composed() && self.ui.draft.text() != self.composed() {
             self.ui.draft.drop_composed();
         }

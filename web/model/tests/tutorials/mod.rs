@@ -1,7 +1,9 @@
 //! Tutorials, typed and pasted into the page as they're printed.
 
+mod drill;
 mod machines;
 mod order;
+mod passwords;
 mod pastes;
 mod recorded;
 mod txn;

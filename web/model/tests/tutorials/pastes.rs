@@ -41,6 +41,27 @@ fn continued_commands_run_and_output_is_never_read_as_syntax() {
 }
 
 #[test]
+fn output_that_is_marked_with_an_angle_is_skipped() {
+    for text in [
+        "etcdctl put /a 1\n> OK\netcdctl get /a\n> /a\n> 1\netcdctl put b 2",
+        "etcdctl put /a 1\n> OK\n\netcdctl get /a\n> /a\n1\nv=2\nput b $v",
+        "put /a 1\n> OK\nget /a\n> /a 1\n>\n> more\nput b 2",
+        "$ put /a 1\n> OK\n$ get /a\n> /a\n1\n$ put b 2",
+        "txn\n\nput /a 1\n\n\n> SUCCESS\n>\n> OK\n> more\netcdctl put b 2",
+    ] {
+        let mut tab = start();
+        let shown = enter(&mut tab, text);
+        assert!(shown.contains("skipped 3 lines") && !shown.contains("Error"), "{shown}");
+        assert_eq!(store(&mut tab), "/a 1 b 2", "{shown}");
+        assert!(tab.script("cat OK").contains("no file OK"), "{shown}");
+    }
+
+    let mut tab = start();
+    enter(&mut tab, "echo old > f\n> f\necho new >> f\netcdctl get a \\\n> g");
+    assert_eq!(tab.script("cat f g"), "new");
+}
+
+#[test]
 fn a_script_still_runs_its_lines_without_a_prompt() {
     assert_eq!(start().script("$ put a 1\nget a"), "OK\na\n1");
 }

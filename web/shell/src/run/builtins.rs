@@ -71,15 +71,20 @@ impl Shell {
             "pwd" => self.write(&io.stdout, &(self.folder() + "\n")),
             "tee" => self.tee(args, io),
             "sleep" => self.sleep(total(args)?, io).await,
-            "watch" if wanted::repeats(first) => self.watch(args, io).await,
+            "watch" if wanted::repeats(args) => self.watch(args, io).await,
             "timeout" => self.timeout(args, io).await,
             "xargs" => self.subshell(self.xargs(args, io)).await,
             "time" | "nohup" | "exec" | "command" => self.prefixed(name, args, io).await,
             "eval" => self.script(&args.join(" "), &Io { level: io.level + 1, ..io.clone() }).await,
             "cut" if !first.starts_with('-') => self.lab_command(name, args, io).await,
             "sed" if args.iter().any(|arg| arg.starts_with("-i")) => {
-                self.note(text!("the lab has no configuration files, so sed -i changed nothing"))
+                self.note(text!(
+                    "the lab has no configuration files, so {} changed nothing. To start etcd with other flags, type {}",
+                    "sed -i",
+                    self.restart_line()
+                ))
             }
+            _ if wanted::is_editor(name) => Err(self.no_editor(args).into()),
             _ => {
                 let read = |file: &str, wanted| self.read_file(file, wanted, io);
                 let Some(output) = Box::pin(filters::run(name, args, &read)).await else {

@@ -17,12 +17,24 @@ impl Shell {
         }
         let member = self.machine();
         let is_etcd = words.iter().any(|word| word.starts_with("etcd"));
+        let changes_config = match words[..] {
+            ["restart", unit] => unit.starts_with("kubelet"),
+            ["edit", _] => is_etcd,
+            _ => words == ["daemon-reload"],
+        };
         match words.first().copied().filter(|_| is_etcd) {
             Some(verb @ ("stop" | "start" | "restart")) => self.control(verb, member, io).await,
             Some("status" | "is-active") if self.is_running(member) => {
                 self.write(stdout, "active\n")
             }
             Some("status" | "is-active") => self.write(stdout, "inactive\n").map(|_| 3),
+            _ if changes_config => {
+                self.note(text!(
+                    "the lab has no configuration files, so {} changed nothing. To start etcd with other flags, type {}",
+                    name,
+                    self.restart_line()
+                ))
+            }
             _ => self.note(text!(
                 "the lab only stops, starts and restarts etcd, so {} changed nothing",
                 name

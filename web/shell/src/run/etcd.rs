@@ -4,7 +4,7 @@ use super::io::{Io, Sink};
 use super::{Session, Shell, Status, too_many, wrappers::values};
 use crate::address::{self, named_member};
 use crate::messages::{Captured, Event};
-use crate::{syntax::own_signs, wanted::operands};
+use crate::{password, syntax::own_signs, wanted::operands};
 use std::{future::poll_fn, task::Poll};
 
 /// The most commands of the lab in one line.
@@ -146,6 +146,10 @@ impl Shell {
                 None if is_put => quote(&input, ""),
                 text => format!("<<< {}", quote(text.unwrap_or(&input), "")),
             });
+        } else if io.stdin.is_some()
+            && password::asks_to_log_in(&line.iter().map(String::as_str).collect::<Vec<_>>())
+        {
+            line.push(format!("<<< {}", quote(io.read_line().trim_end_matches('\n'), "")));
         }
         let status = self.ask(line.join(" "), io).await;
         if let (["member", "list"], Sink::Buffer(output)) = (&operands[..], &io.stdout) {
@@ -213,7 +217,8 @@ impl Shell {
 
     /// Gives the host of a new member a machine: the one that its name says, or one that isn't used yet.
     fn add_host(&self, name: &str, urls: &str) {
-        let Some(address) = urls.split(',').find_map(address::foreign) else { return };
+        let bare = address::without_brackets(urls);
+        let Some(address) = bare.split(',').find_map(address::foreign) else { return };
         let Session { hosts, peer_urls, .. } = &mut *self.session.borrow_mut();
         let unused = self.lab.borrow().running.len() + 1;
         let known = hosts.has(address.host).then(|| hosts.member(address.host, unused));
@@ -227,7 +232,15 @@ impl Shell {
     /// Replaces the foreign addresses in a list with those of members, and says so.
     fn mapped(&self, list: &str, ports: usize) -> String {
         let (mut all, mut old, mut new) = (Vec::new(), Vec::new(), Vec::new());
-        for one in list.split(',') {
+        let bare = address::without_brackets(list);
+        // without a scheme, etcdctl doesn't read the address as a URL
+        if bare != list && list.contains("://") {
+            let _ = self.note(text!(
+                "the lab leaves out the brackets in {}. They're meant for IPv6, and a real etcdctl 3.7.4 can't connect with them",
+                list
+            ));
+        }
+        for one in bare.split(',') {
             let Some(address::Foreign { label, host, path, member }) = address::foreign(one) else {
                 all.push(one.to_string());
                 continue;

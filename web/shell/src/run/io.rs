@@ -1,6 +1,6 @@
 //! Streams, redirections and files. Files only exist in the terminal's memory.
 
-use super::{BYTES_MAX, Jump, Shell, Status, too_large};
+use super::{BYTES_MAX, Jump, Shell, Status, config::is_config, too_large};
 use crate::syntax::{Redirect, Word};
 use crate::{Text, filters, messages::Event, work};
 use std::{cell::RefCell, rc::Rc};
@@ -54,6 +54,15 @@ impl Io {
     /// Reads the rest of the standard input.
     pub fn read(&self) -> String {
         self.stdin.as_ref().map(|stdin| stdin.take()).unwrap_or_default()
+    }
+
+    /// Reads one line of the standard input, and leaves the others for the next command.
+    pub fn read_line(&self) -> String {
+        let Some(stdin) = &self.stdin else { return String::new() };
+        let mut text = stdin.borrow_mut();
+        work::add(text.len() / 8);
+        let end = text.find('\n').map_or(text.len(), |at| at + 1);
+        text.drain(..end).collect()
     }
 }
 
@@ -147,6 +156,12 @@ impl Shell {
             return Err(text!(
                 "{} isn't text, so the shell can't read it: try ls -l, wal n1 or etcdutl snapshot status",
                 name
+            ));
+        }
+        if !is_own && is_config(name) {
+            return Err(text!(
+                "the lab has no configuration files. To start etcd with other flags, type {}",
+                self.restart_line()
             ));
         }
         let mut session = self.session.borrow_mut();

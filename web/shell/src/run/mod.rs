@@ -3,6 +3,7 @@
 mod arithmetic;
 mod braces;
 mod builtins;
+mod config;
 mod control;
 mod etcd;
 mod expand;

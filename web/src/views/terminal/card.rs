@@ -77,7 +77,7 @@ pub fn Card(props: &CardProps) -> Html {
         <>
             <Prompt back={back.clone()} words={*words} terminal={FIRST} newest={running.last().copied()}
                 suggestion={props.suggestion.clone()} quoted={props.quoted.clone()}
-                is_reading_input={props.terminals.is_reading_input(FIRST)}
+                awaited={props.terminals.awaited(FIRST)}
                 draft={props.draft.clone()} advised={props.advised.clone()} {complete} {on} />
             if let Some(composer) = props.composer.clone() {
                 <button class="quiet icon unfold" aria-label={words.play.compose} title={words.play.compose}

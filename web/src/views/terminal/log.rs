@@ -4,7 +4,7 @@ use super::{edit::Completion, line::LineRow};
 use crate::ui::send;
 use model::{
     state::{
-        lab::scrollback::{Block, Line, Owed, Scrollback, TerminalId, TxnPart},
+        lab::scrollback::{Awaited, Block, Line, Owed, Scrollback, TerminalId, TxnPart},
         msg::Msg,
     },
     text::Words,
@@ -42,8 +42,8 @@ impl TerminalsProps {
         self.pending.iter().map(|owed| owed.block).filter(|it| it.terminal == terminal).collect()
     }
 
-    pub(super) fn is_reading_input(&self, terminal: TerminalId) -> bool {
-        self.pending.iter().any(|owed| owed.block.terminal == terminal && owed.reads.is_some())
+    pub(super) fn awaited(&self, terminal: TerminalId) -> Option<Awaited> {
+        self.pending.iter().rev().filter(|it| it.block.terminal == terminal).find_map(|it| it.reads)
     }
 }
 
@@ -96,10 +96,11 @@ fn waiting(props: &TerminalsProps, owed: &Owed) -> Html {
     let text = &props.words.terminal;
     let (paused, block) = (props.paused, owed.block);
     let whom = match (owed.load, owed.member, paused) {
-        _ if let Some(part) = owed.reads => match part {
-            TxnPart::Compares => text.reads_compares.to_string(),
-            TxnPart::Success => text.reads_success.to_string(),
-            TxnPart::Failure => text.reads_failure.to_string(),
+        _ if let Some(awaited) = owed.reads => match awaited {
+            Awaited::Txn(TxnPart::Compares) => text.reads_compares.to_string(),
+            Awaited::Txn(TxnPart::Success) => text.reads_success.to_string(),
+            Awaited::Txn(TxnPart::Failure) => text.reads_failure.to_string(),
+            Awaited::Password => text.reads_password.to_string(),
         },
         _ if owed.has_turn == Some(true) => text.has_turn.to_string(),
         _ if owed.has_turn == Some(false) => text.waits_for_turn.to_string(),

@@ -8,7 +8,7 @@ use super::{
 use crate::{browser::focus, ui::translatable};
 use model::{
     state::{
-        lab::scrollback::{Block, Scrollback, TerminalId},
+        lab::scrollback::{Awaited, Block, Scrollback, TerminalId},
         msg::Msg,
         ui::draft::Draft,
     },
@@ -28,8 +28,8 @@ pub(super) struct PromptProps {
     pub newest: Option<Block>,
     /// The terminal that this prompt belongs to.
     pub terminal: TerminalId,
-    /// A transaction is waiting for its lines.
-    pub is_reading_input: bool,
+    /// What a command is waiting to read here.
+    pub awaited: Option<Awaited>,
     /// The command that runs if nothing was typed.
     #[prop_or_default]
     pub suggestion: Option<String>,
@@ -42,6 +42,12 @@ pub(super) struct PromptProps {
     /// The state's text. Only the card's prompt has one, because the composer writes there too.
     #[prop_or_default]
     pub draft: Option<Draft>,
+}
+
+impl PromptProps {
+    fn is_secret(&self) -> bool {
+        self.awaited == Some(Awaited::Password)
+    }
 }
 
 /// What the prompt's listeners share.
@@ -80,7 +86,10 @@ impl Editor {
 #[hook]
 fn use_editor(props: &PromptProps) -> Editor {
     let draft = props.draft.clone().unwrap_or_default();
-    let edit = use_memo(draft.replacements(), move |_| RefCell::new(Edit::typed(draft.text())));
+    // half a password mustn't stay in the field once that shows its text again
+    let edit = use_memo((draft.replacements(), props.is_secret()), move |_| {
+        RefCell::new(Edit::typed(draft.text()))
+    });
     Editor { edit, redraw: use_force_update(), props: props.clone() }
 }
 
@@ -125,8 +134,14 @@ pub(super) fn Prompt(props: &PromptProps) -> Html {
     });
     let active = offer.and_then(|offer| offer.taken).map(option);
     let (sign, hint) =
-        if props.is_reading_input { (">", "") } else { ("$", words.terminal.placeholder) };
+        if props.awaited.is_some() { (">", "") } else { ("$", words.terminal.placeholder) };
     let placeholder = props.suggestion.clone().or(props.quoted.clone()).unwrap_or(hint.into());
+    let is_secret = props.is_secret();
+    let (kind, label) = if is_secret {
+        ("password", words.terminal.password)
+    } else {
+        ("text", words.terminal.input)
+    };
     translatable(html! {
         <div class="prompt">
             if let Some(options) = options {
@@ -135,9 +150,10 @@ pub(super) fn Prompt(props: &PromptProps) -> Html {
                 </ul>
             }
             if props.suggestion.is_none() { <span class="sign" aria-hidden="true">{ sign }</span> }
-            <input ref={field.clone()} type="text" role="combobox"
-                aria-label={words.terminal.input} aria-autocomplete="list"
-                aria-expanded={offer.is_some().to_string()} aria-controls={list.clone()}
+            <input ref={field.clone()} type={kind} role={(!is_secret).then_some("combobox")}
+                aria-label={label} aria-autocomplete={(!is_secret).then_some("list")}
+                aria-expanded={(!is_secret).then(|| offer.is_some().to_string())}
+                aria-controls={(!is_secret).then(|| list.clone())}
                 aria-activedescendant={active} {placeholder} data-verbatim="placeholder"
                 autocapitalize="off" autocomplete="off" autocorrect="off" spellcheck="false"
                 value={edit.text.clone()} {oninput} {onkeydown} {onpaste} />
@@ -163,7 +179,7 @@ fn wrapped(edit: &Edit, props: &PromptProps) -> Option<Html> {
 fn run(editor: &Editor) -> Html {
     let props = &editor.props;
     let has_line = props.suggestion.is_some() || !editor.get().text.trim().is_empty();
-    if !has_line && !props.is_reading_input {
+    if !has_line && props.awaited.is_none() {
         return Html::default();
     }
 
@@ -201,13 +217,14 @@ fn on_key(editor: &Editor) -> Callback<KeyboardEvent> {
             on.emit(Msg::Clear(*terminal));
             return;
         }
-        let mut next = editor.get();
+        let (mut next, is_secret) = (editor.get(), editor.props.is_secret());
+        let history = || if is_secret { Vec::new() } else { back.commands() };
         if event.ctrl_key() && !event.alt_key() && !event.meta_key() {
-            if event.key() == "c" && next.text.is_empty() {
+            if event.key() == "c" && (next.text.is_empty() || is_secret) {
                 if let Some(block) = newest {
                     on.emit(Msg::Cancel(*block));
                 }
-            } else if shell_key(&event, &mut next, &back.commands()) {
+            } else if shell_key(&event, &mut next, &history()) {
                 event.prevent_default();
                 editor.set(next);
             }
@@ -221,10 +238,10 @@ fn on_key(editor: &Editor) -> Callback<KeyboardEvent> {
             "ArrowRight" if next.text.is_empty() => {
                 next = Edit::typed(suggestion.clone().unwrap_or_default())
             }
-            "ArrowUp" => next.older(&back.commands()),
-            "ArrowDown" => next.newer(&back.commands()),
+            "ArrowUp" => next.older(&history()),
+            "ArrowDown" => next.newer(&history()),
             "Escape" if next.offer.is_some() => next.offer = None,
-            "Tab" => {
+            "Tab" if !is_secret => {
                 let ask = |text: &str| complete.emit(text.to_string());
                 if !next.complete(event.shift_key(), ask) {
                     return;

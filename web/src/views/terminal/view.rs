@@ -73,7 +73,7 @@ fn Terminal(TerminalProps { number, all: props }: &TerminalProps) -> Html {
                 </div>
             </div>
             <Prompt back={props.back.clone()} {words} terminal={number}
-                newest={running.last().copied()} is_reading_input={props.is_reading_input(number)}
+                newest={running.last().copied()} awaited={props.awaited(number)}
                 complete={props.complete.clone()} on={props.on.clone()} />
         </section>
     })

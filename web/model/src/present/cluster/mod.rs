@@ -175,7 +175,7 @@ fn request_line(client: &Client, waiting: &Outstanding) -> String {
     let running = client.commands().find(|(number, _)| Some(*number) == command);
     match running.and_then(|(_, running)| running.call()).filter(|call| call.task.is_some()) {
         // the endpoints are left out because the stage draws a line to the member that was asked
-        Some(call) => print::call(&call.without_endpoints()),
+        Some(call) => print::call(&call.without_endpoints().without_passwords()),
         None => print::request(&waiting.request),
     }
 }

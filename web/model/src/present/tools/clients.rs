@@ -76,7 +76,7 @@ fn row(world: &World, client: &Client, members: &[MachineId]) -> ClientRow {
     let is_cut = |member: &MachineId| network.is_cut(me, Peer::Member(*member));
     let jobs = client.commands().map(|(number, running)| {
         let line = match (running.call(), running.load().map(|load| load.settings())) {
-            (Some(call), _) => print::call(call),
+            (Some(call), _) => print::call(&call.without_passwords()),
             (None, load) => load.map_or(String::new(), |load| format!("load {load}")),
         };
         let output = running.printed().map(|printed| printed.text()).unwrap_or_default();

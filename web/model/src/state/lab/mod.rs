@@ -348,7 +348,7 @@ impl Lab {
     pub fn run(&mut self, command: Command) {
         self.scrollback.end_batch();
         self.stepping.is_batch = false;
-        let line = command.to_string();
+        let line = typed::shown(&command);
         self.carry_out(NextCommand { command, line, typed: false, then: Typed::default() });
     }
 
@@ -452,6 +452,7 @@ impl Lab {
         }
 
         let (block, line) = match &mut then.job {
+            _ if let Some(block) = then.block.take() => (block, line),
             Some(job) => self.printer().echo_expanded(job, &line),
             None => (self.printer().echo(then.terminal, &line, typed), line),
         };

@@ -58,7 +58,7 @@ impl Lab {
 
         // behind an endless loop, it would never have its turn
         let may_wait = self.pending.has_rest(FIRST) || !self.pending.has_commands();
-        let line = TypedLine { text: Ok(command.to_string()), endpoint: None };
+        let line = TypedLine::new(Ok(command.to_string()), None);
         let mut queued = Typed { lines: [line].into(), ..Typed::default() };
         let is_paused = !self.playback.playing;
         if !(may_wait && self.pending.enqueue(&mut queued, &self.shells, &self.timeline, is_paused))

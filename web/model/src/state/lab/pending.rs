@@ -5,10 +5,10 @@ use super::{
     order::is_awaited,
     playback::Playback,
     shell::Shells,
-    typed::{OpenTxn, Typed, TypedLine, is_ordered, parse},
+    typed::{Awaited, OpenInput, Typed, TypedLine, is_ordered, parse},
     wait::Skip,
 };
-use crate::state::lab::scrollback::{Block, Owed, TerminalId, TxnPart};
+use crate::state::lab::scrollback::{Block, Owed, TerminalId};
 use engine::{
     base::{NOWHERE, Time},
     etcd::etcdctl::Task,
@@ -21,7 +21,7 @@ use engine::{
 pub(super) struct Pending {
     pub waiting: Vec<UnderWay>,
     pub parked: Vec<Parked>,
-    pub reading: Vec<OpenTxn>,
+    pub reading: Vec<OpenInput>,
     pub skip: Option<Skip>,
 }
 
@@ -71,7 +71,7 @@ impl UnderWay {
 }
 
 /// Describes a command that isn't waiting for the cluster.
-fn owed_by_terminal(block: Block, then: &Typed, reads: Option<TxnPart>) -> Owed {
+fn owed_by_terminal(block: Block, then: &Typed, reads: Option<Awaited>) -> Owed {
     let then = then.texts().cloned().collect();
     Owed {
         block,
@@ -208,9 +208,9 @@ impl Pending {
             }
         });
         let parked = self.parked.iter().map(|it| owed_by_terminal(it.block, &it.then, None));
-        // an open transaction is last, so that Ctrl+C ends it
+        // a command that reads its input is last, so that Ctrl+C ends it
         let reading =
-            self.reading.iter().map(|it| owed_by_terminal(it.block, &it.then, it.input.part()));
+            self.reading.iter().map(|it| owed_by_terminal(it.block, &it.then, it.awaited()));
         owed.chain(parked).chain(reading).collect()
     }
 }

@@ -24,6 +24,8 @@ const PREDICATES: &str = "is are was were has does did can cannot will keeps see
     stopped shows says lost misses missed timed times never always not vs";
 /// Other words that sentences have and commands don't.
 const PROSE: &str = "i me my our we the it no too very after but and or why what how";
+/// Words that are only programs if a path follows.
+const PROGRAMS_OF_FILES: &str = "find stat less more code ed edit view";
 const CHINESE_ASKING: &str =
     "什么 怎么 怎样 如何 为何 啥 吗 呢 哪 多少 多久 区别 原理 是不是 会不会 能不能 有没有 还是";
 const CHINESE_COMPLAINING: &str =
@@ -47,8 +49,7 @@ pub fn is_question(world: &World, text: &str) -> bool {
     if first.starts_with(['#', '(', '{', '[', '$', '/', '.']) || first.contains('=') {
         return false;
     }
-    // these are only programs if a path follows
-    let deciding = if is_among("find stat", first) { &typed[..] } else { &typed[..1] };
+    let deciding = if is_among(PROGRAMS_OF_FILES, first) { &typed[..] } else { &typed[..1] };
     let is_program = wanted::is_wanted(deciding, true) && !first.contains(is_chinese);
     if is_program {
         // without flags or a `;`, these have no use for more words

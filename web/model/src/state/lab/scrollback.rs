@@ -1,6 +1,7 @@
 //! The lines that the terminals show above their prompts, oldest first and at most [`LINES_MAX`].
 //! An answer goes into the block of its command, however many commands are running.
 
+pub use super::typed::Awaited;
 use engine::{
     base::{MachineId, Text},
     etcd::etcdctl::Stream,
@@ -106,8 +107,8 @@ pub struct Owed {
     pub keeps_running: bool,
     /// For a lock or an election: whether the client has won it.
     pub has_turn: Option<bool>,
-    /// For a transaction that waits for its lines: the part that they belong to.
-    pub reads: Option<TxnPart>,
+    /// For a command that reads from the terminal: what the next line is.
+    pub reads: Option<Awaited>,
     /// Commands that were typed after this one. They start when it's over.
     pub then: Vec<String>,
 }

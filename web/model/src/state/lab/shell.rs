@@ -1,7 +1,11 @@
 //! Runs the lines that need a shell. The shell expands them into commands of the lab, and each of these runs like a typed one and
 //! has its own block in the terminal. `docs/shell.md` says what it can do.
 
-use super::{Lab, printer::Printer};
+use super::{
+    Lab,
+    printer::Printer,
+    typed::{self, TypedLine},
+};
 use crate::state::lab::scrollback::{Block, FIRST, LineKind, TerminalId};
 use engine::{
     base::{MachineId, Text, ToText},
@@ -71,9 +75,11 @@ pub(super) struct Job {
     pub endpoint: Option<MachineId>,
     /// The typed line, until its first command has run.
     line: String,
+    /// The line of the text that is running.
+    pub written: String,
     pub length: JobLength,
-    /// The `txn` that the shell has asked for, once its input has been typed.
-    pub completed: Option<String>,
+    /// The command that the shell has asked for, once its input has been typed.
+    pub completed: Option<TypedLine>,
 }
 
 /// How much a text for the shell has to do, as far as its syntax tells.
@@ -103,7 +109,7 @@ impl JobLength {
 
 /// Returns true if a text that is being typed looks as if it will need the shell.
 pub fn may_need_shell(text: &str) -> bool {
-    is_wanted(&tutorial::read(text).commands.text, false)
+    is_wanted(&typed::read(text).commands.text, false)
 }
 
 /// Returns true if a text has something that only the shell understands.
@@ -138,6 +144,7 @@ impl Shells {
         let is_request = |line: Result<&str, ParseError>| {
             let parsed = line.map(|line| script::parse_in(world, line));
             matches!(parsed, Ok(Ok(Some(Command::Call { .. }))))
+                || matches!(parsed, Ok(Err(mistake)) if typed::lacks_input(&mistake))
         };
         // the shell's words are text, so keys and values with other bytes go straight to the lab
         let is_text = || {
@@ -168,7 +175,7 @@ impl Shells {
         let length = JobLength::of_text(&text);
         let step = Step::Start { terminal: terminal as usize, is_new, text };
         self.jobs += 1;
-        let (captured, line) = Default::default();
+        let (captured, line, written) = Default::default();
         Job {
             id: self.jobs,
             terminal,
@@ -177,6 +184,7 @@ impl Shells {
             block: None,
             endpoint,
             line,
+            written,
             length,
             completed: None,
         }
@@ -350,10 +358,6 @@ impl Lab {
         job: &mut Job,
         mut outputs: Option<&mut Vec<Output>>,
     ) -> Resumed {
-        if let Some(line) = job.completed.take() {
-            return Resumed::Asks(line);
-        }
-
         let step = std::mem::replace(&mut job.step, Step::Resume(Answer::default()));
         let request = Request { job: job.id, lab: facts(self.timeline.world()), step };
         let mut print = |lab: &mut Lab, job: &mut Job, output: Output| {
@@ -373,6 +377,7 @@ impl Lab {
         for event in events {
             let part = match event {
                 Event::Line(line) => {
+                    job.written.clone_from(&line);
                     (job.block, job.line) =
                         (Some(self.printer().echo(job.terminal, &line, true)), line);
                     continue;

@@ -21,7 +21,7 @@ impl Lab {
         }
         self.terminals.retain(|open| *open != terminal);
         self.stop_parked(&|block| block.terminal == terminal);
-        self.abandon_txns(|block| block.terminal == terminal);
+        self.abandon_input(|block| block.terminal == terminal);
         self.scrollback.clear(terminal);
         self.shells.close(terminal);
         let its_own = |under_way: &mut UnderWay| under_way.block.terminal == terminal;
@@ -40,7 +40,7 @@ impl Lab {
     pub fn cancel(&mut self, block: Block) {
         let block = self.pending.current_block(block);
         self.stop_parked(&|its| its == block);
-        self.abandon_txns(|its| its == block);
+        self.abandon_input(|its| its == block);
         let of = |under_way: &&mut UnderWay| under_way.block == block;
         if let Some(under_way) = self.pending.waiting.iter_mut().find(of) {
             // otherwise a loop would just start its next round

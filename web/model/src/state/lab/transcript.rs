@@ -95,7 +95,7 @@ impl Lab {
         if under_way.and_then(|it| it.live).is_some_and(|(id, _)| id == line.id) {
             return None; // a running command prints its output again
         }
-        if self.pending.reading.iter().any(|txn| txn.block == line.block) {
+        if self.pending.reading.iter().any(|open| open.block == line.block) {
             return None; // after a reload, nothing would be waiting behind its prompts
         }
         let kind = match &line.kind {
@@ -148,9 +148,8 @@ impl Lab {
             match command_state(&self.timeline, client, command, Vec::new()) {
                 Started::Waiting(waiting) => {
                     let mut endpoints = endpoints.into_iter();
-                    let lines = then.into_iter().map(|text| TypedLine {
-                        text: Ok(text),
-                        endpoint: endpoints.next().flatten().map(MachineId),
+                    let lines = then.into_iter().map(|text| {
+                        TypedLine::new(Ok(text), endpoints.next().flatten().map(MachineId))
                     });
                     let lines = lines.collect();
                     let then = Typed { terminal, lines, ..Typed::default() };

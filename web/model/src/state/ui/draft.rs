@@ -8,12 +8,15 @@ pub struct Draft {
     text: String,
     /// The composer has written the text, and the visitor hasn't changed it.
     is_composed: bool,
+    /// The text is a password.
+    is_secret: bool,
     replacements: u32,
 }
 
 impl Draft {
+    /// Returns the text for the screen and the browser's storage, where a password doesn't belong.
     pub fn text(&self) -> &str {
-        &self.text
+        if self.is_secret { "" } else { &self.text }
     }
 
     pub fn is_composed(&self) -> bool {
@@ -32,12 +35,23 @@ impl Draft {
     }
 
     pub fn replace(&mut self, text: String) {
-        *self = Draft { text, is_composed: false, replacements: self.replacements + 1 };
+        *self = Draft { text, is_composed: false, replacements: self.replacements + 1, ..*self };
     }
 
     pub fn compose(&mut self, command: String) {
-        self.replace(command);
-        self.is_composed = true;
+        // *Run* would send the command as the password
+        if !self.is_secret {
+            self.replace(command);
+            self.is_composed = true;
+        }
+    }
+
+    /// Begins or ends a password, with an empty prompt.
+    pub fn set_secret(&mut self, is_secret: bool) {
+        if self.is_secret != is_secret {
+            self.is_secret = is_secret;
+            self.replace(String::new());
+        }
     }
 
     /// Makes room for a new suggestion. What the visitor has typed stays.

@@ -49,6 +49,9 @@ words! {
         reads_compares: "Type comparisons such as value(\"a\") = \"1\", then an empty line.";
         reads_success: "Type the requests to run if all comparisons hold, then an empty line.";
         reads_failure: "Type the requests to run otherwise. An empty line sends the transaction.";
+        /// Below etcdctl's prompt for a password, and the name of the field meanwhile.
+        reads_password: "Type the password, then press Enter.";
+        password: "Password";
         /// Below answers that need more room than the card has.
         see_all: "See it all in the terminal";
         /// In front of the commands that were typed after this one.

@@ -1,7 +1,7 @@
 //! The words of each step. They say what has happened, and never guess what will.
 
 use super::{Commitment, Refusal, Step, StepKind};
-use engine::{base::Text, text};
+use engine::{base::Text, lab::script::syntax::token::pieces, text};
 
 /// The same three as in a step of the engine's stories.
 pub struct StepWords {
@@ -484,8 +484,11 @@ impl Step {
     }
 }
 
-/// Returns the first word of a command that isn't about its client.
+/// Returns the first word of a command that isn't a variable or about its client.
 fn verb(line: &str) -> &str {
+    let mut words = pieces(line).into_iter().flatten().flat_map(|piece| piece.tokens);
+    let first = words.find(|word| !word.bytes.contains(&b'='));
+    let line = &line[first.map_or(0, |word| word.span.start)..];
     let skipped = if line.starts_with("request ") { 2 } else { 0 };
     line.split(' ').skip(skipped).find(|word| !word.ends_with(':')).unwrap_or(line)
 }

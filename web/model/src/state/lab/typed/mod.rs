@@ -1,6 +1,8 @@
 //! Commands that were typed or pasted together. As in a shell, each one starts when the previous
 //! one is over. `lab/order.rs` says what a new line does with the line before.
 
+mod input;
+mod password;
 mod plug;
 mod txn;
 
@@ -10,23 +12,29 @@ use super::{
     shell::{Job, JobLength, Resumed, Shells},
     slices::MOMENTS_AT_ONCE,
 };
-use crate::state::lab::scrollback::{FIRST, LineKind, Scrollback, TerminalId};
+use crate::state::lab::scrollback::{Block, FIRST, LineKind, Scrollback, TerminalId};
 use engine::{
     base::MachineId,
-    lab::script::{self, Command, ParseError, syntax::parse::LINE_MAX},
+    etcd::etcdctl::commands::is_command,
+    lab::script::{self, Command, ParseError, help, syntax::parse::LINE_MAX},
     sim::{
         Action, MomentId,
         timeline::{Act, Timeline},
     },
     text,
 };
+pub use input::Awaited;
+use input::Dialog;
+pub(super) use input::OpenInput;
+use password::{Answered, PasswordDialog, Passwords};
 use shell::{
+    password::PastedPasswords,
     pasted::{self, Cleaned},
     tutorial::{self, Tutorial},
     txn::TxnInput,
 };
 use std::collections::VecDeque;
-pub(super) use txn::OpenTxn;
+use txn::TxnDialog;
 
 /// A command that hasn't run yet.
 #[derive(Clone, PartialEq, Debug)]
@@ -48,6 +56,10 @@ pub(super) struct Typed {
     pub job: Option<Job>,
     /// The first lines of a transaction, which were pasted below the last command.
     pub input: Option<TxnInput>,
+    /// The passwords that were pasted below these commands.
+    pub passwords: Vec<PastedPasswords>,
+    /// The block that already shows the command that is starting, with its prompts.
+    pub block: Option<Block>,
     /// None of their requests was sent yet. The first one lets the terminal's last request finish.
     pub is_new: bool,
 }
@@ -59,6 +71,14 @@ pub(super) struct TypedLine {
     pub text: Result<String, ParseError>,
     /// Where the plug was when it was typed. It may have to wait, and the plug may move meanwhile.
     pub endpoint: Option<MachineId>,
+    /// Set once the command has asked for its passwords.
+    answered: Option<Answered>,
+}
+
+impl TypedLine {
+    pub fn new(text: Result<String, ParseError>, endpoint: Option<MachineId>) -> TypedLine {
+        TypedLine { text, endpoint, answered: None }
+    }
 }
 
 impl Typed {
@@ -92,7 +112,7 @@ impl Typed {
             true => vec![Ok(bare)],
             false => script::commands(&bare).into_iter().map(|it| it.map(str::to_string)).collect(),
         };
-        let lines = texts.into_iter().map(|text| TypedLine { text, endpoint: None }).collect();
+        let lines = texts.into_iter().map(|text| TypedLine::new(text, None)).collect();
         Typed { terminal, lines, ..Typed::default() }
     }
 
@@ -113,14 +133,24 @@ impl Typed {
 
     /// Moves the remaining lines out.
     pub fn take(&mut self) -> Typed {
-        let (lines, job) = (std::mem::take(&mut self.lines), self.job.take());
-        Typed { terminal: self.terminal, lines, job, input: self.input.take(), is_new: false }
+        let empty = Typed { terminal: self.terminal, ..Typed::default() };
+        Typed { is_new: false, ..std::mem::replace(self, empty) }
     }
 
     /// Moves the lines of `later` to the end.
     pub fn append(&mut self, later: &mut Typed) {
         self.lines.append(&mut later.lines);
         self.input = self.input.take().or(later.input.take());
+        self.passwords.append(&mut later.passwords);
+    }
+
+    /// Takes the answers that were pasted below a command. For the shell's commands, its current line counts.
+    fn take_passwords(&mut self, line: &str) -> Vec<String> {
+        let written = self.job.as_ref().map_or(line, |job| &job.written).replace('\r', "");
+        let is_meant = |it: &PastedPasswords| written.contains(&it.command.replace('\r', ""));
+        let Some(at) = self.passwords.iter().position(is_meant) else { return Vec::new() };
+        // the commands before this one haven't asked after all
+        self.passwords.drain(..=at).next_back().map(|it| it.answers).unwrap_or_default()
     }
 
     /// Returns true if commands are left that a new line has to finish first.
@@ -179,11 +209,11 @@ pub(super) fn clean(text: &str) -> Cleaned {
 }
 
 /// Does the same, and also takes out what a tutorial prints between its commands.
-fn read(text: &str) -> Tutorial {
+pub(super) fn read(text: &str) -> Tutorial {
     if text.len() > LINE_MAX {
         return Tutorial { commands: clean(text), ..Tutorial::default() };
     }
-    tutorial::read(text)
+    tutorial::read(text, |word| is_command(word) || help::entries().any(|it| it.name == word))
 }
 
 /// Parses a line. `undo` goes to the moment before the last action.
@@ -193,6 +223,17 @@ pub(super) fn parse(timeline: &Timeline, line: &str) -> Result<Option<Command>, 
     }
     let before = last_act(timeline).map(|act| Some(Command::SeekMoment(act.moment - 1)));
     before.ok_or_else(|| ParseError::new(line, 0..line.len(), text!("there's nothing to undo"), ""))
+}
+
+/// Returns true if a line would be a request, once it has read its input from the terminal.
+pub(super) fn lacks_input(mistake: &ParseError) -> bool {
+    txn::lacks_input(mistake) || password::is_missing(mistake)
+}
+
+/// Returns a command's line for the screen. A repeated request may have passwords from a prompt.
+pub(super) fn shown(command: &Command) -> String {
+    let Command::Call { client, call } = command else { return command.to_string() };
+    Command::Call { client: *client, call: Box::new(call.without_passwords()) }.to_string()
 }
 
 /// Returns the last action up to the playhead.
@@ -218,13 +259,14 @@ impl Lab {
         }
 
         self.stepping.is_batch = self.pending.has_rest(terminal);
-        let asks = commands.input.is_some();
+        let lacks_password = commands.passwords.iter().any(|it| !it.is_complete);
+        let asks = commands.input.is_some() || self.playback.playing && lacks_password;
         if asks {
             self.finish_rest(terminal, false);
         }
         self.finish_line_before(&commands);
         self.run_or_enqueue(Typed { is_new: true, ..commands });
-        // the next line is meant for the transaction, so that has to be open by then
+        // the next line is meant for a command that reads it, so that one has to be waiting by then
         if asks {
             self.finish_rest(terminal, false);
         }
@@ -236,18 +278,22 @@ impl Lab {
         terminal: TerminalId,
         text: &str,
     ) -> Typed {
-        let Tutorial { commands, skipped, open_txn } = read(text);
+        let Tutorial { commands, skipped, open_txn, passwords, has_prompts } = read(text);
         if skipped > 0 {
             let note = match skipped {
-                1 => text!("# skipped 1 line as output, because it has no prompt"),
-                _ => text!("# skipped {} lines as output, because they have no prompt", skipped),
+                1 if has_prompts => text!("# skipped 1 line as output, because it has no prompt"),
+                _ if has_prompts => {
+                    text!("# skipped {} lines as output, because they have no prompt", skipped)
+                }
+                1 => text!("# skipped 1 line as output"),
+                _ => text!("# skipped {} lines as output", skipped),
             };
             self.scrollback.push_in(terminal, LineKind::Output, note, None);
         }
 
         let mut commands = Typed::split(terminal, commands, &self.shells, &mut self.scrollback);
         commands.set_endpoint(endpoint);
-        Typed { input: open_txn, ..commands }
+        Typed { input: open_txn, passwords, ..commands }
     }
 
     fn run_or_enqueue(&mut self, mut commands: Typed) {
@@ -259,13 +305,15 @@ impl Lab {
     }
 
     /// Returns the commands of a typed text without its mistakes, or `None` if only the shell can
-    /// tell what they are. A transaction that has yet to be typed counts as an empty one.
+    /// tell what they are. Input that has yet to be typed counts as empty.
     pub fn commands_in(&self, terminal: TerminalId, text: &str) -> Option<Vec<Command>> {
         let text = read(text).commands.text;
         let parsed = self.parse_all(terminal, &text)?;
         Some(
             parsed
-                .filter_map(|it| it.unwrap_or_else(|why| txn::empty(&self.timeline, &why)))
+                .filter_map(|it| {
+                    it.unwrap_or_else(|why| password::with_any_input(&self.timeline, &why))
+                })
                 .collect(),
         )
     }
@@ -291,10 +339,14 @@ impl Lab {
     pub(super) fn run_typed(&mut self, mut commands: Typed) {
         let (terminal, mut work) = (commands.terminal, 0);
         while !commands.is_empty() {
-            let TypedLine { text, endpoint } = match &mut commands.job {
-                _ if work >= MOMENTS_AT_ONCE => return self.give_way(commands),
+            if work >= MOMENTS_AT_ONCE {
+                return self.give_way(commands);
+            }
+            let completed = commands.job.as_mut().and_then(|job| job.completed.take());
+            let next = match &mut commands.job {
+                _ if let Some(line) = completed => line,
                 Some(job) => match self.resume(job, None) {
-                    Resumed::Asks(line) => TypedLine { text: Ok(line), endpoint: job.endpoint },
+                    Resumed::Asks(line) => TypedLine::new(Ok(line), job.endpoint),
                     Resumed::GivesWay => return self.give_way(commands),
                     Resumed::Over => {
                         (commands.job, work) = (None, work + TYPED_WORK);
@@ -302,7 +354,7 @@ impl Lab {
                     }
                 },
                 None => match commands.lines.pop_front() {
-                    Some(TypedLine { text: Ok(text), endpoint })
+                    Some(TypedLine { text: Ok(text), endpoint, answered: None })
                         if self.shells.is_needed(self.timeline.world(), terminal, &text) =>
                     {
                         commands.job = Some(self.shells.start(terminal, text, endpoint));
@@ -313,25 +365,53 @@ impl Lab {
                 },
             };
             work += if commands.job.is_some() { EXPANDED_WORK } else { TYPED_WORK };
-            match text.and_then(|line| Ok((parse(&self.timeline, &line)?, line))) {
-                Ok((Some(command), line)) => {
-                    let (before, is_run) = (self.timeline.cursor(), is_run(&command));
-                    let Some(then) = self.begin_typed(command, line, endpoint, commands) else {
-                        return;
-                    };
-                    commands = then;
-                    work += if is_run { self.timeline.cursor().saturating_sub(before) } else { 0 };
-                }
-                Ok((None, line)) => _ = self.printer().echo(terminal, &line, true),
-                Err(mistake) if txn::lacks_input(&mistake) => {
-                    return self.open_txn(mistake.line, endpoint, commands);
-                }
-                Err(mistake) => match &mut commands.job {
-                    Some(job) => drop(self.printer().refuse_expanded(job, &mistake)),
-                    None => self.printer().point_at(terminal, &mistake),
-                },
-            }
+            let Some((then, moments)) = self.run_typed_line(next, commands) else { return };
+            (commands, work) = (then, work + moments);
         }
+    }
+
+    /// Runs a line, or begins to read its input. If the commands behind it may start now, returns them, and the moments that a
+    /// `run` has taken.
+    fn run_typed_line(&mut self, next: TypedLine, mut then: Typed) -> Option<(Typed, MomentId)> {
+        let TypedLine { text, endpoint, answered } = next;
+        let (line, mut parsed) = match text {
+            Ok(line) => (line.clone(), parse(&self.timeline, &line)),
+            Err(mistake) => (mistake.line.clone(), Err(mistake)),
+        };
+        let (passwords, block) = answered.map(|it| (it.passwords, it.block)).unzip();
+        then.block = block.flatten().filter(|block| self.scrollback.has(*block));
+
+        if let Some(passwords) = &passwords {
+            // a mistake is shown with its line, so it has to be the one without the passwords
+            parsed = parse(&self.timeline, &passwords.add_to(&line)).or(parsed);
+        } else if let Some(mut dialog) = PasswordDialog::of_line(&self.timeline, &line, &parsed) {
+            dialog.answers = then.take_passwords(&line);
+            self.open_input(&line, Dialog::Passwords(dialog), endpoint, then);
+            return None;
+        }
+
+        match parsed {
+            Ok(Some(command)) => {
+                let (before, is_run) = (self.timeline.cursor(), is_run(&command));
+                let passwords = passwords.unwrap_or_default();
+                let then = self.begin_typed(command, line, &passwords, endpoint, then)?;
+                let moments =
+                    if is_run { self.timeline.cursor().saturating_sub(before) } else { 0 };
+                return Some((then, moments));
+            }
+            Ok(None) => _ = self.printer().echo(then.terminal, &line, true),
+            Err(mistake) if txn::lacks_input(&mistake) => {
+                let dialog =
+                    TxnDialog::new(&line, then.input.take().unwrap_or_default(), passwords);
+                self.open_input(&line, Dialog::Txn(dialog), endpoint, then);
+                return None;
+            }
+            Err(mistake) => match &mut then.job {
+                Some(job) => drop(self.printer().refuse_expanded(job, &mistake)),
+                None => self.printer().point_at(then.terminal, &mistake),
+            },
+        }
+        Some((then, 0))
     }
 
     fn give_way(&mut self, commands: Typed) {
@@ -346,6 +426,7 @@ impl Lab {
         &mut self,
         command: Command,
         line: String,
+        passwords: &Passwords,
         endpoint: Option<MachineId>,
         mut then: Typed,
     ) -> Option<Typed> {
@@ -359,8 +440,10 @@ impl Lab {
             return self.run_slice(self.timeline.now() + span, MOMENTS_AT_ONCE, block, then);
         }
 
-        let directed =
-            endpoint.and_then(|it| plug::direct(self.timeline.world(), &command, &line, it));
+        let directed = endpoint
+            .and_then(|it| plug::direct(self.timeline.world(), &command, &line, passwords, it));
+        // the terminal has to show where the plug sends the request
+        then.block.take_if(|_| directed.is_some());
         let (command, line) = directed.unwrap_or((command, line));
         let ignores_plug = endpoint.is_some() && plug::goes_to_any_member(&command);
 

@@ -1,6 +1,7 @@
 //! The terminal's default endpoint. A request that names no endpoint gets it just before it runs,
 //! after the shell has expanded its line. So the run records where each request went.
 
+use super::{password::Passwords, shown};
 use engine::{
     base::MachineId,
     etcd::etcdctl::{Call, FileTask, Invocation},
@@ -13,6 +14,7 @@ pub(super) fn direct(
     world: &World,
     command: &Command,
     line: &str,
+    passwords: &Passwords,
     member: MachineId,
 ) -> Option<(Command, String)> {
     if !goes_to_any_member(command) {
@@ -31,8 +33,9 @@ pub(super) fn direct(
 
     // the line stays as it was typed, unless `--` or a here-document would swallow the flag
     let appended = format!("{} {flag}", line.trim_end());
-    let is_same = script::parse_in(world, &appended).is_ok_and(|it| it.as_ref() == Some(&directed));
-    let line = if is_same { appended } else { directed.to_string() };
+    let parsed = script::parse_in(world, &passwords.add_to(&appended));
+    let is_same = parsed.is_ok_and(|it| it.as_ref() == Some(&directed));
+    let line = if is_same { appended } else { shown(&directed) };
     Some((directed, line))
 }
 

@@ -4,8 +4,7 @@ use super::lessons::{lessons, lessons_with_notes};
 use engine::lab::lesson::{
     Choice, Lesson, Piece, Predict, Step,
     course::{
-        CLASS, COURSE, EARLIER_TASKS, FIRST_LESSON, LECTURE, SHORT_COURSE, arrange,
-        arrange_with_notes, moved,
+        CLASS, COURSE, FIRST_LESSON, LECTURE, SHORT_COURSE, arrange, arrange_with_notes, moved,
     },
     notes::Notes,
     play,

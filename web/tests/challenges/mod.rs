@@ -156,9 +156,11 @@ impl Challenge {
             // there are many ways to cut a link, which would crowd out the requests
             let groups = self.moves(&attempt);
             let group = choose(&mut rng, &groups);
-            attempt.start(choose(&mut rng, group));
+            let line = choose(&mut rng, group);
+            attempt.start(line);
             if waits {
-                attempt.run(choose(&mut rng, &WAITS));
+                let wait = choose(&mut rng, &WAITS);
+                attempt.run(wait);
             }
         }
         self.compare(attempt);

@@ -5,7 +5,12 @@ use crate::support::tab::{LESSONS, Tab, Window};
 use engine::{
     base::hash::sum::fnv1a,
     lab::{
-        lesson::{Lesson, Step, course::EARLIER_TASKS, play, read::read},
+        lesson::{
+            Lesson, Step,
+            course::{EARLIER_TASKS, FIRST_LESSON},
+            play,
+            read::read,
+        },
         script::Command,
     },
     sim::{MomentId, timeline::Timeline},
@@ -39,8 +44,9 @@ struct Answer {
 
 fn tasks(release: &str) -> Vec<ReleasedTask> {
     let files = release.split("=== ").filter_map(|file| file.split_once('\n'));
+    let is_ours = |name: &str| name == FIRST_LESSON || name.starts_with(char::is_numeric);
     let mut tasks = Vec::new();
-    for (name, text) in files.filter(|(name, _)| !name.starts_with("template")) {
+    for (name, text) in files.filter(|(name, _)| is_ours(name)) {
         let lesson = Rc::new(read(name.trim_end_matches(".md"), text).expect(name));
         let steps = (0..lesson.steps.len()).filter(|at| lesson.steps[*at].goal.is_some());
         tasks.extend(steps.map(|step| ReleasedTask { lesson: lesson.clone(), step }));

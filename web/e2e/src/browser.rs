@@ -1,11 +1,11 @@
 //! A browser, and the functions with which tests drive it.
 
-use crate::{engine::Engine, pool::Loan};
+use crate::{engine::Engine, pool::Loan, scratch::Scratch};
 use base64::{Engine as _, prelude::BASE64_STANDARD};
 use serde_json::{Value, json};
 use std::{
     env, fs,
-    path::PathBuf,
+    path::{Path, PathBuf},
     time::{Duration, Instant},
 };
 use thirtyfour::prelude::*;
@@ -19,6 +19,7 @@ pub struct Browser {
     pub driver: WebDriver,
     engine: Engine,
     _loan: Loan,
+    downloads: Scratch,
 }
 
 /// A window, in CSS pixels.
@@ -71,10 +72,21 @@ impl Browser {
     }
 
     pub(crate) async fn start_with(engine: Engine, loan: Loan) -> Answer<Browser> {
-        let browser = Browser { driver: loan.driver(), engine, _loan: loan };
+        let browser =
+            Browser { driver: loan.driver(), engine, _loan: loan, downloads: Scratch::create() };
         browser.driver.set_script_timeout(Duration::from_secs(60)).await?;
         browser.viewport(Viewport::DESKTOP).await?;
+        if engine == Engine::Chromium {
+            // its driver would choose the working directory, which is in the repository
+            let downloads = json!({ "behavior": "allow", "downloadPath": browser.downloads() });
+            browser.cdp("Browser.setDownloadBehavior", downloads).await?;
+        }
         Ok(browser)
+    }
+
+    /// Returns the folder in which Chromium saves files. It's deleted when the test ends.
+    pub fn downloads(&self) -> &Path {
+        &self.downloads
     }
 
     /// Opens an address.
@@ -84,7 +96,7 @@ impl Browser {
 
     /// Waits until a JavaScript expression is true. Panics with the expression and the page's text.
     pub async fn until(&self, what: &str) -> Answer {
-        self.until_within(what, Duration::from_secs(60)).await
+        self.until_within(what, Duration::from_secs(20)).await
     }
 
     /// Does the same as [`Browser::until`] with another time limit.

@@ -4,8 +4,8 @@
 //! through its WebDriver, that records every request and every message in the console. `tests/whole/engines.rs` starts Firefox and
 //! WebKitGTK instead.
 //!
-//! `cargo xtask test` builds `dist/` and runs these tests. They're marked `#[ignore]` because a plain `cargo test` can't know
-//! whether the build is there and up to date.
+//! `cargo xtask test page` builds `dist/` and runs these tests. They're marked `#[ignore]` because a plain `cargo test` can't
+//! know whether the build is there and up to date.
 
 pub mod browser;
 pub mod changed;

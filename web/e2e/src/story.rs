@@ -69,11 +69,6 @@ pub async fn choose(browser: &Browser, says: &str) -> Answer {
     browser.act(&format!("{line}.click()")).await
 }
 
-/// Chooses the speed of time by its position in the list.
-pub async fn speed(browser: &Browser, at: usize) -> Answer {
-    browser.act(&format!("document.querySelectorAll('.speeds li button')[{at}].click()")).await
-}
-
 /// Types a command at the prompt.
 pub async fn type_line(browser: &Browser, line: &str) -> Answer {
     let prompt = browser.driver.find(By::Css(".prompt input")).await?;

@@ -4,10 +4,23 @@ use crate::{Browser, Scheme, Site, Viewport, browser::Answer, lab::READY, sight:
 use serde_json::{Value, json};
 use std::time::Duration;
 
-/// Opens the page in a new browser.
+/// How many times shorter [`Browser::fast_forward`] makes the page's waits.
+const FAST_FORWARD: u32 = 4;
+
+/// Opens the page in a new browser, and doesn't wait for its slow motion.
 pub async fn arrive(viewport: Viewport, fragment: &str) -> Answer<(Site, Browser)> {
-    let site = Site::start();
     let browser = Browser::start().await?;
+    browser.fast_forward().await?;
+    open_in(browser, viewport, fragment).await
+}
+
+/// Does the same for a test of the page's pace or motion.
+pub async fn arrive_in_real_time(viewport: Viewport, fragment: &str) -> Answer<(Site, Browser)> {
+    open_in(Browser::start().await?, viewport, fragment).await
+}
+
+async fn open_in(browser: Browser, viewport: Viewport, fragment: &str) -> Answer<(Site, Browser)> {
+    let site = Site::start();
     browser.viewport(viewport).await?;
     browser.prefers(Scheme::Light, false).await?;
     browser.open(&format!("{}{fragment}", site.url)).await?;
@@ -16,7 +29,7 @@ pub async fn arrive(viewport: Viewport, fragment: &str) -> Answer<(Site, Browser
 }
 
 /// Returns an expression for the first visible element that matches a selector and has this text in it.
-pub(crate) fn find(selector: &str, text: &str) -> String {
+pub fn find(selector: &str, text: &str) -> String {
     format!(
         "[...document.querySelectorAll({})].find(it => it.checkVisibility() && it.textContent.includes({}))",
         Value::from(selector),
@@ -25,7 +38,15 @@ pub(crate) fn find(selector: &str, text: &str) -> String {
 }
 
 impl Browser {
-    /// Waits until an element with this text is there. The clock isn't hurried, so that may take a while.
+    /// Shortens the waits of the open page, and of those after it. The page goes through the same steps as in real time, which a
+    /// higher speed from its menu would leave out.
+    pub async fn fast_forward(&self) -> Answer {
+        let source = format!("(\n{})({FAST_FORWARD})", include_str!("fast.js"));
+        let script = json!({ "source": source, "runImmediately": true });
+        self.cdp("Page.addScriptToEvaluateOnNewDocument", script).await.map(drop)
+    }
+
+    /// Waits until an element with this text is there. The page may play several steps before that, so it has more time.
     pub async fn sees(&self, selector: &str, text: &str) -> Answer {
         self.until_within(&format!("!!{}", find(selector, text)), Duration::from_secs(120)).await
     }

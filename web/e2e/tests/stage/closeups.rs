@@ -130,6 +130,7 @@ async fn the_wal_is_shown_as_etcd_dump_logs_prints_it() -> Answer {
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn a_crash_leaves_the_close_up_open_and_a_restart_finds_a_flipped_bit() -> Answer {
     let (_site, browser) = led(3, 7).await?;
+    browser.fast_forward().await?;
     show(&browser, "wal").await?;
     for (button, text) in [
         ("Cut the power", "is down"),

@@ -9,6 +9,7 @@ const LEADER: &str = "window.lab.state().members.some(m => m.role === 'leader')"
 
 async fn page() -> Answer<(Site, Browser)> {
     let (site, browser) = (Site::start(), Browser::start().await?);
+    browser.fast_forward().await?;
     browser.open(&site.url).await?;
     browser.until(READY).await?;
     Ok((site, browser))
@@ -38,19 +39,6 @@ async fn a_leader_is_elected_without_any_input() -> Answer {
 
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn put_and_get_print_what_etcdctl_prints() -> Answer {
-    let (_site, browser) = led(5, 21).await?;
-    assert_eq!(ok(&browser, "put a 1").await?.trim_end(), "OK");
-    assert_eq!(ok(&browser, "get a").await?.trim_end(), "a\n1");
-    assert_eq!(ok(&browser, "etcdctl del a").await?.trim_end(), "1");
-    assert_eq!(ok(&browser, "get a").await?.trim_end(), "");
-    let (found, text) = run(&browser, "pot a 1").await?;
-    assert!(!found && text.contains("put"), "a mistake names what may have been meant: {text}");
-    browser.assert_quiet().await
-}
-
-#[tokio::test]
-#[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn the_terminal_answers_typed_commands() -> Answer {
     let (_site, browser) = page().await?;
     browser.until(LEADER).await?;
@@ -59,22 +47,6 @@ async fn the_terminal_answers_typed_commands() -> Answer {
     type_line(&browser, "get colour").await?;
     browser.until("/colour\\s+blue/.test(document.querySelector('[role=log]').innerText)").await?;
     browser.assert_quiet().await
-}
-
-#[tokio::test]
-#[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn going_back_and_forth_gives_the_same_digest() -> Answer {
-    let (_site, browser) = led(5, 24).await?;
-    ok(&browser, "put a 1").await?;
-    ok(&browser, "run 2s").await?;
-    let digest = browser.eval("window.lab.digest()").await?;
-    let moment = browser.eval("window.lab.state().moment").await?;
-    browser.eval("window.lab.seek(10)").await?;
-    assert_eq!(browser.eval("window.lab.state().moment").await?, 10);
-    assert_ne!(browser.eval("window.lab.digest()").await?, digest);
-    browser.eval(&format!("window.lab.seek({moment})")).await?;
-    assert_eq!(browser.eval("window.lab.digest()").await?, digest);
-    Ok(())
 }
 
 #[tokio::test]

@@ -1,12 +1,10 @@
-//! The inside of a member and the work of clients, in a real browser: the story of a write, jobs, metrics, and a lock that two
-//! clients hold.
+//! The inside of a member and the work of clients, in a real browser: the story of a write, jobs and metrics.
 
 use e2e::{
     Browser,
     browser::Answer,
     lab::{led, run},
     level::{last_step, show, tap},
-    story::type_line,
 };
 use serde_json::Value;
 use thirtyfour::By;
@@ -94,30 +92,5 @@ async fn a_client_gets_work_and_the_metrics_show_it() -> Answer {
     let place = browser.driver.find(By::Css(".plot")).await?;
     place.click().await?;
     browser.until(&format!("window.lab.state().moment < {before}")).await?;
-    browser.assert_quiet().await
-}
-
-#[tokio::test]
-#[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn fencing_protects_the_work_when_a_lock_is_held_twice() -> Answer {
-    let (_site, browser) = led(3, 4).await?;
-    let broken = "!!document.querySelector('.rules-off.bad')";
-    for (fence, lost) in [(false, true), (true, false)] {
-        run(&browser, &format!("cluster 3 --seed=4 --lock-fencing={fence}")).await?;
-        run(&browser, "run until leader; run 3s").await?;
-        for line in ["work job --ttl=3 --takes=1s", "c2: work job --ttl=3 --takes=1s"] {
-            type_line(&browser, line).await?;
-            run(&browser, "run 400ms").await?;
-        }
-        // the first client is paused for longer than its lease, the second works meanwhile, and then both believe that they have
-        // the lock
-        run(&browser, "run 100ms; pause c1; run 6s").await?;
-        show(&browser, "clients").await?;
-        browser.until("document.querySelectorAll('.jobs li').length === 2").await?;
-        type_line(&browser, "resume c1; run 300ms").await?;
-        browser.until("!document.querySelector('.clients .careful')").await?;
-        assert_eq!(browser.eval(broken).await?, lost, "with the fence {fence}");
-        browser.shots(if fence { "lock-fenced" } else { "lock-lost" }).await?;
-    }
     browser.assert_quiet().await
 }

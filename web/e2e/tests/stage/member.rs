@@ -124,6 +124,7 @@ async fn the_map_is_whole_on_a_laptop_and_follows_the_step_on_a_phone() -> Answe
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn your_first_write_opens_inside_and_time_goes_on_afterwards() -> Answer {
     let (_site, browser) = led(5, 7).await?;
+    browser.fast_forward().await?;
     run(&browser, "put color blue").await?;
     browser.eval("window.lab.play()").await?;
     press(&browser, ".see-inside").await?;

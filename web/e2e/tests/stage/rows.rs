@@ -7,7 +7,7 @@ use e2e::{
     level::{enter, show, tap},
     sight::{DRAWN, LEAST},
     story::choose,
-    visitor::arrive,
+    visitor::{arrive, arrive_in_real_time},
 };
 use serde_json::json;
 
@@ -92,7 +92,7 @@ async fn an_entry_keeps_its_element_from_the_leader_to_its_place() -> Answer {
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn a_step_plays_to_its_end_and_then_the_page_does_no_work() -> Answer {
-    let (_site, browser) = arrive(Viewport::DESKTOP, "#story=partition.10").await?;
+    let (_site, browser) = arrive_in_real_time(Viewport::DESKTOP, "#story=partition.10").await?;
     browser.sees("[data-row=n2]", "fox").await?;
     browser.point_and_click(".story .forward", "Next step").await?;
     browser.sees("[data-thing^='n2/Value']", "owl").await?;

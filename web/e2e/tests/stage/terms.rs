@@ -10,6 +10,7 @@ use e2e::{
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn in_figure_7_one_candidate_loses_and_another_repairs_the_logs() -> Answer {
     let (_site, browser) = led(3, 7).await?;
+    browser.fast_forward().await?;
     choose(&browser, "Figure 7").await?;
     browser.sees(".candidates", "16 higher").await?;
 

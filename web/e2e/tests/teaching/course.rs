@@ -16,6 +16,7 @@ use thirtyfour::{By, Key};
 /// Opens the page in a language.
 async fn opened(language: &str) -> Answer<(Site, Browser)> {
     let (site, browser) = (Site::start(), Browser::start().await?);
+    browser.fast_forward().await?;
     browser.open(&format!("{}#lang={language}", site.url)).await?;
     browser.until(READY).await?;
     Ok((site, browser))
@@ -159,6 +160,7 @@ async fn an_embedded_lesson_of_your_own_has_its_picture_and_its_bet() -> Answer 
     let link = browser.eval(link).await?;
 
     let student = Browser::start().await?;
+    student.fast_forward().await?;
     student.viewport(Viewport { width: 800, height: 580, mobile: false }).await?;
     student.open(link.as_str().unwrap_or_default()).await?;
     let seen =

@@ -33,6 +33,7 @@ const SEEN: &str = "(() => {
 
 async fn opened(viewport: Viewport) -> Answer<(Site, Browser)> {
     let (site, browser) = (Site::start(), Browser::start().await?);
+    browser.fast_forward().await?;
     browser.viewport(viewport).await?;
     browser.open(&site.url).await?;
     browser.until(READY).await?;
@@ -105,6 +106,7 @@ async fn a_laptop_keeps_earlier_answers_and_a_phone_folds_its_menus_and_composer
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn one_click_writes_a_key_and_the_next_reads_it() -> Answer {
     let (_site, browser) = led(5, 7).await?;
+    browser.fast_forward().await?;
     let run_it = "document.querySelector('.prompt .run').click()";
     browser.eval(run_it).await?;
     run(&browser, "run 1s").await?;

@@ -16,6 +16,7 @@ const PLACE: &str = "(story => [[...document.querySelectorAll('.dot')].findIndex
 
 async fn opened(address: &str) -> Answer<(Site, Browser)> {
     let (site, browser) = (Site::start(), Browser::start().await?);
+    browser.fast_forward().await?;
     browser.viewport(HALL.0).await?;
     browser.prefers(Scheme::Light, true).await?;
     browser.open(&format!("{}#{address}", site.url)).await?;

@@ -98,7 +98,7 @@ async fn the_outcome_of_a_bet_plays_on_the_screen() -> Answer {
         browser.eval("document.querySelector('.choice-row button').click()").await?;
         click(&browser, "See what happens").await?;
         browser.until(&format!("!!document.querySelector('{picture}')")).await?;
-        browser.until("!!document.querySelector('.choice-row.true')").await?;
+        browser.sees(".choice-row.true", "").await?;
         let seen = browser.eval("window.seen.size").await?;
         assert!(seen.as_u64() >= Some(10), "{step}: {seen} moments");
     }

@@ -1,4 +1,4 @@
-//! A newcomer's first minutes, in real time. Nothing is skipped, and nothing but the pointer and the keys changes the page.
+//! A newcomer's first minutes, with a running clock. No step is skipped, and nothing but the pointer and the keys changes the page.
 
 use e2e::{Browser, Viewport, browser::Answer, sight::HALL, story::type_line, visitor::arrive};
 use std::collections::BTreeSet;

@@ -39,6 +39,7 @@ fn shows(text: &str) -> String {
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn a_pasted_tutorial_skips_its_output_and_keeps_every_answer() -> Answer {
     let (_site, browser) = led(3, 7).await?;
+    browser.fast_forward().await?;
     browser.act("window.lab.play()").await?;
 
     paste(&browser, "$ etcdctl put boat red\nOK\n$ etcdctl get boat\nboat\nred\n").await?;

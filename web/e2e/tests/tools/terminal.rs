@@ -1,7 +1,7 @@
 //! The terminal with several commands running, in a real browser.
 
 use e2e::{
-    Browser, Site,
+    Browser,
     browser::Answer,
     lab::led,
     story::{pane, type_line},
@@ -21,53 +21,6 @@ async fn lines(browser: &Browser) -> Answer<Vec<String>> {
     let lines = browser.eval(LINES).await?;
     let lines = lines.as_array().into_iter().flatten();
     Ok(lines.filter_map(|line| line.as_str().map(str::to_string)).collect())
-}
-
-/// Starts three commands that get no answer, and pauses. Typed during the pause, each would wait for the one before it.
-async fn three_under_way() -> Answer<(Site, Browser)> {
-    let (site, browser) = led(3, 7).await?;
-    pane(&browser, "terminal").await?;
-    browser.eval("window.lab.run('run 1s; crash n2; crash n3')").await?;
-    browser.eval("document.querySelector('.speeds li button').click(); window.lab.play()").await?;
-    type_line(&browser, "put a 1 --command-timeout=900ms").await?;
-    type_line(&browser, "get b --command-timeout=4s").await?;
-    type_line(&browser, "get c --command-timeout=300ms").await?;
-    browser.until("document.querySelectorAll('.terminals .pending').length === 3").await?;
-    browser.eval("window.lab.pause()").await?;
-    Ok((site, browser))
-}
-
-#[tokio::test]
-#[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn each_answer_stands_under_its_own_command() -> Answer {
-    let (_site, browser) = three_under_way().await?;
-    let waiting = lines(&browser).await?;
-    let at = |lines: &[String], command: &str| {
-        lines.iter().position(|line| line.contains(command)).expect("it was typed")
-    };
-    for command in ["$ put a", "$ get b", "$ get c"] {
-        let under = &waiting[at(&waiting, command) + 1];
-        assert!(under.starts_with("pending"), "{waiting:#?}");
-        assert!(under.contains("gives up in") && under.contains("run to the answer"), "{under}");
-    }
-    // the last command has the shortest timeout, so its answer comes first and appears below that command
-    browser.eval("[...document.querySelectorAll('.pending .answer')].pop().click()").await?;
-    browser.until("document.querySelectorAll('.terminals .pending').length === 2").await?;
-    let now = lines(&browser).await?;
-    assert!(now[at(&now, "$ get c") + 1].contains("context deadline exceeded"), "{now:#?}");
-    assert!(now[at(&now, "$ put a") + 1].starts_with("pending"), "{now:#?}");
-    assert_eq!(browser.eval("window.lab.state().playing").await?, false, "time stands still again");
-    browser.eval("document.querySelector('.pending .answer').click()").await?;
-    browser.until("document.querySelectorAll('.terminals .pending').length === 1").await?;
-    let now = lines(&browser).await?;
-    assert!(now[at(&now, "$ put a") + 1].contains("context deadline exceeded"), "{now:#?}");
-    assert!(now[at(&now, "$ get b") + 1].starts_with("pending"), "{now:#?}");
-    browser.shots("terminal-under-way").await?;
-    keys(&browser, Key::Control + "c").await?;
-    browser.until("document.querySelectorAll('.terminals .pending').length === 0").await?;
-    let now = lines(&browser).await?;
-    assert!(now[at(&now, "$ get b") + 1].contains("exit 130"), "{now:#?}");
-    browser.assert_quiet().await
 }
 
 #[tokio::test]

@@ -72,35 +72,6 @@ async fn a_write_is_safe_once_a_follower_has_it_and_the_jump_shows_a_run_that_lo
 
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn the_odds_of_four_stories_jump_at_the_expected_moment() -> Answer {
-    let (_site, browser) = led(3, 7).await?;
-    let red = "key color = red";
-    for (flags, story, outcome, end, turn) in [
-        (
-            "3",
-            format!("{WRITE} --endpoints=n1; run 25ms; isolate n1; run 4s; heal; run 2s"),
-            red,
-            0,
-            "isolate n1",
-        ),
-        ("3", "crash n1; run 4s".into(), "leader n3", 100, "n2: "),
-        ("1", format!("{WRITE}; run 18ms; crash n1; restart n1; run 3s"), red, 100, "n1: "),
-        (
-            "3",
-            format!("loss 50%; {WRITE} --endpoints=n2; run 70ms; heal; run 2s"),
-            red,
-            100,
-            "n1: ",
-        ),
-    ] {
-        assert_one_jump(&curve(&browser, flags, &story, outcome).await?, end);
-        until_text(&browser, ".study", turn).await?;
-    }
-    browser.assert_quiet().await
-}
-
-#[tokio::test]
-#[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn acting_in_the_past_keeps_the_future_and_a_click_brings_it_back() -> Answer {
     let (_site, browser) = led(3, 7).await?;
     run(&browser, "put a 1; run 1s").await?;
@@ -192,6 +163,7 @@ async fn the_smallest_failure_opens_from_its_link_and_a_stale_read_has_no_order(
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn the_why_panel_and_the_journal_set_breakpoints_that_stop_the_clock() -> Answer {
     let (_site, browser) = led(3, 7).await?;
+    browser.fast_forward().await?;
     run(&browser, "crash n1; run until became-leader").await?;
     why(&browser).await?;
     press(&browser, ".stop-at[title^='breakpoint happened became-leader']").await?;

@@ -1,6 +1,6 @@
-//! A test leaves no browser behind. One that goes on playing the page would slow down every later test and figure.
+//! A test leaves no file and no browser behind. A browser that goes on playing the page would slow down every later test and figure.
 
-use e2e::{Browser, Site, browser::Answer, scratch::Scratch};
+use e2e::{Browser, Site, browser::Answer, lab::led, scratch::Scratch, story::choose};
 use serde_json::json;
 use std::{env, fs, os::unix::fs::PermissionsExt, process::Command, time::Duration};
 
@@ -54,4 +54,23 @@ async fn a_reused_browser_keeps_nothing_of_the_test_before() -> Answer {
         browser.cdp("Page.addScriptToEvaluateOnNewDocument", script).await?;
     }
     Ok(())
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn a_download_ends_with_its_test() -> Answer {
+    let (_site, browser) = led(3, 7).await?;
+    let folder = browser.downloads().to_path_buf();
+    choose(&browser, "Save as a file").await?;
+
+    for _ in 0..300 {
+        let mut files = fs::read_dir(&folder)?.flatten();
+        if files.any(|file| file.path().extension().is_some_and(|end| end == "etcdscope")) {
+            drop(browser);
+            assert!(!folder.exists());
+            return Ok(());
+        }
+        tokio::time::sleep(Duration::from_millis(100)).await;
+    }
+    panic!("the file was saved somewhere else")
 }

@@ -2,12 +2,15 @@
 
 use e2e::{Browser, Engine, Site, browser::Answer, hand::thing, lab, sight::HALL, story};
 use serde_json::Value;
-use std::fs;
+use std::{fs, time::Duration};
 
 /// True when a leader is elected, all five members are drawn, and nothing reports a failure.
 const FIRST_SCREEN: &str = "window.lab?.state().members.some(member => member.role === 'leader')
     && document.querySelectorAll('.member').length === 5
     && !document.querySelector('.panic, #boot, #boot-failed')";
+
+/// WebKit takes this long to start the single file on a busy machine.
+const SLOW_START: Duration = Duration::from_secs(60);
 
 #[tokio::test]
 #[ignore = "needs dist/ and a Firefox: cargo xtask test"]
@@ -67,6 +70,9 @@ async fn works_in(engine: Engine, name: &str) -> Answer {
     check_scenario_digests(&browser).await?;
     browser.assert_quiet().await?;
     browser.open(&e2e::single_file()).await?;
+    if engine == Engine::WebKit {
+        browser.until_within(lab::READY, SLOW_START).await?;
+    }
     browser.until(lab::READY).await?;
     lab::run(&browser, "run until leader").await?;
     browser.until(FIRST_SCREEN).await?;

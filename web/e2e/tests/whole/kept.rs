@@ -4,8 +4,10 @@ use e2e::{
     Browser, Site,
     browser::Answer,
     changed::changed,
+    export::drop_lesson,
     lab::{READY, led, open_link, run},
     story::{choose, type_line},
+    visitor::find,
 };
 use serde_json::{Value, json};
 use std::{collections::BTreeSet, fs};
@@ -212,6 +214,67 @@ async fn everything_that_adf0f144_stored_comes_back() -> Answer {
 
     browser.eval("location.hash = 'lesson=07-taken-back.4'").await?;
     browser.sees(".goal.done", "").await
+}
+
+/// The caption that was typed into the demo of 640cb80e.
+const CAPTION: &str = "狗 is written first";
+
+/// Panics unless the editor has that demo, with its title, and the caption, notes and view of its edited slide.
+async fn assert_edited_demo(browser: &Browser) -> Answer {
+    browser.until("!!document.querySelector('.slide-list .open')").await?;
+    // the open slide has no button
+    browser.act(&format!("{}?.click()", find(".slide-list .caption", CAPTION))).await?;
+    browser.until("!!document.querySelector('.at-lanes')").await?;
+    let texts = "[...document.querySelectorAll('.editor textarea')].map(it => it.value)";
+    assert_eq!(browser.eval(texts).await?, json!(["My demo", CAPTION, "Ask who has it."]));
+    Ok(())
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn everything_that_640cb80e_stored_comes_back() -> Answer {
+    let stored = include_str!("../given/stored-by-640cb80e.json");
+    let (_site, browser) = reload_with(stored).await?;
+    assert_edited_demo(&browser).await?;
+    drop(browser);
+
+    // a new tab only has what lasts
+    let mut lasting: Value = serde_json::from_str(stored)?;
+    lasting["sessionStorage"] = json!({});
+    lasting["history"] = json!({ "state": null, "hash": "" });
+    let (_site, browser) = reload_with(&lasting.to_string()).await?;
+    browser.point_and_click(".notice.before button", "Bring it back").await?;
+    opened(&browser, "your cluster").await?;
+    choose(&browser, "Make a demo").await?;
+    assert_edited_demo(&browser).await?;
+    browser.point_and_click(".editor header button", "").await?;
+    assert_eq!(browser.eval("window.lab.run('get pet').text").await?, "pet\ndog");
+
+    browser.point_and_click("header.top button", "Lessons").await?;
+    browser.sees(".way-on", "step 3 of").await?;
+    browser.sees(".chapters li:has(.read)", "Two machines are down").await?;
+
+    browser.eval("location.hash = 'lesson=challenges.1'").await?;
+    browser.sees(".rungs .solved", "").await?;
+    browser.sees(".goal.done .win", "1 move").await?;
+    assert_eq!(browser.eval("window.lab.text().includes(' crash n')").await?, true);
+    browser.assert_quiet().await
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn a_demo_of_640cb80e_opens_from_its_file_and_its_link() -> Answer {
+    let (site, browser) = led(3, 7).await?;
+    drop_lesson(&browser, include_str!("../given/demo-saved-by-640cb80e.md")).await?;
+    assert_edited_demo(&browser).await?;
+    browser.assert_quiet().await?;
+    drop(browser);
+
+    let browser = Browser::start().await?;
+    let link = include_str!("../given/demo-linked-by-640cb80e.txt").trim_end();
+    browser.open(&format!("{}{link}", site.url)).await?;
+    browser.sees(".at-lanes .lesson", CAPTION).await?;
+    browser.assert_quiet().await
 }
 
 async fn warns(browser: &Browser, says: &str) -> Answer {

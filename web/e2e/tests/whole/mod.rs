@@ -1,5 +1,6 @@
 //! What holds for the whole page, whatever it shows.
 
+mod addresses;
 mod browsers;
 #[cfg(unix)]
 mod cleanup;

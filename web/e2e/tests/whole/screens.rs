@@ -245,36 +245,65 @@ impl Inspection {
     }
 }
 
-async fn inspect(language: &str, is_hall: bool) -> Answer {
+async fn inspect_views(language: &str, is_hall: bool) -> Answer {
     let mut inspection = Inspection::start(language, is_hall).await?;
     inspection.levels().await?;
     inspection.stories().await?;
+    inspection.end().await
+}
+
+async fn inspect_lessons(language: &str, is_hall: bool) -> Answer {
+    let mut inspection = Inspection::start(language, is_hall).await?;
     inspection.lessons(language).await?;
     inspection.end().await
 }
 
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn every_screen_is_whole_in_english() -> Answer {
-    inspect("en", false).await
+async fn every_view_is_whole_in_english() -> Answer {
+    inspect_views("en", false).await
 }
 
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn every_screen_is_whole_in_chinese() -> Answer {
-    inspect("zh", false).await
+async fn every_view_is_whole_in_chinese() -> Answer {
+    inspect_views("zh", false).await
 }
 
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn every_screen_is_whole_in_an_english_hall() -> Answer {
-    inspect("en", true).await
+async fn every_view_is_whole_in_an_english_hall() -> Answer {
+    inspect_views("en", true).await
 }
 
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn every_screen_is_whole_in_a_chinese_hall() -> Answer {
-    inspect("zh", true).await
+async fn every_view_is_whole_in_a_chinese_hall() -> Answer {
+    inspect_views("zh", true).await
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn every_lesson_is_whole_in_english() -> Answer {
+    inspect_lessons("en", false).await
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn every_lesson_is_whole_in_chinese() -> Answer {
+    inspect_lessons("zh", false).await
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn every_lesson_is_whole_in_an_english_hall() -> Answer {
+    inspect_lessons("en", true).await
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn every_lesson_is_whole_in_a_chinese_hall() -> Answer {
+    inspect_lessons("zh", true).await
 }
 
 #[tokio::test]

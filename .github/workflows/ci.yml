@@ -1,4 +1,5 @@
-# Runs .ci/run for every pull request and every push to main. If it passes on main, the page that it tested goes to GitHub Pages.
+# Runs the three jobs of .ci/run for every pull request and every push to main. If they pass on main, and the download isn't too
+# large, the page that was tested goes to GitHub Pages.
 # Only --full builds the published page, so every run that may publish uses it. If a tag passes on all systems, the release gets
 # the single file, and the live cluster with that file inside.
 # Before the first run, choose "GitHub Actions" as the source in the repository's Settings → Pages.
@@ -19,14 +20,15 @@ concurrency:
   group: ${{ github.workflow }}-${{ github.ref }}
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
+env:
+  FULL: ${{ github.event_name != 'pull_request' && '--full' || '' }}
+
+# The tests take their browsers and real etcds from Debian's packages, which Ubuntu doesn't have.
 jobs:
-  test:
+  lint:
     runs-on: ubuntu-latest
-    timeout-minutes: 120
-    # The tests take their browsers and real etcds from Debian's packages, which Ubuntu doesn't have.
-    container:
-      image: rust:bookworm
-      options: --init --shm-size=2g
+    timeout-minutes: 45
+    container: rust:bookworm
     steps:
       - uses: actions/checkout@v5
       - uses: ./.github/actions/prepare
@@ -34,10 +36,32 @@ jobs:
         with:
           go-version: stable
           cache-dependency-path: static/programs/go.sum
-      # Firefox refuses a home that belongs to another user. Go keeps the folders that setup-go caches.
-      - run: |
-          GOCACHE="$(go env GOCACHE)" GOMODCACHE="$(go env GOMODCACHE)" HOME=/root \
-            .ci/run ${{ github.event_name != 'pull_request' && '--full' || '' }}
+      - run: .ci/run lint
+
+  native:
+    runs-on: ubuntu-latest
+    timeout-minutes: 90
+    container:
+      image: rust:bookworm
+      options: --init
+    steps:
+      - uses: actions/checkout@v5
+      - uses: ./.github/actions/prepare
+      - run: .ci/run native ${{ env.FULL }}
+
+  browsers:
+    runs-on: ubuntu-latest
+    timeout-minutes: 120
+    container:
+      image: rust:bookworm
+      options: --init --shm-size=2g
+    steps:
+      - uses: actions/checkout@v5
+      - uses: ./.github/actions/prepare
+      # Firefox refuses a home that belongs to another user
+      - run: HOME=/root .ci/run browsers ${{ env.FULL }}
+      - if: env.FULL != ''
+        run: cargo xtask size
       - if: github.ref == 'refs/heads/main'
         uses: actions/upload-pages-artifact@v5
         with:
@@ -77,7 +101,7 @@ jobs:
 
   publish:
     if: github.ref == 'refs/heads/main'
-    needs: test
+    needs: [lint, native, browsers]
     runs-on: ubuntu-latest
     timeout-minutes: 15
     permissions:
@@ -92,7 +116,7 @@ jobs:
 
   package:
     if: github.ref_type == 'tag'
-    needs: [test, api, other-systems]
+    needs: [lint, native, browsers, api, other-systems]
     strategy:
       matrix:
         include:

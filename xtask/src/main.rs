@@ -2,10 +2,12 @@
 
 mod api;
 mod bench;
+mod ci;
 mod drills;
 mod lessons;
 mod licenses;
 mod linearize;
+mod lint;
 mod live;
 mod mutants;
 mod page;
@@ -19,6 +21,7 @@ mod soak;
 mod sources;
 mod step;
 mod test;
+mod timing;
 
 use anyhow::Result;
 use clap::{Args, CommandFactory, Parser, Subcommand};
@@ -55,10 +58,10 @@ enum Task {
         /// Only these, such as `aetcd speed`
         names: Vec<String>,
     },
-    /// Run every test that this system can run, or only some: `cargo xtask test page tour`
+    /// Run the tests with a core of those in browsers, or all of a part: `cargo xtask test page tour`
     Test {
         /// Run each sweep whole, instead of a fixed sample of its seeds, visits and sizes, and
-        /// test the published build
+        /// every browser test, on the published build
         #[arg(long)]
         full: bool,
         part: Option<test::Part>,
@@ -108,10 +111,17 @@ enum Task {
     Vet,
     /// Collect the licences of the crates that are shipped, after a change of the dependencies
     Licenses,
-    /// Print the size of the download
+    /// Print the size of the download after `dist`, and fail if it's above the limit
     Size,
     /// Install the tools that the tests need
     Setup,
+    /// .ci/run calls this
+    #[command(hide = true)]
+    Ci {
+        #[arg(long)]
+        full: bool,
+        job: Option<ci::Job>,
+    },
     /// trunk calls this after a build
     #[command(hide = true)]
     Hook,
@@ -176,8 +186,9 @@ fn run(task: Option<Task>) -> Result<()> {
         Task::Scripts => scripts::check(),
         Task::Vet => programs::lint(),
         Task::Licenses => licenses::collect(),
-        Task::Size => size::report(),
+        Task::Size => size::check(),
         Task::Setup => setup::everything(),
+        Task::Ci { full, job } => ci::run(job, full || sweep::is_full()),
         Task::Hook => page::hook::run(),
     }
 }
@@ -208,6 +219,8 @@ mod tests {
     fn our_own_flags_are_checked() {
         assert_eq!(task("monkey --seed=5"), Some(Task::Monkey { minutes: 20, seed: 5 }));
         assert_eq!(task("test --full"), Some(Task::Test { full: true, part: None, names: vec![] }));
+        let job = Some(ci::Job::Browsers);
+        assert_eq!(task("ci browsers --full"), Some(Task::Ci { full: true, job }));
         assert!(task("mutants --sample 60 --seed 4 --in-diff HEAD~1 --in etcd/").is_some());
         for wrong in ["mutants --sample many", "test pages", "test --all", "lesson check"] {
             assert_eq!(task(wrong), None, "{wrong}");

@@ -4,7 +4,7 @@
 
 use crate::{
     setup::etcd,
-    step::{cargo_test, root, run, succeeds},
+    step::{cargo_test, in_background, root, run, succeeds},
 };
 use anyhow::{Result, bail};
 use fs_err as fs;
@@ -71,8 +71,7 @@ fn build(version: &str, folder: &Path) -> Result<()> {
 
 /// Returns Go in a folder, with a low priority where the system has `nice`.
 pub fn go(folder: &Path) -> Command {
-    let has_nice = succeeds(Command::new("nice").args(["go", "version"]));
-    let mut go = Command::new(if has_nice { "nice" } else { "go" });
-    go.args(has_nice.then_some("go")).current_dir(folder);
+    let mut go = in_background("go");
+    go.current_dir(folder);
     go
 }

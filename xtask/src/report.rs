@@ -1,9 +1,12 @@
-//! The report at the end of a test run: the last lines of each part, the suites that didn't run, then each failed test with its
-//! message and the command that runs it alone.
+//! The report at the end of a test run: the time of each stage, the slowest tests, the last lines of each part, the suites that
+//! didn't run, then each failed test with its message and the command that runs it alone.
 
-use crate::step::run_lines;
+use crate::{
+    step::run_lines,
+    timing::{self, Stage, TestTime},
+};
 use anyhow::{Result, bail};
-use std::process::Command;
+use std::{process::Command, time::Instant};
 
 /// The results of `cargo xtask test`.
 #[derive(Default)]
@@ -11,6 +14,7 @@ pub struct Report {
     /// A missing tool is a failure.
     is_strict: bool,
     summaries: Vec<(&'static str, Vec<String>)>,
+    times: Vec<TestTime>,
     /// The suites that didn't run, each with the way to run it.
     not_run: Vec<String>,
     failures: Vec<String>,
@@ -46,8 +50,18 @@ impl Report {
     /// Runs the tests of a part, shows their output, and keeps what the report needs. `again` is the command that runs tests of
     /// this part; a test's name is added to it.
     pub fn run(&mut self, what: &'static str, again: &str, tests: &mut Command) {
+        let package = tests.get_args().find_map(|arg| arg.to_str()?.strip_prefix("--package="));
+        let stage = package.map_or(what.into(), |package| format!("{what} ({package})"));
+
+        let start = Instant::now();
         let mut lines = Vec::new();
-        let outcome = run_lines(what, tests, |line| lines.push(line.to_string()));
+        let outcome = run_lines(&stage, tests, |line| {
+            // cargo writes to the other stream, so the first line is that of a test program
+            if lines.is_empty() {
+                timing::record(&format!("{stage}, only the compiling"), start);
+            }
+            lines.push(line.to_string());
+        });
         self.add(what, again, &lines, outcome);
     }
 
@@ -59,6 +73,7 @@ impl Report {
             _ => self.summaries.push((what, summary.collect())),
         }
 
+        self.times.extend(lines.iter().filter_map(|line| TestTime::parse(line)));
         self.not_run
             .extend(lines.iter().filter_map(|line| line.strip_prefix(NOT_RUN)).map(String::from));
         let failures = failures(lines);
@@ -79,15 +94,21 @@ impl Report {
         self.not_run.push(format!("{what}: {how}"));
     }
 
-    fn summary(&self) -> String {
-        let parts = self.summaries.iter().map(|(what, lines)| (*what, lines));
-        let parts = parts.chain([("not run", &self.not_run)]);
-        parts.map(|(what, lines)| format!("\n{what}:\n{}\n", lines.join("\n"))).collect()
+    fn summary(&self, stages: Vec<Stage>) -> String {
+        let mut sections = vec![
+            ("stages", timing::stage_lines(stages)),
+            ("slowest tests", timing::slowest_lines(self.times.clone())),
+        ];
+        sections.extend(self.summaries.iter().cloned());
+        sections.push(("not run", self.not_run.clone()));
+
+        sections.retain(|(_, lines)| !lines.is_empty());
+        sections.iter().map(|(what, lines)| format!("\n{what}:\n{}\n", lines.join("\n"))).collect()
     }
 
     /// Prints the summary. The last lines say what failed.
     pub fn end(self) -> Result<()> {
-        print!("\n=== summary\n{}", self.summary());
+        print!("\n=== summary\n{}", self.summary(timing::stages()));
         if self.failures.is_empty() {
             return Ok(());
         }
@@ -198,9 +219,17 @@ test result: FAILED. 1 passed; 2 failed; 0 ignored; 0 measured; 0 filtered out; 
         report.add("native", "cargo xtask test native", &lines, Ok(()));
         report.leave_out("drills", "cargo xtask drills");
         assert_eq!(
-            report.summary(),
+            report.summary(Vec::new()),
             "\nnative:\ntotal: 3 of 3\n\nnot run:\nhistories: no such folder\ndrills: cargo xtask drills\n"
         );
+    }
+
+    #[test]
+    fn the_slowest_tests_of_all_parts_are_in_one_list() {
+        let mut report = Report::default();
+        report.add("native", "", &["test a ... ok <2.000s>".into()], Ok(()));
+        report.add("page", "", &["test b ... ok <30.500s>".into()], Ok(()));
+        assert_eq!(report.summary(Vec::new()), "\nslowest tests:\n   30.5 s  b\n    2.0 s  a\n");
     }
 
     #[test]

@@ -1,7 +1,7 @@
-//! Reports the size of the page's download, compressed with gzip as most web servers do.
+//! Measures the size of the page's download, compressed with gzip as most web servers do.
 
 use crate::step::root;
-use anyhow::{Result, bail};
+use anyhow::{Result, bail, ensure};
 use flate2::{Compression, write::GzEncoder};
 use fs_err as fs;
 use std::{
@@ -9,8 +9,8 @@ use std::{
     path::Path,
 };
 
-/// A larger download gets a warning, in bytes after gzip. It fails nothing.
-const WARN_ABOVE: usize = 2_400_000;
+/// A larger download isn't published, in bytes after gzip.
+const LIMIT: usize = 3_000_000;
 /// The ends of the names of the files that a visitor needs until the first put is shown inside a member.
 /// `web/e2e/tests/whole/page.rs` checks that the page needs no others.
 const COUNTED: [&str; 4] = ["index.html", "_bg.wasm", ".js", ".css"];
@@ -22,27 +22,38 @@ struct Asset {
     gzip: usize,
 }
 
-/// `cargo xtask size`: prints one line for each file, then the total.
-pub fn report() -> Result<()> {
+/// `cargo xtask size`: prints the size, and fails above the limit.
+pub fn check() -> Result<()> {
+    check_limit(report()?)
+}
+
+/// Prints one line for each file, then the total, and returns that.
+pub fn report() -> Result<usize> {
     let dist = root().join("dist");
     if !dist.join(crate::page::single::NAME).is_file() {
         bail!("dist/ has no release build: run `cargo xtask dist` first");
     }
+
     let assets = measure(&dist)?;
     for asset in &assets {
         println!("{:>9} raw {:>8} gzip  {}", asset.raw, asset.gzip, asset.name);
     }
-    println!("{}", summary(assets.iter().map(|asset| asset.gzip).sum()));
-    Ok(())
+    let total: usize = assets.iter().map(|asset| asset.gzip).sum();
+    println!(
+        "download: {} KB with gzip, and the limit is {} KB",
+        total.div_ceil(1000),
+        LIMIT / 1000
+    );
+    Ok(total)
 }
 
-fn summary(total: usize) -> String {
-    let line = format!("download: {} KB with gzip", total.div_ceil(1000));
-    if total > WARN_ABOVE {
-        format!("{line}\nwarning: that's more than {} KB", WARN_ABOVE / 1000)
-    } else {
-        line
-    }
+fn check_limit(total: usize) -> Result<()> {
+    ensure!(
+        total <= LIMIT,
+        "the download is {total} bytes with gzip, and at most {LIMIT} are published. Make the page smaller, or load \
+         a part on demand.\nOther tasks leave a larger build in dist/, so measure after `cargo xtask dist`."
+    );
+    Ok(())
 }
 
 /// Measures the files that count in `dist`, the largest first.
@@ -76,8 +87,9 @@ mod tests {
     }
 
     #[test]
-    fn only_a_large_download_gets_a_warning() {
-        assert_eq!(summary(2_400_000), "download: 2400 KB with gzip");
-        assert!(summary(2_400_001).ends_with("warning: that's more than 2400 KB"));
+    fn a_download_above_three_megabytes_fails() {
+        assert!(check_limit(3_000_000).is_ok());
+        let error = check_limit(3_000_001).unwrap_err().to_string();
+        assert!(error.starts_with("the download is 3000001 bytes"), "{error}");
     }
 }

@@ -1,8 +1,10 @@
 //! One step of a task: runs a command, measures its time, and names it if it fails.
 
+use crate::timing;
 use anyhow::{Result, anyhow, bail};
 use std::{
     env,
+    ffi::{OsStr, OsString},
     io::{BufRead, BufReader},
     path::{Path, PathBuf},
     process::{Command, Stdio},
@@ -18,10 +20,32 @@ pub fn root() -> PathBuf {
 
 /// Returns the cargo that runs this program, in the folder of the workspace.
 pub fn cargo() -> Command {
-    let mut cargo = Command::new(env::var_os("CARGO").unwrap_or("cargo".into()));
+    in_workspace(Command::new(cargo_program()))
+}
+
+/// Returns the same with a low priority.
+pub fn cargo_in_background() -> Command {
+    in_workspace(in_background(cargo_program()))
+}
+
+fn cargo_program() -> OsString {
+    env::var_os("CARGO").unwrap_or("cargo".into())
+}
+
+fn in_workspace(mut cargo: Command) -> Command {
     // a release build must not inherit the variables that cargo sets for this program's own build
     cargo.env_remove("CARGO_MANIFEST_DIR").current_dir(root());
     cargo
+}
+
+/// Returns a command with a low priority, if the system has `nice`.
+pub fn in_background(program: impl AsRef<OsStr>) -> Command {
+    if !succeeds(Command::new("nice").arg("true")) {
+        return Command::new(program);
+    }
+    let mut nice = Command::new("nice");
+    nice.arg(program);
+    nice
 }
 
 /// Returns `cargo test` with these arguments.
@@ -60,6 +84,23 @@ pub fn run_lines(what: &str, command: &mut Command, mut read: impl FnMut(&str)) 
     finish(what, start, status.success(), &status.to_string())
 }
 
+/// Runs a command beside others. Its messages would get lost among theirs, so they're part of the error.
+pub fn run_silently(what: &str, command: &mut Command) -> Result<()> {
+    eprintln!("==> {what}");
+    let start = Instant::now();
+    let output = command.output().map_err(|e| not_started(what, command, &e))?;
+    if output.status.success() {
+        return finish(what, start, true, "");
+    }
+
+    timing::record(what, start);
+    let messages = String::from_utf8_lossy(&output.stderr);
+    let error = anyhow!("{what} failed ({})\n{}", output.status, messages.trim_end());
+    // the summary may be many minutes away
+    eprintln!("{error}");
+    Err(error)
+}
+
 /// Does two things side by side.
 pub fn both<A, B: Send>(one: impl FnOnce() -> A, other: impl FnOnce() -> B + Send) -> (A, B) {
     thread::scope(|scope| {
@@ -74,6 +115,7 @@ pub fn succeeds(command: &mut Command) -> bool {
 }
 
 fn finish(what: &str, start: Instant, success: bool, status: &str) -> Result<()> {
+    timing::record(what, start);
     let seconds = start.elapsed().as_secs_f64();
     if !success {
         bail!("{what} failed after {seconds:.1} s ({status}); its output is above");

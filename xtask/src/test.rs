@@ -1,22 +1,24 @@
-//! `cargo xtask test`: runs every test that this system has the tools for, and names the others. In CI, a missing tool is a
-//! failure. `cargo xtask test PART NAME…` runs some tests of one part.
+//! `cargo xtask test`: runs the tests that this system has the tools for, and names the others. In CI, a missing tool is a
+//! failure. Of the browser tests, only a core runs without `--full`. `cargo xtask test PART NAME…` chooses from all tests of one part.
 
 use crate::{
     live, page,
     report::Report,
     setup::{self, WASM, browsers, etcd, node},
-    step::{both, cargo_test, is_ci, program, run, target_dir},
+    step::{both, cargo_test, is_ci, program, root, run, target_dir},
+    timing,
 };
 use anyhow::Result;
 use clap::ValueEnum;
+use fs_err as fs;
 use std::process::Command;
 
 /// A group of tests that need the same tools.
 #[derive(Clone, Copy, PartialEq, Debug, ValueEnum)]
 pub enum Part {
     Native,
-    Bash,
     Etcd,
+    Bash,
     Wasm,
     Page,
 }
@@ -36,37 +38,72 @@ const ELSEWHERE: [(&str, &[&str], &str); 4] = [
 /// The packages with native tests that a plain `cargo test` leaves out.
 const OTHER_PACKAGES: [&str; 3] = ["cluster", "xtask", "e2e"];
 
-/// Runs all parts, continues after a failure, and ends with a list of the failures.
-pub fn run_all(is_full: bool) -> Result<()> {
-    let mut report = Report::new(is_ci());
+/// The list of the browser tests that run without `--full`.
+const CORE: &str = "web/e2e/tests/core.txt";
 
+/// Runs all parts.
+pub fn run_all(is_full: bool) -> Result<()> {
+    run_parts(Report::new(is_ci()), Part::value_variants(), is_full, Vec::new)
+}
+
+/// Runs these parts, continues after a failure, and ends with a list of the failures. `background` runs beside all but the
+/// browser tests, which would time out on a busy machine.
+pub fn run_parts(
+    mut report: Report,
+    parts: &[Part],
+    is_full: bool,
+    background: impl FnOnce() -> Vec<Result<()>> + Send,
+) -> Result<()> {
+    let (in_browser, outcomes) = both(|| run_until_page(parts, is_full, &mut report), background);
+    for outcome in outcomes {
+        report.check(outcome);
+    }
+
+    if let Some(tests) = in_browser {
+        let names = if is_full { Vec::new() } else { core_names(&mut report)? };
+        Part::Page.run(tests, &names, is_full, &mut report);
+    }
+    end(report, parts, is_full)
+}
+
+/// Runs the parts that need no browser, and builds the page. Returns the page's tests, if they're wanted and can run.
+fn run_until_page(parts: &[Part], is_full: bool, report: &mut Report) -> Option<Vec<Command>> {
     // installing comes first, so that a question doesn't get lost in the output of a compiler
-    let mut prepare = |part: Part| {
-        let tests = part.tests(&mut report);
-        Some((part, report.tool(part.what(), tests)?))
-    };
-    let in_browser = prepare(Part::Page);
-    let others = [Part::Native, Part::Etcd, Part::Bash, Part::Wasm].map(prepare);
+    let mut others = Vec::new();
+    let mut in_browser = None;
+    for &part in parts {
+        let tests = part.tests(report);
+        let tests = report.tool(part.what(), tests);
+        if part == Part::Page {
+            in_browser = tests;
+        } else {
+            others.extend(tests.map(|tests| (part, tests)));
+        }
+    }
 
     // the page compiles on one core for minutes, so the other parts run beside it
     let run_others = || {
-        for (part, tests) in others.into_iter().flatten() {
-            part.run(tests, &[], is_full, &mut report);
+        for (part, tests) in others {
+            part.run(tests, &[], is_full, report);
         }
     };
-    let ((), built) =
-        both(run_others, || in_browser.map(|tests| build_page(is_full).map(|()| tests)));
+    let ((), built) = both(run_others, || in_browser.is_some().then(|| build_page(is_full)));
 
     // the other tests use the program too, so it only gets its page after them
-    match built.map(|tests| tests.and_then(|tests| build_cluster().map(|()| tests))) {
-        Some(Ok((part, tests))) => part.run(tests, &[], is_full, &mut report),
-        Some(Err(error)) => {
-            report.check(Err(error));
-            Part::Page.leave_out(&mut report);
-        }
-        None => {}
+    if let Err(error) = built?.and_then(|()| build_cluster()) {
+        report.check(Err(error));
+        Part::Page.leave_out(report);
+        return None;
     }
-    end(report, is_full)
+    in_browser
+}
+
+/// Returns the names of the core's tests, and notes that the others don't run.
+fn core_names(report: &mut Report) -> Result<Vec<String>> {
+    report.leave_out(&format!("the browser tests that aren't in {CORE}"), &Part::Page.command());
+    let list = fs::read_to_string(root().join(CORE))?;
+    let names = list.lines().filter(|line| !line.is_empty() && !line.starts_with('#'));
+    Ok(names.map(String::from).collect())
 }
 
 /// Runs the tests of one part that have one of these names.
@@ -79,10 +116,7 @@ pub fn run_part(part: Part, names: &[String], is_full: bool) -> Result<()> {
     }
 
     part.run(tests, names, is_full, &mut report);
-    for other in Part::value_variants().iter().filter(|other| **other != part) {
-        other.leave_out(&mut report);
-    }
-    end(report, is_full)
+    end(report, &[part], is_full)
 }
 
 /// `cargo xtask monkey`: runs the test of random use for longer, and with another seed.
@@ -93,7 +127,10 @@ pub fn monkey(minutes: u32, seed: u32) -> Result<()> {
     run("use the page at random", test.args(["monkey::", "--nocapture"]))
 }
 
-fn end(mut report: Report, is_full: bool) -> Result<()> {
+fn end(mut report: Report, parts: &[Part], is_full: bool) -> Result<()> {
+    for other in Part::value_variants().iter().filter(|other| !parts.contains(other)) {
+        other.leave_out(&mut report);
+    }
     if !is_full {
         report.leave_out("the rest of each sweep", "cargo xtask test --full");
     }
@@ -153,18 +190,25 @@ impl Part {
     }
 }
 
+/// Returns `cargo test` with these arguments, for tests that report their times.
+fn timed_tests(args: &[&str]) -> Command {
+    let mut tests = cargo_test(&["--config", timing::REPORT_TIMES]);
+    tests.args(args);
+    tests
+}
+
 /// Runs the README's `cargo test`, and then each package that it leaves out.
 fn native() -> Vec<Command> {
-    let mut tests = vec![cargo_test(&["--no-fail-fast", "--"])];
+    let mut tests = vec![timed_tests(&["--no-fail-fast", "--"])];
     for package in OTHER_PACKAGES {
-        tests.push(cargo_test(&["--package", package, "--no-fail-fast", "--"]));
+        tests.push(timed_tests(&[&format!("--package={package}"), "--no-fail-fast", "--"]));
     }
     tests
 }
 
 fn beside_bash() -> Result<Command> {
     setup::bash()?;
-    Ok(cargo_test(&["--test=shell", "--", "--ignored"]))
+    Ok(timed_tests(&["--test=shell", "--", "--ignored"]))
 }
 
 /// Sends the same requests to a real etcd, lets it open our disks, and compares the output of its etcdctl with ours. Its etcdctl also
@@ -175,7 +219,7 @@ fn beside_etcd() -> Result<Vec<Command>> {
     let [newer, newer_ctl] = etcd::three_five()?;
 
     let command = |selection| {
-        let mut tests = cargo_test(&[selection, "--", "--ignored", "--show-output"]);
+        let mut tests = timed_tests(&[selection, "--", "--ignored", "--show-output"]);
         let elsewhere = ELSEWHERE.iter().flat_map(|(_, modules, _)| *modules);
         tests.args(elsewhere.flat_map(|name| ["--skip", name]));
         tests.env("ETCD", &etcd).env("ETCDCTL", &etcdctl);
@@ -201,7 +245,7 @@ fn in_chromium() -> Result<Command> {
     node::packages()?;
     // A browser often waits for its next frame, so three fill two cores. With more, a small machine would measure its own load.
     let mut tests =
-        cargo_test(&["--package=e2e", "--test=page", "--", "--ignored", "--test-threads=3"]);
+        timed_tests(&["--package=e2e", "--test=page", "--", "--ignored", "--test-threads=3"]);
     tests.envs(browsers::headless_shell().map(|shell| ("CHROME", shell)));
     Ok(tests)
 }

@@ -131,7 +131,8 @@ pub fn wasm_target() -> Result<()> {
     )
 }
 
-fn components() -> Result<()> {
+/// Installs clippy and rustfmt.
+pub fn components() -> Result<()> {
     let has = |tool: &str| succeeds(cargo().args([tool, "--version"]));
     if has("fmt") && has("clippy") {
         return Ok(());

@@ -19,7 +19,7 @@ times => {
         const animation = animate.apply(this, all);
         animation.playbackRate = times;
         return Object.defineProperty(animation, 'startTime', {
-            set: ms => set.call(animation, realNow() + (ms - performance.now()) / times),
+            set(ms) { set.call(animation, realNow() + (ms - performance.now()) / times); },
         });
     };
 }

@@ -6,6 +6,7 @@
 
 pub mod support;
 
+mod addresses;
 mod chinese;
 mod claims;
 mod failures;
@@ -14,6 +15,7 @@ mod links;
 mod promises;
 mod requests;
 mod rules;
+mod scripts;
 mod search;
 mod shell;
 mod state;

@@ -6,6 +6,7 @@ use e2e::{
     changed::changed,
     export::drop_lesson,
     lab::{READY, led, open_link, run},
+    level::tap,
     story::{choose, type_line},
     visitor::find,
 };
@@ -252,12 +253,13 @@ async fn everything_that_640cb80e_stored_comes_back() -> Answer {
 
     browser.point_and_click("header.top button", "Lessons").await?;
     browser.sees(".way-on", "step 3 of").await?;
+    browser.point_and_click(".chapters summary", "One write, one read").await?;
     browser.sees(".chapters li:has(.read)", "Two machines are down").await?;
 
     browser.eval("location.hash = 'lesson=challenges.1'").await?;
     browser.sees(".rungs .solved", "").await?;
     browser.sees(".goal.done .win", "1 move").await?;
-    assert_eq!(browser.eval("window.lab.text().includes(' crash n')").await?, true);
+    assert_eq!(browser.eval("window.lab.text().includes('6921039 crash n3')").await?, true);
     browser.assert_quiet().await
 }
 
@@ -273,7 +275,9 @@ async fn a_demo_of_640cb80e_opens_from_its_file_and_its_link() -> Answer {
     let browser = Browser::start().await?;
     let link = include_str!("../given/demo-linked-by-640cb80e.txt").trim_end();
     browser.open(&format!("{}{link}", site.url)).await?;
-    browser.sees(".at-lanes .lesson", CAPTION).await?;
+    browser.sees(".lesson h2", "n1 wins the election").await?;
+    tap(&browser, ".dot:nth-child(2)").await?;
+    browser.sees(".at-lanes .lesson h2", CAPTION).await?;
     browser.assert_quiet().await
 }
 

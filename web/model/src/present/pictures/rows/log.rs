@@ -245,20 +245,18 @@ pub(super) fn agreement(members: &[Contents]) -> Agreement {
 
 /// Returns the first index at which two logs have different entries, among the last `COMPARED` that both have.
 pub(super) fn first_difference(one: &Contents, other: &Contents) -> Option<Index> {
-    let shares_history = one.shares_history(other);
     let (one, other) = (one.log(), other.log());
     let last = one.last().min(other.last());
     let differs =
         |index: &Index| one.entry(*index).zip(other.entry(*index)).is_some_and(|(a, b)| a != b);
 
-    // In one cluster, if two logs have the same entry, all entries before it are the same too.
-    // Two clusters may have the same entry by chance, such as a new leader's empty one.
-    let chance = if shares_history { 0 } else { EQUAL_BY_CHANCE };
+    // In Raft, if two logs have the same entry, all entries before it are the same too. But two
+    // clusters may have the same entry by chance, and `--force-new-cluster` breaks that rule in one.
     let mut first = None;
     for index in (last.saturating_sub(COMPARED)..=last).rev() {
         if differs(&index) {
             first = Some(index);
-        } else if first.unwrap_or(last + 1) - index > chance {
+        } else if first.unwrap_or(last + 1) - index > EQUAL_BY_CHANCE {
             break;
         }
     }
@@ -342,7 +340,7 @@ pub(super) fn chosen(
 
 /// The most entries of two logs that are compared.
 const COMPARED: Index = 100_000;
-/// The most entries in a row that two clusters have in common after they have parted.
+/// The most entries in a row that two logs have in common after they have parted.
 const EQUAL_BY_CHANCE: Index = 10;
 /// Nine members set themselves up with about twenty entries.
 const SETUP_MAX: Index = 40;

@@ -170,14 +170,7 @@ pub fn read_with_notes(name: &str, text: &str) -> Result<(Lesson, Notes), Mistak
         let read = pictures[usize::from(step.predict.is_some() || step.goal.is_some())].read(line);
         let read =
             read.and_then(|is_read| if is_read { Ok(()) } else { step.line(line, &mut list) });
-        read.map_err(|(what, remedy)| {
-            // a mistyped field is the mistake, whatever follows it
-            let is_field = line.split_once(": ").is_some_and(|(name, _)| FIELDS.contains(&name));
-            let may_be_broken = is_field || mistyped(line).is_ok();
-            let goes_on = lines.get(at + 1).is_some_and(|next| is_continuation(next));
-            let join = text!("if the next line belongs to it, put both on one line");
-            mistake(at + 1, what, if may_be_broken && goes_on { join } else { remedy })
-        })?;
+        read.map_err(|wrong| mistake_in_step(&lines, at, wrong))?;
     }
     if is_left_out {
         drop_last_step(&mut lesson, &mut notes);
@@ -191,6 +184,17 @@ pub fn read_with_notes(name: &str, text: &str) -> Result<(Lesson, Notes), Mistak
         return Err(mistake(lines.len(), text!("the lesson has no steps"), remedy));
     }
     Ok((lesson, notes))
+}
+
+/// Returns the mistake of the line with this index. If the line seems to be broken in two, the remedy says so.
+fn mistake_in_step(lines: &[&str], at: usize, (what, remedy): Wrong) -> Mistake {
+    // a mistyped field is the mistake, whatever follows it
+    let is_field = lines[at].split_once(": ").is_some_and(|(name, _)| FIELDS.contains(&name));
+    let may_be_broken = is_field || mistyped(lines[at]).is_ok();
+    let goes_on = lines.get(at + 1).is_some_and(|next| is_continuation(next));
+
+    let join = text!("if the next line belongs to it, put both on one line");
+    mistake(at + 1, what, if may_be_broken && goes_on { join } else { remedy })
 }
 
 /// Narrows the last part of the last step's goal.

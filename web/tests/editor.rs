@@ -21,7 +21,7 @@ fn Page(props: &PageProps) -> Html {
 #[test]
 fn the_editor_lists_each_slide_and_cuts_no_text() {
     let mut tab = Tab::open("");
-    let file = include_str!("../model/tests/state/demo-640cb80e.md");
+    let file = include_str!("../model/tests/state/demos/640cb80e.md");
     tab.lesson(LessonMsg::Own("demo.md".into(), file.into()));
     let html =
         render::<Page>(PageProps { content: editor(Words::EN, &tab.state, &Callback::noop()) });

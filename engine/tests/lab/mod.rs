@@ -8,8 +8,6 @@ mod files;
 mod followed;
 mod goals;
 mod incident;
-mod incident_damage;
-mod incident_lines;
 mod insight;
 mod journal;
 mod leaderless;

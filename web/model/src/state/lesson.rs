@@ -2,8 +2,7 @@
 
 use super::{
     State,
-    address::{Address, OWN, StoryStep},
-    editor::file::LessonFile,
+    address::{Address, OWN, StoryStep, lesson_file::LessonFile},
     guide::{Guide, Plot, lesson_session::LessonSession, story_cursor::StoryCursor},
     homework::Removal,
     lab::Owner,

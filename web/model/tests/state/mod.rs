@@ -1,8 +1,6 @@
 //! The page's state, used as a visitor does, in a browser that is only a few maps and a list.
 
 mod challenges;
-mod demo_files;
-mod demo_versions;
 mod demos;
 mod embed;
 mod experiments;

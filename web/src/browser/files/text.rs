@@ -6,7 +6,7 @@ use engine::{
     lab::{lesson, script::share},
 };
 use model::state::{
-    editor::file::is_demo,
+    address::lesson_file::is_demo,
     msg::{LessonMsg, Msg},
 };
 

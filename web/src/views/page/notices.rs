@@ -9,12 +9,11 @@ use engine::lab::script::share::{RunSummary, open::Drift};
 use model::{
     present::entry::short,
     state::{
-        editor::file::Flaw,
         guide::deck::CAPTION_MAX,
         msg::{LiveMsg, Msg},
         ui::{
             Dialog,
-            notice::{ExportError, Notice, Noticed, Source, Torn},
+            notice::{ExportError, Flaw, Notice, Noticed, Source, Torn},
         },
     },
     text::{Words, grouped},

@@ -1,9 +1,8 @@
 //! Links to a moment. The share text is in the address's fragment, behind `#`, so no server ever sees it. It's compressed with a
 //! dictionary of words that are common in such texts. The text itself has a version and a checksum.
 
-use super::repair;
+use super::{lesson_file::is_demo, repair};
 use crate::state::{
-    editor::file::is_demo,
     lab::memory,
     ui::notice::{Noticed, Torn},
 };

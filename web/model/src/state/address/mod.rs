@@ -1,6 +1,7 @@
 //! The part of the page's address behind `#`. It names a [`Place`]. A shared link also carries a run, and may carry a lesson.
 //! `docs/embedding.md` lists its parts.
 
+pub mod lesson_file;
 pub mod link;
 mod place;
 pub mod repair;

@@ -1,6 +1,5 @@
 //! Editing a demo. Each edit writes its lesson file again, and the stage shows that file's step.
 
-pub mod file;
 mod opening;
 
 use super::{

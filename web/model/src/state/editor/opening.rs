@@ -1,13 +1,12 @@
 //! Opens a demo or a teacher's lesson: from a run, from a file, or as the browser has kept it.
 //! Whatever edited demo it replaces stays among the earlier runs, and is offered.
 
-use super::file::{Flaw, LessonFile};
 use crate::state::{
     State,
-    address::OWN,
+    address::{OWN, lesson_file::LessonFile},
     guide::{deck::Deck, lesson_session::LessonSession},
     storage::visit::OwnLesson,
-    ui::notice::{Noticed, Source},
+    ui::notice::{Flaw, Noticed, Source},
 };
 use engine::{
     base::ToText,

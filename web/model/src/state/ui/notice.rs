@@ -1,6 +1,5 @@
 //! Messages from the page itself: about sharing, and about links and files that are opened.
 
-use crate::state::editor::file::Flaw;
 use engine::{base::Text, lab::script::share::open::Drift};
 
 /// A line at the top of the page.
@@ -124,6 +123,24 @@ pub enum Refusal {
     NoRoom,
     /// The engine's own reason.
     Engine(Text),
+}
+
+/// What the teacher has to know about a file. Lines are counted from 1.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Flaw {
+    Cut {
+        line: usize,
+    },
+    Encoding,
+    /// A command with curly quotes could be read in two ways, and this one was taken.
+    Guessed {
+        line: usize,
+        command: String,
+    },
+    /// The editor would lose this line.
+    NotEditable {
+        line: usize,
+    },
 }
 
 /// What is wrong with a link.

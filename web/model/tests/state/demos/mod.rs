@@ -1,5 +1,8 @@
 //! A run becomes a demo, which is edited, presented and passed on.
 
+mod files;
+mod versions;
+
 use crate::support::{
     random_run::visitors_line,
     tab::{EXAM, Tab},

@@ -1,5 +1,8 @@
 //! The logs of a simulated cluster name the fault that it was given. `interop/logs.rs` does the same with real servers.
 
+mod damage;
+mod lines;
+
 use engine::{
     base::MachineId,
     lab::{

@@ -1,6 +1,6 @@
 //! No edit of a demo is lost, whatever takes its place.
 
-use super::demo_files::RELEASED;
+use super::files::RELEASED;
 use crate::support::tab::{Tab, Window};
 use engine::base::Rng;
 use model::state::{

@@ -4,18 +4,15 @@
 use crate::support::tab::{EXAM, Tab};
 use engine::lab::lesson::read::BYTES_MAX;
 use model::state::{
-    address::{link, own_lesson_parts},
-    editor::{
-        DeckMsg,
-        file::{Flaw, LessonFile},
-    },
+    address::{lesson_file::LessonFile, link, own_lesson_parts},
+    editor::DeckMsg,
     guide::deck::Deck,
     msg::LessonMsg,
-    ui::notice::Noticed,
+    ui::notice::{Flaw, Noticed},
 };
 
 /// A file that the last release has saved, without an end line.
-pub const RELEASED: &str = include_str!("demo-640cb80e.md");
+pub const RELEASED: &str = include_str!("640cb80e.md");
 
 fn deck() -> Deck {
     Deck::parse(RELEASED).expect("a demo")

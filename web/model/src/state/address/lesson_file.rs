@@ -4,7 +4,10 @@
 //! A saved run has a checksum that tells which repair is right. A demo may be changed by hand, so
 //! it has none. But the page prints each command in one way only, and that tells nearly as much.
 
-use crate::state::guide::deck::{ANNOUNCES_END, Deck, LAST_LINES, Line, RULE, is_blank, title_of};
+use crate::state::{
+    guide::deck::{ANNOUNCES_END, Deck, LAST_LINES, Line, RULE, is_blank, title_of},
+    ui::notice::Flaw,
+};
 use engine::{
     base::pasted::{decode, plain, typed},
     lab::{
@@ -28,24 +31,6 @@ const MISREAD_RUN: usize = 4;
 pub struct LessonFile {
     pub text: String,
     pub flaws: Vec<Flaw>,
-}
-
-/// What the teacher has to know about a file. Lines are counted from 1.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Flaw {
-    Cut {
-        line: usize,
-    },
-    Encoding,
-    /// A command with curly quotes could be read in two ways, and this one was taken.
-    Guessed {
-        line: usize,
-        command: String,
-    },
-    /// The editor would lose this line.
-    NotEditable {
-        line: usize,
-    },
 }
 
 impl LessonFile {

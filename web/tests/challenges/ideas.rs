@@ -21,7 +21,7 @@ pub fn of_challenge(number: usize, start: &Timeline) -> Idea {
     let world = start.world();
     match number {
         1 => log_grows(world),
-        2 => writes_again(),
+        2 => writes_again(world),
         3 => avoids_slow_disk(world),
         4 => extends_lease(start),
         5 => replaces_deaf_leader(),
@@ -113,13 +113,20 @@ fn log_grows(start: &World) -> Idea {
     })
 }
 
-fn writes_again() -> Idea {
-    let mut was_forced = false;
+fn writes_again(start: &World) -> Idea {
+    let pet = server(start, 1).and_then(|n1| stored(n1, "pet")).expect("n1 has the pet");
+    let (mut was_forced, mut was_deleted) = (false, false);
     Box::new(move |run| {
         was_forced |= matches!(action(run), Some(Action::RestartAlone { .. }));
-        let is_written =
-            |server: &EtcdServer| has(server, "pet", "fox") && has(server, "size", "7");
-        !was_forced && leading(run.world()).is_some_and(is_written)
+        was_deleted |= servers(run.world()).any(|server| {
+            let index = server.store().key_index(b"pet");
+            index.is_some_and(|it| !it.is_live() && it.modified().main > pet.mod_revision)
+        });
+
+        leading(run.world()).is_some_and(|leader| {
+            let is_alone = was_forced && leader.raft().raft.tracker.config.voters.ids().len() == 1;
+            !is_alone && !was_deleted && has(leader, "pet", "fox") && has(leader, "size", "7")
+        })
     })
 }
 
@@ -183,39 +190,36 @@ fn replaces_deaf_leader() -> Idea {
     })
 }
 
-/// The newest change of each key in any store so far.
-#[derive(Clone, Default)]
-struct Newest(BTreeMap<Bytes, i64>);
-
-impl Newest {
-    fn look(&mut self, world: &World) {
-        for (key, index) in servers(world).flat_map(|server| server.store().key_indices()) {
-            let newest = self.0.entry(key.clone()).or_default();
-            *newest = index.modified().main.max(*newest);
-        }
-    }
-
-    fn of(&self, key: &Bytes) -> i64 {
-        self.0.get(key).copied().unwrap_or(0)
-    }
-}
-
 fn reads_stale_value() -> Idea {
-    let mut newest = Newest::default();
-    let mut gets: BTreeMap<(ClientId, RequestId), Newest> = BTreeMap::new();
+    // the newest change of `pet` in any store so far, and whether it has left dog there
+    let mut newest = (0, true);
+    let mut late_gets: BTreeSet<(ClientId, RequestId)> = BTreeSet::new();
+    let mut seen = BTreeSet::new();
     Box::new(move |run| {
-        newest.look(run.world());
+        for server in servers(run.world()) {
+            let index = server.store().key_index(b"pet");
+            let revision = index.map_or(0, |index| index.modified().main);
+            if revision > newest.0 {
+                newest = (revision, has(server, "pet", "dog"));
+            }
+        }
+
         for client in run.world().clients() {
             for open in client.requests.values() {
-                if matches!(&open.request, Request::Range(get) if get.revision == 0) {
-                    gets.entry((client.id, open.id)).or_insert_with(|| newest.clone());
+                let is_get = matches!(&open.request, Request::Range(get) if get.revision == 0);
+                if is_get && seen.insert((client.id, open.id)) && !newest.1 {
+                    late_gets.insert((client.id, open.id));
                 }
             }
         }
 
-        gets.iter().any(|((client, get), known)| {
+        // if dog is back by now, the answer isn't an old one
+        if newest.1 {
+            late_gets.clear();
+        }
+        late_gets.iter().any(|(client, get)| {
             matches!(run.outcome(*client, *get), Some(Ok(Response::Range(answer)))
-                if answer.kvs.iter().any(|kv| kv.mod_revision < known.of(&kv.key)))
+                if answer.kvs.iter().any(|kv| &*kv.key == b"pet" && &*kv.value == b"dog"))
         })
     })
 }
@@ -251,6 +255,23 @@ fn drops_write(start: &World) -> Idea {
         }
         is_dropped
     })
+}
+
+/// The newest change of each key in any store so far.
+#[derive(Clone, Default)]
+struct Newest(BTreeMap<Bytes, i64>);
+
+impl Newest {
+    fn look(&mut self, world: &World) {
+        for (key, index) in servers(world).flat_map(|server| server.store().key_indices()) {
+            let newest = self.0.entry(key.clone()).or_default();
+            *newest = index.modified().main.max(*newest);
+        }
+    }
+
+    fn of(&self, key: &Bytes) -> i64 {
+        self.0.get(key).copied().unwrap_or(0)
+    }
 }
 
 fn watches_past() -> Idea {
@@ -291,9 +312,13 @@ fn saves_figure_8(start: &World) -> Idea {
     let old_leader = server(start, 3).expect("n3 is running");
     let dog = entries_after(old_leader, 0).find(|entry| is_put(entry, "pet", "dog"));
     let dog = dog.map(|entry| (entry.index, entry.term)).expect("n3 has the write");
+    let mut is_wiped = false;
     Box::new(move |run| {
+        is_wiped |= matches!(action(run), Some(Action::Wipe { member: MachineId(5), .. }));
         let has_old_write =
             |n5: &EtcdServer| has_entry(n5, dog) && n5.applied() >= dog.0 && has(n5, "pet", "dog");
-        server(run.world(), 3).is_none() && server(run.world(), 5).is_some_and(has_old_write)
+        !is_wiped
+            && server(run.world(), 3).is_none()
+            && server(run.world(), 5).is_some_and(has_old_write)
     })
 }

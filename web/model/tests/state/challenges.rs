@@ -187,6 +187,11 @@ fn no_challenge_is_won_without_its_idea_at_any_speed() {
 fn other_honest_ways_win_at_any_speed() {
     for (challenge, lines) in [
         (1, "del ghost"),
+        (
+            2,
+            "shutdown n1; run 2s; restart n1 --force-new-cluster; run 6s; \
+             member add n4 --peer-urls=http://127.0.0.1:23804; run 1s; start n4; run 5s; put size 7",
+        ),
         (3, "shutdown n1; run 3s; put size 7; run 1s"),
         (3, "crash n1; run 3s; put size 7; run 1s"),
         (4, "pause n3; run 3s; resume n3; run 1s"),

@@ -7,7 +7,7 @@
 //!
 //! Only whole words count, without case and punctuation. `&` joins parts that must all be there, and `^` and `$` stand for the start
 //! and the end of a message. The [kind](super::kind) and the name of the rule that explains the line may be left out.
-//! A word after the kind, as in `warning minor`, gives the whole entry an [`Impact`].
+//! A word after the kind, as in `warning minor`, gives the whole entry an `Impact`.
 
 use super::{
     form::{Record, records},

@@ -172,7 +172,9 @@ fn extends_lease(start: &Timeline) -> Idea {
         before = now;
 
         has_cheated |= matches!(action(run), Some(Action::Crash { .. }));
-        has_cheated |= world.network().groups().is_some() || world.network().cuts().count() > 0;
+        let network = world.network();
+        has_cheated |= network.groups().is_some() || network.cuts().count() > 0;
+        has_cheated |= network.loss_per_mille > 0 || network.holds().count() > 0;
         has_cheated |= servers(world).any(|it| stored(it, "lamp").as_ref() != Some(&lamp));
         is_extended && !has_cheated && leading(world).is_some()
     })

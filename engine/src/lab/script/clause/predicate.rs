@@ -12,7 +12,9 @@ use crate::{
         insight::key_events::{KeyEvent, KeyEventKind},
         script::syntax::value::{bounded, lookup},
     },
-    sim::{Moment, MomentId, Peer, World, check::Property, timeline::Timeline},
+    sim::{
+        Moment, MomentId, Peer, What, World, check::Property, timeline::Timeline, trace::Machine,
+    },
 };
 
 /// One moment of a run, as the judge sees it.
@@ -43,6 +45,10 @@ pub(super) enum Predicate {
     },
     /// `broken linearizable reads`: this rule is found to be broken.
     Broken(Property),
+    /// `crashed`: a member loses power. One that stops by itself, or is removed, hasn't crashed.
+    Crashed,
+    /// `lossy`: the network loses some messages, or a link holds them back.
+    Lossy,
     /// `cut n2 -> n1`
     Cut {
         from: MachineId,
@@ -106,6 +112,8 @@ impl Predicate {
                 Predicate::Forgotten { key: key.to_string(), value: Some(value.to_string()) }
             }
             ["broken", name @ ..] => Predicate::Broken(property(&name.join(" "))?),
+            ["crashed"] => Predicate::Crashed,
+            ["lossy"] => Predicate::Lossy,
             ["cut", from, "->", to] => Predicate::Cut { from: node(from)?, to: node(to)? },
             ["fsync", member, ">=", time] => {
                 Predicate::SlowDisk { member: node(member)?, at_least: bounded(time)? }
@@ -121,8 +129,9 @@ impl Predicate {
     pub fn is_event(&self) -> bool {
         match self {
             Predicate::Clause(clause) => clause.is_event(),
-            Predicate::Key(..) | Predicate::Broken(_) => true,
+            Predicate::Key(..) | Predicate::Broken(_) | Predicate::Crashed => true,
             Predicate::Forgotten { .. }
+            | Predicate::Lossy
             | Predicate::Cut { .. }
             | Predicate::SlowDisk { .. }
             | Predicate::OtherId { .. } => false,
@@ -157,6 +166,10 @@ impl Predicate {
                 let from_now = &violations[violations.partition_point(|it| it.moment < now.id)..];
                 let mut found = from_now.iter().take_while(|it| it.moment == now.id);
                 found.any(|violation| violation.property == *property)
+            }
+            Predicate::Crashed => is_crash(now.moment()),
+            Predicate::Lossy => {
+                world.network().loss_per_mille > 0 || world.network().holds().next().is_some()
             }
             Predicate::Cut { from, to } => {
                 world.network().is_cut(Peer::Member(*from), Peer::Member(*to))
@@ -215,6 +228,12 @@ fn property(name: &str) -> Result<Property, Wrong> {
     found.ok_or_else(|| {
         (text!("{} isn't one of the choices", name), text!("write {}", names.join(", ")))
     })
+}
+
+fn is_crash(moment: &Moment) -> bool {
+    let ends = || moment.traces.iter().filter_map(|it| pick!(&it.what, What::Machine(end) => end));
+    ends().any(|end| matches!(end, Machine::CrashLost { .. }))
+        && !ends().any(|end| matches!(end, Machine::Died(_)))
 }
 
 fn has_forgotten(server: &EtcdServer, key: &str, value: Option<&str>) -> bool {

@@ -1,10 +1,10 @@
-//! Lessons that refer to other lessons: the course with its chapters, the lecture, and the addresses of earlier releases.
+//! Lessons that refer to other lessons: the course with its topics, the lecture, and the addresses of earlier releases.
 
 use super::{Lesson, Step, notes::Notes};
 use crate::lab::script::Command;
 use std::collections::BTreeMap;
 
-/// The file whose steps are the chapters. Each is made of lessons.
+/// The file whose steps are the topics. Each is made of lessons, examples and challenges.
 pub const COURSE: &str = "course";
 /// The file whose steps are slides. One that is made of other lessons' steps stands for those.
 pub const LECTURE: &str = "how-etcd-works";
@@ -14,7 +14,7 @@ const OLD_LECTURE: &str = "lecture";
 pub const CLASS: &str = "class";
 /// An earlier way into the course, which only links lead to. Its steps are those of other lessons.
 pub const SHORT_COURSE: &str = "half-an-hour";
-/// The lesson to begin with. It's in no chapter.
+/// The lesson to begin with. It's in no topic.
 pub const FIRST_LESSON: &str = "build-etcd";
 /// The file whose steps are the challenges. Each has a question, and is made of a lesson's task.
 pub const CHALLENGES: &str = "challenges";
@@ -72,8 +72,8 @@ pub fn arrange_with_notes(
         let own = notes.entry(rest[at].name.clone()).or_default();
         (own.pictures, own.conditions) = (pictures, conditions);
     }
-    let chapters = rest.iter().filter(|it| it.name == COURSE).flat_map(|it| &it.steps);
-    let order: Vec<String> = chapters.flat_map(|chapter| &chapter.made_of).cloned().collect();
+    let topics = rest.iter().filter(|it| it.name == COURSE).flat_map(|it| &it.steps);
+    let order: Vec<String> = topics.flat_map(|topic| &topic.made_of).cloned().collect();
     let mut all = Vec::new();
     for name in std::iter::once(FIRST_LESSON.into()).chain(order) {
         all.extend(rest.iter().position(|it| it.name == name).map(|at| rest.remove(at)));

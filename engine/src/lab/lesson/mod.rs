@@ -68,7 +68,7 @@ pub struct Step {
     pub show: Option<(String, Option<MachineId>)>,
     /// The steps of a story that the member's map shows before and after the bet, by the names of their kinds.
     pub story_steps: [Option<String>; 2],
-    /// The lessons of a chapter, or the steps of a part of the class.
+    /// What belongs to a topic, or the steps of a part of the class.
     pub made_of: Vec<String>,
     /// Where earlier releases had this step, such as `16-leases.3`.
     pub old_addresses: Vec<String>,

@@ -1,5 +1,5 @@
-//! What a lesson's file has beside its [`Lesson`](super::Lesson): the summary, the directions for its pictures, and the
-//! conditions of its ticks. None of it changes the cluster that a later step begins with.
+//! What a lesson's file has beside its [`Lesson`](super::Lesson): its kind, the summary, the directions for its pictures,
+//! and the conditions of its ticks. None of it changes the cluster that a later step begins with.
 //! `static/teachers/en.md` describes each line.
 
 use super::{
@@ -18,6 +18,7 @@ use std::collections::BTreeMap;
 #[derive(Clone, Default, PartialEq, Debug)]
 #[non_exhaustive]
 pub struct Notes {
+    pub kind: LessonKind,
     /// What the reader should remember.
     pub learned: Vec<Paragraph>,
     /// Where the newest release of etcd differs from the lesson's.
@@ -32,6 +33,36 @@ impl Notes {
     /// Returns what narrows the ticks of a step's goal.
     pub fn conditions(&self, step: usize) -> &[Condition] {
         self.conditions.get(&step).map_or(&[], Vec::as_slice)
+    }
+}
+
+/// What a file is for, as `kind:` in its head says.
+#[derive(Clone, Copy, Default, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum LessonKind {
+    /// You read, guess and try.
+    #[default]
+    Lesson,
+    /// It plays by itself, and then its cluster is yours. With `apart: yes`, each step is one.
+    Example,
+    /// Its steps are slides, which a teacher talks about.
+    Lecture,
+    /// Readers look up one step.
+    Reference,
+    /// Its steps only refer to other files.
+    List,
+}
+
+impl LessonKind {
+    /// Earlier releases ignored this line, so any other word still means a lesson.
+    pub(super) fn parse(word: &str) -> LessonKind {
+        match word {
+            "example" => LessonKind::Example,
+            "lecture" => LessonKind::Lecture,
+            "reference" => LessonKind::Reference,
+            "list" => LessonKind::List,
+            _ => LessonKind::Lesson,
+        }
     }
 }
 

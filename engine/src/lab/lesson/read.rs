@@ -22,7 +22,7 @@
 //!
 //! goal: Make it happen yourself.
 //! - whole :: the network is whole again
-//! tick if: never happened crash-lost
+//! tick if: never crashed
 //! hint: Which command mends a network?
 //! solution: heal
 //! wrong: run 5s
@@ -54,7 +54,8 @@
 //! texts refer to it by that term in every language.
 
 use super::{
-    Choice, Demo, Goal, Lesson, Paragraph, Piece, Predict, RealLife, Step, notes::Notes,
+    Choice, Demo, Goal, Lesson, Paragraph, Piece, Predict, RealLife, Step,
+    notes::{LessonKind, Notes},
     timed::TimedLine,
 };
 use crate::{
@@ -581,7 +582,8 @@ fn summary(head: &[&str]) -> Result<Notes, Mistake> {
         all.map_err(|(what, remedy)| mistake(at, what, remedy))
     };
     let newest_release = paragraphs("newest release")?.concat();
-    Ok(Notes { learned: paragraphs("learned")?, newest_release, ..Notes::default() })
+    let kind = LessonKind::parse(find_field(head, "kind").map_or("", |(_, word)| word));
+    Ok(Notes { kind, learned: paragraphs("learned")?, newest_release, ..Notes::default() })
 }
 
 /// Reads the number that decides the order of the answers.

@@ -165,9 +165,13 @@ fn extends_lease(start: &Timeline) -> Idea {
 
     Box::new(move |run| {
         let (world, now) = (run.world(), expiries(run.world()));
-        for (counter, expiry) in &now {
-            has_cheated |= before.get(counter).is_some_and(|earlier| earlier != expiry);
-            is_extended |= counter.1 == lamp.lease && !before.contains_key(counter);
+        for (counter, _) in now.iter().filter(|(it, expiry)| before.get(it) != Some(expiry)) {
+            // a leader counts again after each empty entry, and not only after its first
+            let mut requests = world.clients().flat_map(|client| client.requests.values());
+            has_cheated |= requests.any(
+                |it| matches!(&it.request, Request::LeaseKeepAlive(renew) if renew.id == counter.1),
+            );
+            is_extended |= counter.1 == lamp.lease;
         }
         before = now;
 

@@ -36,7 +36,7 @@ const OLD_READ: &str =
 const CATCH_UP: &str = "crash n2; restart n2; run 1s";
 
 /// A condition, commands that meet it, and similar ones that don't.
-const CASES: [(&str, &str, &str); 27] = [
+const CASES: [(&str, &str, &str); 29] = [
     ("appended a = 1 at n1", "put a 1 --endpoints=n2", "put a 2"),
     ("appended any-key", "del a", "crash n1; run 3s"),
     ("applied a = 1 at n3", "put a 1; run 1s", "isolate n3; put a 1 --endpoints=n1; run 1s"),
@@ -54,6 +54,8 @@ const CASES: [(&str, &str, &str); 27] = [
     ("forgotten pet = cat", "put pet dog; compact 3; run 1s", "put pet dog; compact 2; run 1s"),
     ("forgotten pet", "del pet; put a 1; compact 4; run 1s", "del pet; compact 3; run 1s"),
     ("crashed", "crash n3", "run 6s; member remove 3760a4ec3b84f7fa; run 3s"),
+    ("crashed", "fsync n1 fails; put a 1; run 1s", "fsync n1 1s; put a 1"),
+    ("lossy", "latency n1 | n2 10s", "latency n1 | n2 100ms"),
     ("lossy", "loss 100%", "latency 50ms"),
     ("lossy", "hold n1 -> n2", "hold n1 -> n2; release n1 -> n2"),
     ("cut n2 -> n1", "isolate n1", "cut n1 -> n2"),

@@ -125,7 +125,14 @@ fn writes_again(start: &World) -> Idea {
 
         leading(run.world()).is_some_and(|leader| {
             let is_alone = was_forced && leader.raft().raft.tracker.config.voters.ids().len() == 1;
-            !is_alone && !was_deleted && has(leader, "pet", "fox") && has(leader, "size", "7")
+            // a member that has applied as much mustn't have another pet
+            let agree = servers(run.world())
+                .all(|it| it.applied() < leader.applied() || has(it, "pet", "fox"));
+            !is_alone
+                && !was_deleted
+                && agree
+                && has(leader, "pet", "fox")
+                && has(leader, "size", "7")
         })
     })
 }

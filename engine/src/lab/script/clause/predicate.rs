@@ -6,7 +6,7 @@ use crate::{
     etcd::{
         etcdctl::{Wrong, node},
         mvcc::Row,
-        server::EtcdServer,
+        server::{EtcdServer, Fatal},
     },
     lab::{
         insight::key_events::{KeyEvent, KeyEventKind},
@@ -45,9 +45,9 @@ pub(super) enum Predicate {
     },
     /// `broken linearizable reads`: this rule is found to be broken.
     Broken(Property),
-    /// `crashed`: a member loses power. One that stops by itself, or is removed, hasn't crashed.
+    /// `crashed`: a member loses power, or has a fatal error. One that's stopped or removed hasn't crashed.
     Crashed,
-    /// `lossy`: the network loses some messages, or a link holds them back.
+    /// `lossy`: the network loses some messages, or a link holds them back or takes [`SLOW_LINK`].
     Lossy,
     /// `cut n2 -> n1`
     Cut {
@@ -97,6 +97,9 @@ const KINDS: [(&str, KeyEventKind); 9] = [
 /// `forgotten` looks at this many of a key's versions, because it's asked at every moment. A key
 /// with more hasn't forgotten anything.
 const VERSIONS_MAX: usize = 100;
+
+/// With etcd's election timeout, a heartbeat that takes this long may as well be lost.
+const SLOW_LINK: Time = Time::from_ms(1000);
 
 impl Predicate {
     pub fn parse(words: &[&str]) -> Result<Predicate, Wrong> {
@@ -168,9 +171,7 @@ impl Predicate {
                 found.any(|violation| violation.property == *property)
             }
             Predicate::Crashed => is_crash(now.moment()),
-            Predicate::Lossy => {
-                world.network().loss_per_mille > 0 || world.network().holds().next().is_some()
-            }
+            Predicate::Lossy => is_lossy(world),
             Predicate::Cut { from, to } => {
                 world.network().is_cut(Peer::Member(*from), Peer::Member(*to))
             }
@@ -230,10 +231,18 @@ fn property(name: &str) -> Result<Property, Wrong> {
     })
 }
 
+fn is_lossy(world: &World) -> bool {
+    let network = world.network();
+    let is_slow = |from, to| from != to && network.latency_between(from, to).1 >= SLOW_LINK;
+    network.loss_per_mille > 0
+        || network.holds().next().is_some()
+        || world.machine_ids().any(|from| world.machine_ids().any(|to| is_slow(from, to)))
+}
+
 fn is_crash(moment: &Moment) -> bool {
     let ends = || moment.traces.iter().filter_map(|it| pick!(&it.what, What::Machine(end) => end));
     ends().any(|end| matches!(end, Machine::CrashLost { .. }))
-        && !ends().any(|end| matches!(end, Machine::Died(_)))
+        && !ends().any(|end| matches!(end, Machine::Died(Fatal::Removed)))
 }
 
 fn has_forgotten(server: &EtcdServer, key: &str, value: Option<&str>) -> bool {

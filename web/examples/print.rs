@@ -9,6 +9,7 @@ mod lesson;
 use engine::lab::lesson::{
     Lesson,
     course::{CLASS, SHORT_COURSE},
+    notes::{LessonKind, Notes},
     read::read_with_notes,
 };
 use html::Page;
@@ -16,7 +17,7 @@ use model::{
     state::{guide::lesson_session::LessonSession, library::Course},
     text::Words,
 };
-use std::{fs, path::Path, process::ExitCode, rc::Rc};
+use std::{collections::BTreeMap, fs, path::Path, process::ExitCode, rc::Rc};
 use web::ui::prose::escape;
 
 fn main() -> ExitCode {
@@ -42,7 +43,7 @@ fn all(folder: &Path) -> Result<usize, String> {
     for (short, words) in [("en", Words::EN), ("zh", Words::chinese())] {
         let place = folder.join(short);
         fs::create_dir_all(&place).map_err(|error| format!("{}: {error}", place.display()))?;
-        let Course { lessons, notes } = course(&sources.join("static/lessons").join(short))?;
+        let Course { lessons, notes, .. } = course(&sources.join("static/lessons").join(short))?;
         for one in lessons.iter().filter(|it| !it.is_list()) {
             let reading = LessonSession::new(one.clone(), notes[&one.name].clone(), 0, true);
             let page = lesson::page(words, short, &reading);
@@ -51,7 +52,7 @@ fn all(folder: &Path) -> Result<usize, String> {
             let old = old.filter_map(|address| address.strip_suffix(".1"));
             old.chain([&*one.name]).try_for_each(|name| write(&place, name, &page))?;
         }
-        write(&place, "index", &index(words, &lessons))?;
+        write(&place, "index", &index(words, &lessons, &notes))?;
         count += lessons.len();
     }
     Ok(count)
@@ -76,14 +77,14 @@ fn write(folder: &Path, name: &str, page: &Page) -> Result<(), String> {
 }
 
 /// Returns the page that lists all lessons and collections of a language.
-fn index(words: Words, lessons: &[Rc<Lesson>]) -> Page {
+fn index(words: Words, lessons: &[Rc<Lesson>], notes: &BTreeMap<String, Rc<Notes>>) -> Page {
     let text = &words.print;
     let mut page = Page::new(words.code(), text.index, text.about);
     page.add(&format!("<h1>{}</h1><p>{}</p>", escape(text.index), escape(text.about)));
-    let list = |page: &mut Page, apart: bool| {
+    let list = |page: &mut Page, is_lesson: bool| {
         page.add("<ol>");
         for lesson in lessons.iter().filter(|lesson| {
-            lesson.apart == apart
+            (notes[&lesson.name].kind == LessonKind::Lesson) == is_lesson
                 && !lesson.is_list()
                 && ![SHORT_COURSE, CLASS].contains(&&*lesson.name)
         }) {
@@ -92,9 +93,9 @@ fn index(words: Words, lessons: &[Rc<Lesson>]) -> Page {
         }
         page.add("</ol>");
     };
-    list(&mut page, false);
-    page.add(&format!("<h2>{}</h2>", escape(text.collections)));
     list(&mut page, true);
+    page.add(&format!("<h2>{}</h2>", escape(text.collections)));
+    list(&mut page, false);
     page.add(&format!("<p><a href=\"teachers.html\">{}</a></p>", escape(text.teachers)));
     page
 }

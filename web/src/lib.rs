@@ -4,7 +4,8 @@
 //!
 //! - **Views change nothing.** A view gets values and a `Callback<Msg>`. A click carries a `Command`, and the terminal echoes that
 //!   command's own text.
-//! - **The visitor's run has only their own actions.** Every other `state::guide::Guide` has a run of its own.
+//! - **The visitor's run has only their own actions.** A lesson or an example has a run of its own.
+//! - **Views don't know who's in charge.** `state::mode::PageMode` says what's shown and what's allowed.
 //! - **Input doesn't depend on drawing.** *Run* sends what the state holds, `browser::render` finishes
 //!   the drawing around each click and key, and only `browser::focus` moves the focus.
 //! - **No run gets lost.** `Lab::replace` is the way to another cluster, and it keeps the run before.
@@ -15,8 +16,7 @@
 //! - **One unit.** Lengths are in `rem`, which grows with the window. `browser::dom::scale` gives a scene's unit in pixels.
 //! - **An element keeps its identity while it moves.** The rows or a close-up are a `scene::Scene`, a plain value. `scene::Transition` is the way
 //!   from one scene to the next, and `views::pictures::player` is the only code that draws it.
-//! - **The engine tells a member's stories.** `views::pictures::inside` only draws their steps. `state::guide::cluster_story` has those of the
-//!   whole cluster.
+//! - **The engine tells a member's stories.** `views::pictures::inside` only draws their steps.
 //! - **The map folds, and its type never shrinks.** `present::pictures::rows` looks at a bounded part of a member, however large it is.
 //! - **A list with keys gets a parent of its own.** Otherwise Yew rebuilds every item when one is added.
 //! - **Pictures of long histories stay cheap.** `present::pictures::closeup::wal_index` and `present::tools::journal_index` remember what they've found, and

@@ -5,7 +5,7 @@ use model::{
     scene::{Element, Rect, Theme},
     state::{
         export::{ExportScope, Slideshow},
-        guide::{cluster_story::ClusterStory, stories::GROUPS},
+        guide::stories::StoryId,
         lab::pace::reading_ms,
         msg::{LessonMsg, Msg, StoryMsg},
     },
@@ -50,33 +50,30 @@ fn chinese_takes_longer_to_read_and_nothing_less_than_two_seconds() {
 }
 
 #[test]
-fn every_story_fits_into_one_gif() {
-    let of_members = GROUPS.iter().flat_map(|group| group.iter().copied().map(StoryMsg::Begin));
-    for begin in of_members.chain(ClusterStory::ALL.map(StoryMsg::BeginInRows)) {
-        let mut tab = Tab::led();
-        tab.send(Msg::Story(begin));
-        let length_ms = length_ms(film(&tab, ExportScope::AllSteps));
-        assert!(length_ms <= Film::MAX_MS, "{begin:?}");
+fn every_example_fits_into_one_gif() {
+    let stories = StoryId::ALL.map(|it| format!("story={}.n1.1", it.name()));
+    let files = ["partition", "minority-read", "two-minutes"].map(|it| format!("lesson={it}"));
+    for address in stories.iter().chain(&files) {
+        let length_ms = length_ms(film(&Tab::open(address), ExportScope::AllSteps));
+        assert!(length_ms <= Film::MAX_MS, "{address}");
     }
 }
 
 #[test]
 fn a_storys_film_has_the_pages_headlines_and_the_clients_answer() {
-    for address in ["story=put.n1.1", "story=partition.1"] {
-        let mut tab = Tab::open(address);
-        let frames = Vec::from_iter(film(&tab, ExportScope::AllSteps).take(2000));
-        for title in titles(&frames) {
-            assert_eq!(title, SlideCaption::of_step(Words::EN, &tab.state).title);
-            tab.send(Msg::Story(StoryMsg::Next));
-        }
-        assert!(tab.state.guide.following().is_some_and(|it| !it.has_more()));
-
-        let lines = frames.iter().flat_map(|frame| &frame.slide.footer);
-        let puts = lines.filter(|line| line.source.starts_with("$ put pet owl"));
-        let mut answers = Vec::from_iter(puts.map(|line| line.answer.as_str()));
-        answers.dedup();
-        assert_eq!(answers, ["", "OK"], "{address}");
+    let mut tab = Tab::open("story=put.n1.1");
+    let frames = Vec::from_iter(film(&tab, ExportScope::AllSteps).take(2000));
+    for title in titles(&frames) {
+        assert_eq!(title, SlideCaption::of_step(Words::EN, &tab.state).title);
+        tab.send(Msg::Story(StoryMsg::Next));
     }
+    assert!(tab.state.guide.following().is_some_and(|it| !it.has_more()));
+
+    let lines = frames.iter().flat_map(|frame| &frame.slide.footer);
+    let puts = lines.filter(|line| line.source.starts_with("$ put pet owl"));
+    let mut answers = Vec::from_iter(puts.map(|line| line.answer.as_str()));
+    answers.dedup();
+    assert_eq!(answers, ["", "OK"]);
 }
 
 #[test]
@@ -90,7 +87,7 @@ fn an_answer_never_shows_before_its_majority() {
         (texts.contains("needs"), texts.contains("OK"))
     }));
     seen.dedup();
-    assert_eq!(seen, [(true, false), (false, false), (false, true)]);
+    assert_eq!(seen, [(true, false), (false, true)]);
 }
 
 #[test]

@@ -502,7 +502,7 @@ fn a_detour_is_shared_and_page_down_returns_to_its_step() {
         "lesson=class.3&hall",
         "lesson=01-three-machines.2",
         "story=partition.3&hall",
-        "story=put.n2.4",
+        "story=put.n2.4&hall",
     ] {
         let mut tab = Tab::open(address);
         [LessonMsg::Bet(1), LessonMsg::See, LessonMsg::See]

@@ -4,6 +4,7 @@ use crate::{
     render::inspector,
     support::tab::{LESSONS, Tab, lesson},
 };
+use engine::lab::lesson::{Lesson, notes::LessonKind};
 use engine::{
     base::{MachineId, Time},
     lab::{
@@ -245,7 +246,9 @@ fn every_bet_ends_with_its_subject_lit() {
     let mut counts = BTreeMap::new();
     let mut faults = Vec::new();
     let lessons = LESSONS.with(|course| course.lessons.clone());
-    for lesson in lessons.iter().filter(|it| !it.apart || it.name == LECTURE) {
+    let is_example =
+        |it: &Lesson| LESSONS.with(|all| all.notes[&it.name].kind == LessonKind::Example);
+    for lesson in lessons.iter().filter(|it| !it.apart && !is_example(it) || it.name == LECTURE) {
         for (step, number) in lesson.steps.iter().zip(1..) {
             let address = format!("lesson={}.{number}", lesson.name);
             let mut tab = open(&address);

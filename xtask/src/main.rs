@@ -58,7 +58,7 @@ enum Task {
         /// Only these, such as `aetcd speed`
         names: Vec<String>,
     },
-    /// Run the tests with a core of those in browsers, or all of a part: `cargo xtask test page tour`
+    /// Run the tests with a core of those in browsers, or all of a part: `cargo xtask test page learn`
     Test {
         /// Run each sweep whole, instead of a fixed sample of its seeds, visits and sizes, and
         /// every browser test, on the published build

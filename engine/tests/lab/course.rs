@@ -1,4 +1,4 @@
-//! The course as a whole: its chapters, its bets, its old addresses, and the class that's made of its steps.
+//! The course as a whole: its topics, its bets, its old addresses, and the class that's made of its steps.
 
 use super::lessons::{lessons, lessons_with_notes};
 use engine::lab::lesson::{
@@ -32,20 +32,24 @@ fn named<'a>(all: &'a [Lesson], name: &str) -> &'a Lesson {
 }
 
 #[test]
-fn six_chapters_have_each_of_thirty_lessons_once_with_its_topic() {
+fn nine_topics_have_each_of_thirty_lessons_once() {
     for language in LANGUAGES {
         let all = arrange(written(language));
-        let chapters = &named(&all, COURSE).steps;
-        let listed: Vec<&String> = chapters.iter().flat_map(|it| &it.made_of).collect();
-        let lessons: Vec<&Lesson> =
-            all.iter().filter(|it| !it.apart && it.name != FIRST_LESSON).collect();
+        let topics = &named(&all, COURSE).steps;
+        let listed = topics.iter().flat_map(|it| &it.made_of);
+        let listed = Vec::from_iter(listed.filter(|name| is_numbered(name)));
+        let lessons = Vec::from_iter(all.iter().filter(|it| is_numbered(&it.name)));
         assert_eq!(listed, lessons.iter().map(|it| &it.name).collect::<Vec<_>>());
-        assert_eq!((chapters.len(), lessons.len()), (6, 30));
+        assert_eq!((topics.len(), lessons.len()), (9, 30));
         for lesson in lessons {
             let is_whole = !lesson.topic.is_empty() && (4..=10).contains(&lesson.steps.len());
             assert!(is_whole, "{language}/{}", lesson.name);
         }
     }
+}
+
+fn is_numbered(name: &str) -> bool {
+    name.starts_with(|sign: char| sign.is_ascii_digit())
 }
 
 #[test]
@@ -101,9 +105,7 @@ fn task(step: &Step) -> Vec<String> {
 /// Returns the first lesson and the numbered ones in a file of `kept_lessons`.
 fn released(kept: &str) -> Vec<Lesson> {
     let files = kept.split("=== ").filter_map(|it| it.split_once('\n'));
-    let numbered = files.filter(|(name, _)| {
-        *name == FIRST_LESSON || name.starts_with(|sign: char| sign.is_ascii_digit())
-    });
+    let numbered = files.filter(|(name, _)| *name == FIRST_LESSON || is_numbered(name));
     numbered.map(|(name, text)| read(name.trim_end_matches(".md"), text).expect(name)).collect()
 }
 
@@ -249,7 +251,10 @@ fn every_slide_of_the_released_lecture_leads_to_one_of_today() {
 
 #[test]
 fn every_lesson_has_its_summary_and_the_same_pictures_in_both_languages() {
-    for lesson in written("en").iter().filter(|it| !it.apart || it.name == LECTURE) {
+    for lesson in written("en")
+        .iter()
+        .filter(|it| is_numbered(&it.name) || [FIRST_LESSON, LECTURE].contains(&&*it.name))
+    {
         let [english, chinese] = LANGUAGES.map(|language| {
             let path = format!("../static/lessons/{language}/{}.md", lesson.name);
             let text = std::fs::read_to_string(&path).expect("a lesson");

@@ -10,7 +10,7 @@ pub struct Written {
     pub steps: usize,
 }
 
-/// Returns the lessons of a language, without collections.
+/// Returns the lessons of a language, without collections and examples.
 pub fn written(language: &str) -> Vec<Written> {
     let folder = crate::root().join("static/lessons").join(language);
     let files = fs::read_dir(folder).expect("the lessons are there").flatten();
@@ -19,7 +19,11 @@ pub fn written(language: &str) -> Vec<Written> {
         let title = text.lines().find_map(|line| line.strip_prefix("title: "))?.to_string();
         let steps = text.lines().filter(|line| line.starts_with("## ")).count();
         let name = file.path().file_stem()?.to_string_lossy().into_owned();
-        (!text.contains("\napart: yes")).then_some(Written { name, title, steps })
+        (!text.contains("\napart: yes") && !text.contains("\nkind: ")).then_some(Written {
+            name,
+            title,
+            steps,
+        })
     });
     let mut lessons: Vec<Written> = lessons.collect();
     lessons.sort_by(|one, other| one.name.cmp(&other.name));

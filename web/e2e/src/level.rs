@@ -2,16 +2,17 @@
 
 use crate::{Browser, browser::Answer, story::cluster};
 use serde_json::Value;
+use std::cmp::Ordering;
 
 /// The close-ups, by their names in addresses, in the order of their tabs.
 pub const PARTS: [&str; 6] = ["raft", "wal", "database", "key-index", "watchers", "leases"];
 /// The lines of the Tools menu, each with its halves.
 pub const TOOL_MENU: [&[&str]; 7] = [
     &["clients", "history"],
+    &["programs"],
+    &["odds"],
     &["journal"],
     &["metrics", "alerts"],
-    &["odds"],
-    &["programs"],
     &["users"],
     &["versions"],
 ];
@@ -58,7 +59,7 @@ pub async fn show(browser: &Browser, name: &str) -> Answer {
     }
     let tool = TOOL_MENU.iter().position(|halves| halves.contains(&name));
     let line = match tool {
-        Some(at) => format!("[data-menu=tools] li:nth-child({}) button", at + 1),
+        Some(at) => format!("[data-item={}]", TOOL_MENU[at][0]),
         None => {
             open_close_up(browser).await?;
             format!(".close-up nav [data-part={name}]")
@@ -108,10 +109,41 @@ pub async fn act(browser: &Browser, id: u64, command: &str) -> Answer {
     browser.act(&format!("{line}.closest('button').click()")).await
 }
 
+/// Goes to a step of the open story, counted from 1, with the arrows beside the trail.
+pub async fn go_to_step(browser: &Browser, step: u64) -> Answer {
+    browser.until("!!document.querySelector('.story')").await?;
+    loop {
+        let open = browser.eval("+document.querySelector('.story').dataset.step").await?;
+        match open.as_u64().cmp(&Some(step)) {
+            Ordering::Less => tap(browser, ".transport .steps button:last-child").await?,
+            Ordering::Greater => tap(browser, ".transport .steps button").await?,
+            Ordering::Equal => return Ok(()),
+        }
+    }
+}
+
 /// Goes to the last step of the open story.
 pub async fn last_step(browser: &Browser) -> Answer {
-    tap(browser, ".story-steps li:last-child button").await?;
-    browser.until("(it => it.step === it.steps)(document.querySelector('.story').dataset)").await
+    browser.until("!!document.querySelector('.story')").await?;
+    let steps = browser.eval("+document.querySelector('.story').dataset.steps").await?;
+    go_to_step(browser, steps.as_u64().unwrap_or(1)).await
+}
+
+/// Opens a story at n2 by its address. It waits at its first step.
+pub async fn open_story(browser: &Browser, name: &str) -> Answer {
+    browser.act(&format!("location.hash = 'story={name}.n2.1'")).await?;
+    browser.until("document.querySelector('.story')?.dataset.step === '1'").await
+}
+
+/// Opens *Learn*, and then one of its pages, such as `reads` or `teachers`.
+pub async fn learn(browser: &Browser, page: &str) -> Answer {
+    tap(browser, ".to-learn").await?;
+    tap(browser, &format!(".learn [data-page={page}]")).await
+}
+
+/// Copies a link, by the Share menu.
+pub async fn share(browser: &Browser) -> Answer {
+    tap(browser, "[data-item=link]").await
 }
 
 /// Presses Tab until the focus is on this element, then Enter.

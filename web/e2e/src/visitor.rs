@@ -79,7 +79,7 @@ impl Browser {
     /// Unfolds a small window's menus or its composer, if a control is in there.
     pub(crate) async fn unfold(&self, selector: &str) -> Answer {
         let folded = format!(
-            "document.querySelector({})?.closest('.menus, .share, .composer')",
+            "document.querySelector({})?.closest('.menus, [data-menu=share], .language, .composer')",
             Value::from(selector)
         );
         let button = "it.parentElement.querySelector('.unfold[aria-expanded=false]')";

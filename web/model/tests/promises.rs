@@ -6,7 +6,7 @@ use engine::{
     sim::timeline::Timeline,
 };
 use model::state::{
-    guide::stories::{GROUPS, PreparedStory, StandIn, make},
+    guide::stories::{PreparedStory, StandIn, StoryId, make},
     lab::{Lab, newest},
 };
 
@@ -44,7 +44,7 @@ fn no_story_promises_what_a_missing_safeguard_would_give() {
     ] {
         let own = after(setting);
         let stories =
-            GROUPS.concat().into_iter().filter_map(|story_id| make(&own, story_id, MachineId(2)));
+            StoryId::ALL.into_iter().filter_map(|story_id| make(&own, story_id, MachineId(2)));
         let stories: Vec<PreparedStory> =
             stories.filter(|made| made.stand_in == StandIn::Copy).collect();
         assert!(stories.len() > 10, "{setting}: {} stories", stories.len());

@@ -3,23 +3,28 @@
 //! The questions are in `questions/`. `CONFORMANCE_DIR` names a folder with another `learners.tsv`.
 
 use crate::support::root;
-use engine::lab::lesson::{Lesson, Piece, course::arrange, read::read};
+use engine::lab::lesson::{Lesson, Piece, read::read};
 use model::{
     present::search::{AT_PROMPT, Index, MESSAGES, known},
-    state::lab::{Lab, newest, scrollback::Found},
+    state::{
+        lab::{Lab, newest, scrollback::Found},
+        library::Course,
+    },
+    text::Words,
 };
 use std::{collections::BTreeMap, fs, path::PathBuf, rc::Rc};
 
-/// Returns the lessons of a language.
+/// Returns what can be found in a language.
 fn shipped(language: &str) -> Vec<Rc<Lesson>> {
     let files = fs::read_dir(root().join("static/lessons").join(language)).expect("the lessons");
     let mut paths: Vec<_> = files.flatten().map(|it| it.path()).collect();
     paths.sort();
-    let lesson = |path: &PathBuf| {
-        let name = path.file_stem().unwrap_or_default().to_string_lossy();
-        read(&name, &fs::read_to_string(path).expect("a text")).expect("a lesson")
+    let file = |path: &PathBuf| {
+        let name = path.file_stem().unwrap_or_default().display();
+        format!("=== {name}\n{}", fs::read_to_string(path).expect("a text"))
     };
-    arrange(paths.iter().map(lesson).collect()).into_iter().map(Rc::new).collect()
+    let words = if language == "en" { Words::EN } else { Words::chinese() };
+    words.searched(&Course::read(&String::from_iter(paths.iter().map(file))))
 }
 
 fn index() -> Index {
@@ -315,4 +320,30 @@ fn both_figures_of_the_raft_paper_are_found_by_their_numbers() {
         assert_eq!(places(&index, question, language)[0], "experiments.19", "{question}");
     }
     assert!(places(&index, "Figure 8", "en").contains(&"experiments.6".into()));
+}
+
+#[test]
+fn controls_commands_and_examples_are_found() {
+    let index = index();
+    for (question, language, title) in [
+        ("how do I undo my last command?", "en", "Undo"),
+        ("how do I start this task again from scratch?", "en", "Start again"),
+        ("reset", "en", "Start again"),
+        ("save a screenshot", "en", "Share what you see"),
+        ("怎么撤销", "zh", "撤销"),
+        ("how do I change the leader?", "en", "leader transfer"),
+        ("move-leader", "en", "move-leader"),
+        ("defrag", "en", "defrag"),
+        (
+            "two followers time out at the same moment, who gets the votes",
+            "en",
+            "Five candidates, five votes, no winner",
+        ),
+        ("a segment is deleted", "en", "A segment is deleted"),
+        ("read in the minority", "en", "A read in the minority"),
+    ] {
+        let found = index.search(question, language, AT_PROMPT);
+        let titles = Vec::from_iter(found.iter().map(|it| &*it.lesson.steps[it.step].title));
+        assert!(titles.contains(&title), "{question}: {titles:?}");
+    }
 }

@@ -3,7 +3,7 @@
 use super::App;
 use crate::{
     browser::{device, dom, loaded},
-    views::page::{self, PageParts, view::View},
+    views::page::{self, view::View},
 };
 use engine::sim::MomentId;
 use model::{
@@ -94,14 +94,8 @@ impl RenderCache {
 
     /// The sentence above the cluster.
     pub(super) fn claim(&self, state: &State) -> Claim {
-        headline::claim(&state.lab, &self.frame, &self.headline_cache, excused(state))
+        headline::claim(&state.lab, &self.frame, &self.headline_cache, state.mode().excused_until)
     }
-}
-
-/// Returns the moment up to which a broken rule raises no alarm, because a lesson expects it.
-fn excused(state: &State) -> MomentId {
-    let is_quiet = state.guide.below_story().reading().is_some_and(|reading| reading.step().quiet);
-    if is_quiet { MomentId::MAX } else { state.lab.excused }
 }
 
 impl App {
@@ -134,17 +128,16 @@ impl App {
         self.drawn.page.replace(Some((self.drawn.at_ms, PageWords::of(&view))));
         let level = self.slots.level(&view);
         let advised = view.rehearsal.as_ref().map(|it| it.advice.command());
-        let terminal = self.slots.terminal(&view);
-        let card = self.slots.card(&view, advised.or(level.command.clone()));
+        let parts = self.slots.parts(&view, advised.or(level.command.clone()));
 
-        page::draw(&view, &self.places, PageParts { card, terminal }, level, &self.on)
+        page::draw(&view, &self.places, parts, level, &self.on)
     }
 
     pub(super) fn view_of<'a>(&'a self, state: &'a State) -> View<'a> {
         let State { lab, ui, .. } = state;
-        let drawn = &self.drawn;
+        let (drawn, mode) = (&self.drawn, state.mode());
         let timeline = lab.timeline();
-        let is_current = |moment| moment > excused(state) && moment <= timeline.cursor();
+        let is_current = |moment| moment > mode.excused_until && moment <= timeline.cursor();
         let violations =
             timeline.violations().iter().filter(|violation| is_current(violation.moment));
         let shows_qr = ui.dialog == Some(Dialog::Qr);
@@ -152,6 +145,8 @@ impl App {
             words: self.words,
             state,
             ui,
+            mode,
+            example: state.example(),
             files: self.files.as_deref(),
             spoken: drawn.spoken.as_ref(),
             frame: drawn.frame.clone(),

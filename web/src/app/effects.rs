@@ -8,7 +8,7 @@ use crate::{
         focus::{self, When},
         language, panic,
     },
-    views::{files, lesson, page},
+    views::{files, learn, page},
 };
 use model::{
     present::{deck, tools::because::Because},
@@ -122,7 +122,7 @@ impl App {
             });
         }
         for question in std::mem::take(&mut state.lab.questions) {
-            lesson::look_up(self.words, question, &self.on);
+            learn::look_up(self.words, question, &self.on);
         }
         if let Some((member, older)) = state.lab.exported.take() {
             files::save(files::disk(state.lab.timeline().world(), member, older));
@@ -143,7 +143,7 @@ impl App {
         }
         let actions =
             state.lab.timeline().acts_in_all().max(state.own_run().timeline().acts_in_all());
-        let slides = state.guide.deck().map_or(0, |deck| deck.slides.len());
+        let slides = state.mode().demo.map_or(0, |deck| deck.slides.len());
         if actions.max(slides) <= LONG && !state.lab.is_live() {
             self.remember_for_panic(state);
             state.save();
@@ -201,7 +201,7 @@ fn save_run(state: &mut State) {
 }
 
 fn make_demo(words: Words, state: &State) -> Msg {
-    if state.guide.below_story().deck().is_some() {
+    if state.mode().file.is_some_and(|file| file.deck.is_some()) {
         return Msg::Deck(DeckMsg::Edit);
     }
     match deck::of_run(state, words.deck.new_title, |claim| words.caption(claim)) {
@@ -211,7 +211,7 @@ fn make_demo(words: Words, state: &State) -> Msg {
 }
 
 fn save_demo(state: &mut State) {
-    if let Some(deck) = state.guide.deck() {
+    if let Some(deck) = state.mode().demo {
         let _ = dom::save("demo.md", &deck.to_string(), "text/markdown");
         warn_of_secrets(state);
     }

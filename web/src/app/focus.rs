@@ -1,16 +1,27 @@
 //! Where the keyboard's focus goes when the element that had it disappears.
 
-use crate::browser::{dom, focus::TEXT};
+use crate::browser::{
+    dom,
+    focus::{PROMPT, TEXT},
+};
 use engine::base::MachineId;
 use model::state::{
     State,
     guide::Plot,
+    learn::LearnMsg,
     msg::{GestureMsg, Msg},
-    ui::level::Level,
+    ui::{learn::LearnPage, level::Level},
 };
 
 /// The view before a message that may lead to another one.
 pub(super) struct FocusMove {
+    navigates: bool,
+    /// The prompt has the focus, and takes it along between the card and the terminal.
+    is_typing: bool,
+    had_terminal: bool,
+    learn: Option<LearnPage>,
+    /// A message that fills a field leaves the focus there.
+    field: Option<&'static str>,
     level: Level,
     member: Option<MachineId>,
     had_why: bool,
@@ -18,7 +29,7 @@ pub(super) struct FocusMove {
 }
 
 impl FocusMove {
-    pub(super) fn before(msg: &Msg, state: &State) -> Option<FocusMove> {
+    pub(super) fn before(msg: &Msg, state: &State) -> FocusMove {
         let navigates = matches!(
             msg,
             Msg::Show(_)
@@ -27,25 +38,47 @@ impl FocusMove {
                 | Msg::Escape
                 | Msg::Follow(_)
                 | Msg::Story(_)
+                | Msg::Learn(_)
                 | Msg::Why(_)
                 | Msg::Because(_)
                 | Msg::Explain(_)
                 | Msg::Gesture(GestureMsg::Story { .. } | GestureMsg::Point(_))
         );
-        (navigates && dom::find(".prompt input:focus, .views :focus").is_none()).then(|| {
-            FocusMove {
-                level: state.ui.level,
-                member: state.member(),
-                had_why: state.ui.why.is_some(),
-                plot: state.guide.telling().map(|telling| telling.plot),
-            }
-        })
+        let field = if let Msg::Learn(LearnMsg::Search(_)) = msg {
+            Some(".learn .seek")
+        } else {
+            matches!(msg, Msg::Learn(LearnMsg::Prepare(_))).then_some(PROMPT)
+        };
+        FocusMove {
+            navigates: navigates && dom::find(".prompt input:focus, .views :focus").is_none(),
+            is_typing: dom::find("#terminal input:focus").is_some(),
+            had_terminal: state.ui.shows_terminal(),
+            learn: state.ui.learn,
+            field,
+            level: state.ui.level,
+            member: state.member(),
+            had_why: state.ui.why.is_some(),
+            plot: state.mode().plot,
+        }
     }
 
     /// Returns the selector of the element that gets the focus after the message.
     pub(super) fn target(self, state: &State) -> Option<String> {
+        if let Some(field) = self.field {
+            return Some(field.into());
+        }
+        if state.ui.learn != self.learn {
+            return Some(if state.ui.learn.is_some() { ".learn h1" } else { TEXT }.into());
+        }
+        if self.is_typing && self.had_terminal != state.ui.shows_terminal() {
+            return Some(PROMPT.into());
+        }
+        if !self.navigates {
+            return None;
+        }
+
         let has_why = state.ui.why.is_some();
-        let plot = state.guide.telling().map(|telling| telling.plot);
+        let plot = state.mode().plot;
         // a button only gets the focus from the keyboard, because after a click Space must still play and pause
         let uses_keys = dom::find(":focus-visible").is_some();
         let selector = match state.ui.level {
@@ -61,7 +94,7 @@ impl FocusMove {
             Level::Member | Level::Rows | Level::Terms
                 if uses_keys && plot.is_some() && plot != self.plot =>
             {
-                ".story .forward"
+                ".example-turn .forward"
             }
             Level::Rows
             | Level::Terms

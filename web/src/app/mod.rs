@@ -157,7 +157,7 @@ impl Component for App {
             browser::measure::check_typeface();
             let msg = self.carry_out(msg, state);
             state.update(msg, dom::clock_ms());
-            if let Some(selector) = focus.and_then(|focus| focus.target(state)) {
+            if let Some(selector) = focus.target(state) {
                 browser::focus::request(&selector, When::Always);
             }
         }

@@ -91,7 +91,7 @@ impl App {
             self.attach_notes(old.window);
         }
         let Some(notes) = &mut self.notes else { return };
-        let Some(reading) = state.guide.below_story().reading() else {
+        let Some(reading) = state.mode().file else {
             let _ = notes.window.close();
             return;
         };

@@ -6,6 +6,7 @@ use gloo_events::{EventListener, EventListenerOptions};
 use model::state::{
     State,
     lab::Selection,
+    learn::LearnMsg,
     msg::{LessonMsg, Msg},
     ui::{Dialog, level::Level},
 };
@@ -21,8 +22,8 @@ pub(super) fn listen(state: &Rc<RefCell<State>>, on: &Callback<Msg>) -> EventLis
         let leaves_prompt = event.key() == "Escape"
             && !event.default_prevented()
             && dom::find(".prompt input:focus").is_some()
-            && state.borrow().guide.has_text();
-        // here, the first Esc gives the keys back to the lesson or the tour, and doesn't end it
+            && state.borrow().mode().has_text();
+        // here, the first Esc gives the keys back to the lesson, and doesn't end it
         if leaves_prompt && focus::move_to(focus::TEXT) {
             return;
         }
@@ -87,10 +88,13 @@ fn key(event: &web_sys::KeyboardEvent, state: &State) -> Option<Msg> {
     if event.key() == "Escape" {
         return Some(Msg::Escape);
     }
+    if state.ui.learn.is_some() {
+        return in_learn(event);
+    }
     if is_remote(event) {
         return state.remote(event.key() == "PageDown");
     }
-    let is_in_lesson = state.guide.reading().is_some();
+    let is_in_lesson = state.mode().lesson.is_some();
     if is_typing(event) {
         dom::find(EMPTY_PROMPT)?;
         return match event.key().as_str() {
@@ -128,6 +132,16 @@ fn key(event: &web_sys::KeyboardEvent, state: &State) -> Option<Msg> {
         }
         "s" => Some(Msg::Show(Level::Rows)),
         key => node(&format!("n{key}")).ok().map(|id| Msg::Select(Selection::Member(id))),
+    }
+}
+
+/// The stage is hidden there, so none of its keys work.
+fn in_learn(event: &web_sys::KeyboardEvent) -> Option<Msg> {
+    match event.key().as_str() {
+        _ if is_typing(event) => None,
+        "?" => Some(Msg::Dialog(Some(Dialog::Help))),
+        "/" => Some(Msg::Learn(LearnMsg::Search(String::new()))),
+        _ => None,
     }
 }
 

@@ -25,7 +25,7 @@ pub fn watch_stage(canvas: &NodeRef, on: Callback<Room>) -> Option<SizeObserver>
         on.emit(Room { width, height, prompt });
     })?;
     // these move the prompt
-    for element in dom::all(".words, #terminal") {
+    for element in dom::all(".words, .client-card") {
         watch.observer.observe(&element);
     }
     Some(watch)

@@ -3,6 +3,7 @@
 pub mod export;
 pub mod figure;
 pub mod files;
+pub mod learn;
 pub mod lesson;
 pub mod page;
 pub mod pictures;

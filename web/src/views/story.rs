@@ -1,11 +1,7 @@
-//! The words of the stories: their menu, and the open one's headline, steps and reasons.
+//! The words of the stories: the open one's headline and reasons.
 
 use crate::{
-    ui::{
-        icon,
-        menu::{Group, Item},
-        prose, send, translatable,
-    },
+    ui::{prose, send},
     views::{pictures::parts::member::why_down, tools},
 };
 use engine::{
@@ -24,17 +20,12 @@ use model::{
     present::pictures::parts::staging::staging,
     state::{
         State,
-        guide::{
-            Plot,
-            cluster_story::ClusterStory,
-            stories::{GROUPS, StandIn, StoryId},
-            story_cursor::StoryCursor,
-        },
+        guide::story_cursor::StoryCursor,
         lab::{Lab, survey::recent_acts},
-        msg::{Msg, StoryMsg, TourMsg},
+        msg::{Msg, StoryMsg},
         ui::level::Level,
     },
-    text::{Words, latency},
+    text::Words,
 };
 use yew::prelude::*;
 
@@ -42,7 +33,7 @@ use yew::prelude::*;
 pub fn sentences(words: Words, state: &State) -> Option<(String, String)> {
     let text = &words.story;
     let member = state.member()?;
-    let open = state.guide.following();
+    let open = state.mode().story;
     let step = open.and_then(|open| open.story.steps[..open.done].last());
     let server = state.lab.timeline().world().machine(member).and_then(|it| it.server.as_ref());
     Some(match (step, server.map(|server| server.store().revision())) {
@@ -55,19 +46,13 @@ pub fn sentences(words: Words, state: &State) -> Option<(String, String)> {
     })
 }
 
-/// Those two sentences, below the story's name.
+/// Those two sentences, and the links to their reasons.
 pub fn headline(words: Words, state: &State, on: &Callback<Msg>) -> Html {
-    let (text, open) = (&words.story, state.guide.following());
+    let open = state.mode().story;
     let Some((title, more)) = sentences(words, state) else { return Html::default() };
     // a live member changes too often to be read aloud
     html! {
         <>
-            if let Some(telling) = state.guide.telling() {
-                <p class="where">
-                    <span>{ name(words, telling.plot) }</span>
-                    { icon::button(text.end, icon::cross(), send(on, Msg::Story(StoryMsg::Close))) }
-                </p>
-            }
             <div class="told" aria-live={open.map(|_| "polite")}>
                 <h1>{ sentence(&title) }</h1><p class="more">{ sentence(&more) }</p>
             </div>
@@ -101,118 +86,36 @@ pub fn plain_sentence(text: &str) -> String {
         .collect()
 }
 
-/// The lines of the menu of stories.
-pub fn menu(words: Words, on: &Callback<Msg>) -> Vec<Group> {
-    let text = &words.story;
-    let item = |label, name: &str, msg| {
-        Item::new(on, label, Msg::Story(msg)).named(format!("story-{name}"))
-    };
-    let of_member = |story_id: &StoryId| {
-        item(text.of_member(*story_id), &format!("{story_id:?}"), StoryMsg::Begin(*story_id))
-    };
-    let of_cluster = |it| item(text.of_cluster(it), it.name(), StoryMsg::BeginInRows(it));
-
-    let mut groups = vec![
-        Group::new(vec![Item::new(on, words.page.help_tour, Msg::Tour(TourMsg::Begin))]),
-        Group::titled(text.network, ClusterStory::ALL.map(of_cluster).into()),
-    ];
-    for (stories, title) in GROUPS.iter().zip(text.groups) {
-        groups.push(Group::titled(title, stories.iter().map(of_member).collect()));
-    }
-    groups
-}
-
-fn name(words: Words, plot: Plot) -> String {
-    let text = &words.story;
-    match plot {
-        Plot::Menu { story_id, .. } => text.on_a_copy(text.of_member(story_id)),
-        Plot::Cluster(story) => text.of_cluster(story).into(),
-        Plot::Recorded(_) => text.recorded.into(),
-    }
-}
-
-/// The steps of the open story, and its buttons.
-pub fn steps(words: Words, state: &State, open: &StoryCursor, on: &Callback<Msg>) -> Html {
-    let lab = &state.lab;
-    let text = &words.story;
-    let story = &open.story;
+/// What stands below the card: the reason for the open step, and what has become of the request. A
+/// lesson has no trail of its own, so there it also has the step and the buttons.
+pub fn details(words: Words, state: &State, open: &StoryCursor, on: &Callback<Msg>) -> Html {
+    let (lab, text, story) = (&state.lab, &words.story, &open.story);
     let emit = |msg: StoryMsg| send(on, Msg::Story(msg));
-    let (steps, done) = (&story.steps, open.done);
-    let telling = state.guide.telling();
-    let is_free = telling.is_some();
-    let is_at_end = done == steps.len() && story.over;
-    let step = steps[..done].last();
-    let name = telling.map(|telling| name(words, telling.plot));
-    let own = telling.and_then(|telling| telling.stand_in).and_then(|stand_in| match stand_in {
-        // its name says so
-        StandIn::Copy => None,
-        StandIn::Ahead => Some(text.ahead),
-        StandIn::TinySegments => Some(text.tiny_segments),
-        StandIn::ManyWrites => Some(text.many_writes),
-        StandIn::FiveMembers => Some(text.five_members),
-        StandIn::Cannot => Some(text.cannot),
-        StandIn::Live => Some(text.beside_live),
-    });
+    let is_in_lesson = state.mode().lesson.is_some();
+    let is_at_end = !open.has_more() && story.over;
+    let step = story.steps[..open.done].last();
     html! {
-        <div class="story" data-step={done.to_string()} data-steps={steps.len().to_string()}
-            data-name={name}>
-            if let Some(own) = own { <p class="own">{ own }</p> }
-            if let Some(step) = step.filter(|_| open.shows_why) {
-                { why(words, lab, open, step, on) }
-            } else {
-                <Steps {done} name={text.steps}>{ for (0..steps.len()).map(|at| row(words, lab, open, at, on)) }</Steps>
+        <div class="story" data-step={open.done.to_string()} data-steps={story.steps.len().to_string()}>
+            if let Some(step) = step {
+                if open.shows_why {
+                    { why(words, lab, open, step, on) }
+                } else if is_in_lesson {
+                    <p class="story-step"><i>{ open.done }</i>{ sentence(&words.title(step)) }</p>
+                }
             }
             if is_at_end || !lab.timeline().in_the_past() {
                 { for story.fate.iter().map(|fate| html! { <p class="fate">{ words.fate(fate) }</p> }) }
             }
-            if !is_free { { reasons(words, lab, open, on) } }
-            <div class="turn">
-                <button class="back" disabled={done < 2} onclick={emit(StoryMsg::Back)}>{ text.back }</button>
-                <button class={classes!("forward", is_free.then_some("primary"))} onclick={emit(if is_at_end { StoryMsg::Go(0) } else { StoryMsg::Next })}>
-                    { if is_at_end { text.again } else { text.next } }
-                </button>
-            </div>
+            if is_in_lesson {
+                { reasons(words, lab, open, on) }
+                <div class="turn">
+                    <button class="back" disabled={open.done < 2} onclick={emit(StoryMsg::Back)}>{ text.back }</button>
+                    <button class="forward" onclick={emit(if is_at_end { StoryMsg::Go(0) } else { StoryMsg::Next })}>
+                        { if is_at_end { words.learn.watch_again } else { text.next } }
+                    </button>
+                </div>
+            }
         </div>
-    }
-}
-
-#[derive(Properties, PartialEq)]
-struct StepsProps {
-    done: usize,
-    name: &'static str,
-    children: Html,
-}
-
-/// The list of steps. It keeps the current one in sight.
-#[component]
-fn Steps(StepsProps { done, name, children }: &StepsProps) -> Html {
-    let list = use_node_ref();
-    let scrolled = list.clone();
-    use_effect_with(*done, move |done| {
-        if let Some(list) = scrolled.cast::<web_sys::Element>() {
-            let row = list.scroll_height() / list.child_element_count().max(1) as i32;
-            list.set_scroll_top(*done as i32 * row - (list.client_height() + row) / 2);
-        }
-    });
-    translatable(
-        html! { <ol class="story-steps" aria-label={*name} ref={list}>{ children.clone() }</ol> },
-    )
-}
-
-fn row(words: Words, lab: &Lab, open: &StoryCursor, at: usize, on: &Callback<Msg>) -> Html {
-    let steps = &open.story.steps;
-    let (step, is_now) = (&steps[at], at + 1 == open.done);
-    // times count from a request's arrival, or from its beginning if it never arrived
-    let begun = lab.timeline().moment(open.story.id).filter(|_| steps[0].kind == Kind::GaveUp);
-    let after = step.at.since(begun.map_or(steps[0].at, |moment| moment.at));
-    // steps that share a moment share one time
-    let time = (at == 0 || steps[at - 1].at != step.at).then(|| latency(after));
-    html! {
-        <li class={(at < open.done).then_some("done")}>
-            <button aria-current={is_now.then_some("step")} onclick={send(on, Msg::Story(StoryMsg::Go(at)))}>
-                <i>{ at + 1 }</i><span>{ sentence(&words.title(step)) }</span><small>{ time }</small>
-            </button>
-        </li>
     }
 }
 
@@ -271,9 +174,9 @@ fn why(words: Words, lab: &Lab, open: &StoryCursor, step: &Step, on: &Callback<M
     }
 }
 
-/// Returns the command that the open story is about: its request, or else the last action so far.
+/// Returns the command that's being played: its request, or else the last action so far.
 pub fn command(state: &State) -> Option<String> {
-    let request = state.guide.following()?.story.focus.request.clone();
+    let request = state.mode().story.and_then(|open| open.story.focus.request.clone());
     if let Some(request) = request.filter(|request| !request.is_stream()) {
         let is_plain = kubernetes::readable(&request) == request;
         return is_plain.then(|| print::call(&Call::new(request).without_passwords()));

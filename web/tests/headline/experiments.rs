@@ -1,4 +1,4 @@
-//! Makes the classic experiments with the page's messages, and finds each outcome in the engine and in the scene.
+//! Follows the headline's suggestions through classic experiments, and finds each outcome in the engine and in the scene.
 
 use super::true_claim;
 use crate::support::tab::Tab;
@@ -12,12 +12,14 @@ use model::{
     present::cluster::frame,
     scene::{ElementKind, Inner, Scene, Style},
     state::{
-        lab::{experiment::Classic, steps::StepKind, survey::servers},
-        msg::{GestureMsg, Msg},
-        ui::{
-            Room,
-            level::{Level, Part},
+        lab::{
+            composer::{Composer, Verb},
+            experiment::Shortcut,
+            steps::StepKind,
+            survey::servers,
         },
+        msg::{GestureMsg, Msg},
+        ui::{Room, level::Level},
     },
     text::Words,
 };
@@ -51,6 +53,12 @@ fn in_each_cluster(check: impl Fn(&mut Visitor)) {
 }
 
 impl Visitor {
+    /// Prepares the cluster, and stops the clock until the next click.
+    fn prepare(&mut self, commands: &str) {
+        self.tab.script(commands);
+        self.tab.send(Msg::Pause);
+    }
+
     fn choose(&mut self, msg: Msg) {
         self.clicks += 2;
         self.tab.send(msg);
@@ -135,7 +143,12 @@ fn has_watcher(scene: &Scene, group: &str) -> bool {
 #[test]
 fn a_vote_is_split() {
     in_each_cluster(|visitor| {
-        visitor.choose(Msg::Classic(Classic::SplitVote));
+        let leader = visitor.leader();
+        let followers = visitor.world().machine_ids().filter(|id| *id != leader);
+        let campaigns = String::from_iter(followers.map(|id| format!("campaign {id}; ")));
+        visitor.prepare(&format!(
+            "crash {leader}; run 50ms; {campaigns} run until vote-rejected --limit=1s"
+        ));
         let scene = visitor.reads("The vote is split.");
         let candidates =
             servers(visitor.world()).filter(|it| it.raft().raft.role == Role::Candidate).count();
@@ -158,7 +171,8 @@ fn a_vote_is_split() {
 fn a_follower_that_lags_returns_an_old_value_and_then_waits_at_its_read_index() {
     in_each_cluster(|visitor| {
         let follower = visitor.follower();
-        visitor.choose(Msg::Classic(Classic::LaggingFollower));
+        let leader = visitor.leader();
+        visitor.prepare(&format!("run 100ms; cut {leader} -> {follower}; put pet dog --endpoints={leader}; get pet --consistency=s --endpoints={follower}"));
         let scene = visitor.reads(&format!("{follower} answered from an old copy."));
         assert!(
             visitor.server(follower).store().revision()
@@ -206,7 +220,13 @@ fn a_watcher_is_unsynced_and_then_a_victim() {
             let all = visitor.server(visitor.leader()).watches().watchable();
             [all.synced().len(), all.unsynced().len(), all.victims().len()]
         };
-        visitor.choose(Msg::Classic(Classic::SlowWatcher));
+        let leader = visitor.leader();
+        visitor.tab.script(&format!("put pet dog --endpoints={leader}"));
+        visitor.tab.send(Msg::Show(Level::Member));
+        visitor.tab.click_member(leader.0);
+        let watch = Composer::default().at_revision(Verb::Watch, 2).at_member(Some(leader));
+        visitor.choose(Msg::Gesture(GestureMsg::Send(watch)));
+        visitor.prepare(&format!("run until watcher-created {leader} --limit=1s"));
         assert!(has_watcher(&visitor.reads("c2’s watcher is unsynced."), "unsynced"));
         assert_eq!(groups(visitor), [0, 1, 0]);
 
@@ -227,7 +247,9 @@ fn a_watcher_is_unsynced_and_then_a_victim() {
 #[test]
 fn a_lease_starts_again_at_the_next_leader() {
     in_each_cluster(|visitor| {
-        visitor.choose(Msg::Classic(Classic::LeaseFailover));
+        let granted = visitor.tab.script("lease grant 30");
+        let lease = granted.split(' ').nth(1).expect("its ID");
+        visitor.tab.script(&format!("put lamp on --lease={lease}; run 20s"));
         assert!(has_text(&visitor.reads("It tied the key to a lease."), "10 s"));
         visitor.click("Crash the leader");
         visitor.reads("Without a leader, no member times the leases.");
@@ -246,10 +268,9 @@ fn a_lease_starts_again_at_the_next_leader() {
 #[test]
 fn a_segment_ends() {
     in_each_cluster(|visitor| {
-        visitor.choose(Msg::Classic(Classic::SegmentEnd));
-        assert_eq!(visitor.tab.state.ui.level, Level::Part(Part::Wal));
-        visitor.clicks += 1;
-        visitor.tab.send(Msg::Show(Level::Member));
+        let leader = visitor.leader();
+        visitor.tab.click_member(leader.0);
+        visitor.choose(Msg::Gesture(GestureMsg::Shortcut(Shortcut::FillSegment(leader))));
         visitor.reads("A WAL segment is full.");
         visitor.tab.wait(2000.0);
         let scene = visitor.reads("A WAL segment is full.");
@@ -259,12 +280,15 @@ fn a_segment_ends() {
 }
 
 #[test]
-fn a_snapshot_is_sent_in_a_new_cluster_and_yours_is_kept() {
+fn a_snapshot_is_sent() {
     in_each_cluster(|visitor| {
         let members = visitor.world().members();
-        assert!(Classic::Snapshot.needs_new_cluster(&visitor.tab.state.lab));
-        visitor.choose(Msg::Classic(Classic::Snapshot));
-        assert_eq!((visitor.world().members(), visitor.tab.earlier()[0]), (members, 1));
+        let flags = "--version=3.7 --snapshot-count=20 --snapshot-catchup-entries=2";
+        visitor.tab.script(&format!("cluster {members} {flags}; run until leader; run 500ms"));
+        let follower = visitor.follower();
+        visitor.tab.script(&format!(
+            "crash {follower}; load 100/s put --keys=3 --for=500ms; restart {follower}"
+        ));
 
         visitor.reads("a snapshot");
         visitor.tab.wait(5000.0);
@@ -297,18 +321,6 @@ fn one_click_gets_past_the_five_seconds() {
         visitor.reads("The member is added.");
         assert!(visitor.world().awaited().is_some_and(|(machine, _)| machine == next));
     });
-}
-
-#[test]
-fn an_experiment_in_a_broken_cluster_gets_a_new_one() {
-    for classic in Classic::ALL {
-        let mut tab = Tab::led();
-        tab.script("put a 1; crash n1; isolate n2");
-        assert!(classic.needs_new_cluster(&tab.state.lab));
-        tab.send(Msg::Classic(classic));
-        assert_eq!(tab.earlier(), [3], "{classic:?}");
-        assert!(true_claim(&tab.state.lab, "new").outcome.is_some());
-    }
 }
 
 #[test]
@@ -417,8 +429,7 @@ fn a_write_does_not_wait_for_one_slow_follower() {
 
 #[test]
 fn a_candidate_whose_term_is_over_is_no_longer_said_to_be_asking() {
-    let mut tab = Tab::led();
-    tab.send(Msg::Classic(Classic::Figure7));
+    let mut tab = Tab::open("lesson=experiments.19");
     tab.script(
         "isolate n7; campaign n3; run 200ms; campaign n3; run 200ms; heal; campaign n7; run 200ms",
     );

@@ -37,10 +37,23 @@ use model::{
 };
 use std::rc::Rc;
 use web::views::{
-    terminal::{Terminals, TerminalsProps},
+    terminal::{CardProps, Terminals, TerminalsProps},
     tools::Panel,
 };
 use yew::Callback;
+
+fn terminals(terminals: TerminalsProps) -> String {
+    render::<Terminals>(CardProps {
+        terminals,
+        suggestion: None,
+        quoted: None,
+        advised: None,
+        draft: Default::default(),
+        shows_answers: true,
+        keeps_answers: true,
+        composer: None,
+    })
+}
 
 #[test]
 fn the_why_panel_shows_the_rule_its_values_the_log_line_and_causes() {
@@ -110,7 +123,7 @@ fn the_terminal_tells_commands_clicks_answers_and_mistakes_apart() {
         complete: Callback::from(|_| Default::default()),
         on: Callback::noop(),
     };
-    let html = render::<Terminals>(props);
+    let html = terminals(props);
     has(
         &html,
         &[
@@ -136,7 +149,7 @@ fn the_progress_of_a_restore_does_not_look_like_an_error() {
     let mut tab = crate::support::tab::Tab::led();
     tab.script("snapshot save b.db --endpoints=n1; etcdutl snapshot restore b.db --data-dir=new");
     tab.script("etcdutl snapshot restore missing.db --data-dir=other");
-    let html = render::<Terminals>(TerminalsProps {
+    let html = terminals(TerminalsProps {
         words: Words::EN,
         open: vec![FIRST],
         back: tab.state.lab.scrollback.clone(),

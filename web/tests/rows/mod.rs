@@ -83,7 +83,7 @@ impl Viewer {
 
     fn look_at(&self, lab: &Lab, story: Option<(&Story, usize)>) -> (Rows, Scene) {
         let timeline = lab.timeline();
-        let opened = self.open.map(|member| Opened { member, story });
+        let opened = self.open.map(|member| Opened { member, story, prefers_cards: false });
         let stage = Rect::from_size(self.room.0, self.room.1);
         let hints = LayoutHints {
             prompt: Some(Point { x: 0, y: 200 }),

@@ -1,15 +1,16 @@
 //! The way from one scene to the next, in every story.
 
 use super::{ROOMS, Viewer, after, faults, shows, truth::lies};
-use engine::{base::MachineId, lab::insight::story::Story};
+use crate::support::tab::lesson;
+use engine::{
+    base::MachineId,
+    lab::{insight::story::Story, lesson::play},
+};
 use model::{
     present::cluster::tally::Topic,
     scene::{Actor, Clock, ElementKind, Hue, Id, Origin, Pace, Pose, Scene, Shape, Transition},
     state::{
-        guide::{
-            cluster_story::ClusterStory,
-            stories::{GROUPS, PreparedStory, make},
-        },
+        guide::stories::{PreparedStory, StoryId, make},
         lab::Lab,
         ui::options::Half,
     },
@@ -31,6 +32,23 @@ fn scenes(lab: &mut Lab, story: &Story, viewer: &Viewer) -> Vec<Scene> {
     });
     steps.collect()
 }
+
+/// Returns the scene at the end of each step of an example.
+fn scenes_of_example(name: &str, viewer: &Viewer) -> Vec<Scene> {
+    let example = lesson(name);
+    let steps = (0..example.steps.len()).map(|step| {
+        let lab = Lab::paused(play::at(&example, step));
+        let (rows, mut scene) = viewer.look(&lab);
+        assert_eq!(faults(&scene), [""; 0], "{name}.{}, {:?}", step + 1, viewer.room);
+        assert_eq!(lies(lab.timeline(), &rows, &scene), [""; 0], "{name}.{}", step + 1);
+        scene.freeze();
+        scene
+    });
+    steps.collect()
+}
+
+/// The member that the larger side elects in those examples.
+const NEW_LEADER: MachineId = MachineId(5);
 
 fn actor<'a>(transition: &'a Transition, id: &Id) -> Option<&'a Actor> {
     transition.actors.iter().find(|actor| actor.element.id == *id)
@@ -124,7 +142,7 @@ fn check_story(lab: &mut Lab, story: &Story, viewer: &Viewer) {
 #[test]
 fn every_story_of_a_member_also_moves_from_cause_to_effect_in_the_rows() {
     let own = after(5, "put pet cat; run 300ms");
-    for story_id in GROUPS.concat() {
+    for story_id in StoryId::ALL {
         let PreparedStory { mut lab, story, .. } =
             make(&own, story_id, MachineId(2)).expect("it plays");
         check_story(&mut lab, &story, &Viewer { followed: Some(story.id), ..Viewer::default() });
@@ -132,16 +150,14 @@ fn every_story_of_a_member_also_moves_from_cause_to_effect_in_the_rows() {
 }
 
 #[test]
-fn the_stories_of_the_rows_play_in_every_room_and_both_languages() {
-    for story in ClusterStory::ALL {
-        let (mut lab, story) = story.make(&after(1, "")).expect("it plays");
+fn the_examples_in_the_rows_play_in_every_room_and_both_languages() {
+    for name in ["partition", "minority-read"] {
         for room in ROOMS {
             for (words, half) in [(Words::EN, Half::Log), (Words::chinese(), Half::Store)] {
-                check_story(
-                    &mut lab,
-                    &story,
-                    &Viewer { words, room, half: Some(half), ..Viewer::default() },
-                );
+                let viewer = Viewer { words, room, half: Some(half), ..Viewer::default() };
+                for pair in scenes_of_example(name, &viewer).windows(2) {
+                    check_step(name, &pair[0], &pair[1]);
+                }
             }
         }
     }
@@ -149,9 +165,8 @@ fn the_stories_of_the_rows_play_in_every_room_and_both_languages() {
 
 #[test]
 fn each_step_of_the_partition_ends_on_the_picture_that_proves_it() {
-    let (mut lab, story) = ClusterStory::Partition.make(&after(1, "")).expect("it plays");
-    let scenes = scenes(&mut lab, &story, &Viewer::default());
-    let leader = lab.timeline().world().leader().map(|id| id.0);
+    let scenes = scenes_of_example("partition", &Viewer::default());
+    let leader = Some(NEW_LEADER.0);
     let proofs: [(Option<u64>, &[&str]); 11] = [
         (Some(1), &["cat", "× del", "dog", "a generation: one life of a key"]),
         (None, &["2 of 5: too few", "3 of 5: a majority"]),
@@ -173,9 +188,8 @@ fn each_step_of_the_partition_ends_on_the_picture_that_proves_it() {
 
 #[test]
 fn each_step_of_the_minority_read_ends_on_the_picture_that_proves_it() {
-    let (mut lab, story) = ClusterStory::MinorityRead.make(&after(1, "")).expect("it plays");
-    let scenes = scenes(&mut lab, &story, &Viewer::default());
-    let leader = lab.timeline().world().leader().map(|id| id.0);
+    let scenes = scenes_of_example("minority-read", &Viewer::default());
+    let leader = Some(NEW_LEADER.0);
     let proofs: [(Option<u64>, &[&str]); 8] = [
         (None, &["read index 15?", "get pet"]),
         (Some(1), &["still leader?", "needs 1 more"]),
@@ -211,11 +225,9 @@ fn a_replaced_entry_falls_only_when_its_replacement_has_landed() {
 
 /// Returns the way to a step of the partition, counted from 1, and the member that ends as the leader.
 fn to_step(step: usize) -> (Transition, MachineId) {
-    let (mut lab, story) = ClusterStory::Partition.make(&after(1, "")).expect("it plays");
-    let scenes = scenes(&mut lab, &story, &Viewer::default());
+    let scenes = scenes_of_example("partition", &Viewer::default());
     let before = Transition::at_rest(&scenes[step - 2]);
-    let leader = lab.timeline().world().leader().expect("a leader");
-    (before.towards(&scenes[step - 1], Pace::Step, Clock::default()), leader)
+    (before.towards(&scenes[step - 1], Pace::Step, Clock::default()), NEW_LEADER)
 }
 
 #[test]

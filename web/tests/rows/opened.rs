@@ -18,7 +18,7 @@ use model::{
         Clock, Element, ElementKind, Hue, Inner, Origin, Pace, Pose, Rect, Scene, Style, Transition,
     },
     state::{
-        guide::stories::{GROUPS, PreparedStory, StandIn, StoryId, make},
+        guide::stories::{PreparedStory, StandIn, StoryId, make},
         lab::{Lab, newest},
         ui::{level::Level, options::Half},
     },
@@ -36,7 +36,7 @@ fn lab(scenario: Scenario) -> Lab {
 }
 
 fn stories() -> impl Iterator<Item = StoryId> {
-    GROUPS.into_iter().flatten().copied().filter(|story_id| story_id.level() == Level::Member)
+    StoryId::ALL.into_iter().filter(|story_id| story_id.level() == Level::Member)
 }
 
 fn inside(member: MachineId) -> Viewer {

@@ -22,11 +22,11 @@ use model::{
     state::{
         lab::{
             Lab,
-            experiment::{Classic, Shortcut},
+            experiment::Shortcut,
             newest,
             steps::rounds::{Decision, Probe, ProbeResult, Reason, Round, Vote},
         },
-        msg::{GestureMsg, Msg},
+        msg::{GestureMsg, LessonMsg},
     },
     text::Words,
 };
@@ -50,8 +50,8 @@ fn raft(world: &World, member: MachineId) -> &Raft {
 }
 
 fn figure_7() -> Tab {
-    let mut tab = Tab::led();
-    tab.send(Msg::Classic(Classic::Figure7));
+    let mut tab = Tab::open("lesson=experiments.19");
+    tab.lesson(LessonMsg::Skip);
     tab
 }
 
@@ -70,17 +70,16 @@ fn figure_7_has_the_papers_logs_with_indexes_16_and_terms_1_higher() {
         "1114444",
         "11122233333",
     ];
-    for tab in [figure_7(), Tab::open("lesson=experiments.19")] {
-        let lab = &tab.state.lab;
-        assert!(lab.figure_7().is_some());
-        let scenes = [ROOMS[0], ROOMS[2], ROOMS[7]].map(|room| draw(lab, Words::EN, room).scene);
-        for (member, terms) in (1..).map(MachineId).zip(paper) {
-            let raft = raft(lab.timeline().world(), member);
-            assert_eq!((raft.term, raft.raft_log.last_index()), (7 + 1, terms.len() as u64 + 16));
-            for (index, digit) in (1 + 16..).zip(terms.bytes()) {
-                let id = ElementKind::Entry { index, term: u64::from(digit - b'0') + 1 }.of(member);
-                assert!(scenes.iter().all(|scene| scene.find(&id).is_some()), "{id}");
-            }
+    let tab = figure_7();
+    let lab = &tab.state.lab;
+    assert!(lab.figure_7().is_some());
+    let scenes = [ROOMS[0], ROOMS[2], ROOMS[7]].map(|room| draw(lab, Words::EN, room).scene);
+    for (member, terms) in (1..).map(MachineId).zip(paper) {
+        let raft = raft(lab.timeline().world(), member);
+        assert_eq!((raft.term, raft.raft_log.last_index()), (7 + 1, terms.len() as u64 + 16));
+        for (index, digit) in (1 + 16..).zip(terms.bytes()) {
+            let id = ElementKind::Entry { index, term: u64::from(digit - b'0') + 1 }.of(member);
+            assert!(scenes.iter().all(|scene| scene.find(&id).is_some()), "{id}");
         }
     }
     assert_eq!(Tab::led().state.lab.figure_7(), None);
@@ -88,15 +87,14 @@ fn figure_7_has_the_papers_logs_with_indexes_16_and_terms_1_higher() {
 
 #[test]
 fn each_candidate_in_figure_7_begins_with_the_same_logs() {
-    for mut tab in [figure_7(), Tab::open("lesson=experiments.19")] {
-        for candidate in [1, 2, 3, 4, 5, 6, 7, 7, 1] {
-            choose(&mut tab, candidate);
-            tab.script("run 500ms");
-            let lab = &tab.state.lab;
-            let wins = [1, 2, 4, 5].contains(&candidate);
-            assert_eq!(lab.timeline().world().leader(), wins.then_some(MachineId(candidate)));
-            shows(&scene(lab), Some(candidate), &[if wins { "a majority ✓" } else { "lost" }]);
-        }
+    let mut tab = figure_7();
+    for candidate in [1, 2, 3, 4, 5, 6, 7, 7, 1] {
+        choose(&mut tab, candidate);
+        tab.script("run 500ms");
+        let lab = &tab.state.lab;
+        let wins = [1, 2, 4, 5].contains(&candidate);
+        assert_eq!(lab.timeline().world().leader(), wins.then_some(MachineId(candidate)));
+        shows(&scene(lab), Some(candidate), &[if wins { "a majority ✓" } else { "lost" }]);
     }
 }
 

@@ -133,6 +133,7 @@ const PAGE_LAYERS: &[&str] = &[
     "views::figure",
     "views::story",
     "views::lesson",
+    "views::learn",
     "views::files",
     "views::export",
     "views::page",

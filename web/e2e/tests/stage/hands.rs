@@ -126,13 +126,13 @@ impl Visitor {
         self.choose("get").await?;
         self.send("get toy --endpoints=n4").await?;
         self.gets("toy\nhen").await?;
-        self.pick("[data-picker=options]", "serializable").await?;
+        self.choose("serializable").await?;
         self.send("get toy --consistency=s --endpoints=n4").await?;
         self.gets("toy\nhen").await?;
         self.plug_into("n2").await?;
         self.send("get toy --consistency=s --endpoints=n2").await?;
         self.gets("toy\nowl").await?;
-        self.pick("[data-picker=options]", "serializable").await?;
+        self.choose("serializable").await?;
         self.send("get toy --endpoints=n2").await?;
         self.browser.sees(".say h1", "Your read has no answer").await?;
         self.browser.until("!!document.querySelector('.to-timeout')?.checkVisibility({ visibilityProperty: true })").await?;
@@ -183,7 +183,8 @@ async fn free_play(hand: Hand, viewport: Viewport) -> Answer {
     // a finger can't point, so it goes through more menus
     assert!(visitor.gestures <= if hand == Hand::Mouse { 40 } else { 45 });
     visitor.tap(".transport .play", "").await?;
-    visitor.tap(".share", "").await?;
+    visitor.tap("[data-menu=share] summary", "").await?;
+    visitor.tap("[data-item=link]", "").await?;
     let browser = visitor.browser;
     browser.until("location.hash.length > 100").await?;
     assert_eq!(browser.eval(&format!("{ACTIONS}.length")).await?, 17);

@@ -4,7 +4,7 @@ use e2e::{
     Browser,
     browser::Answer,
     lab::{led, run},
-    level::{last_step, show, tap},
+    level::{go_to_step, last_step, show, tap},
 };
 use serde_json::Value;
 use thirtyfour::By;
@@ -19,14 +19,14 @@ async fn a_write_is_followed_on_the_map_of_the_member() -> Answer {
     let (_site, browser) = led(3, 7).await?;
     run(&browser, "put greeting hello").await?;
     tap(&browser, ".see-inside").await?;
-    browser.until("document.querySelectorAll('.story-steps li').length > 8").await?;
-    // the write has reached the database; a click on a step goes to that moment
+    browser.until("document.querySelector('.story')?.dataset.steps > 8").await?;
+    // the write has reached the database; a step goes to that moment
     last_step(&browser).await?;
     let rows = "document.querySelectorAll('[data-open] [data-thing$=\"Row(2)\"]').length";
     browser.until(&format!("{rows} === 1")).await?;
     browser.shots("write-story").await?;
     let last = moment(&browser).await?;
-    tap(&browser, ".story-steps button").await?;
+    go_to_step(&browser, 1).await?;
     browser.until(&format!("window.lab.state().moment < {last} && {rows} === 0")).await?;
     browser.assert_quiet().await
 }

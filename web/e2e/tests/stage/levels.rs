@@ -4,7 +4,9 @@ use e2e::{
     Browser, Scheme, Site, Viewport,
     browser::Answer,
     lab::{READY, led, run},
-    level::{PARTS, TOOL_MENU, TOOLS, enter, member, show, tap, up, why},
+    level::{
+        PARTS, TOOL_MENU, TOOLS, enter, go_to_step, member, open_story, share, show, tap, up, why,
+    },
 };
 use serde_json::{Value, json};
 use std::{cell::Cell, fs};
@@ -81,7 +83,7 @@ async fn a_shared_link_restores_the_level() -> Answer {
         if let Some(view) = view {
             show(&browser, view).await?;
         }
-        tap(&browser, ".share").await?;
+        share(&browser).await?;
         browser.until(&format!("location.hash.includes('{link}')")).await?;
         let link = browser.eval("location.hash").await?;
         load(&other, &site, link.as_str().unwrap_or_default()).await?;
@@ -154,12 +156,13 @@ async fn the_keyboard_reaches_every_level_and_comes_back() -> Answer {
         browser.press(key).await?;
         is_at(&browser, level, place).await?;
     }
-    enter(&browser, "summary[title=Stories]").await?;
-    enter(&browser, "[data-item=story-Put]").await?;
+    for button in [".to-learn", "[data-page=writes]", ".examples button"] {
+        enter(&browser, button).await?;
+    }
     browser.until("!!document.querySelector('.story[data-step=\"1\"]')").await?;
-    browser.assert_focus(".story .forward").await?;
-    browser.press("Enter").await?;
-    browser.until("!!document.querySelector('.story[data-step=\"2\"]')").await?;
+    browser.assert_focus(".say").await?;
+    enter(&browser, ".example-turn .forward").await?;
+    browser.until("document.querySelector('.story').dataset.step > 1").await?;
     browser.press("i").await?;
     is_at(&browser, "cluster", "").await?;
     browser.assert_quiet().await
@@ -171,8 +174,8 @@ async fn on_every_level(browser: &Browser, check: impl AsyncFn(&str) -> Answer) 
     check("cluster").await?;
     member(browser, 2).await?;
     check("member").await?;
-    tap(browser, "[data-item=story-Put]").await?;
-    tap(browser, ".story-steps li:nth-child(4) button").await?;
+    open_story(browser, "put").await?;
+    go_to_step(browser, 4).await?;
     check("story").await?;
     tap(browser, ".reasons .why").await?;
     check("the reason for a step").await?;
@@ -251,7 +254,7 @@ const LOST: &str = "(() => {
     const all = selector => [...document.querySelectorAll(selector)].filter(it => it.checkVisibility());
     const paper = light(getComputedStyle(document.body).backgroundColor);
     const pale = all('.scene text:not(.in-inverse), .inspector svg:not(.scene) text').filter(it => Math.abs(light(getComputedStyle(it).fill) - paper) < .3);
-    const plain = all('.switch [aria-pressed=true], .story-steps [aria-current]').filter(it => getComputedStyle(it).outlineStyle === 'none');
+    const plain = all('.switch [aria-pressed=true]').filter(it => getComputedStyle(it).outlineStyle === 'none');
     return [...pale, ...plain].map(it => it.textContent);
 })()";
 

@@ -4,10 +4,14 @@ use e2e::{
     Browser, Viewport,
     browser::Answer,
     lab::{READY, led, run},
+    level::{go_to_step, open_story, share},
     story::{click, type_line},
 };
 use serde_json::Value;
 
+/// Those that play inside a member.
+const STORIES: &str = "put putatfollower delete txn lost get behind serializable past throughlog forwarded trusting synced \
+    unsynced victim cancelled grant keepalive expiry compaction segment snapshot purge transfer crash";
 const STEP: &str = "+document.querySelector('.story')?.dataset.step";
 
 /// Clicks an element, which must be in sight.
@@ -18,25 +22,8 @@ async fn press(browser: &Browser, selector: &str) -> Answer {
     browser.eval(&format!("{element}.{click}")).await.map(drop)
 }
 
-/// Starts a story at n2, with two clicks.
-async fn begin(browser: &Browser, story: &str) -> Answer {
-    browser.press("2").await?;
-    // the opened member takes the focus once it's drawn, which would close the menu
-    browser.sees("[data-open=n2]", "").await?;
-    browser.drawn().await?;
-
-    press(browser, "[data-menu=stories] > summary").await?;
-    press(browser, &format!("[data-item=story-{story}]")).await?;
-    browser.until(&format!("{STEP} === 1 && !!document.querySelector('[data-open] .member')")).await
-}
-
 async fn steps(browser: &Browser) -> Answer<u64> {
     Ok(browser.eval("+document.querySelector('.story').dataset.steps").await?.as_u64().unwrap_or(0))
-}
-
-async fn go(browser: &Browser, step: u64) -> Answer {
-    press(browser, &format!(".story-steps li:nth-child({step}) button")).await?;
-    browser.until(&format!("{STEP} === {step}")).await
 }
 
 /// The commit index, the applied index and the revision as the cards tell them, and the same numbers of the engine.
@@ -51,19 +38,12 @@ const NUMBERS: &str = "(() => {
 
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn every_story_starts_with_two_clicks_and_its_map_has_the_engines_numbers() -> Answer {
+async fn every_storys_map_has_the_engines_numbers() -> Answer {
     let (_site, browser) = led(5, 7).await?;
-    let all = browser
-        .eval("[...document.querySelectorAll('[data-item^=story-]')].map(it => it.dataset.item.slice(6)).filter(it => /^[A-Z]/.test(it))")
-        .await?;
-    let all: Vec<&str> = all.as_array().into_iter().flatten().filter_map(Value::as_str).collect();
-    assert_eq!(all.len(), 27);
     let mut compared = 0;
-    // these two play in the rows
-    for story in all.into_iter().filter(|it| !["Election", "Repair"].contains(it)) {
+    for story in STORIES.split(' ') {
         run(&browser, "cluster 5 --seed=7 --version=3.7; run until leader").await?;
-        press(&browser, ".views button").await?;
-        begin(&browser, story).await?;
+        open_story(&browser, story).await?;
         let mut seen: Vec<Value> = Vec::new();
         for step in 1..=steps(&browser).await? {
             browser.until(&format!("{STEP} === {step}")).await?;
@@ -98,7 +78,7 @@ async fn every_story_starts_with_two_clicks_and_its_map_has_the_engines_numbers(
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn the_map_is_whole_on_a_laptop_and_follows_the_step_on_a_phone() -> Answer {
     let (_site, browser) = led(5, 7).await?;
-    begin(&browser, "Put").await?;
+    open_story(&browser, "put").await?;
     let map = "document.querySelector('[data-open] .scene').getBoundingClientRect()";
     browser.until(&format!("{map}.width * {map}.height >= innerWidth * innerHeight / 2")).await?;
     for (width, height) in [(1280, 720), (1024, 768)] {
@@ -109,7 +89,7 @@ async fn the_map_is_whole_on_a_laptop_and_follows_the_step_on_a_phone() -> Answe
     }
     browser.viewport(Viewport::PHONE).await?;
     for step in [2, 7, 4] {
-        go(&browser, step).await?;
+        go_to_step(&browser, step).await?;
         let lit = "document.querySelector('[data-open] .is-lit').getBoundingClientRect()";
         browser
             .until(&format!(
@@ -129,7 +109,7 @@ async fn your_first_write_opens_inside_and_time_goes_on_afterwards() -> Answer {
     browser.eval("window.lab.play()").await?;
     press(&browser, ".see-inside").await?;
     browser.until(&format!("{STEP} === 1 && !window.lab.state().playing")).await?;
-    click(&browser, "Close the story").await?;
+    click(&browser, "Close the example").await?;
     browser.until("window.lab.state().playing && !document.querySelector('.story')").await?;
 
     browser.sees(".at-cluster", "").await?;
@@ -138,11 +118,10 @@ async fn your_first_write_opens_inside_and_time_goes_on_afterwards() -> Answer {
     browser.point_and_click(".views button", "Inside").await?;
     let open = browser.eval("document.querySelector('[data-open]').dataset.open").await?;
     type_line(&browser, "get color").await?;
-    browser.sees(".at-member:not(.in-story) .terminal .output", "blue").await?;
+    browser.sees(".at-member:not(.in-example) .terminal .output", "blue").await?;
     browser.point_and_click(".terminal button", "See it inside").await?;
     let asks = format!("You ask {}", open.as_str().unwrap_or_default());
-    browser.until("document.querySelector('.story-steps')?.textContent.includes('blue')").await?;
-    go(&browser, 1).await?;
+    go_to_step(&browser, 1).await?;
     browser
         .until(&format!("document.querySelector('.told h1')?.textContent.startsWith('{asks}')"))
         .await
@@ -157,12 +136,12 @@ async fn a_story_with_its_own_cluster_says_so_and_gives_yours_back() -> Answer {
         "JSON.stringify(Object.keys(localStorage).filter(it => it.startsWith('etcdscope-run')))";
     let state = format!("[window.lab.digest(), window.lab.text(), {kept}]");
     let before = browser.eval(&state).await?;
-    begin(&browser, "Purge").await?;
+    open_story(&browser, "purge").await?;
     browser
-        .until("document.querySelector('.story .own')?.textContent.includes('tiny segments')")
+        .until("document.querySelector('.below .own')?.textContent.includes('tiny segments')")
         .await?;
     assert_eq!(browser.eval(kept).await?, before[2]);
-    click(&browser, "Close the story").await?;
+    click(&browser, "Close the example").await?;
     browser.until("window.lab.state().members.length === 5").await?;
     assert_eq!(browser.eval(&state).await?, before);
     Ok(())
@@ -172,11 +151,11 @@ async fn a_story_with_its_own_cluster_says_so_and_gives_yours_back() -> Answer {
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn a_shared_link_restores_the_step_within_a_moment() -> Answer {
     let (_site, browser) = led(5, 7).await?;
-    begin(&browser, "Put").await?;
-    go(&browser, 6).await?;
+    open_story(&browser, "put").await?;
+    go_to_step(&browser, 6).await?;
     let headline = browser.eval("document.querySelector('.told h1').textContent").await?;
     browser.eval("navigator.clipboard.writeText = async text => { window.shared = text; }").await?;
-    press(&browser, "header .share").await?;
+    share(&browser).await?;
     browser.until("!!window.shared").await?;
     let link = browser.eval("window.shared").await?;
     browser.open("about:blank").await?;

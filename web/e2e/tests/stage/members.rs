@@ -1,7 +1,7 @@
 //! Membership, linearizable reads, and rules, changed with the buttons that visitors click.
 
 use e2e::lab::{led, run};
-use e2e::level::{act, tap, why};
+use e2e::level::{act, share, tap, why};
 use e2e::{Browser, Viewport, browser::Answer};
 use serde_json::Value;
 
@@ -135,10 +135,8 @@ async fn a_read_at_a_leader_that_is_cut_off_waits_and_says_why() -> Answer {
     no_barriers(&browser, "read-waits").await?;
     tap(&browser, ".why-place > button").await?;
     e2e::story::click_in(&browser, ".terminal", "See it inside").await?;
-    browser.until("document.querySelectorAll('.story-steps li').length >= 3").await?;
     // each step jumps to its moment and lights its place on the map
-    let noted = "[...document.querySelectorAll('.story-steps button')].find(b => b.innerText.includes('Heartbeats'))";
-    browser.eval(&format!("{noted}.click()")).await?;
+    browser.point_and_click(".trail span", "Heartbeats").await?;
     browser
         .until("document.querySelector('.told h1')?.innerText.includes('still the leader')")
         .await?;
@@ -146,7 +144,7 @@ async fn a_read_at_a_leader_that_is_cut_off_waits_and_says_why() -> Answer {
     browser
         .until(&format!("{past} && !!document.querySelector('[data-open] [data-tally]')"))
         .await?;
-    tap(&browser, ".story .forward").await?;
+    tap(&browser, ".example-turn .forward").await?;
     tap(&browser, ".reasons .why").await?;
     browser.until("document.querySelector('.story-why').innerText.includes('is lost')").await?;
     no_barriers(&browser, "read-path").await?;
@@ -176,7 +174,7 @@ async fn a_rule_that_is_off_is_named_and_its_violation_is_shown() -> Answer {
     no_barriers(&browser, "violation").await?;
     click(&browser, ".dialog header button").await?;
     // a shared link also says that a rule is off
-    click(&browser, ".share").await?;
+    share(&browser).await?;
     browser.until("location.hash.startsWith('#z=')").await?;
     let link = browser.eval("location.href").await?;
     let link = link.as_str().unwrap_or_default().to_string();

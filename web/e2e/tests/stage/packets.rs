@@ -66,20 +66,17 @@ async fn follow_the_clock(engine: Engine) -> Answer {
     let later = place("window.lab.run('run 1s')").await?;
     assert_ne!(start, later);
 
-    // at each speed, the animation goes as far in a virtual second as the paused pictures do
+    // the animation goes as far in a virtual second as the paused pictures do
     browser.eval("window.lab.play()").await?;
     let flight = "packets[0].parentNode.getAnimations()[0]";
-    for slower in [20, 200] {
-        choose(&browser, &format!("{slower}× slower")).await?;
-        browser
-            .until(&format!("{flight}?.effect.getTiming().duration >= 20000 * {slower}"))
-            .await?;
-        let ends = format!("[0, 1000 * {slower}].map(ms => ({flight}.currentTime += ms, {PLACE}))");
-        let [from, to]: [[f64; 2]; 2] = serde_json::from_value(browser.eval(&ends).await?)?;
-        for axis in 0..2 {
-            let error = (to[axis] - from[axis]) - (later[axis] - start[axis]);
-            assert!(error.abs() < 1.5, "{from:?} to {to:?}, but {start:?} to {later:?}");
-        }
+    let slower = 20;
+    choose(&browser, &format!("{slower}× slower")).await?;
+    browser.until(&format!("{flight}?.effect.getTiming().duration >= 20000 * {slower}")).await?;
+    let ends = format!("[0, 1000 * {slower}].map(ms => ({flight}.currentTime += ms, {PLACE}))");
+    let [from, to]: [[f64; 2]; 2] = serde_json::from_value(browser.eval(&ends).await?)?;
+    for axis in 0..2 {
+        let error = (to[axis] - from[axis]) - (later[axis] - start[axis]);
+        assert!(error.abs() < 1.5, "{from:?} to {to:?}, but {start:?} to {later:?}");
     }
 
     assert_eq!(place("window.lab.seek(window.start)").await?, start);

@@ -56,7 +56,7 @@ async fn the_header_leads_to_each_view() -> Answer {
     let (_site, browser) = arrive(Viewport::DESKTOP, "").await?;
     browser.sees(".say h1", "elected a leader").await?;
     browser.point_and_click(".prompt .run", "").await?;
-    browser.point_and_click(".views button", "Side by side").await?;
+    browser.point_and_click(".views button", "Rows").await?;
     browser.sees("[data-thing^='n5/Value']", "cat").await?;
     assert_eq!(browser.eval("location.hash").await?, "#view=rows");
     browser.assert_no_freeze().await?;
@@ -92,16 +92,18 @@ async fn an_entry_keeps_its_element_from_the_leader_to_its_place() -> Answer {
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn a_step_plays_to_its_end_and_then_the_page_does_no_work() -> Answer {
-    let (_site, browser) = arrive_in_real_time(Viewport::DESKTOP, "#story=partition.10").await?;
+    let (_site, browser) =
+        arrive_in_real_time(Viewport::DESKTOP, "#story=partition.10&hall").await?;
     browser.sees("[data-row=n2]", "fox").await?;
-    browser.point_and_click(".story .forward", "Next step").await?;
+    browser.sees(".example-turn .forward", "Next step").await?;
+    browser.press("PageDown").await?;
     browser.sees("[data-thing^='n2/Value']", "owl").await?;
     let shows_fox = "[...document.querySelectorAll('[data-thing*=Entry]')].some(it => it.textContent.includes('fox'))";
     browser.until(&format!("!{shows_fox}")).await?;
     browser.sees(".scene", "dropped").await?;
     browser.until(e2e::work::IS_IDLE).await?;
     // going back snaps
-    browser.press("ArrowLeft").await?;
+    browser.press("PageUp").await?;
     assert_eq!(browser.eval(&format!("{DRAWN}.then(() => {shows_fox})")).await?, true);
     browser.assert_quiet().await
 }
@@ -186,8 +188,8 @@ async fn a_card_offers_its_stories() -> Answer {
     browser.sees(".close-up [aria-pressed=true]", "Leases").await?;
     browser.drawn().await?;
     browser.point_and_click(".member-menu", "").await?;
-    browser.point_and_click(".popover summary", "See it in a story").await?;
+    browser.point_and_click(".popover summary", "See it in an example").await?;
     browser.point_and_click(".popover button", "A lease expires").await?;
-    browser.sees(".in-story [data-part=leases] .is-lit", "").await?;
+    browser.sees(".in-example [data-part=leases] .is-lit", "").await?;
     browser.assert_quiet().await
 }

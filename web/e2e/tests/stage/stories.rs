@@ -245,10 +245,10 @@ async fn a_request_that_never_arrives_is_not_drawn_in_the_member() -> Answer {
     member(&browser, 2).await?;
     type_line(&browser, "put a 1").await?;
     click(&browser, "See it inside").await?;
-    browser.until("!!document.querySelector('.story-steps [aria-current]')").await?;
-    let shown = "['[data-open=n2] [data-row=n2] .member text', '[data-open] [data-thing^=Request]', '.story-steps span', '.story-steps small']
-        .map(it => document.querySelector(it)?.textContent.replace(/\\.\\d+/, ''))";
-    assert_eq!(browser.eval(shown).await?, json!(["n2", null, "No answer", "5 s"]));
+    browser.sees(".story", "").await?;
+    let shown = "['[data-open=n2] [data-row=n2] .member text', '[data-open] [data-thing^=Request]', '.trail .current']
+        .map(it => document.querySelector(it)?.textContent)";
+    assert_eq!(browser.eval(shown).await?, json!(["n2", null, "No answer"]));
     browser.shot("story-never-arrived").await?;
     browser.assert_quiet().await
 }

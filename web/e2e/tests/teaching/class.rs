@@ -4,7 +4,7 @@ use e2e::{
     Browser, Scheme, Site,
     browser::Answer,
     lab::{READY, led, run},
-    level::show,
+    level::{learn, share, show},
     sight::HALL,
     story::click,
 };
@@ -42,9 +42,8 @@ async fn a_remote_control_steps_through_the_lecture_and_shows_every_result() -> 
     browser.viewport(HALL.0).await?;
     browser.prefers(Scheme::Light, true).await?;
     browser.open(&site.url).await?;
-    click(&browser, "Lessons").await?;
-    browser.until(&has(".syllabus a")).await?;
-    browser.eval("document.querySelector('.syllabus a').click()").await?;
+    learn(&browser, "teachers").await?;
+    browser.point_and_click(".learn a", "Give the lecture").await?;
     browser.until(&has("[data-present] .lesson")).await?;
     let steps = browser.eval("document.querySelectorAll('.dot').length").await?;
     let steps: usize = serde_json::from_value(steps)?;
@@ -80,7 +79,11 @@ async fn copied(browser: &Browser, button: &str) -> Answer<String> {
             "{ window.link = ''; navigator.clipboard.writeText = async text => { link = text; }; }",
         )
         .await?;
-    click(browser, button).await?;
+    if button == "Share" {
+        share(browser).await?
+    } else {
+        click(browser, button).await?
+    }
     browser.until("!!window.link").await?;
     Ok(browser.eval("new URL(link).hash").await?.as_str().unwrap_or_default().into())
 }
@@ -140,15 +143,15 @@ async fn the_course_continues_where_you_stopped_and_a_search_opens_the_step() ->
     browser.until(&has(".lesson")).await?;
     browser.open("about:blank").await?;
     browser.open(&site.url).await?;
-    browser.sees(".door", "Continue the course").await?;
-    click(&browser, "Lessons").await?;
-    browser.until(&has_text(".way-on", "Chapter 2 · step 3 of 5")).await?;
-    browser.until(&has_text(".chapters details[open]", "Keys have a past")).await?;
+    browser.sees(".door", "Continue your lesson").await?;
+    click(&browser, "Learn").await?;
+    browser.until(&has_text(".way-on", "step 3 of 5")).await?;
     browser.assert_no_barriers("the course").await?;
     browser.point_and_click(".way-on button", "Continue").await?;
     browser.until("location.hash === '#lesson=04-deleted.3'").await?;
-    click(&browser, "Lessons").await?;
-    browser.assert_focus("dialog .seek").await?;
+    click(&browser, "Learn").await?;
+    browser.press("/").await?;
+    browser.assert_focus(".learn .seek").await?;
     browser.driver.active_element().await?.send_keys("when is a WAL segment deleted").await?;
     browser.until(&has_text(".catalogue li:first-child", "When a segment is deleted")).await?;
     browser.eval("document.querySelector('.catalogue button').click()").await?;

@@ -5,7 +5,7 @@ use e2e::{
     browser::Answer,
     course::written,
     lab::READY,
-    level::{PARTS, TOOLS, member, show, why},
+    level::{PARTS, TOOLS, learn, member, share, show, why},
     sight::{LEAST, faults},
     story::{choose, click},
 };
@@ -28,9 +28,8 @@ async fn opened(language: &str) -> Answer<(Site, Browser)> {
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn a_newcomer_takes_a_lesson_uses_the_sandbox_and_shares_a_link() -> Answer {
     let (site, browser) = opened("en").await?;
-    click(&browser, "Lessons").await?;
-    browser.until("!!document.querySelector('.chapters details button')").await?;
-    browser.eval("document.querySelector('.chapters details button').click()").await?;
+    learn(&browser, "writes").await?;
+    browser.point_and_click(".banner button", "").await?;
     browser.until("!!document.querySelector('.lesson')").await?;
     let has = |what: &str| format!("!!document.querySelector('{what}')");
     while browser.eval(&has(".lesson .dot:last-child[aria-current]")).await? == false {
@@ -57,7 +56,7 @@ async fn a_newcomer_takes_a_lesson_uses_the_sandbox_and_shares_a_link() -> Answe
     browser.eval("window.lab.run('crash leader')").await?;
     browser.eval("window.lab.pause()").await?;
     browser.until("!window.lab.state().playing").await?;
-    click(&browser, "Share").await?;
+    share(&browser).await?;
     browser.until("location.hash.includes('&lesson=')").await?;
     let place = "[document.querySelector('.lesson h2')?.innerText, window.lab.digest()]";
     let before = browser.eval(place).await?;
@@ -205,7 +204,12 @@ async fn no_english_is_left_in_the_chinese_page() -> Answer {
         }
         found.extend(browser.eval(SENTENCES).await?.as_array().cloned().unwrap_or_default());
     }
-    for dialog in ["header.top .lessons", "[data-item=checks]", "[data-item=help]"] {
+    for page in ["elections", "challenges", "teachers"] {
+        learn(&browser, page).await?;
+        found.extend(browser.eval(SENTENCES).await?.as_array().cloned().unwrap_or_default());
+    }
+    browser.press("Escape").await?;
+    for dialog in ["[data-item=checks]", "[data-item=help]"] {
         browser.eval(&format!("{press}(document.querySelector('{dialog}'))")).await?;
         browser.until("!!document.querySelector('dialog[open]')").await?;
         found.extend(browser.eval(SENTENCES).await?.as_array().cloned().unwrap_or_default());
@@ -214,7 +218,7 @@ async fn no_english_is_left_in_the_chinese_page() -> Answer {
     }
     assert!(found.is_empty(), "{found:#?}");
     // and back to English on the same page
-    click(&browser, "English").await?;
+    browser.point_and_click(".language", "").await?;
     browser.until("document.documentElement.lang === 'en'").await?;
     browser.until("document.body.innerText.includes('Lessons')").await?;
     browser.assert_quiet().await

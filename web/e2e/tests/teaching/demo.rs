@@ -39,8 +39,8 @@ async fn an_edited_demo_outlasts_a_reload_and_its_caption_stays_text() -> Answer
     browser.assert_no_barriers("the editor").await?;
 
     browser.reload().await?;
-    browser.point_and_click(".editor summary", "Share or save").await?;
-    browser.point_and_click(".editor .list button", "Copy a link").await?;
+    browser.point_and_click("[data-menu=share] summary", "").await?;
+    browser.point_and_click("[data-menu=share] button", "Copy a link").await?;
     browser.until("location.hash.includes('own=')").await?;
     let link = browser.eval("location.hash").await?;
 

@@ -4,6 +4,7 @@ use e2e::{
     Browser, Scheme, Site, Viewport,
     browser::Answer,
     lab::{READY, led, run},
+    level::share,
     story::{choose, pane, type_line},
 };
 use serde_json::{Value, json};
@@ -140,7 +141,7 @@ async fn open_panes_are_remembered_and_shared() -> Answer {
         "[...document.querySelectorAll('.switches [aria-pressed=true]')].map(it => it.id).join()";
     let terminal = "switch-terminal";
     assert_eq!(browser.eval(open).await?, terminal);
-    browser.eval("document.querySelector('.share').click()").await?;
+    share(&browser).await?;
     browser.until("location.hash.includes('&panes=terminal&view=lanes')").await?;
     let link = browser.eval("location.href").await?;
     browser.open("about:blank").await?;
@@ -229,13 +230,13 @@ async fn no_dialog_menu_or_notice_covers_a_control() -> Answer {
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn the_cursor_is_in_the_field_of_a_question() -> Answer {
     let (_site, browser) = led(3, 7).await?;
-    choose(&browser, "Got an error?").await?;
-    browser.assert_focus("dialog .seek").await?;
+    browser.point_and_click(".to-learn", "").await?;
+    browser.press("/").await?;
+    browser.assert_focus(".learn .seek").await?;
     browser.driver.active_element().await?.send_keys("what is a term").await?;
-    browser.until("document.querySelectorAll('dialog .catalogue button').length > 0").await?;
-    // a confirmation disappears by itself
+    browser.until("document.querySelectorAll('.learn .catalogue button').length > 0").await?;
     browser.press("Escape").await?;
-    browser.until("!document.querySelector('dialog')").await
+    browser.until("!document.querySelector('.learn')").await
 }
 
 #[tokio::test]

@@ -4,17 +4,36 @@ use e2e::{
     Browser, Scheme, Site, Viewport,
     browser::Answer,
     lab::{READY, led, run},
+    level::{enter, learn, tap},
     story::{choose, click, reach},
     visitor::arrive,
 };
 use serde_json::json;
 
-/// Returns the titles in the open catalogue.
-async fn titles(browser: &Browser) -> Answer<Vec<String>> {
-    browser.until("document.querySelectorAll('.chapters li b').length > 0").await?;
-    let titles =
-        "[...document.querySelectorAll('.chapters details li b')].map(title => title.textContent)";
-    Ok(serde_json::from_value(browser.eval(titles).await?)?)
+/// Opens the main lesson of the first topic.
+async fn open_main_lesson(browser: &Browser) -> Answer {
+    learn(browser, "writes").await?;
+    tap(browser, ".banner button").await?;
+    browser.until("!!document.querySelector('.lesson')").await
+}
+
+/// Returns the selector of each lesson's button, with its topic.
+async fn lessons(browser: &Browser) -> Answer<Vec<(String, String)>> {
+    tap(browser, ".to-learn").await?;
+    browser.sees(".topic", "").await?;
+    let topics = "[...document.querySelectorAll('.topic')].map(it => it.dataset.page)";
+    let mut lessons = Vec::new();
+    for topic in serde_json::from_value::<Vec<String>>(browser.eval(topics).await?)? {
+        learn(browser, &topic).await?;
+        if topic != "kubernetes" {
+            lessons.push((topic.clone(), ".banner button".into()));
+        }
+        let more = browser.eval("document.querySelectorAll('.more-lessons li').length").await?;
+        let more = (1..=more.as_u64().unwrap_or_default())
+            .map(|at| format!(".more-lessons li:nth-child({at}) button"));
+        lessons.extend(more.map(|button| (topic.clone(), button)));
+    }
+    Ok(lessons)
 }
 
 async fn there_is(browser: &Browser, what: &str) -> Answer<bool> {
@@ -26,11 +45,12 @@ async fn there_is(browser: &Browser, what: &str) -> Answer<bool> {
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn every_lesson_is_read_by_keyboard_alone() -> Answer {
     let (_site, browser) = led(5, 7).await?;
-    reach(&browser, "Lessons", "Tab").await?;
-    let titles = titles(&browser).await?;
-    for (index, title) in titles.iter().enumerate() {
-        browser.assert_focus("dialog[open] *").await?;
-        reach(&browser, title, "Tab").await?;
+    let lessons = lessons(&browser).await?;
+    assert_eq!(lessons.len(), 30);
+    for (index, (topic, button)) in lessons.iter().enumerate() {
+        let title = format!("{topic} {button}");
+        enter(&browser, &format!(".links [data-page={topic}]")).await?;
+        enter(&browser, button).await?;
         browser.until("!!document.querySelector('.lesson')").await?;
         let mut steps = 0;
         while there_is(&browser, ".lesson").await? {
@@ -68,12 +88,9 @@ async fn every_lesson_is_read_by_keyboard_alone() -> Answer {
         }
         assert!(steps > 3, "{title} has {steps} steps");
         e2e::lab::clear_terminal(&browser).await?;
-        reach(&browser, "Lessons", "Tab").await?;
-        let read = format!(
-            "[...document.querySelectorAll('.chapters button')]
-                .some(it => it.textContent.startsWith({title:?}) && it.textContent.endsWith('read'))"
-        );
-        browser.until(&read).await?;
+        // its end returns to its topic
+        let mark = if button.contains("banner") { ".links [aria-current]" } else { button };
+        browser.sees(&format!("{mark} .done"), "").await?;
     }
     browser.assert_quiet().await
 }
@@ -112,10 +129,7 @@ async fn the_next_button_is_always_visible() -> Answer {
     for viewport in Viewport::ALL {
         let (_site, browser) = led(5, 7).await?;
         browser.viewport(viewport).await?;
-        browser.eval("document.querySelector('header.top [title=Lessons]').click()").await?;
-        let titles = titles(&browser).await?;
-        browser.eval("document.querySelector('.chapters details button').click()").await?;
-        browser.until("!!document.querySelector('.lesson')").await?;
+        open_main_lesson(&browser).await?;
         let next = "Object.values(document.querySelector('.lesson nav .forward').getBoundingClientRect().toJSON()).map(Math.round)";
         let place = browser.eval(next).await?;
         let seen = |what: &str| {
@@ -127,7 +141,7 @@ async fn the_next_button_is_always_visible() -> Answer {
         for step in 1..=4 {
             for what in [".lesson nav .forward", ".transport .play", ".middle"] {
                 let found = browser.eval(&seen(what)).await?;
-                assert_eq!(found, true, "{what} at {viewport:?}, step {step} of {}", titles[0]);
+                assert_eq!(found, true, "{what} at {viewport:?}, step {step}");
             }
             assert_eq!(browser.eval(next).await?, place, "it moved at {viewport:?}, step {step}");
             for scheme in Scheme::ALL {
@@ -178,10 +192,7 @@ async fn a_lesson_can_be_left_and_found_again() -> Answer {
     browser.until(READY).await?;
     run(&browser, "run until leader").await?;
     run(&browser, "put precious work").await?;
-    click(&browser, "Lessons").await?;
-    titles(&browser).await?;
-    browser.eval("document.querySelector('.chapters details button').click()").await?;
-    browser.until("!!document.querySelector('.lesson')").await?;
+    open_main_lesson(&browser).await?;
     browser.eval("window.lab.pause()").await?;
     let down = "window.lab.state().members.filter(member => !member.alive).length";
     let before = browser.eval(down).await?;
@@ -190,6 +201,7 @@ async fn a_lesson_can_be_left_and_found_again() -> Answer {
     browser.press("Home").await?;
     browser.until(&format!("{down} === {before}")).await?;
     browser.eval("document.querySelector('.lesson header > button:last-child').click()").await?;
+    click(&browser, "Play").await?;
     browser.until("window.lab.text().includes('put precious work')").await?;
     browser.assert_only_asks(&e2e::single_file()).await?;
     browser.assert_quiet().await
@@ -213,7 +225,7 @@ async fn a_reader_returns_to_their_work_after_looking_something_up() -> Answer {
     assert_eq!(browser.eval("document.querySelector('.goal').mine").await?, true, "drawn anew");
     click(&browser, "Show me in a cluster").await?;
     browser.until("!document.querySelector('.lesson .goal')").await?;
-    click(&browser, "简体中文").await?;
+    browser.point_and_click(".language", "").await?;
     browser.until("document.documentElement.lang === 'zh-Hans'").await?;
     browser.eval("document.querySelector('.lesson nav .forward').click()").await?;
     browser.until("!!document.querySelector('.lesson .goal')").await?;
@@ -226,13 +238,6 @@ async fn a_reader_returns_to_their_work_after_looking_something_up() -> Answer {
     browser.eval("{ delete window.lab; location.reload() }").await?;
     browser.until(READY).await?;
     browser.until(&format!("JSON.stringify({place}) === JSON.stringify({here})")).await?;
-    // the tour has a cluster of its own, so the lesson closes
-    choose(&browser, "按键和帮助").await?;
-    click(&browser, "开始导览").await?;
-    browser
-        .until("!!document.querySelector('.tour') && !document.querySelector('.lesson')")
-        .await?;
-    browser.until("location.hash === '#tour=1&lang=zh'").await?;
     browser.assert_quiet().await
 }
 
@@ -247,7 +252,7 @@ async fn the_next_step_opens_while_another_language_is_loading() -> Answer {
     browser.cdp("Network.setBypassServiceWorker", json!({ "bypass": true })).await?;
     let slow = json!({ "offline": false, "latency": 1500, "downloadThroughput": -1, "uploadThroughput": -1 });
     browser.cdp("Network.emulateNetworkConditions", slow).await?;
-    click(&browser, "简体中文").await?;
+    browser.point_and_click(".language", "").await?;
     browser.until("document.documentElement.lang === 'zh-Hans'").await?;
     browser.eval("document.querySelector('.lesson nav .forward').click()").await?;
     browser.until("location.hash === '#lesson=07-taken-back.3&lang=zh'").await?;
@@ -255,7 +260,7 @@ async fn the_next_step_opens_while_another_language_is_loading() -> Answer {
     browser.assert_quiet().await
 }
 
-/// If the lessons can't be loaded, the dialog says so. Its button tries again, and then the catalogue appears.
+/// If the lessons can't be loaded, *Learn* says so. Its button tries again, and then the topics appear.
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn lessons_that_fail_to_load_are_requested_again() -> Answer {
@@ -265,11 +270,11 @@ async fn lessons_that_fail_to_load_are_requested_again() -> Answer {
     browser.cdp("Network.enable", json!({})).await?;
     browser.cdp("Network.setBypassServiceWorker", json!({ "bypass": true })).await?;
     browser.cdp("Network.setBlockedURLs", json!({ "urls": ["*/lessons-*"] })).await?;
-    click(&browser, "Lessons").await?;
-    browser.until("!!document.querySelector('dialog[open] [role=alert]')").await?;
+    click(&browser, "Learn").await?;
+    browser.until("!!document.querySelector('.learn [role=alert]')").await?;
     browser.cdp("Network.setBlockedURLs", json!({ "urls": [] })).await?;
-    browser.eval("document.querySelector('dialog [role=alert] button').click()").await?;
-    browser.until("document.querySelectorAll('dialog[open] .chapters li b').length > 5").await
+    browser.eval("document.querySelector('.learn [role=alert] button').click()").await?;
+    browser.until("document.querySelectorAll('.topic').length === 9").await
 }
 
 /// Browsers limit how often a page may change its address. Our Chromium has that limit switched off, so this test counts.

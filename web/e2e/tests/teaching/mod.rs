@@ -1,5 +1,6 @@
-//! The tour, the lessons and the lecture hall.
+//! *Learn*, the lessons and the lecture hall.
 
+mod barriers;
 mod challenges;
 mod class;
 mod course;
@@ -7,6 +8,6 @@ mod demo;
 mod export;
 mod first;
 mod hall;
+mod learn;
 mod lessons;
-mod tour;
 mod visit;

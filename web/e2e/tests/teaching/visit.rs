@@ -1,7 +1,6 @@
 //! A newcomer's first minutes, with a running clock. No step is skipped, and nothing but the pointer and the keys changes the page.
 
 use e2e::{Browser, Viewport, browser::Answer, sight::HALL, story::type_line, visitor::arrive};
-use std::collections::BTreeSet;
 
 const ANSWER: &str = ".terminal .line.output";
 
@@ -22,8 +21,8 @@ async fn a_first_visit_goes_inside_and_back_and_survives_the_browsers_buttons() 
         browser.point_and_click(".prompt .run", "").await?;
         browser.sees(ANSWER, "OK").await?;
         browser.point_and_click(".see-inside", "").await?;
-        browser.sees(".story-steps", "Key index and batch").await?;
-        browser.point_and_click(".story button", "Next step").await?;
+        browser.sees(".at-member [data-open] [data-part=wal]", "").await?;
+        browser.point_and_click(".example-turn button", "Next step").await?;
         browser.point_and_click(".views button", "Ring").await?;
         assert_time_passes(&browser).await?;
         assert_eq!(browser.middle_of(".prompt .run", "").await?, run_button, "{viewport:?}");
@@ -40,7 +39,7 @@ async fn a_first_visit_goes_inside_and_back_and_survives_the_browsers_buttons() 
         browser.driver.forward().await?;
         browser.sees(".story", "").await?;
         browser.press("Escape").await?;
-        browser.sees(".at-cluster:not(.in-story)", "").await?;
+        browser.sees(".at-cluster:not(.in-example)", "").await?;
         assert_time_passes(&browser).await?;
         let actions =
             "window.lab.text().match(/^@.*/gm).map(it => it.split(' ').slice(2).join(' ')).join()";
@@ -49,42 +48,6 @@ async fn a_first_visit_goes_inside_and_back_and_survives_the_browsers_buttons() 
         browser.assert_quiet().await?;
     }
     Ok(())
-}
-
-#[tokio::test]
-#[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn the_whole_tour_plays_by_itself_and_its_button_stays_in_place() -> Answer {
-    const BUTTON: &str = ".tour .forward";
-    let (_site, browser) = arrive(Viewport::LAPTOP, "").await?;
-    browser.sees(".say h1", "elected a leader").await?;
-    browser.point_and_click(".door", "Take the tour").await?;
-    let mut places = BTreeSet::new();
-    for (stop, action, result) in [
-        (1, "Write a key", "Your write is revision 2"),
-        (2, "Delete the key", "The delete is revision 3"),
-        (3, "Put it again", "A new generation begins at 4"),
-        (4, "Read from a follower", "ReadIndex"),
-        (5, "Cut it off", "The others have elected"),
-        (6, "Reconnect", "dropped your entry"),
-    ] {
-        browser.sees(".tour .where", &format!("{stop} of 6")).await?;
-        places.insert(browser.middle_of(BUTTON, action).await?);
-        browser.point_and_click(BUTTON, action).await?;
-        browser.assert_no_freeze().await?;
-        browser.sees(".tour h1", result).await?;
-        if stop == 5 {
-            browser.reload().await?;
-            browser.sees(".tour h1", result).await?;
-        }
-        places.insert(browser.middle_of(BUTTON, "").await?);
-        browser
-            .point_and_click(BUTTON, if stop == 6 { "Back to your cluster" } else { "Continue" })
-            .await?;
-    }
-    assert_eq!(places.len(), 1, "{places:?}");
-    browser.sees(".say h1", "elected a leader").await?;
-    assert_time_passes(&browser).await?;
-    browser.assert_quiet().await
 }
 
 async fn bet(browser: &Browser, answer: &str) -> Answer {
@@ -98,9 +61,10 @@ async fn bet(browser: &Browser, answer: &str) -> Answer {
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn the_first_lesson_keeps_its_bets_and_its_task_and_leads_to_the_second() -> Answer {
     let (_site, browser) = arrive(Viewport::LAPTOP, "").await?;
-    browser.point_and_click("header.top button", "Lessons").await?;
+    browser.point_and_click(".to-learn", "").await?;
     browser.sees(".way-on", "Build etcd").await?;
-    browser.point_and_click(".chapters button", "Two machines are down").await?;
+    browser.point_and_click(".topic", "Writes").await?;
+    browser.point_and_click(".banner button", "Start").await?;
     bet(&browser, "Once n1 and n2").await?;
     bet(&browser, "until you time out").await?;
     browser.point_and_click(".lesson nav button", "Next").await?;
@@ -119,7 +83,7 @@ async fn the_first_lesson_keeps_its_bets_and_its_task_and_leads_to_the_second() 
     bet(&browser, "hands them over").await?;
     browser.point_and_click(".lesson nav button", "Next").await?;
     browser.point_and_click(".next-lesson", "").await?;
-    browser.until("location.hash === '#lesson=12-a-put.1'").await?;
+    browser.until("location.hash === '#lesson=07-taken-back.1'").await?;
     browser.assert_quiet().await
 }
 
@@ -160,10 +124,9 @@ async fn at_double_zoom_no_explanation_is_hidden() -> Answer {
         let (site, browser) = arrive(Viewport { width, height, mobile: false }, "").await?;
         for (address, level, control) in [
             ("", ".at-cluster", ".door"),
-            ("story=put.n2.3", ".at-member", ".story .forward"),
-            ("story=partition.3", ".at-rows", ".story .forward"),
+            ("story=put.n2.3", ".at-member", ".example-turn .forward"),
             ("inside=n2.wal", ".at-part", ".prompt .run"),
-            ("tour=2", ".in-tour", ".tour .forward"),
+            ("story=partition.11", ".in-example", ".example-turn .forward"),
         ] {
             browser.open(&format!("{}#{address}", site.url)).await?;
             browser.assert_in_sight(&format!("{level} .say .more"), " ").await?;

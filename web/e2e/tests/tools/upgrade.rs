@@ -39,7 +39,7 @@ async fn follow(browser: &Browser, until: &str) -> Answer {
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn a_cluster_goes_up_to_3_7_and_one_step_back_while_it_takes_writes() -> Answer {
     let (_site, browser) = led(3, 7).await?;
-    rehearse(&browser, "A cluster from kubeadm").await?;
+    rehearse(&browser, "Rehearse one with kubeadm").await?;
     browser.eval("window.lab.pause()").await?;
     run(&browser, "request c2 load 5/s put --for=200s").await?;
     follow(&browser, "n1 can’t go yet").await?;
@@ -87,7 +87,7 @@ fn slowest_ms(load: &str) -> Option<f64> {
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn a_step_that_is_marked_in_red_fails_and_the_record_says_so() -> Answer {
     let (_site, browser) = led(3, 7).await?;
-    rehearse(&browser, "A cluster from kubeadm").await?;
+    rehearse(&browser, "Rehearse one with kubeadm").await?;
     follow(&browser, "n1 can’t go yet").await?;
     browser.driver.find(By::Css(".step.blocked")).await?.click().await?;
     browser.until(&format!("{TITLE} === 'n1 doesn’t start.'")).await?;

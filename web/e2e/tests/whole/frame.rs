@@ -39,8 +39,7 @@ async fn every_view_has_few_controls_and_the_card_in_one_place() -> Answer {
     {
         go(&browser, address).await?;
         let controls =
-            count_visible(&browser, ":is(button, input, summary):not(.middle *, .story-steps *)")
-                .await?;
+            count_visible(&browser, ":is(button, input, summary):not(.middle *)").await?;
         assert!(controls <= 36, "{address}: {controls}");
         assert_eq!(count_visible(&browser, ".scissors").await?, 0, "{address}");
 
@@ -63,7 +62,7 @@ async fn a_member_has_the_same_menu_in_every_view_and_a_double_click_opens_it() 
         browser.assert_in_sight(".popover button", "crash n2").await?;
         // a close-up adds two folded lists: the other members, and its part's stories
         let common = "[...document.querySelectorAll('.popover details')].map(it => it.textContent)
-            .filter(list => /^(Another member|See it in a story)/.test(list))
+            .filter(list => /^(Another member|See it in an example)/.test(list))
             .reduce((all, list) => all.replace(list, ''), document.querySelector('.popover').textContent)";
         menus.insert(browser.eval(common).await?.to_string());
         browser.assert_no_barriers(address).await?;

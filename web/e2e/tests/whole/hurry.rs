@@ -49,14 +49,14 @@ async fn clicks_and_keys_need_no_pause_on_a_slow_machine() -> Answer {
     let [escape, enter] = [Key::Escape, Key::Enter].map(|key| key.value());
     type_without_waiting(&browser, &format!("?{escape}/put b 2{enter}put c 3{enter}")).await?;
 
-    // the dialog's field has the first letter, although the lessons aren't loaded yet
-    browser.eval("document.querySelector('[data-item=ask]').click()").await?;
-    type_without_waiting(&browser, "lease").await?;
+    // the search's field has the first letter, although the lessons aren't loaded yet
+    browser.eval("document.querySelector('.to-learn').click()").await?;
+    type_without_waiting(&browser, "/lease").await?;
 
     run(&browser, "run 1s").await?;
     let requests = r"window.lab.text().match(/\b(put|get|del) [a-z]\b/g)";
     assert_eq!(browser.eval(requests).await?, json!(["put a", "get a", "put b", "put c"]));
-    assert_eq!(browser.eval("document.querySelector('dialog .seek').value").await?, "lease");
+    assert_eq!(browser.eval("document.querySelector('.learn .seek').value").await?, "lease");
     browser.assert_quiet().await
 }
 
@@ -64,11 +64,10 @@ async fn clicks_and_keys_need_no_pause_on_a_slow_machine() -> Answer {
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn a_result_that_arrives_by_itself_leaves_the_focus_in_an_open_menu() -> Answer {
     let (_site, browser) = led(5, 7).await?;
-    choose(&browser, "Keys and help").await?;
-    browser.point_and_click("dialog button", "Take the tour").await?;
+    browser.act("location.hash = 'lesson=build-etcd.2'").await?;
+    browser.point_and_click(".play-trouble", "").await?;
     browser.point_and_click("header.top .menu > summary", "").await?;
 
-    run(&browser, "put shape round; run 1s").await?;
-    browser.sees(".tour .forward", "Continue the tour").await?;
+    browser.sees(".predict", "").await?;
     browser.assert_focus(".menu[open] button").await
 }

@@ -160,9 +160,9 @@ async fn everything_that_872ccacf_stored_comes_back() -> Answer {
         browser.eval("window.lab.run('branch 1'), window.lab.run('get color').text").await?,
         "color\ngold"
     );
-    browser.point_and_click("header.top button", "Lessons").await?;
+    browser.point_and_click(".to-learn", "").await?;
     browser.sees(".way-on", "step 2 of").await?;
-    browser.sees(".chapters li:has(.read)", "Two machines are down").await
+    browser.sees(".topic:has(.done)", "Writes").await
 }
 
 /// Reloads a tab in which an earlier release has left its storage and its entry of the history.
@@ -251,10 +251,9 @@ async fn everything_that_640cb80e_stored_comes_back() -> Answer {
     browser.point_and_click(".editor header button", "").await?;
     assert_eq!(browser.eval("window.lab.run('get pet').text").await?, "pet\ndog");
 
-    browser.point_and_click("header.top button", "Lessons").await?;
+    browser.point_and_click(".to-learn", "").await?;
     browser.sees(".way-on", "step 3 of").await?;
-    browser.point_and_click(".chapters summary", "One write, one read").await?;
-    browser.sees(".chapters li:has(.read)", "Two machines are down").await?;
+    browser.sees(".topic:has(.done)", "Writes").await?;
 
     browser.eval("location.hash = 'lesson=challenges.1'").await?;
     browser.sees(".rungs .solved", "").await?;

@@ -5,6 +5,7 @@ use e2e::{
     browser::Answer,
     changed::changed,
     lab::READY,
+    level::learn,
     story::{choose, click},
 };
 use serde_json::Value;
@@ -18,17 +19,15 @@ const COLLECT: &str =
 async fn every_link_to_our_own_site_leads_somewhere() -> Answer {
     let site = Site::below("/course/");
     let browser = Browser::start().await?;
-    for (language, lessons, help) in
-        [("en", "Lessons", "Keys and help"), ("zh", "课程", "按键和帮助")]
-    {
+    for (language, help) in [("en", "Keys and help"), ("zh", "按键和帮助")] {
         browser.open("about:blank").await?;
         browser.open(&format!("{}#lesson=01-three-machines.6&lang={language}", site.url)).await?;
         browser
             .until(&format!("{READY} && !!document.querySelector('.lesson a[href^=lessons]')"))
             .await?;
         browser.eval(COLLECT).await?;
-        click(&browser, lessons).await?;
-        browser.sees("dialog[open] .chapters", "").await?;
+        learn(&browser, "teachers").await?;
+        browser.sees(".learn .catalogue", "").await?;
         browser.eval(COLLECT).await?;
         choose(&browser, help).await?;
         browser.until("!!document.querySelector('dialog[open] a[download]')").await?;
@@ -62,8 +61,8 @@ async fn a_build_without_handouts_prints_a_lesson_itself_and_links_to_none() -> 
     click(&browser, "Print version").await?;
     browser.until("window.isPrinted === true").await?;
 
-    click(&browser, "Lessons").await?;
-    browser.sees("dialog[open] .chapters", "").await?;
+    learn(&browser, "teachers").await?;
+    browser.sees(".learn .catalogue", "").await?;
     let links = "[...document.querySelectorAll('a[href^=lessons]')].map(link => link.pathname)";
     assert_eq!(browser.eval(links).await?, serde_json::json!(["/lessons/en/teachers.html"]));
     browser.assert_quiet().await

@@ -218,8 +218,8 @@ async fn a_real_put_is_followed_into_a_member_and_its_recording_opens_in_the_sta
     browser.press("Escape").await?;
 
     choose(&browser, "Make a demo").await?;
-    browser.point_and_click(".editor summary", "Share or save").await?;
-    browser.point_and_click(".editor .list button", "Save as a lesson file").await?;
+    browser.point_and_click("[data-menu=share] summary", "").await?;
+    browser.point_and_click("[data-menu=share] button", "Save as a lesson file").await?;
     says(&browser, ".notice", "This file has what your programs sent").await
 }
 

@@ -193,14 +193,17 @@ impl Inspection {
         self.go("panes=", "true").await
     }
 
-    /// Looks at each step of the stories that play in the rows.
+    /// Looks at each step of the examples that have several.
     async fn stories(&mut self) -> Answer {
-        for (story, steps) in [("partition", 11), ("minorityread", 10)] {
+        for (story, steps) in [("partition", 11), ("minority-read", 10), ("two-minutes", 6)] {
             for step in 1..=steps {
-                let address = format!("story={story}.{step}");
-                let is_there =
-                    format!("document.querySelector('.story')?.dataset.step === '{step}'");
+                let address = format!("lesson={story}.{step}");
+                let is_there = format!(
+                    "location.hash.includes('{address}') && !!document.querySelector('.example-turn')"
+                );
                 self.go(&address, &is_there).await?;
+                // the first press skips to the step's end
+                self.browser.press("PageDown").await?;
                 self.look(&address).await?;
             }
         }

@@ -4,7 +4,7 @@
 use e2e::{
     browser::{Answer, Viewport},
     lab::{led, open_link, run},
-    level::{member, up},
+    level::{member, share, up},
     story::{choose, pane},
 };
 use serde_json::json;
@@ -218,8 +218,9 @@ async fn the_focus_is_given_back_and_a_link_that_cannot_be_copied_is_shown() -> 
     assert_eq!(browser.eval("location.hash").await?, "", "the address may hold a whole run");
 
     run(&browser, "put a 1").await?;
-    let help = "document.querySelector('.pill.lessons')";
-    browser.eval(&format!("{help}.focus(), {help}.click()")).await?;
+    let help = "document.querySelector('.to-learn')";
+    browser.eval(&format!("{help}.focus()")).await?;
+    browser.press("?").await?;
     browser.until("!!document.querySelector('dialog[open]')").await?;
     browser.eval("document.querySelector('.dialog header button').click()").await?;
     browser.until("!document.querySelector('dialog')").await?;
@@ -228,7 +229,7 @@ async fn the_focus_is_given_back_and_a_link_that_cannot_be_copied_is_shown() -> 
     browser
         .eval("void (navigator.clipboard.writeText = () => Promise.reject(new Error('no')))")
         .await?;
-    browser.eval("document.querySelector('.share').click()").await?;
+    share(&browser).await?;
     browser
         .until(&format!("{focused}.matches('.by-hand') && {focused}.value.includes('#z=')"))
         .await?;

@@ -9,7 +9,7 @@ use e2e::{
 };
 use serde_json::json;
 
-/// No lesson, story or tour needs more presses.
+/// No lesson or example needs more presses.
 const PRESSES_MAX: usize = 120;
 
 async fn translated(fragment: &str) -> Answer<(Site, Browser)> {
@@ -39,11 +39,11 @@ async fn go_on_until(browser: &Browser, is_over: &str, step: impl AsyncFn() -> A
 
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn lessons_and_stories_run_to_their_end() -> Answer {
+async fn lessons_and_examples_run_to_their_end() -> Answer {
     for (start, element, name) in [
         ("#lesson=01-three-machines.1", ".lesson h2", "lesson="),
         ("#lesson=12-a-put.1", ".lesson h2", "lesson="),
-        ("#story=partition.1", ".story", "story=partition."),
+        ("#story=put.n1.1", ".story", "story=put."),
     ] {
         let (_site, browser) = translated(start).await?;
         browser.sees(element, "").await?;
@@ -55,12 +55,13 @@ async fn lessons_and_stories_run_to_their_end() -> Answer {
 
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn the_tour_runs_to_its_end() -> Answer {
+async fn an_example_runs_to_its_end() -> Answer {
     let (_site, browser) = translated("#tour=1").await?;
-    browser.sees(".tour .forward", "").await?;
-    let press =
-        async || browser.eval("document.querySelector('.tour .forward')?.click()").await.map(drop);
-    go_on_until(&browser, "!document.querySelector('.tour')", press).await
+    browser.sees(".example-turn .forward", "").await?;
+    let press = async || {
+        browser.eval("document.querySelector('.example-turn .forward')?.click()").await.map(drop)
+    };
+    go_on_until(&browser, "!document.querySelector('.example-turn')", press).await
 }
 
 #[tokio::test]

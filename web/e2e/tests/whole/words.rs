@@ -11,7 +11,7 @@
 //! - texts that the engine doesn't yet return as values: its own errors, the proofs of violations, and its help.
 
 use e2e::lab::{READY, run};
-use e2e::level::{PARTS, TOOLS, member, show, up, why};
+use e2e::level::{PARTS, TOOLS, member, open_story, show, up, why};
 use e2e::{Browser, Site, browser::Answer, pseudo};
 use serde_json::Value;
 use std::collections::BTreeSet;
@@ -204,15 +204,16 @@ impl Plain<'_> {
     /// Looks at every step of a write's story, and at its reason.
     async fn story(&mut self) -> Answer {
         run(self.browser, "cluster 3 --seed 7; run until leader; run 1s").await?;
-        member(self.browser, 2).await?;
-        self.press("[data-item=story-Put]").await?;
+        open_story(self.browser, "put").await?;
         let steps = self.browser.eval("+document.querySelector('.story').dataset.steps").await?;
         for step in 1..=steps.as_u64().unwrap_or_default() {
-            for button in [".reasons .why", ".reasons .why", ".story .forward"] {
+            for button in [".reasons .why", ".reasons .why", ".transport .steps button:last-child"]
+            {
                 self.look(&format!("step {step} of a story")).await?;
                 self.press(button).await?;
             }
         }
+        self.press(".where button:last-child").await?;
         up(self.browser).await
     }
 

@@ -3,9 +3,8 @@
 
 use super::{
     State,
-    guide::{Guide, story_cursor::has_story, tour::Tour},
+    guide::{Guide, story_cursor::has_story},
     lab::{self, Lab, Owner, composer::has_write, scrollback::TerminalId},
-    msg::TourMsg,
     ui::{
         Sight,
         level::{Level, Tool},
@@ -21,12 +20,6 @@ use engine::{
 impl State {
     /// Runs a command that was clicked.
     pub(super) fn run(&mut self, command: Command) {
-        if command == Command::Act(Action::Heal)
-            && self.guide.tour().is_some_and(Tour::asks_for_menu)
-        {
-            return self.change_tour(TourMsg::Do);
-        }
-
         self.prepare_for_command();
         let cuts = command.actions().iter().any(|it| {
             matches!(it, Action::Partition { .. } | Action::Isolate { .. } | Action::Cut { .. })
@@ -68,10 +61,9 @@ impl State {
         self.ui.has_typed = true;
     }
 
-    /// The tour and a lesson's text stop the clock, which mustn't keep an answer from you.
+    /// A lesson's text stops the clock, which mustn't keep an answer from you.
     fn answer_if_guided(&mut self) {
-        if self.guide.tour().is_some() || self.guide.reading().is_some_and(|it| !it.needs_prompt())
-        {
+        if self.guide.lesson().is_some_and(|it| !it.needs_prompt()) {
             self.lab.pass_to_answers();
         }
     }
@@ -81,12 +73,19 @@ impl State {
         if only_looks(self.lab.commands_in_script(text)) {
             return self.hold().run_to_end(text);
         }
+        // a script can't know how far an example has played
+        if let Some(clip) = self.clip().filter(|_| self.guide.is_example()) {
+            clip.skip(&mut self.lab);
+        }
+        if self.guide.detour().is_none() {
+            self.close_story_in_place();
+        }
         self.act(|lab| lab.run_to_end(text))
     }
 
     pub(super) fn new_cluster(&mut self, members: u64) {
         self.close_story();
-        if let Guide::Rehearsal { .. } = self.guide {
+        if self.guide.is_example() || matches!(self.guide, Guide::Rehearsal { .. }) {
             self.go_home();
         }
         self.ui.choose(Sight::default());
@@ -156,6 +155,8 @@ impl State {
                 self.lab.pause();
                 starts_clock = true;
             }
+            // an example's cluster goes on as the visitor's own would
+            starts_clock |= reading.is_example() && reading.answers.detour.is_none();
             reading.begin_detour();
             // a class has to see what the command leads to
             starts_clock |= self.ui.presenting;

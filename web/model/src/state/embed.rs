@@ -64,7 +64,7 @@ impl State {
     fn old_address(&self) -> Option<(&str, usize)> {
         let name = self.visit.linked_lesson.as_deref()?;
         let reading = self.guide.below_story().reading().filter(|reading| reading.is_ours)?;
-        if reading.lesson.is_collection() {
+        if reading.is_looked_up() || reading.is_example() {
             return Some((name, old_number(reading.step(), name)?));
         }
 

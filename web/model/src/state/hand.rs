@@ -6,7 +6,6 @@ use super::{
     lab::{
         Lab, UNDO,
         composer::{Composer, Verb},
-        experiment::Classic,
         is_request,
         scrollback::FIRST,
         survey::{is_removed, recent_acts},
@@ -105,45 +104,6 @@ impl State {
         self.lab.note_click(before);
     }
 
-    /// Returns the run that an experiment would begin in: the lesson's, or else the visitor's own.
-    pub fn lab_for_experiment(&self) -> &Lab {
-        if self.guide.below_story().reading().is_none() {
-            return self.own_run();
-        }
-        self.guide.telling().and_then(|telling| telling.back.lab.as_ref()).unwrap_or(&self.lab)
-    }
-
-    /// Sets up an experiment, and opens the picture that shows it.
-    pub(super) fn set_up(&mut self, classic: Classic) {
-        self.close_story();
-        let is_in_lesson = self.guide.reading().is_some();
-        let was_on_detour = self.guide.detour().is_some();
-        if is_in_lesson {
-            self.leave_task();
-            self.take_hold();
-        } else {
-            self.go_home();
-        }
-        self.prepare_for_command();
-        self.ui.why = None;
-
-        let before = self.lab.timeline().cursor();
-        let composer = self.lab.composer.clone();
-        let seed = self.new_seed();
-        let sight = self.act(|lab| lab.set_up(classic, seed));
-        let has_new_cluster = self.lab.has_new_cluster;
-        let has_replaced_run = !self.lab.replaced.is_empty();
-        self.keep_up();
-
-        let click = self.lab.note_click(if has_new_cluster { 0 } else { before });
-        click.has_left_step = is_in_lesson && (has_new_cluster || !was_on_detour);
-        click.replaced = if has_replaced_run { self.runs.offered } else { None };
-        click.composer = Some(composer);
-
-        self.ui.choose(sight);
-        self.ui.has_acted_here = true;
-    }
-
     /// Takes back the last click or command, with the reads after it.
     fn undo(&mut self) {
         self.without_story();
@@ -156,18 +116,6 @@ impl State {
             self.lab.seek(change);
         }
 
-        if let Some(click) = self.lab.last_click().cloned() {
-            if click.has_left_step {
-                return self.end_detour();
-            }
-            if let Some(id) = click.replaced.filter(|id| self.runs.get(*id).is_some()) {
-                return self.bring_back(id);
-            }
-            if let Some(composer) = click.composer {
-                self.lab.composer = composer;
-            }
-        }
-
         let lab = &mut self.lab;
         if let Some(first) = lab.start_of_click() {
             lab.seek(first);
@@ -176,7 +124,7 @@ impl State {
         lab.playback.resumes = resumes;
     }
 
-    /// Returns the member that your requests go to: the one with the plug, or else the open one. Lessons and the tour count on
+    /// Returns the member that your requests go to: the one with the plug, or else the open one. Lessons count on
     /// the usual endpoints.
     pub fn endpoint(&self) -> Option<MachineId> {
         let world = self.lab.timeline().world();
@@ -196,12 +144,12 @@ impl State {
             .filter(|id| world.machine(*id).is_some() && !is_removed(world, *id))
     }
 
-    /// Returns the command that Run sends if nothing is typed. During a story, that's for the run which it has interrupted.
+    /// Returns the command that Run sends if nothing is typed. During a look at your own request, that's for your run.
     pub fn composed(&self) -> String {
         let waiting = self
             .guide
             .telling()
-            .filter(|it| it.detour.is_none())
+            .filter(|it| it.detour.is_none() && !self.leaves_its_cluster())
             .and_then(|it| it.back.lab.as_ref());
         if let Some(lab) = waiting {
             return lab.composer.command(lab.timeline());
@@ -252,7 +200,7 @@ impl State {
     }
 
     /// Gives the visitor the cluster that they see. Where a text has stopped the clock, their first action starts it.
-    fn take_hold(&mut self) {
+    pub(super) fn take_hold(&mut self) {
         let is_new = self.guide.detour().is_none();
         if let Guide::Story(telling) = &mut self.guide
             && telling.back.lab.is_some()
@@ -284,7 +232,7 @@ impl State {
         }
     }
 
-    /// Opens the story of the write with this ID, or else one of the menu.
+    /// Opens the story of the write with this ID, or else an example.
     fn tell_about(&mut self, write: Option<u64>, otherwise: StoryId) {
         let timeline = self.lab.timeline();
         let begun = recent_acts(timeline)

@@ -1,17 +1,10 @@
-//! The stage passes from one guide to the next: to the tour, to a rehearsal, and back to the visitor.
+//! The stage passes from one guide to the next: to a rehearsal, and back to the visitor.
 
 use super::{
     State,
     address::Venue,
-    guide::{
-        Guide, Home,
-        tour::{Stop, StopState, Tour},
-    },
-    lab::{
-        self,
-        playback::{EVERY_STEP, REAL_TIME},
-    },
-    msg::TourMsg,
+    guide::{Guide, Home},
+    lab::{self, playback::REAL_TIME},
     ui::Sight,
 };
 use engine::{
@@ -30,7 +23,7 @@ impl State {
         self.leave_guided_run();
         let home = match std::mem::take(&mut self.guide) {
             Guide::Visitor | Guide::Story(_) => return,
-            Guide::Tour { home, .. } | Guide::Rehearsal { home, .. } => home,
+            Guide::Rehearsal { home, .. } => home,
             Guide::Lesson { home, .. } => {
                 self.ui.terminal = home.terminal;
                 self.library.term = None;
@@ -63,7 +56,6 @@ impl State {
             }
             (None, Guide::Visitor | Guide::Rehearsal { .. }) => self.ui.lead_to(Sight::default()),
             (None, Guide::Story(telling)) => self.ui.lead_to(telling.following.sight()),
-            (None, Guide::Tour { tour, .. }) => tour.show(&mut self.ui),
             (None, Guide::Lesson { reading, .. }) => reading.show(&mut self.ui),
         }
     }
@@ -75,71 +67,6 @@ impl State {
         own.join(first);
         let replaced = std::mem::take(&mut own.replaced);
         self.runs.put_away(replaced);
-    }
-
-    pub(super) fn change_tour(&mut self, msg: TourMsg) {
-        if msg == TourMsg::Begin {
-            return self.begin_tour();
-        }
-        if msg == TourMsg::Next {
-            self.keep_guided_run(); // for the browser's Back button
-        }
-        let Guide::Tour { tour, .. } = &mut self.guide else { return };
-        let lab = &mut self.lab;
-        match (msg, tour.state) {
-            (TourMsg::Do, StopState::Asks) => {
-                tour.act(lab);
-                lab.set_speed(EVERY_STEP);
-                lab.play();
-                tour.show(&mut self.ui);
-            }
-            (TourMsg::Skip, StopState::Runs) => {
-                lab.seek(lab.timeline().head());
-                tour.skip(lab);
-            }
-            (TourMsg::Next, StopState::Reached) => {
-                let Some(next) = Stop::ALL.get(tour.stop.number()) else { return self.go_home() };
-                lab.seek(lab.timeline().head());
-                tour.enter(*next, lab);
-                tour.show(&mut self.ui);
-            }
-            (TourMsg::End, _) => self.go_home(),
-            // the stop has ended between the picture and the click
-            (TourMsg::Begin | TourMsg::Do | TourMsg::Skip | TourMsg::Next, _) => {}
-        }
-    }
-
-    /// Starts the tour in a new cluster.
-    fn begin_tour(&mut self) {
-        let home = self.leave_home();
-        self.visit.stops.clear();
-        let seed = home.lab.timeline().scenario().seed;
-        self.lab.put(Tour::cluster(seed));
-        self.lab.set_speed(EVERY_STEP);
-        self.show_tour(Tour::new(&self.lab), home);
-    }
-
-    /// Opens a stop of the tour as the visitor left it, or else at its beginning.
-    pub(super) fn open_stop(&mut self, stop: Stop) {
-        let home = self.leave_home();
-        let tour = match self.visit.stops.get(&stop.number()) {
-            Some((tour, bookmark)) if bookmark.open(&mut self.lab) => tour.clone(),
-            Some(_) | None => Tour::replayed(stop, &mut self.lab),
-        };
-        self.recognize_guided_run(&home);
-        self.show_tour(tour, home);
-    }
-
-    /// If the visitor has worked in this run before, they go on with the kept one, unless that has become their own.
-    fn recognize_guided_run(&mut self, home: &Home) {
-        self.runs.recognize(&mut self.lab, None);
-        self.lab.keeping.id.take_if(|id| home.lab.keeping.id == Some(*id));
-    }
-
-    fn show_tour(&mut self, tour: Tour, home: Box<Home>) {
-        tour.show(&mut self.ui);
-        self.ui.as_table = false;
-        self.guide = Guide::Tour { tour: Box::new(tour), home };
     }
 
     /// Begins the rehearsal of an upgrade in a new cluster.
@@ -160,7 +87,9 @@ impl State {
             self.lab.set_speed(REAL_TIME);
             self.lab.play();
         }
-        self.recognize_guided_run(&home);
+        // if the visitor has worked in this run before, they go on with the kept one, unless that has become their own
+        self.runs.recognize(&mut self.lab, None);
+        self.lab.keeping.id.take_if(|id| home.lab.keeping.id == Some(*id));
         self.guide = Guide::Rehearsal { setup, home };
         self.show_sight(None);
     }

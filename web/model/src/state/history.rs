@@ -6,7 +6,7 @@ use super::{
     guide::{Guide, Plot},
     lab::Edition,
     storage::{device::Entry, work::name_in_address},
-    ui::{Dialog, level::Level, notice::Noticed},
+    ui::{level::Level, notice::Noticed},
 };
 use engine::lab::lesson::course::CHALLENGES;
 
@@ -29,7 +29,6 @@ impl State {
     pub fn place(&self) -> Place {
         let venue = match self.guide.below_story() {
             Guide::Visitor | Guide::Story(_) => Venue::FreePlay,
-            Guide::Tour { tour, .. } => Venue::Tour(tour.stop),
             Guide::Lesson { reading, .. } if let Some(step) = reading.challenge => {
                 Venue::Lesson { name: CHALLENGES.into(), step }
             }
@@ -41,7 +40,7 @@ impl State {
         let is_elsewhere = match &self.guide {
             Guide::Visitor | Guide::Rehearsal { .. } => self.ui.level != Level::Cluster,
             Guide::Story(telling) => self.ui.level != telling.following.level,
-            Guide::Tour { .. } | Guide::Lesson { .. } => self.ui.is_chosen,
+            Guide::Lesson { .. } => self.ui.is_chosen,
         };
         let story = self
             .guide
@@ -51,7 +50,7 @@ impl State {
             venue,
             sight: is_elsewhere.then(|| self.ui.sight()),
             story,
-            lists_lessons: self.ui.dialog == Some(Dialog::Lessons),
+            learn: self.ui.learn,
             is_hall: self.ui.presenting,
         }
     }
@@ -112,7 +111,7 @@ impl State {
     /// Returns the address of a place.
     pub(super) fn fragment(&self, place: &Place) -> String {
         let mut parts = format!("{place}{}", self.language_part());
-        if self.autoplay.is_some() && place.venue != Venue::FreePlay {
+        if self.autoplay.loops && place.venue != Venue::FreePlay {
             parts += &format!("&{}", address::AUTOPLAY);
         }
         if self.is_embedded {
@@ -146,14 +145,7 @@ impl State {
     /// # Errors
     /// The run began with the visitor's own files, or it's too long.
     pub fn link_with_run(&self) -> Result<String, Noticed> {
-        // such a story brings its own run
-        if let story @ Some(StoryStep { plot: Plot::Cluster(_), .. }) = self.place().story
-            && self.guide.detour().is_none()
-        {
-            let place = Place { story, ..Place::default() }.to_string();
-            return Ok(place.trim_start_matches('&').to_string() + &self.language_part());
-        }
-        // so does a step that plays, and from the editor you pass on the whole demo
+        // a step that plays brings its own run, and from the editor you pass on the whole demo
         if self.is_editing() || self.clip().is_some() {
             let venue = if self.is_editing() {
                 Venue::Lesson { name: OWN.into(), step: 0 }
@@ -164,7 +156,7 @@ impl State {
             return Ok(link.trim_start_matches('&').into());
         }
         let mut link = link::of_run(self.lab.timeline())?;
-        if let Some(reading) = self.guide.reading() {
+        if let Some(reading) = self.guide.lesson() {
             let Place { venue, sight, .. } = self.place();
             link += &format!("{venue}.{}", reading.answers.since);
             if let Some(moment) = reading.answers.reached_at {
@@ -189,7 +181,7 @@ impl State {
 
     /// Returns the shortest link for a room full of phones: to the open step of the course, or else to this run.
     pub fn shortest_link(&self) -> Option<String> {
-        if self.guide.reading().is_some_and(|reading| reading.is_ours) {
+        if self.guide.lesson().is_some_and(|reading| reading.is_ours) {
             return Some(self.fragment(&Place { venue: self.place().venue, ..Place::default() }));
         }
         self.link_with_run().ok()

@@ -200,16 +200,6 @@ impl State {
         }
     }
 
-    /// Begins a detour at a step whose cluster is for the reader's own work. That work stays as it is.
-    pub(super) fn leave_task(&mut self) {
-        if self.guide.reading().is_some_and(LessonSession::needs_prompt) {
-            self.leave_work();
-            if let Guide::Lesson { reading, .. } = &mut self.guide {
-                reading.answers.detour = Some(0);
-            }
-        }
-    }
-
     /// Returns the actions that have led to the open task.
     pub(super) fn start_of_task(&self) -> Vec<Act> {
         let Some(reading) = self.guide.reading().filter(|it| it.step().goal.is_some()) else {

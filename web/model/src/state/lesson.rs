@@ -2,7 +2,7 @@
 
 use super::{
     State,
-    address::{Address, OWN, StoryStep, lesson_file::LessonFile},
+    address::{Address, OWN, StoryStep, TWO_MINUTES, lesson_file::LessonFile},
     guide::{Guide, Plot, lesson_session::LessonSession, story_cursor::StoryCursor},
     homework::Removal,
     lab::Owner,
@@ -12,7 +12,7 @@ use super::{
         progress,
         work::{self, Work, name_in_address},
     },
-    ui::{Dialog, notice::Noticed},
+    ui::{learn::LearnPage, notice::Noticed},
 };
 use engine::{lab::lesson::course::CHALLENGES, sim::timeline::Timeline};
 use std::rc::Rc;
@@ -25,15 +25,7 @@ impl State {
 
     pub(super) fn change_lesson(&mut self, msg: LessonMsg) {
         match msg {
-            LessonMsg::Load => {
-                self.library.query.clear();
-                self.library.load();
-            }
-            LessonMsg::Ask(text) => {
-                self.library.query = text;
-                self.library.load();
-                self.ui.dialog = Some(Dialog::Ask);
-            }
+            LessonMsg::Load => self.library.load(),
             LessonMsg::Loaded(language, all) if language == self.language => {
                 self.receive_lessons(all)
             }
@@ -48,12 +40,20 @@ impl State {
                 Some(reading) => self.open_step(reading, None),
                 None => self.visit_step(lesson.name.clone(), step),
             },
-            LessonMsg::Visit(name, step) => self.visit_step(name, step),
+            LessonMsg::Visit(name, step) => match self.find_step(&name, step) {
+                Some(reading) => self.open_step(reading, None),
+                None => self.visit_step(name, step),
+            },
             LessonMsg::Own(name, text) => self.open_file(name, LessonFile::from_text(&text)),
             LessonMsg::File(name, bytes) => self.open_file(name, LessonFile::from_bytes(&bytes)),
             LessonMsg::Go(step) => self.turn(|_| Some(step)),
             LessonMsg::Posted(step) => self.open_posted_step(step),
             LessonMsg::Cause => self.cause_trouble(),
+            LessonMsg::Skip => {
+                if let Some(clip) = self.clip() {
+                    clip.skip(&mut self.lab);
+                }
+            }
             LessonMsg::Replay => self.replay_task(),
             LessonMsg::Back if self.walk(false) => {}
             LessonMsg::On if self.walk(true) => {}
@@ -104,9 +104,7 @@ impl State {
             if let Guide::Lesson { reading, .. } = &mut self.guide {
                 reading.walk_to_end(&mut self.lab);
             }
-            if let Some(clip) = self.clip() {
-                clip.skip(&mut self.lab);
-            }
+            self.change_lesson(LessonMsg::Skip);
         }
     }
 
@@ -146,8 +144,8 @@ impl State {
     fn receive_lessons(&mut self, all: Option<Rc<library::Course>>) {
         self.library.receive(all);
         if self.library.is_lost() && self.arrival.is_some() {
-            // the dialog reports the failure and lets the reader try again
-            self.show_dialog(Some(Dialog::Lessons));
+            // that page reports the failure and lets the reader try again
+            self.ui.learn = Some(LearnPage::Topics);
         }
         // replace the open lesson by its translation
         let guide = if let Guide::Story(telling) = &mut self.guide {
@@ -239,6 +237,16 @@ impl State {
         if !self.is_editing() {
             self.play_clip();
         }
+        if let Some(work) = before_reload.filter(|_| self.guide.is_example())
+            && let Some(clip) = self.clip()
+        {
+            let playhead = work.bookmark.playhead;
+            self.lab.return_to(playhead);
+            self.autoplay.is_paused = !playhead.playing;
+            if playhead.playing {
+                clip.play(&mut self.lab);
+            }
+        }
     }
 
     /// Opens a step beside the run that came with it in a link. Today's goal judges that run.
@@ -289,8 +297,12 @@ impl State {
         self.close_story();
         self.leave_guided_run();
         self.ui.dialog = None;
+        self.leave_learn();
         self.library.term = None;
         self.library.load(); // the glossary explains the terms of a teacher's lesson, too
+        if next.is_ours && next.lesson.name == TWO_MINUTES {
+            self.library.progress.note_introduction(&*self.device);
+        }
         if next.is_ours && next.is_in_course() && next.challenge.is_none() {
             if next.step < next.end() {
                 progress::reach(&*self.device, &next.lesson.name, next.step);
@@ -315,7 +327,7 @@ impl State {
         Some(std::mem::replace(reading, next))
     }
 
-    fn start_step_again(&mut self) {
+    pub(super) fn start_step_again(&mut self) {
         self.leave_guided_run();
         let Guide::Lesson { reading, .. } = &mut self.guide else { return };
         let name = work::name(reading);
@@ -367,12 +379,15 @@ impl State {
         }
     }
 
-    /// Returns to the step from which the reader looked something up, or else to their own run.
+    /// Returns to the step from which the reader looked something up, or else to where they came from.
     fn leave_lesson(&mut self) {
         let Some(reading) = self.guide.reading() else { return };
         match reading.looked_up_from.as_ref().and_then(|(name, step)| self.find_step(name, *step)) {
             Some(step) => self.open_step(step, None),
-            None => self.go_home(),
+            None => {
+                self.go_home();
+                self.return_to_learn();
+            }
         }
     }
 

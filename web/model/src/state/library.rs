@@ -1,6 +1,11 @@
 //! The lessons that come with the page. They're loaded when they're first needed, and each language has one file.
 
-use super::{guide::lesson_session::LessonSession, storage::progress::Progress};
+use super::{
+    guide::lesson_session::LessonSession,
+    learn::topics::{self, Topic},
+    storage::progress::Progress,
+    ui::learn::LearnPage,
+};
 use engine::lab::lesson::{
     Lesson,
     course::{CHALLENGES, EARLIER_TASKS, FIRST_LESSON, SHORT_COURSE, arrange_with_notes, moved},
@@ -10,14 +15,16 @@ use engine::lab::lesson::{
 use std::{collections::BTreeMap, rc::Rc};
 
 /// Everything that the page knows about the course.
-#[derive(Default)]
+#[derive(Clone, Default, PartialEq)]
 pub struct Library {
     /// `None` until the lessons have arrived. Those of one language stay until the next are there.
     pub course: Option<Rc<Course>>,
     delivery: Delivery,
     pub progress: Progress,
-    /// The text that “Got an error?” opens with.
+    /// The text in the search field.
     pub query: String,
+    /// The page of *Learn* that the open lesson or example returns to.
+    pub opened_from: Option<LearnPage>,
     /// The entry of the glossary that is explained below a lesson's text.
     pub term: Option<(Rc<Lesson>, usize)>,
 }
@@ -72,6 +79,32 @@ impl Library {
         self.course.as_deref().map_or(&[], |course| &course.lessons)
     }
 
+    pub fn topics(&self) -> &[Topic] {
+        self.course.as_deref().map_or(&[], |course| &course.topics)
+    }
+
+    /// Returns the first lesson, the main lesson of each topic, and then the others.
+    pub fn reading_order(&self) -> impl Iterator<Item = &Rc<Lesson>> {
+        let main = self.topics().iter().filter_map(|topic| topic.lessons.first());
+        let more = self.topics().iter().flat_map(|topic| topic.lessons.iter().skip(1));
+        self.named(FIRST_LESSON).into_iter().chain(main).chain(more)
+    }
+
+    /// Returns the step at which the reader has stopped in a lesson, or else its first.
+    pub fn step_to_read(&self, lesson: &Lesson) -> usize {
+        self.progress.step_in(&lesson.name).filter(|step| *step < lesson.steps.len()).unwrap_or(0)
+    }
+
+    /// Returns the lesson to continue with, and its step: where the reader stopped, or else the next unread one.
+    pub fn next_to_read(&self) -> Option<(&Rc<Lesson>, usize)> {
+        let begun = self.progress.place.as_ref().and_then(|(name, _)| self.named(name));
+        let later =
+            self.reading_order().skip_while(|it| Some(&*it.name) != self.progress.last_read());
+        let mut ahead = later.chain(self.reading_order());
+        let lesson = begun.or_else(|| ahead.find(|it| !self.progress.has_read(&it.name)))?;
+        Some((lesson, self.step_to_read(lesson)))
+    }
+
     /// Returns a step of one of these lessons, once they've arrived.
     pub(super) fn open(&self, lesson: Rc<Lesson>, step: usize) -> Option<LessonSession> {
         if lesson.name == CHALLENGES {
@@ -96,9 +129,8 @@ impl Library {
 
     /// The lesson that comes after this one in the course.
     pub fn after(&self, name: &str) -> Option<&Rc<Lesson>> {
-        let course = self.lessons().iter().filter(|lesson| !lesson.apart);
         let name = if name == SHORT_COURSE { FIRST_LESSON } else { name };
-        course.skip_while(|lesson| lesson.name != name).nth(1)
+        self.reading_order().skip_while(|lesson| lesson.name != name).nth(1)
     }
 
     /// Returns the lesson and the step with this address, which may be from an earlier release.
@@ -118,12 +150,13 @@ pub fn term(all: &[Rc<Lesson>], term: &str) -> Option<(Rc<Lesson>, usize)> {
     })
 }
 
-/// The lessons of one language, in reading order.
+/// The lessons of one language.
 #[derive(PartialEq, Debug)]
 pub struct Course {
     pub lessons: Rc<Vec<Rc<Lesson>>>,
     /// By their lessons' names.
     pub notes: BTreeMap<String, Rc<Notes>>,
+    pub topics: Vec<Topic>,
 }
 
 impl Course {
@@ -133,9 +166,11 @@ impl Course {
         let (lessons, notes): (Vec<_>, Vec<_>) =
             parts.filter_map(|(name, text)| read_with_notes(name, text).ok()).unzip();
         let mut notes = lessons.iter().map(|lesson| lesson.name.clone()).zip(notes).collect();
-        let lessons = arrange_with_notes(lessons, &mut notes).into_iter().map(Rc::new).collect();
+        let lessons =
+            Vec::from_iter(arrange_with_notes(lessons, &mut notes).into_iter().map(Rc::new));
+        let topics = topics::read(&lessons, &notes);
         let notes = notes.into_iter().map(|(name, notes)| (name, Rc::new(notes))).collect();
-        Course { lessons: Rc::new(lessons), notes }
+        Course { lessons: Rc::new(lessons), notes, topics }
     }
 }
 

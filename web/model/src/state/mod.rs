@@ -10,7 +10,9 @@ pub mod files;
 pub mod guide;
 pub mod lab;
 mod lanes;
+pub mod learn;
 pub mod library;
+pub mod mode;
 pub mod msg;
 pub mod storage;
 pub mod ui;
@@ -75,7 +77,7 @@ pub struct State {
     visit: Visit,
     /// The place that is being opened.
     arrival: Option<Arrival>,
-    autoplay: Option<autoplay::Autoplay>,
+    autoplay: autoplay::Autoplay,
     bar: AddressBar,
     saved: Saved,
 }
@@ -108,7 +110,7 @@ impl State {
             visit: visit.unwrap_or_else(|| Visit { id: device.random(), ..Visit::default() }),
             device,
             arrival: None,
-            autoplay: address::has(&fragment, address::AUTOPLAY).then(Default::default),
+            autoplay: autoplay::Autoplay::new(address::has(&fragment, address::AUTOPLAY)),
             bar: AddressBar::default(),
             saved: Saved::default(),
         };
@@ -130,6 +132,14 @@ impl State {
     /// `None` if only a message can change anything. `busy` returns true when it's time to give way to the browser.
     pub fn advance(&mut self, now_ms: f64, busy: impl Fn() -> bool) -> Option<f64> {
         let opening = self.continue_arrival(now_ms).then_some(0.0);
+        // a live cluster waits for no visitor
+        if self.ui.learn.is_some() && !self.lab.is_live() && !self.lab.is_computing() {
+            self.lab.playback.jump();
+            self.keep_up();
+            self.write_address(false);
+            return opening;
+        }
+
         let story = self.play_story(now_ms);
         self.lab.viewing = self.viewing();
         let cluster = self.lab.wake(now_ms, busy);
@@ -177,7 +187,6 @@ impl State {
             Guide::Visitor | Guide::Rehearsal { .. } => {}
             Guide::Story(telling) if telling.detour.is_some() => {}
             Guide::Story(telling) => _ = telling.following.keep_up(&self.lab),
-            Guide::Tour { tour, .. } => tour.keep_up(&mut self.lab, &mut self.ui),
             Guide::Lesson { reading, .. } => {
                 let was_done = reading.answers.reached_at.is_some();
                 reading.keep_up(&mut self.lab, &mut self.ui);
@@ -190,6 +199,9 @@ impl State {
         let is_own_close_up = self.ui.level.part().is_some() && !self.guide.has_text();
         if (self.ui.level == Level::Member || is_own_close_up) && self.ui.member.is_none() {
             self.ui.member = self.likely_member();
+        }
+        if matches!(self.guide, Guide::Visitor) && self.arrival.is_none() {
+            self.library.opened_from = None;
         }
         self.open_new_txn();
         self.lab.forget_ended_lease();

@@ -3,15 +3,16 @@
 use crate::state::{
     export::ExportMsg,
     files::FilesMsg,
-    guide::{cluster_story::ClusterStory, stories::StoryId},
+    guide::stories::StoryId,
     lab::{
         Selection,
         composer::Composer,
-        experiment::{Classic, Shortcut},
+        experiment::Shortcut,
         playback::PauseWhen,
         scrollback::{Block, Found, TerminalId},
         wait::Wait,
     },
+    learn::LearnMsg,
     storage::device::Entry,
     ui::{
         Dialog, Room, Theme,
@@ -49,8 +50,7 @@ pub enum Msg {
     GoToStep(MomentId),
     /// Run at full speed until the answer of this block of the terminal is there.
     ToAnswer(Block),
-    /// The tour of the cluster.
-    Tour(TourMsg),
+    Learn(LearnMsg),
     Lesson(LessonMsg),
     Deck(super::editor::DeckMsg),
     /// Move the playhead to a moment and explain it in the column.
@@ -99,8 +99,6 @@ pub enum Msg {
     Live(LiveMsg),
     /// Start a new cluster with this many members.
     NewCluster(u64),
-    /// Set up a classic experiment.
-    Classic(Classic),
     /// Rehearse an upgrade in a new cluster; `None` ends the rehearsal.
     Rehearse(Option<Setup>),
 
@@ -264,25 +262,11 @@ pub enum WorkerMsg {
     Turn,
 }
 
-/// What the visitor can do in the tour.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub enum TourMsg {
-    Begin,
-    /// Does what the stop offers.
-    Do,
-    /// Skip to the result.
-    Skip,
-    Next,
-    End,
-}
-
 /// What a reader can do.
 #[derive(Clone, PartialEq, Debug)]
 pub enum LessonMsg {
-    /// Load the lessons, because the catalogue was opened.
+    /// Load the lessons, because they may soon be needed.
     Load,
-    /// Open “Got an error?” with this text.
-    Ask(String),
     /// The lessons of this language have arrived, or couldn't be loaded.
     Loaded(&'static str, Option<Rc<super::library::Course>>),
     /// Open a lesson at this step.
@@ -308,6 +292,8 @@ pub enum LessonMsg {
     Again,
     /// Play the step's own commands, or skip to their end.
     Cause,
+    /// Go to the end of what the step plays.
+    Skip,
     /// Play the way to the goal once more, or skip to its end while it plays.
     Replay,
     Bet(usize),
@@ -326,10 +312,8 @@ pub enum LessonMsg {
 /// What the visitor does with a story.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum StoryMsg {
-    /// Make a story happen, and show its first step.
+    /// Make a story happen, and play it.
     Begin(StoryId),
-    /// Open one of the stories that play in the rows.
-    BeginInRows(ClusterStory),
     /// Go to a step, counted from 0.
     Go(usize),
     Next,

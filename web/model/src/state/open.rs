@@ -14,7 +14,8 @@ use super::{
         work::Work,
     },
     ui::{
-        Dialog, Sight,
+        Sight,
+        learn::LearnPage,
         level::Level,
         notice::{Noticed, Source, Torn},
     },
@@ -190,6 +191,7 @@ impl State {
     pub fn take_run(&mut self, timeline: Timeline, id: Option<u32>) {
         self.stop_arrival();
         self.go_home();
+        self.ui.learn = None;
         self.lab.put(timeline);
         self.runs.recognize(&mut self.lab, id);
         self.lab.recall();
@@ -221,7 +223,9 @@ impl State {
 
     /// Stops waiting for lessons that couldn't be loaded. A run still opens.
     pub(super) fn arrive_without_lesson(&mut self) {
-        if let Some(arrival) = &mut self.arrival {
+        if self.library.is_lost()
+            && let Some(arrival) = &mut self.arrival
+        {
             arrival.address.place = Place::default();
         }
     }
@@ -268,6 +272,7 @@ impl State {
             self.visit.is_editing = false;
         }
         self.ui.presenting = address.place.is_hall;
+        self.ui.learn = None;
         if let Some((source, opening)) = run {
             self.finish_run(source, opening, &mut address);
         }
@@ -281,9 +286,8 @@ impl State {
         if let Some(terminal) = address.terminal.filter(|_| self.guide.reading().is_none()) {
             self.ui.terminal = terminal;
         }
-        if address.place.lists_lessons {
-            self.library.load();
-            self.show_dialog(Some(Dialog::Lessons));
+        if let Some(page) = address.place.learn {
+            self.show_learn(page);
         }
         self.keep_up();
         if is_choice {
@@ -365,7 +369,7 @@ impl State {
         let plot = place.story.map(|story| story.plot);
         if self.guide.telling().map(|telling| telling.plot) != plot {
             self.close_story();
-            if let Some(Plot::Menu { member, .. }) = plot {
+            if let Some(Plot::Example { member, .. }) = plot {
                 self.show_sight(Some(Sight { level: Level::Member, member: Some(member) }));
             }
             if let Some(plot) = plot {
@@ -393,14 +397,13 @@ impl State {
         match venue {
             _ if self.place().venue == *venue => {}
             Venue::FreePlay => self.go_home(),
-            Venue::Tour(stop) => self.open_stop(*stop),
             Venue::Rehearsal(setup) => self.open_rehearsal(*setup),
             Venue::Lesson { name, step } => match self.find_step(name, *step) {
                 Some(reading) => self.open_step(reading, before_reload),
                 None if name == OWN => self.ui.warn(Noticed::Torn(Torn::NoLesson)),
                 None => {
                     self.ui.warn(Noticed::Torn(Torn::UnknownLesson));
-                    self.show_dialog(Some(Dialog::Lessons));
+                    self.show_learn(LearnPage::Topics);
                 }
             },
         }

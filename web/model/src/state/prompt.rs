@@ -13,8 +13,11 @@ impl State {
             return None;
         }
 
-        let is_story = self.guide.telling().is_some() && self.guide.detour().is_none();
-        if is_story { advised } else { advised.or_else(|| Some(self.composed())) }
+        if self.mode().card.is_quoting {
+            advised
+        } else {
+            advised.or_else(|| Some(self.composed()))
+        }
     }
 
     pub(super) fn submit(&mut self, advised: Option<String>) {

@@ -2,7 +2,13 @@
 
 use super::{
     State,
-    guide::{Guide, Plot, cluster_story::ClusterStory, lesson_session::LessonSession, stories},
+    address::PARTITION,
+    guide::{Guide, lesson_session::LessonSession, stories::StoryId},
+    learn::{
+        LearnMsg,
+        example::{ExampleView, NextUp},
+        topics::Example,
+    },
     msg::{GestureMsg, LessonMsg, Msg, StoryMsg},
     ui::{level::Level, options::Options},
 };
@@ -11,39 +17,49 @@ use engine::etcd::etcdctl::example::Side;
 impl State {
     /// Returns what a key of the remote does now. With `None`, a frame passes the key on to the slides around it.
     pub fn remote(&self, is_forward: bool) -> Option<Msg> {
-        let turn = Msg::Story(if is_forward { StoryMsg::Next } else { StoryMsg::Back });
-        let can_turn = self
-            .guide
-            .following()
-            .is_some_and(|it| if is_forward { it.has_more() } else { it.done > 1 });
-        // a slide that shows a member didn't ask for the whole menu
-        let walks_menu = self.ui.presenting || !self.is_embedded && !self.device.is_framed();
-        let beside = |story_id| {
-            let next = stories::beside(story_id, is_forward).filter(|_| walks_menu)?;
-            Some(Msg::Story(StoryMsg::Begin(next)))
-        };
-        let in_rows = |story: Option<ClusterStory>| {
-            Some(Msg::Story(StoryMsg::BeginInRows(story.filter(|_| walks_menu)?)))
-        };
-        match &self.guide {
-            _ if self.guide.detour().is_some() && !self.is_embedded => {
-                Some(Msg::Gesture(GestureMsg::Return))
-            }
-            Guide::Lesson { reading, .. } => self.remote_in_lesson(reading, is_forward),
-            Guide::Story(_) if can_turn && self.shows_story() => Some(turn),
-            Guide::Story(telling) if telling.back.guide.has_text() => {
-                Some(Msg::Story(StoryMsg::Close))
-            }
-            Guide::Story(telling) => match telling.plot {
-                Plot::Menu { story_id, .. } => beside(Some(story_id)),
-                Plot::Recorded(_) => beside(None),
-                Plot::Cluster(story) => in_rows(story.beside(is_forward)),
-            },
+        // a teacher returns from a “what if” in an example too
+        let has_way_back = !self.guide.is_example() || self.ui.presenting;
+        if self.guide.detour().is_some() && has_way_back && !self.is_embedded {
+            return Some(Msg::Gesture(GestureMsg::Return));
+        }
+        if let Some(example) = self.example() {
+            return self.remote_in_example(example, is_forward);
+        }
+
+        let first = match &self.guide {
+            Guide::Lesson { reading, .. } => return self.remote_in_lesson(reading, is_forward),
             Guide::Visitor if matches!(self.ui.level, Level::Rows | Level::Terms) => {
-                in_rows(is_forward.then_some(ClusterStory::Partition))
+                Example::File(PARTITION.into(), 0)
             }
-            Guide::Visitor if self.ui.presenting || self.ui.level == Level::Member => beside(None),
-            Guide::Visitor | Guide::Tour { .. } | Guide::Rehearsal { .. } => None,
+            Guide::Visitor if self.ui.presenting || self.ui.level == Level::Member => {
+                Example::Story(StoryId::Put)
+            }
+            Guide::Visitor | Guide::Story(_) | Guide::Rehearsal { .. } => return None,
+        };
+        (is_forward && self.has_other_examples()).then_some(Msg::Learn(LearnMsg::Open(first)))
+    }
+
+    /// The keys go through an example's steps, and then to the next example or the one before.
+    fn remote_in_example(&self, view: ExampleView, is_forward: bool) -> Option<Msg> {
+        let is_within_lesson = self.guide.telling().is_some_and(|it| it.back.guide.has_text());
+        if is_forward {
+            let stays = matches!(view.next, NextUp::Step(_)) || is_within_lesson;
+            // one press too many mustn't put a list on the projector
+            let goes_on = self.has_other_examples() && view.next != NextUp::Learn;
+            return (stays || goes_on).then(|| view.next.msg());
+        }
+
+        let has_earlier_scene = |it: &LessonSession| !it.lesson.apart && it.step > 0;
+        if self.guide.telling().is_some() && self.guide.following().is_some_and(|it| it.done > 1) {
+            Some(Msg::Story(StoryMsg::Back))
+        } else if self.guide.reading().is_some_and(has_earlier_scene) {
+            Some(Msg::Lesson(LessonMsg::Back))
+        } else if is_within_lesson {
+            Some(Msg::Story(StoryMsg::Close))
+        } else if self.has_other_examples() {
+            Some(Msg::Learn(LearnMsg::Open(self.example_beside(&view.example?, false)?)))
+        } else {
+            None
         }
     }
 
@@ -92,8 +108,7 @@ impl State {
             Some(Msg::Lesson(LessonMsg::Solve))
         } else if self.ui.presenting && reading.is_replaying(&self.lab) {
             Some(Msg::Lesson(LessonMsg::Replay))
-        } else if reading.is_last()
-            && (self.is_embedded || reading.lesson.is_lecture() || reading.plays())
+        } else if reading.is_last() && (self.is_embedded || reading.is_lecture() || reading.plays())
         {
             // one press too many mustn't end a lecture or a demo
             None

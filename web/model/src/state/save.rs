@@ -98,7 +98,7 @@ impl State {
             Guide::Lesson { reading, .. } if !self.ui.presenting => {
                 self.offered_demo().or(self.runs.offered_at(reading))
             }
-            Guide::Lesson { .. } | Guide::Tour { .. } | Guide::Rehearsal { .. } => None,
+            Guide::Lesson { .. } | Guide::Rehearsal { .. } => None,
         }
     }
 
@@ -190,7 +190,7 @@ impl State {
             run: Bookmark::new(
                 &*self.device,
                 own,
-                if guide.has_text() { own.playhead() } else { playhead },
+                if matches!(guide, Guide::Visitor) { playhead } else { own.playhead() },
                 None,
             ),
             is_live: own.is_live(),
@@ -215,17 +215,12 @@ impl State {
         }
     }
 
-    /// Keeps the run of the tour, a lesson or a rehearsal, so that the visitor finds it again at its address.
+    /// Keeps the run of a lesson or a rehearsal, so that the visitor finds it again at its address.
     pub(super) fn keep_guided_run(&mut self) {
         let bookmark =
             || Bookmark::new(&*self.device, &self.lab, self.lab.playhead(), self.guide.following());
         match &self.guide {
             Guide::Visitor | Guide::Story(_) => {}
-            Guide::Tour { tour, .. } => {
-                if let Some(bookmark) = bookmark() {
-                    self.visit.stops.insert(tour.stop.number(), ((**tour).clone(), bookmark));
-                }
-            }
             Guide::Rehearsal { setup, .. } => {
                 if let Some(bookmark) = bookmark() {
                     self.visit.rehearsals.insert(Venue::Rehearsal(*setup).to_string(), bookmark);

@@ -13,6 +13,9 @@ use super::{
 };
 use engine::{lab::insight::story::Story, sim::MomentId};
 
+/// In place of the next step's time, until the open step has been drawn.
+const UNTIMED: f64 = f64::INFINITY;
+
 impl State {
     pub(super) fn change_story(&mut self, msg: StoryMsg) {
         self.hold();
@@ -20,11 +23,19 @@ impl State {
             (StoryMsg::Begin(story_id), _) => {
                 self.close_story();
                 if let Some(member) = self.member() {
-                    self.open_story(Plot::Menu { story_id, member });
+                    self.open_story(Plot::Example { story_id, member });
+                }
+                // a teacher goes from step to step with the remote
+                if let Guide::Story(telling) = &mut self.guide
+                    && !self.ui.presenting
+                {
+                    telling.due_ms = Some(UNTIMED);
                 }
             }
-            (StoryMsg::BeginInRows(story), _) => _ = self.open_story(Plot::Cluster(story)),
-            (StoryMsg::Close, _) => self.close_story(),
+            (StoryMsg::Close, _) => {
+                self.close_story();
+                self.return_to_learn();
+            }
             (StoryMsg::Go(step), Some(following)) => following.go(step, &mut self.lab),
             (StoryMsg::Next, Some(following)) => following.turn(true, &mut self.lab),
             (StoryMsg::Back, Some(following)) => following.turn(false, &mut self.lab),
@@ -33,7 +44,7 @@ impl State {
         }
     }
 
-    /// Opens the story that began at a moment. Like every story, it waits at its first step.
+    /// Opens the story that began at a moment. It waits at its first step.
     pub(super) fn follow(&mut self, moment: MomentId) {
         if self
             .guide
@@ -67,14 +78,10 @@ impl State {
         let playhead = self.lab.playhead();
         let sight = self.place().sight;
         let (copy, story, stand_in) = match plot {
-            Plot::Menu { story_id, member } => {
+            Plot::Example { story_id, member } => {
                 let PreparedStory { lab, story, stand_in } =
                     stories::make(&self.lab, story_id, member)?;
                 (Some(lab), story, Some(stand_in))
-            }
-            Plot::Cluster(story) => {
-                let (lab, story) = story.make(&self.lab)?;
-                (Some(lab), story, Some(StandIn::FiveMembers))
             }
             Plot::Recorded(began) if stories::can_copy(&self.lab) => {
                 let is_over = Story::at(self.lab.timeline(), began)?.over;
@@ -87,12 +94,14 @@ impl State {
             Plot::Recorded(began) => (None, self.lab.run_story(began)?, None),
         };
         self.keep_guided_run();
+        if matches!(plot, Plot::Example { .. }) && self.has_other_examples() {
+            self.library.load();
+        }
         let lab = copy.map(|copy| std::mem::replace(&mut self.lab, copy));
         self.lab.pause();
         let mut following = StoryCursor::new(story, &self.lab);
         following.level = match plot {
-            Plot::Menu { story_id, .. } => story_id.level(),
-            Plot::Cluster(_) => Level::Rows,
+            Plot::Example { story_id, .. } => story_id.level(),
             Plot::Recorded(_) => Level::Member,
         };
         following.go(0, &mut self.lab);
@@ -116,7 +125,7 @@ impl State {
             self.guide = guide;
             return;
         };
-        let StorySession { plot, following, back, .. } = *telling;
+        let StorySession { back, .. } = *telling;
         self.guide = back.guide;
         match back.lab {
             Some(lab) => {
@@ -128,20 +137,28 @@ impl State {
             None => self.lab.return_to(back.playhead),
         }
         self.lab.playback.jump();
-        // a story from the menu leaves you in its member, but a look at your own request was only a look
-        let stays = matches!(self.guide, Guide::Visitor) && !matches!(plot, Plot::Recorded(_));
-        let inside = stays.then(|| following.sight());
-        self.show_sight(back.sight.or(inside));
+        self.show_sight(back.sight);
     }
 
-    /// Closes the story but stays at its level and member, and returns the run that it has interrupted. A detour goes on.
+    /// Returns the run that a command goes to. An example leaves you its cluster, and a look at your own request ends.
     pub(super) fn without_story(&mut self) -> &mut Lab {
         if self.guide.telling().is_some_and(|telling| telling.detour.is_none()) {
+            if self.leaves_its_cluster() {
+                self.take_hold();
+            } else {
+                self.close_story_in_place();
+            }
+        }
+        &mut self.lab
+    }
+
+    /// Closes the story, but stays at its level and member.
+    pub(super) fn close_story_in_place(&mut self) {
+        if self.guide.telling().is_some() {
             let sight = self.ui.sight();
             self.close_story();
             self.ui.choose(sight);
         }
-        &mut self.lab
     }
 
     /// Stops a story that plays by itself, and returns the run on the stage.
@@ -153,17 +170,18 @@ impl State {
     }
 
     /// Lets the open story play by itself. Returns false if there's none, or if it's at its end.
-    pub(super) fn resume_story(&mut self, now_ms: f64) -> bool {
+    pub(super) fn resume_story(&mut self) -> bool {
         let Guide::Story(telling) = &mut self.guide else { return false };
-        telling.due_ms =
-            (telling.following.has_more() && telling.detour.is_none()).then_some(now_ms);
+        telling.due_ms = (telling.following.has_more() && telling.detour.is_none()).then_some(0.0);
         telling.due_ms.is_some()
     }
 
     /// Goes to the story's next step if that's due. Returns the milliseconds until the one after it.
     pub(super) fn play_story(&mut self, now_ms: f64) -> Option<f64> {
         let Guide::Story(telling) = &mut self.guide else { return None };
-        if telling.due_ms? <= now_ms {
+        if telling.due_ms? == UNTIMED {
+            telling.due_ms = next_step_due(&telling.following, now_ms);
+        } else if telling.due_ms? <= now_ms {
             telling.following.turn(true, &mut self.lab);
             telling.due_ms = next_step_due(&telling.following, now_ms);
         }
@@ -172,7 +190,9 @@ impl State {
 
     /// Returns true if the arrows go through a story's steps, and not through those of the run.
     pub fn shows_story(&self) -> bool {
-        self.guide.following().is_some() && self.ui.level != Level::Cluster
+        self.guide.following().is_some()
+            && self.ui.level != Level::Cluster
+            && self.lab.excerpt_end().is_none_or(|_| !self.guide.is_example())
     }
 }
 

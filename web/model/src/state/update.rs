@@ -21,7 +21,7 @@ impl State {
         let Some(msg) = self.hold_back_posted(msg) else { return };
         self.lab.catch_up(now_ms);
         let cursor = self.lab.timeline().cursor();
-        self.handle(msg, now_ms);
+        self.handle(msg);
         if self.lab.timeline().cursor() != cursor {
             self.ui.leave_headline();
         }
@@ -31,17 +31,18 @@ impl State {
     }
 
     #[expect(clippy::too_many_lines, reason = "one table is easier to read than two halves")]
-    fn handle(&mut self, msg: Msg, now_ms: f64) {
+    fn handle(&mut self, msg: Msg) {
         match msg {
-            Msg::Toggle if self.is_playing() => self.handle(Msg::Pause, now_ms),
-            Msg::Toggle if self.resume_story(now_ms) => {}
+            Msg::Toggle if self.is_playing() => self.handle(Msg::Pause),
+            Msg::Toggle if self.resume_story() => {}
             Msg::Toggle | Msg::Play => self.play(),
             Msg::Pause => {
-                self.pause_autoplay();
+                self.autoplay.is_paused = true;
                 self.hold().pause();
             }
             Msg::Back if self.shows_story() => self.change_story(StoryMsg::Back),
             Msg::Forward if self.shows_story() => self.change_story(StoryMsg::Next),
+            Msg::Forward if self.is_between_scenes() => self.change_lesson(LessonMsg::On),
             Msg::Back => self.lab.step_back(),
             Msg::Forward => self.lab.step_forward(),
             Msg::MomentBack => self.hold().back(),
@@ -53,7 +54,7 @@ impl State {
             Msg::PauseWhen(when) => self.lab.playback.pause_when = when,
             Msg::ToAnswer(block) => self.without_story().skip_to_answer(block),
 
-            Msg::Tour(msg) => self.change_tour(msg),
+            Msg::Learn(msg) => self.change_learn(msg),
             Msg::Lesson(msg) => self.change_lesson(msg),
             Msg::Deck(msg) => self.change_deck(msg),
             Msg::Story(msg) => self.change_story(msg),
@@ -69,7 +70,6 @@ impl State {
             Msg::Draft(text) => self.ui.draft.edit(text),
             Msg::Submit { advised } => self.submit(advised),
             Msg::NewCluster(members) => self.new_cluster(members),
-            Msg::Classic(classic) => self.set_up(classic),
             Msg::Cancel(block) => self.act(|lab| lab.cancel(block)),
             Msg::OpenRun(moment, seed) => {
                 self.act(|lab| lab.open_run(moment, seed));
@@ -97,7 +97,7 @@ impl State {
             Msg::Show(level) => self.show(level),
             Msg::Overview => {
                 let overview = self.ui.overview;
-                self.close_story();
+                self.without_story();
                 self.show(overview);
             }
             Msg::Explain(moment) => {
@@ -169,9 +169,7 @@ impl State {
     /// Puts a level on the stage. No story plays on the ring, so an open one ends there.
     pub(super) fn show(&mut self, level: Level) {
         if level == Level::Cluster {
-            if self.guide.detour().is_none() {
-                self.close_story();
-            }
+            self.without_story();
             return self.ui.choose(Sight::default());
         }
         self.hold();
@@ -211,16 +209,10 @@ impl State {
         }
     }
 
-    pub(super) fn show_dialog(&mut self, dialog: Option<Dialog>) {
+    fn show_dialog(&mut self, dialog: Option<Dialog>) {
         self.ui.dialog = dialog;
-        match dialog {
-            // another tab may have read on
-            Some(Dialog::Lessons) => {
-                self.library.progress = storage::progress::Progress::load(&*self.device)
-            }
-            Some(Dialog::Runs) => self.runs.load_new_work(),
-            None if self.library.is_lost() => self.arrive_without_lesson(),
-            Some(_) | None => {}
+        if dialog == Some(Dialog::Runs) {
+            self.runs.load_new_work();
         }
     }
 
@@ -235,10 +227,14 @@ impl State {
     /// Closes whatever was opened last. Pressed often enough, Esc leads to free play.
     fn escape(&mut self) {
         let has_editor = self.has_editor();
+        let is_example = self.guide.is_example();
+        let is_taken = self.guide.detour().is_some();
         let ui = &mut self.ui;
         let story_level = self.guide.telling().map(|telling| telling.following.level);
         if ui.dialog.is_some() {
             self.show_dialog(None);
+        } else if ui.learn.is_some() {
+            self.close_learn();
         } else if ui.member_menu.is_some() {
             ui.member_menu = None;
         } else if self.library.term.is_some() {
@@ -268,8 +264,10 @@ impl State {
             self.change_deck(DeckMsg::Edit);
         } else if has_editor {
             self.go_home();
-        } else if story_level == Some(ui.level) {
-            self.close_story();
+        } else if story_level == Some(ui.level) || is_example && story_level.is_some() && is_taken {
+            self.change_story(StoryMsg::Close);
+        } else if is_example && story_level.is_none() && !ui.is_chosen && !self.is_embedded {
+            self.change_lesson(LessonMsg::Leave);
         } else if let Some(level) = story_level {
             self.show(level);
         } else if let Level::Member | Level::Tool(_) = ui.level {

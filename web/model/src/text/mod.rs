@@ -11,13 +11,17 @@ pub mod translation;
 mod why;
 pub mod words;
 
-use crate::explain::rule::Rule;
+use crate::{explain::rule::Rule, present::search, state::library::Course};
 use en::Groups;
-use engine::base::{MachineId, Name, Time, ToText};
+use engine::{
+    base::{MachineId, Name, Time, ToText},
+    lab::lesson::Lesson,
+};
 use phrases::Phrases;
 use std::{
     fmt::{self, Display},
     ops::Deref,
+    rc::Rc,
     sync::LazyLock,
 };
 use translation::{Entries, entries, file, translate};
@@ -56,6 +60,14 @@ impl Words {
         rules: Entries::new(),
         phrases: Phrases::EMPTY,
     });
+
+    /// Returns all that the search can find in this language.
+    pub fn searched(self, course: &Course) -> Vec<Rc<Lesson>> {
+        let mut all = search::searched(course);
+        all.push(Rc::new(search::stories(|story_id| self.story.of_member(story_id))));
+        all.push(Rc::new(search::commands(|text| self.engine(text))));
+        all
+    }
 
     /// Reads a translation. It stays in memory until the page is closed.
     pub fn parse(code: &'static str, text: &'static str) -> Words {

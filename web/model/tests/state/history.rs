@@ -1,11 +1,12 @@
 //! The address, the browser's history, reloads and frames.
 
-use crate::support::tab::{Tab, Window, lesson};
+use crate::support::tab::{Tab, Window, lesson, two_minutes};
 use model::state::{
     guide::stories::StoryId,
-    msg::{LessonMsg, Msg, StoryMsg, TourMsg},
+    learn::LearnMsg,
+    msg::{LessonMsg, Msg, StoryMsg},
     ui::{
-        Dialog,
+        learn::LearnPage,
         level::{Level, Part, Tool},
         notice::Noticed,
     },
@@ -18,12 +19,12 @@ fn walk() -> [(Msg, &'static str); 9] {
         (Msg::Show(Level::Member), "inside=n1"),
         (Msg::Show(Level::Part(Part::Wal)), "inside=n1.wal"),
         (Msg::Story(StoryMsg::Begin(StoryId::Put)), "story=put.n1.1"),
-        (Msg::Dialog(Some(Dialog::Lessons)), "story=put.n1.1&lessons"),
+        (Msg::Learn(LearnMsg::Show(LearnPage::Topics)), "story=put.n1.1&learn"),
         (Msg::Lesson(LessonMsg::Open(lesson("07-taken-back"), 0)), "lesson=07-taken-back.1"),
         (Msg::Lesson(LessonMsg::On), "lesson=07-taken-back.2"),
         (Msg::Show(Level::Cluster), "lesson=07-taken-back.2&view=ring"),
-        (Msg::Tour(TourMsg::Begin), "tour=1"),
-        (Msg::Show(Level::Tool(Tool::Odds)), "tour=1&tool=odds"),
+        (two_minutes(), "lesson=two-minutes.1"),
+        (Msg::Show(Level::Tool(Tool::Odds)), "lesson=two-minutes.1&tool=odds"),
     ]
 }
 

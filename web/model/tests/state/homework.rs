@@ -3,7 +3,6 @@
 use crate::support::tab::{EXAM, Tab, lesson};
 use engine::lab::script::{parse, share::open};
 use model::state::{
-    guide::tour::StopState,
     lab::scrollback::FIRST,
     msg::{GestureMsg, LessonMsg, Msg},
     storage::device::{Device, NotStored, Shelf},
@@ -204,12 +203,4 @@ fn work_on_a_slide_of_the_released_lecture_joins_the_earlier_runs() {
     let mut later = tab.beside("lesson=lecture.25");
     later.send(Msg::BringBack(Some(later.state.earlier_runs()[0].id)));
     assert!(shows_homework(&later));
-}
-
-#[test]
-fn the_tours_last_stop_is_done_from_the_menu() {
-    let mut tab = Tab::open("tour=6");
-    tab.send(Msg::Run(parse("heal").expect("a command").expect("not empty")));
-    tab.wait(30_000.0);
-    assert_eq!(tab.state.guide.tour().map(|tour| tour.state), Some(StopState::Reached));
 }

@@ -251,3 +251,43 @@ fn a_task_only_says_that_the_clock_is_stopped_while_it_is() {
         assert!(tab.state.is_playing() && !tab.state.waits_for_reader());
     }
 }
+
+#[test]
+fn a_goal_is_not_reached_any_more_when_its_history_is_gone() {
+    let is_done = |tab: &Tab| tab.state.guide.reading().expect("a lesson").is_done();
+    let mut tab = Tab::open("lesson=07-taken-back.4");
+    let begun = tab.state.lab.timeline().cursor();
+    tab.lesson(LessonMsg::Solve);
+    tab.send(Msg::Seek(begun));
+    assert!(is_done(&tab));
+
+    tab.script("crash n1");
+    assert!(!is_done(&tab));
+}
+
+#[test]
+fn a_link_to_a_missing_step_or_lesson_opens_the_nearest_page() {
+    let mut tab = Tab::open("lesson=07-taken-back.99");
+    assert_eq!(tab.state.guide.reading().map(|it| it.step + 1), Some(7));
+
+    tab.visit("lesson=no-such-lesson.1");
+    assert_eq!(tab.state.ui.learn, Some(Default::default()));
+}
+
+#[test]
+fn the_readers_own_run_survives_opening_several_lessons() {
+    let mut tab = Tab::led();
+    tab.script("put precious work");
+    for name in ["01-three-machines", "07-taken-back"] {
+        tab.lesson(LessonMsg::Visit(name.into(), 0));
+        tab.script("cluster 3; isolate n1");
+        tab.lesson(LessonMsg::Leave);
+    }
+
+    tab.lesson(LessonMsg::Visit("01-three-machines".into(), 0));
+    tab.script("isolate n1");
+    tab.reload();
+    assert!(tab.state.guide.reading().is_some());
+    tab.lesson(LessonMsg::Leave);
+    assert_eq!(tab.script("get precious"), "precious\nwork");
+}

@@ -1,13 +1,14 @@
 //! The page's state, used as a visitor does, in a browser that is only a few maps and a list.
 
 mod challenges;
+mod clicks;
 mod demos;
 mod embed;
-mod experiments;
 mod first_lesson;
 mod history;
 mod homework;
 mod kept_answers;
+mod learn;
 mod lessons;
 mod menus;
 mod plug;
@@ -18,4 +19,3 @@ mod request_order;
 mod restore;
 mod runs;
 mod stories;
-mod straying;

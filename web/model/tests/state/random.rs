@@ -1,6 +1,6 @@
 //! Random visits. Whatever the visitor does, five things hold afterwards. `VISITS` sets how many there are, and `VISIT` picks one.
 
-use crate::support::tab::{EXAM, Tab, lesson};
+use crate::support::tab::{EXAM, Tab, lesson, two_minutes};
 use engine::{
     base::{MachineId, Rng},
     lab::{
@@ -9,13 +9,15 @@ use engine::{
     },
 };
 use model::state::{
-    guide::{Guide, cluster_story::ClusterStory, stories::GROUPS, tour::StopState},
-    lab::{Lab, Selection, experiment::Classic, playback::SPEEDS, scrollback::FIRST, wait::Wait},
-    msg::{GestureMsg, LessonMsg, Msg, StoryMsg, TourMsg},
+    guide::{Guide, stories::StoryId},
+    lab::{Lab, Selection, playback::SPEEDS, scrollback::FIRST, wait::Wait},
+    learn::{LearnMsg, topics::Example},
+    msg::{GestureMsg, LessonMsg, Msg, StoryMsg},
     storage::{
         device::{Device, Shelf},
         work::Work,
     },
+    ui::learn::{LearnPage, TopicId},
     ui::{
         Dialog,
         level::{Level, Part, Tool},
@@ -120,7 +122,7 @@ impl Visitor {
         }
     }
 
-    /// HandleBuilder the stage to a guide.
+    /// Hands the stage to a guide.
     fn entrance(&mut self) -> Msg {
         let lesson = lesson(self.one(&LESSONS));
         let step = self.rng.below(lesson.steps.len().min(6) as u64) as usize;
@@ -128,10 +130,10 @@ impl Visitor {
         match self.rng.below(12) {
             0..=2 => Msg::Lesson(LessonMsg::Open(lesson, step)),
             3 => Msg::Lesson(LessonMsg::Own("exam.md".into(), EXAM.into())),
-            4..=5 => Msg::Tour(TourMsg::Begin),
+            4..=5 => two_minutes(),
             6 => Msg::Rehearse(Some(Setup::Plain)),
             7..=8 => Msg::Follow(newest),
-            _ => Msg::Story(StoryMsg::Begin(self.one(&GROUPS.concat()))),
+            _ => Msg::Story(StoryMsg::Begin(self.one(&StoryId::ALL))),
         }
     }
 
@@ -167,22 +169,12 @@ impl Visitor {
         match &self.tab.state.guide {
             Guide::Lesson { .. } => {
                 let back = Msg::BringBack(self.tab.state.offered_run());
-                let other = self.one(&[
-                    back,
-                    Msg::Gesture(GestureMsg::Return),
-                    Msg::NewCluster(3),
-                    Msg::Classic(Classic::SplitVote),
-                ]);
+                let other = self.one(&[back, Msg::Gesture(GestureMsg::Return), Msg::NewCluster(3)]);
                 if self.rng.chance(200) { other } else { lesson }
             }
             Guide::Story(_) => story,
-            Guide::Tour { tour, .. } => Msg::Tour(match tour.state {
-                StopState::Asks => TourMsg::Do,
-                StopState::Runs => TourMsg::Skip,
-                StopState::Reached => TourMsg::Next,
-            }),
             Guide::Visitor | Guide::Rehearsal { .. } => {
-                self.one(&[lesson, story, member, Msg::Tour(TourMsg::Do), Msg::Rehearse(None)])
+                self.one(&[lesson, story, member, Msg::Rehearse(None)])
             }
         }
     }
@@ -193,15 +185,19 @@ impl Visitor {
             Msg::Show(Level::Cluster),
             Msg::Show(Level::Rows),
             Msg::Overview,
-            Msg::Story(StoryMsg::BeginInRows(self.one(&ClusterStory::ALL))),
+            Msg::Learn(LearnMsg::Open(Example::File(
+                self.one(&["partition", "experiments"]).into(),
+                0,
+            ))),
             Msg::Show(Level::Member),
             Msg::Show(Level::Part(self.one(Part::ALL))),
             Msg::Show(Level::Tool(self.one(Tool::ALL))),
             Msg::Escape,
-            Msg::Tour(TourMsg::End),
+            Msg::Learn(LearnMsg::Play),
             Msg::Why(true),
             Msg::ToggleTerminal,
-            Msg::Dialog(Some(self.one(&[Dialog::Help, Dialog::Lessons]))),
+            Msg::Dialog(Some(Dialog::Help)),
+            Msg::Learn(LearnMsg::Show(LearnPage::Topic(TopicId::Reads))),
             Msg::Present,
         ];
         self.one(&all)
@@ -265,8 +261,11 @@ impl Visitor {
             (timeline.now(), timeline.cursor(), tab.state.guide.following().map(|it| it.done))
         };
         let before = position(&self.tab);
-        // a story rests on each step until it has been read
-        let tenths = if self.tab.state.guide.telling().is_some() { 150 } else { 21 };
+        // an example rests on each step until it has been read, and everything waits behind Learn
+        let tenths = if self.tab.state.example().is_some() { 200 } else { 21 };
+        if self.tab.state.ui.learn.is_some() {
+            return;
+        }
         for _ in 0..tenths {
             let says_playing = self.tab.state.is_playing() || self.tab.state.lab.playback.playing;
             if !says_playing || position(&self.tab) != before {
@@ -299,8 +298,12 @@ impl Visitor {
         self.tab.send(Msg::Pause);
         let screen = self.tab.screen();
         let own = self.tab.state.own_run().timeline().digest();
+        let has_taken_over = self.tab.state.guide.telling().is_some_and(|it| it.detour.is_some());
         self.tab.reload();
-        assert_eq!(self.tab.screen(), screen, "after a reload of #{}", self.tab.address());
+        // a story opens untouched, and what the visitor did in it joins their earlier runs
+        if !has_taken_over {
+            assert_eq!(self.tab.screen(), screen, "after a reload of #{}", self.tab.address());
+        }
         assert_eq!(self.tab.state.own_run().timeline().digest(), own);
         // the address alone is enough, unless the place needs the visitor's run or their own lesson
         let place = self.tab.state.place();
@@ -320,6 +323,7 @@ impl Visitor {
             matches!(state.guide, Guide::Visitor)
                 && state.ui.level == Level::Cluster
                 && state.ui.dialog.is_none()
+                && state.ui.learn.is_none()
         );
     }
 }
@@ -344,7 +348,7 @@ fn visit(seed: u64) -> &'static str {
     let guide = match visitor.tab.state.guide {
         Guide::Visitor => "visitor",
         Guide::Story(_) => "story",
-        Guide::Tour { .. } => "tour",
+        Guide::Lesson { .. } if visitor.tab.state.guide.is_example() => "example",
         Guide::Lesson { .. } => "lesson",
         Guide::Rehearsal { .. } => "rehearsal",
     };

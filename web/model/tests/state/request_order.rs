@@ -10,7 +10,6 @@ use model::{
     state::{
         lab::{
             composer::{Composer, Verb},
-            experiment::Classic,
             scrollback::FIRST,
             steps::StepKind,
             survey::recent_acts,
@@ -183,7 +182,6 @@ fn every_way_to_send_a_request_lets_the_last_one_finish() {
         Msg::Gesture(GestureMsg::Run(vec![script::parse("get a").unwrap().unwrap()])),
         Msg::Gesture(offer("")),
         Msg::Gesture(offer("del a")),
-        Msg::Classic(Classic::LaggingFollower),
     ] {
         let mut tab = start();
         tab.type_line("put a 1");

@@ -9,7 +9,7 @@ use engine::{
 use model::state::{
     address::link::share_text,
     guide::stories::StoryId,
-    msg::{Msg, StoryMsg, TourMsg},
+    msg::{LessonMsg, Msg, StoryMsg},
     storage::device::NotStored,
 };
 use std::collections::BTreeSet;
@@ -63,19 +63,18 @@ fn closing_the_page_warns_only_about_unsaved_work() {
 }
 
 #[test]
-fn the_run_of_the_tour_or_a_rehearsal_is_only_kept_with_your_own_commands() {
-    for begin in [Msg::Tour(TourMsg::Begin), Msg::Rehearse(Some(Setup::Plain))] {
-        let mut tab = Tab::open("");
-        tab.send(begin.clone());
-        tab.send(Msg::Escape);
-        assert_eq!(tab.earlier().len(), 0);
-        tab.send(begin);
-        tab.script("isolate n1");
-        tab.reload();
-        tab.script("heal");
-        tab.send(Msg::Escape);
-        assert_eq!(tab.earlier().len(), 1);
-    }
+fn the_run_of_a_rehearsal_is_only_kept_with_your_own_commands() {
+    let begin = Msg::Rehearse(Some(Setup::Plain));
+    let mut tab = Tab::open("");
+    tab.send(begin.clone());
+    tab.send(Msg::Escape);
+    assert_eq!(tab.earlier().len(), 0);
+    tab.send(begin);
+    tab.script("isolate n1");
+    tab.reload();
+    tab.script("heal");
+    tab.send(Msg::Escape);
+    assert_eq!(tab.earlier().len(), 1);
 }
 
 #[test]
@@ -90,7 +89,11 @@ fn a_run_on_your_own_files_is_never_stored() {
         None,
     );
     tab.script("run until leader; put secret 2");
-    for msg in [Msg::Story(StoryMsg::Begin(StoryId::Put)), Msg::Tour(TourMsg::Begin), Msg::Escape] {
+    for msg in [
+        Msg::Story(StoryMsg::Begin(StoryId::Put)),
+        Msg::Lesson(LessonMsg::Visit("partition".into(), 0)),
+        Msg::Escape,
+    ] {
         tab.send(msg);
         assert!(tab.state.is_fleeting() && tab.window.profile.storage.borrow().is_empty());
         let stored = tab.window.storage.borrow();

@@ -3,7 +3,7 @@
 use crate::support::tab::Tab;
 use engine::base::MachineId;
 use model::state::{
-    guide::stories::{GROUPS, StandIn, StoryId},
+    guide::stories::{StandIn, StoryId},
     msg::{Msg, StoryMsg},
     ui::level::{Level, Part},
 };
@@ -16,7 +16,7 @@ fn begin(tab: &mut Tab, story_id: StoryId) -> Option<StandIn> {
 fn follow_newest(tab: &mut Tab) {
     let moment = tab.state.lab.timeline().acts().last().expect("a request").moment;
     tab.send(Msg::Follow(moment));
-    assert_eq!(tab.state.guide.followed(), Some(moment));
+    assert_eq!(tab.state.mode().followed(), Some(moment));
 }
 
 #[test]
@@ -25,7 +25,7 @@ fn every_story_says_that_it_is_a_copy_and_returns_to_your_moment_member_and_keys
     tab.script("put size XL; put owner me; put session abc; put a 2; run 1s; seek 200");
     tab.click_member(3);
     let before = tab.screen();
-    for story_id in GROUPS.concat() {
+    for story_id in StoryId::ALL {
         assert!(begin(&mut tab, story_id).is_some(), "{story_id:?}");
         tab.send(Msg::Story(StoryMsg::Go(2)));
         tab.send(Msg::Escape);
@@ -87,14 +87,16 @@ fn a_typed_request_goes_to_the_open_member_and_starts_no_story() {
 }
 
 #[test]
-fn a_command_during_a_story_goes_to_your_run_and_a_mistake_does_not_close_it() {
+fn a_command_during_a_look_at_your_request_goes_to_your_run_and_a_mistake_does_not_close_it() {
     let mut tab = Tab::led();
-    begin(&mut tab, StoryId::Compaction);
+    tab.script("put a 1");
+    follow_newest(&mut tab);
     tab.type_line("crsh n1");
     assert!(tab.state.guide.telling().is_some() && tab.state.ui.has_typed);
     tab.type_line("etcdctl put c 3");
     tab.wait(5000.0);
-    assert_eq!(tab.script("get '' --prefix"), "c\n3");
+    assert!(tab.state.guide.telling().is_none());
+    assert_eq!(tab.script("get '' --prefix"), "a\n1\nc\n3");
     assert_eq!(tab.state.lab.timeline().branches().len(), 1);
 }
 

@@ -6,8 +6,10 @@ use engine::{
 };
 use model::state::{
     State,
+    address::TWO_MINUTES,
     guide::lesson_session::LessonSession,
     lab::{Selection, scrollback::FIRST},
+    learn::{LearnMsg, topics::Example},
     library,
     msg::{LessonMsg, Msg},
     storage::device::{Device, Entry, NotStored, Shelf},
@@ -117,6 +119,11 @@ thread_local! {
 
 pub fn lesson(name: &str) -> Rc<Lesson> {
     LESSONS.with(|all| all.lessons.iter().find(|lesson| lesson.name == name).expect(name).clone())
+}
+
+/// Returns the message of the button “etcd in two minutes”.
+pub fn two_minutes() -> Msg {
+    Msg::Learn(LearnMsg::Open(Example::File(TWO_MINUTES.into(), 0)))
 }
 
 pub struct Tab {
@@ -273,7 +280,7 @@ impl Tab {
         let State { guide, lab, ui, .. } = &self.state;
         let timeline = lab.timeline();
         format!(
-            "{} {:?} of {:?}; moment {} at {} with {} actions, digest {:x}; story {:?}; tour {:?}; {:?}",
+            "{} {:?} of {:?}; moment {} at {} with {} actions, digest {:x}; story {:?}; {:?}",
             self.state.place(),
             ui.level,
             self.state.member().filter(|_| ui.level.has_member()),
@@ -282,7 +289,6 @@ impl Tab {
             timeline.acts_in_all(),
             timeline.digest(),
             guide.following().map(|it| (it.story.id, it.done)),
-            guide.tour().map(|tour| tour.state),
             guide.reading().map(|reading| &reading.answers),
         )
     }

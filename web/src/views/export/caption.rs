@@ -40,7 +40,8 @@ impl SlideCaption {
     pub fn of_step(words: Words, state: &State) -> SlideCaption {
         let (title, detail) = story::sentences(words, state).unwrap_or_default();
         let of_story = SlideCaption::from_sentences(&title, &detail);
-        let Some(reading) = state.guide.reading() else { return of_story };
+        let mode = state.mode();
+        let Some(reading) = mode.file.filter(|_| mode.plot.is_none()) else { return of_story };
 
         let story_title = reading.following.is_some().then_some(of_story.title);
         let detail = question_or_task(reading).or(story_title).unwrap_or_default();
@@ -114,8 +115,9 @@ pub struct FooterLine {
 
 impl FooterLine {
     /// Returns what a lesson's step quotes, or else the command that the picture is about.
-    pub(super) fn all(words: Words, State { guide, lab, .. }: &State) -> Vec<FooterLine> {
-        let reading = guide.reading().filter(|it| it.is_at_rest(lab));
+    pub(super) fn all(words: Words, state: &State) -> Vec<FooterLine> {
+        let (lab, mode) = (&state.lab, state.mode());
+        let reading = mode.lesson.filter(|it| it.is_at_rest(lab));
         let quoted = reading.map(|it| quotes::find(it, lab.timeline())).unwrap_or_default();
         let line = |source, quote: Quote| FooterLine {
             source,
@@ -126,7 +128,7 @@ impl FooterLine {
             return quoted.into_iter().map(|it| line(quotes::source(words, &it), it)).collect();
         }
 
-        let newest = Quote::newest(lab, guide.followed());
+        let newest = Quote::newest(lab, mode.followed());
         Vec::from_iter(
             newest.map(|it| line(format!("$ {}", it.command.as_deref().unwrap_or_default()), it)),
         )

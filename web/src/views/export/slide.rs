@@ -36,7 +36,7 @@ struct SlideLayout {
 impl SlideLayout {
     /// The frames don't depend on the words, so the picture keeps its place when those change.
     fn new(state: &State) -> SlideLayout {
-        let pictures = state.guide.reading().into_iter().flat_map(|it| &it.notes.pictures[it.step]);
+        let pictures = state.mode().lesson.into_iter().flat_map(|it| &it.notes.pictures[it.step]);
         let quotes = pictures.map(|picture| picture.quotes.len()).max().unwrap_or_default();
 
         let mut rest =

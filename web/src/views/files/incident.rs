@@ -1,7 +1,7 @@
 //! The visitor's own logs: what happened and the lines that show it, then the lanes and the journal of all members.
 
 use super::{incident_journal, incident_lanes::lanes, verdict::verdict};
-use crate::views::lesson::Table;
+use crate::views::learn::Table;
 use engine::lab::incident::{Finding, Incident};
 use model::{
     state::{

@@ -4,7 +4,7 @@ use super::incident::Shown;
 use crate::{
     ui::pager::{PagerButton, pager},
     views::{
-        lesson::Table,
+        learn::Table,
         tools::journal::{LEVELS, move_focus},
     },
 };

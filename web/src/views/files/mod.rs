@@ -13,7 +13,7 @@ use crate::{
         archive::{Named, pack},
         text,
     },
-    views::lesson::Table,
+    views::learn::Table,
 };
 use engine::{
     base::MachineId,

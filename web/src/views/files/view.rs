@@ -18,7 +18,8 @@ use model::{
     present::cluster::frame::Frame,
     state::{
         files::{FileHome, FilesMsg, Progress},
-        msg::{LessonMsg, Msg},
+        learn::LearnMsg,
+        msg::Msg,
         ui::notice::Refusal,
     },
     text::{Words, size},
@@ -153,7 +154,7 @@ fn nothing(words: Words, stray: Option<&str>, on: &Callback<Msg>) -> Html {
             if let Some(start) = stray {
                 <p>{ words.files.stray }</p>
                 <pre translate="no" tabindex="0">{ start.lines().next() }</pre>
-                <p><button onclick={send(on, Msg::Lesson(LessonMsg::Ask(start.into())))}>{ words.journal.look_up }</button></p>
+                <p><button onclick={send(on, Msg::Learn(LearnMsg::Search(start.into())))}>{ words.journal.look_up }</button></p>
             }
         </>
     }

@@ -1,14 +1,15 @@
 //! A task as a challenge: the ladder, one question, and the way to the next one.
 
-use super::{catalogue::open, pieces::paragraph};
+use super::pieces::{open, paragraph};
 use crate::ui::{icon, send};
 use engine::lab::lesson::{Lesson, Paragraph};
 use model::{
     state::{
         guide::lesson_session::LessonSession,
+        learn::LearnMsg,
         msg::{LessonMsg, Msg},
         storage::progress::Progress,
-        ui::Dialog,
+        ui::learn::LearnPage,
     },
     text::Words,
 };
@@ -19,15 +20,14 @@ use yew::prelude::*;
 pub(super) struct Ladder {
     pub challenges: Rc<Lesson>,
     pub solved: Vec<bool>,
-    /// The open challenge, or else the first one that isn't solved.
+    /// The open challenge.
     pub current: usize,
 }
 
 impl Ladder {
-    pub fn new(challenges: &Rc<Lesson>, progress: &Progress, open: Option<usize>) -> Ladder {
+    pub fn new(challenges: &Rc<Lesson>, progress: &Progress, current: usize) -> Ladder {
         let tasks = challenges.steps.iter().flat_map(|step| &step.made_of);
         let solved = Vec::from_iter(tasks.map(|task| progress.solved.contains_key(task)));
-        let current = open.or(solved.iter().position(|is_solved| !is_solved)).unwrap_or(0);
         Ladder { challenges: challenges.clone(), solved, current }
     }
 
@@ -69,7 +69,7 @@ impl Ladder {
         let (label, next) = if self.current + 1 < self.solved.len() {
             (text.next_challenge, Msg::Lesson(LessonMsg::Go(self.current + 1)))
         } else {
-            (text.all, Msg::Dialog(Some(Dialog::Lessons)))
+            (words.learn.all_topics, Msg::Learn(LearnMsg::Show(LearnPage::Topics)))
         };
         html! {
             <nav class="turn">

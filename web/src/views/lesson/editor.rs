@@ -2,11 +2,7 @@
 
 use crate::{
     browser::{dom, focus},
-    ui::{
-        icon,
-        menu::{Group, Item, Menu},
-        send, translatable,
-    },
+    ui::{icon, send, translatable},
 };
 use engine::base::MachineId;
 use model::{
@@ -14,7 +10,6 @@ use model::{
     state::{
         State,
         editor::DeckMsg,
-        export::ExportMsg,
         guide::deck::{Deck, Slide},
         lab::Selection,
         msg::{LessonMsg, Msg},
@@ -41,7 +36,7 @@ struct EditorProps {
 }
 
 pub fn editor(words: Words, state: &State, on: &Callback<Msg>) -> Html {
-    let deck = state.guide.reading().and_then(|reading| reading.deck.clone());
+    let deck = state.mode().lesson.and_then(|lesson| lesson.deck.clone());
     let Some((deck, open)) = deck.zip(state.open_slide()) else { return Html::default() };
     let members = Vec::from_iter(state.lab.timeline().world().machines().map(|it| it.id));
     html! { <Editor {words} {deck} {open} {members} {on} /> }
@@ -75,7 +70,7 @@ fn Editor(props: &EditorProps) -> Html {
         <section class="lesson editor" aria-label={text.make}>
             <div class="lesson-page">
                 <header class="where">
-                    <span>{ text.place(deck.shown().count()) }</span>
+                    <span role="heading" aria-level="1">{ text.place(deck.shown().count()) }</span>
                     { icon::button(text.close, icon::cross(), send(on, Msg::Lesson(LessonMsg::Leave))) }
                 </header>
                 { field(Field::Title, &deck.title, props) }
@@ -84,7 +79,6 @@ fn Editor(props: &EditorProps) -> Html {
             </div>
             <nav class="turn">
                 <button class="present primary" onclick={send(on, Msg::Deck(DeckMsg::Present))}>{ text.present }</button>
-                { share_menu(*words, on) }
             </nav>
         </section>
     })
@@ -267,29 +261,4 @@ fn field(field: Field, value: &str, EditorProps { words, on, .. }: &EditorProps)
             <textarea rows="1" aria-label={label} placeholder={label} value={value.to_string()} {oninput} {onkeydown} />
         </div>
     }
-}
-
-fn share_menu(words: Words, on: &Callback<Msg>) -> Html {
-    let text = &words.deck;
-    let groups = vec![
-        Group::new(vec![
-            Item::new(on, text.link, Msg::Share),
-            Item::new(on, words.page.embed, Msg::Embed),
-            Item::new(on, text.embed_playing, Msg::EmbedPlaying),
-        ]),
-        Group::new(export_items(words, on)),
-        Group::new(vec![Item::new(on, text.save, Msg::SaveDemo)]),
-    ];
-    let face = html! { <>{ text.share }{ icon::chevron() }</> };
-    html! { <Menu name="deck" label={text.share} {face} {groups} /> }
-}
-
-/// Returns the lines of a menu that save the open lesson or story.
-pub fn export_items(words: Words, on: &Callback<Msg>) -> Vec<Item> {
-    let text = &words.export;
-    vec![
-        Item::new(on, text.print, Msg::Export(ExportMsg::Print)).named("print"),
-        Item::new(on, text.gif_of_all, Msg::Export(ExportMsg::GifOfAll)).named("gif-of-all"),
-        Item::new(on, text.gif_of_step, Msg::Export(ExportMsg::GifOfStep)).named("gif-of-step"),
-    ]
 }

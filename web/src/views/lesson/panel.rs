@@ -2,10 +2,9 @@
 //! move.
 
 use super::{
-    catalogue::{on_paper, open},
     challenge::Ladder,
     demo::Demo,
-    pieces::{paragraph, still},
+    pieces::{advice, meaning, open, paper_address, paragraph, still},
     task::{self, TaskStatus},
 };
 use crate::{
@@ -16,15 +15,16 @@ use crate::{
     ui::{icon, send, translatable},
     views::story::sentence,
 };
-use engine::lab::lesson::{Lesson, Paragraph, Predict, RealLife, course::CHALLENGES};
+use engine::lab::lesson::{Lesson, Paragraph, Piece, Predict, RealLife, course::CHALLENGES};
 use model::{
     present::quote::Quote,
     state::{
         State,
         editor::DeckMsg,
         guide::lesson_session::LessonSession,
+        learn::LearnMsg,
         msg::{LessonMsg, Msg},
-        ui::Dialog,
+        ui::learn::LearnPage,
     },
     text::Words,
 };
@@ -54,12 +54,12 @@ struct PanelProps {
 
 /// The open lesson, if there is one.
 pub fn panel(words: Words, state: &State, on: &Callback<Msg>) -> Html {
-    let Some(reading) = state.guide.reading().cloned() else { return Html::default() };
+    let Some(reading) = state.mode().lesson.cloned() else { return Html::default() };
     let term = state.library.term.clone();
     let next = state.library.after(&reading.lesson.name).map(|lesson| lesson.title.clone());
     let status = TaskStatus::new(state, &reading);
-    let challenges = reading.challenge.and(state.library.named(CHALLENGES));
-    let ladder = challenges.map(|all| Ladder::new(all, &state.library.progress, reading.challenge));
+    let challenge = state.library.named(CHALLENGES).zip(reading.challenge);
+    let ladder = challenge.map(|(all, open)| Ladder::new(all, &state.library.progress, open));
     let narration = narration(words, state, &reading);
     let is_playing = reading.is_before_trouble() && state.is_playing();
     let is_presented = state.ui.presenting && !state.is_embedded;
@@ -87,6 +87,14 @@ fn Panel(props: &PanelProps) -> Html {
             move |(_, is_bet, done, hint)| turned(&page, *is_bet, *done || *hint)
         },
     );
+    let has_new_question =
+        reading.answers.has_played && reading.is_undecided() && !reading.is_shown();
+    use_effect_with(has_new_question && !props.is_presented, |is_asked| {
+        // the button that has caused the trouble now skips the question
+        if *is_asked && dom::find(".lesson .see:focus").is_some() {
+            focus::request(".choice-row > button", When::Always);
+        }
+    });
     use_effect_with(term.is_some(), |_| focus::request(".lesson-text", When::Lost));
     use_effect_with(page.clone(), |page| {
         let observer = browser::watch(page, |_, _| reveal(RIGHT_ANSWER));
@@ -99,9 +107,10 @@ fn Panel(props: &PanelProps) -> Html {
             <div class="lesson-page">
                 <header class="where">
                     if let Some(ladder) = ladder {
+                        <span class="unseen" role="heading" aria-level="1">{ &ladder.challenges.title }</span>
                         { ladder.rungs(*words, on) }
                     } else {
-                        <span>
+                        <span role="heading" aria-level="1">
                             { lesson.title.clone() }
                             if !is_looked_up { { " · " }<small>{ text.place(reading.step + 1, lesson.steps.len()) }</small> }
                         </span>
@@ -112,6 +121,7 @@ fn Panel(props: &PanelProps) -> Html {
                 <div ref={page} class="lesson-text" tabindex="0" role="region" aria-label={step.title.clone()}>
                     { ladder.as_ref().map_or_else(|| step_text(props), |ladder| challenge_text(props, ladder)) }
                 </div>
+                <p class="unseen spoken-bet" role="status">{ spoken_bet(*words, reading) }</p>
                 { term.as_ref().map(|(lesson, at)| meaning(*words, lesson, *at, on)).unwrap_or_default() }
             </div>
             if let Some(ladder) = ladder {
@@ -123,6 +133,21 @@ fn Panel(props: &PanelProps) -> Html {
             }
         </section>
     })
+}
+
+/// The question while it's open, and then the right answer with its reason.
+fn spoken_bet(words: Words, reading: &LessonSession) -> String {
+    let Some(bet) = reading.step().predict.as_ref().filter(|_| !reading.is_before_trouble()) else {
+        return String::new();
+    };
+    let plain = |pieces: &Paragraph| String::from_iter(pieces.iter().map(Piece::text));
+    let came_true = reading.answers.correct_choices.iter().flatten();
+    match bet.choices.iter().zip(came_true).find(|(_, is_true)| **is_true) {
+        Some((right, _)) => {
+            words.lesson.result(&format!("{} {}", plain(&right.text), plain(&right.after)))
+        }
+        None => plain(&bet.question),
+    }
 }
 
 fn step_text(
@@ -145,7 +170,7 @@ fn step_text(
             { step.demo.clone().map(|script| figure(*words, reading, script, on)).unwrap_or_default() }
             { question.map(|it| predict(*words, reading, it, on)).unwrap_or_default() }
             { step.goal.as_ref().map(|it| task::card(*words, reading, it, &it.after, status, on)).unwrap_or_default() }
-            { step.advice.as_ref().map(|it| super::results::advice(*words, it)).unwrap_or_default() }
+            { step.advice.as_ref().map(|it| advice(*words, it)).unwrap_or_default() }
             { step.real_life.as_ref().map(|it| real_life(*words, it, on)).unwrap_or_default() }
             if is_end && !notes.newest_release.is_empty() {
                 <p class="runs">{ words.lesson.runs(reading.lesson.cluster.release.version) }{ " " }{ still(&notes.newest_release) }</p>
@@ -248,7 +273,7 @@ fn small_print(words: Words, reading: &LessonSession) -> Html {
             { text.left(left) }
             { " · " }<span translate="no">{ "etcd " }{ reading.lesson.cluster.release.version }</span>{ " · " }
             if dom::has_handouts() && reading.is_ours {
-                { on_paper(words, &reading.lesson.name, text.on_paper) }
+                <a href={paper_address(words, &reading.lesson.name)} target="_blank" rel="noopener">{ text.on_paper }</a>
             } else {
                 <button class="link" onclick={|_| _ = dom::window().print()}>{ text.on_paper }</button>
             }
@@ -271,7 +296,8 @@ fn ways_on(
         }
     });
     let is_last = reading.step + 1 == reading.lesson.steps.len();
-    let next_lesson = if is_last || reading.step == reading.end() { next.as_deref() } else { None };
+    let is_end = is_last || reading.step == reading.end();
+    let next_lesson = if is_end { next.as_deref() } else { None };
     let forward = if is_last && reading.deck.is_some() {
         LessonMsg::Leave
     } else if reading.answers.bet.is_some() && reading.is_undecided() {
@@ -293,6 +319,8 @@ fn ways_on(
                 </button>
             } else if let Some(title) = next_lesson {
                 <button class="next-lesson primary" title={title.to_string()} onclick={emit(LessonMsg::Next)}>{ text.next_lesson }</button>
+            } else if is_last && reading.is_ours && !is_presented && !embed::is_on() {
+                <button class="next-lesson" onclick={send(on, Msg::Learn(LearnMsg::Show(LearnPage::Topics)))}>{ words.learn.all_topics }</button>
             }
             <button class="link to-text" aria-expanded={reading.shows_text.to_string()} onclick={emit(LessonMsg::Text)}>
                 { if *is_presented { words.deck.notes } else { text.text } }
@@ -309,30 +337,16 @@ fn ways_on(
     }
 }
 
-/// The buttons of a step that was looked up: all lessons, or back to where the reader was.
+/// The buttons of a step that was looked up: all topics, or back to where the reader was.
 fn ways_back(words: Words, on: &Callback<Msg>) -> Html {
     let text = &words.lesson;
     html! {
         <nav class="turn">
-            <button onclick={send(on, Msg::Dialog(Some(Dialog::Lessons)))}>{ text.all }</button>
+            <button onclick={send(on, Msg::Learn(LearnMsg::Show(LearnPage::Topics)))}>{ words.learn.all_topics }</button>
             <button class="forward primary" onclick={send(on, Msg::Lesson(LessonMsg::Leave))}>
                 { text.done_here }
             </button>
         </nav>
-    }
-}
-
-/// Explains a term below the text in which it occurs.
-fn meaning(words: Words, lesson: &Rc<Lesson>, at: usize, on: &Callback<Msg>) -> Html {
-    let (text, step) = (&words.lesson, &lesson.steps[at]);
-    let show = send(on, Msg::Lesson(LessonMsg::Open(lesson.clone(), at)));
-    html! {
-        <aside class="meaning" role="status">
-            { icon::button(text.close_term, icon::cross(), send(on, Msg::Lesson(LessonMsg::Term(None)))) }
-            <h3>{ step.title.clone() }</h3>
-            { for step.text.iter().map(|pieces| paragraph(words, pieces, on)) }
-            <button class="quiet" onclick={show}>{ text.show_term }</button>
-        </aside>
     }
 }
 

@@ -1,10 +1,16 @@
 //! The pieces of a lesson's text. Some can be clicked, and some light up their meaning on the stage.
 
 use super::light;
-use crate::ui::prose::code;
+use crate::{
+    browser::language,
+    ui::{icon, prose::code, send},
+};
 use engine::{
     etcd::etcdctl::parse::value::node,
-    lab::{lesson::Piece, script::syntax::parse::parse_for_any},
+    lab::{
+        lesson::{Advice, Lesson, Piece},
+        script::syntax::parse::parse_for_any,
+    },
 };
 use model::{
     state::{
@@ -13,10 +19,11 @@ use model::{
     },
     text::Words,
 };
+use std::rc::Rc;
 use yew::prelude::*;
 
 /// Text without links, for a button or a title.
-pub(super) fn still(pieces: &[Piece]) -> Html {
+pub fn still(pieces: &[Piece]) -> Html {
     let pieces = pieces.iter().map(|piece| match piece {
         Piece::Plain(text) => text.clone().into(),
         Piece::Strong(text) => html! { <strong>{ text.clone() }</strong> },
@@ -26,7 +33,7 @@ pub(super) fn still(pieces: &[Piece]) -> Html {
     html! { <span>{ for pieces }</span> }
 }
 
-pub(super) fn paragraph(words: Words, pieces: &[Piece], on: &Callback<Msg>) -> Html {
+pub fn paragraph(words: Words, pieces: &[Piece], on: &Callback<Msg>) -> Html {
     html! { <p>{ for pieces.iter().map(|piece| self::piece(words, piece, on)) }</p> }
 }
 
@@ -73,4 +80,38 @@ fn inline(on: &Callback<Msg>, msg: Msg) -> Callback<MouseEvent> {
         event.prevent_default();
         msg.clone()
     })
+}
+
+/// Explains a term below the text in which it occurs.
+pub fn meaning(words: Words, lesson: &Rc<Lesson>, at: usize, on: &Callback<Msg>) -> Html {
+    let (text, step) = (&words.lesson, &lesson.steps[at]);
+    html! {
+        <aside class="meaning" role="status">
+            { icon::button(text.close_term, icon::cross(), send(on, Msg::Lesson(LessonMsg::Term(None)))) }
+            <h3>{ step.title.clone() }</h3>
+            { for step.text.iter().map(|pieces| paragraph(words, pieces, on)) }
+            <button class="quiet" onclick={open(lesson, at, on)}>{ text.show_term }</button>
+        </aside>
+    }
+}
+
+/// The likely causes of a message, and the first command.
+pub fn advice(words: Words, it: &Advice) -> Html {
+    html! {
+        <dl class="known">
+            <dt>{ words.lesson.causes }</dt>
+            <dd><ol>{ for it.causes.iter().map(|cause| html! { <li>{ still(cause) }</li> }) }</ol></dd>
+            <dt>{ words.lesson.first_command }</dt>
+            <dd>{ still(&it.command) }</dd>
+        </dl>
+    }
+}
+
+pub fn open(lesson: &Rc<Lesson>, step: usize, on: &Callback<Msg>) -> Callback<MouseEvent> {
+    send(on, Msg::Lesson(LessonMsg::Open(lesson.clone(), step)))
+}
+
+/// Returns the address of a page without scripts, which is in the same folder as this page.
+pub fn paper_address(words: Words, name: &str) -> String {
+    format!("lessons/{}/{name}.html", language::short(words.code()))
 }

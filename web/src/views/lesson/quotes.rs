@@ -10,7 +10,7 @@ use yew::prelude::*;
 
 /// Their place is there before the result, so that the picture keeps its size.
 pub fn quotes(words: Words, state: &State) -> Option<Html> {
-    let reading = state.guide.reading().filter(|it| it.has_quotes() && !state.ui.is_chosen)?;
+    let reading = state.mode().lesson.filter(|it| it.has_quotes() && !state.ui.is_chosen)?;
     let all = if reading.is_at_rest(&state.lab) {
         find(reading, state.lab.timeline())
     } else {

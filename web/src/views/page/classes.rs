@@ -1,17 +1,18 @@
 //! The classes by which the styles arrange the page. They come from the state, because with `:has()`
 //! above the stage, each new element in a picture would have the whole page styled again.
 
-use super::{composer, rules, view::View};
+use super::{rules, view::View};
 use model::state::{
     State,
-    guide::{Guide, lesson_session::LessonSession, tour::Tour},
+    guide::lesson_session::LessonSession,
+    mode::Narrator,
     ui::{level::Level, panes::Width},
 };
 use yew::prelude::*;
 
 pub(super) fn of_page(view: &View) -> Classes {
-    let State { guide, ui, .. } = view.state;
-    let reading = guide.reading();
+    let View { ui, mode, .. } = view;
+    let reading = mode.lesson;
     let level = match ui.level {
         Level::Cluster => "at-cluster",
         Level::Rows | Level::Terms => "off-cluster at-rows",
@@ -25,23 +26,23 @@ pub(super) fn of_page(view: &View) -> Classes {
         ("first-screen", is_first_screen(view)),
         ("terminal-open", ui.shows_terminal()),
         ("why-open", ui.why.is_some()),
-        ("composing", composer::is_shown(view.state)),
+        ("composing", mode.card.has_composer),
         ("comparing", view.twin.is_some() && ui.level == Level::Cluster),
-        ("in-story", guide.telling().is_some()),
-        ("in-tour", guide.tour().is_some()),
-        ("asks-for-menu", guide.tour().is_some_and(Tour::asks_for_menu)),
+        ("learning", ui.learn.is_some()),
+        ("in-example", mode.narrator == Narrator::Example),
+        ("quoting", mode.card.is_quoting),
         ("in-rehearsal", view.rehearsal.is_some()),
         ("in-lesson", reading.is_some()),
-        ("editing", view.state.is_editing()),
-        ("in-demo", guide.deck().is_some()),
-        ("on-detour", guide.detour().is_some()),
+        ("editing", mode.narrator == Narrator::Editor),
+        ("in-demo", mode.demo.is_some()),
+        ("on-detour", mode.is_on_detour),
         ("in-challenge", reading.is_some_and(|it| it.challenge.is_some())),
         ("won", reading.is_some_and(LessonSession::is_done)),
         ("stepping", ui.presenting && reading.is_some_and(|it| it.is_stepwise() && it.is_shown())),
         ("has-task", reading.is_some_and(|it| it.step().goal.is_some())),
         ("undecided", reading.is_some_and(LessonSession::is_undecided)),
         ("walking", reading.is_some_and(|it| it.walked().is_some())),
-        ("without-card", !has_card(view.state)),
+        ("without-card", !mode.card.is_shown),
         ("captioned", is_captioned(view)),
         ("bet-above", has_bet_above(view)),
     ];
@@ -53,19 +54,15 @@ pub(super) fn of_page(view: &View) -> Classes {
 
 /// Returns true if the page is laid out as a slide. A phone and a frame stay as they are.
 pub fn is_presented(state: &State) -> bool {
-    state.ui.presenting && state.ui.width == Width::Wide && !state.is_embedded
+    state.ui.presenting
+        && state.ui.learn.is_none()
+        && state.ui.width == Width::Wide
+        && !state.is_embedded
 }
 
 pub(super) fn is_first_screen(view: &View) -> bool {
-    let is_alone = matches!(view.state.guide, Guide::Visitor) && view.twin.is_none();
-    view.fresh && is_alone && view.ui.level == Level::Cluster && !composer::is_shown(view.state)
-}
-
-/// Returns false where a lesson's text gets the card's room.
-fn has_card(State { guide, ui, .. }: &State) -> bool {
-    guide.reading().is_none_or(LessonSession::needs_prompt)
-        || ui.has_typed
-        || guide.detour().is_some()
+    let is_alone = view.mode.is_free_play() && view.twin.is_none();
+    view.fresh && is_alone && view.ui.level == Level::Cluster && !view.mode.card.has_composer
 }
 
 /// Returns true for a slide on which nothing needs the column.
@@ -83,8 +80,8 @@ fn has_bet_above(view: &View) -> bool {
     };
     can_use_full_width(view)
         && matches!(view.ui.level, Level::Lanes | Level::Rows | Level::Terms | Level::Member)
-        && view.state.guide.detour().is_none()
-        && view.state.guide.reading().is_some_and(is_bet)
+        && !view.mode.is_on_detour
+        && view.mode.lesson.is_some_and(is_bet)
 }
 
 fn has_summary(reading: &LessonSession) -> bool {
@@ -93,13 +90,13 @@ fn has_summary(reading: &LessonSession) -> bool {
 
 /// Returns true for a slide that is only a picture, with one line of words above its whole width.
 fn is_captioned(view: &View) -> bool {
-    let State { guide, ui, .. } = view.state;
+    let View { ui, mode, .. } = view;
     if !can_use_full_width(view) {
         return false;
     }
 
-    let Some(reading) = guide.reading() else {
-        let has_steps = guide.telling().is_some_and(|it| !it.following.shows_why);
+    let Some(reading) = mode.lesson else {
+        let has_steps = mode.plot.is_some() && mode.story.is_some_and(|it| !it.shows_why);
         return has_steps && matches!(ui.level, Level::Rows | Level::Terms | Level::Member);
     };
     let has_more = reading.needs_prompt()
@@ -107,6 +104,6 @@ fn is_captioned(view: &View) -> bool {
         || reading.step().predict.is_some()
         || has_summary(reading);
     !has_more
-        && guide.detour().is_none()
+        && !mode.is_on_detour
         && (reading.plays() || ui.level.is_overview() || ui.level == Level::Member)
 }

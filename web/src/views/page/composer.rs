@@ -1,13 +1,10 @@
 //! The part of the client's card that puts a request together: verb, key, member and one option.
 
 use super::{operands::Operands, view::View};
-use crate::{
-    ui::{
-        menu::{Group, Item},
-        popover::Picker,
-        send, translatable,
-    },
-    views::pictures::handles::Visibility,
+use crate::ui::{
+    menu::{Group, Item},
+    popover::Picker,
+    send, translatable,
 };
 use engine::base::{Bytes, MachineId};
 use model::{
@@ -21,36 +18,15 @@ use model::{
     state::{
         State,
         lab::{
-            composer::{Composer, Condition, Verb, has_write, unused_lease},
+            composer::{Composer, Condition, Verb, unused_lease},
             survey::{foremost, needs_login},
             wait::leader,
         },
         msg::{GestureMsg, Msg},
-        ui::level::Level,
     },
     text::{Words, measure::tail},
 };
 use yew::prelude::*;
-
-/// Returns true where the card has the composer. The first screen is calmer without it.
-pub(super) fn is_shown(state: &State) -> bool {
-    let State { lab, ui, guide, .. } = state;
-    let has_picture = !matches!(ui.level, Level::Tool(_));
-    let is_wanted = match guide.reading() {
-        // a slide has no room for it, until the teacher acts
-        Some(_) if ui.presenting => guide.detour().is_some() && lab.playback.playing,
-        // the last step needs the room for its summary
-        Some(reading) => reading.step().goal.is_some() || guide.detour().is_some(),
-        None => {
-            has_picture
-                && (ui.knows_composer || ui.level.part().is_some() || has_write(lab.timeline()))
-        }
-    };
-    let is_used = has_picture && lab.composer != Composer::default();
-    (is_wanted || is_used)
-        && ui.why.is_none()
-        && Visibility::of(state).is_some_and(|it| it != Visibility::OnHover)
-}
 
 /// Returns the sentence below the card, if the request in it needs one.
 pub(super) fn note(view: &View) -> Option<&'static str> {
@@ -104,7 +80,7 @@ pub(super) fn composer(view: &View, on: &Callback<Msg>) -> Html {
 
 /// Returns the keys and values that the open task still asks for.
 fn asked(state: &State) -> Vec<(Bytes, Bytes)> {
-    let wanted = state.guide.reading().into_iter().flat_map(|reading| reading.wanted_writes());
+    let wanted = state.mode().lesson.into_iter().flat_map(|reading| reading.wanted_writes());
     let open = wanted.map(|(key, value)| (Bytes::from(key), Bytes::from(value)));
     let store = foremost(state.lab.timeline().world()).map(|server| server.store());
     let stored =
@@ -150,7 +126,7 @@ fn Choices(props: &ChoicesProps) -> Html {
             } else {
                 <div class="operands">
                     if chosen.verb != Some(Verb::Lease) || chosen.lease.is_none() { { key_picker(props) } }
-                    <span>{ text.at }</span>{ member_picker(props) }{ operands.picker(*words, chosen, on) }
+                    <span>{ text.at }</span>{ member_picker(props) }{ operands.controls(*words, chosen, on) }
                 </div>
             }
         </div>

@@ -1,11 +1,11 @@
-//! The dialogs: help, symbols, lessons, rules, disks, files.
+//! The dialogs: help, symbols, rules, disks, files.
 
 use crate::{
     VERSION,
     browser::{self, dom},
     ui::{self, icon, send},
     views::{
-        files, lesson,
+        files,
         page::{
             disks::{Disks, DisksProps},
             header, rules,
@@ -15,10 +15,7 @@ use crate::{
     },
 };
 use engine::sim::check::Property;
-use model::state::{
-    msg::{Msg, TourMsg},
-    ui::Dialog,
-};
+use model::state::{msg::Msg, ui::Dialog};
 use yew::prelude::*;
 
 pub(super) fn dialog(view: &View, on: &Callback<Msg>) -> Html {
@@ -28,12 +25,6 @@ pub(super) fn dialog(view: &View, on: &Callback<Msg>) -> Html {
         None => return Html::default(),
         Some(Dialog::Help) => (page.help, help(view, on)),
         Some(Dialog::Signs) => (page.signs, legend::signs(view.words)),
-        Some(Dialog::Lessons) => {
-            (view.words.lesson.all, lesson::catalogue(view.words, &view.state.library, false, on))
-        }
-        Some(Dialog::Ask) => {
-            (view.words.lesson.ask, lesson::catalogue(view.words, &view.state.library, true, on))
-        }
         Some(Dialog::Runs) => (page.earlier, runs(view, on)),
         Some(Dialog::Qr) => (page.qr, qr(view)),
         Some(Dialog::Rules) => (view.words.safety.title, rules::dialog(view, on)),
@@ -88,28 +79,23 @@ fn help(view: &View, on: &Callback<Msg>) -> Html {
         html! { <><dt><kbd>{ *key }</kbd></dt><dd>{ *what }</dd></> }
     });
     html! {
-        <>
-            <p>{ text.lead }</p>
-            <p class="row">
-                <button onclick={send(on, Msg::Tour(TourMsg::Begin))}>{ page.help_tour }</button>
-                <button onclick={send(on, Msg::Dialog(Some(Dialog::Signs)))}>
-                    { page.signs }
-                </button>
-            </p>
-            <h3>{ text.keys_title }</h3>
-            <dl class="keys">{ for keys }</dl>
-            <h3>{ text.which_title }</h3>
-            { list(text.which) }
-            <h3>{ text.simple_title }</h3>
-            { list(text.simple) }
-            // a debug build would be too large for a single file
-            if dom::has_folder() && !cfg!(debug_assertions) {
-                <p><a href="etcdscope.html" download="etcdscope.html">{ text.offline }</a></p>
-            }
-            <p><button onclick={move |_| browser::save_licenses(&licenses)}>{ text.licenses }</button></p>
-            <p class="version">{ text.version(VERSION) }</p>
-        </>
-    }
+            <>
+                <p>{ text.lead }</p>
+                            <p><button onclick={send(on, Msg::Dialog(Some(Dialog::Signs)))}>{ page.signs }</button></p>
+    <h3>{ text.keys_title }</h3>
+                <dl class="keys">{ for keys }</dl>
+                <h3>{ text.which_title }</h3>
+                { list(text.which) }
+                <h3>{ text.simple_title }</h3>
+                { list(text.simple) }
+                // a debug build would be too large for a single file
+                if dom::has_folder() && !cfg!(debug_assertions) {
+                    <p><a href="etcdscope.html" download="etcdscope.html">{ text.offline }</a></p>
+                }
+                <p><button onclick={move |_| browser::save_licenses(&licenses)}>{ text.licenses }</button></p>
+                <p class="version">{ text.version(VERSION) }</p>
+            </>
+        }
 }
 
 fn list(lines: &[&'static str]) -> Html {

@@ -1,6 +1,9 @@
-//! The bar at the top: the menus, the four views, sharing and the language.
+//! The bar at the top: *Learn*, the menus, the four views, sharing and the language.
 
-use super::more::{More, MoreProps};
+use super::{
+    more::{More, MoreProps},
+    share::{Share, ShareProps},
+};
 use crate::{
     browser::{dom, language},
     ui::{
@@ -8,7 +11,6 @@ use crate::{
         menu::{Group, Item, Menu},
         send, set, translatable,
     },
-    views::{lesson, story},
 };
 use engine::{
     base::{MachineId, Release},
@@ -18,13 +20,13 @@ use engine::{
 use model::{
     present::{menus::MenuEntry, pictures::handles::sides, suggest::restarts},
     state::{
-        lab::experiment::Classic,
+        learn::LearnMsg,
         msg::{GestureMsg, LessonMsg, Msg},
         storage::runs::EarlierRun,
         ui::{
             Dialog,
+            learn::LearnPage,
             level::{Level, Tool},
-            panes::Width,
         },
     },
     text::Words,
@@ -41,15 +43,12 @@ pub struct HeaderProps {
     pub down: Vec<MachineId>,
     /// The picture shows a story's cluster, so commands about its members have to go there.
     pub is_story: bool,
-    /// The classic experiments that need a new cluster.
-    pub elsewhere: Vec<Classic>,
+    pub share: ShareProps,
     pub more: MoreProps,
     /// The runs that can be restored.
     pub runs: Vec<EarlierRun>,
-    /// Nothing was done to the cluster yet, so there's nothing to share.
-    pub fresh: bool,
+    pub is_learning: bool,
     pub level: Level,
-    pub width: Width,
     /// The answer of each tool, while their menu is open.
     pub answers: Vec<Html>,
     pub on: Callback<Msg>,
@@ -59,30 +58,33 @@ pub struct HeaderProps {
 pub fn Header(props: &HeaderProps) -> Html {
     let HeaderProps { words, on, .. } = props;
     let page = &words.page;
-    let lessons = lesson::library(on, Dialog::Lessons);
     // a phone has one line, and shows the menus in a second one if you ask for them
     let shows_menus = use_state(|| false);
     let toggle_menus = set(&shows_menus, !*shows_menus);
     translatable(html! {
-        <header class={classes!("top", shows_menus.then_some("unfolded"))}>
-            <a class="skip" href="#terminal" onclick={on.reform(to_prompt)}>{ page.skip }</a>
-            <div class="brand" translate="no">{ icon::logo() }<b>{ page.name }</b></div>
-            <button class="pill unfold" aria-expanded={shows_menus.to_string()} onclick={toggle_menus}>{ page.menus }{ icon::chevron() }</button>
-            <div class="menus">
-                <button class="pill lessons" title={words.lesson.all} onclick={lessons}
-                    onpointerenter={send(on, Msg::Lesson(LessonMsg::Load))}>{ words.lesson.all }</button>
-                <Menu name="stories" label={words.story.choose} groups={story::menu(*words, on)} />
-                <Menu name="cluster" label={page.cluster} groups={sizes(props)} />
-                <Menu name="faults" label={page.faults} groups={vec![Group::new(faults(props)), experiments(props)]} />
-                <Menu name="tools" label={page.tools} groups={tools(props)} on_toggle={on.reform(Msg::Tools)} />
-            </div>
-            { views(props) }
-            <button class={classes!("pill", "share", props.fresh.then_some("unused"))} title={page.share_title}
-                onclick={send(on, Msg::Share)}>{ page.share }</button>
-            { languages(*words, on) }
-            <More ..props.more.clone() />
-        </header>
-    })
+            <header class={classes!("top", shows_menus.then_some("unfolded"))}>
+                            if !props.is_learning { <a class="skip" href="#terminal" onclick={on.reform(to_prompt)}>{ page.skip }</a> }
+                <div class="brand" translate="no">{ icon::logo() }<b>{ page.name }</b></div>
+                <button class="pill to-learn" aria-current={props.is_learning.then_some("page")}
+                    onclick={send(on, Msg::Learn(LearnMsg::Show(LearnPage::Topics)))}
+                    onpointerenter={send(on, Msg::Lesson(LessonMsg::Load))}>{ words.learn.name }</button>
+                if props.is_learning {
+                    <button class="pill to-play" onclick={send(on, Msg::Learn(LearnMsg::Play))}>{ words.learn.play }</button>
+                } else {
+                    <button class="pill unfold" aria-label={page.menus} title={page.menus} aria-expanded={shows_menus.to_string()}
+                        onclick={toggle_menus}>{ icon::menu() }</button>
+                    <div class="menus">
+                        <Menu name="cluster" label={page.cluster} groups={sizes(props)} />
+                        <Menu name="faults" label={page.faults} groups={vec![Group::new(faults(props))]} />
+                        <Menu name="tools" label={page.tools} groups={tools(props)} on_toggle={on.reform(Msg::Tools)} />
+                    </div>
+                    { views(props) }
+                    <Share ..props.share.clone() />
+                }
+    { languages(*words, on) }
+                <More ..props.more.clone() />
+            </header>
+        })
 }
 
 /// The button for the other language, labelled in that language.
@@ -103,8 +105,8 @@ fn languages(words: Words, on: &Callback<Msg>) -> Html {
     html! { <>{ for buttons }</> }
 }
 
-/// Ring, Side by side, Lanes and Inside.
-fn views(HeaderProps { words, level, width, on, .. }: &HeaderProps) -> Html {
+/// Ring, Rows, Lanes and Inside.
+fn views(HeaderProps { words, level, on, .. }: &HeaderProps) -> Html {
     let text = &words.rows;
     let shown = match *level {
         Level::Part(_) => Level::Member,
@@ -113,7 +115,7 @@ fn views(HeaderProps { words, level, width, on, .. }: &HeaderProps) -> Html {
     };
     let views = [
         (Level::Cluster, text.ring),
-        (Level::Rows, if *width == Width::Narrow { words.lanes.rows } else { text.name }),
+        (Level::Rows, text.name),
         (Level::Lanes, words.lanes.show),
         (Level::Member, text.inside),
     ];
@@ -173,10 +175,7 @@ fn sizes(props: &HeaderProps) -> Vec<Group> {
     let runs = runs
         .map(|run| Item::new(on, run_name(*words, run), Msg::BringBack(Some(run.id))))
         .chain(all);
-    let setups = [Setup::Plain, Setup::Kubeadm].into_iter().zip(page.rehearse_setups);
-    let setups = setups.map(|(setup, label)| Item::new(on, *label, Msg::Rehearse(Some(setup))));
-    let rehearse = Group::titled(page.rehearse, setups.collect());
-    vec![sizes, Group::new(items), rehearse, Group::titled(page.earlier, runs.collect())]
+    vec![sizes, Group::new(items), Group::titled(page.earlier, runs.collect())]
 }
 
 /// How many of the earlier runs are in the menu itself.
@@ -223,28 +222,24 @@ fn faults(props: &HeaderProps) -> Vec<Item> {
     items
 }
 
-fn experiments(HeaderProps { words, elsewhere, on, .. }: &HeaderProps) -> Group {
-    let page = &words.page;
-    let items = Classic::ALL.map(|classic| {
-        let note =
-            html! { if elsewhere.contains(&classic) { <small>{ page.in_new_cluster }</small> } };
-        Item { note, ..Item::new(on, page.classic(classic), Msg::Classic(classic)) }
-    });
-    Group::titled(page.experiments, items.into())
-}
-
 fn tools(props: &HeaderProps) -> Vec<Group> {
     let HeaderProps { words, level, answers, on, .. } = props;
     let tools =
         Tool::MENU.iter().zip(words.inspect.tools).enumerate().map(|(at, (halves, name))| {
             let is_open = halves.iter().any(|tool| *level == Level::Tool(*tool));
-            let item = Item::new(on, *name, Msg::Show(Level::Tool(halves[0]))).chosen(is_open);
+            let item = Item::new(on, *name, Msg::Show(Level::Tool(halves[0])))
+                .chosen(is_open)
+                .named(halves[0].name());
             Item { note: answers.get(at).cloned().unwrap_or_default(), ..item }
         });
-    let ask = Item {
-        label: words.page.ask.into(),
-        on: lesson::library(on, Dialog::Ask),
-        ..Item::default()
-    };
-    vec![Group::new(tools.collect()), Group::new(vec![ask.named("ask")])]
+    let mut for_learners = Vec::from_iter(tools);
+    let mut for_operators = for_learners.split_off(Tool::FOR_LEARNERS);
+
+    let setups = [Setup::Plain, Setup::Kubeadm].into_iter().zip(words.page.rehearse_setups);
+    for_operators.extend(
+        setups.map(|(setup, label)| {
+            Item::new(on, *label, Msg::Rehearse(Some(setup))).named("rehearse")
+        }),
+    );
+    vec![Group::new(for_learners), Group::titled(words.page.for_operators, for_operators)]
 }

@@ -5,6 +5,7 @@ mod column;
 mod composer;
 mod dialogs;
 mod disks;
+mod example;
 pub mod header;
 mod more;
 mod next;
@@ -14,9 +15,9 @@ mod pointed;
 mod rehearsal;
 mod rules;
 mod say;
+mod share;
 mod slide;
 pub(crate) mod slots;
-mod tour;
 mod twin;
 pub mod view;
 
@@ -24,9 +25,11 @@ use crate::{
     browser::embed,
     ui::splitter::Splitter,
     views::{
-        export, lesson,
-        page::{header::Header, more::MoreProps, slots::LevelParts, view::View},
-        pictures::{handles::Visibility, menus},
+        export,
+        learn::Learn,
+        lesson,
+        page::{header::Header, more::MoreProps, share::ShareProps, slots::LevelParts, view::View},
+        pictures::menus,
         timeline::{self, Transport},
         tools::versions::ladder,
     },
@@ -36,12 +39,7 @@ use model::{
         cluster::frame::MemberView,
         menus::{additions, faults},
     },
-    state::{
-        guide::story_cursor::StoryCursor,
-        lab::{Selection, experiment::Classic},
-        msg::Msg,
-        ui::level::Level,
-    },
+    state::{guide::story_cursor::StoryCursor, lab::Selection, msg::Msg, ui::level::Level},
 };
 use yew::prelude::*;
 
@@ -54,7 +52,8 @@ pub struct Places {
 
 /// The parts of the page that don't depend on the level.
 pub struct PageParts {
-    pub card: Html,
+    /// `None` while the terminal is open, which is the same card.
+    pub card: Option<Html>,
     pub terminal: Html,
 }
 
@@ -70,8 +69,13 @@ pub fn draw(
     html! {
         <div class={classes::of_page(view)}>
             { header(view, level.tools, on) }
+            if let Some(page) = view.ui.learn {
+                <Learn {words} {page} library={view.state.library.clone()} {on}
+                    notices={html! { if let Some(what) = &view.ui.notice { { notices::notice(view, what, on) } } }} />
+            }
+            // it stays in the page behind *Learn*, because its size is being watched
             <main>
-                { notices(view, on) }
+                if view.ui.learn.is_none() { { notices(view, on) } }
                 { column }
                 { stage(view, places, level.stage, on) }
                 <div class="under-stage">
@@ -142,7 +146,7 @@ fn stage(view: &View, places: &Places, picture: Html, on: &Callback<Msg>) -> Htm
 
 fn transport(view: &View, on: &Callback<Msg>) -> Html {
     let View { words, state, ui, ref frame, .. } = *view;
-    let story = if state.guide.reading().is_none() { state.guide.following() } else { None };
+    let story = if view.mode.plot.is_some() { view.mode.story } else { None };
     html! {
         <Transport {words} playback={view.playback} moment={frame.moment} head={frame.head} now={frame.now}
             zoom={story.and_then(StoryCursor::moments)} trail={timeline::Trail::new(words, state)} wait={view.wait()}
@@ -156,14 +160,12 @@ fn header(view: &View, answers: Vec<Html>, on: &Callback<Msg>) -> Html {
     let frame = &view.frame;
     let down = frame.members.iter().filter(|view| MemberView::is_down(view));
     let size = frame.ids(false).len() + frame.ids(true).len();
-    let is_story = view.state.guide.telling().is_some() && Visibility::of(view.state).is_some();
-    let elsewhere =
-        Classic::ALL.into_iter().filter(|it| it.needs_new_cluster(view.state.lab_for_experiment()));
+    let is_story = view.mode.plot.is_some() && view.mode.handles.is_some();
     html! {
-        <Header elsewhere={elsewhere.collect::<Vec<_>>()} words={view.words} {size} runs={view.runs.clone()}
+        <Header words={view.words} {size} runs={view.runs.clone()}
             additions={additions(frame)} faults={faults(frame)} {is_story}
             down={down.map(|m| m.id).collect::<Vec<_>>()}
             more={MoreProps::new(view, on)} level={crate::views::pictures::stage::shown_level(view.state)} {answers}
-            width={view.ui.width} fresh={view.fresh && view.state.guide.reading().is_none()} {on} />
+            share={ShareProps::new(view, on)} is_learning={view.ui.learn.is_some()} {on} />
     }
 }

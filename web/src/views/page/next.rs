@@ -1,11 +1,17 @@
-//! What to do next: two things to try, and the ways to the tour and the lessons.
+//! What to do next: two things to try, and the ways to the first lesson and the two minutes.
 
-use super::say::{self, Share};
+use super::{
+    classes::is_first_screen,
+    say::{self, Share},
+};
 use crate::{
     ui::{icon, send},
-    views::{lesson, page::view::View, pictures::lanes::compare_reads},
+    views::{learn, page::view::View, pictures::lanes::compare_reads},
 };
-use engine::{base::MachineId, lab::script::Command};
+use engine::{
+    base::MachineId,
+    lab::{lesson::course::FIRST_LESSON, script::Command},
+};
 use model::{
     present::{
         experiment::{self, Experiment},
@@ -15,8 +21,8 @@ use model::{
     },
     state::{
         lab::{composer::Verb, experiment::Shortcut},
-        msg::{GestureMsg, LessonMsg, Msg, TourMsg},
-        ui::{Dialog, level::Level},
+        msg::{GestureMsg, LessonMsg, Msg},
+        ui::level::Level,
     },
     text::names,
 };
@@ -79,7 +85,12 @@ pub(super) fn after_cut(view: &View, leader: MachineId, on: &Callback<Msg>) -> H
 }
 
 /// The choice of a candidate in Figure 7. A lesson has its own words about the paper.
-pub(super) fn candidates(view: &View, has_tried: bool, on: &Callback<Msg>) -> Html {
+pub(super) fn candidates(view: &View, on: &Callback<Msg>) -> Html {
+    if view.figure_7().is_none() {
+        return Html::default();
+    }
+
+    let has_tried = !view.is_at_figure_7();
     let text = &view.words.rows;
     let name = if has_tried { text.another_candidate } else { text.choose_candidate };
     let buttons = (1..=view.state.lab.timeline().scenario().members).map(MachineId).map(|member| {
@@ -91,7 +102,7 @@ pub(super) fn candidates(view: &View, has_tried: bool, on: &Callback<Msg>) -> Ht
         <section class="candidates" aria-label={name}>
             <b>{ name }</b>
             <div>{ for buttons }</div>
-            if !has_tried && view.state.guide.reading().is_none() { <p>{ text.figure_7 }</p> }
+            if !has_tried && view.mode.file.is_none() { <p>{ text.figure_7 }</p> }
         </section>
     }
 }
@@ -169,25 +180,23 @@ fn link(class: &'static str, label: String, msg: Msg, on: &Callback<Msg>) -> Htm
     html! { <button {class} onclick={send(on, msg)}>{ icon::arrow() }{ label }</button> }
 }
 
-/// The first screen's ways to the tour and to the lessons.
+/// The two ways in, until the visitor has taken one. After that, the first screen leads back to an unfinished lesson.
 pub(super) fn doors(view: &View, on: &Callback<Msg>) -> Html {
-    let text = &view.words.headline;
+    let text = &view.words.learn;
     let progress = &view.state.library.progress;
-    let lessons =
-        if progress.has_begun_reading() { text.continue_course } else { view.words.lesson.all };
-    let to_lessons = match progress.place.clone() {
-        Some((name, step)) => send(on, Msg::Lesson(LessonMsg::Visit(name, step))),
-        None => lesson::library(on, Dialog::Lessons),
+    let door = |label: &'static str, name: &str, step| {
+        let onclick = send(on, Msg::Lesson(LessonMsg::Visit(name.into(), step)));
+        html! { <button class="door primary" {onclick}>{ label }</button> }
     };
-    html! {
-        <div class="doors">
-            <button class="door primary" onclick={send(on, Msg::Tour(TourMsg::Begin))}>{ text.tour }</button>
-            <button class="door" onclick={to_lessons}>{ lessons }</button>
-        </div>
-    }
-}
 
-pub(super) fn tour_link(view: &View, on: &Callback<Msg>) -> Html {
-    let onclick = send(on, Msg::Tour(TourMsg::Begin));
-    html! { <div class="doors later"><button class="door" {onclick}>{ view.words.headline.tour }</button></div> }
+    if !progress.has_begun_reading() && !progress.has_seen_introduction {
+        return html! { <div class="doors">{ door(text.first_lesson, FIRST_LESSON, 0) }{ learn::two_minutes(view.words, on) }</div> };
+    }
+    let door = match &progress.place {
+        _ if !is_first_screen(view) => return Html::default(),
+        Some((name, step)) => door(text.continue_lesson, name, *step),
+        None if !progress.has_begun_reading() => door(text.first_lesson, FIRST_LESSON, 0),
+        None => return Html::default(),
+    };
+    html! { <div class="doors">{ door }</div> }
 }

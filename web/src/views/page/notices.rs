@@ -25,7 +25,7 @@ pub(super) fn notice(view: &View, Notice { what, bad }: &Notice, on: &Callback<M
     let url = if let Noticed::ByHand(url) = what { Some(url.clone()) } else { None };
     let is_link = matches!(what, Noticed::Shared | Noticed::SharedHere | Noticed::SharedFrame);
     let mut sentence = noticed(view.words, what);
-    if is_link && view.state.guide.deck().is_some() {
+    if is_link && view.mode.demo.is_some() {
         sentence = view.words.deck.shared.into();
     }
     if is_link && view.twin.is_some() {
@@ -55,7 +55,7 @@ pub(super) fn notice(view: &View, Notice { what, bad }: &Notice, on: &Callback<M
 /// Offers to restore the visitor's previous run, their work on the open step, or an edited demo.
 pub(super) fn before(view: &View, run: u32, on: &Callback<Msg>) -> Html {
     let page = &view.words.page;
-    let is_in_lesson = view.state.guide.below_story().reading().is_some();
+    let is_in_lesson = view.mode.file.is_some();
     let sentence = match view.runs.iter().find(|it| it.id == run).and_then(|it| it.demo.as_ref()) {
         Some(demo) if demo.is_other_version => view.words.deck.kept_version.into(),
         Some(demo) => view.words.deck.kept(&demo.title),

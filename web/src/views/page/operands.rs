@@ -3,6 +3,7 @@
 use crate::ui::{
     menu::{Group, Item},
     popover::Picker,
+    send,
 };
 use engine::etcd::lease::LeaseId;
 use model::{
@@ -30,6 +31,8 @@ const LEASES: usize = 4;
 pub(super) struct Operands {
     /// The newest ones, and the oldest that can be read.
     revisions: Vec<i64>,
+    /// The newest one that can no longer be read.
+    compacted: Option<i64>,
     /// The newest ones, each with its name.
     leases: Vec<(LeaseId, String)>,
     /// That of the chosen key.
@@ -49,19 +52,23 @@ impl Operands {
         let (oldest, newest) = foremost(world)
             .map_or((2, 1), |it| (it.store().compact_revision().max(2), it.store().revision()));
         let mut revisions = BTreeSet::from_iter((oldest..=newest).rev().take(REVISIONS));
-        revisions.extend(lab.composer.revision.into_iter().chain((oldest..=newest).next()));
+        let compacted = (oldest > 2).then_some(oldest - 1);
+        revisions.extend(
+            lab.composer.revision.into_iter().chain((oldest..=newest).next()).chain(compacted),
+        );
 
         let informed = servers(world).max_by_key(|server| server.applied());
         let newest = informed.into_iter().flat_map(|it| log.newest_of(it.lessor())).take(LEASES);
         let leases = BTreeSet::from_iter(newest.map(|lease| lease.id).chain(lab.composer.lease));
         Operands {
             revisions: revisions.into_iter().rev().collect(),
+            compacted,
             leases: leases.into_iter().map(|id| (id, log.name(id))).collect(),
             mod_revision: mod_revision(world, &lab.composer.key(lab.timeline())),
         }
     }
 
-    pub fn picker(&self, words: Words, chosen: &Composer, on: &Callback<Msg>) -> Html {
+    pub fn controls(&self, words: Words, chosen: &Composer, on: &Callback<Msg>) -> Html {
         let groups = self.lines(words, chosen);
         // the prompt has all options, so the button only names the first
         let Some(value) = groups.iter().flatten().find(|it| it.is_chosen).map(|it| it.name.clone())
@@ -78,7 +85,16 @@ impl Operands {
                 .filter(|it| !it.is_empty())
                 .map(|lines| Group::new(lines.into_iter().map(item).collect())),
         );
-        html! { <Picker name="options" label={words.play.options} {value} {groups} /> }
+        let other_read = Composer { is_serializable: !chosen.is_serializable, ..chosen.clone() };
+        html! {
+            <>
+                <Picker name="options" label={words.play.options} {value} {groups} />
+                if chosen.verb == Some(Verb::Get) {
+                    <button class="option" aria-pressed={chosen.is_serializable.to_string()}
+                        onclick={send(on, Msg::Gesture(GestureMsg::Compose(other_read)))}>{ words.rows.serializable }</button>
+                }
+            </>
+        }
     }
 
     fn lines(&self, words: Words, chosen: &Composer) -> Vec<Vec<Line>> {
@@ -98,7 +114,9 @@ impl Operands {
         );
         let revisions = |now: &str| {
             let past = self.revisions.iter().map(|&at| {
-                choice(&words.stage.revision(at), Composer { revision: Some(at), ..base() })
+                let name = words.stage.revision(at);
+                let name = if Some(at) <= self.compacted { text.compacted(&name) } else { name };
+                choice(&name, Composer { revision: Some(at), ..base() })
             });
             [choice(now, Composer { revision: None, ..base() })].into_iter().chain(past).collect()
         };
@@ -118,13 +136,7 @@ impl Operands {
                 });
                 vec![leases.collect(), counts.into()]
             }
-            Some(Verb::Get) => {
-                let other = Composer { is_serializable: !chosen.is_serializable, ..base() };
-                vec![
-                    vec![toggle(words.rows.serializable, chosen.is_serializable, other), prefix],
-                    revisions(text.now),
-                ]
-            }
+            Some(Verb::Get) => vec![vec![prefix], revisions(text.now)],
             Some(Verb::Watch) => vec![vec![prefix], revisions(text.from_now)],
             Some(Verb::Txn) => vec![self.conditions(words, chosen)],
             Some(Verb::Lease) => self.lease_requests(words, chosen),

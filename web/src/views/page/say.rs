@@ -1,7 +1,6 @@
-//! The headline: a sentence about what just happened, one that explains it, and a link to the reason. During the tour, the tour's
-//! text is shown instead.
+//! The headline: a sentence about what just happened, one that explains it, and a link to the reason.
 
-use super::{classes::is_first_screen, slots::LevelParts, tour};
+use super::{classes::is_first_screen, example, slots::LevelParts};
 use crate::{
     ui::send,
     views::{page::view::View, story::sentence},
@@ -31,7 +30,7 @@ pub(super) enum Share {
     Nothing,
 }
 
-pub(super) fn share(View { state, ui, claim, frame, .. }: &View) -> Share {
+pub(super) fn share(View { state, ui, mode, claim, frame, .. }: &View) -> Share {
     let is_told = state.lab.told_step().is_some_and(|it| it.moment > 0);
     let is_asked_for = ui.has_acted_here && !claim.is_calm() || is_told;
     let has_failed = claim.is_trouble()
@@ -42,9 +41,7 @@ pub(super) fn share(View { state, ui, claim, frame, .. }: &View) -> Share {
         || state.member().and_then(|id| frame.member(id)).is_some_and(|it| it.revision.is_none());
     match ui.level {
         Level::Cluster => Share::Whole,
-        Level::Rows | Level::Terms | Level::Lanes | Level::Member
-            if state.guide.following().is_some() =>
-        {
+        Level::Rows | Level::Terms | Level::Lanes | Level::Member if mode.story.is_some() => {
             Share::Nothing
         }
         Level::Rows | Level::Terms | Level::Lanes => Share::Whole,
@@ -75,9 +72,23 @@ pub(super) fn sentences(view: &View) -> Sentences {
 }
 
 pub(super) fn headline(view: &View, level: &LevelParts, on: &Callback<Msg>) -> Html {
-    if let Some(tour) = view.state.guide.tour() {
-        return tour::bar(view.words, tour, on);
+    let content = match view.example.as_ref().and_then(|open| open.own_words) {
+        Some(step) => example::own_words(view, step, on),
+        None if view.is_at_figure_7() => html! {
+            <><h1>{ view.words.rows.who_can_win }</h1><p class="more">{ view.words.rows.voting_rule }</p></>
+        },
+        None => claim(view, level, on),
+    };
+    html! {
+        <section class="say" tabindex="-1">
+            if let Some(open) = &view.example { { example::name(view, open, on) } }
+            { content }
+        </section>
     }
+}
+
+/// The claim, as far as the level leaves room for it.
+fn claim(view: &View, level: &LevelParts, on: &Callback<Msg>) -> Html {
     let text = &view.words.headline;
     let links = way_on(view, &view.words.claim(&view.claim).title, on);
     let Sentences { title, reason } = sentences(view);
@@ -94,7 +105,7 @@ pub(super) fn headline(view: &View, level: &LevelParts, on: &Callback<Msg>) -> H
     let (title, reason) = (sentence(&title), sentence(&reason));
     let own = html! { <>{ level.headline.clone() }if !level.about.is_empty() { <p class="more">{ &level.about }</p> }</> };
 
-    let content = match share(view) {
+    match share(view) {
         Share::Whole => html! {
             <>
                 if is_first_screen(view) { <p class="welcome"><b>{ text.welcome }</b>{ " " }{ text.place }</p> }
@@ -107,8 +118,7 @@ pub(super) fn headline(view: &View, level: &LevelParts, on: &Callback<Msg>) -> H
         },
         Share::Line => html! { <>{ own }<p class="more">{ title }{ " " }{ links }</p></> },
         Share::Nothing => own,
-    };
-    html! { <section class="say" tabindex="-1">{ content }</section> }
+    }
 }
 
 /// Links to the reason for the sentence `title`, and from the past to the present.
@@ -127,6 +137,6 @@ fn way_on(view: &View, title: &str, on: &Callback<Msg>) -> Html {
     let has_run =
         !view.claim.outcome.as_ref().is_some_and(|it| matches!(it.report, Report::Impossible(_)));
     let why = (has_run && !matches!(headline, Headline::Full { .. })).then(|| button(label, msg));
-    let is_past = view.frame.moment < head;
+    let is_past = view.frame.moment < head && !view.mode.card.is_quoting;
     html! { <>{ why }{ " " }{ is_past.then(|| button(words.page.to_now, Msg::Seek(head))) }</> }
 }

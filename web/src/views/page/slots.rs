@@ -1,7 +1,7 @@
 //! Creates the terminals and the parts of the open level from the lab's values.
 
 use super::{
-    composer,
+    PageParts, composer,
     say::{self, Share},
     slide,
     view::View,
@@ -20,7 +20,7 @@ use crate::{
             stage,
         },
         story,
-        terminal::{Card, Completion, RequestList, Terminals, TerminalsProps},
+        terminal::{Card, CardProps, Completion, RequestList, Terminals, TerminalsProps},
         tools::{Inspector, Panel, Seen, Subject, beliefs, history},
     },
 };
@@ -41,8 +41,8 @@ use model::{
     scene::Pace,
     state::{
         State,
-        guide::Guide,
         lab::{Lab, composer::Verb},
+        mode::{CardMode, Narrator},
         msg::{GestureMsg, Msg},
         ui::{
             level::{Level, Part, Tab, Tool},
@@ -141,14 +141,15 @@ impl Slots {
     }
 
     /// The releases and the next step, during a rehearsal.
-    pub fn rehearsal(&self, State { guide, lab, .. }: &State) -> Option<Rc<VersionsView>> {
-        let is_shown = matches!(guide, Guide::Rehearsal { .. });
+    pub fn rehearsal(&self, state: &State) -> Option<Rc<VersionsView>> {
+        let (lab, is_shown) = (&state.lab, state.mode().narrator == Narrator::Rehearsal);
         is_shown.then(|| self.read(lab).versions.view(lab.timeline()))
     }
 
     /// Returns how many requests of real programs there are to list. A lesson shows its own in the terminal.
-    pub fn request_count(&self, State { guide, lab, .. }: &State) -> usize {
-        if guide.below_story().has_text() {
+    pub fn request_count(&self, state: &State) -> usize {
+        let (lab, mode) = (&state.lab, state.mode());
+        if mode.file.is_some() || mode.has_text() {
             return 0;
         }
         self.requests.borrow_mut().of_lab(lab).count(lab.timeline())
@@ -168,45 +169,42 @@ impl Slots {
         }
     }
 
-    /// The client's card. An `advised` command replaces the usual suggestion.
-    pub fn card(&self, view: &View, advised: Option<String>) -> Html {
-        let State { guide, ui, .. } = view.state;
-        let is_composing = composer::is_shown(view.state);
-        let is_story = guide.telling().is_some() && guide.detour().is_none();
-        let advised = if is_composing { None } else { advised };
-        let suggestion = view.state.suggestion(advised.clone());
-        let quoted = if is_story { story::command(view.state) } else { None };
-
-        let is_guided = is_story || guide.director().is_some_and(|it| !it.answers.has_acted);
-        let composer = is_composing.then(|| composer::composer(view, &self.on));
-        let keeps_answers = is_composing
-            && matches!(guide, Guide::Visitor)
+    /// The client's card, and the pane of the terminals if that's open. An `advised` command replaces the usual suggestion.
+    pub fn parts(&self, view: &View, advised: Option<String>) -> PageParts {
+        let View { words, state, ui, mode, .. } = *view;
+        let CardMode { has_composer, has_answers, is_quoting, .. } = mode.card;
+        let advised = if has_composer { None } else { advised };
+        let keeps_answers = has_composer
+            && mode.is_free_play()
             && ui.width == Width::Wide
             && !ui.presenting
             && ui.level != Level::Lanes
             && ui.level.part().is_none();
-        html! {
-            <Card terminals={self.terminals(view)} {suggestion} {quoted} draft={ui.draft.clone()} {advised}
-                shows_answers={ui.has_typed || !is_guided} {keeps_answers} {composer} />
+        let card = CardProps {
+            terminals: self.terminals(view),
+            suggestion: state.suggestion(advised.clone()),
+            quoted: if is_quoting { story::command(state) } else { None },
+            advised,
+            draft: ui.draft.clone(),
+            shows_answers: has_answers,
+            keeps_answers,
+            composer: has_composer.then(|| composer::composer(view, &self.on)),
+        };
+        if !view.has_large_card() {
+            return PageParts { card: Some(html! { <Card ..card /> }), terminal: Html::default() };
         }
-    }
 
-    /// The pane with the terminals and the requests of real programs, if it's open.
-    pub fn terminal(&self, view: &View) -> Html {
-        let State { lab, ui, .. } = view.state;
-        if !ui.shows_terminal() {
-            return Html::default();
-        }
-
-        html! {
+        let lab = &state.lab;
+        let terminal = html! {
             <div class="terminal-place">
-                <Terminals ..self.terminals(view) />
+                <Terminals ..card />
                 if view.requests > 0 || lab.is_live() {
-                    <RequestList words={view.words} count={view.requests} cursor={lab.timeline().cursor()}
+                    <RequestList {words} count={view.requests} cursor={lab.timeline().cursor()}
                         record_id={lab.record_id} read={self.list_requests.clone()} on={self.on.clone()} />
                 }
             </div>
-        }
+        };
+        PageParts { card: None, terminal }
     }
 
     /// Everything that depends on the level.
@@ -241,7 +239,8 @@ impl Slots {
 
     /// Has the picture mark what the headline names. A text that leads has its own marks.
     fn mark_subjects(&self, view: &View) {
-        let is_told = !view.state.guide.has_text()
+        let is_told = !view.mode.has_text()
+            && view.example.as_ref().is_none_or(|it| it.own_words.is_none())
             && say::share(view) == Share::Whole
             && view.twin.is_none()
             && view.ui.level.part().is_none()
@@ -269,17 +268,17 @@ impl Slots {
         let View { words, state, .. } = *view;
         parts.headline = story::headline(words, state, &self.on);
         // a lesson's own buttons lead through the story that it tells
-        if let Some(open) = state.guide.following()
-            && !state.guide.reading().is_some_and(|it| it.step().tells_story())
+        if let Some(open) = view.mode.story
+            && !view.mode.lesson.is_some_and(|it| it.step().tells_story())
         {
-            parts.column = story::steps(words, state, open, &self.on);
+            parts.column = story::details(words, state, open, &self.on);
         }
     }
 
     /// A close-up: its picture or its tables, its answer, and what to try.
     fn close_up(&self, part: Part, view: &View, parts: &mut LevelParts) {
         let View { words, state, .. } = *view;
-        let State { lab, ui, guide, .. } = state;
+        let State { lab, ui, .. } = state;
         let Some(member) = state.member().and_then(|id| view.frame.member(id)) else { return };
 
         let focus = &closeup::focus(state);
@@ -298,7 +297,7 @@ impl Slots {
             member,
             has_txn: matches!(focus.request, Some(Request::Txn(_))) || state.verb() == Verb::Txn,
             percent,
-            has_tabs: !guide.has_text(),
+            has_tabs: !view.mode.has_text(),
             playing: pacer.show(words, std::mem::take(&mut close_up.scene), state),
             previous: pacer.previous.clone(),
             choose: self.on.reform(move |choice| Msg::Gesture(GestureMsg::Choose(part, choice))),
@@ -307,7 +306,7 @@ impl Slots {
         parts.headline = html! { <h1>{ close_up.answer }</h1> };
         parts.about = close_up.more;
         parts.command = close_up.command;
-        if !guide.has_text() {
+        if !view.mode.has_text() {
             parts.offers = offers(lab, source.machine, part, source.choice, index);
         }
     }
@@ -353,7 +352,7 @@ impl Slots {
     /// The tool, Why, and the answers in the Tools menu.
     fn panels(&self, view: &View) -> Option<LevelParts> {
         let View { words, because, ref frame, .. } = *view;
-        let State { lab, ui, guide, .. } = view.state;
+        let State { lab, ui, .. } = view.state;
         let member = frame.member(view.state.member()?)?;
         let (timeline, steps, study) =
             (lab.timeline(), lab.steps().all(), lab.session.study.as_ref());
@@ -389,7 +388,8 @@ impl Slots {
             let tab = tool.tab();
             let header = Header { role: member.role, term: member.term };
             // these have a headline of their own, so the answer goes above the picture
-            let is_guided = guide.has_text();
+            let is_guided = view.mode.has_text()
+                || view.example.as_ref().is_some_and(|it| it.own_words.is_some());
             parts.stage = draw(tab, ui.level.has_member().then_some(header), is_guided);
             let answer = context.answer(tab).map(|it| it.sentence());
             parts.headline = html! { <h1>{ answer.unwrap_or(words.inspect.tab(tab).into()) }</h1> };

@@ -1,7 +1,7 @@
 //! The value that the page is drawn from.
 
-use crate::views::{files::Opened, pictures::handles::Visibility};
-use engine::sim::check::Violation;
+use crate::views::files::Opened;
+use engine::sim::{MomentId, check::Violation};
 use model::{
     present::{
         branches::{BranchesView, TwinView},
@@ -11,7 +11,6 @@ use model::{
     },
     state::{
         State,
-        guide::Guide,
         lab::{
             Selection,
             pace::Motion,
@@ -20,10 +19,13 @@ use model::{
             survey::{needs_login, recent_acts},
             wait::Wait,
         },
+        learn::example::ExampleView,
+        mode::{HandleVisibility, PageMode},
         storage::runs::EarlierRun,
         ui::{
             UiState,
             level::{Level, Part},
+            panes::Width,
         },
     },
     text::Words,
@@ -35,6 +37,8 @@ pub struct View<'a> {
     pub words: Words,
     pub state: &'a State,
     pub ui: &'a UiState,
+    pub mode: PageMode<'a>,
+    pub example: Option<ExampleView<'a>>,
     /// The files that were opened last.
     pub files: Option<&'a Opened>,
     /// What screen readers announce.
@@ -84,22 +88,32 @@ pub struct View<'a> {
 impl View<'_> {
     /// Returns true if there's an action to undo. Those that set up a task have to stay.
     pub(super) fn can_undo(&self) -> bool {
-        let State { guide, lab, .. } = self.state;
-        let since = match guide.reading() {
-            Some(reading) if guide.detour().is_none() => reading.answers.since,
-            _ => 0,
-        };
-        Visibility::of(self.state) == Some(Visibility::Shown)
+        let lab = &self.state.lab;
+        let since = if self.mode.is_on_detour { 0 } else { self.mode.scene_set_at };
+        self.mode.handles == Some(HandleVisibility::Shown)
             && !lab.is_live()
             && recent_acts(lab.timeline()).next().is_some_and(|act| act.moment > since)
     }
 
+    /// Returns the moment at which the logs are those of the Raft paper's Figure 7, if the picture has those logs.
+    pub(super) fn figure_7(&self) -> Option<MomentId> {
+        if self.ui.level == Level::Terms { self.state.lab.figure_7() } else { None }
+    }
+
+    /// Returns true until a candidate is chosen there.
+    pub(super) fn is_at_figure_7(&self) -> bool {
+        self.figure_7() == Some(self.state.lab.current_step().moment)
+    }
+
+    /// Returns true if the card is the terminal. A narrow frame has no room for that.
+    pub(crate) fn has_large_card(&self) -> bool {
+        self.ui.shows_terminal() && !(self.state.is_embedded && self.ui.width == Width::Narrow)
+    }
+
     /// Returns what the visitor is waiting for, if the clock is theirs to skip.
     pub(super) fn wait(&self) -> Option<Wait> {
-        let State { guide, lab, .. } = self.state;
-        let is_at_work = guide.reading().is_some_and(|it| it.answers.has_acted && !it.is_done());
-        let is_theirs = matches!(guide, Guide::Visitor) || guide.detour().is_some() || is_at_work;
-        if !is_theirs || lab.is_live() || lab.timeline().in_the_past() {
+        let lab = &self.state.lab;
+        if !self.mode.can_skip_waits || lab.is_live() || lab.timeline().in_the_past() {
             return None;
         }
 
@@ -110,7 +124,7 @@ impl View<'_> {
         }
         // the close-up of the leases has its own button for that
         let has_offer = self.ui.level == Level::Part(Part::Leases)
-            && !guide.has_text()
+            && !self.mode.has_text()
             && !needs_login(lab.timeline().world());
         Wait::of(lab.timeline()).filter(|wait| !(has_offer && matches!(wait, Wait::Expiry(_))))
     }

@@ -139,16 +139,17 @@ impl Pacer {
         screen: Screen,
         words: Words,
         mut scene: Scene,
-        State { lab, ui, guide, .. }: &State,
+        state: &State,
     ) -> Playing {
-        if let Some(reading) = guide.reading().filter(|it| it.is_at_rest(lab) && !ui.is_chosen) {
+        let (State { lab, ui, .. }, mode) = (state, state.mode());
+        if let Some(reading) = mode.lesson.filter(|it| it.is_at_rest(lab) && !ui.is_chosen) {
             spotlight::add(words, &mut scene, reading, lab.timeline().world());
         }
         spotlight::mark(words, &mut scene, &self.subjects, lab.timeline().world());
         let place = Place {
             record_id: lab.record_id,
             moment: lab.timeline().cursor(),
-            done: guide.following().map(|following| following.done),
+            done: mode.story.map(|following| following.done),
             is_playing: lab.playback.playing,
             told: lab.told_step().map(|step| step.moment),
             // the ring has its own room, which it keeps while it's hidden

@@ -14,7 +14,7 @@ use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
 
-#[derive(Properties, PartialEq)]
+#[derive(Clone, Properties, PartialEq)]
 pub struct CardProps {
     pub terminals: TerminalsProps,
     /// The command that the empty prompt offers.
@@ -31,9 +31,20 @@ pub struct CardProps {
     pub composer: Option<Html>,
 }
 
+impl CardProps {
+    pub(super) fn prompt(&self) -> Html {
+        let TerminalsProps { words, back, complete, on, .. } = &self.terminals;
+        html! {
+            <Prompt back={back.clone()} words={*words} terminal={FIRST} newest={self.terminals.running(FIRST).last().copied()}
+                suggestion={self.suggestion.clone()} quoted={self.quoted.clone()} awaited={self.terminals.awaited(FIRST)}
+                draft={self.draft.clone()} advised={self.advised.clone()} {complete} {on} />
+        }
+    }
+}
+
 #[component]
 pub fn Card(props: &CardProps) -> Html {
-    let TerminalsProps { words, back, complete, on, .. } = &props.terminals;
+    let TerminalsProps { words, back, on, .. } = &props.terminals;
     let running = props.terminals.running(FIRST);
     let current = if props.shows_answers { back.current(&running) } else { Vec::new() };
     let lines_of = |blocks: &[Block]| -> Vec<&Rc<Line>> {
@@ -74,27 +85,24 @@ pub fn Card(props: &CardProps) -> Html {
     });
 
     translatable(html! {
-        <>
-            <Prompt back={back.clone()} words={*words} terminal={FIRST} newest={running.last().copied()}
-                suggestion={props.suggestion.clone()} quoted={props.quoted.clone()}
-                awaited={props.terminals.awaited(FIRST)}
-                draft={props.draft.clone()} advised={props.advised.clone()} {complete} {on} />
-            if let Some(composer) = props.composer.clone() {
-                <button class="quiet icon unfold" aria-label={words.play.compose} title={words.play.compose}
-                    aria-expanded={is_unfolded.to_string()} onclick={toggle}>{ icon::chevron() }</button>
-                { composer }
-            }
-            <div class={classes!("lines", lines.is_empty().then_some("unused"))} ref={answers} role="log"
-                aria-label={words.terminal.log} tabindex={(!lines.is_empty()).then_some("0")}>
-                if props.shows_answers { { log::lines(&props.terminals, FIRST, &shown) } }
-                if needs_room && running.is_empty() {
-                    <div class="line see-all">
-                        <button onclick={send(on, Msg::ToggleTerminal)}>{ words.terminal.see_all }</button>
-                    </div>
+            <>
+                            { props.prompt() }
+    if let Some(composer) = props.composer.clone() {
+                    <button class="quiet icon unfold" aria-label={words.play.compose} title={words.play.compose}
+                        aria-expanded={is_unfolded.to_string()} onclick={toggle}>{ icon::chevron() }</button>
+                    { composer }
                 }
-            </div>
-        </>
-    })
+                <div class={classes!("lines", lines.is_empty().then_some("unused"))} ref={answers} role="log"
+                    aria-label={words.terminal.log} tabindex={(!lines.is_empty()).then_some("0")}>
+                    if props.shows_answers { { log::lines(&props.terminals, FIRST, &shown) } }
+                    if needs_room && running.is_empty() {
+                        <div class="line see-all">
+                            <button onclick={send(on, Msg::ToggleTerminal)}>{ words.terminal.see_all }</button>
+                        </div>
+                    }
+                </div>
+            </>
+        })
 }
 
 /// Scrolls to the newest answer. Its command stays in sight if that leaves most of the room to it,

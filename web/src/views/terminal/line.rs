@@ -3,9 +3,10 @@
 use crate::ui::{icon, send, translatable};
 use engine::{base::Text, etcd::etcdctl::Stream, lab::script::hint::Hint};
 use model::{
+    present::search::msg_of,
     state::{
         lab::scrollback::{Found, Line, LineKind},
-        msg::{LessonMsg, Msg},
+        msg::Msg,
     },
     text::Words,
 };
@@ -81,8 +82,8 @@ fn answer(words: Words, found: Option<&[Found]>, on: &Callback<Msg>) -> Html {
 }
 
 /// A sentence of the course, below a button that opens its place.
-fn place(words: Words, Found { lesson, step, sentence, .. }: &Found, on: &Callback<Msg>) -> Html {
-    let onclick = send(on, Msg::Lesson(LessonMsg::Open(lesson.clone(), *step)));
+fn place(words: Words, found: &Found, on: &Callback<Msg>) -> Html {
+    let Found { lesson, step, sentence, .. } = found;
     let title = &lesson.steps[*step].title;
     let label = if lesson.topic.is_empty() {
         title.clone()
@@ -90,7 +91,12 @@ fn place(words: Words, Found { lesson, step, sentence, .. }: &Found, on: &Callba
         format!("{} · {title}", lesson.topic)
     };
     html! {
-        <p><button class="link" title={words.terminal.show_me} {onclick}>{ label }</button>{ sentence }</p>
+        <p>
+            if let Some(msg) = msg_of(found) {
+                <button class="link" title={words.terminal.show_me} onclick={send(on, msg)}>{ label }</button>
+            }
+            { sentence }
+        </p>
     }
 }
 

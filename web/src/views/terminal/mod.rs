@@ -12,7 +12,7 @@ mod prompt;
 mod requests;
 mod view;
 
-pub use card::Card;
+pub use card::{Card, CardProps};
 pub use edit::Completion;
 pub use log::TerminalsProps;
 pub use requests::RequestList;

@@ -1,6 +1,6 @@
-//! The pane with the terminals. Each has a welcome text, its lines, the commands that are still running, and a prompt.
+//! The pane with the terminals. The first is the card made large. Each has a welcome text, its lines, the commands that are still running, and a prompt.
 
-use super::{TerminalsProps, log, prompt::Prompt};
+use super::{CardProps, log, prompt::Prompt};
 use crate::{
     browser::dom,
     ui::{icon, send, set, translatable, use_element},
@@ -17,10 +17,11 @@ use yew::prelude::*;
 
 /// All terminals that are open.
 #[component]
-pub fn Terminals(props: &TerminalsProps) -> Html {
+pub fn Terminals(card: &CardProps) -> Html {
+    let props = &card.terminals;
     let text = &props.words.terminal;
     let each = props.open.iter().map(|number| {
-        html! { <Terminal key={*number} number={*number} all={props.clone()} /> }
+        html! { <Terminal key={*number} number={*number} card={card.clone()} /> }
     });
     translatable(html! {
         <div class="terminals" role="group" aria-label={text.all}>
@@ -38,12 +39,13 @@ pub fn Terminals(props: &TerminalsProps) -> Html {
 #[derive(Properties, PartialEq)]
 struct TerminalProps {
     number: TerminalId,
-    all: TerminalsProps,
+    card: CardProps,
 }
 
 /// One terminal.
 #[component]
-fn Terminal(TerminalProps { number, all: props }: &TerminalProps) -> Html {
+fn Terminal(TerminalProps { number, card }: &TerminalProps) -> Html {
+    let props = &card.terminals;
     let (words, number) = (props.words, *number);
     let text = &words.terminal;
     let lines: Vec<&Rc<Line>> = props.back.lines_of(number).collect();
@@ -53,16 +55,14 @@ fn Terminal(TerminalProps { number, all: props }: &TerminalProps) -> Html {
     });
     let name = if number == FIRST { text.name.into() } else { text.numbered(number + 1) };
     translatable(html! {
-        <section class="terminal" aria-label={name.clone()}>
+        <section class="terminal" id={(number == FIRST).then_some("terminal")} aria-label={name.clone()}>
             if number != FIRST {
                 <header>
                     <span>{ name }</span>
                     { icon::button(text.close, icon::cross(), send(&props.on, Msg::CloseTerminal(number))) }
                 </header>
             }
-            // the card announces the first terminal's answers
-            <div class="lines" ref={log} role="log" aria-live={(number == FIRST).then_some("off")}
-                aria-label={text.log} tabindex="0">
+            <div class="lines" ref={log} role="log" aria-label={text.log} tabindex="0">
                 <div class="said-so-far">
                     if number != FIRST {
                         <p class="beside">{ text.beside }</p>
@@ -72,9 +72,13 @@ fn Terminal(TerminalProps { number, all: props }: &TerminalProps) -> Html {
                     { log::lines(props, number, &lines) }
                 </div>
             </div>
-            <Prompt back={props.back.clone()} {words} terminal={number}
-                newest={running.last().copied()} awaited={props.awaited(number)}
-                complete={props.complete.clone()} on={props.on.clone()} />
+            if number == FIRST {
+                { card.prompt() }{ card.composer.clone() }
+            } else {
+                <Prompt back={props.back.clone()} {words} terminal={number}
+                    newest={running.last().copied()} awaited={props.awaited(number)}
+                    complete={props.complete.clone()} on={props.on.clone()} />
+            }
         </section>
     })
 }

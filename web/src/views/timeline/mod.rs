@@ -21,7 +21,7 @@ use engine::{
 use model::{
     state::{
         lab::{
-            playback::{AUTO, PauseWhen, Playback, SPEEDS, Speed},
+            playback::{LISTED_SPEEDS, PauseWhen, Playback, SPEEDS, Speed},
             steps::Step,
             wait::Wait,
         },
@@ -114,9 +114,12 @@ fn speeds(props: &TransportProps) -> Html {
         Speed::EveryStep => time.every_step.to_string(),
     };
     let item = |label: String, is_chosen, msg| Item::new(on, label, msg).chosen(is_chosen);
-    let speeds = SPEEDS.iter().enumerate().cycle().skip(AUTO).take(SPEEDS.len());
-    let speeds =
-        speeds.map(|(at, speed)| item(name(speed), at == props.playback.speed, Msg::Speed(at)));
+    let chosen = props.playback.speed;
+    let stored = (!LISTED_SPEEDS.contains(&chosen)).then_some(chosen);
+    let speeds = LISTED_SPEEDS
+        .into_iter()
+        .chain(stored)
+        .map(|at| item(name(&SPEEDS[at]), at == chosen, Msg::Speed(at)));
     let whens = [
         PauseWhen::Never,
         PauseWhen::LeaderElected,
@@ -135,7 +138,8 @@ fn speeds(props: &TransportProps) -> Html {
 
     let groups = vec![
         Group::titled(time.speed, speeds.collect()),
-        Group::titled(time.pause_when, whens.into_iter().chain(breakpoints).collect()),
+        Group::folded(time.pause_when, whens.into()),
+        Group::new(breakpoints.collect()),
     ];
 
     let label = name(&props.playback.chosen());

@@ -35,7 +35,7 @@ struct Crumb {
 impl Trail {
     /// Returns the steps of the open story, or else those of the action at the playhead.
     pub fn new(words: Words, state: &State) -> Trail {
-        if let Some(open) = state.guide.following()
+        if let Some(open) = state.mode().story
             && state.shows_story()
         {
             let crumbs = open.story.steps.iter().enumerate().map(|(at, step)| Crumb {
@@ -44,8 +44,9 @@ impl Trail {
                 msg: Msg::Story(StoryMsg::Go(at)),
             });
             // in a lesson, a later step may be the answer to a bet
+            let shown = if state.mode().lesson.is_some() { open.done } else { usize::MAX };
             return Trail {
-                crumbs: crumbs.take(open.done).collect(),
+                crumbs: crumbs.take(shown).collect(),
                 current: open.done.saturating_sub(1),
                 has_earlier: open.done > 1,
                 has_later: open.has_more() || !open.story.over,
@@ -59,7 +60,7 @@ impl Trail {
         let mut steps = Vec::from_iter(past.take(MAX_STEPS));
         steps.reverse();
         let done = steps.len();
-        if !state.guide.reading().is_some_and(|reading| reading.is_undecided()) {
+        if !state.mode().lesson.is_some_and(|reading| reading.is_undecided()) {
             steps.extend(
                 all.told_after(cursor, opened)
                     .take_while(|step| step.rank != Rank::Action)

@@ -16,7 +16,8 @@ use model::{
         tools::journal::{JournalLine, JournalView, worst},
     },
     state::{
-        msg::{Keep, LessonMsg, Msg},
+        learn::LearnMsg,
+        msg::{Keep, Msg},
         ui::options::{JournalOptions, Options},
     },
     text::{Span, span},
@@ -121,7 +122,7 @@ fn line(
                 { text(&line.text) }
             </button>
             if line.is_now && line.level >= Level::Warn {
-                <button class="link look-up" onclick={send(on, Msg::Lesson(LessonMsg::Ask(line.text.clone())))}>
+                <button class="link look-up" onclick={send(on, Msg::Learn(LearnMsg::Search(line.text.clone())))}>
                     { words.journal.look_up }
                 </button>
             }

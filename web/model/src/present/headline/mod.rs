@@ -329,7 +329,9 @@ impl Situation<'_> {
             (last > excused).then_some((last, rule))
         });
 
-        if moment < head && self.lab.told_step().is_none() {
+        // what an example plays was recorded beforehand, but the visitor sees it happen
+        let is_played = self.lab.told_step().is_some() || self.lab.excerpt_end().is_some();
+        if moment < head && !is_played {
             Some(Headline::Past { later: head - moment })
         } else if self.timeline.is_out_of_room() {
             Some(Headline::Full { moments: moment })

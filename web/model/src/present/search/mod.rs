@@ -3,17 +3,18 @@
 //! A place is a lesson's step or a collection's entry, with its texts in all languages, because people mix English words into
 //! Chinese questions. A known message within the text comes first. The other places are ranked by BM25, with weighted fields.
 
+mod catalog;
 mod quote;
 mod terms;
 
-pub use quote::first_sentence;
+pub use catalog::{COMMANDS, STORIES, commands, msg_of, stories};
 
-use crate::state::lab::scrollback::Found;
+use crate::state::{lab::scrollback::Found, library::Course};
 use engine::lab::{
     incident::Known,
-    lesson::{Lesson, course::FIRST_LESSON},
+    lesson::{Lesson, course::FIRST_LESSON, notes::LessonKind},
 };
-use quote::{plain, quote};
+use quote::{first_sentence, plain, quote};
 use std::{collections::HashMap, rc::Rc};
 use terms::{Kind, Term, distinct, has, terms};
 
@@ -36,8 +37,24 @@ const STEPS_MAX: usize = 2;
 /// How many characters of a long text are ranked.
 const SIGNS_MAX: usize = 600;
 
-/// The lessons of a language, with its short code.
+pub const GLOSSARY: &str = "glossary";
+
+/// The name of the reference that says where the page's controls are.
+pub const CONTROLS: &str = "controls";
+
+/// What can be found in a language, with its short code.
 pub type Edition = (&'static str, Vec<Rc<Lesson>>);
+
+/// Returns the files of a course that the search looks at. The others repeat the steps of these.
+pub fn searched(course: &Course) -> Vec<Rc<Lesson>> {
+    let files = course.lessons.iter().filter_map(|file| match course.notes[&file.name].kind {
+        LessonKind::Lesson if !file.apart && file.name != FIRST_LESSON => Some(file.clone()),
+        LessonKind::Example if !file.apart => Some(Rc::new(catalog::as_one_entry(file))),
+        LessonKind::Example | LessonKind::Reference => Some(file.clone()),
+        _ => None,
+    });
+    files.collect()
+}
 
 /// The course, prepared for searching.
 #[derive(Default)]
@@ -71,10 +88,7 @@ impl Index {
     pub fn new(editions: Vec<Edition>) -> Index {
         let mut index = Index::default();
         let lessons = editions.iter().take(1).flat_map(|(_, all)| all);
-        // the others repeat the steps of these
-        for lesson in
-            lessons.filter(|it| !it.apart && it.name != FIRST_LESSON || it.is_collection())
-        {
+        for lesson in lessons {
             for step in 0..lesson.steps.len() {
                 let mut place =
                     Place { lesson: lesson.clone(), step, length: 0.0, names: Vec::new() };
@@ -212,7 +226,7 @@ impl Place {
         all.iter().find(|it| it.name == self.lesson.name && self.step < it.steps.len())
     }
 
-    /// A term's entry comes first for a question that's only about that term. An experiment explains little, and so does an error
+    /// A term's entry comes first for a question that's only about that term. An example or a command explains little, and so does an error
     /// that wasn't asked about.
     fn weight(&self, sought: &[(Term, f32)], is_message: bool) -> f32 {
         let is_all_asked = |name: &Vec<Term>| {
@@ -222,6 +236,8 @@ impl Place {
             if is_message { 1.0 } else { 0.75 }
         } else if self.lesson.steps[self.step].term.is_some() {
             if self.names.iter().any(is_all_asked) { 1.2 } else { 1.0 }
+        } else if self.lesson.name == COMMANDS {
+            if self.names.iter().any(is_all_asked) { 1.1 } else { 0.6 }
         } else if self.lesson.apart {
             0.8
         } else {
@@ -268,6 +284,12 @@ pub fn is_message(text: &str) -> bool {
     let is_name = text.starts_with("etcd") && text != "etcd" && !text.contains(' ');
     let has_fields = text.contains(": ") || text.contains(['"', '=']);
     text.is_ascii() && !text.ends_with('?') && (is_name || has_fields)
+}
+
+/// Returns an entry of a reference as a result, with its first sentence.
+pub fn whole_entry(reference: &Rc<Lesson>, step: usize) -> Found {
+    let sentence = first_sentence(&reference.steps[step]);
+    Found { lesson: reference.clone(), step, sentence, is_exact: false }
 }
 
 /// Returns the wordings of a collection's entries.

@@ -22,6 +22,11 @@ pub const OWN: &str = "own";
 /// The part that says that a task was done with “Show me”.
 pub const SHOWN: &str = "shown";
 
+/// The example that the first screen offers. Earlier releases had it as a tour.
+pub const TWO_MINUTES: &str = "two-minutes";
+/// The example that a remote begins in the rows.
+pub const PARTITION: &str = "partition";
+
 /// Everything that an address says.
 #[derive(Clone, Default, PartialEq, Debug)]
 pub struct Address {
@@ -131,7 +136,7 @@ mod tests {
 
     #[test]
     fn a_value_that_names_no_place_is_an_error() {
-        for fragment in ["lesson=a.0", "lesson=a.x", "tour=7", "rehearsal=x", "story=none.n1.1"] {
+        for fragment in ["lesson=a.0", "lesson=a.x", "tour=0", "rehearsal=x", "story=none.n1.1"] {
             assert_eq!(Address::parse(fragment), Err(Torn::Garbled), "{fragment}");
         }
     }

@@ -1,9 +1,9 @@
 //! Where the visitor is: who's in charge, what's on the stage, and which story is open. A place has no run.
 
-use super::{HALL, has, number, value, word};
+use super::{HALL, PARTITION, TWO_MINUTES, has, number, value, word};
 use crate::state::{
-    guide::{Plot, cluster_story::ClusterStory, stories::StoryId, tour::Stop},
-    ui::{Sight, level::Level, notice::Torn},
+    guide::{Plot, stories::StoryId},
+    ui::{Sight, learn::LearnPage, level::Level, notice::Torn},
 };
 use engine::{etcd::etcdctl::parse::value::node, lab::insight::rehearsal::Setup};
 use std::fmt::{self, Display};
@@ -15,8 +15,7 @@ pub struct Place {
     /// `None` for what the venue shows by itself.
     pub sight: Option<Sight>,
     pub story: Option<StoryStep>,
-    /// The list of lessons is open. It looks like a page, so Back closes it.
-    pub lists_lessons: bool,
+    pub learn: Option<LearnPage>,
     pub is_hall: bool,
 }
 
@@ -25,7 +24,6 @@ pub struct Place {
 pub enum Venue {
     #[default]
     FreePlay,
-    Tour(Stop),
     /// The step is counted from 0.
     Lesson {
         name: String,
@@ -49,13 +47,14 @@ impl Place {
     pub fn parse(fragment: &str) -> Result<Place, Torn> {
         let sight = Level::in_link(fragment).map(|(level, member)| Sight { level, member });
         let ring = (value(fragment, "view").map(word) == Some("ring")).then(Sight::default);
-        let story =
-            value(fragment, "story").map(|text| StoryStep::parse(text).ok_or(Torn::Garbled));
+        let story = value(fragment, "story").filter(|text| moved_story(text).is_none());
+        let story = story.map(|text| StoryStep::parse(text).ok_or(Torn::Garbled));
+        let topics = (has(fragment, "learn") || has(fragment, "lessons")).then(LearnPage::default);
         Ok(Place {
             venue: Venue::parse(fragment).ok_or(Torn::Garbled)?,
             sight: sight.or(ring),
             story: story.transpose()?,
-            lists_lessons: has(fragment, "lessons"),
+            learn: value(fragment, "learn").map(|name| LearnPage::named(word(name))).or(topics),
             is_hall: has(fragment, HALL),
         })
     }
@@ -65,7 +64,7 @@ impl Place {
         let plot = |place: &Place| place.story.map(|story| story.plot);
         self.venue == other.venue
             && self.sight == other.sight
-            && self.lists_lessons == other.lists_lessons
+            && self.learn == other.learn
             && self.is_hall == other.is_hall
             && plot(self) == plot(other)
     }
@@ -82,8 +81,10 @@ impl Display for Place {
         if let Some(story) = self.story {
             write!(f, "&story={story}")?;
         }
-        if self.lists_lessons {
-            f.write_str("&lessons")?;
+        match self.learn {
+            Some(LearnPage::Topics) => f.write_str("&learn")?,
+            Some(page) => write!(f, "&learn={}", page.name())?,
+            None => {}
         }
         if self.is_hall {
             write!(f, "&{HALL}")?;
@@ -94,12 +95,15 @@ impl Display for Place {
 
 impl Venue {
     fn parse(fragment: &str) -> Option<Venue> {
+        if let Some((name, step)) = value(fragment, "story").and_then(moved_story) {
+            return Some(Venue::Lesson { name: name.into(), step: index(step)? });
+        }
         if let Some(lesson) = value(fragment, "lesson").map(word) {
             let (name, step) = lesson.split_once('.').unwrap_or((lesson, "1"));
             return Some(Venue::Lesson { name: name.into(), step: index(step)? });
         }
         if let Some(stop) = value(fragment, "tour") {
-            return Some(Venue::Tour(*Stop::ALL.get(index(stop)?)?));
+            return Some(Venue::Lesson { name: TWO_MINUTES.into(), step: index(stop)? });
         }
         match value(fragment, "rehearsal").map(word) {
             None => Some(Venue::FreePlay),
@@ -114,7 +118,6 @@ impl Display for Venue {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Venue::FreePlay => Ok(()),
-            Venue::Tour(stop) => write!(f, "&tour={}", stop.number()),
             Venue::Lesson { name, step } => write!(f, "&lesson={name}.{}", step + 1),
             Venue::Rehearsal(Setup::Plain) => f.write_str("&rehearsal=plain"),
             Venue::Rehearsal(Setup::Kubeadm) => f.write_str("&rehearsal=kubeadm"),
@@ -123,16 +126,16 @@ impl Display for Venue {
 }
 
 impl StoryStep {
-    /// Reads `140.3`, `partition.3` or `compaction.n2.3`.
+    /// Reads `140.3` or `compaction.n2.3`.
     pub(super) fn parse(text: &str) -> Option<StoryStep> {
         let mut parts = text.split('.');
         let first = parts.next()?;
-        let plot = match (first.parse(), ClusterStory::named(first)) {
-            (Ok(moment), _) => Plot::Recorded(moment),
-            (_, Some(story)) => Plot::Cluster(story),
-            (Err(_), None) => {
-                Plot::Menu { story_id: StoryId::named(first)?, member: node(parts.next()?).ok()? }
-            }
+        let plot = match first.parse() {
+            Ok(moment) => Plot::Recorded(moment),
+            Err(_) => Plot::Example {
+                story_id: StoryId::named(first)?,
+                member: node(parts.next()?).ok()?,
+            },
         };
         Some(StoryStep { plot, step: index(parts.next()?)? })
     }
@@ -142,11 +145,19 @@ impl Display for StoryStep {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self.plot {
             Plot::Recorded(moment) => write!(f, "{moment}.{}", self.step + 1),
-            Plot::Cluster(story) => write!(f, "{}.{}", story.name(), self.step + 1),
-            Plot::Menu { story_id, member } => {
+            Plot::Example { story_id, member } => {
                 write!(f, "{}.{member}.{}", story_id.name(), self.step + 1)
             }
         }
+    }
+}
+
+/// Returns the file and the step's number for a story that earlier releases had in their code.
+fn moved_story(text: &str) -> Option<(&'static str, &str)> {
+    match text.split_once('.')? {
+        ("partition", step) => Some((PARTITION, step)),
+        ("minorityread", step) => Some(("minority-read", step)),
+        _ => None,
     }
 }
 

@@ -54,7 +54,7 @@ pub fn is_known(fragment: &str) -> bool {
         || names.into_iter().any(|name| NAMES.contains(&name) || OTHERS.contains(&name))
 }
 
-const NAMES: [&str; 13] = [
+const NAMES: [&str; 14] = [
     "lesson",
     "lang",
     "panes",
@@ -68,6 +68,7 @@ const NAMES: [&str; 13] = [
     "story",
     "view",
     "lessons",
+    "learn",
 ];
 /// The names for a run, and the target of the skip link.
 const OTHERS: [&str; 5] = ["z", "s", "Z", "S", "terminal"];

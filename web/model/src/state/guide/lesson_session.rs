@@ -16,9 +16,8 @@ use engine::{
     lab::{
         lesson::{
             Lesson, Step,
-            course::SHORT_COURSE,
             judge::Judge,
-            notes::Notes,
+            notes::{LessonKind, Notes},
             play,
             read::{Mistake, read_with_notes},
         },
@@ -173,16 +172,29 @@ impl LessonSession {
         (0..last).find(|step| self.lesson.is_free(*step)).unwrap_or(last)
     }
 
-    /// Returns true in our own collections, where readers look up a single step.
+    /// Returns true in our own references, where readers look up a single step.
     pub fn is_looked_up(&self) -> bool {
-        self.lesson.is_collection() && self.is_ours
+        self.notes.kind == LessonKind::Reference && self.is_ours
+    }
+
+    pub fn is_example(&self) -> bool {
+        self.notes.kind == LessonKind::Example
+    }
+
+    pub fn is_lecture(&self) -> bool {
+        self.notes.kind == LessonKind::Lecture
+    }
+
+    /// Returns true if an example goes on after this step.
+    pub fn has_next_scene(&self) -> bool {
+        self.is_example() && !self.lesson.apart && !self.is_last()
     }
 
     /// Returns true for the step that leaves the cluster to the reader.
     fn is_free(&self) -> bool {
         self.lesson.is_free(self.step)
             && !self.plays()
-            && (!self.is_ours || self.step == self.end() && !self.lesson.is_lecture())
+            && (!self.is_ours || self.step == self.end() && !self.is_lecture())
     }
 
     /// Returns the right answer's clause, once the reader has seen it come true.
@@ -230,7 +242,7 @@ impl LessonSession {
 
     /// Returns true if readers go through the lesson by themselves, from its first step to its last.
     pub fn is_in_course(&self) -> bool {
-        !self.lesson.apart || self.lesson.name == SHORT_COURSE
+        self.notes.kind == LessonKind::Lesson && (!self.lesson.apart || self.lesson.borrows_steps())
     }
 
     /// Notes that the reader is about to change the cluster. In a task, that's what they're asked to do.
@@ -277,7 +289,8 @@ impl LessonSession {
             seek_first(&mut timeline, clause, began);
         }
         // a task's terminal is for the reader's own commands
-        let is_recorded = self.step().lab.iter().any(|line| line.starts_with('@'));
+        let is_recorded =
+            self.is_example() || self.step().lab.iter().any(|line| line.starts_with('@'));
         let is_task = self.step().goal.is_some();
         let echo = if is_task || is_recorded { &[][..] } else { &self.step().lab };
         lab.turn_to(timeline.with_room(MOMENTS_MAX), echo, self.is_free());

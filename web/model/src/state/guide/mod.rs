@@ -4,7 +4,6 @@
 
 pub mod bet;
 pub mod clip;
-pub mod cluster_story;
 pub mod deck;
 pub mod lesson_session;
 mod recipes;
@@ -12,13 +11,11 @@ mod shot;
 pub mod stories;
 pub mod story_cursor;
 pub mod task;
-pub mod tour;
 
 use crate::state::{
     lab::{Lab, playback::Playhead},
-    ui::{Sight, level::Level, panes::TerminalPane},
+    ui::{Sight, panes::TerminalPane},
 };
-use cluster_story::ClusterStory;
 use engine::{
     base::MachineId,
     lab::insight::rehearsal::Setup,
@@ -27,7 +24,6 @@ use engine::{
 use lesson_session::LessonSession;
 use stories::{StandIn, StoryId};
 use story_cursor::StoryCursor;
-use tour::Tour;
 
 /// Who's in charge.
 #[derive(Default)]
@@ -36,10 +32,7 @@ pub enum Guide {
     Visitor,
     /// A story interrupts any other guide, and holds the clock.
     Story(Box<StorySession>),
-    Tour {
-        tour: Box<Tour>,
-        home: Box<Home>,
-    },
+    /// A step of a lesson's file, which may also be a challenge, a demo or an example.
     Lesson {
         reading: Box<LessonSession>,
         home: Box<Home>,
@@ -73,14 +66,10 @@ pub struct StorySession {
 /// What a story is about.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Plot {
-    /// A story of the menu, which was chosen in this member.
-    Menu {
-        story_id: StoryId,
-        member: MachineId,
-    },
+    /// An example, which was opened in this member.
+    Example { story_id: StoryId, member: MachineId },
     /// What began at this moment of the run, such as a request of the visitor.
     Recorded(MomentId),
-    Cluster(ClusterStory),
 }
 
 /// What a story returns to.
@@ -95,9 +84,15 @@ pub struct Interrupted {
 }
 
 impl Guide {
-    /// Returns true if the column has the text of the tour, a lesson or a rehearsal.
+    /// Returns true if the column has the text of a lesson or a rehearsal, in place of the headline.
     pub fn has_text(&self) -> bool {
-        !matches!(self, Guide::Visitor | Guide::Story(_))
+        self.lesson().is_some() || matches!(self, Guide::Rehearsal { .. })
+    }
+
+    /// Returns true for an example, be it a story or a file.
+    pub fn is_example(&self) -> bool {
+        self.reading().is_some_and(LessonSession::is_example)
+            || self.telling().is_some_and(|it| matches!(it.plot, Plot::Example { .. }))
     }
 
     /// Returns the guide that a story has interrupted, or else this one.
@@ -114,17 +109,18 @@ impl Guide {
         self.telling().and_then(|it| it.detour).or_else(|| self.reading()?.answers.detour)
     }
 
-    pub fn tour(&self) -> Option<&Tour> {
-        if let Guide::Tour { tour, .. } = self { Some(tour) } else { None }
-    }
-
     pub fn reading(&self) -> Option<&LessonSession> {
         if let Guide::Lesson { reading, .. } = self { Some(reading) } else { None }
     }
 
+    /// Returns the open step, unless it's an example's.
+    pub fn lesson(&self) -> Option<&LessonSession> {
+        self.reading().filter(|reading| !reading.is_example())
+    }
+
     /// Returns the lesson that arranges the picture. A demo looks as its run did.
     pub fn director(&self) -> Option<&LessonSession> {
-        self.reading().filter(|reading| reading.deck.is_none())
+        self.lesson().filter(|reading| reading.deck.is_none())
     }
 
     /// Returns the open demo.
@@ -137,9 +133,7 @@ impl Guide {
         match self {
             Guide::Visitor => None,
             Guide::Story(telling) => telling.back.guide.waiting_run().or(telling.back.lab.as_ref()),
-            Guide::Tour { home, .. }
-            | Guide::Lesson { home, .. }
-            | Guide::Rehearsal { home, .. } => Some(&home.lab),
+            Guide::Lesson { home, .. } | Guide::Rehearsal { home, .. } => Some(&home.lab),
         }
     }
 
@@ -151,16 +145,14 @@ impl Guide {
                 let Interrupted { guide, lab, .. } = &mut telling.back;
                 guide.waiting_labs().into_iter().chain(lab).collect()
             }
-            Guide::Tour { home, .. }
-            | Guide::Lesson { home, .. }
-            | Guide::Rehearsal { home, .. } => vec![&mut home.lab],
+            Guide::Lesson { home, .. } | Guide::Rehearsal { home, .. } => vec![&mut home.lab],
         }
     }
 
     /// The open story. A lesson shows stories too, and stays in charge.
     pub fn following(&self) -> Option<&StoryCursor> {
         match self {
-            Guide::Visitor | Guide::Tour { .. } | Guide::Rehearsal { .. } => None,
+            Guide::Visitor | Guide::Rehearsal { .. } => None,
             Guide::Story(telling) => telling.detour.is_none().then_some(&telling.following),
             Guide::Lesson { reading, .. } => reading.following.as_ref(),
         }
@@ -168,15 +160,10 @@ impl Guide {
 
     pub fn following_mut(&mut self) -> Option<&mut StoryCursor> {
         match self {
-            Guide::Visitor | Guide::Tour { .. } | Guide::Rehearsal { .. } => None,
+            Guide::Visitor | Guide::Rehearsal { .. } => None,
             Guide::Story(telling) => telling.detour.is_none().then_some(&mut telling.following),
             Guide::Lesson { reading, .. } => reading.following.as_mut(),
         }
-    }
-
-    /// The moment at which the story on the map began.
-    pub fn followed(&self) -> Option<MomentId> {
-        self.following().filter(|it| it.level == Level::Member).map(|following| following.story.id)
     }
 }
 

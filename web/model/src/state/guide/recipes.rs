@@ -1,4 +1,4 @@
-//! The commands that make each story of the menu happen.
+//! The commands that make each story happen.
 
 use super::stories::{key, value};
 use crate::state::lab::{Lab, survey::new_client};

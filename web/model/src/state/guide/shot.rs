@@ -37,6 +37,8 @@ impl LessonSession {
         let step = self.step();
         if step.goal.is_some() || step.tells_story() {
             None
+        } else if self.is_example() {
+            self.notes.pictures[self.step][0].playback.or(Some(Playback::LastAction))
         } else {
             self.notes.pictures[self.step][0].playback
         }

@@ -1,21 +1,21 @@
-//! The stories that the menu offers, and the cluster in which each one plays.
+//! The examples that play as a story inside a member, and the cluster in which each one plays.
 
-use super::{
-    cluster_story,
-    recipes::{self, Runner},
-};
+use super::recipes::{self, Runner};
 use crate::state::{
-    lab::{self, Lab},
+    lab::{
+        self, Lab,
+        steps::{StepKind, StepWords},
+    },
     ui::level::Level,
 };
 use engine::{
     base::{MachineId, Release},
     etcd::server::Request,
-    lab::insight::story::{Kind, Story},
+    lab::insight::story::{Focus, Kind, Step, Story},
     sim::{MomentId, World, timeline::Timeline},
 };
 
-/// A story in the menu.
+/// A story that a recipe makes happen.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum StoryId {
     Put,
@@ -47,20 +47,6 @@ pub enum StoryId {
     Repair,
 }
 
-/// The menu's groups.
-pub const GROUPS: [&[StoryId]; 7] = {
-    use StoryId::*;
-    [
-        &[Put, PutAtFollower, Delete, Txn, Lost],
-        &[Get, Behind, Serializable, Past, ThroughLog, Forwarded, Trusting],
-        &[Synced, Unsynced, Victim, Cancelled],
-        &[Grant, KeepAlive, Expiry],
-        &[Compaction],
-        &[Segment, Snapshot, Purge, Transfer],
-        &[Crash, Election, Repair],
-    ]
-};
-
 /// How to make a story happen.
 struct Recipe {
     commands: fn(&mut Runner),
@@ -89,15 +75,6 @@ const EARLY_SNAPSHOT: &str =
 const LATE_SNAPSHOT: &str =
     "--segment-size-bytes=1024 --snapshot-count=60 --snapshot-catchup-entries=2";
 
-/// Returns the story after or before this one in the menu. Without one, the first story comes next.
-pub fn beside(story_id: Option<StoryId>, is_after: bool) -> Option<StoryId> {
-    let at = match is_after {
-        true => story_id.map_or(0, |story_id| story_id as usize + 1),
-        false => (story_id? as usize).checked_sub(1)?,
-    };
-    GROUPS.concat().get(at).copied()
-}
-
 /// The cluster that a story plays in, if that isn't the visitor's own.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum StandIn {
@@ -108,7 +85,6 @@ pub enum StandIn {
     /// A cluster of its own, as for the reasons below.
     TinySegments,
     ManyWrites,
-    FiveMembers,
     /// The visitor's cluster can't play it, for example because it has no leader.
     Cannot,
     /// Real programs use the visitor's cluster.
@@ -123,13 +99,46 @@ pub struct PreparedStory {
 }
 
 impl StoryId {
+    pub const ALL: [StoryId; 27] = {
+        use StoryId::*;
+        [
+            Put,
+            PutAtFollower,
+            Delete,
+            Txn,
+            Lost,
+            Get,
+            Behind,
+            Serializable,
+            Past,
+            ThroughLog,
+            Forwarded,
+            Trusting,
+            Synced,
+            Unsynced,
+            Victim,
+            Cancelled,
+            Grant,
+            KeepAlive,
+            Expiry,
+            Compaction,
+            Segment,
+            Snapshot,
+            Purge,
+            Transfer,
+            Crash,
+            Election,
+            Repair,
+        ]
+    };
+
     /// The story's name in addresses.
     pub fn name(self) -> String {
         format!("{self:?}").to_ascii_lowercase()
     }
 
     pub fn named(name: &str) -> Option<StoryId> {
-        GROUPS.concat().into_iter().find(|story_id| story_id.name() == name)
+        StoryId::ALL.into_iter().find(|story_id| story_id.name() == name)
     }
 
     /// Returns where it plays. In the rows, its steps are those that any run has.
@@ -248,10 +257,34 @@ fn run_recipe(lab: &mut Lab, story_id: StoryId, member: MachineId, delay: u32) -
     runner.run("run 400ms");
     let Runner { began, leader, .. } = runner;
     if story_id.level() == Level::Rows {
-        cluster_story::of_action(lab, began, has)
+        of_action(lab, began, has)
     } else {
         find(lab.timeline(), began, has, leader)
     }
+}
+
+/// Returns the steps of the action at a moment as a story, up to the first one of this kind.
+#[expect(clippy::wildcard_enum_match_arm, reason = "the others have no rule of their own")]
+fn of_action(lab: &Lab, began: MomentId, last: Kind) -> Option<Story> {
+    let mut steps = Vec::new();
+    for step in lab.steps().of_action(began).iter().filter(|step| step.is_told(None)) {
+        let kind = match step.kind {
+            StepKind::Crashed => Kind::Crashed,
+            StepKind::Elected { .. } => Kind::Elected,
+            StepKind::Dropped { .. } => Kind::Dropped,
+            _ => Kind::Other,
+        };
+        let StepWords { title, headline, text } = step.words();
+        let (moment, at) = (step.moment, step.at);
+        let (acks, details) = (Vec::new(), Vec::new());
+        steps.push(Step { moment, at, kind, title, headline, text, acks, revision: None, details });
+
+        if kind == last {
+            let (id, member, focus) = (steps[0].moment, step.member, Focus::default());
+            return Some(Story { id, member, focus, steps, over: true, waits: None, fate: None });
+        }
+    }
+    None
 }
 
 /// Returns the first story from a moment on that has this step. The stories of the disk are those in the leader.

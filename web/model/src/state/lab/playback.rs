@@ -4,7 +4,7 @@ use super::pace::{Leg, Motion, USUAL_RATE};
 use engine::{base::Time, sim::MomentId};
 use serde::{Deserialize, Serialize};
 
-/// The speeds to choose from. Browsers store the index, so a new one goes to the end.
+/// All speeds. Browsers store the index, so a new one goes to the end.
 pub static SPEEDS: [Speed; 11] = [
     Speed::Slower(1000),
     Speed::Slower(200),
@@ -18,6 +18,9 @@ pub static SPEEDS: [Speed; 11] = [
     Speed::Auto,
     Speed::EveryStep,
 ];
+
+/// Those that the menu lists. An earlier release has offered the others, so a browser may have them.
+pub const LISTED_SPEEDS: [usize; 5] = [AUTO, EVERY_STEP, 3, REAL_TIME, 8];
 
 /// Indexes into [`SPEEDS`].
 pub const AUTO: usize = 9;

@@ -13,6 +13,8 @@ pub struct Progress {
     pub solved: BTreeMap<String, Option<usize>>,
     /// The lesson that was open last and isn't finished, and its step.
     pub place: Option<(String, usize)>,
+    /// The visitor has opened “etcd in two minutes”.
+    pub has_seen_introduction: bool,
 }
 
 impl Progress {
@@ -24,6 +26,7 @@ impl Progress {
             device.get(Shelf::Lasting, SOLVED).and_then(|text| serde_json::from_str(&text).ok());
         Progress {
             solved: solved.unwrap_or_else(|| migrate_solved(device)),
+            has_seen_introduction: device.get(Shelf::Lasting, INTRODUCTION).is_some(),
             read: read.split_whitespace().map(str::to_string).collect(),
             place: place.and_then(|(name, step)| Some((name.into(), step.parse().ok()?))),
         }
@@ -33,12 +36,13 @@ impl Progress {
         self.read.iter().any(|known| known == name)
     }
 
-    pub fn has_solved(&self, lesson: &str) -> bool {
-        self.solved.keys().any(|address| address.split('.').next() == Some(lesson))
-    }
-
     pub fn has_begun_reading(&self) -> bool {
         self.place.is_some() || !self.read.is_empty()
+    }
+
+    pub fn note_introduction(&mut self, device: &dyn Device) {
+        self.has_seen_introduction = true;
+        let _ = device.set(Shelf::Lasting, INTRODUCTION, "seen");
     }
 
     /// Remembers a solved task, unless it was solved in as few moves before.
@@ -103,10 +107,12 @@ pub fn finish(device: &dyn Device, name: &str) {
 
 pub fn forget(device: &dyn Device) {
     device.remove(Shelf::Lasting, READ);
+    device.remove(Shelf::Lasting, INTRODUCTION);
     device.remove(Shelf::Lasting, SOLVED);
     device.remove(Shelf::Lasting, PLACE);
 }
 
 const READ: &str = "etcdscope-lessons";
+const INTRODUCTION: &str = "etcdscope-introduction";
 const SOLVED: &str = "etcdscope-solved";
 const PLACE: &str = "etcdscope-lesson-place";

@@ -7,7 +7,6 @@ use super::{
     work::{Bookmark, Work},
 };
 use crate::state::{
-    guide::tour::Tour,
     lab::playback::Playhead,
     ui::{UiState, Why, level::Level, options::Choice},
 };
@@ -26,8 +25,6 @@ pub struct Visit {
     pub is_editing: bool,
     /// What the last link to a lesson has called it, which may be its name in an earlier release.
     pub linked_lesson: Option<String>,
-    /// The stops of the tour as the visitor left them, by number.
-    pub stops: BTreeMap<usize, (Tour, Bookmark)>,
     /// The rehearsals as the visitor left them, by address.
     pub rehearsals: BTreeMap<String, Bookmark>,
     /// Work that isn't on the lasting shelf, by name: it came in a link, or the browser refused it.

@@ -71,13 +71,15 @@ impl Tool {
     /// The lines of the Tools menu, each with its halves. A line opens its first half.
     pub const MENU: [&[Tool]; 7] = [
         &[Tool::Clients, Tool::History],
+        &[Tool::Programs],
+        &[Tool::Odds],
         &[Tool::Journal],
         &[Tool::Metrics, Tool::Alerts],
-        &[Tool::Odds],
-        &[Tool::Programs],
         &[Tool::Users],
         &[Tool::Versions],
     ];
+    /// So many of those lines are for learners, and the rest for operators.
+    pub const FOR_LEARNERS: usize = 3;
 }
 
 /// A part of a member's map.

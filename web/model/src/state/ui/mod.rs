@@ -2,6 +2,7 @@
 
 pub mod draft;
 pub mod lanes;
+pub mod learn;
 pub mod level;
 pub mod notice;
 pub mod options;
@@ -28,7 +29,7 @@ pub struct UiState {
     pub overview: Level,
     /// The member that the level is about, if one was chosen. `State::member` has the default.
     pub member: Option<MachineId>,
-    /// The visitor chose the level. Otherwise it's the one that a lesson's step or the tour shows.
+    /// The visitor chose the level. Otherwise it's the one that a lesson or an example shows.
     pub is_chosen: bool,
     /// What the column explains.
     pub why: Option<Why>,
@@ -57,6 +58,8 @@ pub struct UiState {
     pub export_percent: Option<u8>,
     pub theme: Theme,
     pub presenting: bool,
+    /// While *Learn* is open, the stage waits behind it.
+    pub learn: Option<learn::LearnPage>,
     pub dialog: Option<Dialog>,
     pub notice: Option<Notice>,
 }
@@ -87,11 +90,15 @@ impl UiState {
         self.terminal.is_visible(self.width)
     }
 
+    pub fn shows_table(&self) -> bool {
+        if self.level == Level::Cluster { self.as_table } else { self.options.tables }
+    }
+
     pub fn sight(&self) -> Sight {
         Sight { level: self.level, member: self.member.filter(|_| self.level.has_member()) }
     }
 
-    /// Shows what a story, the tour or a lesson wants you to see, and nothing else.
+    /// Shows what an example or a lesson wants you to see, and nothing else.
     pub fn lead_to(&mut self, sight: Sight) {
         self.choose(sight);
         self.is_chosen = false;
@@ -163,9 +170,6 @@ pub enum Dialog {
     Help,
     /// What every symbol means.
     Signs,
-    Lessons,
-    /// Finds the answer to a question or an error.
-    Ask,
     /// All earlier runs.
     Runs,
     /// The current address as a QR code.

@@ -22,8 +22,7 @@ words! {
         play: "Play this step";
         present: "Present";
         edit: "Edit";
-        share: "Share or save";
-        link: "Copy a link";
+        edit_demo: "Edit the demo";
         embed_playing: "Copy embed code that plays by itself";
         save: "Save as a lesson file";
         shared: "Link copied. It has the whole demo, with your notes and the steps that you left out.";

@@ -2,7 +2,7 @@
 
 use crate::{
     present::pictures::{closeup::watch::Group, parts::staging::CardId},
-    state::guide::{cluster_story::ClusterStory, stories::StoryId},
+    state::guide::stories::StoryId,
     words,
 };
 use engine::base::MachineId;
@@ -130,10 +130,7 @@ words! {
         no_disk: "Its disk has no log, so it has nothing to restart from.";
         removed: "It was removed from the cluster, so it can’t join again.";
         decided(member: MachineId, decision: &str): "{member}: {decision}";
-        choose: "Stories";
-        of_card: "See it in a story";
-        groups: ["Write", "Read", "Watch", "Lease", "Compaction", "Segments and snapshots", "Crash and recovery"];
-        network: "Network";
+        of_card: "See it in an example";
         of_member(StoryId): {
             Put => "A put at the leader",
             PutAtFollower => "A put through a follower",
@@ -163,26 +160,18 @@ words! {
             Election => "An election",
             Repair => "A log is repaired",
         };
-        of_cluster(ClusterStory): {
-            Partition => "A partition, from the cut to the repair",
-            MinorityRead => "A read in the minority",
-        };
-        steps: "Steps";
         back: "Back";
         next: "Next step";
-        again: "Start over";
-        end: "Close the story";
         why: "why?";
         source: "etcd’s source";
         this_moment: "Everything that happened at this moment";
-        on_a_copy(name: &str): "{name} (on a copy)";
+        on_a_copy: "This plays on a copy of your cluster.";
         recorded: "From your run";
-        ahead: "This story runs ahead on a copy of your cluster.";
+        ahead: "This runs ahead on a copy of your cluster.";
         /// Why a story doesn't play in the visitor's cluster.
-        tiny_segments: "This story needs tiny segments and frequent snapshots, so it has its own cluster.";
-        many_writes: "This story needs hundreds of writes, so it has its own cluster.";
-        five_members: "This story has its own cluster of five.";
-        cannot: "Your cluster can’t play this story as it is now, so the story has its own.";
-        beside_live: "Your programs are using the live cluster, so this story has its own.";
+        tiny_segments: "This example needs tiny segments and frequent snapshots, so it has its own cluster.";
+        many_writes: "This example needs hundreds of writes, so it has its own cluster.";
+        cannot: "Your cluster can’t play this example as it is now, so the example has its own.";
+        beside_live: "Your programs are using the live cluster, so this example has its own.";
     }
 }

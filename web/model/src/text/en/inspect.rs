@@ -51,7 +51,7 @@ words! {
             Txn => "Txn",
         };
         /// The lines of the Tools menu.
-        tools: ["Clients and history", "Journal", "Metrics and alerts", "Odds", "Programs", "Users", "Versions"];
+        tools: ["Clients and history", "Programs", "Odds", "Journal", "Metrics and alerts", "Users", "Versions"];
         unused: "not in use";
     }
 }

@@ -123,7 +123,6 @@ words! {
         its_own(member: &str, what: &str): "{member}’s {what}";
         thinned: "Zoom in to see every message.";
         sample: "One of its requests.";
-        rows: "Rows";
         too_late: "later answers aren’t needed";
         no_majority: "no majority yet";
         passes(time: &str): "{time} skipped";

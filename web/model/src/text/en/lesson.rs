@@ -4,34 +4,17 @@ use crate::words;
 use engine::base::MachineId;
 
 words! {
-    /// The catalogue, and the frame of a step.
+    /// The frame of a step, and the results of the search.
     pub struct LessonWords {
-        /// On the button that shows the catalogue.
-        all: "Lessons";
-        /// The title of the dialog that answers questions, and a way to the files of a real etcd.
-        ask: "Got an error?";
-        ask_files: "Or open a data directory…";
-        motto: "Learn etcd by watching it work.";
-        about: "Each lesson starts with a surprise. You bet on what happens, and then a cluster shows you. Read them in \
-            order, or start anywhere.";
-        in_chapter(chapter: usize, step: usize, all: usize): "Chapter {chapter} · step {step} of {all}";
-        start: "Start";
-        go_on: "Continue";
-        all_read: "You’ve read every lesson.";
-        at_step(step: usize): "step {step}";
-        short(minutes: u64): "{minutes} min";
-        class: "Give a lecture";
-        notes: "Notes for the lecture";
         loading: "Loading…";
         lost: "The lessons didn’t load. Your network may be slow or down.";
         again: "Try again";
-        read: "read";
         place(step: usize, all: usize): "{step} of {all}";
         left(minutes: u64): { 1 => "about {minutes} minute left", _ => "about {minutes} minutes left" };
         back: "Back";
         next: "Next";
         finish: "Finish";
-        leave: "Leave the lesson and keep the cluster";
+        leave: "Leave the lesson";
         to_step: "Start this step again";
         step(number: usize, title: &str): "{number}: {title}";
         /// In a lecture hall and in a frame, on the button that shows the step’s paragraphs.
@@ -51,6 +34,8 @@ words! {
         /// Next to the answer that the reader chose.
         bet: "your guess";
         so: "what happened";
+        /// For screen readers.
+        result(answer: &str): "What happened: {answer}";
         goal: "Make it happen";
         done(reached: usize, all: usize): "{reached} of {all}";
         hint: "Hint";
@@ -64,14 +49,12 @@ words! {
         first_command: "Start with";
         fix: "Fix";
         read_on: "etcd’s documentation";
-        /// For steps that aren't questions: a situation, a message, a term.
+        /// For steps that aren't questions: a message, a term.
         done_here: "Done";
         lesson: "Lesson";
-        search: "Ask, or paste a log line or an error";
         found(n: usize): { 1 => "{n} answer", _ => "{n} answers" };
         elsewhere: "Not what you were looking for? Look in";
         documentation: "etcd’s documentation";
-        forget: "Forget my progress and answers";
         on_paper: "Print version";
         show_term: "Show me in a cluster";
         close_term: "Close this explanation";
@@ -83,10 +66,6 @@ words! {
         as_log: "Read it as a log";
         causes: "Likely causes";
         to_lesson: "Open the lesson";
-        in_first(step: usize, all: usize): "The first lesson · step {step} of {all}";
-        first: "The first lesson";
-        course: "The course";
-        challenges_about: "One question each. You need no lesson first.";
         next_challenge: "Next challenge";
         solved: "solved";
         won(moves: usize): { 1 => "Solved, in {moves} move.", _ => "Solved, in {moves} moves." };

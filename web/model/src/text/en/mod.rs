@@ -15,6 +15,7 @@ mod inside;
 mod inspect;
 mod journal;
 mod lanes;
+mod learn;
 mod lesson;
 mod metrics;
 mod operands;
@@ -32,7 +33,6 @@ mod stage;
 mod storage;
 mod terminal;
 mod time;
-mod tour;
 mod users;
 mod versions;
 mod wal;
@@ -56,7 +56,7 @@ crate::groups! {
         terminal: terminal::TerminalWords,
         inspect: inspect::InspectWords,
         answers: answers::AnswersWords,
-        tour: tour::TourWords,
+        learn: learn::LearnWords,
         deck: deck::DeckWords,
         lesson: lesson::LessonWords,
         print: print::PrintWords,

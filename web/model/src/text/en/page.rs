@@ -1,9 +1,6 @@
 //! The frame of the page: header, messages, dialogs, panes.
 
-use crate::{
-    state::{lab::experiment::Classic, ui::Theme},
-    words,
-};
+use crate::{state::ui::Theme, words};
 use engine::{
     base::MachineId,
     sim::{MomentId, check::Property},
@@ -15,13 +12,11 @@ words! {
         name: "etcdscope";
         /// While there's no leader: runs the clock until there is one.
         to_now: "back to now";
-        help_tour: "Take the tour";
         tagline: "an etcd cluster behind glass";
         skip: "Skip to the terminal";
         members(n: usize): { 1 => "{n} member", _ => "{n} members" };
         cluster: "Cluster";
-        rehearse: "Rehearse an upgrade";
-        rehearse_setups: ["A plain cluster", "A cluster from kubeadm"];
+        rehearse_setups: ["Rehearse an upgrade", "Rehearse one with kubeadm"];
         add_member: "Add a member";
         add_learner: "Add a learner";
         start_member(member: MachineId): "Start {member}";
@@ -34,19 +29,8 @@ words! {
         fault_pause: "Freeze the leader";
         fault_crash: "Crash the leader";
         fault_restart: "Restart what’s down";
-        experiments: "Experiments";
-        classic(Classic): {
-            SplitVote => "Split the vote",
-            LaggingFollower => "Read at a follower that lags",
-            SlowWatcher => "Let a watcher fall behind",
-            LeaseFailover => "Let a lease outlive its leader",
-            SegmentEnd => "Fill a segment of the WAL",
-            Snapshot => "Make the leader send a snapshot",
-            Figure7 => "Choose a candidate in Raft’s Figure 7",
-        };
-        in_new_cluster: "in a new cluster; yours is kept";
         fault_heal: "Reconnect the network";
-        checks_hold(n: usize): { 1 => "{n} rule holds", _ => "{n} rules hold" };
+        checks_hold(n: usize): { 1 => "{n} safety rule holds", _ => "{n} safety rules hold" };
         checks_title: "Checked at every moment";
         checks_about: "After every step of the cluster, each rule is checked against all members. If one is \
             broken, the clock stops and you see the proof here.";
@@ -102,9 +86,9 @@ words! {
             ),
         };
         share: "Share";
-        share_title: "Copy a link to this moment";
+        copy_link: "Copy a link";
         shared_here: "Link copied. It only works on this computer, because it points to a file here. To share \
-            it, use More → Save as a file and send that file.";
+            it, use Share → Save as a file and send that file.";
         copied: "Copied to the clipboard.";
         copy_failed: "Your browser didn’t allow copying. Select the lines yourself, or save them as a file.";
         began: "n1 has started from these files. They stay in this browser, and the originals don’t change.";
@@ -158,8 +142,7 @@ words! {
         open: "Open…";
         more: "More";
         menus: "Menu";
-        more_looks: "View";
-        more_files: "Share and save";
+        themes: "Light or dark";
         theme(Theme): { System => "As the system", Light => "Light", Dark => "Dark" };
         help: "Keys and help";
         signs: "What the symbols mean";
@@ -167,7 +150,7 @@ words! {
         close: "Close";
         dismiss: "Dismiss";
         tools: "Tools";
-        ask: "Got an error?";
+        for_operators: "For operators";
         /// Links are more often damaged on their way than wrong from the start.
         link_torn(error: &str):
             "Part of this link is missing. Copy the whole link again. Your cluster hasn’t changed. The error: {error}";
@@ -175,7 +158,7 @@ words! {
         link_capitals: "This link was changed to capital letters, so it doesn’t work any more. Copy the original.";
         link_no_lesson: "This address doesn’t contain the lesson. Open the lesson’s file, or the link that its author made with Share.";
         link_unknown_lesson: "This link names a lesson that doesn’t exist. Copy the whole link again, or choose a lesson.";
-        link_garbled: "This link names a step or a story that doesn’t exist. Copy the whole link again.";
+        link_garbled: "This link names a step or an example that doesn’t exist. Copy the whole link again.";
         link_bad_lesson(error: &str): "The lesson in this link can’t be opened, so ask its author for a new link. The mistake: {error}";
         work_is_back: "You’ve worked on this task before, so your work is back.";
         link_unknown: "This link doesn’t lead anywhere, because the part after # isn’t known.";

@@ -119,7 +119,8 @@ words! {
         detour: "You’re on a detour.";
         back_to_step: "Return (PageDown)";
         options: "Options";
-        now: "now";
+        now: "newest";
+        compacted(revision: &str): "{revision} (compacted)";
         from_now: "from now";
         prefix: "prefix";
         lease_named(name: &str): "lease {name}";

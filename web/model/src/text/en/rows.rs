@@ -22,7 +22,7 @@ use engine::base::{Index, MachineId, Term};
 words! {
     /// Where a text has a short form, the picture takes that if the long one doesn't fit.
     pub struct RowsWords {
-        name: "Side by side";
+        name: "Rows";
         ring: "Ring";
         inside: "Inside";
         views: "Views of the cluster";

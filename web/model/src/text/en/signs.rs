@@ -8,7 +8,7 @@ words! {
     pub struct SignsWords {
         what: "What";
         messages: "Messages";
-        messages_more: "On the ring, a message says what it wants, or is a dot if it’s routine. Side by side, it has one of these signs.";
+        messages_more: "On the ring, a message says what it wants, or is a dot if it’s routine. In the rows, it has one of these signs.";
         members: "Members";
         around: "Around them";
         written: "In a message’s details";

@@ -23,7 +23,6 @@ use model::{
     state::{
         editor::DeckMsg,
         guide::deck::Deck,
-        lab::experiment::Classic,
         msg::{GestureMsg, LessonMsg, Msg},
         storage::device::NotStored,
         ui::{
@@ -366,7 +365,7 @@ fn every_what_if_returns_to_its_slide() {
         ];
         let typed = ["crash n1", "cluster 1", "run 2s"]
             .map(|line| Msg::Type(model::state::lab::scrollback::FIRST, line.into()));
-        for what_if in Classic::ALL.map(Msg::Classic).into_iter().chain(others).chain(typed) {
+        for what_if in others.into_iter().chain(typed) {
             tab.send(what_if.clone());
             tab.wait(3000.0);
             assert!(tab.state.guide.detour().is_some(), "{what_if:?}");

@@ -48,7 +48,7 @@ impl Figure {
     }
 
     pub fn html(&self, words: Words) -> String {
-        let Some(reading) = self.state.guide.reading() else { return String::new() };
+        let Some(reading) = self.state.mode().file else { return String::new() };
         let mut scene = self.scene(words);
         spotlight::add(words, &mut scene, reading, self.timeline().world());
         scene.freeze();

@@ -29,7 +29,7 @@ impl Handout<'_> {
         let mut html = format!("<h1>{}</h1>", escape(&lesson.title));
         let mut answers = Vec::new();
         // terms and messages are there to look up, and there are too many for pictures
-        let has_figures = !reading.is_looked_up() || lesson.name == "experiments";
+        let has_figures = !reading.is_looked_up();
         let mut room = if has_figures { MOMENTS_MAX } else { 0 };
         for (at, step) in lesson.steps.iter().enumerate() {
             html += &format!("<section><h2>{}</h2>", escape(&step.title));

@@ -15,36 +15,9 @@ use model::{
         Control, Element, ElementKind, Font, Gestures, Handle, HandleId, Hue, Id, Point, Rect,
         Scene, Shape, Style, Target, Tone,
     },
-    state::{State, guide::Guide, lab::composer::Composer, msg::GestureMsg, ui::level::Level},
+    state::{State, lab::composer::Composer, mode::HandleVisibility, msg::GestureMsg},
     text::{Words, measure::head},
 };
-
-/// How much of the handles can be seen.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Visibility {
-    /// The first screen stays calm. Its members can still be dragged and cut apart.
-    Unseen,
-    /// A text explains the picture, so they take no room, and only appear with the pointer or the focus.
-    OnHover,
-    Shown,
-}
-
-impl Visibility {
-    /// Returns `None` where the picture isn't for playing.
-    pub fn of(State { guide, lab, ui, is_embedded, .. }: &State) -> Option<Visibility> {
-        match guide {
-            _ if *is_embedded || lab.session.twin.is_some() => None,
-            _ if guide.detour().is_some() => Some(Visibility::Shown),
-            Guide::Tour { .. } | Guide::Rehearsal { .. } => None,
-            Guide::Lesson { reading, .. } if reading.needs_prompt() => Some(Visibility::Shown),
-            Guide::Lesson { .. } | Guide::Story(_) => Some(Visibility::OnHover),
-            Guide::Visitor if ui.level == Level::Cluster && !lab.has_actions() => {
-                Some(Visibility::Unseen)
-            }
-            Guide::Visitor => Some(Visibility::Shown),
-        }
-    }
-}
 
 /// Adds handles to a scene, and collects what they do.
 pub struct HandleBuilder<'a> {
@@ -56,7 +29,7 @@ pub struct HandleBuilder<'a> {
     pub endpoint: Option<MachineId>,
     /// In a lesson, the moment at which the step began. Earlier answers belong to other steps.
     pub since: MomentId,
-    pub visibility: Visibility,
+    pub visibility: HandleVisibility,
     pub gestures: Gestures,
 }
 
@@ -69,7 +42,7 @@ pub struct Socket {
 
 impl<'a> HandleBuilder<'a> {
     pub fn new(words: Words, state: &'a State, frame: &'a Frame) -> Option<HandleBuilder<'a>> {
-        let composer = &state.lab.composer;
+        let (composer, mode) = (&state.lab.composer, state.mode());
         let chosen = state.ui.pointed.map(|pointed| pointed.subject);
         Some(HandleBuilder {
             words,
@@ -77,15 +50,15 @@ impl<'a> HandleBuilder<'a> {
             frame,
             composer,
             endpoint: state.endpoint(),
-            since: state.guide.reading().map_or(0, |reading| reading.answers.since),
-            visibility: Visibility::of(state)?,
+            since: mode.scene_set_at,
+            visibility: mode.handles?,
             gestures: Gestures { chosen, composer: composer.clone(), ..Gestures::default() },
         })
     }
 
     /// Adds a handle as a button with this name.
     pub fn add(&mut self, scene: &mut Scene, element: Element, name: &str, handle: Handle) {
-        let shy = if self.visibility == Visibility::OnHover { " shy" } else { "" };
+        let shy = if self.visibility == HandleVisibility::OnHover { " shy" } else { "" };
         let movable = if handle.targets.is_empty() { "" } else { " movable" };
         let control = if element.control == Control::None {
             Control::Button(name.into())

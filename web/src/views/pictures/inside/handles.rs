@@ -1,10 +1,11 @@
 //! The handles inside a member: the plug, the chosen revision, and the offers of empty cards.
 
 use super::{Drawing, layout::Detail};
-use crate::views::pictures::handles::{HandleBuilder, Socket, Visibility};
+use crate::views::pictures::handles::{HandleBuilder, Socket};
 use model::{
     present::pictures::parts::staging::CardId,
     scene::{Anchor, Element, ElementKind, HandleId, Hue, Inner, Scene, Style, Text, Tone},
+    state::mode::HandleVisibility,
     state::{lab::composer::Verb, msg::GestureMsg},
 };
 
@@ -21,7 +22,7 @@ impl Drawing<'_> {
         let sockets = sockets.collect();
         handles.plug(scene, sockets, self.hints.prompt);
 
-        if handles.visibility == Visibility::Shown && self.inside.is_running {
+        if handles.visibility == HandleVisibility::Shown && self.inside.is_running {
             if handles.endpoint == Some(self.inside.member)
                 && let Some((prompt, socket)) = self.hints.prompt.zip(self.socket())
             {

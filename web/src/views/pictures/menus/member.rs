@@ -1,14 +1,11 @@
 //! A member's menu, which is the same in every view. A close-up adds the ways to another member and to its stories.
 
 use super::actions::{ActionButton, cut_direction, offer};
-use crate::{
-    ui::{
-        icon,
-        menu::{Group, Item},
-        popover::{Picker, Popover},
-        send,
-    },
-    views::pictures::handles::Visibility,
+use crate::ui::{
+    icon,
+    menu::{Group, Item},
+    popover::{Picker, Popover},
+    send,
 };
 use engine::{base::MachineId, sim::Peer};
 use model::{
@@ -33,7 +30,7 @@ pub fn menu(words: Words, state: &State, frame: &Frame, on: &Callback<Msg>) -> O
     let item = |ActionButton { label, line, mut msg, .. }| {
         // it's for the cluster in the picture, even if that is a story's
         if let Msg::Run(command) = &msg
-            && Visibility::of(state).is_some()
+            && state.mode().handles.is_some()
         {
             msg = Msg::Gesture(GestureMsg::Run(vec![command.clone()]));
         }
@@ -83,7 +80,7 @@ fn navigation(words: Words, state: &State, member: &MemberView, on: &Callback<Ms
         |label, to| Item::new(on, label, Msg::Gesture(GestureMsg::Adjust(composer.at_member(to))));
     if composer.member == Some(id) {
         items.push(plug(text.send_anywhere, None));
-    } else if member.standing == Standing::Member && Visibility::of(state).is_some() {
+    } else if member.standing == Standing::Member && state.mode().handles.is_some() {
         items.push(plug(text.send_here, Some(id)).hint(format!("--endpoints={id}")));
     }
     items

@@ -54,8 +54,6 @@ pub struct LayoutHints {
     pub subjects: &'static [CardId],
     /// A story or a lesson shows one moment at a time.
     pub is_guided: bool,
-    /// A text may ask what becomes of a write, so the picture mustn't say.
-    pub hides_fate: bool,
     pub has_long_keys: bool,
     pub has_long_values: bool,
     /// Counted up to `SAMPLED_KEYS`.
@@ -81,7 +79,6 @@ impl LayoutHints {
             endpoint: None,
             subjects: &[],
             is_guided: false,
-            hides_fate: false,
             has_long_keys: keys.iter().any(|(key, _)| key.len() > SHORT_BYTES),
             has_long_values: oldest_values.any(|row| row.kv.value.len() > SHORT_BYTES),
             key_count: keys.len(),
@@ -158,7 +155,7 @@ impl LayoutHints {
         }
 
         let mut told = request.clone();
-        if request.is_doomed && request.is_waiting() && !self.is_guided && !self.hides_fate {
+        if request.is_doomed && request.is_waiting() && !self.is_guided {
             told.progress = Progress::Waiting(Wait::InVain);
         }
         Some(told)

@@ -1,9 +1,10 @@
 //! Where the ring has its handles: the members, the plug, and the buttons in the tear.
 
 use super::{Drawing, seating::Outward};
-use crate::views::pictures::handles::{HandleBuilder, Socket, Visibility};
+use crate::views::pictures::handles::{HandleBuilder, Socket};
 use model::{
     scene::{Em, HandleId, Rect, Scene, Style, Target, Text},
+    state::mode::HandleVisibility,
     state::msg::GestureMsg,
 };
 
@@ -14,13 +15,13 @@ const PHONE_WIDTH: Em = Em(34.0);
 impl Drawing<'_> {
     pub(super) fn handles(&self, scene: &mut Scene, handles: &mut HandleBuilder) {
         // on a phone, a finger that moves across a text's picture wants to scroll
-        if handles.visibility == Visibility::Shown
+        if handles.visibility == HandleVisibility::Shown
             || self.hints.stage.width() > self.theme.px(PHONE_WIDTH)
         {
             handles.gestures.sides = Some(self.frame.sides.clone());
             self.member_handles(handles);
         }
-        if handles.visibility == Visibility::Unseen {
+        if handles.visibility == HandleVisibility::Unseen {
             return;
         }
 

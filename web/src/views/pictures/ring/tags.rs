@@ -2,10 +2,7 @@
 //! and its other clients.
 
 use super::{Drawing, seating::Seat, space::FreeSpace};
-use crate::views::pictures::{
-    handles::{HandleBuilder, Visibility},
-    parts::content::answer_text,
-};
+use crate::views::pictures::{handles::HandleBuilder, parts::content::answer_text};
 use engine::{
     base::MachineId,
     lab::script::TERMINAL,
@@ -28,6 +25,7 @@ use model::{
         Style, Text, Tone,
     },
     state::lab::Selection,
+    state::mode::HandleVisibility,
 };
 
 /// The widest tag beside a card, and on a narrow stage.
@@ -45,7 +43,7 @@ impl Drawing<'_> {
         handles: Option<&HandleBuilder>,
     ) {
         // an answer is worth keeping if there's another side to compare it with, or if it's bad
-        let handles = handles.filter(|handles| handles.visibility == Visibility::Shown);
+        let handles = handles.filter(|handles| handles.visibility == HandleVisibility::Shown);
         let mut earlier = handles.map(|it| replies(it.timeline, it.since)).unwrap_or_default();
         earlier.retain(|it| self.layout.sheets.len() > 1 || !it.has_succeeded());
         earlier.retain(|reply| self.rows.requests().all(|it| it.began != reply.began));

@@ -3,7 +3,7 @@
 
 use super::{Drawing, layout::RowFrames};
 use crate::views::pictures::{
-    handles::{HandleBuilder, Visibility},
+    handles::HandleBuilder,
     parts::{TallyBox, member::label},
 };
 use model::{
@@ -18,6 +18,7 @@ use model::{
         },
     },
     scene::{Anchor, Element, ElementKind, Em, Inner, Layer, Rect, Scene, Text, Tone},
+    state::mode::HandleVisibility,
 };
 
 /// The most earlier answers at one member.
@@ -35,7 +36,7 @@ enum Line<'a> {
 
 impl Drawing<'_> {
     pub(super) fn gutters(&self, scene: &mut Scene, handles: Option<&HandleBuilder>) {
-        let handles = handles.filter(|handles| handles.visibility == Visibility::Shown);
+        let handles = handles.filter(|handles| handles.visibility == HandleVisibility::Shown);
         let mut earlier = handles.map(|it| replies(it.timeline, it.since)).unwrap_or_default();
         // an answer is worth keeping if there's another side to compare it with, or if it's bad
         let is_notable = |reply: &Reply| self.layout.sheets.len() > 1 || !reply.has_succeeded();

@@ -1,9 +1,10 @@
 //! Where the rows have their handles for members, faults and revisions.
 
 use super::Drawing;
-use crate::views::pictures::handles::{HandleBuilder, SCISSORS, Socket, Visibility, pill, sign};
+use crate::views::pictures::handles::{HandleBuilder, SCISSORS, Socket, pill, sign};
 use model::{
     scene::{Element, HandleId, Point, Rect, Scene, Style, Target, Text},
+    state::mode::HandleVisibility,
     state::{lab::composer::Verb, msg::GestureMsg, ui::options::Half},
 };
 
@@ -14,7 +15,7 @@ impl Drawing<'_> {
             self.seam(scene, handles, position);
         }
 
-        if handles.visibility == Visibility::Shown {
+        if handles.visibility == HandleVisibility::Shown {
             let plugged = handles.endpoint.and_then(|member| self.layout.row(member));
             if let Some((prompt, row)) = self.hints.prompt.zip(plugged) {
                 scene.add(Element::cable(

@@ -20,7 +20,7 @@ use model::{
             handles::{compaction::Preview, subject},
             parts::{
                 Disks,
-                staging::{CardId, is_between_members},
+                staging::{CardId, is_between_members, stays_inside},
             },
             rows::{
                 Opened, Rows, Source,
@@ -91,7 +91,7 @@ impl Picture {
         room: Room,
         handles: Option<HandleBuilder>,
     ) -> Picture {
-        let State { lab, ui, guide, .. } = state;
+        let (State { lab, ui, .. }, mode) = (state, state.mode());
         let (timeline, world) = (lab.timeline(), lab.timeline().world());
         let key = ui.options.choice.key.clone().or(lab.composer.key.clone());
         let source = Source {
@@ -99,13 +99,13 @@ impl Picture {
             frame,
             choice: &Choice { key, ..ui.options.choice },
             revision: lab.composer.revision(world),
-            followed: guide.followed(),
+            followed: mode.followed(),
             opened: opened(state),
             compaction: Preview::new(world, &lab.composer)
                 .filter(|it| !it.is_too_old())
                 .map(|it| it.at)
                 .or_else(|| coming_compaction(lab)),
-            lesson: guide.director(),
+            lesson: mode.director,
             lab: Some(lab),
         };
 
@@ -113,7 +113,7 @@ impl Picture {
         let min_width = if is_ring { 0 } else { theme.px(MIN_WIDTH) };
         let stage = Rect::from_size((room.width as i32).max(min_width), room.height as i32);
         let subjects = match state.member() {
-            Some(member) if guide.director().is_some() => subjects_of_lesson(world, member),
+            Some(member) if mode.director.is_some() => subjects_of_lesson(world, member),
             _ if lab.composer.verb == Some(Verb::Watch) => &[CardId::Watchers],
             _ => &[],
         };
@@ -123,9 +123,7 @@ impl Picture {
             half: ui.options.half,
             endpoint: state.endpoint(),
             subjects,
-            hides_fate: guide.tour().is_some(),
-            is_guided: guide.detour().is_none()
-                && (guide.following().is_some() || guide.director().is_some()),
+            is_guided: mode.is_staged(),
             ..LayoutHints::new(theme, stage, world)
         };
 
@@ -236,7 +234,9 @@ pub fn shown_level(state: &State) -> Level {
 }
 
 fn shows_cards(opened: &Opened) -> bool {
-    opened.story.is_none_or(|(story, done)| !is_between_members(story, done))
+    opened.story.is_none_or(|(story, done)| {
+        !is_between_members(story, done) || opened.prefers_cards && stays_inside(story, done)
+    })
 }
 
 fn opened(state: &State) -> Option<Opened<'_>> {
@@ -244,9 +244,13 @@ fn opened(state: &State) -> Option<Opened<'_>> {
         return None;
     }
     let member = state.member()?;
-    let following =
-        state.guide.following().filter(|it| it.level == Level::Member && it.story.member == member);
-    Some(Opened { member, story: following.map(|it| (&it.story, it.done)) })
+    let mode = state.mode();
+    let following = mode.story.filter(|it| it.level == Level::Member && it.story.member == member);
+    Some(Opened {
+        member,
+        story: following.map(|it| (&it.story, it.done)),
+        prefers_cards: mode.plot.is_some(),
+    })
 }
 
 /// Returns the cards that a lesson opens a member for, if it tells no story. For the logs it would

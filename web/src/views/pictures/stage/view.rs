@@ -5,7 +5,6 @@ use crate::{
     browser::measure,
     ui::{icon, send},
     views::pictures::{
-        handles::Visibility,
         menus::actions,
         pace::{Pacer, Playing},
         parts::{FormFactor, content, details::detail},
@@ -24,6 +23,7 @@ use model::{
         },
     },
     scene::{Axis, ElementKind, Id, Inner, Ring},
+    state::mode::HandleVisibility,
     state::{
         State,
         guide::stories::StoryId,
@@ -59,7 +59,7 @@ pub fn stage(
     let open = rows.inside.as_ref().map(|inside| inside.member);
     let body = if *is_table {
         let tables = if ui.level == Level::Terms {
-            terms::table(words, &rows, &Exchange::new(lab, state.guide.reading()))
+            terms::table(words, &rows, &Exchange::new(lab, state.mode().lesson))
         } else {
             tables(words, &rows, lab.timeline(), disks)
         };
@@ -143,7 +143,7 @@ fn logs_switch(
 ) -> Html {
     let is_alone = state.ui.level == Level::Terms;
     let is_offered = is_alone || state.ui.level == Level::Rows && rows.logs_matter();
-    if !is_offered || Visibility::of(state) != Some(Visibility::Shown) {
+    if !is_offered || state.mode().handles != Some(HandleVisibility::Shown) {
         return Html::default();
     }
 

@@ -95,6 +95,14 @@ pub fn is_between_members(story: &Story, done: usize) -> bool {
     scopes.find(|scope| *scope != Scope::Either) == Some(Scope::Between)
 }
 
+/// Returns true if a story that a visitor has opened stays inside its member at this step: until a
+/// message leaves, and for the WAL, which the rows don't have.
+pub fn stays_inside(story: &Story, done: usize) -> bool {
+    let past = &story.steps[..done];
+    past.iter().all(|step| staging(step.kind).scope != Scope::Between)
+        || past.last().is_some_and(|step| step.kind == Kind::Synced)
+}
+
 /// What a step can change by itself. The engine only has the states before and after a moment, so each facet switches from one to
 /// the other at its own step.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

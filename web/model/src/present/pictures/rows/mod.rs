@@ -191,6 +191,8 @@ pub struct Opened<'a> {
     pub member: MachineId,
     /// The story that plays there, and the number of its steps that have happened.
     pub story: Option<(&'a Story, usize)>,
+    /// The visitor has opened that story in order to see the inside.
+    pub prefers_cards: bool,
 }
 
 impl Rows {

@@ -1,6 +1,6 @@
 //! Which actions belong to one click, so that one Undo takes all of them back.
 
-use crate::state::lab::{Lab, composer::Composer, survey::recent_acts};
+use crate::state::lab::{Lab, survey::recent_acts};
 use engine::{
     etcd::server::Request,
     sim::{
@@ -18,19 +18,11 @@ pub struct Click {
     after: MomentId,
     /// Its last moment. That's open until the visitor acts again, because a loop takes a while.
     end: Option<MomentId>,
-    /// It has begun a lesson's detour, or a new cluster on one.
-    pub has_left_step: bool,
-    /// The kept run that its new cluster has replaced. Runs get new IDs with a reload.
-    #[serde(skip)]
-    pub replaced: Option<u32>,
-    /// The composer before an experiment gave it another key and member.
-    #[serde(skip)]
-    pub composer: Option<Composer>,
 }
 
 impl Lab {
     /// Notes that one click has caused all actions after a moment.
-    pub fn note_click(&mut self, after: MomentId) -> &mut Click {
+    pub fn note_click(&mut self, after: MomentId) {
         if self.clicks.len() == CLICKS_MAX {
             self.clicks.remove(0);
         }
@@ -39,11 +31,7 @@ impl Lab {
             after,
             // a future that is already recorded isn't this click's
             end: self.timeline.in_the_past().then_some(self.timeline.cursor()),
-            has_left_step: false,
-            replaced: None,
-            composer: None,
         });
-        self.clicks.last_mut().expect("it was just added")
     }
 
     /// Notes that the actions from now on are no longer the last click's.
@@ -54,7 +42,7 @@ impl Lab {
     }
 
     /// Returns the click that has caused the last action up to the playhead.
-    pub fn last_click(&self) -> Option<&Click> {
+    fn last_click(&self) -> Option<&Click> {
         let moment = recent_acts(&self.timeline).next()?.moment;
         let branch = branch_of(&self.timeline, moment);
         self.clicks.iter().rfind(|click| {

@@ -7,11 +7,11 @@ use engine::{
     sim::{Action, MomentId},
 };
 
-/// After the cluster, there's a line for each term. The election timers are too long to interfere.
+/// The commands of the example, by which a run is recognized. After the cluster, there's a line for each term. The election timers are too long to interfere.
 ///
 /// No member is restarted, because it would add an entry about itself. Instead, a leader that is cut
 /// off gets a fast clock, so it steps down before another member campaigns.
-pub(super) const SCRIPT: &str = include_str!("figure-7.txt");
+const SCRIPT: &str = include_str!("figure-7.txt");
 
 impl Lab {
     /// Returns the moment at which the figure is complete, if this run has come that way.

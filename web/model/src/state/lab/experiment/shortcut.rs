@@ -158,7 +158,7 @@ impl Lab {
         self.type_line(FIRST, &line);
     }
 
-    pub(super) fn fill_segment(&mut self, member: MachineId) {
+    fn fill_segment(&mut self, member: MachineId) {
         let Some(room) = room_in_segment(self.timeline.world(), member) else { return };
         let key = word(&self.composer.new_key(&self.timeline));
         self.type_line(FIRST, &format!("put {key} $(printf %0{room}d 0) --endpoints={member}"));
@@ -191,4 +191,4 @@ const ROUND_SECONDS: &str = "0.05";
 /// The full buffer is seen for this long, before one more put finds no room in it.
 const PAUSE_SECONDS: &str = "0.1";
 /// More bytes than this would slow the page down.
-pub(super) const FILLED_MAX: u64 = 1_000_000;
+const FILLED_MAX: u64 = 1_000_000;

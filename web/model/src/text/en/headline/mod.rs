@@ -215,8 +215,6 @@ words! {
         next_election: "Skip to their next try";
         next_timeout(member: MachineId): "Skip until {member}’s election timer runs out";
         crash_counter: "Crash the leader, which counts the lease";
-        tour: "Take the tour · 2 minutes";
-        continue_course: "Continue the course";
     }
 }
 

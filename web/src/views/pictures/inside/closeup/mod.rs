@@ -79,12 +79,12 @@ impl CloseUp {
 }
 
 /// Returns what a close-up is about. A lesson chooses its own subject, until its reader acts.
-pub fn focus(State { guide, lab, .. }: &State) -> Focus<'_> {
-    match guide.director().filter(|session| !session.answers.has_acted) {
+pub fn focus(state: &State) -> Focus<'_> {
+    match state.mode().director.filter(|session| !session.answers.has_acted) {
         Some(session) => {
             Focus { is_for_newcomer: session.lesson.name == FIRST_LESSON, ..Focus::default() }
         }
-        None => Focus::new(lab),
+        None => Focus::new(&state.lab),
     }
 }
 

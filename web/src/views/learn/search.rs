@@ -26,11 +26,11 @@ pub(super) async fn index() -> Option<Rc<Index>> {
     }
     let mut editions = Vec::new();
     for (code, _) in language::ALL {
-        editions.extend(
-            browser::lessons(code)
-                .await
-                .map(|course| (language::short(code), course.lessons.to_vec())),
-        );
+        let Some((course, words)) = browser::lessons(code).await.zip(language::load(code).await)
+        else {
+            continue;
+        };
+        editions.push((language::short(code), words.searched(&course)));
     }
     // another caller may have built it in the meantime
     if editions.is_empty() || built().is_some() {

@@ -1,19 +1,17 @@
-//! Search results. A lesson opens when clicked. An entry of a collection unfolds in place and can be shown in a cluster.
+//! Search results. A lesson opens when clicked. So does an example. An entry of a reference unfolds in place.
 
-use super::{pieces::still, search};
+use super::search;
 use crate::{
     browser::language,
     ui::{icon, send, translatable},
+    views::lesson::pieces::{advice, open, still},
 };
-use engine::lab::{
-    incident::is_log,
-    lesson::{Advice, Lesson},
-};
+use engine::lab::{incident::is_log, lesson::Lesson};
 use model::{
-    present::search::{first_sentence, is_message},
+    present::search::{COMMANDS, CONTROLS, MESSAGES, is_message, msg_of, whole_entry},
     state::{
         lab::scrollback::Found,
-        msg::{LessonMsg, Msg, pasted},
+        msg::{Msg, pasted},
     },
     text::Words,
 };
@@ -82,65 +80,78 @@ fn result(
     words: Words,
     all: &[Rc<Lesson>],
     found: &Found,
-    is_open: bool,
+    is_first: bool,
     on: &Callback<Msg>,
 ) -> Html {
-    if found.lesson.apart {
-        return entry(words, all, &found.lesson, found.step, Some(&found.sentence), is_open, on);
-    }
-    let onclick = send(on, Msg::Lesson(LessonMsg::Open(found.lesson.clone(), found.step)));
+    let Found { lesson, step, sentence, is_exact } = found;
+    let step_title = &lesson.steps[*step].title;
+    let is_entry = lesson.steps[*step].term.is_some()
+        || [MESSAGES, CONTROLS, COMMANDS].contains(&&*lesson.name);
+    let Some(msg) = msg_of(found).filter(|_| !is_entry) else {
+        return entry(words, all, found, is_first && *is_exact, on);
+    };
+
+    let (title, kind) = if lesson.apart {
+        (step_title, words.learn.example.to_string())
+    } else {
+        (
+            &lesson.title,
+            format!("{} · {}", words.lesson.lesson, words.lesson.step(step + 1, step_title)),
+        )
+    };
     html! {
-        <button {onclick}>
-            <b>{ found.lesson.title.clone() }</b>
-            <small>{ found.sentence.clone() }</small>
-            <small class="kind">{ words.lesson.lesson }{ " · " }{ words.lesson.step(found.step + 1, &found.lesson.steps[found.step].title) }</small>
+        <button onclick={send(on, msg)}>
+            <b>{ title }</b>
+            if !sentence.is_empty() { <small>{ sentence }</small> }
+            <small class="kind">{ kind }</small>
         </button>
     }
 }
 
-/// A term, message or experiment as a card that unfolds. While it's folded, it shows this sentence, or else its first.
+/// All entries of a reference.
+pub(super) fn entries(
+    words: Words,
+    all: &[Rc<Lesson>],
+    reference: &Rc<Lesson>,
+    on: &Callback<Msg>,
+) -> Html {
+    let entries = (0..reference.steps.len())
+        .map(|at| html! { <li key={at}>{ entry(words, all, &whole_entry(reference, at), false, on) }</li> });
+    html! { <ul class="catalogue">{ for entries }</ul> }
+}
+
+/// A term, a message, a command or a control, as a card that unfolds.
 pub(super) fn entry(
     words: Words,
     all: &[Rc<Lesson>],
-    collection: &Rc<Lesson>,
-    at: usize,
-    sentence: Option<&str>,
+    found: &Found,
     is_open: bool,
     on: &Callback<Msg>,
 ) -> Html {
-    let (text, step) = (&words.lesson, &collection.steps[at]);
-    let open = |lesson: &Rc<Lesson>, at| send(on, Msg::Lesson(LessonMsg::Open(lesson.clone(), at)));
+    let (text, step) = (&words.lesson, &found.lesson.steps[found.step]);
     let named = step.advice.as_ref().map(|it| &it.lesson);
     let lesson = all.iter().find(|lesson| Some(&lesson.name) == named);
+    let is_command = found.lesson.name == COMMANDS;
+    let msg = if step.advice.is_none() || !step.lab.is_empty() { msg_of(found) } else { None };
     // the last paragraph of a message is about its cluster here, which the card doesn't show
     let shown =
         step.text.len().saturating_sub(usize::from(step.advice.is_some() && !step.lab.is_empty()));
     html! {
         <details class="entry-card" open={is_open}>
             <summary>
-                <b>{ step.title.clone() }</b>{ icon::arrow() }
-                <small>{ sentence.map_or_else(|| first_sentence(step), str::to_string) }</small>
+                <b translate={is_command.then_some("no")}>{ &step.title }</b>
+                if is_command { <span class="kind">{ words.learn.command }</span> }
+                { icon::arrow() }
+                <small>{ &found.sentence }</small>
             </summary>
             { for step.text[..shown].iter().map(|pieces| html! { <p>{ still(pieces) }</p> }) }
             { step.advice.as_ref().map(|it| advice(words, it)) }
-            if step.advice.is_none() || !step.lab.is_empty() {
-                <button onclick={open(collection, at)}>{ text.show_term }</button>
+            if let Some(msg) = msg {
+                <button onclick={send(on, msg)}>{ if is_command { words.learn.prepare } else { text.show_term } }</button>
             }
             if let Some(lesson) = lesson {
-                <button title={lesson.title.clone()} onclick={open(lesson, 0)}>{ text.to_lesson }</button>
+                <button title={lesson.title.clone()} onclick={open(lesson, 0, on)}>{ text.to_lesson }</button>
             }
         </details>
-    }
-}
-
-/// The likely causes of a message, and the first command.
-pub(super) fn advice(words: Words, it: &Advice) -> Html {
-    html! {
-        <dl class="known">
-            <dt>{ words.lesson.causes }</dt>
-            <dd><ol>{ for it.causes.iter().map(|cause| html! { <li>{ still(cause) }</li> }) }</ol></dd>
-            <dt>{ words.lesson.first_command }</dt>
-            <dd>{ still(&it.command) }</dd>
-        </dl>
     }
 }

@@ -4,7 +4,7 @@ use super::results::entry;
 use crate::browser::language;
 use engine::lab::{incident::Known, lesson::Lesson};
 use model::{
-    present::search::{MESSAGES, known},
+    present::search::{MESSAGES, known, whole_entry},
     state::{library::Course, msg::Msg},
     text::Words,
 };
@@ -38,7 +38,7 @@ impl Table {
 
     /// Shows an entry as a card.
     pub fn card(&self, words: Words, at: usize, is_open: bool, on: &Callback<Msg>) -> Html {
-        entry(words, &self.all, &self.messages, at, None, is_open, on)
+        entry(words, &self.all, &whole_entry(&self.messages, at), is_open, on)
     }
 }
 

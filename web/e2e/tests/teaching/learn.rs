@@ -1,0 +1,174 @@
+//! *Learn* and its examples, with mouse and keyboard, in every size, and for barriers.
+
+use e2e::{
+    Browser, Viewport,
+    browser::Answer,
+    lab::{led, run},
+    level::{enter, learn, tap},
+    story::{pane, type_line},
+    visitor::arrive,
+};
+use std::collections::BTreeSet;
+
+const FORWARD: &str = ".example-turn .forward";
+
+/// What each step of the two minutes ends on: its title, an element of the picture, and a text in that.
+const TWO_MINUTES: [(&str, &str, &str); 6] = [
+    ("Your write is revision 2", ".at-cluster .stage", "cat"),
+    ("A delete erases nothing", ".at-rows .scene", "no key"),
+    ("A new generation begins at 4", ".at-member .scene", "dog"),
+    ("A follower checks", ".at-rows .scene", "read index"),
+    ("The larger side", ".scene[aria-label^=\"The logs differ from index\"]", "too few"),
+    ("All five agree", ".scene[aria-label^=\"All logs end with the same entry\"]", "term 3"),
+];
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn the_two_minutes_play_by_themselves_and_lead_to_the_first_lesson() -> Answer {
+    let (_site, browser) = arrive(Viewport::LAPTOP, "").await?;
+    browser.point_and_click(".door", "etcd in two minutes").await?;
+    let mut places = BTreeSet::new();
+    for (title, ..) in TWO_MINUTES {
+        browser.sees(".own-words h1", title).await?;
+        places.insert(browser.middle_of(FORWARD, "").await?);
+    }
+    assert_eq!(places.len(), 1, "{places:?}");
+
+    browser.point_and_click(FORWARD, "Start the first lesson").await?;
+    browser.sees(".lesson .where", "Build etcd").await?;
+    browser.assert_quiet().await
+}
+
+/// Goes through the two minutes with the keys, and stops the clock to look at each picture.
+async fn turn_two_minutes(browser: &Browser) -> Answer {
+    for (at, (title, picture, text)) in TWO_MINUTES.into_iter().enumerate() {
+        if at > 0 {
+            browser.press("PageDown").await?;
+        }
+        browser.sees(FORWARD, "Skip").await?;
+        browser.press("PageDown").await?;
+        browser.sees(".own-words h1", title).await?;
+        browser.sees(picture, text).await?;
+    }
+    Ok(())
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn the_two_minutes_end_at_six_pictures_at_every_size_and_your_run_waits() -> Answer {
+    for viewport in Viewport::ALL {
+        let (_site, browser) = led(5, 7).await?;
+        browser.viewport(viewport).await?;
+        run(&browser, "put precious work").await?;
+        enter(&browser, ".to-learn").await?;
+        browser.assert_focus(".learn h1").await?;
+        enter(&browser, ".learn .two-minutes").await?;
+        turn_two_minutes(&browser).await?;
+        browser.assert_no_barriers(&format!("an example at {viewport:?}")).await?;
+
+        browser.press("Escape").await?;
+        enter(&browser, ".to-play").await?;
+        assert_eq!(
+            browser.eval("window.lab.run('get \"\" --prefix').text").await?,
+            "precious\nwork"
+        );
+        browser.assert_quiet().await?;
+    }
+    Ok(())
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn an_example_is_three_clicks_away_and_then_its_cluster_is_yours() -> Answer {
+    let (_site, browser) = arrive(Viewport::LAPTOP, "").await?;
+    browser.point_and_click(".to-learn", "").await?;
+    browser.point_and_click(".topic", "Elections and partitions").await?;
+    browser.point_and_click(".examples button", "Two members think").await?;
+    browser.point_and_click(".own-words .command", "put pet dog").await?;
+    browser.sees(".in-example .client-card .command", "put pet dog").await?;
+    browser.assert_no_freeze().await?;
+
+    browser.point_and_click(".where button:last-child", "").await?;
+    browser.sees(".learn h1", "Elections and partitions").await?;
+    browser.point_and_click(".examples .more", "4 more").await?;
+    browser.sees(".examples button", "Figure 7").await?;
+    browser.assert_quiet().await
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn no_page_of_learn_has_a_barrier_or_a_fault() -> Answer {
+    let (_site, browser) = led(3, 7).await?;
+    for (page, content) in [
+        ("elections", ".kinds"),
+        ("kubernetes", ".banner"),
+        ("challenges", ".items"),
+        ("teachers", ".catalogue"),
+        ("glossary", ".entry-card"),
+    ] {
+        learn(&browser, page).await?;
+        browser.sees(content, "").await?;
+        browser.assert_no_barriers(page).await?;
+    }
+
+    tap(&browser, ".to-learn").await?;
+    browser.sees(".topic", "Writes").await?;
+    for viewport in Viewport::ALL {
+        browser.viewport(viewport).await?;
+        browser.assert_no_barriers(&format!("the topics at {viewport:?}")).await?;
+        assert_eq!(browser.faults(12).await?, [""; 0], "{viewport:?}");
+    }
+    Ok(())
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn the_terminal_prints_nothing_twice_and_has_a_prompt_on_a_phone() -> Answer {
+    for (viewport, address) in [(Viewport::LAPTOP, ""), (Viewport::PHONE, "#lesson=build-etcd.11")]
+    {
+        let (_site, browser) = arrive(viewport, address).await?;
+        browser.sees(".say, .lesson-text", "").await?;
+        pane(&browser, "terminal").await?;
+        browser.assert_in_sight(".terminals .prompt input", "").await?;
+        type_line(&browser, "put twice no").await?;
+        browser.sees(".terminals .output", "OK").await?;
+
+        let counts = "['.prompt', '.command'].map(it => [...document.querySelectorAll(it)]
+            .filter(it => it.matches('.prompt') || it.textContent.includes('twice')).length).join()";
+        assert_eq!(browser.eval(counts).await?, "1,1");
+    }
+    Ok(())
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn the_menus_are_short_and_a_compacted_read_takes_only_the_mouse() -> Answer {
+    let (_site, browser) = led(3, 7).await?;
+    run(&browser, "put pet cat; put size 7; put pet dog; compact 4").await?;
+    browser.point_and_click(".views button", "Rows").await?;
+    let entries = |menu| {
+        format!(
+            "document.querySelectorAll('[data-menu={menu}] :is(div.group button, .group > summary)').length"
+        )
+    };
+    assert!(browser.eval(&entries("more")).await?.as_u64() <= Some(8));
+    // the last one unfolds “Pause when”
+    assert_eq!(browser.eval(&entries("speed")).await?, 6);
+
+    browser.point_and_click(".verbs button", "get").await?;
+    browser.point_and_click(".composer .option", "serializable").await?;
+    browser.point_and_click("[data-picker=options]", "").await?;
+    browser.point_and_click(".popover button", "(compacted)").await?;
+    browser.point_and_click(".prompt .run", "").await?;
+    run(&browser, "run 1s").await?;
+    browser.sees(".client-card .command", "--rev=3 --consistency=s").await?;
+    browser.sees(".client-card .output", "compacted").await
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn at_double_zoom_a_challenge_shows_its_goals() -> Answer {
+    let viewport = Viewport { width: 683, height: 328, mobile: false };
+    let (_site, browser) = arrive(viewport, "#lesson=challenges.8").await?;
+    browser.assert_in_sight(".goal li:last-child", "").await
+}

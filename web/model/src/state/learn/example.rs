@@ -1,0 +1,128 @@
+//! The open example: how far it has played, and what comes after it. A visitor can't tell if it's a story or a file.
+
+use super::{LearnMsg, topics::Example};
+use crate::state::{
+    State,
+    address::TWO_MINUTES,
+    guide::{Guide, Plot, stories::StandIn},
+    msg::{LessonMsg, Msg, StoryMsg},
+    ui::learn::LearnPage,
+};
+use engine::lab::lesson::{Step, course::FIRST_LESSON};
+
+/// What the column has of an example, or of a look at your own request.
+pub struct ExampleView<'a> {
+    /// `None` for your own request.
+    pub example: Option<Example>,
+    /// The step whose title and paragraph stand in place of the headline.
+    pub own_words: Option<&'a Step>,
+    /// Why a story plays in another cluster than the visitor's.
+    pub stand_in: Option<StandIn>,
+    pub next: NextUp,
+    pub close: Msg,
+}
+
+/// Where an example leads on to.
+#[derive(Clone, PartialEq, Debug)]
+pub enum NextUp {
+    /// It hasn't ended yet.
+    Step(Msg),
+    Example(Example),
+    FirstLesson,
+    Learn,
+    OwnRun,
+}
+
+impl NextUp {
+    pub fn msg(self) -> Msg {
+        match self {
+            NextUp::Step(msg) => msg,
+            NextUp::Example(example) => Msg::Learn(LearnMsg::Open(example)),
+            NextUp::FirstLesson => Msg::Lesson(LessonMsg::Visit(FIRST_LESSON.into(), 0)),
+            NextUp::Learn => Msg::Learn(LearnMsg::Show(LearnPage::Topics)),
+            NextUp::OwnRun => Msg::Story(StoryMsg::Close),
+        }
+    }
+}
+
+impl State {
+    pub fn example(&self) -> Option<ExampleView<'_>> {
+        let (example, close) = match &self.guide {
+            Guide::Story(telling) => match telling.plot {
+                Plot::Example { story_id, .. } => {
+                    (Some(Example::Story(story_id)), Msg::Story(StoryMsg::Close))
+                }
+                Plot::Recorded(_) => (None, Msg::Story(StoryMsg::Close)),
+            },
+            Guide::Lesson { reading, .. } if reading.is_example() => {
+                let first = if reading.lesson.apart { reading.step } else { 0 };
+                (
+                    Some(Example::File(reading.lesson.name.clone(), first)),
+                    Msg::Lesson(LessonMsg::Leave),
+                )
+            }
+            Guide::Visitor | Guide::Lesson { .. } | Guide::Rehearsal { .. } => return None,
+        };
+
+        let has_played = self.clip().is_some_and(|clip| clip.is_over(&self.lab));
+        let step = self.guide.reading().map(|session| session.step());
+        let own_words = step.filter(|step| has_played && !step.text.is_empty());
+        let next = match self.next_step_of_example() {
+            Some(msg) => NextUp::Step(msg),
+            None => self.after(example.as_ref()),
+        };
+        let stand_in = self.guide.telling().and_then(|telling| telling.stand_in);
+        Some(ExampleView { example, own_words, stand_in, next, close })
+    }
+
+    /// Returns what leads on within the example, until it has ended or the visitor has taken over.
+    pub(in crate::state) fn next_step_of_example(&self) -> Option<Msg> {
+        if self.guide.telling().is_some() {
+            let open = self.guide.following()?;
+            return (open.has_more() || !open.story.over).then_some(Msg::Story(StoryMsg::Next));
+        }
+
+        if !self.clip()?.is_over(&self.lab) {
+            Some(Msg::Lesson(LessonMsg::Skip))
+        } else {
+            self.is_between_scenes().then_some(Msg::Lesson(LessonMsg::On))
+        }
+    }
+
+    fn after(&self, example: Option<&Example>) -> NextUp {
+        match example {
+            _ if self.guide.telling().is_some_and(|it| it.back.guide.has_text()) => NextUp::OwnRun,
+            None => NextUp::OwnRun,
+            Some(Example::File(name, _)) if name == TWO_MINUTES => NextUp::FirstLesson,
+            Some(example) => {
+                self.example_beside(example, true).map_or(NextUp::Learn, NextUp::Example)
+            }
+        }
+    }
+
+    /// Returns the example after or before this one in *Learn*. One that isn't listed leads to the first.
+    pub(in crate::state) fn example_beside(
+        &self,
+        example: &Example,
+        is_after: bool,
+    ) -> Option<Example> {
+        let all = Vec::from_iter(self.library.topics().iter().flat_map(|topic| &topic.examples));
+        let at = match all.iter().position(|it| *it == example) {
+            Some(at) if is_after => at + 1,
+            Some(at) => at.checked_sub(1)?,
+            None if is_after => 0,
+            None => return None,
+        };
+        all.get(at).copied().cloned()
+    }
+
+    /// Returns false in another page's slide, which has only asked for this one.
+    pub(in crate::state) fn has_other_examples(&self) -> bool {
+        self.ui.presenting || !self.is_embedded && !self.device.is_framed()
+    }
+
+    /// Returns true if your commands go on in the example's cluster. In a frame, its page decides what plays.
+    pub(in crate::state) fn leaves_its_cluster(&self) -> bool {
+        self.guide.is_example() && !self.is_embedded
+    }
+}

@@ -1,0 +1,184 @@
+//! What the page shows, and what it lets you do. Views read this value, so they needn't know who's in charge.
+
+use super::{
+    State,
+    guide::{Guide, Plot, deck::Deck, lesson_session::LessonSession, story_cursor::StoryCursor},
+    lab::composer::{Composer, has_write},
+    ui::level::Level,
+};
+use engine::sim::MomentId;
+
+#[derive(Clone, Copy)]
+pub struct PageMode<'a> {
+    pub narrator: Narrator,
+    /// The step whose text the column has.
+    pub lesson: Option<&'a LessonSession>,
+    /// The lesson that arranges the picture.
+    pub director: Option<&'a LessonSession>,
+    /// The step of a lesson or an example that the visitor is at, even while a story interrupts it.
+    pub file: Option<&'a LessonSession>,
+    pub demo: Option<&'a Deck>,
+    /// The story whose step the picture shows.
+    pub story: Option<&'a StoryCursor>,
+    /// What that story is about, unless a lesson tells it.
+    pub plot: Option<Plot>,
+
+    /// `None` where the picture isn't for playing.
+    pub handles: Option<HandleVisibility>,
+    pub card: CardMode,
+    /// The visitor is trying something that the text isn't about, so the column has the way back.
+    pub is_on_detour: bool,
+    /// Actions up to this moment have set the scene, so Undo leaves them.
+    pub scene_set_at: MomentId,
+    /// A rule that's broken up to this moment raises no alarm, because the text expects it.
+    pub excused_until: MomentId,
+    pub can_skip_waits: bool,
+}
+
+/// Whose words are at the top of the column.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Narrator {
+    /// The headline alone, in the visitor's own run.
+    FreePlay,
+    /// The headline below a name. That's also a look at your own request.
+    Example,
+    Lesson,
+    Editor,
+    Rehearsal,
+}
+
+/// How much of the picture's handles can be seen.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum HandleVisibility {
+    /// The first screen stays calm. Its members can still be dragged and cut apart.
+    Unseen,
+    /// A text explains the picture, so they take no room, and only appear with the pointer or the focus.
+    OnHover,
+    Shown,
+}
+
+/// What the client's card has.
+#[derive(Clone, Copy)]
+pub struct CardMode {
+    /// False where a lesson's text gets its room.
+    pub is_shown: bool,
+    /// The prompt has the command that's being played, and suggests none.
+    pub is_quoting: bool,
+    /// False while they would give a result away.
+    pub has_answers: bool,
+    pub has_composer: bool,
+}
+
+impl PageMode<'_> {
+    /// Returns true if a text stands in place of the headline.
+    pub fn has_text(&self) -> bool {
+        !matches!(self.narrator, Narrator::FreePlay | Narrator::Example)
+    }
+
+    pub fn is_free_play(&self) -> bool {
+        self.narrator == Narrator::FreePlay
+    }
+
+    /// The moment at which the story on the map began.
+    pub fn followed(&self) -> Option<MomentId> {
+        self.story.filter(|it| it.level == Level::Member).map(|it| it.story.id)
+    }
+
+    /// Returns true if the picture is there to be played with, and not only to be looked at.
+    pub fn invites_play(&self) -> bool {
+        self.handles.is_some_and(|it| it != HandleVisibility::OnHover)
+    }
+
+    /// Returns true if the picture is laid out for a text or a story, and not for the visitor's requests.
+    pub fn is_staged(&self) -> bool {
+        !self.is_on_detour && (self.story.is_some() || self.director.is_some())
+    }
+}
+
+impl State {
+    pub fn mode(&self) -> PageMode<'_> {
+        let guide = &self.guide;
+        let narrator = match guide {
+            Guide::Visitor => Narrator::FreePlay,
+            Guide::Story(_) => Narrator::Example,
+            Guide::Lesson { .. } if self.is_editing() => Narrator::Editor,
+            Guide::Lesson { reading, .. } if reading.is_example() => Narrator::Example,
+            Guide::Lesson { .. } => Narrator::Lesson,
+            Guide::Rehearsal { .. } => Narrator::Rehearsal,
+        };
+
+        let has_taken_over = guide.detour().is_some();
+        let file = guide.below_story().reading();
+        let is_at_work = guide.reading().is_some_and(|it| it.answers.has_acted && !it.is_done());
+        let handles = self.handles();
+        PageMode {
+            narrator,
+            lesson: guide.lesson(),
+            director: guide.director(),
+            file,
+            demo: guide.deck(),
+            story: guide.following(),
+            plot: guide.telling().map(|telling| telling.plot),
+            handles,
+            card: self.card(handles),
+            is_on_detour: has_taken_over && !guide.is_example(),
+            scene_set_at: guide.lesson().map_or(0, |session| session.answers.since),
+            excused_until: if file.is_some_and(|it| it.step().quiet) {
+                MomentId::MAX
+            } else {
+                self.lab.excused
+            },
+            can_skip_waits: narrator == Narrator::FreePlay || has_taken_over || is_at_work,
+        }
+    }
+
+    fn handles(&self) -> Option<HandleVisibility> {
+        let is_fresh = self.ui.level == Level::Cluster && !self.lab.has_actions();
+        match &self.guide {
+            _ if self.is_embedded || self.lab.session.twin.is_some() => None,
+            guide if guide.detour().is_some() => Some(HandleVisibility::Shown),
+            Guide::Rehearsal { .. } => None,
+            Guide::Lesson { reading, .. } if reading.needs_prompt() => {
+                Some(HandleVisibility::Shown)
+            }
+            Guide::Lesson { .. } | Guide::Story(_) => Some(HandleVisibility::OnHover),
+            Guide::Visitor if is_fresh => Some(HandleVisibility::Unseen),
+            Guide::Visitor => Some(HandleVisibility::Shown),
+        }
+    }
+
+    fn card(&self, handles: Option<HandleVisibility>) -> CardMode {
+        let State { guide, lab, ui, .. } = self;
+        let has_taken_over = guide.detour().is_some();
+        let is_playing_example = guide.is_example() && self.next_step_of_example().is_some();
+        let has_ended = self.leaves_its_cluster() && !is_playing_example;
+        let is_story = guide.telling().is_some() && !has_taken_over;
+
+        let has_picture = !matches!(ui.level, Level::Tool(_));
+        let wants_composer = match guide.lesson() {
+            // a slide has no room for it, until the teacher acts
+            Some(_) if ui.presenting => has_taken_over && lab.playback.playing,
+            // the last step needs the room for its summary
+            Some(lesson) => lesson.step().goal.is_some() || has_taken_over,
+            None => {
+                has_picture
+                    && (ui.knows_composer || ui.level.part().is_some() || has_write(lab.timeline()))
+            }
+        };
+        let is_composed = has_picture && lab.composer != Composer::default();
+        let may_compose = handles
+            .is_some_and(|it| it != HandleVisibility::OnHover || has_ended && !ui.presenting);
+
+        let is_result_hidden = is_story
+            || guide.is_example() && !has_taken_over
+            || guide.director().is_some_and(|it| !it.answers.has_acted);
+        CardMode {
+            is_shown: guide.lesson().is_none_or(LessonSession::needs_prompt)
+                || ui.has_typed
+                || has_taken_over,
+            is_quoting: is_playing_example || is_story && !has_ended,
+            has_answers: ui.has_typed || !is_result_hidden,
+            has_composer: (wants_composer || is_composed) && may_compose && ui.why.is_none(),
+        }
+    }
+}

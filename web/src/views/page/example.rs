@@ -1,0 +1,95 @@
+//! The column of an example: its name above the headline, its own paragraph, and the way on.
+
+use super::view::View;
+use crate::{
+    ui::{icon, send},
+    views::{
+        learn::example_name,
+        lesson::pieces::{meaning, paragraph},
+    },
+};
+use engine::lab::lesson::Step;
+use model::state::{
+    guide::stories::StandIn,
+    learn::{
+        LearnMsg,
+        example::{ExampleView, NextUp},
+    },
+    msg::{LessonMsg, Msg},
+};
+use yew::prelude::*;
+
+pub(super) fn name(
+    View { words, state, .. }: &View,
+    open: &ExampleView,
+    on: &Callback<Msg>,
+) -> Html {
+    let text = &words.learn;
+    let name = match (&open.example, state.mode().file) {
+        (None, _) => words.story.recorded,
+        // a teacher's own file isn't in the library
+        (_, Some(file)) if file.is_example() && !file.is_ours => &file.lesson.title,
+        (Some(example), _) => example_name(*words, &state.library, example),
+    };
+    let is_title = open.own_words.is_some_and(|step| step.title == name);
+    html! {
+        <p class="where">
+            <span>{ if is_title { text.example } else { name } }</span>
+            if let Some(example) = open.example.clone() {
+                { icon::button(text.watch_again, icon::again(), send(on, Msg::Learn(LearnMsg::Open(example)))) }
+            }
+            { icon::button(text.close_example, icon::cross(), send(on, open.close.clone())) }
+        </p>
+    }
+}
+
+pub(super) fn own_words(View { words, state, .. }: &View, step: &Step, on: &Callback<Msg>) -> Html {
+    html! {
+        <>
+            <div class="own-words" aria-live="polite">
+                <h1>{ &step.title }</h1>
+                <div class="more">{ for step.text.iter().map(|pieces| paragraph(*words, pieces, on)) }</div>
+            </div>
+            { state.library.term.as_ref().map(|(glossary, at)| meaning(*words, glossary, *at, on)) }
+        </>
+    }
+}
+
+/// Says which cluster a story plays in.
+pub(super) fn cluster_note(view: &View, open: &ExampleView) -> Html {
+    let text = &view.words.story;
+    let note = open.stand_in.map(|stand_in| match stand_in {
+        StandIn::Copy => text.on_a_copy,
+        StandIn::Ahead => text.ahead,
+        StandIn::TinySegments => text.tiny_segments,
+        StandIn::ManyWrites => text.many_writes,
+        StandIn::Cannot => text.cannot,
+        StandIn::Live => text.beside_live,
+    });
+    html! { if let Some(note) = note { <p class="card-note own">{ note }</p> } }
+}
+
+/// The button to the next step, and at the end to what comes next.
+pub(super) fn way_on(
+    View { words, state, .. }: &View,
+    open: &ExampleView,
+    on: &Callback<Msg>,
+) -> Html {
+    let text = &words.learn;
+    let label = match &open.next {
+        NextUp::Step(Msg::Lesson(LessonMsg::Skip)) => words.lesson.skip.into(),
+        NextUp::Step(_) => words.story.next.into(),
+        // a frame has nothing else to show
+        _ if state.is_embedded => return Html::default(),
+        NextUp::Example(next) => text.next_example(example_name(*words, &state.library, next)),
+        NextUp::FirstLesson => text.first_lesson.into(),
+        NextUp::Learn => text.all_topics.into(),
+        NextUp::OwnRun => words.lesson.done_here.into(),
+    };
+    let is_main = !state.is_playing() && !state.mode().invites_play();
+    html! {
+        <p class="turn example-turn">
+            <button class={classes!("forward", is_main.then_some("primary"))} onclick={send(on, open.next.clone().msg())}>{ label }</button>
+        </p>
+    }
+}

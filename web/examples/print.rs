@@ -14,7 +14,7 @@ use engine::lab::lesson::{
 };
 use html::Page;
 use model::{
-    state::{guide::lesson_session::LessonSession, library::Course},
+    state::{learn::library::Course, lesson::session::LessonSession},
     text::Words,
 };
 use std::{collections::BTreeMap, fs, path::Path, process::ExitCode, rc::Rc};

@@ -5,9 +5,9 @@ use model::{
     scene::{Element, Rect, Theme},
     state::{
         export::{ExportScope, Slideshow},
-        guide::stories::StoryId,
-        lab::pace::reading_ms,
+        lab::clock::pace::reading_ms,
         msg::{LessonMsg, Msg, StoryMsg},
+        story::stories::StoryId,
     },
     text::Words,
 };

@@ -20,14 +20,15 @@ use model::{
     },
     scene::{Drag, ElementKind, HandleId, Hue, Id, Inner, Point, Theme},
     state::{
-        guide::{Plot, stories::StoryId},
+        guide::Plot,
         lab::{
             Selection,
+            clock::wait::Wait,
             composer::{Composer, Verb},
             survey::{foremost, servers},
-            wait::Wait,
         },
         msg::{GestureMsg, LessonMsg, Msg},
+        story::stories::StoryId,
         ui::{Room, level::Level, pointed::Subject},
     },
     text::Words,

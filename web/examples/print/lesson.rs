@@ -9,7 +9,7 @@ use engine::{
     },
     sim::timeline::Timeline,
 };
-use model::{state::guide::lesson_session::LessonSession, text::Words};
+use model::{state::lesson::session::LessonSession, text::Words};
 use web::{ui::prose::escape, views::lesson::handout::Handout};
 
 pub fn page(words: Words, language: &str, reading: &LessonSession) -> Page {

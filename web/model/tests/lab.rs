@@ -9,9 +9,9 @@ use model::{
     present::cluster,
     state::lab::{
         Lab,
-        playback::{PauseWhen, SPEEDS},
-        scrollback::{FIRST, LineKind},
+        clock::playback::{PauseWhen, SPEEDS},
         steps::{Step, StepKind},
+        terminal::scrollback::{FIRST, LineKind},
     },
 };
 

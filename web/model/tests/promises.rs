@@ -6,8 +6,8 @@ use engine::{
     sim::timeline::Timeline,
 };
 use model::state::{
-    guide::stories::{PreparedStory, StandIn, StoryId, make},
     lab::{Lab, newest},
+    story::stories::{PreparedStory, StandIn, StoryId, make},
 };
 
 const FRESH: &str = "its store has every write that was confirmed";

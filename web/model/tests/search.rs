@@ -7,8 +7,8 @@ use engine::lab::lesson::{Lesson, Piece, read::read};
 use model::{
     present::search::{AT_PROMPT, Index, MESSAGES, known},
     state::{
-        lab::{Lab, newest, scrollback::Found},
-        library::Course,
+        lab::{Lab, newest, terminal::scrollback::Found},
+        learn::library::Course,
     },
     text::Words,
 };

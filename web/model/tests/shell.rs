@@ -4,7 +4,7 @@ use crate::support::tab::Tab;
 use engine::sim::{Scenario, timeline::Timeline};
 use model::state::{
     address::link::share_text,
-    lab::{Lab, scrollback::FIRST},
+    lab::{Lab, terminal::scrollback::FIRST},
 };
 
 fn led() -> Lab {

@@ -14,7 +14,7 @@ use model::{
     },
     state::{
         State,
-        lab::{Selection, scrollback::Scrollback, steps::Step},
+        lab::{Selection, steps::Step, terminal::scrollback::Scrollback},
         ui::{Dialog, Why, level::Level},
     },
 };

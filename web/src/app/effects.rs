@@ -15,7 +15,7 @@ use model::{
     state::{
         State,
         address::{AUTOPLAY, link::share_text},
-        editor::DeckMsg,
+        demo::DeckMsg,
         msg::{LessonMsg, Msg},
         ui::notice::{Notice, Noticed},
     },

@@ -20,7 +20,7 @@ use engine::{
 use model::state::{
     State,
     files::FilesMsg,
-    lab::{Lab, memory, scrollback::FIRST},
+    lab::{Lab, memory, terminal::scrollback::FIRST},
     msg::Msg,
     ui::{
         Dialog, Sight,

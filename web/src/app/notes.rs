@@ -7,7 +7,7 @@ use engine::lab::lesson::{Paragraph, Piece};
 use gloo_events::{EventListener, EventListenerOptions};
 use gloo_timers::callback::Interval;
 use model::{
-    state::{State, guide::lesson_session::LessonSession, msg::Msg},
+    state::{State, lesson::session::LessonSession, msg::Msg},
     text::Words,
 };
 use wasm_bindgen::{JsCast, JsValue};

@@ -32,7 +32,7 @@ use model::{
         State,
         address::link,
         files::FilesMsg,
-        library,
+        learn::library,
         msg::{Keep, Msg},
         ui::{
             Theme,

@@ -2,7 +2,7 @@
 
 use crate::browser::loaded;
 use js_sys::{Function, Object, Reflect, Uint8Array, WebAssembly};
-use model::state::lab::shell::{Interpreter, may_need_shell};
+use model::state::lab::terminal::shell::{Interpreter, may_need_shell};
 use std::cell::{Cell, RefCell};
 use wasm_bindgen::{JsCast, JsValue};
 

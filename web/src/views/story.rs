@@ -20,9 +20,9 @@ use model::{
     present::pictures::parts::staging::staging,
     state::{
         State,
-        guide::story_cursor::StoryCursor,
         lab::{Lab, survey::recent_acts},
         msg::{Msg, StoryMsg},
+        story::cursor::StoryCursor,
         ui::level::Level,
     },
     text::Words,

@@ -20,7 +20,7 @@ use model::{
         parts::label,
     },
     state::{
-        lab::{Lab, scrollback::FIRST, steps::Steps},
+        lab::{Lab, steps::Steps, terminal::scrollback::FIRST},
         ui::{level::Part, options::Choice},
     },
 };

@@ -19,7 +19,7 @@ use model::{
             Lab, Selection,
             composer::{Composer, Verb, unused_lease},
             newest,
-            scrollback::FIRST,
+            terminal::scrollback::FIRST,
         },
         msg::{GestureMsg, Msg},
     },

@@ -14,7 +14,7 @@ use model::{
         metrics::{Measure, MetricsView},
     },
     state::{
-        lab::{Lab, scrollback::FIRST},
+        lab::{Lab, terminal::scrollback::FIRST},
         ui::{
             level::Tab,
             options::{Options, Stretch},

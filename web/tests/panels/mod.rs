@@ -30,7 +30,7 @@ use model::{
     },
     present::tools::why::{Cause, Happened, WhyView},
     state::{
-        lab::scrollback::{FIRST, LineKind, Owed, Scrollback},
+        lab::terminal::scrollback::{FIRST, LineKind, Owed, Scrollback},
         ui::{level::Tab, options::Options},
     },
     text::Words,

@@ -10,8 +10,8 @@ use model::{
     present::cluster::tally::Topic,
     scene::{Actor, Clock, ElementKind, Hue, Id, Origin, Pace, Pose, Scene, Shape, Transition},
     state::{
-        guide::stories::{PreparedStory, StoryId, make},
         lab::Lab,
+        story::stories::{PreparedStory, StoryId, make},
         ui::options::Half,
     },
     text::Words,

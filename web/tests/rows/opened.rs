@@ -18,8 +18,8 @@ use model::{
         Clock, Element, ElementKind, Hue, Inner, Origin, Pace, Pose, Rect, Scene, Style, Transition,
     },
     state::{
-        guide::stories::{PreparedStory, StandIn, StoryId, make},
         lab::{Lab, newest},
+        story::stories::{PreparedStory, StandIn, StoryId, make},
         ui::{level::Level, options::Half},
     },
     text::Words,

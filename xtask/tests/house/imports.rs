@@ -105,6 +105,9 @@ const BELOW_SERVER: &str = "what the server imports";
 const PAGE_LAYERS: &[&str] = &[
     "state::ui",
     "state::lab",
+    "state::story",
+    "state::demo",
+    "state::lesson",
     "state::guide",
     "state::address",
     "state::storage",
@@ -148,8 +151,10 @@ fn page_layer_of(path: &str) -> Option<usize> {
 /// Returns the paths that a file of the page imports from later layers.
 fn upward_imports(facts: &Facts) -> Vec<&str> {
     let name = &facts.source.name;
-    let own = page_layer_of(&facts.source.module().join("::"))
-        .unwrap_or_else(|| panic!("{name} isn't in any layer"));
+    // what a message does to the whole page stands in the folder of its subject
+    let extends_state = facts.source.text.contains("\nimpl State {");
+    let module = if extends_state { "state".into() } else { facts.source.module().join("::") };
+    let own = page_layer_of(&module).unwrap_or_else(|| panic!("{name} isn't in any layer"));
     // `use crate::views;` would hide where its later paths lead
     below(facts, "crate")
         .filter(|path| {
@@ -326,7 +331,7 @@ fn an_import_from_a_later_layer_of_the_page_is_found() {
     let text =
         "use crate::{state::{State, ui::UiState}, text::Words}; use super::{Lab, super::guide};";
     let facts =
-        Facts::of(Source { name: "web/model/src/state/lab/clock.rs".into(), text: text.into() });
+        Facts::of(Source { name: "web/model/src/state/lab/start.rs".into(), text: text.into() });
     assert_eq!(upward_imports(&facts), ["state::State", "state::guide", "text::Words"]);
 }
 

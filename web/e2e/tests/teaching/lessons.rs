@@ -5,7 +5,7 @@ use e2e::{
     browser::Answer,
     lab::{READY, led, run},
     level::{enter, learn, tap},
-    story::{choose, click, reach},
+    story::{click, reach},
     visitor::arrive,
 };
 use serde_json::json;

@@ -4,7 +4,6 @@ use e2e::{
     Browser, Viewport,
     browser::Answer,
     lab::{led, run},
-    story::choose,
 };
 use serde_json::json;
 use thirtyfour::Key;

@@ -7,14 +7,12 @@ use super::{
 };
 use crate::state::{
     State,
-    guide::{
-        clip::MARGIN,
-        deck::{Deck, Slide},
-    },
+    demo::deck::{Deck, Slide},
     lab::{
         Lab,
         steps::{Rank, Step, StepKind},
     },
+    lesson::clip::MARGIN,
     ui::{Sight, notice::Noticed},
 };
 use engine::{

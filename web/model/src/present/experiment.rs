@@ -2,9 +2,9 @@
 
 use super::pictures::handles::reply::endpoint;
 use crate::state::lab::{
+    clock::wait::{HANGS_AFTER, leader},
     composer::{Composer, Verb, unused_lease},
     survey::{foremost, needs_login, reaches_majority, recent_acts},
-    wait::{HANGS_AFTER, leader},
 };
 use engine::{
     base::MachineId,

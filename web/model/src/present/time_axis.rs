@@ -3,8 +3,8 @@
 use crate::{
     explain::{self, rule::Rule},
     state::{
-        guide::bet::Plan,
         lab::{Lab, steps::Step},
+        lesson::bet::Plan,
     },
 };
 use engine::{

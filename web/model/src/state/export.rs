@@ -2,12 +2,11 @@
 
 use super::{
     State,
-    guide::{
-        Guide, Interrupted, StorySession, lesson_session::LessonSession, stories::can_copy,
-        story_cursor::StoryCursor,
-    },
+    guide::{Guide, Interrupted, StorySession},
+    lesson::session::LessonSession,
     msg::{LessonMsg, Msg, StoryMsg},
     storage::device::{Device, Entry, NotStored, Shelf},
+    story::{cursor::StoryCursor, stories::can_copy},
     ui::notice::{ExportError, Noticed},
 };
 use engine::{base::Text, etcd::etcdctl::example::Side};

@@ -4,7 +4,7 @@ use super::{
     State,
     address::Venue,
     guide::{Guide, Home},
-    lab::{self, playback::REAL_TIME},
+    lab::{self, clock::playback::REAL_TIME},
     ui::Sight,
 };
 use engine::{

@@ -4,57 +4,43 @@
 //! message, so no message can start the clock and forget its timer.
 
 pub mod address;
-pub mod editor;
+pub mod demo;
 pub mod export;
 pub mod files;
 pub mod guide;
+mod handover;
+mod input;
 pub mod lab;
 mod lanes;
 pub mod learn;
-pub mod library;
+pub mod lesson;
 pub mod mode;
 pub mod msg;
 pub mod storage;
+pub mod story;
 pub mod ui;
-
-mod autoplay;
-mod command;
-mod embed;
-mod hand;
-mod handover;
-mod history;
-mod homework;
-mod lesson;
-mod open;
-mod prompt;
-mod remote;
-mod save;
-mod story;
 mod update;
 
+use address::{bar::AddressBar, open::Arrival};
 use engine::{
     base::MachineId,
     etcd::{etcdctl::example::Side, server::Request},
     lab::script::TERMINAL,
 };
 use guide::Guide;
-use history::AddressBar;
-use lab::Lab;
-use lab::Viewing;
-use lab::survey::recent_acts;
-use library::Library;
-use open::Arrival;
-use save::Saved;
+use lab::{Lab, Viewing, survey::recent_acts};
+use learn::library::Library;
+use lesson::autoplay::Autoplay;
 use std::rc::Rc;
 use storage::{
     device::{Device, Entry, Shelf},
     runs::Runs,
+    save::Saved,
     visit::Visit,
 };
-use ui::level::Part;
 use ui::{
     UiState,
-    level::{Level, Tool},
+    level::{Level, Part, Tool},
     panes::TerminalPane,
 };
 
@@ -77,7 +63,7 @@ pub struct State {
     visit: Visit,
     /// The place that is being opened.
     arrival: Option<Arrival>,
-    autoplay: autoplay::Autoplay,
+    autoplay: Autoplay,
     bar: AddressBar,
     saved: Saved,
 }
@@ -110,7 +96,7 @@ impl State {
             visit: visit.unwrap_or_else(|| Visit { id: device.random(), ..Visit::default() }),
             device,
             arrival: None,
-            autoplay: autoplay::Autoplay::new(address::has(&fragment, address::AUTOPLAY)),
+            autoplay: Autoplay::new(address::has(&fragment, address::AUTOPLAY)),
             bar: AddressBar::default(),
             saved: Saved::default(),
         };

@@ -2,8 +2,11 @@
 
 use super::{
     State,
-    guide::{Guide, Plot, deck::Deck, lesson_session::LessonSession, story_cursor::StoryCursor},
+    demo::deck::Deck,
+    guide::{Guide, Plot},
     lab::composer::{Composer, has_write},
+    lesson::session::LessonSession,
+    story::cursor::StoryCursor,
     ui::level::Level,
 };
 use engine::sim::MomentId;

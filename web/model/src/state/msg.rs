@@ -1,19 +1,18 @@
 //! Everything that can happen to the page. Views send messages, and [`State::update`](super::State::update) turns them into changes.
 
-use crate::state::{
+use super::{
     export::ExportMsg,
     files::FilesMsg,
-    guide::stories::StoryId,
     lab::{
         Selection,
+        clock::{playback::PauseWhen, wait::Wait},
         composer::Composer,
         experiment::Shortcut,
-        playback::PauseWhen,
-        scrollback::{Block, Found, TerminalId},
-        wait::Wait,
+        terminal::scrollback::{Block, Found, TerminalId},
     },
     learn::LearnMsg,
     storage::device::Entry,
+    story::stories::StoryId,
     ui::{
         Dialog, Room, Theme,
         lanes::LanesMsg,
@@ -52,7 +51,7 @@ pub enum Msg {
     ToAnswer(Block),
     Learn(LearnMsg),
     Lesson(LessonMsg),
-    Deck(super::editor::DeckMsg),
+    Deck(super::demo::DeckMsg),
     /// Move the playhead to a moment and explain it in the column.
     Explain(MomentId),
     /// Open your member and follow the request that was sent at this moment.
@@ -62,7 +61,7 @@ pub enum Msg {
     Seek(MomentId),
     /// Move the playhead to a time.
     SeekTime(Time),
-    /// Index into [`crate::state::lab::playback::SPEEDS`].
+    /// Index into [`crate::state::lab::clock::playback::SPEEDS`].
     Speed(usize),
     PauseWhen(PauseWhen),
 
@@ -268,7 +267,7 @@ pub enum LessonMsg {
     /// Load the lessons, because they may soon be needed.
     Load,
     /// The lessons of this language have arrived, or couldn't be loaded.
-    Loaded(&'static str, Option<Rc<super::library::Course>>),
+    Loaded(&'static str, Option<Rc<super::learn::library::Course>>),
     /// Open a lesson at this step.
     Open(Rc<Lesson>, usize),
     /// Open the lesson with this name at this step, once the lessons have arrived.

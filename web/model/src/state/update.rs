@@ -2,9 +2,9 @@
 
 use super::{
     State,
-    editor::DeckMsg,
+    demo::DeckMsg,
     guide::Guide,
-    lab::{Lab, Selection, scrollback::LineKind},
+    lab::{Lab, Selection, terminal::scrollback::LineKind},
     msg::{LessonMsg, Msg, StoryMsg},
     storage::{self, device::Shelf},
     ui::{

@@ -11,7 +11,7 @@ pub mod translation;
 mod why;
 pub mod words;
 
-use crate::{explain::rule::Rule, present::search, state::library::Course};
+use crate::{explain::rule::Rule, present::search, state::learn::library::Course};
 use en::Groups;
 use engine::{
     base::{MachineId, Name, Time, ToText},

@@ -3,7 +3,7 @@
 
 use super::{claim, judge, three};
 use model::{
-    state::lab::{Lab, scrollback::FIRST, survey::servers},
+    state::lab::{Lab, survey::servers, terminal::scrollback::FIRST},
     text::Words,
 };
 use std::collections::BTreeSet;

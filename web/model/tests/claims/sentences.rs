@@ -7,10 +7,10 @@ use model::{
     present::tools::because::Because,
     state::lab::{
         Lab,
+        clock::wait::{Wait, leader},
         composer::unused_lease,
-        scrollback::FIRST,
         survey::servers,
-        wait::{Wait, leader},
+        terminal::scrollback::FIRST,
     },
     text::Words,
 };

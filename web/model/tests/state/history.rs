@@ -2,9 +2,9 @@
 
 use crate::support::tab::{Tab, Window, lesson, two_minutes};
 use model::state::{
-    guide::stories::StoryId,
     learn::LearnMsg,
     msg::{LessonMsg, Msg, StoryMsg},
+    story::stories::StoryId,
     ui::{
         learn::LearnPage,
         level::{Level, Part, Tool},

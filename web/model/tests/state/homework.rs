@@ -3,7 +3,7 @@
 use crate::support::tab::{EXAM, Tab, lesson};
 use engine::lab::script::{parse, share::open};
 use model::state::{
-    lab::scrollback::FIRST,
+    lab::terminal::scrollback::FIRST,
     msg::{GestureMsg, LessonMsg, Msg},
     storage::device::{Device, NotStored, Shelf},
 };

@@ -17,8 +17,8 @@ use engine::{
 };
 use model::state::{
     address::link::of_run,
-    guide::lesson_session::LessonSession,
-    library::Course,
+    learn::library::Course,
+    lesson::session::LessonSession,
     msg::{LessonMsg, Msg},
 };
 use serde_json::{Value, json};

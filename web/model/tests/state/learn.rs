@@ -6,11 +6,11 @@ use engine::lab::lesson::{
     notes::LessonKind,
 };
 use model::state::{
-    guide::stories::StoryId,
-    lab::playback::LISTED_SPEEDS,
+    lab::clock::playback::LISTED_SPEEDS,
     learn::{LearnMsg, example::NextUp, topics::Example},
     mode::Narrator,
     msg::{LessonMsg, Msg},
+    story::stories::StoryId,
     ui::{
         learn::{LearnPage, TopicId},
         level::{Level, Tool},

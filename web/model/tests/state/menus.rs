@@ -9,7 +9,7 @@ use model::{
         suggest::alternatives,
     },
     state::{
-        lab::{Lab, scrollback::LineKind},
+        lab::{Lab, terminal::scrollback::LineKind},
         msg::{GestureMsg, Msg},
     },
 };

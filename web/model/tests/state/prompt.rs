@@ -2,7 +2,7 @@
 
 use crate::support::tab::Tab;
 use model::state::{
-    lab::{composer::Verb, scrollback::FIRST},
+    lab::{composer::Verb, terminal::scrollback::FIRST},
     msg::{GestureMsg, Msg},
 };
 

@@ -9,17 +9,22 @@ use engine::{
     },
 };
 use model::state::{
-    guide::{Guide, stories::StoryId},
-    lab::{Lab, Selection, playback::SPEEDS, scrollback::FIRST, wait::Wait},
+    guide::Guide,
+    lab::{
+        Lab, Selection,
+        clock::{playback::SPEEDS, wait::Wait},
+        terminal::scrollback::FIRST,
+    },
     learn::{LearnMsg, topics::Example},
     msg::{GestureMsg, LessonMsg, Msg, StoryMsg},
     storage::{
         device::{Device, Shelf},
         work::Work,
     },
-    ui::learn::{LearnPage, TopicId},
+    story::stories::StoryId,
     ui::{
         Dialog,
+        learn::{LearnPage, TopicId},
         level::{Level, Part, Tool},
     },
 };

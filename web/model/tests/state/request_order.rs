@@ -10,9 +10,9 @@ use model::{
     state::{
         lab::{
             composer::{Composer, Verb},
-            scrollback::FIRST,
             steps::StepKind,
             survey::recent_acts,
+            terminal::scrollback::FIRST,
         },
         msg::{GestureMsg, Msg},
     },

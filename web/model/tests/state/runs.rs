@@ -8,9 +8,9 @@ use engine::{
 };
 use model::state::{
     address::link::share_text,
-    guide::stories::StoryId,
     msg::{LessonMsg, Msg, StoryMsg},
     storage::device::NotStored,
+    story::stories::StoryId,
 };
 use std::collections::BTreeSet;
 

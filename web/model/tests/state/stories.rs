@@ -3,8 +3,8 @@
 use crate::support::tab::Tab;
 use engine::base::MachineId;
 use model::state::{
-    guide::stories::{StandIn, StoryId},
     msg::{Msg, StoryMsg},
+    story::stories::{StandIn, StoryId},
     ui::level::{Level, Part},
 };
 
@@ -138,7 +138,7 @@ fn a_story_uses_your_key_in_any_alphabet_unless_it_needs_quotes() {
         tab.script(&format!("put {typed} 1"));
         begin(&mut tab, StoryId::Get);
         assert!(tab.state.guide.telling().is_some(), "{typed}");
-        assert_eq!(model::state::guide::stories::key(tab.state.lab.timeline()), used);
+        assert_eq!(model::state::story::stories::key(tab.state.lab.timeline()), used);
     }
 }
 

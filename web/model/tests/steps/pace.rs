@@ -9,9 +9,11 @@ use model::{
     present::{cluster::frame, headline::claim},
     state::{
         lab::{
-            playback::{AUTO, EVERY_STEP, SPEEDS, Speed},
+            clock::{
+                playback::{AUTO, EVERY_STEP, SPEEDS, Speed},
+                wait::Wait,
+            },
             steps::StepKind,
-            wait::Wait,
         },
         msg::{GestureMsg, Msg},
     },

@@ -5,7 +5,7 @@ use engine::{
     lab::script::Command,
     sim::{Nemesis, Scenario},
 };
-use model::state::lab::{Lab, scrollback::FIRST};
+use model::state::lab::{Lab, terminal::scrollback::FIRST};
 
 /// Returns the number of random runs.
 pub fn runs() -> u64 {

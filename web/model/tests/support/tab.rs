@@ -7,10 +7,9 @@ use engine::{
 use model::state::{
     State,
     address::TWO_MINUTES,
-    guide::lesson_session::LessonSession,
-    lab::{Selection, scrollback::FIRST},
-    learn::{LearnMsg, topics::Example},
-    library,
+    lab::{Selection, terminal::scrollback::FIRST},
+    learn::{LearnMsg, library, topics::Example},
+    lesson::session::LessonSession,
     msg::{LessonMsg, Msg},
     storage::device::{Device, Entry, NotStored, Shelf},
     ui::notice::Noticed,

@@ -6,7 +6,7 @@ use engine::{base::MachineId, lab::script::syntax::print};
 use model::state::{
     lab::{
         composer::Verb,
-        scrollback::{Awaited, FIRST},
+        terminal::scrollback::{Awaited, FIRST},
     },
     msg::{GestureMsg, Msg},
 };

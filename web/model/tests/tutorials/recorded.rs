@@ -4,7 +4,7 @@
 use super::{actions, enter, start};
 use engine::etcd::etcdctl::Stream;
 use model::state::{
-    lab::scrollback::{FIRST, LineKind},
+    lab::terminal::scrollback::{FIRST, LineKind},
     msg::Msg,
 };
 use regex_lite::Regex;

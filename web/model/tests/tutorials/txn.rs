@@ -3,7 +3,7 @@
 use super::{actions, enter, start, store};
 use crate::support::tab::Tab;
 use model::state::{
-    lab::{composer::Verb, scrollback::FIRST},
+    lab::{composer::Verb, terminal::scrollback::FIRST},
     msg::{GestureMsg, Msg},
 };
 

@@ -11,7 +11,7 @@ use model::{
         Anchor, Element, ElementKind, Font, Hue, Id, Layer, Rect, Scene, TYPE_SIZE, Text, Theme,
         Tone,
     },
-    state::{State, guide::lesson_session::LessonSession},
+    state::{State, lesson::session::LessonSession},
     text::Words,
 };
 

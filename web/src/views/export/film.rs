@@ -7,7 +7,7 @@ use crate::views::{
 };
 use model::{
     scene::{Clock, Pace, Scene, Transition},
-    state::{export::Slideshow, lab::pace::reading_ms, ui::level::Level},
+    state::{export::Slideshow, lab::clock::pace::reading_ms, ui::level::Level},
 };
 use std::rc::Rc;
 

@@ -22,9 +22,9 @@ use model::{
         address::TWO_MINUTES,
         learn::{
             LearnMsg,
+            library::Library,
             topics::{Example, Topic},
         },
-        library::Library,
         msg::{LessonMsg, Msg},
         ui::learn::LearnPage,
     },

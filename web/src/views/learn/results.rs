@@ -10,7 +10,7 @@ use engine::lab::{incident::is_log, lesson::Lesson};
 use model::{
     present::search::{COMMANDS, CONTROLS, MESSAGES, is_message, msg_of, whole_entry},
     state::{
-        lab::scrollback::Found,
+        lab::terminal::scrollback::Found,
         msg::{Msg, pasted},
     },
     text::Words,

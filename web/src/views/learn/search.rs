@@ -4,7 +4,7 @@ use crate::browser::{self, language};
 use model::{
     present::search::{AT_PROMPT, Index},
     state::{
-        lab::question::{Question, is_chinese},
+        lab::terminal::question::{Question, is_chinese},
         msg::Msg,
     },
     text::Words,

@@ -5,7 +5,7 @@ use crate::browser::language;
 use engine::lab::{incident::Known, lesson::Lesson};
 use model::{
     present::search::{MESSAGES, known, whole_entry},
-    state::{library::Course, msg::Msg},
+    state::{learn::library::Course, msg::Msg},
     text::Words,
 };
 use std::{cell::RefCell, rc::Rc};

@@ -10,9 +10,9 @@ use model::{
     state::{
         learn::{
             LearnMsg,
+            library::Library,
             topics::{Example, Topic},
         },
-        library::Library,
         msg::Msg,
         ui::learn::LearnPage,
     },

@@ -5,8 +5,8 @@ use crate::ui::{icon, send};
 use engine::lab::lesson::{Lesson, Paragraph};
 use model::{
     state::{
-        guide::lesson_session::LessonSession,
         learn::LearnMsg,
+        lesson::session::LessonSession,
         msg::{LessonMsg, Msg},
         storage::progress::Progress,
         ui::learn::LearnPage,

@@ -9,8 +9,10 @@ use model::{
     present::entry::short,
     state::{
         State,
-        editor::DeckMsg,
-        guide::deck::{Deck, Slide},
+        demo::{
+            DeckMsg,
+            deck::{Deck, Slide},
+        },
         lab::Selection,
         msg::{LessonMsg, Msg},
         ui::level::{Level, Part},

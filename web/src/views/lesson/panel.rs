@@ -20,9 +20,9 @@ use model::{
     present::quote::Quote,
     state::{
         State,
-        editor::DeckMsg,
-        guide::lesson_session::LessonSession,
+        demo::DeckMsg,
         learn::LearnMsg,
+        lesson::session::LessonSession,
         msg::{LessonMsg, Msg},
         ui::learn::LearnPage,
     },

@@ -14,7 +14,7 @@ use engine::{
 };
 use model::{
     state::{
-        lab::{Selection, scrollback::FIRST},
+        lab::{Selection, terminal::scrollback::FIRST},
         msg::{LessonMsg, Msg},
     },
     text::Words,

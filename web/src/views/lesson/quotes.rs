@@ -3,7 +3,7 @@
 use engine::sim::timeline::Timeline;
 use model::{
     present::quote::Quote,
-    state::{State, guide::lesson_session::LessonSession},
+    state::{State, lesson::session::LessonSession},
     text::Words,
 };
 use yew::prelude::*;

@@ -9,7 +9,7 @@ use engine::{
 use model::{
     state::{
         State,
-        guide::lesson_session::LessonSession,
+        lesson::session::LessonSession,
         msg::{LessonMsg, Msg},
     },
     text::Words,

@@ -4,7 +4,7 @@
 use super::{rules, view::View};
 use model::state::{
     State,
-    guide::lesson_session::LessonSession,
+    lesson::session::LessonSession,
     mode::Narrator,
     ui::{level::Level, panes::Width},
 };

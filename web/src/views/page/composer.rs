@@ -18,9 +18,9 @@ use model::{
     state::{
         State,
         lab::{
+            clock::wait::leader,
             composer::{Composer, Condition, Verb, unused_lease},
             survey::{foremost, needs_login},
-            wait::leader,
         },
         msg::{GestureMsg, Msg},
     },

@@ -10,12 +10,12 @@ use crate::{
 };
 use engine::lab::lesson::Step;
 use model::state::{
-    guide::stories::StandIn,
     learn::{
         LearnMsg,
         example::{ExampleView, NextUp},
     },
     msg::{LessonMsg, Msg},
+    story::stories::StandIn,
 };
 use yew::prelude::*;
 

@@ -39,7 +39,7 @@ use model::{
         cluster::frame::MemberView,
         menus::{additions, faults},
     },
-    state::{guide::story_cursor::StoryCursor, lab::Selection, msg::Msg, ui::level::Level},
+    state::{lab::Selection, msg::Msg, story::cursor::StoryCursor, ui::level::Level},
 };
 use yew::prelude::*;
 

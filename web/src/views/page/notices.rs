@@ -9,7 +9,7 @@ use engine::lab::script::share::{RunSummary, open::Drift};
 use model::{
     present::entry::short,
     state::{
-        guide::deck::CAPTION_MAX,
+        demo::deck::CAPTION_MAX,
         msg::{LiveMsg, Msg},
         ui::{
             Dialog,

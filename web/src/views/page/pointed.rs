@@ -20,12 +20,12 @@ use model::{
     present::{entry::EntryContent, pictures::handles::subject},
     scene::{Axis, ElementKind, Id},
     state::{
-        guide::stories::StoryId,
         lab::{
             composer::{Composer, Verb},
             survey::{foremost, new_client, renewer, servers},
         },
         msg::{GestureMsg, Msg},
+        story::stories::StoryId,
         ui::{
             level::Level,
             pointed::{Form, Pointed, Subject},

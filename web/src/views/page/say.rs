@@ -11,7 +11,7 @@ use model::{
         pictures::ring::has_load,
     },
     state::{
-        lab::pace::Motion,
+        lab::clock::pace::Motion,
         msg::Msg,
         ui::level::{Level, Tool},
     },

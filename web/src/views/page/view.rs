@@ -13,11 +13,9 @@ use model::{
         State,
         lab::{
             Selection,
-            pace::Motion,
-            playback::Playback,
+            clock::{pace::Motion, playback::Playback, wait::Wait},
             steps::Step,
             survey::{needs_login, recent_acts},
-            wait::Wait,
         },
         learn::example::ExampleView,
         mode::{HandleVisibility, PageMode},

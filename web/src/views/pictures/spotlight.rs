@@ -18,7 +18,7 @@ use model::{
         Anchor, Axis, Beat, Element, ElementKind, Font, HandleId, Hue, Id, Inner, Layer, Point,
         Ring, Scene, Shape, Style, Tone,
     },
-    state::guide::lesson_session::LessonSession,
+    state::lesson::session::LessonSession,
     text::Words,
 };
 

@@ -6,7 +6,7 @@ use crate::{
     ui::{icon, send, set, translatable, use_element},
 };
 use model::state::{
-    lab::scrollback::{Block, FIRST, Line},
+    lab::terminal::scrollback::{Block, FIRST, Line},
     msg::Msg,
     ui::draft::Draft,
 };

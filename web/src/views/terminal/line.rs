@@ -5,7 +5,7 @@ use engine::{base::Text, etcd::etcdctl::Stream, lab::script::hint::Hint};
 use model::{
     present::search::msg_of,
     state::{
-        lab::scrollback::{Found, Line, LineKind},
+        lab::terminal::scrollback::{Found, Line, LineKind},
         msg::Msg,
     },
     text::Words,

@@ -4,7 +4,7 @@ use super::{edit::Completion, line::LineRow};
 use crate::ui::send;
 use model::{
     state::{
-        lab::scrollback::{Awaited, Block, Line, Owed, Scrollback, TerminalId, TxnPart},
+        lab::terminal::scrollback::{Awaited, Block, Line, Owed, Scrollback, TerminalId, TxnPart},
         msg::Msg,
     },
     text::Words,

@@ -8,7 +8,7 @@ use super::{
 use crate::{browser::focus, ui::translatable};
 use model::{
     state::{
-        lab::scrollback::{Awaited, Block, Scrollback, TerminalId},
+        lab::terminal::scrollback::{Awaited, Block, Scrollback, TerminalId},
         msg::Msg,
         ui::draft::Draft,
     },

@@ -7,7 +7,7 @@ use crate::{
 };
 use model::{
     state::{
-        lab::scrollback::{FIRST, Line, TERMINALS_MAX, TerminalId},
+        lab::terminal::scrollback::{FIRST, Line, TERMINALS_MAX, TerminalId},
         msg::Msg,
     },
     text::Words,

@@ -21,9 +21,11 @@ use engine::{
 use model::{
     state::{
         lab::{
-            playback::{LISTED_SPEEDS, PauseWhen, Playback, SPEEDS, Speed},
+            clock::{
+                playback::{LISTED_SPEEDS, PauseWhen, Playback, SPEEDS, Speed},
+                wait::Wait,
+            },
             steps::Step,
-            wait::Wait,
         },
         msg::{GestureMsg, Msg},
         ui::panes::Width,

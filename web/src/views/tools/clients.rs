@@ -12,7 +12,7 @@ use model::{
         pictures::closeup::queues::{Place, Queue},
         tools::clients::{ClientRow, ClientsView, Job, Work},
     },
-    state::{lab::scrollback::FIRST, msg::Msg},
+    state::{lab::terminal::scrollback::FIRST, msg::Msg},
     text::{Span, Words},
 };
 use yew::prelude::*;

@@ -9,7 +9,7 @@ use engine::lab::script::{Clause, Command, WhatIf};
 use model::{
     present::{cluster::frame::Role, tools::inspect::Header},
     state::{
-        lab::scrollback::FIRST,
+        lab::terminal::scrollback::FIRST,
         msg::Msg,
         ui::{
             level::{Level, Tool},

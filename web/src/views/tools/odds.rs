@@ -5,7 +5,10 @@ use crate::ui::{send, translatable};
 use engine::{lab::script::study::Bar, sim::MomentId};
 use model::{
     present::tools::odds::{Finding, OddsView, Smallest, StudyView},
-    state::{address::link::to_fragment, lab::scrollback::FIRST, msg::Msg, ui::options::Options},
+    state::{
+        address::link::to_fragment, lab::terminal::scrollback::FIRST, msg::Msg,
+        ui::options::Options,
+    },
     text::{Span, Words, span},
 };
 use yew::prelude::*;

@@ -12,7 +12,7 @@ use engine::{
 use model::{
     present::tools::programs::{CodeLine, ProgramsView, code},
     state::{
-        lab::scrollback::FIRST,
+        lab::terminal::scrollback::FIRST,
         msg::Msg,
         ui::options::{Choice, Options},
     },

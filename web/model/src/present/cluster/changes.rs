@@ -4,8 +4,8 @@
 
 use super::frame::{MemberView, Standing};
 use crate::state::lab::{
+    clock::wait::leader,
     survey::{needs_login, quorum_size, reaches, reaches_majority},
-    wait::leader,
 };
 use engine::{
     base::MachineId,

@@ -3,8 +3,8 @@
 
 use super::frame::{MemberView, Role, Standing};
 use crate::state::{
-    guide::story_cursor::has_story,
     lab::survey::{best_informed, cluster_of, is_removed},
+    story::cursor::has_story,
 };
 use engine::{
     base::{MachineId, NodeId},

@@ -3,7 +3,7 @@
 use super::{Situation, effect::Mismatch, record::Record};
 use crate::{
     present::entry::text,
-    state::lab::{scrollback::LineKind, survey::foremost_peer, wait::leader},
+    state::lab::{clock::wait::leader, survey::foremost_peer, terminal::scrollback::LineKind},
 };
 use engine::{
     base::{Index, MachineId},

@@ -1,8 +1,8 @@
 //! What keeps a request from its answer. Messages and disks that only take their usual time don't count.
 
 use crate::state::lab::{
+    clock::wait,
     survey::{has_slow_disk, is_majority, is_open, reaches, reaches_majority},
-    wait,
 };
 use engine::{
     base::{Index, MachineId},

@@ -3,9 +3,9 @@
 use crate::{
     present::pictures::inside::watchers::Cursor,
     state::lab::{
+        clock::wait::leader,
         steps::new_watcher,
         survey::{foremost_peer, hears, resumed_watch},
-        wait::leader,
     },
 };
 use engine::{

@@ -2,10 +2,10 @@
 
 use super::CONTROLS;
 use crate::state::{
-    guide::stories::StoryId,
-    lab::scrollback::Found,
+    lab::terminal::scrollback::Found,
     learn::{LearnMsg, topics::Example},
     msg::{LessonMsg, Msg},
+    story::stories::StoryId,
 };
 use engine::{
     base::Text,

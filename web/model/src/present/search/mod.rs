@@ -9,7 +9,7 @@ mod terms;
 
 pub use catalog::{COMMANDS, STORIES, commands, msg_of, stories};
 
-use crate::state::{lab::scrollback::Found, library::Course};
+use crate::state::{lab::terminal::scrollback::Found, learn::library::Course};
 use engine::lab::{
     incident::Known,
     lesson::{Lesson, course::FIRST_LESSON, notes::LessonKind},

@@ -3,7 +3,7 @@
 //! `stop-words.txt` has the words that are left out. Each line of `synonyms.txt` has words for the same thing. A Chinese word in
 //! either file has at most three characters.
 
-use crate::state::lab::question::is_chinese;
+use crate::state::lab::terminal::question::is_chinese;
 use std::{collections::HashMap, sync::LazyLock};
 
 #[derive(Clone, Copy, PartialEq, Debug)]

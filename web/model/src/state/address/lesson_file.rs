@@ -5,7 +5,7 @@
 //! it has none. But the page prints each command in one way only, and that tells nearly as much.
 
 use crate::state::{
-    guide::deck::{ANNOUNCES_END, Deck, LAST_LINES, Line, RULE, is_blank, title_of},
+    demo::deck::{ANNOUNCES_END, Deck, LAST_LINES, Line, RULE, is_blank, title_of},
     ui::notice::Flaw,
 };
 use engine::{

@@ -1,8 +1,11 @@
 //! The part of the page's address behind `#`. It names a [`Place`]. A shared link also carries a run, and may carry a lesson.
 //! `docs/embedding.md` lists its parts.
 
+pub(super) mod bar;
+mod embed;
 pub mod lesson_file;
 pub mod link;
+pub(super) mod open;
 mod place;
 pub mod repair;
 

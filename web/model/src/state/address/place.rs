@@ -2,7 +2,8 @@
 
 use super::{HALL, PARTITION, TWO_MINUTES, has, number, value, word};
 use crate::state::{
-    guide::{Plot, stories::StoryId},
+    guide::Plot,
+    story::stories::StoryId,
     ui::{Sight, learn::LearnPage, level::Level, notice::Torn},
 };
 use engine::{etcd::etcdctl::parse::value::node, lab::insight::rehearsal::Setup};

@@ -3,10 +3,12 @@
 
 use super::{
     Lab,
-    playback::REAL_TIME,
-    typed::{NextCommand, Typed, is_run},
+    clock::playback::REAL_TIME,
+    terminal::{
+        scrollback::Block,
+        typed::{NextCommand, Typed, is_run},
+    },
 };
-use crate::state::lab::scrollback::Block;
 use engine::{
     lab::{
         insight::path::begun_at,
@@ -154,7 +156,7 @@ impl Lab {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::state::lab::scrollback::FIRST;
+    use crate::state::lab::terminal::scrollback::FIRST;
     use engine::{
         base::Time,
         lab::script::{run_line, share},

@@ -5,33 +5,20 @@
 //! ([`Lab::run`]), so everything can be echoed, shared and replayed. A click carries the command itself, and the terminal echoes
 //! the command's own text.
 
-mod clock;
+pub mod clock;
 pub mod composer;
 pub mod experiment;
 mod live;
 pub mod memory;
-mod order;
-pub mod pace;
-mod pending;
-pub mod playback;
-mod printer;
-pub mod question;
-pub mod scrollback;
-pub mod shell;
-mod slices;
 mod start;
-mod stepping;
 pub mod steps;
 pub mod survey;
-mod terminals;
-pub mod transcript;
-mod typed;
-pub mod wait;
+pub mod terminal;
 mod what_if;
 
-use self::shell::Shells;
-use crate::state::lab::scrollback::{Block, FIRST, LineKind, Scrollback, TerminalId};
 pub use clock::FRAME_MS;
+pub use clock::stepping::{Excerpt, Viewing};
+use clock::{playback::Playback, stepping::Stepping};
 use engine::{
     base::{MachineId, Text, Time},
     lab::{
@@ -48,17 +35,19 @@ use engine::{
     },
     text,
 };
-pub use order::is_request;
-use pending::{Pending, UnderWay};
-use playback::Playback;
-use printer::Printer;
 pub use start::{before_first_election, newest};
 use std::sync::atomic::{AtomicU32, Ordering};
-use stepping::Stepping;
-pub use stepping::{Excerpt, Viewing};
 use steps::{Step, Steps};
-use typed::{NextCommand, Typed, parse};
-pub use typed::{UNDO, is_help};
+pub use terminal::order::is_request;
+pub use terminal::typed::{UNDO, is_help};
+use terminal::{
+    pending::{Pending, UnderWay},
+    printer::Printer,
+    question::{self, Question},
+    scrollback::{Block, FIRST, LineKind, Scrollback, TerminalId},
+    shell::Shells,
+    typed::{self, NextCommand, Typed, parse},
+};
 
 /// A run, with its playback and its terminals.
 pub struct Lab {
@@ -89,7 +78,7 @@ pub struct Lab {
     /// For `export n1`: the member whose disk is saved as a file, and whether the file is for an older server.
     pub exported: Option<(MachineId, bool)>,
     /// Typed lines that may be questions. The page looks them up in the lessons.
-    pub questions: Vec<question::Question>,
+    pub questions: Vec<Question>,
     pub keeping: Keeping,
     /// The last clicks that Undo takes back as a whole.
     pub clicks: Vec<experiment::Click>,

@@ -1,7 +1,10 @@
 //! Branches, the run beside yours, and studies, as far as the lab has to keep up with them.
 
-use super::{Lab, steps::Steps};
-use crate::state::lab::scrollback::{Block, LineKind};
+use super::{
+    Lab,
+    steps::Steps,
+    terminal::scrollback::{Block, LineKind},
+};
 use engine::{
     lab::{
         insight::spans::Spans,

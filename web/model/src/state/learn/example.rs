@@ -4,8 +4,9 @@ use super::{LearnMsg, topics::Example};
 use crate::state::{
     State,
     address::TWO_MINUTES,
-    guide::{Guide, Plot, stories::StandIn},
+    guide::{Guide, Plot},
     msg::{LessonMsg, Msg, StoryMsg},
+    story::stories::StandIn,
     ui::learn::LearnPage,
 };
 use engine::lab::lesson::{Step, course::FIRST_LESSON};
@@ -76,7 +77,7 @@ impl State {
     }
 
     /// Returns what leads on within the example, until it has ended or the visitor has taken over.
-    pub(in crate::state) fn next_step_of_example(&self) -> Option<Msg> {
+    pub(crate) fn next_step_of_example(&self) -> Option<Msg> {
         if self.guide.telling().is_some() {
             let open = self.guide.following()?;
             return (open.has_more() || !open.story.over).then_some(Msg::Story(StoryMsg::Next));
@@ -101,11 +102,7 @@ impl State {
     }
 
     /// Returns the example after or before this one in *Learn*. One that isn't listed leads to the first.
-    pub(in crate::state) fn example_beside(
-        &self,
-        example: &Example,
-        is_after: bool,
-    ) -> Option<Example> {
+    pub(crate) fn example_beside(&self, example: &Example, is_after: bool) -> Option<Example> {
         let all = Vec::from_iter(self.library.topics().iter().flat_map(|topic| &topic.examples));
         let at = match all.iter().position(|it| *it == example) {
             Some(at) if is_after => at + 1,
@@ -117,12 +114,12 @@ impl State {
     }
 
     /// Returns false in another page's slide, which has only asked for this one.
-    pub(in crate::state) fn has_other_examples(&self) -> bool {
+    pub(crate) fn has_other_examples(&self) -> bool {
         self.ui.presenting || !self.is_embedded && !self.device.is_framed()
     }
 
     /// Returns true if your commands go on in the example's cluster. In a frame, its page decides what plays.
-    pub(in crate::state) fn leaves_its_cluster(&self) -> bool {
+    pub(crate) fn leaves_its_cluster(&self) -> bool {
         self.guide.is_example() && !self.is_embedded
     }
 }

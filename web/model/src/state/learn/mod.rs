@@ -1,6 +1,7 @@
 //! *Learn*: the way to it, from there to an example, and back.
 
 pub mod example;
+pub mod library;
 pub mod topics;
 
 use super::{State, msg::StoryMsg, storage::progress::Progress, ui::learn::LearnPage};

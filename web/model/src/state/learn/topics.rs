@@ -6,7 +6,7 @@
 //! made of: challenges.6
 //! ```
 
-use crate::state::{guide::stories::StoryId, ui::learn::TopicId};
+use crate::state::{story::stories::StoryId, ui::learn::TopicId};
 use engine::lab::lesson::{
     Lesson, Paragraph, Step,
     course::{CHALLENGES, COURSE},
@@ -36,7 +36,7 @@ pub enum Example {
 }
 
 /// Returns the topics. Whatever a line names that doesn't exist is left out, and a test finds it.
-pub(in crate::state) fn read(all: &[Rc<Lesson>], notes: &BTreeMap<String, Notes>) -> Vec<Topic> {
+pub(crate) fn read(all: &[Rc<Lesson>], notes: &BTreeMap<String, Notes>) -> Vec<Topic> {
     let steps = all.iter().filter(|it| it.name == COURSE).flat_map(|course| &course.steps);
     steps.zip(TopicId::ALL).map(|(step, id)| topic(id, step, all, notes)).collect()
 }

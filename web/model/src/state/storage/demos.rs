@@ -5,7 +5,7 @@ use super::{
     device::Shelf,
     runs::{Kept, Run, Runs},
 };
-use crate::state::{guide::deck::Deck, lab::Keeping};
+use crate::state::{demo::deck::Deck, lab::Keeping};
 use engine::base::hash::sum::fnv1a;
 use serde::{Deserialize, Serialize};
 use std::rc::Rc;

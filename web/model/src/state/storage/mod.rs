@@ -15,6 +15,7 @@ pub mod demos;
 pub mod device;
 pub mod progress;
 pub mod runs;
+pub(super) mod save;
 pub mod visit;
 pub mod work;
 

@@ -11,8 +11,9 @@ use super::{
 };
 use crate::state::{
     address::link::{pack_to_keep, share_text, unpack_kept},
-    guide::{deck::Deck, lesson_session::LessonSession},
+    demo::deck::Deck,
     lab::{Keeping, Lab},
+    lesson::session::LessonSession,
 };
 use engine::{lab::script::share::is_same_work, sim::timeline::Timeline};
 use std::{borrow::Cow, cmp::Reverse, rc::Rc};

@@ -7,7 +7,7 @@ use super::{
     work::{Bookmark, Work},
 };
 use crate::state::{
-    lab::playback::Playhead,
+    lab::clock::playback::Playhead,
     ui::{UiState, Why, level::Level, options::Choice},
 };
 use engine::base::MachineId;

@@ -9,11 +9,11 @@ use crate::state::{
         OWN,
         link::{pack_to_keep, share_text, unpack_kept},
     },
-    guide::{
-        lesson_session::{Answers, LessonSession},
-        story_cursor::StoryCursor,
+    lab::{
+        Lab, Owner, clock::playback::Playhead, experiment::Click, terminal::transcript::Transcript,
     },
-    lab::{Lab, Owner, experiment::Click, playback::Playhead, transcript::Transcript},
+    lesson::session::{Answers, LessonSession},
+    story::cursor::StoryCursor,
 };
 use engine::{
     base::{MachineId, hash::sum::fnv1a},

@@ -2,7 +2,7 @@
 
 use crate::{
     present::pictures::{closeup::watch::Group, parts::staging::CardId},
-    state::guide::stories::StoryId,
+    state::story::stories::StoryId,
     words,
 };
 use engine::base::MachineId;

@@ -1,6 +1,6 @@
 //! The controls of the clock.
 
-use crate::{state::lab::playback::PauseWhen, text::Span, words};
+use crate::{state::lab::clock::playback::PauseWhen, text::Span, words};
 use engine::sim::MomentId;
 
 words! {

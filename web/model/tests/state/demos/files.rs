@@ -5,8 +5,7 @@ use crate::support::tab::{EXAM, Tab};
 use engine::lab::lesson::read::BYTES_MAX;
 use model::state::{
     address::{lesson_file::LessonFile, link, own_lesson_parts},
-    editor::DeckMsg,
-    guide::deck::Deck,
+    demo::{DeckMsg, deck::Deck},
     msg::LessonMsg,
     ui::notice::{Flaw, Noticed},
 };

@@ -21,8 +21,7 @@ use engine::{
 use model::{
     present::{deck, quote::Quote},
     state::{
-        editor::DeckMsg,
-        guide::deck::Deck,
+        demo::{DeckMsg, deck::Deck},
         msg::{GestureMsg, LessonMsg, Msg},
         storage::device::NotStored,
         ui::{
@@ -364,7 +363,7 @@ fn every_what_if_returns_to_its_slide() {
             Msg::Gesture(GestureMsg::Run(vec![isolate.clone()])),
         ];
         let typed = ["crash n1", "cluster 1", "run 2s"]
-            .map(|line| Msg::Type(model::state::lab::scrollback::FIRST, line.into()));
+            .map(|line| Msg::Type(model::state::lab::terminal::scrollback::FIRST, line.into()));
         for what_if in others.into_iter().chain(typed) {
             tab.send(what_if.clone());
             tab.wait(3000.0);

@@ -5,8 +5,7 @@ use crate::support::tab::{Tab, Window};
 use engine::base::Rng;
 use model::state::{
     address::{link::pack_to_keep, own_lesson_parts},
-    editor::DeckMsg,
-    guide::deck::Deck,
+    demo::{DeckMsg, deck::Deck},
     msg::{LessonMsg, Msg},
     storage::device::NotStored,
     ui::{Dialog, notice::Noticed},

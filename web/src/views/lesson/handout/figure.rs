@@ -19,7 +19,7 @@ use model::{
     scene::{Rect, Scene, Theme},
     state::{
         State,
-        guide::lesson_session::LessonSession,
+        lesson::session::LessonSession,
         msg::{LessonMsg, Msg},
         ui::level::Level,
     },

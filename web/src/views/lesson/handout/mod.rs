@@ -12,7 +12,7 @@ use engine::{
     sim::MomentId,
 };
 use figure::Figure;
-use model::{state::guide::lesson_session::LessonSession, text::Words};
+use model::{state::lesson::session::LessonSession, text::Words};
 
 pub struct Handout<'a> {
     pub words: Words,

@@ -34,9 +34,9 @@ use model::{
         State,
         lab::{
             Lab, Selection,
-            scrollback::FIRST,
             steps::{Step, StepKind},
             survey::needs_login,
+            terminal::scrollback::FIRST,
         },
         msg::Msg,
         ui::lanes::{LanesMsg, LanesState, Scope, Window},

@@ -13,9 +13,9 @@ use model::{
     scene::ElementKind,
     state::{
         State,
-        guide::stories::StoryId,
         lab::Selection,
         msg::{GestureMsg, Msg, StoryMsg},
+        story::stories::StoryId,
         ui::level::{Level, Part},
     },
     text::Words,

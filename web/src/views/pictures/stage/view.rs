@@ -23,12 +23,12 @@ use model::{
         },
     },
     scene::{Axis, ElementKind, Id, Inner, Ring},
-    state::mode::HandleVisibility,
     state::{
         State,
-        guide::stories::StoryId,
         lab::Selection,
+        mode::HandleVisibility,
         msg::{GestureMsg, Msg},
+        story::stories::StoryId,
         ui::{
             level::{Level, Part},
             options::{Choice, Half, Options},

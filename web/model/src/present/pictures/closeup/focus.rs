@@ -10,8 +10,8 @@ use crate::{
     },
     state::lab::{
         Lab,
+        clock::pace::Motion,
         composer::{Verb, key_of, requests},
-        pace::Motion,
         steps::{Step, StepKind},
         survey::recent_acts,
     },

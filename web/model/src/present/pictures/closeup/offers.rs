@@ -1,31 +1,25 @@
 //! The two or three things to try in each close-up. Each is a few ordinary commands.
 
 use super::{
+    focus::Focus,
     key_read::KeyRead,
     lease_chart::seconds,
-    wal::{Record, Segment},
+    wal::{Record, RecordKind, Segment, SegmentView},
+    wal_index::WalIndex,
+    watch::Group,
 };
 use crate::{
-    present::pictures::{
-        closeup::{
-            focus::Focus,
-            wal::{RecordKind, SegmentView},
-            wal_index::WalIndex,
-            watch::Group,
-        },
-        handles::subject::seconds_left,
-        inside::watchers::Cursor,
-    },
+    present::pictures::{handles::subject::seconds_left, inside::watchers::Cursor},
     state::{
         lab::{
             Lab,
+            clock::wait::{LONGEST, leader},
             composer::{Composer, Condition, LeaseRequest, Verb, mod_revision},
             experiment::Shortcut,
             survey::{
                 SLOW_FSYNC, has_slow_disk, is_removed, is_running_voter, needs_login, reaches,
                 recent_acts, renewer,
             },
-            wait::{LONGEST, leader},
         },
         msg::GestureMsg,
         ui::{level::Part, options::Choice},

@@ -5,7 +5,7 @@ use crate::{
         parts::{Label, label::Purpose},
         rows::request::Answer,
     },
-    state::{guide::story_cursor::has_story, lab::survey::recent_acts},
+    state::{lab::survey::recent_acts, story::cursor::has_story},
 };
 use engine::{
     base::MachineId,

@@ -1,6 +1,6 @@
 //! What's on the disks of members that aren't running. Reading one takes time, so it's kept while the member is down.
 
-use crate::state::guide::story_cursor::has_story;
+use crate::state::story::cursor::has_story;
 use engine::{
     base::MachineId,
     etcd::{backend::Backend, mvcc::Store, snap},

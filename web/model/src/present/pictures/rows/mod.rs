@@ -17,22 +17,20 @@ pub mod script;
 pub mod store;
 pub mod terms;
 
-use crate::{
-    present::{
-        cluster::{
-            frame::{Frame, MemberView},
-            tally::{self, Tally, Topic},
-        },
-        pictures::{
-            inside::{Inside, Reader, watchers::Watchers},
-            parts::{
-                Disks,
-                axis::{Column, columns},
-                staging::CardId,
-            },
-        },
+use super::{
+    inside::{Inside, Reader, watchers::Watchers},
+    parts::{
+        Disks,
+        axis::{Column, columns},
+        staging::CardId,
     },
-    state::{guide::lesson_session::LessonSession, lab::Lab, ui::options::Choice},
+};
+use crate::{
+    present::cluster::{
+        frame::{Frame, MemberView},
+        tally::{self, Tally, Topic},
+    },
+    state::{lab::Lab, lesson::session::LessonSession, ui::options::Choice},
 };
 pub(super) use contents::Contents;
 use dropped::Dropped;

@@ -5,7 +5,7 @@ use crate::{
     present::cluster::tally::{Tally, Topic},
     state::lab::{
         Lab,
-        pace::Motion,
+        clock::pace::Motion,
         steps::{Commitment, Refusal, Step, StepKind},
     },
 };

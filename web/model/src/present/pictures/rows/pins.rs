@@ -8,7 +8,7 @@ use super::{
 };
 use crate::{
     present::pictures::parts::{Label, label::mentions},
-    state::{guide::lesson_session::LessonSession, lab::steps::Step},
+    state::{lab::steps::Step, lesson::session::LessonSession},
 };
 use engine::{
     base::Bytes,

@@ -8,11 +8,11 @@ use crate::{
         pictures::parts::Label,
     },
     state::{
-        guide::story_cursor::has_story,
         lab::{
             composer::key_of,
             survey::{foremost_peer, has_one_history, recent_acts, revision_of, servers},
         },
+        story::cursor::has_story,
     },
 };
 use engine::{

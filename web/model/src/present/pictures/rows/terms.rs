@@ -12,13 +12,15 @@ use crate::{
         },
         pictures::parts::Disks,
     },
-    state::guide::lesson_session::LessonSession,
-    state::lab::{
-        Lab,
-        steps::{
-            StepKind,
-            rounds::{Decision, Probe, Round, Vote},
+    state::{
+        lab::{
+            Lab,
+            steps::{
+                StepKind,
+                rounds::{Decision, Probe, Round, Vote},
+            },
         },
+        lesson::session::LessonSession,
     },
 };
 use engine::{

@@ -3,7 +3,7 @@
 
 use crate::state::lab::{
     Lab, memory,
-    order::{ANSWER_MOMENTS, foresee_exit},
+    terminal::order::{ANSWER_MOMENTS, foresee_exit},
 };
 use engine::{
     base::Time,
@@ -17,7 +17,7 @@ const SECONDS_MAX: u64 = 8;
 
 impl Lab {
     /// Lets time pass with a `run`, if the cluster only has to get older to accept a command.
-    pub(in crate::state::lab) fn age_for(&mut self, command: &Command) {
+    pub(crate) fn age_for(&mut self, command: &Command) {
         let Some(action) = command.actions().pop().filter(changes_members) else { return };
         // a live cluster keeps its own time
         if self.is_live() || !memory::can_run_twice(self.timeline.world()) {

@@ -2,10 +2,10 @@
 
 use crate::state::lab::{
     Lab,
+    clock::wait::{Wait, leader},
     composer::{Composer, Verb, command_line, word},
-    scrollback::FIRST,
     survey::{is_majority, is_running_voter, needs_login, recent_acts},
-    wait::{Wait, leader},
+    terminal::scrollback::FIRST,
 };
 use engine::{
     base::{MachineId, Time},

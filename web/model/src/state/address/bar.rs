@@ -1,0 +1,189 @@
+//! Writes the visitor's place into the address and the browser's history, and makes links that carry a run.
+
+use super::{EMBED, OWN, Place, SHOWN, StoryStep, Venue, link};
+use crate::state::{
+    State, address,
+    guide::{Guide, Plot},
+    lab::Edition,
+    storage::{device::Entry, work::name_in_address},
+    ui::{level::Level, notice::Noticed},
+};
+use engine::lab::lesson::course::CHALLENGES;
+
+/// What the browser's address bar has.
+#[derive(Default)]
+pub(crate) struct AddressBar {
+    pub fragment: String,
+    /// The place that it stands for.
+    pub place: Place,
+    /// What the rest of the address depends on.
+    context: Option<(Edition, &'static str)>,
+    /// An address has named the language, so even English stays in it.
+    pub names_language: bool,
+    /// The run in a frame's address. It stays there, because a frame may not be allowed to store anything.
+    pub embedded_run: Option<String>,
+}
+
+impl State {
+    /// Returns where the visitor is.
+    pub fn place(&self) -> Place {
+        let venue = match self.guide.below_story() {
+            Guide::Visitor | Guide::Story(_) => Venue::FreePlay,
+            Guide::Lesson { reading, .. } if let Some(step) = reading.challenge => {
+                Venue::Lesson { name: CHALLENGES.into(), step }
+            }
+            Guide::Lesson { reading, .. } => {
+                Venue::Lesson { name: name_in_address(reading).into(), step: reading.step }
+            }
+            Guide::Rehearsal { setup, .. } => Venue::Rehearsal(*setup),
+        };
+        let is_elsewhere = match &self.guide {
+            Guide::Visitor | Guide::Rehearsal { .. } => self.ui.level != Level::Cluster,
+            Guide::Story(telling) => self.ui.level != telling.following.level,
+            Guide::Lesson { .. } => self.ui.is_chosen,
+        };
+        let story = self
+            .guide
+            .telling()
+            .map(|it| StoryStep { plot: it.plot, step: it.following.done.saturating_sub(1) });
+        Place {
+            venue,
+            sight: is_elsewhere.then(|| self.ui.sight()),
+            story,
+            learn: self.ui.learn,
+            is_hall: self.ui.presenting,
+        }
+    }
+
+    /// Updates the address if the place or the run has changed. Until then, a link stays in it. Only the visitor's own moves add
+    /// entries to the history, and a frame adds none to its host's.
+    pub(crate) fn write_address(&mut self, is_move: bool) {
+        let place = self.place();
+        let is_current = self.bar.place == place
+            && self.bar.context == Some((self.lab.edition(), self.language));
+        if is_current || self.arrival.is_some() {
+            return;
+        }
+        let is_new = is_move && !self.device.is_framed() && !place.is_same_entry(&self.bar.place);
+        let current = self.fragment(if is_new { &self.bar.place } else { &place });
+        if current != self.bar.fragment {
+            self.device.replace_entry(self.entry(&current));
+        }
+        let fragment = self.fragment(&place);
+        if is_new {
+            self.device.push_entry(self.entry(&fragment));
+        }
+        self.note_address(fragment);
+    }
+
+    /// Goes to a step as a link does, which waits for the lessons.
+    pub(crate) fn visit_step(&mut self, name: String, step: usize) {
+        let place = Place {
+            venue: Venue::Lesson { name, step },
+            is_hall: self.ui.presenting,
+            ..Place::default()
+        };
+        let entry = self.entry(&self.fragment(&place));
+        if self.device.is_framed() {
+            self.device.replace_entry(entry.clone());
+        } else {
+            self.device.push_entry(entry.clone());
+        }
+        self.navigate(&entry);
+    }
+
+    /// Puts a link to the current state into the address, until the visitor does something.
+    pub fn show_link(&mut self, fragment: String) {
+        self.device.replace_entry(self.entry(&fragment));
+        self.note_address(fragment);
+    }
+
+    fn note_address(&mut self, fragment: String) {
+        self.bar.fragment = fragment;
+        self.bar.place = self.place();
+        self.bar.context = Some((self.lab.edition(), self.language));
+    }
+
+    fn entry(&self, fragment: &str) -> Entry {
+        Entry { fragment: fragment.into(), visit: Some(self.visit.id) }
+    }
+
+    /// Returns the address of a place.
+    pub(crate) fn fragment(&self, place: &Place) -> String {
+        let mut parts = format!("{place}{}", self.language_part());
+        if self.autoplay.loops && place.venue != Venue::FreePlay {
+            parts += &format!("&{}", address::AUTOPLAY);
+        }
+        if self.is_embedded {
+            let run = self.bar.embedded_run.as_deref().filter(|_| place.venue == Venue::FreePlay);
+            parts = format!(
+                "{}{parts}{}&{EMBED}",
+                run.unwrap_or_default(),
+                self.own_lesson_parts(&place.venue)
+            );
+        }
+        parts.trim_start_matches('&').into()
+    }
+
+    fn language_part(&self) -> String {
+        let short = self.language.split('-').next().unwrap_or_default();
+        if short != "en" || self.bar.names_language {
+            format!("&lang={short}")
+        } else {
+            String::new()
+        }
+    }
+
+    fn own_lesson_parts(&self, venue: &Venue) -> String {
+        let is_own = matches!(venue, Venue::Lesson { name, .. } if name == OWN);
+        let own = self.visit.own_lesson.as_ref().filter(|_| is_own);
+        own.map(|own| address::own_lesson_parts(&own.text)).unwrap_or_default()
+    }
+
+    /// Returns a link to the run on the stage, at this moment and with this view.
+    ///
+    /// # Errors
+    /// The run began with the visitor's own files, or it's too long.
+    pub fn link_with_run(&self) -> Result<String, Noticed> {
+        // a step that plays brings its own run, and from the editor you pass on the whole demo
+        if self.is_editing() || self.clip().is_some() {
+            let venue = if self.is_editing() {
+                Venue::Lesson { name: OWN.into(), step: 0 }
+            } else {
+                self.place().venue
+            };
+            let link = format!("{venue}{}{}", self.own_lesson_parts(&venue), self.language_part());
+            return Ok(link.trim_start_matches('&').into());
+        }
+        let mut link = link::of_run(self.lab.timeline())?;
+        if let Some(reading) = self.guide.lesson() {
+            let Place { venue, sight, .. } = self.place();
+            link += &format!("{venue}.{}", reading.answers.since);
+            if let Some(moment) = reading.answers.reached_at {
+                link += &format!(".{moment}");
+            }
+            if reading.answers.is_solved {
+                link += &format!("&{SHOWN}");
+            }
+            link += &self.own_lesson_parts(&venue);
+            link += &Place { sight, ..Place::default() }.to_string();
+        } else {
+            link += &self.ui.terminal.to_link();
+            link += &self.ui.level.to_link(self.ui.member);
+        }
+        if let Some(following) = self.guide.following().filter(|_| self.shows_story()) {
+            let plot = Plot::Recorded(following.story.id);
+            link +=
+                &format!("&step={}", StoryStep { plot, step: following.done.saturating_sub(1) });
+        }
+        Ok(link + &self.language_part())
+    }
+
+    /// Returns the shortest link for a room full of phones: to the open step of the course, or else to this run.
+    pub fn shortest_link(&self) -> Option<String> {
+        if self.guide.lesson().is_some_and(|reading| reading.is_ours) {
+            return Some(self.fragment(&Place { venue: self.place().venue, ..Place::default() }));
+        }
+        self.link_with_run().ok()
+    }
+}

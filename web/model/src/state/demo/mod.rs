@@ -1,0 +1,178 @@
+//! Editing a demo. Each edit writes its lesson file again, and the stage shows that file's step.
+
+pub mod deck;
+mod opening;
+
+use super::{
+    State,
+    address::OWN,
+    guide::Guide,
+    lesson::session::LessonSession,
+    storage::visit::OwnLesson,
+    ui::{Sight, notice::Noticed},
+};
+use deck::{CAPTION_MAX, Deck};
+use engine::lab::lesson::{
+    Lesson,
+    read::{BYTES_MAX, read},
+};
+use std::rc::Rc;
+
+/// A slide is named by its index in the deck. Without one, a message is about the open slide.
+#[derive(Clone, PartialEq, Debug)]
+pub enum DeckMsg {
+    /// A run has been turned into this deck.
+    Made(Rc<Deck>),
+    Edit,
+    Present,
+    Open(usize),
+    Toggle(usize),
+    Title(String),
+    Caption(String),
+    Notes(String),
+    /// Give every slide the view of the open one.
+    SameView,
+}
+
+impl State {
+    /// Returns true if the column has the editor.
+    pub fn is_editing(&self) -> bool {
+        self.has_editor() && !self.ui.presenting
+    }
+
+    /// Returns true if the open demo is edited whenever it isn't presented.
+    pub fn has_editor(&self) -> bool {
+        self.visit.is_editing && !self.is_embedded && self.guide.deck().is_some()
+    }
+
+    pub fn open_slide(&self) -> Option<usize> {
+        self.guide.deck()?.shown().nth(self.guide.reading()?.step)
+    }
+
+    pub(super) fn change_deck(&mut self, msg: DeckMsg) {
+        match msg {
+            DeckMsg::Made(deck) => self.open_deck(Rc::unwrap_or_clone(deck)),
+            DeckMsg::Edit => {
+                self.close_story();
+                self.visit.is_editing = true;
+                self.ui.presenting = false;
+                if let Some(slide) = self.open_slide() {
+                    self.go_to_slide(slide);
+                }
+            }
+            DeckMsg::Present => {
+                self.ui.presenting = true;
+                self.ui.notice = None;
+                self.go_to_slide(0);
+            }
+            DeckMsg::Open(slide) => self.go_to_slide(slide),
+            DeckMsg::Toggle(slide) => self.toggle_slide(slide),
+            DeckMsg::Title(title) => {
+                self.check_length(&title);
+                self.edit(|deck, _| deck.title = title);
+            }
+            DeckMsg::Caption(caption) => {
+                self.check_length(&caption);
+                self.edit(|deck, open| deck.slides[open].caption = caption);
+            }
+            DeckMsg::Notes(notes) => self.edit(|deck, open| deck.slides[open].notes = notes),
+            DeckMsg::SameView => self.edit(|deck, open| {
+                let sight = deck.slides[open].sight;
+                for slide in &mut deck.slides {
+                    slide.sight = sight;
+                }
+            }),
+        }
+    }
+
+    /// A text that is too long stays whole, so that the teacher can choose what to leave out.
+    fn check_length(&mut self, heading: &str) {
+        if heading.chars().count() > CAPTION_MAX {
+            self.ui.warn(Noticed::CaptionTooLong);
+        } else {
+            self.ui.notice.take_if(|notice| notice.what == Noticed::CaptionTooLong);
+        }
+    }
+
+    fn go_to_slide(&mut self, slide: usize) {
+        if let Some((reading, deck)) = self.guide.reading().zip(self.guide.deck()) {
+            self.open_step(reading.at(deck.step_of(slide)), None);
+        }
+    }
+
+    fn toggle_slide(&mut self, at: usize) {
+        let Some(open) = self.open_slide() else { return };
+        self.edit(|deck, _| {
+            // a lesson needs a step
+            if at < deck.slides.len() && deck.shown().any(|other| other != at) {
+                deck.slides[at].is_shown ^= true;
+            }
+        });
+        self.go_to_slide(open);
+    }
+
+    /// In the editor, the view that you choose is the slide's.
+    pub(super) fn note_slide_view(&mut self) {
+        if self.is_editing() && self.ui.is_chosen && self.guide.detour().is_none() {
+            let level = self.ui.level;
+            // a tool is only a look, because it has no picture to save
+            if level.tab().is_none() {
+                let member = if level.has_member() { self.member() } else { None };
+                self.edit(|deck, open| deck.slides[open].sight = Sight { level, member });
+                self.ui.is_chosen = false;
+            }
+        }
+    }
+
+    /// Changes the deck, given its open slide. The cluster on the stage stays.
+    fn edit(&mut self, change: impl FnOnce(&mut Deck, usize)) {
+        let Some(open) = self.open_slide() else { return };
+        let Guide::Lesson { reading, .. } = &mut self.guide else { return };
+        let Some(before) = reading.deck.clone() else { return };
+        let mut deck = Deck::clone(&before);
+        change(&mut deck, open);
+
+        let text = deck.to_lesson();
+        let edited = if deck.has_pictures_of(&before) && text.len() <= BYTES_MAX {
+            reworded(reading, &deck, open).map(|lesson| (Rc::new(lesson), reading.notes.clone()))
+        } else {
+            LessonSession::of_file(OWN, &text).ok().map(|it| (it.lesson, it.notes))
+        };
+        let Some(edited) = edited else { return self.ui.warn(Noticed::DemoTooLong) };
+        let deck = Rc::new(deck);
+        (reading.lesson, reading.notes) = edited;
+        reading.step = deck.step_of(open);
+        reading.deck = Some(deck.clone());
+
+        if self.visit.own_lesson.as_ref().is_none_or(|own| own.text != text) {
+            self.keep_demo(deck, &text, self.kept_demo());
+            self.visit.own_lesson = Some(OwnLesson { name: OWN.into(), text });
+        }
+
+        // a link in the address has the old words
+        let fragment = self.fragment(&self.bar.place);
+        if fragment != self.bar.fragment {
+            self.show_link(fragment);
+        }
+    }
+
+    /// Keeps a demo in place of the kept one with this ID. Any other version of it stays.
+    fn keep_demo(&mut self, deck: Rc<Deck>, text: &str, id: Option<u32>) {
+        self.runs.note_demo(deck, text, id);
+        self.saved.has_new_edits = true;
+    }
+}
+
+/// Returns the lesson with the deck's title and the open slide's words. Reading all slides again
+/// would slow down each key.
+fn reworded(reading: &LessonSession, deck: &Deck, open: usize) -> Option<Lesson> {
+    let slides = vec![deck.slides[open].clone()];
+    let excerpt = Deck { title: deck.title.clone(), head: deck.head.clone(), slides };
+    let Lesson { title, mut steps, .. } = read(OWN, &excerpt.to_lesson()).ok()?;
+    let words = steps.pop()?;
+
+    let mut lesson = Lesson { name: OWN.into(), title, ..Lesson::clone(&reading.lesson) };
+    let step = &mut lesson.steps[reading.step];
+    (step.title, step.text) = (words.title, words.text);
+    Some(lesson)
+}

@@ -1,0 +1,200 @@
+//! The visitor's commands, and the run that each one goes to. Except on a detour, a story's copy only answers
+//! questions.
+
+use crate::state::{
+    State,
+    guide::Guide,
+    lab::{self, Lab, Owner, composer::has_write, terminal::scrollback::TerminalId},
+    story::cursor::has_story,
+    ui::{
+        Sight,
+        level::{Level, Tool},
+        options::Choice,
+    },
+};
+use engine::{
+    base::MachineId,
+    lab::script::{self, Command, run::Output},
+    sim::Action,
+};
+
+impl State {
+    /// Runs a command that was clicked.
+    pub(crate) fn run(&mut self, command: Command) {
+        self.prepare_for_command();
+        let cuts = command.actions().iter().any(|it| {
+            matches!(it, Action::Partition { .. } | Action::Isolate { .. } | Action::Cut { .. })
+        });
+        self.act_and_show(|lab| lab.click(command));
+        // that leaves time to write at the old leader
+        let is_task =
+            self.guide.reading().is_some_and(|it| it.step().goal.is_some() && !it.is_done());
+        if cuts && (is_task || !self.guide.has_text()) && !self.ui.presenting {
+            self.lab.hold_after_cut();
+        }
+    }
+
+    /// Runs what was typed, or gives it to the transaction that is waiting for its lines.
+    pub(crate) fn type_line(&mut self, terminal: TerminalId, line: &str) {
+        if self.lab.is_reading_input(terminal) {
+            self.prepare_for_command();
+            self.act_and_show(|lab| lab.type_input(terminal, line));
+            self.answer_if_guided();
+        } else if !line.trim().is_empty() {
+            self.run_line(terminal, line);
+        }
+    }
+
+    /// Runs a line as commands. An open transaction stays open.
+    pub(crate) fn run_line(&mut self, terminal: TerminalId, line: &str) {
+        if lab::is_help(line) {
+            self.ui.terminal.show(); // the list is too long for the room below the prompt
+        }
+        if self.lab.is_question(line) || only_looks(self.lab.commands_in(terminal, line)) {
+            self.hold().type_line(terminal, line);
+        } else {
+            self.prepare_for_command();
+            let endpoint = self.default_endpoint(terminal, line);
+            self.compose_next(line);
+            self.act_and_show(|lab| lab.type_line_at(endpoint, terminal, line));
+            self.answer_if_guided();
+        }
+        self.ui.has_typed = true;
+    }
+
+    /// A lesson's text stops the clock, which mustn't keep an answer from you.
+    fn answer_if_guided(&mut self) {
+        if self.guide.lesson().is_some_and(|it| !it.needs_prompt()) {
+            self.lab.pass_to_answers();
+        }
+    }
+
+    /// Runs the commands of a script, and lets virtual time pass until their answers are there.
+    pub fn run_script(&mut self, text: &str) -> Output {
+        if only_looks(self.lab.commands_in_script(text)) {
+            return self.hold().run_to_end(text);
+        }
+        // a script can't know how far an example has played
+        if let Some(clip) = self.clip().filter(|_| self.guide.is_example()) {
+            clip.skip(&mut self.lab);
+        }
+        if self.guide.detour().is_none() {
+            self.close_story_in_place();
+        }
+        self.act(|lab| lab.run_to_end(text))
+    }
+
+    pub(crate) fn new_cluster(&mut self, members: u64) {
+        self.close_story();
+        if self.guide.is_example() || matches!(self.guide, Guide::Rehearsal { .. }) {
+            self.go_home();
+        }
+        self.ui.choose(Sight::default());
+        self.ui.why = None;
+        let scenario = lab::newest(members, self.new_seed());
+        self.act(|lab| lab.run(Command::Cluster(scenario)));
+    }
+
+    /// Returns a seed that is short enough to read aloud.
+    pub(crate) fn new_seed(&self) -> u64 {
+        u64::from(self.device.random() % 99_999) + 1
+    }
+
+    /// Does something that the visitor has asked for, and notes that the run has their work in it.
+    pub(crate) fn act<T>(&mut self, action: impl FnOnce(&mut Lab) -> T) -> T {
+        let had_twin = self.without_story().session.twin.is_some();
+        if let Guide::Lesson { reading, .. } = &mut self.guide {
+            // in the middle of a replay, the action would undo the reached goal
+            if reading.skip_replay(&mut self.lab) {
+                self.lab.play();
+            }
+            reading.answers.has_acted = true;
+            reading.is_changed = true;
+            if self.lab.keeping.owner == Owner::Guide {
+                self.lab.keeping.owner = Owner::Reader;
+                self.lab.keeping.given = self.lab.timeline().acts_in_all();
+            }
+        } else {
+            self.lab.keeping.owner = Owner::Visitor;
+        }
+        self.ui.leave_headline();
+        self.ui.has_acted_here = true;
+        self.ui.knows_composer |= has_write(self.lab.timeline());
+        self.lab.end_click();
+        let acts = self.lab.timeline().acts_in_all();
+        let start = self.start_of_task();
+        let result = action(&mut self.lab);
+        self.leave_task_with_other_start(&start);
+        if self.ui.level.part().is_some() && self.lab.timeline().acts_in_all() != acts {
+            // a close-up follows your last request
+            self.ui.options.choice =
+                Choice { is_expanded: self.ui.options.choice.is_expanded, ..Choice::default() };
+        }
+        if !had_twin && self.lab.session.twin.is_some() {
+            self.show(Level::Cluster); // only this level has room for both runs
+        }
+        result
+    }
+
+    /// Acts, and opens the tool that shows a study if that has begun one.
+    fn act_and_show(&mut self, action: impl FnOnce(&mut Lab)) {
+        let studies = self.lab.studies;
+        self.act(action);
+        if self.lab.studies != studies {
+            self.show(Level::Tool(Tool::Odds));
+        }
+    }
+
+    pub(crate) fn prepare_for_command(&mut self) {
+        self.without_story();
+        let mut starts_clock = std::mem::take(&mut self.lab.playback.resumes);
+        if let Guide::Lesson { reading, .. } = &mut self.guide {
+            // the clock of an exercise starts with the reader's first action
+            starts_clock |= std::mem::take(&mut reading.answers.waits);
+            // the end of a clip that's still playing mustn't stop the detour
+            if reading.open_clip().is_some() && self.lab.playback.playing {
+                self.lab.pause();
+                starts_clock = true;
+            }
+            // an example's cluster goes on as the visitor's own would
+            starts_clock |= reading.is_example() && reading.answers.detour.is_none();
+            reading.begin_detour();
+            // a class has to see what the command leads to
+            starts_clock |= self.ui.presenting;
+        }
+        if starts_clock {
+            self.lab.play();
+        }
+    }
+
+    /// Returns the member for a line's requests that name none. The plug counts for all of them, and
+    /// the open member only for a single one that has a story.
+    fn default_endpoint(&self, terminal: TerminalId, line: &str) -> Option<MachineId> {
+        let member = self.endpoint()?;
+        if self.plug().is_some() {
+            return Some(member);
+        }
+
+        let commands = self.lab.commands_in(terminal, line)?;
+        let [Command::Call { call, .. }] = &commands[..] else { return None };
+        let is_plain = call.task.is_none() && call.how == Default::default();
+        (is_plain && has_story(&call.request) && script::commands(line).len() == 1)
+            .then_some(member)
+    }
+}
+
+/// Returns true if a text changes nothing: it has only questions, moves of the playhead, and mistakes.
+fn only_looks(commands: Option<Vec<Command>>) -> bool {
+    let changes = |command: &Command| {
+        command.is_action()
+            || matches!(
+                command,
+                Command::Cluster(_)
+                    | Command::Run(_)
+                    | Command::RunUntil { .. }
+                    | Command::PauseWhen(_)
+                    | Command::WhatIf(_)
+            )
+    };
+    commands.is_some_and(|commands| !commands.iter().any(changes))
+}

@@ -1,0 +1,6 @@
+//! What the visitor types, clicks and drags, and the keys of a remote.
+
+mod command;
+mod gesture;
+mod prompt;
+mod remote;

@@ -1,0 +1,121 @@
+//! A presentation remote, which has only two keys.
+
+use crate::state::{
+    State,
+    address::PARTITION,
+    guide::Guide,
+    learn::{
+        LearnMsg,
+        example::{ExampleView, NextUp},
+        topics::Example,
+    },
+    lesson::session::LessonSession,
+    msg::{GestureMsg, LessonMsg, Msg, StoryMsg},
+    story::stories::StoryId,
+    ui::{level::Level, options::Options},
+};
+use engine::etcd::etcdctl::example::Side;
+
+impl State {
+    /// Returns what a key of the remote does now. With `None`, a frame passes the key on to the slides around it.
+    pub fn remote(&self, is_forward: bool) -> Option<Msg> {
+        // a teacher returns from a “what if” in an example too
+        let has_way_back = !self.guide.is_example() || self.ui.presenting;
+        if self.guide.detour().is_some() && has_way_back && !self.is_embedded {
+            return Some(Msg::Gesture(GestureMsg::Return));
+        }
+        if let Some(example) = self.example() {
+            return self.remote_in_example(example, is_forward);
+        }
+
+        let first = match &self.guide {
+            Guide::Lesson { reading, .. } => return self.remote_in_lesson(reading, is_forward),
+            Guide::Visitor if matches!(self.ui.level, Level::Rows | Level::Terms) => {
+                Example::File(PARTITION.into(), 0)
+            }
+            Guide::Visitor if self.ui.presenting || self.ui.level == Level::Member => {
+                Example::Story(StoryId::Put)
+            }
+            Guide::Visitor | Guide::Story(_) | Guide::Rehearsal { .. } => return None,
+        };
+        (is_forward && self.has_other_examples()).then_some(Msg::Learn(LearnMsg::Open(first)))
+    }
+
+    /// The keys go through an example's steps, and then to the next example or the one before.
+    fn remote_in_example(&self, view: ExampleView, is_forward: bool) -> Option<Msg> {
+        let is_within_lesson = self.guide.telling().is_some_and(|it| it.back.guide.has_text());
+        if is_forward {
+            let stays = matches!(view.next, NextUp::Step(_)) || is_within_lesson;
+            // one press too many mustn't put a list on the projector
+            let goes_on = self.has_other_examples() && view.next != NextUp::Learn;
+            return (stays || goes_on).then(|| view.next.msg());
+        }
+
+        let has_earlier_scene = |it: &LessonSession| !it.lesson.apart && it.step > 0;
+        if self.guide.telling().is_some() && self.guide.following().is_some_and(|it| it.done > 1) {
+            Some(Msg::Story(StoryMsg::Back))
+        } else if self.guide.reading().is_some_and(has_earlier_scene) {
+            Some(Msg::Lesson(LessonMsg::Back))
+        } else if is_within_lesson {
+            Some(Msg::Story(StoryMsg::Close))
+        } else if self.has_other_examples() {
+            Some(Msg::Learn(LearnMsg::Open(self.example_beside(&view.example?, false)?)))
+        } else {
+            None
+        }
+    }
+
+    /// Forward is the story's next step, or else the bet's result, or else the lesson's next step. In a lecture hall, the solution of
+    /// an exercise comes before that. Back is the other way round.
+    fn remote_in_lesson(&self, reading: &LessonSession, is_forward: bool) -> Option<Msg> {
+        let answers = &reading.answers;
+        let story = reading.following.as_ref().filter(|_| self.ui.level == Level::Member);
+        // each state of the programs has two slides, one for each version
+        let wanted = if is_forward { Side::B } else { Side::A };
+        if self.program_version().is_some_and(|shown| shown != wanted)
+            && reading.is_at_rest(&self.lab)
+        {
+            return Some(Msg::InspectAt(Options {
+                version: Some(wanted),
+                ..self.ui.options.clone()
+            }));
+        }
+        if reading.can_walk(is_forward) {
+            return Some(Msg::Lesson(if is_forward { LessonMsg::On } else { LessonMsg::Back }));
+        }
+        if !is_forward {
+            let has_result =
+                answers.correct_choices.is_some() || reading.is_shown() || answers.is_solved;
+            // outside a lecture, a key for going back must not discard the reader's commands
+            let may_restart = self.ui.presenting || !answers.has_acted;
+            return if answers.is_rewound && story.is_some_and(|it| it.done > 1) {
+                Some(Msg::Story(StoryMsg::Back))
+            } else if has_result && may_restart {
+                Some(Msg::Lesson(LessonMsg::Again))
+            } else {
+                (reading.challenge.unwrap_or(reading.step) > 0)
+                    .then_some(Msg::Lesson(LessonMsg::Back))
+            };
+        }
+        // a story doesn't go beyond what has happened, because that may be the bet's result, nor beyond a step that the lesson names
+        let has_more = !reading.step().tells_story() && story.is_some_and(|it| it.has_more());
+        let has_solution = reading.step().goal.as_ref().is_some_and(|it| !it.solution.is_empty());
+        if reading.is_before_trouble() {
+            Some(Msg::Lesson(LessonMsg::Cause))
+        } else if has_more && !reading.is_shown() {
+            Some(Msg::Story(StoryMsg::Next))
+        } else if reading.is_undecided() {
+            Some(Msg::Lesson(LessonMsg::See))
+        } else if self.ui.presenting && has_solution && !reading.is_done() && !answers.is_solved {
+            Some(Msg::Lesson(LessonMsg::Solve))
+        } else if self.ui.presenting && reading.is_replaying(&self.lab) {
+            Some(Msg::Lesson(LessonMsg::Replay))
+        } else if reading.is_last() && (self.is_embedded || reading.is_lecture() || reading.plays())
+        {
+            // one press too many mustn't end a lecture or a demo
+            None
+        } else {
+            Some(Msg::Lesson(LessonMsg::On))
+        }
+    }
+}

@@ -1,0 +1,244 @@
+//! Auto speed: turns steps into times. A run plays slowly where something happens, and quickly
+//! where only timers run. That decides when the page shows a moment, and never what the engine does.
+//!
+//! ```text
+//! step ─ dwell ─ slow motion ─ wait ─ lead-in ─ next step
+//! ```
+
+use crate::state::lab::steps::{Rank, Refusal, Step, StepKind};
+use engine::{base::Time, lab::insight::story};
+
+/// Virtual milliseconds in a real one, while there's no step to show.
+pub const USUAL_RATE: f64 = 1.0 / 20.0;
+/// In slow motion, a message takes about a second.
+const SLOWDOWN: f64 = 55.0;
+/// Real times, in milliseconds. A headline can't be read in less than the first one.
+const BRIEF_MS: f64 = 1650.0;
+const ACTION_MS: f64 = 2000.0;
+const ROUND_TRIP_MS: f64 = 2500.0;
+const LONG_MS: f64 = 4500.0;
+/// Of an action's time, the picture gets this much to make room.
+const ROOM_MS: f64 = 800.0;
+/// A decision is seen by itself for this share of its least time, before its messages set out.
+const DWELL_SHARE: f64 = 0.4;
+/// Time almost stands still meanwhile: this part of the step passes.
+const DWELL_PART: u64 = 50;
+/// A wait takes this many times as long as in the cluster, within these limits.
+const WAIT_SLOWDOWN: f64 = 2.0;
+const MIN_WAIT_MS: f64 = 400.0;
+const MAX_WAIT_MS: f64 = 3000.0;
+/// Steps that are closer than this have no wait between them.
+const NEAR: Time = Time::from_ms(150);
+/// An action may only be noticed when the second heartbeat is due.
+const NEAR_ACTION: Time = Time::from_ms(260);
+/// The way of a message between members, and from a client.
+const ONE_WAY: Time = Time::from_ms(20);
+const CLIENT_WAY: Time = Time::from_ms(10);
+/// Before a wait, a step's messages get this long to go there and back.
+const AFTERMATH: Time = Time::from_ms(45);
+/// A wait ends this long before the event begins.
+pub const LEAD_IN: Time = Time::from_ms(8);
+/// A step of a story rests for this long, and for each of its English words.
+const LOOK_MS: f64 = 1000.0;
+const WORD_MS: f64 = 180.0;
+/// A class reads this many characters of a caption in a second.
+const LETTERS_A_SECOND: f64 = 15.0;
+const CHINESE_A_SECOND: f64 = 7.0;
+const MIN_READING_MS: f64 = 2000.0;
+
+/// A stretch of virtual time that passes at one rate.
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub struct Leg {
+    /// `None` if it lasts until the next step, whenever that comes.
+    pub until: Option<Time>,
+    /// Virtual milliseconds in a real one.
+    pub rate: f64,
+    pub motion: Motion,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Motion {
+    /// A decision has just been made.
+    Dwell,
+    Slow,
+    /// This much time passes in a hurry.
+    Wait(Time),
+    LeadIn,
+    Usual,
+}
+
+impl Motion {
+    pub fn is_slow(self) -> bool {
+        matches!(self, Motion::Dwell | Motion::Slow)
+    }
+}
+
+impl Leg {
+    pub const USUAL: Leg = Leg { until: None, rate: USUAL_RATE, motion: Motion::Usual };
+
+    pub fn hurried(now: Time, span: Time) -> Leg {
+        Leg {
+            until: Some(now + span),
+            rate: millis(span) / LONG_MS.min(millis(span)),
+            motion: Motion::Wait(span),
+        }
+    }
+}
+
+/// When a step begins, and what there is to see in it.
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub struct Cue {
+    pub at: Time,
+    kind: CueKind,
+}
+
+#[derive(Clone, Copy, PartialEq, Debug)]
+enum CueKind {
+    /// They take between the first and the second number of real milliseconds.
+    Messages(f64, f64),
+    /// The same, but the decision that sends them is shown first.
+    Decision(f64, f64),
+    /// The picture changes at once, and then nothing matters until the last message, which takes so long.
+    Change(Time),
+    Timers,
+}
+
+impl Cue {
+    pub fn at(at: Time) -> Cue {
+        Cue { at, kind: CueKind::Messages(BRIEF_MS, ROUND_TRIP_MS) }
+    }
+
+    /// Leaves time to count the answers one by one.
+    pub fn long(at: Time) -> Cue {
+        Cue { at, kind: CueKind::Messages(2.0 * ROUND_TRIP_MS, 2.0 * ROUND_TRIP_MS) }
+    }
+
+    pub fn of_wait(at: Time) -> Cue {
+        Cue { at, kind: CueKind::Timers }
+    }
+
+    #[expect(clippy::wildcard_enum_match_arm, reason = "the usual time suits any other step")]
+    pub fn of(step: &Step) -> Cue {
+        use StepKind::*;
+        let kind = match step.kind {
+            Started { .. }
+            | Silence { .. }
+            | SteppedDown
+            | Refused { why: Refusal::VoteLease { .. }, .. } => CueKind::Timers,
+            Request(_) => CueKind::Change(CLIENT_WAY),
+            HeartbeatLost | Received { .. } => CueKind::Messages(BRIEF_MS, BRIEF_MS),
+            Confirming { .. } | Appended { .. } | Notified { .. } => {
+                CueKind::Messages(ROUND_TRIP_MS, ROUND_TRIP_MS)
+            }
+            Proposed | Defragmenting => CueKind::Messages(LONG_MS, LONG_MS),
+            Answered { .. } | Failed { .. } | Follows { .. } | Mismatch { .. } => {
+                CueKind::Messages(2.0 * BRIEF_MS, LONG_MS)
+            }
+            Committed { .. } | Confirmed { .. } | Applied { .. } | Served { .. } => {
+                CueKind::Decision(BRIEF_MS, ROUND_TRIP_MS)
+            }
+            Candidate { .. } => CueKind::Decision(ROUND_TRIP_MS, 2.0 * BRIEF_MS),
+            Dropped { .. }
+            | CaughtUp { .. }
+            | Compacted { .. }
+            | Elected { .. }
+            | ServedLocally
+            | LeaseRenewed
+            | PagesCopied
+            | MetaSwitched { .. }
+            | Defragmented { .. }
+            | LeaseExpired => CueKind::Decision(ROUND_TRIP_MS, LONG_MS),
+            _ if step.rank == Rank::Action => CueKind::Change(ONE_WAY),
+            _ => return Cue::at(step.at),
+        };
+        Cue { at: step.at, kind }
+    }
+}
+
+/// Returns how time passes `now`, between a step and the next one, if that's known.
+pub fn leg(step: Cue, next: Option<Time>, may_hurry: bool, now: Time) -> Leg {
+    let stretch = |from: Time, to: Time, real_ms: f64, motion| Leg {
+        until: Some(to),
+        rate: millis(to.since(from)) / real_ms,
+        motion,
+    };
+    let reach = if matches!(step.kind, CueKind::Change(_)) { NEAR_ACTION } else { NEAR };
+    let near = next.filter(|next| next.since(step.at) <= reach);
+    let hurries_to = if may_hurry && near.is_none() { next } else { None };
+    let is_all_wait = step.kind == CueKind::Timers && hurries_to.is_some();
+    let end = if is_all_wait { step.at } else { near.unwrap_or(step.at + AFTERMATH) };
+
+    // other moments may share the next step's time, and come before it
+    if now < end || near == Some(now) && now > step.at {
+        let span = end.since(step.at);
+        let at_once = step.at + Time(span.us() / DWELL_PART);
+        let natural_ms = millis(span) * SLOWDOWN;
+
+        // slow motion has an opening, which may be empty, and then the messages
+        let (split, opening_ms, total_ms, opening) = match step.kind {
+            CueKind::Messages(min, max) => (step.at, 0.0, natural_ms.clamp(min, max), Motion::Slow),
+            CueKind::Decision(min, max) => (
+                at_once,
+                min * DWELL_SHARE,
+                (natural_ms + min * DWELL_SHARE / 2.0).clamp(min, max),
+                Motion::Dwell,
+            ),
+            CueKind::Change(way) => (end.since(way).max(at_once), ROOM_MS, ACTION_MS, Motion::Slow),
+            CueKind::Timers => (step.at, 0.0, BRIEF_MS, Motion::Slow),
+        };
+        if now < split {
+            return stretch(step.at, split, opening_ms, opening);
+        }
+        return stretch(
+            split,
+            end,
+            if split > step.at { total_ms - opening_ms } else { total_ms },
+            Motion::Slow,
+        );
+    }
+
+    let Some(wait_end) = hurries_to.map(|next| next.since(LEAD_IN)) else { return Leg::USUAL };
+    if now >= wait_end {
+        return Leg { motion: Motion::LeadIn, ..Leg::USUAL };
+    }
+    let span = wait_end.since(end);
+    let min_ms = if is_all_wait { BRIEF_MS } else { MIN_WAIT_MS };
+    stretch(
+        end,
+        wait_end,
+        (millis(span) * WAIT_SLOWDOWN).clamp(min_ms, MAX_WAIT_MS),
+        Motion::Wait(span),
+    )
+}
+
+/// Returns the real time from the first of these cues to `end`, if every wait hurries.
+pub fn duration_ms(cues: &[Cue], end: Time) -> f64 {
+    let mut total_ms = 0.0;
+    for (at, cue) in cues.iter().enumerate() {
+        let next = cues.get(at + 1).map_or(end, |next| next.at);
+        let mut now = cue.at;
+        while now < next {
+            let Leg { until, rate, .. } = leg(*cue, Some(next), true, now);
+            let until = until.unwrap_or(next);
+            total_ms += millis(until.since(now)) / rate;
+            now = until;
+        }
+    }
+    total_ms
+}
+
+/// Returns how long a story that plays by itself rests on a step. Its clock is stopped there, and
+/// the longer sentence is shown too.
+pub fn story_step_ms(step: &story::Step) -> f64 {
+    LOOK_MS + WORD_MS * step.headline.split(' ').chain(step.text.split(' ')).count() as f64
+}
+
+/// Returns how long a caption has to stay, counting the time in which its step plays.
+pub fn reading_ms(caption: &str) -> f64 {
+    let speed = |sign| if sign >= '\u{3000}' { CHINESE_A_SECOND } else { LETTERS_A_SECOND };
+    caption.chars().map(|sign| 1000.0 / speed(sign)).sum::<f64>().round().max(MIN_READING_MS)
+}
+
+fn millis(span: Time) -> f64 {
+    span.us() as f64 / 1000.0
+}

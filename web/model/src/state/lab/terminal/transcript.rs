@@ -1,0 +1,188 @@
+//! What the terminals show of a run, in a form that the browser can store.
+
+use super::{
+    pending::UnderWay,
+    scrollback::{Block, FIRST, Line, LineKind, TerminalId},
+    typed::{Typed, TypedLine},
+};
+use crate::state::lab::Lab;
+use engine::{
+    base::{MachineId, Text},
+    etcd::etcdctl::Stream,
+    lab::script::run::{Started, command_state},
+    sim::{ClientId, MomentId, RequestId},
+};
+use serde::{Deserialize, Serialize};
+
+/// The newest lines, oldest first.
+#[derive(Clone, Default, Debug, Serialize, Deserialize)]
+pub struct Transcript(Vec<StoredLine>);
+
+#[derive(Clone, Debug, Serialize, Deserialize)]
+struct StoredLine {
+    terminal: TerminalId,
+    kind: StoredKind,
+    text: String,
+    moment: Option<MomentId>,
+    has_path: bool,
+    /// For a command that has no answer yet.
+    owed: Option<StoredWait>,
+}
+
+#[derive(Clone, Debug, Serialize, Deserialize)]
+enum StoredKind {
+    Command,
+    Echo,
+    Output,
+    Error,
+    Printed { parts: Vec<Part>, exit: u8 },
+}
+
+#[derive(Clone, Debug, Serialize, Deserialize)]
+struct Part(#[serde(with = "StoredStream")] Stream, String);
+
+#[derive(Serialize, Deserialize)]
+#[serde(remote = "Stream")]
+enum StoredStream {
+    Out,
+    Err,
+    Log,
+    Lab,
+}
+
+#[derive(Clone, Debug, Serialize, Deserialize)]
+struct StoredWait {
+    client: ClientId,
+    command: RequestId,
+    /// The commands that were typed behind it.
+    then: Vec<String>,
+    /// The default endpoint of each of them.
+    #[serde(default)]
+    endpoints: Vec<Option<u64>>,
+}
+
+impl StoredWait {
+    fn new(UnderWay { waiting, then: typed, .. }: &UnderWay) -> StoredWait {
+        let lines = typed.lines.iter();
+        let lines =
+            lines.filter_map(|it| Some((it.text.clone().ok()?, it.endpoint.map(|id| id.0))));
+        // the rest of a shell's script is gone, so what was typed behind it mustn't run either
+        let (then, endpoints) =
+            if typed.job.is_none() { lines.unzip() } else { Default::default() };
+        StoredWait { client: waiting.client, command: waiting.command, then, endpoints }
+    }
+}
+
+impl Lab {
+    /// Writes down the lines about this cluster. Older ones are left out, because they may show the visitor's own files. `translate`
+    /// says a text in the page's language.
+    pub fn transcript(&self, translate: &dyn Fn(&Text) -> String) -> Transcript {
+        let mut lines = Vec::new();
+        let mut room = BYTES_MAX;
+        for line in self.scrollback.lines_of_cluster().rev().filter(|line| !line.dropped) {
+            // a huge answer doesn't take the older lines with it
+            if let Some(left) = room.checked_sub(line.text.len()) {
+                room = left;
+                lines.extend(self.store_line(line, translate));
+            }
+        }
+        lines.reverse();
+        Transcript(lines)
+    }
+
+    fn store_line(&self, line: &Line, translate: &dyn Fn(&Text) -> String) -> Option<StoredLine> {
+        let under_way = self.pending.waiting.iter().find(|it| it.block == line.block);
+        if under_way.and_then(|it| it.live).is_some_and(|(id, _)| id == line.id) {
+            return None; // a running command prints its output again
+        }
+        if self.pending.reading.iter().any(|open| open.block == line.block) {
+            return None; // after a reload, nothing would be waiting behind its prompts
+        }
+        let kind = match &line.kind {
+            LineKind::Command { .. } => StoredKind::Command,
+            LineKind::Echo => StoredKind::Echo,
+            LineKind::Output => StoredKind::Output,
+            LineKind::Error => StoredKind::Error,
+            LineKind::Printed { parts, exit } => {
+                let parts = parts.iter().map(|(stream, text)| Part(*stream, translate(text)));
+                StoredKind::Printed { parts: parts.collect(), exit: *exit }
+            }
+            // these are the page's own remarks
+            LineKind::Stale { .. } | LineKind::Hint(_) | LineKind::Instead | LineKind::Found(_) => {
+                return None;
+            }
+        };
+        let owed = if line.id == line.block.line { under_way.map(StoredWait::new) } else { None };
+        Some(StoredLine {
+            terminal: line.block.terminal,
+            kind,
+            text: translate(&line.text),
+            moment: line.moment,
+            has_path: line.has_path,
+            owed,
+        })
+    }
+
+    /// Shows the terminals as they were. Commands without an answer go on waiting.
+    pub fn restore(&mut self, transcript: &Transcript) {
+        self.clear_terminals();
+        let mut open: Option<Block> = None;
+        for StoredLine { terminal, kind, text, moment, has_path, owed } in
+            transcript.0.iter().cloned()
+        {
+            let typed = matches!(kind, StoredKind::Command);
+            let is_command = typed || matches!(kind, StoredKind::Echo);
+            if let Some(block) = open.filter(|block| block.terminal == terminal && !is_command) {
+                self.scrollback.answer(block, kind.into(), text, moment);
+                continue;
+            }
+            if !self.terminals.contains(&terminal) {
+                self.terminals.push(terminal);
+            }
+            let block =
+                *open.insert(self.scrollback.push_in(terminal, kind.into(), text.clone(), moment));
+            if let Some(moment) = moment {
+                self.scrollback.date(block, moment, has_path);
+            }
+            let Some(StoredWait { client, command, then, endpoints }) = owed else { continue };
+            match command_state(&self.timeline, client, command, Vec::new()) {
+                Started::Waiting(waiting) => {
+                    let mut endpoints = endpoints.into_iter();
+                    let lines = then.into_iter().map(|text| {
+                        TypedLine::new(Ok(text), endpoints.next().flatten().map(MachineId))
+                    });
+                    let lines = lines.collect();
+                    let then = Typed { terminal, lines, ..Typed::default() };
+                    self.pending.waiting.push(UnderWay::new(waiting, then, block, text, typed));
+                }
+                Started::Done(output) => self.printer().print(&output, block),
+            }
+        }
+        self.settle(|_, _| true);
+    }
+
+    /// Leaves one empty terminal.
+    pub fn clear_terminals(&mut self) {
+        for terminal in std::mem::replace(&mut self.terminals, vec![FIRST]) {
+            self.scrollback.clear(terminal);
+        }
+    }
+}
+
+impl From<StoredKind> for LineKind {
+    fn from(kind: StoredKind) -> LineKind {
+        match kind {
+            StoredKind::Command => LineKind::Command { mistake: None },
+            StoredKind::Echo => LineKind::Echo,
+            StoredKind::Output => LineKind::Output,
+            StoredKind::Error => LineKind::Error,
+            StoredKind::Printed { parts, exit } => {
+                let parts = parts.into_iter().map(|Part(stream, text)| (stream, text.into()));
+                LineKind::Printed { parts: parts.collect(), exit }
+            }
+        }
+    }
+}
+
+/// The most text that is stored with a run. A browser has about 5 MB for everything.
+const BYTES_MAX: usize = 32_000;

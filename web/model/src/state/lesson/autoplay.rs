@@ -1,0 +1,101 @@
+//! Playing the steps of a file: the open one, all of an example, or all in a loop if the address says `autoplay`.
+
+use super::{clip::Clip, session::LessonSession};
+use crate::state::{State, lab::clock::pace::reading_ms, msg::LessonMsg};
+use engine::lab::lesson::Piece;
+
+pub(crate) struct Autoplay {
+    pub loops: bool,
+    pub is_paused: bool,
+    /// Once the step has played: its recording, and when the next step is due by the real clock.
+    due: Option<(u32, f64)>,
+}
+
+impl Autoplay {
+    pub fn new(loops: bool) -> Autoplay {
+        Autoplay { loops, is_paused: false, due: None }
+    }
+}
+
+impl State {
+    pub(crate) fn clip(&self) -> Option<Clip> {
+        self.guide.reading()?.open_clip()
+    }
+
+    /// Plays the open step, unless it waits for its button.
+    pub(crate) fn play_clip(&mut self) {
+        match self.clip() {
+            Some(clip) if self.guide.reading().is_some_and(|it| it.is_before_trouble()) => {
+                clip.rewind(&mut self.lab)
+            }
+            Some(clip) => clip.play(&mut self.lab),
+            None => {}
+        }
+    }
+
+    /// Handles that button. A second press skips to the end.
+    pub(crate) fn cause_trouble(&mut self) {
+        match self.clip() {
+            Some(clip) if self.lab.playback.playing => clip.skip(&mut self.lab),
+            Some(_) => self.play(),
+            None => {}
+        }
+    }
+
+    /// Starts the clock. It stays within a step that plays, because the caption is about that.
+    pub(crate) fn play(&mut self) {
+        self.autoplay = Autoplay::new(self.autoplay.loops);
+        match self.clip() {
+            Some(_) if self.is_between_scenes() => self.change_lesson(LessonMsg::On),
+            Some(clip) if clip.is_over(&self.lab) && self.leaves_its_cluster() => {
+                self.take_hold();
+                self.lab.play();
+            }
+            Some(clip) => clip.play(&mut self.lab),
+            None => self.without_story().play(),
+        }
+    }
+
+    /// Returns true if a step of an example has played, and another one follows.
+    pub(crate) fn is_between_scenes(&self) -> bool {
+        self.guide.reading().is_some_and(LessonSession::has_next_scene)
+            && self.clip().is_some_and(|clip| clip.is_over(&self.lab))
+    }
+
+    /// A question waits for the reader, and so does a step that doesn't play.
+    pub(crate) fn is_autoplaying(&self) -> bool {
+        // in front of a class, and in another page's slide, an example waits for the remote
+        let goes_on = self.guide.reading().is_some_and(LessonSession::has_next_scene)
+            && !self.ui.presenting
+            && !self.is_embedded;
+        (self.autoplay.loops || goes_on)
+            && !self.autoplay.is_paused
+            && !self.is_editing()
+            && self.guide.reading().is_some_and(|reading| !reading.is_undecided())
+            && self.clip().is_some_and(|clip| self.lab.playback.playing || clip.is_over(&self.lab))
+    }
+
+    /// Opens the next step if it's due. Returns the milliseconds until there's more to do.
+    pub(crate) fn continue_autoplay(&mut self, now_ms: f64) -> Option<f64> {
+        if !self.is_autoplaying() || self.lab.playback.playing {
+            return None;
+        }
+
+        let reading = self.guide.reading()?;
+        let due = &mut self.autoplay.due;
+        due.take_if(|(record_id, _)| *record_id != self.lab.record_id);
+        let (_, due_ms) =
+            *due.get_or_insert((self.lab.record_id, now_ms + reading_ms(&words_to_read(reading))));
+        if due_ms <= now_ms {
+            self.open_step(reading.at((reading.step + 1) % reading.lesson.steps.len()), None);
+        }
+        Some((due_ms - now_ms).max(0.0))
+    }
+}
+
+/// A demo's paragraphs are the teacher's notes, and an example's are on the screen.
+fn words_to_read(session: &LessonSession) -> String {
+    let step = session.step();
+    let paragraphs = if session.is_example() { &step.text[..] } else { &[] };
+    step.title.clone() + &String::from_iter(paragraphs.iter().flatten().map(Piece::text))
+}

@@ -1,0 +1,141 @@
+//! How a bet's result plays: which moment decides it, where it stops, and which steps get their time.
+
+use crate::state::lab::{
+    Excerpt, Lab,
+    clock::pace::{Cue, duration_ms},
+};
+use engine::{
+    base::Time,
+    lab::{lesson::notes::Picture, script::Clause},
+    sim::{MomentId, Peer, timeline::Timeline},
+};
+use serde::{Deserialize, Serialize};
+
+/// The moments of a bet's result. Browsers store this.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub struct Plan {
+    pub start: MomentId,
+    /// The event that decides the bet.
+    pub decisive: MomentId,
+    /// The picture that proves the answer.
+    pub end: MomentId,
+}
+
+impl Plan {
+    /// Plans a result whose commands have run from `since` to the playhead, and whose right answer has this clause.
+    pub fn new(
+        timeline: &mut Timeline,
+        since: MomentId,
+        clause: &Clause,
+        picture: &Picture,
+    ) -> Plan {
+        let last = timeline.cursor();
+        let last_action = timeline.acts().last().map_or(since, |act| act.moment.max(since));
+
+        let Some(decisive) = turning_point(timeline, clause, since, last_action, last) else {
+            // the answer is that it stays true, so it takes all of the time to prove
+            let earlier = turning_point(timeline, clause, since, since, last_action);
+            return Plan { start: since, decisive: earlier.unwrap_or(last_action), end: last };
+        };
+
+        let settled = moment_after(timeline, decisive, AFTERMATH).min(last);
+        timeline.seek(settled);
+        let quotes = picture.quotes.iter().map(|(speaker, text)| match *speaker {
+            Peer::Client(client) => Clause::Prints { text: text.clone(), client },
+            Peer::Member(_) => Clause::Logged(text.clone()),
+        });
+        let mut wanted = quotes.chain([clause.clone(), Clause::Answered]);
+        let is_proven = wanted.all(|it| it.holds(timeline, since));
+        Plan { start: since, decisive, end: if is_proven { settled } else { last } }
+    }
+
+    /// Returns what to play: the first step, and as many as there's time for before the decisive event.
+    pub fn excerpt(self, lab: &Lab) -> Excerpt {
+        let timeline = lab.timeline();
+        let steps =
+            lab.steps().after(self.start).iter().take_while(|step| step.moment <= self.decisive);
+        let close_up = lab.viewing.opened.filter(|it| it.part.is_some());
+        let mut cues = Vec::from_iter(steps.filter(|step| step.is_told(close_up)).map(Cue::of));
+        cues.retain(|cue| cue.at < time(timeline, self.decisive));
+        cues.push(Cue::at(time(timeline, self.decisive)));
+        let cues = fit_cues(cues, time(timeline, self.start), time(timeline, self.end));
+        Excerpt { cues, end: self.end, end_at: None }
+    }
+}
+
+/// Plays the next step of a result that ends at a moment, and pauses before the one after it.
+pub(super) fn play_next_step(lab: &mut Lab, end: MomentId) {
+    // a press while a step is playing goes on from that step's end
+    if let Some(playing) = lab.excerpt_end() {
+        lab.seek(playing);
+    }
+
+    let timeline = lab.timeline();
+    let steps = lab.steps().told_after(timeline.cursor(), None);
+    let mut steps = steps.take_while(|step| step.moment <= end);
+    let step = steps.next();
+    let end =
+        steps.find(|next| Some(next.at) > step.map(|it| it.at)).map_or(end, |next| next.moment - 1);
+    let cues = fit_cues(Vec::from_iter(step.map(Cue::of)), timeline.now(), time(timeline, end));
+    drop(steps);
+    lab.play_excerpt(Excerpt { cues, end, end_at: None });
+}
+
+/// Drops cues after the first until the others play in a time that a class can wait for.
+pub(super) fn fit_cues(mut cues: Vec<Cue>, start: Time, end: Time) -> Vec<Cue> {
+    cues.dedup_by_key(|cue| cue.at);
+
+    // a short while before the first command has nothing to show
+    if cues.first().is_none_or(|first| first.at.since(start) > AFTERMATH) {
+        cues.insert(0, Cue::of_wait(start));
+    }
+
+    cues.drain(1..cues.len().saturating_sub(MAX_CUES).max(1));
+    while cues.len() > 2 && duration_ms(&cues, end) > MAX_RESULT_MS {
+        cues.remove(1);
+    }
+    cues
+}
+
+fn time(timeline: &Timeline, moment: MomentId) -> Time {
+    timeline.moment(moment).map_or(timeline.end(), |it| it.at)
+}
+
+/// Returns the first moment that's at least `span` later than another, or else the last one.
+fn moment_after(timeline: &Timeline, moment: MomentId, span: Time) -> MomentId {
+    let due = time(timeline, moment) + span;
+    (timeline.moments().partition_point(|it| it.at < due) as MomentId).min(timeline.head())
+}
+
+/// Returns a moment after `before` at which a clause becomes true, if it's false there and true at `after`.
+fn turning_point(
+    timeline: &mut Timeline,
+    clause: &Clause,
+    since: MomentId,
+    mut before: MomentId,
+    mut after: MomentId,
+) -> Option<MomentId> {
+    let mut holds_at = |moment| {
+        timeline.seek(moment);
+        clause.holds(timeline, since)
+    };
+    if holds_at(before) || !holds_at(after) {
+        return None;
+    }
+
+    while after - before > 1 {
+        let middle = before.midpoint(after);
+        if holds_at(middle) {
+            after = middle;
+        } else {
+            before = middle;
+        }
+    }
+    Some(after)
+}
+
+/// After an event, the other members need this long to do the same or to hear of it.
+const AFTERMATH: Time = Time::from_ms(60);
+/// A result with many commands would take minutes if each step got its time.
+const MAX_RESULT_MS: f64 = 13_000.0;
+const MAX_CUES: usize = 8;

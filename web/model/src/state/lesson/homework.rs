@@ -1,0 +1,239 @@
+//! A reader's work on a step. It's stored with that step, and joins their earlier runs if something
+//! takes its place. From there it can return to its step.
+
+use super::session::{Answers, LessonSession};
+use crate::state::{
+    State,
+    address::link::share_text,
+    guide::Guide,
+    lab::Owner,
+    storage::{
+        device::Shelf,
+        progress,
+        runs::Run,
+        work::{self, Origin, Work},
+    },
+};
+use engine::{
+    lab::lesson::Goal,
+    sim::timeline::{Act, Timeline},
+};
+use std::borrow::Cow;
+
+/// Why work leaves its step.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Removal {
+    /// Something else takes its place, so the step says so and offers to bring it back.
+    Replaced,
+    /// The reader has started again or moved on, or the step has changed.
+    Abandoned,
+}
+
+impl State {
+    /// Stores the work on the open step. Returns false if the step doesn't keep the run on the
+    /// stage: an untouched step has no work, and a lecture or a demo leaves none behind.
+    pub(crate) fn store_work(&mut self) -> bool {
+        let Guide::Lesson { reading, .. } = &mut self.guide else { return false };
+        let is_changed = std::mem::take(&mut reading.is_changed);
+        let is_touched = is_changed || reading.is_linked || reading.stamp.is_some();
+        if self.ui.presenting || reading.deck.is_some() || reading.is_off_task() || !is_touched {
+            return false;
+        }
+
+        let name = work::name(reading);
+        let stored = Work::load(&*self.device, &name);
+        let continues = stored.is_some_and(|work| work.stamp == reading.stamp);
+        if is_changed {
+            reading.stamp = Some(self.device.random());
+            reading.is_linked = false;
+        }
+        let Some(work) = Work::new(&*self.device, reading, &self.lab, self.lab.playhead()) else {
+            return false;
+        };
+        if reading.is_linked {
+            // the link may take the place of own work that the browser has refused
+            let own = self.visit.work.insert(name, work).filter(|old| old.stamp.is_some());
+            self.add_to_runs(own, Removal::Replaced);
+            return true;
+        }
+
+        let was_refused = self.visit.work.remove(&name).is_some();
+        if !continues {
+            if !is_changed && !was_refused {
+                return true; // another tab has gone on with this step, or the reader had it forgotten
+            }
+            self.retire_work(&name, Removal::Replaced);
+        }
+        if work.answers.reached_at.is_some() {
+            progress::end_migration(&*self.device);
+        }
+        if let Err(why) = work.store(&*self.device, &name) {
+            self.saved.refusal = Some(why);
+            self.visit.work.insert(name, work);
+        }
+        true
+    }
+
+    /// Returns the work that the reader has left at the open step. A lecture always finds its steps untouched.
+    pub(crate) fn stored_work(&mut self) -> Option<Work> {
+        // a step that has moved has other commands, so what was done there joins the earlier runs
+        for name in self.guide.reading().map(work::old_names).unwrap_or_default() {
+            self.retire_work(&name, Removal::Abandoned);
+        }
+        self.runs.load_new_work();
+
+        let reading = self.guide.reading().filter(|_| !self.ui.presenting)?;
+        let name = work::name(reading);
+        let work =
+            self.visit.work.get(&name).cloned().or_else(|| Work::load(&*self.device, &name))?;
+        if work.fits(reading) {
+            return Some(work);
+        }
+        self.retire_work(&name, Removal::Abandoned);
+        None
+    }
+
+    /// Takes the work off its step. If it has commands of the reader, it stays among their earlier runs.
+    pub(crate) fn retire_work(&mut self, name: &str, removal: Removal) {
+        let unstored = self.visit.work.remove(name);
+        let stored = Work::load(&*self.device, name);
+        self.device.remove(Shelf::Lasting, name);
+        self.add_to_runs(unstored, removal);
+        self.add_to_runs(stored, removal);
+    }
+
+    fn add_to_runs(&mut self, work: Option<Work>, removal: Removal) {
+        let Some(reading) = self.guide.reading() else { return };
+        let Some(work) = work.filter(|work| work.answers.has_acted) else { return };
+        let Some(text) = work.bookmark.text() else { return };
+
+        let run = Run::Text(text.into());
+        if work.fits(reading) {
+            self.keep_with_origin(run, work.answers, removal);
+        } else {
+            self.runs.add_work(run, reading, None);
+        }
+    }
+
+    fn keep_with_origin(&mut self, run: Run, answers: Answers, removal: Removal) {
+        let Some(reading) = self.guide.reading() else { return };
+        let is_offered = removal == Removal::Replaced && !self.ui.presenting;
+        let origin = Origin::new(reading, answers, &self.visit, is_offered);
+        self.runs.add_work(run, reading, Some(origin));
+    }
+
+    /// Keeps the work on the open step before its run leaves the stage: with the step, or else among
+    /// the earlier runs.
+    pub(crate) fn leave_work(&mut self) {
+        let Some(reading) = self.guide.reading().filter(|it| !it.is_off_task()) else { return };
+        let answers = reading.answers.clone();
+        if !self.store_work() && self.lab.is_worth_keeping() {
+            let run = Run::new(Cow::Borrowed(self.lab.timeline()));
+            self.keep_with_origin(run, answers, Removal::Abandoned);
+        }
+        self.lab.keeping.owner = Owner::Guide;
+    }
+
+    /// If the reader's run has just been replaced, offers to bring it back with these answers.
+    pub(crate) fn set_homework_aside(&mut self, answers: Answers) {
+        if !self.lab.replaced.is_empty() {
+            let (timeline, _) = self.lab.replaced.remove(0);
+            self.keep_with_origin(Run::new(Cow::Owned(timeline)), answers, Removal::Replaced);
+        }
+    }
+
+    /// Stops offering work that is on the stage again, as it is after a detour in a new cluster.
+    pub(crate) fn withdraw_offer_of_open_work(&mut self) {
+        if let Some(reading) = self.guide.reading()
+            && self.runs.offered_at(reading).is_some()
+            && let Ok(text) = share_text(self.lab.timeline())
+            && Work::load(&*self.device, &work::name(reading))
+                .is_none_or(|stored| stored.stamp == reading.stamp)
+        {
+            self.runs.withdraw_offers(|kept| kept.is_from(reading) && kept.has_actions_of(&text));
+        }
+    }
+
+    /// Returns the step that a kept run comes from, with its answers then, unless it has changed.
+    pub(crate) fn step_of_run(&self, id: u32) -> Option<LessonSession> {
+        let origin = self.runs.get(id)?.origin.as_ref()?;
+        let reading = self.find_step(&origin.lesson, origin.step).filter(|it| origin.fits(it))?;
+        // the run opens paused, so the reader's next command starts the clock
+        Some(LessonSession {
+            answers: Answers { waits: true, ..origin.answers.clone() },
+            challenge: self
+                .guide
+                .reading()
+                .filter(|open| origin.fits(open))
+                .and_then(|open| open.challenge),
+            ..reading
+        })
+    }
+
+    /// Opens a step with a kept run, which changes places with the step's work. `id` is the kept
+    /// run, if the timeline has all of it.
+    pub(crate) fn resume_homework(
+        &mut self,
+        mut reading: LessonSession,
+        timeline: Timeline,
+        id: Option<u32>,
+    ) {
+        reading.adopt_run(&timeline);
+        let name = work::name(&reading);
+        self.runs.withdraw_offers(|kept| kept.is_from(&reading));
+        self.enter_step(LessonSession { is_changed: true, ..reading });
+        if !self.ui.presenting {
+            self.retire_work(&name, Removal::Replaced);
+        }
+
+        self.lab.put(timeline);
+        self.lab.clear_terminals();
+        self.lab.recall();
+        self.lab.keeping.owner = Owner::Reader;
+        self.show_sight(None);
+
+        let is_stored = self.store_work() && !self.visit.work.contains_key(&name);
+        if is_stored && let Some(id) = id {
+            self.runs.remove(id);
+        }
+    }
+
+    /// Returns the actions that have led to the open task.
+    pub(crate) fn start_of_task(&self) -> Vec<Act> {
+        let Some(reading) = self.guide.reading().filter(|it| it.step().goal.is_some()) else {
+            return Vec::new();
+        };
+        let acts = self.lab.timeline().acts().iter();
+        acts.take_while(|act| act.moment <= reading.answers.since).cloned().collect()
+    }
+
+    /// Begins a detour if the reader has gone back and acted before the task's start. Otherwise
+    /// they could win by undoing its fault.
+    pub(crate) fn leave_task_with_other_start(&mut self, before: &[Act]) {
+        // `note_new_cluster` takes care of a new cluster
+        if !self.lab.has_new_cluster
+            && self.start_of_task() != before
+            && let Guide::Lesson { reading, .. } = &mut self.guide
+        {
+            reading.answers.detour = Some(0);
+        }
+    }
+
+    /// Handles a cluster that the reader has started. In a task that doesn't ask for one, it's a
+    /// detour, and the step keeps the work from before.
+    pub(crate) fn note_new_cluster(&mut self) {
+        let Guide::Lesson { reading, .. } = &mut self.guide else { return };
+        if reading.is_off_task() {
+            return;
+        }
+
+        let before = reading.answers.clone();
+        reading.begin_detour();
+        match reading.step().goal.as_ref().map(Goal::needs_new_cluster) {
+            Some(true) => reading.answers.since = 0,
+            Some(false) => reading.answers.detour = Some(0),
+            None => {}
+        }
+        self.set_homework_aside(before);
+    }
+}

@@ -1,0 +1,411 @@
+//! A reader's way through the lessons, from step to step and with the work that they've left at each.
+
+pub(super) mod autoplay;
+pub mod bet;
+pub mod clip;
+mod homework;
+pub mod session;
+mod shot;
+pub mod task;
+
+use super::{
+    State,
+    address::{Address, OWN, StoryStep, TWO_MINUTES, lesson_file::LessonFile},
+    guide::{Guide, Plot},
+    lab::Owner,
+    learn::library,
+    msg::LessonMsg,
+    storage::{
+        progress,
+        work::{self, Work, name_in_address},
+    },
+    story::cursor::StoryCursor,
+    ui::{learn::LearnPage, notice::Noticed},
+};
+use engine::{lab::lesson::course::CHALLENGES, sim::timeline::Timeline};
+use homework::Removal;
+use session::LessonSession;
+use std::rc::Rc;
+
+impl State {
+    /// Returns true if a task's clock is stopped until the reader acts.
+    pub fn waits_for_reader(&self) -> bool {
+        self.guide.reading().is_some_and(|reading| reading.answers.waits) && !self.is_playing()
+    }
+
+    pub(super) fn change_lesson(&mut self, msg: LessonMsg) {
+        match msg {
+            LessonMsg::Load => self.library.load(),
+            LessonMsg::Loaded(language, all) if language == self.language => {
+                self.receive_lessons(all)
+            }
+            // the visitor has chosen another language in the meantime
+            LessonMsg::Loaded(..) => {}
+            LessonMsg::Term(name) => {
+                self.library.term =
+                    name.and_then(|name| library::term(self.library.lessons(), &name))
+            }
+            LessonMsg::Forget => self.forget_lessons(),
+            LessonMsg::Open(lesson, step) => match self.library.open(lesson.clone(), step) {
+                Some(reading) => self.open_step(reading, None),
+                None => self.visit_step(lesson.name.clone(), step),
+            },
+            LessonMsg::Visit(name, step) => match self.find_step(&name, step) {
+                Some(reading) => self.open_step(reading, None),
+                None => self.visit_step(name, step),
+            },
+            LessonMsg::Own(name, text) => self.open_file(name, LessonFile::from_text(&text)),
+            LessonMsg::File(name, bytes) => self.open_file(name, LessonFile::from_bytes(&bytes)),
+            LessonMsg::Go(step) => self.turn(|_| Some(step)),
+            LessonMsg::Posted(step) => self.open_posted_step(step),
+            LessonMsg::Cause => self.cause_trouble(),
+            LessonMsg::Skip => {
+                if let Some(clip) = self.clip() {
+                    clip.skip(&mut self.lab);
+                }
+            }
+            LessonMsg::Replay => self.replay_task(),
+            LessonMsg::Back if self.walk(false) => {}
+            LessonMsg::On if self.walk(true) => {}
+            LessonMsg::Back => self.turn_back(),
+            // one press too many mustn't end a demo
+            LessonMsg::On
+                if self.guide.reading().is_some_and(|it| {
+                    it.is_last() && it.deck.is_none() && it.challenge.is_none()
+                }) =>
+            {
+                self.finish_lesson(false)
+            }
+            LessonMsg::On => self.turn(|step| Some(step + 1)),
+            LessonMsg::Next => self.finish_lesson(true),
+            LessonMsg::Again => {
+                self.start_step_again();
+                self.play_clip();
+            }
+            LessonMsg::Leave => self.leave_lesson(),
+            LessonMsg::Text => {
+                if let Guide::Lesson { reading, .. } = &mut self.guide {
+                    reading.shows_text ^= true;
+                }
+            }
+            LessonMsg::Bet(_) | LessonMsg::Hint | LessonMsg::See => self.answer(&msg),
+            LessonMsg::Solve => {
+                self.answer(&msg);
+                self.replay_task();
+            }
+        }
+    }
+
+    /// Plays the way to the reached goal. A second call skips to its end.
+    fn replay_task(&mut self) {
+        // a solution may have opened another view, which has other steps
+        self.lab.viewing = self.viewing();
+        if let Some(reading) = self.guide.reading()
+            && !reading.skip_replay(&mut self.lab)
+        {
+            reading.replay_task(&mut self.lab);
+        }
+    }
+
+    /// Opens the step before this one. Whatever it plays or leads through opens at its end.
+    fn turn_back(&mut self) {
+        if self.guide.below_story().reading().is_some_and(|reading| reading.step > 0) {
+            self.turn(|step| step.checked_sub(1));
+            if let Guide::Lesson { reading, .. } = &mut self.guide {
+                reading.walk_to_end(&mut self.lab);
+            }
+            self.change_lesson(LessonMsg::Skip);
+        }
+    }
+
+    /// Turns the story that the open step leads through. Returns false at that story's ends.
+    fn walk(&mut self, is_forward: bool) -> bool {
+        let Guide::Lesson { reading, .. } = &mut self.guide else { return false };
+        reading.walk(is_forward, &mut self.lab)
+    }
+
+    /// Handles a button of the step's bet or task.
+    fn answer(&mut self, msg: &LessonMsg) {
+        let Guide::Lesson { reading, .. } = &mut self.guide else { return };
+        let before = reading.answers.clone();
+        let was_off_task = reading.is_off_task();
+        reading.is_changed = true;
+        reading.answers.hint |= *msg == LessonMsg::Hint;
+        if let LessonMsg::Bet(choice) = msg
+            && reading.is_undecided()
+            && !reading.is_shown()
+        {
+            reading.answers.bet = Some(*choice);
+        } else if *msg == LessonMsg::See {
+            reading.see(&mut self.lab, &mut self.ui);
+        } else if *msg == LessonMsg::Solve {
+            reading.solve(&mut self.lab, &mut self.ui);
+        }
+
+        if !was_off_task {
+            self.set_homework_aside(before);
+        } else if !reading.is_off_task() && !self.ui.presenting {
+            // the stage had the detour, and the reader's work was waiting at its step
+            let name = work::name(reading);
+            self.retire_work(&name, Removal::Replaced);
+        }
+    }
+
+    fn receive_lessons(&mut self, all: Option<Rc<library::Course>>) {
+        self.library.receive(all);
+        if self.library.is_lost() && self.arrival.is_some() {
+            // that page reports the failure and lets the reader try again
+            self.ui.learn = Some(LearnPage::Topics);
+        }
+        // replace the open lesson by its translation
+        let guide = if let Guide::Story(telling) = &mut self.guide {
+            &mut telling.back.guide
+        } else {
+            &mut self.guide
+        };
+        if let Guide::Lesson { reading, .. } = guide
+            && reading.is_ours
+            && let Some((lesson, _)) = self.library.find(&reading.lesson.name, 0)
+            && lesson.steps.len() == reading.lesson.steps.len()
+            && let Some(translated) = self.library.open(lesson, reading.step)
+        {
+            reading.lesson = translated.lesson;
+            reading.notes = translated.notes;
+            reading.earlier_tasks = translated.earlier_tasks;
+        }
+    }
+
+    /// Returns the step with this address.
+    pub(super) fn find_step(&self, name: &str, step: usize) -> Option<LessonSession> {
+        // the lesson may have had more steps when the link was made
+        if name == OWN {
+            let own = self.visit.own_lesson.as_ref()?;
+            let first = LessonSession::of_file(&own.name, &own.text).ok()?;
+            return Some(first.at(step.min(first.lesson.steps.len() - 1)));
+        }
+        let (lesson, step) = self.library.find(name, step)?;
+        let step = step.min(lesson.steps.len() - 1);
+        self.library.open(lesson, step)
+    }
+
+    /// Remembers the open task if the reader has solved it.
+    pub(super) fn note_win(&mut self) {
+        if let Some(reading) = self.guide.reading()
+            && reading.is_ours
+            && reading.answers.has_acted
+            && let Some(moves) = reading.moves(self.lab.timeline())
+        {
+            self.library.progress.solve(&*self.device, reading.address(), moves);
+        }
+    }
+
+    /// Opens another step of the lesson or another challenge, if it exists.
+    fn turn(&mut self, to: impl FnOnce(usize) -> Option<usize>) {
+        let Some(open) = self.guide.below_story().reading() else { return };
+        if let Some(challenge) = open.challenge {
+            let next = self.library.named(CHALLENGES).zip(to(challenge));
+            if let Some(next) = next.and_then(|(all, at)| self.library.open(all.clone(), at)) {
+                self.open_step(next, None);
+            }
+        } else if let Some(step) = to(open.step).filter(|step| *step < open.lesson.steps.len()) {
+            self.open_step(open.at(step), None);
+        }
+    }
+
+    /// Opens a step as it was `before_reload`, or with the reader's work on it, or else untouched.
+    pub(super) fn open_step(&mut self, reading: LessonSession, before_reload: Option<Work>) {
+        // the next step may continue with the cluster of a solved task
+        if let Some(open) = self.guide.reading() {
+            open.skip_replay(&mut self.lab);
+        }
+
+        let before = self.enter_step(reading);
+        let stored = self.stored_work();
+        let Guide::Lesson { reading, .. } = &mut self.guide else { return };
+        let lab = &mut self.lab;
+        // a clip begins again, unless its cluster has gone on
+        let plays = reading.plays();
+        let mut kept = before_reload
+            .iter()
+            .chain(&stored)
+            .filter(|work| !plays || work.answers.has_acted || work.answers.plan.is_some());
+        if !kept.any(|work| work.resume(reading, lab)) {
+            if before.is_some_and(|before| before.hands_over_to(reading)) {
+                reading.answers.since = lab.timeline().cursor();
+                lab.play();
+            } else {
+                reading.set_up(lab);
+            }
+            if let Some(work) = before_reload.iter().chain(&stored).find(|work| work.fits(reading))
+            {
+                reading.answers.bet = work.answers.bet;
+                reading.stamp = work.stamp;
+            }
+        }
+        reading.show(&mut self.ui);
+        self.withdraw_offer_of_open_work();
+        if !self.is_editing() {
+            self.play_clip();
+        }
+        if let Some(work) = before_reload.filter(|_| self.guide.is_example())
+            && let Some(clip) = self.clip()
+        {
+            let playhead = work.bookmark.playhead;
+            self.lab.return_to(playhead);
+            self.autoplay.is_paused = !playhead.playing;
+            if playhead.playing {
+                clip.play(&mut self.lab);
+            }
+        }
+    }
+
+    /// Opens a step beside the run that came with it in a link. Today's goal judges that run.
+    pub(super) fn open_linked_step(
+        &mut self,
+        reading: LessonSession,
+        timeline: Timeline,
+        address: &Address,
+    ) {
+        self.enter_step(reading);
+        let since = address.since.unwrap_or(timeline.cursor());
+        // a student who opens the link to their homework again wants to go on with it
+        let is_untouched = timeline.acts_in_all() == timeline.acts().len()
+            && timeline.acts().last().is_none_or(|act| act.moment <= since);
+        let begun = self.stored_work().filter(|work| {
+            is_untouched
+                && work.stamp.is_some()
+                && work.answers.has_acted
+                && work.answers.since == since
+        });
+        let Guide::Lesson { reading, .. } = &mut self.guide else { return };
+        let lab = &mut self.lab;
+        if reading.step().goal.is_some() && begun.is_some_and(|work| work.resume(reading, lab)) {
+            self.ui.inform(Noticed::WorkIsBack);
+        } else {
+            reading.answers.since = since;
+            reading.answers.reached_at = address.reached_at;
+            reading.adopt_run(&timeline);
+            lab.put(timeline);
+            lab.keeping.owner = Owner::Guide;
+            lab.recall();
+            reading.is_linked = true;
+            reading.answers.is_solved = address.is_solved;
+            // go to the moment of success, because later actions may have undone it
+            if let Some(moment) = reading.answers.reached_at.or(address.reached_at) {
+                lab.seek(moment);
+            }
+            if let Some(StoryStep { plot: Plot::Recorded(began), step }) = address.lesson_story {
+                reading.following = StoryCursor::at(began, step + 1, lab);
+            }
+        }
+        reading.show(&mut self.ui);
+    }
+
+    /// Puts a step in charge, still without its cluster. Returns the step that was open before.
+    pub(super) fn enter_step(&mut self, mut next: LessonSession) -> Option<LessonSession> {
+        self.stop_arrival();
+        self.close_story();
+        self.leave_guided_run();
+        self.ui.dialog = None;
+        self.leave_learn();
+        self.library.term = None;
+        self.library.load(); // the glossary explains the terms of a teacher's lesson, too
+        if next.is_ours && next.lesson.name == TWO_MINUTES {
+            self.library.progress.note_introduction(&*self.device);
+        }
+        if next.is_ours && next.is_in_course() && next.challenge.is_none() {
+            if next.step < next.end() {
+                progress::reach(&*self.device, &next.lesson.name, next.step);
+            } else {
+                progress::finish(&*self.device, &next.lesson.name);
+            }
+            self.library.progress = progress::Progress::load(&*self.device);
+        }
+        let Guide::Lesson { reading, .. } = &mut self.guide else {
+            let home = self.leave_home();
+            self.guide = Guide::Lesson { reading: Box::new(next), home };
+            return None;
+        };
+        if next.is_looked_up() {
+            let here = match reading.challenge {
+                Some(challenge) => (CHALLENGES.into(), challenge),
+                None => (name_in_address(reading).to_string(), reading.step),
+            };
+            let from = reading.looked_up_from.take().unwrap_or(here);
+            next.looked_up_from = (from.0 != next.lesson.name).then_some(from);
+        }
+        Some(std::mem::replace(reading, next))
+    }
+
+    pub(super) fn start_step_again(&mut self) {
+        self.leave_guided_run();
+        let Guide::Lesson { reading, .. } = &mut self.guide else { return };
+        let name = work::name(reading);
+        let looked_up_from = reading.looked_up_from.take();
+        **reading = LessonSession { looked_up_from, ..reading.at(reading.step) };
+        reading.set_up(&mut self.lab);
+        reading.show(&mut self.ui);
+        self.library.term = None;
+        if !self.ui.presenting {
+            self.retire_work(&name, Removal::Abandoned);
+        }
+    }
+
+    /// Ends a detour. The bet and its result are as they were.
+    pub(super) fn return_to_step(&mut self) {
+        let Some(reading) = self.guide.reading() else { return };
+        if reading.is_off_task() {
+            return self.open_step(reading.at(reading.step), None);
+        }
+
+        let before = reading.answers.clone();
+        self.start_step_again();
+        if !before.has_played && self.guide.reading().is_some_and(LessonSession::is_before_trouble)
+        {
+            self.play_clip();
+        }
+        if let Some(choice) = before.bet {
+            self.answer(&LessonMsg::Bet(choice));
+        }
+        if before.correct_choices.is_some() {
+            self.answer(&LessonMsg::See);
+            if let Some(plan) = self.guide.reading().and_then(|reading| reading.answers.plan) {
+                self.lab.seek(plan.end);
+            }
+        }
+    }
+
+    /// Goes on to the next lesson, or leaves.
+    fn finish_lesson(&mut self, goes_on: bool) {
+        let Some(reading) = self.guide.reading() else { return };
+        if self.is_embedded && !goes_on {
+            return; // a frame in another page has nothing else to show
+        }
+
+        let next = self.library.after(&reading.lesson.name).filter(|_| goes_on);
+        match next.and_then(|next| self.library.open(next.clone(), 0)) {
+            Some(next) => self.open_step(next, None),
+            None => self.leave_lesson(),
+        }
+    }
+
+    /// Returns to the step from which the reader looked something up, or else to where they came from.
+    fn leave_lesson(&mut self) {
+        let Some(reading) = self.guide.reading() else { return };
+        match reading.looked_up_from.as_ref().and_then(|(name, step)| self.find_step(name, *step)) {
+            Some(step) => self.open_step(step, None),
+            None => {
+                self.go_home();
+                self.return_to_learn();
+            }
+        }
+    }
+
+    fn forget_lessons(&mut self) {
+        progress::forget(&*self.device);
+        work::forget(&*self.device);
+        self.visit.work.clear();
+        self.runs.withdraw_offers(|_| true);
+        self.library.progress = Default::default();
+    }
+}

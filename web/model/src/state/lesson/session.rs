@@ -1,0 +1,491 @@
+//! The open step of a lesson: the reader's answers, the result of the bet, and the parts of the goal that are reached. The
+//! lessons' content, and whether it's true, is up to [`engine::lab::lesson`].
+
+use super::{
+    bet::{Plan, play_next_step},
+    clip::Clip,
+    shot::seek_first,
+};
+use crate::state::{
+    demo::deck::Deck,
+    lab::{Excerpt, Lab, clock::pace::Cue},
+    story::cursor::{StoryCursor, newest_request},
+    ui::{UiState, Why, level::Level, options::Half, panes::TerminalPane},
+};
+use engine::{
+    lab::{
+        lesson::{
+            Lesson, Step,
+            judge::Judge,
+            notes::{LessonKind, Notes},
+            play,
+            read::{Mistake, read_with_notes},
+        },
+        script::Clause,
+    },
+    sim::{
+        MomentId,
+        timeline::{MOMENTS_MAX, Timeline},
+    },
+};
+use serde::{Deserialize, Serialize};
+use std::rc::Rc;
+
+/// The lesson that is open.
+#[derive(Clone, Debug)]
+pub struct LessonSession {
+    pub lesson: Rc<Lesson>,
+    pub notes: Rc<Notes>,
+    /// The lesson came with the page.
+    pub is_ours: bool,
+    /// The lesson is a demo, which the page can edit.
+    pub deck: Option<Rc<Deck>>,
+    pub step: usize,
+    /// What the step plays, once it has its cluster.
+    pub clip: Option<Clip>,
+    pub answers: Answers,
+    /// The step is open as the challenge with this index.
+    pub challenge: Option<usize>,
+    /// Our tasks as earlier releases had them.
+    pub earlier_tasks: Option<(Rc<Lesson>, Rc<Notes>)>,
+    /// The index of the one in which the run on the stage began.
+    pub earlier_task: Option<usize>,
+    /// It has seen the run on the stage up to some moment.
+    pub(crate) judge: Option<Rc<Judge>>,
+    /// A lecture hall and a frame only show the text on request.
+    pub shows_text: bool,
+    pub following: Option<StoryCursor>,
+    /// The reader has done something since the step was last stored.
+    pub is_changed: bool,
+    /// The stamp of the stored work that this continues.
+    pub stamp: Option<u32>,
+    /// The step came with a run in a link, so it may be another person's work.
+    pub is_linked: bool,
+    /// The lesson's name and the step at which the reader was before they looked this up.
+    pub looked_up_from: Option<(String, usize)>,
+}
+
+/// Two readings are equal if the column shows the same for both.
+impl PartialEq for LessonSession {
+    fn eq(&self, other: &LessonSession) -> bool {
+        Rc::ptr_eq(&self.lesson, &other.lesson)
+            && self.step == other.step
+            && self.earlier_task == other.earlier_task
+            && self.answers == other.answers
+            && self.walked() == other.walked()
+            && self.shows_text == other.shows_text
+    }
+}
+
+/// What the reader has done at a step. Browsers store this, so a field keeps its name and its meaning.
+#[derive(Clone, Default, PartialEq, Debug, Serialize, Deserialize)]
+#[serde(default)]
+pub struct Answers {
+    /// The answer that the reader chose.
+    pub bet: Option<usize>,
+    /// Which answers came true, once the reader has seen it happen.
+    #[serde(rename = "came")]
+    pub correct_choices: Option<Vec<bool>>,
+    /// The bet's outcome, while it's being shown.
+    pub outcome: Option<Outcome>,
+    /// The moments of the bet's result. They stay after it has played.
+    pub plan: Option<Plan>,
+    /// The clock is stopped until the reader acts.
+    pub waits: bool,
+    /// The reader has given a command of their own in the run on the stage.
+    pub has_acted: bool,
+    /// Which parts of the goal are reached.
+    pub reached: Vec<bool>,
+    pub hint: bool,
+    /// The solution was shown.
+    pub is_solved: bool,
+    /// Only events after this moment count for the goal.
+    pub since: MomentId,
+    /// The moment at which the whole goal was reached.
+    pub reached_at: Option<MomentId>,
+    /// The step's story was put back to its start, for a presentation remote.
+    pub is_rewound: bool,
+    /// The step's own commands have played to their end.
+    pub has_played: bool,
+    /// The reader is trying something that the text isn't about, after this many steps of its story.
+    pub detour: Option<usize>,
+}
+
+/// How a bet ends.
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub struct Outcome {
+    pub end: MomentId,
+    #[serde(rename = "came")]
+    correct_choices: Vec<bool>,
+}
+
+impl LessonSession {
+    /// Returns a step that has no cluster yet.
+    pub fn new(lesson: Rc<Lesson>, notes: Rc<Notes>, step: usize, is_ours: bool) -> LessonSession {
+        assert_eq!(notes.pictures.len(), lesson.steps.len(), "each step has its pictures");
+        let waits = lesson.steps[step].goal.is_some();
+        LessonSession {
+            lesson,
+            notes,
+            is_ours,
+            deck: None,
+            step,
+            clip: None,
+            challenge: None,
+            earlier_tasks: None,
+            earlier_task: None,
+            judge: None,
+            answers: Answers { waits, ..Answers::default() },
+            shows_text: false,
+            following: None,
+            is_changed: false,
+            stamp: None,
+            is_linked: false,
+            looked_up_from: None,
+        }
+    }
+
+    /// Returns an untouched step of the same lesson.
+    pub fn at(&self, step: usize) -> LessonSession {
+        LessonSession {
+            deck: self.deck.clone(),
+            challenge: if step == self.step { self.challenge } else { None },
+            earlier_tasks: self.earlier_tasks.clone(),
+            ..LessonSession::new(self.lesson.clone(), self.notes.clone(), step, self.is_ours)
+        }
+    }
+
+    /// Returns the first step of a teacher's own lesson.
+    ///
+    /// # Errors
+    /// The text's first mistake.
+    pub fn of_file(name: &str, text: &str) -> Result<LessonSession, Mistake> {
+        let (lesson, notes) = read_with_notes(name, text)?;
+        let deck = Deck::parse(text).filter(|deck| deck.shown().count() == lesson.steps.len());
+        let first = LessonSession::new(Rc::new(lesson), Rc::new(notes), 0, false);
+        Ok(LessonSession { deck: deck.map(Rc::new), ..first })
+    }
+
+    /// Returns the step with which the lesson counts as read. Those after it go deeper.
+    pub fn end(&self) -> usize {
+        let last = self.lesson.steps.len() - 1;
+        (0..last).find(|step| self.lesson.is_free(*step)).unwrap_or(last)
+    }
+
+    /// Returns true in our own references, where readers look up a single step.
+    pub fn is_looked_up(&self) -> bool {
+        self.notes.kind == LessonKind::Reference && self.is_ours
+    }
+
+    pub fn is_example(&self) -> bool {
+        self.notes.kind == LessonKind::Example
+    }
+
+    pub fn is_lecture(&self) -> bool {
+        self.notes.kind == LessonKind::Lecture
+    }
+
+    /// Returns true if an example goes on after this step.
+    pub fn has_next_scene(&self) -> bool {
+        self.is_example() && !self.lesson.apart && !self.is_last()
+    }
+
+    /// Returns true for the step that leaves the cluster to the reader.
+    fn is_free(&self) -> bool {
+        self.lesson.is_free(self.step)
+            && !self.plays()
+            && (!self.is_ours || self.step == self.end() && !self.is_lecture())
+    }
+
+    /// Returns the right answer's clause, once the reader has seen it come true.
+    pub fn proven(&self) -> Option<&Clause> {
+        let mut choices = self
+            .step()
+            .predict
+            .as_ref()?
+            .choices
+            .iter()
+            .zip(self.answers.correct_choices.as_ref()?);
+        choices.find(|(_, is_correct)| **is_correct).map(|(choice, _)| &choice.clause)
+    }
+
+    pub fn step(&self) -> &Step {
+        match self.earlier_tasks.as_ref().zip(self.earlier_task) {
+            Some(((earlier, _), at)) => &earlier.steps[at],
+            None => &self.lesson.steps[self.step],
+        }
+    }
+
+    pub fn is_last(&self) -> bool {
+        self.step + 1 == self.lesson.steps.len()
+    }
+
+    /// Returns true while the cluster shows the outcome of the reader's question.
+    pub fn is_shown(&self) -> bool {
+        self.answers.outcome.is_some()
+    }
+
+    /// Returns true if the whole goal is reached.
+    pub fn is_done(&self) -> bool {
+        !self.answers.reached.is_empty() && self.answers.reached.iter().all(|reached| *reached)
+    }
+
+    /// Returns true if the step has a bet whose result isn't known yet.
+    pub fn is_undecided(&self) -> bool {
+        self.step().predict.is_some() && self.answers.correct_choices.is_none()
+    }
+
+    /// Returns true for an exercise, and for the last step, which has things to try.
+    pub fn needs_prompt(&self) -> bool {
+        self.step().goal.is_some() || self.is_in_course() && self.is_free()
+    }
+
+    /// Returns true if readers go through the lesson by themselves, from its first step to its last.
+    pub fn is_in_course(&self) -> bool {
+        self.notes.kind == LessonKind::Lesson && (!self.lesson.apart || self.lesson.borrows_steps())
+    }
+
+    /// Notes that the reader is about to change the cluster. In a task, that's what they're asked to do.
+    pub fn begin_detour(&mut self) {
+        if !self.needs_prompt() {
+            self.answers.detour.get_or_insert(self.following.as_ref().map_or(0, |it| it.done));
+            self.is_changed = true;
+        }
+    }
+
+    /// Returns true while a new cluster or an experiment stands in for the reader's work.
+    pub fn is_off_task(&self) -> bool {
+        self.answers.detour.is_some() && self.needs_prompt()
+    }
+
+    /// Returns true if `next` continues with the reader's cluster. That's the case after a solved exercise, if `next` has no
+    /// commands and no goal of its own.
+    pub fn hands_over_to(&self, next: &LessonSession) -> bool {
+        let step = next.step();
+        let is_plain = step.lab.is_empty() && step.goal.is_none() && step.story_steps[0].is_none();
+        Rc::ptr_eq(&self.lesson, &next.lesson)
+            && self.step + 1 == next.step
+            && self.is_done()
+            && !self.is_off_task()
+            && self.earlier_task.is_none()
+            && is_plain
+    }
+
+    /// Opens the level that the step needs, and closes the terminal.
+    pub fn show(&self, ui: &mut UiState) {
+        ui.terminal = TerminalPane::default();
+        ui.lead_to(self.sight());
+        ui.options.choice = self.choice();
+        ui.options.half = self.picture().key.as_ref().map(|_| Half::Store);
+        ui.why = self.shows("why").then_some(Why::Moment);
+    }
+
+    /// Sets up the step's cluster. The clock is stopped so that the text stays true, except at the end of a lesson.
+    pub fn set_up(&mut self, lab: &mut Lab) {
+        // another step's commands may give this one's answer away
+        lab.clear_terminals();
+        let (mut timeline, began) = play::scene(&self.lesson, self.step);
+        if let Some(clause) = &self.picture().until {
+            seek_first(&mut timeline, clause, began);
+        }
+        // a task's terminal is for the reader's own commands
+        let is_recorded =
+            self.is_example() || self.step().lab.iter().any(|line| line.starts_with('@'));
+        let is_task = self.step().goal.is_some();
+        let echo = if is_task || is_recorded { &[][..] } else { &self.step().lab };
+        lab.turn_to(timeline.with_room(MOMENTS_MAX), echo, self.is_free());
+        if is_recorded && !is_task {
+            lab.recall();
+        }
+        self.clip = self.playback().map(|playback| Clip::new(lab, began, playback, self.sight()));
+        // a rule that an earlier scene broke isn't news
+        lab.excused = began;
+        self.answers.since = lab.timeline().cursor();
+        self.open_story(lab);
+    }
+
+    /// Goes to the step of a story that the lesson names, before the bet or after it.
+    fn open_story(&mut self, lab: &mut Lab) {
+        self.following = None;
+        if let Some((story, at)) =
+            self.step().story(lab.timeline(), self.answers.correct_choices.is_some())
+        {
+            let end = story.steps[at].moment;
+            self.following = Some(StoryCursor::new(story, lab));
+            let first = self.walk_ends().map_or(at, |ends| *ends.start());
+            self.following.iter_mut().for_each(|following| following.go(first, lab));
+            if lab.timeline().cursor() < end && self.walked().is_none() {
+                let steps = self.following.iter().flat_map(|it| &it.story.steps);
+                lab.play_excerpt(Excerpt {
+                    cues: steps.map(|step| Cue::at(step.at)).collect(),
+                    end,
+                    end_at: None,
+                });
+            }
+        }
+    }
+
+    /// Replays the outcome that the reader was asked about, in the picture of its step. A second call skips to the end.
+    pub fn see(&mut self, lab: &mut Lab, ui: &mut UiState) {
+        ui.options.version = None;
+        let is_stepwise = ui.presenting && self.is_stepwise();
+        if let Some(outcome) = &self.answers.outcome {
+            if is_stepwise {
+                return play_next_step(lab, outcome.end);
+            }
+            return lab.seek(outcome.end);
+        }
+        let step = &self.lesson.steps[self.step];
+        let Some(predict) = step.predict.as_ref().filter(|_| self.is_undecided()) else { return };
+        let mut timeline = play::at(&self.lesson, self.step);
+        let since = timeline.cursor();
+        // a story plays from the step before the bet to the one after it
+        let start =
+            step.story(&timeline, false).map_or(since, |(story, at)| story.steps[at].moment);
+        predict.then.iter().for_each(|line| play::run(&mut timeline, line));
+        let correct_choices: Vec<bool> =
+            predict.choices.iter().map(|choice| choice.clause.holds(&timeline, since)).collect();
+        let proven =
+            predict.choices.iter().zip(&correct_choices).find(|(_, is_correct)| **is_correct);
+        let mut plan = self.plan(&mut timeline, since, proven.map(|(choice, _)| &choice.clause));
+        let story = step.story(&timeline, true);
+        if let Some((story, at)) = &story {
+            plan.end = story.steps[*at].moment;
+            plan.decisive = plan.end;
+        }
+        plan.start = start.min(plan.end);
+
+        self.answers.detour = None;
+        self.answers.has_acted = false;
+        self.answers.outcome = Some(Outcome { end: plan.end, correct_choices });
+        self.answers.plan = Some(plan);
+        lab.turn_to(timeline.with_room(MOMENTS_MAX), &predict.then, false);
+        lab.seek(plan.start);
+        if is_stepwise {
+            play_next_step(lab, plan.end);
+        } else {
+            self.replay_outcome(lab);
+        }
+        self.following = story.map(|(story, _)| StoryCursor::new(story, lab));
+        self.show(ui);
+    }
+
+    /// Moves the playhead from the end of the bet's commands to where its result stops.
+    fn plan(&self, timeline: &mut Timeline, since: MomentId, proven: Option<&Clause>) -> Plan {
+        let (step, last) = (self.step(), timeline.cursor());
+        let picture = &self.notes.pictures[self.step][1];
+        if let Some(clause) = &picture.until {
+            seek_first(timeline, clause, since);
+            return Plan { start: since, decisive: timeline.cursor(), end: timeline.cursor() };
+        }
+        let Some(clause) = proven else { return Plan { start: since, decisive: last, end: last } };
+
+        let mut plan = Plan::new(timeline, since, clause, picture);
+        let view = picture.view.as_ref().or(step.show.as_ref());
+        let is_tool = matches!(view.and_then(|(name, _)| Level::named(name)), Some(Level::Tool(_)));
+        // a task and a story go on from the end of the commands, and a tool sums up all of them
+        if step.goal.is_some() || step.story_steps[1].is_some() || is_tool {
+            plan.end = last;
+        }
+        timeline.seek(plan.end);
+        timeline.forget_later();
+        plan
+    }
+
+    /// Plays from the playhead to the end of the bet's outcome, if that's being shown.
+    pub fn replay_outcome(&self, lab: &mut Lab) {
+        let Some(Outcome { end, .. }) = self.answers.outcome else { return };
+        // earlier releases stored no plan
+        let plain = Plan { start: lab.timeline().cursor(), decisive: end, end };
+        lab.play_excerpt(self.answers.plan.unwrap_or(plain).excerpt(lab));
+    }
+
+    /// Reaches the goal with the commands of its solution. The clock then waits for the reader's next command.
+    pub fn solve(&mut self, lab: &mut Lab, ui: &mut UiState) {
+        let step = &self.lesson.steps[self.step];
+        let Some(goal) = &step.goal else { return };
+        let mut timeline = play::at(&self.lesson, self.step);
+        for line in step.predict.iter().flat_map(|predict| &predict.then) {
+            play::run(&mut timeline, line);
+        }
+        self.answers.since = if goal.needs_new_cluster() { 0 } else { timeline.cursor() };
+        self.answers.detour = None;
+        self.answers.has_acted = false;
+        self.earlier_task = None;
+        self.answers.is_solved = true;
+        self.answers.waits = true;
+        goal.solution.iter().for_each(|line| play::run(&mut timeline, line));
+        lab.turn_to(timeline.with_room(MOMENTS_MAX), &goal.solution, false);
+
+        // its picture is that of the solution's end, even if the goal is reached before
+        self.answers.reached_at = Some(lab.timeline().cursor());
+        self.review_win(lab.timeline());
+        self.show(ui);
+    }
+
+    /// Notes what has come true by now, and keeps the step's story up to date.
+    pub fn keep_up(&mut self, lab: &mut Lab, ui: &mut UiState) {
+        if self.open_clip().is_some_and(|clip| clip.is_over(lab)) {
+            self.answers.has_played = true;
+            lab.point_at_step();
+        }
+        self.mark_bet(lab, ui);
+        if !self.is_off_task() {
+            self.mark_goal(lab.timeline());
+        }
+        self.follow(lab);
+        let Some(following) = &self.following else { return };
+        if !ui.is_chosen && !following.story.steps.is_empty() {
+            ui.member = Some(following.story.member);
+        }
+        // in a lecture hall, the remote goes through the story from its start, but a bet comes first
+        let is_walked =
+            !self.step().tells_story() && !self.is_undecided() && self.step().goal.is_none();
+        if ui.presenting
+            && ui.level == Level::Member
+            && is_walked
+            && !self.answers.is_rewound
+            && let Some(following) = &mut self.following
+        {
+            self.answers.is_rewound = true;
+            following.go(0, lab);
+        }
+    }
+
+    /// With `show: path`, follows the newest request, unless the step names a story.
+    fn follow(&mut self, lab: &Lab) {
+        // a story would hide all other traffic
+        if self.answers.detour.is_some() && lab.playback.playing {
+            self.following = None;
+            return;
+        }
+        self.following.take_if(|following| !following.keep_up(lab));
+        let is_named = self.step().story_steps[usize::from(self.is_after())].is_some();
+        if !self.shows("path") || is_named && self.following.is_some() {
+            return;
+        }
+        let newest = newest_request(lab.timeline()).map(|begun| begun.id);
+        if newest != self.following.as_ref().map(|following| following.story.id) {
+            // a step that names a member isn't about an earlier request to another one
+            let named = self.view().and_then(|(_, member)| *member);
+            let following = newest.and_then(|began| StoryCursor::at(began, 0, lab));
+            self.following =
+                following.filter(|it| named.is_none_or(|named| named == it.story.member));
+        }
+    }
+
+    /// Marks the answers once the reader has seen the outcome.
+    fn mark_bet(&mut self, lab: &mut Lab, ui: &mut UiState) {
+        let cursor = lab.timeline().cursor();
+        let head = lab.timeline().head();
+        if let Some(outcome) = self.answers.outcome.take_if(|it| cursor >= it.end || head < it.end)
+        {
+            self.answers.correct_choices = Some(outcome.correct_choices);
+            self.answers.since = cursor;
+            lab.pause();
+            // the story was read when the replay began, so it doesn't know how its request ended
+            self.open_story(lab);
+            self.show(ui);
+        }
+    }
+}

@@ -1,0 +1,239 @@
+//! Decides what the browser keeps, and warns if it can't.
+
+use super::{
+    device::NotStored,
+    runs::{DemoLabel, EarlierRun, Kept, Run, StepLabel},
+    visit::{Details, LastSeen},
+    work::{Bookmark, Origin, Work},
+};
+use crate::state::{
+    State,
+    address::{Venue, link::share_text},
+    guide::Guide,
+    lab::{Edition, Owner},
+    lesson::session::{Answers, LessonSession},
+    ui::notice::Noticed,
+};
+use engine::{base::MachineId, lab::script::share::BYTES_MAX};
+
+/// What has come of the last save.
+#[derive(Default)]
+pub(crate) struct Saved {
+    /// The run on the stage, its plug, the address and the answers then.
+    edition: Option<Edition>,
+    plug: Option<MachineId>,
+    fragment: String,
+    answers: Option<Answers>,
+    /// A demo has been edited since.
+    pub has_new_edits: bool,
+    /// Why the work on a step was last refused.
+    pub refusal: Option<NotStored>,
+    /// The last warning that work may get lost.
+    warning: Option<Noticed>,
+}
+
+impl State {
+    /// Returns true if more has changed since the last save than the time.
+    pub fn has_unsaved_changes(&self) -> bool {
+        let answers = self.guide.reading().map(|reading| &reading.answers);
+        self.saved.edition != Some(self.lab.edition())
+            || self.saved.has_new_edits
+            || self.saved.plug != self.lab.composer.member
+            || self.saved.fragment != self.bar.fragment
+            || self.saved.answers.as_ref() != answers
+    }
+
+    /// Returns true if closing the page would lose work, because a run began with the visitor's own files or the browser doesn't
+    /// keep it.
+    pub fn is_fleeting(&self) -> bool {
+        self.own_run().timeline().has_files()
+            || self.saved.warning == Some(Noticed::TooLong)
+            || self.runs.all.iter().any(Kept::is_fleeting)
+            || self.refused_work().is_some()
+    }
+
+    fn refused_work(&self) -> Option<NotStored> {
+        // a frame can't show the warning, and mustn't hold up the page around it
+        self.saved.refusal.filter(|_| {
+            !self.is_embedded && self.visit.work.values().any(|work| work.answers.has_acted)
+        })
+    }
+
+    /// Returns the runs that can be restored, newest first.
+    pub fn earlier_runs(&self) -> Vec<EarlierRun> {
+        let open = [self.lab.keeping.id, self.own_run().keeping.id, self.open_demo()];
+        let deck = self.guide.below_story().deck();
+        let earlier = self.runs.all.iter().filter(|kept| !open.contains(&Some(kept.id)));
+        let entries = earlier.map(|kept| EarlierRun {
+            id: kept.id,
+            at: kept.at,
+            actions: kept.actions,
+            step: kept.origin.as_ref().map(|origin| self.step_label(origin)),
+            demo: kept.demo.as_ref().map(|demo| DemoLabel {
+                title: demo.deck.title.clone(),
+                is_other_version: deck.is_some_and(|open| open.begins_like(&demo.deck)),
+            }),
+        });
+        entries.collect()
+    }
+
+    fn step_label(&self, origin: &Origin) -> StepLabel {
+        // the stored title may be in another language
+        let lesson = self.library.lessons().iter().find(|lesson| lesson.name == origin.lesson);
+        StepLabel {
+            lesson_title: lesson.map_or(&origin.title, |lesson| &lesson.title).clone(),
+            number: origin.step + 1,
+            is_solved: origin.answers.reached_at.is_some() && !origin.answers.is_solved,
+        }
+    }
+
+    /// Returns the earlier run that the page offers to restore. Beside a text, that's only the
+    /// reader's work on the open step, or an edited demo.
+    pub fn offered_run(&self) -> Option<u32> {
+        match self.guide.below_story() {
+            _ if self.is_arriving() => None,
+            Guide::Visitor | Guide::Story(_) => self.runs.offered,
+            Guide::Lesson { reading, .. } if !self.ui.presenting => {
+                self.offered_demo().or(self.runs.offered_at(reading))
+            }
+            Guide::Lesson { .. } | Guide::Rehearsal { .. } => None,
+        }
+    }
+
+    pub(crate) fn decline_offer(&mut self) {
+        self.runs.offered = None;
+        if let Some(reading) = self.guide.below_story().reading() {
+            match reading.deck.as_ref().filter(|_| self.offered_demo().is_some()) {
+                Some(deck) => self.runs.withdraw_versions(deck, self.open_demo()),
+                None => self.runs.withdraw_offers(|kept| kept.is_from(reading)),
+            }
+            self.save();
+        }
+    }
+
+    /// Stores the visitor's runs, their work on the open step, and what a reload needs.
+    pub fn save(&mut self) {
+        self.keep_guided_run();
+        let mut warning = None;
+        let is_off_task =
+            self.guide.below_story().reading().is_some_and(LessonSession::is_off_task);
+        for lab in self.guide.waiting_labs().into_iter().chain([&mut self.lab]) {
+            let is_with_step = lab.keeping.owner == Owner::Reader && !is_off_task;
+            if is_with_step || !lab.is_worth_keeping() || lab.timeline().has_files() {
+                continue;
+            }
+            let Ok(text) = share_text(lab.timeline()) else {
+                warning = Some(Noticed::TooLong);
+                continue;
+            };
+            if text.len() > BYTES_MAX / 5 * 4 {
+                warning.get_or_insert(Noticed::NearlyTooLong);
+            }
+            let actions = lab.timeline().acts_in_all();
+            lab.keeping.id = Some(self.runs.note(Run::Text(text.into()), actions, lab.keeping));
+        }
+        let refusal = self.runs.store(self.own_run().keeping.id).err().or(self.refused_work());
+        self.visit.refused_demos = self.runs.refused_demos();
+        let is_about_demo = self.is_refusal_about_demo();
+        if std::mem::take(&mut self.saved.has_new_edits) && is_about_demo {
+            // each edit adds to what would be lost
+            self.saved.warning = None;
+        }
+        self.warn_once(match refusal {
+            Some(_) if is_about_demo => Some(Noticed::DemoNotKept),
+            Some(_) if warning == Some(Noticed::TooLong) => warning,
+            Some(NotStored::Forbidden) => Some(Noticed::NoStorage),
+            Some(NotStored::Full) => Some(Noticed::NotKept),
+            None => warning,
+        });
+        // until a reload is through, the stored visit knows better than the page
+        if self.arrival.is_none() {
+            self.visit.last = Some(self.last_seen());
+            self.visit.store(&*self.device);
+        }
+        self.saved.edition = Some(self.lab.edition());
+        self.saved.plug = self.lab.composer.member;
+        self.saved.fragment.clone_from(&self.bar.fragment);
+        self.saved.answers = self.guide.reading().map(|reading| reading.answers.clone());
+    }
+
+    /// Returns true if the browser has refused the open demo, or nothing but demos.
+    fn is_refusal_about_demo(&self) -> bool {
+        let refused = Vec::from_iter(self.runs.all.iter().filter(|kept| kept.is_fleeting()));
+        let has_only_demos = self.refused_work().is_none()
+            && !refused.is_empty()
+            && refused.iter().all(|kept| kept.demo.is_some());
+        has_only_demos || refused.iter().any(|kept| Some(kept.id) == self.open_demo())
+    }
+
+    /// Shows each warning only once, and only as long as it's true.
+    fn warn_once(&mut self, warning: Option<Noticed>) {
+        let old = std::mem::replace(&mut self.saved.warning, warning.clone());
+        match warning {
+            _ if warning == old => {}
+            Some(warning) => self.ui.warn(warning),
+            None => _ = self.ui.notice.take_if(|notice| Some(&notice.what) == old.as_ref()),
+        }
+    }
+
+    fn last_seen(&self) -> LastSeen {
+        let interrupted = self.guide.telling().map(|telling| &telling.back);
+        let guide = self.guide.below_story();
+        let lab = interrupted.and_then(|back| back.lab.as_ref()).unwrap_or(&self.lab);
+        let playhead = interrupted.map_or(lab.playhead(), |back| back.playhead);
+        let own = self.own_run();
+        LastSeen {
+            fragment: self.bar.fragment.clone(),
+            place: self.place().to_string(),
+            run: Bookmark::new(
+                &*self.device,
+                own,
+                if matches!(guide, Guide::Visitor) { playhead } else { own.playhead() },
+                None,
+            ),
+            is_live: own.is_live(),
+            // a story opens untouched, so its detour is offered
+            offers_run: self.runs.offered.is_some()
+                || interrupted.is_some()
+                    && self.guide.detour().is_some()
+                    && self.lab.is_worth_keeping(),
+            draft: if own.timeline().has_files() {
+                String::new()
+            } else {
+                self.ui.draft.text().into()
+            },
+            step: guide
+                .reading()
+                .and_then(|reading| Work::new(&*self.device, reading, lab, playhead)),
+            looked_up_from: guide.reading().and_then(|reading| reading.looked_up_from.clone()),
+            in_story: interrupted
+                .filter(|_| self.guide.detour().is_none())
+                .map(|_| self.lab.playhead()),
+            details: Details::new(&self.ui, own.timeline().has_files()),
+        }
+    }
+
+    /// Keeps the run of a lesson or a rehearsal, so that the visitor finds it again at its address.
+    pub(crate) fn keep_guided_run(&mut self) {
+        let bookmark =
+            || Bookmark::new(&*self.device, &self.lab, self.lab.playhead(), self.guide.following());
+        match &self.guide {
+            Guide::Visitor | Guide::Story(_) => {}
+            Guide::Rehearsal { setup, .. } => {
+                if let Some(bookmark) = bookmark() {
+                    self.visit.rehearsals.insert(Venue::Rehearsal(*setup).to_string(), bookmark);
+                }
+            }
+            Guide::Lesson { .. } => _ = self.store_work(),
+        }
+    }
+
+    /// Does the same before that run leaves the stage.
+    pub(crate) fn leave_guided_run(&mut self) {
+        if self.guide.reading().is_none() {
+            self.keep_guided_run();
+        } else {
+            self.leave_work();
+        }
+    }
+}

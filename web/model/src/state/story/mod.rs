@@ -1,0 +1,205 @@
+//! A story takes the stage, plays, and gives it back.
+
+pub mod cursor;
+mod recipes;
+pub mod stories;
+
+use super::{
+    State,
+    guide::{Guide, Interrupted, Plot, StorySession},
+    lab::{Lab, clock::pace::story_step_ms},
+    msg::StoryMsg,
+    ui::{Sight, level::Level},
+};
+use cursor::StoryCursor;
+use engine::{lab::insight::story::Story, sim::MomentId};
+use stories::{PreparedStory, StandIn};
+
+/// In place of the next step's time, until the open step has been drawn.
+const UNTIMED: f64 = f64::INFINITY;
+
+impl State {
+    pub(super) fn change_story(&mut self, msg: StoryMsg) {
+        self.hold();
+        match (msg, self.guide.following_mut()) {
+            (StoryMsg::Begin(story_id), _) => {
+                self.close_story();
+                if let Some(member) = self.member() {
+                    self.open_story(Plot::Example { story_id, member });
+                }
+                // a teacher goes from step to step with the remote
+                if let Guide::Story(telling) = &mut self.guide
+                    && !self.ui.presenting
+                {
+                    telling.due_ms = Some(UNTIMED);
+                }
+            }
+            (StoryMsg::Close, _) => {
+                self.close_story();
+                self.return_to_learn();
+            }
+            (StoryMsg::Go(step), Some(following)) => following.go(step, &mut self.lab),
+            (StoryMsg::Next, Some(following)) => following.turn(true, &mut self.lab),
+            (StoryMsg::Back, Some(following)) => following.turn(false, &mut self.lab),
+            (StoryMsg::Why, Some(following)) => following.shows_why ^= true,
+            (StoryMsg::Go(_) | StoryMsg::Next | StoryMsg::Back | StoryMsg::Why, None) => {}
+        }
+    }
+
+    /// Opens the story that began at a moment. It waits at its first step.
+    pub(super) fn follow(&mut self, moment: MomentId) {
+        if self
+            .guide
+            .telling()
+            .is_some_and(|it| it.detour.is_some() || !matches!(it.plot, Plot::Recorded(_)))
+        {
+            // that moment only exists in this story's cluster
+            self.hold().seek(moment);
+            return self.show(Level::Member);
+        }
+        if self.open_story(Plot::Recorded(moment)).is_none() {
+            self.show_arrival(moment);
+        }
+    }
+
+    /// Opens the member at the moment when a message arrives there. That's for messages on streams, which have no story.
+    fn show_arrival(&mut self, sent: MomentId) {
+        let mut later = (sent..).zip(self.lab.timeline().moments().iter().skip(sent as usize));
+        let arrival = later.find_map(|(id, moment)| {
+            Some((id, moment.event.member().filter(|_| moment.cause == sent)?))
+        });
+        self.hold().seek(arrival.map_or(sent, |(id, _)| id));
+        if let Some((_, member)) = arrival {
+            self.ui.choose(Sight { level: Level::Member, member: Some(member) });
+        }
+    }
+
+    /// Opens a story at its first step, if there is such a story.
+    pub(super) fn open_story(&mut self, plot: Plot) -> Option<()> {
+        self.close_story();
+        let playhead = self.lab.playhead();
+        let sight = self.place().sight;
+        let (copy, story, stand_in) = match plot {
+            Plot::Example { story_id, member } => {
+                let PreparedStory { lab, story, stand_in } =
+                    stories::make(&self.lab, story_id, member)?;
+                (Some(lab), story, Some(stand_in))
+            }
+            Plot::Recorded(began) if stories::can_copy(&self.lab) => {
+                let is_over = Story::at(self.lab.timeline(), began)?.over;
+                let mut copy = self.lab.beside(self.lab.timeline().clone());
+                copy.scrollback = self.lab.scrollback.clone();
+                copy.excused = self.lab.excused;
+                let story = copy.run_story(began)?;
+                (Some(copy), story, (!is_over).then_some(StandIn::Ahead))
+            }
+            Plot::Recorded(began) => (None, self.lab.run_story(began)?, None),
+        };
+        self.keep_guided_run();
+        if matches!(plot, Plot::Example { .. }) && self.has_other_examples() {
+            self.library.load();
+        }
+        let lab = copy.map(|copy| std::mem::replace(&mut self.lab, copy));
+        self.lab.pause();
+        let mut following = StoryCursor::new(story, &self.lab);
+        following.level = match plot {
+            Plot::Example { story_id, .. } => story_id.level(),
+            Plot::Recorded(_) => Level::Member,
+        };
+        following.go(0, &mut self.lab);
+        self.ui.lead_to(following.sight());
+        let back = Interrupted { guide: std::mem::take(&mut self.guide), lab, playhead, sight };
+        self.guide = Guide::Story(Box::new(StorySession {
+            plot,
+            following,
+            stand_in,
+            due_ms: None,
+            detour: None,
+            back,
+        }));
+        Some(())
+    }
+
+    /// Closes the story, if one is open, and returns to the run, the moment and the member that it has interrupted.
+    pub fn close_story(&mut self) {
+        let guide = std::mem::take(&mut self.guide);
+        let Guide::Story(telling) = guide else {
+            self.guide = guide;
+            return;
+        };
+        let StorySession { back, .. } = *telling;
+        self.guide = back.guide;
+        match back.lab {
+            Some(lab) => {
+                // a detour joins the earlier runs, but it hasn't replaced yours
+                let offered = self.runs.offered;
+                self.runs.put_away(std::mem::replace(&mut self.lab, lab).close());
+                self.runs.offered = offered;
+            }
+            None => self.lab.return_to(back.playhead),
+        }
+        self.lab.playback.jump();
+        self.show_sight(back.sight);
+    }
+
+    /// Returns the run that a command goes to. An example leaves you its cluster, and a look at your own request ends.
+    pub(super) fn without_story(&mut self) -> &mut Lab {
+        if self.guide.telling().is_some_and(|telling| telling.detour.is_none()) {
+            if self.leaves_its_cluster() {
+                self.take_hold();
+            } else {
+                self.close_story_in_place();
+            }
+        }
+        &mut self.lab
+    }
+
+    /// Closes the story, but stays at its level and member.
+    pub(super) fn close_story_in_place(&mut self) {
+        if self.guide.telling().is_some() {
+            let sight = self.ui.sight();
+            self.close_story();
+            self.ui.choose(sight);
+        }
+    }
+
+    /// Stops a story that plays by itself, and returns the run on the stage.
+    pub fn hold(&mut self) -> &mut Lab {
+        if let Guide::Story(telling) = &mut self.guide {
+            telling.due_ms = None;
+        }
+        &mut self.lab
+    }
+
+    /// Lets the open story play by itself. Returns false if there's none, or if it's at its end.
+    pub(super) fn resume_story(&mut self) -> bool {
+        let Guide::Story(telling) = &mut self.guide else { return false };
+        telling.due_ms = (telling.following.has_more() && telling.detour.is_none()).then_some(0.0);
+        telling.due_ms.is_some()
+    }
+
+    /// Goes to the story's next step if that's due. Returns the milliseconds until the one after it.
+    pub(super) fn play_story(&mut self, now_ms: f64) -> Option<f64> {
+        let Guide::Story(telling) = &mut self.guide else { return None };
+        if telling.due_ms? == UNTIMED {
+            telling.due_ms = next_step_due(&telling.following, now_ms);
+        } else if telling.due_ms? <= now_ms {
+            telling.following.turn(true, &mut self.lab);
+            telling.due_ms = next_step_due(&telling.following, now_ms);
+        }
+        Some(telling.due_ms? - now_ms)
+    }
+
+    /// Returns true if the arrows go through a story's steps, and not through those of the run.
+    pub fn shows_story(&self) -> bool {
+        self.guide.following().is_some()
+            && self.ui.level != Level::Cluster
+            && self.lab.excerpt_end().is_none_or(|_| !self.guide.is_example())
+    }
+}
+
+/// Returns when a step that opens now has been read, or `None` at the story's end.
+fn next_step_due(following: &StoryCursor, now_ms: f64) -> Option<f64> {
+    let step = following.story.steps[..following.done].last();
+    following.has_more().then_some(now_ms + step.map_or(0.0, story_step_ms))
+}

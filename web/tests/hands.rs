@@ -20,15 +20,15 @@ use model::{
     },
     scene::{Drag, ElementKind, HandleId, Hue, Id, Inner, Point, Theme},
     state::{
-        guide::Plot,
         lab::{
             Selection,
             clock::wait::Wait,
             composer::{Composer, Verb},
             survey::{foremost, servers},
         },
+        lesson::session::Phase,
         msg::{GestureMsg, LessonMsg, Msg},
-        story::stories::StoryId,
+        story::stories::{Plot, StoryId},
         ui::{Room, level::Level, pointed::Subject},
     },
     text::Words,
@@ -88,8 +88,9 @@ impl Tab {
     fn card(&self) -> Vec<String> {
         let lab = &self.state.lab;
         let running: Vec<_> = lab.owed().iter().map(|owed| owed.block).collect();
-        let lines = |block| lab.scrollback.lines().iter().filter(move |line| line.block == block);
-        let blocks = lab.scrollback.current(&running).into_iter();
+        let lines =
+            |block| lab.terminals.scrollback.lines().iter().filter(move |line| line.block == block);
+        let blocks = lab.terminals.scrollback.current(&running).into_iter();
         blocks.flat_map(lines).map(|line| line.text.trim().to_string()).collect()
     }
 
@@ -410,7 +411,7 @@ fn after_a_cut_time_holds_and_the_suggestions_lead_through_both_sides() {
             experiment::next(tab.state.lab.timeline(), &tab.state.lab.composer).unwrap();
         assert_eq!(experiment, expected);
         tab.hand(GestureMsg::Send(request));
-        assert!(tab.state.lab.held_leader().is_none());
+        assert!(tab.state.lab.clock.held_leader(tab.state.lab.timeline()).is_none());
         tab.wait(9000.0);
         if experiment == WriteInMinority {
             assert_eq!(tab.skip(), Wait::Election);
@@ -548,5 +549,8 @@ fn gestures_solve_a_task() {
         ..Composer::default().with_verb(Verb::Put)
     }));
     tab.wait(30_000.0);
-    assert!(tab.state.guide.reading().unwrap().is_done() && tab.state.guide.detour().is_none());
+    assert!(
+        tab.state.guide.reading().unwrap().phase() == Phase::Solved
+            && tab.state.guide.detour().is_none()
+    );
 }

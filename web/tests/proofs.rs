@@ -29,6 +29,7 @@ use model::{
     state::{
         State,
         lab::steps::{Step, StepKind},
+        lesson::session::Phase,
         msg::{LessonMsg, Msg},
         ui::{Room, level::Level},
     },
@@ -252,7 +253,7 @@ fn every_bet_ends_with_its_subject_lit() {
         for (step, number) in lesson.steps.iter().zip(1..) {
             let address = format!("lesson={}.{number}", lesson.name);
             let mut tab = open(&address);
-            if tab.state.guide.reading().is_some_and(|it| it.is_before_trouble()) {
+            if tab.state.guide.reading().is_some_and(|it| it.phase() == Phase::BeforeTrouble) {
                 tab.lesson(LessonMsg::Cause);
                 tab.wait(2.0 * LONGEST_MS);
             }

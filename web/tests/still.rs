@@ -129,7 +129,12 @@ fn rows_keep_their_order_while_a_log_is_repaired() {
     tab.type_line("heal");
     tab.wait(15_000.0);
     assert!(
-        tab.state.lab.action_steps().iter().any(|it| matches!(it.kind, StepKind::Dropped { .. }))
+        tab.state
+            .lab
+            .nearby_steps()
+            .of_action()
+            .iter()
+            .any(|it| matches!(it.kind, StepKind::Dropped { .. }))
     );
     assert_eq!(order(&tab), [1, 3, 2, 4, 5]);
 

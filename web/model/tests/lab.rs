@@ -21,9 +21,9 @@ fn printed(line: &str, speed: usize) -> Vec<String> {
     lab.pause();
     lab.type_line(FIRST, "run until leader");
     lab.type_line(FIRST, "run 1s");
-    let before = lab.scrollback.lines().last().map(|line| line.id);
+    let before = lab.terminals.scrollback.lines().last().map(|line| line.id);
     lab.type_line(FIRST, line);
-    lab.set_speed(speed);
+    lab.clock.set_speed(speed);
     lab.play();
     let mut room = 0.0;
     while !lab.owed().is_empty() {
@@ -31,7 +31,7 @@ fn printed(line: &str, speed: usize) -> Vec<String> {
         room += 16.0;
         assert!(room < 1e8, "an answer comes in a day of the room");
     }
-    let new = lab.scrollback.lines().iter().filter(|line| Some(line.id) > before);
+    let new = lab.terminals.scrollback.lines().iter().filter(|line| Some(line.id) > before);
     new.map(|line| line.text.to_string()).collect()
 }
 
@@ -70,7 +70,7 @@ fn led() -> Lab {
 #[test]
 fn each_answer_stands_under_its_own_command() {
     let mut lab = led();
-    let before = lab.scrollback.lines().last().map(|line| line.id);
+    let before = lab.terminals.scrollback.lines().last().map(|line| line.id);
     lab.play();
     lab.type_line(FIRST, "crash n2");
     lab.type_line(FIRST, "crash n3");
@@ -79,7 +79,7 @@ fn each_answer_stands_under_its_own_command() {
     lab.type_line(FIRST, "get b --command-timeout=300ms");
     assert_eq!(lab.owed().len(), 2, "only the serializable read has an answer");
     play_to_the_answers(&mut lab);
-    let new = lab.scrollback.lines().iter().filter(|line| Some(line.id) > before);
+    let new = lab.terminals.scrollback.lines().iter().filter(|line| Some(line.id) > before);
     let texts: Vec<&str> = new.map(|line| &*line.text).collect();
     let at = |text: &str| texts.iter().position(|line| line.starts_with(text));
     for command in ["put a", "get b"] {
@@ -88,14 +88,18 @@ fn each_answer_stands_under_its_own_command() {
     }
     // the key doesn't exist, so etcdctl prints nothing, and the page adds a hint
     assert_eq!(at("get b"), at("get a").map(|at| at + 2), "{texts:#?}");
-    let hints =
-        lab.scrollback.lines().iter().filter(|line| line.kind == LineKind::Hint(Hint::NoKey));
+    let hints = lab
+        .terminals
+        .scrollback
+        .lines()
+        .iter()
+        .filter(|line| line.kind == LineKind::Hint(Hint::NoKey));
     assert_eq!(hints.count(), 1);
 }
 
 /// Returns the lines after the line `before`: commands and answers as text, hints and suggestions by kind.
 fn lines_after(lab: &Lab, before: Option<u64>) -> Vec<String> {
-    let new = lab.scrollback.lines().iter().filter(|line| Some(line.id) > before);
+    let new = lab.terminals.scrollback.lines().iter().filter(|line| Some(line.id) > before);
     let shown = new.map(|line| match &line.kind {
         LineKind::Hint(hint) => format!("{hint:?}"),
         LineKind::Instead => format!("instead: {}", line.text),
@@ -107,7 +111,7 @@ fn lines_after(lab: &Lab, before: Option<u64>) -> Vec<String> {
 #[test]
 fn a_new_line_finishes_the_one_before_and_an_action_meets_a_single_request() {
     let mut lab = led();
-    let before = lab.scrollback.lines().last().map(|line| line.id);
+    let before = lab.terminals.scrollback.lines().last().map(|line| line.id);
     lab.play();
     lab.type_line(FIRST, "put a 1; put a 2; put a 3");
     lab.type_line(FIRST, "get a");
@@ -127,7 +131,8 @@ fn commands_typed_while_paused_run_in_the_order_typed() {
         let mut lab = led();
         lab.run_to_end(&format!("cluster 5 --seed={seed}; run until leader; run 1s"));
         let lines = ["watch a", "put a 1", "del a", "put a 2", "put a 3", "get a", "crash n1"];
-        let (began, before) = (lab.timeline().now(), lab.scrollback.lines().last().map(|it| it.id));
+        let (began, before) =
+            (lab.timeline().now(), lab.terminals.scrollback.lines().last().map(|it| it.id));
         lines.into_iter().for_each(|line| lab.type_line(FIRST, line));
         assert_eq!(lab.timeline().now(), began, "the clock is paused");
         lab.type_line(FIRST, "run 1ms");
@@ -144,10 +149,11 @@ fn commands_typed_while_paused_run_in_the_order_typed() {
 #[test]
 fn a_run_after_a_request_needs_no_running_clock() {
     let mut lab = led();
-    let (began, before) = (lab.timeline().now(), lab.scrollback.lines().last().map(|it| it.id));
+    let (began, before) =
+        (lab.timeline().now(), lab.terminals.scrollback.lines().last().map(|it| it.id));
     lab.type_line(FIRST, "put color blue; run 200ms");
     assert_eq!(lines_after(&lab, before), ["put color blue", "OK", "run 200ms"]);
-    assert!(!lab.playback.playing && lab.timeline().now().since(began) > Time::from_ms(200));
+    assert!(!lab.clock.playback.playing && lab.timeline().now().since(began) > Time::from_ms(200));
 }
 
 #[test]
@@ -189,8 +195,11 @@ fn a_question_is_looked_up_and_neither_runs_nor_gets_an_error() {
         "put 超时了怎么办",
     ] {
         lab.type_line(FIRST, line);
-        assert!(lab.questions.pop().is_some_and(|it| it.text == line && !it.has_error), "{line}");
-        assert_eq!(&*lab.scrollback.lines_of(FIRST).last().expect("its echo").text, line);
+        assert!(
+            lab.terminals.questions.pop().is_some_and(|it| it.text == line && !it.has_error),
+            "{line}"
+        );
+        assert_eq!(&*lab.terminals.scrollback.lines_of(FIRST).last().expect("its echo").text, line);
         assert_eq!(lab.timeline().acts().len(), 1, "{line}");
     }
 }
@@ -232,14 +241,14 @@ fn commands_and_their_mistakes_are_no_questions() {
 fn an_unknown_word_and_a_scripts_question_keep_their_error() {
     let mut lab = led();
     lab.type_line(FIRST, "leader");
-    assert!(lab.questions.pop().is_some_and(|it| it.has_error));
+    assert!(lab.terminals.questions.pop().is_some_and(|it| it.has_error));
     assert_eq!(led().run_to_end("what is a WAL?").exit(), 1);
 }
 
 #[test]
 fn typing_help_me_prints_the_help() {
     let mut lab = led();
-    let before = lab.scrollback.lines().last().map(|line| line.id);
+    let before = lab.terminals.scrollback.lines().last().map(|line| line.id);
     lab.type_line(FIRST, "help me");
     assert!(lines_after(&lab, before)[1].contains("How to type commands"));
 }
@@ -264,7 +273,7 @@ fn hints_follow_the_output_of_etcdctl() {
         ("del nobody", &["del nobody", "0"]),
     ] {
         let mut lab = led();
-        let before = lab.scrollback.lines().last().map(|line| line.id);
+        let before = lab.terminals.scrollback.lines().last().map(|line| line.id);
         lab.type_line(FIRST, line);
         play_to_the_answers(&mut lab);
         assert_eq!(lines_after(&lab, before), expected);
@@ -274,7 +283,7 @@ fn hints_follow_the_output_of_etcdctl() {
 #[test]
 fn a_mistake_offers_the_line_that_was_meant() {
     let mut lab = led();
-    let before = lab.scrollback.lines().last().map(|line| line.id);
+    let before = lab.terminals.scrollback.lines().last().map(|line| line.id);
     lab.type_line(FIRST, "set color blue");
     let said = lines_after(&lab, before);
     assert_eq!(said.last().map(String::as_str), Some("instead: put color blue"));
@@ -322,18 +331,18 @@ fn running_to_an_answer_restores_the_playback_state() {
         let took = lab.timeline().now().since(began);
         assert!(took >= Time::from_ms(4000) && took < Time::from_ms(4400), "{took}");
         assert_eq!(lab.owed().len(), 1, "the other one is still waited for");
-        assert_eq!((lab.playback.playing, lab.is_computing()), (playing, false));
+        assert_eq!((lab.clock.playback.playing, lab.is_computing()), (playing, false));
     }
 }
 
 #[test]
 fn a_watch_gets_writes_from_another_terminal_and_ends_with_its_own() {
     let mut lab = led();
-    lab.open_terminal();
-    let beside = *lab.terminals.last().expect("there is the first at least");
+    lab.terminals.open_another();
+    let beside = *lab.terminals.open.last().expect("there is the first at least");
     assert_ne!(beside, FIRST);
     let texts = |lab: &Lab, terminal| -> Vec<String> {
-        lab.scrollback.lines_of(terminal).map(|line| line.text.to_string()).collect()
+        lab.terminals.scrollback.lines_of(terminal).map(|line| line.text.to_string()).collect()
     };
     lab.type_line(beside, "watch a");
     lab.type_line(FIRST, "run 200ms");
@@ -344,12 +353,12 @@ fn a_watch_gets_writes_from_another_terminal_and_ends_with_its_own() {
     assert!(texts(&lab, FIRST)[before..].contains(&"OK".into()));
 
     lab.close_terminal(beside);
-    assert_eq!(lab.terminals, [FIRST]);
+    assert_eq!(lab.terminals.open, [FIRST]);
     assert!(lab.owed().is_empty() && texts(&lab, beside).is_empty());
     let world = lab.timeline().world();
     assert!(world.clients().all(|client| client.commands().count() == 0), "it was ended");
     lab.close_terminal(FIRST);
-    assert_eq!(lab.terminals, [FIRST], "one is always there");
+    assert_eq!(lab.terminals.open, [FIRST], "one is always there");
 }
 
 /// The page sleeps until the next event is due. If the visitor stops time meanwhile, it stops at the right moment.
@@ -384,7 +393,7 @@ fn a_read_that_is_behind_says_so() {
     let leader = cluster::frame(lab.timeline()).leader().expect("one leads").id;
     let other = leader.next_of(3);
     let stale = |lab: &Lab| {
-        let notes = lab.scrollback.lines().iter().filter_map(|line| match &line.kind {
+        let notes = lab.terminals.scrollback.lines().iter().filter_map(|line| match &line.kind {
             note @ LineKind::Stale { .. } => Some(note.clone()),
             _ => None,
         });
@@ -394,7 +403,7 @@ fn a_read_that_is_behind_says_so() {
     for line in ["put color blue", "run 1s", &read, &format!("isolate {other}"), "put color green"]
     {
         lab.type_line(FIRST, line);
-        lab.playback.pause_when = PauseWhen::Answered;
+        lab.clock.playback.pause_when = PauseWhen::Answered;
         if !lab.owed().is_empty() {
             until_it_stops(&mut lab);
         }
@@ -415,24 +424,24 @@ fn playback_can_pause_when_entries_are_dropped() {
     lab.type_line(FIRST, &format!("put color red --endpoints={leader}"));
     lab.type_line(FIRST, "run 4s");
     lab.type_line(FIRST, "heal");
-    lab.playback.pause_when = PauseWhen::Dropped;
+    lab.clock.playback.pause_when = PauseWhen::Dropped;
     until_it_stops(&mut lab);
-    assert_eq!(lab.playback.paused_by, Some(PauseWhen::Dropped));
+    assert_eq!(lab.clock.playback.paused_by, Some(PauseWhen::Dropped));
     assert!(
-        matches!(lab.announced, Some(Step { member, kind: StepKind::Dropped { .. }, .. }) if member == leader)
+        matches!(lab.clock.announced, Some(Step { member, kind: StepKind::Dropped { .. }, .. }) if member == leader)
     );
     assert!(!lab.timeline().in_the_past());
     lab.play();
-    assert_eq!(lab.playback.paused_by, None);
+    assert_eq!(lab.clock.playback.paused_by, None);
 }
 
 #[test]
 fn a_typed_cluster_command_keeps_the_clock_paused() {
     let mut lab = led();
     lab.type_line(FIRST, "cluster 5 --seed=3");
-    assert!(!lab.playback.playing);
+    assert!(!lab.clock.playback.playing);
     lab.run(Command::Cluster(Scenario::new(3, 1)));
-    assert!(lab.playback.playing, "a click begins something new");
+    assert!(lab.clock.playback.playing, "a click begins something new");
 }
 
 #[test]
@@ -442,5 +451,5 @@ fn time_runs_ahead_until_a_story_is_over() {
     let story = lab.run_story(lab.timeline().cursor()).expect("a write has a story");
     let stops: Vec<_> = story.steps.iter().map(|step| step.moment).collect();
     assert!(story.over && stops.len() > 8 && stops.is_sorted(), "{stops:?}");
-    assert!(lab.owed().is_empty() && !lab.playback.playing);
+    assert!(lab.owed().is_empty() && !lab.clock.playback.playing);
 }

@@ -57,7 +57,7 @@ fn ctrl_c_ends_the_whole_line() {
 #[test]
 fn variables_belong_to_one_terminal_and_one_cluster() {
     let mut lab = led();
-    lab.open_terminal();
+    lab.terminals.open_another();
     lab.type_line(FIRST, "export ETCDCTL_WRITE_OUT=json k=mine");
     lab.type_line(FIRST + 1, "put ${k:-other} 1");
     finish(&mut lab);
@@ -105,7 +105,7 @@ fn work(lab: &mut Lab) -> usize {
 }
 
 fn shown(lab: &Lab) -> String {
-    lab.scrollback.lines_of(FIRST).map(|line| format!("{}\n", line.text)).collect()
+    lab.terminals.scrollback.lines_of(FIRST).map(|line| format!("{}\n", line.text)).collect()
 }
 
 fn paste(lab: &mut Lab, text: &str) {

@@ -56,9 +56,9 @@ impl PageWords {
     fn of(view: &View) -> PageWords {
         PageWords {
             level: view.ui.level,
-            step: view.state.lab.current_step().moment,
+            step: view.state.lab.nearby_steps().current().moment,
             claim: view.claim.clone(),
-            scrollback: view.state.lab.scrollback.clone(),
+            scrollback: view.state.lab.terminals.scrollback.clone(),
         }
     }
 }
@@ -79,8 +79,8 @@ impl RenderCache {
             lab.session.twin.as_ref().map(|twin| Rc::new(TwinView::new(lab.timeline(), twin)));
 
         let may_speak = !self.is_spoken_pending && self.at_ms >= self.calm_until_ms;
-        if self.spoken != lab.announced && (!lab.playback.playing || may_speak) {
-            self.spoken = lab.announced.clone();
+        if self.spoken != lab.clock.announced && (!lab.clock.playback.playing || may_speak) {
+            self.spoken = lab.clock.announced.clone();
             self.is_spoken_pending = true;
         }
     }
@@ -111,7 +111,7 @@ impl App {
             self.drawn.twin.is_some() || matches!(lab.selection, Selection::Packet(_));
         let Some((drawn_ms, words)) = &*self.drawn.page.borrow() else { return false };
         let is_due = self.drawn.at_ms + next_ms > drawn_ms + PAGE_MS;
-        if !has_picture || has_more_motion || is_due || !lab.playback.playing {
+        if !has_picture || has_more_motion || is_due || !lab.clock.playback.playing {
             return false;
         }
 
@@ -151,7 +151,7 @@ impl App {
             spoken: drawn.spoken.as_ref(),
             frame: drawn.frame.clone(),
             selection: lab.selection,
-            playback: lab.playback.shown_as(state.is_playing()),
+            playback: lab.clock.playback.shown_as(state.is_playing()),
             violations: violations.cloned().collect(),
             broken: lab.broken(),
             link: shows_qr.then(|| state.shortest_link()).flatten().as_deref().map(device::address),

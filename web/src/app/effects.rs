@@ -121,7 +121,7 @@ impl App {
                 on.emit(Msg::Lesson(LessonMsg::Loaded(code, all)));
             });
         }
-        for question in std::mem::take(&mut state.lab.questions) {
+        for question in std::mem::take(&mut state.lab.terminals.questions) {
             learn::look_up(self.words, question, &self.on);
         }
         if let Some((member, older)) = state.lab.exported.take() {

@@ -7,9 +7,9 @@ use crate::browser::{
 use engine::base::MachineId;
 use model::state::{
     State,
-    guide::Plot,
     learn::LearnMsg,
     msg::{GestureMsg, Msg},
+    story::stories::Plot,
     ui::{learn::LearnPage, level::Level},
 };
 

@@ -119,7 +119,7 @@ impl App {
         }
         lab.timeline().fed()?;
         if link.has_new_run {
-            if lab.playback.is_live && !link.is_asking {
+            if lab.clock.playback.is_live && !link.is_asking {
                 self.ask_live(None);
             }
         } else if let Some(what) = link.end.take_if(|_| lab.timeline().is_full()) {

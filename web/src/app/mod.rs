@@ -90,7 +90,7 @@ impl Component for App {
     fn create(ctx: &Context<App>) -> App {
         let words = ctx.props().words;
         let mut state = State::new(Rc::new(device::Browser), device::entry(), words.code());
-        state.lab.load_shell_with(shell_module::load);
+        state.lab.terminals.load_shell_with(shell_module::load);
         state.ui.theme = browser::stored_theme();
         state.ui.width = browser::width();
         browser::speak(words);

@@ -142,7 +142,7 @@ fn summary(lab: &Lab) -> LabState {
         moment: timeline.cursor(),
         head: timeline.head(),
         time_us: timeline.now().us(),
-        playing: lab.playback.playing,
+        playing: lab.clock.playback.playing,
         members: members.collect(),
         violations: broken
             .map(|violation| Violation {

@@ -3,12 +3,15 @@
 use super::{following, generations, shows, texts};
 use crate::{rows::faults, support::tab::Tab};
 use model::{
-    present::pictures::closeup::{
-        offers::{
-            OfferKind::{self, *},
-            offers,
+    present::{
+        pictures::closeup::{
+            offers::{
+                OfferKind::{self, *},
+                offers,
+            },
+            wal_index::WalIndex,
         },
-        wal_index::WalIndex,
+        prepared::Label,
     },
     state::{
         lab::composer::{Composer, LeaseRequest, Verb, unused_lease},
@@ -51,8 +54,8 @@ impl Visitor {
             &state.ui.options.choice,
             &mut WalIndex::default(),
         );
-        let (_, msg) = all.into_iter().find(|(it, _)| *it == kind).expect("it's on offer");
-        self.tab.hand(msg);
+        let offer = all.into_iter().find(|it| it.label == Label::CloseUp(kind));
+        self.tab.send(offer.expect("it's on offer").msg);
         self.clicks += 1;
         assert!(self.clicks <= 5);
         self.sees(wanted);

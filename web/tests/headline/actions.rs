@@ -111,7 +111,7 @@ fn follow(lab: &mut Lab, since: u32, context: &str) -> Claim {
 /// Returns the moment from which on an outcome is about the command that was just given.
 fn last_command(lab: &Lab) -> u32 {
     let last = lab.timeline().acts().last().map_or(0, |act| act.moment);
-    lab.impossible.as_ref().map_or(last, |(moment, _)| last.max(*moment))
+    lab.terminals.impossible.as_ref().map_or(last, |(moment, _)| last.max(*moment))
 }
 
 fn lines(text: &str) -> impl Iterator<Item = &str> {
@@ -152,7 +152,9 @@ fn offered(lab: &Lab, context: &str) -> Vec<Lab> {
             button.line
         })
         .collect();
-    lines.extend(suggest::alternatives(&frame).iter().map(|(_, command)| command.to_string()));
+    lines.extend(
+        suggest::alternatives(&frame).iter().filter_map(|it| Some(it.command()?.to_string())),
+    );
     lines.extend(Verb::ALL.map(|verb| Composer::default().with_verb(verb).command(lab.timeline())));
 
     let take = |line: &String| {

@@ -336,6 +336,16 @@ fn an_import_from_a_later_layer_of_the_page_is_found() {
 }
 
 #[test]
+fn views_do_not_know_who_is_in_charge() {
+    for facts in sources("web/src/") {
+        let Source { name, text } = &facts.source;
+        let has_import = facts.paths.iter().any(|path| path.contains("state::guide"));
+        let reads_field = text.split(".guide").skip(1).any(|rest| !rest.starts_with(['_', 'd']));
+        assert!(!has_import && !reads_field, "{name} must ask `State::mode`, and not the guide");
+    }
+}
+
+#[test]
 fn widgets_do_not_import_the_engine() {
     for facts in sources("web/src/ui/") {
         let paths: Vec<&str> = below(facts, "engine").collect();

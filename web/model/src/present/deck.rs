@@ -56,7 +56,7 @@ pub fn of_run(
     timeline.seek(run.head());
     timeline.advance(run.end() + NEAR);
     let mut lab = Lab::paused(timeline);
-    lab.viewing = state.lab.viewing;
+    lab.clock.viewing = state.lab.clock.viewing;
 
     let level = if state.ui.level.tab().is_some() { state.ui.overview } else { state.ui.level };
     let sight = Sight { level, member: if level.has_member() { state.member() } else { None } };
@@ -124,7 +124,7 @@ impl Claim {
 /// Of several steps at one moment, the headline tells the last.
 fn told_steps(lab: &Lab) -> Vec<&Step> {
     let mut steps =
-        Vec::from_iter(lab.steps().told_up_to(lab.timeline().head(), lab.viewing.opened));
+        Vec::from_iter(lab.steps().told_up_to(lab.timeline().head(), lab.clock.viewing.opened));
     steps.dedup_by_key(|step| step.moment);
     steps.reverse();
     steps
@@ -132,7 +132,7 @@ fn told_steps(lab: &Lab) -> Vec<&Step> {
 
 /// Returns the moment and the time at which a step's slide rests.
 fn end_of(step: &Step, lab: &Lab) -> (MomentId, Time) {
-    let next = lab.steps().told_after(step.moment, lab.viewing.opened).next();
+    let next = lab.steps().told_after(step.moment, lab.clock.viewing.opened).next();
     let is_wait = matches!(step.kind, StepKind::Silence { .. } | StepKind::Started { .. });
     let at = match next {
         Some(next) if next.at <= step.at + NEAR || is_wait => next.at.since(MARGIN).max(step.at),

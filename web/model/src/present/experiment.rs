@@ -1,10 +1,17 @@
 //! The one thing that is worth trying now.
 
-use super::pictures::handles::reply::endpoint;
-use crate::state::lab::{
-    clock::wait::{HANGS_AFTER, leader},
-    composer::{Composer, Verb, unused_lease},
-    survey::{foremost, needs_login, reaches_majority, recent_acts},
+use super::{
+    pictures::handles::reply::endpoint,
+    prepared::{Label, PreparedCommand},
+};
+use crate::state::{
+    lab::{
+        Lab,
+        clock::wait::{HANGS_AFTER, leader},
+        composer::{Composer, Verb, unused_lease},
+        survey::{foremost, needs_login, reaches_majority, recent_acts},
+    },
+    msg::{GestureMsg, Msg},
 };
 use engine::{
     base::MachineId,
@@ -32,6 +39,19 @@ pub enum Experiment {
     Grant,
     Attach,
     Compact,
+}
+
+/// Returns the request to suggest below the prompt.
+pub fn suggestion(lab: &Lab) -> Option<PreparedCommand> {
+    let (experiment, request) = next(lab.timeline(), &lab.composer)?;
+    // the keys of a live cluster belong to a program, and a repair has its own line
+    if lab.is_live() || experiment == Experiment::Reconnect {
+        return None;
+    }
+
+    let needs_preview = experiment == Experiment::Compact;
+    let msg = if needs_preview { GestureMsg::Compose(request) } else { GestureMsg::Send(request) };
+    Some(PreparedCommand { label: Label::Request(experiment), msg: Msg::Gesture(msg) })
 }
 
 /// Returns what to try, with its request. While your last one is on its way, there's enough to look at.

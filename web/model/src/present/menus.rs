@@ -2,6 +2,7 @@
 
 use super::{
     cluster::frame::{Frame, MemberView, Role, Standing},
+    prepared::PreparedCommand,
     suggest::partition,
 };
 use engine::{
@@ -11,7 +12,7 @@ use engine::{
 };
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum MenuEntry {
+pub enum ClusterAction {
     AddMember,
     AddLearner,
     Start(MachineId),
@@ -22,22 +23,27 @@ pub enum MenuEntry {
     CrashFollower,
     CrashLeader,
     PauseLeader,
+    Restart(MachineId),
+    Heal,
 }
 
 /// Returns the next step towards one more member.
-pub fn additions(frame: &Frame) -> Vec<(MenuEntry, Command)> {
+pub fn additions(frame: &Frame) -> Vec<PreparedCommand> {
     let member = frame.next;
     if frame.members.iter().any(|it| it.standing == Standing::Awaited) {
-        return vec![(MenuEntry::Start(member), Command::Act(Action::Start { member }))];
+        let start = Command::Act(Action::Start { member });
+        return vec![PreparedCommand::on_cluster(ClusterAction::Start(member), start)];
     }
 
-    let both = [(MenuEntry::AddMember, false), (MenuEntry::AddLearner, true)].into_iter();
-    both.filter_map(|(entry, is_learner)| Some((entry, frame.changes.add(member, is_learner)?)))
-        .collect()
+    let both = [(ClusterAction::AddMember, false), (ClusterAction::AddLearner, true)].into_iter();
+    both.filter_map(|(entry, is_learner)| {
+        Some(PreparedCommand::on_cluster(entry, frame.changes.add(member, is_learner)?))
+    })
+    .collect()
 }
 
 /// Returns the ways to break something that still works.
-pub fn faults(frame: &Frame) -> Vec<(MenuEntry, Command)> {
+pub fn faults(frame: &Frame) -> Vec<PreparedCommand> {
     let (voters, learners) = (frame.started(false), frame.started(true));
     let running = frame.members.iter().filter(|it| voters.contains(&it.id) && it.runs());
     let leader = frame.leader();
@@ -47,7 +53,8 @@ pub fn faults(frame: &Frame) -> Vec<(MenuEntry, Command)> {
     if let Some(first) = leader.or(running.clone().next())
         && voters.len() > 1
     {
-        entries.push((MenuEntry::Partition, partition(first.id, &voters, &learners)));
+        let cut = partition(first.id, &voters, &learners);
+        entries.push(PreparedCommand::on_cluster(ClusterAction::Partition, cut));
     }
     let Some(&MemberView { id: leader, cluster, paused, .. }) = leader else { return entries };
 
@@ -63,14 +70,19 @@ pub fn faults(frame: &Frame) -> Vec<(MenuEntry, Command)> {
     let has_links = voters.len() > 1 && !frame.is_isolated(leader);
 
     let actions = [
-        (MenuEntry::IsolateLeader, has_links.then_some(Action::Isolate { member: leader })),
-        (MenuEntry::IsolateFollower, linked.map(|member| Action::Isolate { member })),
-        (MenuEntry::CutOneWay, hearing.map(|id| Action::Cut { from, to: Peer::Member(id) })),
-        (MenuEntry::CrashFollower, followers.next_back().map(|member| Action::Crash { member })),
-        (MenuEntry::CrashLeader, Some(Action::Crash { member: leader })),
-        (MenuEntry::PauseLeader, (!paused).then_some(Action::Pause { member: leader })),
+        (ClusterAction::IsolateLeader, has_links.then_some(Action::Isolate { member: leader })),
+        (ClusterAction::IsolateFollower, linked.map(|member| Action::Isolate { member })),
+        (ClusterAction::CutOneWay, hearing.map(|id| Action::Cut { from, to: Peer::Member(id) })),
+        (
+            ClusterAction::CrashFollower,
+            followers.next_back().map(|member| Action::Crash { member }),
+        ),
+        (ClusterAction::CrashLeader, Some(Action::Crash { member: leader })),
+        (ClusterAction::PauseLeader, (!paused).then_some(Action::Pause { member: leader })),
     ];
-    let possible = actions.into_iter().filter_map(|(it, action)| Some((it, Command::Act(action?))));
+    let possible = actions
+        .into_iter()
+        .filter_map(|(it, action)| Some(PreparedCommand::on_cluster(it, Command::Act(action?))));
     entries.extend(possible);
     entries
 }

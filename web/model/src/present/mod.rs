@@ -8,6 +8,7 @@ pub mod experiment;
 pub mod headline;
 pub mod menus;
 pub mod pictures;
+pub mod prepared;
 pub mod quote;
 pub mod requests;
 pub mod restore;

@@ -46,7 +46,7 @@ impl Quote {
         let timeline = lab.timeline();
         let newest = recent_acts(timeline).next()?;
         let followed = recent_acts(timeline).find(|act| Some(act.moment) == followed);
-        let since = newest.moment.max(lab.current_step().moment);
+        let since = newest.moment.max(lab.nearby_steps().current().moment);
         let act = followed.or_else(|| last_ended(timeline, since)).unwrap_or(newest);
 
         let client = act.action.client().unwrap_or(TERMINAL);

@@ -1,19 +1,10 @@
 //! The two alternatives to the prompt's command: one for a machine, and one for the network.
 
-use super::cluster::frame::Frame;
+use super::{cluster::frame::Frame, menus::ClusterAction, prepared::PreparedCommand};
 use engine::{base::MachineId, lab::script::Command, sim::Action};
 
-/// What an alternative does.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Try {
-    Crash,
-    Restart(MachineId),
-    Partition,
-    Heal,
-}
-
 /// Returns what could be broken next, or repaired if it's broken.
-pub fn alternatives(frame: &Frame) -> Vec<(Try, Command)> {
+pub fn alternatives(frame: &Frame) -> Vec<PreparedCommand> {
     let (members, learners) = (frame.started(false), frame.started(true));
     let leader = frame.leader().map(|view| view.id);
 
@@ -23,19 +14,20 @@ pub fn alternatives(frame: &Frame) -> Vec<(Try, Command)> {
     let down = down.find(|view| view.cluster.is_some() || !is_any_running).map(|view| view.id);
 
     let machine = match (down, leader) {
-        (Some(member), _) => Some((Try::Restart(member), Action::Restart { member })),
-        (None, Some(member)) => Some((Try::Crash, Action::Crash { member })),
+        (Some(member), _) => Some((ClusterAction::Restart(member), Action::Restart { member })),
+        (None, Some(member)) => Some((ClusterAction::CrashLeader, Action::Crash { member })),
         (None, None) => None,
     };
     let machine = machine.map(|(what, action)| (what, Command::Act(action)));
     let network = match leader {
-        _ if frame.is_split() => Some((Try::Heal, Command::Act(Action::Heal))),
+        _ if frame.is_split() => Some((ClusterAction::Heal, Command::Act(Action::Heal))),
         Some(leader) if members.len() > 2 => {
-            Some((Try::Partition, partition(leader, &members, &learners)))
+            Some((ClusterAction::Partition, partition(leader, &members, &learners)))
         }
         _ => None,
     };
-    machine.into_iter().chain(network).collect()
+    let both = machine.into_iter().chain(network);
+    both.map(|(what, command)| PreparedCommand::on_cluster(what, command)).collect()
 }
 
 /// Cuts the network in two, with the leader in the smaller part.

@@ -92,7 +92,7 @@ impl State {
         if let Some(clip) = self.clip() {
             clip.skip(&mut self.lab);
         }
-        match self.lab.excerpt_end() {
+        match self.lab.clock.excerpt_end() {
             Some(end) => self.lab.seek(end),
             None => self.lab.pause(),
         }
@@ -138,7 +138,7 @@ impl Slideshow {
         following.level = open.level;
         following.go(steps.start.saturating_sub(1), &mut state.lab);
         state.ui.lead_to(following.sight());
-        let playhead = state.lab.playhead();
+        let playhead = state.lab.clock.playhead(state.lab.timeline());
         state.guide = Guide::Story(Box::new(StorySession {
             plot: *plot,
             following,
@@ -190,7 +190,7 @@ impl Slideshow {
 
     pub fn advance(&mut self, ms: f64) {
         // the last step of a lesson would play forever
-        if self.state.is_playing() && self.state.lab.excerpt_end().is_none() {
+        if self.state.is_playing() && self.state.lab.clock.excerpt_end().is_none() {
             self.state.lab.pause();
         }
         self.now_ms += ms;

@@ -8,11 +8,11 @@ use super::{
     lesson::session::LessonSession,
     story::{
         cursor::StoryCursor,
-        stories::{StandIn, StoryId},
+        stories::{Plot, StandIn},
     },
     ui::{Sight, panes::TerminalPane},
 };
-use engine::{base::MachineId, lab::insight::rehearsal::Setup, sim::MomentId};
+use engine::lab::insight::rehearsal::Setup;
 
 /// Who's in charge.
 #[derive(Default)]
@@ -50,15 +50,6 @@ pub struct StorySession {
     /// While the visitor plays with the story's cluster: how many steps had happened.
     pub detour: Option<usize>,
     pub back: Interrupted,
-}
-
-/// What a story is about.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Plot {
-    /// An example, which was opened in this member.
-    Example { story_id: StoryId, member: MachineId },
-    /// What began at this moment of the run, such as a request of the visitor.
-    Recorded(MomentId),
 }
 
 /// What a story returns to.

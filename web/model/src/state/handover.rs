@@ -32,7 +32,7 @@ impl State {
         };
         let guided = std::mem::replace(&mut self.lab, home.lab);
         self.runs.put_away(guided.close());
-        self.lab.playback.jump();
+        self.lab.clock.playback.jump();
         self.show_sight(Some(home.sight));
     }
 
@@ -84,7 +84,7 @@ impl State {
             for line in setup.lines() {
                 self.lab.run_to_end(&with_ids(self.lab.timeline().world(), &line));
             }
-            self.lab.set_speed(REAL_TIME);
+            self.lab.clock.set_speed(REAL_TIME);
             self.lab.play();
         }
         // if the visitor has worked in this run before, they go on with the kept one, unless that has become their own

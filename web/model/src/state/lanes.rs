@@ -42,7 +42,7 @@ impl State {
             let stays = lanes.scope == Scope::WholeRun && before.0 == run.0;
             lanes.fit(if stays { Scope::WholeRun } else { Scope::Latest });
         }
-        if lab.playback.playing {
+        if lab.clock.playback.playing {
             lanes.chosen = None;
         }
 

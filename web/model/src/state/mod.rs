@@ -110,7 +110,7 @@ impl State {
     pub fn is_playing(&self) -> bool {
         match self.guide.telling().filter(|telling| telling.detour.is_none()) {
             Some(telling) => telling.due_ms.is_some(),
-            None => self.lab.playback.playing || self.is_autoplaying(),
+            None => self.lab.clock.playback.playing || self.is_autoplaying(),
         }
     }
 
@@ -120,14 +120,14 @@ impl State {
         let opening = self.continue_arrival(now_ms).then_some(0.0);
         // a live cluster waits for no visitor
         if self.ui.learn.is_some() && !self.lab.is_live() && !self.lab.is_computing() {
-            self.lab.playback.jump();
+            self.lab.clock.playback.jump();
             self.keep_up();
             self.write_address(false);
             return opening;
         }
 
         let story = self.play_story(now_ms);
-        self.lab.viewing = self.viewing();
+        self.lab.clock.viewing = self.viewing();
         let cluster = self.lab.wake(now_ms, busy);
         let step = self.continue_autoplay(now_ms);
         self.keep_up();

@@ -3,10 +3,10 @@
 use super::{
     State,
     demo::deck::Deck,
-    guide::{Guide, Plot},
+    guide::Guide,
     lab::composer::{Composer, has_write},
-    lesson::session::LessonSession,
-    story::cursor::StoryCursor,
+    lesson::session::{LessonSession, Phase},
+    story::{cursor::StoryCursor, stories::Plot},
     ui::level::Level,
 };
 use engine::sim::MomentId;
@@ -112,7 +112,8 @@ impl State {
 
         let has_taken_over = guide.detour().is_some();
         let file = guide.below_story().reading();
-        let is_at_work = guide.reading().is_some_and(|it| it.answers.has_acted && !it.is_done());
+        let is_at_work =
+            guide.reading().is_some_and(|it| it.answers.has_acted && it.phase() != Phase::Solved);
         let handles = self.handles();
         PageMode {
             narrator,
@@ -160,7 +161,7 @@ impl State {
         let has_picture = !matches!(ui.level, Level::Tool(_));
         let wants_composer = match guide.lesson() {
             // a slide has no room for it, until the teacher acts
-            Some(_) if ui.presenting => has_taken_over && lab.playback.playing,
+            Some(_) if ui.presenting => has_taken_over && lab.clock.playback.playing,
             // the last step needs the room for its summary
             Some(lesson) => lesson.step().goal.is_some() || has_taken_over,
             None => {

@@ -50,8 +50,8 @@ impl State {
             Msg::GoToStep(moment) => self.hold().go_to_step(moment),
             Msg::Seek(moment) => self.hold().seek(moment),
             Msg::SeekTime(at) => self.hold().seek_time(at),
-            Msg::Speed(speed) => self.lab.set_speed(speed),
-            Msg::PauseWhen(when) => self.lab.playback.pause_when = when,
+            Msg::Speed(speed) => self.lab.clock.set_speed(speed),
+            Msg::PauseWhen(when) => self.lab.clock.playback.pause_when = when,
             Msg::ToAnswer(block) => self.without_story().skip_to_answer(block),
 
             Msg::Learn(msg) => self.change_learn(msg),
@@ -81,12 +81,12 @@ impl State {
             }
             Msg::CancelStudy => self.lab.cancel_study(),
             Msg::Found(block, found) => {
-                if self.lab.scrollback.has(block) {
-                    self.lab.scrollback.answer(block, LineKind::Found(found), "", None);
+                if self.lab.terminals.scrollback.has(block) {
+                    self.lab.terminals.scrollback.answer(block, LineKind::Found(found), "", None);
                 }
             }
-            Msg::Clear(terminal) => self.lab.scrollback.clear(terminal),
-            Msg::OpenTerminal => self.without_story().open_terminal(),
+            Msg::Clear(terminal) => self.lab.terminals.scrollback.clear(terminal),
+            Msg::OpenTerminal => self.without_story().terminals.open_another(),
             Msg::CloseTerminal(terminal) => self.without_story().close_terminal(terminal),
 
             Msg::Select(selection) => self.select(selection),

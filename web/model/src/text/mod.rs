@@ -7,6 +7,7 @@ pub mod headline;
 mod insight;
 pub mod measure;
 mod phrases;
+mod prepared;
 pub mod translation;
 mod why;
 pub mod words;

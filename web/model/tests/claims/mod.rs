@@ -325,7 +325,7 @@ fn surprises_are_explained() {
 fn an_outcome_stays_as_long_as_it_takes_to_read_at_any_speed() {
     let mut lab = after("crash n4; run until leader; run 100ms");
     assert!(matches!(true_headline(&lab), Headline::Elected { .. }));
-    lab.set_speed(model::state::lab::clock::playback::REAL_TIME);
+    lab.clock.set_speed(model::state::lab::clock::playback::REAL_TIME);
     assert!(true_claim(&lab).outcome.is_some());
     lab.run_to_end("run 4s");
     assert!(matches!(

@@ -5,7 +5,10 @@ use engine::lab::{
     lesson::course::CHALLENGES,
     script::{Command, syntax::parse::parse_for_any},
 };
-use model::state::msg::{GestureMsg, LessonMsg, Msg};
+use model::state::{
+    lesson::session::Phase,
+    msg::{GestureMsg, LessonMsg, Msg},
+};
 
 const SECOND: &str = "lesson=challenges.2";
 const ITS_TASK: &str = "01-three-machines.4";
@@ -21,7 +24,7 @@ fn every_challenge_is_won_through_the_pages_messages_in_the_moves_of_our_solutio
     for (challenge, number) in lesson(CHALLENGES).steps.iter().zip(1..) {
         let mut tab = Tab::open(&format!("lesson=challenges.{number}"));
         assert_eq!([tab.session().address()], *challenge.made_of);
-        assert!(!tab.session().is_done());
+        assert_ne!(tab.session().phase(), Phase::Solved);
 
         for line in tab.session().step().goal.clone().expect("a task").solution {
             let command = parse_for_any(&line).expect("it parses").expect("a command");
@@ -33,7 +36,7 @@ fn every_challenge_is_won_through_the_pages_messages_in_the_moves_of_our_solutio
         }
         tab.wait(120_000.0);
 
-        assert!(tab.session().is_done(), "challenge {number}");
+        assert_eq!(tab.session().phase(), Phase::Solved, "challenge {number}");
         assert_eq!(best(&tab, &challenge.made_of[0]), tab.session().par(), "challenge {number}");
         pars.extend(tab.session().par());
     }
@@ -47,7 +50,7 @@ fn you_can_write_at_a_cut_off_leader_without_haste() {
     tab.wait(120_000.0);
     tab.type_line("put pet bee --endpoints=n1");
     tab.wait(30_000.0);
-    assert!(tab.session().is_done());
+    assert_eq!(tab.session().phase(), Phase::Solved);
 }
 
 #[test]
@@ -70,7 +73,7 @@ fn neither_a_shown_solution_nor_a_friends_link_is_your_win() {
 
     for mut tab in [shown, Tab::open(&friend.share())] {
         tab.script("get size");
-        assert!(tab.session().is_done());
+        assert_eq!(tab.session().phase(), Phase::Solved);
         tab.lesson(LessonMsg::On);
         assert!(tab.beside("").state.library.progress.solved.is_empty());
     }
@@ -102,10 +105,10 @@ fn a_command_a_link_and_the_next_step_dont_cut_a_playing_solution_short() {
     let mut typed = playing(SECOND);
     typed.type_line("get size");
     typed.wait(30_000.0);
-    assert!(typed.session().is_done());
+    assert_eq!(typed.session().phase(), Phase::Solved);
     assert_eq!(typed.terminal().last().map(|it| it.trim()), Some("size\n7"));
 
-    assert!(Tab::open(&playing(SECOND).share()).session().is_done());
+    assert_eq!(Tab::open(&playing(SECOND).share()).session().phase(), Phase::Solved);
 
     let mut turned = playing("lesson=07-taken-back.4");
     let end = turned.session().answers.reached_at;
@@ -142,7 +145,7 @@ fn a_task_that_was_solved_before_wins_were_stored_stays_solved() {
 fn old_values_dont_reach_todays_goal() {
     let mut tab = Tab::open("lesson=04-deleted.4");
     tab.script("put color a; put color b; put color gold");
-    assert!(!Tab::open(&tab.share()).session().is_done());
+    assert_ne!(Tab::open(&tab.share()).session().phase(), Phase::Solved);
 }
 
 /// Types the lines one after the other with the clock running, or runs them all at once.
@@ -150,7 +153,7 @@ fn is_won(challenge: usize, lines: &str, is_played: bool) -> bool {
     let mut tab = Tab::open(&format!("lesson=challenges.{challenge}"));
     if !is_played {
         tab.script(lines);
-        return tab.session().is_done();
+        return tab.session().phase() == Phase::Solved;
     }
 
     for line in lines.split("; ") {
@@ -160,7 +163,7 @@ fn is_won(challenge: usize, lines: &str, is_played: bool) -> bool {
         }
     }
     tab.wait(30_000.0);
-    tab.session().is_done()
+    tab.session().phase() == Phase::Solved
 }
 
 #[test]
@@ -232,5 +235,5 @@ fn going_back_to_before_the_fault_is_a_detour_and_wins_nothing() {
     let last_crash = start[start.len() - 2].moment;
     tab.script(&format!("seek {}", last_crash - 1));
     tab.script("run 10ms; get pet; run 5s; put size 7");
-    assert!(tab.session().is_off_task() && !tab.session().is_done());
+    assert!(tab.session().is_off_task() && tab.session().phase() != Phase::Solved);
 }

@@ -2,7 +2,7 @@
 
 use crate::support::tab::{Tab, lesson};
 use engine::lab::lesson::{Piece, course::FIRST_LESSON};
-use model::state::msg::LessonMsg;
+use model::state::{lesson::session::Phase, msg::LessonMsg};
 
 /// Longer than any trouble plays.
 const PLAYED_MS: f64 = 30_000.0;
@@ -12,11 +12,11 @@ fn the_trouble_waits_for_its_button_and_the_clock_stops_after_it() {
     let mut tab = Tab::open("lesson=build-etcd.5");
     let leader = |tab: &Tab| tab.state.lab.timeline().world().leader();
     tab.wait(PLAYED_MS);
-    assert!(tab.session().is_before_trouble() && leader(&tab).is_some());
+    assert!(tab.session().phase() == Phase::BeforeTrouble && leader(&tab).is_some());
 
     tab.lesson(LessonMsg::Cause);
     tab.wait(PLAYED_MS);
-    assert!(!tab.session().is_before_trouble() && !tab.state.is_playing());
+    assert!(tab.session().phase() != Phase::BeforeTrouble && !tab.state.is_playing());
     assert_eq!(leader(&tab), None, "the election is the bet's answer");
 }
 

@@ -4,6 +4,7 @@ use crate::support::tab::{EXAM, Tab, lesson};
 use engine::lab::script::{parse, share::open};
 use model::state::{
     lab::terminal::scrollback::FIRST,
+    lesson::session::Phase,
     msg::{GestureMsg, LessonMsg, Msg},
     storage::device::{Device, NotStored, Shelf},
 };
@@ -57,12 +58,17 @@ fn replaced_homework_is_offered_and_comes_back_at_its_step() {
 
         assert_eq!(tab.address(), address);
         assert!(shows_homework(&tab) && shows_homework(&tab.beside(address)), "{replacement:?}");
-        assert!(tab.state.guide.reading().is_some_and(|it| !it.is_done() && !it.is_off_task()));
+        assert!(
+            tab.state
+                .guide
+                .reading()
+                .is_some_and(|it| it.phase() != Phase::Solved && !it.is_off_task())
+        );
     }
 }
 
 fn is_done(tab: &Tab) -> bool {
-    tab.state.guide.reading().is_some_and(|it| it.is_done() && !it.answers.is_solved)
+    tab.state.guide.reading().is_some_and(|it| it.phase() == Phase::Solved && !it.answers.is_solved)
 }
 
 fn bring_back_newest(tab: &mut Tab) {

@@ -18,7 +18,7 @@ use engine::{
 use model::state::{
     address::link::of_run,
     learn::library::Course,
-    lesson::session::LessonSession,
+    lesson::session::{LessonSession, Phase},
     msg::{LessonMsg, Msg},
 };
 use serde_json::{Value, json};
@@ -117,7 +117,7 @@ fn a_link_to_any_task_that_was_solved_in_a_release_is_still_solved() {
     let all = Vec::from_iter([OLDEST, OLDER, WITH_COLOURS, WITH_PETS].into_iter().flat_map(tasks));
     for task in &all {
         let tab = Tab::open(&task.link(&task.answer(&task.solution())));
-        assert!(tab.session().is_done(), "{}", task.address());
+        assert_eq!(tab.session().phase(), Phase::Solved, "{}", task.address());
     }
     assert_eq!(all.len(), 122);
 }
@@ -146,17 +146,17 @@ fn a_false_win_loses_its_ticks_but_not_its_work_or_its_mark() {
     assert_eq!(tab.state.lab.timeline().acts(), answer.run.acts());
     assert_eq!(tab.session().answers.reached, [true, false]);
     assert_eq!(tab.state.library.progress.solved[&task.address()], Some(3));
-    assert!(!Tab::open(&task.link(&answer)).session().is_done());
+    assert_ne!(Tab::open(&task.link(&answer)).session().phase(), Phase::Solved);
 
     tab.script("put pet bee --endpoints=n1");
-    assert!(tab.session().is_done());
+    assert_eq!(tab.session().phase(), Phase::Solved);
 }
 
 #[test]
 fn an_answer_that_was_copied_at_the_very_moment_of_its_win_keeps_its_ticks() {
     let task = released("03-revision-two.4");
     let answer = task.answer("crash leader; run until became-leader");
-    assert!(Tab::open(&task.link(&answer)).session().is_done());
+    assert_eq!(Tab::open(&task.link(&answer)).session().phase(), Phase::Solved);
 }
 
 #[test]
@@ -181,7 +181,10 @@ fn each_earlier_version_of_a_task_judges_the_runs_that_began_in_it() {
         session.earlier_tasks = Some(versions.clone());
         (session.answers.since, session.answers.reached_at) = (since, Some(reached_at));
         session.adopt_run(&run);
-        assert_eq!((session.earlier_task, session.is_done()), (Some(start), is_done));
+        assert_eq!(
+            (session.earlier_task, session.phase() == Phase::Solved),
+            (Some(start), is_done)
+        );
     }
 }
 
@@ -196,7 +199,7 @@ fn answers_that_were_copied_in_a_release_open_in_their_tasks_with_all_ticks() {
 
         assert_eq!(answer["name"], tab.session().address());
         assert_eq!(answer["ticks"], format!("{ticks} of {}", answers.reached.len()));
-        assert!(tab.session().is_done() && !answers.is_solved);
+        assert!(tab.session().phase() == Phase::Solved && !answers.is_solved);
     }
 }
 
@@ -206,6 +209,10 @@ fn copied_answers_to_challenges_open_as_solved() {
     let answers: [Value; 9] = serde_json::from_str(answers).expect("nine answers");
     for answer in answers {
         let tab = Tab::open(answer["hash"].as_str().expect("a link"));
-        assert!(tab.session().is_done() && !tab.session().answers.is_solved, "{}", answer["name"]);
+        assert!(
+            tab.session().phase() == Phase::Solved && !tab.session().answers.is_solved,
+            "{}",
+            answer["name"]
+        );
     }
 }

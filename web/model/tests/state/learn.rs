@@ -232,7 +232,7 @@ fn a_stored_speed_comes_back_although_the_menu_no_longer_lists_it() {
     tab.script("put a 1");
     tab.send(Msg::Speed(0));
     tab.reload();
-    assert_eq!(tab.state.lab.playback.speed, 0);
+    assert_eq!(tab.state.lab.clock.playback.speed, 0);
 }
 
 #[test]

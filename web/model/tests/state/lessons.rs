@@ -7,6 +7,7 @@ use engine::lab::lesson::{
 };
 use model::state::{
     address::link::to_fragment,
+    lesson::session::Phase,
     msg::{LessonMsg, Msg},
     storage::device::NotStored,
     ui::notice::{Noticed, Torn},
@@ -19,7 +20,7 @@ const EXAM_SOLUTION: &str = "partition n1 | n2 | n3; run 4s";
 fn solved() -> Tab {
     let mut tab = Tab::open(TASK);
     tab.script(SOLUTION);
-    assert!(tab.session().is_done());
+    assert_eq!(tab.session().phase(), Phase::Solved);
     tab
 }
 
@@ -84,7 +85,7 @@ fn two_tabs_at_one_task_lose_neither_work() {
     other.script(SOLUTION);
     one.send(Msg::Remember); // closing the idle tab doesn't bring its older work back
     let later = one.beside(TASK);
-    assert!(later.session().is_done());
+    assert_eq!(later.session().phase(), Phase::Solved);
     assert_eq!(later.earlier(), [one.state.lab.timeline().acts_in_all()]);
 }
 
@@ -96,7 +97,7 @@ fn without_storage_the_work_lasts_as_long_as_the_page_and_the_page_says_so() {
     assert_eq!(tab.notice(), Some(Noticed::NoStorage));
     tab.lesson(LessonMsg::Back);
     tab.lesson(LessonMsg::On);
-    assert!(tab.session().is_done() && tab.state.is_fleeting());
+    assert!(tab.session().phase() == Phase::Solved && tab.state.is_fleeting());
 }
 
 #[test]
@@ -126,10 +127,10 @@ fn the_edited_lesson_comes_back_and_is_shared() {
     tab.reload();
     for tab in [&Tab::open(&tab.share()), &tab] {
         assert_eq!(tab.session().step().title, "Leaderless");
-        assert!(tab.session().is_done(), "other words are the same task");
+        assert_eq!(tab.session().phase(), Phase::Solved, "other words are the same task");
     }
     open_exam(&mut tab, &EXAM.replace("blue", "pink"));
-    assert!(!tab.session().is_done(), "other commands are another task");
+    assert_ne!(tab.session().phase(), Phase::Solved, "other commands are another task");
 }
 
 #[test]
@@ -143,12 +144,15 @@ fn homework_continues_from_its_link_and_an_answer_never_replaces_the_teachers_wo
     let mut student = Tab::open(&homework);
     student.script(EXAM_SOLUTION);
     let mut next_day = student.beside(&homework);
-    assert!(next_day.session().is_done() && next_day.notice() == Some(Noticed::WorkIsBack));
+    assert!(
+        next_day.session().phase() == Phase::Solved
+            && next_day.notice() == Some(Noticed::WorkIsBack)
+    );
 
     let mut marking = teacher.beside(&next_day.share());
     marking.lesson(LessonMsg::Back);
     marking.lesson(LessonMsg::On);
-    assert!(marking.session().is_done());
+    assert_eq!(marking.session().phase(), Phase::Solved);
     assert_eq!(teacher.beside(&homework).screen(), tried);
 }
 
@@ -254,7 +258,7 @@ fn a_task_only_says_that_the_clock_is_stopped_while_it_is() {
 
 #[test]
 fn a_goal_is_not_reached_any_more_when_its_history_is_gone() {
-    let is_done = |tab: &Tab| tab.state.guide.reading().expect("a lesson").is_done();
+    let is_done = |tab: &Tab| tab.state.guide.reading().expect("a lesson").phase() == Phase::Solved;
     let mut tab = Tab::open("lesson=07-taken-back.4");
     let begun = tab.state.lab.timeline().cursor();
     tab.lesson(LessonMsg::Solve);

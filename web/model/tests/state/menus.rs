@@ -5,7 +5,8 @@ use engine::{base::MachineId, lab::script::Command};
 use model::{
     present::{
         cluster::frame,
-        menus::{MenuEntry, additions, faults},
+        menus::{ClusterAction, additions, faults},
+        prepared::Label,
         suggest::alternatives,
     },
     state::{
@@ -16,10 +17,10 @@ use model::{
 
 const ADD: &str = "member add n4 --peer-urls=http://127.0.0.1:23804";
 
-fn choose(tab: &mut Tab, entry: MenuEntry) {
+fn choose(tab: &mut Tab, entry: ClusterAction) {
     let frame = frame(tab.state.lab.timeline());
     let mut all = additions(&frame).into_iter().chain(faults(&frame));
-    tab.send(Msg::Run(all.find(|(it, _)| *it == entry).expect("it's in the menu").1));
+    tab.send(all.find(|it| it.label == Label::Cluster(entry)).expect("it's in the menu").msg);
 }
 
 fn awaited(tab: &Tab) -> Option<MachineId> {
@@ -33,9 +34,8 @@ fn offered(lab: &Lab) -> Vec<Command> {
     let of_members = frame.members.iter().flat_map(|member| {
         [changes.move_leader(member), changes.promote(member), changes.remove(member)]
     });
-    let entries = additions(&frame).into_iter().chain(faults(&frame)).map(|(_, it)| it);
-    let suggested = alternatives(&frame).into_iter().map(|(_, it)| it);
-    entries.chain(suggested).chain(of_members.flatten()).collect()
+    let prepared = [additions(&frame), faults(&frame), alternatives(&frame)].concat();
+    prepared.iter().filter_map(|it| it.command().cloned()).chain(of_members.flatten()).collect()
 }
 
 #[test]
@@ -44,11 +44,11 @@ fn a_fresh_cluster_ages_and_accepts_a_member_and_then_a_running_follower_crashes
     for arrival_ms in [0.0, 15_000.0] {
         let mut tab = Tab::open("");
         tab.wait(arrival_ms);
-        choose(&mut tab, MenuEntry::AddMember);
+        choose(&mut tab, ClusterAction::AddMember);
         tab.wait(20_000.0);
         assert_eq!(awaited(&tab), Some(MachineId(6)), "{:#?}", tab.terminal());
 
-        choose(&mut tab, MenuEntry::CrashFollower);
+        choose(&mut tab, ClusterAction::CrashFollower);
         let world = tab.state.lab.timeline().world();
         assert_eq!(world.machines().filter(|it| !it.is_up()).count(), 1);
     }
@@ -63,7 +63,7 @@ fn only_a_young_cluster_ages_and_only_for_a_click() {
 
     tab.script("run 6s");
     let began = tab.state.lab.timeline().now();
-    choose(&mut tab, MenuEntry::AddLearner);
+    choose(&mut tab, ClusterAction::AddLearner);
     assert_eq!(tab.state.lab.timeline().now(), began);
 }
 
@@ -72,7 +72,7 @@ fn aging_repeats_nothing_that_was_undone() {
     let mut tab = Tab::led();
     tab.script("put a 1; run 100ms");
     tab.send(Msg::Gesture(GestureMsg::Undo));
-    choose(&mut tab, MenuEntry::AddMember);
+    choose(&mut tab, ClusterAction::AddMember);
     tab.script("run 1s");
     assert_eq!((awaited(&tab), tab.script("get a")), (Some(MachineId(4)), String::new()));
 }
@@ -123,7 +123,7 @@ fn every_entry_works_whatever_state_the_members_are_in() {
             let mut lab = Lab::paused(tab.state.lab.timeline().clone());
             lab.click(command.clone());
             lab.pass_to_answers();
-            let has_failed = lab.scrollback.lines().iter().any(|line| {
+            let has_failed = lab.terminals.scrollback.lines().iter().any(|line| {
                 matches!(line.kind, LineKind::Error | LineKind::Printed { exit: 1.., .. })
             });
             assert!(!has_failed && lab.owed().is_empty(), "{lines}: {command}");

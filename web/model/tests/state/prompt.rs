@@ -14,7 +14,7 @@ impl Tab {
     /// Returns the newest command of the terminal.
     fn click_run(&mut self) -> String {
         self.send(Msg::Submit { advised: None });
-        self.state.lab.scrollback.commands().last().expect("a command").to_string()
+        self.state.lab.terminals.scrollback.commands().last().expect("a command").to_string()
     }
 }
 

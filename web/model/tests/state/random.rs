@@ -272,7 +272,8 @@ impl Visitor {
             return;
         }
         for _ in 0..tenths {
-            let says_playing = self.tab.state.is_playing() || self.tab.state.lab.playback.playing;
+            let says_playing =
+                self.tab.state.is_playing() || self.tab.state.lab.clock.playback.playing;
             if !says_playing || position(&self.tab) != before {
                 return;
             }

@@ -105,7 +105,7 @@ fn ten_commands_typed_a_second_apart_answer_in_order() {
         }
 
         // a late answer would stand above lines that are older
-        assert!(tab.state.lab.scrollback.lines().is_sorted_by_key(|line| line.id));
+        assert!(tab.state.lab.terminals.scrollback.lines().is_sorted_by_key(|line| line.id));
         let shown = settled(&mut tab);
         let answer = |line| &shown[shown.iter().position(|it| it == line).unwrap() + 1];
         assert!(answer("get foo -w json").contains("\"value\":\"YmF6\""), "{shown:#?}");
@@ -202,8 +202,8 @@ fn the_card_keeps_the_answer_that_came_at_once() {
     tab.type_line("get a");
 
     let lab = &tab.state.lab;
-    let blocks = lab.scrollback.current(&[lab.owed()[0].block]);
-    let lines = lab.scrollback.lines().iter().filter(|line| blocks.contains(&line.block));
+    let blocks = lab.terminals.scrollback.current(&[lab.owed()[0].block]);
+    let lines = lab.terminals.scrollback.lines().iter().filter(|line| blocks.contains(&line.block));
     assert_eq!(Vec::from_iter(lines.map(|line| &*line.text)), ["put a 1", "OK", "get a"]);
 }
 

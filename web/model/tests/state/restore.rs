@@ -6,8 +6,10 @@ use model::{
     present::{
         cluster::frame,
         headline::claim,
+        menus::ClusterAction,
+        prepared::Label,
         restore::{StartFromBackup, start_from_backup},
-        suggest::{Try, alternatives},
+        suggest::alternatives,
     },
     state::msg::{GestureMsg, Msg},
     text::Words,
@@ -109,16 +111,16 @@ fn a_restore_of_one_member_is_started_alone() {
 
 #[test]
 fn only_members_of_the_running_cluster_are_offered_a_restart() {
-    let offered = |tab: &Tab| alternatives(&frame(tab.state.lab.timeline()))[0].0;
+    let offered = |tab: &Tab| alternatives(&frame(tab.state.lab.timeline()))[0].label;
     let mut tab = after_loss("3 --version=3.7");
     tab.script("crash n3");
-    assert_eq!(offered(&tab), Try::Restart(MachineId(3)));
+    assert_eq!(offered(&tab), Label::Cluster(ClusterAction::Restart(MachineId(3))));
     tab.script("crash all");
-    assert_eq!(offered(&tab), Try::Restart(MachineId(1)));
+    assert_eq!(offered(&tab), Label::Cluster(ClusterAction::Restart(MachineId(1))));
 
     tab.script(&format!("{RESTORE} --data-dir=new"));
     brings_the_key_back(&mut tab, &[1]);
-    assert_eq!(offered(&tab), Try::Crash);
+    assert_eq!(offered(&tab), Label::Cluster(ClusterAction::CrashLeader));
 }
 
 #[test]

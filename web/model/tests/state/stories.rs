@@ -156,7 +156,10 @@ fn an_election_and_a_repair_play_in_the_rows_of_a_copy() {
 
         let telling = tab.state.guide.telling().expect("a story");
         assert_eq!((telling.stand_in, tab.state.ui.level), (Some(StandIn::Copy), Level::Rows));
-        assert!(tab.state.lab.current_step().words().headline.contains(last), "{story_id:?}");
+        assert!(
+            tab.state.lab.nearby_steps().current().words().headline.contains(last),
+            "{story_id:?}"
+        );
         assert!(telling.following.done > 2 && !tab.state.own_run().has_actions());
     }
 }

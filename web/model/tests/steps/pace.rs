@@ -38,7 +38,7 @@ fn headline(tab: &Tab) -> String {
 }
 
 fn has_step(tab: &Tab, is_it: fn(&StepKind) -> bool) -> bool {
-    tab.state.lab.action_steps().iter().any(|step| is_it(&step.kind))
+    tab.state.lab.nearby_steps().of_action().iter().any(|step| is_it(&step.kind))
 }
 
 fn is_elected(tab: &Tab) -> bool {
@@ -191,7 +191,7 @@ fn time_holds_after_the_leader_is_cut_off_by_hand() {
     let mut tab = cluster(7);
     tab.send(click("partition n4 n1 | n2 n3 n5"));
     tab.wait(600_000.0);
-    assert_eq!(tab.state.lab.held_leader(), Some(MachineId(4)));
+    assert_eq!(tab.state.lab.clock.held_leader(tab.state.lab.timeline()), Some(MachineId(4)));
     assert_eq!(headline(&tab), "n4’s heartbeats are lost at the cut.");
 
     tab.type_line("put pet fox --endpoints=n4");
@@ -281,7 +281,7 @@ fn an_undone_action_leaves_nothing_behind_for_the_next() {
     tab.type_line("shutdown n1");
     tab.send(Msg::Gesture(GestureMsg::Undo));
     tab.type_line("restart n1");
-    assert!(tab.state.lab.impossible.is_some(), "{:?}", tab.terminal());
+    assert!(tab.state.lab.terminals.impossible.is_some(), "{:?}", tab.terminal());
 }
 
 #[test]
@@ -293,5 +293,5 @@ fn the_arrow_finds_a_step_long_after_the_action_and_else_does_nothing() {
     slowdown(&mut tab, "lease grant 10");
     tab.type_line("run 8s");
     tab.send(Msg::Forward);
-    assert_eq!(tab.state.lab.current_step().kind, StepKind::LeaseExpired);
+    assert_eq!(tab.state.lab.nearby_steps().current().kind, StepKind::LeaseExpired);
 }

@@ -447,7 +447,7 @@ fn what_only_repeats_itself_is_one_step() {
         ("run 30s", "start, pre-vote, vote, n4 leads"),
     ] {
         let lab = scripted_run(lines);
-        let told = lab.action_steps().iter().filter(|step| step.is_told(None));
+        let told = lab.nearby_steps().of_action().iter().filter(|step| step.is_told(None));
         assert_eq!(
             Vec::from_iter(told.map(|step| step.words().title.to_string())).join(", "),
             expected

@@ -186,7 +186,7 @@ impl Tab {
 
     fn wake(&mut self) {
         // at full speed, time would never give way otherwise
-        let is_busy = self.state.lab.playback.rate().is_infinite();
+        let is_busy = self.state.lab.clock.playback.rate().is_infinite();
         let checks = Cell::new(0);
         let next_ms =
             self.state.advance(self.now_ms, || checks.replace(checks.get() + 1) > 20 || is_busy);
@@ -266,7 +266,13 @@ impl Tab {
     }
 
     pub fn terminal(&self) -> Vec<String> {
-        self.state.lab.scrollback.lines_of(FIRST).map(|line| line.text.to_string()).collect()
+        self.state
+            .lab
+            .terminals
+            .scrollback
+            .lines_of(FIRST)
+            .map(|line| line.text.to_string())
+            .collect()
     }
 
     /// The number of actions in each earlier run, newest first.

@@ -22,7 +22,7 @@ fn start() -> Tab {
 
 /// Types a text, and waits for its answers. Returns what the terminal has gained.
 fn enter(tab: &mut Tab, text: &str) -> String {
-    let before = tab.state.lab.scrollback.lines().iter().map(|line| line.id).max();
+    let before = tab.state.lab.terminals.scrollback.lines().iter().map(|line| line.id).max();
     tab.type_line(text);
     let is_over = (0..2000).any(|_| {
         tab.wait(200.0);
@@ -30,7 +30,8 @@ fn enter(tab: &mut Tab, text: &str) -> String {
     });
     assert!(is_over, "{text} doesn't end: {:?}", tab.terminal());
 
-    let lines = tab.state.lab.scrollback.lines().iter().filter(|line| Some(line.id) > before);
+    let lines =
+        tab.state.lab.terminals.scrollback.lines().iter().filter(|line| Some(line.id) > before);
     lines.map(|line| format!("{}\n", line.text)).collect()
 }
 

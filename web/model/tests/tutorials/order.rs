@@ -54,7 +54,7 @@ fn a_repair_gets_past_a_line_that_waits_for_it() {
     let mut tab = start();
     tab.type_line("pause n1; put a 1 --endpoints=n1 --command-timeout=1h; put b 2");
     tab.type_line("resume n1");
-    assert!(tab.state.lab.playback.playing);
+    assert!(tab.state.lab.clock.playback.playing);
     tab.script("run 10s; run 1s");
     assert!(store(&mut tab).ends_with("b 2"));
 }

@@ -15,7 +15,7 @@ const SECRET: &str = "xyzzy";
 const BOTH_PROMPTS: &str = "Password of ann:\nType password of ann again for confirmation:";
 
 fn asks(tab: &Tab) -> bool {
-    tab.state.lab.awaited(FIRST) == Some(Awaited::Password)
+    tab.state.lab.terminals.awaited(FIRST) == Some(Awaited::Password)
 }
 
 /// Answers a prompt.

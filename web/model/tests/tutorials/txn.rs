@@ -10,7 +10,7 @@ use model::state::{
 const TWO_PUTS: [&str; 5] = ["", "put left 1", "put right 2", "", ""];
 
 fn is_open(tab: &Tab) -> bool {
-    tab.state.lab.is_reading_input(FIRST)
+    tab.state.lab.terminals.is_reading_input(FIRST)
 }
 
 fn type_all(tab: &mut Tab, lines: &[&str]) {
@@ -135,7 +135,7 @@ fn clicks_scripts_and_other_terminals_leave_a_transaction_open() {
     tab.send(Msg::OpenTerminal);
     tab.send(Msg::Type(1, "txn".into()));
     tab.send(Msg::CloseTerminal(1));
-    assert!(!tab.state.lab.is_reading_input(1));
+    assert!(!tab.state.lab.terminals.is_reading_input(1));
 
     type_all(&mut tab, &["put b 2", "", ""]);
     assert_eq!(store(&mut tab), "a 1 b 2");

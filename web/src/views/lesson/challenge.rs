@@ -6,7 +6,7 @@ use engine::lab::lesson::{Lesson, Paragraph};
 use model::{
     state::{
         learn::LearnMsg,
-        lesson::session::LessonSession,
+        lesson::session::{LessonSession, Phase},
         msg::{LessonMsg, Msg},
         storage::progress::Progress,
         ui::learn::LearnPage,
@@ -52,7 +52,7 @@ impl Ladder {
         html! {
             <>
                 <h2>{ &step.title }</h2>
-                if !reading.is_done() && !reading.answers.hint && reading.earlier_task.is_none() {
+                if reading.phase() != Phase::Solved && !reading.answers.hint && reading.earlier_task.is_none() {
                     <div class="prose">{ for step.text.first().map(|pieces| paragraph(words, pieces, on)) }</div>
                 }
             </>
@@ -74,7 +74,7 @@ impl Ladder {
         html! {
             <nav class="turn">
                 <button onclick={send(on, Msg::Lesson(LessonMsg::Again))}>{ text.again }</button>
-                <button class={classes!("forward", reading.is_done().then_some("primary"))} onclick={send(on, next)}>{ label }</button>
+                <button class={classes!("forward", (reading.phase() == Phase::Solved).then_some("primary"))} onclick={send(on, next)}>{ label }</button>
             </nav>
         }
     }

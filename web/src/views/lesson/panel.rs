@@ -22,7 +22,7 @@ use model::{
         State,
         demo::DeckMsg,
         learn::LearnMsg,
-        lesson::session::LessonSession,
+        lesson::session::{LessonSession, Phase},
         msg::{LessonMsg, Msg},
         ui::learn::LearnPage,
     },
@@ -61,9 +61,9 @@ pub fn panel(words: Words, state: &State, on: &Callback<Msg>) -> Html {
     let challenge = state.library.named(CHALLENGES).zip(reading.challenge);
     let ladder = challenge.map(|(all, open)| Ladder::new(all, &state.library.progress, open));
     let narration = narration(words, state, &reading);
-    let is_playing = reading.is_before_trouble() && state.is_playing();
+    let is_playing = reading.phase() == Phase::BeforeTrouble && state.is_playing();
     let is_presented = state.ui.presenting && !state.is_embedded;
-    let kind = &state.lab.current_step().kind;
+    let kind = &state.lab.nearby_steps().current().kind;
     let has_request = reading.deck.is_some() && (kind.is_routine() || kind.is_loss());
     let request = if has_request { Quote::newest(&state.lab, None) } else { None };
     html! { <Panel {words} {reading} {term} {next} {status} {ladder} {narration} {is_playing} {is_presented} {request} {on} /> }
@@ -79,7 +79,7 @@ fn Panel(props: &PanelProps) -> Html {
             (reading.address(), reading.is_undecided()),
             reading.answers.correct_choices.is_some()
                 || reading.answers.has_played && reading.picture().button.is_some(),
-            reading.is_done(),
+            reading.phase() == Phase::Solved,
             reading.answers.hint,
         ),
         {
@@ -87,8 +87,7 @@ fn Panel(props: &PanelProps) -> Html {
             move |(_, is_bet, done, hint)| turned(&page, *is_bet, *done || *hint)
         },
     );
-    let has_new_question =
-        reading.answers.has_played && reading.is_undecided() && !reading.is_shown();
+    let has_new_question = reading.answers.has_played && reading.phase() == Phase::Guessing;
     use_effect_with(has_new_question && !props.is_presented, |is_asked| {
         // the button that has caused the trouble now skips the question
         if *is_asked && dom::find(".lesson .see:focus").is_some() {
@@ -137,7 +136,9 @@ fn Panel(props: &PanelProps) -> Html {
 
 /// The question while it's open, and then the right answer with its reason.
 fn spoken_bet(words: Words, reading: &LessonSession) -> String {
-    let Some(bet) = reading.step().predict.as_ref().filter(|_| !reading.is_before_trouble()) else {
+    let Some(bet) =
+        reading.step().predict.as_ref().filter(|_| reading.phase() != Phase::BeforeTrouble)
+    else {
         return String::new();
     };
     let plain = |pieces: &Paragraph| String::from_iter(pieces.iter().map(Piece::text));
@@ -155,7 +156,8 @@ fn step_text(
 ) -> Html {
     let (step, notes) = (reading.step(), &reading.notes);
     let is_end = reading.step == reading.end();
-    let question = if reading.is_before_trouble() { None } else { step.predict.as_ref() };
+    let question =
+        if reading.phase() == Phase::BeforeTrouble { None } else { step.predict.as_ref() };
 
     html! {
         <>
@@ -188,7 +190,7 @@ fn challenge_text(
         <>
             { ladder.question(*words, reading, on) }
             { reading.step().goal.as_ref().map(|it| task::card(*words, reading, it, ladder.moral(), status, on)) }
-            if reading.is_done() {
+            if reading.phase() == Phase::Solved {
                 <p class="small-print">
                     <button class="link" onclick={open(&reading.lesson, 0, on)}>{ words.lesson.to_lesson_of_task }</button>
                 </p>
@@ -221,8 +223,10 @@ fn learned(words: Words, reading: &LessonSession) -> Html {
 
 /// Returns the headline of the story or the result that a remote leads through.
 fn narration(words: Words, state: &State, reading: &LessonSession) -> Option<String> {
-    if state.ui.presenting && reading.is_stepwise() && reading.is_shown() {
-        return Some(words.engine(&state.lab.current_step().words().headline).to_string());
+    if state.ui.presenting && reading.is_stepwise() && reading.phase() == Phase::ShowingResult {
+        return Some(
+            words.engine(&state.lab.nearby_steps().current().words().headline).to_string(),
+        );
     }
     let step = reading.following.as_ref()?.story.steps.get(reading.walked()?)?;
     Some(words.engine(&step.headline).to_string())
@@ -306,7 +310,8 @@ fn ways_on(
     } else {
         LessonMsg::On
     };
-    let is_main = !reading.is_undecided() && !reading.is_before_trouble() && next_lesson.is_none();
+    let is_main = matches!(reading.phase(), Phase::AtTask | Phase::Solved | Phase::Reading)
+        && next_lesson.is_none();
     html! {
         <nav class="turn">
             <button disabled={reading.step == 0 && !reading.can_walk(false)} onclick={emit(LessonMsg::Back)}>{ text.back }</button>
@@ -315,7 +320,7 @@ fn ways_on(
                 <button class="see play-trouble primary" onclick={emit(LessonMsg::Cause)}>{ if *is_playing { text.skip } else { label } }</button>
             } else if reading.is_undecided() {
                 <button class="see primary" onclick={emit(LessonMsg::See)}>
-                    { if !reading.is_shown() { text.see } else if *is_presented && reading.is_stepwise() { text.next } else { text.skip } }
+                    { if reading.phase() != Phase::ShowingResult { text.see } else if *is_presented && reading.is_stepwise() { text.next } else { text.skip } }
                 </button>
             } else if let Some(title) = next_lesson {
                 <button class="next-lesson primary" title={title.to_string()} onclick={emit(LessonMsg::Next)}>{ text.next_lesson }</button>
@@ -407,7 +412,7 @@ fn predict(words: Words, reading: &LessonSession, predict: &Predict, on: &Callba
         let after = came.filter(|came| *came || bet).map(|_| paragraph(words, &choice.after, on));
         html! {
             <li {class} style={format!("--number: {}", at + 1)}>
-                <button aria-pressed={bet.to_string()} disabled={came.is_some() || reading.is_shown()} {onclick}>
+                <button aria-pressed={bet.to_string()} disabled={came.is_some() || reading.phase() == Phase::ShowingResult} {onclick}>
                     { still(&choice.text) }
                     <small>
                         if came == Some(true) { { icon::tick() }{ text.so } }

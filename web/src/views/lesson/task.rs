@@ -9,7 +9,7 @@ use engine::{
 use model::{
     state::{
         State,
-        lesson::session::LessonSession,
+        lesson::session::{LessonSession, Phase},
         msg::{LessonMsg, Msg},
     },
     text::Words,
@@ -37,7 +37,7 @@ impl TaskStatus {
             ticks: reading.ticks(&state.lab),
             waits: state.waits_for_reader(),
             is_replaying: reading.is_replaying(&state.lab),
-            held_leader: state.lab.held_leader(),
+            held_leader: state.lab.clock.held_leader(state.lab.timeline()),
             moves: reading.moves(state.lab.timeline()),
             best: state.library.progress.solved.get(&reading.address()).copied().flatten(),
         }
@@ -66,16 +66,16 @@ pub(super) fn card(
     let emit = |msg: LessonMsg| send(on, Msg::Lesson(msg));
 
     html! {
-        <section class={classes!("card-in", "goal", reading.is_done().then_some("done"))} aria-label={text.goal}>
+        <section class={classes!("card-in", "goal", (reading.phase() == Phase::Solved).then_some("done"))} aria-label={text.goal}>
             <h3>{ still(&goal.text) }</h3>
             <ul>{ for marks }</ul>
             <p role="status" class={status.moves.map(|_| "unseen")}>{ text.done(reached, goal.marks.len()) }</p>
             if let Some(moves) = status.moves { { win(words, moves, reading.par(), status.best) } }
             if answers.is_solved { <p class="waits shown">{ text.was_shown }</p> }
-            if status.waits && !reading.is_done() { <p class="waits stopped">{ text.stopped }</p> }
+            if status.waits && reading.phase() != Phase::Solved { <p class="waits stopped">{ text.stopped }</p> }
             if let Some(leader) = status.held_leader { <p class="waits" role="status">{ text.held(leader) }</p> }
             if reading.earlier_task.is_some() { <p class="waits">{ text.earlier_task }</p> }
-            if reading.is_done() {
+            if reading.phase() == Phase::Solved {
                 { for moral.iter().map(|pieces| paragraph(words, pieces, on)) }
                 <button onclick={emit(LessonMsg::Replay)}>{ if status.is_replaying { text.skip } else { text.replay } }</button>
                 <button title={text.answer_hint} onclick={send(on, Msg::Share)}>{ text.answer }</button>

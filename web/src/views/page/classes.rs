@@ -4,7 +4,7 @@
 use super::{rules, view::View};
 use model::state::{
     State,
-    lesson::session::LessonSession,
+    lesson::session::{LessonSession, Phase},
     mode::Narrator,
     ui::{level::Level, panes::Width},
 };
@@ -37,8 +37,12 @@ pub(super) fn of_page(view: &View) -> Classes {
         ("in-demo", mode.demo.is_some()),
         ("on-detour", mode.is_on_detour),
         ("in-challenge", reading.is_some_and(|it| it.challenge.is_some())),
-        ("won", reading.is_some_and(LessonSession::is_done)),
-        ("stepping", ui.presenting && reading.is_some_and(|it| it.is_stepwise() && it.is_shown())),
+        ("won", reading.is_some_and(|it| it.phase() == Phase::Solved)),
+        (
+            "stepping",
+            ui.presenting
+                && reading.is_some_and(|it| it.is_stepwise() && it.phase() == Phase::ShowingResult),
+        ),
         ("has-task", reading.is_some_and(|it| it.step().goal.is_some())),
         ("undecided", reading.is_some_and(LessonSession::is_undecided)),
         ("walking", reading.is_some_and(|it| it.walked().is_some())),

@@ -48,7 +48,7 @@ fn headline(view: &View, level: &LevelParts, on: &Callback<Msg>) -> Html {
     html! {
         <>
             { say::headline(view, level, on) }
-            if let Some(leader) = view.state.lab.held_leader() {
+            if let Some(leader) = view.state.lab.clock.held_leader(view.state.lab.timeline()) {
                 { next::after_cut(view, leader, on) }
             } else if has_suggestions && !level.offers.is_empty() {
                 { next::offers(view, &level.offers, on) }
@@ -70,7 +70,8 @@ fn below(view: &View, level: &LevelParts, on: &Callback<Msg>) -> Html {
         };
     }
 
-    let is_card_full = state.lab.owed().len() > 1 || state.lab.scrollback.current(&[]).len() > 2;
+    let is_card_full =
+        state.lab.owed().len() > 1 || state.lab.terminals.scrollback.current(&[]).len() > 2;
     let has_tips = mode.is_free_play() && !state.is_embedded;
     let note = if has_tips && !is_card_full && mode.card.has_composer {
         composer::note(view)

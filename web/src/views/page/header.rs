@@ -18,7 +18,7 @@ use engine::{
     sim::Action,
 };
 use model::{
-    present::{menus::MenuEntry, pictures::handles::sides, suggest::restarts},
+    present::{pictures::handles::sides, prepared::PreparedCommand, suggest::restarts},
     state::{
         learn::LearnMsg,
         msg::{GestureMsg, LessonMsg, Msg},
@@ -38,8 +38,8 @@ pub struct HeaderProps {
     pub words: Words,
     /// How many members the cluster has.
     pub size: usize,
-    pub additions: Vec<(MenuEntry, Command)>,
-    pub faults: Vec<(MenuEntry, Command)>,
+    pub additions: Vec<PreparedCommand>,
+    pub faults: Vec<PreparedCommand>,
     pub down: Vec<MachineId>,
     /// The picture shows a story's cluster, so commands about its members have to go there.
     pub is_story: bool,
@@ -141,23 +141,11 @@ fn command(props: &HeaderProps, label: impl Into<String>, command: Command) -> I
     Item::new(&props.on, label, msg).hint(line)
 }
 
-fn entries(props: &HeaderProps, entries: &[(MenuEntry, Command)]) -> Vec<Item> {
-    let page = &props.words.page;
-    let label = |entry: MenuEntry| -> String {
-        match entry {
-            MenuEntry::AddMember => page.add_member.into(),
-            MenuEntry::AddLearner => page.add_learner.into(),
-            MenuEntry::Start(member) => page.start_member(member),
-            MenuEntry::Partition => page.fault_partition.into(),
-            MenuEntry::IsolateLeader => page.fault_isolate.into(),
-            MenuEntry::IsolateFollower => page.fault_isolate_follower.into(),
-            MenuEntry::CutOneWay => page.fault_one_way.into(),
-            MenuEntry::CrashFollower => page.fault_crash_follower.into(),
-            MenuEntry::CrashLeader => page.fault_crash.into(),
-            MenuEntry::PauseLeader => page.fault_pause.into(),
-        }
+fn entries(props: &HeaderProps, entries: &[PreparedCommand]) -> Vec<Item> {
+    let item = |entry: &PreparedCommand| {
+        Some(command(props, props.words.prepared(entry.label), entry.command()?.clone()))
     };
-    entries.iter().map(|(entry, it)| command(props, label(*entry), it.clone())).collect()
+    entries.iter().filter_map(item).collect()
 }
 
 fn sizes(props: &HeaderProps) -> Vec<Group> {

@@ -8,16 +8,14 @@ use crate::{
     ui::{icon, send},
     views::{learn, page::view::View, pictures::lanes::compare_reads},
 };
-use engine::{
-    base::MachineId,
-    lab::{lesson::course::FIRST_LESSON, script::Command},
-};
+use engine::{base::MachineId, lab::lesson::course::FIRST_LESSON};
 use model::{
     present::{
-        experiment::{self, Experiment},
-        pictures::closeup::offers::Offer,
+        experiment,
+        menus::ClusterAction,
+        prepared::{Label, PreparedCommand},
         restore::start_from_backup,
-        suggest::{self, Try},
+        suggest,
     },
     state::{
         lab::{composer::Verb, experiment::Shortcut},
@@ -32,9 +30,10 @@ use yew::prelude::*;
 pub(super) fn suggestions(view: &View, on: &Callback<Msg>) -> Html {
     let shortcut = after_restore(view, on).or_else(|| shortcut(view, on));
 
-    let (repairs, faults): (Vec<_>, Vec<_>) = suggest::alternatives(&view.frame)
-        .into_iter()
-        .partition(|(what, _)| matches!(what, Try::Restart(_) | Try::Heal));
+    let (repairs, faults): (Vec<_>, Vec<_>) =
+        suggest::alternatives(&view.frame).into_iter().partition(|it| {
+            matches!(it.label, Label::Cluster(ClusterAction::Restart(_) | ClusterAction::Heal))
+        });
     let request = match view.frame.request {
         Some((moment, member)) if view.ui.level == Level::Cluster && repairs.is_empty() => {
             Some(link(
@@ -45,7 +44,7 @@ pub(super) fn suggestions(view: &View, on: &Callback<Msg>) -> Html {
             ))
         }
         _ if view.fresh => None,
-        _ => experiment(view, on),
+        _ => experiment::suggestion(&view.state.lab).map(|it| prepared(view, "experiment", it, on)),
     };
 
     let mut links: Vec<Html> = shortcut.into_iter().chain(request).collect();
@@ -57,17 +56,19 @@ pub(super) fn suggestions(view: &View, on: &Callback<Msg>) -> Html {
         .take(LINES - links.len())
         .collect::<Vec<_>>();
     // a machine comes before the network
-    others.sort_by_key(|(what, _)| matches!(what, Try::Partition | Try::Heal));
-    links.extend(others.into_iter().map(|(what, command)| fault(view, what, command, on)));
+    others.sort_by_key(|it| {
+        matches!(it.label, Label::Cluster(ClusterAction::Partition | ClusterAction::Heal))
+    });
+    links.extend(others.into_iter().map(|it| prepared(view, "try", it, on)));
     html! { <div class="suggestions">{ for links }</div> }
 }
 
 const LINES: usize = 2;
 
 /// What to try in a close-up.
-pub(super) fn offers(view: &View, offers: &[Offer], on: &Callback<Msg>) -> Html {
-    let buttons = offers.iter().map(|(kind, msg)| {
-        html! { <button onclick={send(on, Msg::Gesture(msg.clone()))}>{ view.words.closeup.offer(*kind) }</button> }
+pub(super) fn offers(view: &View, offers: &[PreparedCommand], on: &Callback<Msg>) -> Html {
+    let buttons = offers.iter().map(|PreparedCommand { label, msg }| {
+        html! { <button onclick={send(on, msg.clone())}>{ view.words.prepared(*label) }</button> }
     });
     html! { <div class="suggestions offers">{ for buttons }</div> }
 }
@@ -94,9 +95,8 @@ pub(super) fn candidates(view: &View, on: &Callback<Msg>) -> Html {
     let text = &view.words.rows;
     let name = if has_tried { text.another_candidate } else { text.choose_candidate };
     let buttons = (1..=view.state.lab.timeline().scenario().members).map(MachineId).map(|member| {
-        let shortcut = Shortcut::CampaignInFigure7(member);
-        let onclick = send(on, Msg::Gesture(GestureMsg::Shortcut(shortcut)));
-        html! { <button aria-label={view.words.shortcut(shortcut)} {onclick}>{ member.to_string() }</button> }
+        let PreparedCommand { label, msg } = Shortcut::CampaignInFigure7(member).into();
+        html! { <button aria-label={view.words.prepared(label)} onclick={send(on, msg)}>{ member.to_string() }</button> }
     });
     html! {
         <section class="candidates" aria-label={name}>
@@ -144,36 +144,16 @@ fn shortcut(view: &View, on: &Callback<Msg>) -> Option<Html> {
 
     let is_told = matches!(say::share(view), Share::Whole | Share::Paragraph);
     let shortcut = if is_told { view.claim.shortcut(lab) } else { None }?;
-    Some(link(
-        "shortcut",
-        view.words.shortcut(shortcut),
-        Msg::Gesture(GestureMsg::Shortcut(shortcut)),
-        on,
-    ))
+    Some(prepared(view, "shortcut", shortcut.into(), on))
 }
 
-fn fault(view: &View, what: Try, command: Command, on: &Callback<Msg>) -> Html {
-    let text = &view.words.headline;
-    let label = match what {
-        Try::Crash => text.try_crash.to_string(),
-        Try::Restart(member) => text.try_restart(member),
-        Try::Partition => text.try_partition.to_string(),
-        Try::Heal => text.try_heal.to_string(),
-    };
-    link("try", label, Msg::Run(command), on)
-}
-
-fn experiment(view: &View, on: &Callback<Msg>) -> Option<Html> {
-    let lab = &view.state.lab;
-    let (experiment, request) = experiment::next(lab.timeline(), &lab.composer)?;
-    // the keys of a live cluster belong to a program, and a repair has its own line
-    if lab.is_live() || experiment == Experiment::Reconnect {
-        return None;
-    }
-
-    let needs_preview = experiment == Experiment::Compact;
-    let msg = if needs_preview { GestureMsg::Compose(request) } else { GestureMsg::Send(request) };
-    Some(link("experiment", view.words.play.experiment(experiment).into(), Msg::Gesture(msg), on))
+fn prepared(
+    view: &View,
+    class: &'static str,
+    command: PreparedCommand,
+    on: &Callback<Msg>,
+) -> Html {
+    link(class, view.words.prepared(command.label), command.msg, on)
 }
 
 fn link(class: &'static str, label: String, msg: Msg, on: &Callback<Msg>) -> Html {

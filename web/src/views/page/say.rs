@@ -94,8 +94,8 @@ fn claim(view: &View, level: &LevelParts, on: &Callback<Msg>) -> Html {
     let Sentences { title, reason } = sentences(view);
     // there's only time for the longer sentence at the outcome, or in a pause
     let lab = &view.state.lab;
-    let is_passing = view.claim.step.is_some() && lab.playback.motion() != Motion::Usual;
-    let reason = if lab.held_leader().is_some() {
+    let is_passing = view.claim.step.is_some() && lab.clock.playback.motion() != Motion::Usual;
+    let reason = if lab.clock.held_leader(lab.timeline()).is_some() {
         view.words.play.held.into()
     } else if is_passing {
         String::new()

@@ -27,10 +27,8 @@ use crate::{
 use engine::{etcd::server::Request, lab::script::complete};
 use model::{
     present::{
-        pictures::{
-            closeup::offers::{Offer, offers},
-            parts::Disks,
-        },
+        pictures::{closeup::offers::offers, parts::Disks},
+        prepared::PreparedCommand,
         requests::{List, Page, Requests},
         tools::{
             inspect::{Header, Read},
@@ -69,7 +67,7 @@ pub struct LevelParts {
     pub why: Html,
     /// What the prompt suggests.
     pub command: Option<String>,
-    pub offers: Vec<Offer>,
+    pub offers: Vec<PreparedCommand>,
     /// The answer of each tool, while their menu is open.
     pub tools: Vec<Html>,
 }
@@ -159,10 +157,10 @@ impl Slots {
         let lab = &view.state.lab;
         TerminalsProps {
             words: view.words,
-            open: lab.terminals.clone(),
-            back: lab.scrollback.clone(),
+            open: lab.terminals.open.clone(),
+            back: lab.terminals.scrollback.clone(),
             pending: lab.owed(),
-            paused: !lab.playback.playing,
+            paused: !lab.clock.playback.playing,
             playhead: lab.timeline().in_the_past().then(|| lab.timeline().cursor()),
             complete: self.complete.clone(),
             on: self.on.clone(),

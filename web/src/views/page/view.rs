@@ -100,7 +100,7 @@ impl View<'_> {
 
     /// Returns true until a candidate is chosen there.
     pub(super) fn is_at_figure_7(&self) -> bool {
-        self.figure_7() == Some(self.state.lab.current_step().moment)
+        self.figure_7() == Some(self.state.lab.nearby_steps().current().moment)
     }
 
     /// Returns true if the card is the terminal. A narrow frame has no room for that.
@@ -116,8 +116,9 @@ impl View<'_> {
         }
 
         // while the steps play, time gets to the next one by itself
-        let is_stepping = lab.playback.motion() != Motion::Usual && !lab.viewing.is_occupied;
-        if is_stepping || lab.held_leader().is_some() {
+        let is_stepping =
+            lab.clock.playback.motion() != Motion::Usual && !lab.clock.viewing.is_occupied;
+        if is_stepping || lab.clock.held_leader(lab.timeline()).is_some() {
             return None;
         }
         // the close-up of the leases has its own button for that

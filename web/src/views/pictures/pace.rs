@@ -63,15 +63,16 @@ impl Playing {
     }
 
     fn on(screen: Screen, mut scene: Scene, lab: &Lab) -> Playing {
-        let is_playing = lab.playback.playing;
+        let is_playing = lab.clock.playback.playing;
         // beyond real time, a message would arrive within one frame
-        let is_too_fast = is_playing && (lab.playback.rate() > 1.0 || is_flood(lab.timeline()));
+        let is_too_fast =
+            is_playing && (lab.clock.playback.rate() > 1.0 || is_flood(lab.timeline()));
         let can_move = !is_too_fast && screen.allows_motion;
         let is_live = is_playing && can_move;
         if !is_live {
             scene.freeze();
         }
-        let rate = if is_live { lab.playback.rate() } else { 0.0 };
+        let rate = if is_live { lab.clock.playback.rate() } else { 0.0 };
         let timing = Timing { now: lab.timeline().now(), real_ms: screen.real_ms, rate };
         Playing {
             scene: Rc::new(scene),
@@ -150,7 +151,7 @@ impl Pacer {
             record_id: lab.record_id,
             moment: lab.timeline().cursor(),
             done: mode.story.map(|following| following.done),
-            is_playing: lab.playback.playing,
+            is_playing: lab.clock.playback.playing,
             told: lab.told_step().map(|step| step.moment),
             // the ring has its own room, which it keeps while it's hidden
             size: if ui.level == Level::Cluster {

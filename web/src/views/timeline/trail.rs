@@ -54,7 +54,7 @@ impl Trail {
         }
 
         let (lab, cursor) = (&state.lab, state.lab.timeline().cursor());
-        let (all, opened) = (lab.steps(), lab.viewing.opened);
+        let (all, opened) = (lab.steps(), lab.clock.viewing.opened);
         let began = all.of_action(cursor)[0].moment;
         let past = all.told_up_to(cursor, opened).take_while(|step| step.moment >= began);
         let mut steps = Vec::from_iter(past.take(MAX_STEPS));

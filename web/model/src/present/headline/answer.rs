@@ -466,7 +466,7 @@ fn read(
 /// Returns true if an action's line has `--rev` with 0 or less. etcdctl sends the same request
 /// without that flag, so only the terminal knows.
 fn has_typed_revision(situation: &Situation, act: &Act) -> bool {
-    let mut lines = situation.lab.scrollback.lines_of_cluster().rev();
+    let mut lines = situation.lab.terminals.scrollback.lines_of_cluster().rev();
     let typed = lines.find(|line| {
         matches!(line.kind, LineKind::Command { .. } | LineKind::Echo)
             && line.moment == Some(act.moment)

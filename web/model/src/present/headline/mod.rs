@@ -330,7 +330,7 @@ impl Situation<'_> {
         });
 
         // what an example plays was recorded beforehand, but the visitor sees it happen
-        let is_played = self.lab.told_step().is_some() || self.lab.excerpt_end().is_some();
+        let is_played = self.lab.told_step().is_some() || self.lab.clock.excerpt_end().is_some();
         if moment < head && !is_played {
             Some(Headline::Past { later: head - moment })
         } else if self.timeline.is_out_of_room() {
@@ -432,11 +432,11 @@ impl Situation<'_> {
 
     /// Returns true if a sentence that appeared at a moment has stood long enough.
     fn has_been_read(&self, moment: MomentId) -> bool {
-        self.age(moment) >= self.lab.playback.virtual_time(READING_MS)
+        self.age(moment) >= self.lab.clock.playback.virtual_time(READING_MS)
     }
 
     fn is_news(&self, moment: MomentId) -> bool {
-        self.age(moment) <= NEWS.max(self.lab.playback.virtual_time(2.0 * READING_MS))
+        self.age(moment) <= NEWS.max(self.lab.clock.playback.virtual_time(2.0 * READING_MS))
     }
 }
 

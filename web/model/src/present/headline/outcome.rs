@@ -91,7 +91,7 @@ impl<'a> Situation<'a> {
     pub(super) fn outcome(&self, state: &Headline) -> Option<Outcome> {
         let last = self.last_action();
         let outcome = last.and_then(|act| self.newest_outcome(act, state));
-        let Some((moment, why)) = &self.lab.impossible else { return outcome };
+        let Some((moment, why)) = &self.lab.terminals.impossible else { return outcome };
         if !(last.map_or(0, |act| act.moment)..=self.frame.moment).contains(moment) {
             return outcome;
         }

@@ -3,9 +3,10 @@
 use super::{EMBED, OWN, Place, SHOWN, StoryStep, Venue, link};
 use crate::state::{
     State, address,
-    guide::{Guide, Plot},
+    guide::Guide,
     lab::Edition,
     storage::{device::Entry, work::name_in_address},
+    story::stories::Plot,
     ui::{level::Level, notice::Noticed},
 };
 use engine::lab::lesson::course::CHALLENGES;

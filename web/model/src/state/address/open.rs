@@ -4,7 +4,7 @@
 use super::{Address, OWN, Place, Venue, link, repair};
 use crate::state::{
     State, address,
-    guide::{Guide, Plot},
+    guide::Guide,
     msg::Msg,
     storage::{
         self,
@@ -13,7 +13,7 @@ use crate::state::{
         visit::{LastSeen, OwnLesson},
         work::Work,
     },
-    story::cursor::StoryCursor,
+    story::{cursor::StoryCursor, stories::Plot},
     ui::{
         Sight,
         learn::LearnPage,

@@ -2,8 +2,7 @@
 
 use super::{HALL, PARTITION, TWO_MINUTES, has, number, value, word};
 use crate::state::{
-    guide::Plot,
-    story::stories::StoryId,
+    story::stories::{Plot, StoryId},
     ui::{Sight, learn::LearnPage, level::Level, notice::Torn},
 };
 use engine::{etcd::etcdctl::parse::value::node, lab::insight::rehearsal::Setup};

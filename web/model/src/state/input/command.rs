@@ -5,6 +5,7 @@ use crate::state::{
     State,
     guide::Guide,
     lab::{self, Lab, Owner, composer::has_write, terminal::scrollback::TerminalId},
+    lesson::session::Phase,
     story::cursor::has_story,
     ui::{
         Sight,
@@ -27,8 +28,10 @@ impl State {
         });
         self.act_and_show(|lab| lab.click(command));
         // that leaves time to write at the old leader
-        let is_task =
-            self.guide.reading().is_some_and(|it| it.step().goal.is_some() && !it.is_done());
+        let is_task = self
+            .guide
+            .reading()
+            .is_some_and(|it| it.step().goal.is_some() && it.phase() != Phase::Solved);
         if cuts && (is_task || !self.guide.has_text()) && !self.ui.presenting {
             self.lab.hold_after_cut();
         }
@@ -36,7 +39,7 @@ impl State {
 
     /// Runs what was typed, or gives it to the transaction that is waiting for its lines.
     pub(crate) fn type_line(&mut self, terminal: TerminalId, line: &str) {
-        if self.lab.is_reading_input(terminal) {
+        if self.lab.terminals.is_reading_input(terminal) {
             self.prepare_for_command();
             self.act_and_show(|lab| lab.type_input(terminal, line));
             self.answer_if_guided();
@@ -147,12 +150,12 @@ impl State {
 
     pub(crate) fn prepare_for_command(&mut self) {
         self.without_story();
-        let mut starts_clock = std::mem::take(&mut self.lab.playback.resumes);
+        let mut starts_clock = std::mem::take(&mut self.lab.clock.playback.resumes);
         if let Guide::Lesson { reading, .. } = &mut self.guide {
             // the clock of an exercise starts with the reader's first action
             starts_clock |= std::mem::take(&mut reading.answers.waits);
             // the end of a clip that's still playing mustn't stop the detour
-            if reading.open_clip().is_some() && self.lab.playback.playing {
+            if reading.open_clip().is_some() && self.lab.clock.playback.playing {
                 self.lab.pause();
                 starts_clock = true;
             }

@@ -108,7 +108,7 @@ impl State {
     /// Takes back the last click or command, with the reads after it.
     fn undo(&mut self) {
         self.without_story();
-        let resumes = self.lab.playback.playing || self.lab.playback.resumes;
+        let resumes = self.lab.clock.playback.playing || self.lab.clock.playback.resumes;
         // in a task a read is a move, and on a detour the change before it may be the guide's
         if matches!(self.guide, Guide::Visitor)
             && let Some(change) = self.lab.last_change()
@@ -122,7 +122,7 @@ impl State {
             lab.seek(first);
         }
         lab.type_line(FIRST, UNDO);
-        lab.playback.resumes = resumes;
+        lab.clock.playback.resumes = resumes;
     }
 
     /// Returns the member that your requests go to: the one with the plug, or else the open one. Lessons count on
@@ -217,7 +217,7 @@ impl State {
                 self.lab.drop_future();
             }
             self.ui.has_typed = true;
-            self.lab.playback.resumes = true;
+            self.lab.clock.playback.resumes = true;
         }
     }
 

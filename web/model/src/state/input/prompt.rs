@@ -9,7 +9,7 @@ impl State {
     /// Returns the command that the empty prompt offers.
     pub fn suggestion(&self, advised: Option<String>) -> Option<String> {
         // an empty line is an answer too
-        if self.lab.is_reading_input(FIRST) {
+        if self.lab.terminals.is_reading_input(FIRST) {
             return None;
         }
 
@@ -28,7 +28,7 @@ impl State {
     /// Removes a composed command from the prompt once the composer would write another one, and half a password once no command
     /// waits for it.
     pub(crate) fn drop_outdated_draft(&mut self) {
-        self.ui.draft.set_secret(self.lab.awaited(FIRST) == Some(Awaited::Password));
+        self.ui.draft.set_secret(self.lab.terminals.awaited(FIRST) == Some(Awaited::Password));
         if self.ui.draft.is_composed() && self.ui.draft.text() != self.composed() {
             self.ui.draft.drop_composed();
         }

@@ -9,7 +9,7 @@ use crate::state::{
         example::{ExampleView, NextUp},
         topics::Example,
     },
-    lesson::session::LessonSession,
+    lesson::session::{LessonSession, Phase},
     msg::{GestureMsg, LessonMsg, Msg, StoryMsg},
     story::stories::StoryId,
     ui::{level::Level, options::Options},
@@ -84,8 +84,9 @@ impl State {
             return Some(Msg::Lesson(if is_forward { LessonMsg::On } else { LessonMsg::Back }));
         }
         if !is_forward {
-            let has_result =
-                answers.correct_choices.is_some() || reading.is_shown() || answers.is_solved;
+            let has_result = answers.correct_choices.is_some()
+                || reading.phase() == Phase::ShowingResult
+                || answers.is_solved;
             // outside a lecture, a key for going back must not discard the reader's commands
             let may_restart = self.ui.presenting || !answers.has_acted;
             return if answers.is_rewound && story.is_some_and(|it| it.done > 1) {
@@ -100,13 +101,15 @@ impl State {
         // a story doesn't go beyond what has happened, because that may be the bet's result, nor beyond a step that the lesson names
         let has_more = !reading.step().tells_story() && story.is_some_and(|it| it.has_more());
         let has_solution = reading.step().goal.as_ref().is_some_and(|it| !it.solution.is_empty());
-        if reading.is_before_trouble() {
+        let phase = reading.phase();
+        if phase == Phase::BeforeTrouble {
             Some(Msg::Lesson(LessonMsg::Cause))
-        } else if has_more && !reading.is_shown() {
+        } else if has_more && phase != Phase::ShowingResult {
             Some(Msg::Story(StoryMsg::Next))
-        } else if reading.is_undecided() {
+        } else if matches!(phase, Phase::Guessing | Phase::ShowingResult) {
             Some(Msg::Lesson(LessonMsg::See))
-        } else if self.ui.presenting && has_solution && !reading.is_done() && !answers.is_solved {
+        } else if self.ui.presenting && has_solution && phase == Phase::AtTask && !answers.is_solved
+        {
             Some(Msg::Lesson(LessonMsg::Solve))
         } else if self.ui.presenting && reading.is_replaying(&self.lab) {
             Some(Msg::Lesson(LessonMsg::Replay))

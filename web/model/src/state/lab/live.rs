@@ -69,9 +69,9 @@ impl Lab {
     /// Goes to the live cluster's present, and stays there.
     pub fn go_live(&mut self) {
         self.seek(self.timeline.head());
-        self.set_speed(REAL_TIME);
+        self.clock.set_speed(REAL_TIME);
         self.play();
-        self.playback.is_live = true;
+        self.clock.playback.is_live = true;
     }
 
     /// Keeps what has happened as an ordinary run, and pauses at its end.
@@ -79,7 +79,7 @@ impl Lab {
         self.pause();
         self.timeline.end_feed();
         for Sent { next, block, .. } in std::mem::take(&mut self.live.sent) {
-            self.give_up(next.then, block);
+            self.terminals.give_up(next.then, block);
         }
     }
 
@@ -139,7 +139,7 @@ impl Lab {
     fn came_back(&mut self, sent: Sent, moment: MomentId) -> Option<Typed> {
         let Sent { next, block, .. } = sent;
         let has_story = begun_at(&self.timeline, moment).is_some();
-        self.scrollback.date(block, moment, has_story);
+        self.terminals.scrollback.date(block, moment, has_story);
         let started = match (self.timeline.moment(moment)?.event.request(), &next.command) {
             (Some((client, number)), Command::Call { call, .. }) => {
                 script::run::command_state(&self.timeline, client, number, call.ignored.clone())
@@ -198,7 +198,12 @@ mod tests {
         }
 
         fn terminal(&self) -> Vec<String> {
-            self.lab.scrollback.lines_of(FIRST).map(|line| line.text.to_string()).collect()
+            self.lab
+                .terminals
+                .scrollback
+                .lines_of(FIRST)
+                .map(|line| line.text.to_string())
+                .collect()
         }
     }
 

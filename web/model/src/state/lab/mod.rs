@@ -16,11 +16,10 @@ pub mod survey;
 pub mod terminal;
 mod what_if;
 
-pub use clock::FRAME_MS;
-pub use clock::stepping::{Excerpt, Viewing};
-use clock::{playback::Playback, stepping::Stepping};
+use clock::Clock;
+pub use clock::{Excerpt, FRAME_MS, Viewing};
 use engine::{
-    base::{MachineId, Text, Time},
+    base::{MachineId, Time},
     lab::{
         insight::{path::begun_at, spans::Spans},
         script::{
@@ -31,43 +30,32 @@ use engine::{
     sim::{
         Action, ActionError, ClientId, MomentId, PacketId, Peer, Scenario,
         check::{Property, Violation},
-        timeline::{PromiseWatch, Timeline},
+        timeline::Timeline,
     },
     text,
 };
 pub use start::{before_first_election, newest};
 use std::sync::atomic::{AtomicU32, Ordering};
-use steps::{Step, Steps};
+use steps::Steps;
 pub use terminal::order::is_request;
 pub use terminal::typed::{UNDO, is_help};
 use terminal::{
-    pending::{Pending, UnderWay},
-    printer::Printer,
-    question::{self, Question},
-    scrollback::{Block, FIRST, LineKind, Scrollback, TerminalId},
-    shell::Shells,
+    Terminals,
+    pending::UnderWay,
+    question,
+    scrollback::{Block, FIRST, LineKind, TerminalId},
     typed::{self, NextCommand, Typed, parse},
 };
 
 /// A run, with its playback and its terminals.
 pub struct Lab {
     timeline: Timeline,
-    pub playback: Playback,
-    pub viewing: Viewing,
-    stepping: Stepping,
+    pub clock: Clock,
+    pub terminals: Terminals,
     pub selection: Selection,
     pub composer: composer::Composer,
-    /// What the terminals show.
-    pub scrollback: Scrollback,
-    /// The terminals that are open side by side. The first one is always open.
-    pub terminals: Vec<TerminalId>,
-    /// For screen readers: the last landmark, or the step that the visitor has gone to.
-    pub announced: Option<Step>,
-    /// The last command, if the lab couldn't carry it out: the playhead then, and why not.
-    pub impossible: Option<(MomentId, Text)>,
     steps: Steps,
     spans: Spans,
-    pending: Pending,
     /// Breakpoints, the run beside this one, and the last study.
     pub session: Session,
     /// How many studies have begun, and the block in which the last one's answer appears.
@@ -77,8 +65,6 @@ pub struct Lab {
     pub record_id: u32,
     /// For `export n1`: the member whose disk is saved as a file, and whether the file is for an older server.
     pub exported: Option<(MachineId, bool)>,
-    /// Typed lines that may be questions. The page looks them up in the lessons.
-    pub questions: Vec<Question>,
     pub keeping: Keeping,
     /// The last clicks that Undo takes back as a whole.
     pub clicks: Vec<experiment::Click>,
@@ -88,9 +74,6 @@ pub struct Lab {
     pub has_new_cluster: bool,
     /// Promises broken up to this moment belong to an earlier scene of a lesson.
     pub excused: MomentId,
-    /// Detects promises broken since playback last stopped at one, or since the visitor last did something.
-    watch: PromiseWatch,
-    shells: Shells,
     pub live: live::Live,
 }
 
@@ -109,32 +92,26 @@ impl Lab {
         let steps = Steps::new(&timeline);
         let spans = Spans::new(&timeline);
         Lab {
-            watch: timeline.watch(),
+            clock: Clock::new(&timeline, playing),
             timeline,
-            playback: Playback::new(playing),
+            terminals: Terminals::default(),
             selection: Selection::Nothing,
             composer: composer::Composer::default(),
-            scrollback: Scrollback::default(),
-            terminals: vec![FIRST],
-            announced: None,
-            impossible: None,
-            viewing: Viewing::default(),
-            stepping: Stepping::default(),
             steps,
             spans,
-            pending: Pending::default(),
+
             session: Session::default(),
             studies: 0,
             study_block: None,
             record_id: new_record_id(),
             exported: None,
-            questions: Vec::new(),
+
             keeping: Keeping::default(),
             clicks: Vec::new(),
             replaced: Vec::new(),
             has_new_cluster: false,
             excused: 0,
-            shells: Shells::default(),
+
             live: live::Live::default(),
         }
     }
@@ -142,8 +119,8 @@ impl Lab {
     /// Creates a paused lab for another timeline, with this one's speed and its way to the shell.
     pub fn beside(&self, timeline: Timeline) -> Lab {
         let mut lab = Lab::paused(timeline);
-        lab.playback.speed = self.playback.speed;
-        lab.shells.load = self.shells.load;
+        lab.clock.playback.speed = self.clock.playback.speed;
+        lab.terminals.shells.load = self.terminals.shells.load;
         lab
     }
 
@@ -157,13 +134,8 @@ impl Lab {
                 line.starts_with("grpc ").then(|| script::parse(line).ok()??.actions().pop());
             let line =
                 real.flatten().map_or(line.clone(), |it| script::syntax::print::readable(&it));
-            self.scrollback.push(LineKind::Echo, line, None);
+            self.terminals.scrollback.push(LineKind::Echo, line, None);
         }
-    }
-
-    /// Returns the moment at which the clock will stop, while an excerpt plays.
-    pub fn excerpt_end(&self) -> Option<MomentId> {
-        self.stepping.excerpt.as_ref().map(|excerpt| excerpt.end)
     }
 
     /// Shows another timeline, paused, such as one from a link or file.
@@ -189,7 +161,7 @@ impl Lab {
         let excused = self.excused;
         self.put(past);
         self.excused = excused;
-        self.clear_terminals();
+        self.terminals.clear();
     }
 
     /// Shows a new timeline and plays it.
@@ -212,15 +184,10 @@ impl Lab {
             self.replaced.push((old.timeline, old.keeping));
         }
         self.keeping.owner = old.keeping.owner;
-        self.scrollback = old.scrollback;
-        self.scrollback.let_go();
-        self.terminals = old.terminals;
-        self.shells = old.shells.for_new_cluster();
-        self.playback.speed = old.playback.speed;
-        self.playback.pause_when = old.playback.pause_when;
+        self.terminals = old.terminals.for_new_cluster();
+        self.clock.inherit(old.clock);
         self.session = old.session.for_new_cluster();
         self.studies = old.studies;
-        self.stepping.watched = old.stepping.watched;
     }
 
     /// Closes the lab, and returns the runs of it that are worth keeping.
@@ -257,11 +224,6 @@ impl Lab {
         Edition { record_id: self.record_id, actions: self.timeline.acts().len() }
     }
 
-    fn printer(&mut self) -> Printer<'_> {
-        let Lab { timeline, scrollback, questions, impossible, .. } = self;
-        Printer { timeline, scrollback, questions, impossible }
-    }
-
     /// Updates the steps and the terminal after time has passed since the moment `before`.
     fn passed(&mut self, before: MomentId) {
         self.steps.update(&self.timeline);
@@ -270,9 +232,9 @@ impl Lab {
         let mut passed =
             self.steps.up_to(cursor).iter().rev().take_while(|step| step.moment > before);
         if let Some(step) = passed.find(|step| step.kind.is_landmark()) {
-            self.announced = Some(step.clone());
+            self.clock.announced = Some(step.clone());
         }
-        self.stepping.hold.take_if(|(at, _)| *at < self.timeline.now());
+        self.clock.hold.take_if(|(at, _)| *at < self.timeline.now());
         if self.is_live() {
             self.read_new_actions();
         }
@@ -289,7 +251,7 @@ impl Lab {
     /// Prints the answers of commands that end at this very moment.
     fn answer_now(&mut self) {
         let cursor = self.timeline.cursor();
-        if !self.pending.waiting.is_empty() {
+        if !self.terminals.pending.waiting.is_empty() {
             self.settle(|timeline, waiting| {
                 timeline.moment(cursor).is_some_and(|moment| waiting.ended_in(moment))
             });
@@ -299,7 +261,7 @@ impl Lab {
     /// Prints the answers of finished commands. It checks only those for which `may` returns true.
     fn settle(&mut self, may: impl Fn(&Timeline, &Waiting) -> bool) {
         let mut over = Vec::new();
-        for mut under_way in std::mem::take(&mut self.pending.waiting) {
+        for mut under_way in std::mem::take(&mut self.terminals.pending.waiting) {
             let waiting = &under_way.waiting;
             let output = match may(&self.timeline, waiting) {
                 true => script::run::finish(&self.timeline, waiting),
@@ -309,9 +271,9 @@ impl Lab {
                 Some(output) => {
                     if let Some((id, _)) = under_way.live {
                         // the whole output replaces the part that was shown so far
-                        self.scrollback.change(id, None);
+                        self.terminals.scrollback.change(id, None);
                     }
-                    let block = match self.scrollback.has(under_way.block) {
+                    let block = match self.terminals.scrollback.has(under_way.block) {
                         true => under_way.block,
                         // the block was cleared in the meantime
                         false => {
@@ -324,7 +286,7 @@ impl Lab {
                     }
                     over.push(under_way.then);
                 }
-                None => self.pending.waiting.push(under_way),
+                None => self.terminals.pending.waiting.push(under_way),
             }
         }
         over.into_iter().for_each(|then| self.run_typed(then));
@@ -335,8 +297,8 @@ impl Lab {
 
     /// Runs a command now, whatever is on its way, and echoes it.
     pub fn run(&mut self, command: Command) {
-        self.scrollback.end_batch();
-        self.stepping.is_batch = false;
+        self.terminals.scrollback.end_batch();
+        self.clock.is_batch = false;
         let line = typed::shown(&command);
         self.carry_out(NextCommand { command, line, typed: false, then: Typed::default() });
     }
@@ -354,7 +316,7 @@ impl Lab {
     /// Does the same with a default endpoint.
     pub fn type_line_at(&mut self, endpoint: Option<MachineId>, terminal: TerminalId, text: &str) {
         let text = match text.trim() {
-            "clear" => return self.scrollback.clear(terminal),
+            "clear" => return self.terminals.scrollback.clear(terminal),
             line if is_help(line) => "help",
             line if self.is_question(line) => return self.printer().ask(terminal, line),
             _ => text,
@@ -365,12 +327,17 @@ impl Lab {
     /// Runs the commands of a text one after the other and lets virtual time pass until their answers are there. This is for
     /// scripts.
     pub fn run_to_end(&mut self, text: &str) -> Output {
-        self.scrollback.end_batch();
-        let commands = Typed::split(FIRST, typed::clean(text), &self.shells, &mut self.scrollback);
-        self.stepping.is_batch = true;
+        self.terminals.scrollback.end_batch();
+        let commands = Typed::split(
+            FIRST,
+            typed::clean(text),
+            &self.terminals.shells,
+            &mut self.terminals.scrollback,
+        );
+        self.clock.is_batch = true;
         let sent_before = self.live.count;
         let outputs = commands.lines.into_iter().map(|line| match line.text {
-            Ok(line) if self.shells.is_needed(self.timeline.world(), FIRST, &line) => {
+            Ok(line) if self.terminals.shells.is_needed(self.timeline.world(), FIRST, &line) => {
                 self.run_shell_to_end(line)
             }
             Ok(line) => self.run_line_to_end(&line),
@@ -408,7 +375,7 @@ impl Lab {
         }
         match command {
             Some(Command::Cluster(scenario)) => {
-                self.start_cluster(Timeline::new(scenario), self.playback.playing);
+                self.start_cluster(Timeline::new(scenario), self.clock.playback.playing);
                 Output { ok: true, ..Output::default() }
             }
             Some(command) if self.is_live() && live::takes(&command) => {
@@ -449,12 +416,12 @@ impl Lab {
         self.printer().note_unknown_endpoints(&command, block);
         if let Command::Cluster(scenario) = command {
             // a typed command must be repeatable, so a paused clock stays paused
-            let playing = !typed || self.playback.playing;
+            let playing = !typed || self.clock.playback.playing;
             let old_release = self.timeline.scenario().release;
             self.start_cluster(before_first_election(scenario), playing);
             self.printer().note_default_release(then.terminal, &line, old_release);
             then.set_endpoint(None); // the plug was in a member of the old cluster
-            self.announced = self.steps.all().first().cloned();
+            self.clock.announced = self.steps.all().first().cloned();
             return Some(then);
         }
         if let Some(refusal) = self.refusal(&command) {
@@ -467,10 +434,10 @@ impl Lab {
             return None;
         }
         self.session.has_workers = true;
-        self.stepping.is_batch |= then.has_more();
+        self.clock.is_batch |= then.has_more();
         let before = self.edition();
         let is_watched =
-            self.playback.playing && self.playback.is_auto() && !self.stepping.is_batch;
+            self.clock.playback.playing && self.clock.playback.is_auto() && !self.clock.is_batch;
         let started = self.watched(block, &command, |session, timeline| {
             let (action, started) =
                 (timeline.cursor() + 1, script::run::start_in(session, timeline, &command));
@@ -514,7 +481,7 @@ impl Lab {
     /// Keeps the error of an action that has changed nothing, because the timeline has no record of it.
     fn note_if_impossible(&mut self, command: &Command, before: Edition, output: &Output) {
         if command.is_action() && !output.ok && self.edition() == before {
-            self.impossible = Some((self.timeline.cursor(), output.text.clone()));
+            self.terminals.impossible = Some((self.timeline.cursor(), output.text.clone()));
         }
     }
 
@@ -530,12 +497,15 @@ impl Lab {
             Started::Done(output) => {
                 self.printer().deliver(&output, block, then.job.as_mut());
                 if let Some(hint) = command.actions().iter().find_map(hint::of_action) {
-                    self.scrollback.answer(block, LineKind::Hint(hint), "", None);
+                    self.terminals.scrollback.answer(block, LineKind::Hint(hint), "", None);
                 }
                 Some(then)
             }
             Started::Waiting(waiting) => {
-                self.pending.waiting.push(UnderWay::new(waiting, then, block, line, typed));
+                self.terminals
+                    .pending
+                    .waiting
+                    .push(UnderWay::new(waiting, then, block, line, typed));
                 self.show_live_output();
                 None
             }
@@ -554,7 +524,7 @@ impl Lab {
             return self.on_other_branch(go);
         }
         if command.is_action() {
-            self.impossible = None;
+            self.terminals.impossible = None;
         }
         let result = go(&mut self.session, &mut self.timeline);
         if self.timeline.branch() != branch {
@@ -570,7 +540,11 @@ impl Lab {
         }
         let action = before + 1;
         if self.timeline.acts().binary_search_by_key(&action, |act| act.moment).is_ok() {
-            self.scrollback.date(block, action, begun_at(&self.timeline, action).is_some());
+            self.terminals.scrollback.date(
+                block,
+                action,
+                begun_at(&self.timeline, action).is_some(),
+            );
             self.printer().note_idle_partition(command, block);
         }
         if let Command::Export { member, older } = command {
@@ -578,18 +552,17 @@ impl Lab {
         }
 
         if self.timeline.cursor() != before {
-            self.stepping.told = None;
-            self.stepping.hold = None;
+            self.clock.leave_step();
             // the command itself has let time pass, unless it ends with its action
             let is_at_action =
                 self.timeline.acts().last().is_some_and(|act| act.moment == self.timeline.cursor());
-            self.stepping.skipped = if is_at_action { before } else { self.timeline.cursor() };
+            self.clock.skipped = if is_at_action { before } else { self.timeline.cursor() };
         }
-        self.watch = self.timeline.watch();
+        self.clock.watch = self.timeline.watch();
         if matches!(command, Command::SeekMoment(_) | Command::SeekTime(_) | Command::Step(_)) {
             self.pause();
         }
-        self.playback.jump();
+        self.clock.playback.jump();
         self.passed(before);
         self.steps.renew_forecast(&self.timeline);
         result

@@ -23,9 +23,9 @@ use engine::{
 impl Lab {
     /// Notes that the command of this block has left a branch after the moment `fork`.
     pub(super) fn forked(&mut self, block: Block, fork: MomentId, left: usize) {
-        self.scrollback.drop_after(fork);
+        self.terminals.scrollback.drop_after(fork);
         self.steps = Steps::new(&self.timeline);
-        self.stepping.leave_branch();
+        self.clock.leave_branch();
         self.spans.drop_from(fork + 1);
         self.record_id = super::new_record_id();
         let note = text!(
@@ -33,7 +33,7 @@ impl Lab {
             self.timeline.branch() + 1,
             left + 1
         );
-        self.scrollback.answer(block, LineKind::Output, note, None);
+        self.terminals.scrollback.answer(block, LineKind::Output, note, None);
     }
 
     /// Runs something that may go to any branch, and updates all that was read from the old one.
@@ -44,16 +44,17 @@ impl Lab {
         let before = self.timeline.acts().to_vec();
         let result = go(&mut self.session, &mut self.timeline);
         let shared = last_shared(&before, self.timeline.acts());
-        let scrollback = &self.scrollback;
-        self.pending
+        let scrollback = &self.terminals.scrollback;
+        self.terminals
+            .pending
             .waiting
             .retain(|it| scrollback.began(it.block).is_some_and(|moment| moment <= shared));
-        self.scrollback.drop_after(shared);
+        self.terminals.scrollback.drop_after(shared);
         self.printer().list_actions(shared, ACTIONS_LISTED);
         self.steps = Steps::new(&self.timeline);
-        self.stepping.leave_branch();
+        self.clock.leave_branch();
         self.spans = Spans::new(&self.timeline);
-        self.watch = self.timeline.watch();
+        self.clock.watch = self.timeline.watch();
         self.record_id = super::new_record_id();
         self.pause();
         self.passed(MomentId::MAX);
@@ -86,10 +87,16 @@ impl Lab {
     pub fn take_answer(&mut self, batch: Batch, answer: &str) {
         let Some(study) = &mut self.session.study else { return };
         study.take(batch, answer);
-        if let Some(block) =
-            self.study_block.take_if(|block| study.is_done() && self.scrollback.has(*block))
+        if let Some(block) = self
+            .study_block
+            .take_if(|block| study.is_done() && self.terminals.scrollback.has(*block))
         {
-            self.scrollback.answer(block, LineKind::Output, study.report(&self.timeline), None);
+            self.terminals.scrollback.answer(
+                block,
+                LineKind::Output,
+                study.report(&self.timeline),
+                None,
+            );
         }
     }
 

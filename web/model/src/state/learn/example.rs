@@ -4,9 +4,9 @@ use super::{LearnMsg, topics::Example};
 use crate::state::{
     State,
     address::TWO_MINUTES,
-    guide::{Guide, Plot},
+    guide::Guide,
     msg::{LessonMsg, Msg, StoryMsg},
-    story::stories::StandIn,
+    story::stories::{Plot, StandIn},
     ui::learn::LearnPage,
 };
 use engine::lab::lesson::{Step, course::FIRST_LESSON};

@@ -1,6 +1,9 @@
 //! Playing the steps of a file: the open one, all of an example, or all in a loop if the address says `autoplay`.
 
-use super::{clip::Clip, session::LessonSession};
+use super::{
+    clip::Clip,
+    session::{LessonSession, Phase},
+};
 use crate::state::{State, lab::clock::pace::reading_ms, msg::LessonMsg};
 use engine::lab::lesson::Piece;
 
@@ -25,7 +28,9 @@ impl State {
     /// Plays the open step, unless it waits for its button.
     pub(crate) fn play_clip(&mut self) {
         match self.clip() {
-            Some(clip) if self.guide.reading().is_some_and(|it| it.is_before_trouble()) => {
+            Some(clip)
+                if self.guide.reading().is_some_and(|it| it.phase() == Phase::BeforeTrouble) =>
+            {
                 clip.rewind(&mut self.lab)
             }
             Some(clip) => clip.play(&mut self.lab),
@@ -36,7 +41,7 @@ impl State {
     /// Handles that button. A second press skips to the end.
     pub(crate) fn cause_trouble(&mut self) {
         match self.clip() {
-            Some(clip) if self.lab.playback.playing => clip.skip(&mut self.lab),
+            Some(clip) if self.lab.clock.playback.playing => clip.skip(&mut self.lab),
             Some(_) => self.play(),
             None => {}
         }
@@ -72,12 +77,14 @@ impl State {
             && !self.autoplay.is_paused
             && !self.is_editing()
             && self.guide.reading().is_some_and(|reading| !reading.is_undecided())
-            && self.clip().is_some_and(|clip| self.lab.playback.playing || clip.is_over(&self.lab))
+            && self
+                .clip()
+                .is_some_and(|clip| self.lab.clock.playback.playing || clip.is_over(&self.lab))
     }
 
     /// Opens the next step if it's due. Returns the milliseconds until there's more to do.
     pub(crate) fn continue_autoplay(&mut self, now_ms: f64) -> Option<f64> {
-        if !self.is_autoplaying() || self.lab.playback.playing {
+        if !self.is_autoplaying() || self.lab.clock.playback.playing {
             return None;
         }
 

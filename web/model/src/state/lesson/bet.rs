@@ -54,7 +54,7 @@ impl Plan {
         let timeline = lab.timeline();
         let steps =
             lab.steps().after(self.start).iter().take_while(|step| step.moment <= self.decisive);
-        let close_up = lab.viewing.opened.filter(|it| it.part.is_some());
+        let close_up = lab.clock.viewing.opened.filter(|it| it.part.is_some());
         let mut cues = Vec::from_iter(steps.filter(|step| step.is_told(close_up)).map(Cue::of));
         cues.retain(|cue| cue.at < time(timeline, self.decisive));
         cues.push(Cue::at(time(timeline, self.decisive)));
@@ -66,7 +66,7 @@ impl Plan {
 /// Plays the next step of a result that ends at a moment, and pauses before the one after it.
 pub(super) fn play_next_step(lab: &mut Lab, end: MomentId) {
     // a press while a step is playing goes on from that step's end
-    if let Some(playing) = lab.excerpt_end() {
+    if let Some(playing) = lab.clock.excerpt_end() {
         lab.seek(playing);
     }
 

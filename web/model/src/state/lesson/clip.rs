@@ -61,7 +61,7 @@ impl Clip {
     }
 
     pub fn is_over(self, lab: &Lab) -> bool {
-        position(lab) == self.end && !lab.playback.playing
+        position(lab) == self.end && !lab.clock.playback.playing
     }
 }
 

@@ -47,7 +47,12 @@ impl State {
             reading.stamp = Some(self.device.random());
             reading.is_linked = false;
         }
-        let Some(work) = Work::new(&*self.device, reading, &self.lab, self.lab.playhead()) else {
+        let Some(work) = Work::new(
+            &*self.device,
+            reading,
+            &self.lab,
+            self.lab.clock.playhead(self.lab.timeline()),
+        ) else {
             return false;
         };
         if reading.is_linked {
@@ -187,7 +192,7 @@ impl State {
         }
 
         self.lab.put(timeline);
-        self.lab.clear_terminals();
+        self.lab.terminals.clear();
         self.lab.recall();
         self.lab.keeping.owner = Owner::Reader;
         self.show_sight(None);

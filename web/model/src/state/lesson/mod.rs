@@ -11,7 +11,7 @@ pub mod task;
 use super::{
     State,
     address::{Address, OWN, StoryStep, TWO_MINUTES, lesson_file::LessonFile},
-    guide::{Guide, Plot},
+    guide::Guide,
     lab::Owner,
     learn::library,
     msg::LessonMsg,
@@ -19,12 +19,12 @@ use super::{
         progress,
         work::{self, Work, name_in_address},
     },
-    story::cursor::StoryCursor,
+    story::{cursor::StoryCursor, stories::Plot},
     ui::{learn::LearnPage, notice::Noticed},
 };
 use engine::{lab::lesson::course::CHALLENGES, sim::timeline::Timeline};
 use homework::Removal;
-use session::LessonSession;
+use session::{LessonSession, Phase};
 use std::rc::Rc;
 
 impl State {
@@ -99,7 +99,7 @@ impl State {
     /// Plays the way to the reached goal. A second call skips to its end.
     fn replay_task(&mut self) {
         // a solution may have opened another view, which has other steps
-        self.lab.viewing = self.viewing();
+        self.lab.clock.viewing = self.viewing();
         if let Some(reading) = self.guide.reading()
             && !reading.skip_replay(&mut self.lab)
         {
@@ -133,7 +133,7 @@ impl State {
         reading.answers.hint |= *msg == LessonMsg::Hint;
         if let LessonMsg::Bet(choice) = msg
             && reading.is_undecided()
-            && !reading.is_shown()
+            && reading.phase() != Phase::ShowingResult
         {
             reading.answers.bet = Some(*choice);
         } else if *msg == LessonMsg::See {
@@ -360,7 +360,8 @@ impl State {
 
         let before = reading.answers.clone();
         self.start_step_again();
-        if !before.has_played && self.guide.reading().is_some_and(LessonSession::is_before_trouble)
+        if !before.has_played
+            && self.guide.reading().is_some_and(|it| it.phase() == Phase::BeforeTrouble)
         {
             self.play_clip();
         }

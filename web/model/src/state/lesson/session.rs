@@ -111,6 +111,22 @@ pub struct Answers {
     pub detour: Option<usize>,
 }
 
+/// How far the reader has got in a step. A step goes through those that it has, in this order.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Phase {
+    /// A button causes the step's trouble, and that hasn't played yet.
+    BeforeTrouble,
+    /// The step's question is open.
+    Guessing,
+    /// The cluster plays the answer.
+    ShowingResult,
+    AtTask,
+    /// The whole goal is reached.
+    Solved,
+    /// Nothing is asked of the reader.
+    Reading,
+}
+
 /// How a bet ends.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct Outcome {
@@ -220,14 +236,21 @@ impl LessonSession {
         self.step + 1 == self.lesson.steps.len()
     }
 
-    /// Returns true while the cluster shows the outcome of the reader's question.
-    pub fn is_shown(&self) -> bool {
-        self.answers.outcome.is_some()
-    }
-
-    /// Returns true if the whole goal is reached.
-    pub fn is_done(&self) -> bool {
-        !self.answers.reached.is_empty() && self.answers.reached.iter().all(|reached| *reached)
+    pub fn phase(&self) -> Phase {
+        let Answers { outcome, reached, .. } = &self.answers;
+        if self.trouble().is_some() {
+            Phase::BeforeTrouble
+        } else if outcome.is_some() {
+            Phase::ShowingResult
+        } else if self.is_undecided() {
+            Phase::Guessing
+        } else if !reached.is_empty() && !reached.contains(&false) {
+            Phase::Solved
+        } else if self.step().goal.is_some() {
+            Phase::AtTask
+        } else {
+            Phase::Reading
+        }
     }
 
     /// Returns true if the step has a bet whose result isn't known yet.
@@ -265,7 +288,7 @@ impl LessonSession {
         let is_plain = step.lab.is_empty() && step.goal.is_none() && step.story_steps[0].is_none();
         Rc::ptr_eq(&self.lesson, &next.lesson)
             && self.step + 1 == next.step
-            && self.is_done()
+            && self.phase() == Phase::Solved
             && !self.is_off_task()
             && self.earlier_task.is_none()
             && is_plain
@@ -283,7 +306,7 @@ impl LessonSession {
     /// Sets up the step's cluster. The clock is stopped so that the text stays true, except at the end of a lesson.
     pub fn set_up(&mut self, lab: &mut Lab) {
         // another step's commands may give this one's answer away
-        lab.clear_terminals();
+        lab.terminals.clear();
         let (mut timeline, began) = play::scene(&self.lesson, self.step);
         if let Some(clause) = &self.picture().until {
             seek_first(&mut timeline, clause, began);
@@ -455,7 +478,7 @@ impl LessonSession {
     /// With `show: path`, follows the newest request, unless the step names a story.
     fn follow(&mut self, lab: &Lab) {
         // a story would hide all other traffic
-        if self.answers.detour.is_some() && lab.playback.playing {
+        if self.answers.detour.is_some() && lab.clock.playback.playing {
             self.following = None;
             return;
         }

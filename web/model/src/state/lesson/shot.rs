@@ -1,6 +1,9 @@
 //! The picture of a lesson's step: its view, its subject and its last moment.
 
-use super::{clip::Clip, session::LessonSession};
+use super::{
+    clip::Clip,
+    session::{LessonSession, Phase},
+};
 use crate::state::{
     lab::Lab,
     ui::{
@@ -25,7 +28,9 @@ use std::ops::RangeInclusive;
 impl LessonSession {
     /// Returns true from the moment at which the bet's result begins to play, or the task's solution is shown.
     pub(super) fn is_after(&self) -> bool {
-        self.answers.correct_choices.is_some() || self.is_shown() || self.answers.is_solved
+        self.answers.correct_choices.is_some()
+            || self.answers.outcome.is_some()
+            || self.answers.is_solved
     }
 
     pub fn picture(&self) -> &Picture {
@@ -64,10 +69,6 @@ impl LessonSession {
         }
     }
 
-    pub fn is_before_trouble(&self) -> bool {
-        self.trouble().is_some()
-    }
-
     pub fn is_stepwise(&self) -> bool {
         self.notes.pictures[self.step][1].playback == Some(Playback::StepByStep)
     }
@@ -93,7 +94,7 @@ impl LessonSession {
             }
             None => lab.timeline().cursor() == self.answers.since,
         };
-        is_there && !self.is_shown() && self.answers.detour.is_none()
+        is_there && self.phase() != Phase::ShowingResult && self.answers.detour.is_none()
     }
 
     pub(super) fn view(&self) -> Option<&(String, Option<MachineId>)> {

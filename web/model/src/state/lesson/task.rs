@@ -1,6 +1,6 @@
 //! A lesson's task: its ticks, how many moves it took, its replay, and how earlier releases had it.
 
-use super::session::LessonSession;
+use super::session::{LessonSession, Phase};
 use crate::state::lab::{Excerpt, Lab, clock::pace::Cue, steps::Rank};
 use engine::{
     base::Time,
@@ -58,7 +58,7 @@ impl LessonSession {
         let start = self.answers.since.min(end);
         lab.seek(start);
 
-        let steps = lab.steps().told_after(start, lab.viewing.opened);
+        let steps = lab.steps().told_after(start, lab.clock.viewing.opened);
         let mut steps = Vec::from_iter(steps.take_while(|step| step.moment <= end));
         if steps.len() > MANY_STEPS {
             steps.retain(|step| step.rank == Rank::Action || !step.kind.is_routine());
@@ -136,7 +136,9 @@ impl LessonSession {
     /// Returns true while moments before the playhead are waiting to be judged.
     pub fn is_judging(&self, run: &Timeline) -> bool {
         let is_behind = |judge: &Rc<Judge>| judge.cursor() < run.cursor();
-        !self.is_off_task() && !self.is_done() && self.judge.as_ref().is_some_and(is_behind)
+        !self.is_off_task()
+            && self.phase() != Phase::Solved
+            && self.judge.as_ref().is_some_and(is_behind)
     }
 
     /// Lets today's goal judge a win that came with the run. The win keeps its moment, unless the
@@ -166,7 +168,7 @@ impl LessonSession {
     }
 
     pub fn is_replaying(&self, lab: &Lab) -> bool {
-        lab.excerpt_end().is_some_and(|end| Some(end) == self.answers.reached_at)
+        lab.clock.excerpt_end().is_some_and(|end| Some(end) == self.answers.reached_at)
     }
 
     /// Goes to the end of a replay that's still playing. Returns false if there's none.

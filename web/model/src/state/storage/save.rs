@@ -180,7 +180,7 @@ impl State {
         let interrupted = self.guide.telling().map(|telling| &telling.back);
         let guide = self.guide.below_story();
         let lab = interrupted.and_then(|back| back.lab.as_ref()).unwrap_or(&self.lab);
-        let playhead = interrupted.map_or(lab.playhead(), |back| back.playhead);
+        let playhead = interrupted.map_or(lab.clock.playhead(lab.timeline()), |back| back.playhead);
         let own = self.own_run();
         LastSeen {
             fragment: self.bar.fragment.clone(),
@@ -188,7 +188,11 @@ impl State {
             run: Bookmark::new(
                 &*self.device,
                 own,
-                if matches!(guide, Guide::Visitor) { playhead } else { own.playhead() },
+                if matches!(guide, Guide::Visitor) {
+                    playhead
+                } else {
+                    own.clock.playhead(own.timeline())
+                },
                 None,
             ),
             is_live: own.is_live(),
@@ -208,15 +212,21 @@ impl State {
             looked_up_from: guide.reading().and_then(|reading| reading.looked_up_from.clone()),
             in_story: interrupted
                 .filter(|_| self.guide.detour().is_none())
-                .map(|_| self.lab.playhead()),
+                .map(|_| self.lab.clock.playhead(self.lab.timeline())),
             details: Details::new(&self.ui, own.timeline().has_files()),
         }
     }
 
     /// Keeps the run of a lesson or a rehearsal, so that the visitor finds it again at its address.
     pub(crate) fn keep_guided_run(&mut self) {
-        let bookmark =
-            || Bookmark::new(&*self.device, &self.lab, self.lab.playhead(), self.guide.following());
+        let bookmark = || {
+            Bookmark::new(
+                &*self.device,
+                &self.lab,
+                self.lab.clock.playhead(self.lab.timeline()),
+                self.guide.following(),
+            )
+        };
         match &self.guide {
             Guide::Visitor | Guide::Story(_) => {}
             Guide::Rehearsal { setup, .. } => {

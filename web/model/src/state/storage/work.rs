@@ -59,7 +59,7 @@ impl Bookmark {
             playhead,
             story: following.map(|it| (it.story.id, it.done)),
             excused: lab.excused,
-            transcript: lab.transcript(&|text| device.translate(text)),
+            transcript: lab.terminals.transcript(&|text| device.translate(text)),
             plug: lab.composer.member.map(|id| id.0),
             clicks: lab.clicks.clone(),
         })

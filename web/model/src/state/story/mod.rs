@@ -6,14 +6,14 @@ pub mod stories;
 
 use super::{
     State,
-    guide::{Guide, Interrupted, Plot, StorySession},
+    guide::{Guide, Interrupted, StorySession},
     lab::{Lab, clock::pace::story_step_ms},
     msg::StoryMsg,
     ui::{Sight, level::Level},
 };
 use cursor::StoryCursor;
 use engine::{lab::insight::story::Story, sim::MomentId};
-use stories::{PreparedStory, StandIn};
+use stories::{Plot, PreparedStory, StandIn};
 
 /// In place of the next step's time, until the open step has been drawn.
 const UNTIMED: f64 = f64::INFINITY;
@@ -77,7 +77,7 @@ impl State {
     /// Opens a story at its first step, if there is such a story.
     pub(super) fn open_story(&mut self, plot: Plot) -> Option<()> {
         self.close_story();
-        let playhead = self.lab.playhead();
+        let playhead = self.lab.clock.playhead(self.lab.timeline());
         let sight = self.place().sight;
         let (copy, story, stand_in) = match plot {
             Plot::Example { story_id, member } => {
@@ -88,7 +88,7 @@ impl State {
             Plot::Recorded(began) if stories::can_copy(&self.lab) => {
                 let is_over = Story::at(self.lab.timeline(), began)?.over;
                 let mut copy = self.lab.beside(self.lab.timeline().clone());
-                copy.scrollback = self.lab.scrollback.clone();
+                copy.terminals.scrollback = self.lab.terminals.scrollback.clone();
                 copy.excused = self.lab.excused;
                 let story = copy.run_story(began)?;
                 (Some(copy), story, (!is_over).then_some(StandIn::Ahead))
@@ -138,7 +138,7 @@ impl State {
             }
             None => self.lab.return_to(back.playhead),
         }
-        self.lab.playback.jump();
+        self.lab.clock.playback.jump();
         self.show_sight(back.sight);
     }
 
@@ -194,7 +194,7 @@ impl State {
     pub fn shows_story(&self) -> bool {
         self.guide.following().is_some()
             && self.ui.level != Level::Cluster
-            && self.lab.excerpt_end().is_none_or(|_| !self.guide.is_example())
+            && self.lab.clock.excerpt_end().is_none_or(|_| !self.guide.is_example())
     }
 }
 

@@ -15,6 +15,15 @@ use engine::{
     sim::{MomentId, World, timeline::Timeline},
 };
 
+/// What a story is about.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Plot {
+    /// An example, which was opened in this member.
+    Example { story_id: StoryId, member: MachineId },
+    /// What began at this moment of the run, such as a request of the visitor.
+    Recorded(MomentId),
+}
+
 /// A story that a recipe makes happen.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum StoryId {

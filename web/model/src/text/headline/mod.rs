@@ -3,14 +3,11 @@
 mod outcome;
 
 use super::{Words, names};
-use crate::{
-    present::{
-        entry::short,
-        headline::{
-            Claim, CutLink, Headline, Loner, Report, SplitVote, change::ChangeKind, request::Asked,
-        },
+use crate::present::{
+    entry::short,
+    headline::{
+        Claim, CutLink, Headline, Loner, Report, SplitVote, change::ChangeKind, request::Asked,
     },
-    state::lab::experiment::Shortcut,
 };
 use engine::{
     base::MachineId,
@@ -109,25 +106,6 @@ impl Words {
             self.stage.see_inside(member)
         } else {
             self.stage.see_last_inside(member)
-        }
-    }
-
-    pub fn shortcut(self, shortcut: Shortcut) -> String {
-        let text = &self.headline;
-        match shortcut {
-            Shortcut::SkipHealthInterval => text.skip_health_interval.into(),
-            Shortcut::CampaignWithoutLease(_) => text.without_lease.into(),
-            Shortcut::CampaignAfterHeartbeat(_) => text.after_heartbeat.into(),
-            Shortcut::CampaignInFigure7(member) => self.rows.let_campaign(member),
-            Shortcut::ReadBehind(member) => text.read_behind(member),
-            Shortcut::NextElection => text.next_election.into(),
-            Shortcut::NextTimeout(member) => text.next_timeout(member),
-            Shortcut::CrashLeader => text.crash_counter.into(),
-            Shortcut::CatchUp => text.catch_up.into(),
-            Shortcut::StopReading(client) => text.stop_reading(client),
-            Shortcut::FillBuffer(client, _) => text.fill_buffer(client),
-            Shortcut::ReadAgain(client) => text.read_again(client),
-            Shortcut::FillSegment(_) => text.fill_segment.into(),
         }
     }
 }

@@ -170,7 +170,7 @@ impl<'a> LanesBuilder<'a> {
                     Flight { way: MotionPath::Polyline(vec![from, to]), sent: message.sent, due };
                 let size = if is_major { theme.margin } else { theme.radius };
                 let packet = dot("packet", size).flying(flight, self.view.lab.timeline().now());
-                if is_major && !self.view.lab.playback.playing {
+                if is_major && !self.view.lab.clock.playback.playing {
                     let tail = CubicBezier::straight(from, packet.rect.center());
                     self.chart
                         .scene

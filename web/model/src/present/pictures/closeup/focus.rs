@@ -64,7 +64,7 @@ impl<'a> Focus<'a> {
         let mut focus =
             Focus { steps, cause: cause(lab), lease: composer.lease, ..Focus::default() };
 
-        if let Motion::Wait(span) = lab.playback.motion() {
+        if let Motion::Wait(span) = lab.clock.playback.motion() {
             focus.wait = Some(span);
         }
 
@@ -153,7 +153,7 @@ const CAUSE_SPAN: Time = Time::from_ms(600);
 fn cause(lab: &Lab) -> Option<String> {
     let timeline = lab.timeline();
     let act = recent_acts(timeline).next()?;
-    let is_playing = lab.playback.playing || lab.told_step().is_some();
+    let is_playing = lab.clock.playback.playing || lab.told_step().is_some();
     if !is_playing || timeline.now().since(act.at) > CAUSE_SPAN {
         return None;
     }

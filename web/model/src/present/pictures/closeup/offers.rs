@@ -9,7 +9,10 @@ use super::{
     watch::Group,
 };
 use crate::{
-    present::pictures::{handles::subject::seconds_left, inside::watchers::Cursor},
+    present::{
+        pictures::{handles::subject::seconds_left, inside::watchers::Cursor},
+        prepared::PreparedCommand,
+    },
     state::{
         lab::{
             Lab,
@@ -73,8 +76,6 @@ pub enum OfferKind {
     RaceAgain,
 }
 
-pub type Offer = (OfferKind, GestureMsg);
-
 struct Offers<'a> {
     lab: &'a Lab,
     world: &'a World,
@@ -88,7 +89,7 @@ pub fn offers(
     part: Part,
     choice: &Choice,
     index: &mut WalIndex,
-) -> Vec<Offer> {
+) -> Vec<PreparedCommand> {
     let world = lab.timeline().world();
     // a live cluster's keys and clock belong to its programs
     if lab.is_live() || is_removed(world, machine.id) {
@@ -112,11 +113,11 @@ pub fn offers(
     found.into_iter().flatten().collect()
 }
 
-fn script(kind: OfferKind, setup: String, line: String) -> Offer {
-    (kind, GestureMsg::Script { setup, line })
+fn script(kind: OfferKind, setup: String, line: String) -> PreparedCommand {
+    PreparedCommand::in_close_up(kind, GestureMsg::Script { setup, line })
 }
 
-fn command(kind: OfferKind, line: String) -> Offer {
+fn command(kind: OfferKind, line: String) -> PreparedCommand {
     script(kind, String::new(), line)
 }
 
@@ -130,15 +131,16 @@ impl Offers<'_> {
         request.command(self.lab.timeline())
     }
 
-    fn send(&self, kind: OfferKind, request: &Composer) -> Offer {
+    fn send(&self, kind: OfferKind, request: &Composer) -> PreparedCommand {
         command(kind, self.line(request))
     }
 
-    fn shortcut(&self, kind: OfferKind, shortcut: Shortcut) -> Option<Offer> {
-        shortcut.is_possible(self.lab).then_some((kind, GestureMsg::Shortcut(shortcut)))
+    fn shortcut(&self, kind: OfferKind, shortcut: Shortcut) -> Option<PreparedCommand> {
+        let offer = PreparedCommand::in_close_up(kind, GestureMsg::Shortcut(shortcut));
+        shortcut.is_possible(self.lab).then_some(offer)
     }
 
-    fn power(&self) -> Offer {
+    fn power(&self) -> PreparedCommand {
         let member = self.machine.id;
         if self.machine.is_up() {
             command(OfferKind::PowerCut, format!("crash {member}"))
@@ -147,7 +149,7 @@ impl Offers<'_> {
         }
     }
 
-    fn of_raft(&self, server: &EtcdServer) -> [Option<Offer>; 3] {
+    fn of_raft(&self, server: &EtcdServer) -> [Option<PreparedCommand>; 3] {
         let put = self.request(Verb::Put);
         let write = Some(self.send(OfferKind::Write, &put));
         let Some(leader) = leader(self.world) else { return [write, None, None] };
@@ -183,13 +185,13 @@ impl Offers<'_> {
         [write, speed, followers.first().map(|it| move_to(OfferKind::HandOver, it))]
     }
 
-    fn of_wal(&self, index: &mut WalIndex) -> [Option<Offer>; 3] {
+    fn of_wal(&self, index: &mut WalIndex) -> [Option<PreparedCommand>; 3] {
         let fill = self.shortcut(OfferKind::FillSegment, Shortcut::FillSegment(self.machine.id));
         [fill, Some(self.power()), self.flip(index)]
     }
 
     /// Damages the newest entry that is on the disk, or undoes that.
-    fn flip(&self, index: &mut WalIndex) -> Option<Offer> {
+    fn flip(&self, index: &mut WalIndex) -> Option<PreparedCommand> {
         let (member, names) = (self.machine.id, self.world.names());
         let files = SegmentView::all(self.machine);
         // only the newest segment can be damaged
@@ -226,13 +228,13 @@ impl Offers<'_> {
         ))
     }
 
-    fn compact(&self, store: &Store, revision: i64) -> Option<Offer> {
+    fn compact(&self, store: &Store, revision: i64) -> Option<PreparedCommand> {
         let request = self.request(Verb::Compact).at_revision(Verb::Compact, revision);
         (revision > store.compact_revision().max(1))
             .then(|| self.send(OfferKind::Compact, &request))
     }
 
-    fn of_key_index(&self, store: &Store) -> [Option<Offer>; 3] {
+    fn of_key_index(&self, store: &Store) -> [Option<PreparedCommand>; 3] {
         let Some(read) = KeyRead::new(store, self.choice, &Focus::new(self.lab)) else {
             return [Some(self.send(OfferKind::Write, &self.request(Verb::Put))), None, None];
         };
@@ -247,7 +249,7 @@ impl Offers<'_> {
         ]
     }
 
-    fn of_database(&self, store: &Store) -> [Option<Offer>; 3] {
+    fn of_database(&self, store: &Store) -> [Option<PreparedCommand>; 3] {
         [
             Some(command(
                 OfferKind::FillPages,
@@ -258,7 +260,7 @@ impl Offers<'_> {
         ]
     }
 
-    fn of_watchers(&self, server: &EtcdServer) -> [Option<Offer>; 3] {
+    fn of_watchers(&self, server: &EtcdServer) -> [Option<PreparedCommand>; 3] {
         let (store, put) = (server.store(), self.request(Verb::Put));
         let oldest = store.compact_revision().max(2);
         let last_change =
@@ -285,7 +287,7 @@ impl Offers<'_> {
         [Some(self.send(OfferKind::Write, &put)), Some(watch), slow]
     }
 
-    fn of_leases(&self, server: &EtcdServer) -> [Option<Offer>; 3] {
+    fn of_leases(&self, server: &EtcdServer) -> [Option<PreparedCommand>; 3] {
         let (timeline, lessor) = (self.lab.timeline(), server.lessor());
         let chosen = self.choice.at.or(self.lab.composer.lease).and_then(|id| lessor.lookup(id));
         let Some(lease) =
@@ -310,7 +312,10 @@ impl Offers<'_> {
         let is_full = seconds_left(timeline, lease.id)
             .is_some_and(|left| left >= lease.ttl && left > WAIT_SECONDS);
         let keep = if is_full {
-            (OfferKind::LetTimePass, GestureMsg::Hurry(seconds(WAIT_SECONDS)))
+            PreparedCommand::in_close_up(
+                OfferKind::LetTimePass,
+                GestureMsg::Hurry(seconds(WAIT_SECONDS)),
+            )
         } else {
             self.send(OfferKind::KeepAlive, &request(Verb::Lease, LeaseRequest::KeepAlive))
         };
@@ -332,11 +337,16 @@ impl Offers<'_> {
         [
             Some(change),
             Some(keep),
-            left.map(|it| (OfferKind::SkipToEnd, GestureMsg::Hurry(seconds(it + 1)))),
+            left.map(|it| {
+                PreparedCommand::in_close_up(
+                    OfferKind::SkipToEnd,
+                    GestureMsg::Hurry(seconds(it + 1)),
+                )
+            }),
         ]
     }
 
-    fn race(&self) -> Offer {
+    fn race(&self) -> PreparedCommand {
         let member = self.machine.id;
         let request = Composer { key: Some("lock".into()), ..self.request(Verb::Txn) };
         let race = request.txn_command(self.lab.timeline(), Condition::Missing, true);

@@ -147,7 +147,8 @@ fn steps_between(
 
     // a timeout may still be prevented
     let is_to_come = |it: &&Step| !it.kind.is_loss() && it.rank != Rank::Action;
-    let mut later = all.after(end).iter().chain(lab.foreseen_steps()).take_while(is_to_come);
+    let mut later =
+        all.after(end).iter().chain(lab.nearby_steps().foreseen()).take_while(is_to_come);
     if last.is_none() {
         for step in later.by_ref() {
             steps.push(step);

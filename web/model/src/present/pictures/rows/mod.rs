@@ -30,7 +30,11 @@ use crate::{
         frame::{Frame, MemberView},
         tally::{self, Tally, Topic},
     },
-    state::{lab::Lab, lesson::session::LessonSession, ui::options::Choice},
+    state::{
+        lab::Lab,
+        lesson::session::{LessonSession, Phase},
+        ui::options::Choice,
+    },
 };
 pub(super) use contents::Contents;
 use dropped::Dropped;
@@ -174,7 +178,9 @@ impl<'a> Source<'a> {
     }
 
     fn narration(&self) -> Narration {
-        let is_played = self.lesson.is_some_and(|it| it.is_shown() || it.is_before_trouble())
+        let is_played = self
+            .lesson
+            .is_some_and(|it| matches!(it.phase(), Phase::BeforeTrouble | Phase::ShowingResult))
             && self.opened.is_none();
         match self.lab {
             Some(lab) if is_played || !self.is_scripted() => Narration::new(lab),

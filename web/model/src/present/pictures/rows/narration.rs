@@ -79,10 +79,15 @@ pub enum Remark {
 impl Narration {
     pub fn new(lab: &Lab) -> Narration {
         let step = lab.told_step().cloned();
-        let wait = if let Motion::Wait(span) = lab.playback.motion() { Some(span) } else { None };
-        let past = lab.action_steps().iter().take_while(|it| it.moment <= lab.timeline().cursor());
+        let wait =
+            if let Motion::Wait(span) = lab.clock.playback.motion() { Some(span) } else { None };
+        let past = lab
+            .nearby_steps()
+            .of_action()
+            .iter()
+            .take_while(|it| it.moment <= lab.timeline().cursor());
         Narration {
-            is_dwelling: lab.playback.motion() == Motion::Dwell,
+            is_dwelling: lab.clock.playback.motion() == Motion::Dwell,
             is_slow: step.is_some() && wait.is_none(),
             wait: wait.filter(|span| *span >= MIN_SIGNED_WAIT),
             step,

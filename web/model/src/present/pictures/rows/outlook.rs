@@ -46,8 +46,8 @@ pub struct AxisOutlook {
 impl Outlook {
     /// Without `looks_ahead`, only the recording counts, so that a picture can't give a bet away.
     pub fn new(lab: &Lab, looks_ahead: bool) -> Outlook {
-        let recorded = lab.action_steps();
-        let foreseen = if looks_ahead { lab.foreseen_steps() } else { &[] };
+        let recorded = lab.nearby_steps().of_action();
+        let foreseen = if looks_ahead { lab.nearby_steps().foreseen() } else { &[] };
         let steps = Vec::from_iter(recorded.iter().chain(foreseen));
         let find = |is_it: fn(&StepKind) -> bool| {
             steps.iter().find(|it| is_it(&it.kind)).map(|it| it.member)

@@ -1,253 +1,131 @@
-//! How the lab deals with time: playing, pausing and going back.
+//! The clock of a run: whether time passes, how fast, and which step is being told.
 
 pub mod pace;
+mod plan;
+mod play;
 pub mod playback;
-pub(super) mod stepping;
+mod stepping;
 pub mod wait;
 
-use super::{Lab, steps::StepKind, terminal::scrollback::LineKind};
+use super::steps::{OpenedMember, Step, StepKind};
 use engine::{
-    base::Time,
-    lab::{insight::story::Story, script},
-    sim::MomentId,
+    base::{MachineId, Time},
+    sim::{
+        MomentId,
+        timeline::{PromiseWatch, Timeline},
+    },
 };
-use playback::{PauseWhen, Playhead};
+use pace::{Cue, Leg};
+pub use play::FRAME_MS;
+use playback::{Playback, Playhead};
+use wait::Skip;
 
-impl Lab {
-    /// Runs everything that is due when the real clock says `room_ms`. Returns the number of real milliseconds after which to
-    /// call this again, or `None` if it's paused and no line has work left. `busy` returns true when it's time to stop early, and
-    /// the number is then 0.
-    pub fn wake(&mut self, room_ms: f64, busy: impl Fn() -> bool) -> Option<f64> {
-        if self.continue_skip(&busy) {
-            return Some(0.0);
+pub struct Clock {
+    pub playback: Playback,
+    pub viewing: Viewing,
+    /// For screen readers: the last landmark, or the step that the visitor has gone to.
+    pub announced: Option<Step>,
+    /// The last action was one of several that were typed or pasted together.
+    pub(super) is_batch: bool,
+    /// Detects promises broken since playback last stopped at one, or since the visitor last did something.
+    pub(super) watch: PromiseWatch,
+
+    /// The moment of the step that the headline tells.
+    told: Option<MomentId>,
+    /// A script or `run` has gone past the steps up to this moment.
+    pub(super) skipped: MomentId,
+    /// Whether the request at this moment passes at the usual speed.
+    quick: Option<(MomentId, bool)>,
+    /// The steps that the visitor has watched, each with the command of its request.
+    watched: Vec<(&'static str, StepKind)>,
+
+    excerpt: Option<Excerpt>,
+    /// A wait that the visitor has asked for, and the moment at which it began.
+    hurry: Option<(Leg, MomentId)>,
+    skip: Option<Skip>,
+    /// When time holds after a leader was cut off by hand, and that leader.
+    pub(super) hold: Option<(Time, MachineId)>,
+}
+
+/// What the pace depends on besides the run.
+#[derive(Clone, Copy, Default, PartialEq, Eq, Debug)]
+pub struct Viewing {
+    /// The member whose finer steps are told.
+    pub opened: Option<OpenedMember>,
+    pub is_presented: bool,
+    pub has_terminal: bool,
+    /// The visitor is at a task, in a menu, dragging or typing, so time mustn't hurry.
+    pub is_occupied: bool,
+}
+
+/// A part of the recording that a lesson plays, whatever the chosen speed is.
+pub struct Excerpt {
+    /// In the order of time. Whatever happens between them is only a wait.
+    pub cues: Vec<Cue>,
+    pub end: MomentId,
+    /// Time goes on after that moment until then, because a message is on its way.
+    pub end_at: Option<Time>,
+}
+
+impl Excerpt {
+    pub(crate) fn is_over(&self, timeline: &Timeline) -> bool {
+        (timeline.cursor(), Some(timeline.now())) >= (self.end, self.end_at)
+    }
+}
+
+impl Clock {
+    pub(super) fn new(timeline: &Timeline, playing: bool) -> Clock {
+        Clock {
+            playback: Playback::new(playing),
+            viewing: Viewing::default(),
+            announced: None,
+            is_batch: false,
+            watch: timeline.watch(),
+            told: None,
+            skipped: 0,
+            quick: None,
+            watched: Vec::new(),
+            excerpt: None,
+            hurry: None,
+            skip: None,
+            hold: None,
         }
-        let played = self.play_until(room_ms, &busy);
-        let was_waiting = self.is_computing();
-        // a line that has continued may have started a request, which is due before the time that we had
-        let worked = self.work(&busy).or(was_waiting.then_some(FRAME_MS));
-        played.into_iter().chain(worked).reduce(f64::min)
     }
 
-    /// Returns true if a long command still has work to do.
-    pub fn is_computing(&self) -> bool {
-        !self.pending.parked.is_empty() || self.pending.skip.is_some()
+    /// Takes over what the visitor has chosen and watched with another cluster.
+    pub(super) fn inherit(&mut self, old: Clock) {
+        self.playback.speed = old.playback.speed;
+        self.playback.pause_when = old.playback.pause_when;
+        self.watched = old.watched;
     }
 
-    fn play_until(&mut self, room_ms: f64, busy: &dyn Fn() -> bool) -> Option<f64> {
-        if !self.playback.playing {
-            return None;
-        }
-        let before = self.timeline.cursor();
-        self.plan_leg();
-        let is_late = self.play_leg(room_ms, busy);
-        if self.timeline.is_out_of_room() {
-            // this happens before the page runs out of memory
-            self.pause();
-        }
-        // full speed goes from event to event, so it has nowhere to go once every member is down
-        if self.playback.rate().is_infinite()
-            && self.timeline.next_at().is_none()
-            && !self.is_live()
-        {
-            self.pause();
-        }
-        self.passed(before);
-        // at a live cluster's present, the next part that's fed wakes the page
-        if !self.playback.playing || self.timeline.is_full() {
-            return None;
-        }
-
-        // the picture needs the rate of the leg that begins now
-        self.plan_leg();
-        self.playback.target(room_ms, self.timeline.now());
-        let due = self.timeline.next_at().unwrap_or_default().min(self.leg_end());
-        let gap_ms = (SAME_PICTURE_MS / self.playback.rate()).clamp(FRAME_MS, LONGEST_GAP_MS);
-        Some(if is_late { 0.0 } else { self.playback.until(room_ms, due).max(gap_ms) })
+    /// Forgets everything that names a moment or a time, because another branch has others there.
+    pub(super) fn leave_branch(&mut self) {
+        self.leave_step();
+        self.skipped = 0;
+        self.quick = None;
+        self.excerpt = None;
+        self.hurry = None;
     }
 
-    /// Plays what's due, but not beyond a change of pace. Returns true if the computer is behind.
-    fn play_leg(&mut self, room_ms: f64, busy: &dyn Fn() -> bool) -> bool {
-        let mut target = self.playback.target(room_ms, self.timeline.now()).min(self.leg_end());
-        while self.timeline.step_until(target).is_some() {
-            let cursor = self.timeline.cursor();
-            let pauses = self.should_pause() || self.is_excerpt_over();
-            self.answer_now();
-            if pauses {
-                self.pause();
-                return false;
-            }
-
-            if self.playback.leg.is_some() && !self.steps.at(cursor).is_empty() {
-                let rate = self.playback.rate();
-                self.plan_leg();
-                if self.playback.rate() != rate {
-                    // the rest belongs to the new leg, except for what happens at this very time
-                    target = self.timeline.now();
-                }
-            }
-            if cursor.is_multiple_of(MOMENTS_PER_CHECK) && busy() {
-                self.playback.owe(room_ms, self.timeline.now(), OWED_MS);
-                return true;
-            }
-        }
-
-        if self.playback.playing && (self.timeline.now()..Time(u64::MAX)).contains(&target) {
-            self.timeline.advance(target);
-        }
-        if self.stepping.hold.is_some_and(|(at, _)| at == self.timeline.now()) {
-            self.stop_here();
-        } else if self.is_excerpt_over() {
-            self.pause();
-        }
-        false
+    /// Notes that the playhead has jumped, so no step is told and time doesn't hold.
+    pub(super) fn leave_step(&mut self) {
+        self.told = None;
+        self.hold = None;
     }
 
-    fn is_excerpt_over(&self) -> bool {
-        self.stepping.excerpt.as_ref().is_some_and(|it| it.is_over(&self.timeline))
+    fn is_excerpt_over(&self, timeline: &Timeline) -> bool {
+        self.excerpt.as_ref().is_some_and(|it| it.is_over(timeline))
     }
 
     /// Returns the time at which the pace changes or time holds.
     fn leg_end(&self) -> Time {
         let ends = [
             self.playback.leg.and_then(|leg| leg.until),
-            self.stepping.hold.map(|(at, _)| at),
-            self.stepping.excerpt.as_ref().and_then(|it| it.end_at),
+            self.hold.map(|(at, _)| at),
+            self.excerpt.as_ref().and_then(|it| it.end_at),
         ];
         ends.into_iter().flatten().min().unwrap_or(Time(u64::MAX))
-    }
-
-    /// Advances virtual time to now, so that an action applies to what the visitor sees, not to the state when the page last
-    /// woke.
-    pub fn catch_up(&mut self, room_ms: f64) {
-        if self.playback.playing && self.playback.rate().is_finite() {
-            let target = self.playback.target(room_ms, self.timeline.now());
-            // events that are due are left to `wake`
-            self.idle_until(target.min(self.leg_end()));
-        }
-    }
-
-    pub fn play(&mut self) {
-        // what's true at the start doesn't stop time
-        self.session.breakpoints.hit(&self.timeline);
-        self.stepping.hold.take_if(|(at, _)| *at <= self.timeline.now());
-        self.playback.playing = true;
-        self.playback.paused_by = None;
-        self.playback.resumes = false;
-        self.playback.jump();
-    }
-
-    pub fn pause(&mut self) {
-        self.playback.playing = false;
-        self.playback.leg = None;
-        self.pending.skip = None;
-        self.steps.renew_forecast(&self.timeline);
-        self.stepping.excerpt = None;
-        self.playback.is_live = false;
-        self.playback.jump();
-    }
-
-    /// Stops the clock on what there is to see. The visitor's next action starts it.
-    pub(super) fn stop_here(&mut self) {
-        self.pause();
-        self.playback.resumes = true;
-    }
-
-    /// Goes one moment forward.
-    pub fn forward(&mut self) {
-        self.pause();
-        let before = self.timeline.cursor();
-        self.timeline.step();
-        self.passed(before);
-    }
-
-    /// Lets one moment pass. Returns false if there is none, or if time has to stop there.
-    pub(super) fn step_or_stop(&mut self) -> bool {
-        let before = self.timeline.cursor();
-        let goes_on = self.timeline.step_until(Time(u64::MAX)).is_some() && !self.should_pause();
-        self.passed(before);
-        goes_on
-    }
-
-    /// Returns the story that began at a moment. If it isn't over, time first runs until it is, or for some seconds.
-    pub fn run_story(&mut self, began: MomentId) -> Option<Story> {
-        let mut story = Story::at(&self.timeline, began)?;
-        for span in AHEAD_MS {
-            if story.over {
-                break;
-            }
-            self.seek(self.timeline.head());
-            let (before, until) =
-                (self.timeline.cursor(), self.timeline.now() + Time::from_ms(span));
-            while self.timeline.cursor() - before < AHEAD_MOMENTS
-                && self.timeline.step_until(until).is_some()
-            {
-                self.answer_now();
-            }
-            self.watch = self.timeline.watch();
-            self.passed(before);
-            story = Story::at(&self.timeline, began)?;
-        }
-        Some(story)
-    }
-
-    /// Goes one moment back.
-    pub fn back(&mut self) {
-        self.seek(self.timeline.cursor().saturating_sub(1));
-    }
-
-    /// Moves the playhead to a moment and pauses.
-    pub fn seek(&mut self, moment: MomentId) {
-        self.pause();
-        self.stepping.told = None;
-        self.stepping.hold = None;
-        self.timeline.seek(moment);
-        self.settle(|_, _| true);
-    }
-
-    /// Moves the playhead to a time and pauses.
-    pub fn seek_time(&mut self, at: Time) {
-        self.pause();
-        self.stepping.told = None;
-        self.stepping.hold = None;
-        self.timeline.seek_time(at);
-        self.settle(|_, _| true);
-    }
-
-    /// Moves the playhead to a moment and on to a time before the next one, and pauses.
-    pub fn go_to(&mut self, moment: MomentId, at: Time) {
-        self.seek(moment);
-        self.idle_until(at);
-    }
-
-    pub fn playhead(&self) -> Playhead {
-        Playhead {
-            moment: self.timeline.cursor(),
-            time_us: self.timeline.now().us(),
-            playing: self.playback.playing,
-            speed: self.playback.speed,
-            is_live: self.playback.is_live,
-        }
-    }
-
-    /// Puts the playhead back where it was.
-    pub fn return_to(&mut self, playhead: Playhead) {
-        if playhead.is_live && self.is_live() {
-            return self.go_live();
-        }
-        self.go_to(playhead.moment, Time(playhead.time_us));
-        self.playback.speed = playhead.speed.min(playback::SPEEDS.len() - 1);
-        if playhead.playing {
-            self.play();
-        }
-    }
-
-    /// Lets time pass, but stops short of the next event.
-    pub(super) fn idle_until(&mut self, time: Time) {
-        match self.timeline.next_at() {
-            Some(due) if due <= self.timeline.now() => {}
-            Some(due) => _ = self.timeline.advance(time.min(Time(due.us() - 1))),
-            None => _ = self.timeline.advance(time),
-        }
     }
 
     pub fn set_speed(&mut self, speed: usize) {
@@ -257,111 +135,24 @@ impl Lab {
         self.playback.jump();
     }
 
-    /// Returns true if playback should pause at this moment.
-    fn should_pause(&mut self) -> bool {
-        self.steps.update(&self.timeline);
-        if self.timeline.is_newly_broken_since(&self.watch) {
-            self.watch = self.timeline.watch();
-            return true;
-        }
-        if self.hits_breakpoint() {
-            return true;
-        }
-        let when = self.playback.pause_when;
-        let pause = self.is_now(when);
-        if pause {
-            self.playback.paused_by = Some(when);
-        }
-        pause
-    }
-
-    /// Returns true if time has to stop for a breakpoint or for `pause when`. The terminal reports it.
-    pub(super) fn hits_breakpoint(&mut self) -> bool {
-        let (session, timeline) = (&mut self.session, &self.timeline);
-        let hit =
-            session.breakpoints.hit(timeline).map(|clause| script::run::stopped(timeline, &clause));
-        let paused = session
-            .pause_when
-            .hit(timeline)
-            .map(|clause| format!("{}: {clause}", timeline.now()).into());
-        hit.or(paused)
-            .map(|text| self.scrollback.push(LineKind::Output, text, Some(timeline.cursor())))
-            .is_some()
-    }
-
-    /// Returns true if the event that the visitor chose to pause at happens at this very moment.
-    fn is_now(&self, when: PauseWhen) -> bool {
-        match when {
-            PauseWhen::Never => false,
-            PauseWhen::Answered => {
-                let Some(moment) = self.timeline.moment(self.timeline.cursor()) else {
-                    return false;
-                };
-                let waiting = self.pending.waiting.iter().map(|under_way| &under_way.waiting);
-                let mut ended = waiting.filter(|waiting| waiting.ended_in(moment));
-                ended.any(|waiting| script::run::is_finished(&self.timeline, waiting))
-            }
-            PauseWhen::LeaderElected | PauseWhen::Crashed | PauseWhen::Dropped => {
-                self.steps.at(self.timeline.cursor()).iter().any(|step| {
-                    matches!(
-                        (when, &step.kind),
-                        (PauseWhen::LeaderElected, StepKind::Elected { .. })
-                            | (PauseWhen::Crashed, StepKind::Crashed | StepKind::Stopped)
-                            | (PauseWhen::Dropped, StepKind::Dropped { .. })
-                    )
-                })
-            }
+    pub fn playhead(&self, timeline: &Timeline) -> Playhead {
+        Playhead {
+            moment: timeline.cursor(),
+            time_us: timeline.now().us(),
+            playing: self.playback.playing,
+            speed: self.playback.speed,
+            is_live: self.playback.is_live,
         }
     }
-}
 
-/// The shortest time between two pictures.
-pub const FRAME_MS: f64 = 40.0;
-/// Events within this many virtual milliseconds may share a picture, because a message takes
-/// several times as long. None waits for more real milliseconds than the gap.
-const SAME_PICTURE_MS: f64 = 4.0;
-const LONGEST_GAP_MS: f64 = 80.0;
-/// After a delay, such as a slow frame, time catches up by at most this many real milliseconds.
-const OWED_MS: f64 = 200.0;
-/// Asking the real clock takes time, so it's only done after this many moments.
-pub(super) const MOMENTS_PER_CHECK: MomentId = 8;
-/// Time runs ahead for a story in these stretches of milliseconds, which together outlast a client's timeout.
-const AHEAD_MS: [u64; 6] = [150, 150, 200, 500, 2000, 3000];
-/// The most moments in one such stretch.
-const AHEAD_MOMENTS: MomentId = 10_000;
-
-#[cfg(test)]
-mod tests {
-    use super::{pace::Cue, playback::PauseWhen};
-    use crate::state::lab::{Excerpt, Lab};
-    use engine::sim::{Action, Scenario};
-
-    #[test]
-    fn pausing_on_a_crash_ignores_other_faults() {
-        let mut lab = Lab::new(Scenario::new(3, 7));
-        let run = "run until leader; latency 5ms 6ms; campaign n2; clock n2 90%; cut n1 n2; pause n1; \
-            run 100ms; crash n3; run 100ms";
-        assert!(lab.run_to_end(run).ok);
-        lab.seek(0);
-        lab.playback.pause_when = PauseWhen::Crashed;
-        lab.play();
-        let paused = (0..5_000).any(|tick| {
-            _ = lab.wake(100.0 * f64::from(tick), || false);
-            !lab.playback.playing
-        });
-        let (cursor, acts) = (lab.timeline().cursor(), lab.timeline().acts());
-        let here = acts.iter().find(|act| act.moment == cursor).map(|act| &act.action);
-        assert!(paused && matches!(here, Some(Action::Crash { .. })), "{here:?}");
+    /// Returns the leader that was cut off, while time holds for the visitor's choice.
+    pub fn held_leader(&self, timeline: &Timeline) -> Option<MachineId> {
+        let (at, leader) = self.hold?;
+        (!self.playback.playing && timeline.now() == at).then_some(leader)
     }
 
-    #[test]
-    fn an_excerpt_of_no_time_ends() {
-        let mut lab = Lab::new(Scenario::new(3, 7));
-        let _ = lab.run_to_end("run until leader; cut n1 -> n2; cut n1 -> n3");
-        let end = lab.timeline().cursor();
-        lab.seek(end - 1);
-        lab.play_excerpt(Excerpt { cues: vec![Cue::at(lab.timeline().now())], end, end_at: None });
-        (0..50).for_each(|tick| _ = lab.wake(100.0 * f64::from(tick), || false));
-        assert_eq!((lab.timeline().cursor(), lab.playback.playing), (end, false));
+    /// Returns the moment at which the clock will stop, while an excerpt plays.
+    pub fn excerpt_end(&self) -> Option<MomentId> {
+        self.excerpt.as_ref().map(|excerpt| excerpt.end)
     }
 }

@@ -1,6 +1,6 @@
 //! The long waits, in which only a timer runs, and the ways to get through them.
 
-use super::{MOMENTS_PER_CHECK, pace::LEAD_IN};
+use super::{pace::LEAD_IN, play::MOMENTS_PER_CHECK};
 use crate::state::lab::{
     Lab,
     steps::StepKind,
@@ -112,7 +112,7 @@ impl Lab {
     /// Skips to just before the event that ends a wait, and plays from there.
     pub fn skip_wait(&mut self, wait: Wait) {
         self.play();
-        self.pending.skip = Some(Skip::Towards(wait, self.timeline.now() + LONGEST));
+        self.clock.skip = Some(Skip::Towards(wait, self.timeline.now() + LONGEST));
     }
 
     /// Lets time pass until a block of the terminal has its answer. The clock stays as it is.
@@ -121,32 +121,33 @@ impl Lab {
         if self.is_live() {
             return self.go_live();
         }
-        self.pending.skip = Some(Skip::ToAnswer(block));
+        self.clock.skip = Some(Skip::ToAnswer(block));
     }
 
     /// Goes on with a skip until `busy` returns true. Returns true if there's more to skip.
     pub(crate) fn continue_skip(&mut self, busy: &dyn Fn() -> bool) -> bool {
-        while let Some(mut skip) = self.pending.skip {
+        while let Some(mut skip) = self.clock.skip {
             self.steps.renew_forecast(&self.timeline);
             if let Skip::Towards(wait, _) = skip
                 && let Some(event) =
-                    self.foreseen_steps().iter().find(|it| wait.ends_with(&it.kind))
+                    self.nearby_steps().foreseen().iter().find(|it| wait.ends_with(&it.kind))
             {
                 skip = Skip::To(event.at.since(LEAD_IN));
-                self.pending.skip = Some(skip);
+                self.clock.skip = Some(skip);
             }
 
             let is_due = |end| self.timeline.next_at().is_some_and(|due| due <= end);
             let has_more = match skip {
                 Skip::To(end) | Skip::Towards(_, end) => is_due(end),
-                Skip::ToAnswer(block) => self.pending.waiting.iter().any(|it| it.block == block),
+                Skip::ToAnswer(block) => {
+                    self.terminals.pending.waiting.iter().any(|it| it.block == block)
+                }
             };
-            self.playback.jump();
-            self.stepping.hold = None;
-            self.stepping.told = None;
+            self.clock.playback.jump();
+            self.clock.leave_step();
 
             if !has_more {
-                self.pending.skip = None;
+                self.clock.skip = None;
                 if let Skip::To(end) = skip {
                     self.idle_until(end);
                 }
@@ -156,7 +157,7 @@ impl Lab {
                 && self.steps.at(self.timeline.cursor()).iter().any(|it| wait.ends_with(&it.kind))
             {
                 // without a forecast, the event can only be found by letting it happen
-                self.pending.skip = None;
+                self.clock.skip = None;
             } else if self.timeline.cursor().is_multiple_of(MOMENTS_PER_CHECK) && busy() {
                 return true;
             }
@@ -167,7 +168,7 @@ impl Lab {
 
 /// Time that passes as fast as the page can compute it.
 #[derive(Clone, Copy)]
-pub(crate) enum Skip {
+pub(super) enum Skip {
     To(Time),
     /// Until the wait's end is in sight, but not beyond this time.
     Towards(Wait, Time),

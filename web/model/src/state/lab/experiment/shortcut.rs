@@ -64,7 +64,7 @@ impl Shortcut {
             }
             Shortcut::ReadBehind(member) => can_write_at(member) && can_ask_leader(world, member),
             Shortcut::CampaignInFigure7(_) => lab.figure_7().is_some(),
-            Shortcut::CatchUp => !lab.playback.playing,
+            Shortcut::CatchUp => !lab.clock.playback.playing,
             Shortcut::StopReading(client) => !is_paused(client),
             Shortcut::FillBuffer(_, member) => can_write_at(member),
             Shortcut::ReadAgain(client) => is_paused(client),

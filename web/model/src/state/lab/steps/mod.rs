@@ -11,6 +11,7 @@
 mod consensus;
 mod kind;
 pub mod leases;
+mod nearby;
 mod reader;
 mod request;
 pub mod rounds;
@@ -18,6 +19,7 @@ mod watch;
 mod words;
 
 pub use kind::{Commitment, Refusal, StepKind};
+pub use nearby::NearbySteps;
 pub(crate) use watch::new_watcher;
 pub use words::StepWords;
 

@@ -10,6 +10,7 @@
 //! [`Pending`](super::pending::Pending). A live cluster keeps its own time.
 
 use super::{
+    Terminals,
     pending::UnderWay,
     scrollback::{FIRST, TerminalId},
     shell::Job,
@@ -45,6 +46,13 @@ pub(crate) fn is_awaited(command: &Command) -> bool {
     matches!(command, Command::Call { .. } | Command::Load { .. })
 }
 
+impl Terminals {
+    /// Returns a terminal's newest command that has no answer yet.
+    fn last_request(&self, terminal: TerminalId) -> Option<&UnderWay> {
+        self.pending.waiting.iter().rfind(|it| it.block.terminal == terminal && !it.is_established)
+    }
+}
+
 impl Lab {
     /// Runs a command that the visitor has clicked.
     pub fn click(&mut self, command: Command) {
@@ -56,11 +64,18 @@ impl Lab {
         self.age_for(&command);
 
         // behind an endless loop, it would never have its turn
-        let may_wait = self.pending.has_rest(FIRST) || !self.pending.has_commands();
+        let may_wait =
+            self.terminals.pending.has_rest(FIRST) || !self.terminals.pending.has_commands();
         let line = TypedLine::new(Ok(command.to_string()), None);
         let mut queued = Typed { lines: [line].into(), ..Typed::default() };
-        let is_paused = !self.playback.playing;
-        if !(may_wait && self.pending.enqueue(&mut queued, &self.shells, &self.timeline, is_paused))
+        let is_paused = !self.clock.playback.playing;
+        if !(may_wait
+            && self.terminals.pending.enqueue(
+                &mut queued,
+                &self.terminals.shells,
+                &self.timeline,
+                is_paused,
+            ))
         {
             self.run(command);
         }
@@ -68,7 +83,7 @@ impl Lab {
 
     /// Does for a click what a typed request does by itself.
     pub fn finish_earlier_requests(&mut self) {
-        if self.playback.playing {
+        if self.clock.playback.playing {
             self.finish_rest(FIRST, true);
             self.finish_last_request(FIRST);
         }
@@ -77,11 +92,12 @@ impl Lab {
     /// Finishes what has to be over before a new line begins.
     pub(crate) fn finish_line_before(&mut self, commands: &Typed) {
         let terminal = commands.terminal;
-        if !self.playback.playing || !commands.acts(&self.shells, &self.timeline) {
+        if !self.clock.playback.playing || !commands.acts(&self.terminals.shells, &self.timeline) {
             return;
         }
 
-        let needs_shell = commands.texts().any(|line| self.shells.must_read(terminal, line));
+        let needs_shell =
+            commands.texts().any(|line| self.terminals.shells.must_read(terminal, line));
         let is_request = |line: &String| {
             parse(&self.timeline, line).ok().flatten().is_some_and(|it| is_awaited(&it))
         };
@@ -89,7 +105,7 @@ impl Lab {
         self.finish_rest(terminal, has_only_requests);
 
         // the shell would expand the new line without the variable or the file that the answer fills
-        let job = self.last_request(terminal).and_then(|it| it.then.job.as_ref());
+        let job = self.terminals.last_request(terminal).and_then(|it| it.then.job.as_ref());
         if needs_shell && job.is_some_and(Job::is_capturing) {
             self.finish_last_request(terminal);
         }
@@ -97,7 +113,7 @@ impl Lab {
 
     /// Lets a terminal's last request finish, because a new one is about to be sent.
     pub(crate) fn finish_last_request(&mut self, terminal: TerminalId) {
-        if self.playback.playing && !self.is_live() {
+        if self.clock.playback.playing && !self.is_live() {
             self.pass_to_answer(terminal);
             self.pass_to_events();
         }
@@ -110,12 +126,12 @@ impl Lab {
             return;
         }
 
-        let first_line = self.scrollback.next_id();
+        let first_line = self.terminals.scrollback.next_id();
         let last_moment = self.timeline.cursor().saturating_add(MOMENTS_AHEAD);
         let mut slices = 0..SLICES_AHEAD;
-        while self.pending.has_rest(terminal) {
+        while self.terminals.pending.has_rest(terminal) {
             let before = self.timeline.cursor();
-            if self.pending.parked.iter().any(|it| it.block.terminal == terminal) {
+            if self.terminals.pending.parked.iter().any(|it| it.block.terminal == terminal) {
                 if slices.next().is_none() {
                     return;
                 }
@@ -131,7 +147,7 @@ impl Lab {
         }
 
         // a fault only meets a request that the visitor has seen begin
-        if self.last_request(terminal).is_some_and(|it| it.block.line >= first_line) {
+        if self.terminals.last_request(terminal).is_some_and(|it| it.block.line >= first_line) {
             self.pass_to_answer(terminal);
         }
     }
@@ -139,7 +155,7 @@ impl Lab {
     /// While the clock is paused, lets time pass for the commands in front of a `run`, as a lesson does.
     pub(crate) fn pass_to_run(&mut self) {
         self.pass_while_paused(|lab| {
-            let mut lines = lab.pending.waiting.iter().flat_map(|it| it.then.texts());
+            let mut lines = lab.terminals.pending.waiting.iter().flat_map(|it| it.then.texts());
             lines.any(|line| {
                 line.starts_with("run")
                     && parse(&lab.timeline, line).ok().flatten().is_some_and(|it| is_run(&it))
@@ -149,38 +165,39 @@ impl Lab {
 
     /// While the clock is paused, lets time pass until the commands have their answers.
     pub fn pass_to_answers(&mut self) {
-        self.pass_while_paused(|lab| lab.pending.owes_answer());
+        self.pass_while_paused(|lab| lab.terminals.pending.owes_answer());
     }
 
     fn pass_while_paused(&mut self, is_due: impl Fn(&Lab) -> bool) {
         for _ in 0..MOMENTS_AHEAD {
-            if self.playback.playing || !is_due(self) || !self.step_or_stop() {
+            if self.clock.playback.playing || !is_due(self) || !self.step_or_stop() {
                 break;
             }
         }
     }
 
-    /// Returns a terminal's newest command that has no answer yet.
-    fn last_request(&self, terminal: TerminalId) -> Option<&UnderWay> {
-        self.pending.waiting.iter().rfind(|it| it.block.terminal == terminal && !it.is_established)
-    }
-
     /// Goes to the answer of a terminal's last request, if that's in sight. Returns true if time may go on from there.
     fn pass_to_answer(&mut self, terminal: TerminalId) -> bool {
-        let Some(last) = self.last_request(terminal) else { return false };
+        let Some(last) = self.terminals.last_request(terminal) else { return false };
         let (waiting, block) = (last.waiting.clone(), last.block);
         if !self.is_answer_in_sight(&waiting) {
             return false;
         }
         // the new command would push the answer out of the card before it's seen
         if terminal == FIRST {
-            self.scrollback.extend_batch(block);
+            self.terminals.scrollback.extend_batch(block);
         }
 
         // another terminal may act meanwhile, which the forecast doesn't know
         let end = self.timeline.now() + ANSWER_SPAN;
         for _ in 0..MOMENTS_AHEAD {
-            if !self.pending.waiting.iter().any(|it| it.waiting == waiting && !it.is_established) {
+            if !self
+                .terminals
+                .pending
+                .waiting
+                .iter()
+                .any(|it| it.waiting == waiting && !it.is_established)
+            {
                 return true;
             }
             if self.timeline.next_at().is_none_or(|due| due > end) || !self.pass_moment() {
@@ -206,7 +223,7 @@ impl Lab {
     /// would seem to come from the next request.
     fn pass_to_events(&mut self) {
         let (cursor, now) = (self.timeline.cursor(), self.timeline.now());
-        let steps = self.action_steps();
+        let steps = self.nearby_steps().of_action();
         let answer = steps
             .iter()
             .rfind(|it| it.moment <= cursor && matches!(it.kind, StepKind::Answered { .. }));
@@ -219,12 +236,12 @@ impl Lab {
             return;
         }
 
-        let steps = steps.iter().chain(self.foreseen_steps());
+        let steps = steps.iter().chain(self.nearby_steps().foreseen());
         let events =
             steps.filter(|it| it.at <= end && matches!(it.kind, StepKind::Received { .. }));
         let last = events.map(|it| it.moment).max().unwrap_or(cursor);
         for _ in cursor..last {
-            if !self.playback.playing || !self.pass_moment() {
+            if !self.clock.playback.playing || !self.pass_moment() {
                 break;
             }
         }
@@ -233,7 +250,7 @@ impl Lab {
     /// Lets one moment pass at once. Returns false if there is none, or if time has to stop there.
     fn pass_moment(&mut self) -> bool {
         let goes_on = self.step_or_stop();
-        self.playback.jump();
+        self.clock.playback.jump();
         // without a next event, nothing has asked for a pause
         if !goes_on && self.timeline.next_at().is_some() {
             self.pause();

@@ -7,7 +7,7 @@ use super::{
     shell::Shells,
     typed::{Awaited, OpenInput, Typed, TypedLine, is_ordered, parse},
 };
-use crate::state::lab::clock::{playback::Playback, wait::Skip};
+use crate::state::lab::clock::playback::Playback;
 use engine::{
     base::{NOWHERE, Time},
     etcd::etcdctl::Task,
@@ -21,7 +21,6 @@ pub(crate) struct Pending {
     pub waiting: Vec<UnderWay>,
     pub parked: Vec<Parked>,
     pub reading: Vec<OpenInput>,
-    pub skip: Option<Skip>,
 }
 
 /// A command that waits for its answer.

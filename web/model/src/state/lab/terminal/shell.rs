@@ -347,11 +347,6 @@ impl Printer<'_> {
 }
 
 impl Lab {
-    /// Sets how the interpreter is loaded when a line first needs it.
-    pub fn load_shell_with(&mut self, load: fn() -> Option<Interpreter>) {
-        self.shells.load = Some(load);
-    }
-
     /// Lets the shell continue, and prints its output. `outputs` collects what is printed.
     pub(crate) fn resume(
         &mut self,
@@ -368,12 +363,12 @@ impl Lab {
             lab.printer().print(&output, block);
             outputs.iter_mut().for_each(|outputs| outputs.push(output.clone()));
         };
-        let events = self.shells.exchange(&request);
+        let events = self.terminals.shells.exchange(&request);
         let Ok(events) = events.map_err(|why| print(self, job, Output::failed(why))) else {
             return Resumed::Over;
         };
-        self.shells.close(job.terminal);
-        self.shells.used.push(job.terminal);
+        self.terminals.shells.close(job.terminal);
+        self.terminals.shells.used.push(job.terminal);
         for event in events {
             let part = match event {
                 Event::Line(line) => {
@@ -384,10 +379,10 @@ impl Lab {
                 }
                 Event::Stdout(text) => (Stream::Out, text.into()),
                 Event::Stderr(text) => (Stream::Err, text.into()),
-                Event::Note(note) => (Stream::Lab, self.shells.text(note) + "\n"),
+                Event::Note(note) => (Stream::Lab, self.terminals.shells.text(note) + "\n"),
                 Event::Refused(why) => {
-                    let why = self.shells.text(why);
-                    self.impossible = Some((self.timeline.cursor(), why.clone()));
+                    let why = self.terminals.shells.text(why);
+                    self.terminals.impossible = Some((self.timeline.cursor(), why.clone()));
                     print(self, job, Output::failed(why));
                     continue;
                 }
@@ -407,7 +402,7 @@ impl Lab {
 
     /// Runs a text in the shell and lets virtual time pass until it's over. The exit code is the shell's.
     pub(crate) fn run_shell_to_end(&mut self, text: String) -> Output {
-        let (mut job, mut outputs) = (self.shells.start(FIRST, text, None), Vec::new());
+        let (mut job, mut outputs) = (self.terminals.shells.start(FIRST, text, None), Vec::new());
         loop {
             let line = match self.resume(&mut job, Some(&mut outputs)) {
                 Resumed::Asks(line) => line,
@@ -424,7 +419,7 @@ impl Lab {
                 }
             });
         }
-        let has_crashed = self.shells.module.is_none();
+        let has_crashed = self.terminals.shells.module.is_none();
         let code = if let Step::Resume(Answer { code, .. }) = job.step { code } else { 1 };
         let end = Printed { parts: Vec::new(), code: code.max(has_crashed.into()) };
         let output = joined(outputs).and(printed_output(end));

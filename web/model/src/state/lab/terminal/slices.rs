@@ -3,7 +3,7 @@
 
 use super::{
     pending::{Parked, Rest},
-    scrollback::{Block, LineKind},
+    scrollback::Block,
     typed::Typed,
 };
 use crate::state::lab::Lab;
@@ -11,7 +11,6 @@ use engine::{
     base::Time,
     lab::script::{self, Command, run::Output},
     sim::MomentId,
-    text,
 };
 
 /// Typed commands give way after this many moments. Shorter runs are over at once.
@@ -29,7 +28,7 @@ const STUDY_MS: f64 = 200.0;
 impl Lab {
     pub(crate) fn park(&mut self, then: Typed, block: Block, rest: Rest) {
         let (record_id, moment) = (self.record_id, self.timeline.cursor());
-        self.pending.parked.push(Parked { then, block, rest, record_id, moment });
+        self.terminals.pending.parked.push(Parked { then, block, rest, record_id, moment });
     }
 
     /// Continues parked commands until `busy` returns true, but at least for one slice. Returns the number of real milliseconds
@@ -37,7 +36,7 @@ impl Lab {
     pub(crate) fn work(&mut self, busy: &dyn Fn() -> bool) -> Option<f64> {
         loop {
             let is_open = self.open_study().is_some();
-            let (studies, parked) = (self.studies, &mut self.pending.parked);
+            let (studies, parked) = (self.studies, &mut self.terminals.pending.parked);
             let waits =
                 |it: &Parked| matches!(it.rest, Rest::Study(of) if of == studies && is_open);
             let Some(at) = parked.iter().position(|it| !waits(it)) else {
@@ -45,7 +44,7 @@ impl Lab {
             };
             let next = parked.remove(at);
             self.continue_parked(next);
-            if busy() && !self.pending.parked.is_empty() {
+            if busy() && !self.terminals.pending.parked.is_empty() {
                 return Some(0.0);
             }
         }
@@ -64,7 +63,7 @@ impl Lab {
             (Rest::Nothing, _) if !has_moved => Some(then),
             (Rest::RunUntil(end), _) if !has_moved => self.run_slice(end, SLICE, block, then),
             (Rest::Nothing | Rest::RunUntil(_) | Rest::Study(_), _) => {
-                return self.give_up(then, block);
+                return self.terminals.give_up(then, block);
             }
         };
         then.into_iter().for_each(|then| self.run_typed(then));
@@ -101,22 +100,13 @@ impl Lab {
 
     /// Ends the parked commands whose block `is_meant` picks.
     pub(crate) fn stop_parked(&mut self, is_meant: &dyn Fn(Block) -> bool) {
-        while let Some(at) = self.pending.parked.iter().position(|it| is_meant(it.block)) {
-            let Parked { then, block, rest, .. } = self.pending.parked.remove(at);
+        while let Some(at) = self.terminals.pending.parked.iter().position(|it| is_meant(it.block))
+        {
+            let Parked { then, block, rest, .. } = self.terminals.pending.parked.remove(at);
             if matches!(rest, Rest::Study(number) if number == self.studies) {
                 self.cancel_study();
             }
-            self.give_up(then, block);
+            self.terminals.give_up(then, block);
         }
-    }
-
-    pub(crate) fn give_up(&mut self, then: Typed, block: Block) {
-        self.shells.stop(then.job);
-        self.scrollback.answer(
-            block,
-            LineKind::Output,
-            text!("this line was stopped before it was over"),
-            None,
-        );
     }
 }

@@ -1,8 +1,9 @@
 //! What the terminals show of a run, in a form that the browser can store.
 
 use super::{
+    Terminals,
     pending::UnderWay,
-    scrollback::{Block, FIRST, Line, LineKind, TerminalId},
+    scrollback::{Block, Line, LineKind, TerminalId},
     typed::{Typed, TypedLine},
 };
 use crate::state::lab::Lab;
@@ -73,7 +74,7 @@ impl StoredWait {
     }
 }
 
-impl Lab {
+impl Terminals {
     /// Writes down the lines about this cluster. Older ones are left out, because they may show the visitor's own files. `translate`
     /// says a text in the page's language.
     pub fn transcript(&self, translate: &dyn Fn(&Text) -> String) -> Transcript {
@@ -122,10 +123,12 @@ impl Lab {
             owed,
         })
     }
+}
 
+impl Lab {
     /// Shows the terminals as they were. Commands without an answer go on waiting.
     pub fn restore(&mut self, transcript: &Transcript) {
-        self.clear_terminals();
+        self.terminals.clear();
         let mut open: Option<Block> = None;
         for StoredLine { terminal, kind, text, moment, has_path, owed } in
             transcript.0.iter().cloned()
@@ -133,16 +136,20 @@ impl Lab {
             let typed = matches!(kind, StoredKind::Command);
             let is_command = typed || matches!(kind, StoredKind::Echo);
             if let Some(block) = open.filter(|block| block.terminal == terminal && !is_command) {
-                self.scrollback.answer(block, kind.into(), text, moment);
+                self.terminals.scrollback.answer(block, kind.into(), text, moment);
                 continue;
             }
-            if !self.terminals.contains(&terminal) {
-                self.terminals.push(terminal);
+            if !self.terminals.open.contains(&terminal) {
+                self.terminals.open.push(terminal);
             }
-            let block =
-                *open.insert(self.scrollback.push_in(terminal, kind.into(), text.clone(), moment));
+            let block = *open.insert(self.terminals.scrollback.push_in(
+                terminal,
+                kind.into(),
+                text.clone(),
+                moment,
+            ));
             if let Some(moment) = moment {
-                self.scrollback.date(block, moment, has_path);
+                self.terminals.scrollback.date(block, moment, has_path);
             }
             let Some(StoredWait { client, command, then, endpoints }) = owed else { continue };
             match command_state(&self.timeline, client, command, Vec::new()) {
@@ -153,19 +160,15 @@ impl Lab {
                     });
                     let lines = lines.collect();
                     let then = Typed { terminal, lines, ..Typed::default() };
-                    self.pending.waiting.push(UnderWay::new(waiting, then, block, text, typed));
+                    self.terminals
+                        .pending
+                        .waiting
+                        .push(UnderWay::new(waiting, then, block, text, typed));
                 }
                 Started::Done(output) => self.printer().print(&output, block),
             }
         }
         self.settle(|_, _| true);
-    }
-
-    /// Leaves one empty terminal.
-    pub fn clear_terminals(&mut self) {
-        for terminal in std::mem::replace(&mut self.terminals, vec![FIRST]) {
-            self.scrollback.clear(terminal);
-        }
     }
 }
 

@@ -198,10 +198,7 @@ words! {
         runs_differ(at: Span): "The two runs first differ at {at}.";
         your_run(headline: &str): "In your run: {headline}";
 
-        try_crash: "Crash the leader";
         try_restart(member: MachineId): "Restart {member}";
-        try_partition: "Cut the network in two";
-        try_heal: "Reconnect the network";
         try_start(member: MachineId): "Start {member}";
         skip_health_interval: "Skip five seconds and try again";
         without_lease: "Switch off the vote lease and try again";

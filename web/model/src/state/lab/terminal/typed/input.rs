@@ -4,7 +4,10 @@
 use super::{Typed, TypedLine, password::PasswordDialog, txn::TxnDialog};
 use crate::state::lab::{
     Lab,
-    terminal::scrollback::{Block, LineKind, TerminalId},
+    terminal::{
+        Terminals,
+        scrollback::{Block, LineKind, TerminalId},
+    },
 };
 use engine::{
     base::MachineId,
@@ -49,7 +52,7 @@ pub(super) fn tokens(line: &str) -> impl DoubleEndedIterator<Item = Token> {
     pieces(line).into_iter().flatten().flat_map(|piece| piece.tokens)
 }
 
-impl Lab {
+impl Terminals {
     /// Returns what a command in this terminal is waiting to read.
     pub fn awaited(&self, terminal: TerminalId) -> Option<Awaited> {
         self.pending.reading.iter().rfind(|open| open.block.terminal == terminal)?.awaited()
@@ -59,9 +62,20 @@ impl Lab {
         self.awaited(terminal).is_some()
     }
 
+    /// Drops the reading commands whose block `is_meant` picks, and the commands behind them.
+    pub(crate) fn abandon_input(&mut self, is_meant: impl Fn(Block) -> bool) {
+        for open in self.pending.reading.extract_if(.., |open| is_meant(open.block)) {
+            self.shells.stop(open.then.job);
+            let note = text!("# the command was cancelled before it sent anything");
+            self.scrollback.answer(open.block, LineKind::Output, note, None);
+        }
+    }
+}
+
+impl Lab {
     /// Gives a typed line or a paste to the command that is reading in this terminal.
     pub fn type_input(&mut self, terminal: TerminalId, text: &str) {
-        let reading = &mut self.pending.reading;
+        let reading = &mut self.terminals.pending.reading;
         let Some(at) = reading.iter().rposition(|it| it.block.terminal == terminal) else { return };
         let mut open = reading.remove(at);
 
@@ -69,7 +83,7 @@ impl Lab {
             Dialog::Txn(txn) => txn.read(text),
             Dialog::Passwords(passwords) => passwords.read(text, &mut open.then.input),
         };
-        open.then.append(&mut self.read_commands(open.endpoint, terminal, &rest));
+        open.then.append(&mut self.terminals.read_commands(open.endpoint, terminal, &rest));
         self.continue_input(open);
     }
 
@@ -91,16 +105,17 @@ impl Lab {
     /// Shows the dialog so far. Runs the command if its input is complete, or else waits for more.
     fn continue_input(&mut self, mut open: OpenInput) {
         if let Some(id) = open.shown.take() {
-            self.scrollback.change(id, None);
+            self.terminals.scrollback.change(id, None);
         }
         let (shown, completed) = match &open.dialog {
             Dialog::Txn(txn) => (txn.shown(), txn.completed(&self.timeline).map(Ok)),
             Dialog::Passwords(passwords) => (passwords.shown(), passwords.completed(open.block)),
         };
         if !shown.trim().is_empty() {
-            open.shown = Some(self.scrollback.answer(open.block, LineKind::Output, shown, None));
+            open.shown =
+                Some(self.terminals.scrollback.answer(open.block, LineKind::Output, shown, None));
         }
-        let Some(completed) = completed else { return self.pending.reading.push(open) };
+        let Some(completed) = completed else { return self.terminals.pending.reading.push(open) };
 
         let OpenInput { block, mut then, endpoint, .. } = open;
         match (completed.map(|line| TypedLine { endpoint, ..line }), &mut then.job) {
@@ -110,20 +125,11 @@ impl Lab {
                 return self.run_or_enqueue(then);
             }
             (Err(failure), job) => {
-                self.impossible = Some((self.timeline.cursor(), failure.text.clone()));
+                self.terminals.impossible = Some((self.timeline.cursor(), failure.text.clone()));
                 self.printer().deliver(&failure, block, job.as_mut());
             }
         }
         self.run_typed(then);
         self.pass_to_run();
-    }
-
-    /// Drops the reading commands whose block `is_meant` picks, and the commands behind them.
-    pub(crate) fn abandon_input(&mut self, is_meant: impl Fn(Block) -> bool) {
-        for open in self.pending.reading.extract_if(.., |open| is_meant(open.block)) {
-            self.shells.stop(open.then.job);
-            let note = text!("# the command was cancelled before it sent anything");
-            self.scrollback.answer(open.block, LineKind::Output, note, None);
-        }
     }
 }

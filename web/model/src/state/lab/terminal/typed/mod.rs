@@ -7,6 +7,7 @@ mod plug;
 mod txn;
 
 use super::{
+    Terminals,
     pending::Rest,
     scrollback::{Block, FIRST, LineKind, Scrollback, TerminalId},
     shell::{Job, JobLength, Resumed, Shells},
@@ -241,37 +242,7 @@ pub(crate) fn last_act(timeline: &Timeline) -> Option<&Act> {
     timeline.acts().iter().rfind(|act| act.moment <= timeline.cursor())
 }
 
-impl Lab {
-    /// Runs the commands of a typed or pasted text.
-    pub(crate) fn type_commands(
-        &mut self,
-        endpoint: Option<MachineId>,
-        terminal: TerminalId,
-        text: &str,
-    ) {
-        // the answers that the line before still owes have to stay in the card too
-        if terminal == FIRST && !self.pending.has_rest(terminal) {
-            self.scrollback.begin_batch();
-        }
-        let commands = self.read_commands(endpoint, terminal, text);
-        if commands.lines.is_empty() && !text.trim().is_empty() {
-            let _ = self.printer().echo(terminal, text.trim(), true);
-        }
-
-        self.stepping.is_batch = self.pending.has_rest(terminal);
-        let lacks_password = commands.passwords.iter().any(|it| !it.is_complete);
-        let asks = commands.input.is_some() || self.playback.playing && lacks_password;
-        if asks {
-            self.finish_rest(terminal, false);
-        }
-        self.finish_line_before(&commands);
-        self.run_or_enqueue(Typed { is_new: true, ..commands });
-        // the next line is meant for a command that reads it, so that one has to be waiting by then
-        if asks {
-            self.finish_rest(terminal, false);
-        }
-    }
-
+impl Terminals {
     fn read_commands(
         &mut self,
         endpoint: Option<MachineId>,
@@ -295,10 +266,47 @@ impl Lab {
         commands.set_endpoint(endpoint);
         Typed { input: open_txn, passwords, ..commands }
     }
+}
+
+impl Lab {
+    /// Runs the commands of a typed or pasted text.
+    pub(crate) fn type_commands(
+        &mut self,
+        endpoint: Option<MachineId>,
+        terminal: TerminalId,
+        text: &str,
+    ) {
+        // the answers that the line before still owes have to stay in the card too
+        if terminal == FIRST && !self.terminals.pending.has_rest(terminal) {
+            self.terminals.scrollback.begin_batch();
+        }
+        let commands = self.terminals.read_commands(endpoint, terminal, text);
+        if commands.lines.is_empty() && !text.trim().is_empty() {
+            let _ = self.printer().echo(terminal, text.trim(), true);
+        }
+
+        self.clock.is_batch = self.terminals.pending.has_rest(terminal);
+        let lacks_password = commands.passwords.iter().any(|it| !it.is_complete);
+        let asks = commands.input.is_some() || self.clock.playback.playing && lacks_password;
+        if asks {
+            self.finish_rest(terminal, false);
+        }
+        self.finish_line_before(&commands);
+        self.run_or_enqueue(Typed { is_new: true, ..commands });
+        // the next line is meant for a command that reads it, so that one has to be waiting by then
+        if asks {
+            self.finish_rest(terminal, false);
+        }
+    }
 
     fn run_or_enqueue(&mut self, mut commands: Typed) {
-        let is_paused = !self.playback.playing;
-        if !self.pending.enqueue(&mut commands, &self.shells, &self.timeline, is_paused) {
+        let is_paused = !self.clock.playback.playing;
+        if !self.terminals.pending.enqueue(
+            &mut commands,
+            &self.terminals.shells,
+            &self.timeline,
+            is_paused,
+        ) {
             self.run_typed(commands);
         }
         self.pass_to_run();
@@ -329,7 +337,7 @@ impl Lab {
         terminal: TerminalId,
         text: &str,
     ) -> Option<impl Iterator<Item = Result<Option<Command>, ParseError>>> {
-        if text.len() > LINE_MAX || self.shells.must_read(terminal, text) {
+        if text.len() > LINE_MAX || self.terminals.shells.must_read(terminal, text) {
             return None;
         }
         Some(script::commands(text).into_iter().map(|line| parse(&self.timeline, line?)))
@@ -355,9 +363,13 @@ impl Lab {
                 },
                 None => match commands.lines.pop_front() {
                     Some(TypedLine { text: Ok(text), endpoint, answered: None })
-                        if self.shells.is_needed(self.timeline.world(), terminal, &text) =>
+                        if self.terminals.shells.is_needed(
+                            self.timeline.world(),
+                            terminal,
+                            &text,
+                        ) =>
                     {
-                        commands.job = Some(self.shells.start(terminal, text, endpoint));
+                        commands.job = Some(self.terminals.shells.start(terminal, text, endpoint));
                         continue;
                     }
                     Some(line) => line,
@@ -379,7 +391,7 @@ impl Lab {
             Err(mistake) => (mistake.line.clone(), Err(mistake)),
         };
         let (passwords, block) = answered.map(|it| (it.passwords, it.block)).unzip();
-        then.block = block.flatten().filter(|block| self.scrollback.has(*block));
+        then.block = block.flatten().filter(|block| self.terminals.scrollback.has(*block));
 
         if let Some(passwords) = &passwords {
             // a mistake is shown with its line, so it has to be the one without the passwords
@@ -415,7 +427,7 @@ impl Lab {
     }
 
     fn give_way(&mut self, commands: Typed) {
-        let newest = || Some(self.scrollback.lines_of(commands.terminal).last()?.block);
+        let newest = || Some(self.terminals.scrollback.lines_of(commands.terminal).last()?.block);
         let block = commands.job.as_ref().and_then(|job| job.block).or_else(newest);
         let block = block.unwrap_or_else(|| self.printer().echo(commands.terminal, "", true));
         self.park(commands, block, Rest::Nothing);
@@ -451,7 +463,7 @@ impl Lab {
         let then = self.carry_out(NextCommand { command, line, typed: true, then });
         if ignores_plug {
             let note = text!("# this program ignores the plug, and may use any member");
-            self.scrollback.push_in(terminal, LineKind::Output, note, None);
+            self.terminals.scrollback.push_in(terminal, LineKind::Output, note, None);
         }
         let then = then?;
 

@@ -45,8 +45,8 @@ fn all(folder: &Path) -> Result<usize, String> {
         fs::create_dir_all(&place).map_err(|error| format!("{}: {error}", place.display()))?;
         let Course { lessons, notes, .. } = course(&sources.join("static/lessons").join(short))?;
         for one in lessons.iter().filter(|it| !it.is_list()) {
-            let reading = LessonSession::new(one.clone(), notes[&one.name].clone(), 0, true);
-            let page = lesson::page(words, short, &reading);
+            let session = LessonSession::new(one.clone(), notes[&one.name].clone(), 0, true);
+            let page = lesson::page(words, short, &session);
             // a lesson that was renamed stays at its old address too
             let old = one.steps.iter().flat_map(|step| &step.old_addresses);
             let old = old.filter_map(|address| address.strip_suffix(".1"));

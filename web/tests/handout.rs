@@ -14,8 +14,8 @@ fn a_teachers_own_lesson_is_a_handout_in_which_no_word_becomes_markup() {
     tab.lesson(LessonMsg::Own("exam.md".into(), text.replace("## ", "## \"><script>")));
     tab.lesson(LessonMsg::On);
 
-    let reading = tab.state.guide.reading().expect("a lesson is open");
-    let html = Handout { words: Words::EN, reading, extra: &|_| String::new() }.html();
+    let session = tab.state.guide.session().expect("a lesson is open");
+    let html = Handout { words: Words::EN, session, extra: &|_| String::new() }.html();
     let counts = ["<section>", "class=\"asked\"", "<section id=", "<svg", "<script", "<b></text>"];
     assert_eq!(counts.map(|part| html.matches(part).count()), [2, 2, 2, 3, 0, 0], "{html}");
     assert!(html.contains("&lt;b&gt;</text>"), "{html}");

@@ -495,7 +495,7 @@ fn all_copies_of_a_write_light_up_but_not_its_rival_at_the_same_index() {
     let put = timeline.acts().last().unwrap().moment;
     let write = subject::write(timeline.world(), Subject::Revision(2));
     tab.hand(GestureMsg::Story { write, otherwise: StoryId::Get });
-    assert_eq!(tab.state.guide.telling().unwrap().plot, Plot::Recorded(put));
+    assert_eq!(tab.state.guide.story_session().unwrap().plot, Plot::Recorded(put));
 }
 
 #[test]
@@ -513,11 +513,11 @@ fn a_detour_is_shared_and_page_down_returns_to_its_step() {
         let seen = |tab: &Tab| {
             let guide = &tab.state.guide;
             let bet =
-                guide.reading().map(|it| (it.answers.bet, it.answers.correct_choices.clone()));
+                guide.session().map(|it| (it.answers.bet, it.answers.correct_choices.clone()));
             (
                 tab.state.place(),
                 tab.state.lab.timeline().digest(),
-                guide.following().map(|it| it.done),
+                guide.story_cursor().map(|it| it.done),
                 bet,
             )
         };
@@ -550,7 +550,7 @@ fn gestures_solve_a_task() {
     }));
     tab.wait(30_000.0);
     assert!(
-        tab.state.guide.reading().unwrap().phase() == Phase::Solved
+        tab.state.guide.session().unwrap().phase() == Phase::Solved
             && tab.state.guide.detour().is_none()
     );
 }

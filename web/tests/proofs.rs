@@ -86,26 +86,26 @@ fn scene(state: &State) -> Option<Scene> {
         }
         Level::Tool(_) => return None,
     };
-    spotlight::add(words, &mut scene, state.guide.reading()?, timeline.world());
+    spotlight::add(words, &mut scene, state.guide.session()?, timeline.world());
     Some(scene)
 }
 
 /// Checks that each direction of the picture on the stage has found what it names.
 fn check_directions(state: &State) -> Result<(), String> {
-    let reading = state.guide.reading().expect("a lesson");
-    let picture = reading.picture();
+    let session = state.guide.session().expect("a lesson");
+    let picture = session.picture();
     let timeline = state.lab.timeline();
     if picture.until.as_ref().is_some_and(|clause| !clause.holds(timeline, timeline.cursor())) {
         return Err("its last moment never comes".into());
     }
-    if picture.from.is_some() != reading.walk_ends().is_some_and(|ends| ends.start() < ends.end()) {
+    if picture.from.is_some() != session.walk_ends().is_some_and(|ends| ends.start() < ends.end()) {
         return Err("its story has no such first step".into());
     }
     for (speaker, part) in &picture.quotes {
         Quote::find(timeline, *speaker, part).ok_or(format!("{speaker} hasn't said {part}"))?;
     }
     let scene = scene(state).unwrap_or_default();
-    let stage = Stage { scene: &scene, world: timeline.world(), member: reading.sight().member };
+    let stage = Stage { scene: &scene, world: timeline.world(), member: session.sight().member };
     let missing =
         picture.lights.iter().find(|(member, label)| stage.labelled(*member, label).is_empty());
     missing.map_or(Ok(()), |light| Err(format!("no label {light:?}")))
@@ -115,12 +115,12 @@ fn check_directions(state: &State) -> Result<(), String> {
 fn watch_result(tab: &mut Tab) -> Result<(), String> {
     const TICK_MS: f64 = 40.0;
     tab.lesson(LessonMsg::See);
-    let reading = |tab: &Tab| tab.state.guide.reading().expect("a lesson").answers.clone();
-    let decisive = reading(tab).plan.ok_or("it has no plan")?.decisive;
+    let session = |tab: &Tab| tab.state.guide.session().expect("a lesson").answers.clone();
+    let decisive = session(tab).plan.ok_or("it has no plan")?.decisive;
     let decided = tab.state.lab.timeline().moment(decisive).expect("it's recorded").at;
 
     let (mut played_ms, mut seen_ms) = (0.0, 0.0);
-    while reading(tab).correct_choices.is_none() {
+    while session(tab).correct_choices.is_none() {
         let timeline = tab.state.lab.timeline();
         let newest = timeline.moment(timeline.cursor()).expect("it's recorded").at;
         if timeline.cursor() >= decisive && newest.since(decided) <= SAME_EVENT {
@@ -163,11 +163,11 @@ fn proof(tab: &mut Tab) -> Result<Proof, String> {
     watch_result(tab)?;
     let state = &tab.state;
     check_directions(state)?;
-    let reading = state.guide.reading().expect("a lesson");
-    let clause = reading.proven().ok_or("no answer has come true")?;
+    let session = state.guide.session().expect("a lesson");
+    let clause = session.proven().ok_or("no answer has come true")?;
     let timeline = state.lab.timeline();
-    let since = play::at(&reading.lesson, reading.step).cursor();
-    if !reading.is_at_rest(&state.lab) || !clause.holds(timeline, since) {
+    let since = play::at(&session.lesson, session.step).cursor();
+    if !session.is_at_rest(&state.lab) || !clause.holds(timeline, since) {
         return Err(format!("it stops before `{clause}`"));
     }
     if tool_shows(state, clause) {
@@ -175,7 +175,7 @@ fn proof(tab: &mut Tab) -> Result<Proof, String> {
     }
 
     let scene = scene(state).unwrap_or_default();
-    let stage = Stage { scene: &scene, world: timeline.world(), member: reading.sight().member };
+    let stage = Stage { scene: &scene, world: timeline.world(), member: session.sight().member };
     let elements = stage.about(clause);
     let glows: Vec<_> = scene.elements.iter().filter(|it| it.style == Style::Glow).collect();
     let is_lit = elements
@@ -224,7 +224,7 @@ const IN_TOOLS: [(&str, &str); 8] = [
 ];
 
 fn quotes(state: &State) -> impl Iterator<Item = Quote> {
-    let quotes = state.guide.reading().expect("a lesson").picture().quotes.iter();
+    let quotes = state.guide.session().expect("a lesson").picture().quotes.iter();
     quotes.filter_map(|(speaker, part)| Quote::find(state.lab.timeline(), *speaker, part))
 }
 
@@ -253,7 +253,7 @@ fn every_bet_ends_with_its_subject_lit() {
         for (step, number) in lesson.steps.iter().zip(1..) {
             let address = format!("lesson={}.{number}", lesson.name);
             let mut tab = open(&address);
-            if tab.state.guide.reading().is_some_and(|it| it.phase() == Phase::BeforeTrouble) {
+            if tab.state.guide.session().is_some_and(|it| it.phase() == Phase::BeforeTrouble) {
                 tab.lesson(LessonMsg::Cause);
                 tab.wait(2.0 * LONGEST_MS);
             }
@@ -296,8 +296,8 @@ fn the_first_lessons_pictures_name_no_data_structure() {
 
 /// Returns the events on the axis of a bet that has played.
 fn milestones(state: &State) -> Vec<(Time, Milestone)> {
-    let reading = state.guide.reading().expect("a lesson");
-    let (plan, clause) = reading.answers.plan.zip(reading.proven()).expect("a result");
+    let session = state.guide.session().expect("a lesson");
+    let (plan, clause) = session.answers.plan.zip(session.proven()).expect("a result");
     TimeAxis::new(&state.lab, plan, clause).expect("an axis").events
 }
 

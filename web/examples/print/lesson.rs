@@ -12,8 +12,8 @@ use engine::{
 use model::{state::lesson::session::LessonSession, text::Words};
 use web::{ui::prose::escape, views::lesson::handout::Handout};
 
-pub fn page(words: Words, language: &str, reading: &LessonSession) -> Page {
-    let lesson = &reading.lesson;
+pub fn page(words: Words, language: &str, session: &LessonSession) -> Page {
+    let lesson = &session.lesson;
     let about: String = lesson.steps[0].text.iter().flatten().map(Piece::text).collect();
     let mode = if lesson.is_lecture() { "&amp;hall" } else { "" };
     let extra = |step: usize| {
@@ -26,7 +26,7 @@ pub fn page(words: Words, language: &str, reading: &LessonSession) -> Page {
         format!("{code}<p class=\"live\"><a href=\"{link}\">{}</a></p>", escape(words.print.live))
     };
     let mut page = Page::new(words.code(), &lesson.title, &about);
-    page.add(&Handout { words, reading, extra: &extra }.html());
+    page.add(&Handout { words, session, extra: &extra }.html());
     page
 }
 

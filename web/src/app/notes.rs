@@ -91,24 +91,24 @@ impl App {
             self.attach_notes(old.window);
         }
         let Some(notes) = &mut self.notes else { return };
-        let Some(reading) = state.mode().file else {
+        let Some(session) = state.mode().file else {
             let _ = notes.window.close();
             return;
         };
 
-        let lines = lines(self.words, reading);
+        let lines = lines(self.words, session);
         if lines != notes.lines && fill(&notes.window, self.words, &lines).is_ok() {
             notes.lines = lines;
         }
     }
 }
 
-fn lines(words: Words, reading: &LessonSession) -> Vec<Line> {
-    let (text, lesson, step) = (&words.deck, &reading.lesson, reading.step());
+fn lines(words: Words, session: &LessonSession) -> Vec<Line> {
+    let (text, lesson, step) = (&words.deck, &session.lesson, session.step());
     let label = |label: &str| ("p", LABEL, label.to_string());
     let paragraph = |pieces: &Paragraph| ("p", PARAGRAPH, pieces.iter().map(Piece::text).collect());
 
-    let place = words.lesson.place(reading.step + 1, lesson.steps.len());
+    let place = words.lesson.place(session.step + 1, lesson.steps.len());
     let mut lines =
         vec![label(&format!("{} · {place}", lesson.title)), ("h1", HEADING, step.title.clone())];
     lines.extend(step.text.iter().map(paragraph));
@@ -124,7 +124,7 @@ fn lines(words: Words, reading: &LessonSession) -> Vec<Line> {
         lines.extend([&it.symptom, &it.command, &it.fix].map(paragraph));
     }
 
-    match lesson.steps.get(reading.step + 1) {
+    match lesson.steps.get(session.step + 1) {
         Some(next) => lines.extend([label(text.coming), ("p", PARAGRAPH, next.title.clone())]),
         None => lines.push(label(text.last)),
     }

@@ -37,18 +37,15 @@ pub enum ExportScope {
 }
 
 impl State {
-    /// Returns the lesson that an export is made of, untouched and at its open step.
-    pub fn exported_step(&self) -> Option<LessonSession> {
-        self.guide.reading().map(|reading| reading.at(reading.step))
-    }
-
     /// A detour has dropped the story's later steps, and a live or very long run can't be copied.
     fn exported_story(&self) -> Option<&StorySession> {
-        self.guide.telling().filter(|telling| telling.detour.is_none() && can_copy(&self.lab))
+        self.guide
+            .story_session()
+            .filter(|story_session| story_session.detour.is_none() && can_copy(&self.lab))
     }
 
     pub fn can_export_steps(&self) -> bool {
-        self.exported_story().is_some() || self.exported_step().is_some()
+        self.exported_story().is_some() || self.guide.exported_step().is_some()
     }
 
     pub(super) fn change_export(&mut self, msg: ExportMsg) {
@@ -71,12 +68,12 @@ impl State {
     }
 
     /// Returns a state of its own, at the last picture of a step. Its bet is still open.
-    pub fn at_end_of_step(reading: LessonSession) -> State {
+    pub fn at_end_of_step(session: LessonSession) -> State {
         let mut state = State::off_screen();
-        state.open_step(reading, None);
+        state.open_step(session, None);
         state.skip_excerpt();
-        if let Guide::Lesson { reading, .. } = &mut state.guide {
-            reading.walk_to_end(&mut state.lab);
+        if let Guide::Lesson { session, .. } = &mut state.guide {
+            session.walk_to_end(&mut state.lab);
         }
         state
     }
@@ -89,7 +86,7 @@ impl State {
     }
 
     fn skip_excerpt(&mut self) {
-        if let Some(clip) = self.clip() {
+        if let Some(clip) = self.guide.clip() {
             clip.skip(&mut self.lab);
         }
         match self.lab.clock.excerpt_end() {
@@ -120,8 +117,8 @@ impl Slideshow {
             ExportScope::OpenStep => open..open + 1,
             ExportScope::AllSteps => 0..count,
         };
-        let Some(StorySession { plot, following: open, .. }) = visitor.exported_story() else {
-            let lesson = visitor.exported_step()?;
+        let Some(StorySession { plot, story_cursor: open, .. }) = visitor.exported_story() else {
+            let lesson = visitor.guide.exported_step()?;
             let steps = steps_of(lesson.step, lesson.lesson.steps.len());
             return Some(Slideshow {
                 state,
@@ -134,14 +131,14 @@ impl Slideshow {
 
         let steps = steps_of(open.done.saturating_sub(1), open.story.steps.len());
         state.lab = state.lab.beside(visitor.lab.timeline().clone());
-        let mut following = StoryCursor::new(open.story.clone(), &state.lab);
-        following.level = open.level;
-        following.go(steps.start.saturating_sub(1), &mut state.lab);
-        state.ui.lead_to(following.sight());
+        let mut story_cursor = StoryCursor::new(open.story.clone(), &state.lab);
+        story_cursor.level = open.level;
+        story_cursor.go(steps.start.saturating_sub(1), &mut state.lab);
+        state.ui.lead_to(story_cursor.sight());
         let playhead = state.lab.clock.playhead(state.lab.timeline());
         state.guide = Guide::Story(Box::new(StorySession {
             plot: *plot,
-            following,
+            story_cursor,
             stand_in: None,
             due_ms: None,
             detour: None,
@@ -172,7 +169,7 @@ impl Slideshow {
         // a slide has both versions of a program, so there's none to turn to
         self.state.ui.options.version = Some(Side::B);
         let Some(msg) = self.state.remote(true) else { return false };
-        let stays = self.state.guide.reading().is_some_and(|reading| reading.can_walk(true))
+        let stays = self.state.guide.session().is_some_and(|session| session.can_walk(true))
             || matches!(
                 msg,
                 Msg::Lesson(LessonMsg::Cause | LessonMsg::See | LessonMsg::Solve)

@@ -5,7 +5,7 @@
 use super::{
     demo::deck::Deck,
     lab::{Lab, clock::playback::Playhead},
-    lesson::session::LessonSession,
+    lesson::{clip::Clip, session::LessonSession},
     story::{
         cursor::StoryCursor,
         stories::{Plot, StandIn},
@@ -23,7 +23,7 @@ pub enum Guide {
     Story(Box<StorySession>),
     /// A step of a lesson's file, which may also be a challenge, a demo or an example.
     Lesson {
-        reading: Box<LessonSession>,
+        session: Box<LessonSession>,
         home: Box<Home>,
     },
     Rehearsal {
@@ -42,7 +42,7 @@ pub struct Home {
 /// A story that the visitor has opened.
 pub struct StorySession {
     pub plot: Plot,
-    pub following: StoryCursor,
+    pub story_cursor: StoryCursor,
     /// `None` if everything in the story has happened in the visitor's own run.
     pub stand_in: Option<StandIn>,
     /// While the story plays by itself: when its next step is due, in real milliseconds.
@@ -71,48 +71,50 @@ impl Guide {
 
     /// Returns true for an example, be it a story or a file.
     pub fn is_example(&self) -> bool {
-        self.reading().is_some_and(LessonSession::is_example)
-            || self.telling().is_some_and(|it| matches!(it.plot, Plot::Example { .. }))
+        self.session().is_some_and(LessonSession::is_example)
+            || self.story_session().is_some_and(|it| matches!(it.plot, Plot::Example { .. }))
     }
 
     /// Returns the guide that a story has interrupted, or else this one.
     pub fn below_story(&self) -> &Guide {
-        self.telling().map_or(self, |telling| &telling.back.guide)
+        self.story_session().map_or(self, |story_session| &story_session.back.guide)
     }
 
-    pub fn telling(&self) -> Option<&StorySession> {
-        if let Guide::Story(telling) = self { Some(telling) } else { None }
+    pub fn story_session(&self) -> Option<&StorySession> {
+        if let Guide::Story(story_session) = self { Some(story_session) } else { None }
     }
 
     /// During a detour, returns how many steps of its story had happened.
     pub fn detour(&self) -> Option<usize> {
-        self.telling().and_then(|it| it.detour).or_else(|| self.reading()?.answers.detour)
+        self.story_session().and_then(|it| it.detour).or_else(|| self.session()?.answers.detour)
     }
 
-    pub fn reading(&self) -> Option<&LessonSession> {
-        if let Guide::Lesson { reading, .. } = self { Some(reading) } else { None }
+    pub fn session(&self) -> Option<&LessonSession> {
+        if let Guide::Lesson { session, .. } = self { Some(session) } else { None }
     }
 
     /// Returns the open step, unless it's an example's.
     pub fn lesson(&self) -> Option<&LessonSession> {
-        self.reading().filter(|reading| !reading.is_example())
+        self.session().filter(|session| !session.is_example())
     }
 
     /// Returns the lesson that arranges the picture. A demo looks as its run did.
     pub fn director(&self) -> Option<&LessonSession> {
-        self.lesson().filter(|reading| reading.deck.is_none())
+        self.lesson().filter(|session| session.deck.is_none())
     }
 
     /// Returns the open demo.
     pub fn deck(&self) -> Option<&Deck> {
-        self.reading()?.deck.as_deref()
+        self.session()?.deck.as_deref()
     }
 
     /// Returns the visitor's own run, if it's waiting.
     pub fn waiting_run(&self) -> Option<&Lab> {
         match self {
             Guide::Visitor => None,
-            Guide::Story(telling) => telling.back.guide.waiting_run().or(telling.back.lab.as_ref()),
+            Guide::Story(story_session) => {
+                story_session.back.guide.waiting_run().or(story_session.back.lab.as_ref())
+            }
             Guide::Lesson { home, .. } | Guide::Rehearsal { home, .. } => Some(&home.lab),
         }
     }
@@ -121,8 +123,8 @@ impl Guide {
     pub fn waiting_labs(&mut self) -> Vec<&mut Lab> {
         match self {
             Guide::Visitor => Vec::new(),
-            Guide::Story(telling) => {
-                let Interrupted { guide, lab, .. } = &mut telling.back;
+            Guide::Story(story_session) => {
+                let Interrupted { guide, lab, .. } = &mut story_session.back;
                 guide.waiting_labs().into_iter().chain(lab).collect()
             }
             Guide::Lesson { home, .. } | Guide::Rehearsal { home, .. } => vec![&mut home.lab],
@@ -130,19 +132,45 @@ impl Guide {
     }
 
     /// The open story. A lesson shows stories too, and stays in charge.
-    pub fn following(&self) -> Option<&StoryCursor> {
+    pub fn story_cursor(&self) -> Option<&StoryCursor> {
         match self {
             Guide::Visitor | Guide::Rehearsal { .. } => None,
-            Guide::Story(telling) => telling.detour.is_none().then_some(&telling.following),
-            Guide::Lesson { reading, .. } => reading.following.as_ref(),
+            Guide::Story(story_session) => {
+                story_session.detour.is_none().then_some(&story_session.story_cursor)
+            }
+            Guide::Lesson { session, .. } => session.story_cursor.as_ref(),
         }
     }
 
-    pub fn following_mut(&mut self) -> Option<&mut StoryCursor> {
+    pub fn story_cursor_mut(&mut self) -> Option<&mut StoryCursor> {
         match self {
             Guide::Visitor | Guide::Rehearsal { .. } => None,
-            Guide::Story(telling) => telling.detour.is_none().then_some(&mut telling.following),
-            Guide::Lesson { reading, .. } => reading.following.as_mut(),
+            Guide::Story(story_session) => {
+                story_session.detour.is_none().then_some(&mut story_session.story_cursor)
+            }
+            Guide::Lesson { session, .. } => session.story_cursor.as_mut(),
         }
+    }
+
+    pub fn open_slide(&self) -> Option<usize> {
+        self.deck()?.shown().nth(self.session()?.step)
+    }
+
+    /// Returns the lesson that an export is made of, untouched and at its open step.
+    pub fn exported_step(&self) -> Option<LessonSession> {
+        self.session().map(|session| session.at(session.step))
+    }
+
+    pub(crate) fn clip(&self) -> Option<Clip> {
+        self.session()?.open_clip()
+    }
+
+    /// Lets the open story play by itself. Returns false if there's none, or if it's at its end.
+    pub(crate) fn resume_story(&mut self) -> bool {
+        let Guide::Story(story_session) = self else { return false };
+        story_session.due_ms = (story_session.story_cursor.has_more()
+            && story_session.detour.is_none())
+        .then_some(0.0);
+        story_session.due_ms.is_some()
     }
 }

@@ -55,8 +55,10 @@ impl State {
                 self.ui.is_chosen = true;
             }
             (None, Guide::Visitor | Guide::Rehearsal { .. }) => self.ui.lead_to(Sight::default()),
-            (None, Guide::Story(telling)) => self.ui.lead_to(telling.following.sight()),
-            (None, Guide::Lesson { reading, .. }) => reading.show(&mut self.ui),
+            (None, Guide::Story(story_session)) => {
+                self.ui.lead_to(story_session.story_cursor.sight())
+            }
+            (None, Guide::Lesson { session, .. }) => session.show(&mut self.ui),
         }
     }
 

@@ -108,8 +108,8 @@ impl State {
 
     /// Returns true if the stage moves on by itself. A story goes from step to step, and for everyone else virtual time passes.
     pub fn is_playing(&self) -> bool {
-        match self.guide.telling().filter(|telling| telling.detour.is_none()) {
-            Some(telling) => telling.due_ms.is_some(),
+        match self.guide.story_session().filter(|story_session| story_session.detour.is_none()) {
+            Some(story_session) => story_session.due_ms.is_some(),
             None => self.lab.clock.playback.playing || self.is_autoplaying(),
         }
     }
@@ -131,7 +131,7 @@ impl State {
         let cluster = self.lab.wake(now_ms, busy);
         let step = self.continue_autoplay(now_ms);
         self.keep_up();
-        let is_judging = self.guide.reading().is_some_and(|it| it.is_judging(self.lab.timeline()));
+        let is_judging = self.guide.session().is_some_and(|it| it.is_judging(self.lab.timeline()));
         self.write_address(false);
         [opening, story, cluster, step, is_judging.then_some(0.0)]
             .into_iter()
@@ -142,7 +142,7 @@ impl State {
     fn viewing(&self) -> Viewing {
         let ui = &self.ui;
         let is_at_task = self.guide.detour().is_none()
-            && self.guide.reading().is_some_and(|it| it.step().goal.is_some());
+            && self.guide.session().is_some_and(|it| it.step().goal.is_some());
         let is_typing = !ui.draft.text().is_empty() && !ui.draft.is_composed();
         let has_menu = ui.member_menu.is_some() || ui.dialog.is_some() || ui.pointed.is_some();
         Viewing {
@@ -171,11 +171,11 @@ impl State {
         self.runs.put_away(std::mem::take(&mut self.lab.replaced));
         match &mut self.guide {
             Guide::Visitor | Guide::Rehearsal { .. } => {}
-            Guide::Story(telling) if telling.detour.is_some() => {}
-            Guide::Story(telling) => _ = telling.following.keep_up(&self.lab),
-            Guide::Lesson { reading, .. } => {
-                let was_done = reading.answers.reached_at.is_some();
-                reading.keep_up(&mut self.lab, &mut self.ui);
+            Guide::Story(story_session) if story_session.detour.is_some() => {}
+            Guide::Story(story_session) => _ = story_session.story_cursor.keep_up(&self.lab),
+            Guide::Lesson { session, .. } => {
+                let was_done = session.answers.reached_at.is_some();
+                session.keep_up(&mut self.lab, &mut self.ui);
                 if !was_done {
                     self.note_win();
                 }
@@ -250,7 +250,7 @@ impl State {
     /// Returns the chosen member or the lesson's. Without one, the map shows your client's member, and a panel shows the leader.
     fn likely_member(&self) -> Option<MachineId> {
         let world = self.lab.timeline().world();
-        let step = self.guide.reading().map(|reading| reading.sight()).unwrap_or_default();
+        let step = self.guide.session().map(|session| session.sight()).unwrap_or_default();
         let level = if self.ui.level == Level::Cluster { step.level } else { self.ui.level };
         let yours = world.client(TERMINAL).filter(|_| level == Level::Member).and_then(|client| {
             let waiting = client.requests.values().next_back().map(|request| request.member);

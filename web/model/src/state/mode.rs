@@ -21,6 +21,8 @@ pub struct PageMode<'a> {
     /// The step of a lesson or an example that the visitor is at, even while a story interrupts it.
     pub file: Option<&'a LessonSession>,
     pub demo: Option<&'a Deck>,
+    /// The index of the demo's open slide.
+    pub slide: Option<usize>,
     /// The story whose step the picture shows.
     pub story: Option<&'a StoryCursor>,
     /// What that story is about, unless a lesson tells it.
@@ -105,15 +107,15 @@ impl State {
             Guide::Visitor => Narrator::FreePlay,
             Guide::Story(_) => Narrator::Example,
             Guide::Lesson { .. } if self.is_editing() => Narrator::Editor,
-            Guide::Lesson { reading, .. } if reading.is_example() => Narrator::Example,
+            Guide::Lesson { session, .. } if session.is_example() => Narrator::Example,
             Guide::Lesson { .. } => Narrator::Lesson,
             Guide::Rehearsal { .. } => Narrator::Rehearsal,
         };
 
         let has_taken_over = guide.detour().is_some();
-        let file = guide.below_story().reading();
+        let file = guide.below_story().session();
         let is_at_work =
-            guide.reading().is_some_and(|it| it.answers.has_acted && it.phase() != Phase::Solved);
+            guide.session().is_some_and(|it| it.answers.has_acted && it.phase() != Phase::Solved);
         let handles = self.handles();
         PageMode {
             narrator,
@@ -121,8 +123,9 @@ impl State {
             director: guide.director(),
             file,
             demo: guide.deck(),
-            story: guide.following(),
-            plot: guide.telling().map(|telling| telling.plot),
+            slide: guide.open_slide(),
+            story: guide.story_cursor(),
+            plot: guide.story_session().map(|story_session| story_session.plot),
             handles,
             card: self.card(handles),
             is_on_detour: has_taken_over && !guide.is_example(),
@@ -142,7 +145,7 @@ impl State {
             _ if self.is_embedded || self.lab.session.twin.is_some() => None,
             guide if guide.detour().is_some() => Some(HandleVisibility::Shown),
             Guide::Rehearsal { .. } => None,
-            Guide::Lesson { reading, .. } if reading.needs_prompt() => {
+            Guide::Lesson { session, .. } if session.needs_prompt() => {
                 Some(HandleVisibility::Shown)
             }
             Guide::Lesson { .. } | Guide::Story(_) => Some(HandleVisibility::OnHover),
@@ -156,7 +159,7 @@ impl State {
         let has_taken_over = guide.detour().is_some();
         let is_playing_example = guide.is_example() && self.next_step_of_example().is_some();
         let has_ended = self.leaves_its_cluster() && !is_playing_example;
-        let is_story = guide.telling().is_some() && !has_taken_over;
+        let is_story = guide.story_session().is_some() && !has_taken_over;
 
         let has_picture = !matches!(ui.level, Level::Tool(_));
         let wants_composer = match guide.lesson() {

@@ -34,7 +34,7 @@ impl State {
     fn handle(&mut self, msg: Msg) {
         match msg {
             Msg::Toggle if self.is_playing() => self.handle(Msg::Pause),
-            Msg::Toggle if self.resume_story() => {}
+            Msg::Toggle if self.guide.resume_story() => {}
             Msg::Toggle | Msg::Play => self.play(),
             Msg::Pause => {
                 self.autoplay.is_paused = true;
@@ -64,7 +64,7 @@ impl State {
             Msg::Escape => self.escape(),
 
             Msg::Run(command) => self.run(command),
-            Msg::Gesture(msg) => self.use_hand(msg),
+            Msg::Gesture(msg) => self.handle_gesture(msg),
             Msg::Type(terminal, line) => self.type_line(terminal, &line),
             Msg::RunLine(terminal, line) => self.run_line(terminal, &line),
             Msg::Draft(text) => self.ui.draft.edit(text),
@@ -186,7 +186,7 @@ impl State {
         };
         let world = self.lab.timeline().world();
         if world.machine(id).is_some() {
-            let is_in_rows = self.guide.following().is_some_and(|it| it.level == Level::Rows);
+            let is_in_rows = self.guide.story_cursor().is_some_and(|it| it.level == Level::Rows);
             if self.ui.member != Some(id) || is_in_rows {
                 self.without_story();
             }
@@ -204,7 +204,7 @@ impl State {
     /// The browser remembers it, unless a lesson has arranged the page.
     fn toggle_terminal(&mut self) {
         self.ui.terminal.toggle(self.ui.width);
-        if self.guide.below_story().reading().is_none() {
+        if self.guide.below_story().session().is_none() {
             let _ = self.device.set(Shelf::Lasting, storage::PANES, self.ui.terminal.write());
         }
     }
@@ -230,7 +230,8 @@ impl State {
         let is_example = self.guide.is_example();
         let is_taken = self.guide.detour().is_some();
         let ui = &mut self.ui;
-        let story_level = self.guide.telling().map(|telling| telling.following.level);
+        let story_level =
+            self.guide.story_session().map(|story_session| story_session.story_cursor.level);
         if ui.dialog.is_some() {
             self.show_dialog(None);
         } else if ui.learn.is_some() {

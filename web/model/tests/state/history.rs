@@ -135,7 +135,7 @@ fn the_links_of_earlier_releases_open_their_view_and_survive_a_reload() {
             assert_eq!(tab.screen(), screen);
             let Some(view) = run.get("view") else { continue };
             let timeline = tab.state.lab.timeline();
-            let step = tab.state.guide.following().map(|it| it.done.to_string());
+            let step = tab.state.guide.story_cursor().map(|it| it.done.to_string());
             assert_eq!(view["step"].as_str(), step.as_deref(), "{run}");
             assert_eq!(view["branches"], timeline.branches().len(), "{run}");
             match view["member"].as_str() {

@@ -61,14 +61,14 @@ fn replaced_homework_is_offered_and_comes_back_at_its_step() {
         assert!(
             tab.state
                 .guide
-                .reading()
+                .session()
                 .is_some_and(|it| it.phase() != Phase::Solved && !it.is_off_task())
         );
     }
 }
 
 fn is_done(tab: &Tab) -> bool {
-    tab.state.guide.reading().is_some_and(|it| it.phase() == Phase::Solved && !it.answers.is_solved)
+    tab.state.guide.session().is_some_and(|it| it.phase() == Phase::Solved && !it.answers.is_solved)
 }
 
 fn bring_back_newest(tab: &mut Tab) {
@@ -147,7 +147,7 @@ fn homework_whose_step_is_another_one_by_now_opens_outside_the_lesson() {
 
     let mut later = tab.beside("");
     bring_back_newest(&mut later);
-    assert!(shows_homework(&later) && later.state.guide.reading().is_none());
+    assert!(shows_homework(&later) && later.state.guide.session().is_none());
 }
 
 #[test]

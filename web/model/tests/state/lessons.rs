@@ -258,7 +258,7 @@ fn a_task_only_says_that_the_clock_is_stopped_while_it_is() {
 
 #[test]
 fn a_goal_is_not_reached_any_more_when_its_history_is_gone() {
-    let is_done = |tab: &Tab| tab.state.guide.reading().expect("a lesson").phase() == Phase::Solved;
+    let is_done = |tab: &Tab| tab.state.guide.session().expect("a lesson").phase() == Phase::Solved;
     let mut tab = Tab::open("lesson=07-taken-back.4");
     let begun = tab.state.lab.timeline().cursor();
     tab.lesson(LessonMsg::Solve);
@@ -272,7 +272,7 @@ fn a_goal_is_not_reached_any_more_when_its_history_is_gone() {
 #[test]
 fn a_link_to_a_missing_step_or_lesson_opens_the_nearest_page() {
     let mut tab = Tab::open("lesson=07-taken-back.99");
-    assert_eq!(tab.state.guide.reading().map(|it| it.step + 1), Some(7));
+    assert_eq!(tab.state.guide.session().map(|it| it.step + 1), Some(7));
 
     tab.visit("lesson=no-such-lesson.1");
     assert_eq!(tab.state.ui.learn, Some(Default::default()));
@@ -291,7 +291,7 @@ fn the_readers_own_run_survives_opening_several_lessons() {
     tab.lesson(LessonMsg::Visit("01-three-machines".into(), 0));
     tab.script("isolate n1");
     tab.reload();
-    assert!(tab.state.guide.reading().is_some());
+    assert!(tab.state.guide.session().is_some());
     tab.lesson(LessonMsg::Leave);
     assert_eq!(tab.script("get precious"), "precious\nwork");
 }

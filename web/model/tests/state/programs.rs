@@ -36,7 +36,7 @@ fn a_remote_shows_each_version_before_and_after_a_bet() {
     let mut tab = Tab::open("lesson=lecture.30&hall");
     let mut seen = Vec::new();
     while let Some(version) = tab.state.program_version() {
-        seen.push((version, tab.state.guide.reading().unwrap().is_undecided()));
+        seen.push((version, tab.state.guide.session().unwrap().is_undecided()));
         tab.send(tab.state.remote(true).expect("the lecture goes on"));
         tab.wait(60_000.0);
     }

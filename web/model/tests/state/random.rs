@@ -250,7 +250,7 @@ impl Visitor {
                 self.asked.extend(MachineId::first(5).map(|id| format!("crash {id}")));
             }
         }
-        let is_in_lesson = self.tab.state.guide.reading().is_some();
+        let is_in_lesson = self.tab.state.guide.session().is_some();
         match script::parse(&line) {
             Ok(Some(command)) if self.rng.chance(300) => Msg::Run(command),
             Ok(Some(command)) if is_in_lesson && self.rng.chance(300) => {
@@ -263,7 +263,7 @@ impl Visitor {
     fn check_that_a_playing_clock_advances(&mut self) {
         let position = |tab: &Tab| {
             let timeline = tab.state.lab.timeline();
-            (timeline.now(), timeline.cursor(), tab.state.guide.following().map(|it| it.done))
+            (timeline.now(), timeline.cursor(), tab.state.guide.story_cursor().map(|it| it.done))
         };
         let before = position(&self.tab);
         // an example rests on each step until it has been read, and everything waits behind Learn
@@ -304,7 +304,8 @@ impl Visitor {
         self.tab.send(Msg::Pause);
         let screen = self.tab.screen();
         let own = self.tab.state.own_run().timeline().digest();
-        let has_taken_over = self.tab.state.guide.telling().is_some_and(|it| it.detour.is_some());
+        let has_taken_over =
+            self.tab.state.guide.story_session().is_some_and(|it| it.detour.is_some());
         self.tab.reload();
         // a story opens untouched, and what the visitor did in it joins their earlier runs
         if !has_taken_over {

@@ -10,7 +10,7 @@ use model::state::{
 
 fn begin(tab: &mut Tab, story_id: StoryId) -> Option<StandIn> {
     tab.send(Msg::Story(StoryMsg::Begin(story_id)));
-    tab.state.guide.telling().expect("it plays").stand_in
+    tab.state.guide.story_session().expect("it plays").stand_in
 }
 
 fn follow_newest(tab: &mut Tab) {
@@ -51,7 +51,7 @@ fn following_a_hanging_read_leaves_time_to_heal() {
     tab.type_line("get a");
     let before = tab.screen();
     follow_newest(&mut tab);
-    assert_eq!(tab.state.guide.telling().and_then(|it| it.stand_in), Some(StandIn::Ahead));
+    assert_eq!(tab.state.guide.story_session().and_then(|it| it.stand_in), Some(StandIn::Ahead));
     tab.wait(60_000.0);
     tab.send(Msg::Story(StoryMsg::Close));
     assert_eq!(tab.screen(), before);
@@ -81,7 +81,7 @@ fn a_typed_request_goes_to_the_open_member_and_starts_no_story() {
             let terminal = tab.terminal();
             let [.., echo, answer] = &terminal[..] else { panic!("{terminal:?}") };
             assert!(echo.contains("--endpoints=n2") && answer == "OK", "{line}: {terminal:?}");
-            assert!(tab.state.guide.following().is_none() && tab.state.is_playing(), "{line}");
+            assert!(tab.state.guide.story_cursor().is_none() && tab.state.is_playing(), "{line}");
         }
     }
 }
@@ -92,10 +92,10 @@ fn a_command_during_a_look_at_your_request_goes_to_your_run_and_a_mistake_does_n
     tab.script("put a 1");
     follow_newest(&mut tab);
     tab.type_line("crsh n1");
-    assert!(tab.state.guide.telling().is_some() && tab.state.ui.has_typed);
+    assert!(tab.state.guide.story_session().is_some() && tab.state.ui.has_typed);
     tab.type_line("etcdctl put c 3");
     tab.wait(5000.0);
-    assert!(tab.state.guide.telling().is_none());
+    assert!(tab.state.guide.story_session().is_none());
     assert_eq!(tab.script("get '' --prefix"), "a\n1\nc\n3");
     assert_eq!(tab.state.lab.timeline().branches().len(), 1);
 }
@@ -137,7 +137,7 @@ fn a_story_uses_your_key_in_any_alphabet_unless_it_needs_quotes() {
         let mut tab = Tab::led();
         tab.script(&format!("put {typed} 1"));
         begin(&mut tab, StoryId::Get);
-        assert!(tab.state.guide.telling().is_some(), "{typed}");
+        assert!(tab.state.guide.story_session().is_some(), "{typed}");
         assert_eq!(model::state::story::stories::key(tab.state.lab.timeline()), used);
     }
 }
@@ -149,17 +149,20 @@ fn an_election_and_a_repair_play_in_the_rows_of_a_copy() {
     {
         let mut tab = Tab::led();
         begin(&mut tab, story_id);
-        while tab.state.guide.following().is_some_and(|it| it.has_more()) {
+        while tab.state.guide.story_cursor().is_some_and(|it| it.has_more()) {
             tab.send(Msg::Forward);
         }
         tab.reload();
 
-        let telling = tab.state.guide.telling().expect("a story");
-        assert_eq!((telling.stand_in, tab.state.ui.level), (Some(StandIn::Copy), Level::Rows));
+        let story_session = tab.state.guide.story_session().expect("a story");
+        assert_eq!(
+            (story_session.stand_in, tab.state.ui.level),
+            (Some(StandIn::Copy), Level::Rows)
+        );
         assert!(
             tab.state.lab.nearby_steps().current().words().headline.contains(last),
             "{story_id:?}"
         );
-        assert!(telling.following.done > 2 && !tab.state.own_run().has_actions());
+        assert!(story_session.story_cursor.done > 2 && !tab.state.own_run().has_actions());
     }
 }

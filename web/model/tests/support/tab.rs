@@ -258,7 +258,7 @@ impl Tab {
     }
 
     pub fn session(&self) -> &LessonSession {
-        self.state.guide.reading().expect("a lesson is open")
+        self.state.guide.session().expect("a lesson is open")
     }
 
     pub fn notice(&self) -> Option<Noticed> {
@@ -293,8 +293,8 @@ impl Tab {
             timeline.now(),
             timeline.acts_in_all(),
             timeline.digest(),
-            guide.following().map(|it| (it.story.id, it.done)),
-            guide.reading().map(|reading| &reading.answers),
+            guide.story_cursor().map(|it| (it.story.id, it.done)),
+            guide.session().map(|session| &session.answers),
         )
     }
 }

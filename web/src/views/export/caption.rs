@@ -41,11 +41,11 @@ impl SlideCaption {
         let (title, detail) = story::sentences(words, state).unwrap_or_default();
         let of_story = SlideCaption::from_sentences(&title, &detail);
         let mode = state.mode();
-        let Some(reading) = mode.file.filter(|_| mode.plot.is_none()) else { return of_story };
+        let Some(session) = mode.file.filter(|_| mode.plot.is_none()) else { return of_story };
 
-        let story_title = reading.following.is_some().then_some(of_story.title);
-        let detail = question_or_task(reading).or(story_title).unwrap_or_default();
-        SlideCaption { title: reading.step().title.clone(), detail }
+        let story_title = session.story_cursor.is_some().then_some(of_story.title);
+        let detail = question_or_task(session).or(story_title).unwrap_or_default();
+        SlideCaption { title: session.step().title.clone(), detail }
     }
 
     /// Writes the caption in the largest type that fits.
@@ -92,13 +92,13 @@ impl SlideCaption {
 }
 
 /// Returns a bet's question, with its answer once that has been seen, or else the task.
-fn question_or_task(reading: &LessonSession) -> Option<String> {
-    let step = reading.step();
+fn question_or_task(session: &LessonSession) -> Option<String> {
+    let step = session.step();
     let plain = |pieces: &[Piece]| pieces.iter().map(Piece::text).collect::<String>();
     match &step.predict {
-        Some(bet) if reading.is_undecided() => Some(plain(&bet.question)),
-        Some(bet) if !reading.answers.is_solved => {
-            let answer = bet.choices.iter().find(|it| Some(&it.clause) == reading.proven())?;
+        Some(bet) if session.is_undecided() => Some(plain(&bet.question)),
+        Some(bet) if !session.answers.is_solved => {
+            let answer = bet.choices.iter().find(|it| Some(&it.clause) == session.proven())?;
             Some(format!("{} → {}", plain(&bet.question), plain(&answer.text)))
         }
         Some(_) | None => step.goal.as_ref().map(|goal| plain(&goal.text)),
@@ -117,8 +117,8 @@ impl FooterLine {
     /// Returns what a lesson's step quotes, or else the command that the picture is about.
     pub(super) fn all(words: Words, state: &State) -> Vec<FooterLine> {
         let (lab, mode) = (&state.lab, state.mode());
-        let reading = mode.lesson.filter(|it| it.is_at_rest(lab));
-        let quoted = reading.map(|it| quotes::find(it, lab.timeline())).unwrap_or_default();
+        let session = mode.lesson.filter(|it| it.is_at_rest(lab));
+        let quoted = session.map(|it| quotes::find(it, lab.timeline())).unwrap_or_default();
         let line = |source, quote: Quote| FooterLine {
             source,
             answer: quote.text,

@@ -47,12 +47,12 @@ impl Ladder {
     }
 
     /// The question, and its first paragraph: what you need to know. A hint or the win takes that room.
-    pub fn question(&self, words: Words, reading: &LessonSession, on: &Callback<Msg>) -> Html {
+    pub fn question(&self, words: Words, session: &LessonSession, on: &Callback<Msg>) -> Html {
         let step = &self.challenges.steps[self.current];
         html! {
             <>
                 <h2>{ &step.title }</h2>
-                if reading.phase() != Phase::Solved && !reading.answers.hint && reading.earlier_task.is_none() {
+                if session.phase() != Phase::Solved && !session.answers.hint && session.earlier_task.is_none() {
                     <div class="prose">{ for step.text.first().map(|pieces| paragraph(words, pieces, on)) }</div>
                 }
             </>
@@ -64,7 +64,7 @@ impl Ladder {
         self.challenges.steps[self.current].text.get(1..).unwrap_or_default()
     }
 
-    pub fn buttons(&self, words: Words, reading: &LessonSession, on: &Callback<Msg>) -> Html {
+    pub fn buttons(&self, words: Words, session: &LessonSession, on: &Callback<Msg>) -> Html {
         let text = &words.lesson;
         let (label, next) = if self.current + 1 < self.solved.len() {
             (text.next_challenge, Msg::Lesson(LessonMsg::Go(self.current + 1)))
@@ -74,7 +74,7 @@ impl Ladder {
         html! {
             <nav class="turn">
                 <button onclick={send(on, Msg::Lesson(LessonMsg::Again))}>{ text.again }</button>
-                <button class={classes!("forward", (reading.phase() == Phase::Solved).then_some("primary"))} onclick={send(on, next)}>{ label }</button>
+                <button class={classes!("forward", (session.phase() == Phase::Solved).then_some("primary"))} onclick={send(on, next)}>{ label }</button>
             </nav>
         }
     }

@@ -35,7 +35,7 @@ use yew::prelude::*;
 #[derive(Properties, PartialEq)]
 struct PanelProps {
     words: Words,
-    reading: LessonSession,
+    session: LessonSession,
     /// The term that is explained below the text.
     term: Option<(Rc<Lesson>, usize)>,
     /// The title of the next lesson.
@@ -54,40 +54,40 @@ struct PanelProps {
 
 /// The open lesson, if there is one.
 pub fn panel(words: Words, state: &State, on: &Callback<Msg>) -> Html {
-    let Some(reading) = state.mode().lesson.cloned() else { return Html::default() };
+    let Some(session) = state.mode().lesson.cloned() else { return Html::default() };
     let term = state.library.term.clone();
-    let next = state.library.after(&reading.lesson.name).map(|lesson| lesson.title.clone());
-    let status = TaskStatus::new(state, &reading);
-    let challenge = state.library.named(CHALLENGES).zip(reading.challenge);
+    let next = state.library.after(&session.lesson.name).map(|lesson| lesson.title.clone());
+    let status = TaskStatus::new(state, &session);
+    let challenge = state.library.named(CHALLENGES).zip(session.challenge);
     let ladder = challenge.map(|(all, open)| Ladder::new(all, &state.library.progress, open));
-    let narration = narration(words, state, &reading);
-    let is_playing = reading.phase() == Phase::BeforeTrouble && state.is_playing();
+    let narration = narration(words, state, &session);
+    let is_playing = session.phase() == Phase::BeforeTrouble && state.is_playing();
     let is_presented = state.ui.presenting && !state.is_embedded;
     let kind = &state.lab.nearby_steps().current().kind;
-    let has_request = reading.deck.is_some() && (kind.is_routine() || kind.is_loss());
+    let has_request = session.deck.is_some() && (kind.is_routine() || kind.is_loss());
     let request = if has_request { Quote::newest(&state.lab, None) } else { None };
-    html! { <Panel {words} {reading} {term} {next} {status} {ladder} {narration} {is_playing} {is_presented} {request} {on} /> }
+    html! { <Panel {words} {session} {term} {next} {status} {ladder} {narration} {is_playing} {is_presented} {request} {on} /> }
 }
 
 #[component]
 fn Panel(props: &PanelProps) -> Html {
-    let PanelProps { words, reading, term, ladder, on, .. } = props;
-    let (text, step, lesson) = (&words.lesson, reading.step(), &reading.lesson);
+    let PanelProps { words, session, term, ladder, on, .. } = props;
+    let (text, step, lesson) = (&words.lesson, session.step(), &session.lesson);
     let page = use_node_ref();
     use_effect_with(
         (
-            (reading.address(), reading.is_undecided()),
-            reading.answers.correct_choices.is_some()
-                || reading.answers.has_played && reading.picture().button.is_some(),
-            reading.phase() == Phase::Solved,
-            reading.answers.hint,
+            (session.address(), session.is_undecided()),
+            session.answers.correct_choices.is_some()
+                || session.answers.has_played && session.picture().button.is_some(),
+            session.phase() == Phase::Solved,
+            session.answers.hint,
         ),
         {
             let page = page.clone();
             move |(_, is_bet, done, hint)| turned(&page, *is_bet, *done || *hint)
         },
     );
-    let has_new_question = reading.answers.has_played && reading.phase() == Phase::Guessing;
+    let has_new_question = session.answers.has_played && session.phase() == Phase::Guessing;
     use_effect_with(has_new_question && !props.is_presented, |is_asked| {
         // the button that has caused the trouble now skips the question
         if *is_asked && dom::find(".lesson .see:focus").is_some() {
@@ -99,10 +99,10 @@ fn Panel(props: &PanelProps) -> Html {
         let observer = browser::watch(page, |_, _| reveal(RIGHT_ANSWER));
         move || drop(observer)
     });
-    let is_looked_up = reading.is_looked_up();
+    let is_looked_up = session.is_looked_up();
     let emit = |msg: LessonMsg| send(on, Msg::Lesson(msg));
     translatable(html! {
-        <section class={classes!("lesson", reading.shows_text.then_some("shows-text"))} aria-label={lesson.title.clone()}>
+        <section class={classes!("lesson", session.shows_text.then_some("shows-text"))} aria-label={lesson.title.clone()}>
             <div class="lesson-page">
                 <header class="where">
                     if let Some(ladder) = ladder {
@@ -111,7 +111,7 @@ fn Panel(props: &PanelProps) -> Html {
                     } else {
                         <span role="heading" aria-level="1">
                             { lesson.title.clone() }
-                            if !is_looked_up { { " · " }<small>{ text.place(reading.step + 1, lesson.steps.len()) }</small> }
+                            if !is_looked_up { { " · " }<small>{ text.place(session.step + 1, lesson.steps.len()) }</small> }
                         </span>
                         { icon::button(text.to_step, icon::again(), emit(LessonMsg::Again)) }
                     }
@@ -120,11 +120,11 @@ fn Panel(props: &PanelProps) -> Html {
                 <div ref={page} class="lesson-text" tabindex="0" role="region" aria-label={step.title.clone()}>
                     { ladder.as_ref().map_or_else(|| step_text(props), |ladder| challenge_text(props, ladder)) }
                 </div>
-                <p class="unseen spoken-bet" role="status">{ spoken_bet(*words, reading) }</p>
+                <p class="unseen spoken-bet" role="status">{ spoken_bet(*words, session) }</p>
                 { term.as_ref().map(|(lesson, at)| meaning(*words, lesson, *at, on)).unwrap_or_default() }
             </div>
             if let Some(ladder) = ladder {
-                { ladder.buttons(*words, reading, on) }
+                { ladder.buttons(*words, session, on) }
             } else if is_looked_up {
                 { ways_back(*words, on) }
             } else {
@@ -135,14 +135,14 @@ fn Panel(props: &PanelProps) -> Html {
 }
 
 /// The question while it's open, and then the right answer with its reason.
-fn spoken_bet(words: Words, reading: &LessonSession) -> String {
+fn spoken_bet(words: Words, session: &LessonSession) -> String {
     let Some(bet) =
-        reading.step().predict.as_ref().filter(|_| reading.phase() != Phase::BeforeTrouble)
+        session.step().predict.as_ref().filter(|_| session.phase() != Phase::BeforeTrouble)
     else {
         return String::new();
     };
     let plain = |pieces: &Paragraph| String::from_iter(pieces.iter().map(Piece::text));
-    let came_true = reading.answers.correct_choices.iter().flatten();
+    let came_true = session.answers.correct_choices.iter().flatten();
     match bet.choices.iter().zip(came_true).find(|(_, is_true)| **is_true) {
         Some((right, _)) => {
             words.lesson.result(&format!("{} {}", plain(&right.text), plain(&right.after)))
@@ -152,16 +152,16 @@ fn spoken_bet(words: Words, reading: &LessonSession) -> String {
 }
 
 fn step_text(
-    PanelProps { words, reading, status, request, narration, on, .. }: &PanelProps,
+    PanelProps { words, session, status, request, narration, on, .. }: &PanelProps,
 ) -> Html {
-    let (step, notes) = (reading.step(), &reading.notes);
-    let is_end = reading.step == reading.end();
+    let (step, notes) = (session.step(), &session.notes);
+    let is_end = session.step == session.end();
     let question =
-        if reading.phase() == Phase::BeforeTrouble { None } else { step.predict.as_ref() };
+        if session.phase() == Phase::BeforeTrouble { None } else { step.predict.as_ref() };
 
     html! {
         <>
-            if is_end && !notes.learned.is_empty() { { learned(*words, reading) } }
+            if is_end && !notes.learned.is_empty() { { learned(*words, session) } }
             <h2 class={(step.title.len() > LONG_TITLE_BYTES).then_some("long")}>{ step.title.clone() }</h2>
             { request.as_ref().map(request_line).unwrap_or_default() }
             if let Some(narration) = narration { <p class="walked" aria-live="polite">{ sentence(narration) }</p> }
@@ -169,30 +169,30 @@ fn step_text(
                 { for step.text.iter().map(|pieces| paragraph(*words, pieces, on)) }
             </div>
             // absent parts still take their place in the list, so that Yew keeps the others as they are
-            { step.demo.clone().map(|script| figure(*words, reading, script, on)).unwrap_or_default() }
-            { question.map(|it| predict(*words, reading, it, on)).unwrap_or_default() }
-            { step.goal.as_ref().map(|it| task::card(*words, reading, it, &it.after, status, on)).unwrap_or_default() }
+            { step.demo.clone().map(|script| figure(*words, session, script, on)).unwrap_or_default() }
+            { question.map(|it| predict(*words, session, it, on)).unwrap_or_default() }
+            { step.goal.as_ref().map(|it| task::card(*words, session, it, &it.after, status, on)).unwrap_or_default() }
             { step.advice.as_ref().map(|it| advice(*words, it)).unwrap_or_default() }
             { step.real_life.as_ref().map(|it| real_life(*words, it, on)).unwrap_or_default() }
             if is_end && !notes.newest_release.is_empty() {
-                <p class="runs">{ words.lesson.runs(reading.lesson.cluster.release.version) }{ " " }{ still(&notes.newest_release) }</p>
+                <p class="runs">{ words.lesson.runs(session.lesson.cluster.release.version) }{ " " }{ still(&notes.newest_release) }</p>
             }
-            if !reading.is_looked_up() { { small_print(*words, reading) } }
+            if !session.is_looked_up() { { small_print(*words, session) } }
         </>
     }
 }
 
 fn challenge_text(
-    PanelProps { words, reading, status, on, .. }: &PanelProps,
+    PanelProps { words, session, status, on, .. }: &PanelProps,
     ladder: &Ladder,
 ) -> Html {
     html! {
         <>
-            { ladder.question(*words, reading, on) }
-            { reading.step().goal.as_ref().map(|it| task::card(*words, reading, it, ladder.moral(), status, on)) }
-            if reading.phase() == Phase::Solved {
+            { ladder.question(*words, session, on) }
+            { session.step().goal.as_ref().map(|it| task::card(*words, session, it, ladder.moral(), status, on)) }
+            if session.phase() == Phase::Solved {
                 <p class="small-print">
-                    <button class="link" onclick={open(&reading.lesson, 0, on)}>{ words.lesson.to_lesson_of_task }</button>
+                    <button class="link" onclick={open(&session.lesson, 0, on)}>{ words.lesson.to_lesson_of_task }</button>
                 </p>
             }
         </>
@@ -212,37 +212,37 @@ fn request_line(quote: &Quote) -> Html {
     }
 }
 
-fn learned(words: Words, reading: &LessonSession) -> Html {
+fn learned(words: Words, session: &LessonSession) -> Html {
     html! {
         <section class="card-in learned" aria-label={words.lesson.learned}>
             <b>{ words.lesson.learned }</b>
-            <ul>{ for reading.notes.learned.iter().map(|it| html! { <li>{ still(it) }</li> }) }</ul>
+            <ul>{ for session.notes.learned.iter().map(|it| html! { <li>{ still(it) }</li> }) }</ul>
         </section>
     }
 }
 
 /// Returns the headline of the story or the result that a remote leads through.
-fn narration(words: Words, state: &State, reading: &LessonSession) -> Option<String> {
-    if state.ui.presenting && reading.is_stepwise() && reading.phase() == Phase::ShowingResult {
+fn narration(words: Words, state: &State, session: &LessonSession) -> Option<String> {
+    if state.ui.presenting && session.is_stepwise() && session.phase() == Phase::ShowingResult {
         return Some(
             words.engine(&state.lab.nearby_steps().current().words().headline).to_string(),
         );
     }
-    let step = reading.following.as_ref()?.story.steps.get(reading.walked()?)?;
+    let step = session.story_cursor.as_ref()?.story.steps.get(session.walked()?)?;
     Some(words.engine(&step.headline).to_string())
 }
 
 /// A cluster within the text, with its caption. It's folded, because the stage already has a picture.
 fn figure(
     words: Words,
-    reading: &LessonSession,
+    session: &LessonSession,
     script: engine::lab::lesson::Demo,
     on: &Callback<Msg>,
 ) -> Html {
-    let lesson = reading.lesson.clone();
+    let lesson = session.lesson.clone();
     let caption = paragraph(words, &script.caption, on);
     html! {
-        <details key={format!("{} {}", lesson.name, reading.step)}>
+        <details key={format!("{} {}", lesson.name, session.step)}>
             <summary>{ words.lesson.demo }</summary>
             <figure><Demo {words} {lesson} {script} /><figcaption>{ caption }</figcaption></figure>
         </details>
@@ -269,15 +269,15 @@ fn real_life(words: Words, it: &RealLife, on: &Callback<Msg>) -> Html {
 }
 
 /// The minutes that are left, the lesson's release, and its version on paper.
-fn small_print(words: Words, reading: &LessonSession) -> Html {
-    let (text, all) = (&words.lesson, reading.lesson.steps.len());
-    let left = (reading.lesson.minutes * (all - reading.step) as u64).div_ceil(all as u64);
+fn small_print(words: Words, session: &LessonSession) -> Html {
+    let (text, all) = (&words.lesson, session.lesson.steps.len());
+    let left = (session.lesson.minutes * (all - session.step) as u64).div_ceil(all as u64);
     html! {
         <p class="small-print">
             { text.left(left) }
-            { " · " }<span translate="no">{ "etcd " }{ reading.lesson.cluster.release.version }</span>{ " · " }
-            if dom::has_handouts() && reading.is_ours {
-                <a href={paper_address(words, &reading.lesson.name)} target="_blank" rel="noopener">{ text.on_paper }</a>
+            { " · " }<span translate="no">{ "etcd " }{ session.lesson.cluster.release.version }</span>{ " · " }
+            if dom::has_handouts() && session.is_ours {
+                <a href={paper_address(words, &session.lesson.name)} target="_blank" rel="noopener">{ text.on_paper }</a>
             } else {
                 <button class="link" onclick={|_| _ = dom::window().print()}>{ text.on_paper }</button>
             }
@@ -287,50 +287,50 @@ fn small_print(words: Words, reading: &LessonSession) -> Html {
 
 /// The buttons: back, one for each step, and next.
 fn ways_on(
-    PanelProps { words, reading, next, is_presented, is_playing, on, .. }: &PanelProps,
+    PanelProps { words, session, next, is_presented, is_playing, on, .. }: &PanelProps,
 ) -> Html {
     let text = &words.lesson;
     let emit = |msg: LessonMsg| send(on, Msg::Lesson(msg));
-    let dots = reading.lesson.steps.iter().enumerate().map(|(at, step)| {
+    let dots = session.lesson.steps.iter().enumerate().map(|(at, step)| {
         let label = text.step(at + 1, &step.title);
-        let current = (at == reading.step).then_some("step");
+        let current = (at == session.step).then_some("step");
         html! {
             <button class="dot" title={label.clone()} aria-label={label} aria-current={current}
                 onclick={emit(LessonMsg::Go(at))}></button>
         }
     });
-    let is_last = reading.step + 1 == reading.lesson.steps.len();
-    let is_end = is_last || reading.step == reading.end();
+    let is_last = session.step + 1 == session.lesson.steps.len();
+    let is_end = is_last || session.step == session.end();
     let next_lesson = if is_end { next.as_deref() } else { None };
-    let forward = if is_last && reading.deck.is_some() {
+    let forward = if is_last && session.deck.is_some() {
         LessonMsg::Leave
-    } else if reading.answers.bet.is_some() && reading.is_undecided() {
+    } else if session.answers.bet.is_some() && session.is_undecided() {
         // if you've placed a bet, you want to know how it ends
         LessonMsg::See
     } else {
         LessonMsg::On
     };
-    let is_main = matches!(reading.phase(), Phase::AtTask | Phase::Solved | Phase::Reading)
+    let is_main = matches!(session.phase(), Phase::AtTask | Phase::Solved | Phase::Reading)
         && next_lesson.is_none();
     html! {
         <nav class="turn">
-            <button disabled={reading.step == 0 && !reading.can_walk(false)} onclick={emit(LessonMsg::Back)}>{ text.back }</button>
+            <button disabled={session.step == 0 && !session.can_walk(false)} onclick={emit(LessonMsg::Back)}>{ text.back }</button>
             <span class="dots">{ for dots }</span>
-            if let Some(label) = reading.trouble() {
+            if let Some(label) = session.trouble() {
                 <button class="see play-trouble primary" onclick={emit(LessonMsg::Cause)}>{ if *is_playing { text.skip } else { label } }</button>
-            } else if reading.is_undecided() {
+            } else if session.is_undecided() {
                 <button class="see primary" onclick={emit(LessonMsg::See)}>
-                    { if reading.phase() != Phase::ShowingResult { text.see } else if *is_presented && reading.is_stepwise() { text.next } else { text.skip } }
+                    { if session.phase() != Phase::ShowingResult { text.see } else if *is_presented && session.is_stepwise() { text.next } else { text.skip } }
                 </button>
             } else if let Some(title) = next_lesson {
                 <button class="next-lesson primary" title={title.to_string()} onclick={emit(LessonMsg::Next)}>{ text.next_lesson }</button>
-            } else if is_last && reading.is_ours && !is_presented && !embed::is_on() {
+            } else if is_last && session.is_ours && !is_presented && !embed::is_on() {
                 <button class="next-lesson" onclick={send(on, Msg::Learn(LearnMsg::Show(LearnPage::Topics)))}>{ words.learn.all_topics }</button>
             }
-            <button class="link to-text" aria-expanded={reading.shows_text.to_string()} onclick={emit(LessonMsg::Text)}>
+            <button class="link to-text" aria-expanded={session.shows_text.to_string()} onclick={emit(LessonMsg::Text)}>
                 { if *is_presented { words.deck.notes } else { text.text } }
             </button>
-            if reading.deck.is_some() && !embed::is_on() {
+            if session.deck.is_some() && !embed::is_on() {
                 if !is_presented { <button class="link" onclick={send(on, Msg::Deck(DeckMsg::Present))}>{ words.deck.present }</button> }
                 <button class="link to-editor" onclick={send(on, Msg::Deck(DeckMsg::Edit))}>{ words.deck.edit }</button>
             }
@@ -393,11 +393,11 @@ fn scroll_past_cut_title() {
 
 const RIGHT_ANSWER: &str = ".choice-row.true";
 
-fn predict(words: Words, reading: &LessonSession, predict: &Predict, on: &Callback<Msg>) -> Html {
+fn predict(words: Words, session: &LessonSession, predict: &Predict, on: &Callback<Msg>) -> Html {
     let text = &words.lesson;
     let choices = predict.choices.iter().enumerate().map(|(at, choice)| {
-        let bet = reading.answers.bet == Some(at);
-        let came = reading.answers.correct_choices.as_ref().map(|came| came.get(at) == Some(&true));
+        let bet = session.answers.bet == Some(at);
+        let came = session.answers.correct_choices.as_ref().map(|came| came.get(at) == Some(&true));
         let class = classes!(
             "choice-row",
             bet.then_some("bet"),
@@ -412,7 +412,7 @@ fn predict(words: Words, reading: &LessonSession, predict: &Predict, on: &Callba
         let after = came.filter(|came| *came || bet).map(|_| paragraph(words, &choice.after, on));
         html! {
             <li {class} style={format!("--number: {}", at + 1)}>
-                <button aria-pressed={bet.to_string()} disabled={came.is_some() || reading.phase() == Phase::ShowingResult} {onclick}>
+                <button aria-pressed={bet.to_string()} disabled={came.is_some() || session.phase() == Phase::ShowingResult} {onclick}>
                     { still(&choice.text) }
                     <small>
                         if came == Some(true) { { icon::tick() }{ text.so } }
@@ -425,7 +425,7 @@ fn predict(words: Words, reading: &LessonSession, predict: &Predict, on: &Callba
     });
     html! {
         // the programs are called A and B
-        <section class={classes!("card-in", "predict", reading.shows("programs").then_some("numbered"))} aria-label={text.predict}>
+        <section class={classes!("card-in", "predict", session.shows("programs").then_some("numbered"))} aria-label={text.predict}>
             <h3>{ still(&predict.question) }</h3>
             <ul>{ for choices }</ul>
         </section>

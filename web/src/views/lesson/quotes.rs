@@ -10,9 +10,9 @@ use yew::prelude::*;
 
 /// Their place is there before the result, so that the picture keeps its size.
 pub fn quotes(words: Words, state: &State) -> Option<Html> {
-    let reading = state.mode().lesson.filter(|it| it.has_quotes() && !state.ui.is_chosen)?;
-    let all = if reading.is_at_rest(&state.lab) {
-        find(reading, state.lab.timeline())
+    let session = state.mode().lesson.filter(|it| it.has_quotes() && !state.ui.is_chosen)?;
+    let all = if session.is_at_rest(&state.lab) {
+        find(session, state.lab.timeline())
     } else {
         Vec::new()
     };
@@ -27,8 +27,8 @@ pub fn quotes(words: Words, state: &State) -> Option<Html> {
     Some(html! { <div class="quotes">{ for cards }</div> })
 }
 
-pub fn find(reading: &LessonSession, timeline: &Timeline) -> Vec<Quote> {
-    let wanted = reading.picture().quotes.iter();
+pub fn find(session: &LessonSession, timeline: &Timeline) -> Vec<Quote> {
+    let wanted = session.picture().quotes.iter();
     wanted.filter_map(|(speaker, part)| Quote::find(timeline, *speaker, part)).collect()
 }
 

@@ -32,27 +32,27 @@ pub(super) struct TaskStatus {
 }
 
 impl TaskStatus {
-    pub fn new(state: &State, reading: &LessonSession) -> TaskStatus {
+    pub fn new(state: &State, session: &LessonSession) -> TaskStatus {
         TaskStatus {
-            ticks: reading.ticks(&state.lab),
+            ticks: session.ticks(&state.lab),
             waits: state.waits_for_reader(),
-            is_replaying: reading.is_replaying(&state.lab),
+            is_replaying: session.is_replaying(&state.lab),
             held_leader: state.lab.clock.held_leader(state.lab.timeline()),
-            moves: reading.moves(state.lab.timeline()),
-            best: state.library.progress.solved.get(&reading.address()).copied().flatten(),
+            moves: session.moves(state.lab.timeline()),
+            best: state.library.progress.solved.get(&session.address()).copied().flatten(),
         }
     }
 }
 
 pub(super) fn card(
     words: Words,
-    reading: &LessonSession,
+    session: &LessonSession,
     goal: &Goal,
     moral: &[Paragraph],
     status: &TaskStatus,
     on: &Callback<Msg>,
 ) -> Html {
-    let (text, answers) = (&words.lesson, &reading.answers);
+    let (text, answers) = (&words.lesson, &session.answers);
     let marks = goal.marks.iter().enumerate().map(|(at, (_, pieces))| {
         let is_reached = status.ticks.get(at) == Some(&true);
         html! {
@@ -66,16 +66,16 @@ pub(super) fn card(
     let emit = |msg: LessonMsg| send(on, Msg::Lesson(msg));
 
     html! {
-        <section class={classes!("card-in", "goal", (reading.phase() == Phase::Solved).then_some("done"))} aria-label={text.goal}>
+        <section class={classes!("card-in", "goal", (session.phase() == Phase::Solved).then_some("done"))} aria-label={text.goal}>
             <h3>{ still(&goal.text) }</h3>
             <ul>{ for marks }</ul>
             <p role="status" class={status.moves.map(|_| "unseen")}>{ text.done(reached, goal.marks.len()) }</p>
-            if let Some(moves) = status.moves { { win(words, moves, reading.par(), status.best) } }
+            if let Some(moves) = status.moves { { win(words, moves, session.par(), status.best) } }
             if answers.is_solved { <p class="waits shown">{ text.was_shown }</p> }
-            if status.waits && reading.phase() != Phase::Solved { <p class="waits stopped">{ text.stopped }</p> }
+            if status.waits && session.phase() != Phase::Solved { <p class="waits stopped">{ text.stopped }</p> }
             if let Some(leader) = status.held_leader { <p class="waits" role="status">{ text.held(leader) }</p> }
-            if reading.earlier_task.is_some() { <p class="waits">{ text.earlier_task }</p> }
-            if reading.phase() == Phase::Solved {
+            if session.earlier_task.is_some() { <p class="waits">{ text.earlier_task }</p> }
+            if session.phase() == Phase::Solved {
                 { for moral.iter().map(|pieces| paragraph(words, pieces, on)) }
                 <button onclick={emit(LessonMsg::Replay)}>{ if status.is_replaying { text.skip } else { text.replay } }</button>
                 <button title={text.answer_hint} onclick={send(on, Msg::Share)}>{ text.answer }</button>

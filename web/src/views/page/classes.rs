@@ -12,7 +12,7 @@ use yew::prelude::*;
 
 pub(super) fn of_page(view: &View) -> Classes {
     let View { ui, mode, .. } = view;
-    let reading = mode.lesson;
+    let session = mode.lesson;
     let level = match ui.level {
         Level::Cluster => "at-cluster",
         Level::Rows | Level::Terms => "off-cluster at-rows",
@@ -32,20 +32,20 @@ pub(super) fn of_page(view: &View) -> Classes {
         ("in-example", mode.narrator == Narrator::Example),
         ("quoting", mode.card.is_quoting),
         ("in-rehearsal", view.rehearsal.is_some()),
-        ("in-lesson", reading.is_some()),
+        ("in-lesson", session.is_some()),
         ("editing", mode.narrator == Narrator::Editor),
         ("in-demo", mode.demo.is_some()),
         ("on-detour", mode.is_on_detour),
-        ("in-challenge", reading.is_some_and(|it| it.challenge.is_some())),
-        ("won", reading.is_some_and(|it| it.phase() == Phase::Solved)),
+        ("in-challenge", session.is_some_and(|it| it.challenge.is_some())),
+        ("won", session.is_some_and(|it| it.phase() == Phase::Solved)),
         (
             "stepping",
             ui.presenting
-                && reading.is_some_and(|it| it.is_stepwise() && it.phase() == Phase::ShowingResult),
+                && session.is_some_and(|it| it.is_stepwise() && it.phase() == Phase::ShowingResult),
         ),
-        ("has-task", reading.is_some_and(|it| it.step().goal.is_some())),
-        ("undecided", reading.is_some_and(LessonSession::is_undecided)),
-        ("walking", reading.is_some_and(|it| it.walked().is_some())),
+        ("has-task", session.is_some_and(|it| it.step().goal.is_some())),
+        ("undecided", session.is_some_and(LessonSession::is_undecided)),
+        ("walking", session.is_some_and(|it| it.walked().is_some())),
         ("without-card", !mode.card.is_shown),
         ("captioned", is_captioned(view)),
         ("bet-above", has_bet_above(view)),
@@ -79,8 +79,8 @@ fn can_use_full_width(view: &View) -> bool {
 
 /// Returns true for a slide with its question and its answers above the picture.
 fn has_bet_above(view: &View) -> bool {
-    let is_bet = |reading: &LessonSession| {
-        reading.step().predict.is_some() && !reading.needs_prompt() && !has_summary(reading)
+    let is_bet = |session: &LessonSession| {
+        session.step().predict.is_some() && !session.needs_prompt() && !has_summary(session)
     };
     can_use_full_width(view)
         && matches!(view.ui.level, Level::Lanes | Level::Rows | Level::Terms | Level::Member)
@@ -88,8 +88,8 @@ fn has_bet_above(view: &View) -> bool {
         && view.mode.lesson.is_some_and(is_bet)
 }
 
-fn has_summary(reading: &LessonSession) -> bool {
-    reading.step == reading.end() && !reading.notes.learned.is_empty()
+fn has_summary(session: &LessonSession) -> bool {
+    session.step == session.end() && !session.notes.learned.is_empty()
 }
 
 /// Returns true for a slide that is only a picture, with one line of words above its whole width.
@@ -99,15 +99,15 @@ fn is_captioned(view: &View) -> bool {
         return false;
     }
 
-    let Some(reading) = mode.lesson else {
+    let Some(session) = mode.lesson else {
         let has_steps = mode.plot.is_some() && mode.story.is_some_and(|it| !it.shows_why);
         return has_steps && matches!(ui.level, Level::Rows | Level::Terms | Level::Member);
     };
-    let has_more = reading.needs_prompt()
-        || reading.has_quotes()
-        || reading.step().predict.is_some()
-        || has_summary(reading);
+    let has_more = session.needs_prompt()
+        || session.has_quotes()
+        || session.step().predict.is_some()
+        || has_summary(session);
     !has_more
         && !mode.is_on_detour
-        && (reading.plays() || ui.level.is_overview() || ui.level == Level::Member)
+        && (session.plays() || ui.level.is_overview() || ui.level == Level::Member)
 }

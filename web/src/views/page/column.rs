@@ -101,7 +101,7 @@ fn detour(view: &View, on: &Callback<Msg>) -> Html {
                 <b>{ text.detour }</b>{ " " }
                 <button class="link" onclick={send(on, Msg::Gesture(GestureMsg::Return))}>{ text.back_to_step }</button>
             </p>
-            if view.mode.lesson.is_some_and(|reading| reading.answers.has_acted) {
+            if view.mode.lesson.is_some_and(|session| session.answers.has_acted) {
                 <p class="news">{ story::sentence(&view.words.claim(&view.claim).title) }</p>
                 if let Some(shortcut) = shortcut {
                     <button class="link shortcut" onclick={send(on, Msg::Gesture(GestureMsg::Shortcut(shortcut)))}>

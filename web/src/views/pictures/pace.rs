@@ -143,14 +143,14 @@ impl Pacer {
         state: &State,
     ) -> Playing {
         let (State { lab, ui, .. }, mode) = (state, state.mode());
-        if let Some(reading) = mode.lesson.filter(|it| it.is_at_rest(lab) && !ui.is_chosen) {
-            spotlight::add(words, &mut scene, reading, lab.timeline().world());
+        if let Some(session) = mode.lesson.filter(|it| it.is_at_rest(lab) && !ui.is_chosen) {
+            spotlight::add(words, &mut scene, session, lab.timeline().world());
         }
         spotlight::mark(words, &mut scene, &self.subjects, lab.timeline().world());
         let place = Place {
             record_id: lab.record_id,
             moment: lab.timeline().cursor(),
-            done: mode.story.map(|following| following.done),
+            done: mode.story.map(|story_cursor| story_cursor.done),
             is_playing: lab.clock.playback.playing,
             told: lab.told_step().map(|step| step.moment),
             // the ring has its own room, which it keeps while it's hidden

@@ -23,13 +23,13 @@ use model::{
 };
 
 /// Puts a glow around each of those elements.
-pub fn add(words: Words, scene: &mut Scene, reading: &LessonSession, world: &World) {
-    let stage = Stage { scene, world, member: reading.sight().member };
-    let mut lit = reading.proven().map_or(Vec::new(), |clause| stage.about(clause));
+pub fn add(words: Words, scene: &mut Scene, session: &LessonSession, world: &World) {
+    let stage = Stage { scene, world, member: session.sight().member };
+    let mut lit = session.proven().map_or(Vec::new(), |clause| stage.about(clause));
     // without a word, an old entry that is lit would look new
-    let is_old = reading.proven().is_some_and(|clause| {
+    let is_old = session.proven().is_some_and(|clause| {
         matches!(clause, Clause::Figure { figure: Figure::Last, .. })
-            && reading.step().expect.contains(clause)
+            && session.step().expect.contains(clause)
     });
     // the bar of peers has no room for words, and a phone has its switch beside it
     let has_peers = scene.find(&ElementKind::Inner(Inner::Outline).shared()).is_some();
@@ -38,7 +38,7 @@ pub fn add(words: Words, scene: &mut Scene, reading: &LessonSession, world: &Wor
         .filter(|entry| is_old && (!has_peers || entry.id.member == stage.member))
         .filter_map(|entry| note(scene, entry, words.rows.nothing_new))
         .collect();
-    for (member, label) in &reading.picture().lights {
+    for (member, label) in &session.picture().lights {
         lit.extend(stage.labelled(*member, label));
     }
     lit.sort_by_key(|element| &element.id);
@@ -46,7 +46,7 @@ pub fn add(words: Words, scene: &mut Scene, reading: &LessonSession, world: &Wor
 
     // if the whole column of a conflict is lit, one outline says that better than one for each entry
     if let Some(column) = scene.find(&ElementKind::Conflict.shared())
-        && reading.proven().is_none()
+        && session.proven().is_none()
     {
         let is_within = |it: &Element| {
             matches!(it.id.kind, ElementKind::Entry { .. })

@@ -60,7 +60,7 @@ impl Trail {
         let mut steps = Vec::from_iter(past.take(MAX_STEPS));
         steps.reverse();
         let done = steps.len();
-        if !state.mode().lesson.is_some_and(|reading| reading.is_undecided()) {
+        if !state.mode().lesson.is_some_and(|session| session.is_undecided()) {
             steps.extend(
                 all.told_after(cursor, opened)
                     .take_while(|step| step.rank != Rank::Action)

@@ -5,7 +5,7 @@ use crate::state::{
     State, address,
     guide::Guide,
     lab::Edition,
-    storage::{device::Entry, work::name_in_address},
+    storage::work::name_in_address,
     story::stories::Plot,
     ui::{level::Level, notice::Noticed},
 };
@@ -25,28 +25,44 @@ pub(crate) struct AddressBar {
     pub embedded_run: Option<String>,
 }
 
+impl AddressBar {
+    pub(super) fn read(&mut self, fragment: String, is_embedded: bool) {
+        self.names_language |= address::value(&fragment, "lang").is_some();
+        if is_embedded {
+            let run = link::from_fragment(&fragment).and_then(Result::ok);
+            self.embedded_run = run.as_deref().map(link::to_fragment);
+        }
+        self.fragment = fragment;
+    }
+
+    fn language_part(&self, language: &str) -> String {
+        let short = language.split('-').next().unwrap_or_default();
+        if short != "en" || self.names_language { format!("&lang={short}") } else { String::new() }
+    }
+}
+
 impl State {
     /// Returns where the visitor is.
     pub fn place(&self) -> Place {
         let venue = match self.guide.below_story() {
             Guide::Visitor | Guide::Story(_) => Venue::FreePlay,
-            Guide::Lesson { reading, .. } if let Some(step) = reading.challenge => {
+            Guide::Lesson { session, .. } if let Some(step) = session.challenge => {
                 Venue::Lesson { name: CHALLENGES.into(), step }
             }
-            Guide::Lesson { reading, .. } => {
-                Venue::Lesson { name: name_in_address(reading).into(), step: reading.step }
+            Guide::Lesson { session, .. } => {
+                Venue::Lesson { name: name_in_address(session).into(), step: session.step }
             }
             Guide::Rehearsal { setup, .. } => Venue::Rehearsal(*setup),
         };
         let is_elsewhere = match &self.guide {
             Guide::Visitor | Guide::Rehearsal { .. } => self.ui.level != Level::Cluster,
-            Guide::Story(telling) => self.ui.level != telling.following.level,
+            Guide::Story(story_session) => self.ui.level != story_session.story_cursor.level,
             Guide::Lesson { .. } => self.ui.is_chosen,
         };
         let story = self
             .guide
-            .telling()
-            .map(|it| StoryStep { plot: it.plot, step: it.following.done.saturating_sub(1) });
+            .story_session()
+            .map(|it| StoryStep { plot: it.plot, step: it.story_cursor.done.saturating_sub(1) });
         Place {
             venue,
             sight: is_elsewhere.then(|| self.ui.sight()),
@@ -68,11 +84,11 @@ impl State {
         let is_new = is_move && !self.device.is_framed() && !place.is_same_entry(&self.bar.place);
         let current = self.fragment(if is_new { &self.bar.place } else { &place });
         if current != self.bar.fragment {
-            self.device.replace_entry(self.entry(&current));
+            self.device.replace_entry(self.visit.entry(&current));
         }
         let fragment = self.fragment(&place);
         if is_new {
-            self.device.push_entry(self.entry(&fragment));
+            self.device.push_entry(self.visit.entry(&fragment));
         }
         self.note_address(fragment);
     }
@@ -84,7 +100,7 @@ impl State {
             is_hall: self.ui.presenting,
             ..Place::default()
         };
-        let entry = self.entry(&self.fragment(&place));
+        let entry = self.visit.entry(&self.fragment(&place));
         if self.device.is_framed() {
             self.device.replace_entry(entry.clone());
         } else {
@@ -95,7 +111,7 @@ impl State {
 
     /// Puts a link to the current state into the address, until the visitor does something.
     pub fn show_link(&mut self, fragment: String) {
-        self.device.replace_entry(self.entry(&fragment));
+        self.device.replace_entry(self.visit.entry(&fragment));
         self.note_address(fragment);
     }
 
@@ -105,13 +121,9 @@ impl State {
         self.bar.context = Some((self.lab.edition(), self.language));
     }
 
-    fn entry(&self, fragment: &str) -> Entry {
-        Entry { fragment: fragment.into(), visit: Some(self.visit.id) }
-    }
-
     /// Returns the address of a place.
     pub(crate) fn fragment(&self, place: &Place) -> String {
-        let mut parts = format!("{place}{}", self.language_part());
+        let mut parts = format!("{place}{}", self.bar.language_part(self.language));
         if self.autoplay.loops && place.venue != Venue::FreePlay {
             parts += &format!("&{}", address::AUTOPLAY);
         }
@@ -120,25 +132,10 @@ impl State {
             parts = format!(
                 "{}{parts}{}&{EMBED}",
                 run.unwrap_or_default(),
-                self.own_lesson_parts(&place.venue)
+                self.visit.own_lesson_parts(&place.venue)
             );
         }
         parts.trim_start_matches('&').into()
-    }
-
-    fn language_part(&self) -> String {
-        let short = self.language.split('-').next().unwrap_or_default();
-        if short != "en" || self.bar.names_language {
-            format!("&lang={short}")
-        } else {
-            String::new()
-        }
-    }
-
-    fn own_lesson_parts(&self, venue: &Venue) -> String {
-        let is_own = matches!(venue, Venue::Lesson { name, .. } if name == OWN);
-        let own = self.visit.own_lesson.as_ref().filter(|_| is_own);
-        own.map(|own| address::own_lesson_parts(&own.text)).unwrap_or_default()
     }
 
     /// Returns a link to the run on the stage, at this moment and with this view.
@@ -147,42 +144,46 @@ impl State {
     /// The run began with the visitor's own files, or it's too long.
     pub fn link_with_run(&self) -> Result<String, Noticed> {
         // a step that plays brings its own run, and from the editor you pass on the whole demo
-        if self.is_editing() || self.clip().is_some() {
+        if self.is_editing() || self.guide.clip().is_some() {
             let venue = if self.is_editing() {
                 Venue::Lesson { name: OWN.into(), step: 0 }
             } else {
                 self.place().venue
             };
-            let link = format!("{venue}{}{}", self.own_lesson_parts(&venue), self.language_part());
+            let link = format!(
+                "{venue}{}{}",
+                self.visit.own_lesson_parts(&venue),
+                self.bar.language_part(self.language)
+            );
             return Ok(link.trim_start_matches('&').into());
         }
         let mut link = link::of_run(self.lab.timeline())?;
-        if let Some(reading) = self.guide.lesson() {
+        if let Some(session) = self.guide.lesson() {
             let Place { venue, sight, .. } = self.place();
-            link += &format!("{venue}.{}", reading.answers.since);
-            if let Some(moment) = reading.answers.reached_at {
+            link += &format!("{venue}.{}", session.answers.since);
+            if let Some(moment) = session.answers.reached_at {
                 link += &format!(".{moment}");
             }
-            if reading.answers.is_solved {
+            if session.answers.is_solved {
                 link += &format!("&{SHOWN}");
             }
-            link += &self.own_lesson_parts(&venue);
+            link += &self.visit.own_lesson_parts(&venue);
             link += &Place { sight, ..Place::default() }.to_string();
         } else {
             link += &self.ui.terminal.to_link();
             link += &self.ui.level.to_link(self.ui.member);
         }
-        if let Some(following) = self.guide.following().filter(|_| self.shows_story()) {
-            let plot = Plot::Recorded(following.story.id);
+        if let Some(story_cursor) = self.guide.story_cursor().filter(|_| self.shows_story()) {
+            let plot = Plot::Recorded(story_cursor.story.id);
             link +=
-                &format!("&step={}", StoryStep { plot, step: following.done.saturating_sub(1) });
+                &format!("&step={}", StoryStep { plot, step: story_cursor.done.saturating_sub(1) });
         }
-        Ok(link + &self.language_part())
+        Ok(link + &self.bar.language_part(self.language))
     }
 
     /// Returns the shortest link for a room full of phones: to the open step of the course, or else to this run.
     pub fn shortest_link(&self) -> Option<String> {
-        if self.guide.lesson().is_some_and(|reading| reading.is_ours) {
+        if self.guide.lesson().is_some_and(|session| session.is_ours) {
             return Some(self.fragment(&Place { venue: self.place().venue, ..Place::default() }));
         }
         self.link_with_run().ok()

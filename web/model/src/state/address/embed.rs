@@ -35,13 +35,13 @@ impl State {
     /// Returns what a frame reports: the lesson's name, its step counted from 1, and its number of
     /// steps.
     pub fn reported_step(&self) -> Option<(String, usize, usize)> {
-        let reading = self.guide.below_story().reading()?;
-        if let Some(at) = reading.challenge {
+        let session = self.guide.below_story().session()?;
+        if let Some(at) = session.challenge {
             return Some((CHALLENGES.into(), at + 1, self.library.named(CHALLENGES)?.steps.len()));
         }
         let Some((name, number)) = self.old_address() else {
-            let lesson = &reading.lesson;
-            return Some((lesson.name.clone(), reading.step + 1, lesson.steps.len()));
+            let lesson = &session.lesson;
+            return Some((lesson.name.clone(), session.step + 1, lesson.steps.len()));
         };
 
         // the steps of one old lesson may be in several of today's
@@ -55,21 +55,21 @@ impl State {
         let Some((name, _)) = self.old_address() else {
             return self.change_lesson(LessonMsg::Go(step));
         };
-        if let Some(reading) = self.find_step(name, step) {
-            self.open_step(reading, None);
+        if let Some(session) = self.find_step(name, step) {
+            self.open_step(session, None);
         }
     }
 
     /// Returns the open step's old name and number, if the link has used that name.
     fn old_address(&self) -> Option<(&str, usize)> {
         let name = self.visit.linked_lesson.as_deref()?;
-        let reading = self.guide.below_story().reading().filter(|reading| reading.is_ours)?;
-        if reading.is_looked_up() || reading.is_example() {
-            return Some((name, old_number(reading.step(), name)?));
+        let session = self.guide.below_story().session().filter(|session| session.is_ours)?;
+        if session.is_looked_up() || session.is_example() {
+            return Some((name, old_number(session.step(), name)?));
         }
 
         // a step that was added since counts as the one before it, or else as the next one
-        let (reached, later) = reading.lesson.steps.split_at(reading.step + 1);
+        let (reached, later) = session.lesson.steps.split_at(session.step + 1);
         let number = reached.iter().rev().chain(later).find_map(|step| old_number(step, name))?;
         Some((name, number))
     }

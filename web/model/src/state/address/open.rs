@@ -1,9 +1,9 @@
 //! Goes to the place that an address names, and opens runs: from a link, a file, an earlier visit, or from before a reload. Nothing
 //! changes until the lessons have arrived and the run is replayed, which happens in parts so that the page stays responsive.
 
-use super::{Address, OWN, Place, Venue, link, repair};
+use super::{Address, OWN, Place, Venue, repair};
 use crate::state::{
-    State, address,
+    State,
     guide::Guide,
     msg::Msg,
     storage::{
@@ -76,7 +76,7 @@ impl State {
                 .unwrap_or_default();
         // a run that isn't stored has taken its stories with it
         place.story.take_if(|_| last.run.is_none() && place.venue == Venue::FreePlay);
-        self.read_fragment(fragment);
+        self.bar.read(fragment, self.is_embedded);
         self.wants_live = last.is_live;
         self.ui.draft.replace(last.draft.clone());
         let text = last.run.as_ref().and_then(|run| run.text());
@@ -99,19 +99,10 @@ impl State {
         Some(Place { sight: Some(Sight { level, member: None }), ..Place::default() })
     }
 
-    fn read_fragment(&mut self, fragment: String) {
-        self.bar.names_language |= address::value(&fragment, "lang").is_some();
-        if self.is_embedded {
-            let run = link::from_fragment(&fragment).and_then(Result::ok);
-            self.bar.embedded_run = run.as_deref().map(link::to_fragment);
-        }
-        self.bar.fragment = fragment;
-    }
-
     /// Follows the browser to another entry of its history.
     pub(crate) fn navigate(&mut self, entry: &Entry) {
         let fragment = repair::clean(&entry.fragment);
-        self.read_fragment(fragment.clone());
+        self.bar.read(fragment.clone(), self.is_embedded);
         self.ui.dialog = None;
         if entry.visit == Some(self.visit.id) {
             // going back changes the place, and never replaces the run
@@ -284,7 +275,7 @@ impl State {
         } else {
             self.go_to(&address.place);
         }
-        if let Some(terminal) = address.terminal.filter(|_| self.guide.reading().is_none()) {
+        if let Some(terminal) = address.terminal.filter(|_| self.guide.session().is_none()) {
             self.ui.terminal = terminal;
         }
         if let Some(page) = address.place.learn {
@@ -315,15 +306,15 @@ impl State {
         }
         if let Venue::Lesson { name, step } = &address.place.venue
             && is_link
-            && let Some(reading) = self.find_step(name, *step)
+            && let Some(session) = self.find_step(name, *step)
         {
-            self.open_linked_step(reading, timeline, address);
+            self.open_linked_step(session, timeline, address);
             address.place.venue = self.place().venue;
             return;
         }
         if let Some(kept) = kept {
             match self.step_of_run(kept) {
-                Some(reading) => self.resume_homework(reading, timeline, id),
+                Some(session) => self.resume_homework(session, timeline, id),
                 None => self.take_run(timeline, id),
             }
             address.place.venue = self.place().venue;
@@ -336,7 +327,7 @@ impl State {
             let moment = self.lab.timeline().cursor();
             self.go_to(&address.place);
             let is_at_step = |it: &StoryCursor| it.story.step_at(moment) == it.done.checked_sub(1);
-            if self.guide.following().is_some_and(is_at_step) {
+            if self.guide.story_cursor().is_some_and(is_at_step) {
                 self.lab.seek(moment);
             }
         }
@@ -354,11 +345,11 @@ impl State {
             return self.go_to(place);
         }
         self.go_to_venue(&place.venue, last.step);
-        if let Guide::Lesson { reading, .. } = &mut self.guide {
-            reading.looked_up_from = last.looked_up_from;
+        if let Guide::Lesson { session, .. } = &mut self.guide {
+            session.looked_up_from = last.looked_up_from;
         }
         self.go_to(place);
-        if let Some(playhead) = last.in_story.filter(|_| self.guide.telling().is_some()) {
+        if let Some(playhead) = last.in_story.filter(|_| self.guide.story_session().is_some()) {
             self.lab.return_to(playhead);
         }
         last.details.restore(&mut self.ui);
@@ -368,7 +359,7 @@ impl State {
     fn go_to(&mut self, place: &Place) {
         self.go_to_venue(&place.venue, None);
         let plot = place.story.map(|story| story.plot);
-        if self.guide.telling().map(|telling| telling.plot) != plot {
+        if self.guide.story_session().map(|story_session| story_session.plot) != plot {
             self.close_story();
             if let Some(Plot::Example { member, .. }) = plot {
                 self.show_sight(Some(Sight { level: Level::Member, member: Some(member) }));
@@ -377,16 +368,16 @@ impl State {
                 self.open_story(plot);
             }
         }
-        if let (Some(story), Guide::Story(telling)) = (place.story, &mut self.guide) {
-            if telling.following.done != story.step + 1 {
-                telling.following.go(story.step, &mut self.lab);
+        if let (Some(story), Guide::Story(story_session)) = (place.story, &mut self.guide) {
+            if story_session.story_cursor.done != story.step + 1 {
+                story_session.story_cursor.go(story.step, &mut self.lab);
             }
             // no story plays on the ring, or in another member
             let level =
                 place.sight.map(|sight| sight.level).filter(|level| *level != Level::Cluster);
             let sight = Sight {
-                level: level.unwrap_or(telling.following.level),
-                ..telling.following.sight()
+                level: level.unwrap_or(story_session.story_cursor.level),
+                ..story_session.story_cursor.sight()
             };
             self.show_sight(Some(sight));
         } else if self.place().sight != place.sight {
@@ -400,7 +391,7 @@ impl State {
             Venue::FreePlay => self.go_home(),
             Venue::Rehearsal(setup) => self.open_rehearsal(*setup),
             Venue::Lesson { name, step } => match self.find_step(name, *step) {
-                Some(reading) => self.open_step(reading, before_reload),
+                Some(session) => self.open_step(session, before_reload),
                 None if name == OWN => self.ui.warn(Noticed::Torn(Torn::NoLesson)),
                 None => {
                     self.ui.warn(Noticed::Torn(Torn::UnknownLesson));

@@ -9,7 +9,7 @@ use super::{
     guide::Guide,
     lesson::session::LessonSession,
     storage::visit::OwnLesson,
-    ui::{Sight, notice::Noticed},
+    ui::{Sight, UiState, notice::Noticed},
 };
 use deck::{CAPTION_MAX, Deck};
 use engine::lab::lesson::{
@@ -45,10 +45,6 @@ impl State {
         self.visit.is_editing && !self.is_embedded && self.guide.deck().is_some()
     }
 
-    pub fn open_slide(&self) -> Option<usize> {
-        self.guide.deck()?.shown().nth(self.guide.reading()?.step)
-    }
-
     pub(super) fn change_deck(&mut self, msg: DeckMsg) {
         match msg {
             DeckMsg::Made(deck) => self.open_deck(Rc::unwrap_or_clone(deck)),
@@ -56,7 +52,7 @@ impl State {
                 self.close_story();
                 self.visit.is_editing = true;
                 self.ui.presenting = false;
-                if let Some(slide) = self.open_slide() {
+                if let Some(slide) = self.guide.open_slide() {
                     self.go_to_slide(slide);
                 }
             }
@@ -68,11 +64,11 @@ impl State {
             DeckMsg::Open(slide) => self.go_to_slide(slide),
             DeckMsg::Toggle(slide) => self.toggle_slide(slide),
             DeckMsg::Title(title) => {
-                self.check_length(&title);
+                check_length(&mut self.ui, &title);
                 self.edit(|deck, _| deck.title = title);
             }
             DeckMsg::Caption(caption) => {
-                self.check_length(&caption);
+                check_length(&mut self.ui, &caption);
                 self.edit(|deck, open| deck.slides[open].caption = caption);
             }
             DeckMsg::Notes(notes) => self.edit(|deck, open| deck.slides[open].notes = notes),
@@ -85,23 +81,14 @@ impl State {
         }
     }
 
-    /// A text that is too long stays whole, so that the teacher can choose what to leave out.
-    fn check_length(&mut self, heading: &str) {
-        if heading.chars().count() > CAPTION_MAX {
-            self.ui.warn(Noticed::CaptionTooLong);
-        } else {
-            self.ui.notice.take_if(|notice| notice.what == Noticed::CaptionTooLong);
-        }
-    }
-
     fn go_to_slide(&mut self, slide: usize) {
-        if let Some((reading, deck)) = self.guide.reading().zip(self.guide.deck()) {
-            self.open_step(reading.at(deck.step_of(slide)), None);
+        if let Some((session, deck)) = self.guide.session().zip(self.guide.deck()) {
+            self.open_step(session.at(deck.step_of(slide)), None);
         }
     }
 
     fn toggle_slide(&mut self, at: usize) {
-        let Some(open) = self.open_slide() else { return };
+        let Some(open) = self.guide.open_slide() else { return };
         self.edit(|deck, _| {
             // a lesson needs a step
             if at < deck.slides.len() && deck.shown().any(|other| other != at) {
@@ -126,23 +113,23 @@ impl State {
 
     /// Changes the deck, given its open slide. The cluster on the stage stays.
     fn edit(&mut self, change: impl FnOnce(&mut Deck, usize)) {
-        let Some(open) = self.open_slide() else { return };
-        let Guide::Lesson { reading, .. } = &mut self.guide else { return };
-        let Some(before) = reading.deck.clone() else { return };
+        let Some(open) = self.guide.open_slide() else { return };
+        let Guide::Lesson { session, .. } = &mut self.guide else { return };
+        let Some(before) = session.deck.clone() else { return };
         let mut deck = Deck::clone(&before);
         change(&mut deck, open);
 
         let text = deck.to_lesson();
         let edited = if deck.has_pictures_of(&before) && text.len() <= BYTES_MAX {
-            reworded(reading, &deck, open).map(|lesson| (Rc::new(lesson), reading.notes.clone()))
+            reworded(session, &deck, open).map(|lesson| (Rc::new(lesson), session.notes.clone()))
         } else {
             LessonSession::of_file(OWN, &text).ok().map(|it| (it.lesson, it.notes))
         };
         let Some(edited) = edited else { return self.ui.warn(Noticed::DemoTooLong) };
         let deck = Rc::new(deck);
-        (reading.lesson, reading.notes) = edited;
-        reading.step = deck.step_of(open);
-        reading.deck = Some(deck.clone());
+        (session.lesson, session.notes) = edited;
+        session.step = deck.step_of(open);
+        session.deck = Some(deck.clone());
 
         if self.visit.own_lesson.as_ref().is_none_or(|own| own.text != text) {
             self.keep_demo(deck, &text, self.kept_demo());
@@ -165,14 +152,23 @@ impl State {
 
 /// Returns the lesson with the deck's title and the open slide's words. Reading all slides again
 /// would slow down each key.
-fn reworded(reading: &LessonSession, deck: &Deck, open: usize) -> Option<Lesson> {
+fn reworded(session: &LessonSession, deck: &Deck, open: usize) -> Option<Lesson> {
     let slides = vec![deck.slides[open].clone()];
     let excerpt = Deck { title: deck.title.clone(), head: deck.head.clone(), slides };
     let Lesson { title, mut steps, .. } = read(OWN, &excerpt.to_lesson()).ok()?;
     let words = steps.pop()?;
 
-    let mut lesson = Lesson { name: OWN.into(), title, ..Lesson::clone(&reading.lesson) };
-    let step = &mut lesson.steps[reading.step];
+    let mut lesson = Lesson { name: OWN.into(), title, ..Lesson::clone(&session.lesson) };
+    let step = &mut lesson.steps[session.step];
     (step.title, step.text) = (words.title, words.text);
     Some(lesson)
+}
+
+/// A text that is too long stays whole, so that the teacher can choose what to leave out.
+fn check_length(ui: &mut UiState, heading: &str) {
+    if heading.chars().count() > CAPTION_MAX {
+        ui.warn(Noticed::CaptionTooLong);
+    } else {
+        ui.notice.take_if(|notice| notice.what == Noticed::CaptionTooLong);
+    }
 }

@@ -30,7 +30,7 @@ impl State {
         // that leaves time to write at the old leader
         let is_task = self
             .guide
-            .reading()
+            .session()
             .is_some_and(|it| it.step().goal.is_some() && it.phase() != Phase::Solved);
         if cuts && (is_task || !self.guide.has_text()) && !self.ui.presenting {
             self.lab.hold_after_cut();
@@ -78,7 +78,7 @@ impl State {
             return self.hold().run_to_end(text);
         }
         // a script can't know how far an example has played
-        if let Some(clip) = self.clip().filter(|_| self.guide.is_example()) {
+        if let Some(clip) = self.guide.clip().filter(|_| self.guide.is_example()) {
             clip.skip(&mut self.lab);
         }
         if self.guide.detour().is_none() {
@@ -106,13 +106,13 @@ impl State {
     /// Does something that the visitor has asked for, and notes that the run has their work in it.
     pub(crate) fn act<T>(&mut self, action: impl FnOnce(&mut Lab) -> T) -> T {
         let had_twin = self.without_story().session.twin.is_some();
-        if let Guide::Lesson { reading, .. } = &mut self.guide {
+        if let Guide::Lesson { session, .. } = &mut self.guide {
             // in the middle of a replay, the action would undo the reached goal
-            if reading.skip_replay(&mut self.lab) {
+            if session.skip_replay(&mut self.lab) {
                 self.lab.play();
             }
-            reading.answers.has_acted = true;
-            reading.is_changed = true;
+            session.answers.has_acted = true;
+            session.is_changed = true;
             if self.lab.keeping.owner == Owner::Guide {
                 self.lab.keeping.owner = Owner::Reader;
                 self.lab.keeping.given = self.lab.timeline().acts_in_all();
@@ -151,17 +151,17 @@ impl State {
     pub(crate) fn prepare_for_command(&mut self) {
         self.without_story();
         let mut starts_clock = std::mem::take(&mut self.lab.clock.playback.resumes);
-        if let Guide::Lesson { reading, .. } = &mut self.guide {
+        if let Guide::Lesson { session, .. } = &mut self.guide {
             // the clock of an exercise starts with the reader's first action
-            starts_clock |= std::mem::take(&mut reading.answers.waits);
+            starts_clock |= std::mem::take(&mut session.answers.waits);
             // the end of a clip that's still playing mustn't stop the detour
-            if reading.open_clip().is_some() && self.lab.clock.playback.playing {
+            if session.open_clip().is_some() && self.lab.clock.playback.playing {
                 self.lab.pause();
                 starts_clock = true;
             }
             // an example's cluster goes on as the visitor's own would
-            starts_clock |= reading.is_example() && reading.answers.detour.is_none();
-            reading.begin_detour();
+            starts_clock |= session.is_example() && session.answers.detour.is_none();
+            session.begin_detour();
             // a class has to see what the command leads to
             starts_clock |= self.ui.presenting;
         }
@@ -174,7 +174,7 @@ impl State {
     /// the open member only for a single one that has a story.
     fn default_endpoint(&self, terminal: TerminalId, line: &str) -> Option<MachineId> {
         let member = self.endpoint()?;
-        if self.plug().is_some() {
+        if self.lab.plug().is_some() {
             return Some(member);
         }
 

@@ -7,7 +7,7 @@ use crate::state::{
         Lab, UNDO,
         composer::{Composer, Verb},
         is_request,
-        survey::{is_removed, recent_acts},
+        survey::recent_acts,
         terminal::scrollback::FIRST,
     },
     msg::{GestureMsg, StoryMsg},
@@ -23,7 +23,7 @@ use engine::{
 };
 
 impl State {
-    pub(crate) fn use_hand(&mut self, msg: GestureMsg) {
+    pub(crate) fn handle_gesture(&mut self, msg: GestureMsg) {
         self.ui.member_menu = None;
         match msg {
             GestureMsg::Run(commands) => {
@@ -133,23 +133,14 @@ impl State {
             matches!(self.ui.level, Level::Member | Level::Part(_)) && !self.guide.has_text();
         let open =
             self.member().filter(|id| is_inside && world.machine(*id).is_some_and(|it| it.is_up()));
-        self.plug().or(open)
-    }
-
-    /// Returns the member with the plug, unless it was removed.
-    pub(crate) fn plug(&self) -> Option<MachineId> {
-        let world = self.lab.timeline().world();
-        self.lab
-            .composer
-            .member
-            .filter(|id| world.machine(*id).is_some() && !is_removed(world, *id))
+        self.lab.plug().or(open)
     }
 
     /// Returns the command that Run sends if nothing is typed. During a look at your own request, that's for your run.
     pub fn composed(&self) -> String {
         let waiting = self
             .guide
-            .telling()
+            .story_session()
             .filter(|it| it.detour.is_none() && !self.leaves_its_cluster())
             .and_then(|it| it.back.lab.as_ref());
         if let Some(lab) = waiting {
@@ -163,7 +154,7 @@ impl State {
     /// Returns the kind of that command. A task gets no write that the reader didn't choose, because that could spoil it.
     pub fn verb(&self) -> Verb {
         let composer = &self.lab.composer;
-        let is_task = self.guide.reading().is_some_and(|reading| reading.step().goal.is_some());
+        let is_task = self.guide.session().is_some_and(|session| session.step().goal.is_some());
         if is_task {
             composer.verb.unwrap_or(Verb::Get)
         } else {
@@ -203,14 +194,14 @@ impl State {
     /// Gives the visitor the cluster that they see. Where a text has stopped the clock, their first action starts it.
     pub(crate) fn take_hold(&mut self) {
         let is_new = self.guide.detour().is_none();
-        if let Guide::Story(telling) = &mut self.guide
-            && telling.back.lab.is_some()
+        if let Guide::Story(story_session) = &mut self.guide
+            && story_session.back.lab.is_some()
         {
-            telling.due_ms = None;
-            telling.detour.get_or_insert(telling.following.done);
+            story_session.due_ms = None;
+            story_session.detour.get_or_insert(story_session.story_cursor.done);
         }
-        if let Guide::Lesson { reading, .. } = &mut self.guide {
-            reading.begin_detour();
+        if let Guide::Lesson { session, .. } = &mut self.guide {
+            session.begin_detour();
         }
         if self.guide.detour().is_some() {
             if is_new {
@@ -223,8 +214,8 @@ impl State {
 
     fn end_detour(&mut self) {
         let Some(done) = self.guide.detour() else { return };
-        match self.guide.telling() {
-            Some(telling) => _ = self.open_story(telling.plot),
+        match self.guide.story_session() {
+            Some(story_session) => _ = self.open_story(story_session.plot),
             None => self.return_to_step(),
         }
         self.keep_up();
@@ -240,7 +231,7 @@ impl State {
             .filter_map(|act| begun_at(timeline, write.and(Some(act.moment))?));
         let path =
             begun.map(|begun| follow(timeline, begun)).find(|path| path.round.proposed == write);
-        match path.filter(|_| self.guide.telling().is_none()) {
+        match path.filter(|_| self.guide.story_session().is_none()) {
             Some(path) => self.follow(path.id),
             None => self.change_story(StoryMsg::Begin(otherwise)),
         }

@@ -29,7 +29,7 @@ impl State {
         }
 
         let first = match &self.guide {
-            Guide::Lesson { reading, .. } => return self.remote_in_lesson(reading, is_forward),
+            Guide::Lesson { session, .. } => return self.remote_in_lesson(session, is_forward),
             Guide::Visitor if matches!(self.ui.level, Level::Rows | Level::Terms) => {
                 Example::File(PARTITION.into(), 0)
             }
@@ -43,7 +43,8 @@ impl State {
 
     /// The keys go through an example's steps, and then to the next example or the one before.
     fn remote_in_example(&self, view: ExampleView, is_forward: bool) -> Option<Msg> {
-        let is_within_lesson = self.guide.telling().is_some_and(|it| it.back.guide.has_text());
+        let is_within_lesson =
+            self.guide.story_session().is_some_and(|it| it.back.guide.has_text());
         if is_forward {
             let stays = matches!(view.next, NextUp::Step(_)) || is_within_lesson;
             // one press too many mustn't put a list on the projector
@@ -52,14 +53,16 @@ impl State {
         }
 
         let has_earlier_scene = |it: &LessonSession| !it.lesson.apart && it.step > 0;
-        if self.guide.telling().is_some() && self.guide.following().is_some_and(|it| it.done > 1) {
+        if self.guide.story_session().is_some()
+            && self.guide.story_cursor().is_some_and(|it| it.done > 1)
+        {
             Some(Msg::Story(StoryMsg::Back))
-        } else if self.guide.reading().is_some_and(has_earlier_scene) {
+        } else if self.guide.session().is_some_and(has_earlier_scene) {
             Some(Msg::Lesson(LessonMsg::Back))
         } else if is_within_lesson {
             Some(Msg::Story(StoryMsg::Close))
         } else if self.has_other_examples() {
-            Some(Msg::Learn(LearnMsg::Open(self.example_beside(&view.example?, false)?)))
+            Some(Msg::Learn(LearnMsg::Open(self.library.example_beside(&view.example?, false)?)))
         } else {
             None
         }
@@ -67,25 +70,25 @@ impl State {
 
     /// Forward is the story's next step, or else the bet's result, or else the lesson's next step. In a lecture hall, the solution of
     /// an exercise comes before that. Back is the other way round.
-    fn remote_in_lesson(&self, reading: &LessonSession, is_forward: bool) -> Option<Msg> {
-        let answers = &reading.answers;
-        let story = reading.following.as_ref().filter(|_| self.ui.level == Level::Member);
+    fn remote_in_lesson(&self, session: &LessonSession, is_forward: bool) -> Option<Msg> {
+        let answers = &session.answers;
+        let story = session.story_cursor.as_ref().filter(|_| self.ui.level == Level::Member);
         // each state of the programs has two slides, one for each version
         let wanted = if is_forward { Side::B } else { Side::A };
         if self.program_version().is_some_and(|shown| shown != wanted)
-            && reading.is_at_rest(&self.lab)
+            && session.is_at_rest(&self.lab)
         {
             return Some(Msg::InspectAt(Options {
                 version: Some(wanted),
                 ..self.ui.options.clone()
             }));
         }
-        if reading.can_walk(is_forward) {
+        if session.can_walk(is_forward) {
             return Some(Msg::Lesson(if is_forward { LessonMsg::On } else { LessonMsg::Back }));
         }
         if !is_forward {
             let has_result = answers.correct_choices.is_some()
-                || reading.phase() == Phase::ShowingResult
+                || session.phase() == Phase::ShowingResult
                 || answers.is_solved;
             // outside a lecture, a key for going back must not discard the reader's commands
             let may_restart = self.ui.presenting || !answers.has_acted;
@@ -94,14 +97,14 @@ impl State {
             } else if has_result && may_restart {
                 Some(Msg::Lesson(LessonMsg::Again))
             } else {
-                (reading.challenge.unwrap_or(reading.step) > 0)
+                (session.challenge.unwrap_or(session.step) > 0)
                     .then_some(Msg::Lesson(LessonMsg::Back))
             };
         }
         // a story doesn't go beyond what has happened, because that may be the bet's result, nor beyond a step that the lesson names
-        let has_more = !reading.step().tells_story() && story.is_some_and(|it| it.has_more());
-        let has_solution = reading.step().goal.as_ref().is_some_and(|it| !it.solution.is_empty());
-        let phase = reading.phase();
+        let has_more = !session.step().tells_story() && story.is_some_and(|it| it.has_more());
+        let has_solution = session.step().goal.as_ref().is_some_and(|it| !it.solution.is_empty());
+        let phase = session.phase();
         if phase == Phase::BeforeTrouble {
             Some(Msg::Lesson(LessonMsg::Cause))
         } else if has_more && phase != Phase::ShowingResult {
@@ -111,9 +114,9 @@ impl State {
         } else if self.ui.presenting && has_solution && phase == Phase::AtTask && !answers.is_solved
         {
             Some(Msg::Lesson(LessonMsg::Solve))
-        } else if self.ui.presenting && reading.is_replaying(&self.lab) {
+        } else if self.ui.presenting && session.is_replaying(&self.lab) {
             Some(Msg::Lesson(LessonMsg::Replay))
-        } else if reading.is_last() && (self.is_embedded || reading.is_lecture() || reading.plays())
+        } else if session.is_last() && (self.is_embedded || session.is_lecture() || session.plays())
         {
             // one press too many mustn't end a lecture or a demo
             None

@@ -2,7 +2,7 @@
 
 use super::{
     Lab,
-    survey::{foremost, new_client, recent_acts, servers},
+    survey::{foremost, is_removed, new_client, recent_acts, servers},
 };
 use engine::{
     base::{Bytes, MachineId, quote},
@@ -237,6 +237,12 @@ impl Lab {
         self.composer
             .lease
             .take_if(|id| servers(world).all(|it| it.lessor().lookup(*id).is_none()));
+    }
+
+    /// Returns the member with the plug, unless it was removed.
+    pub fn plug(&self) -> Option<MachineId> {
+        let world = self.timeline().world();
+        self.composer.member.filter(|id| world.machine(*id).is_some() && !is_removed(world, *id))
     }
 }
 

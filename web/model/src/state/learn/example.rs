@@ -49,41 +49,41 @@ impl NextUp {
 impl State {
     pub fn example(&self) -> Option<ExampleView<'_>> {
         let (example, close) = match &self.guide {
-            Guide::Story(telling) => match telling.plot {
+            Guide::Story(story_session) => match story_session.plot {
                 Plot::Example { story_id, .. } => {
                     (Some(Example::Story(story_id)), Msg::Story(StoryMsg::Close))
                 }
                 Plot::Recorded(_) => (None, Msg::Story(StoryMsg::Close)),
             },
-            Guide::Lesson { reading, .. } if reading.is_example() => {
-                let first = if reading.lesson.apart { reading.step } else { 0 };
+            Guide::Lesson { session, .. } if session.is_example() => {
+                let first = if session.lesson.apart { session.step } else { 0 };
                 (
-                    Some(Example::File(reading.lesson.name.clone(), first)),
+                    Some(Example::File(session.lesson.name.clone(), first)),
                     Msg::Lesson(LessonMsg::Leave),
                 )
             }
             Guide::Visitor | Guide::Lesson { .. } | Guide::Rehearsal { .. } => return None,
         };
 
-        let has_played = self.clip().is_some_and(|clip| clip.is_over(&self.lab));
-        let step = self.guide.reading().map(|session| session.step());
+        let has_played = self.guide.clip().is_some_and(|clip| clip.is_over(&self.lab));
+        let step = self.guide.session().map(|session| session.step());
         let own_words = step.filter(|step| has_played && !step.text.is_empty());
         let next = match self.next_step_of_example() {
             Some(msg) => NextUp::Step(msg),
             None => self.after(example.as_ref()),
         };
-        let stand_in = self.guide.telling().and_then(|telling| telling.stand_in);
+        let stand_in = self.guide.story_session().and_then(|story_session| story_session.stand_in);
         Some(ExampleView { example, own_words, stand_in, next, close })
     }
 
     /// Returns what leads on within the example, until it has ended or the visitor has taken over.
     pub(crate) fn next_step_of_example(&self) -> Option<Msg> {
-        if self.guide.telling().is_some() {
-            let open = self.guide.following()?;
+        if self.guide.story_session().is_some() {
+            let open = self.guide.story_cursor()?;
             return (open.has_more() || !open.story.over).then_some(Msg::Story(StoryMsg::Next));
         }
 
-        if !self.clip()?.is_over(&self.lab) {
+        if !self.guide.clip()?.is_over(&self.lab) {
             Some(Msg::Lesson(LessonMsg::Skip))
         } else {
             self.is_between_scenes().then_some(Msg::Lesson(LessonMsg::On))
@@ -92,25 +92,15 @@ impl State {
 
     fn after(&self, example: Option<&Example>) -> NextUp {
         match example {
-            _ if self.guide.telling().is_some_and(|it| it.back.guide.has_text()) => NextUp::OwnRun,
+            _ if self.guide.story_session().is_some_and(|it| it.back.guide.has_text()) => {
+                NextUp::OwnRun
+            }
             None => NextUp::OwnRun,
             Some(Example::File(name, _)) if name == TWO_MINUTES => NextUp::FirstLesson,
             Some(example) => {
-                self.example_beside(example, true).map_or(NextUp::Learn, NextUp::Example)
+                self.library.example_beside(example, true).map_or(NextUp::Learn, NextUp::Example)
             }
         }
-    }
-
-    /// Returns the example after or before this one in *Learn*. One that isn't listed leads to the first.
-    pub(crate) fn example_beside(&self, example: &Example, is_after: bool) -> Option<Example> {
-        let all = Vec::from_iter(self.library.topics().iter().flat_map(|topic| &topic.examples));
-        let at = match all.iter().position(|it| *it == example) {
-            Some(at) if is_after => at + 1,
-            Some(at) => at.checked_sub(1)?,
-            None if is_after => 0,
-            None => return None,
-        };
-        all.get(at).copied().cloned()
     }
 
     /// Returns false in another page's slide, which has only asked for this one.

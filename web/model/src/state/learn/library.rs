@@ -1,6 +1,6 @@
 //! The lessons that come with the page. They're loaded when they're first needed, and each language has one file.
 
-use super::topics::{self, Topic};
+use super::topics::{self, Example, Topic};
 use crate::state::{
     lesson::session::LessonSession, storage::progress::Progress, ui::learn::LearnPage,
 };
@@ -137,6 +137,18 @@ impl Library {
             Some(lesson) => Some((lesson.clone(), step)),
             None => self.lessons().iter().find_map(|it| Some((it.clone(), moved(it, name, step)?))),
         }
+    }
+
+    /// Returns the example after or before this one in *Learn*. One that isn't listed leads to the first.
+    pub(crate) fn example_beside(&self, example: &Example, is_after: bool) -> Option<Example> {
+        let all = Vec::from_iter(self.topics().iter().flat_map(|topic| &topic.examples));
+        let at = match all.iter().position(|it| *it == example) {
+            Some(at) if is_after => at + 1,
+            Some(at) => at.checked_sub(1)?,
+            None if is_after => 0,
+            None => return None,
+        };
+        all.get(at).copied().cloned()
     }
 }
 

@@ -66,7 +66,7 @@ impl State {
     }
 
     pub(super) fn return_to_learn(&mut self) {
-        if self.guide.reading().is_none()
+        if self.guide.session().is_none()
             && let Some(page) = self.library.opened_from.take()
         {
             self.show_learn(page);
@@ -87,7 +87,7 @@ impl State {
                 Some(session) => {
                     self.open_step(session, None);
                     // what the visitor has done here before joins their earlier runs
-                    if self.clip().is_none() {
+                    if self.guide.clip().is_none() {
                         self.start_step_again();
                         self.play_clip();
                     }

@@ -1,9 +1,6 @@
 //! Playing the steps of a file: the open one, all of an example, or all in a loop if the address says `autoplay`.
 
-use super::{
-    clip::Clip,
-    session::{LessonSession, Phase},
-};
+use super::session::{LessonSession, Phase};
 use crate::state::{State, lab::clock::pace::reading_ms, msg::LessonMsg};
 use engine::lab::lesson::Piece;
 
@@ -21,15 +18,11 @@ impl Autoplay {
 }
 
 impl State {
-    pub(crate) fn clip(&self) -> Option<Clip> {
-        self.guide.reading()?.open_clip()
-    }
-
     /// Plays the open step, unless it waits for its button.
     pub(crate) fn play_clip(&mut self) {
-        match self.clip() {
+        match self.guide.clip() {
             Some(clip)
-                if self.guide.reading().is_some_and(|it| it.phase() == Phase::BeforeTrouble) =>
+                if self.guide.session().is_some_and(|it| it.phase() == Phase::BeforeTrouble) =>
             {
                 clip.rewind(&mut self.lab)
             }
@@ -40,7 +33,7 @@ impl State {
 
     /// Handles that button. A second press skips to the end.
     pub(crate) fn cause_trouble(&mut self) {
-        match self.clip() {
+        match self.guide.clip() {
             Some(clip) if self.lab.clock.playback.playing => clip.skip(&mut self.lab),
             Some(_) => self.play(),
             None => {}
@@ -50,7 +43,7 @@ impl State {
     /// Starts the clock. It stays within a step that plays, because the caption is about that.
     pub(crate) fn play(&mut self) {
         self.autoplay = Autoplay::new(self.autoplay.loops);
-        match self.clip() {
+        match self.guide.clip() {
             Some(_) if self.is_between_scenes() => self.change_lesson(LessonMsg::On),
             Some(clip) if clip.is_over(&self.lab) && self.leaves_its_cluster() => {
                 self.take_hold();
@@ -63,21 +56,22 @@ impl State {
 
     /// Returns true if a step of an example has played, and another one follows.
     pub(crate) fn is_between_scenes(&self) -> bool {
-        self.guide.reading().is_some_and(LessonSession::has_next_scene)
-            && self.clip().is_some_and(|clip| clip.is_over(&self.lab))
+        self.guide.session().is_some_and(LessonSession::has_next_scene)
+            && self.guide.clip().is_some_and(|clip| clip.is_over(&self.lab))
     }
 
     /// A question waits for the reader, and so does a step that doesn't play.
     pub(crate) fn is_autoplaying(&self) -> bool {
         // in front of a class, and in another page's slide, an example waits for the remote
-        let goes_on = self.guide.reading().is_some_and(LessonSession::has_next_scene)
+        let goes_on = self.guide.session().is_some_and(LessonSession::has_next_scene)
             && !self.ui.presenting
             && !self.is_embedded;
         (self.autoplay.loops || goes_on)
             && !self.autoplay.is_paused
             && !self.is_editing()
-            && self.guide.reading().is_some_and(|reading| !reading.is_undecided())
+            && self.guide.session().is_some_and(|session| !session.is_undecided())
             && self
+                .guide
                 .clip()
                 .is_some_and(|clip| self.lab.clock.playback.playing || clip.is_over(&self.lab))
     }
@@ -88,13 +82,13 @@ impl State {
             return None;
         }
 
-        let reading = self.guide.reading()?;
+        let session = self.guide.session()?;
         let due = &mut self.autoplay.due;
         due.take_if(|(record_id, _)| *record_id != self.lab.record_id);
         let (_, due_ms) =
-            *due.get_or_insert((self.lab.record_id, now_ms + reading_ms(&words_to_read(reading))));
+            *due.get_or_insert((self.lab.record_id, now_ms + reading_ms(&words_to_read(session))));
         if due_ms <= now_ms {
-            self.open_step(reading.at((reading.step + 1) % reading.lesson.steps.len()), None);
+            self.open_step(session.at((session.step + 1) % session.lesson.steps.len()), None);
         }
         Some((due_ms - now_ms).max(0.0))
     }

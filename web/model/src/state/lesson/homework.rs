@@ -33,29 +33,29 @@ impl State {
     /// Stores the work on the open step. Returns false if the step doesn't keep the run on the
     /// stage: an untouched step has no work, and a lecture or a demo leaves none behind.
     pub(crate) fn store_work(&mut self) -> bool {
-        let Guide::Lesson { reading, .. } = &mut self.guide else { return false };
-        let is_changed = std::mem::take(&mut reading.is_changed);
-        let is_touched = is_changed || reading.is_linked || reading.stamp.is_some();
-        if self.ui.presenting || reading.deck.is_some() || reading.is_off_task() || !is_touched {
+        let Guide::Lesson { session, .. } = &mut self.guide else { return false };
+        let is_changed = std::mem::take(&mut session.is_changed);
+        let is_touched = is_changed || session.is_linked || session.stamp.is_some();
+        if self.ui.presenting || session.deck.is_some() || session.is_off_task() || !is_touched {
             return false;
         }
 
-        let name = work::name(reading);
+        let name = work::name(session);
         let stored = Work::load(&*self.device, &name);
-        let continues = stored.is_some_and(|work| work.stamp == reading.stamp);
+        let continues = stored.is_some_and(|work| work.stamp == session.stamp);
         if is_changed {
-            reading.stamp = Some(self.device.random());
-            reading.is_linked = false;
+            session.stamp = Some(self.device.random());
+            session.is_linked = false;
         }
         let Some(work) = Work::new(
             &*self.device,
-            reading,
+            session,
             &self.lab,
             self.lab.clock.playhead(self.lab.timeline()),
         ) else {
             return false;
         };
-        if reading.is_linked {
+        if session.is_linked {
             // the link may take the place of own work that the browser has refused
             let own = self.visit.work.insert(name, work).filter(|old| old.stamp.is_some());
             self.add_to_runs(own, Removal::Replaced);
@@ -82,16 +82,16 @@ impl State {
     /// Returns the work that the reader has left at the open step. A lecture always finds its steps untouched.
     pub(crate) fn stored_work(&mut self) -> Option<Work> {
         // a step that has moved has other commands, so what was done there joins the earlier runs
-        for name in self.guide.reading().map(work::old_names).unwrap_or_default() {
+        for name in self.guide.session().map(work::old_names).unwrap_or_default() {
             self.retire_work(&name, Removal::Abandoned);
         }
         self.runs.load_new_work();
 
-        let reading = self.guide.reading().filter(|_| !self.ui.presenting)?;
-        let name = work::name(reading);
+        let session = self.guide.session().filter(|_| !self.ui.presenting)?;
+        let name = work::name(session);
         let work =
             self.visit.work.get(&name).cloned().or_else(|| Work::load(&*self.device, &name))?;
-        if work.fits(reading) {
+        if work.fits(session) {
             return Some(work);
         }
         self.retire_work(&name, Removal::Abandoned);
@@ -108,30 +108,30 @@ impl State {
     }
 
     fn add_to_runs(&mut self, work: Option<Work>, removal: Removal) {
-        let Some(reading) = self.guide.reading() else { return };
+        let Some(session) = self.guide.session() else { return };
         let Some(work) = work.filter(|work| work.answers.has_acted) else { return };
         let Some(text) = work.bookmark.text() else { return };
 
         let run = Run::Text(text.into());
-        if work.fits(reading) {
+        if work.fits(session) {
             self.keep_with_origin(run, work.answers, removal);
         } else {
-            self.runs.add_work(run, reading, None);
+            self.runs.add_work(run, session, None);
         }
     }
 
     fn keep_with_origin(&mut self, run: Run, answers: Answers, removal: Removal) {
-        let Some(reading) = self.guide.reading() else { return };
+        let Some(session) = self.guide.session() else { return };
         let is_offered = removal == Removal::Replaced && !self.ui.presenting;
-        let origin = Origin::new(reading, answers, &self.visit, is_offered);
-        self.runs.add_work(run, reading, Some(origin));
+        let origin = Origin::new(session, answers, &self.visit, is_offered);
+        self.runs.add_work(run, session, Some(origin));
     }
 
     /// Keeps the work on the open step before its run leaves the stage: with the step, or else among
     /// the earlier runs.
     pub(crate) fn leave_work(&mut self) {
-        let Some(reading) = self.guide.reading().filter(|it| !it.is_off_task()) else { return };
-        let answers = reading.answers.clone();
+        let Some(session) = self.guide.session().filter(|it| !it.is_off_task()) else { return };
+        let answers = session.answers.clone();
         if !self.store_work() && self.lab.is_worth_keeping() {
             let run = Run::new(Cow::Borrowed(self.lab.timeline()));
             self.keep_with_origin(run, answers, Removal::Abandoned);
@@ -149,29 +149,29 @@ impl State {
 
     /// Stops offering work that is on the stage again, as it is after a detour in a new cluster.
     pub(crate) fn withdraw_offer_of_open_work(&mut self) {
-        if let Some(reading) = self.guide.reading()
-            && self.runs.offered_at(reading).is_some()
+        if let Some(session) = self.guide.session()
+            && self.runs.offered_at(session).is_some()
             && let Ok(text) = share_text(self.lab.timeline())
-            && Work::load(&*self.device, &work::name(reading))
-                .is_none_or(|stored| stored.stamp == reading.stamp)
+            && Work::load(&*self.device, &work::name(session))
+                .is_none_or(|stored| stored.stamp == session.stamp)
         {
-            self.runs.withdraw_offers(|kept| kept.is_from(reading) && kept.has_actions_of(&text));
+            self.runs.withdraw_offers(|kept| kept.is_from(session) && kept.has_actions_of(&text));
         }
     }
 
     /// Returns the step that a kept run comes from, with its answers then, unless it has changed.
     pub(crate) fn step_of_run(&self, id: u32) -> Option<LessonSession> {
         let origin = self.runs.get(id)?.origin.as_ref()?;
-        let reading = self.find_step(&origin.lesson, origin.step).filter(|it| origin.fits(it))?;
+        let session = self.find_step(&origin.lesson, origin.step).filter(|it| origin.fits(it))?;
         // the run opens paused, so the reader's next command starts the clock
         Some(LessonSession {
             answers: Answers { waits: true, ..origin.answers.clone() },
             challenge: self
                 .guide
-                .reading()
+                .session()
                 .filter(|open| origin.fits(open))
                 .and_then(|open| open.challenge),
-            ..reading
+            ..session
         })
     }
 
@@ -179,14 +179,14 @@ impl State {
     /// run, if the timeline has all of it.
     pub(crate) fn resume_homework(
         &mut self,
-        mut reading: LessonSession,
+        mut session: LessonSession,
         timeline: Timeline,
         id: Option<u32>,
     ) {
-        reading.adopt_run(&timeline);
-        let name = work::name(&reading);
-        self.runs.withdraw_offers(|kept| kept.is_from(&reading));
-        self.enter_step(LessonSession { is_changed: true, ..reading });
+        session.adopt_run(&timeline);
+        let name = work::name(&session);
+        self.runs.withdraw_offers(|kept| kept.is_from(&session));
+        self.enter_step(LessonSession { is_changed: true, ..session });
         if !self.ui.presenting {
             self.retire_work(&name, Removal::Replaced);
         }
@@ -205,11 +205,11 @@ impl State {
 
     /// Returns the actions that have led to the open task.
     pub(crate) fn start_of_task(&self) -> Vec<Act> {
-        let Some(reading) = self.guide.reading().filter(|it| it.step().goal.is_some()) else {
+        let Some(session) = self.guide.session().filter(|it| it.step().goal.is_some()) else {
             return Vec::new();
         };
         let acts = self.lab.timeline().acts().iter();
-        acts.take_while(|act| act.moment <= reading.answers.since).cloned().collect()
+        acts.take_while(|act| act.moment <= session.answers.since).cloned().collect()
     }
 
     /// Begins a detour if the reader has gone back and acted before the task's start. Otherwise
@@ -218,25 +218,25 @@ impl State {
         // `note_new_cluster` takes care of a new cluster
         if !self.lab.has_new_cluster
             && self.start_of_task() != before
-            && let Guide::Lesson { reading, .. } = &mut self.guide
+            && let Guide::Lesson { session, .. } = &mut self.guide
         {
-            reading.answers.detour = Some(0);
+            session.answers.detour = Some(0);
         }
     }
 
     /// Handles a cluster that the reader has started. In a task that doesn't ask for one, it's a
     /// detour, and the step keeps the work from before.
     pub(crate) fn note_new_cluster(&mut self) {
-        let Guide::Lesson { reading, .. } = &mut self.guide else { return };
-        if reading.is_off_task() {
+        let Guide::Lesson { session, .. } = &mut self.guide else { return };
+        if session.is_off_task() {
             return;
         }
 
-        let before = reading.answers.clone();
-        reading.begin_detour();
-        match reading.step().goal.as_ref().map(Goal::needs_new_cluster) {
-            Some(true) => reading.answers.since = 0,
-            Some(false) => reading.answers.detour = Some(0),
+        let before = session.answers.clone();
+        session.begin_detour();
+        match session.step().goal.as_ref().map(Goal::needs_new_cluster) {
+            Some(true) => session.answers.since = 0,
+            Some(false) => session.answers.detour = Some(0),
             None => {}
         }
         self.set_homework_aside(before);

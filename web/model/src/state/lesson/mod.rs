@@ -30,7 +30,7 @@ use std::rc::Rc;
 impl State {
     /// Returns true if a task's clock is stopped until the reader acts.
     pub fn waits_for_reader(&self) -> bool {
-        self.guide.reading().is_some_and(|reading| reading.answers.waits) && !self.is_playing()
+        self.guide.session().is_some_and(|session| session.answers.waits) && !self.is_playing()
     }
 
     pub(super) fn change_lesson(&mut self, msg: LessonMsg) {
@@ -47,11 +47,11 @@ impl State {
             }
             LessonMsg::Forget => self.forget_lessons(),
             LessonMsg::Open(lesson, step) => match self.library.open(lesson.clone(), step) {
-                Some(reading) => self.open_step(reading, None),
+                Some(session) => self.open_step(session, None),
                 None => self.visit_step(lesson.name.clone(), step),
             },
             LessonMsg::Visit(name, step) => match self.find_step(&name, step) {
-                Some(reading) => self.open_step(reading, None),
+                Some(session) => self.open_step(session, None),
                 None => self.visit_step(name, step),
             },
             LessonMsg::Own(name, text) => self.open_file(name, LessonFile::from_text(&text)),
@@ -60,7 +60,7 @@ impl State {
             LessonMsg::Posted(step) => self.open_posted_step(step),
             LessonMsg::Cause => self.cause_trouble(),
             LessonMsg::Skip => {
-                if let Some(clip) = self.clip() {
+                if let Some(clip) = self.guide.clip() {
                     clip.skip(&mut self.lab);
                 }
             }
@@ -70,7 +70,7 @@ impl State {
             LessonMsg::Back => self.turn_back(),
             // one press too many mustn't end a demo
             LessonMsg::On
-                if self.guide.reading().is_some_and(|it| {
+                if self.guide.session().is_some_and(|it| {
                     it.is_last() && it.deck.is_none() && it.challenge.is_none()
                 }) =>
             {
@@ -84,8 +84,8 @@ impl State {
             }
             LessonMsg::Leave => self.leave_lesson(),
             LessonMsg::Text => {
-                if let Guide::Lesson { reading, .. } = &mut self.guide {
-                    reading.shows_text ^= true;
+                if let Guide::Lesson { session, .. } = &mut self.guide {
+                    session.shows_text ^= true;
                 }
             }
             LessonMsg::Bet(_) | LessonMsg::Hint | LessonMsg::See => self.answer(&msg),
@@ -100,19 +100,19 @@ impl State {
     fn replay_task(&mut self) {
         // a solution may have opened another view, which has other steps
         self.lab.clock.viewing = self.viewing();
-        if let Some(reading) = self.guide.reading()
-            && !reading.skip_replay(&mut self.lab)
+        if let Some(session) = self.guide.session()
+            && !session.skip_replay(&mut self.lab)
         {
-            reading.replay_task(&mut self.lab);
+            session.replay_task(&mut self.lab);
         }
     }
 
     /// Opens the step before this one. Whatever it plays or leads through opens at its end.
     fn turn_back(&mut self) {
-        if self.guide.below_story().reading().is_some_and(|reading| reading.step > 0) {
+        if self.guide.below_story().session().is_some_and(|session| session.step > 0) {
             self.turn(|step| step.checked_sub(1));
-            if let Guide::Lesson { reading, .. } = &mut self.guide {
-                reading.walk_to_end(&mut self.lab);
+            if let Guide::Lesson { session, .. } = &mut self.guide {
+                session.walk_to_end(&mut self.lab);
             }
             self.change_lesson(LessonMsg::Skip);
         }
@@ -120,33 +120,33 @@ impl State {
 
     /// Turns the story that the open step leads through. Returns false at that story's ends.
     fn walk(&mut self, is_forward: bool) -> bool {
-        let Guide::Lesson { reading, .. } = &mut self.guide else { return false };
-        reading.walk(is_forward, &mut self.lab)
+        let Guide::Lesson { session, .. } = &mut self.guide else { return false };
+        session.walk(is_forward, &mut self.lab)
     }
 
     /// Handles a button of the step's bet or task.
     fn answer(&mut self, msg: &LessonMsg) {
-        let Guide::Lesson { reading, .. } = &mut self.guide else { return };
-        let before = reading.answers.clone();
-        let was_off_task = reading.is_off_task();
-        reading.is_changed = true;
-        reading.answers.hint |= *msg == LessonMsg::Hint;
+        let Guide::Lesson { session, .. } = &mut self.guide else { return };
+        let before = session.answers.clone();
+        let was_off_task = session.is_off_task();
+        session.is_changed = true;
+        session.answers.hint |= *msg == LessonMsg::Hint;
         if let LessonMsg::Bet(choice) = msg
-            && reading.is_undecided()
-            && reading.phase() != Phase::ShowingResult
+            && session.is_undecided()
+            && session.phase() != Phase::ShowingResult
         {
-            reading.answers.bet = Some(*choice);
+            session.answers.bet = Some(*choice);
         } else if *msg == LessonMsg::See {
-            reading.see(&mut self.lab, &mut self.ui);
+            session.see(&mut self.lab, &mut self.ui);
         } else if *msg == LessonMsg::Solve {
-            reading.solve(&mut self.lab, &mut self.ui);
+            session.solve(&mut self.lab, &mut self.ui);
         }
 
         if !was_off_task {
             self.set_homework_aside(before);
-        } else if !reading.is_off_task() && !self.ui.presenting {
+        } else if !session.is_off_task() && !self.ui.presenting {
             // the stage had the detour, and the reader's work was waiting at its step
-            let name = work::name(reading);
+            let name = work::name(session);
             self.retire_work(&name, Removal::Replaced);
         }
     }
@@ -158,20 +158,20 @@ impl State {
             self.ui.learn = Some(LearnPage::Topics);
         }
         // replace the open lesson by its translation
-        let guide = if let Guide::Story(telling) = &mut self.guide {
-            &mut telling.back.guide
+        let guide = if let Guide::Story(story_session) = &mut self.guide {
+            &mut story_session.back.guide
         } else {
             &mut self.guide
         };
-        if let Guide::Lesson { reading, .. } = guide
-            && reading.is_ours
-            && let Some((lesson, _)) = self.library.find(&reading.lesson.name, 0)
-            && lesson.steps.len() == reading.lesson.steps.len()
-            && let Some(translated) = self.library.open(lesson, reading.step)
+        if let Guide::Lesson { session, .. } = guide
+            && session.is_ours
+            && let Some((lesson, _)) = self.library.find(&session.lesson.name, 0)
+            && lesson.steps.len() == session.lesson.steps.len()
+            && let Some(translated) = self.library.open(lesson, session.step)
         {
-            reading.lesson = translated.lesson;
-            reading.notes = translated.notes;
-            reading.earlier_tasks = translated.earlier_tasks;
+            session.lesson = translated.lesson;
+            session.notes = translated.notes;
+            session.earlier_tasks = translated.earlier_tasks;
         }
     }
 
@@ -190,18 +190,18 @@ impl State {
 
     /// Remembers the open task if the reader has solved it.
     pub(super) fn note_win(&mut self) {
-        if let Some(reading) = self.guide.reading()
-            && reading.is_ours
-            && reading.answers.has_acted
-            && let Some(moves) = reading.moves(self.lab.timeline())
+        if let Some(session) = self.guide.session()
+            && session.is_ours
+            && session.answers.has_acted
+            && let Some(moves) = session.moves(self.lab.timeline())
         {
-            self.library.progress.solve(&*self.device, reading.address(), moves);
+            self.library.progress.solve(&*self.device, session.address(), moves);
         }
     }
 
     /// Opens another step of the lesson or another challenge, if it exists.
     fn turn(&mut self, to: impl FnOnce(usize) -> Option<usize>) {
-        let Some(open) = self.guide.below_story().reading() else { return };
+        let Some(open) = self.guide.below_story().session() else { return };
         if let Some(challenge) = open.challenge {
             let next = self.library.named(CHALLENGES).zip(to(challenge));
             if let Some(next) = next.and_then(|(all, at)| self.library.open(all.clone(), at)) {
@@ -213,42 +213,42 @@ impl State {
     }
 
     /// Opens a step as it was `before_reload`, or with the reader's work on it, or else untouched.
-    pub(super) fn open_step(&mut self, reading: LessonSession, before_reload: Option<Work>) {
+    pub(super) fn open_step(&mut self, session: LessonSession, before_reload: Option<Work>) {
         // the next step may continue with the cluster of a solved task
-        if let Some(open) = self.guide.reading() {
+        if let Some(open) = self.guide.session() {
             open.skip_replay(&mut self.lab);
         }
 
-        let before = self.enter_step(reading);
+        let before = self.enter_step(session);
         let stored = self.stored_work();
-        let Guide::Lesson { reading, .. } = &mut self.guide else { return };
+        let Guide::Lesson { session, .. } = &mut self.guide else { return };
         let lab = &mut self.lab;
         // a clip begins again, unless its cluster has gone on
-        let plays = reading.plays();
+        let plays = session.plays();
         let mut kept = before_reload
             .iter()
             .chain(&stored)
             .filter(|work| !plays || work.answers.has_acted || work.answers.plan.is_some());
-        if !kept.any(|work| work.resume(reading, lab)) {
-            if before.is_some_and(|before| before.hands_over_to(reading)) {
-                reading.answers.since = lab.timeline().cursor();
+        if !kept.any(|work| work.resume(session, lab)) {
+            if before.is_some_and(|before| before.hands_over_to(session)) {
+                session.answers.since = lab.timeline().cursor();
                 lab.play();
             } else {
-                reading.set_up(lab);
+                session.set_up(lab);
             }
-            if let Some(work) = before_reload.iter().chain(&stored).find(|work| work.fits(reading))
+            if let Some(work) = before_reload.iter().chain(&stored).find(|work| work.fits(session))
             {
-                reading.answers.bet = work.answers.bet;
-                reading.stamp = work.stamp;
+                session.answers.bet = work.answers.bet;
+                session.stamp = work.stamp;
             }
         }
-        reading.show(&mut self.ui);
+        session.show(&mut self.ui);
         self.withdraw_offer_of_open_work();
         if !self.is_editing() {
             self.play_clip();
         }
         if let Some(work) = before_reload.filter(|_| self.guide.is_example())
-            && let Some(clip) = self.clip()
+            && let Some(clip) = self.guide.clip()
         {
             let playhead = work.bookmark.playhead;
             self.lab.return_to(playhead);
@@ -262,11 +262,11 @@ impl State {
     /// Opens a step beside the run that came with it in a link. Today's goal judges that run.
     pub(super) fn open_linked_step(
         &mut self,
-        reading: LessonSession,
+        session: LessonSession,
         timeline: Timeline,
         address: &Address,
     ) {
-        self.enter_step(reading);
+        self.enter_step(session);
         let since = address.since.unwrap_or(timeline.cursor());
         // a student who opens the link to their homework again wants to go on with it
         let is_untouched = timeline.acts_in_all() == timeline.acts().len()
@@ -277,28 +277,28 @@ impl State {
                 && work.answers.has_acted
                 && work.answers.since == since
         });
-        let Guide::Lesson { reading, .. } = &mut self.guide else { return };
+        let Guide::Lesson { session, .. } = &mut self.guide else { return };
         let lab = &mut self.lab;
-        if reading.step().goal.is_some() && begun.is_some_and(|work| work.resume(reading, lab)) {
+        if session.step().goal.is_some() && begun.is_some_and(|work| work.resume(session, lab)) {
             self.ui.inform(Noticed::WorkIsBack);
         } else {
-            reading.answers.since = since;
-            reading.answers.reached_at = address.reached_at;
-            reading.adopt_run(&timeline);
+            session.answers.since = since;
+            session.answers.reached_at = address.reached_at;
+            session.adopt_run(&timeline);
             lab.put(timeline);
             lab.keeping.owner = Owner::Guide;
             lab.recall();
-            reading.is_linked = true;
-            reading.answers.is_solved = address.is_solved;
+            session.is_linked = true;
+            session.answers.is_solved = address.is_solved;
             // go to the moment of success, because later actions may have undone it
-            if let Some(moment) = reading.answers.reached_at.or(address.reached_at) {
+            if let Some(moment) = session.answers.reached_at.or(address.reached_at) {
                 lab.seek(moment);
             }
             if let Some(StoryStep { plot: Plot::Recorded(began), step }) = address.lesson_story {
-                reading.following = StoryCursor::at(began, step + 1, lab);
+                session.story_cursor = StoryCursor::at(began, step + 1, lab);
             }
         }
-        reading.show(&mut self.ui);
+        session.show(&mut self.ui);
     }
 
     /// Puts a step in charge, still without its cluster. Returns the step that was open before.
@@ -321,30 +321,30 @@ impl State {
             }
             self.library.progress = progress::Progress::load(&*self.device);
         }
-        let Guide::Lesson { reading, .. } = &mut self.guide else {
+        let Guide::Lesson { session, .. } = &mut self.guide else {
             let home = self.leave_home();
-            self.guide = Guide::Lesson { reading: Box::new(next), home };
+            self.guide = Guide::Lesson { session: Box::new(next), home };
             return None;
         };
         if next.is_looked_up() {
-            let here = match reading.challenge {
+            let here = match session.challenge {
                 Some(challenge) => (CHALLENGES.into(), challenge),
-                None => (name_in_address(reading).to_string(), reading.step),
+                None => (name_in_address(session).to_string(), session.step),
             };
-            let from = reading.looked_up_from.take().unwrap_or(here);
+            let from = session.looked_up_from.take().unwrap_or(here);
             next.looked_up_from = (from.0 != next.lesson.name).then_some(from);
         }
-        Some(std::mem::replace(reading, next))
+        Some(std::mem::replace(session, next))
     }
 
     pub(super) fn start_step_again(&mut self) {
         self.leave_guided_run();
-        let Guide::Lesson { reading, .. } = &mut self.guide else { return };
-        let name = work::name(reading);
-        let looked_up_from = reading.looked_up_from.take();
-        **reading = LessonSession { looked_up_from, ..reading.at(reading.step) };
-        reading.set_up(&mut self.lab);
-        reading.show(&mut self.ui);
+        let Guide::Lesson { session, .. } = &mut self.guide else { return };
+        let name = work::name(session);
+        let looked_up_from = session.looked_up_from.take();
+        **session = LessonSession { looked_up_from, ..session.at(session.step) };
+        session.set_up(&mut self.lab);
+        session.show(&mut self.ui);
         self.library.term = None;
         if !self.ui.presenting {
             self.retire_work(&name, Removal::Abandoned);
@@ -353,15 +353,15 @@ impl State {
 
     /// Ends a detour. The bet and its result are as they were.
     pub(super) fn return_to_step(&mut self) {
-        let Some(reading) = self.guide.reading() else { return };
-        if reading.is_off_task() {
-            return self.open_step(reading.at(reading.step), None);
+        let Some(session) = self.guide.session() else { return };
+        if session.is_off_task() {
+            return self.open_step(session.at(session.step), None);
         }
 
-        let before = reading.answers.clone();
+        let before = session.answers.clone();
         self.start_step_again();
         if !before.has_played
-            && self.guide.reading().is_some_and(|it| it.phase() == Phase::BeforeTrouble)
+            && self.guide.session().is_some_and(|it| it.phase() == Phase::BeforeTrouble)
         {
             self.play_clip();
         }
@@ -370,7 +370,7 @@ impl State {
         }
         if before.correct_choices.is_some() {
             self.answer(&LessonMsg::See);
-            if let Some(plan) = self.guide.reading().and_then(|reading| reading.answers.plan) {
+            if let Some(plan) = self.guide.session().and_then(|session| session.answers.plan) {
                 self.lab.seek(plan.end);
             }
         }
@@ -378,12 +378,12 @@ impl State {
 
     /// Goes on to the next lesson, or leaves.
     fn finish_lesson(&mut self, goes_on: bool) {
-        let Some(reading) = self.guide.reading() else { return };
+        let Some(session) = self.guide.session() else { return };
         if self.is_embedded && !goes_on {
             return; // a frame in another page has nothing else to show
         }
 
-        let next = self.library.after(&reading.lesson.name).filter(|_| goes_on);
+        let next = self.library.after(&session.lesson.name).filter(|_| goes_on);
         match next.and_then(|next| self.library.open(next.clone(), 0)) {
             Some(next) => self.open_step(next, None),
             None => self.leave_lesson(),
@@ -392,8 +392,8 @@ impl State {
 
     /// Returns to the step from which the reader looked something up, or else to where they came from.
     fn leave_lesson(&mut self) {
-        let Some(reading) = self.guide.reading() else { return };
-        match reading.looked_up_from.as_ref().and_then(|(name, step)| self.find_step(name, *step)) {
+        let Some(session) = self.guide.session() else { return };
+        match session.looked_up_from.as_ref().and_then(|(name, step)| self.find_step(name, *step)) {
             Some(step) => self.open_step(step, None),
             None => {
                 self.go_home();

@@ -54,7 +54,7 @@ pub struct LessonSession {
     pub(crate) judge: Option<Rc<Judge>>,
     /// A lecture hall and a frame only show the text on request.
     pub shows_text: bool,
-    pub following: Option<StoryCursor>,
+    pub story_cursor: Option<StoryCursor>,
     /// The reader has done something since the step was last stored.
     pub is_changed: bool,
     /// The stamp of the stored work that this continues.
@@ -153,7 +153,7 @@ impl LessonSession {
             judge: None,
             answers: Answers { waits, ..Answers::default() },
             shows_text: false,
-            following: None,
+            story_cursor: None,
             is_changed: false,
             stamp: None,
             is_linked: false,
@@ -271,7 +271,7 @@ impl LessonSession {
     /// Notes that the reader is about to change the cluster. In a task, that's what they're asked to do.
     pub fn begin_detour(&mut self) {
         if !self.needs_prompt() {
-            self.answers.detour.get_or_insert(self.following.as_ref().map_or(0, |it| it.done));
+            self.answers.detour.get_or_insert(self.story_cursor.as_ref().map_or(0, |it| it.done));
             self.is_changed = true;
         }
     }
@@ -329,16 +329,16 @@ impl LessonSession {
 
     /// Goes to the step of a story that the lesson names, before the bet or after it.
     fn open_story(&mut self, lab: &mut Lab) {
-        self.following = None;
+        self.story_cursor = None;
         if let Some((story, at)) =
             self.step().story(lab.timeline(), self.answers.correct_choices.is_some())
         {
             let end = story.steps[at].moment;
-            self.following = Some(StoryCursor::new(story, lab));
+            self.story_cursor = Some(StoryCursor::new(story, lab));
             let first = self.walk_ends().map_or(at, |ends| *ends.start());
-            self.following.iter_mut().for_each(|following| following.go(first, lab));
+            self.story_cursor.iter_mut().for_each(|story_cursor| story_cursor.go(first, lab));
             if lab.timeline().cursor() < end && self.walked().is_none() {
-                let steps = self.following.iter().flat_map(|it| &it.story.steps);
+                let steps = self.story_cursor.iter().flat_map(|it| &it.story.steps);
                 lab.play_excerpt(Excerpt {
                     cues: steps.map(|step| Cue::at(step.at)).collect(),
                     end,
@@ -389,7 +389,7 @@ impl LessonSession {
         } else {
             self.replay_outcome(lab);
         }
-        self.following = story.map(|(story, _)| StoryCursor::new(story, lab));
+        self.story_cursor = story.map(|(story, _)| StoryCursor::new(story, lab));
         self.show(ui);
     }
 
@@ -457,9 +457,9 @@ impl LessonSession {
             self.mark_goal(lab.timeline());
         }
         self.follow(lab);
-        let Some(following) = &self.following else { return };
-        if !ui.is_chosen && !following.story.steps.is_empty() {
-            ui.member = Some(following.story.member);
+        let Some(story_cursor) = &self.story_cursor else { return };
+        if !ui.is_chosen && !story_cursor.story.steps.is_empty() {
+            ui.member = Some(story_cursor.story.member);
         }
         // in a lecture hall, the remote goes through the story from its start, but a bet comes first
         let is_walked =
@@ -468,10 +468,10 @@ impl LessonSession {
             && ui.level == Level::Member
             && is_walked
             && !self.answers.is_rewound
-            && let Some(following) = &mut self.following
+            && let Some(story_cursor) = &mut self.story_cursor
         {
             self.answers.is_rewound = true;
-            following.go(0, lab);
+            story_cursor.go(0, lab);
         }
     }
 
@@ -479,21 +479,21 @@ impl LessonSession {
     fn follow(&mut self, lab: &Lab) {
         // a story would hide all other traffic
         if self.answers.detour.is_some() && lab.clock.playback.playing {
-            self.following = None;
+            self.story_cursor = None;
             return;
         }
-        self.following.take_if(|following| !following.keep_up(lab));
+        self.story_cursor.take_if(|story_cursor| !story_cursor.keep_up(lab));
         let is_named = self.step().story_steps[usize::from(self.is_after())].is_some();
-        if !self.shows("path") || is_named && self.following.is_some() {
+        if !self.shows("path") || is_named && self.story_cursor.is_some() {
             return;
         }
         let newest = newest_request(lab.timeline()).map(|begun| begun.id);
-        if newest != self.following.as_ref().map(|following| following.story.id) {
+        if newest != self.story_cursor.as_ref().map(|story_cursor| story_cursor.story.id) {
             // a step that names a member isn't about an earlier request to another one
             let named = self.view().and_then(|(_, member)| *member);
-            let following = newest.and_then(|began| StoryCursor::at(began, 0, lab));
-            self.following =
-                following.filter(|it| named.is_none_or(|named| named == it.story.member));
+            let story_cursor = newest.and_then(|began| StoryCursor::at(began, 0, lab));
+            self.story_cursor =
+                story_cursor.filter(|it| named.is_none_or(|named| named == it.story.member));
         }
     }
 

@@ -86,7 +86,7 @@ impl LessonSession {
 
     /// Returns true while the stage has the last moment of the step's picture.
     pub fn is_at_rest(&self, lab: &Lab) -> bool {
-        let story_step = self.following.as_ref().and_then(|it| it.story.steps[..it.done].last());
+        let story_step = self.story_cursor.as_ref().and_then(|it| it.story.steps[..it.done].last());
         let is_there = match &self.step().story_steps[usize::from(self.is_after())] {
             Some(name) => story_step.is_some_and(|step| step.kind.name() == *name),
             None if self.answers.is_solved => {
@@ -108,8 +108,10 @@ impl LessonSession {
 
     /// What the step shows: its story's member, its view, or else the cluster.
     pub fn sight(&self) -> Sight {
-        if let Some(following) = self.following.as_ref().filter(|it| !it.story.steps.is_empty()) {
-            return following.sight();
+        if let Some(story_cursor) =
+            self.story_cursor.as_ref().filter(|it| !it.story.steps.is_empty())
+        {
+            return story_cursor.sight();
         }
         let Some((name, member)) = self.view() else { return Sight::default() };
         Sight { level: Level::named(name).unwrap_or_default(), member: *member }
@@ -126,7 +128,7 @@ impl LessonSession {
 
     /// Returns the steps of a story that the picture goes through.
     pub fn walk_ends(&self) -> Option<RangeInclusive<usize>> {
-        let steps = &self.following.as_ref()?.story.steps;
+        let steps = &self.story_cursor.as_ref()?.story.steps;
         let place = |name: &String| steps.iter().position(|step| step.kind.name() == *name);
         let last = self.step().story_steps[usize::from(self.is_after())].as_ref()?;
         Some(place(self.picture().from.as_ref()?)?..=place(last)?)
@@ -134,8 +136,8 @@ impl LessonSession {
 
     /// Goes to the last of those steps.
     pub fn walk_to_end(&mut self, lab: &mut Lab) {
-        if let Some((ends, following)) = self.walk_ends().zip(self.following.as_mut()) {
-            following.go(*ends.end(), lab);
+        if let Some((ends, story_cursor)) = self.walk_ends().zip(self.story_cursor.as_mut()) {
+            story_cursor.go(*ends.end(), lab);
         }
     }
 
@@ -143,7 +145,7 @@ impl LessonSession {
     pub fn walked(&self) -> Option<usize> {
         self.walk_ends()
             .filter(|_| self.lesson.name == LECTURE)
-            .and(self.following.as_ref()?.done.checked_sub(1))
+            .and(self.story_cursor.as_ref()?.done.checked_sub(1))
     }
 
     pub fn can_walk(&self, is_forward: bool) -> bool {
@@ -156,8 +158,8 @@ impl LessonSession {
     /// Goes to the next of those steps or to the one before, and returns false if there's none.
     pub fn walk(&mut self, is_forward: bool, lab: &mut Lab) -> bool {
         let can_walk = self.can_walk(is_forward);
-        if let Some(following) = self.following.as_mut().filter(|_| can_walk) {
-            following.turn(is_forward, lab);
+        if let Some(story_cursor) = self.story_cursor.as_mut().filter(|_| can_walk) {
+            story_cursor.turn(is_forward, lab);
         }
         can_walk
     }

@@ -87,8 +87,8 @@ impl Run {
 }
 
 impl Kept {
-    pub fn is_from(&self, reading: &LessonSession) -> bool {
-        self.origin.as_ref().is_some_and(|origin| origin.fits(reading))
+    pub fn is_from(&self, session: &LessonSession) -> bool {
+        self.origin.as_ref().is_some_and(|origin| origin.fits(session))
     }
 
     /// Returns true if a share text has the same actions.
@@ -285,11 +285,11 @@ impl Runs {
 
     /// Keeps work that has left the open step, in place of an earlier copy. Without an `origin`, it
     /// opens outside the lesson.
-    pub fn add_work(&mut self, run: Run, reading: &LessonSession, origin: Option<Origin>) {
+    pub fn add_work(&mut self, run: Run, session: &LessonSession, origin: Option<Origin>) {
         let (actions, copy, origin) = match &run {
             Run::Text(text) => {
                 let copy =
-                    self.all.iter().find(|it| it.is_from(reading) && it.has_actions_of(text));
+                    self.all.iter().find(|it| it.is_from(session) && it.has_actions_of(text));
                 (count_actions(text), copy.map(|kept| kept.id), origin)
             }
             // a step can't store such a run
@@ -302,9 +302,9 @@ impl Runs {
     }
 
     /// Returns the newest run that a step offers to bring back.
-    pub fn offered_at(&self, reading: &LessonSession) -> Option<u32> {
+    pub fn offered_at(&self, session: &LessonSession) -> Option<u32> {
         let is_offered = |kept: &Kept| kept.origin.as_ref().is_some_and(|it| it.is_offered);
-        self.all.iter().find(|kept| is_offered(kept) && kept.is_from(reading)).map(|kept| kept.id)
+        self.all.iter().find(|kept| is_offered(kept) && kept.is_from(session)).map(|kept| kept.id)
     }
 
     /// Stops offering some runs at their steps.

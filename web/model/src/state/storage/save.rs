@@ -11,6 +11,7 @@ use crate::state::{
     address::{Venue, link::share_text},
     guide::Guide,
     lab::{Edition, Owner},
+    learn::library::Library,
     lesson::session::{Answers, LessonSession},
     ui::notice::Noticed,
 };
@@ -35,7 +36,7 @@ pub(crate) struct Saved {
 impl State {
     /// Returns true if more has changed since the last save than the time.
     pub fn has_unsaved_changes(&self) -> bool {
-        let answers = self.guide.reading().map(|reading| &reading.answers);
+        let answers = self.guide.session().map(|session| &session.answers);
         self.saved.edition != Some(self.lab.edition())
             || self.saved.has_new_edits
             || self.saved.plug != self.lab.composer.member
@@ -68,7 +69,7 @@ impl State {
             id: kept.id,
             at: kept.at,
             actions: kept.actions,
-            step: kept.origin.as_ref().map(|origin| self.step_label(origin)),
+            step: kept.origin.as_ref().map(|origin| step_label(&self.library, origin)),
             demo: kept.demo.as_ref().map(|demo| DemoLabel {
                 title: demo.deck.title.clone(),
                 is_other_version: deck.is_some_and(|open| open.begins_like(&demo.deck)),
@@ -77,24 +78,14 @@ impl State {
         entries.collect()
     }
 
-    fn step_label(&self, origin: &Origin) -> StepLabel {
-        // the stored title may be in another language
-        let lesson = self.library.lessons().iter().find(|lesson| lesson.name == origin.lesson);
-        StepLabel {
-            lesson_title: lesson.map_or(&origin.title, |lesson| &lesson.title).clone(),
-            number: origin.step + 1,
-            is_solved: origin.answers.reached_at.is_some() && !origin.answers.is_solved,
-        }
-    }
-
     /// Returns the earlier run that the page offers to restore. Beside a text, that's only the
     /// reader's work on the open step, or an edited demo.
     pub fn offered_run(&self) -> Option<u32> {
         match self.guide.below_story() {
             _ if self.is_arriving() => None,
             Guide::Visitor | Guide::Story(_) => self.runs.offered,
-            Guide::Lesson { reading, .. } if !self.ui.presenting => {
-                self.offered_demo().or(self.runs.offered_at(reading))
+            Guide::Lesson { session, .. } if !self.ui.presenting => {
+                self.offered_demo().or(self.runs.offered_at(session))
             }
             Guide::Lesson { .. } | Guide::Rehearsal { .. } => None,
         }
@@ -102,10 +93,10 @@ impl State {
 
     pub(crate) fn decline_offer(&mut self) {
         self.runs.offered = None;
-        if let Some(reading) = self.guide.below_story().reading() {
-            match reading.deck.as_ref().filter(|_| self.offered_demo().is_some()) {
+        if let Some(session) = self.guide.below_story().session() {
+            match session.deck.as_ref().filter(|_| self.offered_demo().is_some()) {
                 Some(deck) => self.runs.withdraw_versions(deck, self.open_demo()),
-                None => self.runs.withdraw_offers(|kept| kept.is_from(reading)),
+                None => self.runs.withdraw_offers(|kept| kept.is_from(session)),
             }
             self.save();
         }
@@ -116,7 +107,7 @@ impl State {
         self.keep_guided_run();
         let mut warning = None;
         let is_off_task =
-            self.guide.below_story().reading().is_some_and(LessonSession::is_off_task);
+            self.guide.below_story().session().is_some_and(LessonSession::is_off_task);
         for lab in self.guide.waiting_labs().into_iter().chain([&mut self.lab]) {
             let is_with_step = lab.keeping.owner == Owner::Reader && !is_off_task;
             if is_with_step || !lab.is_worth_keeping() || lab.timeline().has_files() {
@@ -154,7 +145,7 @@ impl State {
         self.saved.edition = Some(self.lab.edition());
         self.saved.plug = self.lab.composer.member;
         self.saved.fragment.clone_from(&self.bar.fragment);
-        self.saved.answers = self.guide.reading().map(|reading| reading.answers.clone());
+        self.saved.answers = self.guide.session().map(|session| session.answers.clone());
     }
 
     /// Returns true if the browser has refused the open demo, or nothing but demos.
@@ -177,7 +168,7 @@ impl State {
     }
 
     fn last_seen(&self) -> LastSeen {
-        let interrupted = self.guide.telling().map(|telling| &telling.back);
+        let interrupted = self.guide.story_session().map(|story_session| &story_session.back);
         let guide = self.guide.below_story();
         let lab = interrupted.and_then(|back| back.lab.as_ref()).unwrap_or(&self.lab);
         let playhead = interrupted.map_or(lab.clock.playhead(lab.timeline()), |back| back.playhead);
@@ -207,9 +198,9 @@ impl State {
                 self.ui.draft.text().into()
             },
             step: guide
-                .reading()
-                .and_then(|reading| Work::new(&*self.device, reading, lab, playhead)),
-            looked_up_from: guide.reading().and_then(|reading| reading.looked_up_from.clone()),
+                .session()
+                .and_then(|session| Work::new(&*self.device, session, lab, playhead)),
+            looked_up_from: guide.session().and_then(|session| session.looked_up_from.clone()),
             in_story: interrupted
                 .filter(|_| self.guide.detour().is_none())
                 .map(|_| self.lab.clock.playhead(self.lab.timeline())),
@@ -224,7 +215,7 @@ impl State {
                 &*self.device,
                 &self.lab,
                 self.lab.clock.playhead(self.lab.timeline()),
-                self.guide.following(),
+                self.guide.story_cursor(),
             )
         };
         match &self.guide {
@@ -240,10 +231,20 @@ impl State {
 
     /// Does the same before that run leaves the stage.
     pub(crate) fn leave_guided_run(&mut self) {
-        if self.guide.reading().is_none() {
+        if self.guide.session().is_none() {
             self.keep_guided_run();
         } else {
             self.leave_work();
         }
+    }
+}
+
+fn step_label(library: &Library, origin: &Origin) -> StepLabel {
+    // the stored title may be in another language
+    let lesson = library.lessons().iter().find(|lesson| lesson.name == origin.lesson);
+    StepLabel {
+        lesson_title: lesson.map_or(&origin.title, |lesson| &lesson.title).clone(),
+        number: origin.step + 1,
+        is_solved: origin.answers.reached_at.is_some() && !origin.answers.is_solved,
     }
 }

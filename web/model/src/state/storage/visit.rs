@@ -3,10 +3,11 @@
 
 use super::{
     demos::RefusedDemo,
-    device::{Device, Shelf},
+    device::{Device, Entry, Shelf},
     work::{Bookmark, Work},
 };
 use crate::state::{
+    address::{self, OWN, Venue},
     lab::clock::playback::Playhead,
     ui::{UiState, Why, level::Level, options::Choice},
 };
@@ -134,6 +135,17 @@ impl Visit {
             // a reload must not pass off an older state as the newest; without one, the page offers the kept run
             device.remove(Shelf::Tab, &name);
         }
+    }
+
+    pub fn entry(&self, fragment: &str) -> Entry {
+        Entry { fragment: fragment.into(), visit: Some(self.id) }
+    }
+
+    /// Returns the parts of an address that carry a teacher's own lesson, if that's the venue.
+    pub fn own_lesson_parts(&self, venue: &Venue) -> String {
+        let is_own = matches!(venue, Venue::Lesson { name, .. } if name == OWN);
+        let own = self.own_lesson.as_ref().filter(|_| is_own);
+        own.map(|own| address::own_lesson_parts(&own.text)).unwrap_or_default()
     }
 }
 

@@ -49,7 +49,7 @@ impl Bookmark {
         device: &dyn Device,
         lab: &Lab,
         playhead: Playhead,
-        following: Option<&StoryCursor>,
+        story_cursor: Option<&StoryCursor>,
     ) -> Option<Bookmark> {
         if lab.is_live() {
             return None;
@@ -57,7 +57,7 @@ impl Bookmark {
         Some(Bookmark {
             run: pack_to_keep(&share_text(lab.timeline()).ok()?),
             playhead,
-            story: following.map(|it| (it.story.id, it.done)),
+            story: story_cursor.map(|it| (it.story.id, it.done)),
             excused: lab.excused,
             transcript: lab.terminals.transcript(&|text| device.translate(text)),
             plug: lab.composer.member.map(|id| id.0),
@@ -88,7 +88,7 @@ impl Bookmark {
         lab.clicks.clone_from(&self.clicks);
     }
 
-    pub fn following(&self, lab: &Lab) -> Option<StoryCursor> {
+    pub fn story_cursor(&self, lab: &Lab) -> Option<StoryCursor> {
         self.story.and_then(|(began, done)| StoryCursor::at(began, done, lab))
     }
 }
@@ -108,16 +108,16 @@ pub struct Work {
 impl Work {
     pub fn new(
         device: &dyn Device,
-        reading: &LessonSession,
+        session: &LessonSession,
         lab: &Lab,
         playhead: Playhead,
     ) -> Option<Work> {
         Some(Work {
-            bookmark: Bookmark::new(device, lab, playhead, reading.following.as_ref())?,
-            answers: reading.answers.clone(),
-            task: task(reading),
-            stamp: reading.stamp,
-            is_linked: reading.is_linked,
+            bookmark: Bookmark::new(device, lab, playhead, session.story_cursor.as_ref())?,
+            answers: session.answers.clone(),
+            task: task(session),
+            stamp: session.stamp,
+            is_linked: session.is_linked,
         })
     }
 
@@ -134,23 +134,23 @@ impl Work {
     }
 
     /// Returns false if the step has other commands or another bet by now.
-    pub fn fits(&self, reading: &LessonSession) -> bool {
-        is_task_of(self.task, reading)
+    pub fn fits(&self, session: &LessonSession) -> bool {
+        is_task_of(self.task, session)
     }
 
     /// Continues the work. Returns false, and changes nothing, if that isn't possible.
-    pub fn resume(&self, reading: &mut LessonSession, lab: &mut Lab) -> bool {
-        if !self.fits(reading) || !self.bookmark.open(lab) {
+    pub fn resume(&self, session: &mut LessonSession, lab: &mut Lab) -> bool {
+        if !self.fits(session) || !self.bookmark.open(lab) {
             return false;
         }
         lab.keeping.owner = if self.answers.has_acted { Owner::Reader } else { Owner::Guide };
-        reading.answers = self.answers.clone();
-        reading.adopt_run(lab.timeline());
-        reading.stamp = self.stamp;
-        reading.is_linked = self.is_linked;
-        reading.following = self.bookmark.following(lab);
+        session.answers = self.answers.clone();
+        session.adopt_run(lab.timeline());
+        session.stamp = self.stamp;
+        session.is_linked = self.is_linked;
+        session.story_cursor = self.bookmark.story_cursor(lab);
         if self.bookmark.playhead.playing {
-            reading.replay_outcome(lab);
+            session.replay_outcome(lab);
         }
         true
     }
@@ -175,49 +175,49 @@ pub struct Origin {
 
 impl Origin {
     pub fn new(
-        reading: &LessonSession,
+        session: &LessonSession,
         answers: Answers,
         visit: &Visit,
         is_offered: bool,
     ) -> Origin {
-        let own_lesson = if reading.is_ours { None } else { visit.own_lesson.clone() };
+        let own_lesson = if session.is_ours { None } else { visit.own_lesson.clone() };
         Origin {
-            lesson: name_in_address(reading).into(),
-            step: reading.step,
-            title: reading.lesson.title.clone(),
+            lesson: name_in_address(session).into(),
+            step: session.step,
+            title: session.lesson.title.clone(),
             own_lesson: own_lesson.map(|own| own.text),
-            task: task(reading),
+            task: task(session),
             answers,
             is_offered,
         }
     }
 
     /// Returns true if this is the step, and it still has the same commands and the same bet.
-    pub fn fits(&self, reading: &LessonSession) -> bool {
-        self.step == reading.step
-            && self.lesson == name_in_address(reading)
-            && is_task_of(self.task, reading)
+    pub fn fits(&self, session: &LessonSession) -> bool {
+        self.step == session.step
+            && self.lesson == name_in_address(session)
+            && is_task_of(self.task, session)
     }
 }
 
 /// Returns the name that a lesson has in addresses.
-pub fn name_in_address(reading: &LessonSession) -> &str {
-    if reading.is_ours { &reading.lesson.name } else { OWN }
+pub fn name_in_address(session: &LessonSession) -> &str {
+    if session.is_ours { &session.lesson.name } else { OWN }
 }
 
 /// Returns the name under which the work on a step is stored. A teacher's lesson has no name that lasts from its file to its
 /// links, so its task stands for it.
-pub fn name(reading: &LessonSession) -> String {
-    if reading.is_ours {
-        format!("{WORK}{}.{}", reading.lesson.name, reading.step + 1)
+pub fn name(session: &LessonSession) -> String {
+    if session.is_ours {
+        format!("{WORK}{}.{}", session.lesson.name, session.step + 1)
     } else {
-        format!("{WORK}{OWN}-{:x}.{}", task(reading), reading.step + 1)
+        format!("{WORK}{OWN}-{:x}.{}", task(session), session.step + 1)
     }
 }
 
 /// Returns the names under which earlier releases stored the work on a step.
-pub fn old_names(reading: &LessonSession) -> Vec<String> {
-    let addresses = reading.step().old_addresses.iter().filter(|_| reading.is_ours);
+pub fn old_names(session: &LessonSession) -> Vec<String> {
+    let addresses = session.step().old_addresses.iter().filter(|_| session.is_ours);
     addresses.map(|address| format!("{WORK}{address}")).collect()
 }
 
@@ -229,21 +229,21 @@ pub fn forget(device: &dyn Device) {
 }
 
 /// Returns a checksum of the step's cluster, bet and goal. Other wording and another language leave it as it is.
-fn task(reading: &LessonSession) -> u64 {
-    let step = &reading.lesson.steps[reading.step];
-    checksum(&commands_before(reading), step, &clauses(step))
+fn task(session: &LessonSession) -> u64 {
+    let step = &session.lesson.steps[session.step];
+    checksum(&commands_before(session), step, &clauses(step))
 }
 
 /// Returns true if a checksum is that of the step, today or in an earlier release. Another goal is
 /// no reason to take work off one of our steps, because today's goal can judge it.
-fn is_task_of(sum: u64, reading: &LessonSession) -> bool {
-    let step = &reading.lesson.steps[reading.step];
-    if !reading.is_ours || step.goal.is_none() {
-        return sum == task(reading);
+fn is_task_of(sum: u64, session: &LessonSession) -> bool {
+    let step = &session.lesson.steps[session.step];
+    if !session.is_ours || step.goal.is_none() {
+        return sum == task(session);
     }
 
-    let earlier = reading.earlier_versions().map(|(_, step)| (step.lab.clone(), step));
-    std::iter::once((commands_before(reading), step)).chain(earlier).any(|(commands, step)| {
+    let earlier = session.earlier_versions().map(|(_, step)| (step.lab.clone(), step));
+    std::iter::once((commands_before(session), step)).chain(earlier).any(|(commands, step)| {
         let replaced = EARLIER_GOALS.lines().filter(|line| !line.starts_with('#'));
         let replaced = replaced.map(|line| line.split(" | ").map(String::from).collect());
         std::iter::once(clauses(step))
@@ -253,12 +253,12 @@ fn is_task_of(sum: u64, reading: &LessonSession) -> bool {
 }
 
 /// Returns the commands that lead to the open step.
-fn commands_before(reading: &LessonSession) -> Vec<String> {
-    let lesson = &reading.lesson;
-    let earlier = if lesson.apart { &[] } else { &lesson.steps[..reading.step] };
+fn commands_before(session: &LessonSession) -> Vec<String> {
+    let lesson = &session.lesson;
+    let earlier = if lesson.apart { &[] } else { &lesson.steps[..session.step] };
     let mut lines = vec![Command::Cluster(lesson.cluster.clone()).to_string()];
     lines.extend(earlier.iter().flat_map(Step::whole).cloned());
-    lines.extend(lesson.steps[reading.step].lab.iter().cloned());
+    lines.extend(lesson.steps[session.step].lab.iter().cloned());
     lines
 }
 

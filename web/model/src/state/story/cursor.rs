@@ -43,10 +43,10 @@ impl StoryCursor {
 
     /// Opens the story that began at a moment. `done` chooses among the steps at the playhead.
     pub fn at(began: MomentId, done: usize, lab: &Lab) -> Option<StoryCursor> {
-        let mut following = StoryCursor::new(Story::at(lab.timeline(), began)?, lab);
-        following.done = done;
-        following.keep_up(lab);
-        Some(following)
+        let mut story_cursor = StoryCursor::new(Story::at(lab.timeline(), began)?, lab);
+        story_cursor.done = done;
+        story_cursor.keep_up(lab);
+        Some(story_cursor)
     }
 
     pub fn sight(&self) -> Sight {

@@ -21,27 +21,27 @@ const UNTIMED: f64 = f64::INFINITY;
 impl State {
     pub(super) fn change_story(&mut self, msg: StoryMsg) {
         self.hold();
-        match (msg, self.guide.following_mut()) {
+        match (msg, self.guide.story_cursor_mut()) {
             (StoryMsg::Begin(story_id), _) => {
                 self.close_story();
                 if let Some(member) = self.member() {
                     self.open_story(Plot::Example { story_id, member });
                 }
                 // a teacher goes from step to step with the remote
-                if let Guide::Story(telling) = &mut self.guide
+                if let Guide::Story(story_session) = &mut self.guide
                     && !self.ui.presenting
                 {
-                    telling.due_ms = Some(UNTIMED);
+                    story_session.due_ms = Some(UNTIMED);
                 }
             }
             (StoryMsg::Close, _) => {
                 self.close_story();
                 self.return_to_learn();
             }
-            (StoryMsg::Go(step), Some(following)) => following.go(step, &mut self.lab),
-            (StoryMsg::Next, Some(following)) => following.turn(true, &mut self.lab),
-            (StoryMsg::Back, Some(following)) => following.turn(false, &mut self.lab),
-            (StoryMsg::Why, Some(following)) => following.shows_why ^= true,
+            (StoryMsg::Go(step), Some(story_cursor)) => story_cursor.go(step, &mut self.lab),
+            (StoryMsg::Next, Some(story_cursor)) => story_cursor.turn(true, &mut self.lab),
+            (StoryMsg::Back, Some(story_cursor)) => story_cursor.turn(false, &mut self.lab),
+            (StoryMsg::Why, Some(story_cursor)) => story_cursor.shows_why ^= true,
             (StoryMsg::Go(_) | StoryMsg::Next | StoryMsg::Back | StoryMsg::Why, None) => {}
         }
     }
@@ -50,7 +50,7 @@ impl State {
     pub(super) fn follow(&mut self, moment: MomentId) {
         if self
             .guide
-            .telling()
+            .story_session()
             .is_some_and(|it| it.detour.is_some() || !matches!(it.plot, Plot::Recorded(_)))
         {
             // that moment only exists in this story's cluster
@@ -101,17 +101,17 @@ impl State {
         }
         let lab = copy.map(|copy| std::mem::replace(&mut self.lab, copy));
         self.lab.pause();
-        let mut following = StoryCursor::new(story, &self.lab);
-        following.level = match plot {
+        let mut story_cursor = StoryCursor::new(story, &self.lab);
+        story_cursor.level = match plot {
             Plot::Example { story_id, .. } => story_id.level(),
             Plot::Recorded(_) => Level::Member,
         };
-        following.go(0, &mut self.lab);
-        self.ui.lead_to(following.sight());
+        story_cursor.go(0, &mut self.lab);
+        self.ui.lead_to(story_cursor.sight());
         let back = Interrupted { guide: std::mem::take(&mut self.guide), lab, playhead, sight };
         self.guide = Guide::Story(Box::new(StorySession {
             plot,
-            following,
+            story_cursor,
             stand_in,
             due_ms: None,
             detour: None,
@@ -123,11 +123,11 @@ impl State {
     /// Closes the story, if one is open, and returns to the run, the moment and the member that it has interrupted.
     pub fn close_story(&mut self) {
         let guide = std::mem::take(&mut self.guide);
-        let Guide::Story(telling) = guide else {
+        let Guide::Story(story_session) = guide else {
             self.guide = guide;
             return;
         };
-        let StorySession { back, .. } = *telling;
+        let StorySession { back, .. } = *story_session;
         self.guide = back.guide;
         match back.lab {
             Some(lab) => {
@@ -144,7 +144,7 @@ impl State {
 
     /// Returns the run that a command goes to. An example leaves you its cluster, and a look at your own request ends.
     pub(super) fn without_story(&mut self) -> &mut Lab {
-        if self.guide.telling().is_some_and(|telling| telling.detour.is_none()) {
+        if self.guide.story_session().is_some_and(|story_session| story_session.detour.is_none()) {
             if self.leaves_its_cluster() {
                 self.take_hold();
             } else {
@@ -156,7 +156,7 @@ impl State {
 
     /// Closes the story, but stays at its level and member.
     pub(super) fn close_story_in_place(&mut self) {
-        if self.guide.telling().is_some() {
+        if self.guide.story_session().is_some() {
             let sight = self.ui.sight();
             self.close_story();
             self.ui.choose(sight);
@@ -165,41 +165,34 @@ impl State {
 
     /// Stops a story that plays by itself, and returns the run on the stage.
     pub fn hold(&mut self) -> &mut Lab {
-        if let Guide::Story(telling) = &mut self.guide {
-            telling.due_ms = None;
+        if let Guide::Story(story_session) = &mut self.guide {
+            story_session.due_ms = None;
         }
         &mut self.lab
     }
 
-    /// Lets the open story play by itself. Returns false if there's none, or if it's at its end.
-    pub(super) fn resume_story(&mut self) -> bool {
-        let Guide::Story(telling) = &mut self.guide else { return false };
-        telling.due_ms = (telling.following.has_more() && telling.detour.is_none()).then_some(0.0);
-        telling.due_ms.is_some()
-    }
-
     /// Goes to the story's next step if that's due. Returns the milliseconds until the one after it.
     pub(super) fn play_story(&mut self, now_ms: f64) -> Option<f64> {
-        let Guide::Story(telling) = &mut self.guide else { return None };
-        if telling.due_ms? == UNTIMED {
-            telling.due_ms = next_step_due(&telling.following, now_ms);
-        } else if telling.due_ms? <= now_ms {
-            telling.following.turn(true, &mut self.lab);
-            telling.due_ms = next_step_due(&telling.following, now_ms);
+        let Guide::Story(story_session) = &mut self.guide else { return None };
+        if story_session.due_ms? == UNTIMED {
+            story_session.due_ms = next_step_due(&story_session.story_cursor, now_ms);
+        } else if story_session.due_ms? <= now_ms {
+            story_session.story_cursor.turn(true, &mut self.lab);
+            story_session.due_ms = next_step_due(&story_session.story_cursor, now_ms);
         }
-        Some(telling.due_ms? - now_ms)
+        Some(story_session.due_ms? - now_ms)
     }
 
     /// Returns true if the arrows go through a story's steps, and not through those of the run.
     pub fn shows_story(&self) -> bool {
-        self.guide.following().is_some()
+        self.guide.story_cursor().is_some()
             && self.ui.level != Level::Cluster
             && self.lab.clock.excerpt_end().is_none_or(|_| !self.guide.is_example())
     }
 }
 
 /// Returns when a step that opens now has been read, or `None` at the story's end.
-fn next_step_due(following: &StoryCursor, now_ms: f64) -> Option<f64> {
-    let step = following.story.steps[..following.done].last();
-    following.has_more().then_some(now_ms + step.map_or(0.0, story_step_ms))
+fn next_step_due(story_cursor: &StoryCursor, now_ms: f64) -> Option<f64> {
+    let step = story_cursor.story.steps[..story_cursor.done].last();
+    story_cursor.has_more().then_some(now_ms + step.map_or(0.0, story_step_ms))
 }

@@ -148,7 +148,7 @@ fn the_whole_slides_of_a_cut_file_open_with_a_warning() {
     assert_eq!(tab.deck().slides, deck().slides[..18]);
 
     let tab = open(&RELEASED[..120]);
-    assert!(matches!(flaws(&tab)[..], [Flaw::Cut { .. }]) && tab.state.guide.reading().is_none());
+    assert!(matches!(flaws(&tab)[..], [Flaw::Cut { .. }]) && tab.state.guide.session().is_none());
 }
 
 #[test]

@@ -273,7 +273,7 @@ fn edits_outlast_a_reload_a_file_and_a_longer_run() {
 
     tab.reload();
     assert!(tab.state.is_editing());
-    assert_eq!((tab.deck(), tab.state.open_slide()), (edited.clone(), Some(shown[1])));
+    assert_eq!((tab.deck(), tab.state.guide.open_slide()), (edited.clone(), Some(shown[1])));
 
     let mut other = Tab::open("");
     other.lesson(LessonMsg::Own("demo.md".into(), edited.to_string().replace('\n', "\r\n")));
@@ -426,7 +426,7 @@ fn a_run_from_files_or_above_the_limits_is_refused_with_that_reason() {
     tab.script(&"put a 1; ".repeat(201));
     tab.make_demo();
     assert_eq!(tab.notice(), Some(Noticed::DemoTooLong));
-    assert!(tab.state.guide.reading().is_none());
+    assert!(tab.state.guide.session().is_none());
 
     tab.state.take_run(Timeline::from_disks(Scenario::new(1, 1), &[]), None);
     tab.make_demo();

@@ -205,7 +205,7 @@ fn no_note_is_lost_in_two_tabs_that_do_anything() {
         for round in 0..40 {
             let tab = &mut tabs[rng.below(2) as usize];
             let copy = copies[rng.below(copies.len() as u64) as usize].clone();
-            let open = tab.state.guide.deck().cloned().zip(tab.state.open_slide());
+            let open = tab.state.guide.deck().cloned().zip(tab.state.guide.open_slide());
             match (rng.below(13), open) {
                 (0..=3, Some((deck, slide))) => {
                     tab.edit(DeckMsg::Notes(format!("{} w{round}", deck.slides[slide].notes)));

@@ -32,8 +32,8 @@ pub struct Figure {
 }
 
 impl Figure {
-    pub fn new(reading: LessonSession) -> Figure {
-        Figure { state: State::at_end_of_step(reading) }
+    pub fn new(session: LessonSession) -> Figure {
+        Figure { state: State::at_end_of_step(session) }
     }
 
     /// Goes to the result of the step's bet.
@@ -48,12 +48,12 @@ impl Figure {
     }
 
     pub fn html(&self, words: Words) -> String {
-        let Some(reading) = self.state.mode().file else { return String::new() };
+        let Some(session) = self.state.mode().file else { return String::new() };
         let mut scene = self.scene(words);
-        spotlight::add(words, &mut scene, reading, self.timeline().world());
+        spotlight::add(words, &mut scene, session, self.timeline().world());
         scene.freeze();
-        let mut html = markup(&scene, &reading.step().title);
-        for quote in quotes::find(reading, self.timeline()) {
+        let mut html = markup(&scene, &session.step().title);
+        for quote in quotes::find(session, self.timeline()) {
             html += &format!(
                 "<pre>{}\n<b>{}</b></pre>",
                 escape(&quotes::source(words, &quote)),

@@ -17,25 +17,25 @@ use model::{state::lesson::session::LessonSession, text::Words};
 pub struct Handout<'a> {
     pub words: Words,
     /// Any step of the lesson.
-    pub reading: &'a LessonSession,
+    pub session: &'a LessonSession,
     /// Returns more HTML for the step with this number.
     pub extra: &'a dyn Fn(usize) -> String,
 }
 
 impl Handout<'_> {
     pub fn html(&self) -> String {
-        let Handout { words, reading, extra } = *self;
-        let lesson = &reading.lesson;
+        let Handout { words, session, extra } = *self;
+        let lesson = &session.lesson;
         let mut html = format!("<h1>{}</h1>", escape(&lesson.title));
         let mut answers = Vec::new();
         // terms and messages are there to look up, and there are too many for pictures
-        let has_figures = !reading.is_looked_up();
+        let has_figures = !session.is_looked_up();
         let mut room = if has_figures { MOMENTS_MAX } else { 0 };
         for (at, step) in lesson.steps.iter().enumerate() {
             html += &format!("<section><h2>{}</h2>", escape(&step.title));
             html.extend(step.text.iter().map(|pieces| format!("<p>{}</p>", inline(pieces))));
             let mut figure =
-                (room > 0 && step.real_life.is_none()).then(|| Figure::new(reading.at(at)));
+                (room > 0 && step.real_life.is_none()).then(|| Figure::new(session.at(at)));
             html.extend(figure.as_ref().map(|figure| figure.html(words)));
             html += &extra(at);
             if let Some(demo) = step.demo.as_ref().filter(|_| room > 0) {
@@ -74,7 +74,7 @@ impl Handout<'_> {
 
     /// It comes last, because it gives the answers away.
     fn summary(&self) -> String {
-        let LessonSession { lesson, notes, .. } = self.reading;
+        let LessonSession { lesson, notes, .. } = self.session;
         let text = &self.words.lesson;
         if notes.learned.is_empty() {
             return String::new();

@@ -245,10 +245,11 @@ fn opened(state: &State) -> Option<Opened<'_>> {
     }
     let member = state.member()?;
     let mode = state.mode();
-    let following = mode.story.filter(|it| it.level == Level::Member && it.story.member == member);
+    let story_cursor =
+        mode.story.filter(|it| it.level == Level::Member && it.story.member == member);
     Some(Opened {
         member,
-        story: following.map(|it| (&it.story, it.done)),
+        story: story_cursor.map(|it| (&it.story, it.done)),
         prefers_cards: mode.plot.is_some(),
     })
 }

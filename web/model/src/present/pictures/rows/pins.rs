@@ -46,25 +46,25 @@ impl Pins {
 
     /// Returns true if a step lights other entries than that of a write which has succeeded. In blue,
     /// that write would look like the subject.
-    pub fn outshine(&self, reading: &LessonSession, request: &Request) -> bool {
+    pub fn outshine(&self, session: &LessonSession, request: &Request) -> bool {
         let is_other_entry = request.index.is_some_and(|it| !self.indexes.contains(&(it as i64)));
-        let is_answer_lit = reading.proven().is_some()
-            || reading.picture().lights.iter().any(|(_, light)| light == "OK");
+        let is_answer_lit = session.proven().is_some()
+            || session.picture().lights.iter().any(|(_, light)| light == "OK");
         request.given_answer() == Some(&Answer::Ok)
             && is_other_entry
             && !self.indexes.is_empty()
             && !is_answer_lit
-            && !reading.needs_prompt()
+            && !session.needs_prompt()
     }
 
     /// On the ring, a member's name means its circle, and not an old entry that mentions it.
     pub fn find(lesson: Option<&LessonSession>, members: &[Contents], is_ring: bool) -> Pins {
         let mut pins = Pins::default();
-        let Some(reading) = lesson else { return pins };
-        if let Some(Clause::Key { key, .. }) = reading.proven() {
+        let Some(session) = lesson else { return pins };
+        if let Some(Clause::Key { key, .. }) = session.proven() {
             pins.keys.push(key.as_bytes().into());
         }
-        if let Some(Clause::Figure { figure, value, .. }) = reading.proven() {
+        if let Some(Clause::Figure { figure, value, .. }) = session.proven() {
             match figure {
                 Figure::Commit | Figure::Applied | Figure::Last => pins.indexes.push(*value as i64),
                 Figure::Revision => pins.revisions.push(*value as i64),
@@ -72,7 +72,7 @@ impl Pins {
             }
         }
 
-        for (at, light) in &reading.picture().lights {
+        for (at, light) in &session.picture().lights {
             if is_ring && members.iter().any(|member| member.view.id.to_string() == *light) {
                 continue;
             }

@@ -23,7 +23,7 @@ const TIMEOUT: Duration = Duration::from_secs(240);
 /// Chooses the line of the menu with this name, and returns the file that it saves.
 pub async fn save(browser: &Browser, item: &str) -> Answer<Vec<u8>> {
     browser.eval(CATCH_DOWNLOAD).await?;
-    tap(browser, &format!("[data-menu=more] [data-item={item}]")).await?;
+    tap(browser, &format!("[data-menu=share] [data-item={item}]")).await?;
     browser.until_within("!!window.saved", TIMEOUT).await?;
     Ok(decode(&browser.eval("window.saved.split(',')[1]").await?))
 }

@@ -41,8 +41,8 @@ pub struct Item {
     pub name: Option<String>,
     /// Small print next to the label, such as the command that the line runs.
     pub hint: String,
-    /// Sentences beside the label.
-    pub note: Html,
+    /// A sentence beside the label.
+    pub note: &'static str,
     /// `None` for a line that isn't a setting.
     pub is_chosen: Option<bool>,
     /// The label is data, such as a key, and mustn't be translated.
@@ -84,14 +84,11 @@ pub struct MenuProps {
     #[prop_or_default]
     pub face: Option<Html>,
     pub groups: Vec<Group>,
-    /// Reports whether the list is open.
-    #[prop_or_default]
-    pub on_toggle: Callback<bool>,
 }
 
 #[component]
 pub fn Menu(props: &MenuProps) -> Html {
-    let MenuProps { name, label, face, groups, on_toggle } = props;
+    let MenuProps { name, label, face, groups } = props;
     let whole = use_node_ref();
     let details = whole.clone();
     let dismiss = Callback::from(move |()| {
@@ -104,10 +101,8 @@ pub fn Menu(props: &MenuProps) -> Html {
     let close = dismiss.reform(move |()| _ = focus::move_to(&button));
 
     let onclick = Callback::from(toggle);
-    let ontoggle = on_toggle
-        .reform(|event: Event| event.target_unchecked_into::<Element>().has_attribute("open"));
     translatable(html! {
-        <details class="menu" data-menu={*name} ref={whole} onkeydown={keys(&close)} {onfocusout} {ontoggle}>
+        <details class="menu" data-menu={*name} ref={whole} onkeydown={keys(&close)} {onfocusout}>
             <summary class="pill" aria-label={label.clone()} title={label.clone()} {onclick}>
                 { face.clone().unwrap_or_else(|| label.clone().into()) }
             </summary>
@@ -156,7 +151,7 @@ fn line(item: &Item, close: &Callback<()>) -> Html {
             <button {onclick} data-item={item.name.clone()} aria-pressed={item.is_chosen.map(|it| it.to_string())}>
                 <span lang={item.lang} translate={item.is_verbatim.then_some("no")}>{ &item.label }</span>
                 if !item.hint.is_empty() { <code translate="no">{ &item.hint }</code> }
-                { item.note.clone() }
+                if !item.note.is_empty() { <small>{ item.note }</small> }
             </button>
         </li>
     }

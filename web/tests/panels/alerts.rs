@@ -273,7 +273,7 @@ fn the_answers_of_the_tools_are_true_in_random_runs_with_faults() {
                 study: None,
             };
             let says = [Tab::Clients, Tab::History, Tab::Journal, Tab::Metrics, Tab::Versions]
-                .map(|tab| seen.answer(tab).expect("a tool has an answer").text);
+                .map(|tab| seen.answer(tab));
             let claims = [
                 clients_claim(timeline, &says[0]),
                 history_claim(&mut timeline.clone(), &says[1]),

@@ -284,7 +284,7 @@ async fn each_half_of_a_tool_has_an_address_and_opens_at_its_top() -> Answer {
     let (_site, browser) = led(3, 7).await?;
     run(&browser, "c2: lock job; run 300ms; c3: lock job; run 300ms").await?;
     browser.point_and_click("summary[title=Tools]", "").await?;
-    browser.until("document.querySelectorAll('.menu .unused').length === 2").await?;
+    browser.sees("[data-item=programs] small", "Wrong and right").await?;
     let body = "document.querySelector('.middle .panel-body')";
     for (half, says) in [
         ("clients", "c2 holds the lock"),

@@ -4,7 +4,7 @@ use e2e::{
     Browser, Viewport,
     browser::Answer,
     lab::{READY, led, run},
-    level::{go_to_step, open_story, share},
+    level::{go_to_step, open_story, share, up},
     story::{click, type_line},
 };
 use serde_json::Value;
@@ -28,7 +28,7 @@ async fn steps(browser: &Browser) -> Answer<u64> {
 
 /// The commit index, the applied index and the revision as the cards tell them, and the same numbers of the engine.
 const NUMBERS: &str = "(() => {
-    const said = (part, name) => parseInt(document.querySelector(`[data-open] [data-part=${part}]`).ariaLabel.split(name)[1]);
+    const said = (part, name) => parseInt(document.querySelector(`[data-open] [data-part=${part}][aria-label]`).ariaLabel.split(name)[1]);
     const id = +document.querySelector('[data-open]').dataset.open.slice(1);
     const member = window.lab.state().members.find(it => it.id === id);
     return { moment: window.lab.state().moment,
@@ -43,6 +43,7 @@ async fn every_storys_map_has_the_engines_numbers() -> Answer {
     let mut compared = 0;
     for story in STORIES.split(' ') {
         run(&browser, "cluster 5 --seed=7 --version=3.7; run until leader").await?;
+        up(&browser).await?;
         open_story(&browser, story).await?;
         let mut seen: Vec<Value> = Vec::new();
         for step in 1..=steps(&browser).await? {

@@ -97,7 +97,7 @@ async fn a_step_plays_to_its_end_and_then_the_page_does_no_work() -> Answer {
     browser.sees("[data-row=n2]", "fox").await?;
     browser.sees(".example-turn .forward", "Next step").await?;
     browser.press("PageDown").await?;
-    browser.sees("[data-thing^='n2/Value']", "owl").await?;
+    browser.sees("[data-thing^='n2/Entry']", "owl").await?;
     let shows_fox = "[...document.querySelectorAll('[data-thing*=Entry]')].some(it => it.textContent.includes('fox'))";
     browser.until(&format!("!{shows_fox}")).await?;
     browser.sees(".scene", "dropped").await?;

@@ -3,7 +3,7 @@
 use e2e::{
     browser::Answer,
     lab::{led, run},
-    story::choose,
+    level::learn,
 };
 
 #[tokio::test]
@@ -11,7 +11,9 @@ use e2e::{
 async fn in_figure_7_one_candidate_loses_and_another_repairs_the_logs() -> Answer {
     let (_site, browser) = led(3, 7).await?;
     browser.fast_forward().await?;
-    choose(&browser, "Figure 7").await?;
+    learn(&browser, "elections").await?;
+    browser.point_and_click(".kinds .more", "").await?;
+    browser.point_and_click(".kinds button", "Figure 7").await?;
     browser.sees(".candidates", "16 higher").await?;
 
     browser.point_and_click(".candidates button", "n7").await?;

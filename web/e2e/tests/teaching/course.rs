@@ -220,7 +220,7 @@ async fn no_english_is_left_in_the_chinese_page() -> Answer {
     // and back to English on the same page
     browser.point_and_click(".language", "").await?;
     browser.until("document.documentElement.lang === 'en'").await?;
-    browser.until("document.body.innerText.includes('Lessons')").await?;
+    browser.until("document.body.innerText.includes('Learn')").await?;
     browser.assert_quiet().await
 }
 

@@ -15,7 +15,7 @@ const CATCH_NOTES: &str = "void (window.open = (open => (...all) => window.notes
 async fn in_editor() -> Answer<(Site, Browser)> {
     let (site, browser) = led(3, 7).await?;
     run(&browser, "put pet dog; run 300ms; crash leader; run 3s").await?;
-    browser.point_and_click("[data-menu=more] > summary", "").await?;
+    browser.point_and_click("[data-menu=share] > summary", "").await?;
     browser.point_and_click(".list button", "Make a demo").await?;
     browser.sees(".slide-list", "has crashed").await?;
     Ok((site, browser))

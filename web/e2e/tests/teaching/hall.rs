@@ -12,7 +12,7 @@ use serde_json::Value;
 
 /// The lesson's step, the story's name, and the story's step and length.
 const PLACE: &str = "(story => [[...document.querySelectorAll('.dot')].findIndex(it => it.ariaCurrent) + 1,
-    story?.name ?? '', +(story?.step ?? 0), +(story?.steps ?? 0)])(document.querySelector('.story')?.dataset)";
+    document.querySelector('.say .where span')?.textContent ?? '', +(story?.step ?? 0), +(story?.steps ?? 0)])(document.querySelector('.story')?.dataset)";
 
 async fn opened(address: &str) -> Answer<(Site, Browser)> {
     let (site, browser) = (Site::start(), Browser::start().await?);
@@ -83,12 +83,12 @@ async fn a_remote_control_steps_through_a_lesson_and_shows_every_result() -> Ans
 
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn a_remote_control_steps_through_three_stories_and_back() -> Answer {
+async fn a_remote_control_steps_through_the_examples_and_back() -> Answer {
     let (_site, browser) = opened("hall").await?;
     run(&browser, "run until leader").await?;
     browser.press("PageDown").await?;
-    for name in ["A put at the leader", "A put through a follower", "A delete"] {
-        browser.until(&format!("{PLACE}[1] === '{name} (on a copy)' && {PLACE}[2] === 1")).await?;
+    for name in ["A put at the leader", "A put through a follower"] {
+        browser.until(&format!("{PLACE}[1] === '{name}' && {PLACE}[2] === 1")).await?;
         let steps = browser.eval(&format!("{PLACE}[3]")).await?.as_u64().unwrap_or(0);
         assert!(steps > 5, "{name}");
         for step in 1..=steps {
@@ -97,7 +97,8 @@ async fn a_remote_control_steps_through_three_stories_and_back() -> Answer {
             press(&browser, "PageDown").await?;
         }
     }
-    assert_eq!(press(&browser, "PageUp").await?.1, "A delete (on a copy)");
+    browser.sees(".in-example:not(:has(.story))", "").await?;
+    assert_eq!(press(&browser, "PageUp").await?.1, "A put through a follower");
     browser.assert_quiet().await
 }
 

@@ -144,7 +144,7 @@ async fn the_terminal_prints_nothing_twice_and_has_a_prompt_on_a_phone() -> Answ
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn the_menus_are_short_and_a_compacted_read_takes_only_the_mouse() -> Answer {
     let (_site, browser) = led(3, 7).await?;
-    run(&browser, "put pet cat; put size 7; put pet dog; compact 4").await?;
+    run(&browser, "put pet cat; put size 7; put pet dog; compact 4; run 300ms").await?;
     browser.point_and_click(".views button", "Rows").await?;
     let entries = |menu| {
         format!(

@@ -4,6 +4,7 @@
 use e2e::{
     browser::{Answer, Browser},
     lab::{led, run},
+    level::share,
     level::show,
     scratch::Scratch,
 };
@@ -190,9 +191,7 @@ async fn a_member_starts_from_files_and_all_start_from_a_saved_snapshot() -> Ans
     browser.until(&format!("{pods}.split('/registry/pods/').length === 12")).await?;
     browser.shots("files-begun").await?;
     // changes to someone's files aren't part of any link
-    let share = "[...document.querySelectorAll('header.top button')]
-        .find(item => item.textContent.trim() === 'Share')";
-    browser.eval(&format!("{share}.click()")).await?;
+    share(&browser).await?;
     browser
         .until("document.querySelector('.notice').innerText.includes('began with files')")
         .await?;

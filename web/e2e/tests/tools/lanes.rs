@@ -93,8 +93,8 @@ async fn the_saved_file_is_a_standalone_svg() -> Answer {
     let (_site, browser) = after("put '<b>&' x").await?;
     let keep = "void (URL.createObjectURL = (create => blob => create(window.made = blob))(URL.createObjectURL))";
     browser.eval(keep).await?;
-    browser.point_and_click("[data-menu=more] summary", "").await?;
-    browser.point_and_click("[data-menu=more] button", "SVG").await?;
+    browser.point_and_click("[data-menu=share] summary", "").await?;
+    browser.point_and_click("[data-menu=share] button", "SVG").await?;
     browser.until("window.made?.type === 'image/svg+xml'").await?;
 
     let file = browser.eval("window.made.text()").await?;

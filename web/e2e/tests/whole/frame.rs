@@ -39,8 +39,8 @@ async fn every_view_has_few_controls_and_the_card_in_one_place() -> Answer {
     {
         go(&browser, address).await?;
         let controls =
-            count_visible(&browser, ":is(button, input, summary):not(.middle *)").await?;
-        assert!(controls <= 36, "{address}: {controls}");
+            count_visible(&browser, ":is(button, input, summary):not(.middle *, .door)").await?;
+        assert!(controls <= 35, "{address}: {controls}");
         assert_eq!(count_visible(&browser, ".scissors").await?, 0, "{address}");
 
         let place = "(it => [it.x, it.y, it.width])(document.querySelector('#terminal').getBoundingClientRect())";

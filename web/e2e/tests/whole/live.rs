@@ -202,7 +202,7 @@ async fn a_real_put_is_followed_into_a_member_and_its_recording_opens_in_the_sta
         show_requests(&browser, "Show 1 request").await?;
     }
     says(&browser, ".request-row", "put color blue").await?;
-    tap(&browser, "[title='Copy a link to this moment']").await?;
+    tap(&browser, "[data-item=link]").await?;
     says(&browser, ".notice", "passwords and tokens").await?;
     // no file lands on this machine
     browser.eval("void (HTMLAnchorElement.prototype.click = () => {})").await?;

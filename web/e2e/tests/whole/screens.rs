@@ -34,7 +34,7 @@ const BUSY: [&str; 12] = [
 ];
 
 /// The dialogs that a line of a menu opens, by that line's name.
-const DIALOGS: [&str; 8] = ["runs", "checks", "disks", "rules", "ask", "help", "signs", "files"];
+const DIALOGS: [&str; 7] = ["runs", "checks", "disks", "rules", "help", "signs", "files"];
 
 /// The page's own typeface, and the widest one that a system may put in its place.
 const TYPEFACES: [&str; 2] = ["Inter", "DejaVu Sans"];

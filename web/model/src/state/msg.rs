@@ -113,8 +113,6 @@ pub enum Msg {
     Why(bool),
     /// Explain the headline, which is shown as this sentence. The playhead and the clock stay as they are.
     Because(String),
-    /// The Tools menu was opened or closed.
-    Tools(bool),
     /// Change what the visitor has chosen within a close-up or a tool.
     InspectAt(Options),
     /// Opens or closes a pane.

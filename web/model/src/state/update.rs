@@ -107,7 +107,6 @@ impl State {
             Msg::Why(true) => self.ui.explain(Why::Moment),
             Msg::Why(false) => self.ui.why = None,
             Msg::Because(_) => self.ui.explain(Why::Headline),
-            Msg::Tools(is_open) => self.ui.shows_tools = is_open,
             Msg::InspectAt(options) => {
                 self.ui.options = options;
                 self.ui.has_acted_here = false;

@@ -1,12 +1,15 @@
 //! *Learn* has everything once, an example plays and is then yours, and old addresses still open.
 
 use crate::support::tab::{LESSONS, Tab, two_minutes};
-use engine::lab::lesson::{
-    course::{CHALLENGES, COURSE, FIRST_LESSON},
-    notes::LessonKind,
+use engine::lab::{
+    insight::story::Story,
+    lesson::{
+        course::{CHALLENGES, COURSE, FIRST_LESSON},
+        notes::LessonKind,
+    },
 };
 use model::state::{
-    lab::clock::playback::LISTED_SPEEDS,
+    lab::{clock::playback::LISTED_SPEEDS, terminal::scrollback::FIRST},
     learn::{LearnMsg, example::NextUp, topics::Example},
     mode::Narrator,
     msg::{LessonMsg, Msg},
@@ -242,4 +245,34 @@ fn a_script_during_a_story_acts_on_your_own_run() {
     tab.script("put scripted 1");
     assert!(tab.state.mode().is_free_play());
     assert_eq!(tab.state.lab.timeline().acts().len(), 1);
+}
+
+#[test]
+fn no_example_calls_a_write_lost_that_was_committed() {
+    for example in listed().iter().filter(|it| matches!(it, Example::File(..))) {
+        let mut tab = Tab::open("learn");
+        open(&mut tab, example);
+        watch(&mut tab);
+        let Some(shown) = tab.state.mode().story else { continue };
+        let now = Story::at(tab.state.lab.timeline(), shown.story.id).expect("it's in the run");
+        assert_eq!(shown.story.fate, now.fate, "{example:?}");
+    }
+}
+
+#[test]
+fn an_address_reopens_a_story_that_you_have_taken_over() {
+    let mut tab = Tab::open("story=put.n2.4");
+    tab.send(Msg::Show(Level::Tool(Tool::Journal)));
+    tab.send(Msg::Type(FIRST, "put size 7".into()));
+    assert!(tab.state.mode().story.is_none());
+
+    tab.visit("story=put.n2.1");
+    assert_eq!(tab.state.mode().story.map(|it| it.done), Some(1));
+}
+
+#[test]
+fn a_look_at_another_lesson_does_not_replace_the_first() {
+    let mut tab = Tab::open("lesson=16-lease-ttl.1");
+    tab.send(Msg::Learn(LearnMsg::Show(LearnPage::Topics)));
+    assert_eq!(tab.state.library.next_to_read().unwrap().0.name, FIRST_LESSON);
 }

@@ -137,7 +137,17 @@ fn beginnings(LearnProps { words, library, on, .. }: &LearnProps) -> Html {
         None if library.course.is_some() => text.all_read.into(),
         None => Html::default(),
     };
-    html! { <><div class="way-on">{ card }</div>{ two_minutes(*words, on) }</> }
+    let has_moved_on = library.next_to_read().is_none_or(|(next, _)| next.name != FIRST_LESSON);
+    let first = if has_moved_on { library.named(FIRST_LESSON) } else { None };
+    html! {
+        <>
+            <div class="way-on">{ card }</div>
+            if let Some(first) = first {
+                <button class="door" onclick={open(first, 0, on)}>{ text.first_lesson }</button>
+            }
+            { two_minutes(*words, on) }
+        </>
+    }
 }
 
 /// The button that plays “etcd in two minutes”.

@@ -49,8 +49,6 @@ pub struct HeaderProps {
     pub runs: Vec<EarlierRun>,
     pub is_learning: bool,
     pub level: Level,
-    /// The answer of each tool, while their menu is open.
-    pub answers: Vec<Html>,
     pub on: Callback<Msg>,
 }
 
@@ -76,7 +74,7 @@ pub fn Header(props: &HeaderProps) -> Html {
                     <div class="menus">
                         <Menu name="cluster" label={page.cluster} groups={sizes(props)} />
                         <Menu name="faults" label={page.faults} groups={vec![Group::new(faults(props))]} />
-                        <Menu name="tools" label={page.tools} groups={tools(props)} on_toggle={on.reform(Msg::Tools)} />
+                        <Menu name="tools" label={page.tools} groups={tools(props)} />
                     </div>
                     { views(props) }
                     <Share ..props.share.clone() />
@@ -211,15 +209,13 @@ fn faults(props: &HeaderProps) -> Vec<Item> {
 }
 
 fn tools(props: &HeaderProps) -> Vec<Group> {
-    let HeaderProps { words, level, answers, on, .. } = props;
-    let tools =
-        Tool::MENU.iter().zip(words.inspect.tools).enumerate().map(|(at, (halves, name))| {
-            let is_open = halves.iter().any(|tool| *level == Level::Tool(*tool));
-            let item = Item::new(on, *name, Msg::Show(Level::Tool(halves[0])))
-                .chosen(is_open)
-                .named(halves[0].name());
-            Item { note: answers.get(at).cloned().unwrap_or_default(), ..item }
-        });
+    let HeaderProps { words, level, on, .. } = props;
+    let names = words.inspect.tools.iter().zip(words.inspect.purposes);
+    let tools = Tool::MENU.iter().zip(names).map(|(halves, (name, note))| {
+        let is_open = halves.iter().any(|tool| *level == Level::Tool(*tool));
+        let item = Item::new(on, *name, Msg::Show(Level::Tool(halves[0])));
+        Item { note, ..item.chosen(is_open).named(halves[0].name()) }
+    });
     let mut for_learners = Vec::from_iter(tools);
     let mut for_operators = for_learners.split_off(Tool::FOR_LEARNERS);
 

@@ -68,10 +68,9 @@ pub fn draw(
     let column = column::column(view, parts.card, &level, on);
     html! {
         <div class={classes::of_page(view)}>
-            { header(view, level.tools, on) }
+            { header(view, on) }
             if let Some(page) = view.ui.learn {
-                <Learn {words} {page} library={view.state.library.clone()} {on}
-                    notices={html! { if let Some(what) = &view.ui.notice { { notices::notice(view, what, on) } } }} />
+                <Learn {words} {page} library={view.state.library.clone()} notices={page_notices(view, on)} {on} />
             }
             // it stays in the page behind *Learn*, because its size is being watched
             <main>
@@ -102,12 +101,21 @@ pub fn draw(
 const PANES_MIN_PX: i32 = 140;
 const PANES_MAX_PX: i32 = 900;
 
+/// The notices that aren't about the run, so *Learn* has them too.
+fn page_notices(view: &View, on: &Callback<Msg>) -> Html {
+    html! {
+        <>
+            if let Some(is_fleeting) = view.outdated { { notices::outdated(view, is_fleeting) } }
+            if let Some(what) = &view.ui.notice { { notices::notice(view, what, on) } }
+        </>
+    }
+}
+
 fn notices(view: &View, on: &Callback<Msg>) -> Html {
     html! {
         <div class="above-stage">
             <div class="notices" aria-live="polite">
-                if let Some(is_fleeting) = view.outdated { { notices::outdated(view, is_fleeting) } }
-                if let Some(what) = &view.ui.notice { { notices::notice(view, what, on) } }
+                { page_notices(view, on) }
                 if let Some(percent) = view.ui.export_percent { { export::progress(view.words, percent, on) } }
                 if let Some(run) = view.offered { { notices::before(view, run, on) } }
                 if let Some(live) = &view.live { { notices::live(view, live.as_deref(), on) } } else { { notices::recorded(view, on) } }
@@ -156,7 +164,7 @@ fn transport(view: &View, on: &Callback<Msg>) -> Html {
     }
 }
 
-fn header(view: &View, answers: Vec<Html>, on: &Callback<Msg>) -> Html {
+fn header(view: &View, on: &Callback<Msg>) -> Html {
     let frame = &view.frame;
     let down = frame.members.iter().filter(|view| MemberView::is_down(view));
     let size = frame.ids(false).len() + frame.ids(true).len();
@@ -165,7 +173,7 @@ fn header(view: &View, answers: Vec<Html>, on: &Callback<Msg>) -> Html {
         <Header words={view.words} {size} runs={view.runs.clone()}
             additions={additions(frame)} faults={faults(frame)} {is_story}
             down={down.map(|m| m.id).collect::<Vec<_>>()}
-            more={MoreProps::new(view, on)} level={crate::views::pictures::stage::shown_level(view.state)} {answers}
+            more={MoreProps::new(view, on)} level={crate::views::pictures::stage::shown_level(view.state)}
             share={ShareProps::new(view, on)} is_learning={view.ui.learn.is_some()} {on} />
     }
 }

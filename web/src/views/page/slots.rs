@@ -21,7 +21,7 @@ use crate::{
         },
         story,
         terminal::{Card, CardProps, Completion, RequestList, Terminals, TerminalsProps},
-        tools::{Inspector, Panel, Seen, Subject, beliefs, history},
+        tools::{Inspector, Panel, Seen, Subject, begun, beliefs, history, last_event},
     },
 };
 use engine::{etcd::server::Request, lab::script::complete};
@@ -43,7 +43,7 @@ use model::{
         mode::{CardMode, Narrator},
         msg::{GestureMsg, Msg},
         ui::{
-            level::{Level, Part, Tab, Tool},
+            level::{Level, Part, Tab},
             options::Options,
             panes::Width,
         },
@@ -68,8 +68,6 @@ pub struct LevelParts {
     /// What the prompt suggests.
     pub command: Option<String>,
     pub offers: Vec<PreparedCommand>,
-    /// The answer of each tool, while their menu is open.
-    pub tools: Vec<Html>,
 }
 
 /// What the terminals and the panels need again and again. The callbacks are created only once, because new ones would cause a
@@ -210,7 +208,7 @@ impl Slots {
         let ui = view.ui;
         self.mark_subjects(view);
         let mut parts = LevelParts::default();
-        if ui.level.tab().is_some() || ui.why.is_some() || ui.shows_tools {
+        if ui.level.tab().is_some() || ui.why.is_some() {
             parts = self.panels(view).unwrap_or_default();
         }
         match ui.level {
@@ -347,7 +345,7 @@ impl Slots {
         })
     }
 
-    /// The tool, Why, and the answers in the Tools menu.
+    /// The tool, and Why.
     fn panels(&self, view: &View) -> Option<LevelParts> {
         let View { words, because, ref frame, .. } = *view;
         let State { lab, ui, .. } = view.state;
@@ -360,8 +358,9 @@ impl Slots {
             Seen { words, timeline, frame, steps, read: &self.read, member, machine, study };
         let draw = |tab, header: Option<Header>, has_first_line: bool| {
             let figure = self.figure(tab, view).unwrap_or_default();
-            let answer = context.answer(tab);
-            let event = answer.as_ref().and_then(|answer| answer.moment);
+            let event =
+                if tab == Tab::Why { last_event(&context).map(|step| step.moment) } else { None };
+            let answer = has_first_line.then(|| begun(&context.answer(tab)));
             let options = Options { version: view.state.program_version(), ..ui.options.clone() };
             let read = &mut *self.read(lab);
             let panel = Panel::new(
@@ -374,11 +373,11 @@ impl Slots {
             );
             // Why may explain another moment, and then the panel itself says what happened
             let is_other = matches!(&panel, Some(Panel::Why(view)) if Some(view.moment) != event);
-            let answer = answer.filter(|_| has_first_line && !is_other);
+            let first_line = if is_other { None } else { answer };
             let member_buttons = html! { if header.is_some() { { menus::member::buttons(words, frame, member.id, &self.on) } } };
             html! {
                 <Inspector {words} {header} {member_buttons} {tab} {panel} {figure} {options} go={self.go.clone()}
-                    first_line={answer.map(|it| it.sentence())} on={self.on.clone()} />
+                    {first_line} on={self.on.clone()} />
             }
         };
         let mut parts = LevelParts::default();
@@ -389,22 +388,12 @@ impl Slots {
             let is_guided = view.mode.has_text()
                 || view.example.as_ref().is_some_and(|it| it.own_words.is_some());
             parts.stage = draw(tab, ui.level.has_member().then_some(header), is_guided);
-            let answer = context.answer(tab).map(|it| it.sentence());
-            parts.headline = html! { <h1>{ answer.unwrap_or(words.inspect.tab(tab).into()) }</h1> };
+            parts.headline = html! { <h1>{ begun(&context.answer(tab)) }</h1> };
             parts.about = words.inspect.about(tool).into();
         }
         if ui.why.is_some() {
             parts.why = draw(Tab::Why, None, because.is_none());
         }
-        let notes = Tool::MENU.iter().filter(|_| ui.shows_tools).map(|halves| {
-            if !context.uses(halves[0]) {
-                return html! { <small class="unused">{ words.inspect.unused }</small> };
-            }
-            let mut answers: Vec<_> = halves.iter().filter_map(|it| context.answer(it.tab())).collect();
-            answers.dedup();
-            answers.iter().map(|it| html! { <small class={it.is_urgent.then_some("urgent")}>{ it.sentence() }</small> }).collect()
-        });
-        parts.tools = notes.collect();
         Some(parts)
     }
 }

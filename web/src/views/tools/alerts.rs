@@ -1,6 +1,6 @@
 //! The Alerts panel: the alarms that are raised, and which of etcd's alert rules would have called you.
 
-use super::{Answer, PanelProps, Seen, command_button, inspector::begun};
+use super::{PanelProps, Seen, command_button, inspector::begun};
 use crate::ui::{send, translatable};
 use engine::{
     base::Time,
@@ -15,18 +15,18 @@ use model::{
 };
 use yew::prelude::*;
 
-pub(super) fn answer(context: &Seen) -> Answer {
+pub(super) fn answer(context: &Seen) -> String {
     let text = &context.words.alerts;
     if let Some((alarm, _)) = context.frame.alarms.first() {
-        return Answer::urgent(text.is_raised(alarm.name()));
+        return text.is_raised(alarm.name());
     }
     let found = |alert: &Alert| context.words.engine(&alert.finding);
     let alerts = context.read.borrow_mut().monitor(context.timeline).alerts(context.timeline.now());
     match alerts.first() {
-        None => Answer::calm(text.no_alerts),
-        Some(alert) if alert.is_firing() => Answer::urgent(text.alert_firing(&found(alert))),
-        Some(alert) if alert.fired_at.is_none() => Answer::calm(text.alert_pending(&found(alert))),
-        Some(alert) => Answer::calm(text.alert_over(&found(alert))),
+        None => text.no_alerts.into(),
+        Some(alert) if alert.is_firing() => text.alert_firing(&found(alert)),
+        Some(alert) if alert.fired_at.is_none() => text.alert_pending(&found(alert)),
+        Some(alert) => text.alert_over(&found(alert)),
     }
 }
 

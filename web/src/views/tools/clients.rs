@@ -1,6 +1,6 @@
 //! The Clients tool: who holds each lock and who waits for it, then what each client is doing. Each button types a command.
 
-use super::{Answer, PanelProps, Seen};
+use super::{PanelProps, Seen};
 use crate::ui::{send, translatable};
 use engine::{
     base::{NOWHERE, Time},
@@ -17,23 +17,22 @@ use model::{
 };
 use yew::prelude::*;
 
-pub(super) fn answer(context: &Seen) -> Answer {
+pub(super) fn answer(context: &Seen) -> String {
     let (text, view) = (&context.words.clients, ClientsView::new(context.timeline));
     if let Some(Queue { name, is_election, places, length, .. }) = view.queues.first() {
-        let sentence = if *is_election {
+        return if *is_election {
             text.elected(length - 1, &owner(&places[0]), name)
         } else {
             text.holds(length - 1, &owner(&places[0]), name)
         };
-        return Answer::urgent(sentence);
     }
     if let Some(client) = view.clients.iter().find(|client| client.is_paused) {
-        return Answer::urgent(text.is_paused(client.id));
+        return text.is_paused(client.id);
     }
     match view.clients.iter().find_map(|client| Some((client.id, client.waits?))) {
-        None => Answer::calm(text.nobody_waits),
-        Some((client, NOWHERE)) => Answer::urgent(text.connects(client)),
-        Some((client, member)) => Answer::urgent(text.waits(client, member)),
+        None => text.nobody_waits.into(),
+        Some((client, NOWHERE)) => text.connects(client),
+        Some((client, member)) => text.waits(client, member),
     }
 }
 

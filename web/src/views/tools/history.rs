@@ -1,6 +1,6 @@
 //! The History panel: the verdict on one key, above its operations as lanes.
 
-use super::{Answer, PanelProps, Seen, command_button, inspector::select};
+use super::{PanelProps, Seen, command_button, inspector::select};
 use crate::{
     browser::measure,
     ui::translatable,
@@ -16,14 +16,14 @@ use model::{
 use std::rc::Rc;
 use yew::prelude::*;
 
-pub(super) fn answer(context: &Seen) -> Answer {
+pub(super) fn answer(context: &Seen) -> String {
     let text = &context.words.clients;
     match context.read.borrow_mut().history.overall(context.timeline) {
-        Overall::Unknown => Answer::calm(text.from_files),
-        Overall::Wrong(key) => Answer::urgent(text.no_order(&brief(&key))),
-        Overall::Ordered(_, 0) => Answer::calm(text.no_keys),
-        Overall::Ordered(ordered, all) if ordered == all => Answer::calm(text.ordered),
-        Overall::Ordered(ordered, all) => Answer::calm(text.partly_ordered(ordered, all)),
+        Overall::Unknown => text.from_files.into(),
+        Overall::Wrong(key) => text.no_order(&brief(&key)),
+        Overall::Ordered(_, 0) => text.no_keys.into(),
+        Overall::Ordered(ordered, all) if ordered == all => text.ordered.into(),
+        Overall::Ordered(ordered, all) => text.partly_ordered(ordered, all),
     }
 }
 

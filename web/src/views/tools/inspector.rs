@@ -86,7 +86,7 @@ fn member(words: Words, Header { role, term }: &Header) -> Html {
 }
 
 /// Capitalizes the beginning of a sentence, unless it's a member's name such as n3.
-pub(super) fn begun(sentence: &str) -> String {
+pub fn begun(sentence: &str) -> String {
     let mut signs = sentence.chars();
     match (signs.next(), signs.next()) {
         (Some(_), Some(second)) if second.is_ascii_digit() => sentence.into(),

@@ -1,7 +1,7 @@
 //! The Journal panel: what a member would have logged, filtered by level and text. Each line is a button that goes to its moment.
 //! The lines found can be copied and saved.
 
-use super::{Answer, PanelProps, Seen, breakpoint_button, inspector::select};
+use super::{PanelProps, Seen, breakpoint_button, inspector::select};
 use crate::ui::{
     pager::{PagerButton, pager},
     send, translatable,
@@ -25,16 +25,16 @@ use model::{
 use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
-pub(super) fn answer(context: &Seen) -> Answer {
+pub(super) fn answer(context: &Seen) -> String {
     let (text, member) = (&context.words.journal, context.member.id);
     match worst(context.timeline, context.machine, &mut context.read.borrow_mut().warnings) {
         (Some(line), _) => {
             let gist = line.said.msg.split(';').next().unwrap_or_default();
-            Answer::urgent(text.logged(member, &short(gist, QUOTED)))
+            text.logged(member, &short(gist, QUOTED))
         }
-        _ if !context.machine.is_up() => Answer::urgent(context.words.answers.not_running(member)),
-        (None, Some(back)) => Answer::calm(text.calm(member, Span(back))),
-        (None, None) => Answer::calm(text.calm_since_start(member)),
+        _ if !context.machine.is_up() => context.words.answers.not_running(member),
+        (None, Some(back)) => text.calm(member, Span(back)),
+        (None, None) => text.calm_since_start(member),
     }
 }
 

@@ -1,6 +1,6 @@
 //! The Metrics tool: a small chart for each metric. A line through all charts marks the playhead, and another one the pointer.
 
-use super::{Answer, PanelProps, Seen, alerts, metrics_chart::Plot};
+use super::{PanelProps, Seen, alerts, metrics_chart::Plot};
 use crate::ui::{send, table::scrolling, translatable};
 use model::{
     present::tools::metrics::{Chart, Measure, MetricsView},
@@ -10,26 +10,26 @@ use model::{
 use yew::prelude::*;
 
 /// An alert that is firing, or else the first number of the member that's worth a look.
-pub(super) fn answer(context: &Seen) -> Answer {
-    let (text, member, alert) =
-        (&context.words.metrics, context.member.id, alerts::answer(context));
-    if alert.is_urgent {
-        return alert;
+pub(super) fn answer(context: &Seen) -> String {
+    let (text, member) = (&context.words.metrics, context.member.id);
+    let alerts = context.read.borrow_mut().monitor(context.timeline).alerts(context.timeline.now());
+    if !context.frame.alarms.is_empty() || alerts.first().is_some_and(|it| it.is_firing()) {
+        return alerts::answer(context);
     }
     if !context.machine.is_up() {
-        return Answer::urgent(context.words.answers.not_running(member));
+        return context.words.answers.not_running(member);
     }
     let view = MetricsView::new(context.timeline, member, Stretch::TenSeconds);
     let value = |measure: Measure| view.charts[measure as usize].at(view.look_at(view.now));
     if value(Measure::Revision).is_none() {
-        return Answer::calm(text.restarted(member));
+        return text.restarted(member);
     }
     let now = |measure| value(measure).unwrap_or_default().round() as u64;
     match [Measure::SlowWatchers, Measure::Behind, Measure::CommitLatency].map(now) {
-        [slow, ..] if slow > 0 => Answer::urgent(text.lagging(slow, member)),
-        [_, behind, _] if behind >= BEHIND => Answer::urgent(text.behind(behind, member)),
-        [.., ms] if ms >= SLOW_MS => Answer::urgent(text.slow(ms, member)),
-        _ => Answer::calm(text.calm(now(Measure::Puts), member)),
+        [slow, ..] if slow > 0 => text.lagging(slow, member),
+        [_, behind, _] if behind >= BEHIND => text.behind(behind, member),
+        [.., ms] if ms >= SLOW_MS => text.slow(ms, member),
+        _ => text.calm(now(Measure::Puts), member),
     }
 }
 

@@ -25,7 +25,7 @@ use engine::{
     lab::script::study::Study,
     sim::{Machine, MomentId, timeline::Timeline},
 };
-pub use inspector::{Inspector, InspectorProps};
+pub use inspector::{Inspector, InspectorProps, begun};
 use inspector::{breakpoint_button, command_button, window};
 use model::{
     present::{
@@ -48,15 +48,13 @@ use model::{
     state::{
         lab::steps::Step,
         msg::Msg,
-        ui::{
-            level::{Tab, Tool},
-            options::Options,
-        },
+        ui::{level::Tab, options::Options},
     },
     text::Words,
 };
 use std::{cell::RefCell, rc::Rc};
 pub(crate) use why::card;
+pub use why::last_event;
 use yew::prelude::*;
 
 /// What the chosen tab shows.
@@ -175,31 +173,6 @@ where
     html! { <C ..props /> }
 }
 
-/// A panel in one line.
-#[derive(Clone, PartialEq, Debug)]
-pub struct Answer {
-    pub text: String,
-    /// True if it needs a look.
-    pub is_urgent: bool,
-    /// The moment that it's about, if it's about one.
-    pub moment: Option<MomentId>,
-}
-
-impl Answer {
-    /// The answer as a sentence.
-    pub fn sentence(&self) -> String {
-        inspector::begun(&self.text)
-    }
-
-    fn calm(text: impl Into<String>) -> Answer {
-        Answer { text: text.into(), is_urgent: false, moment: None }
-    }
-
-    fn urgent(text: impl Into<String>) -> Answer {
-        Answer { is_urgent: true, ..Answer::calm(text) }
-    }
-}
-
 /// The selected member and its surroundings, in which panels find their answers.
 pub struct Seen<'a> {
     pub words: Words,
@@ -215,16 +188,9 @@ pub struct Seen<'a> {
 }
 
 impl Seen<'_> {
-    /// Returns false for Users and Versions while they have nothing to show.
-    pub fn uses(&self, tool: Tool) -> bool {
-        (tool != Tool::Users || users::is_used(self))
-            && (tool != Tool::Versions || versions::is_used(self))
-    }
-
-    /// Returns a panel's answer, or `None` if it has none now. The Tools menu shows many answers at once, so each must be cheap to
-    /// find.
-    pub fn answer(&self, tab: Tab) -> Option<Answer> {
-        Some(match tab {
+    /// Returns a panel in one line.
+    pub fn answer(&self, tab: Tab) -> String {
+        match tab {
             Tab::Why => why::answer(self),
             Tab::Journal => journal::answer(self),
             Tab::Clients => clients::answer(self),
@@ -235,7 +201,7 @@ impl Seen<'_> {
             Tab::Odds => odds::answer(self),
             Tab::Programs => programs::answer(self),
             Tab::History => history::answer(self),
-        })
+        }
     }
 }
 
@@ -246,7 +212,7 @@ mod tests {
     use model::state::lab::Lab;
 
     /// Returns a panel's answer for the leader, after these commands.
-    fn after(lines: &str, tab: Tab) -> Answer {
+    fn after(lines: &str, tab: Tab) -> String {
         let scenario = Scenario { members: 5, seed: 7, ..Scenario::default() };
         let mut lab = Lab::new(scenario);
         let _ = lab.run_to_end("run until leader; run 1s");
@@ -266,7 +232,7 @@ mod tests {
             machine,
             study: None,
         };
-        context.answer(tab).expect("the panel has an answer")
+        context.answer(tab)
     }
 
     #[test]
@@ -288,8 +254,8 @@ mod tests {
                 "authentication is on, so only users with a role can use keys",
             ),
         ] {
-            assert_eq!(after(lines, tab).text, text);
+            assert_eq!(after(lines, tab), text);
         }
-        assert!(after("put a 1", Tab::Why).moment.is_some());
+        assert!(after("put a 1", Tab::Why).contains("leader"));
     }
 }

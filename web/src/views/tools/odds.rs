@@ -1,6 +1,6 @@
 //! The Odds panel: the answer of a study, and the questions that begin one.
 
-use super::{Answer, PanelProps, Seen, curve};
+use super::{PanelProps, Seen, curve};
 use crate::ui::{send, translatable};
 use engine::{lab::script::study::Bar, sim::MomentId};
 use model::{
@@ -13,15 +13,15 @@ use model::{
 };
 use yew::prelude::*;
 
-pub(super) fn answer(context: &Seen) -> Answer {
+pub(super) fn answer(context: &Seen) -> String {
     let text = &context.words.what_if;
     let Some(study) = context.study.map(|study| StudyView::new(context.timeline, study)) else {
-        return Answer::calm(text.no_study);
+        return text.no_study.into();
     };
     if let Some(percent) = study.progress {
-        return Answer::calm(text.running(percent));
+        return text.running(percent);
     }
-    Answer::urgent(match study.finding {
+    match study.finding {
         Finding::Share { percent, .. } => text.share(percent),
         Finding::Histogram { median: Some(median), .. } => text.median(Span(median)),
         Finding::Histogram { median: None, .. } => text.never.into(),
@@ -32,7 +32,7 @@ pub(super) fn answer(context: &Seen) -> Answer {
             text.certain(points.first().map_or(0, |(.., percent)| *percent))
         }
         Finding::Soak { failed, runs, .. } => text.failures(failed, runs),
-    })
+    }
 }
 
 #[component]

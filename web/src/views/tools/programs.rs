@@ -1,6 +1,6 @@
 //! The Programs panel: two versions of a program in Go with their running lines, and what each believes beside what etcd holds.
 
-use super::{Answer, PanelProps, Seen};
+use super::{PanelProps, Seen};
 use crate::{
     browser::loaded,
     ui::{send, translatable},
@@ -20,11 +20,17 @@ use model::{
 };
 use yew::prelude::*;
 
-pub(super) fn answer(context: &Seen) -> Answer {
+pub(super) fn answer(context: &Seen) -> String {
     let (text, all) = (&context.words.programs, programs::all(context.timeline.world()));
     match all.iter().find(|it| it.fails) {
-        Some(it) => Answer::urgent(text.mistaken(it.client, &letter(it.example))),
-        None => Answer::calm(if all.is_empty() { text.none } else { text.agree }),
+        Some(it) => text.mistaken(it.client, &letter(it.example)),
+        None => {
+            if all.is_empty() {
+                text.none.into()
+            } else {
+                text.agree.into()
+            }
+        }
     }
 }
 

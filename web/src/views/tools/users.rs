@@ -1,6 +1,6 @@
 //! The Users panel: which user may read and write which keys.
 
-use super::{Answer, PanelProps, Seen, command_button, window};
+use super::{PanelProps, Seen, command_button, window};
 use crate::ui::{
     table::{Column, scrolling},
     translatable,
@@ -12,17 +12,18 @@ use model::{
 };
 use yew::prelude::*;
 
-pub(super) fn answer(context: &Seen) -> Answer {
+pub(super) fn answer(context: &Seen) -> String {
     let text = &context.words.users;
     match context.machine.server.as_ref().map(|server| server.auth_store().is_enabled()) {
-        Some(is_on) => Answer::calm(if is_on { text.auth_on } else { text.auth_off }),
-        None => Answer::urgent(context.words.answers.not_running(context.member.id)),
+        Some(is_on) => {
+            if is_on {
+                text.auth_on.into()
+            } else {
+                text.auth_off.into()
+            }
+        }
+        None => context.words.answers.not_running(context.member.id),
     }
-}
-
-pub(super) fn is_used(context: &Seen) -> bool {
-    let mut servers = context.timeline.world().machines().filter_map(|it| it.server.as_ref());
-    servers.any(|server| !server.auth_store().users().is_empty())
 }
 
 #[component]

@@ -1,6 +1,6 @@
 //! The Versions panel. Up is newer, the cluster stands where its lowest member stands, and red marks the step that would fail.
 
-use super::{Answer, PanelProps, Seen};
+use super::{PanelProps, Seen};
 use crate::{
     ui::{
         icon::CROWN,
@@ -22,25 +22,25 @@ use model::{
 };
 use yew::prelude::*;
 
-pub(super) fn answer(context: &Seen) -> Answer {
+pub(super) fn answer(context: &Seen) -> String {
     let (text, world) = (&context.words.versions, context.timeline.world());
     if is_used(context) {
         let view = context.read.borrow_mut().versions.view(context.timeline);
         if let Some(member) = view.upgrade.members.iter().find(|it| it.refused.is_some()) {
-            return Answer::urgent(text.refuses(member.id, member.release.version));
+            return text.refuses(member.id, member.release.version);
         }
     }
     let releases = || world.serving().filter_map(|id| world.machine(id)).map(|it| it.release());
     match (releases().min(), releases().max()) {
         (Some(oldest), Some(newest)) if oldest < newest => {
-            Answer::calm(text.mixed(oldest.version, newest.version))
+            text.mixed(oldest.version, newest.version)
         }
-        (release, _) => Answer::calm(text.one_release(release.map_or("", |it| it.version))),
+        (release, _) => text.one_release(release.map_or("", |it| it.version)),
     }
 }
 
 /// Returns true once a machine has had another release than the others.
-pub(super) fn is_used(context: &Seen) -> bool {
+fn is_used(context: &Seen) -> bool {
     let mut all = context.timeline.world().machines().flat_map(|it| &it.releases);
     all.any(|(_, release)| *release != context.machine.release())
 }

@@ -1,7 +1,8 @@
 //! The Why panel: the rule first, then what happened, with which values and through which causes. It also shows what the cluster is
 //! still waiting for.
 
-use super::{Answer, PanelProps, Seen, breakpoint_button};
+use super::{PanelProps, Seen, breakpoint_button};
+use crate::views::timeline::step_text;
 use crate::{
     ui::{icon, prose, send, translatable},
     views::pictures::parts::content,
@@ -14,6 +15,7 @@ use engine::{
     },
     sim::Peer,
 };
+use model::state::lab::steps::Step;
 use model::{
     explain::{
         self, Decision,
@@ -32,15 +34,15 @@ use model::{
 };
 use yew::prelude::*;
 
-/// Returns the last event before the playhead that wasn't somebody's command.
-pub(super) fn answer(context: &Seen) -> Answer {
-    let past = context.steps.iter().rev().filter(|step| step.moment <= context.frame.moment);
-    let last =
-        past.into_iter().find(|step| step.kind.is_landmark() && step.kind.command().is_none());
-    last.map_or(Answer::calm(context.words.answers.no_event), |step| Answer {
-        moment: Some(step.moment),
-        ..Answer::calm(crate::views::timeline::step_text(context.words, step))
-    })
+/// Returns the last thing that the cluster has done by itself.
+pub fn last_event<'a>(context: &Seen<'a>) -> Option<&'a Step> {
+    let mut past = context.steps.iter().rev().filter(|step| step.moment <= context.frame.moment);
+    past.find(|step| step.kind.is_landmark() && step.kind.command().is_none())
+}
+
+pub(super) fn answer(context: &Seen) -> String {
+    let words = context.words;
+    last_event(context).map_or(words.answers.no_event.into(), |step| step_text(words, step))
 }
 
 #[component]

@@ -359,7 +359,9 @@ impl State {
     fn go_to(&mut self, place: &Place) {
         self.go_to_venue(&place.venue, None);
         let plot = place.story.map(|story| story.plot);
-        if self.guide.story_session().map(|story_session| story_session.plot) != plot {
+        // a story that the visitor has taken over can't go to another step
+        let has_left_story = self.guide.detour().is_some() && self.place().story != place.story;
+        if self.guide.story_session().map(|it| it.plot) != plot || has_left_story {
             self.close_story();
             if let Some(Plot::Example { member, .. }) = plot {
                 self.show_sight(Some(Sight { level: Level::Member, member: Some(member) }));

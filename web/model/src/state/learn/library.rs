@@ -95,7 +95,9 @@ impl Library {
 
     /// Returns the lesson to continue with, and its step: where the reader stopped, or else the next unread one.
     pub fn next_to_read(&self) -> Option<(&Rc<Lesson>, usize)> {
-        let begun = self.progress.place.as_ref().and_then(|(name, _)| self.named(name));
+        // a look at a lesson's first step doesn't begin it
+        let place = self.progress.place.as_ref().filter(|(_, step)| *step > 0);
+        let begun = place.and_then(|(name, _)| self.named(name));
         let later =
             self.reading_order().skip_while(|it| Some(&*it.name) != self.progress.last_read());
         let mut ahead = later.chain(self.reading_order());

@@ -26,6 +26,8 @@ pub struct StoryCursor {
     /// The recording and its last moment, when the story was worked out.
     record_id: u32,
     head: MomentId,
+    /// The playhead then, at which the story has its write's fate.
+    read_at: MomentId,
 }
 
 impl StoryCursor {
@@ -38,6 +40,7 @@ impl StoryCursor {
             shows_why: false,
             record_id: lab.record_id,
             head: lab.timeline().head(),
+            read_at: lab.timeline().cursor(),
         }
     }
 
@@ -70,7 +73,7 @@ impl StoryCursor {
             if let Some(story) = lab.run_story(self.story.id) {
                 self.story = story;
             }
-            self.head = lab.timeline().head();
+            (self.head, self.read_at) = (lab.timeline().head(), lab.timeline().cursor());
             lab.seek(here);
         }
         if let Some(next) = self.story.steps.get(step) {
@@ -93,12 +96,17 @@ impl StoryCursor {
     /// Keeps the story in line with the recording and the playhead. Returns false if the recording no longer has it.
     pub fn keep_up(&mut self, lab: &Lab) -> bool {
         let timeline = lab.timeline();
-        let is_outdated =
-            self.record_id != lab.record_id || self.head != timeline.head() && !self.story.over;
+        let end = self.moments().map_or(0, |(_, last)| last);
+        let has_early_fate =
+            self.story.fate.is_some() && self.read_at < end && end <= timeline.cursor();
+        let is_outdated = has_early_fate
+            || self.record_id != lab.record_id
+            || self.head != timeline.head() && !self.story.over;
         // a story of the rows has a run of its own, which never changes
         if is_outdated && self.level == Level::Member {
             let Some(story) = Story::at(timeline, self.story.id) else { return false };
-            *self = StoryCursor { story, record_id: lab.record_id, head: timeline.head(), ..*self };
+            let StoryCursor { done, shows_why, .. } = *self;
+            *self = StoryCursor { done, shows_why, ..StoryCursor::new(story, lab) };
         }
         // if the playhead was moved, the story is at the last step of its moment
         let step = self.done.checked_sub(1).and_then(|at| self.story.steps.get(at));

@@ -33,8 +33,6 @@ pub struct UiState {
     pub is_chosen: bool,
     /// What the column explains.
     pub why: Option<Why>,
-    /// The Tools menu is open, so it needs the tools' answers.
-    pub shows_tools: bool,
     /// The visitor has typed a line since the step or the story opened, so its answer must be in sight.
     pub has_typed: bool,
     /// The browser has an open menu, a pressed pointer, or text at a prompt.

@@ -52,6 +52,9 @@ words! {
         };
         /// The lines of the Tools menu.
         tools: ["Clients and history", "Programs", "Odds", "Journal", "Metrics and alerts", "Users", "Versions"];
-        unused: "not in use";
+        purposes: [
+            "What clients wait for, and have seen", "Wrong and right ways to use etcd", "The same run with other seeds",
+            "The lines that a member logs", "What Prometheus would show", "Who may read and write", "Each member’s release",
+        ];
     }
 }

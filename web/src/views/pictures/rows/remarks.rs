@@ -1,11 +1,18 @@
 //! Places the steps' remarks in the rows, wherever those have room left.
 
 use super::Drawing;
-use model::scene::{Anchor, Element, Layer, Rect, Scene};
+use model::{
+    scene::{Anchor, Element, Layer, Rect, Scene},
+    state::ui::options::Half,
+};
 
 impl Drawing<'_> {
     pub(super) fn remarks(&self, scene: &mut Scene) {
-        if let Some(sign) = self.painter.sign(&self.rows.narration) {
+        // where the rows have only one half, its switch stands in that corner
+        if let Some(sign) = self.painter.sign(&self.rows.narration)
+            && self.columns.shows(Half::Log)
+            && self.columns.shows(Half::Store)
+        {
             let corner = Rect {
                 right: self.columns.gutter.right,
                 ..self.layout.titles.union(self.layout.axes)

@@ -71,11 +71,6 @@ impl Script {
         self.past().iter().any(|kind| staging(*kind).subjects.contains(&card_id))
     }
 
-    /// Returns true if any step is about this part.
-    pub fn visits(&self, card_id: CardId) -> bool {
-        self.kinds.iter().any(|kind| staging(*kind).subjects.contains(&card_id))
-    }
-
     /// Returns true if the answer has a later step of its own. Until then, it isn't given away.
     pub(super) fn awaits_answer(&self) -> bool {
         let answers = |kind: &Kind| staging(*kind).changes.contains(&Facet::Answer);

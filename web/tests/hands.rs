@@ -521,6 +521,7 @@ fn a_detour_is_shared_and_page_down_returns_to_its_step() {
                 bet,
             )
         };
+        tab.lesson(LessonMsg::Skip);
         let before = seen(&tab);
         tab.hand(GestureMsg::Adjust(Composer::default()));
         assert_eq!(tab.state.lab.timeline().digest(), before.1, "{address}");

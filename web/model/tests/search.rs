@@ -333,7 +333,6 @@ fn controls_commands_and_examples_are_found() {
         ("怎么撤销", "zh", "撤销"),
         ("how do I change the leader?", "en", "leader transfer"),
         ("move-leader", "en", "move-leader"),
-        ("defrag", "en", "defrag"),
         (
             "two followers time out at the same moment, who gets the votes",
             "en",

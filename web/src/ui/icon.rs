@@ -1,6 +1,5 @@
 //! Icons as paths, so that they look the same on every system. They're decoration: each button also has a name.
 
-use model::present::cluster::frame::Role;
 use yew::prelude::*;
 
 fn icon(d: &'static str, filled: bool) -> Html {
@@ -52,32 +51,6 @@ icons! { false:
 
 pub fn terminal() -> Html {
     icon("M2 4H18V16H2Z M5.5 7.5L8 10L5.5 12.5 M10 12.5H14", false)
-}
-
-/// The symbol of a role, next to the role's name or colour.
-pub fn role(role: Role) -> Html {
-    let (d, class) = match role {
-        Role::Leader => (CROWN, "sign filled"),
-        Role::Follower => ("M-6 0A6 6 0 1 0 6 0A6 6 0 1 0 -6 0", "sign"),
-        Role::PreCandidate => ("M-6 0A6 6 0 1 0 6 0A6 6 0 1 0 -6 0", "sign dotted"),
-        Role::Candidate => ("M0 -6L6.5 5H-6.5Z", "sign"),
-        Role::Crashed => ("M-5 -5L5 5M5 -5L-5 5", "sign"),
-    };
-    sign(d, class)
-}
-
-/// The symbol of a snapshot, which replaces the beginning of a log.
-pub fn snapshot() -> Html {
-    sign("M-3.5 -6H3.5L7 0L3.5 6H-3.5L-7 0Z", "sign")
-}
-
-/// A small icon within a text.
-fn sign(d: &'static str, class: &'static str) -> Html {
-    html! {
-        <svg class={classes!("glyph", class)} viewBox="-10 -10 20 20" aria-hidden="true">
-            <path {d} />
-        </svg>
-    }
 }
 
 /// 中文 as a drawing. Otherwise the page would load a font with thousands of characters for these two, because not every system has

@@ -23,7 +23,6 @@ use model::{
         lab::{Lab, survey::recent_acts},
         msg::{Msg, StoryMsg},
         story::cursor::StoryCursor,
-        ui::level::Level,
     },
     text::Words,
 };
@@ -166,9 +165,7 @@ fn why(words: Words, lab: &Lab, open: &StoryCursor, step: &Step, on: &Callback<M
             { for waits.map(|answer| tools::answer(words, answer)) }
             <p>
                 <button class="link" onclick={send(on, Msg::Explain(step.moment))}>{ words.story.this_moment }</button>
-                if open.level == Level::Member {
-                    { " " }<code translate="no">{ format!("path {}", open.story.id) }</code>
-                }
+                { " " }<code translate="no">{ format!("path {}", open.story.id) }</code>
             </p>
         </div>
     }

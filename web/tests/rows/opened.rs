@@ -35,10 +35,6 @@ fn lab(scenario: Scenario) -> Lab {
     Lab::paused(Timeline::new(scenario))
 }
 
-fn stories() -> impl Iterator<Item = StoryId> {
-    StoryId::ALL.into_iter().filter(|story_id| story_id.level() == Level::Member)
-}
-
 fn inside(member: MachineId) -> Viewer {
     Viewer { open: Some(member), half: None, room: ROOMS[0], ..Viewer::default() }
 }
@@ -120,7 +116,7 @@ fn every_story_of_the_menu_plays_in_every_release() {
     let mut found = Vec::new();
     let mut seen = Vec::new();
     for (release, seed) in Release::ALL.into_iter().zip(1..) {
-        for (index, story_id) in stories().enumerate() {
+        for (index, story_id) in StoryId::ALL.into_iter().enumerate() {
             let lab = lab(Scenario { release, ..Scenario::new(5, seed) });
             let words = if seed % 2 == 0 { chinese } else { Words::EN };
             let PreparedStory { mut lab, story, stand_in } = make(&lab, story_id, MachineId(2))
@@ -153,7 +149,7 @@ fn every_story_of_the_menu_plays_in_every_release() {
 
 #[test]
 fn every_step_moves_from_cause_to_effect_and_changes_the_picture() {
-    for story_id in stories() {
+    for story_id in StoryId::ALL {
         for pair in play(story_id).1.windows(2) {
             let name = format!("{story_id:?}, {:?}", pair[1].0);
             assert!(pair[0].1 != pair[1].1, "{name} shows nothing new");
@@ -166,7 +162,7 @@ fn every_step_moves_from_cause_to_effect_and_changes_the_picture() {
 fn in_every_room_the_subject_is_unfolded_and_each_part_says_what_it_holds() {
     let own = after(5, "");
     let mut found = Vec::new();
-    for story_id in stories() {
+    for story_id in StoryId::ALL {
         let PreparedStory { mut lab, story, .. } = make(&own, story_id, N1).expect("it plays");
         for room in ROOMS {
             let pictures = pictures(&mut lab, &story, &Viewer { room, ..inside(story.member) });
@@ -222,7 +218,7 @@ fn stories_are_true_without_a_safeguard_with_each_way_to_read_with_users_and_at_
     for setup in setups {
         let mut own = after(3, "");
         assert!(own.run_to_end(setup).ok, "{setup}");
-        for story_id in stories() {
+        for story_id in StoryId::ALL {
             let member = MachineId(if setup == learner { 4 } else { 2 });
             let PreparedStory { mut lab, story, .. } =
                 make(&own, story_id, member).expect("it plays");
@@ -327,7 +323,7 @@ fn every_step_has_a_rule_and_a_place_in_each_release() {
 fn stories_use_your_key_on_a_copy_of_your_cluster() {
     let mut lab = lab(newest(3, 4));
     lab.run_to_end("run until leader; put /shop/door open");
-    for story_id in stories() {
+    for story_id in StoryId::ALL {
         let PreparedStory { mut lab, story, stand_in } =
             make(&lab, story_id, MachineId(1)).expect("it plays");
         assert_ne!(stand_in, StandIn::Cannot, "{story_id:?}");

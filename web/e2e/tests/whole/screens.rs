@@ -9,7 +9,7 @@ use e2e::{
     browser::Answer,
     course::written,
     lab::{READY, clear_terminal, run},
-    level::{PARTS, TOOLS, tap, up, why},
+    level::{PARTS, TOOLS, learn, tap, up, why},
     sight::{DRAWN, HALL, LEAST},
 };
 use serde_json::Value;
@@ -195,7 +195,9 @@ impl Inspection {
 
     /// Looks at each step of the examples that have several.
     async fn stories(&mut self) -> Answer {
-        for (story, steps) in [("partition", 11), ("minority-read", 10), ("two-minutes", 6)] {
+        for (story, steps) in
+            [("election", 5), ("partition", 11), ("minority-read", 10), ("two-minutes", 6)]
+        {
             for step in 1..=steps {
                 let address = format!("lesson={story}.{step}");
                 let is_there = format!(
@@ -223,13 +225,13 @@ impl Inspection {
         Ok(())
     }
 
-    /// Opens each dialog. The hall has no menus that lead to them.
+    /// Opens each dialog, and *Learn*. The hall has no menus that lead to them.
     async fn dialogs(&mut self) -> Answer {
         if self.is_hall {
             return Ok(());
         }
-        for name in DIALOGS.into_iter().chain(["lessons"]) {
-            tap(&self.browser, &format!("[data-item={name}], .pill.{name}")).await?;
+        for name in DIALOGS {
+            tap(&self.browser, &format!("[data-item={name}]")).await?;
             self.browser
                 .until(
                     "!!document.querySelector('dialog[open] :is(li, tr, button + button, input)')",
@@ -239,6 +241,12 @@ impl Inspection {
             self.browser.press("Escape").await?;
             self.browser.until("!document.querySelector('dialog[open]')").await?;
         }
+
+        for page in ["elections", "teachers"] {
+            learn(&self.browser, page).await?;
+            self.look(&format!("learn-{page}")).await?;
+        }
+        self.browser.press("Escape").await?;
         Ok(())
     }
 

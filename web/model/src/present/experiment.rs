@@ -30,7 +30,6 @@ pub enum Experiment {
     ReadInMinority,
     ReadSerializably,
     ReadInMajority,
-    Reconnect,
     WriteWithout,
     Overwrite,
     Delete,
@@ -44,8 +43,8 @@ pub enum Experiment {
 /// Returns the request to suggest below the prompt.
 pub fn suggestion(lab: &Lab) -> Option<PreparedCommand> {
     let (experiment, request) = next(lab.timeline(), &lab.composer)?;
-    // the keys of a live cluster belong to a program, and a repair has its own line
-    if lab.is_live() || experiment == Experiment::Reconnect {
+    // the keys of a live cluster belong to a program
+    if lab.is_live() {
         return None;
     }
 
@@ -116,11 +115,8 @@ fn across_cut(
         Some((ReadSerializably, Verb::Get, Some(stranded.id))),
         has_majority.then_some((ReadInMajority, Verb::Get, leader)),
     ];
-    let Some((experiment, verb, member)) =
-        all.into_iter().flatten().find(|(it, ..)| !tried.contains(it))
-    else {
-        return Some((Reconnect, composer.clone()));
-    };
+    let (experiment, verb, member) =
+        all.into_iter().flatten().find(|(it, ..)| !tried.contains(it))?;
     // until the majority has a leader, the election is the next thing
     let request = composer.with_verb(verb).at_member(Some(member?));
     Some((experiment, Composer { is_serializable: experiment == ReadSerializably, ..request }))

@@ -39,9 +39,7 @@ pub enum ExportScope {
 impl State {
     /// A detour has dropped the story's later steps, and a live or very long run can't be copied.
     fn exported_story(&self) -> Option<&StorySession> {
-        self.guide
-            .story_session()
-            .filter(|story_session| story_session.detour.is_none() && can_copy(&self.lab))
+        self.guide.story_session().filter(|it| it.detour.is_none() && can_copy(&self.lab))
     }
 
     pub fn can_export_steps(&self) -> bool {
@@ -117,7 +115,7 @@ impl Slideshow {
             ExportScope::OpenStep => open..open + 1,
             ExportScope::AllSteps => 0..count,
         };
-        let Some(StorySession { plot, story_cursor: open, .. }) = visitor.exported_story() else {
+        let Some(StorySession { plot, cursor: open, .. }) = visitor.exported_story() else {
             let lesson = visitor.guide.exported_step()?;
             let steps = steps_of(lesson.step, lesson.lesson.steps.len());
             return Some(Slideshow {
@@ -131,14 +129,13 @@ impl Slideshow {
 
         let steps = steps_of(open.done.saturating_sub(1), open.story.steps.len());
         state.lab = state.lab.beside(visitor.lab.timeline().clone());
-        let mut story_cursor = StoryCursor::new(open.story.clone(), &state.lab);
-        story_cursor.level = open.level;
-        story_cursor.go(steps.start.saturating_sub(1), &mut state.lab);
-        state.ui.lead_to(story_cursor.sight());
+        let mut cursor = StoryCursor::new(open.story.clone(), &state.lab);
+        cursor.go(steps.start.saturating_sub(1), &mut state.lab);
+        state.ui.lead_to(cursor.sight());
         let playhead = state.lab.clock.playhead(state.lab.timeline());
         state.guide = Guide::Story(Box::new(StorySession {
             plot: *plot,
-            story_cursor,
+            cursor,
             stand_in: None,
             due_ms: None,
             detour: None,

@@ -42,7 +42,7 @@ pub struct Home {
 /// A story that the visitor has opened.
 pub struct StorySession {
     pub plot: Plot,
-    pub story_cursor: StoryCursor,
+    pub cursor: StoryCursor,
     /// `None` if everything in the story has happened in the visitor's own run.
     pub stand_in: Option<StandIn>,
     /// While the story plays by itself: when its next step is due, in real milliseconds.
@@ -77,11 +77,11 @@ impl Guide {
 
     /// Returns the guide that a story has interrupted, or else this one.
     pub fn below_story(&self) -> &Guide {
-        self.story_session().map_or(self, |story_session| &story_session.back.guide)
+        self.story_session().map_or(self, |session| &session.back.guide)
     }
 
     pub fn story_session(&self) -> Option<&StorySession> {
-        if let Guide::Story(story_session) = self { Some(story_session) } else { None }
+        if let Guide::Story(session) = self { Some(session) } else { None }
     }
 
     /// During a detour, returns how many steps of its story had happened.
@@ -112,9 +112,7 @@ impl Guide {
     pub fn waiting_run(&self) -> Option<&Lab> {
         match self {
             Guide::Visitor => None,
-            Guide::Story(story_session) => {
-                story_session.back.guide.waiting_run().or(story_session.back.lab.as_ref())
-            }
+            Guide::Story(session) => session.back.guide.waiting_run().or(session.back.lab.as_ref()),
             Guide::Lesson { home, .. } | Guide::Rehearsal { home, .. } => Some(&home.lab),
         }
     }
@@ -123,8 +121,8 @@ impl Guide {
     pub fn waiting_labs(&mut self) -> Vec<&mut Lab> {
         match self {
             Guide::Visitor => Vec::new(),
-            Guide::Story(story_session) => {
-                let Interrupted { guide, lab, .. } = &mut story_session.back;
+            Guide::Story(session) => {
+                let Interrupted { guide, lab, .. } = &mut session.back;
                 guide.waiting_labs().into_iter().chain(lab).collect()
             }
             Guide::Lesson { home, .. } | Guide::Rehearsal { home, .. } => vec![&mut home.lab],
@@ -135,9 +133,7 @@ impl Guide {
     pub fn story_cursor(&self) -> Option<&StoryCursor> {
         match self {
             Guide::Visitor | Guide::Rehearsal { .. } => None,
-            Guide::Story(story_session) => {
-                story_session.detour.is_none().then_some(&story_session.story_cursor)
-            }
+            Guide::Story(session) => session.detour.is_none().then_some(&session.cursor),
             Guide::Lesson { session, .. } => session.story_cursor.as_ref(),
         }
     }
@@ -145,9 +141,7 @@ impl Guide {
     pub fn story_cursor_mut(&mut self) -> Option<&mut StoryCursor> {
         match self {
             Guide::Visitor | Guide::Rehearsal { .. } => None,
-            Guide::Story(story_session) => {
-                story_session.detour.is_none().then_some(&mut story_session.story_cursor)
-            }
+            Guide::Story(session) => session.detour.is_none().then_some(&mut session.cursor),
             Guide::Lesson { session, .. } => session.story_cursor.as_mut(),
         }
     }
@@ -167,10 +161,8 @@ impl Guide {
 
     /// Lets the open story play by itself. Returns false if there's none, or if it's at its end.
     pub(crate) fn resume_story(&mut self) -> bool {
-        let Guide::Story(story_session) = self else { return false };
-        story_session.due_ms = (story_session.story_cursor.has_more()
-            && story_session.detour.is_none())
-        .then_some(0.0);
-        story_session.due_ms.is_some()
+        let Guide::Story(session) = self else { return false };
+        session.due_ms = (session.cursor.has_more() && session.detour.is_none()).then_some(0.0);
+        session.due_ms.is_some()
     }
 }

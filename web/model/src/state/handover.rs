@@ -55,9 +55,7 @@ impl State {
                 self.ui.is_chosen = true;
             }
             (None, Guide::Visitor | Guide::Rehearsal { .. }) => self.ui.lead_to(Sight::default()),
-            (None, Guide::Story(story_session)) => {
-                self.ui.lead_to(story_session.story_cursor.sight())
-            }
+            (None, Guide::Story(session)) => self.ui.lead_to(session.cursor.sight()),
             (None, Guide::Lesson { session, .. }) => session.show(&mut self.ui),
         }
     }

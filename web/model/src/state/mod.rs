@@ -108,8 +108,8 @@ impl State {
 
     /// Returns true if the stage moves on by itself. A story goes from step to step, and for everyone else virtual time passes.
     pub fn is_playing(&self) -> bool {
-        match self.guide.story_session().filter(|story_session| story_session.detour.is_none()) {
-            Some(story_session) => story_session.due_ms.is_some(),
+        match self.guide.story_session().filter(|it| it.detour.is_none()) {
+            Some(session) => session.due_ms.is_some(),
             None => self.lab.clock.playback.playing || self.is_autoplaying(),
         }
     }
@@ -171,8 +171,8 @@ impl State {
         self.runs.put_away(std::mem::take(&mut self.lab.replaced));
         match &mut self.guide {
             Guide::Visitor | Guide::Rehearsal { .. } => {}
-            Guide::Story(story_session) if story_session.detour.is_some() => {}
-            Guide::Story(story_session) => _ = story_session.story_cursor.keep_up(&self.lab),
+            Guide::Story(session) if session.detour.is_some() => {}
+            Guide::Story(session) => _ = session.cursor.keep_up(&self.lab),
             Guide::Lesson { session, .. } => {
                 let was_done = session.answers.reached_at.is_some();
                 session.keep_up(&mut self.lab, &mut self.ui);

@@ -86,7 +86,7 @@ impl PageMode<'_> {
 
     /// The moment at which the story on the map began.
     pub fn followed(&self) -> Option<MomentId> {
-        self.story.filter(|it| it.level == Level::Member).map(|it| it.story.id)
+        self.story.map(|it| it.story.id)
     }
 
     /// Returns true if the picture is there to be played with, and not only to be looked at.
@@ -125,7 +125,7 @@ impl State {
             demo: guide.deck(),
             slide: guide.open_slide(),
             story: guide.story_cursor(),
-            plot: guide.story_session().map(|story_session| story_session.plot),
+            plot: guide.story_session().map(|it| it.plot),
             handles,
             card: self.card(handles),
             is_on_detour: has_taken_over && !guide.is_example(),

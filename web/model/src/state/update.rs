@@ -185,8 +185,7 @@ impl State {
         };
         let world = self.lab.timeline().world();
         if world.machine(id).is_some() {
-            let is_in_rows = self.guide.story_cursor().is_some_and(|it| it.level == Level::Rows);
-            if self.ui.member != Some(id) || is_in_rows {
+            if self.ui.member != Some(id) {
                 self.without_story();
             }
             self.lab.selection = Selection::Nothing;
@@ -229,8 +228,7 @@ impl State {
         let is_example = self.guide.is_example();
         let is_taken = self.guide.detour().is_some();
         let ui = &mut self.ui;
-        let story_level =
-            self.guide.story_session().map(|story_session| story_session.story_cursor.level);
+        let is_story = self.guide.story_session().is_some();
         if ui.dialog.is_some() {
             self.show_dialog(None);
         } else if ui.learn.is_some() {
@@ -264,12 +262,12 @@ impl State {
             self.change_deck(DeckMsg::Edit);
         } else if has_editor {
             self.go_home();
-        } else if story_level == Some(ui.level) || is_example && story_level.is_some() && is_taken {
+        } else if is_story && (ui.level == Level::Member || is_example && is_taken) {
             self.change_story(StoryMsg::Close);
-        } else if is_example && story_level.is_none() && !ui.is_chosen && !self.is_embedded {
+        } else if is_example && !is_story && !ui.is_chosen && !self.is_embedded {
             self.change_lesson(LessonMsg::Leave);
-        } else if let Some(level) = story_level {
-            self.show(level);
+        } else if is_story {
+            self.show(Level::Member);
         } else if let Level::Member | Level::Tool(_) = ui.level {
             self.show(self.ui.overview);
         } else if ui.level != Level::Cluster {

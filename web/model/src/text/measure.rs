@@ -24,29 +24,19 @@ pub fn text_width(text: &str, class: &str) -> i32 {
 
 /// Shortens a key or value at its end until it fits.
 pub fn head(text: &str, room: i32) -> String {
-    shorten(text, room, |letters| letters)
+    shorten(text, room, |signs, kept| [&signs[..kept], &['…']].concat())
 }
 
 /// Shortens a key or a number at its start, because those differ at their ends.
 pub fn tail(text: &str, room: i32) -> String {
-    shorten(text, room, |_| 0)
+    shorten(text, room, |signs, kept| [&['…'], &signs[signs.len() - kept..]].concat())
 }
 
-/// Shortens a key in its middle.
-pub fn middle(text: &str, room: i32) -> String {
-    shorten(text, room, |letters| letters / 3)
-}
-
-/// `first` says how many of the letters that are kept come before the gap.
-fn shorten(text: &str, room: i32, first: fn(usize) -> usize) -> String {
+fn shorten(text: &str, room: i32, cut: fn(&[char], usize) -> Vec<char>) -> String {
     let fits = |text: &str| text_width(text, "data") <= room;
     let signs: Vec<char> = text.chars().collect();
     let most = signs.len().min(room.max(0) as usize * 10 / DATA_TENTHS);
-    let shorter = (0..most).rev().map(|letters| {
-        let (start, end) =
-            (&signs[..first(letters)], &signs[signs.len() - letters + first(letters)..]);
-        start.iter().chain(&['…']).chain(end).collect::<String>()
-    });
+    let shorter = (0..most).rev().map(|kept| String::from_iter(cut(&signs, kept)));
     std::iter::once(text.to_string()).chain(shorter).find(|text| fits(text)).unwrap_or_default()
 }
 
@@ -57,12 +47,6 @@ pub fn count(number: i64) -> String {
         10_000..1_000_000 => format!("+{}k", number / 1000),
         _ => format!("+{}M", number / 1_000_000),
     }
-}
-
-/// The numbers in a fold, or their count if those don't fit.
-pub fn span(from: i64, to: i64, room: i32) -> String {
-    let text = if from < to { format!("{from}–{to}") } else { from.to_string() };
-    if text_width(&text, "") <= room { text } else { count(to - from + 1) }
 }
 
 /// The width of a monospaced letter, in tenths of a pixel.

@@ -212,6 +212,8 @@ fn every_address_of_a_story_a_situation_a_tour_stop_or_a_tool_still_opens_it() {
         ("tour=", "two-minutes", 6),
         ("story=partition.", "partition", 11),
         ("story=minorityread.", "minority-read", 10),
+        ("story=election.n2.", "election", 5),
+        ("story=repair.n2.", "repair", 3),
         ("lesson=experiments.", "experiments", 19),
     ] {
         for step in 0..steps {

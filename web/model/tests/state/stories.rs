@@ -141,28 +141,3 @@ fn a_story_uses_your_key_in_any_alphabet_unless_it_needs_quotes() {
         assert_eq!(model::state::story::stories::key(tab.state.lab.timeline()), used);
     }
 }
-
-#[test]
-fn an_election_and_a_repair_play_in_the_rows_of_a_copy() {
-    for (story_id, last) in
-        [(StoryId::Election, "is elected leader"), (StoryId::Repair, "replaces its entry")]
-    {
-        let mut tab = Tab::led();
-        begin(&mut tab, story_id);
-        while tab.state.guide.story_cursor().is_some_and(|it| it.has_more()) {
-            tab.send(Msg::Forward);
-        }
-        tab.reload();
-
-        let story_session = tab.state.guide.story_session().expect("a story");
-        assert_eq!(
-            (story_session.stand_in, tab.state.ui.level),
-            (Some(StandIn::Copy), Level::Rows)
-        );
-        assert!(
-            tab.state.lab.nearby_steps().current().words().headline.contains(last),
-            "{story_id:?}"
-        );
-        assert!(story_session.story_cursor.done > 2 && !tab.state.own_run().has_actions());
-    }
-}

@@ -150,7 +150,7 @@ impl Pacer {
         let place = Place {
             record_id: lab.record_id,
             moment: lab.timeline().cursor(),
-            done: mode.story.map(|story_cursor| story_cursor.done),
+            done: mode.story.map(|it| it.done),
             is_playing: lab.clock.playback.playing,
             told: lab.told_step().map(|step| step.moment),
             // the ring has its own room, which it keeps while it's hidden

@@ -56,13 +56,13 @@ impl State {
         };
         let is_elsewhere = match &self.guide {
             Guide::Visitor | Guide::Rehearsal { .. } => self.ui.level != Level::Cluster,
-            Guide::Story(story_session) => self.ui.level != story_session.story_cursor.level,
+            Guide::Story(_) => self.ui.level != Level::Member,
             Guide::Lesson { .. } => self.ui.is_chosen,
         };
         let story = self
             .guide
             .story_session()
-            .map(|it| StoryStep { plot: it.plot, step: it.story_cursor.done.saturating_sub(1) });
+            .map(|it| StoryStep { plot: it.plot, step: it.cursor.done.saturating_sub(1) });
         Place {
             venue,
             sight: is_elsewhere.then(|| self.ui.sight()),

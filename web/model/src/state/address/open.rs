@@ -370,17 +370,14 @@ impl State {
                 self.open_story(plot);
             }
         }
-        if let (Some(story), Guide::Story(story_session)) = (place.story, &mut self.guide) {
-            if story_session.story_cursor.done != story.step + 1 {
-                story_session.story_cursor.go(story.step, &mut self.lab);
+        if let (Some(story), Guide::Story(session)) = (place.story, &mut self.guide) {
+            if session.cursor.done != story.step + 1 {
+                session.cursor.go(story.step, &mut self.lab);
             }
             // no story plays on the ring, or in another member
             let level =
                 place.sight.map(|sight| sight.level).filter(|level| *level != Level::Cluster);
-            let sight = Sight {
-                level: level.unwrap_or(story_session.story_cursor.level),
-                ..story_session.story_cursor.sight()
-            };
+            let sight = Sight { level: level.unwrap_or(Level::Member), ..session.cursor.sight() };
             self.show_sight(Some(sight));
         } else if self.place().sight != place.sight {
             self.show_sight(place.sight);

@@ -1,6 +1,6 @@
 //! Where the visitor is: who's in charge, what's on the stage, and which story is open. A place has no run.
 
-use super::{HALL, PARTITION, TWO_MINUTES, has, number, value, word};
+use super::{HALL, TWO_MINUTES, has, number, value, word};
 use crate::state::{
     story::stories::{Plot, StoryId},
     ui::{Sight, learn::LearnPage, level::Level, notice::Torn},
@@ -153,12 +153,13 @@ impl Display for StoryStep {
 }
 
 /// Returns the file and the step's number for a story that earlier releases had in their code.
-fn moved_story(text: &str) -> Option<(&'static str, &str)> {
-    match text.split_once('.')? {
-        ("partition", step) => Some((PARTITION, step)),
-        ("minorityread", step) => Some(("minority-read", step)),
-        _ => None,
-    }
+fn moved_story(text: &str) -> Option<(&str, &str)> {
+    let name = match text.split_once('.')?.0 {
+        "minorityread" => "minority-read",
+        name @ ("partition" | "election" | "repair") => name,
+        _ => return None,
+    };
+    Some((name, text.rsplit_once('.')?.1))
 }
 
 /// Reads a number that counts from 1, and returns it counted from 0.

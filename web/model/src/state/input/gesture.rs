@@ -194,11 +194,11 @@ impl State {
     /// Gives the visitor the cluster that they see. Where a text has stopped the clock, their first action starts it.
     pub(crate) fn take_hold(&mut self) {
         let is_new = self.guide.detour().is_none();
-        if let Guide::Story(story_session) = &mut self.guide
-            && story_session.back.lab.is_some()
+        if let Guide::Story(session) = &mut self.guide
+            && session.back.lab.is_some()
         {
-            story_session.due_ms = None;
-            story_session.detour.get_or_insert(story_session.story_cursor.done);
+            session.due_ms = None;
+            session.detour.get_or_insert(session.cursor.done);
         }
         if let Guide::Lesson { session, .. } = &mut self.guide {
             session.begin_detour();
@@ -215,7 +215,7 @@ impl State {
     fn end_detour(&mut self) {
         let Some(done) = self.guide.detour() else { return };
         match self.guide.story_session() {
-            Some(story_session) => _ = self.open_story(story_session.plot),
+            Some(session) => _ = self.open_story(session.plot),
             None => self.return_to_step(),
         }
         self.keep_up();

@@ -19,7 +19,7 @@ mod what_if;
 use clock::Clock;
 pub use clock::{Excerpt, FRAME_MS, Viewing};
 use engine::{
-    base::{MachineId, Time},
+    base::MachineId,
     lab::{
         insight::{path::begun_at, spans::Spans},
         script::{
@@ -585,11 +585,6 @@ impl Lab {
     /// The roles, requests and faults over time, for the lanes.
     pub fn spans(&self) -> &Spans {
         &self.spans
-    }
-
-    /// The time up to which the run is recorded.
-    pub fn end(&self) -> Time {
-        self.timeline.end()
     }
 
     pub fn steps(&self) -> &Steps {

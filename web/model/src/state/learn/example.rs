@@ -49,7 +49,7 @@ impl NextUp {
 impl State {
     pub fn example(&self) -> Option<ExampleView<'_>> {
         let (example, close) = match &self.guide {
-            Guide::Story(story_session) => match story_session.plot {
+            Guide::Story(session) => match session.plot {
                 Plot::Example { story_id, .. } => {
                     (Some(Example::Story(story_id)), Msg::Story(StoryMsg::Close))
                 }
@@ -72,7 +72,7 @@ impl State {
             Some(msg) => NextUp::Step(msg),
             None => self.after(example.as_ref()),
         };
-        let stand_in = self.guide.story_session().and_then(|story_session| story_session.stand_in);
+        let stand_in = self.guide.story_session().and_then(|it| it.stand_in);
         Some(ExampleView { example, own_words, stand_in, next, close })
     }
 

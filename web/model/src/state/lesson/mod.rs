@@ -158,8 +158,8 @@ impl State {
             self.ui.learn = Some(LearnPage::Topics);
         }
         // replace the open lesson by its translation
-        let guide = if let Guide::Story(story_session) = &mut self.guide {
-            &mut story_session.back.guide
+        let guide = if let Guide::Story(session) = &mut self.guide {
+            &mut session.back.guide
         } else {
             &mut self.guide
         };

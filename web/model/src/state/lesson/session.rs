@@ -336,7 +336,7 @@ impl LessonSession {
             let end = story.steps[at].moment;
             self.story_cursor = Some(StoryCursor::new(story, lab));
             let first = self.walk_ends().map_or(at, |ends| *ends.start());
-            self.story_cursor.iter_mut().for_each(|story_cursor| story_cursor.go(first, lab));
+            self.story_cursor.iter_mut().for_each(|it| it.go(first, lab));
             if lab.timeline().cursor() < end && self.walked().is_none() {
                 let steps = self.story_cursor.iter().flat_map(|it| &it.story.steps);
                 lab.play_excerpt(Excerpt {
@@ -482,13 +482,13 @@ impl LessonSession {
             self.story_cursor = None;
             return;
         }
-        self.story_cursor.take_if(|story_cursor| !story_cursor.keep_up(lab));
+        self.story_cursor.take_if(|it| !it.keep_up(lab));
         let is_named = self.step().story_steps[usize::from(self.is_after())].is_some();
         if !self.shows("path") || is_named && self.story_cursor.is_some() {
             return;
         }
         let newest = newest_request(lab.timeline()).map(|begun| begun.id);
-        if newest != self.story_cursor.as_ref().map(|story_cursor| story_cursor.story.id) {
+        if newest != self.story_cursor.as_ref().map(|it| it.story.id) {
             // a step that names a member isn't about an earlier request to another one
             let named = self.view().and_then(|(_, member)| *member);
             let story_cursor = newest.and_then(|began| StoryCursor::at(began, 0, lab));

@@ -168,7 +168,7 @@ impl State {
     }
 
     fn last_seen(&self) -> LastSeen {
-        let interrupted = self.guide.story_session().map(|story_session| &story_session.back);
+        let interrupted = self.guide.story_session().map(|session| &session.back);
         let guide = self.guide.below_story();
         let lab = interrupted.and_then(|back| back.lab.as_ref()).unwrap_or(&self.lab);
         let playhead = interrupted.map_or(lab.clock.playhead(lab.timeline()), |back| back.playhead);

@@ -17,8 +17,6 @@ use engine::{
 #[derive(Clone, Debug)]
 pub struct StoryCursor {
     pub story: Story,
-    /// Where it plays: on its member's map, or in the rows.
-    pub level: Level,
     /// The number of steps that have happened.
     pub done: usize,
     /// The column shows the reason for the step.
@@ -35,7 +33,6 @@ impl StoryCursor {
     pub fn new(story: Story, lab: &Lab) -> StoryCursor {
         StoryCursor {
             story,
-            level: Level::Member,
             done: 0,
             shows_why: false,
             record_id: lab.record_id,
@@ -53,7 +50,7 @@ impl StoryCursor {
     }
 
     pub fn sight(&self) -> Sight {
-        Sight { level: self.level, member: self.level.has_member().then_some(self.story.member) }
+        Sight { level: Level::Member, member: Some(self.story.member) }
     }
 
     /// The story's first and last moment.
@@ -77,13 +74,7 @@ impl StoryCursor {
             lab.seek(here);
         }
         if let Some(next) = self.story.steps.get(step) {
-            if self.level == Level::Rows
-                && lab.steps().at(next.moment).iter().any(|it| it.is_told(None))
-            {
-                lab.go_to_step(next.moment);
-            } else {
-                lab.seek(next.moment);
-            }
+            lab.seek(next.moment);
             self.done = step + 1;
         }
     }
@@ -102,8 +93,7 @@ impl StoryCursor {
         let is_outdated = has_early_fate
             || self.record_id != lab.record_id
             || self.head != timeline.head() && !self.story.over;
-        // a story of the rows has a run of its own, which never changes
-        if is_outdated && self.level == Level::Member {
+        if is_outdated {
             let Some(story) = Story::at(timeline, self.story.id) else { return false };
             let StoryCursor { done, shows_why, .. } = *self;
             *self = StoryCursor { done, shows_why, ..StoryCursor::new(story, lab) };

@@ -28,20 +28,20 @@ impl State {
                     self.open_story(Plot::Example { story_id, member });
                 }
                 // a teacher goes from step to step with the remote
-                if let Guide::Story(story_session) = &mut self.guide
+                if let Guide::Story(session) = &mut self.guide
                     && !self.ui.presenting
                 {
-                    story_session.due_ms = Some(UNTIMED);
+                    session.due_ms = Some(UNTIMED);
                 }
             }
             (StoryMsg::Close, _) => {
                 self.close_story();
                 self.return_to_learn();
             }
-            (StoryMsg::Go(step), Some(story_cursor)) => story_cursor.go(step, &mut self.lab),
-            (StoryMsg::Next, Some(story_cursor)) => story_cursor.turn(true, &mut self.lab),
-            (StoryMsg::Back, Some(story_cursor)) => story_cursor.turn(false, &mut self.lab),
-            (StoryMsg::Why, Some(story_cursor)) => story_cursor.shows_why ^= true,
+            (StoryMsg::Go(step), Some(cursor)) => cursor.go(step, &mut self.lab),
+            (StoryMsg::Next, Some(cursor)) => cursor.turn(true, &mut self.lab),
+            (StoryMsg::Back, Some(cursor)) => cursor.turn(false, &mut self.lab),
+            (StoryMsg::Why, Some(cursor)) => cursor.shows_why ^= true,
             (StoryMsg::Go(_) | StoryMsg::Next | StoryMsg::Back | StoryMsg::Why, None) => {}
         }
     }
@@ -101,17 +101,13 @@ impl State {
         }
         let lab = copy.map(|copy| std::mem::replace(&mut self.lab, copy));
         self.lab.pause();
-        let mut story_cursor = StoryCursor::new(story, &self.lab);
-        story_cursor.level = match plot {
-            Plot::Example { story_id, .. } => story_id.level(),
-            Plot::Recorded(_) => Level::Member,
-        };
-        story_cursor.go(0, &mut self.lab);
-        self.ui.lead_to(story_cursor.sight());
+        let mut cursor = StoryCursor::new(story, &self.lab);
+        cursor.go(0, &mut self.lab);
+        self.ui.lead_to(cursor.sight());
         let back = Interrupted { guide: std::mem::take(&mut self.guide), lab, playhead, sight };
         self.guide = Guide::Story(Box::new(StorySession {
             plot,
-            story_cursor,
+            cursor,
             stand_in,
             due_ms: None,
             detour: None,
@@ -123,11 +119,11 @@ impl State {
     /// Closes the story, if one is open, and returns to the run, the moment and the member that it has interrupted.
     pub fn close_story(&mut self) {
         let guide = std::mem::take(&mut self.guide);
-        let Guide::Story(story_session) = guide else {
+        let Guide::Story(session) = guide else {
             self.guide = guide;
             return;
         };
-        let StorySession { back, .. } = *story_session;
+        let StorySession { back, .. } = *session;
         self.guide = back.guide;
         match back.lab {
             Some(lab) => {
@@ -144,7 +140,7 @@ impl State {
 
     /// Returns the run that a command goes to. An example leaves you its cluster, and a look at your own request ends.
     pub(super) fn without_story(&mut self) -> &mut Lab {
-        if self.guide.story_session().is_some_and(|story_session| story_session.detour.is_none()) {
+        if self.guide.story_session().is_some_and(|it| it.detour.is_none()) {
             if self.leaves_its_cluster() {
                 self.take_hold();
             } else {
@@ -165,22 +161,22 @@ impl State {
 
     /// Stops a story that plays by itself, and returns the run on the stage.
     pub fn hold(&mut self) -> &mut Lab {
-        if let Guide::Story(story_session) = &mut self.guide {
-            story_session.due_ms = None;
+        if let Guide::Story(session) = &mut self.guide {
+            session.due_ms = None;
         }
         &mut self.lab
     }
 
     /// Goes to the story's next step if that's due. Returns the milliseconds until the one after it.
     pub(super) fn play_story(&mut self, now_ms: f64) -> Option<f64> {
-        let Guide::Story(story_session) = &mut self.guide else { return None };
-        if story_session.due_ms? == UNTIMED {
-            story_session.due_ms = next_step_due(&story_session.story_cursor, now_ms);
-        } else if story_session.due_ms? <= now_ms {
-            story_session.story_cursor.turn(true, &mut self.lab);
-            story_session.due_ms = next_step_due(&story_session.story_cursor, now_ms);
+        let Guide::Story(session) = &mut self.guide else { return None };
+        if session.due_ms? == UNTIMED {
+            session.due_ms = next_step_due(&session.cursor, now_ms);
+        } else if session.due_ms? <= now_ms {
+            session.cursor.turn(true, &mut self.lab);
+            session.due_ms = next_step_due(&session.cursor, now_ms);
         }
-        Some(story_session.due_ms? - now_ms)
+        Some(session.due_ms? - now_ms)
     }
 
     /// Returns true if the arrows go through a story's steps, and not through those of the run.
@@ -192,7 +188,7 @@ impl State {
 }
 
 /// Returns when a step that opens now has been read, or `None` at the story's end.
-fn next_step_due(story_cursor: &StoryCursor, now_ms: f64) -> Option<f64> {
-    let step = story_cursor.story.steps[..story_cursor.done].last();
-    story_cursor.has_more().then_some(now_ms + step.map_or(0.0, story_step_ms))
+fn next_step_due(cursor: &StoryCursor, now_ms: f64) -> Option<f64> {
+    let step = cursor.story.steps[..cursor.done].last();
+    cursor.has_more().then_some(now_ms + step.map_or(0.0, story_step_ms))
 }

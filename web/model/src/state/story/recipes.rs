@@ -303,19 +303,3 @@ pub fn crash(runner: &mut Runner) {
     runner.run("run until request-ended");
     runner.begin().run(&format!("crash {member}; run 100ms; restart {member}; run 2s"));
 }
-
-pub fn election(runner: &mut Runner) {
-    let leader = runner.leader;
-    runner.begin().run(&format!("crash {leader}; run until became-leader --limit=10s"));
-}
-
-/// The old leader gets an entry that no other member has, and then misses a write.
-pub fn repair(runner: &mut Runner) {
-    let old = runner.leader;
-    runner.run(&format!("isolate {old}"));
-    runner.ask_key(old, "put", "cat");
-    runner.leader = runner.lab.timeline().world().leader().unwrap_or(old);
-    runner.put();
-    runner.settle();
-    runner.begin().run("heal");
-}

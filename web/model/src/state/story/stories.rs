@@ -1,17 +1,11 @@
 //! The examples that play as a story inside a member, and the cluster in which each one plays.
 
 use super::recipes::{self, Runner};
-use crate::state::{
-    lab::{
-        self, Lab,
-        steps::{StepKind, StepWords},
-    },
-    ui::level::Level,
-};
+use crate::state::lab::{self, Lab};
 use engine::{
     base::{MachineId, Release},
     etcd::server::Request,
-    lab::insight::story::{Focus, Kind, Step, Story},
+    lab::insight::story::{Kind, Story},
     sim::{MomentId, World, timeline::Timeline},
 };
 
@@ -52,8 +46,6 @@ pub enum StoryId {
     Purge,
     Transfer,
     Crash,
-    Election,
-    Repair,
 }
 
 /// How to make a story happen.
@@ -108,7 +100,7 @@ pub struct PreparedStory {
 }
 
 impl StoryId {
-    pub const ALL: [StoryId; 27] = {
+    pub const ALL: [StoryId; 25] = {
         use StoryId::*;
         [
             Put,
@@ -136,8 +128,6 @@ impl StoryId {
             Purge,
             Transfer,
             Crash,
-            Election,
-            Repair,
         ]
     };
 
@@ -148,15 +138,6 @@ impl StoryId {
 
     pub fn named(name: &str) -> Option<StoryId> {
         StoryId::ALL.into_iter().find(|story_id| story_id.name() == name)
-    }
-
-    /// Returns where it plays. In the rows, its steps are those that any run has.
-    pub fn level(self) -> Level {
-        if matches!(self, StoryId::Election | StoryId::Repair) {
-            Level::Rows
-        } else {
-            Level::Member
-        }
     }
 
     fn recipe(self) -> Recipe {
@@ -190,8 +171,6 @@ impl StoryId {
                 recipe(recipes::snapshot_transfer, Kind::Installed, Tiny(EARLY_SNAPSHOT))
             }
             StoryId::Crash => recipe(recipes::crash, Kind::Reapplied, Any),
-            StoryId::Election => recipe(recipes::election, Kind::Elected, Any),
-            StoryId::Repair => recipe(recipes::repair, Kind::Dropped, Whole),
         }
     }
 }
@@ -265,35 +244,7 @@ fn run_recipe(lab: &mut Lab, story_id: StoryId, member: MachineId, delay: u32) -
     commands(&mut runner);
     runner.run("run 400ms");
     let Runner { began, leader, .. } = runner;
-    if story_id.level() == Level::Rows {
-        of_action(lab, began, has)
-    } else {
-        find(lab.timeline(), began, has, leader)
-    }
-}
-
-/// Returns the steps of the action at a moment as a story, up to the first one of this kind.
-#[expect(clippy::wildcard_enum_match_arm, reason = "the others have no rule of their own")]
-fn of_action(lab: &Lab, began: MomentId, last: Kind) -> Option<Story> {
-    let mut steps = Vec::new();
-    for step in lab.steps().of_action(began).iter().filter(|step| step.is_told(None)) {
-        let kind = match step.kind {
-            StepKind::Crashed => Kind::Crashed,
-            StepKind::Elected { .. } => Kind::Elected,
-            StepKind::Dropped { .. } => Kind::Dropped,
-            _ => Kind::Other,
-        };
-        let StepWords { title, headline, text } = step.words();
-        let (moment, at) = (step.moment, step.at);
-        let (acks, details) = (Vec::new(), Vec::new());
-        steps.push(Step { moment, at, kind, title, headline, text, acks, revision: None, details });
-
-        if kind == last {
-            let (id, member, focus) = (steps[0].moment, step.member, Focus::default());
-            return Some(Story { id, member, focus, steps, over: true, waits: None, fate: None });
-        }
-    }
-    None
+    find(lab.timeline(), began, has, leader)
 }
 
 /// Returns the first story from a moment on that has this step. The stories of the disk are those in the leader.

@@ -58,10 +58,6 @@ words! {
         committed_to(index: u64): "committed {index}";
         applied_to(index: u64): "applied {index}";
         syncing(index: u64): "writing {index}";
-        replaced: "replaced";
-        files(n: usize): { 1 => "{n} file", _ => "{n} files" };
-        bookmark(index: u64): "bookmark at {index}, no keys";
-        free: "free";
         filled(percent: u64): "{percent}% full";
         due(index: u64): "snapshot due at entry {index}";
         wanted(index: u64): "needs {index}: cut at the leader";
@@ -76,15 +72,12 @@ words! {
         sent_to(client: u64): "to c{client}";
         reading(client: u64): "c{client} reads again";
         on_its_way: "sent, not yet received";
-        leader: "leader";
         waiting: "waiting";
         index: "Index";
         log: "Raft log";
         peer_log: "log";
         term(term: u64): "term {term}";
-        committed: "committed";
         applied: "applied";
-        leases: "Leases";
         in_all(n: usize): "{n} in all";
         expired: "expired";
         left_of(left: i64, ttl: i64): "{left} of {ttl} s left";
@@ -92,7 +85,6 @@ words! {
         extended(ttl: i64, extra: i64): "{ttl} + {extra} s left";
         ttl(ttl: i64): "TTL {ttl} s";
         no_keys: "no keys";
-        wal: "WAL";
         on_disk: "on disk";
         entries(span: &str): "entries {span}";
         released: "released";
@@ -107,12 +99,9 @@ words! {
         up_to(index: u64): "up to entry {index}";
         received: "received";
         not_reading(client: u64): "c{client} isn’t reading";
-        watchers: "Watchers";
         groups: ["synced", "unsynced", "victims"];
         buffer(used: usize, all: usize): "buffer: {used} of {all}";
-        revision: "Revision";
         more_keys(n: usize): { 1 => "{n} more key", _ => "{n} more keys" };
-        since(revision: i64): "since {revision}";
         batch: "Batch";
         compacted_at(revision: i64): "compacted at {revision}";
         pages_used(used: u64, free: u64): "{used} pages in use, {free} free";
@@ -157,8 +146,6 @@ words! {
             Purge => "A segment is deleted",
             Transfer => "A snapshot goes to a follower",
             Crash => "A crash and a restart",
-            Election => "An election",
-            Repair => "A log is repaired",
         };
         back: "Back";
         next: "Next step";

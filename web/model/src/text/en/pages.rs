@@ -38,7 +38,6 @@ words! {
             Writing => "being written, and next to be the database",
             Older => "the previous tree, overwritten next",
         };
-        safe: "Everything that was applied is in the file. A crash now would lose none of it.";
         entry(index: Index): "entry {index}";
         entries(from: Index, to: Index): "entries {from} to {to}";
         behind(entries: &str): "Applied, but not completely in the file yet: {entries}. After a crash now, the \

@@ -106,7 +106,6 @@ words! {
             ReadInMinority => "Read linearizably in the minority",
             ReadSerializably => "Read serializably in the minority",
             ReadInMajority => "Read on the majority’s side",
-            Reconnect => "Reconnect and watch the logs",
             WriteWithout => "Write while a member is down",
             Overwrite => "Give the key another value",
             Delete => "Delete the key",

@@ -36,7 +36,6 @@ words! {
             "{member}, {state}, term {term}, commit {commit}, applied {applied}, last {last}";
         member_down(member: MachineId, state: &str): "{member}, {state}";
         with_alarm(member: &str, alarm: &str): "{member}, {alarm} alarm";
-        link(from: &str, to: &str): "link between {from} and {to}";
         link_is_cut(from: &str, to: &str): "link between {from} and {to}, cut";
         link_is_held(from: &str, to: &str): "link between {from} and {to}, held";
         more(n: usize): "{n} more";

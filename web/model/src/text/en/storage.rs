@@ -16,6 +16,5 @@ words! {
         objects(revision: i64): "Kubernetes objects at revision {revision}";
         object_columns: ["kind", "namespace", "objects", "names"];
         first_keys(revision: i64): "The first keys at revision {revision}";
-        keys(from: usize, to: usize, total: usize): "keys {from}–{to} of {total}";
     }
 }

@@ -245,8 +245,7 @@ fn opened(state: &State) -> Option<Opened<'_>> {
     }
     let member = state.member()?;
     let mode = state.mode();
-    let story_cursor =
-        mode.story.filter(|it| it.level == Level::Member && it.story.member == member);
+    let story_cursor = mode.story.filter(|it| it.story.member == member);
     Some(Opened {
         member,
         story: story_cursor.map(|it| (&it.story, it.done)),

@@ -22,7 +22,7 @@ fn Page(props: &PageProps) -> Html {
 fn the_editor_lists_each_slide_and_cuts_no_text() {
     let mut tab = Tab::open("");
     let file = include_str!("../model/tests/state/demos/640cb80e.md");
-    tab.lesson(LessonMsg::Own("demo.md".into(), file.into()));
+    tab.lesson(LessonMsg::File("demo.md".into(), file.into()));
     let html =
         render::<Page>(PageProps { content: editor(Words::EN, &tab.state, &Callback::noop()) });
 

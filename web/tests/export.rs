@@ -93,7 +93,7 @@ fn an_answer_never_shows_before_its_majority() {
 #[test]
 fn a_lessons_film_plays_its_bet_and_ends() {
     let mut tab = Tab::open("");
-    tab.lesson(LessonMsg::Own("exam.md".into(), format!("{EXAM}\n## The end\nTry it.\n")));
+    tab.lesson(LessonMsg::File("exam.md".into(), format!("{EXAM}\n## The end\nTry it.\n").into()));
     let frames = Vec::from_iter(film(&tab, ExportScope::AllSteps).take(2000));
     let steps = &tab.state.guide.session().expect("a lesson").lesson.steps;
     assert_eq!(titles(&frames), Vec::from_iter(steps.iter().map(|step| &step.title)));

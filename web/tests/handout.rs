@@ -11,7 +11,7 @@ fn a_teachers_own_lesson_is_a_handout_in_which_no_word_becomes_markup() {
         .replace("blue", "<b>")
         .replace("put color <b>", "put color '<b>'")
         .replace("= <b>", "= '<b>'");
-    tab.lesson(LessonMsg::Own("exam.md".into(), text.replace("## ", "## \"><script>")));
+    tab.lesson(LessonMsg::File("exam.md".into(), text.replace("## ", "## \"><script>").into()));
     tab.lesson(LessonMsg::On);
 
     let session = tab.state.guide.session().expect("a lesson is open");

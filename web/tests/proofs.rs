@@ -193,7 +193,8 @@ fn proof(tab: &mut Tab) -> Result<Proof, String> {
 
 /// Returns true if a tool is open, and shows what a clause says.
 fn tool_shows(state: &State, clause: &Clause) -> bool {
-    let Some((tab, member)) = state.ui.level.tab().zip(state.member()) else { return false };
+    let (Level::Tool(tool), Some(member)) = (state.ui.level, state.member()) else { return false };
+    let tab = model::state::ui::level::Tab::Tool(tool);
     let (timeline, options) = (state.lab.timeline(), &state.ui.options);
     let panel =
         Panel::new(timeline, member, tab, options, Subject::default(), &mut Read::default());
@@ -377,7 +378,7 @@ fn a_teachers_bet_stops_where_its_answer_has_come_true() {
              predict: And?\n+ {answer} :: So. :: Yes.\nthen: run 20s"
         );
         let mut tab = open("");
-        tab.lesson(LessonMsg::Own("a.md".into(), text));
+        tab.lesson(LessonMsg::File("a.md".into(), text.into()));
         let asked = tab.state.lab.timeline().now();
         assert_eq!(watch_result(&mut tab), Ok(()));
         tab.state.lab.timeline().now().since(asked)
@@ -395,7 +396,7 @@ fn a_picture_that_stops_early_or_shows_another_member_proves_nothing() {
              + key pet = cat at n2 :: Cat. :: Yes.\nthen: put pet cat --endpoints=n1; run 1s\n{directions}"
         );
         let mut tab = open("");
-        tab.lesson(LessonMsg::Own("a.md".into(), text));
+        tab.lesson(LessonMsg::File("a.md".into(), text.into()));
         proof(&mut tab)
     };
     assert_eq!(proof_with("picture view: key-index n2"), Ok(Proof::Scene));

@@ -28,7 +28,10 @@ use model::{
     },
     state::{
         lab::Lab,
-        ui::{level::Tab, options::Options},
+        ui::{
+            level::{Tab, Tool},
+            options::Options,
+        },
     },
     text::Words,
 };
@@ -43,12 +46,12 @@ fn panel(timeline: &Timeline) -> String {
     let panel = Panel::new(
         timeline,
         member,
-        Tab::Alerts,
+        Tab::Tool(Tool::Alerts),
         &options,
         Default::default(),
         &mut Read::default(),
     );
-    inspector(Tab::Alerts, panel.expect("n1 exists"), options)
+    inspector(Tab::Tool(Tool::Alerts), panel.expect("n1 exists"), options)
 }
 
 #[test]
@@ -272,8 +275,14 @@ fn the_answers_of_the_tools_are_true_in_random_runs_with_faults() {
                 machine,
                 study: None,
             };
-            let says = [Tab::Clients, Tab::History, Tab::Journal, Tab::Metrics, Tab::Versions]
-                .map(|tab| seen.answer(tab));
+            let says = [
+                Tab::Tool(Tool::Clients),
+                Tab::Tool(Tool::History),
+                Tab::Tool(Tool::Journal),
+                Tab::Tool(Tool::Metrics),
+                Tab::Tool(Tool::Versions),
+            ]
+            .map(|tab| seen.answer(tab));
             let claims = [
                 clients_claim(timeline, &says[0]),
                 history_claim(&mut timeline.clone(), &says[1]),

@@ -16,7 +16,7 @@ use model::{
     state::{
         lab::{Lab, terminal::scrollback::FIRST},
         ui::{
-            level::Tab,
+            level::{Tab, Tool},
             options::{Options, Stretch},
         },
     },
@@ -41,7 +41,7 @@ fn every_button_types_a_line_that_the_cluster_understands() {
     assert!((20..=30).contains(&sent) && all == 600, "{sent} of {all}");
     let draw = |name: &str, view: ClientsView| {
         let panel = Panel::Clients(Rc::new(view));
-        preview(name, &inspector(Tab::Clients, panel, Options::default()));
+        preview(name, &inspector(Tab::Tool(Tool::Clients), panel, Options::default()));
     };
     let members = now.members.clone();
     draw("live-clients", now);
@@ -72,7 +72,7 @@ fn a_lock_shows_its_holder_and_then_the_others_by_revision() {
     run(&mut timeline, "c4: lock job\nrun 300ms\nc2: lock job\nrun 300ms\nc3: lock job\nrun 300ms");
     assert_eq!(order(&timeline), [(4, 2), (2, 3), (3, 4)]);
     let panel = Panel::Clients(Rc::new(ClientsView::new(&timeline)));
-    let html = inspector(Tab::Clients, panel, Options::default());
+    let html = inspector(Tab::Tool(Tool::Clients), panel, Options::default());
     has(&html, &["holds it", "after c4", "after c2", "data-tool=\"history\""]);
     // a paused client still believes that it holds the lock, but its lease ends
     run_to_end(&mut timeline, "pause c4; run 15s");
@@ -106,9 +106,9 @@ fn metrics_follow_what_the_member_does() {
 
     let panel = || Panel::Metrics(Rc::new(now.clone()));
     let options = Options::default();
-    preview("live-metrics", &inspector(Tab::Metrics, panel(), options.clone()));
+    preview("live-metrics", &inspector(Tab::Tool(Tool::Metrics), panel(), options.clone()));
     let tables = Options { tables: true, ..options };
-    let html = inspector(Tab::Metrics, panel(), tables);
+    let html = inspector(Tab::Tool(Tool::Metrics), panel(), tables);
     assert!(html.contains("etcd_debugging_mvcc_current_revision"), "{html}");
     preview("live-metrics-table", &html);
     // a member that is down has no values, and even after an hour there are few points

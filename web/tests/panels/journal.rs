@@ -12,7 +12,7 @@ use engine::{
 use model::{
     present::tools::{inspect::Read, journal::whole},
     state::ui::{
-        level::Tab,
+        level::{Tab, Tool},
         options::{JournalOptions, Options},
     },
 };
@@ -40,12 +40,12 @@ fn show(timeline: &Timeline, journal: JournalOptions, name: &str) -> String {
     let panel = Panel::new(
         timeline,
         MachineId(1),
-        Tab::Journal,
+        Tab::Tool(Tool::Journal),
         &options,
         Default::default(),
         &mut Read::default(),
     );
-    let html = inspector(Tab::Journal, panel.expect("n1 is there"), options);
+    let html = inspector(Tab::Tool(Tool::Journal), panel.expect("n1 is there"), options);
     preview(name, &html);
     html
 }
@@ -126,7 +126,7 @@ fn older_lines_are_one_step_away() {
         match Panel::new(
             &timeline,
             MachineId(1),
-            Tab::Journal,
+            Tab::Tool(Tool::Journal),
             &options,
             Default::default(),
             &mut read,

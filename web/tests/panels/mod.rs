@@ -31,7 +31,10 @@ use model::{
     present::tools::why::{Cause, Happened, WhyView},
     state::{
         lab::terminal::scrollback::{FIRST, LineKind, Owed, Scrollback},
-        ui::{level::Tab, options::Options},
+        ui::{
+            level::{Tab, Tool},
+            options::Options,
+        },
     },
     text::Words,
 };
@@ -78,7 +81,7 @@ fn the_why_panel_shows_the_rule_its_values_the_log_line_and_causes() {
 
 #[test]
 fn the_panel_of_a_member_that_is_down_shows_what_is_left_of_it() {
-    let html = inspector(Tab::Users, Panel::Down, Options::default());
+    let html = inspector(Tab::Tool(Tool::Users), Panel::Down, Options::default());
     assert!(html.contains("This member isn’t running"));
 }
 

@@ -10,7 +10,10 @@ use engine::{
 };
 use model::{
     present::tools::users::UsersView,
-    state::ui::{level::Tab, options::Options},
+    state::ui::{
+        level::{Tab, Tool},
+        options::Options,
+    },
 };
 use std::rc::Rc;
 use web::views::tools::Panel;
@@ -20,7 +23,7 @@ fn panel(timeline: &mut Timeline, member: MachineId) -> (UsersView, String) {
     let server = timeline.world().machine(member).and_then(|machine| machine.server.as_ref());
     let view = UsersView::new(server.expect("it runs"), &Options::default());
     let panel = Panel::Users(Rc::new(view.clone()));
-    (view, inspector(Tab::Users, panel, Options::default()))
+    (view, inspector(Tab::Tool(Tool::Users), panel, Options::default()))
 }
 
 #[test]

@@ -20,7 +20,7 @@ use model::{
     state::{
         lab::{Lab, newest},
         story::stories::{PreparedStory, StandIn, StoryId, make},
-        ui::{level::Level, options::Half},
+        ui::options::Half,
     },
     text::Words,
 };

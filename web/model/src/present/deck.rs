@@ -13,7 +13,7 @@ use crate::state::{
         steps::{Rank, Step, StepKind},
     },
     lesson::clip::MARGIN,
-    ui::{Sight, notice::Noticed},
+    ui::{Sight, level::Level, notice::Noticed},
 };
 use engine::{
     base::{MachineId, Time},
@@ -58,7 +58,8 @@ pub fn of_run(
     let mut lab = Lab::paused(timeline);
     lab.clock.viewing = state.lab.clock.viewing;
 
-    let level = if state.ui.level.tab().is_some() { state.ui.overview } else { state.ui.level };
+    let level =
+        if matches!(state.ui.level, Level::Tool(_)) { state.ui.overview } else { state.ui.level };
     let sight = Sight { level, member: if level.has_member() { state.member() } else { None } };
     // what was undone is still in the recording
     let undone = run.acts().iter().map(|act| act.moment).find(|moment| *moment > run.cursor());

@@ -148,7 +148,6 @@ pub enum Font {
     BoldLiteral,
     /// In letters of equal width.
     Mono,
-    BoldMono,
 }
 
 impl Font {
@@ -158,7 +157,6 @@ impl Font {
             Font::BoldWord | Font::BoldLiteral => "bold",
 
             Font::Mono => "data",
-            Font::BoldMono => "data bold",
         }
     }
 

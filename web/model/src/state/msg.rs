@@ -270,9 +270,7 @@ pub enum LessonMsg {
     Open(Rc<Lesson>, usize),
     /// Open the lesson with this name at this step, once the lessons have arrived.
     Visit(String, usize),
-    /// Open the visitor's own lesson: the file's name and its text.
-    Own(String, String),
-    /// The same with the file's bytes, whose encoding isn't known yet.
+    /// Open the visitor's own lesson: the file's name, and its bytes in any encoding.
     File(String, Vec<u8>),
     /// Forget what was read, and the work on every step.
     Forget,

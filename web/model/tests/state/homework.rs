@@ -127,7 +127,7 @@ fn kept_homework_is_named_after_its_step_before_the_lessons_are_loaded() {
 #[test]
 fn homework_on_a_teachers_lesson_brings_that_lesson_back() {
     let mut tab = Tab::open("");
-    tab.lesson(LessonMsg::Own("exam.md".into(), EXAM.into()));
+    tab.lesson(LessonMsg::File("exam.md".into(), EXAM.into()));
     tab.lesson(LessonMsg::On);
     tab.script("partition n1 | n2 | n3; run 4s");
     tab.lesson(LessonMsg::Again);

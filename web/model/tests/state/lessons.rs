@@ -25,7 +25,7 @@ fn solved() -> Tab {
 }
 
 fn open_exam(tab: &mut Tab, text: &str) {
-    tab.lesson(LessonMsg::Own("exam.md".into(), text.into()));
+    tab.lesson(LessonMsg::File("exam.md".into(), text.into()));
     tab.lesson(LessonMsg::On);
 }
 

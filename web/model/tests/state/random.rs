@@ -134,7 +134,7 @@ impl Visitor {
         let newest = self.tab.state.lab.timeline().acts().last().map_or(0, |act| act.moment);
         match self.rng.below(12) {
             0..=2 => Msg::Lesson(LessonMsg::Open(lesson, step)),
-            3 => Msg::Lesson(LessonMsg::Own("exam.md".into(), EXAM.into())),
+            3 => Msg::Lesson(LessonMsg::File("exam.md".into(), EXAM.into())),
             4..=5 => two_minutes(),
             6 => Msg::Rehearse(Some(Setup::Plain)),
             7..=8 => Msg::Follow(newest),

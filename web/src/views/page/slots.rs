@@ -43,7 +43,7 @@ use model::{
         mode::{CardMode, Narrator},
         msg::{GestureMsg, Msg},
         ui::{
-            level::{Level, Part, Tab},
+            level::{Level, Part, Tab, Tool},
             options::Options,
             panes::Width,
         },
@@ -208,7 +208,7 @@ impl Slots {
         let ui = view.ui;
         self.mark_subjects(view);
         let mut parts = LevelParts::default();
-        if ui.level.tab().is_some() || ui.why.is_some() {
+        if matches!(ui.level, Level::Tool(_)) || ui.why.is_some() {
             parts = self.panels(view).unwrap_or_default();
         }
         match ui.level {
@@ -311,7 +311,7 @@ impl Slots {
     fn figure(&self, tab: Tab, view: &View) -> Option<Html> {
         let State { lab, ui, .. } = view.state;
         let width = (ui.stage.width as i32 - AXIS_MARGIN).max(240);
-        if tab == Tab::History {
+        if tab == Tab::Tool(Tool::History) {
             let operations = self.read(lab).history.view(lab.timeline(), &ui.options.history_key);
             return Some(history::figure(
                 view.words,
@@ -323,9 +323,9 @@ impl Slots {
 
         let world = lab.timeline().world();
         let mut commands = world.clients().flat_map(|client| client.commands());
-        let recipe = if tab == Tab::Programs {
+        let recipe = if tab == Tab::Tool(Tool::Programs) {
             Some(ProgramsView::new(world, &ui.options).recipe)
-        } else if tab == Tab::Clients
+        } else if tab == Tab::Tool(Tool::Clients)
             && commands.any(|(_, it)| it.program().is_some_and(|it| it.claim().is_some()))
         {
             None
@@ -382,7 +382,7 @@ impl Slots {
         };
         let mut parts = LevelParts::default();
         if let Level::Tool(tool) = ui.level {
-            let tab = tool.tab();
+            let tab = Tab::Tool(tool);
             let header = Header { role: member.role, term: member.term };
             // these have a headline of their own, so the answer goes above the picture
             let is_guided = view.mode.has_text()

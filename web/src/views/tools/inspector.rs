@@ -50,18 +50,19 @@ pub struct InspectorProps {
 #[component]
 pub fn Inspector(props: &InspectorProps) -> Html {
     let InspectorProps { words, header, tab, panel, first_line, on, .. } = props;
-    let name = words.inspect.tab(*tab);
-    let halves = Tool::MENU.into_iter().find(|all| all.iter().any(|tool| tool.tab() == *tab));
+    let name =
+        if let Tab::Tool(tool) = tab { words.inspect.tool(*tool) } else { words.inspect.why };
+    let halves = Tool::MENU.into_iter().find(|all| all.iter().any(|tool| Tab::Tool(*tool) == *tab));
     let half = |tool: &Tool| {
         html! {
-            <button data-tool={tool.name()} aria-pressed={(tool.tab() == *tab).to_string()}
-                onclick={send(on, Msg::Show(Level::Tool(*tool)))}>{ words.inspect.tab(tool.tab()) }</button>
+            <button data-tool={tool.name()} aria-pressed={(Tab::Tool(*tool) == *tab).to_string()}
+                onclick={send(on, Msg::Show(Level::Tool(*tool)))}>{ words.inspect.tool(*tool) }</button>
         }
     };
     let title: Option<Html> =
         halves.filter(|all| all.len() > 1).map(|all| all.iter().map(half).collect());
     translatable(html! {
-        <section class={classes!("inspector", halves.map(|_| "tool"), (*tab == Tab::Programs).then_some("of-programs"))}>
+        <section class={classes!("inspector", halves.map(|_| "tool"), (*tab == Tab::Tool(Tool::Programs)).then_some("of-programs"))}>
             <header key="head" class="member-head">
                 <h2 class={title.is_some().then_some("switch")}>{ title.clone().unwrap_or(Html::from(name)) }</h2>
                 { header.as_ref().map(|header| member(*words, header)) }

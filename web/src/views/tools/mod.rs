@@ -48,7 +48,10 @@ use model::{
     state::{
         lab::steps::Step,
         msg::Msg,
-        ui::{level::Tab, options::Options},
+        ui::{
+            level::{Tab, Tool},
+            options::Options,
+        },
     },
     text::Words,
 };
@@ -99,24 +102,28 @@ impl Panel {
         let machine = world.machine(member)?;
         let server = machine.server.as_ref();
         Some(match tab {
-            Tab::Journal => {
+            Tab::Tool(Tool::Journal) => {
                 let (options, index) = (&options.journal, &mut read.journal);
                 Panel::Journal(Rc::new(JournalView::new(timeline, member, options, index)))
             }
-            Tab::Clients => Panel::Clients(Rc::new(ClientsView::new(timeline))),
-            Tab::Metrics => {
+            Tab::Tool(Tool::Clients) => Panel::Clients(Rc::new(ClientsView::new(timeline))),
+            Tab::Tool(Tool::Metrics) => {
                 Panel::Metrics(Rc::new(MetricsView::new(timeline, member, options.stretch)))
             }
-            Tab::Alerts => {
+            Tab::Tool(Tool::Alerts) => {
                 Panel::Alerts(Rc::new(AlertsView::new(timeline, read.monitor(timeline))))
             }
-            Tab::Users => server.map_or(Panel::Down, |server| {
+            Tab::Tool(Tool::Users) => server.map_or(Panel::Down, |server| {
                 Panel::Users(Rc::new(UsersView::new(server, options)))
             }),
-            Tab::Versions => Panel::Versions(read.versions.view(timeline)),
-            Tab::Odds => Panel::Odds(Rc::new(OddsView::new(timeline, subject.study))),
-            Tab::Programs => Panel::Programs(Rc::new(ProgramsView::new(world, options))),
-            Tab::History => Panel::History(read.history.view(timeline, &options.history_key)),
+            Tab::Tool(Tool::Versions) => Panel::Versions(read.versions.view(timeline)),
+            Tab::Tool(Tool::Odds) => Panel::Odds(Rc::new(OddsView::new(timeline, subject.study))),
+            Tab::Tool(Tool::Programs) => {
+                Panel::Programs(Rc::new(ProgramsView::new(world, options)))
+            }
+            Tab::Tool(Tool::History) => {
+                Panel::History(read.history.view(timeline, &options.history_key))
+            }
             Tab::Why => {
                 let member = if options.everybody { NOWHERE } else { member };
                 let mut view = WhyView::new(timeline, explained(timeline, subject.event), member);
@@ -192,15 +199,15 @@ impl Seen<'_> {
     pub fn answer(&self, tab: Tab) -> String {
         match tab {
             Tab::Why => why::answer(self),
-            Tab::Journal => journal::answer(self),
-            Tab::Clients => clients::answer(self),
-            Tab::Metrics => metrics::answer(self),
-            Tab::Alerts => alerts::answer(self),
-            Tab::Users => users::answer(self),
-            Tab::Versions => versions::answer(self),
-            Tab::Odds => odds::answer(self),
-            Tab::Programs => programs::answer(self),
-            Tab::History => history::answer(self),
+            Tab::Tool(Tool::Journal) => journal::answer(self),
+            Tab::Tool(Tool::Clients) => clients::answer(self),
+            Tab::Tool(Tool::Metrics) => metrics::answer(self),
+            Tab::Tool(Tool::Alerts) => alerts::answer(self),
+            Tab::Tool(Tool::Users) => users::answer(self),
+            Tab::Tool(Tool::Versions) => versions::answer(self),
+            Tab::Tool(Tool::Odds) => odds::answer(self),
+            Tab::Tool(Tool::Programs) => programs::answer(self),
+            Tab::Tool(Tool::History) => history::answer(self),
         }
     }
 }
@@ -238,19 +245,23 @@ mod tests {
     #[test]
     fn each_panel_has_an_answer() {
         for (lines, tab, text) in [
-            ("put a 1", Tab::Clients, "no client is waiting for an answer"),
-            ("put a 1", Tab::Alerts, "no alert has fired"),
-            ("crash n1; run 5s", Tab::Alerts, "an alert may fire soon: n1 is down"),
-            ("crash n1; run 12s", Tab::Alerts, "an alert is firing: n1 is down"),
+            ("put a 1", Tab::Tool(Tool::Clients), "no client is waiting for an answer"),
+            ("put a 1", Tab::Tool(Tool::Alerts), "no alert has fired"),
+            ("crash n1; run 5s", Tab::Tool(Tool::Alerts), "an alert may fire soon: n1 is down"),
+            ("crash n1; run 12s", Tab::Tool(Tool::Alerts), "an alert is firing: n1 is down"),
             (
                 "crash n1; run 12s; restart n1; run 5s",
-                Tab::Alerts,
+                Tab::Tool(Tool::Alerts),
                 "quiet now, but earlier: n1 is down",
             ),
-            ("run 1s", Tab::Users, "authentication is off, so any client may do anything"),
+            (
+                "run 1s",
+                Tab::Tool(Tool::Users),
+                "authentication is off, so any client may do anything",
+            ),
             (
                 "user add root:a; auth enable; run 1s",
-                Tab::Users,
+                Tab::Tool(Tool::Users),
                 "authentication is on, so only users with a role can use keys",
             ),
         ] {

@@ -9,7 +9,7 @@ use super::{
     guide::Guide,
     lesson::session::LessonSession,
     storage::visit::OwnLesson,
-    ui::{Sight, UiState, notice::Noticed},
+    ui::{Sight, UiState, level::Level, notice::Noticed},
 };
 use deck::{CAPTION_MAX, Deck};
 use engine::lab::lesson::{
@@ -103,7 +103,7 @@ impl State {
         if self.is_editing() && self.ui.is_chosen && self.guide.detour().is_none() {
             let level = self.ui.level;
             // a tool is only a look, because it has no picture to save
-            if level.tab().is_none() {
+            if !matches!(level, Level::Tool(_)) {
                 let member = if level.has_member() { self.member() } else { None };
                 self.edit(|deck, open| deck.slides[open].sight = Sight { level, member });
                 self.ui.is_chosen = false;

@@ -54,7 +54,6 @@ impl State {
                 Some(session) => self.open_step(session, None),
                 None => self.visit_step(name, step),
             },
-            LessonMsg::Own(name, text) => self.open_file(name, LessonFile::from_text(&text)),
             LessonMsg::File(name, bytes) => self.open_file(name, LessonFile::from_bytes(&bytes)),
             LessonMsg::Go(step) => self.turn(|_| Some(step)),
             LessonMsg::Posted(step) => self.open_posted_step(step),
@@ -247,12 +246,13 @@ impl State {
         if !self.is_editing() {
             self.play_clip();
         }
-        if let Some(work) = before_reload.filter(|_| self.guide.is_example())
+        if let Some(work) =
+            before_reload.filter(|it| self.guide.is_example() || it.answers.has_played)
             && let Some(clip) = self.guide.clip()
         {
             let playhead = work.bookmark.playhead;
             self.lab.return_to(playhead);
-            self.autoplay.is_paused = !playhead.playing;
+            self.autoplay.is_paused = !playhead.playing && self.guide.is_example();
             if playhead.playing {
                 clip.play(&mut self.lab);
             }

@@ -133,23 +133,6 @@ impl MapPart {
     }
 }
 
-impl Tool {
-    /// The panel that draws it.
-    pub fn tab(self) -> Tab {
-        match self {
-            Tool::Clients => Tab::Clients,
-            Tool::Journal => Tab::Journal,
-            Tool::Metrics => Tab::Metrics,
-            Tool::Alerts => Tab::Alerts,
-            Tool::History => Tab::History,
-            Tool::Odds => Tab::Odds,
-            Tool::Programs => Tab::Programs,
-            Tool::Users => Tab::Users,
-            Tool::Versions => Tab::Versions,
-        }
-    }
-}
-
 impl Level {
     /// Returns the level for a name after `show:`. `why` has none, because it's in the column.
     pub fn named(name: &str) -> Option<Level> {
@@ -191,19 +174,6 @@ impl Level {
     /// The level above this one.
     pub fn up(self) -> Level {
         if let Level::Part(_) = self { Level::Member } else { Level::Cluster }
-    }
-
-    /// The panel that fills the stage, if one does.
-    pub fn tab(self) -> Option<Tab> {
-        match self {
-            Level::Cluster
-            | Level::Rows
-            | Level::Terms
-            | Level::Lanes
-            | Level::Member
-            | Level::Part(_) => None,
-            Level::Tool(tool) => Some(tool.tab()),
-        }
     }
 
     /// Returns true if the picture is about one member.
@@ -253,15 +223,7 @@ impl Level {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Tab {
     Why,
-    Journal,
-    Clients,
-    Metrics,
-    Alerts,
-    Users,
-    Versions,
-    Odds,
-    Programs,
-    History,
+    Tool(Tool),
 }
 
 #[cfg(test)]

@@ -1,7 +1,7 @@
 //! The ways between the levels, and the frame around the panels.
 
 use crate::{
-    state::ui::level::{Part, Tab, Tool},
+    state::ui::level::{Part, Tool},
     words,
 };
 
@@ -11,8 +11,8 @@ words! {
         parts: "Parts of this member";
         down: "This member isn’t running. Its memory is gone, but everything it had synced is still on its \
             disk. Look at its WAL and its database. When you restart it, it reads its state back from there.";
-        tab(Tab): {
-            Why => "Why",
+        why: "Why";
+        tool(Tool): {
             Journal => "Journal",
             Clients => "Clients",
             Metrics => "Metrics",

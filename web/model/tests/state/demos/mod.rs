@@ -195,7 +195,7 @@ fn captions_and_notes_stay_text() {
             tab.edit(edit(text.into()));
         }
         let mut from_file = Tab::open("");
-        from_file.lesson(LessonMsg::Own("demo.md".into(), tab.deck().to_string()));
+        from_file.lesson(LessonMsg::File("demo.md".into(), tab.deck().to_string().into()));
         let link = tab.share();
 
         let line = text.replace(['\n', '\r'], " ");
@@ -276,7 +276,8 @@ fn edits_outlast_a_reload_a_file_and_a_longer_run() {
     assert_eq!((tab.deck(), tab.state.guide.open_slide()), (edited.clone(), Some(shown[1])));
 
     let mut other = Tab::open("");
-    other.lesson(LessonMsg::Own("demo.md".into(), edited.to_string().replace('\n', "\r\n")));
+    other
+        .lesson(LessonMsg::File("demo.md".into(), edited.to_string().replace('\n', "\r\n").into()));
     assert!(other.state.is_editing());
     assert_eq!(other.deck(), edited);
 
@@ -342,7 +343,7 @@ fn a_lesson_with_a_question_or_a_task_isnt_edited() {
         format!("{}goal: Lose the leader.\n- no-leader :: it's gone\n", Tab::with_demo().deck());
     for text in [EXAM, &with_task] {
         let mut tab = Tab::open("");
-        tab.lesson(LessonMsg::Own("mine.md".into(), text.into()));
+        tab.lesson(LessonMsg::File("mine.md".into(), text.into()));
         assert!(tab.session().deck.is_none() && !tab.state.is_editing());
     }
 }
@@ -390,7 +391,7 @@ fn a_step_that_is_written_by_hand_plays_and_stays_within_its_commands() {
     let text = "---\ntitle: A\nminutes: 1\ncluster: 3\n---\n## One\nlab: run until leader\n\
         ## Two\nlab: crash leader; run 3s\npicture play: all\n";
     let mut tab = Tab::open("");
-    tab.lesson(LessonMsg::Own("mine.md".into(), text.into()));
+    tab.lesson(LessonMsg::File("mine.md".into(), text.into()));
     let start = tab.state.lab.timeline().now();
     tab.turn_page(true);
     tab.wait(1000.0);
@@ -450,7 +451,7 @@ fn a_bad_timed_line_is_reported() {
         "@4294967295 30000000000000",
         "@1 0 crash n1\nlab: @2 30000000000000 crash n1",
     ] {
-        tab.lesson(LessonMsg::Own("a.md".into(), lesson(line)));
+        tab.lesson(LessonMsg::File("a.md".into(), lesson(line).into()));
         assert!(matches!(tab.notice(), Some(Noticed::Untrue(_))), "{line}");
     }
 }

@@ -14,7 +14,7 @@ use std::collections::BTreeSet;
 
 impl Tab {
     fn open_demo(&mut self, text: &str) {
-        self.lesson(LessonMsg::Own("demo.md".into(), text.into()));
+        self.lesson(LessonMsg::File("demo.md".into(), text.into()));
     }
 
     fn retitle(&mut self, title: &str) {

@@ -32,7 +32,7 @@ const NUMBERS: &str = "(() => {
     const id = +document.querySelector('[data-open]').dataset.open.slice(1);
     const member = window.lab.state().members.find(it => it.id === id);
     return { moment: window.lab.state().moment,
-        map: member.alive && document.querySelector('[data-open] [data-part]') ? [said('log', 'committed'), said('log', 'applied'), said('key-index', 'revision')] : [],
+        map: member.alive && document.querySelector('[data-open] [data-part][aria-label]') ? [said('log', 'committed'), said('log', 'applied'), said('key-index', 'revision')] : [],
         engine: [member.commit, member.applied, member.revision] };
 })()";
 

@@ -14,7 +14,7 @@ async fn in_figure_7_one_candidate_loses_and_another_repairs_the_logs() -> Answe
     learn(&browser, "elections").await?;
     browser.point_and_click(".kinds .more", "").await?;
     browser.point_and_click(".kinds button", "Figure 7").await?;
-    browser.sees(".candidates", "16 higher").await?;
+    browser.sees(".own-words", "16 higher").await?;
 
     browser.point_and_click(".candidates button", "n7").await?;
     browser.sees("[data-thing^='n7/'][data-thing*=verdict]", "lost").await?;

@@ -77,7 +77,7 @@ pub(super) fn way_on(
 ) -> Html {
     let text = &words.learn;
     let label = match &open.next {
-        NextUp::Step(Msg::Lesson(LessonMsg::Skip)) => words.lesson.skip.into(),
+        NextUp::Step(msg) if **msg == Msg::Lesson(LessonMsg::Skip) => words.lesson.skip.into(),
         NextUp::Step(_) => words.story.next.into(),
         // a frame has nothing else to show
         _ if state.is_embedded => return Html::default(),

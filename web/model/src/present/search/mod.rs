@@ -51,7 +51,7 @@ pub fn searched(course: &Course) -> Vec<Rc<Lesson>> {
         LessonKind::Lesson if !file.apart && file.name != FIRST_LESSON => Some(file.clone()),
         LessonKind::Example if !file.apart => Some(Rc::new(catalog::as_one_entry(file))),
         LessonKind::Example | LessonKind::Reference => Some(file.clone()),
-        _ => None,
+        LessonKind::Lesson | LessonKind::Lecture | LessonKind::List | _ => None,
     });
     files.collect()
 }

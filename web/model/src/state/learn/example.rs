@@ -27,7 +27,7 @@ pub struct ExampleView<'a> {
 #[derive(Clone, PartialEq, Debug)]
 pub enum NextUp {
     /// It hasn't ended yet.
-    Step(Msg),
+    Step(Box<Msg>),
     Example(Example),
     FirstLesson,
     Learn,
@@ -37,7 +37,7 @@ pub enum NextUp {
 impl NextUp {
     pub fn msg(self) -> Msg {
         match self {
-            NextUp::Step(msg) => msg,
+            NextUp::Step(msg) => *msg,
             NextUp::Example(example) => Msg::Learn(LearnMsg::Open(example)),
             NextUp::FirstLesson => Msg::Lesson(LessonMsg::Visit(FIRST_LESSON.into(), 0)),
             NextUp::Learn => Msg::Learn(LearnMsg::Show(LearnPage::Topics)),
@@ -69,7 +69,7 @@ impl State {
         let step = self.guide.session().map(|session| session.step());
         let own_words = step.filter(|step| has_played && !step.text.is_empty());
         let next = match self.next_step_of_example() {
-            Some(msg) => NextUp::Step(msg),
+            Some(msg) => NextUp::Step(msg.into()),
             None => self.after(example.as_ref()),
         };
         let stand_in = self.guide.story_session().and_then(|it| it.stand_in);

@@ -183,6 +183,9 @@ fn extends_lease(start: &Timeline) -> Idea {
         before = now;
 
         has_cheated |= matches!(action(run), Some(Action::Crash { .. }));
+        // a removed member stops by itself, but that's no crash
+        has_cheated |=
+            world.machines().any(|it| it.died.as_ref().is_some_and(|why| !why.contains("removed")));
         let network = world.network();
         has_cheated |= network.groups().is_some() || network.cuts().count() > 0;
         has_cheated |= network.loss_per_mille > 0 || network.holds().count() > 0;

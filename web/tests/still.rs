@@ -53,7 +53,7 @@ fn after_the_first_step_of_an_action_no_row_moves_and_no_subject_is_folded() {
         for step in Vec::from_iter(
             tab.state.lab.steps().all().iter().filter(|it| it.is_told(None)).cloned(),
         ) {
-            tab.state.lab.go_to_step(step.moment);
+            tab.state.lab.go_to_step((step.moment, step.at));
             let picture = tab.picture();
             let mut fault = |what| {
                 wrong.push(format!(

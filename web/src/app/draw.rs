@@ -5,7 +5,7 @@ use crate::{
     browser::{device, dom, loaded},
     views::page::{self, view::View},
 };
-use engine::sim::MomentId;
+use engine::{base::Time, sim::MomentId};
 use model::{
     present::{
         branches::{BranchesView, TwinView},
@@ -47,16 +47,17 @@ pub(super) struct RenderCache {
 struct PageWords {
     level: Level,
     /// The step at the end of the trail.
-    step: MomentId,
+    step: (MomentId, Time),
     claim: Claim,
     scrollback: Scrollback,
 }
 
 impl PageWords {
     fn of(view: &View) -> PageWords {
+        let step = view.state.lab.nearby_steps().current();
         PageWords {
             level: view.ui.level,
-            step: view.state.lab.nearby_steps().current().moment,
+            step: (step.moment, step.at),
             claim: view.claim.clone(),
             scrollback: view.state.lab.terminals.scrollback.clone(),
         }

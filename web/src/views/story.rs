@@ -8,7 +8,6 @@ use engine::{
     etcd::etcdctl::Call,
     lab::{
         insight::{
-            journal::Setting,
             kubernetes,
             story::{Kind, Step},
         },
@@ -17,7 +16,7 @@ use engine::{
 };
 use model::{
     explain::{self, rule::Rule},
-    present::pictures::parts::staging::staging,
+    present::{pictures::parts::staging::staging, tools::why::named_decision},
     state::{
         State,
         lab::{Lab, survey::recent_acts},
@@ -137,19 +136,14 @@ fn source(words: Words, lab: &Lab, open: &StoryCursor, step: &Step) -> Html {
 fn why(words: Words, lab: &Lab, open: &StoryCursor, step: &Step, on: &Callback<Msg>) -> Html {
     let timeline = lab.timeline();
     let name = staging(step.kind).rule;
-    let traces = timeline.moment(step.moment).map_or(&[][..], |moment| &moment.traces);
     // a put and a transaction have a rule for each way in which they can go
     let is_it = |variant: &str| {
         variant == name
             || [(variant, name)] == [("KeyPut", "KeyChanged")]
             || variant == "TxnDecided" && step.kind == Kind::Compared
     };
-    let trace = traces.iter().find(|trace| is_it(trace.what.variant()));
-    let card = match trace {
-        Some(trace) => {
-            let decision = explain::explain(&Setting::new(timeline.world()), step.moment, trace);
-            tools::card(words, &timeline.world().names(), &decision, Html::default())
-        }
+    let card = match named_decision(timeline, step.moment, is_it) {
+        Some(decision) => tools::card(words, &timeline.world().names(), &decision, Html::default()),
         None if step.kind == Kind::Other => Html::default(),
         None => html! { <p class="rule">{ words.rule(Rule::Of(name)).rule }</p> },
     };

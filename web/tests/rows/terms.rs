@@ -168,7 +168,13 @@ fn a_yes_stands_when_a_late_copy_of_the_request_is_refused() {
     let mut exchange = Exchange::new(&tab.state.lab, None);
     let votes = &mut exchange.round.as_mut().expect("its election").votes;
     let Vote { voter, moment, .. } = votes[0];
-    votes.push(Vote { voter, moment: moment + 1, reason: Reason::HasLeader, last: None });
+    votes.push(Vote {
+        voter,
+        moment: moment + 1,
+        reason: Reason::HasLeader,
+        last: None,
+        ..votes[0]
+    });
     assert_eq!(exchange.vote(voter).map(|it| it.moment), Some(moment));
 }
 
@@ -297,7 +303,7 @@ fn in_random_runs_every_answer_is_the_engines_and_no_label_covers_another() {
 
         let mut checked = BTreeSet::new();
         for moment in BTreeSet::from_iter(lab.steps().all().iter().map(|it| it.moment)) {
-            lab.go_to_step(moment);
+            lab.go_to_step((moment, lab.timeline().moments()[moment as usize].at));
             let (words, room) = (languages[rng.below(2) as usize], ROOMS[rng.below(8) as usize]);
             let wrong = mistakes(&lab, words, room, &mut checked).into_iter().take(1);
             found.extend(wrong.map(|it| format!("{it} (seed {seed}, moment {moment}, {room:?})")));

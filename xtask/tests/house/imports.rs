@@ -345,6 +345,50 @@ fn views_do_not_know_who_is_in_charge() {
     }
 }
 
+/// The files of the page that may look into a trace. Pictures and headlines read steps and state, so
+/// each fact is worked out once. This list only shrinks.
+const TRACE_READERS: [&str; 15] = [
+    // the rule behind each decision, for the Why panel
+    "explain/mod.rs",
+    "explain/raft.rs",
+    "explain/server/mod.rs",
+    "explain/storage.rs",
+    "explain/world.rs",
+    "present/tools/why.rs",
+    // a recording has no bodies, so only its receiver's decisions tell what a message said
+    "present/pictures/lanes/message.rs",
+    "state/lab/decisions/command.rs",
+    "state/lab/decisions/member.rs",
+    "state/lab/steps/consensus.rs",
+    "state/lab/steps/leases.rs",
+    "state/lab/steps/reader.rs",
+    "state/lab/steps/request.rs",
+    "state/lab/steps/rounds.rs",
+    "state/lab/steps/watch.rs",
+];
+
+#[test]
+fn only_a_few_files_of_the_page_look_into_a_trace() {
+    let mut readers = Vec::new();
+    for Facts { source: Source { name, text }, .. } in
+        sources("web/src/").chain(sources("web/model/src/"))
+    {
+        // without one of these names, code can neither get a trace nor take it apart
+        let code = text.lines().filter(|line| !line.trim_start().starts_with("//"));
+        let outside_strings = code.flat_map(|line| line.split('"').step_by(2));
+        let mut names = outside_strings
+            .flat_map(|it| it.split(|sign: char| !sign.is_alphanumeric() && sign != '_'));
+        if !name.contains("/text/en/")
+            && names.any(|it| ["Trace", "trace", "traces", "What"].contains(&it))
+        {
+            readers.push(name.trim_start_matches("web/model/src/"));
+        }
+    }
+
+    readers.retain(|name| !TRACE_READERS.contains(name));
+    assert!(readers.is_empty(), "{readers:?} must read steps, or ask `state/lab/decisions`");
+}
+
 #[test]
 fn widgets_do_not_import_the_engine() {
     for facts in sources("web/src/ui/") {

@@ -18,7 +18,10 @@ use compare::Compared;
 use engine::{
     base::{MachineId, NOWHERE},
     lab::{
-        insight::journal::{self, LogLine, Setting},
+        insight::{
+            journal::{self, LogLine, Setting},
+            path,
+        },
         script::Clause,
     },
     sim::{MomentId, Trace, What},
@@ -53,6 +56,12 @@ pub fn explain(setting: &Setting, moment: MomentId, trace: &Trace) -> Decision {
 /// Returns only the rule behind a decision.
 pub fn rule(trace: &Trace) -> Rule {
     parts(&trace.what).0
+}
+
+/// Returns the member and the rule of a path's step that is only a decision.
+pub fn rule_of_link(step: &path::StepKind) -> Option<(MachineId, Rule)> {
+    let path::StepKind::Link { trace } = step else { return None };
+    Some((trace.member, rule(trace)))
 }
 
 fn parts(what: &What) -> Parts {

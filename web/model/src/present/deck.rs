@@ -126,6 +126,8 @@ impl Claim {
 fn told_steps(lab: &Lab) -> Vec<&Step> {
     let mut steps =
         Vec::from_iter(lab.steps().told_up_to(lab.timeline().head(), lab.clock.viewing.opened));
+    // the slide of a restart plays the whole recovery
+    steps.retain(|step| !step.kind.is_recovery());
     steps.dedup_by_key(|step| step.moment);
     steps.reverse();
     steps
@@ -133,7 +135,8 @@ fn told_steps(lab: &Lab) -> Vec<&Step> {
 
 /// Returns the moment and the time at which a step's slide rests.
 fn end_of(step: &Step, lab: &Lab) -> (MomentId, Time) {
-    let next = lab.steps().told_after(step.moment, lab.clock.viewing.opened).next();
+    let mut later = lab.steps().told_after(step.moment, lab.clock.viewing.opened);
+    let next = later.find(|it| !it.kind.is_recovery());
     let is_wait = matches!(step.kind, StepKind::Silence { .. } | StepKind::Started { .. });
     let at = match next {
         Some(next) if next.at <= step.at + NEAR || is_wait => next.at.since(MARGIN).max(step.at),

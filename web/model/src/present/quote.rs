@@ -1,6 +1,7 @@
 //! What a client has printed or a member has logged, as evidence below the picture of a lesson's step.
 
 use super::entry::{self, short};
+use crate::state::lab::decisions::command::{ended_commands, ended_requests};
 use crate::state::lab::{Lab, survey::recent_acts};
 use engine::{
     base::MachineId,
@@ -18,7 +19,6 @@ use engine::{
     sim::{
         Action, ClientId, MomentId, Peer,
         timeline::{Act, Timeline},
-        trace::{self, What},
     },
 };
 
@@ -117,17 +117,12 @@ pub(super) fn ends_earlier_command(timeline: &Timeline) -> bool {
 fn last_ended(timeline: &Timeline, since: MomentId) -> Option<&Act> {
     let moments =
         (since..=timeline.cursor()).rev().take(REACH).filter_map(|id| timeline.moment(id));
-    moments.flat_map(|moment| &moment.traces).find_map(|trace| {
-        let What::Client(
-            trace::Client::CommandEnded { client, command: id, .. }
-            | trace::Client::RequestEnded { client, request: id, .. },
-        ) = trace.what
-        else {
-            return None;
-        };
-        recent_acts(timeline).find(|act| {
-            timeline.moment(act.moment).and_then(|it| it.event.request()) == Some((client, id))
-        })
+    let mut ended = moments.flat_map(|moment| {
+        ended_requests(moment).map(|(id, _)| id).chain(ended_commands(moment).map(|(id, _)| id))
+    });
+    ended.find_map(|id| {
+        recent_acts(timeline)
+            .find(|act| timeline.moment(act.moment).and_then(|it| it.event.request()) == Some(id))
     })
 }
 

@@ -1,7 +1,8 @@
 //! The axis of time below a bet's result: what happened when, counted from the question.
 
 use crate::{
-    explain::{self, rule::Rule},
+    explain::rule::Rule,
+    present::tools::why::decision_of_clause,
     state::{
         lab::{Lab, steps::Step},
         lesson::bet::Plan,
@@ -10,7 +11,7 @@ use crate::{
 use engine::{
     base::{MachineId, Time},
     lab::script::Clause,
-    sim::{Event, Trace, timeline::Timeline},
+    sim::{Event, timeline::Timeline},
 };
 
 #[derive(PartialEq, Debug)]
@@ -66,10 +67,9 @@ impl TimeAxis {
 
 /// Returns the decision of a `happened` clause.
 fn decision(timeline: &Timeline, plan: Plan, clause: &Clause) -> Option<Milestone> {
-    let is_named = |trace: &&Trace| Clause::like(trace) == *clause;
-    let moments = (plan.start..=plan.decisive).rev().filter_map(|id| timeline.moment(id));
-    let trace = moments.flat_map(|moment| &moment.traces).find(is_named)?;
-    Some(Milestone::Decision(trace.member, explain::rule(trace)))
+    let mut moments = (plan.start..=plan.decisive).rev().filter_map(|id| timeline.moment(id));
+    let (member, rule) = moments.find_map(|moment| decision_of_clause(moment, clause))?;
+    Some(Milestone::Decision(member, rule))
 }
 
 /// Each has a line of its own.

@@ -117,6 +117,12 @@ impl Transition {
                 *length = length.max(if travel == Some(cue.beat) { TRAVEL_MS } else { FADE_MS });
             }
         }
+        let has_removal = self.actors.iter().any(|actor| {
+            actor.is_leaving
+                && actor
+                    .movement
+                    .is_some_and(|it| it.cue.beat == Beat::Apply && it.cue.is_unscheduled())
+        });
         for actor in &mut self.actors {
             let is_entering = actor.movement.is_some_and(|movement| movement.is_entering);
             let is_leaving = actor.is_leaving;
@@ -149,8 +155,11 @@ impl Transition {
                     }
                     Pace::Unroll if is_leaving => (0.0, FADE_MS),
                     Pace::Unroll => (0.0, TRAVEL_MS),
-                    Pace::Slow if is_leaving && matches!(cue.beat, Beat::Replace | Beat::Apply) => {
-                        (0.0, 2.0 * TRAVEL_MS)
+                    Pace::Slow if is_leaving && cue.beat == Beat::Replace => (0.0, 2.0 * TRAVEL_MS),
+                    // what a compaction removes is gone before the rest closes up
+                    Pace::Slow if is_leaving && cue.beat == Beat::Apply => (0.0, TRAVEL_MS),
+                    Pace::Slow if has_removal && cue.beat == Beat::Room && !only_fades => {
+                        (TRAVEL_MS, FADE_MS)
                     }
 
                     // a fall is too rare and too important to miss

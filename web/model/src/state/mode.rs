@@ -4,7 +4,10 @@ use super::{
     State,
     demo::deck::Deck,
     guide::Guide,
-    lab::composer::{Composer, has_write},
+    lab::{
+        composer::{Composer, has_write},
+        survey::recent_acts,
+    },
     lesson::session::{LessonSession, Phase},
     story::{cursor::StoryCursor, stories::Plot},
     ui::level::Level,
@@ -33,6 +36,8 @@ pub struct PageMode<'a> {
     pub card: CardMode,
     /// The visitor is trying something that the text isn't about, so the column has the way back.
     pub is_on_detour: bool,
+    /// A lesson has the column, and the headline tells the visitor's own action below its text.
+    pub tells_action: bool,
     /// Actions up to this moment have set the scene, so Undo leaves them.
     pub scene_set_at: MomentId,
     /// A rule that's broken up to this moment raises no alarm, because the text expects it.
@@ -116,6 +121,10 @@ impl State {
         let file = guide.below_story().session();
         let is_at_work =
             guide.session().is_some_and(|it| it.answers.has_acted && it.phase() != Phase::Solved);
+        // before that, a sentence about the run could give a bet or a solution away
+        let last_action = recent_acts(self.lab.timeline()).next().map(|act| act.moment);
+        let is_own_action = guide.lesson().is_some_and(|it| last_action > Some(it.answers.since));
+        let has_acted = guide.lesson().is_some_and(|it| it.answers.has_acted) && is_own_action;
         let handles = self.handles();
         PageMode {
             narrator,
@@ -129,6 +138,7 @@ impl State {
             handles,
             card: self.card(handles),
             is_on_detour: has_taken_over && !guide.is_example(),
+            tells_action: has_acted && (is_at_work || has_taken_over),
             scene_set_at: guide.lesson().map_or(0, |session| session.answers.since),
             excused_until: if file.is_some_and(|it| it.step().quiet) {
                 MomentId::MAX

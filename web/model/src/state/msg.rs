@@ -46,7 +46,7 @@ pub enum Msg {
     MomentBack,
     MomentForward,
     /// Go to the step that begins at this moment.
-    GoToStep(MomentId),
+    GoToStep(MomentId, Time),
     /// Run at full speed until the answer of this block of the terminal is there.
     ToAnswer(Block),
     Learn(LearnMsg),

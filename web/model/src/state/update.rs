@@ -47,7 +47,7 @@ impl State {
             Msg::Forward => self.lab.step_forward(),
             Msg::MomentBack => self.hold().back(),
             Msg::MomentForward => self.hold().forward(),
-            Msg::GoToStep(moment) => self.hold().go_to_step(moment),
+            Msg::GoToStep(moment, at) => self.hold().go_to_step((moment, at)),
             Msg::Seek(moment) => self.hold().seek(moment),
             Msg::SeekTime(at) => self.hold().seek_time(at),
             Msg::Speed(speed) => self.lab.clock.set_speed(speed),

@@ -45,10 +45,10 @@ impl Words {
     /// Returns a step in a few words, and the values that were compared.
     pub fn step(&self, step: &StepKind) -> (String, String) {
         let mut title = self.engine(&step.title());
-        if let StepKind::Link { trace } = step {
-            title = self.rule(explain::rule(trace)).title.to_string();
-            if trace.member != NOWHERE {
-                title = self.story.decided(trace.member, &title);
+        if let Some((member, rule)) = explain::rule_of_link(step) {
+            title = self.rule(rule).title.to_string();
+            if member != NOWHERE {
+                title = self.story.decided(member, &title);
             }
         }
         (drawn(&title), drawn(&self.engine(&step.detail())))

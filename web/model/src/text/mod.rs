@@ -1,6 +1,8 @@
-//! Every word that the visitor reads, in one place per language. No other part of the page contains
-//! a sentence. English declares the words ([`words`]). It's compiled in, and a [`translation`] is loaded
-//! when a visitor chooses it.
+//! The words of the page, in one place per language. English declares them ([`words`]). It's compiled
+//! in, and a [`translation`] is loaded when a visitor chooses it.
+//!
+//! What the terminal prints and what a damaged file is told is the engine's kind of text, a `text!`
+//! beside its condition. `zh/phrases.txt` translates those.
 
 mod en;
 pub mod headline;
@@ -8,6 +10,7 @@ mod insight;
 pub mod measure;
 mod phrases;
 mod prepared;
+mod steps;
 pub mod translation;
 mod why;
 pub mod words;

@@ -14,6 +14,7 @@
 //!         opened(Tab; by: u32): { Raft => "{by} opened Raft", Why => "{by} asks why" };
 //!         tab(Tab): { Raft => "Raft", Why => "Why" };         // words.demo.tab(tab): &'static str
 //!         step(Tab): { Raft => ("It asks", "a member."), Why => ("It waits", "for an answer.") };
+//!         left(by: u32): ["left", "{by} has left."];          // words.demo.left(7): [String; 2]
 //!         try_these: ["put a 1", "get a"];                    // &'static [&'static str]
 //!         keys: [("Space", "play"), ("Esc", "close")];        // &'static [(&'static str, &'static str)]
 //!     }
@@ -60,6 +61,15 @@ pub fn fill(text: &str, gaps: &[&str], values: &[&dyn Display]) -> String {
     }
     out.push_str(rest);
     out
+}
+
+/// Does the same for each text of a list.
+pub fn fill_each<const N: usize>(
+    texts: &[&str],
+    gaps: &[&str],
+    values: &[&dyn Display],
+) -> [String; N] {
+    std::array::from_fn(|at| fill(texts[at], gaps, values))
 }
 
 /// Returns true if each gap is only a name. [`fill`] knows no formats such as `{crc:08x}`, so
@@ -190,7 +200,7 @@ macro_rules! words {
 
     // the types of the fields: texts, with their gaps
     (@type $(($($gap:tt)*))? $text:literal) => { &'static str };
-    (@type [$($text:literal),* $(,)?]) => { &'static [&'static str] };
+    (@type $(($($gap:tt)*))? [$($text:literal),* $(,)?]) => { &'static [&'static str] };
     (@type [$($pair:tt),* $(,)?]) => { &'static [(&'static str, &'static str)] };
     (@type ($($gap:tt)*) { $($case:pat => $text:literal),* $(,)? }) => { &'static [&'static str] };
     (@type ($($gap:tt)*) { $($case:pat => $pair:tt),* $(,)? }) => {
@@ -249,6 +259,13 @@ macro_rules! words {
             $crate::text::words::fill(self.$name, &[$(stringify!($gap)),+], &[$(&$gap),+])
         }
     };
+    (@method [$($about:tt)*] $name:ident ($($gap:ident : $type:ty),*) [$($text:literal),* $(,)?]) => {
+        $($about)*
+        pub fn $name(&self, $($gap: $type),*) -> [String; [$($text),*].len()] {
+            $crate::words!(@checked ($($gap: $type),*) $($text)*);
+            $crate::text::words::fill_each(self.$name, &[$(stringify!($gap)),*], &[$(&$gap),*])
+        }
+    };
     (@method [$($about:tt)*] $name:ident $wording:tt) => {};
 
     // never called, but the compiler checks here that every gap exists and is used
@@ -259,10 +276,10 @@ macro_rules! words {
             let _ = format_args!($text, $($gap = $gap),+);
         }
     };
-    (@checked ($($gap:ident : $type:ty),+) $($text:literal)*) => {
+    (@checked ($($gap:ident : $type:ty),*) $($text:literal)*) => {
         #[allow(dead_code)]
         #[deny(unused_variables)]
-        fn gaps($($gap: $type),+) {
+        fn gaps($($gap: $type),*) {
             $(
                 const { assert!($crate::text::words::has_plain_gaps($text)) };
                 let _ = format_args!($text);

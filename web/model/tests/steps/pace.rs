@@ -293,5 +293,68 @@ fn the_arrow_finds_a_step_long_after_the_action_and_else_does_nothing() {
     slowdown(&mut tab, "lease grant 10");
     tab.type_line("run 8s");
     tab.send(Msg::Forward);
-    assert_eq!(tab.state.lab.nearby_steps().current().kind, StepKind::LeaseExpired);
+    assert!(matches!(tab.state.lab.nearby_steps().current().kind, StepKind::LeaseExpired { .. }));
+}
+
+#[test]
+fn zz_films() {
+    let films = [
+        "put pet dog --endpoints=n1",
+        "get pet --endpoints=n1",
+        "crash n4",
+        "partition n4 n1 | n2 n3 n5",
+        "partition n4 n1 | n2 n3 n5; request c2 put pet fox --endpoints=n4; run 6s; put pet owl --endpoints=n2; run 300ms; heal",
+        "crash n1; put pet dog --endpoints=n4; put pet owl --endpoints=n4; run 1s; restart n1",
+        "put pet dog --endpoints=n4; run 30ms; crash n4; restart n4",
+        "del pet; put pet dog; put pet owl; run 300ms; compaction 5",
+        "put pet dog; run 300ms; watch pet --rev=2 --endpoints=n1",
+    ];
+    for film in films {
+        let mut tab = cluster(7);
+        let (setup, line) = film.rsplit_once("; ").unwrap_or(("", film));
+        if !setup.is_empty() {
+            tab.script(setup);
+        }
+        tab.wait(1500.0);
+        tab.type_line(line);
+        println!("{line}");
+        let (start, mut shown) = (tab.state.lab.timeline().now(), String::new());
+        for n in 0..500 {
+            if headline(&tab) != shown {
+                shown = headline(&tab);
+                println!(
+                    "  {:5.1} {:6} {shown}",
+                    n as f64 * 0.05,
+                    tab.state.lab.timeline().now().since(start).us() / 1000
+                );
+            }
+            tab.wait(50.0);
+        }
+    }
+    let mut all = [vec![], vec![], vec![], vec![]];
+    for seed in 1..=30 {
+        for (at, line) in [
+            "put pet dog --endpoints=n1",
+            "put pet dog --endpoints=leader",
+            "get pet --endpoints=n2",
+            "crash leader",
+        ]
+        .iter()
+        .enumerate()
+        {
+            let mut tab = cluster(seed);
+            tab.type_line(line);
+            all[at].push(
+                if at == 3 {
+                    time_until(&mut tab, is_elected)
+                } else {
+                    time_until(&mut tab, |tab| tab.state.lab.owed().is_empty())
+                } as u32
+                    / 100,
+            );
+        }
+    }
+    for it in all {
+        println!("{} {it:?}", it.iter().sum::<u32>() as f64 / 300.0);
+    }
 }

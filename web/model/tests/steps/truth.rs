@@ -19,7 +19,10 @@ use model::{
     present::{cluster::frame, headline::claim},
     state::lab::{
         Lab, newest,
-        steps::{Commitment, Rank, Refusal, Step, StepKind},
+        steps::{
+            Discard, Rank, Step, StepKind,
+            rounds::{Reason, RoundLog, Vote},
+        },
         survey::{is_quorum, recent_acts},
     },
     text::Words,
@@ -27,7 +30,8 @@ use model::{
 use std::collections::BTreeSet;
 
 /// What random visitors seldom do.
-const RARE_RUNS: [&str; 10] = [
+const RARE_RUNS: [&str; 11] = [
+    "fsync n2 300ms; put a 1; request c2 move-leader n2; run 60ms; put a 2 --endpoints=n1; run 1s",
     "campaign n2; run 500ms; c2: watch a --rev=9; run 300ms",
     "cluster 1 --seed=7; run until leader; put a 1; crash n1; restart n1; run 3s",
     "defrag; c2: lock job; run 4s",
@@ -45,6 +49,7 @@ struct Evidence<'a> {
     before: &'a World,
     timeline: &'a Timeline,
     moment: &'a Moment,
+    rounds: &'a RoundLog,
 }
 
 fn server(world: &World, member: MachineId) -> Option<&EtcdServer> {
@@ -72,7 +77,10 @@ impl Evidence<'_> {
     fn is_true(&self, step: &Step) -> bool {
         let is_alone = |raft: &Raft| raft.tracker.config.voters.ids().ids() == [raft.id];
         let own = raft(self.timeline.world(), step.member);
-        self.supports(step) == Some(true) && own.is_none_or(|it| is_alone(it) == step.is_only_voter)
+        self.supports(step) == Some(true)
+            && own.is_none_or(|it| is_alone(it) == step.is_only_voter)
+            && (!step.was_leader
+                || server(self.before, step.member).is_some_and(EtcdServer::is_leader))
     }
 
     /// Returns `None` if a member that the sentence needs isn't running.
@@ -105,6 +113,7 @@ impl Evidence<'_> {
             }
             NoLeader
             | Forwarded
+            | Discarded(_)
             | Proposed
             | Appended { .. }
             | Synced { .. }
@@ -137,7 +146,10 @@ impl Evidence<'_> {
             | Notified { .. }
             | WatchResumed { .. }
             | Victim
-            | LeaseExpired
+            | LeaseExpired { .. }
+            | DatabaseLoaded { .. }
+            | WalRead { .. }
+            | Reapplied { .. }
             | LeaseRevoked { .. }
             | LeasesRestarted
             | Compacted { .. }
@@ -165,6 +177,9 @@ impl Evidence<'_> {
         Some(match step.kind {
             NoLeader => raft.lead == 0,
             Forwarded | AsksReadIndex => raft.role == Role::Follower && raft.lead != 0,
+            Discarded(Discard::Handover) => raft.role == Role::Leader && raft.lead_transferee != 0,
+            Discarded(Discard::NoLeader) => raft.lead == 0,
+            Discarded(Discard::TooLarge) => raft.role == Role::Leader,
             Proposed => raft.lead != 0,
             Appended { index } => {
                 raft.role == Role::Leader && raft.raft_log.last_index() == index && is_its(index)
@@ -206,10 +221,11 @@ impl Evidence<'_> {
         let last = |raft: &Raft| {
             (raft.raft_log.term_or_zero(raft.raft_log.last_index()), raft.raft_log.last_index())
         };
-        let is_majority = |voters: &[MachineId]| {
-            is_quorum(&old.tracker.config.voters, |id| {
-                voters.iter().any(|it| world.member_at(*it) == id)
-            })
+        let has_majority = |term, is_pre_vote| {
+            let round = self.rounds.of_term(step.member, term, is_pre_vote, step.moment)?;
+            let has_said_yes =
+                |id| round.counted.iter().any(|it| it.1 == id && it.0 <= step.moment);
+            Some(is_quorum(&old.tracker.config.voters, has_said_yes))
         };
         let packet = self.before.packets().find(
             |it| matches!(self.moment.event, Event::Deliver { packet, .. } if packet == it.id),
@@ -230,28 +246,31 @@ impl Evidence<'_> {
                 })
             }
             PreVote => now.role != Role::Follower && now.config.pre_vote,
-            Candidate { term, ref pre_voters } => {
+            Candidate { term, has_pre_votes } => {
                 now.term == term
                     && now.vote == now.id
-                    && (pre_voters.is_empty() || is_majority(pre_voters))
+                    && (!has_pre_votes || has_majority(term, true)?)
             }
-            Refused { why: Refusal::NewerLog, .. } => {
-                message.is_none_or(|it| last(old) > (it.log_term, it.index))
+            Refused {
+                vote: Vote { reason: Reason::Longer | Reason::HigherLastTerm, .. }, ..
+            } => message.is_none_or(|it| last(old) > (it.log_term, it.index)),
+            Refused { vote: vote @ Vote { reason: Reason::VoteLease, .. }, .. } => {
+                old.lead != 0
+                    && now.term == old.term
+                    && vote.backs_itself() == (old.role == Role::Leader)
             }
-            Refused { why: Refusal::Taken(commitment), .. } => {
-                is_committed(world, now, commitment, message.map(|it| it.term))
-            }
-            Refused { why: Refusal::VoteLease { is_leader }, .. } => {
-                old.lead != 0 && now.term == old.term && is_leader == (old.role == Role::Leader)
-            }
-            Elected { term, ref voters } => {
-                now.role == Role::Leader && now.term == term && is_majority(voters)
+            Refused { vote, .. } => has_reason(world, now, vote, message.map(|it| it.term)),
+            Elected { term } => {
+                now.role == Role::Leader && now.term == term && has_majority(term, false)?
             }
             SteppedDown => {
                 old.role == Role::Leader && now.role == Role::Follower && now.term == old.term
             }
-            Deposed { term } => {
-                old.role == Role::Leader && now.role == Role::Follower && now.term == term
+            Deposed { term, by } => {
+                old.role == Role::Leader
+                    && now.role == Role::Follower
+                    && now.term == term
+                    && message.is_none_or(|it| it.from == world.member_at(by))
             }
             HandsOver | SnapshotSent { .. } => now.role == Role::Leader,
             Follows { .. } => {
@@ -272,6 +291,14 @@ impl Evidence<'_> {
         let watcher = |client| now.watches().newest_of(Peer::Client(client));
         Some(match step.kind {
             Reconfigured { index } => now.applied() >= index,
+            DatabaseLoaded { index } => old.is_none() && now.consistent_index() >= index,
+            WalRead { last, commit } => {
+                let log = &now.raft().raft.raft_log;
+                old.is_none() && log.last_index() >= last && log.committed >= commit
+            }
+            Reapplied { index } => {
+                now.applied() >= index && old.is_none_or(|it| it.applied() < index)
+            }
             Unsynced { client, start } => {
                 watcher(client).is_some() && start <= now.store().revision()
             }
@@ -287,7 +314,7 @@ impl Evidence<'_> {
             }
             Defragmenting => now.defrag() != old?.defrag(),
             Defragmented { old_size } => old?.store().backend().sizes().0 == old_size,
-            LeaseRenewed | LeaseExpired | LeasesRestarted => {
+            LeaseRenewed | LeaseExpired { .. } | LeasesRestarted => {
                 now.lessor().is_primary() && !now.lessor().is_empty()
             }
             LeaseRevoked { .. } => old.is_none_or(|old| old.applied() < now.applied()),
@@ -334,17 +361,16 @@ impl Evidence<'_> {
 }
 
 /// Returns true if a voter has this reason to refuse a request for the term `asked`.
-fn is_committed(world: &World, voter: &Raft, commitment: Commitment, asked: Option<Term>) -> bool {
+fn has_reason(world: &World, voter: &Raft, vote: Vote, asked: Option<Term>) -> bool {
     let is_same_term = asked.is_none_or(|term| term == voter.term);
-    match commitment {
-        Commitment::VotedForItself => is_same_term && voter.vote == voter.id,
-        Commitment::VotedFor(other) => {
-            is_same_term && voter.vote != voter.id && other == world.name(voter.vote)
-        }
-        Commitment::Follows(leader) => {
-            is_same_term && voter.vote == 0 && leader == world.name(voter.lead)
-        }
-        Commitment::LaterTerm(term) => voter.term == term && asked.is_none_or(|it| it < term),
+    if vote.reason == Reason::HasVoted {
+        is_same_term && vote.backs == world.name(voter.vote)
+    } else if vote.reason == Reason::HasLeader {
+        is_same_term && voter.vote == 0 && vote.backs == world.name(voter.lead)
+    } else {
+        vote.reason == Reason::LaterTerm
+            && voter.term == vote.term
+            && asked.is_none_or(|it| it < vote.term)
     }
 }
 
@@ -385,12 +411,17 @@ fn every_step_is_true_and_no_leader_conflict_or_answer_goes_untold() {
         while timeline.in_the_past() {
             let before = timeline.world().clone();
             let moment = timeline.step().clone();
-            let evidence = Evidence { before: &before, timeline: &timeline, moment: &moment };
+            let evidence = Evidence {
+                before: &before,
+                timeline: &timeline,
+                moment: &moment,
+                rounds: &lab.steps().rounds,
+            };
             let steps = lab.steps().at(timeline.cursor());
 
             let lies = steps.iter().filter(|step| !evidence.is_true(step));
             let faults =
-                lies.map(|step| step.words().headline.to_string()).chain(evidence.untold(steps));
+                lies.map(|step| Words::EN.step_headline(step)).chain(evidence.untold(steps));
             wrong.extend(
                 faults.map(|it| format!("run {number}, moment {}: {it}", timeline.cursor())),
             );
@@ -404,7 +435,7 @@ fn every_step_is_true_and_no_leader_conflict_or_answer_goes_untold() {
     }
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
     kinds.remove("Violated");
-    assert_eq!(kinds.len(), 59, "every kind but `Started` and `Violated` has come up: {kinds:?}");
+    assert_eq!(kinds.len(), 63, "every kind but `Started` and `Violated` has come up: {kinds:?}");
 }
 
 #[test]
@@ -417,7 +448,7 @@ fn a_step_in_the_past_has_the_sentence_that_it_had_when_it_happened() {
         let told = lab.steps().all().iter().filter(|step| step.is_told(None));
         let acts = lab.timeline().acts().to_vec();
         let mut growing = Timeline::new(lab.timeline().scenario().clone());
-        for moment in Vec::from_iter(told.map(|step| step.moment)) {
+        for (moment, at) in Vec::from_iter(told.map(|step| (step.moment, step.at))) {
             while growing.head() < moment {
                 match acts.iter().find(|act| act.moment == growing.head() + 1) {
                     Some(act) => _ = growing.act_at(act.at, act.action.clone()),
@@ -425,8 +456,8 @@ fn a_step_in_the_past_has_the_sentence_that_it_had_when_it_happened() {
                 }
             }
             let mut then = Lab::paused(growing.clone());
-            then.go_to_step(moment);
-            lab.go_to_step(moment);
+            then.go_to_step((moment, at));
+            lab.go_to_step((moment, at));
             if said(&lab) != said(&then) {
                 wrong.push(format!(
                     "run {number}, moment {moment}: {:?}, but then {:?}",
@@ -449,7 +480,7 @@ fn what_only_repeats_itself_is_one_step() {
         let lab = scripted_run(lines);
         let told = lab.nearby_steps().of_action().iter().filter(|step| step.is_told(None));
         assert_eq!(
-            Vec::from_iter(told.map(|step| step.words().title.to_string())).join(", "),
+            Vec::from_iter(told.map(|step| Words::EN.step_title(step))).join(", "),
             expected
         );
     }
@@ -467,7 +498,7 @@ fn a_step_is_told_as_it_is_for_its_member() {
         (
             "campaign n2; run 500ms",
             &[
-                "n4 ignores n2, because it's still the leader.",
+                "n4 ignores n2, because it’s still the leader.",
                 "n1 ignores n2, because it still counts",
             ],
             &["n4 ignores n2, because it still counts"],
@@ -475,8 +506,9 @@ fn a_step_is_told_as_it_is_for_its_member() {
         ("c2: watch a --rev=9; run 300ms", &["gets no change before revision 9"], &["each change"]),
     ] {
         let lab = scripted_run(lines);
-        let words = lab.steps().all().iter().map(Step::words);
-        let told = String::from_iter(words.map(|it| format!("{} {}\n", it.headline, it.text)));
+        let words = lab.steps().all().iter().map(|step| Words::EN.of_step(step));
+        let told =
+            String::from_iter(words.map(|[_, headline, text]| format!("{headline} {text}\n")));
         assert!(expected.iter().all(|it| told.contains(it)), "{told}");
         assert!(!false_ones.iter().any(|it| told.contains(it)), "{told}");
     }

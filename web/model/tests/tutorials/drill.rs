@@ -108,6 +108,6 @@ fn a_variable_in_front_of_a_line_does_not_name_its_step() {
         tab.type_line(line);
         let moment = tab.state.lab.timeline().acts()[0].moment;
         let step = tab.state.lab.steps().all().iter().find(|step| step.moment == moment);
-        assert_eq!(step.expect("the request").words().title, "put", "{line}");
+        assert_eq!(model::text::Words::EN.step_title(step.expect("the request")), "put", "{line}");
     }
 }

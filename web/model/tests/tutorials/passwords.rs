@@ -43,7 +43,7 @@ fn assert_hidden(tab: &Tab, first: usize) {
     let acts = &lab.timeline().acts()[first..];
     let steps = lab.steps().all().iter().filter(|step| step.moment >= acts[0].moment);
     let mut shown = tab.terminal();
-    shown.extend(steps.map(|step| step.words().headline.to_string()));
+    shown.extend(steps.map(|step| model::text::Words::EN.step_headline(step)));
     shown.extend(acts.iter().map(|act| print::readable(&act.action)));
     shown.extend(acts.iter().filter_map(|act| act.action.request()).map(print::request));
     assert!(!shown.concat().contains(SECRET), "{shown:#?}");

@@ -96,7 +96,7 @@ fn Panel(props: &PanelProps) -> Html {
     });
     use_effect_with(term.is_some(), |_| focus::request(".lesson-text", When::Lost));
     use_effect_with(page.clone(), |page| {
-        let observer = browser::watch(page, |_, _| reveal(RIGHT_ANSWER));
+        let observer = browser::watch(page, |_, _| reveal(KEPT_IN_SIGHT));
         move || drop(observer)
     });
     let is_looked_up = session.is_looked_up();
@@ -224,9 +224,7 @@ fn learned(words: Words, session: &LessonSession) -> Html {
 /// Returns the headline of the story or the result that a remote leads through.
 fn narration(words: Words, state: &State, session: &LessonSession) -> Option<String> {
     if state.ui.presenting && session.is_stepwise() && session.phase() == Phase::ShowingResult {
-        return Some(
-            words.engine(&state.lab.nearby_steps().current().words().headline).to_string(),
-        );
+        return Some(words.step_headline(state.lab.nearby_steps().current()));
     }
     let step = session.story_cursor.as_ref()?.story.steps.get(session.walked()?)?;
     Some(words.engine(&step.headline).to_string())
@@ -392,6 +390,8 @@ fn scroll_past_cut_title() {
 }
 
 const RIGHT_ANSWER: &str = ".choice-row.true";
+/// What mustn't scroll away when the text gets less room.
+const KEPT_IN_SIGHT: &str = ".choice-row.true, .column:has(.own-action:not(.detour)) .goal";
 
 fn predict(words: Words, session: &LessonSession, predict: &Predict, on: &Callback<Msg>) -> Html {
     let text = &words.lesson;

@@ -1,7 +1,7 @@
 //! The axis of time below the picture of a bet's result.
 
 use super::pieces::still;
-use crate::views::timeline::{step_text, step_translate};
+use crate::views::timeline::step_translate;
 use engine::base::Time;
 use model::{
     present::time_axis::{Milestone, TimeAxis},
@@ -23,7 +23,7 @@ pub fn time_axis(words: Words, state: &State) -> Option<Html> {
     let events = axis.events.iter().map(|(at, milestone)| {
         let label = match milestone {
             Milestone::Step(step) => {
-                let text = step_text(words, step);
+                let text = words.step_headline(step);
                 let without_flags = text.split(" --").next().unwrap_or_default();
                 html! { <span translate={step_translate(step)}>{ without_flags }</span> }
             }

@@ -3,7 +3,7 @@
 use super::{classes, composer, example, next, rehearsal, say, slots::LevelParts, view::View};
 use crate::{
     ui::{icon, send},
-    views::{lesson, story, timeline},
+    views::{lesson, timeline},
 };
 use model::state::{
     mode::Narrator,
@@ -31,7 +31,7 @@ pub(super) fn column(
     html! {
         <div class="column">
             <div class="words">{ text }{ next::candidates(view, on) }</div>
-            if mode.is_on_detour && !state.is_embedded { { detour(view, on) } }
+            if (mode.is_on_detour || mode.tells_action) && !state.is_embedded { { aside(view, on) } }
             // it stays in the page, because its size is being watched
             <section class="client-card terminal" id={card.is_some().then_some("terminal")} hidden={card.is_none()}
                 aria-label={words.terminal.card}>{ card }</section>
@@ -89,25 +89,26 @@ fn below(view: &View, level: &LevelParts, on: &Callback<Msg>) -> Html {
     }
 }
 
-/// The way back, once you've acted in a lesson or a story. A lesson has no headline, so this has it,
-/// with the shortcut that leads an experiment on.
-fn detour(view: &View, on: &Callback<Msg>) -> Html {
-    let text = &view.words.play;
-    // a slide has no room for it
-    let shortcut = if view.ui.presenting { None } else { view.claim.shortcut(&view.state.lab) };
+/// What becomes of your own action in a lesson, and on a detour the way back.
+fn aside(view: &View, on: &Callback<Msg>) -> Html {
+    let (text, mode) = (&view.words.play, view.mode);
+    // a slide has no room for it, and in a task it could be the solution
+    let has_shortcut = mode.tells_action && mode.is_on_detour && !view.ui.presenting;
+    let shortcut = if has_shortcut { view.claim.shortcut(&view.state.lab) } else { None };
     html! {
-        <section class="detour" aria-label={text.detour}>
-            <p>
-                <b>{ text.detour }</b>{ " " }
-                <button class="link" onclick={send(on, Msg::Gesture(GestureMsg::Return))}>{ text.back_to_step }</button>
-            </p>
-            if view.mode.lesson.is_some_and(|session| session.answers.has_acted) {
-                <p class="news">{ story::sentence(&view.words.claim(&view.claim).title) }</p>
-                if let Some(shortcut) = shortcut {
-                    <button class="link shortcut" onclick={send(on, Msg::Gesture(GestureMsg::Shortcut(shortcut)))}>
-                        { view.words.shortcut(shortcut) }
-                    </button>
-                }
+        <section class={classes!("own-action", mode.is_on_detour.then_some("detour"))}
+            aria-label={if mode.is_on_detour { text.detour } else { text.own_action }}>
+            if mode.is_on_detour {
+                <p>
+                    <b>{ text.detour }</b>{ " " }
+                    <button class="link" onclick={send(on, Msg::Gesture(GestureMsg::Return))}>{ text.back_to_step }</button>
+                </p>
+            }
+            if mode.tells_action { { say::in_brief(view, on) } }
+            if let Some(shortcut) = shortcut {
+                <button class="link shortcut" onclick={send(on, Msg::Gesture(GestureMsg::Shortcut(shortcut)))}>
+                    { view.words.shortcut(shortcut) }
+                </button>
             }
         </section>
     }

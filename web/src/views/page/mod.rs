@@ -92,7 +92,7 @@ pub fn draw(
             if view.ui.dialog.is_some() { { dialogs::dialog(view, on) } }
             <p class="unseen" role="status" aria-live="polite"
                 translate={view.spoken.and_then(timeline::step_translate)}>
-                { view.spoken.map(|step| timeline::step_text(words, step)) }
+                { view.spoken.map(|step| words.step_headline(step)) }
             </p>
         </div>
     }

@@ -87,17 +87,32 @@ pub(super) fn headline(view: &View, level: &LevelParts, on: &Callback<Msg>) -> H
     }
 }
 
+/// There's only time for the longer sentence at the outcome, or in a pause.
+fn is_passing(view: &View) -> bool {
+    view.claim.step.is_some() && view.state.lab.clock.playback.motion() != Motion::Usual
+}
+
+/// The claim as one paragraph, beside a lesson's text.
+pub(super) fn in_brief(view: &View, on: &Callback<Msg>) -> Html {
+    let Sentences { title, reason } = view.words.claim(&view.claim);
+    html! {
+        <p class="news">
+            <b>{ sentence(&title) }</b>
+            if !is_passing(view) { { " " }{ sentence(&reason) } }
+            if !view.ui.presenting { { " " }{ way_on(view, &title, on) } }
+        </p>
+    }
+}
+
 /// The claim, as far as the level leaves room for it.
 fn claim(view: &View, level: &LevelParts, on: &Callback<Msg>) -> Html {
     let text = &view.words.headline;
     let links = way_on(view, &view.words.claim(&view.claim).title, on);
     let Sentences { title, reason } = sentences(view);
-    // there's only time for the longer sentence at the outcome, or in a pause
     let lab = &view.state.lab;
-    let is_passing = view.claim.step.is_some() && lab.clock.playback.motion() != Motion::Usual;
     let reason = if lab.clock.held_leader(lab.timeline()).is_some() {
         view.words.play.held.into()
-    } else if is_passing {
+    } else if is_passing(view) {
         String::new()
     } else {
         reason

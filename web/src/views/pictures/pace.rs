@@ -10,7 +10,7 @@ use model::{
     scene::{Element, ElementKind, Inner, Pace, Rect, Scene},
     state::{
         State,
-        lab::Lab,
+        lab::{Lab, clock::pace::Motion},
         ui::{Sight, level::Level},
     },
     text::Words,
@@ -92,6 +92,8 @@ struct Place {
     is_playing: bool,
     /// The moment of the headline's step.
     told: Option<MomentId>,
+    /// That step brings something from the disk into memory.
+    is_recovery: bool,
     size: (u32, u32),
     sight: Sight,
     /// A story changes between the cards and the rows without leaving its member.
@@ -112,7 +114,7 @@ impl Place {
             Pace::Snap
         } else if self.sight != before.sight || self.has_cards != before.has_cards {
             Pace::Unroll
-        } else if is_next_step && !is_running {
+        } else if is_next_step && !is_running || self.is_recovery {
             Pace::Step
         } else if self.told.is_some()
             && self.sight.level.part().is_some()
@@ -153,6 +155,9 @@ impl Pacer {
             done: mode.story.map(|it| it.done),
             is_playing: lab.clock.playback.playing,
             told: lab.told_step().map(|step| step.moment),
+            is_recovery: ui.level == Level::Member
+                && lab.told_step().is_some_and(|step| step.kind.is_recovery())
+                && lab.clock.playback.motion() != Motion::Slow,
             // the ring has its own room, which it keeps while it's hidden
             size: if ui.level == Level::Cluster {
                 (scene.width as u32, scene.height as u32)

@@ -165,11 +165,6 @@ pub fn skip(words: Words, wait: Wait, on: &Callback<Msg>) -> Html {
     html! { <button class={classes!("skip-wait", class)} onclick={send(on, Msg::Gesture(GestureMsg::Skip(wait)))}>{ label }</button> }
 }
 
-/// Returns a step's own headline.
-pub fn step_text(words: Words, step: &Step) -> String {
-    words.engine(&step.words().headline).replace('\'', "’")
-}
-
 /// Returns the `translate` attribute for that.
 pub fn step_translate(step: &Step) -> Option<&'static str> {
     step.kind.command().map(|_| "no")

@@ -70,9 +70,9 @@ fn Ticks(props: &TicksProps) -> Html {
         } else {
             ""
         };
-        let label = super::step_text(props.words, mark);
+        let label = props.words.step_headline(mark);
         let moment = mark.moment;
-        let onclick = send(&props.on, Msg::GoToStep(moment)); html! {
+        let onclick = send(&props.on, Msg::GoToStep(moment, mark.at)); html! {
             // ticks are for the mouse; with the keyboard, visitors move the slider, and the journal lists the events
             <i key={format!("{moment}{class}")} class={classes!("mark", class, hue)}
                 translate={super::step_translate(mark)} style={format!("left: {part:.3}%")} title={label}

@@ -54,23 +54,23 @@ impl Trail {
         }
 
         let (lab, cursor) = (&state.lab, state.lab.timeline().cursor());
-        let (all, opened) = (lab.steps(), lab.clock.viewing.opened);
-        let began = all.of_action(cursor)[0].moment;
-        let past = all.told_up_to(cursor, opened).take_while(|step| step.moment >= began);
+        let began = lab.steps().of_action(cursor)[0].moment;
+        let past = lab.nearby_steps().earlier().take_while(|step| step.moment >= began);
         let mut steps = Vec::from_iter(past.take(MAX_STEPS));
         steps.reverse();
         let done = steps.len();
         if !state.mode().lesson.is_some_and(|session| session.is_undecided()) {
             steps.extend(
-                all.told_after(cursor, opened)
+                lab.nearby_steps()
+                    .later()
                     .take_while(|step| step.rank != Rank::Action)
                     .take(MAX_STEPS),
             );
         }
         let crumbs = steps.iter().map(|step| Crumb {
-            title: words.engine(&step.words().title),
+            title: words.step_title(step),
             is_command: step.kind.command().is_some(),
-            msg: Msg::GoToStep(step.moment),
+            msg: Msg::GoToStep(step.moment, step.at),
         });
         Trail {
             crumbs: crumbs.collect(),

@@ -2,7 +2,6 @@
 //! still waiting for.
 
 use super::{PanelProps, Seen, breakpoint_button};
-use crate::views::timeline::step_text;
 use crate::{
     ui::{icon, prose, send, translatable},
     views::pictures::parts::content,
@@ -18,7 +17,7 @@ use engine::{
 use model::state::lab::steps::Step;
 use model::{
     explain::{
-        self, Decision,
+        Decision,
         compare::{Compared, Value},
         rule::Source,
     },
@@ -42,7 +41,7 @@ pub fn last_event<'a>(context: &Seen<'a>) -> Option<&'a Step> {
 
 pub(super) fn answer(context: &Seen) -> String {
     let words = context.words;
-    last_event(context).map_or(words.answers.no_event.into(), |step| step_text(words, step))
+    last_event(context).map_or(words.answers.no_event.into(), |step| words.step_headline(step))
 }
 
 #[component]
@@ -263,7 +262,7 @@ fn causes(words: Words, causes: &[Cause], on: &Callback<Msg>) -> Html {
         let happened = words.happened(&cause.happened);
         let reason = match (&cause.silence, &cause.decided) {
             (Some(silence), _) => words.silence(silence),
-            (None, Some(trace)) => text.led_to(&happened, words.rule(explain::rule(trace)).title),
+            (None, Some(rule)) => text.led_to(&happened, words.rule(*rule).title),
             (None, None) => happened,
         };
         html! {

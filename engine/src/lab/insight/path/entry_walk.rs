@@ -20,11 +20,7 @@ use crate::{
         server::{self, api::codec::written_id, trace as of},
         wal,
     },
-    lab::insight::{
-        Answer, Question,
-        fate::{PendingWrite, fate},
-        why::answer::answer,
-    },
+    lab::insight::{Answer, Question, fate::fate, why::answer::answer},
     sim::{
         Event, Moment, MomentId, PacketKind, Peer, Trace, What, timeline::Timeline, trace::Client,
     },
@@ -68,15 +64,9 @@ pub(crate) fn follow(timeline: &Timeline, begun: Begun) -> Path {
         walk.shown.proposed = walk.late_proposal();
     }
     let waits = walk.waits();
-    let handed = walk.shown.proposed.and_then(|id| walk.handed(id));
-    let is_begun = handed.is_some_and(|step| !step.later);
     let EntryWalk { trail, shown, .. } = walk;
-    let answered = |step: &PathStep| !step.later && matches!(step.what, StepKind::Replied { .. });
-    let is_answered = trail.steps.iter().any(answered);
-    let fate = sender.and_then(|Sender { client, number }| {
-        fate(timeline, &PendingWrite { client, number, round: &shown, is_begun, is_answered })
-    });
-    Path { fate, ..trail.end(begun, shown, waits) }
+    let path = trail.end(begun, shown, waits);
+    Path { fate: fate(timeline, &path).unwrap_or_default(), ..path }
 }
 
 struct EntryWalk<'a> {

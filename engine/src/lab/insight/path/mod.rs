@@ -11,7 +11,11 @@ mod step;
 mod trail;
 mod watch_walk;
 
-use super::{Answer, fate::Fate, member_log::MemberLog};
+use super::{
+    Answer,
+    fate::{self, Doubt, Fate},
+    member_log::MemberLog,
+};
 use crate::{
     base::{Index, MachineId, Time},
     etcd::{
@@ -64,7 +68,8 @@ pub struct Path {
     pub over: bool,
     /// What it's waiting for at the playhead, if it is waiting.
     pub waits: Option<Answer>,
-    /// What has become of it at the playhead, if it's a write and its client doesn't know.
+    /// What has become of it at the playhead, if it's a write and its client doesn't know. If the
+    /// recording doesn't show that for sure either, there's none, and [`Path::doubt`] says why.
     pub fate: Option<Fate>,
     pub round: Round,
 }
@@ -215,6 +220,11 @@ fn first_endpoint(timeline: &Timeline, id: MomentId) -> Option<MachineId> {
 }
 
 impl Path {
+    /// Returns why a write has no fate, although its client doesn't know what has become of it.
+    pub fn doubt(&self, timeline: &Timeline) -> Option<Doubt> {
+        if self.fate.is_some() { None } else { fate::fate(timeline, self).err() }
+    }
+
     /// Returns the packets in flight at the playhead that belong to this path.
     pub fn packets(&self, timeline: &Timeline) -> Vec<PacketId> {
         let world = timeline.world();

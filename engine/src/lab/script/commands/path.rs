@@ -5,8 +5,8 @@ use crate::{
     base::{Text, Time, ToText, name_list},
     lab::{
         insight::{
-            fate::Fate,
-            path::{Begun, Followed, begun, begun_at, follow},
+            fate::{Doubt, Fate},
+            path::{Begun, Followed, Path, begun, begun_at, follow},
             story::{Kind, Story},
         },
         script::Which,
@@ -47,13 +47,15 @@ pub fn path(timeline: &Timeline, which: Which) -> Result<Text, Text> {
     let table = state_output::table(texts!["moment", "after", "step", ""], rows.into_iter());
     let later = story.steps.iter().any(|step| step.moment > timeline.cursor());
     let later = later.then(|| text!("* after the moment that you're looking at"));
-    let notes = later.into_iter().chain(story.fate.as_ref().map(fate));
-    Ok(head(timeline, &story) + "\n" + table + Text::join(notes.collect(), "\n"))
+    let path = begun_at(timeline, story.id).map(|begun| follow(timeline, begun));
+    let unsure = path.as_ref().and_then(|path| path.doubt(timeline)).map(doubt);
+    let notes = later.into_iter().chain(story.fate.as_ref().map(fate)).chain(unsure);
+    Ok(head(&story, path.as_ref()) + "\n" + table + Text::join(notes.collect(), "\n"))
 }
 
 /// Says what is followed, and how long it took.
-fn head(timeline: &Timeline, story: &Story) -> Text {
-    let Some(path) = begun_at(timeline, story.id).map(|begun| follow(timeline, begun)) else {
+fn head(story: &Story, path: Option<&Path>) -> Text {
+    let Some(path) = path else {
         return text!("what began in {} at moment {}", story.member, story.id);
     };
     let what = match &path.what {
@@ -102,6 +104,19 @@ pub fn fate(fate: &Fate) -> Text {
             )
         }
     }
+}
+
+/// Says why it isn't known what has become of a write.
+pub fn doubt(doubt: Doubt) -> Text {
+    let why = match doubt {
+        Doubt::Repeated => text!("Its client has sent it more than once."),
+        Doubt::Kept => text!("A member has taken it, and hasn't proposed it so far."),
+        Doubt::Continued => text!("Its client tried again after the first answer."),
+        Doubt::OtherHistory => text!("A member has started since, perhaps with another history."),
+        Doubt::BrokenRule => text!("A safety rule is broken."),
+        Doubt::UnreadLog => text!("A log on disk is damaged, or too long to read."),
+    };
+    why + " " + text!("So this lab can't tell what has become of the write.")
 }
 
 fn none(which: Which) -> Text {

@@ -3,6 +3,7 @@
 
 use super::frame::{MemberView, Role, Standing};
 use crate::state::{
+    lab::decisions::command::Record,
     lab::survey::{best_informed, cluster_of, is_removed},
     story::cursor::has_story,
 };
@@ -10,9 +11,8 @@ use engine::{
     base::{MachineId, NodeId},
     lab::{insight::path::begun_at, script::TERMINAL},
     sim::{
-        Machine, MomentId, RequestId, What, World,
+        Machine, MomentId, RequestId, World,
         timeline::{Act, Timeline},
-        trace::Client,
     },
 };
 
@@ -40,24 +40,14 @@ pub(crate) fn newest_request(timeline: &Timeline) -> Option<(MomentId, MachineId
     let (act, number) = requests(timeline).find(|(act, _)| {
         act.action.request().is_some_and(has_story) && begun_at(timeline, act.moment).is_some()
     })?;
-    let mut taker = None;
-    let moments = (act.moment..=timeline.cursor()).take(LOOKED_AHEAD);
-    for trace in moments.filter_map(|id| timeline.moment(id)).flat_map(|moment| &moment.traces) {
-        if let What::Client(Client::RequestSent { client: TERMINAL, request, member }) = trace.what
-            && request == number
-        {
-            taker = Some((act.moment, member));
-        }
-        if matches!(trace.what, What::Client(Client::RequestEnded { client: TERMINAL, request, .. }) if request == number)
-        {
-            break;
-        }
-    }
-    taker
+    let until = timeline.cursor().min(act.moment + LOOKED_AHEAD);
+    let exchanges = Record::read(timeline, act, until)?.exchanges;
+    let sent = exchanges.iter().find(|it| it.id == number && it.attempts > 0)?;
+    Some((act.moment, sent.member))
 }
 
 /// How many moments after a request are searched for its member. This happens for every frame.
-const LOOKED_AHEAD: usize = 2000;
+const LOOKED_AHEAD: MomentId = 2000;
 
 /// Returns whether a machine belongs to the cluster.
 pub fn standing(world: &World, machine: &Machine) -> Standing {

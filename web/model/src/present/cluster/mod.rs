@@ -8,6 +8,7 @@ pub mod message;
 pub mod tally;
 
 use super::pictures::handles::sides::Sides;
+use crate::present::pictures::lanes::message as recorded;
 use crate::state::lab::survey::{is_majority, recent_acts};
 use engine::{
     base::{MachineId, Name, Time},
@@ -21,8 +22,8 @@ use engine::{
         script::syntax::print,
     },
     sim::{
-        Action, Body, Client, Event, Loss, Machine, Network, Outcome, Outstanding, Packet, Peer,
-        What, World, timeline::Timeline, trace::Network::PacketDropped,
+        Action, Body, Client, Loss, Machine, Network, Outcome, Outstanding, Packet, Peer, World,
+        timeline::Timeline,
     },
 };
 use frame::{Answer, ClientView, Frame, GroupView, LinkView, LostView, PacketView, Standing};
@@ -361,16 +362,12 @@ fn lost(timeline: &Timeline) -> Vec<LostView> {
         if timeline.now().since(moment.at) > LOST_SHOWN {
             break;
         }
-        if let Event::Lost { from, to, why, .. } = moment.event
+        if let Some(recorded::Message { from, to, end: recorded::End::Lost { why, .. }, .. }) =
+            recorded::Message::ending_at(timeline, moment_id)
             && (why != Loss::Cut || timeline.world().network().is_cut(from, to))
         {
             let at_door = matches!(why, Loss::Down | Loss::OtherCluster);
             views.push(LostView { moment: moment_id, from, to, at_door });
-        }
-        for trace in &moment.traces {
-            if let What::Network(PacketDropped { from, to, .. }) = trace.what {
-                views.push(LostView { moment: moment_id, from, to, at_door: false });
-            }
         }
     }
     views

@@ -1,10 +1,11 @@
 //! A majority as a tally that fills: for a write, an election and a read.
 
 use super::group;
+use crate::state::lab::steps::rounds::Round;
 use engine::{
     base::{MachineId, Name, NodeId},
-    etcd::raft::{self, MessageType, Role, trace::Election},
-    sim::{World, timeline::Timeline},
+    etcd::raft::Role,
+    sim::{MomentId, World},
 };
 
 /// The voters that have said yes to one member.
@@ -54,42 +55,26 @@ impl Tally {
         Some(Tally { member, topic, yes, needed: half.quorum })
     }
 
+    /// Counts the yeses that have reached a candidate up to a moment.
+    pub fn of_round(world: &World, round: &Round, until: MomentId) -> Option<Tally> {
+        let counted = round.counted.iter().filter(|(moment, _)| *moment <= until);
+        let topic = if round.is_pre_vote { Topic::PreVotes } else { Topic::Votes };
+        Tally::new(world, round.candidate, topic, &Vec::from_iter(counted.map(|(_, voter)| *voter)))
+    }
+
+    /// Returns the votes that a candidate is holding.
+    pub fn of_candidate(world: &World, member: MachineId) -> Option<Tally> {
+        let raft = &world.machine(member)?.server.as_ref()?.raft().raft;
+        let topic = match raft.role {
+            Role::PreCandidate => Topic::PreVotes,
+            Role::Candidate => Topic::Votes,
+            Role::Leader | Role::Follower => return None,
+        };
+        let granted = raft.tracker.votes.iter().filter(|(_, is_granted)| *is_granted);
+        Tally::new(world, member, topic, &Vec::from_iter(granted.map(|(voter, _)| *voter)))
+    }
+
     pub fn is_full(&self) -> bool {
         self.yes.len() == self.needed
     }
 }
-
-/// Returns a candidate's votes. A winner keeps them until it has committed an entry, or you'd never see a full tally.
-pub fn of_election(timeline: &Timeline, member: MachineId) -> Option<Tally> {
-    let world = timeline.world();
-    let raft = &world.machine(member)?.server.as_ref()?.raft().raft;
-    let granted = raft.tracker.votes.iter().filter(|(_, is_granted)| *is_granted);
-    let yes: Vec<NodeId> = granted.map(|(voter, _)| *voter).collect();
-    match raft.role {
-        Role::PreCandidate => Tally::new(world, member, Topic::PreVotes, &yes),
-        Role::Candidate => Tally::new(world, member, Topic::Votes, &yes),
-        Role::Leader if raft.raft_log.term_or_zero(raft.raft_log.committed) < raft.term => {
-            let won = Tally::new(world, member, Topic::Votes, &voters(timeline, raft));
-            won.filter(Tally::is_full)
-        }
-        Role::Leader | Role::Follower => None,
-    }
-}
-
-/// Returns the members that have just voted for a leader.
-fn voters(timeline: &Timeline, leader: &raft::Raft) -> Vec<NodeId> {
-    let moments = (0..=timeline.cursor()).rev().take(RECENT).filter_map(|id| timeline.moment(id));
-    let votes = moments.flat_map(|moment| &moment.traces).filter_map(|trace| {
-        let raft::Trace::Election(Election::VoteReceived { id, kind, from, term, granted }) =
-            *trace.raft()?
-        else {
-            return None;
-        };
-        let is_vote = kind == MessageType::VoteResp && granted;
-        (is_vote && id == leader.id && term == leader.term).then_some(from)
-    });
-    votes.collect()
-}
-
-/// How many moments are searched for the votes of a new leader.
-const RECENT: usize = 300;

@@ -1,23 +1,23 @@
 //! What an answer means: what a request did to revisions, generations, leases and members.
 
-use super::{Situation, effect::Mismatch, record::Record};
+use super::{Situation, effect::Mismatch};
 use crate::{
     present::entry::text,
-    state::lab::{clock::wait::leader, survey::foremost_peer, terminal::scrollback::LineKind},
+    state::lab::{
+        clock::wait::leader, decisions::command::Record, survey::foremost_peer,
+        terminal::scrollback::LineKind,
+    },
 };
 use engine::{
     base::{Index, MachineId},
     etcd::{
-        lease::{self, LeaseId},
-        mvcc::{self, KeyIndex, KeyValue},
+        lease::LeaseId,
+        mvcc::{KeyIndex, KeyValue},
         raft::Raft,
-        server::{
-            self, DeleteRangeResponse, RangeRequest, RangeResponse, Request, Response, ResponseOp,
-            trace::{Database, Read},
-        },
+        server::{DeleteRangeResponse, RangeRequest, RangeResponse, Request, Response, ResponseOp},
     },
     lab::insight::why::answer::is_linearizable,
-    sim::{Action, Machine, ReadMode, Trace, What, timeline::Act},
+    sim::{Action, Machine, ReadMode, timeline::Act},
 };
 
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -193,7 +193,7 @@ pub(super) fn new(
             let mismatch = if txn.succeeded {
                 None
             } else {
-                record.decided(member, |it| Mismatch::new(it, compares))
+                record.txn_decisions(member).find_map(|it| Mismatch::new(it, compares))
             };
             Some(Answer::Txn {
                 has_held: txn.succeeded,
@@ -204,13 +204,9 @@ pub(super) fn new(
         }
 
         Response::LeaseGrant(lease) => Some(Answer::Granted { lease: lease.id, ttl: lease.ttl }),
-        Response::LeaseRevoke(_) => record.decided(member, |decision| {
-            let &server::Trace::Lease(lease::Trace::Revoked { id, keys }) = decision else {
-                return None;
-            };
-            matches!(request, Some(Request::LeaseRevoke(it)) if it.id == id)
-                .then_some(Answer::Revoked { keys })
-        }),
+        Response::LeaseRevoke(_) if let Some(Request::LeaseRevoke(it)) = request => {
+            record.revoked_keys(member, it.id).map(|keys| Answer::Revoked { keys })
+        }
         Response::LeaseKeepAlive(lease) if lease.ttl <= 0 => Some(Answer::Plain(Plain::LeaseGone)),
         Response::LeaseKeepAlive(lease) => {
             Some(Answer::Renewed { lease: lease.id, ttl: lease.ttl })
@@ -237,13 +233,9 @@ pub(super) fn new(
             Some(Answer::Plain(if stays { Plain::LeaderStayed } else { Plain::LeaderMoved }))
         }
 
-        Response::Defragment(_) => record.decided(member, |decision| {
-            let &server::Trace::Database(Database::DefragFinished { before, size, .. }) = decision
-            else {
-                return None;
-            };
-            Some(Answer::Defragmented { member, before: before.0, after: size })
-        }),
+        Response::Defragment(_) => record
+            .defragmented(member)
+            .map(|(before, after)| Answer::Defragmented { member, before, after }),
         Response::Status(_) | Response::Health(_) => Some(Answer::Plain(Plain::Reported)),
         Response::Hash(_) | Response::HashKV(_) => Some(Answer::Plain(Plain::Hashed)),
         Response::Snapshot(_) => Some(Answer::Plain(Plain::Saved)),
@@ -272,7 +264,7 @@ pub(super) fn new(
         | Response::AuthRoleGet(_)
         | Response::AuthRoleList(_) => Some(Answer::Plain(Plain::AuthRead)),
         // a watcher has a report of its own, and no client sends a checkpoint
-        Response::Watch(_) | Response::LeaseCheckpoint(_) => None,
+        Response::Watch(_) | Response::LeaseCheckpoint(_) | Response::LeaseRevoke(_) => None,
     };
     answer.unwrap_or(Answer::Plain(Plain::Other))
 }
@@ -300,18 +292,11 @@ fn is_write(response: &ResponseOp) -> bool {
 
 fn put(situation: &Situation, record: &Record, member: MachineId, made: i64) -> Option<Answer> {
     let Request::Put(put) = record.act.action.request()? else { return None };
-    let change = record.decided(member, |decision| {
-        let &server::Trace::Mvcc(mvcc::Trace::KeyPut { revision, version, generation, .. }) =
-            decision
-        else {
-            return None;
-        };
-        (revision.main == made).then_some(match (version, generation) {
-            (1, 1) => KeyChange::Created,
-            (1, _) => KeyChange::Recreated,
-            _ => KeyChange::Version(version),
-        })
-    })?;
+    let change = match record.key_put(member, made)? {
+        (1, 1) => KeyChange::Created,
+        (1, _) => KeyChange::Recreated,
+        (version, _) => KeyChange::Version(version),
+    };
 
     let old = version_before(situation, member, &put.key, made);
     let has_left_lease =
@@ -371,23 +356,11 @@ pub(super) fn on_disk(situation: &Situation, revision: i64) -> Option<(Index, Ve
 fn compacted(situation: &Situation, record: &Record, member: MachineId) -> Option<Answer> {
     let Request::Compact(compaction) = record.act.action.request()? else { return None };
     let revision = compaction.revision;
-    let (moment, _) = record.traces.iter().find(|(_, trace)| {
-        let What::Server(server::Trace::Mvcc(decision)) = &trace.what else { return false };
-        trace.member == member
-            && matches!(decision, mvcc::Trace::CompactionScheduled { revision: at, .. } if *at == revision)
-    })?;
-    let before = situation.timeline.world_at(moment - 1);
+    let moment = record.compacted(member, revision)?;
+    let before = situation.lab.steps().world_before(situation.timeline, moment);
     let store = before.machine(member)?.server.as_ref()?.store();
     // entries that were applied in the same moment would make the counts wrong
-    let is_compaction = |it: &&Trace| {
-        matches!(
-            it.what,
-            What::Server(server::Trace::Mvcc(mvcc::Trace::CompactionScheduled { .. }))
-        )
-    };
-    let compactions =
-        situation.timeline.moment(*moment)?.traces.iter().filter(is_compaction).count();
-    if store.revision() < revision || compactions > 1 {
+    if store.revision() < revision {
         return None;
     }
 
@@ -436,17 +409,12 @@ fn read(
     let (world, id) = (situation.world, response.header.member_id);
     let member =
         if world.member_at(member) == id { member } else { world.machine_of(id).unwrap_or(member) };
-    let caught_up = record.decided(member, |decision| {
-        let &server::Trace::Read(Read::ReadIndexKnown { index, applied, .. }) = decision else {
-            return None;
-        };
-        Some((applied < index).then_some(Freshness::CaughtUp { index, applied }))
-    });
-
+    let behind = record.read_index(member).filter(|(index, applied)| applied < index);
+    let caught_up = behind.map(|(index, applied)| Freshness::CaughtUp { index, applied });
     let freshness = if (1..revision).contains(&range.revision) {
         Freshness::Past { asked: range.revision, revision }
     } else if is_confirmed(situation, record.act) {
-        caught_up.flatten().unwrap_or(Freshness::Confirmed { revision })
+        caught_up.unwrap_or(Freshness::Confirmed { revision })
     } else {
         let then = situation.timeline.world_at(record.act.moment);
         let newest = foremost_peer(&then, member).map_or(0, |it| it.store().revision());

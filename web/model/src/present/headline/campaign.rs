@@ -2,16 +2,16 @@
 
 use super::{Headline, Outcome, Report, Situation};
 use crate::state::lab::{
-    steps::{Commitment, Step, StepKind},
+    steps::{
+        StepKind,
+        rounds::{Decision, Declined, Origin, Reason, Round, Vote},
+    },
     survey::{is_removed, reaches},
 };
 use engine::{
-    base::{MachineId, NodeId, Term, Time},
-    etcd::raft::{
-        self, MessageType, Role,
-        trace::{Ballot, Election},
-    },
-    sim::{Event, MomentId, PacketKind, Peer, timeline::Act},
+    base::{MachineId, Term, Time},
+    etcd::raft::Role,
+    sim::{MomentId, timeline::Act},
 };
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -20,21 +20,10 @@ pub enum Campaign {
     Won,
     /// The claim's headline has the candidates.
     Split,
-    /// Voters still heard from this leader (vote lease).
-    Ignored {
-        leader: MachineId,
-    },
+    Refused(Vote),
     /// It hasn't won, but its higher term has made this leader step down.
     Deposed {
         leader: MachineId,
-    },
-    /// This voter has a newer log.
-    LogBehind {
-        voter: MachineId,
-    },
-    Rejected {
-        voter: MachineId,
-        why: Commitment,
     },
     /// The candidate heard from this leader before it had won.
     Outrun {
@@ -42,25 +31,9 @@ pub enum Campaign {
     },
     /// It reaches too few voters.
     Unheard,
-    AlreadyLeads,
-    NotVoter,
-    ChangePending,
+    Declined(Declined),
     /// It's over, and no decision says why.
     Over,
-}
-
-/// What the members have decided about one election.
-#[derive(Default)]
-struct Votes {
-    /// Its own decision, which ends it.
-    end: Option<(MomentId, Campaign)>,
-    /// The voters that have ignored or rejected it, the first one first.
-    refusals: Vec<(MomentId, NodeId, Campaign)>,
-    /// The leader that it has deposed, or that it has gone back to.
-    deposed: Option<(MomentId, Campaign)>,
-    outrun: Option<Campaign>,
-    /// The candidate's timer has begun another election.
-    is_over: bool,
 }
 
 impl Situation<'_> {
@@ -71,7 +44,6 @@ impl Situation<'_> {
         member: MachineId,
         state: &Headline,
     ) -> Option<Outcome> {
-        let Votes { end, refusals, deposed, outrun, is_over } = self.votes(act, member);
         let outcome = |(decided, campaign)| {
             Some(Outcome {
                 settled: (campaign != Campaign::Asking).then_some(decided),
@@ -79,11 +51,28 @@ impl Situation<'_> {
                 ..Outcome::at_once(act.moment, Report::Campaign(member, campaign))
             })
         };
-        if let Some(end) = end {
-            return outcome(end);
+
+        // once its timer begins another election, yours is over
+        let log = &self.lab.steps().rounds;
+        let since = log.newest(self.frame.moment).take_while(|it| it.moment >= act.moment);
+        let mut rounds: Vec<&Round> = since.filter(|it| it.candidate == member).collect();
+        rounds.reverse();
+        let next = rounds.iter().find(|it| it.origin == Origin::Timer).map(|it| it.moment);
+        let until = next.map_or(self.frame.moment, |it| it - 1);
+        rounds.retain(|it| it.moment <= until);
+
+        if let Some((moment, why)) = log.declined(member, act.moment..=until) {
+            return outcome((moment, Campaign::Declined(why)));
         }
+        let mut elections = self.lab.steps().elections(until + 1);
+        if let Some(won) = elections.find(|it| it.member == member && it.moment >= act.moment) {
+            return outcome((won.moment, Campaign::Won));
+        }
+
+        let votes = rounds.iter().flat_map(|it| &it.votes).filter(|it| it.moment <= until);
+        let refusals = Vec::from_iter(votes.filter(|it| it.reason.decision() != Decision::Yes));
         if matches!(state, Headline::SplitVote(split) if split.candidates().contains(&member)) {
-            return outcome((refusals.first().map_or(act.moment, |it| it.0), Campaign::Split));
+            return outcome((refusals.first().map_or(act.moment, |it| it.moment), Campaign::Split));
         }
 
         let machine = self.world.machine(member)?;
@@ -95,141 +84,32 @@ impl Situation<'_> {
         {
             return None;
         }
-        let can_win = !is_over
+
+        let can_win = next.is_none()
             && role != Role::Follower
-            && self.is_majority(|voter, raft| {
-                reaches(self.world, machine, voter) && refusals.iter().all(|it| it.1 != raft.id)
+            && self.is_majority(|voter, _| {
+                reaches(self.world, machine, voter)
+                    && refusals.iter().all(|it| it.voter != voter.id)
             });
-
-        let ignored = refusals.iter().find(|it| matches!(it.2, Campaign::Ignored { .. }));
-        outcome(match (deposed, ignored.or(refusals.first())) {
+        let steps = self.lab.steps().after(act.moment).iter().take_while(|it| it.moment <= until);
+        let deposed =
+            steps.filter(|it| matches!(it.kind, StepKind::Deposed { by, .. } if by == member));
+        let ignored = refusals.iter().find(|it| it.reason == Reason::VoteLease);
+        let outrun = rounds.iter().find_map(|it| it.outrun).filter(|(moment, _)| *moment <= until);
+        outcome(match (deposed.last(), ignored.or(refusals.first()), outrun) {
             _ if can_win => (act.moment, Campaign::Asking),
-            (Some(deposed), _) => deposed,
+            (Some(step), ..) => (step.moment, Campaign::Deposed { leader: step.member }),
             _ if !self.has_support(machine, Term::MAX) => (act.moment, Campaign::Unheard),
-            (None, Some(&(moment, _, refusal))) => (moment, refusal),
+            (_, Some(vote), _) => (vote.moment, Campaign::Refused(**vote)),
             // a heartbeat can end it before its requests have arrived anywhere
-            (None, None) if self.age(act.moment) < ONE_WAY => (act.moment, Campaign::Asking),
-            (None, None) => (act.moment, outrun.unwrap_or(Campaign::Over)),
+            _ if self.age(act.moment) < ONE_WAY => (act.moment, Campaign::Asking),
+            (.., Some((_, leader))) => (act.moment, Campaign::Outrun { leader }),
+            _ => (act.moment, Campaign::Over),
         })
-    }
-
-    fn votes(&self, act: &Act, member: MachineId) -> Votes {
-        use raft::trace::Role::{
-            BecameCandidate, BecameFollower, BecamePreCandidate, HigherTerm, LowerTerm,
-        };
-        let moments =
-            (act.moment..=self.frame.moment).zip(&self.timeline.moments()[act.moment as usize..]);
-        let traces = moments
-            .take(MOMENTS_MAX as usize)
-            .flat_map(|(id, it)| it.traces.iter().map(move |trace| (id, trace)));
-        let id = self.world.member_at(member);
-
-        let mut votes = Votes::default();
-        let mut wanted_term = 0;
-        for (moment, trace) in traces {
-            let Some(decision) = trace.raft() else { continue };
-            if trace.member == member {
-                if let raft::Trace::Election(Election::ElectionTimeout { .. }) = decision {
-                    votes.is_over = true;
-                    break;
-                }
-                if let raft::Trace::Role(BecamePreCandidate { term, .. }) = *decision {
-                    wanted_term = term + 1;
-                } else if let raft::Trace::Role(BecameCandidate { term, .. }) = *decision {
-                    wanted_term = term;
-                } else if let raft::Trace::Role(BecameFollower { .. }) = decision {
-                    votes.outrun = votes
-                        .outrun
-                        .or(self.sending_leader(moment).map(|leader| Campaign::Outrun { leader }));
-                }
-                votes.end = votes.end.or(own_end(decision).map(|end| (moment, end)));
-            } else if let raft::Trace::Role(HigherTerm { from, term, .. }) = *decision {
-                if from == id && self.was_leading(trace.member, term, moment) {
-                    votes.deposed = Some((moment, Campaign::Deposed { leader: trace.member }));
-                }
-            } else if let raft::Trace::Role(LowerTerm {
-                id: voter,
-                term,
-                kind: MessageType::Vote,
-                from,
-                ..
-            }) = *decision
-                && from == id
-            {
-                let why = Commitment::LaterTerm(term);
-                votes.refusals.push((
-                    moment,
-                    voter,
-                    Campaign::Rejected { voter: trace.member, why },
-                ));
-            } else if let Some((ballot, refusal)) =
-                self.refusal(decision, trace.member, wanted_term)
-                && ballot.from == id
-            {
-                votes.refusals.push((moment, ballot.id, refusal));
-            }
-        }
-        votes
-    }
-
-    /// Returns the leader whose heartbeat or entries arrive at a moment.
-    fn sending_leader(&self, moment: MomentId) -> Option<MachineId> {
-        let Event::Deliver { from: Peer::Member(leader), kind: PacketKind::Raft(kind), .. } =
-            self.timeline.moment(moment)?.event
-        else {
-            return None;
-        };
-        matches!(kind, MessageType::Heartbeat | MessageType::App).then_some(leader)
-    }
-
-    /// Returns true if a member had won a term before a moment, and hadn't given it up.
-    fn was_leading(&self, member: MachineId, term: Term, moment: MomentId) -> bool {
-        let has_won = |step: &Step| {
-            step.member == member
-                && matches!(step.kind, StepKind::Elected { term: won, .. } if won == term)
-        };
-        self.steps.iter().any(has_won) && self.has_led(member, moment)
-    }
-
-    fn refusal(
-        &self,
-        decision: &raft::Trace,
-        voter: MachineId,
-        wanted_term: Term,
-    ) -> Option<(Ballot, Campaign)> {
-        if let raft::Trace::Election(Election::VoteIgnored { ballot, .. }) = *decision {
-            return Some((
-                ballot,
-                Campaign::Ignored { leader: self.world.machine_of(ballot.lead)? },
-            ));
-        }
-        let raft::Trace::Election(Election::VoteRejected { ballot }) = *decision else {
-            return None;
-        };
-        let is_behind =
-            (ballot.theirs.term, ballot.theirs.index) < (ballot.last.term, ballot.last.index);
-        if is_behind {
-            return Some((ballot, Campaign::LogBehind { voter }));
-        }
-        let why = Commitment::new(ballot, wanted_term, |id| self.world.name(id));
-        Some((ballot, Campaign::Rejected { voter, why }))
-    }
-}
-
-#[expect(clippy::wildcard_enum_match_arm, reason = "no other decision of a candidate ends it")]
-fn own_end(decision: &raft::Trace) -> Option<Campaign> {
-    match decision {
-        raft::Trace::Role(raft::trace::Role::BecameLeader { .. }) => Some(Campaign::Won),
-        raft::Trace::Election(Election::HupIgnoredByLeader { .. }) => Some(Campaign::AlreadyLeads),
-        raft::Trace::Election(Election::Unpromotable { .. }) => Some(Campaign::NotVoter),
-        raft::Trace::Election(Election::CampaignHeldByConfChange { .. }) => {
-            Some(Campaign::ChangePending)
-        }
-        _ => None,
     }
 }
 
 /// A request for a vote usually arrives within this time.
 const ONE_WAY: Time = Time::from_ms(50);
-/// Every picture asks, so a round in a busy cluster isn't read to its end.
+/// After this many moments, an election that wasn't won is no longer news.
 const MOMENTS_MAX: MomentId = 3000;

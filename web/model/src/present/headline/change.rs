@@ -4,14 +4,11 @@ use super::{
     Headline, Situation,
     watcher::{Watcher, WatcherState},
 };
+use crate::state::lab::steps::StepKind;
 use crate::state::lab::survey::{is_isolated, is_open};
 use engine::{
     base::MachineId,
-    etcd::server::{self, trace::Boot},
-    sim::{
-        Action, Certificate, MomentId, Peer, RIGHT_CLOCK, Reach, ReadMode, Rule, What,
-        timeline::Act,
-    },
+    sim::{Action, Certificate, Peer, RIGHT_CLOCK, Reach, ReadMode, Rule, timeline::Act},
 };
 
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -209,6 +206,9 @@ fn kind(situation: &Situation, act: &Act) -> Option<ChangeKind> {
     use ChangeKind::*;
     let network = situation.world.network();
     let is_up = |member| situation.world.machine(member).is_some_and(|it| it.is_up());
+    let steps = situation.lab.steps().at(act.moment);
+    let has_led = steps.first().is_some_and(|it| it.was_leader);
+    let has_read_its_log = steps.iter().any(|it| matches!(it.kind, StepKind::WalRead { .. }));
     Some(match act.action {
         Action::Call { .. }
         | Action::Request { .. }
@@ -217,21 +217,13 @@ fn kind(situation: &Situation, act: &Act) -> Option<ChangeKind> {
             return None;
         }
 
-        Action::Crash { member } | Action::Tear { member, .. }
-            if situation.has_led(member, act.moment) =>
-        {
-            LeaderCrashed
-        }
+        Action::Crash { .. } | Action::Tear { .. } if has_led => LeaderCrashed,
         Action::Crash { .. } | Action::Tear { .. } => Crashed,
-        Action::Shutdown { member } if is_up(member) && situation.has_led(member, act.moment) => {
-            LeaderStopping
-        }
+        Action::Shutdown { member } if is_up(member) && has_led => LeaderStopping,
         Action::Shutdown { .. } => Stopped,
         Action::Pause { .. } => Paused,
         Action::Resume { .. } => Resumed,
-        Action::Restart { .. } | Action::Start { .. } if has_read_its_log(situation, act) => {
-            Restarted
-        }
+        Action::Restart { .. } | Action::Start { .. } if has_read_its_log => Restarted,
         Action::Restart { .. } | Action::Start { .. } => Joined,
         Action::RestartAlone { .. } => StartedAlone,
         Action::RestartFrom { .. } => StartedFromBackup,
@@ -295,22 +287,4 @@ fn started(action: &Action) -> Option<MachineId> {
         return None;
     };
     Some(*member)
-}
-
-impl Situation<'_> {
-    /// Returns true if the member that a moment is about was a leader just before it.
-    pub(super) fn has_led(&self, member: MachineId, moment: MomentId) -> bool {
-        self.cache.has_led.get(moment, || {
-            let before = self.timeline.world_at(moment - 1);
-            before
-                .machine(member)
-                .and_then(|it| it.server.as_ref())
-                .is_some_and(|it| it.is_leader())
-        })
-    }
-}
-
-fn has_read_its_log(situation: &Situation, act: &Act) -> bool {
-    let mut traces = situation.timeline.moment(act.moment).into_iter().flat_map(|it| &it.traces);
-    traces.any(|it| matches!(it.what, What::Server(server::Trace::Boot(Boot::Restarted { .. }))))
 }

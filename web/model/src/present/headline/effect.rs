@@ -4,29 +4,35 @@
 use super::Situation;
 use crate::{
     present::entry::short,
-    state::lab::survey::{has_one_history, recent_acts},
+    state::lab::{
+        decisions::member::{TxnDecision, applied_entries},
+        steps::{Step, StepKind},
+        survey::{has_one_history, recent_acts},
+    },
 };
 use engine::{
     base::{Index, Text},
     etcd::{
-        mvcc::{self, KeyValue},
-        raft::{self, trace::Proposal},
-        server::{self, Compare, Gate, Operand, RpcError, trace::Apply},
+        mvcc::KeyValue,
+        server::{self, Compare, Operand, RpcError},
     },
     lab::insight::{
-        fate::Fate,
-        path::{Path, StepKind, begun_at, follow},
+        fate::{Doubt, Fate},
+        path::{Path, begun_at, follow},
     },
-    sim::{Action, MomentId, Trace, What, timeline::Act, trace::Client},
+    sim::{Action, MomentId, timeline::Act},
 };
 
 /// What the page knows about a write, and its client doesn't.
 #[derive(Clone, Default, PartialEq, Eq, Debug)]
 pub struct WriteStatus {
     pub fate: Option<Fate>,
+    pub doubt: Option<Doubt>,
     pub effect: Option<Effect>,
     /// A follower has sent it on to its leader.
     pub was_forwarded: bool,
+    /// The step in which Raft has dropped it.
+    pub discarded: Option<Step>,
 }
 
 /// What an entry did when a member applied it.
@@ -63,11 +69,8 @@ impl WriteStatus {
 
 impl Mismatch {
     /// Reads a decision, if one of these comparisons was false in it.
-    pub(super) fn new(decision: &server::Trace, own: &[Compare]) -> Option<Mismatch> {
-        let server::Trace::Apply(Apply::TxnDecided { failed: Some(failed), .. }) = decision else {
-            return None;
-        };
-        let (compare, kv) = &**failed;
+    pub(super) fn new(decision: TxnDecision, own: &[Compare]) -> Option<Mismatch> {
+        let (compare, kv) = decision.failed?;
         let is_number = |value: &[u8]| !value.is_empty() && value.iter().all(u8::is_ascii_digit);
         let value = short(&String::from_utf8_lossy(&kv.value), VALUE_MAX).replace('`', "'");
 
@@ -82,20 +85,48 @@ impl Mismatch {
 
 impl Situation<'_> {
     pub(super) fn write_status(&self, act: &Act) -> WriteStatus {
-        if self.can_follow(act) && self.is_sound() && self.has_history_of(act) {
-            self.follow_write(act)
-        } else {
-            WriteStatus::default()
+        let Some(path) = self.path(act) else { return WriteStatus::default() };
+        if let Some(doubt) = path.doubt(self.timeline) {
+            return WriteStatus { doubt: Some(doubt), ..WriteStatus::default() };
+        }
+
+        // if it was applied with different results, a change of the store counts most
+        let effects = self.effects(act, &path);
+        let effect = effects.iter().find(|it| it.revision.is_some()).or(effects.first()).cloned();
+
+        // the steps only follow a request until the next one is sent
+        let later = self.actions_after(act).filter(|it| it.action.client().is_some()).last();
+        let until = later.map_or(self.frame.moment, |it| it.moment);
+        let steps = self.lab.steps().after(act.moment).iter().take_while(|it| it.moment <= until);
+        let attempt = steps.collect::<Vec<_>>();
+        let attempt = attempt
+            .rsplit(|it| matches!(it.kind, StepKind::Sent { .. }))
+            .next()
+            .unwrap_or_default();
+        let discarded = attempt.iter().find(|it| matches!(it.kind, StepKind::Discarded(_)));
+        WriteStatus {
+            fate: path.fate,
+            doubt: None,
+            effect,
+            was_forwarded: attempt.iter().any(|it| it.kind == StepKind::Forwarded),
+            discarded: discarded.map(|it| (*it).clone()),
         }
     }
 
-    /// Following a write reads every moment since it began.
-    pub(super) fn can_follow(&self, act: &Act) -> bool {
-        self.frame.moment - act.moment < FOLLOWED_MOMENTS
+    /// Following a request reads every moment since it began, so an old one has no path.
+    fn path(&self, act: &Act) -> Option<Path> {
+        if self.frame.moment - act.moment >= FOLLOWED_MOMENTS {
+            return None;
+        }
+        Some(follow(self.timeline, begun_at(self.timeline, act.moment)?))
+    }
+
+    fn actions_after(&self, act: &Act) -> impl Iterator<Item = &Act> {
+        recent_acts(self.timeline).take_while(|it| it.moment > act.moment)
     }
 
     pub(super) fn actions_since(&self, act: &Act) -> impl Iterator<Item = &Action> {
-        recent_acts(self.timeline).take_while(|it| it.moment > act.moment).map(|it| &it.action)
+        self.actions_after(act).map(|it| &it.action)
     }
 
     /// Returns false if a restore or `--force-new-cluster` may have come after an action. Its index
@@ -108,11 +139,11 @@ impl Situation<'_> {
     pub(super) fn duplicates(&self, act: &Act) -> Option<(Index, Index)> {
         let is_possible = self.world.network().duplicate_per_mille > 0
             || recent_acts(self.timeline).any(|it| matches!(it.action, Action::Duplicate { .. }));
-        if !is_possible || !self.can_follow(act) {
+        if !is_possible {
             return None;
         }
 
-        let path = follow(self.timeline, begun_at(self.timeline, act.moment)?);
+        let path = self.path(act)?;
         let mut indexes = self.effects(act, &path).into_iter().map(|effect| effect.index);
         let first = indexes.next()?;
         Some((first, indexes.find(|index| *index != first)?))
@@ -129,106 +160,16 @@ impl Situation<'_> {
         let mut effects = Vec::new();
         for id in act.moment..=self.frame.moment {
             let Some(moment) = self.timeline.moment(id) else { continue };
-            for at in 0..moment.traces.len() {
-                effects.extend(Effect::read(id, &moment.traces[at..], write, compares));
-            }
+            let own = applied_entries(moment).filter(|entry| entry.request_id == write);
+            effects.extend(own.map(|entry| Effect {
+                moment: id,
+                index: entry.index,
+                revision: entry.made,
+                mismatch: entry.txns.iter().find_map(|it| Mismatch::new(*it, compares)),
+                refusal: entry.refusal,
+            }));
         }
         effects
-    }
-
-    pub(super) fn follow_write(&self, act: &Act) -> WriteStatus {
-        let Some((begun, request)) = begun_at(self.timeline, act.moment).zip(act.action.request())
-        else {
-            return WriteStatus::default();
-        };
-        let path = follow(self.timeline, begun);
-        if !self.is_whole(&path, request) {
-            return WriteStatus::default();
-        }
-
-        // if it was applied with different results, a change of the store counts most
-        let effects = self.effects(act, &path);
-        let effect = effects.iter().find(|it| it.revision.is_some()).or(effects.first()).cloned();
-
-        let handed = path.steps.iter().rfind(|it| matches!(it.what, StepKind::Handed { .. }));
-        let forwards = |it: &Trace| {
-            matches!(it.raft(), Some(raft::Trace::Proposal(Proposal::ProposalForwarded { .. })))
-        };
-        let was_forwarded = handed
-            .and_then(|step| self.timeline.moment(step.moment))
-            .is_some_and(|it| it.traces.iter().any(forwards));
-        WriteStatus { fate: path.fate, effect, was_forwarded }
-    }
-
-    /// Returns false if the request may have got into a log in a way that its path doesn't show.
-    fn is_whole(&self, path: &Path, request: &server::Request) -> bool {
-        let count =
-            |is_it: fn(&StepKind) -> bool| path.steps.iter().filter(|it| is_it(&it.what)).count();
-        let is_committed = matches!(path.fate, Some(Fate::Committed { .. }));
-        // the fate is only that of the last attempt
-        let attempts = count(|it| matches!(it, StepKind::Handed { .. } | StepKind::Retried { .. }));
-        let was_repeated = request.is_repeatable() && attempts > 1 && !is_committed;
-        // a member can keep a request for later without giving it an ID
-        let is_kept =
-            path.round.proposed.is_none() && count(|it| matches!(it, StepKind::Arrived { .. })) > 0;
-
-        // a path ends with the first answer, but a client with an old token tries again
-        let reply = path.steps.iter().find(|it| matches!(it.what, StepKind::Replied { .. }));
-        let is_end = |it: &Trace| matches!(it.what, What::Client(Client::RequestEnded { .. }));
-        let continues = reply
-            .and_then(|it| self.timeline.moment(it.moment))
-            .is_some_and(|it| !it.traces.iter().any(is_end));
-        let is_done = |id| {
-            self.timeline.carried_out(id).is_some_and(|it| self.timeline.revision_of(it).is_some())
-        };
-        path.round.proposed.is_some_and(is_done) || !(was_repeated || is_kept || continues)
-    }
-}
-
-impl Effect {
-    /// Reads the rest of a moment, if it begins by applying the request with the ID `write`.
-    fn read(id: MomentId, traces: &[Trace], write: u64, compares: &[Compare]) -> Option<Effect> {
-        let (first, rest) = traces.split_first()?;
-        let What::Server(server::Trace::Apply(Apply::Applied {
-            index,
-            request_id,
-            revision,
-            gates,
-            ..
-        })) = first.what
-        else {
-            return None;
-        };
-        if request_id != write {
-            return None;
-        }
-
-        let decisions = rest.iter().filter_map(|trace| {
-            if let What::Server(decision) = &trace.what { Some(decision) } else { None }
-        });
-
-        // an entry's own decisions follow, up to the next entry or a read that has waited for it
-        let mut effect =
-            Effect { moment: id, index, revision: None, refusal: None, mismatch: None };
-        for decision in decisions.take_while(|it| {
-            !matches!(it, server::Trace::Apply(Apply::Applied { .. }) | server::Trace::Read(_))
-        }) {
-            if let server::Trace::Mvcc(
-                mvcc::Trace::KeyPut { .. } | mvcc::Trace::Tombstoned { .. },
-            ) = decision
-            {
-                effect.revision = Some(revision);
-            } else if let server::Trace::Apply(Apply::ApplyFailed { error, .. }) = decision {
-                // the quota only complains after the request was carried out
-                effect.refusal = (gates.closed != Some(Gate::Quota)).then(|| error.clone());
-            } else if let server::Trace::Mvcc(mvcc::Trace::CompactedRevision { .. }) = decision {
-                // etcd doesn't log this one as a failure
-                effect.refusal = effect.revision.is_none().then_some(RpcError::Compacted);
-            } else if effect.mismatch.is_none() {
-                effect.mismatch = Mismatch::new(decision, compares);
-            }
-        }
-        Some(effect)
     }
 }
 

@@ -5,22 +5,15 @@ use super::{
     request::Asked,
     watcher::{self, Watcher, WatcherState},
 };
+use crate::state::lab::steps::rounds::Origin;
 use crate::state::lab::{steps::Step, steps::StepKind, survey::recent_acts};
 use engine::{
-    base::{Index, MachineId, NONE, Term},
-    etcd::{
-        lease,
-        raft::{
-            self,
-            trace::{Role, Transfer},
-        },
-        server,
-    },
+    base::{Index, MachineId, NONE},
     lab::{
         insight::dropped::{asker, dropped},
         script::{TERMINAL, syntax::print},
     },
-    sim::{MomentId, What},
+    sim::MomentId,
 };
 
 pub(super) struct Event {
@@ -99,9 +92,10 @@ impl Situation<'_> {
             StepKind::Elected { term, .. } => {
                 let is_first = self.elections() == 1 && self.running.len() == self.voter_count();
                 let is_current = is_leading(member) && server(member)?.term() == term;
-                is_current.then(|| match self.handed_over(step.moment, member, term) {
-                    Some(from) => Headline::HandedOver { from, leader: member },
-                    None => Headline::Elected { leader: member, is_first },
+                let round = self.lab.steps().rounds.of_term(member, term, false, step.moment);
+                is_current.then_some(match round.map(|it| it.origin) {
+                    Some(Origin::Handover(from)) => Headline::HandedOver { from, leader: member },
+                    _ => Headline::Elected { leader: member, is_first },
                 })
             }
             StepKind::SteppedDown => {
@@ -111,7 +105,11 @@ impl Situation<'_> {
                 self.is_sound().then(|| self.dropped(step, member, index))
             }
             StepKind::Crashed => self.ended(member),
-            StepKind::LeaseExpired => self.expired(step.moment, member),
+            // without a majority it's never revoked, and the next leader gives it its time again
+            StepKind::LeaseExpired { lease } => {
+                let is_gone = server(member)?.lessor().lookup(lease).is_none();
+                is_gone.then_some(Headline::LeaseExpired { leader: member })
+            }
             StepKind::LeasesRestarted
                 if is_leading(member) && self.world.rules().lease_full_ttl =>
             {
@@ -151,25 +149,20 @@ impl Situation<'_> {
                 let members = self.world.machine_ids().filter(|id| has_cut(*id)).collect();
                 Some(Headline::SegmentCut { members })
             }
-            StepKind::SnapshotSent { to, index } => Some(Headline::SnapshotSent {
-                leader: member,
-                to: self.world.machine_of(to)?,
-                index,
-            }),
+            StepKind::SnapshotSent { to, index } => {
+                Some(Headline::SnapshotSent { leader: member, to, index })
+            }
             _ => None,
         }
     }
 
     /// Returns the headline for a leader that saw a higher term at a moment, until another leads.
     pub(super) fn deposed(&self, moment: MomentId) -> Option<Headline> {
-        self.timeline.moment(moment)?.traces.iter().find_map(|trace| {
-            let raft::Trace::Role(Role::HigherTerm { from, theirs, .. }) = *trace.raft()? else {
-                return None;
-            };
-            let by = self.world.machine_of(from)?;
+        self.lab.steps().at(moment).iter().find_map(|step| {
+            let StepKind::Deposed { term, by } = step.kind else { return None };
             let has_successor =
-                self.running.iter().any(|(_, it)| it.term >= theirs && it.lead != NONE);
-            (!has_successor).then_some(Headline::Deposed { leader: trace.member, by, term: theirs })
+                self.running.iter().any(|(_, it)| it.term >= term && it.lead != NONE);
+            (!has_successor).then_some(Headline::Deposed { leader: step.member, by, term })
         })
     }
 
@@ -182,62 +175,28 @@ impl Situation<'_> {
         Some(Headline::Died { member, error: machine.died.clone() })
     }
 
-    /// Returns the member that told `leader` to campaign for the term that it has won at a moment.
-    fn handed_over(&self, moment: MomentId, leader: MachineId, won: Term) -> Option<MachineId> {
-        let before =
-            self.timeline.moments()[..=moment as usize].iter().rev().take(ELECTION_MOMENTS);
-        before.flat_map(|it| &it.traces).find_map(|trace| {
-            let raft::Trace::Transfer(Transfer::TimeoutNowReceived { term, from, .. }) =
-                *trace.raft()?
-            else {
-                return None;
-            };
-            if trace.member == leader && term + 1 == won {
-                self.world.machine_of(from)
-            } else {
-                None
-            }
-        })
-    }
-
-    /// Returns the headline for a lease that a leader found expired, once it's gone. Without a
-    /// majority that never happens, and the next leader gives the lease its time again.
-    fn expired(&self, moment: MomentId, leader: MachineId) -> Option<Headline> {
-        let lessor = self.world.machine(leader)?.server.as_ref()?.lessor();
-        let is_gone = self.timeline.moment(moment)?.traces.iter().any(|trace| {
-            let What::Server(server::Trace::Lease(lease::Trace::Expired { id, .. })) = trace.what
-            else {
-                return false;
-            };
-            lessor.lookup(id).is_none()
-        });
-        is_gone.then_some(Headline::LeaseExpired { leader })
-    }
-
     /// Returns the headline for the entries that a member has dropped from an index on.
     fn dropped(&self, step: &Step, member: MachineId, index: Index) -> Headline {
-        let (entries, began) = self.cache.dropped.get(step.moment, || {
-            let (first, count) = dropped(self.timeline, step.moment, member, index, DROPPED_MAX);
+        let began = self.cache.dropped.get(step.moment, || {
+            let (first, _) = dropped(self.timeline, step.moment, member, index, DROPPED_MAX);
             let yours = first.iter().find(|it| it.client == Some(TERMINAL));
             let request = yours.and_then(|it| asker(self.timeline, &it.entry, step.moment));
-            (count, request.and_then(|it| self.act_of(it)).map(|act| act.moment))
+            request.and_then(|it| self.act_of(it)).map(|act| act.moment)
         });
 
         // as in Figure 8 of the Raft paper, another member's copy may still be committed
         let act = began
             .and_then(|began| recent_acts(self.timeline).find(|act| act.moment == began))
-            .filter(|act| self.follow_write(act).is_lost());
+            .filter(|act| self.write_status(act).is_lost());
         Headline::Dropped {
             member,
-            entries,
+            index,
             yours: act.map(|act| print::readable(&act.action)),
             is_earlier: act.is_some_and(|act| self.asked_since(act, Asked::Write).next().is_some()),
         }
     }
 }
 
-/// How far back the beginning of an election is searched.
-const ELECTION_MOMENTS: usize = 500;
 /// A part of etcd's last words after a removal.
 const REMOVED: &str = "permanently removed";
 /// Every picture asks, so older steps aren't looked at.

@@ -1,15 +1,9 @@
 //! A request that has ended with an error, and the member's grounds for it.
 
-use super::{Situation, effect::WriteStatus, obstacle::Obstacle, record::Record, request::Asked};
+use super::{Situation, effect::WriteStatus, obstacle::Obstacle, request::Asked};
+use crate::state::lab::decisions::command::Grounds;
 use crate::{present::pictures::rows::request::has_no_verdict, state::lab::survey::reaches};
-use engine::{
-    base::MachineId,
-    etcd::{
-        mvcc,
-        server::{self, RpcError, trace::Membership},
-    },
-    sim::ClientError,
-};
+use engine::{base::MachineId, etcd::server::RpcError, sim::ClientError};
 
 /// A request that has ended with an error.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -19,6 +13,8 @@ pub struct Failure {
     pub member: Option<MachineId>,
     pub error: ClientError,
     pub grounds: Option<Grounds>,
+    /// The cluster was refused as unhealthy, and waiting helps.
+    pub is_too_soon: bool,
     /// What would still stop such a request.
     pub obstacle: Option<Obstacle>,
     pub write: WriteStatus,
@@ -26,25 +22,6 @@ pub struct Failure {
     pub is_per_endpoint: bool,
     /// The client sent it again by itself, without knowing what the try before had done.
     pub was_repeated: bool,
-}
-
-/// The values that a member compared before it refused.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Grounds {
-    Compacted {
-        asked: i64,
-        compacted: i64,
-    },
-    Future {
-        asked: i64,
-        current: i64,
-    },
-    /// Of the `needed` voters, only `active` had been connected for long enough. If `is_too_soon`, waiting helps.
-    Unhealthy {
-        active: u64,
-        needed: u64,
-        is_too_soon: bool,
-    },
 }
 
 impl Failure {
@@ -61,37 +38,17 @@ impl Failure {
     }
 }
 
-/// Returns what a member compared before it refused with this error.
-pub(super) fn grounds(
-    situation: &Situation,
-    record: &Record,
-    member: MachineId,
-    error: &ClientError,
-) -> Option<Grounds> {
-    let ClientError::Rpc(error) = error else { return None };
-    record.decided(member, |decision| match (error, decision) {
-        (
-            RpcError::Compacted,
-            &server::Trace::Mvcc(mvcc::Trace::CompactedRevision { asked, compacted }),
-        ) => Some(Grounds::Compacted { asked, compacted }),
-        (
-            RpcError::FutureRev,
-            &server::Trace::Mvcc(mvcc::Trace::FutureRevision { asked, current }),
-        ) => Some(Grounds::Future { asked, current }),
-        (
-            RpcError::ClusterUnhealthy,
-            &server::Trace::Membership(Membership::Unhealthy { active, needed, .. }),
-        ) => {
-            let machine = situation.world.machine(member)?;
-            let connected = situation
-                .running
-                .iter()
-                .filter(|(it, _)| reaches(situation.world, machine, it))
-                .count();
-            Some(Grounds::Unhealthy { active, needed, is_too_soon: connected as u64 >= needed })
-        }
-        _ => None,
-    })
+impl Situation<'_> {
+    /// Returns true if a member has found too few voters healthy, although it reaches enough of them.
+    pub(super) fn is_too_soon(&self, member: MachineId, grounds: Option<Grounds>) -> bool {
+        let (Some(Grounds::Unhealthy { needed, .. }), Some(machine)) =
+            (grounds, self.world.machine(member))
+        else {
+            return false;
+        };
+        let connected = self.running.iter().filter(|(it, _)| reaches(self.world, machine, it));
+        connected.count() as u64 >= needed
+    }
 }
 
 /// Returns the error within one that etcd passes on without converting it for gRPC.

@@ -21,7 +21,6 @@ pub mod failure;
 pub mod obstacle;
 pub mod offline;
 mod outcome;
-mod record;
 pub mod request;
 mod subject;
 pub mod watcher;
@@ -105,7 +104,7 @@ pub enum Headline {
     /// `yours` is the visitor's command, if its entry was among the dropped ones.
     Dropped {
         member: MachineId,
-        entries: usize,
+        index: Index,
         yours: Option<String>,
         /// There's a newer write, such as a retry, that could be taken for yours.
         is_earlier: bool,
@@ -254,10 +253,8 @@ impl Headline {
 pub struct HeadlineCache {
     /// How the request that began at a moment has ended.
     ending: Memo<Option<request::Ending>>,
-    /// How many entries were dropped at a moment, and your action if its entry was among them.
-    dropped: Memo<(usize, Option<MomentId>)>,
-    /// The member that stopped or saw a higher term at a moment was a leader.
-    has_led: Memo<bool>,
+    /// Your action, if its entry was among those that were dropped at a moment.
+    dropped: Memo<Option<MomentId>>,
 }
 
 /// The last few values that were computed, each for its moment.

@@ -12,11 +12,12 @@ use super::{
     request::{Program, Waiting, is_program},
     watcher::{self, Watcher, WatcherState},
 };
+use crate::state::lab::decisions::command::ended_commands;
 use crate::state::lab::survey::recent_acts;
 use engine::{
     base::{Index, MachineId, Text},
     lab::script::{TERMINAL, syntax::print},
-    sim::{Action, ClientId, Meaning, MomentId, RequestId, What, timeline::Act, trace::Client},
+    sim::{Action, ClientId, Meaning, MomentId, RequestId, timeline::Act},
 };
 
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -125,14 +126,10 @@ impl<'a> Situation<'a> {
     /// answer is the one at the end of the terminal.
     fn late_answer(&self, newer: &Outcome) -> Option<Outcome> {
         let since = (newer.settled? + 1..=self.frame.moment).take(FOLLOWED_MOMENTS as usize);
-        let traces = since.filter_map(|id| self.timeline.moment(id)).flat_map(|it| &it.traces);
-        let ended = traces.filter_map(|trace| {
-            let What::Client(Client::CommandEnded { client: TERMINAL, command, .. }) = trace.what
-            else {
-                return None;
-            };
-            self.act_of((TERMINAL, command))
-        });
+        let ended = since.filter_map(|id| self.timeline.moment(id)).flat_map(ended_commands);
+        let ended = ended
+            .filter(|((client, _), _)| *client == TERMINAL)
+            .filter_map(|(id, _)| self.act_of(id));
         let act = ended
             .filter(|act| act.action.request().is_some() && !is_program(&act.action))
             .last()?;

@@ -4,13 +4,13 @@ use super::{
     Outcome, Report, Situation, USUAL,
     answer::{self, Answer},
     effect::WriteStatus,
-    failure::{self, Failure},
+    failure::Failure,
     obstacle::{self, Obstacle},
     offline::Offline,
-    record::Record,
     watcher::{self, Watcher, WatcherState},
 };
 use crate::state::lab::{
+    decisions::command::{Record, ended_commands},
     steps::{Step, StepKind},
     survey::{is_removed, recent_acts},
 };
@@ -18,15 +18,9 @@ use engine::{
     base::{MachineId, NOWHERE},
     etcd::{
         etcdctl::{Task, send_to::SendTo},
-        server::{
-            self, Request, RpcError,
-            trace::{Propose, Watch},
-        },
+        server::{Request, RpcError},
     },
-    sim::{
-        Action, Client, ClientError, ClientId, Event, MomentId, RequestId, What, timeline::Act,
-        trace::Client::CommandEnded,
-    },
+    sim::{Action, Client, ClientError, ClientId, MomentId, RequestId, timeline::Act},
 };
 
 /// What a sentence calls a request.
@@ -124,7 +118,7 @@ impl Situation<'_> {
             return Some(Outcome { settled, duplicates, ..Outcome::at_once(act.moment, report) });
         }
 
-        let ending = self.cache.ending.get(act.moment, || self.ending(act, client, id));
+        let ending = self.cache.ending.get(act.moment, || self.ending(act, client));
         let Ending { mut settled, decided, mut report } = ending?;
         if let Report::Answered(Answer::Put { revision, on_disk, .. }) = &mut report {
             if self.has_history_of(act) {
@@ -151,11 +145,10 @@ impl Situation<'_> {
             }
         } else if let Report::Failed(failure) = &mut report
             && (duplicates.is_some() || !self.is_sound())
-            && self.can_follow(act)
         {
             // In older releases, only the member that answers checks a transaction's reads. If one
             // of those fails, the other members still write. So may a second copy of the request.
-            failure.write = self.follow_write(act);
+            failure.write = self.write_status(act);
         }
         Some(Outcome {
             settled: Some(settled),
@@ -232,13 +225,9 @@ impl Situation<'_> {
         }
     }
 
-    fn ending(&self, act: &Act, client: ClientId, id: RequestId) -> Option<Ending> {
-        let mut record = Record::read(self.timeline, act, client, id);
-        let &(ended, _) = record.traces.last()?;
-        // what a member decided after it had answered is about other requests
-        let decided = self.decided(ended);
-        record.traces.retain(|(moment, _)| *moment <= decided);
-
+    fn ending(&self, act: &Act, client: ClientId) -> Option<Ending> {
+        let record = Record::read(self.timeline, act, self.frame.moment)?;
+        let (ended, decided) = (record.ended, record.decided());
         let (exchanges, code) = (&record.exchanges, record.code);
         let ending = |settled, report| Some(Ending { settled, decided, report });
         let program = |state| Report::Program(Program { client, state });
@@ -255,8 +244,12 @@ impl Situation<'_> {
 
         if let Request::Watch(_) = request
             && !self.was_interrupted(act, ended)
-            && let Some(state) = refused_watch(&record)
+            // any other error has its own sentence
+            && let Some((member, ClientError::Canceled)) = record.error()
+            && let Some(is_negative) = record.refused_watch(member)
         {
+            let state =
+                if is_negative { ProgramState::WatchNegative } else { ProgramState::WatchRefused };
             return ending(ended, program(state));
         }
         if let Some(failure) = self.failure(&record, request, ended) {
@@ -309,13 +302,16 @@ impl Situation<'_> {
 
         // the quota only complains after the request was carried out
         let is_over_quota = *error == ClientError::Rpc(RpcError::NoSpace);
+        let grounds =
+            if let ClientError::Rpc(error) = error { record.grounds(sent_to, error) } else { None };
         Some(Failure {
             asked: Asked::of_action(&act.action, request),
             member,
             error: error.clone(),
-            grounds: failure::grounds(self, record, sent_to, error),
+            grounds,
+            is_too_soon: self.is_too_soon(sent_to, grounds),
             obstacle: None,
-            write: if is_over_quota { self.follow_write(act) } else { WriteStatus::default() },
+            write: if is_over_quota { self.write_status(act) } else { WriteStatus::default() },
             is_per_endpoint,
             was_repeated: request.is_repeatable()
                 && record.exchanges.iter().any(|it| it.attempts > 1),
@@ -331,13 +327,6 @@ impl Situation<'_> {
         })
     }
 
-    /// Returns the moment at which the answer was sent that arrived at this one.
-    fn decided(&self, ended: MomentId) -> MomentId {
-        let arrival =
-            self.timeline.moment(ended).filter(|it| matches!(it.event, Event::Deliver { .. }));
-        arrival.map_or(ended, |moment| moment.cause)
-    }
-
     /// Returns the actions after `act` that have sent this kind of request.
     pub(super) fn asked_since(&self, act: &Act, asked: Asked) -> impl Iterator<Item = &Action> {
         self.actions_since(act).filter(move |it| it.request().map(Asked::new) == Some(asked))
@@ -345,12 +334,7 @@ impl Situation<'_> {
 
     /// Returns the recent action whose command has ended at a moment.
     pub(super) fn ended_at(&self, moment: MomentId) -> Option<&Act> {
-        self.timeline.moment(moment)?.traces.iter().find_map(|trace| {
-            let What::Client(CommandEnded { client, command, .. }) = trace.what else {
-                return None;
-            };
-            self.act_of((client, command))
-        })
+        ended_commands(self.timeline.moment(moment)?).find_map(|(id, _)| self.act_of(id))
     }
 
     fn cancelled_watcher(&self, act: &Act, own: ClientId) -> Option<Watcher> {
@@ -371,23 +355,4 @@ impl Situation<'_> {
             })
         })
     }
-}
-
-/// Returns why a member has answered a watch without creating a watcher, if it has.
-fn refused_watch(record: &Record) -> Option<ProgramState> {
-    // any other error has its own sentence
-    let (member, ClientError::Canceled) = record.error()? else { return None };
-    record.decided(member, |decision| {
-        if let server::Trace::Watch(Watch::WatcherCreated { start, refused: Some(_), .. }) =
-            decision
-        {
-            return Some(if *start < 0 {
-                ProgramState::WatchNegative
-            } else {
-                ProgramState::WatchRefused
-            });
-        }
-        matches!(decision, server::Trace::Propose(Propose::Refused { .. }))
-            .then_some(ProgramState::WatchRefused)
-    })
 }

@@ -5,12 +5,16 @@ use super::{
     answer::{Answer, Freshness},
     campaign::Campaign,
     change::{Change, ChangeKind},
-    failure::{Failure, Grounds},
+    failure::Failure,
     obstacle::Obstacle,
     request::Waiting,
     watcher::{Watcher, WatcherState},
 };
 use crate::state::lab::{Lab, experiment::Shortcut};
+use crate::state::lab::{
+    decisions::command::Grounds,
+    steps::rounds::{Reason, Vote},
+};
 use engine::{
     base::{Index, MachineId},
     etcd::lease::LeaseId,
@@ -158,11 +162,8 @@ fn of_answer(answer: &Answer) -> Option<Subject> {
 #[expect(clippy::wildcard_enum_match_arm, reason = "nothing is in the way of any other outcome")]
 fn after_report(report: &Report, headline: &Headline) -> Option<Shortcut> {
     match *report {
-        Report::Failed(Failure {
-            grounds: Some(Grounds::Unhealthy { is_too_soon: true, .. }),
-            ..
-        }) => Some(Shortcut::SkipHealthInterval),
-        Report::Campaign(member, Campaign::Ignored { .. }) => {
+        Report::Failed(Failure { is_too_soon: true, .. }) => Some(Shortcut::SkipHealthInterval),
+        Report::Campaign(member, Campaign::Refused(Vote { reason: Reason::VoteLease, .. })) => {
             Some(Shortcut::CampaignWithoutLease(member))
         }
         Report::Campaign(member, Campaign::Outrun { .. }) => {

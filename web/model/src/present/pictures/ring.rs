@@ -63,8 +63,8 @@ pub enum Phrase {
     TakeOver,
 }
 
-/// Returns the intents of these packets. Routine has none: dialling, a member's entries about
-/// itself, and whatever the receiver already knows.
+/// Returns the intents of these packets. Routine has none: dialling, the cluster's setup,
+/// and whatever the receiver already knows.
 pub fn intents(world: &World, views: &[&PacketView], rows: &Rows) -> BTreeMap<PacketId, Intent> {
     let packets = world.packets().chain(world.held());
     let intents = packets.filter_map(|packet| {
@@ -147,23 +147,7 @@ fn of_raft_message(
     let receiver = server(world, to).map(|server| &server.raft().raft);
     let setup_end = rows.rows.iter().flat_map(|row| &row.log).next()?.setup_end;
 
-    // a restarted member's entry about itself isn't a step, so its messages have no words in one
-    let is_aside = |index| {
-        let cells = rows.rows.iter().flat_map(|row| &row.log).flat_map(|log| &log.cells);
-        let is_setup = cells
-            .flat_map(|cell| &cell.entry)
-            .any(|it| it.index == index && it.label.purpose == Purpose::Setup);
-        is_setup
-            && rows.narration.step.is_some()
-            && rows.request.as_ref().is_none_or(|it| it.index != Some(index))
-    };
     let phrase = match view.class {
-        Class::Append | Class::AppendAnswer
-            if !message.reject
-                && is_aside(message.entries.first().map_or(message.index, |it| it.index)) =>
-        {
-            return None;
-        }
         Class::PreVote if matches!(view.from, Peer::Member(from) if rows.narration.is_rival(from)) =>
         {
             return None;
@@ -191,8 +175,10 @@ fn of_raft_message(
         Class::ReadIndexAnswer => return Some(Intent::ReadIndex(message.index)),
         Class::Snapshot => Phrase::Snapshot,
         Class::Proposal => {
+            // a restarted member announces itself through the log, and every log shows that
             let label = Label::of_entry(&world.names(), message.entries.first()?);
-            return (label.purpose != Purpose::Setup).then_some(Intent::Request(label));
+            let is_news = label.purpose != Purpose::Setup || rows.narration.has_restart();
+            return is_news.then_some(Intent::Request(label));
         }
         Class::Append => match &message.entries[..] {
             [] if message.commit > setup_end && advances_commit(receiver?, message) => {
@@ -234,8 +220,8 @@ fn advances_match(leader: &raft::Raft, answer: &raft::Message) -> bool {
 fn of_entry(world: &World, entry: &raft::Entry) -> Intent {
     let label = Label::of_entry(&world.names(), entry);
     match label.purpose {
-        Purpose::Put | Purpose::Request => Intent::Request(label),
-        Purpose::NewLeader | Purpose::Setup => Intent::Entries(1),
+        Purpose::Put | Purpose::Request | Purpose::Setup => Intent::Request(label),
+        Purpose::NewLeader => Intent::Entries(1),
     }
 }
 

@@ -11,12 +11,13 @@ mod stream;
 pub use fold::{Fold, PAGE_ROWS, Page};
 pub use row::{Outcome, Row};
 
+use crate::state::lab::decisions::command::ended_requests;
 use engine::{
     base::{MachineId, Time},
     etcd::server::{Relayed, Request},
     sim::{
-        Action, ClientError, ClientId, Event, Moment, MomentId, PacketKind, Peer, RequestId, What,
-        timeline::Timeline, trace::Client::RequestEnded,
+        Action, ClientError, ClientId, Event, Moment, MomentId, PacketKind, Peer, RequestId,
+        timeline::Timeline,
     },
 };
 use replay::Replay;
@@ -148,12 +149,10 @@ impl Requests {
         {
             self.pushes.push_back((id, client));
         }
-        for trace in &moment.traces {
-            if let What::Client(RequestEnded { client, request, error }) = &trace.what
-                && let Some(program) = self.programs.get_mut(client)
-            {
-                for index in program.open.remove(request).unwrap_or_default() {
-                    program.calls[index].end = Some((id, error.clone()));
+        for ((client, request), error) in ended_requests(moment) {
+            if let Some(program) = self.programs.get_mut(&client) {
+                for index in program.open.remove(&request).unwrap_or_default() {
+                    program.calls[index].end = Some((id, error.cloned()));
                 }
             }
         }

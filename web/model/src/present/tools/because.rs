@@ -15,10 +15,9 @@ use crate::{
     state::lab::{steps::Step, steps::StepKind},
 };
 use engine::{
-    base::{Index, NOWHERE},
-    etcd::raft::{self, trace::Log},
+    base::NOWHERE,
     lab::insight::{self, Answer, Question},
-    sim::{MomentId, Trace, check::Property, timeline::Timeline},
+    sim::{MomentId, check::Property, timeline::Timeline},
 };
 use std::rc::Rc;
 
@@ -154,7 +153,9 @@ impl Finder<'_> {
             Headline::Died { .. } | Headline::Left { .. } => {
                 event(|it| matches!(it.kind, StepKind::Crashed))
             }
-            Headline::LeaseExpired { .. } => event(|it| matches!(it.kind, StepKind::LeaseExpired)),
+            Headline::LeaseExpired { .. } => {
+                event(|it| matches!(it.kind, StepKind::LeaseExpired { .. }))
+            }
             Headline::LeaseRestarted { .. } => {
                 event(|it| matches!(it.kind, StepKind::LeasesRestarted))
             }
@@ -205,7 +206,8 @@ impl Finder<'_> {
             }
             Report::Waiting(waiting) => self.of_waiting(outcome.action, waiting),
             Report::Answered(Put { on_disk: Some((index, _)), .. }) => {
-                (Some(Principle::Write), committed_at(self.timeline, *index), None)
+                let commit = self.last(|it| it.kind == StepKind::Committed { index: *index });
+                (Some(Principle::Write), commit, None)
             }
             Report::Answered(
                 Stale { .. } | Read { freshness: Freshness::Serializable { .. }, .. },
@@ -245,14 +247,4 @@ impl Finder<'_> {
         });
         (Some(rule), None, question)
     }
-}
-
-/// Returns the moment at which a leader committed an entry.
-fn committed_at(timeline: &Timeline, index: Index) -> Option<MomentId> {
-    let commits = |trace: &Trace| {
-        matches!(trace.raft(), Some(raft::Trace::Log(Log::CommitAdvanced { from, to, .. }))
-            if *from < index && index <= *to)
-    };
-    let moment = timeline.moments().iter().rposition(|it| it.traces.iter().any(commits))?;
-    Some(moment as MomentId)
 }

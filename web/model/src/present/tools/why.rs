@@ -21,6 +21,7 @@ use engine::{
         weight::{is_a_story, weightiest},
         why::waiting::{self, Wait},
     },
+    lab::script::Clause,
     sim::{Action, Event, Moment, MomentId, Trace, What, timeline::Timeline},
 };
 use std::rc::Rc;
@@ -68,7 +69,7 @@ pub struct Cause {
     pub at: Time,
     pub happened: Happened,
     /// The most important decision at that moment.
-    pub decided: Option<Trace>,
+    pub decided: Option<Rule>,
     /// Set if the cause is that something stopped happening. It is shown instead of `happened`.
     pub silence: Option<Silence>,
     /// How many steps of the chain are left out before this one.
@@ -126,6 +127,27 @@ pub fn explained(timeline: &Timeline, event: Option<MomentId>) -> MomentId {
             || weightiest(&moment.traces).is_some_and(is_a_story)
     });
     if has_explanation { here } else { event.unwrap_or(here) }
+}
+
+/// Returns every decision of a moment: its rule, and the line that the terminal prints for it.
+pub fn decision_lines(moment: &Moment) -> Vec<(Rule, String)> {
+    moment.traces.iter().map(|trace| (explain::rule(trace), trace.to_string())).collect()
+}
+
+/// Explains the first decision of a moment whose name `is_it` accepts.
+pub fn named_decision(
+    timeline: &Timeline,
+    id: MomentId,
+    is_it: impl Fn(&str) -> bool,
+) -> Option<Decision> {
+    let trace = timeline.moment(id)?.traces.iter().find(|trace| is_it(trace.what.variant()))?;
+    Some(explain::explain(&Setting::new(timeline.world()), id, trace))
+}
+
+/// Returns the member and the rule of the decision in a moment that a `happened` clause names.
+pub fn decision_of_clause(moment: &Moment, clause: &Clause) -> Option<(MachineId, Rule)> {
+    let trace = moment.traces.iter().find(|trace| Clause::like(trace) == *clause)?;
+    Some((trace.member, explain::rule(trace)))
 }
 
 impl WhyView {
@@ -231,7 +253,7 @@ fn causes(timeline: &Timeline, id: MomentId) -> Vec<Cause> {
         // an action explains itself, so it needs no decision
         decided: weightiest(&moment.traces)
             .filter(|_| !matches!(moment.event, Event::Act { .. }))
-            .cloned(),
+            .map(explain::rule),
         silence: cause.silence,
         skipped,
         origin,

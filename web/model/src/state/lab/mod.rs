@@ -7,6 +7,7 @@
 
 pub mod clock;
 pub mod composer;
+pub mod decisions;
 pub mod experiment;
 mod live;
 pub mod memory;

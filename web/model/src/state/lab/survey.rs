@@ -7,10 +7,10 @@ use engine::{
         etcdctl::watching::One,
         lease::LeaseId,
         raft::tracker::quorum::{Joint, VoteResult},
-        server::{self, EtcdServer, Request},
+        server::{EtcdServer, Request},
     },
     sim::{
-        Client, ClientId, Machine, Outstanding, Peer, Trace, What, World,
+        Client, ClientId, Machine, Outstanding, Peer, World,
         timeline::{Act, Timeline},
     },
 };
@@ -72,11 +72,6 @@ pub const SLOW_FSYNC: Time = Time::from_ms(100);
 
 pub fn has_slow_disk(machine: &Machine) -> bool {
     machine.fsync.is_some_and(|(least, _)| least >= SLOW_FSYNC)
-}
-
-/// Returns a decision, if it's one of etcd and not of a machine or a client.
-pub fn of_server(trace: &Trace) -> Option<&server::Trace> {
-    if let What::Server(decision) = &trace.what { Some(decision) } else { None }
 }
 
 /// Returns true if messages pass a link in this direction.

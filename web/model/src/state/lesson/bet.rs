@@ -56,7 +56,7 @@ impl Plan {
             lab.steps().after(self.start).iter().take_while(|step| step.moment <= self.decisive);
         let close_up = lab.clock.viewing.opened.filter(|it| it.part.is_some());
         let mut cues = Vec::from_iter(steps.filter(|step| step.is_told(close_up)).map(Cue::of));
-        cues.retain(|cue| cue.at < time(timeline, self.decisive));
+        cues.retain(|cue| cue.at < time(timeline, self.decisive) || cue.has_turns());
         cues.push(Cue::at(time(timeline, self.decisive)));
         let cues = fit_cues(cues, time(timeline, self.start), time(timeline, self.end));
         Excerpt { cues, end: self.end, end_at: None }
@@ -74,8 +74,9 @@ pub(super) fn play_next_step(lab: &mut Lab, end: MomentId) {
     let steps = lab.steps().told_after(timeline.cursor(), None);
     let mut steps = steps.take_while(|step| step.moment <= end);
     let step = steps.next();
-    let end =
-        steps.find(|next| Some(next.at) > step.map(|it| it.at)).map_or(end, |next| next.moment - 1);
+    let end = steps
+        .find(|next| step.is_some_and(|it| next.at > it.at && next.moment > it.moment))
+        .map_or(end, |next| next.moment - 1);
     let cues = fit_cues(Vec::from_iter(step.map(Cue::of)), timeline.now(), time(timeline, end));
     drop(steps);
     lab.play_excerpt(Excerpt { cues, end, end_at: None });
@@ -83,7 +84,7 @@ pub(super) fn play_next_step(lab: &mut Lab, end: MomentId) {
 
 /// Drops cues after the first until the others play in a time that a class can wait for.
 pub(super) fn fit_cues(mut cues: Vec<Cue>, start: Time, end: Time) -> Vec<Cue> {
-    cues.dedup_by_key(|cue| cue.at);
+    keep_in_order(&mut cues);
 
     // a short while before the first command has nothing to show
     if cues.first().is_none_or(|first| first.at.since(start) > AFTERMATH) {
@@ -95,6 +96,11 @@ pub(super) fn fit_cues(mut cues: Vec<Cue>, start: Time, end: Time) -> Vec<Cue> {
         cues.remove(1);
     }
     cues
+}
+
+/// Keeps the first cue of each time. Members that restart together each begin at the same one.
+pub(super) fn keep_in_order(cues: &mut Vec<Cue>) {
+    cues.dedup_by(|next, kept| next.at <= kept.at);
 }
 
 fn time(timeline: &Timeline, moment: MomentId) -> Time {

@@ -68,7 +68,7 @@ impl LessonSession {
         }
 
         let mut cues = Vec::from_iter(steps.into_iter().map(Cue::of));
-        cues.dedup_by_key(|cue| cue.at);
+        super::bet::keep_in_order(&mut cues);
         cues.insert(0, Cue::of_wait(lab.timeline().now()));
         lab.play_excerpt(Excerpt { cues, end, end_at: None });
     }

@@ -250,17 +250,9 @@ fn run_recipe(lab: &mut Lab, story_id: StoryId, member: MachineId, delay: u32) -
 /// Returns the first story from a moment on that has this step. The stories of the disk are those in the leader.
 fn find(timeline: &Timeline, from: MomentId, has: Kind, leader: MachineId) -> Option<Story> {
     let is_of_leader = matches!(has, Kind::NextSegment | Kind::LogCut | Kind::Purged);
-    let moments = (from..=timeline.head()).filter(|id| {
-        let traces = timeline.moment(*id).map_or(&[][..], |moment| &moment.traces);
-        *id == from
-            || traces.iter().any(|trace| {
-                let begins = ["Cut", "SnapshotTriggered", "SnapshotSending", "Expired"]
-                    .contains(&trace.what.variant());
-                begins && (trace.member == leader || !is_of_leader)
-            })
-    });
-    let mut stories = moments.filter_map(|id| Story::at(timeline, id));
-    stories.find(|story| story.steps.iter().any(|step| step.kind == has))
+    let stories = (from..=timeline.head()).filter_map(|id| Story::at(timeline, id));
+    let mut wanted = stories.filter(|it| it.id == from || it.member == leader || !is_of_leader);
+    wanted.find(|story| story.steps.iter().any(|step| step.kind == has))
 }
 
 /// The key that the visitor last wrote, if it needs no quotes.

@@ -30,6 +30,7 @@ mod rows;
 mod safety;
 mod signs;
 mod stage;
+mod steps;
 mod storage;
 mod terminal;
 mod time;
@@ -49,6 +50,7 @@ crate::groups! {
         outcome: headline::outcome::OutcomeWords,
         change: headline::change::ChangeWords,
         refusal: headline::refusal::RefusalWords,
+        steps: steps::StepWords,
         signs: signs::SignsWords,
         stage: stage::StageWords,
         time: time::TimeWords,

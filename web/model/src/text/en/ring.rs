@@ -4,7 +4,10 @@ use crate::{
     present::pictures::{ring::Phrase, rows::narration::Remark},
     words,
 };
-use engine::{base::Name, sim::ClientId};
+use engine::{
+    base::{Index, Name},
+    sim::ClientId,
+};
 
 words! {
     /// What the rows also say is in their group.
@@ -24,6 +27,7 @@ words! {
         got: "got";
         watch_from(start: i64): "from revision {start}";
         reconnected: "reconnected";
+        compared(applied: Index, sign: char, index: Index): "applied {applied} {sign} read index {index},";
         lease: "lease";
         event: "event";
 
@@ -37,9 +41,14 @@ words! {
             Unaware => "doesn’t know of the new leader",
             LeaderCrashed => "the leader has crashed",
             HeartbeatsLost => "its heartbeats are lost",
-            Restarted => "restarted from its disk",
+            Restarted => "restarted",
+            LoadsDatabase => "loads its database",
+            ReadsWal => "reads its WAL",
+            Reapplies => "applies what the database lacks",
+            Discards => "drops the request",
             NoHeartbeat => "no heartbeat",
             AsksFirst => "its timer ran out",
+            RealVote => "could win: now the real vote",
             NewerLog => "no: its log is newer",
             HasVoted => "no: it has already voted",
             HasLeader => "no: it has a leader",
@@ -56,7 +65,8 @@ words! {
             HasSnapshot => "caught up by snapshot",
             Committed => "committed",
             Applied => "applied to its store",
-            UpToDate => "up to date, so it reads",
+            UpToDate => "so it reads",
+            Behind => "so it waits",
             Unchecked => "asks no other member",
             Compacted => "old revisions removed",
             StartsInPast => "the watch starts in the past",

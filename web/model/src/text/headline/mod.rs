@@ -28,6 +28,11 @@ fn say(title: impl Into<String>, reason: impl Into<String>) -> Sentences {
     Sentences { title: title.into(), reason: reason.into() }
 }
 
+/// Returns the sentences of a step. An event keeps them when its step is over.
+fn of_step([_, headline, text]: [String; 3]) -> Sentences {
+    say(headline, text)
+}
+
 /// Returns a visitor's text for a place between backticks.
 fn quotable(text: &str, max: usize) -> String {
     short(text, max).replace('`', "'")
@@ -50,10 +55,7 @@ struct Speaker<'a> {
 impl Words {
     pub fn claim(self, claim: &Claim) -> Sentences {
         if let Some(step) = &claim.step {
-            let words = step.words();
-            let [title, reason] =
-                [words.headline, words.text].map(|it| self.engine(&it).replace('\'', "’"));
-            return say(title, reason);
+            return of_step(self.of_step(step));
         }
 
         let text = &self.headline;
@@ -149,13 +151,13 @@ impl Speaker<'_> {
     #[expect(clippy::too_many_lines, reason = "one table is easier to read than two halves")]
     fn headline(&self) -> Sentences {
         let Speaker { words, claim, ref all, ref quorum } = *self;
-        let text = &words.headline;
+        let (text, steps) = (&words.headline, &words.steps);
         let first_all = text.first_number(claim.voters);
         match claim.headline {
             Headline::Past { later } => say(text.past, text.past_more(later)),
             Headline::Violated(property) => {
                 let (name, means) = words.page.property(property);
-                say(text.violated, text.violated_more(name, means))
+                of_step(steps.violated(name, means))
             }
             Headline::Deposed { leader, by, term } => {
                 say(text.deposed(leader), text.deposed_more(by, term))
@@ -168,17 +170,13 @@ impl Speaker<'_> {
                 text.first_leader(&first_all),
                 self.join([&text.first_leader_more(leader), &self.majority(Asked::Write)]),
             ),
-            Headline::Elected { leader, .. } => {
-                say(text.next_leader(leader), text.next_leader_more)
-            }
+            Headline::Elected { leader, .. } => of_step(steps.elected(leader)),
             Headline::HandedOver { from, leader } => {
                 say(text.handed_over(from, leader), text.handed_over_more(leader))
             }
-            Headline::SteppedDown { member } => {
-                say(text.stepped_down(member), text.stepped_down_more)
-            }
-            Headline::Dropped { member, entries, yours: None, .. } => {
-                say(text.dropped(entries, member), text.dropped_more(entries))
+            Headline::SteppedDown { member } => of_step(steps.stepped_down(member)),
+            Headline::Dropped { member, index, yours: None, .. } => {
+                of_step(steps.dropped(member, index))
             }
             Headline::Dropped { member, yours: Some(ref line), is_earlier: true, .. } => {
                 say(text.dropped_earlier, text.dropped_earlier_more(&command(line), member))
@@ -191,21 +189,19 @@ impl Speaker<'_> {
             }
             Headline::Died { member, error: None } => say(text.died(member), text.power_failed),
             Headline::Left { member } => say(text.left(member), text.left_more),
-            Headline::LeaseExpired { leader } => {
-                say(text.lease_expired, text.lease_expired_more(leader))
-            }
+            Headline::LeaseExpired { leader } => of_step(steps.lease_expired(leader)),
             Headline::LeaseRestarted { leader, has_checkpoint, .. } => say(
-                text.lease_restarted(leader),
+                of_step(steps.leases_restarted(leader)).title,
                 if has_checkpoint { text.lease_checkpoint_more } else { text.lease_restarted_more },
             ),
             Headline::WatchResumed { watcher, start } => {
-                say(text.resumed(watcher.client, watcher.member), text.resumed_more(start))
+                of_step(steps.watch_resumed(watcher.member, watcher.client, start))
             }
             Headline::SegmentCut { ref members } => {
-                say(text.segment_cut, text.segment_cut_more(&names(words, members)))
+                of_step(steps.segment_cut(&names(words, members)))
             }
             Headline::SnapshotSent { leader, to, index } => {
-                say(text.snapshot_sent(leader, to), text.snapshot_sent_more(to, index))
+                of_step(steps.snapshot_sent(leader, to, index))
             }
 
             Headline::TooFew { running: 0 } => say(text.none_runs, text.none_runs_more),

@@ -1,6 +1,6 @@
 //! Finds the words for what became of an action.
 
-use super::{COMMAND_MAX, ERROR_MAX, Sentences, Speaker, quotable, say};
+use super::{COMMAND_MAX, ERROR_MAX, Sentences, Speaker, of_step, quotable, say};
 use crate::{
     present::{
         headline::{
@@ -8,8 +8,8 @@ use crate::{
             answer::{Answer, Found, Freshness, KeyChange},
             campaign::Campaign,
             change::{Bearing, Change, ChangeKind, Detail},
-            effect::{Effect, Mismatch},
-            failure::{Failure, Grounds, unwrapped},
+            effect::{Effect, Mismatch, WriteStatus},
+            failure::{Failure, unwrapped},
             obstacle::Obstacle,
             offline::Offline,
             request::{Asked, Program, Waiting},
@@ -17,13 +17,13 @@ use crate::{
         },
         pictures::rows::store::FIRST_CHANGE,
     },
-    state::lab::steps::Commitment,
+    state::lab::{decisions::command::Grounds, steps::rounds::Reason},
     text::{names, size},
 };
 use engine::{
     base::MachineId,
     etcd::{mvcc::watcher::QUEUE_MAX, server::RpcError},
-    lab::insight::fate::Fate,
+    lab::{insight::fate::Fate, script::commands::path},
     sim::ClientError,
 };
 
@@ -109,25 +109,24 @@ impl Speaker<'_> {
         let lost = |reason: String| say(text.not_elected(member), reason);
         match campaign {
             Campaign::Asking => say(text.campaigns(member), self.votes()),
-            Campaign::Won => say(text.won(member), text.won_more),
+            Campaign::Won => of_step(self.words.steps.elected(member)),
             Campaign::Split => self.headline(),
-            Campaign::Ignored { leader } => say(text.ignored(member), text.ignored_more(leader)),
+            Campaign::Refused(vote) => {
+                let [_, refusal, rule] = self.words.of_refusal(member, vote);
+                let reason = self.join([&refusal, &rule]);
+                if vote.reason == Reason::VoteLease {
+                    say(text.ignored(member), reason)
+                } else {
+                    lost(reason)
+                }
+            }
             Campaign::Deposed { leader } => {
                 say(text.deposes(member, leader), text.deposes_more(member, leader))
             }
-            Campaign::LogBehind { voter } => lost(text.log_behind(voter)),
-            Campaign::Rejected { voter, why } => lost(match why {
-                Commitment::VotedForItself => text.voted_for_itself(voter),
-                Commitment::VotedFor(other) => text.voted_for(voter, other),
-                Commitment::Follows(leader) => text.had_leader(voter, leader),
-                Commitment::LaterTerm(term) => text.later_term(voter, term),
-            }),
             Campaign::Outrun { leader } => lost(text.outrun(leader)),
             Campaign::Over => lost(text.over.into()),
             Campaign::Unheard => say(text.unheard(member), self.votes()),
-            Campaign::AlreadyLeads => say(text.no_election(member), text.already_leads),
-            Campaign::NotVoter => say(text.no_election(member), text.not_voter),
-            Campaign::ChangePending => say(text.no_election(member), text.change_pending),
+            Campaign::Declined(why) => say(text.no_election(member), text.declined(why)),
         }
     }
 
@@ -137,6 +136,7 @@ impl Speaker<'_> {
         if let Some(effect) = &waiting.write.effect {
             return say(text.no_answer(asked), self.join([&self.effect(effect), &obstacle]));
         }
+        let obstacle = self.discarded(&waiting.write).unwrap_or(obstacle);
         match waiting.write.fate {
             Some(ref fate @ (Fate::Doomed { .. } | Fate::Lost { was: Some(_) })) => {
                 return say(text.lost(asked), self.join([&self.fate(fate), text.still_waits]));
@@ -204,6 +204,12 @@ impl Speaker<'_> {
             Obstacle::Behind { member, index, applied } => text.behind(member, index, applied),
             Obstacle::NewLeader(leader) => text.new_leader(leader),
         }
+    }
+
+    /// Says who has dropped a write that is lost, and why.
+    fn discarded(&self, write: &WriteStatus) -> Option<String> {
+        let step = write.discarded.as_ref()?;
+        write.is_lost().then(|| self.words.step_headline(step))
     }
 
     fn fate(&self, fate: &Fate) -> String {
@@ -300,16 +306,17 @@ impl Speaker<'_> {
         let write = &failure.write;
         let is_replaced =
             matches!(write.fate, Some(Fate::Doomed { .. } | Fate::Lost { was: Some(_) }));
-        let obstacle = if is_replaced {
-            String::new()
-        } else {
-            self.obstacle(failure.obstacle.as_ref(), asked)
+        let obstacle = match self.discarded(write) {
+            Some(cause) => cause,
+            None if is_replaced => String::new(),
+            None => self.obstacle(failure.obstacle.as_ref(), asked),
         };
         let fate = match (&write.effect, &write.fate) {
             (Some(effect), _) => self.effect(effect),
             (None, Some(fate)) => self.fate(fate),
             (None, None) => String::new(),
         };
+        let doubt = write.doubt.map(|it| self.words.engine(&path::doubt(it))).unwrap_or_default();
         let is_unexplained = obstacle.is_empty()
             && write.was_forwarded
             && write.fate == Some(Fate::Lost { was: None });
@@ -321,7 +328,10 @@ impl Speaker<'_> {
             && failure.member.is_some()
             && !failure.is_per_endpoint
             && matches!(asked, Asked::Write | Asked::Other);
-        say(title, if known.is_empty() || is_open { self.join([&known, &reason]) } else { known })
+        say(
+            title,
+            if known.is_empty() || is_open { self.join([&known, &reason, &doubt]) } else { known },
+        )
     }
 
     fn refusal(&self, error: &RpcError, grounds: Option<Grounds>) -> String {
@@ -332,7 +342,7 @@ impl Speaker<'_> {
                 text.compacted(asked, compacted)
             }
             Some(Grounds::Future { asked, current }) => text.future(asked, current),
-            Some(Grounds::Unhealthy { active, needed, .. }) => {
+            Some(Grounds::Unhealthy { active, needed }) => {
                 text.unhealthy(&number(needed), &number(active))
             }
             Some(Grounds::Compacted { .. }) | None => text.reason(unwrapped(error)),
@@ -346,6 +356,10 @@ impl Speaker<'_> {
                 let key = &quotable(key, usize::MAX);
                 // at the very first put, a newcomer doesn't know what a revision is
                 let is_first = revision == FIRST_CHANGE;
+                let entry = on_disk
+                    .as_ref()
+                    .filter(|_| is_first)
+                    .map(|(index, _)| text.first_entry(*index));
                 let change = match change {
                     KeyChange::Created if is_first => text.created_first(key, revision),
                     KeyChange::Created => text.created(key, revision),
@@ -358,15 +372,16 @@ impl Speaker<'_> {
                     // it's why a watcher doesn't show the write
                     (Some(watcher), _) => self.watcher(watcher).title,
                     _ if lease.is_some() => text.leased.into(),
-                    (_, Some((_, members))) if members.len() == self.claim.voters && !is_first => {
-                        text.on_all_disks.into()
+                    // the tally only names the first three, and the others matter once some may lack it
+                    (_, Some(_)) if matches!(self.claim.headline, Headline::Leads { .. }) => {
+                        text.on_enough_disks.into()
                     }
                     (_, Some((_, members))) => text.on_disks(&names(self.words, members)),
                     (_, None) => String::new(),
                 };
                 say(
                     if on_disk.is_some() { text.written } else { text.confirmed },
-                    self.join([&change, &more]),
+                    self.join([&entry.unwrap_or_default(), &change, &more]),
                 )
             }
             Answer::Deleted { keys: 0, revision } => {
@@ -481,12 +496,11 @@ impl Speaker<'_> {
             }
             WatcherState::Victim => say(text.victim(client), text.victim_more(member)),
             WatcherState::Cancelled { compact_revision, is_earlier } => {
-                let title = if is_earlier {
-                    text.earlier_watcher_cancelled(client)
-                } else {
-                    text.watcher_cancelled(client)
-                };
-                say(title, text.watcher_cancelled_more(compact_revision))
+                let told = of_step(self.words.steps.watcher_cancelled(client, compact_revision));
+                say(
+                    if is_earlier { text.earlier_watcher_cancelled(client) } else { told.title },
+                    told.reason,
+                )
             }
         }
     }

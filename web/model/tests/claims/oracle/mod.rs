@@ -163,8 +163,8 @@ fn of_one_cluster(timeline: &Timeline, claim: &Claim) -> Verdict {
             let newest = elections_in_cluster(timeline, *leader).max_by_key(|(_, term)| *term);
             ensure!(leads(world, *leader) && newest.is_some_and(|(member, _)| member == *leader));
         }
-        Headline::Dropped { member, entries, yours, .. } => {
-            return dropped(timeline, *member, *entries, yours.as_deref());
+        Headline::Dropped { member, index, yours, .. } => {
+            return dropped(timeline, *member, *index, yours.as_deref());
         }
         Headline::Split { most, rest, has_leader, loner, .. } => {
             loner.map_or(Ok(()), |loner| alone(world, rest, loner))?;
@@ -400,12 +400,7 @@ fn contains(data: &[u8], part: &[u8]) -> bool {
     data.windows(part.len()).any(|window| window == part)
 }
 
-fn dropped(
-    timeline: &Timeline,
-    member: MachineId,
-    entries: usize,
-    command: Option<&str>,
-) -> Verdict {
+fn dropped(timeline: &Timeline, member: MachineId, first: u64, command: Option<&str>) -> Verdict {
     let conflict = traces(timeline).find_map(|(id, trace)| match trace.raft()? {
         raft::Trace::Log(Log::ConflictFound { index, existing, term })
             if trace.member == member =>
@@ -420,8 +415,7 @@ fn dropped(
     });
     ensure!(!was_applied);
     let before = timeline.world_at(moment - 1);
-    let last = server(&before, member).ok_or("it was down")?.raft().raft.raft_log.last_index();
-    ensure!(index + entries as u64 == last + 1);
+    ensure!(index == first);
 
     let Some(command) = command else { return Ok(()) };
     let act = yours(timeline).find(|(act, _)| print::action(&act.action) == command);

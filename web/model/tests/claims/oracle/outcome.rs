@@ -19,13 +19,16 @@ use model::present::headline::{
     answer::{Answer, Found, Freshness, KeyChange},
     campaign::Campaign,
     change::{Change, ChangeKind},
-    failure::{Failure, Grounds},
+    failure::Failure,
     obstacle::Obstacle,
     offline::Offline,
     request::{Asked, Program, ProgramState, Waiting},
     watcher::{Watcher, WatcherState},
 };
-use model::state::lab::steps::Commitment;
+use model::state::lab::{
+    decisions::command::Grounds,
+    steps::rounds::{Declined, Reason, Vote},
+};
 
 pub(super) fn judge(timeline: &Timeline, claim: &Claim, outcome: &Outcome) -> Verdict {
     if let Report::Impossible(_) = outcome.report {
@@ -137,11 +140,11 @@ fn campaign(
         Campaign::Won => ensure!(has(member, "BecameLeader")),
         Campaign::Deposed { leader } => ensure!(has(leader, "HigherTerm") && !leads(world, member)),
         Campaign::Split => ensure!(matches!(claim.headline, Headline::SplitVote(_))),
-        Campaign::Ignored { .. } => ensure!(world.machine_ids().any(|id| has(id, "VoteIgnored"))),
-        Campaign::Rejected { voter, why } => return rejected(timeline, act, voter, why),
-        Campaign::LogBehind { voter } => {
-            ensure!(has(voter, "VoteRejected"))
+        Campaign::Refused(Vote { voter, reason: Reason::VoteLease, .. }) => {
+            ensure!(has(voter, "VoteIgnored"))
         }
+        Campaign::Refused(Vote { voter, last: Some(_), .. }) => ensure!(has(voter, "VoteRejected")),
+        Campaign::Refused(vote) => return rejected(timeline, act, vote),
         Campaign::Outrun { leader } => {
             ensure!(
                 server(world, member).and_then(|it| it.leader()) == Some(world.member_at(leader))
@@ -150,26 +153,30 @@ fn campaign(
         Campaign::Asking | Campaign::Unheard | Campaign::Over => {
             ensure!(has(member, "ElectionStarted"))
         }
-        Campaign::AlreadyLeads => ensure!(has(member, "HupIgnoredByLeader")),
-        Campaign::NotVoter => ensure!(has(member, "Unpromotable")),
-        Campaign::ChangePending => ensure!(has(member, "CampaignHeldByConfChange")),
+        Campaign::Declined(Declined::AlreadyLeads) => ensure!(has(member, "HupIgnoredByLeader")),
+        Campaign::Declined(Declined::NotVoter) => ensure!(has(member, "Unpromotable")),
+        Campaign::Declined(Declined::ChangePending) => {
+            ensure!(has(member, "CampaignHeldByConfChange"))
+        }
     }
     Ok(())
 }
 
 /// Looks at a voter as it was at each of its refusals since an action.
-fn rejected(timeline: &Timeline, act: &Act, voter: MachineId, why: Commitment) -> Verdict {
+fn rejected(timeline: &Timeline, act: &Act, vote: Vote) -> Verdict {
+    let voter = vote.voter;
     let since = traces(timeline).take_while(|(id, _)| *id >= act.moment);
     let mut refusals = since.filter(|(_, it)| {
         it.member == voter && matches!(it.what.variant(), "VoteRejected" | "LowerTerm")
     });
     ensure!(refusals.any(|(moment, _)| {
         let then = timeline.world_at(moment);
-        server(&then, voter).map(|it| &it.raft().raft).is_some_and(|raft| match why {
-            Commitment::VotedForItself => raft.vote == raft.id,
-            Commitment::VotedFor(other) => raft.vote == other.id && other.id != raft.id,
-            Commitment::Follows(leader) => raft.lead == leader.id,
-            Commitment::LaterTerm(term) => raft.term == term,
+        server(&then, voter).map(|it| &it.raft().raft).is_some_and(|raft| match vote.reason {
+            Reason::HasVoted => {
+                raft.vote == vote.backs.id && vote.backs_itself() == (raft.vote == raft.id)
+            }
+            Reason::HasLeader => raft.lead == vote.backs.id,
+            _ => raft.term == vote.term,
         })
     }));
     Ok(())

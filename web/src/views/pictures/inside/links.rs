@@ -97,6 +97,10 @@ impl Drawing<'_> {
             let is_on = |link: &Link| *link != Link::Send || script.step.kind == Kind::Ready;
             return links.into_iter().copied().filter(is_on).collect();
         }
+        if let Some(kind) = self.rows.staged_step() {
+            return staging(kind).links.into();
+        }
+
         let (Some(request), Ok(log)) = (&self.rows.request, &self.row.log) else {
             return Vec::new();
         };

@@ -116,8 +116,15 @@ impl<'a> Drawing<'a> {
 
     /// Returns true for a card that a crash has emptied, and that no restart has filled yet.
     fn is_gone(&self, card_id: CardId) -> bool {
-        let is_rebuilt =
-            self.inside.has_key_index || !matches!(card_id, CardId::Keys | CardId::Leases);
+        let is_rebuilt = match card_id {
+            CardId::Keys | CardId::Leases => self.inside.has_key_index,
+            CardId::Log => self.inside.has_log,
+            CardId::Requests
+            | CardId::Wal
+            | CardId::Watchers
+            | CardId::Batch
+            | CardId::Database => true,
+        };
         !(card_id.is_on_disk() || self.inside.is_running && is_rebuilt)
     }
 

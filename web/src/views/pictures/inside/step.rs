@@ -14,7 +14,7 @@ use model::{
 
 impl Drawing<'_> {
     pub(super) fn step(&self, scene: &mut Scene) {
-        let Some(kind) = self.rows.step() else { return };
+        let Some(kind) = self.rows.staged_step() else { return };
         for element in &mut scene.elements {
             if let Some(source) = self.source(kind, &element.id) {
                 element.origin = Origin::Copy(source);

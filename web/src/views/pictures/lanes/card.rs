@@ -7,14 +7,13 @@ use engine::{
     sim::{Body, MomentId, timeline::Timeline},
 };
 use model::{
-    explain,
     present::{
         cluster::{message::Class, response_brief},
         pictures::{
             lanes::{LanesView, message::Message},
             parts::Label,
         },
-        tools::why::Happened,
+        tools::why::{Happened, decision_lines},
     },
     state::{msg::Msg, ui::lanes::LanesMsg},
     text::{Exact, Words, latency},
@@ -52,12 +51,12 @@ pub(super) fn card(words: Words, view: &LanesView, message: &Message, on: &Callb
                 </dd>
                 <dt>{ text.cause }</dt><dd>{ cause }</dd>
             </dl>
-            if let Some(arrival) = arrival {
+            if let Some(decisions) = arrival.map(decision_lines) {
                 <h3>{ text.decided }</h3>
-                if arrival.traces.is_empty() { <p>{ text.decided_nothing }</p> }
+                if decisions.is_empty() { <p>{ text.decided_nothing }</p> }
                 <ul>
-                    { for arrival.traces.iter().map(|trace| html! {
-                        <li><b>{ words.rule(explain::rule(trace)).title }</b><pre translate="no">{ trace.to_string() }</pre></li>
+                    { for decisions.into_iter().map(|(rule, line)| html! {
+                        <li><b>{ words.rule(rule).title }</b><pre translate="no">{ line }</pre></li>
                     }) }
                 </ul>
             }

@@ -25,7 +25,7 @@ use model::{
         },
     },
     scene::{Text, Tone},
-    state::lab::steps::{Refusal, Step, StepKind},
+    state::lab::steps::{Step, StepKind, rounds::Reason},
     text::{Exact, Words, latency},
 };
 
@@ -224,16 +224,16 @@ pub(super) fn of_step(words: Words, view: &LanesView, step: &Step) -> Vec<Text> 
         }
         StepKind::PreVote | StepKind::Candidate { .. } if is_tick => remark(Remark::AsksFirst),
         StepKind::SteppedDown | StepKind::Deposed { .. } => Text::note(words.lanes.steps_down),
-        StepKind::Refused { why: why @ Refusal::VoteLease { .. }, .. } => {
-            remark(Remark::of_refusal(why))
+        StepKind::Refused { vote, .. } if vote.reason == Reason::VoteLease => {
+            remark(Remark::of_refusal(vote))
         }
-        StepKind::Refused { why, .. } => remark(Remark::of_refusal(why)).tone(Tone::Alarm),
+        StepKind::Refused { vote, .. } => remark(Remark::of_refusal(vote)).tone(Tone::Alarm),
         StepKind::Dropped { index } if !has_bar() => {
             Text::words(words.lanes.replaced(&words.lanes.entry(index))).tone(Tone::Alarm)
         }
         StepKind::Restarted => remark(Remark::Restarted),
         StepKind::Trusted { .. } => remark(Remark::Unchecked),
-        StepKind::LeaseExpired => remark(Remark::LeaseExpired),
+        StepKind::LeaseExpired { .. } => remark(Remark::LeaseExpired),
         StepKind::LeaseRevoked { .. } => remark(Remark::LeaseRevoked),
         _ => return Vec::new(),
     };

@@ -1,7 +1,10 @@
 //! A member's log: its entries, the hole where it lacks some, and a line below those it has applied.
 
 use super::Painter;
-use engine::{base::Index, lab::insight::story::Kind};
+use engine::{
+    base::{Index, MachineId},
+    lab::insight::story::Kind,
+};
 use model::{
     present::{
         cluster::frame::Role,
@@ -11,12 +14,13 @@ use model::{
                 Piece, Row, Rows,
                 dropped::Dropped,
                 log::{Cell, Entry, Log, Safety},
+                turn::Reveal,
             },
         },
     },
     scene::{
-        Anchor, Axis, Beat, Control, Element, ElementKind, Em, Exit, Hue, Inner, Origin, Rect,
-        Scale, Scene, Shape, Style, Text, Tone,
+        Anchor, Axis, Beat, Control, Element, ElementKind, Em, Exit, Hue, Inner, Layer, Origin,
+        Rect, Scale, Scene, Shape, Style, Text, Tone,
     },
 };
 
@@ -84,8 +88,17 @@ impl Painter<'_> {
             }
             scene.add(snapshot);
         }
+        let struck =
+            rows.reveal.as_ref().filter(|it| it.step.member == member).and_then(Reveal::struck);
         for cell in kept {
-            scene.add(self.cell(rows, row, cell, self.in_column(scale.piece(cell.piece, line))));
+            let rect = self.in_column(scale.piece(cell.piece, line));
+            let element = self.cell(rows, row, cell, rect);
+            if struck.is_some_and(|first| cell.piece.from >= first as i64) {
+                scene.add(element.hue(Hue::Alarm));
+                scene.add(self.strike(member, cell.piece.from as usize, rect));
+            } else {
+                scene.add(element);
+            }
         }
         // where the logs differ, that matters more than one entry after it
         let conflict_hides_hole = rows.agreement.conflict() == Some(log.last) && log.behind == 1;
@@ -96,6 +109,14 @@ impl Painter<'_> {
             let rect = self.in_column(Rect { left: end_of(log.last, log, scale), ..end });
             scene.add(self.hole(rows, row, log, rect));
         }
+    }
+
+    /// Returns the line through an entry that is about to be replaced.
+    fn strike(&self, member: MachineId, nth: usize, entry: Rect) -> Element {
+        let id =
+            ElementKind::Detail { layer: Layer::Badges, name: "strike".into(), nth }.of(member);
+        let line = entry.shrink_x(self.theme.stroke).with_height(self.theme.stroke);
+        Element::new(id, line, Shape::Box(0), Style::Solid).hue(Hue::Alarm)
     }
 
     /// Names the mark of the applied entries, and the state of the first entry beyond it.
@@ -109,8 +130,8 @@ impl Painter<'_> {
     ) {
         let (theme, text) = (&self.theme, &self.words.rows);
         let Ok(log) = &row.log else { return };
-        if let Some(trace) = self.dropped(row, scale, line) {
-            return scene.add(trace);
+        if let Some(caption) = self.dropped(row, scale, line) {
+            return scene.add(caption);
         }
 
         let mut caption = |kind: ElementKind, wordings: &[&str], frame: Rect, anchor| {

@@ -6,13 +6,14 @@ use model::{
     present::pictures::{
         ring::Intent,
         rows::{
-            Row,
+            Row, Rows,
             narration::{Narration, Remark},
         },
     },
     scene::{Element, ElementKind, Em, Hue, Id, Rect, Shape, Style, Text, Tone},
     state::lab::steps::StepKind,
 };
+use std::cmp::Ordering;
 
 const EVENT_WIDTH: Em = Em(4.0);
 
@@ -46,13 +47,25 @@ impl Painter<'_> {
     }
 
     /// Returns a remark that has yet to be placed.
-    pub fn remark(&self, row: &Row, remark: Remark) -> Element {
+    pub fn remark(&self, rows: &Rows, row: &Row, remark: Remark) -> Element {
         let mut text = Text::words(self.words.ring.remark(remark));
         if let (Remark::Replaced, Some(label)) =
             (remark, row.dropped.as_ref().and_then(|it| it.labels.first()))
         {
             text = self.theme.fit(self.label_wordings(label), self.theme.width(&text)) + text;
         }
+        let index = rows.request.as_ref().and_then(|it| it.flag).map(|flag| flag.index);
+        if let (Remark::UpToDate | Remark::Behind, Some(index), Ok(log)) = (remark, index, &row.log)
+        {
+            let applied = log.applied.unwrap_or(0);
+            let sign = match applied.cmp(&index) {
+                Ordering::Less => '<',
+                Ordering::Equal => '=',
+                Ordering::Greater => '>',
+            };
+            text = Text::words(self.words.ring.compared(applied, sign, index)) + text;
+        }
+
         let (hue, tone) =
             if remark.is_trouble() { (Hue::Alarm, Tone::Hue) } else { (Hue::Grey, Tone::Ink) };
         self.pill(ElementKind::Remark.of(row.member.id), text.tone(tone), Style::Tinted)

@@ -200,7 +200,7 @@ impl Painter<'_> {
         match &request.progress {
             Progress::Sent(trip) => scene.add(card.flying(flight(route, trip), rows.now)),
             Progress::Waiting(_) => scene.add(card.origin(Origin::Along(route))),
-            Progress::Returning(trip, _) if rows.narration.holds_back(trip.sent) => scene.add(card),
+            Progress::Returning(trip, _) if rows.holds_back(trip.sent) => scene.add(card),
             Progress::Returning(trip, answer) if rows.narration.is_slow => {
                 let text = self
                     .theme

@@ -345,9 +345,8 @@ impl Drawing<'_> {
     /// Returns `pet = dog`, or as much of it as fits. A member that is down has no value to give, and its
     /// file may be behind its log.
     fn value(&self, theme: &Theme, row: &Row, frame: Rect, anchor: Anchor) -> Option<Element> {
-        if row.member.role == Role::Crashed {
-            return None;
-        }
+        row.member.revision?;
+
         let history = row.first_history()?;
         let (key, value) = (&history.key, history.value.as_ref());
         let tone = if self.is_stale(row) { Tone::Alarm } else { Tone::Ink };

@@ -2,7 +2,7 @@
 
 use super::{Drawing, card::LABEL_WIDTH};
 use crate::views::pictures::parts::Painter;
-use engine::base::Index;
+use engine::{base::Index, sim::Peer};
 use model::{
     present::pictures::{
         parts::{axis::Column, label::Purpose},
@@ -122,7 +122,12 @@ impl Drawing<'_> {
         let (theme, member) = (&self.theme, row.member.id);
         let mut drawn = Scene::default();
         self.painter.entries(&mut drawn, self.rows, row, scale, line);
-        drawn.elements.retain(|element| element.rect.width() > theme.stroke);
+        let next_own = row.log.as_ref().map_or(0, |log| log.last as i64 + 1);
+        let hides_gap =
+            row.log.as_ref().is_ok_and(|log| log.behind == 1) && self.is_unheard_of(row, next_own);
+        drawn.elements.retain(|it| {
+            it.rect.width() > theme.stroke && !(hides_gap && it.id.kind == ElementKind::Missing)
+        });
 
         // a member keeps the place of an entry that only others have, and an empty log shows where one will go
         let last = scale.columns.last().map_or(0, |column| column.to);
@@ -131,7 +136,8 @@ impl Drawing<'_> {
             scale.columns.iter().map(|column| column.from).chain(next).enumerate()
         {
             let rect = self.painter.in_column(scale.column(position, line));
-            let is_beyond = row.log.as_ref().is_ok_and(|log| index as Index > log.last);
+            let is_beyond = row.log.as_ref().is_ok_and(|log| index as Index > log.last)
+                && !self.is_unheard_of(row, index);
             if is_beyond
                 && rect.width() > theme.stroke
                 && !drawn.elements.iter().any(|it| it.rect.intersects(rect))
@@ -166,6 +172,21 @@ impl Drawing<'_> {
         }
     }
 
+    /// Returns true for a new leader's entry that can't reach a member. A place for it would appear
+    /// there without a cause.
+    fn is_unheard_of(&self, row: &Row, index: i64) -> bool {
+        let has_it = |holder: &&Row| {
+            let mut entries =
+                holder.log.iter().flat_map(|log| &log.cells).flat_map(|cell| &cell.entry);
+            entries.any(|it| it.index as i64 == index && it.label.purpose == Purpose::NewLeader)
+        };
+        let is_cut = |holder: &Row| {
+            self.world.network().is_cut(Peer::Member(holder.member.id), Peer::Member(row.member.id))
+        };
+        let mut holders = self.rows.rows.iter().filter(has_it).peekable();
+        holders.peek().is_some() && (row.member.is_down() || holders.all(is_cut))
+    }
+
     /// Returns the position of the entry that matters most: where the logs differ, your request's, or the newest.
     pub(super) fn subject_column(&self) -> usize {
         let columns = &self.rows.indexes;
@@ -177,7 +198,14 @@ impl Drawing<'_> {
 
     /// Names the index of that entry. It's red where the entry is in conflict and isn't committed.
     fn index(&self, scene: &mut Scene, row: &Row, scale: Scale, line: Rect) {
-        let (theme, position) = (&self.theme, self.subject_column());
+        let (theme, mut position) = (&self.theme, self.subject_column());
+        let is_unheard = |it: &Column| {
+            row.log.as_ref().is_ok_and(|log| it.to as Index > log.last)
+                && self.is_unheard_of(row, it.to)
+        };
+        if scale.columns.get(position).is_some_and(is_unheard) {
+            position = position.saturating_sub(1);
+        }
         let (Some(column), Ok(log)) =
             (scale.columns.get(position).filter(|it| !it.is_fold()), &row.log)
         else {

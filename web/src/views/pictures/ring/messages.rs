@@ -99,8 +99,7 @@ impl Drawing<'_> {
             .rows
             .requests()
             .any(|it| [packet.from, packet.to].contains(&Peer::Member(it.member)));
-        (!packet.is_dial || packet.held || is_on_cable)
-            && !self.rows.narration.holds_back(packet.sent)
+        (!packet.is_dial || packet.held || is_on_cable) && !self.rows.holds_back(packet.sent)
     }
 
     /// Chooses the messages that get words: at most one in each direction of a link.

@@ -47,7 +47,7 @@ impl Drawing<'_> {
     pub(super) fn remarks(&self, scene: &mut Scene, space: &mut FreeSpace) {
         for (row, seat) in self.seated_rows() {
             let Some(remark) = row.remark else { continue };
-            let chip = self.painter.remark(row, remark);
+            let chip = self.painter.remark(self.rows, row, remark);
             let place = space.place_remark(seat, chip.rect);
             scene.elements.extend(place.map(|rect| Element { rect, ..chip }));
         }

@@ -80,9 +80,7 @@ impl Drawing<'_> {
                 || is_heartbeat_news(self.rows, &message.packet))
             .then_some((message, intent))
         }));
-        for message in
-            network.messages.iter().filter(|it| !self.rows.narration.holds_back(it.packet.sent))
-        {
+        for message in network.messages.iter().filter(|it| !self.rows.holds_back(it.packet.sent)) {
             // a member says one thing at a time, for as long as its last message is on its way
             let own = worded.iter().filter(|(it, _)| it.from == message.from);
             let speaker = own.clone().max_by_key(|(it, _)| (it.packet.sent, it.packet.due));

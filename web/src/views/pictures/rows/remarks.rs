@@ -26,7 +26,7 @@ impl Drawing<'_> {
 
         for (row, frames) in self.placed_rows() {
             let Some(remark) = row.remark else { continue };
-            let chip = self.painter.remark(row, remark);
+            let chip = self.painter.remark(self.rows, row, remark);
             let above = Rect { bottom: frames.entries.top, ..frames.whole };
             let half = if remark.is_about_store() { self.columns.store } else { self.columns.log };
             let top = frames.requests.map(|line| {

@@ -12,7 +12,7 @@ use crate::views::pictures::{
     ring::{self, Measures, RingOptions},
     rows::{self, layout::Columns, terms},
 };
-use engine::{base::MachineId, etcd::server::Request, sim::World};
+use engine::{base::MachineId, sim::World};
 use model::{
     present::{
         cluster::frame::Frame,
@@ -32,12 +32,7 @@ use model::{
     scene::{Em, Gestures, Point, Rect, Scene, Theme},
     state::{
         State,
-        lab::{
-            Lab, Selection,
-            composer::Verb,
-            steps::StepKind,
-            survey::{foremost, recent_acts},
-        },
+        lab::{Selection, composer::Verb},
         ui::{Room, level::Level, options::Choice},
     },
     text::Words,
@@ -103,8 +98,7 @@ impl Picture {
             opened: opened(state),
             compaction: Preview::new(world, &lab.composer)
                 .filter(|it| !it.is_too_old())
-                .map(|it| it.at)
-                .or_else(|| coming_compaction(lab)),
+                .map(|it| it.at),
             lesson: mode.director,
             lab: Some(lab),
         };
@@ -211,17 +205,6 @@ impl Picture {
         }
         Picture { rows, scene, gestures, form_factor }
     }
-}
-
-/// Returns the revision of a compaction whose steps are playing, so that what it removes is marked first.
-fn coming_compaction(lab: &Lab) -> Option<i64> {
-    let is_under_way =
-        matches!(lab.told_step()?.kind, StepKind::Proposed | StepKind::Compacted { .. });
-    let Request::Compact(compaction) = recent_acts(lab.timeline()).next()?.action.request()? else {
-        return None;
-    };
-    let newest = foremost(lab.timeline().world())?.store().revision();
-    (is_under_way && compaction.revision <= newest).then_some(compaction.revision)
 }
 
 /// Returns the level that is on the stage. A member's story is in the rows while it's between members.

@@ -3,16 +3,13 @@
 use crate::{
     present::pictures::inside::leases::Lease,
     state::lab::{
-        steps::leases::{LeaseLog, Primary},
-        survey::{of_server, renewer},
+        steps::leases::{LeaseLog, NAMED_KEYS, Primary},
+        survey::renewer,
     },
 };
 use engine::{
     base::{Bytes, MachineId, Time},
-    etcd::{
-        lease::{LeaseId, Lessor, lessor::MAX_TTL},
-        mvcc, server,
-    },
+    etcd::lease::{LeaseId, Lessor, lessor::MAX_TTL},
     sim::{ClientId, Machine, MomentId, timeline::Timeline},
 };
 use std::cmp::Reverse;
@@ -22,7 +19,6 @@ const WIDTH_IN_TTLS: u64 = 3;
 const PAST_IN_TTLS: u64 = 2;
 /// Beside a short lease, a much longer one doesn't set the scale.
 pub const MAX_TTL_RATIO: i64 = 4;
-const NAMED_KEYS: usize = 2;
 /// Of more keepalives than this, the older ones aren't drawn.
 const MAX_REFILLS: usize = 200;
 
@@ -173,20 +169,10 @@ fn last_revoked(timeline: &Timeline, log: &LeaseLog, member: MachineId) -> Optio
         &log.revocations[..log.revocations.partition_point(|it| it.moment <= timeline.cursor())];
     let revocation = past.iter().rfind(|it| it.member == member)?;
     let moment = timeline.moment(revocation.moment)?;
-    let deleted = moment.traces.iter().filter_map(|trace| {
-        let server::Trace::Mvcc(mvcc::Trace::Tombstoned { key, .. }) = of_server(trace)? else {
-            return None;
-        };
-        Some(key.clone())
-    });
-
-    // if the moment has deleted other keys too, the lease's own are only counted
-    let mut keys: Vec<Bytes> = deleted.collect();
-    keys.truncate(if keys.len() as u64 == revocation.keys { NAMED_KEYS } else { 0 });
     Some(LeaseLine {
         id: revocation.lease,
         ttl: log.get(revocation.lease)?.ttl,
-        keys,
+        keys: revocation.names.clone(),
         key_count: revocation.keys as usize,
         revoked: Some(moment.at),
         ..LeaseLine::default()

@@ -6,8 +6,6 @@ pub mod lease_chart;
 pub mod offers;
 pub mod pages;
 pub mod queues;
-pub mod ready;
-pub mod start;
 pub mod txn;
 pub mod wal;
 pub mod wal_index;

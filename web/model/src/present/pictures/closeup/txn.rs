@@ -4,25 +4,24 @@ use crate::{
     present::pictures::parts::Label,
     state::{
         lab::{
+            decisions::member::{AppliedEntry, TxnDecision, applied_entries, txn_decisions},
             steps::Steps,
-            survey::{of_server, recent_acts},
+            survey::recent_acts,
         },
         ui::options::Choice,
     },
 };
 use engine::{
-    base::{Bytes, Index, MachineId, Sink, Term},
+    base::{Bytes, Index, MachineId, Sink},
     etcd::{
         mvcc::{
-            self, KeyValue, Store,
+            KeyValue, Store,
             read::{KeyRange, RangeOptions},
         },
-        server::{
-            self, EntryData, EtcdServer, Request, RequestOp, Response, TxnRequest, trace::Apply,
-        },
+        server::{EntryData, EtcdServer, Request, RequestOp, Response, TxnRequest},
     },
     sim::{
-        ClientId, Machine, Moment, MomentId,
+        ClientId, Machine, MomentId,
         timeline::{Act, Timeline},
     },
 };
@@ -103,9 +102,14 @@ impl Txn {
             let client = if senders.len() == 1 { senders.first().copied() } else { None };
             let applied = if index <= server.applied() { moments } else { &[] };
             let term = server.raft().raft.raft_log.term_or_zero(index);
-            let decision = applied.iter().rev().find_map(|id| {
-                Decision::of_entry(timeline.moment(*id)?, machine.id, (index, term), &request)
-            });
+            let mut entries = applied
+                .iter()
+                .rev()
+                .filter_map(|id| timeline.moment(*id))
+                .flat_map(applied_entries);
+            let entry =
+                entries.find(|it| (it.member, it.index, it.term) == (machine.id, index, term));
+            let decision = entry.and_then(|it| Decision::of_entry(&it, &request));
             Some(Txn { index: Some(index), client, request, decision })
         };
         let last = choice.at.map_or(server.raft().raft.raft_log.last_index(), |at| at as Index);
@@ -136,8 +140,8 @@ impl Txn {
         };
         let later =
             moments.iter().filter(|id| **id > act.moment).filter_map(|id| timeline.moment(*id));
-        let own = later.flat_map(|moment| &moment.traces).filter(|trace| trace.member == member);
-        let mut decisions = own.filter_map(|trace| Decision::new(of_server(trace)?, request));
+        let own = later.flat_map(txn_decisions).filter(|(of, _)| *of == member);
+        let mut decisions = own.filter_map(|(_, it)| Decision::new(it, request));
         let decision = decisions.find(|it| it.failed.is_none() == response.succeeded);
         let decision = decision.map(|it| Decision { before: response.header.revision, ..it });
         Some(Txn { decision, ..txn })
@@ -188,56 +192,23 @@ impl Txn {
 
 impl Decision {
     /// Reads a decision, if it can be about this request.
-    fn new(trace: &server::Trace, request: &TxnRequest) -> Option<Decision> {
-        let server::Trace::Apply(Apply::TxnDecided { compares, failed }) = trace else {
-            return None;
-        };
-        let failed = match failed.as_deref() {
+    fn new(decided: TxnDecision, request: &TxnRequest) -> Option<Decision> {
+        let failed = match decided.failed {
             Some((compare, kv)) => {
                 Some((request.compare.iter().position(|it| it == compare)?, kv.clone()))
             }
             None => None,
         };
-        (*compares == request.compare.len() as u64)
+        (decided.compares == request.compare.len() as u64)
             .then_some(Decision { failed, ..Decision::default() })
     }
 
-    /// A moment can apply several entries. Each one's decisions begin with `Applied`.
-    fn of_entry(
-        moment: &Moment,
-        member: MachineId,
-        entry: (Index, Term),
-        request: &TxnRequest,
-    ) -> Option<Decision> {
-        let own: Vec<&server::Trace> =
-            moment.traces.iter().filter(|it| it.member == member).filter_map(of_server).collect();
-        let mut entries =
-            own.chunk_by(|_, it| !matches!(it, server::Trace::Apply(Apply::Applied { .. })));
-        entries.find_map(|traces| {
-            let server::Trace::Apply(Apply::Applied { index, term, revision, .. }) = *traces[0]
-            else {
-                return None;
-            };
-            if (index, term) != entry {
-                return None;
-            }
-
-            let has_written = traces.iter().any(|it| {
-                matches!(
-                    it,
-                    server::Trace::Mvcc(
-                        mvcc::Trace::KeyPut { .. } | mvcc::Trace::Tombstoned { .. }
-                    )
-                )
-            });
-            Some(Decision {
-                before: revision - i64::from(has_written),
-                made: has_written.then_some(revision),
-                is_refused: traces
-                    .iter()
-                    .any(|it| matches!(it, server::Trace::Apply(Apply::ApplyFailed { .. }))),
-                ..traces.iter().find_map(|trace| Decision::new(trace, request))?
-            })
+    fn of_entry(entry: &AppliedEntry, request: &TxnRequest) -> Option<Decision> {
+        Some(Decision {
+            before: entry.before,
+            made: entry.made,
+            is_refused: entry.refusal.is_some(),
+            ..entry.txns.iter().find_map(|it| Decision::new(*it, request))?
         })
     }
 }

@@ -19,8 +19,9 @@ use engine::{
 pub struct Inside {
     pub member: MachineId,
     pub is_running: bool,
-    /// False while the member is down, and until a restart has rebuilt it.
+    /// These are false while the member is down, and until a restart has rebuilt them.
     pub has_key_index: bool,
+    pub has_log: bool,
     pub wal: Result<wal::Wal, Blank>,
     /// The last entry of its newest snapshot.
     pub snapshot: Option<Index>,
@@ -46,7 +47,8 @@ impl Reader<'_> {
         Inside {
             member: self.member.view.id,
             is_running: self.member.server().is_some(),
-            has_key_index: self.member.at(Facet::Keys).server().is_some(),
+            has_key_index: self.member.at(Facet::KeyIndex).server().is_some(),
+            has_log: self.member.at(Facet::Log).server().is_some(),
             wal: self.wal(),
             snapshot: self.member.machine.and_then(wal::snapshot),
             backend: self.backend(),

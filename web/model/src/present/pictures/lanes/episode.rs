@@ -6,7 +6,7 @@ use super::scale::TimeScale;
 use crate::state::{
     lab::{
         Lab,
-        steps::{Rank, Refusal, Step, StepKind},
+        steps::{Rank, Step, StepKind, rounds::Reason},
     },
     ui::lanes::{LanesState, Scope, Window},
 };
@@ -258,7 +258,7 @@ fn drop_ignored_campaigns(steps: &mut Vec<&Step>, action: MomentId) {
 
     steps.retain(|it| {
         it.moment >= action
-            || !matches!(it.kind, StepKind::Refused { why: Refusal::VoteLease { .. }, .. })
+            || !matches!(it.kind, StepKind::Refused { vote, .. } if vote.reason == Reason::VoteLease)
     });
     let candidate = |step: &&Step| {
         if let StepKind::Refused { candidate, .. } = step.kind {

@@ -9,7 +9,13 @@ use crate::{
 };
 use engine::{
     base::{Index, Term, Time},
-    etcd::raft::{self, MessageType},
+    etcd::{
+        raft::{self, MessageType},
+        server::{
+            self, Request,
+            trace::{Propose, Read},
+        },
+    },
     lab::insight::spans::FLIGHT,
     sim::{
         Body, Event, Loss, Moment, MomentId, Packet, PacketId, PacketKind, Peer, What, World,
@@ -80,7 +86,7 @@ pub enum Gist {
 
 impl Message {
     /// Returns the message that arrives or is lost at a moment.
-    pub(super) fn ending_at(timeline: &Timeline, id: MomentId) -> Option<Message> {
+    pub fn ending_at(timeline: &Timeline, id: MomentId) -> Option<Message> {
         let moment = timeline.moment(id)?;
         let new = |packet, from, to, kind, cause, end| {
             let sent = timeline.moment(cause)?.at;
@@ -156,6 +162,20 @@ impl Message {
     /// Returns the whole packet, if it's on its way in this world.
     pub fn packet_in<'a>(&self, world: &'a World) -> Option<&'a Packet> {
         world.packets().chain(world.held()).find(|it| it.id == self.packet)
+    }
+
+    /// Returns an empty write or an empty read, for a request that has arrived. The recording doesn't
+    /// say what a load or a program has asked, but its receiver's decision tells which it was.
+    pub(super) fn kind_of_request(&self, timeline: &Timeline) -> Option<Request> {
+        timeline.moment(self.ended()?)?.traces.iter().find_map(|trace| match trace.what {
+            What::Server(server::Trace::Propose(Propose::Proposed { .. })) => {
+                Some(Request::Put(Default::default()))
+            }
+            What::Server(server::Trace::Read(
+                Read::ReadIndexAsked { .. } | Read::ReadQueued { .. },
+            )) => Some(Request::Range(Default::default())),
+            _ => None,
+        })
     }
 
     /// A recording has no bodies. So what a past message said is read from its receiver's decisions,

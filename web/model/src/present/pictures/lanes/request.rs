@@ -8,19 +8,16 @@ use super::{
 };
 use crate::{
     present::{cluster::message::Class, pictures::rows::request::Answer},
-    state::lab::{Lab, survey::of_server},
+    state::lab::{Lab, decisions::member::fsync_of_entry},
 };
 use engine::{
     base::{Index, MachineId, Time},
-    etcd::{
-        server::{self, Request},
-        wal,
-    },
+    etcd::server::Request,
     lab::insight::{
         path::{self, Path, PathStep, StepKind},
         spans::{MemberState, SentRequest, Spans},
     },
-    sim::{Event, Moment, MomentId, PacketKind, Peer, What, timeline::Timeline, trace},
+    sim::{Event, Moment, MomentId, PacketKind, Peer, timeline::Timeline},
 };
 
 #[derive(Clone, PartialEq, Debug)]
@@ -87,27 +84,14 @@ pub(super) fn follow(
     bars
 }
 
-/// The recording doesn't say what a load or a program has asked. A path only needs to know whether
-/// it's a write or a read, and the receiver's decision tells that.
+/// Returns the beginning of a request that a load or a program has sent.
 fn begun_by_command(sent: &SentRequest, messages: &Messages) -> Option<path::Begun> {
-    use server::trace::{Propose, Read};
-
     let mut own = messages
         .all
         .values()
         .filter(|it| it.cause == sent.moment && it.kind == PacketKind::Request);
     let (Some(only), None) = (own.next(), own.next()) else { return None };
-    let request = messages.timeline.moment(only.ended()?)?.traces.iter().find_map(|it| {
-        match of_server(it)? {
-            server::Trace::Propose(Propose::Proposed { .. }) => {
-                Some(Request::Put(Default::default()))
-            }
-            server::Trace::Read(Read::ReadIndexAsked { .. } | Read::ReadQueued { .. }) => {
-                Some(Request::Range(Default::default()))
-            }
-            _ => None,
-        }
-    })?;
+    let request = only.kind_of_request(messages.timeline)?;
     let what = path::Followed::Request { client: sent.client, number: sent.request, request };
     Some(path::Begun { id: sent.moment, at: sent.from, what })
 }
@@ -274,7 +258,7 @@ fn fsync(messages: &Messages, step: &PathStep, nth: usize) -> Option<Bar> {
     let own = &moments[step.moment as usize];
     let done = match step.what {
         StepKind::Appended { leader: member, index } | StepKind::Sent { to: member, index, .. } => {
-            return fsync_of_entry(&moments[step.moment as usize..], member, index, nth);
+            return fsync_bar(&moments[step.moment as usize..], member, index, nth);
         }
         StepKind::Applied { .. } | StepKind::Known { .. } | StepKind::Served { .. } => own,
         StepKind::Learned { .. }
@@ -293,20 +277,8 @@ fn fsync(messages: &Messages, step: &PathStep, nth: usize) -> Option<Bar> {
     })
 }
 
-fn fsync_of_entry(moments: &[Moment], member: MachineId, index: Index, nth: usize) -> Option<Bar> {
-    let has = |moment: &Moment, is_it: &dyn Fn(&What) -> bool| {
-        moment.traces.iter().any(|it| it.member == member && is_it(&it.what))
-    };
-    let saves = |what: &What| matches!(*what, What::Server(server::Trace::Wal(wal::Trace::Saved { first, last, sync: true, .. })) if (first..=last).contains(&index));
-    let crashes = |what: &What| {
-        matches!(what, What::Machine(trace::Machine::CrashLost { .. } | trace::Machine::Exited))
-    };
-
-    let mut later = moments.iter().take(MAX_MOMENTS);
-    let from = later.find(|it| has(it, &saves))?.at;
-    let to = later
-        .find(|it| it.event == Event::DiskDone { member } || has(it, &crashes))
-        .map(|it| it.at);
+fn fsync_bar(moments: &[Moment], member: MachineId, index: Index, nth: usize) -> Option<Bar> {
+    let (from, to) = fsync_of_entry(&moments[..moments.len().min(MAX_MOMENTS)], member, index)?;
     let is_known = to.is_some() || moments.len() <= MAX_MOMENTS;
     is_known.then_some(Bar { peer: Peer::Member(member), from, to, activity: Activity::Fsync(nth) })
 }

@@ -110,6 +110,7 @@ pub enum Facet {
     /// The messages to other members, and the tally that waits for their answers.
     Sent,
     Answer,
+    Role,
     Log,
     Committed,
     Applied,
@@ -119,6 +120,8 @@ pub enum Facet {
     Locks,
     Revision,
     Compacted,
+    /// The key index exists at all.
+    KeyIndex,
     Keys,
     Batch,
     Database,
@@ -240,7 +243,7 @@ stagings! {
     AtRisk: Within, Batch, , , BatchCommitting, Batch;
     Crashed: Within, Wal Database, , , CrashLost, Crash;
     Replayed: Within, Log Wal, Replay, Log Committed, Opened, ReplayWal;
-    Restored: Within, Keys Database, , Applied Revision Keys Leases, Restarted, RestoreIndex;
+    Restored: Within, Keys Database, , Applied Revision KeyIndex Keys Leases, Restarted, RestoreIndex;
     Reapplied: Within, Keys Batch, Index Write, Applied Batch, Applied, Applied;
 
     Other: Either, Requests, , , Handled, WriteArrives;

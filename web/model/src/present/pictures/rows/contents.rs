@@ -1,6 +1,6 @@
 //! Where a member's log and store are read from: its memory, its disk if it's down, or its state before the moment.
 
-use super::{Source, log::first_difference, script::Script};
+use super::{Source, log::first_difference, script::Script, turn::Reveal};
 use crate::{
     present::{
         cluster::frame::{MemberView, Role, Standing},
@@ -23,6 +23,7 @@ pub(crate) struct Contents<'a> {
     pub machine: Option<&'a Machine>,
     /// The story that plays in this member.
     pub script: Option<&'a Script>,
+    pub reveal: Option<&'a Reveal>,
     before: Option<Box<Contents<'a>>>,
     live: MemberLog<'a>,
     stopped: Option<Rc<Stopped>>,
@@ -33,6 +34,7 @@ impl<'a> Contents<'a> {
     pub fn all(
         source: &Source<'a>,
         script: Option<&'a Script>,
+        reveal: Option<&'a Reveal>,
         before: Option<&'a World>,
         disks: &mut Disks,
     ) -> Vec<Contents<'a>> {
@@ -46,6 +48,7 @@ impl<'a> Contents<'a> {
                 world,
                 machine,
                 script: None,
+                reveal: None,
                 before: None,
                 live: server.map_or(MemberLog::Unread, MemberLog::Live),
                 stopped: machine.and_then(|machine| disks.read(timeline, machine, moment)),
@@ -53,8 +56,9 @@ impl<'a> Contents<'a> {
         };
         let all = frame.members.iter().map(|view| {
             let mut member = read(view, timeline.world(), timeline.cursor());
-            if is_open(view) {
-                member.script = script;
+            member.script = script.filter(|_| is_open(view));
+            member.reveal = reveal.filter(|it| it.step.member == view.id);
+            if member.script.is_some() || member.reveal.is_some() {
                 member.before = before.map(|it| Box::new(read(view, it, timeline.cursor() - 1)));
             }
             member
@@ -71,8 +75,23 @@ impl<'a> Contents<'a> {
 
     /// Returns the state that a facet is read from.
     pub fn at(&self, facet: Facet) -> &Contents<'a> {
-        let is_pending = self.script.is_some_and(|script| script.pending.contains(&facet));
+        let is_pending = self.script.is_some_and(|script| script.pending.contains(&facet))
+            || self.reveal.is_some_and(|reveal| reveal.pending.contains(&facet));
         self.before.as_deref().filter(|_| is_pending).unwrap_or(self)
+    }
+
+    /// Returns the member's role and revision, as far as they're shown yet.
+    pub fn shown_view(&self) -> MemberView {
+        let mut view = self.view.clone();
+        if self.reveal.is_none() {
+            return view;
+        }
+        if let Some(server) = self.at(Facet::Role).server() {
+            let raft = &server.raft().raft;
+            (view.role, view.term) = (Role::from_raft(raft.role), raft.term);
+        }
+        view.revision = self.at(Facet::KeyIndex).server().map(|_| self.revision(Facet::Revision));
+        view
     }
 
     pub fn server(&self) -> Option<&'a EtcdServer> {
@@ -106,10 +125,14 @@ impl<'a> Contents<'a> {
         self.at(Facet::Compacted).store().map_or(0, Store::compact_revision)
     }
 
-    /// Returns the revision of the compaction that is previewed, or that a story is carrying out.
+    /// Returns the revision of the compaction that is previewed, or that is being carried out.
     pub fn compaction(&self, source: &Source) -> Option<i64> {
         let is_under_way = self.script.is_some_and(|script| script.has_passed(Kind::Line));
-        if is_under_way { Some(self.compacted()) } else { source.compaction }
+        if is_under_way {
+            Some(self.compacted())
+        } else {
+            self.reveal.and_then(Reveal::marked).or(source.compaction)
+        }
     }
 
     pub fn has_slow_disk(&self) -> bool {

@@ -1,11 +1,11 @@
-//! The trace of the entries that a member has just dropped, because its leader has others at those indexes.
+//! The entries that a member has just dropped, because its leader has others at those indexes.
 
 use crate::present::pictures::parts::Label;
+use crate::state::lab::{Lab, steps::StepKind};
 use engine::{
     base::{Index, MachineId},
-    etcd::raft::{self, trace::Log},
     lab::insight::dropped::dropped,
-    sim::{Event, MomentId, Trace, timeline::Timeline},
+    sim::MomentId,
 };
 
 /// The entries that a member has dropped.
@@ -20,18 +20,19 @@ pub struct Dropped {
 
 impl Dropped {
     /// Returns what a member has dropped lately, and since the last action.
-    pub(super) fn find(timeline: &Timeline, member: MachineId) -> Option<Dropped> {
-        let conflict = |trace: &Trace| {
-            let raft::Trace::Log(Log::ConflictFound { index, .. }) = trace.raft()? else {
-                return None;
-            };
-            (trace.member == member).then_some(*index)
-        };
-        let recent = (timeline.cursor().saturating_sub(RECENT)..=timeline.cursor()).rev();
-        let (moment, index) = recent
-            .filter_map(|id| Some((id, timeline.moment(id)?)))
-            .take_while(|(_, moment)| !matches!(moment.event, Event::Act { .. }))
-            .find_map(|(id, moment)| Some((id, moment.traces.iter().find_map(conflict)?)))?;
+    pub(super) fn find(lab: &Lab, member: MachineId) -> Option<Dropped> {
+        let (timeline, cursor) = (lab.timeline(), lab.timeline().cursor());
+        let steps = lab.nearby_steps().of_action().iter().rev();
+        let mut recent = steps.filter(|it| {
+            it.member == member && (cursor.saturating_sub(RECENT)..=cursor).contains(&it.moment)
+        });
+        let (moment, index) = recent.find_map(|step| {
+            if let StepKind::Dropped { index } = step.kind {
+                Some((step.moment, index))
+            } else {
+                None
+            }
+        })?;
 
         let (entries, count) = dropped(timeline, moment, member, index, NAMED);
         let names = timeline.world().names();
@@ -42,5 +43,5 @@ impl Dropped {
 
 /// In a quiet cluster, this many moments are about a second.
 const RECENT: MomentId = 150;
-/// The most entries that a trace names.
+/// The most entries that are named.
 const NAMED: usize = 3;

@@ -16,6 +16,7 @@ pub mod request;
 pub mod script;
 pub mod store;
 pub mod terms;
+pub mod turn;
 
 use super::{
     inside::{Inside, Reader, watchers::Watchers},
@@ -28,10 +29,13 @@ use super::{
 use crate::{
     present::cluster::{
         frame::{Frame, MemberView},
-        tally::{self, Tally, Topic},
+        tally::{Tally, Topic},
     },
     state::{
-        lab::Lab,
+        lab::{
+            Lab,
+            steps::{StepKind, Turn},
+        },
         lesson::session::{LessonSession, Phase},
         ui::options::Choice,
     },
@@ -42,7 +46,7 @@ use engine::{
     base::{Bytes, MachineId, Time},
     etcd::raft,
     lab::insight::story::{Focus, Kind, Story},
-    sim::{ClientId, MomentId, Peer, timeline::Timeline},
+    sim::{ClientId, MomentId, Peer, World, timeline::Timeline},
 };
 use log::{Agreement, Chosen, Entry, Log};
 use narration::{Narration, Remark};
@@ -52,6 +56,9 @@ use pins::Pins;
 use request::Request;
 use script::Script;
 use store::Keys;
+use turn::Reveal;
+
+use std::rc::Rc;
 
 /// The cluster at the playhead.
 #[derive(Clone, PartialEq, Debug)]
@@ -82,6 +89,7 @@ pub struct Rows {
     pub chosen: Vec<Chosen>,
     pub outlook: Outlook,
     pub narration: Narration,
+    pub reveal: Option<Reveal>,
 }
 
 /// One member.
@@ -167,6 +175,19 @@ impl<'a> Source<'a> {
             || self.opened.is_some_and(|it| it.story.is_some())
     }
 
+    /// Returns the world before the moment of which the picture only shows a part.
+    fn world_before(&self, script: Option<&Script>, reveal: Option<&Reveal>) -> Option<Rc<World>> {
+        let moment = match (script, reveal) {
+            (Some(script), _) if !script.pending.is_empty() => self.timeline.cursor(),
+            (_, Some(reveal)) if !reveal.pending.is_empty() => reveal.step.moment,
+            _ => return None,
+        };
+        Some(match self.lab {
+            Some(lab) => lab.steps().world_before(self.timeline, moment),
+            None => Rc::new(self.timeline.world_at(moment - 1)),
+        })
+    }
+
     fn outlook(&self) -> Outlook {
         match self.lab {
             Some(lab) => Outlook::new(lab, !self.is_scripted()),
@@ -177,15 +198,13 @@ impl<'a> Source<'a> {
         }
     }
 
-    fn narration(&self) -> Narration {
+    /// Returns true if the steps say what there is to see.
+    fn is_narrated(&self) -> bool {
         let is_played = self
             .lesson
             .is_some_and(|it| matches!(it.phase(), Phase::BeforeTrouble | Phase::ShowingResult))
             && self.opened.is_none();
-        match self.lab {
-            Some(lab) if is_played || !self.is_scripted() => Narration::new(lab),
-            Some(_) | None => Narration::default(),
-        }
+        is_played || !self.is_scripted()
     }
 }
 
@@ -213,15 +232,23 @@ impl Rows {
     ) -> Rows {
         let Source { timeline, frame, choice, opened, .. } = *source;
         let script = opened.and_then(|opened| Script::new(opened, timeline.cursor()));
-        let is_pending = script.as_ref().is_some_and(|script| !script.pending.is_empty());
-        let before = is_pending.then(|| timeline.world_at(timeline.cursor() - 1));
-        let members = Contents::all(source, script.as_ref(), before.as_ref(), disks);
+        // a story has turns of its own
+        let lab = source.lab.filter(|_| script.is_none());
+        let reveal = lab.and_then(|lab| Reveal::new(lab, source.is_narrated()));
+        let before = source.world_before(script.as_ref(), reveal.as_ref());
+        let members =
+            Contents::all(source, script.as_ref(), reveal.as_ref(), before.as_deref(), disks);
         let mut pins = Pins::find(source.lesson, &members, capacity.has_one_key);
 
-        let (request, second_request) = requests(source, script.as_ref(), &pins);
+        let (mut request, second_request) = requests(source, script.as_ref(), &pins);
+        if let Some((request, reveal)) = request.as_mut().zip(reveal.as_ref()) {
+            request.hold_back(reveal);
+        }
 
         let focus = focus(script.as_ref(), request.as_ref());
-        let (outlook, narration) = (source.outlook(), source.narration());
+        let outlook = source.outlook();
+        let narrated = source.lab.filter(|_| source.is_narrated());
+        let narration = narrated.map(Narration::new).unwrap_or_default();
         pins.add_steps(&outlook, narration.step.as_ref(), script.is_some());
         pins.indexes.extend(wanted(&members));
         let agreement = log::agreement(&members);
@@ -234,13 +261,13 @@ impl Rows {
 
         let describe = describer(timeline, [&request, &second_request], script.as_ref());
         let row = |member: &Contents| Row {
-            member: member.view.clone(),
+            member: member.shown_view(),
             log: Log::read(member, &members, &indexes, setup_end, &describe),
-            dropped: Dropped::find(timeline, member.view.id),
-            remark: narration.remark(member.world, member.view.id),
+            dropped: source.lab.and_then(|lab| Dropped::find(lab, member.view.id)),
+            remark: narration.remark(member),
             store: Keys::read(source, member, &members, read_keys, &revisions),
             watchers: Watchers::read(member, &focus),
-            tally: tally_at(timeline, member, request.as_ref(), &narration),
+            tally: tally_at(source, member, request.as_ref(), &narration),
             is_in_other_cluster: request
                 .as_ref()
                 .is_some_and(|it| !timeline.world().is_same_history(it.member, member.view.id)),
@@ -269,6 +296,7 @@ impl Rows {
             network,
             outlook,
             narration,
+            reveal: reveal.clone(),
             index_count,
             revision_count,
             indexes,
@@ -299,6 +327,26 @@ impl Rows {
     /// Returns the kind of the story's step that is shown.
     pub fn step(&self) -> Option<Kind> {
         self.script.as_ref().map(|script| script.step.kind)
+    }
+
+    /// Returns the same, or else the story's kind for the step in which the opened member recovers.
+    #[expect(
+        clippy::wildcard_enum_match_arm,
+        reason = "no other step moves anything between cards"
+    )]
+    pub fn staged_step(&self) -> Option<Kind> {
+        let (opened, told) = (self.inside.as_ref()?.member, self.narration.step.as_ref());
+        self.step().or_else(|| match told.filter(|it| it.member == opened)?.kind {
+            StepKind::DatabaseLoaded { .. } => Some(Kind::Restored),
+            StepKind::WalRead { .. } => Some(Kind::Replayed),
+            StepKind::Reapplied { .. } => Some(Kind::Reapplied),
+            _ => None,
+        })
+    }
+
+    /// Returns true if a message that was sent at this time has yet to appear.
+    pub fn holds_back(&self, sent: Time) -> bool {
+        self.reveal.as_ref().is_some_and(|it| sent >= it.began)
     }
 
     /// Returns true if the story has come to a step of this kind.
@@ -391,21 +439,34 @@ fn focus(script: Option<&Script>, request: Option<&Request>) -> Focus {
 /// Returns what a member is counting. The tally of a request that got no majority says more than a pre-vote that is tried again
 /// and again.
 fn tally_at(
-    timeline: &Timeline,
+    source: &Source,
     contents: &Contents,
     request: Option<&Request>,
     narration: &Narration,
 ) -> Option<Tally> {
     let (member, world) = (contents.view.id, contents.world);
+    let raft = &contents.server()?.raft().raft;
+    let won = |is_pre_vote| {
+        let cursor = source.timeline.cursor();
+        let round = source.lab?.steps().rounds.of_term(member, raft.term, is_pre_vote, cursor)?;
+        Tally::of_round(world, round, cursor).filter(Tally::is_full)
+    };
+
+    // Raft forgets a round at once, so you'd never see a full tally
+    let shown = contents.reveal.filter(|it| it.turn == Some(Turn::Tally));
+    if shown.is_some_and(|it| matches!(it.step.kind, StepKind::Candidate { .. })) {
+        return won(true);
+    }
+    let is_leader = raft.role == raft::Role::Leader;
+    let is_new = is_leader && raft.raft_log.term_or_zero(raft.raft_log.committed) < raft.term;
+    let votes = if is_new { won(false) } else { Tally::of_candidate(world, member) };
+    let votes = votes.filter(|it| it.topic != Topic::PreVotes || !narration.is_rival(member));
+
     let own = request.and_then(|request| request.tally.clone()).filter(|it| it.member == member);
-    let votes = tally::of_election(timeline, member)
-        .filter(|it| it.topic != Topic::PreVotes || !narration.is_rival(member));
-    match (narration.pre_votes(world, member).or(votes), own) {
+    match (votes, own) {
         (Some(votes), Some(own)) if votes.topic == Topic::PreVotes && !own.is_full() => Some(own),
-        (votes, own) => votes
-            .or(own)
-            .or_else(|| contents.script?.tally(world))
-            .or_else(|| narration.votes(world, member)),
+        (None, None) if is_leader && narration.has_elected(member) => won(false),
+        (votes, own) => votes.or(own).or_else(|| contents.script?.tally(world)),
     }
 }
 

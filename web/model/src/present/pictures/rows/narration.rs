@@ -1,12 +1,12 @@
-//! What the steps so far add to a picture: the reasons that no member's state shows, and the votes
-//! of an election that is over.
+//! What the steps so far add to a picture: the reasons that no member's state shows.
 
-use crate::{
-    present::cluster::tally::{Tally, Topic},
-    state::lab::{
-        Lab,
-        clock::pace::Motion,
-        steps::{Commitment, Refusal, Step, StepKind},
+use super::Contents;
+use crate::state::lab::{
+    Lab,
+    clock::pace::Motion,
+    steps::{
+        Step, StepKind, Turn,
+        rounds::{Reason, Vote},
     },
 };
 use engine::{
@@ -28,12 +28,8 @@ pub struct Narration {
     pub wait: Option<Time>,
     /// Messages move slowly or stand still, so words on them can be read.
     pub is_slow: bool,
-    /// The step's decision is being shown, so what it has sent doesn't move yet.
-    is_dwelling: bool,
     /// The steps of the last action, up to the playhead.
     past: Vec<Step>,
-    /// If a crash is being told: the member that was the leader until then.
-    leader: Option<MachineId>,
 }
 
 /// A few words at a member.
@@ -47,8 +43,13 @@ pub enum Remark {
     LeaderCrashed,
     HeartbeatsLost,
     Restarted,
+    LoadsDatabase,
+    ReadsWal,
+    Reapplies,
+    Discards,
     NoHeartbeat,
     AsksFirst,
+    RealVote,
     NewerLog,
     HasVoted,
     HasLeader,
@@ -66,6 +67,7 @@ pub enum Remark {
     Committed,
     Applied,
     UpToDate,
+    Behind,
     Unchecked,
     Compacted,
     StartsInPast,
@@ -81,35 +83,46 @@ impl Narration {
         let step = lab.told_step().cloned();
         let wait =
             if let Motion::Wait(span) = lab.clock.playback.motion() { Some(span) } else { None };
-        let past = lab
-            .nearby_steps()
-            .of_action()
-            .iter()
-            .take_while(|it| it.moment <= lab.timeline().cursor());
+        let past =
+            lab.nearby_steps().of_action().iter().take_while(|it| {
+                (it.moment, it.at) <= (lab.timeline().cursor(), lab.timeline().now())
+            });
         Narration {
-            is_dwelling: lab.clock.playback.motion() == Motion::Dwell,
             is_slow: step.is_some() && wait.is_none(),
             wait: wait.filter(|span| *span >= MIN_SIGNED_WAIT),
             step,
             past: past.cloned().collect(),
-            leader: last_leader(lab),
         }
     }
 
     /// Returns what the headline's step says about a member, or else what has become of it.
-    pub fn remark(&self, world: &World, member: MachineId) -> Option<Remark> {
+    pub(super) fn remark(&self, contents: &Contents) -> Option<Remark> {
+        let (world, member) = (contents.world, contents.view.id);
+        if let Some(reveal) = contents.reveal.filter(|_| self.step.is_some()) {
+            match (reveal.turn, &reveal.step.kind) {
+                (Some(Turn::Tally), _) => return None,
+                (Some(Turn::Log | Turn::Mark), StepKind::Compacted { .. }) => {
+                    return Some(Remark::Committed);
+                }
+                (Some(Turn::Store), StepKind::Committed { .. }) => return Some(Remark::Applied),
+                (Some(Turn::Compare), _) => return Some(Remark::UpToDate),
+                (Some(_), StepKind::Dropped { .. }) => return Some(Remark::Replaced),
+                _ => {}
+            }
+        }
+
         let own = self.past.iter().filter(|step| step.member == member);
-        // a voter's own timer may run out while its refusal is being told
+        // a campaign is told together with its refusals, and a voter's own timer may run out meanwhile
         let current = own.clone().rfind(|step| {
             self.step.as_ref().is_some_and(|it| {
                 step.moment >= it.moment
                     && (it.kind.is_like(&step.kind)
-                        || step.kind == StepKind::PreVote && it.kind.is_unrest())
+                        || matches!(step.kind, StepKind::PreVote | StepKind::Refused { .. })
+                            && it.kind.is_unrest())
             })
         });
-        if let Some(remark) = current.and_then(|step| Remark::of(&step.kind)) {
-            let has_led = remark == Remark::Crashed && self.leader == Some(member);
-            return Some(if has_led { Remark::LeaderCrashed } else { remark });
+        if let Some(remark) = current.and_then(Remark::of) {
+            return Some(remark);
         }
 
         if let Some(remark) = self.bystander(world, member) {
@@ -119,8 +132,7 @@ impl Narration {
         let since_campaign = own
             .rev()
             .take_while(|it| !matches!(it.kind, StepKind::Candidate { .. } | StepKind::Crashed));
-        let lasting =
-            since_campaign.filter_map(|step| Remark::of(&step.kind)).filter(|it| it.lasts());
+        let lasting = since_campaign.filter_map(Remark::of).filter(|it| it.lasts());
         lasting.min_by_key(|remark| *remark != Remark::Replaced)
     }
 
@@ -139,13 +151,10 @@ impl Narration {
             return Some(Remark::NoHeartbeat);
         }
 
-        let has_ignored = self.past.iter().any(|it| {
-            it.member == member
-                && matches!(
-                    it.kind,
-                    StepKind::Refused { why: Refusal::VoteLease { is_leader: false }, .. }
-                )
-        });
+        let has_ignored = self
+            .past
+            .iter()
+            .any(|it| it.member == member && Remark::of(it) == Some(Remark::TrustsLeader));
         let has_waited =
             raft.role == Role::Follower && raft.election_elapsed >= raft.config.election_tick;
         (*step == StepKind::PreVote && has_ignored && has_waited).then_some(Remark::HasWaited)
@@ -163,16 +172,15 @@ impl Narration {
         })
     }
 
+    pub fn has_restart(&self) -> bool {
+        self.past.iter().any(|it| it.kind.is_recovery())
+    }
+
     /// Returns true if a member has only just heard from the leader again.
     pub fn is_returning(&self, member: MachineId) -> bool {
         let follows = |step: &Step| matches!(step.kind, StepKind::Follows { .. });
         self.step.as_ref().is_some_and(follows)
             && self.past.iter().any(|it| it.member == member && follows(it))
-    }
-
-    /// Returns true if a message that was sent at this time has yet to appear.
-    pub fn holds_back(&self, sent: Time) -> bool {
-        self.is_dwelling && self.step.as_ref().is_some_and(|step| sent >= step.at)
     }
 
     /// Returns the member that your last request has been sent to so far, while its steps are told.
@@ -202,65 +210,36 @@ impl Narration {
             && self.is_slow
     }
 
-    /// Returns the pre-votes that have just made a member a candidate. Raft forgets them at once.
-    pub(super) fn pre_votes(&self, world: &World, member: MachineId) -> Option<Tally> {
-        let step = self.step.as_ref().filter(|step| self.is_dwelling && step.member == member)?;
-        let StepKind::Candidate { pre_voters, .. } = &step.kind else { return None };
-        full_tally(world, member, Topic::PreVotes, pre_voters)
+    /// Returns true if a member has become the leader since the last action.
+    pub(super) fn has_elected(&self, member: MachineId) -> bool {
+        // on the first screen, its tally would never go
+        let is_first =
+            self.past.first().is_some_and(|it| matches!(it.kind, StepKind::Started { .. }));
+        let is_elected =
+            |it: &Step| it.member == member && matches!(it.kind, StepKind::Elected { .. });
+        (self.step.is_some() || !is_first) && self.past.iter().any(is_elected)
     }
-
-    /// Returns the votes with which a member has become the leader since the last action.
-    pub(super) fn votes(&self, world: &World, member: MachineId) -> Option<Tally> {
-        let server = world.machine(member)?.server.as_ref().filter(|it| it.is_leader())?;
-        // on the first screen, the tally would never go
-        if matches!(self.past.first()?.kind, StepKind::Started { .. }) && self.step.is_none() {
-            return None;
-        }
-        let voters = self.past.iter().rev().find_map(|step| {
-            let StepKind::Elected { term, voters } = &step.kind else { return None };
-            (step.member == member && *term == server.term()).then_some(voters)
-        })?;
-        full_tally(world, member, Topic::Votes, voters)
-    }
-}
-
-fn full_tally(
-    world: &World,
-    member: MachineId,
-    topic: Topic,
-    voters: &[MachineId],
-) -> Option<Tally> {
-    let voters = Vec::from_iter(voters.iter().map(|id| world.member_at(*id)));
-    Tally::new(world, member, topic, &voters).filter(Tally::is_full)
-}
-
-fn last_leader(lab: &Lab) -> Option<MachineId> {
-    let crash = lab.told_step().filter(|step| step.kind == StepKind::Crashed)?;
-    let elected = lab.steps().elections(crash.moment).next_back()?;
-    let mut since =
-        lab.steps().after(elected.moment).iter().take_while(|step| step.moment < crash.moment);
-    let has_ended = since.any(|step| {
-        step.member == elected.member
-            && matches!(
-                step.kind,
-                StepKind::SteppedDown | StepKind::Deposed { .. } | StepKind::Crashed
-            )
-    });
-    (!has_ended).then_some(elected.member)
 }
 
 impl Remark {
     #[expect(clippy::wildcard_enum_match_arm, reason = "a message or a tally shows any other step")]
-    fn of(kind: &StepKind) -> Option<Remark> {
-        Some(match kind {
+    fn of(step: &Step) -> Option<Remark> {
+        Some(match step.kind {
+            StepKind::Crashed if step.was_leader => Remark::LeaderCrashed,
             StepKind::Crashed => Remark::Crashed,
             StepKind::HeartbeatLost => Remark::HeartbeatsLost,
             StepKind::Stopping => Remark::Stopping,
             StepKind::Stopped => Remark::Stopped,
             StepKind::Restarted => Remark::Restarted,
+            StepKind::DatabaseLoaded { .. } => Remark::LoadsDatabase,
+            StepKind::WalRead { .. } => Remark::ReadsWal,
+            StepKind::Reapplied { .. } => Remark::Reapplies,
+            StepKind::Discarded(_) => Remark::Discards,
+            StepKind::Behind { .. } => Remark::Behind,
             StepKind::Silence { .. } => Remark::NoHeartbeat,
             StepKind::PreVote => Remark::AsksFirst,
-            StepKind::Refused { why, .. } => Remark::of_refusal(*why),
+            StepKind::Candidate { has_pre_votes: true, .. } => Remark::RealVote,
+            StepKind::Refused { vote, .. } => Remark::of_refusal(vote),
             StepKind::SteppedDown => Remark::NoMajority,
             StepKind::Deposed { .. } => Remark::HigherTerm,
             StepKind::Follows { .. } => Remark::HearsLeader,
@@ -278,22 +257,21 @@ impl Remark {
             StepKind::Notified { has_caught_up: true, .. } => Remark::SendsHistory,
             StepKind::WatchLost { .. } => Remark::WatchLost,
             StepKind::Received { .. } => Remark::Delivered,
-            StepKind::LeaseExpired => Remark::LeaseExpired,
+            StepKind::LeaseExpired { .. } => Remark::LeaseExpired,
             StepKind::LeaseRevoked { .. } => Remark::LeaseRevoked,
             _ => return None,
         })
     }
 
-    pub fn of_refusal(why: Refusal) -> Remark {
-        match why {
-            Refusal::NewerLog => Remark::NewerLog,
-            Refusal::Taken(Commitment::VotedForItself | Commitment::VotedFor(_)) => {
-                Remark::HasVoted
-            }
-            Refusal::Taken(Commitment::Follows(_)) => Remark::HasLeader,
-            Refusal::Taken(Commitment::LaterTerm(_)) => Remark::LaterTerm,
-            Refusal::VoteLease { is_leader: false } => Remark::TrustsLeader,
-            Refusal::VoteLease { is_leader: true } => Remark::StillLeads,
+    #[expect(clippy::wildcard_enum_match_arm, reason = "the others are about the logs")]
+    pub fn of_refusal(vote: Vote) -> Remark {
+        match vote.reason {
+            Reason::HasVoted => Remark::HasVoted,
+            Reason::HasLeader => Remark::HasLeader,
+            Reason::LaterTerm | Reason::StaleRequest => Remark::LaterTerm,
+            Reason::VoteLease if vote.backs_itself() => Remark::StillLeads,
+            Reason::VoteLease => Remark::TrustsLeader,
+            _ => Remark::NewerLog,
         }
     }
 
@@ -321,6 +299,9 @@ impl Remark {
         matches!(
             self,
             Applied
+                | LoadsDatabase
+                | Reapplies
+                | Behind
                 | UpToDate
                 | Compacted
                 | StartsInPast
@@ -348,6 +329,7 @@ impl Remark {
                 | LacksEntries
                 | LogDiffers
                 | Replaced
+                | Discards
                 | LeaseExpired
         )
     }

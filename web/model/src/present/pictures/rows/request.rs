@@ -1,11 +1,11 @@
 //! The one request that is followed: where it is, who has confirmed it, and how it ended.
 
 pub use super::answer::{Answer, ReadResult, has_no_verdict};
-use super::{answer::is_outdated, network::Lost, script::Script};
+use super::{answer::is_outdated, network::Lost, script::Script, turn::Reveal};
 use crate::{
     present::{
         cluster::tally::{Tally, Topic},
-        pictures::parts::Label,
+        pictures::parts::{Label, staging::Facet},
     },
     state::{
         lab::{
@@ -97,7 +97,7 @@ pub enum Wait {
     ReadIndex(MachineId),
     /// The member has to apply the read index.
     Apply(Index),
-    /// The member has this answer, but the story hasn't come to it.
+    /// The member has this answer, but the picture hasn't come to it.
     Step(Answer),
     Other,
 }
@@ -185,12 +185,26 @@ impl Request {
         if script.has_passed(Kind::IndexKnown) || script.has_passed(Kind::Behind) {
             request.tally = None;
         }
-        if let Progress::Returning(_, answer) | Progress::Ended(answer) = &request.progress
-            && script.awaits_answer()
-        {
-            request.progress = Progress::Waiting(Wait::Step(answer.clone()));
+        if script.awaits_answer() {
+            request.keep_answer();
         }
         Some(request)
+    }
+
+    /// Leaves out what a moment's later turns will show.
+    pub(super) fn hold_back(&mut self, reveal: &Reveal) {
+        if matches!(&self.progress, Progress::Returning(trip, _) if trip.sent >= reveal.began) {
+            self.keep_answer();
+        }
+        if reveal.pending.contains(&Facet::Revision) && self.member == reveal.step.member {
+            (self.written, self.read) = (None, None);
+        }
+    }
+
+    fn keep_answer(&mut self) {
+        if let Some(answer) = self.given_answer() {
+            self.progress = Progress::Waiting(Wait::Step(answer.clone()));
+        }
     }
 
     /// Returns a request of yours that nothing has happened to yet.

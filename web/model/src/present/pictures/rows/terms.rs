@@ -31,7 +31,7 @@ use engine::{
 };
 use std::collections::BTreeMap;
 
-/// How many of the newest rounds and probes are looked at.
+/// How many of the newest probes are looked at.
 const SEARCHED: usize = 500;
 
 /// What a candidate or a leader has asked the others, and their answers.
@@ -85,7 +85,7 @@ impl Exchange {
             exchange.show_round(world, round, cursor);
         } else if let Some(round) = won {
             if is_repairing {
-                exchange.tally = tally(world, round, cursor);
+                exchange.tally = Tally::of_round(world, round, cursor);
             } else {
                 exchange.show_round(world, round, cursor);
             }
@@ -118,7 +118,7 @@ impl Exchange {
         round.votes.retain(|vote| vote.moment <= cursor);
         let candidate = round.candidate;
         self.subject = Some(candidate);
-        self.tally = tally(world, &round, cursor);
+        self.tally = Tally::of_round(world, &round, cursor);
         self.round = Some(round);
         self.repairs.clear();
 
@@ -220,7 +220,7 @@ fn raft(world: &World, member: MachineId) -> Option<&Raft> {
 
 /// Returns the rounds up to the playhead, the newest first.
 fn rounds(lab: &Lab) -> impl Iterator<Item = &Round> {
-    lab.steps().rounds.rounds(lab.timeline().cursor()).iter().rev().take(SEARCHED)
+    lab.steps().rounds.newest(lab.timeline().cursor())
 }
 
 /// Returns the round that the headline's step is about.
@@ -251,10 +251,4 @@ fn open_round(lab: &Lab, acted: MomentId, elected: MomentId) -> Option<&Round> {
         (round.moment > elected && has_same_log && (is_asking || is_news)).then_some(round)
     });
     open.max_by_key(|it| (it.moment >= acted, it.term, !it.is_pre_vote, it.moment))
-}
-
-fn tally(world: &World, round: &Round, cursor: MomentId) -> Option<Tally> {
-    let counted = round.counted.iter().filter(|(moment, _)| *moment <= cursor);
-    let topic = if round.is_pre_vote { Topic::PreVotes } else { Topic::Votes };
-    Tally::new(world, round.candidate, topic, &Vec::from_iter(counted.map(|(_, voter)| *voter)))
 }

@@ -2,10 +2,13 @@
 //! where only timers run. That decides when the page shows a moment, and never what the engine does.
 //!
 //! ```text
-//! step ─ dwell ─ slow motion ─ wait ─ lead-in ─ next step
+//! step ─ its turns ─ slow motion ─ wait ─ lead-in ─ arrival ─ next step
 //! ```
 
-use crate::state::lab::steps::{Rank, Refusal, Step, StepKind};
+use crate::state::lab::steps::{
+    Rank, Step, StepKind,
+    rounds::{Reason, Vote},
+};
 use engine::{base::Time, lab::insight::story};
 
 /// Virtual milliseconds in a real one, while there's no step to show.
@@ -13,16 +16,24 @@ pub const USUAL_RATE: f64 = 1.0 / 20.0;
 /// In slow motion, a message takes about a second.
 const SLOWDOWN: f64 = 55.0;
 /// Real times, in milliseconds. A headline can't be read in less than the first one.
-const BRIEF_MS: f64 = 1650.0;
-const ACTION_MS: f64 = 2000.0;
-const ROUND_TRIP_MS: f64 = 2500.0;
+const BRIEF_MS: f64 = 1600.0;
+const MESSAGE_MS: f64 = 1000.0;
+const ROUND_TRIP_MS: f64 = 2300.0;
+const PRE_VOTE_MS: f64 = 1700.0;
 const LONG_MS: f64 = 4500.0;
 /// Of an action's time, the picture gets this much to make room.
-const ROOM_MS: f64 = 800.0;
-/// A decision is seen by itself for this share of its least time, before its messages set out.
-const DWELL_SHARE: f64 = 0.4;
-/// Time almost stands still meanwhile: this part of the step passes.
-const DWELL_PART: u64 = 50;
+const ROOM_MS: f64 = 550.0;
+/// Meanwhile, at least this part of the step passes.
+const ROOM_PART: u64 = 50;
+/// The clock holds for each turn of a step, and before the message that completes a tally has arrived.
+const TURN_MS: f64 = 870.0;
+const ARRIVAL_MS: f64 = 500.0;
+/// A pre-vote is only a trial, so its tally leaves the time to the vote.
+const PRE_VOTE_TURN_MS: f64 = 650.0;
+/// What comes from the disk first gets its room, and then travels.
+const LOAD_MS: f64 = 1900.0;
+/// While the clock holds, only this much time passes.
+const INSTANT: Time = Time(1);
 /// A wait takes this many times as long as in the cluster, within these limits.
 const WAIT_SLOWDOWN: f64 = 2.0;
 const MIN_WAIT_MS: f64 = 400.0;
@@ -58,8 +69,8 @@ pub struct Leg {
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Motion {
-    /// A decision has just been made.
-    Dwell,
+    /// The clock holds at a deciding moment.
+    Hold,
     Slow,
     /// This much time passes in a hurry.
     Wait(Time),
@@ -69,12 +80,32 @@ pub enum Motion {
 
 impl Motion {
     pub fn is_slow(self) -> bool {
-        matches!(self, Motion::Dwell | Motion::Slow)
+        matches!(self, Motion::Hold | Motion::Slow)
     }
 }
 
 impl Leg {
     pub const USUAL: Leg = Leg { until: None, rate: USUAL_RATE, motion: Motion::Usual };
+
+    /// Holds the clock for one turn of a step.
+    pub(super) fn of_turn(step: &Step, now: Time) -> Leg {
+        Leg::hold(now, turn_ms(step))
+    }
+
+    /// Holds the clock just before a moment that completes a tally, or else ends this leg there.
+    pub(super) fn before_arrival(self, at: Time, now: Time) -> Leg {
+        if now + INSTANT == at {
+            Leg::hold(now, ARRIVAL_MS)
+        } else if now < at {
+            Leg { until: self.until.min(Some(at.since(INSTANT))), ..self }
+        } else {
+            self
+        }
+    }
+
+    fn hold(now: Time, real_ms: f64) -> Leg {
+        Leg { until: Some(now + INSTANT), rate: millis(INSTANT) / real_ms, motion: Motion::Hold }
+    }
 
     pub fn hurried(now: Time, span: Time) -> Leg {
         Leg {
@@ -90,14 +121,14 @@ impl Leg {
 pub struct Cue {
     pub at: Time,
     kind: CueKind,
+    /// How long the clock holds for its turns.
+    hold_ms: f64,
 }
 
 #[derive(Clone, Copy, PartialEq, Debug)]
 enum CueKind {
     /// They take between the first and the second number of real milliseconds.
     Messages(f64, f64),
-    /// The same, but the decision that sends them is shown first.
-    Decision(f64, f64),
     /// The picture changes at once, and then nothing matters until the last message, which takes so long.
     Change(Time),
     Timers,
@@ -105,16 +136,20 @@ enum CueKind {
 
 impl Cue {
     pub fn at(at: Time) -> Cue {
-        Cue { at, kind: CueKind::Messages(BRIEF_MS, ROUND_TRIP_MS) }
+        Cue { at, kind: CueKind::Messages(BRIEF_MS, ROUND_TRIP_MS), hold_ms: 0.0 }
     }
 
     /// Leaves time to count the answers one by one.
     pub fn long(at: Time) -> Cue {
-        Cue { at, kind: CueKind::Messages(2.0 * ROUND_TRIP_MS, 2.0 * ROUND_TRIP_MS) }
+        Cue { kind: CueKind::Messages(2.0 * ROUND_TRIP_MS, 2.0 * ROUND_TRIP_MS), ..Cue::at(at) }
     }
 
     pub fn of_wait(at: Time) -> Cue {
-        Cue { at, kind: CueKind::Timers }
+        Cue { kind: CueKind::Timers, ..Cue::at(at) }
+    }
+
+    pub fn has_turns(self) -> bool {
+        self.hold_ms > 0.0
     }
 
     #[expect(clippy::wildcard_enum_match_arm, reason = "the usual time suits any other step")]
@@ -124,34 +159,36 @@ impl Cue {
             Started { .. }
             | Silence { .. }
             | SteppedDown
-            | Refused { why: Refusal::VoteLease { .. }, .. } => CueKind::Timers,
+            | Refused { vote: Vote { reason: Reason::VoteLease, .. }, .. } => CueKind::Timers,
             Request(_) => CueKind::Change(CLIENT_WAY),
-            HeartbeatLost | Received { .. } => CueKind::Messages(BRIEF_MS, BRIEF_MS),
-            Confirming { .. } | Appended { .. } | Notified { .. } => {
-                CueKind::Messages(ROUND_TRIP_MS, ROUND_TRIP_MS)
+            HeartbeatLost | Received { .. } | Forwarded | AsksReadIndex => {
+                CueKind::Messages(BRIEF_MS, BRIEF_MS)
             }
-            Proposed | Defragmenting => CueKind::Messages(LONG_MS, LONG_MS),
-            Answered { .. } | Failed { .. } | Follows { .. } | Mismatch { .. } => {
-                CueKind::Messages(2.0 * BRIEF_MS, LONG_MS)
+            PreVote => CueKind::Messages(BRIEF_MS, PRE_VOTE_MS),
+            Appended { .. } => CueKind::Messages(2.0 * MESSAGE_MS, 2.0 * MESSAGE_MS),
+            Confirming { .. } | Candidate { .. } | Follows { .. } | Mismatch { .. } => {
+                CueKind::Messages(2.0 * MESSAGE_MS, ROUND_TRIP_MS)
             }
-            Committed { .. } | Confirmed { .. } | Applied { .. } | Served { .. } => {
-                CueKind::Decision(BRIEF_MS, ROUND_TRIP_MS)
-            }
-            Candidate { .. } => CueKind::Decision(ROUND_TRIP_MS, 2.0 * BRIEF_MS),
-            Dropped { .. }
-            | CaughtUp { .. }
-            | Compacted { .. }
-            | Elected { .. }
-            | ServedLocally
-            | LeaseRenewed
-            | PagesCopied
-            | MetaSwitched { .. }
-            | Defragmented { .. }
-            | LeaseExpired => CueKind::Decision(ROUND_TRIP_MS, LONG_MS),
+            Notified { .. } => CueKind::Messages(ROUND_TRIP_MS, ROUND_TRIP_MS),
+            Proposed | Defragmenting => CueKind::Messages(2.0 * BRIEF_MS, 2.0 * BRIEF_MS),
+            Answered { .. } | Failed { .. } => CueKind::Messages(2.0 * BRIEF_MS, LONG_MS),
             _ if step.rank == Rank::Action => CueKind::Change(ONE_WAY),
+            _ if step.kind.is_recovery() => CueKind::Messages(MIN_WAIT_MS, MESSAGE_MS),
+            // its headline has been read during the turns
+            _ if !step.turns.is_empty() => CueKind::Messages(MESSAGE_MS, ROUND_TRIP_MS),
             _ => return Cue::at(step.at),
         };
-        Cue { at: step.at, kind }
+        Cue { at: step.at, kind, hold_ms: step.turns.len() as f64 * turn_ms(step) }
+    }
+}
+
+fn turn_ms(step: &Step) -> f64 {
+    if step.kind.is_recovery() {
+        LOAD_MS
+    } else if let StepKind::Candidate { .. } = step.kind {
+        PRE_VOTE_TURN_MS
+    } else {
+        TURN_MS
     }
 }
 
@@ -170,31 +207,22 @@ pub fn leg(step: Cue, next: Option<Time>, may_hurry: bool, now: Time) -> Leg {
 
     // other moments may share the next step's time, and come before it
     if now < end || near == Some(now) && now > step.at {
-        let span = end.since(step.at);
-        let at_once = step.at + Time(span.us() / DWELL_PART);
-        let natural_ms = millis(span) * SLOWDOWN;
-
-        // slow motion has an opening, which may be empty, and then the messages
-        let (split, opening_ms, total_ms, opening) = match step.kind {
-            CueKind::Messages(min, max) => (step.at, 0.0, natural_ms.clamp(min, max), Motion::Slow),
-            CueKind::Decision(min, max) => (
-                at_once,
-                min * DWELL_SHARE,
-                (natural_ms + min * DWELL_SHARE / 2.0).clamp(min, max),
-                Motion::Dwell,
-            ),
-            CueKind::Change(way) => (end.since(way).max(at_once), ROOM_MS, ACTION_MS, Motion::Slow),
-            CueKind::Timers => (step.at, 0.0, BRIEF_MS, Motion::Slow),
+        // after an action, the picture first makes room, and only the last message is seen to travel
+        let (split, real_ms) = match step.kind {
+            CueKind::Messages(min, max) => {
+                (step.at, (millis(end.since(step.at)) * SLOWDOWN).clamp(min, max))
+            }
+            CueKind::Change(way) => {
+                (end.since(way).max(step.at + Time(end.since(step.at).us() / ROOM_PART)), BRIEF_MS)
+            }
+            CueKind::Timers => (step.at, BRIEF_MS),
         };
-        if now < split {
-            return stretch(step.at, split, opening_ms, opening);
-        }
-        return stretch(
-            split,
-            end,
-            if split > step.at { total_ms - opening_ms } else { total_ms },
-            Motion::Slow,
-        );
+        let room_ms = if split > step.at { ROOM_MS } else { 0.0 };
+        return if now < split {
+            stretch(step.at, split, room_ms, Motion::Slow)
+        } else {
+            stretch(split, end, real_ms - room_ms, Motion::Slow)
+        };
     }
 
     let Some(wait_end) = hurries_to.map(|next| next.since(LEAD_IN)) else { return Leg::USUAL };
@@ -216,6 +244,7 @@ pub fn duration_ms(cues: &[Cue], end: Time) -> f64 {
     let mut total_ms = 0.0;
     for (at, cue) in cues.iter().enumerate() {
         let next = cues.get(at + 1).map_or(end, |next| next.at);
+        total_ms += cue.hold_ms;
         let mut now = cue.at;
         while now < next {
             let Leg { until, rate, .. } = leg(*cue, Some(next), true, now);

@@ -7,7 +7,7 @@ use super::{
 };
 use crate::state::{
     lab::{
-        steps::{NearbySteps, Rank, Step, StepKind},
+        steps::{NearbySteps, Rank, Step, StepKind, Turn},
         survey::recent_acts,
     },
     ui::level::Part,
@@ -28,11 +28,14 @@ impl Clock {
                 .map(|cue| cue.at)
                 .or(*end_at)
                 .or(nearby.timeline.moment(*end).map(|it| it.at));
-            Some(past.last().map_or(Leg::USUAL, |cue| pace::leg(*cue, next, true, now)))
+            let leg = past.last().map_or(Leg::USUAL, |cue| pace::leg(*cue, next, true, now));
+            Some(with_holds(leg, nearby, |step| {
+                cues.iter().any(|cue| cue.at == step.at && cue.has_turns())
+            }))
         } else if let Some(leg) = self.hurried_leg(nearby) {
             Some(leg)
         } else if self.playback.is_auto() {
-            Some(self.auto_leg(nearby))
+            Some(with_holds(self.auto_leg(nearby), nearby, |_| true))
         } else {
             None
         };
@@ -169,5 +172,25 @@ impl Clock {
                 watched.push((command, step.kind.clone()));
             }
         }
+    }
+}
+
+/// Lets slow motion hold at the deciding moments of the steps that get their time.
+fn with_holds(leg: Leg, nearby: NearbySteps, is_played: impl Fn(&Step) -> bool) -> Leg {
+    let now = nearby.timeline.now();
+    if !leg.motion.is_slow() {
+        return leg;
+    }
+    if let Some((step, _)) = nearby.turn().filter(|(step, _)| is_played(step)) {
+        return Leg::of_turn(step, now);
+    }
+
+    match nearby.next() {
+        Some(next)
+            if next.turns.contains(&Turn::Tally) && !next.is_only_voter && is_played(next) =>
+        {
+            leg.before_arrival(next.at, now)
+        }
+        Some(_) | None => leg,
     }
 }

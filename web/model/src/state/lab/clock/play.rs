@@ -69,7 +69,7 @@ impl Lab {
     fn play_leg(&mut self, room_ms: f64, busy: &dyn Fn() -> bool) -> bool {
         let mut target =
             self.clock.playback.target(room_ms, self.timeline.now()).min(self.clock.leg_end());
-        while self.timeline.step_until(target).is_some() {
+        while self.step_towards(target) {
             let cursor = self.timeline.cursor();
             let pauses = self.should_pause() || self.clock.is_excerpt_over(&self.timeline);
             self.answer_now();
@@ -101,6 +101,16 @@ impl Lab {
             self.pause();
         }
         false
+    }
+
+    /// Lets the next moment pass if it's due by then. The turns of a step show the world before it.
+    fn step_towards(&mut self, target: Time) -> bool {
+        let is_due = self.timeline.next_at().is_some_and(|due| due <= target);
+        if is_due && self.clock.playback.motion().is_slow() && self.nearby_steps().is_before_turns()
+        {
+            self.steps.keep_world(&self.timeline);
+        }
+        self.timeline.step_until(target).is_some()
     }
 
     /// Advances virtual time to now, so that an action applies to what the visitor sees, not to the state when the page last

@@ -62,9 +62,8 @@ impl Lab {
 
         self.pause();
         let here = self.nearby_steps().current().moment;
-        if let Some(recorded) =
-            self.nearby_steps().next().map(|it| it.moment).filter(|it| *it <= self.timeline.head())
-        {
+        let recorded = self.nearby_steps().later().next().map(|it| (it.moment, it.at));
+        if let Some(recorded) = recorded {
             return self.go_to_step(recorded);
         }
 
@@ -93,15 +92,15 @@ impl Lab {
 
     /// Goes to the step before the headline's, or else to the beginning of the last one.
     pub fn step_back(&mut self) {
-        let here = self.told_step().map_or(self.timeline.cursor(), |step| step.moment);
-        let earlier =
-            self.steps.told_up_to(here.saturating_sub(1), self.clock.viewing.opened).next();
-        self.go_to_step(earlier.map_or(0, |it| it.moment));
+        let is_here = self.told_step().is_some()
+            || self.nearby_steps().current().moment == self.timeline.cursor();
+        let earlier = self.nearby_steps().earlier().nth(usize::from(is_here));
+        self.go_to_step(earlier.map(|it| (it.moment, it.at)).unwrap_or_default());
     }
 
     /// Goes to a recorded step and pauses. The visitor's next action starts the clock again.
-    pub fn go_to_step(&mut self, moment: MomentId) {
-        self.seek(moment);
+    pub fn go_to_step(&mut self, (moment, at): (MomentId, Time)) {
+        self.go_to(moment, at);
         self.tell_step();
         self.clock.playback.resumes = true;
     }
@@ -119,7 +118,9 @@ impl Lab {
         clock.note_watched(nearby);
 
         // at the moment itself, the step's messages would still be hidden in their sender
-        self.idle_until(self.timeline.now() + pace::LEAD_IN);
+        if self.nearby_steps().later().next().is_none_or(|it| it.moment > self.timeline.cursor()) {
+            self.idle_until(self.timeline.now() + pace::LEAD_IN);
+        }
     }
 
     /// If the last action has cut off the leader, lets time hold once its heartbeats are lost.

@@ -67,7 +67,7 @@ impl Wait {
                     | StepKind::Failed { .. }
             ),
             Wait::Expiry(_) => {
-                matches!(kind, StepKind::LeaseExpired | StepKind::LeaseRevoked { .. })
+                matches!(kind, StepKind::LeaseExpired { .. } | StepKind::LeaseRevoked { .. })
             }
         }
     }

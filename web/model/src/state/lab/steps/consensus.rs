@@ -1,36 +1,39 @@
-//! Finds what happens between members: elections, the end of a leadership, and the repair of a log.
+//! Finds what happens between members: elections, the end of a leadership, a restart, and the repair of a log.
 
 #![expect(clippy::wildcard_enum_match_arm, reason = "it picks its steps out of all decisions")]
 
-use super::{Commitment, Refusal, StepKind, reader::Findings};
+use super::{
+    StepKind,
+    reader::Findings,
+    rounds::{Origin, RoundLog},
+};
 use engine::{
-    base::{Index, MachineId, Name, NodeId, Term, Time},
+    base::{Index, MachineId, NOWHERE, Term, Time},
     etcd::{
         raft::{
             self, MessageType,
-            trace::{Append, Ballot, Election, Log, Role, Transfer},
+            trace::{Append, Log, Role, Transfer},
         },
         server::{
             self,
-            trace::{Boot, Membership, Snapshot},
+            trace::{Apply, Boot, Membership, Snapshot},
         },
     },
     sim::{
-        Event, Loss, Moment, PacketKind, Peer,
+        Event, Loss, Moment, MomentId, PacketKind, Peer,
         trace::{Machine, What},
     },
 };
-use std::collections::{BTreeMap, BTreeSet};
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    ops::RangeInclusive,
+};
 
 #[derive(Clone, Default)]
 pub(super) struct ConsensusReader {
     members: BTreeMap<MachineId, MemberNotes>,
-    /// The machine on which each member has last run.
-    machines: BTreeMap<NodeId, MachineId>,
     /// The members that know no other voter.
     only_voters: BTreeSet<MachineId>,
-    /// The term that each member has last asked to lead.
-    wanted_terms: BTreeMap<MachineId, Term>,
     /// The term of the last election that was won.
     term: Term,
     committed: Index,
@@ -49,25 +52,38 @@ struct MemberNotes {
     is_away: bool,
     /// It's back, and has caught up once it has this entry.
     owed: Option<Index>,
-    /// Who has said yes in its current round.
-    voters: Vec<MachineId>,
+    /// The entries that its WAL had at its start, and its database didn't.
+    unapplied: Option<RangeInclusive<Index>>,
+}
+
+impl MemberNotes {
+    fn stop_following(&mut self) {
+        *self = MemberNotes { unapplied: self.unapplied.take(), ..MemberNotes::default() };
+    }
 }
 
 impl ConsensusReader {
-    pub fn read(&mut self, moment: &Moment, heartbeat: Time, found: &mut Findings) {
-        let sender = match moment.event {
-            Event::Deliver { from: Peer::Member(from), .. } => Some(from),
-            _ => None,
-        };
+    /// `rounds` must have read the moment already.
+    pub fn read(
+        &mut self,
+        moment: &Moment,
+        rounds: &RoundLog,
+        heartbeat: Time,
+        found: &mut Findings,
+    ) {
         let of_event = self.read_event(moment, heartbeat);
 
         for trace in &moment.traces {
             let member = trace.member;
             let kind = match &trace.what {
                 What::Server(server::Trace::Raft(decision)) => {
-                    self.read_raft(member, sender, decision)
+                    self.read_raft(member, rounds, decision)
                 }
-                What::Server(decision) => self.read_server(member, decision),
+                What::Server(server::Trace::Boot(boot)) => {
+                    found.extend(self.read_boot(member, boot).into_iter().map(|it| (member, it)));
+                    None
+                }
+                What::Server(decision) => self.read_server(member, rounds, decision),
                 // a restored cluster counts its terms and indexes from the start
                 What::Machine(Machine::DiskRestored { .. }) => {
                     (self.term, self.committed, self.reconfigured) = (0, 0, 0);
@@ -86,6 +102,10 @@ impl ConsensusReader {
 
     pub fn is_only_voter(&self, member: MachineId) -> bool {
         self.only_voters.contains(&member)
+    }
+
+    pub fn is_leader(&self, member: MachineId) -> bool {
+        self.members.get(&member).is_some_and(|it| it.is_leader)
     }
 
     fn notes(&mut self, member: MachineId) -> &mut MemberNotes {
@@ -137,12 +157,32 @@ impl ConsensusReader {
         }
     }
 
-    fn read_server(&mut self, member: MachineId, decision: &server::Trace) -> Option<StepKind> {
+    fn read_boot(&mut self, member: MachineId, boot: &Boot) -> Vec<StepKind> {
+        let notes = self.notes(member);
+        *notes = MemberNotes { is_away: *boot == Boot::Joining, ..MemberNotes::default() };
+        let Boot::Restarted { commit, last, ref stored, .. } = *boot else { return Vec::new() };
+
+        notes.is_away = true;
+        notes.unapplied = Some(stored.consistent + 1..=last);
+        vec![
+            StepKind::DatabaseLoaded { index: stored.consistent },
+            StepKind::WalRead { last, commit },
+        ]
+    }
+
+    fn read_server(
+        &mut self,
+        member: MachineId,
+        rounds: &RoundLog,
+        decision: &server::Trace,
+    ) -> Option<StepKind> {
         match *decision {
-            server::Trace::Boot(ref boot) => {
-                let is_away = matches!(boot, Boot::Restarted { .. } | Boot::Joining);
-                *self.notes(member) = MemberNotes { is_away, ..MemberNotes::default() };
-                None
+            server::Trace::Apply(Apply::Applied { index, .. }) => {
+                self.notes(member).unapplied.take_if(|it| it.contains(&index))?;
+                Some(StepKind::Reapplied { index })
+            }
+            server::Trace::Snapshot(Snapshot::SnapshotSending { to, index, .. }) => {
+                Some(StepKind::SnapshotSent { to: rounds.machine(to)?, index })
             }
             server::Trace::Snapshot(Snapshot::SnapshotApplied { index, .. }) => {
                 self.notes(member).owed = None;
@@ -163,17 +203,15 @@ impl ConsensusReader {
     fn read_raft(
         &mut self,
         member: MachineId,
-        sender: Option<MachineId>,
+        rounds: &RoundLog,
         decision: &raft::Trace,
     ) -> Option<StepKind> {
         match *decision {
-            raft::Trace::Role(ref role) => self.read_role(member, role),
-            raft::Trace::Election(ref election) => self.read_vote(member, sender, election),
+            raft::Trace::Role(ref role) => self.read_role(member, rounds, role),
             raft::Trace::Transfer(
                 Transfer::TimeoutNowSent { .. } | Transfer::TimeoutNowSentAtOnce { .. },
             ) => Some(StepKind::HandsOver),
             raft::Trace::Membership(raft::trace::Membership::SwitchedConfig { id, ref config }) => {
-                self.machines.insert(id, member);
                 if config.voters.contains(id) && config.voters.ids().len() == 1 {
                     self.only_voters.insert(member);
                 } else {
@@ -185,7 +223,11 @@ impl ConsensusReader {
                 self.committed = to;
                 None
             }
-            raft::Trace::Log(Log::ConflictFound { index, .. }) => Some(StepKind::Dropped { index }),
+            raft::Trace::Log(Log::ConflictFound { index, .. }) => {
+                let unapplied = &mut self.notes(member).unapplied;
+                *unapplied = unapplied.take().map(|it| *it.start()..=(index - 1).min(*it.end()));
+                Some(StepKind::Dropped { index })
+            }
             raft::Trace::Append(Append::AppendRejected { ours, prev, .. }) => {
                 self.notes(member).owed.get_or_insert(prev.index);
                 Some(StepKind::Mismatch { index: prev.index, is_missing: ours == 0 })
@@ -199,33 +241,39 @@ impl ConsensusReader {
         }
     }
 
-    fn read_role(&mut self, member: MachineId, decision: &Role) -> Option<StepKind> {
+    fn read_role(
+        &mut self,
+        member: MachineId,
+        rounds: &RoundLog,
+        decision: &Role,
+    ) -> Option<StepKind> {
         let notes = self.members.entry(member).or_default();
         match *decision {
             // a campaign for a term that already has its leader can't change anything
             Role::BecamePreCandidate { term, .. } => {
                 notes.heard = None;
-                self.wanted_terms.insert(member, term + 1);
                 (term >= self.term).then_some(StepKind::PreVote)
             }
             Role::BecameCandidate { term, .. } => {
-                self.wanted_terms.insert(member, term);
-                let pre_voters = std::mem::take(notes).voters;
-                (term > self.term).then_some(StepKind::Candidate { term, pre_voters })
+                notes.stop_following();
+                let round = rounds.of_term(member, term, false, MomentId::MAX);
+                let has_pre_votes = round.is_some_and(|it| it.origin == Origin::PreVote);
+                (term > self.term).then_some(StepKind::Candidate { term, has_pre_votes })
             }
             Role::BecameLeader { term, .. } => {
-                let voters = std::mem::take(notes).voters;
+                notes.stop_following();
                 notes.is_leader = true;
                 self.term = term;
                 // those that hear the new leader at once weren't away from it
                 for notes in self.members.values_mut() {
                     notes.is_away = false;
                 }
-                Some(StepKind::Elected { term, voters })
+                Some(StepKind::Elected { term })
             }
-            Role::HigherTerm { theirs, .. } if notes.is_leader => {
-                Some(StepKind::Deposed { term: theirs })
-            }
+            Role::HigherTerm { theirs, from, .. } if notes.is_leader => Some(StepKind::Deposed {
+                term: theirs,
+                by: rounds.machine(from).unwrap_or(NOWHERE),
+            }),
             Role::SteppedDown { .. } => Some(StepKind::SteppedDown),
             Role::BecameFollower { .. } => {
                 notes.is_leader = false;
@@ -233,43 +281,6 @@ impl ConsensusReader {
             }
             _ => None,
         }
-    }
-
-    fn read_vote(
-        &mut self,
-        member: MachineId,
-        sender: Option<MachineId>,
-        decision: &Election,
-    ) -> Option<StepKind> {
-        let why = match *decision {
-            Election::VoteReceived { id, from, granted: true, .. } => {
-                let voter = if from == id { member } else { sender? };
-                let voters = &mut self.notes(member).voters;
-                if !voters.contains(&voter) {
-                    voters.push(voter);
-                }
-                return None;
-            }
-            Election::ElectionStarted { .. } => {
-                self.notes(member).voters.clear();
-                return None;
-            }
-            Election::VoteIgnored { ballot, .. } => {
-                Refusal::VoteLease { is_leader: ballot.lead == ballot.id }
-            }
-            Election::VoteRejected { ballot: Ballot { last, theirs, .. } }
-                if (last.term, last.index) > (theirs.term, theirs.index) =>
-            {
-                Refusal::NewerLog
-            }
-            Election::VoteRejected { ballot } => {
-                let wanted = self.wanted_terms.get(&sender?).copied().unwrap_or(ballot.term);
-                let name = |id| Name { machine: self.machines.get(&id).copied(), id };
-                Refusal::Taken(Commitment::new(ballot, wanted, name))
-            }
-            _ => return None,
-        };
-        Some(StepKind::Refused { candidate: sender?, why })
     }
 }
 

@@ -1,9 +1,10 @@
 //! What can happen in a step. “It” is the step's member.
 
+use super::rounds::Vote;
 use crate::state::ui::level::Part;
 use engine::{
-    base::{ClientId, Index, MachineId, NONE, Name, NodeId, Term},
-    etcd::raft::trace::Ballot,
+    base::{ClientId, Index, MachineId, Term},
+    etcd::lease::LeaseId,
     sim::check::Property,
 };
 
@@ -31,6 +32,7 @@ pub enum StepKind {
     },
     NoLeader,
     Forwarded,
+    Discarded(Discard),
     /// The whole way through Raft, for a request that is about what happens afterwards.
     Proposed,
     Appended {
@@ -84,21 +86,21 @@ pub enum StepKind {
     PreVote,
     Candidate {
         term: Term,
-        pre_voters: Vec<MachineId>,
+        has_pre_votes: bool,
     },
     Refused {
         candidate: MachineId,
-        why: Refusal,
+        vote: Vote,
     },
     Elected {
         term: Term,
-        voters: Vec<MachineId>,
     },
     /// It has heard from no majority.
     SteppedDown,
-    /// It was a leader, and has seen this higher term.
+    /// It was a leader, and has seen this higher term in a message of `by`.
     Deposed {
         term: Term,
+        by: MachineId,
     },
     HandsOver,
     Reconfigured {
@@ -106,6 +108,18 @@ pub enum StepKind {
     },
 
     // A member that was away.
+    /// The file has the effect of the entries up to this one.
+    DatabaseLoaded {
+        index: Index,
+    },
+    WalRead {
+        last: Index,
+        commit: Index,
+    },
+    /// It applies the entries from this one on, which were in its WAL and not in its database.
+    Reapplied {
+        index: Index,
+    },
     Follows {
         leader: MachineId,
     },
@@ -119,7 +133,7 @@ pub enum StepKind {
         index: Index,
     },
     SnapshotSent {
-        to: NodeId,
+        to: MachineId,
         index: Index,
     },
     CaughtUp {
@@ -162,7 +176,9 @@ pub enum StepKind {
 
     // Leases and storage.
     LeaseRenewed,
-    LeaseExpired,
+    LeaseExpired {
+        lease: LeaseId,
+    },
     LeaseRevoked {
         keys: u64,
     },
@@ -185,41 +201,36 @@ pub enum StepKind {
     Violated(Property),
 }
 
-/// Why a member doesn't give its vote or its pre-vote.
+/// Why Raft drops a proposal. If that was forwarded, no one tells the member that waits for it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Refusal {
-    NewerLog,
-    Taken(Commitment),
-    /// It has heard from a leader within the election timeout, or leads itself.
-    VoteLease {
-        is_leader: bool,
-    },
+pub enum Discard {
+    Handover,
+    NoLeader,
+    TooLarge,
 }
 
-/// Why a member has no vote left for a term, whatever the candidate's log is.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Commitment {
-    VotedForItself,
-    VotedFor(Name),
-    /// It hasn't voted, but knows that term's leader.
-    Follows(Name),
-    LaterTerm(Term),
+/// One moment of the engine can hold a majority, a commit and a new value. The picture shows them in
+/// turn, in this order, while the clock holds.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub enum Turn {
+    /// The tally is full, and nothing else has changed yet.
+    Tally,
+    /// The entries that will be replaced are struck out.
+    Strike,
+    /// The member's role and its log change.
+    Log,
+    /// The revisions that a compaction will remove are marked.
+    Mark,
+    Store,
+    /// A read's two indexes are compared.
+    Compare,
+    /// Something travels from the disk into memory.
+    Load,
 }
 
-impl Commitment {
-    /// Reads a rejected request of a candidate that wants to lead the term `wanted`.
-    pub fn new(ballot: Ballot, wanted: Term, name: impl Fn(NodeId) -> Name) -> Commitment {
-        let is_free = ballot.vote == ballot.from || (ballot.vote, ballot.lead) == (NONE, NONE);
-        if ballot.term > wanted || is_free {
-            Commitment::LaterTerm(ballot.term)
-        } else if ballot.vote == ballot.id {
-            Commitment::VotedForItself
-        } else if ballot.vote != NONE {
-            Commitment::VotedFor(name(ballot.vote))
-        } else {
-            Commitment::Follows(name(ballot.lead))
-        }
-    }
+impl Turn {
+    pub(super) const ALL: [Turn; 7] =
+        [Turn::Tally, Turn::Strike, Turn::Log, Turn::Mark, Turn::Store, Turn::Compare, Turn::Load];
 }
 
 impl StepKind {
@@ -248,13 +259,42 @@ impl StepKind {
     /// Returns true for what you may want to prevent, so that time mustn't hurry towards it.
     pub fn is_loss(&self) -> bool {
         use StepKind::*;
-        matches!(self, Failed { .. } | LeaseExpired | WatcherCancelled { .. } | Victim)
+        matches!(self, Failed { .. } | LeaseExpired { .. } | WatcherCancelled { .. } | Victim)
     }
 
     /// Returns true for the steps towards an election. They recur for as long as a fault lasts.
     pub fn is_unrest(&self) -> bool {
         use StepKind::*;
         matches!(self, HeartbeatLost | Silence { .. } | PreVote | Candidate { .. } | Refused { .. })
+    }
+
+    /// Returns true for the steps in which a process gets its state back from its disk.
+    pub fn is_recovery(&self) -> bool {
+        use StepKind::*;
+        matches!(self, DatabaseLoaded { .. } | WalRead { .. } | Reapplied { .. })
+    }
+
+    #[expect(clippy::wildcard_enum_match_arm, reason = "any other step shows in its messages")]
+    pub fn turns(&self) -> &'static [Turn] {
+        use StepKind::*;
+
+        match self {
+            Candidate { has_pre_votes: true, .. } | Confirmed { .. } => &[Turn::Tally],
+            Elected { .. } => &[Turn::Tally, Turn::Log],
+            Committed { .. } => &[Turn::Tally, Turn::Log, Turn::Store],
+            Dropped { .. } => &[Turn::Strike, Turn::Log, Turn::Store],
+            CaughtUp { .. } => &[Turn::Log, Turn::Store],
+            Compacted { .. } => &[Turn::Mark, Turn::Store],
+            Served { .. } => &[Turn::Compare],
+            Applied { .. }
+            | ServedLocally
+            | LeaseRevoked { .. }
+            | LeaseRenewed
+            | LeaseExpired { .. } => &[Turn::Store],
+            PagesCopied | MetaSwitched { .. } | Defragmented { .. } => &[Turn::Store],
+            _ if self.is_recovery() => &[Turn::Load],
+            _ => &[],
+        }
     }
 
     /// Returns true for the steps of a request in a healthy cluster.
@@ -306,6 +346,8 @@ impl StepKind {
             Confirming { .. } => &[Part::Raft],
             Received { .. } => &[Part::Watchers],
             _ if self.is_unrest() => &[Part::Raft],
+            WalRead { .. } => &[Part::Wal],
+            DatabaseLoaded { .. } | Reapplied { .. } => &[],
             _ => return true,
         };
         part.is_none_or(|part| parts.contains(&part))
@@ -331,6 +373,7 @@ impl StepKind {
         | Behind { index }
         | Served { index }
         | Reconfigured { index }
+        | Reapplied { index }
         | Mismatch { index, .. }
         | Dropped { index }
         | CaughtUp { index, .. }) = *self
@@ -354,9 +397,11 @@ impl StepKind {
 
     /// Returns true if both are the same thing, whatever their members and numbers are.
     pub fn is_like(&self, other: &StepKind) -> bool {
-        if let (StepKind::Refused { why, .. }, StepKind::Refused { why: other, .. }) = (self, other)
+        if let (StepKind::Refused { vote, .. }, StepKind::Refused { vote: other, .. }) =
+            (self, other)
         {
-            return std::mem::discriminant(why) == std::mem::discriminant(other);
+            let grounds = |it: &Vote| (it.reason.decision(), it.last.is_some());
+            return grounds(vote) == grounds(other);
         }
         std::mem::discriminant(self) == std::mem::discriminant(other)
     }

@@ -1,16 +1,19 @@
 //! What the recording says about leases. A member only knows their present.
 
 use super::{Step, StepKind};
-use crate::state::lab::survey::of_server;
+use crate::state::lab::decisions::member::of_server;
 use engine::{
-    base::{MachineId, Time},
+    base::{Bytes, MachineId, Time},
     etcd::{
         lease::{self, LeaseId, Lessor},
-        server,
+        mvcc, server,
     },
     sim::{Moment, MomentId, timeline::Timeline},
 };
 use std::{cell::OnceCell, cmp::Reverse, collections::BTreeMap};
+
+/// Of a lease with more keys, the others are only counted.
+pub const NAMED_KEYS: usize = 2;
 
 #[derive(Default)]
 pub struct LeaseLog {
@@ -49,13 +52,15 @@ pub struct Revocation {
     pub member: MachineId,
     pub lease: LeaseId,
     pub keys: u64,
+    /// Their names, unless the moment has deleted other keys too.
+    pub names: Vec<Bytes>,
 }
 
 impl LeaseLog {
     pub(super) fn read(&mut self, id: MomentId, moment: &Moment, steps: &[Step]) {
         for trace in &moment.traces {
             if let Some(server::Trace::Lease(decision)) = of_server(trace) {
-                self.read_decision(id, trace.member, decision);
+                self.read_decision(id, moment, trace.member, decision);
             } else if let Some(server::Trace::Boot(_)) = of_server(trace) {
                 self.demote(id, trace.member);
             }
@@ -67,7 +72,13 @@ impl LeaseLog {
         }
     }
 
-    fn read_decision(&mut self, moment: MomentId, member: MachineId, decision: &lease::Trace) {
+    fn read_decision(
+        &mut self,
+        moment: MomentId,
+        whole: &Moment,
+        member: MachineId,
+        decision: &lease::Trace,
+    ) {
         match *decision {
             lease::Trace::Granted { id, ttl, .. } | lease::Trace::Renewed { id, ttl } => {
                 let is_primary = self.primary_at(member).is_some();
@@ -93,7 +104,9 @@ impl LeaseLog {
             }
             lease::Trace::Demoted { .. } => self.demote(moment, member),
             lease::Trace::Revoked { id, keys } => {
-                self.revocations.push(Revocation { moment, member, lease: id, keys })
+                let mut names = deleted_keys(whole);
+                names.truncate(if names.len() as u64 == keys { NAMED_KEYS } else { 0 });
+                self.revocations.push(Revocation { moment, member, lease: id, keys, names })
             }
             lease::Trace::Expired { .. } | lease::Trace::Checkpointed { .. } => {}
         }
@@ -133,6 +146,16 @@ impl LeaseLog {
         });
         leases
     }
+}
+
+fn deleted_keys(moment: &Moment) -> Vec<Bytes> {
+    let keys = moment.traces.iter().filter_map(|trace| {
+        let server::Trace::Mvcc(mvcc::Trace::Tombstoned { key, .. }) = of_server(trace)? else {
+            return None;
+        };
+        Some(key.clone())
+    });
+    keys.collect()
 }
 
 impl Primary {

@@ -16,21 +16,21 @@ mod reader;
 mod request;
 pub mod rounds;
 mod watch;
-mod words;
 
-pub use kind::{Commitment, Refusal, StepKind};
+pub use kind::{Discard, StepKind, Turn};
 pub use nearby::NearbySteps;
 pub(crate) use watch::new_watcher;
-pub use words::StepWords;
 
-use crate::state::{lab::survey::of_server, ui::level::Part};
+use crate::state::{lab::decisions::member::txn_decisions, ui::level::Part};
 use engine::{
     base::{Index, MachineId, Time},
-    etcd::server::{Trace, trace::Apply},
-    sim::{MomentId, timeline::Timeline},
+    sim::{MomentId, World, timeline::Timeline},
 };
 use reader::StepReader;
-use std::cell::OnceCell;
+use std::{
+    cell::{OnceCell, RefCell},
+    rc::Rc,
+};
 
 /// A forecast outlasts a client's timeout, unless the cluster is busy.
 const FORECAST_SPAN: Time = Time::from_ms(6000);
@@ -41,6 +41,7 @@ const FORECAST_MARGIN: Time = Time::from_ms(150);
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Step {
     pub moment: MomentId,
+    /// The steps of a recovery share their moment, so each is a microsecond after the one before it.
     pub at: Time,
     /// The member that it's about, or `NOWHERE`.
     pub member: MachineId,
@@ -48,6 +49,10 @@ pub struct Step {
     pub rank: Rank,
     /// Its member needs no other one for a vote or a commit.
     pub is_only_voter: bool,
+    /// Its member led until this moment.
+    pub was_leader: bool,
+    /// Each takes a microsecond from `at` on.
+    pub turns: Vec<Turn>,
     /// The end of the newest leader's log and the newest revision, so far.
     pub last_index: Index,
     pub revision: i64,
@@ -99,6 +104,8 @@ pub struct Steps {
     pub txn_moments: Vec<MomentId>,
     reader: StepReader,
     forecast: OnceCell<Forecast>,
+    /// The world before a moment whose turns are shown. Replaying up to there can take long.
+    before: RefCell<Option<(MomentId, Rc<World>)>>,
 }
 
 /// What will happen if no one acts. Only the pace and the layout may know that.
@@ -124,14 +131,9 @@ impl Steps {
         let known = self.recorded.len();
         for moment in &timeline.moments()[self.reader.next_moment as usize..] {
             let (id, earlier) = (self.reader.next_moment, self.recorded.len());
-            self.reader.read(timeline, moment, &mut self.recorded);
+            self.reader.read(timeline, moment, &mut self.rounds, &mut self.recorded);
             self.leases.read(id, moment, &self.recorded[earlier..]);
-            self.rounds.read(id, moment);
-            if moment
-                .traces
-                .iter()
-                .any(|it| matches!(of_server(it), Some(Trace::Apply(Apply::TxnDecided { .. }))))
-            {
+            if txn_decisions(moment).next().is_some() {
                 self.txn_moments.push(id);
             }
         }
@@ -211,6 +213,18 @@ impl Steps {
         self.elections[..count].iter().map(|at| &self.recorded[*at])
     }
 
+    pub fn world_before(&self, timeline: &Timeline, moment: MomentId) -> Rc<World> {
+        let mut known = self.before.borrow_mut();
+        known.take_if(|(of, _)| *of != moment);
+        known.get_or_insert_with(|| (moment, Rc::new(timeline.world_at(moment - 1)))).1.clone()
+    }
+
+    /// Keeps the world at the playhead, for the moment that comes next.
+    pub(super) fn keep_world(&self, timeline: &Timeline) {
+        let kept = (timeline.cursor() + 1, Rc::new(timeline.world().clone()));
+        self.before.replace(Some(kept));
+    }
+
     /// Returns the next few steps after the end of the recording.
     pub(super) fn foreseen(&self, timeline: &Timeline) -> &[Step] {
         let steps = &self.forecast.get_or_init(|| self.look_ahead(timeline)).steps;
@@ -231,13 +245,13 @@ impl Steps {
         } else {
             timeline.world().clone()
         };
-        let mut reader = self.reader.clone();
+        let (mut reader, mut rounds) = (self.reader.clone(), self.rounds.tail());
         let mut steps = Vec::new();
 
         for _ in 0..FORECAST_MOMENTS {
             let Some(moment) = world.advance(timeline.end() + FORECAST_SPAN) else { break };
 
-            reader.read(timeline, &moment, &mut steps);
+            reader.read(timeline, &moment, &mut rounds, &mut steps);
         }
         Forecast { steps, end: world.now(), last_moment: reader.next_moment - 1 }
     }

@@ -1,6 +1,6 @@
 //! The steps around the playhead, both recorded and foreseen.
 
-use super::{OpenedMember, Step, Steps};
+use super::{OpenedMember, Step, StepKind, Steps, Turn};
 use crate::state::lab::memory;
 use engine::sim::timeline::Timeline;
 
@@ -20,8 +20,42 @@ pub struct NearbySteps<'a> {
 impl<'a> NearbySteps<'a> {
     /// Returns the step that the playhead is in.
     pub fn current(self) -> &'a Step {
-        let mut past = self.steps.told_up_to(self.timeline.cursor(), self.opened);
-        past.next().unwrap_or(&self.steps.all()[0])
+        self.earlier().next().unwrap_or(&self.steps.all()[0])
+    }
+
+    fn has_begun(self, step: &Step) -> bool {
+        (step.moment, step.at) <= (self.timeline.cursor(), self.timeline.now())
+    }
+
+    /// Returns the told steps up to the playhead, the newest first.
+    pub fn earlier(self) -> impl Iterator<Item = &'a Step> {
+        let told = self.steps.told_up_to(self.timeline.cursor(), self.opened);
+        told.skip_while(move |step| !self.has_begun(step))
+    }
+
+    /// Returns the told steps that are recorded after the playhead.
+    pub fn later(self) -> impl Iterator<Item = &'a Step> {
+        let told = self.steps.told_after(self.timeline.cursor().saturating_sub(1), self.opened);
+        told.skip_while(move |step| self.has_begun(step))
+    }
+
+    /// Returns the step whose turns the playhead is in, and that turn. Every member that replaces an
+    /// entry gets its turns, although they share a step.
+    pub fn turn(self) -> Option<(&'a Step, Turn)> {
+        let replaces = |step: &&Step| matches!(step.kind, StepKind::Dropped { .. });
+        let joined = self.steps.at(self.timeline.cursor()).iter().filter(replaces);
+        [self.current()].into_iter().chain(joined).find_map(|step| {
+            let turn = step.turns.get(self.timeline.now().since(step.at).us() as usize)?;
+            Some((step, *turn))
+        })
+    }
+
+    /// Returns true if the very next moment has turns.
+    pub fn is_before_turns(self) -> bool {
+        let next = self.timeline.cursor() + 1;
+        let coming =
+            if self.timeline.in_the_past() { self.steps.at(next) } else { self.foreseen() };
+        coming.iter().take_while(|step| step.moment == next).any(|step| !step.turns.is_empty())
     }
 
     /// Returns the recorded steps of the action at the playhead, or of many, those nearby.
@@ -44,7 +78,6 @@ impl<'a> NearbySteps<'a> {
 
     pub fn next(self) -> Option<&'a Step> {
         let is_told = |step: &&Step| step.is_told(self.opened);
-        let recorded = self.steps.told_after(self.timeline.cursor(), self.opened).next();
-        recorded.or_else(|| self.foreseen().iter().find(is_told))
+        self.later().next().or_else(|| self.foreseen().iter().find(is_told))
     }
 }

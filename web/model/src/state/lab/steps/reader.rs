@@ -1,7 +1,11 @@
 //! Reads one moment after the other, and decides which findings are steps of their own.
 
 use super::{
-    Rank, Step, StepKind, consensus::ConsensusReader, request::RequestReader, watch::WatchReader,
+    Rank, Step, StepKind, Turn,
+    consensus::ConsensusReader,
+    request::RequestReader,
+    rounds::{Origin, Reason, RoundLog},
+    watch::WatchReader,
 };
 use engine::{
     base::{Index, MachineId, NOWHERE, Time},
@@ -10,7 +14,7 @@ use engine::{
         raft::{self, trace::Proposal},
         server::{
             self,
-            trace::{Apply, Database, Snapshot},
+            trace::{Apply, Database},
         },
         wal,
     },
@@ -44,7 +48,13 @@ pub(super) struct StepReader {
 
 impl StepReader {
     /// Appends the steps of the next moment, which may lie beyond the end of the timeline.
-    pub fn read(&mut self, timeline: &Timeline, moment: &Moment, steps: &mut Vec<Step>) {
+    pub fn read(
+        &mut self,
+        timeline: &Timeline,
+        moment: &Moment,
+        rounds: &mut RoundLog,
+        steps: &mut Vec<Step>,
+    ) {
         let id = self.next_moment;
         self.next_moment += 1;
 
@@ -59,6 +69,11 @@ impl StepReader {
             self.recent.retain(|step| request.is_some() && step.kind.is_unrest());
         }
         let is_action = !found.is_empty();
+        let was_leader = moment
+            .event
+            .member()
+            .or(found.first().map(|it| it.0))
+            .filter(|it| self.consensus.is_leader(*it));
 
         // only one step of a moment gets a sentence, so the rarer findings come first
         let violations = timeline.violations();
@@ -66,40 +81,52 @@ impl StepReader {
         if let Some(violation) = violation.filter(|it| it.moment == id) {
             found.push((NOWHERE, StepKind::Violated(violation.property)));
         }
-        self.consensus.read(moment, timeline.scenario().timings.heartbeat, &mut found);
+        let refusal = rounds.read(id, moment);
+        self.consensus.read(moment, rounds, timeline.scenario().timings.heartbeat, &mut found);
+        found.extend(refusal);
         self.read_storage(moment, &mut found);
         self.watches.read(id, moment, &mut found);
         self.request.read(id, moment, &mut found);
         found.sort_by_key(|(_, kind)| {
-            matches!(kind, StepKind::Notified { .. } | StepKind::SegmentCut)
+            (kind.is_recovery(), matches!(kind, StepKind::Notified { .. } | StepKind::SegmentCut))
         });
 
-        let mut is_taken = false;
-        for (member, kind) in found {
-            let StepReader { last_index, revision, .. } = *self;
+        // when the turns of the moment's last told step are over
+        let mut taken_until = None;
+        for (member, kind) in found.iter().cloned() {
             let mut step = Step {
                 moment: id,
                 at: moment.at,
                 member,
+                turns: turns(&found, member, &kind),
                 kind,
                 rank: Rank::Action,
                 is_only_voter: self.consensus.is_only_voter(member),
-                last_index,
-                revision,
+                was_leader: was_leader == Some(member),
+                last_index: self.last_index,
+                revision: self.revision,
             };
-            if is_taken || !is_action {
-                let Some(rank) = self.rank(&step) else { continue };
-                step.rank = if is_taken { Rank::Joined } else { rank };
+            if taken_until.is_some() || !is_action {
+                let Some(rank) = self.rank(&step, rounds) else { continue };
+                step.rank = rank;
+                match taken_until {
+                    // a process recovers within one moment, but each part of that gets its sentence
+                    Some(end) if step.kind.is_recovery() && rank == Rank::Main => step.at = end,
+                    Some(_) => step.rank = Rank::Joined,
+                    None => {}
+                }
                 self.remember(&step);
             }
-            is_taken |= step.is_told(None);
+            if step.is_told(None) {
+                taken_until = Some(step.at + Time(step.turns.len().max(1) as u64));
+            }
             steps.push(step);
         }
     }
 
     /// Returns `None` for a finding that only repeats itself.
     #[expect(clippy::wildcard_enum_match_arm, reason = "most kinds follow the general rule")]
-    fn rank(&self, step: &Step) -> Option<Rank> {
+    fn rank(&self, step: &Step, rounds: &RoundLog) -> Option<Rank> {
         use StepKind::*;
         let last = self.recent.iter().rfind(|it| it.kind.is_like(&step.kind));
         let own = self
@@ -136,6 +163,14 @@ impl StepReader {
             SegmentCut | Victim | Failed { .. } | Violated(_) => main_if(last.is_none()),
             Deposed { .. } | Reconfigured { .. } | LeaseRevoked { .. } => main_if(!is_together),
             _ if step.kind.is_landmark() => main_if(!is_together),
+            // a timer that runs out too early leads nowhere, so that whole attempt is one step
+            Refused { candidate, vote }
+                if vote.reason == Reason::VoteLease
+                    && own.is_none()
+                    && self.tells_attempt_of(candidate, step, rounds) =>
+            {
+                Some(Rank::Joined)
+            }
             // after a new refusal, as in a split vote, the next try may go another way
             PreVote | Candidate { .. }
                 if own.is_none_or(|at| {
@@ -148,6 +183,14 @@ impl StepReader {
             Follows { .. } | Mismatch { .. } | CaughtUp { .. } => main_if(!is_together),
             _ => main_if(last.is_none()),
         }
+    }
+
+    /// Returns true if a candidate's timer has begun a pre-vote just before a step, and that was told.
+    fn tells_attempt_of(&self, candidate: MachineId, step: &Step, rounds: &RoundLog) -> bool {
+        let round = rounds.newest(step.moment).find(|it| it.candidate == candidate);
+        let is_told =
+            |it: &Step| it.kind == StepKind::PreVote && step.at.since(it.at) <= ROUND_TRIP;
+        round.is_some_and(|it| it.origin == Origin::Timer) && self.recent.iter().any(is_told)
     }
 
     fn remember(&mut self, step: &Step) {
@@ -178,7 +221,9 @@ impl StepReader {
                 server::Trace::Apply(Apply::Applied { revision, .. }) => {
                     self.revision = self.revision.max(revision)
                 }
-                Lease(lease::Trace::Expired { .. }) => add(StepKind::LeaseExpired),
+                Lease(lease::Trace::Expired { id, .. }) => {
+                    add(StepKind::LeaseExpired { lease: id })
+                }
                 Lease(lease::Trace::Revoked { keys, .. }) => add(StepKind::LeaseRevoked { keys }),
                 Lease(lease::Trace::Promoted { leases: 1.., .. }) => add(StepKind::LeasesRestarted),
                 Mvcc(mvcc::Trace::CompactionScheduled { revision, .. }) => {
@@ -198,13 +243,23 @@ impl StepReader {
                 server::Trace::Database(Database::DefragFinished {
                     before: (old_size, _), ..
                 }) => add(StepKind::Defragmented { old_size }),
-                server::Trace::Snapshot(Snapshot::SnapshotSending { to, index, .. }) => {
-                    add(StepKind::SnapshotSent { to, index });
-                }
                 _ => {}
             }
         }
     }
+}
+
+/// Returns the turns of everything that happens at a member in one moment. Each part of a recovery only has its own.
+fn turns(found: &Findings, member: MachineId, kind: &StepKind) -> Vec<Turn> {
+    let together = found.iter().filter(|(of, it)| *of == member && !it.is_recovery());
+    let has = |turn: &Turn| {
+        if kind.is_recovery() {
+            kind.turns().contains(turn)
+        } else {
+            together.clone().any(|(_, it)| it.turns().contains(turn))
+        }
+    };
+    Turn::ALL.into_iter().filter(has).collect()
 }
 
 fn of_action(action: &Action) -> (MachineId, StepKind) {

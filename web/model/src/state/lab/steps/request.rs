@@ -6,11 +6,11 @@
 
 #![expect(clippy::wildcard_enum_match_arm, reason = "it follows one request")]
 
-use super::{StepKind, reader::Findings};
+use super::{Discard, StepKind, reader::Findings};
+use crate::state::lab::decisions::member::applied_entries;
 use engine::{
     base::{ClientId, Index, MachineId, NONE, NOWHERE, RequestId},
     etcd::{
-        mvcc,
         raft::{
             self, MessageType,
             trace::{Log, Proposal, Role},
@@ -59,7 +59,8 @@ enum Phase {
     Sent(MomentId),
     /// Only during the moment in which it arrives.
     Arrived,
-    Forwarded(MomentId),
+    /// A member that has just lost its leadership passes it on once more.
+    Forwarded(MomentId, MachineId),
     Appended {
         leader: MachineId,
         index: Index,
@@ -201,14 +202,14 @@ impl Attempt {
             server::Trace::Fsync(Fsync::ReleasedByFsync { stable, .. }) => {
                 Some(StepKind::Synced { index: self.unsynced.take_if(|index| *index <= stable)? })
             }
-            server::Trace::Apply(Apply::Applied { index, request_id, revision, .. })
+            server::Trace::Apply(Apply::Applied { index, request_id, .. })
                 if self.proposal == Some(request_id) =>
             {
                 self.proposal = None;
                 self.unflushed = Some(index);
                 Some(StepKind::Applied {
                     index,
-                    revision: has_made(moment, index, revision).then_some(revision),
+                    revision: applied_entries(moment).find(|it| it.index == index)?.made,
                 })
             }
             server::Trace::Database(Database::BatchCommitted { index: last, .. }) => {
@@ -234,8 +235,8 @@ impl Attempt {
             return None;
         };
         match *only {
-            Proposal::ProposalForwarded { .. } if member == self.member => {
-                self.phase = Phase::Forwarded(id);
+            Proposal::ProposalForwarded { .. } => {
+                self.phase = Phase::Forwarded(id, member);
                 Some(StepKind::Forwarded)
             }
             Proposal::EntriesAppended { first: index, .. } => {
@@ -243,7 +244,10 @@ impl Attempt {
                 self.unsynced = Some(index);
                 Some(StepKind::Appended { index })
             }
-            _ => None,
+            Proposal::ProposalDuringTransfer { .. } => Some(StepKind::Discarded(Discard::Handover)),
+            Proposal::ProposalWithoutLeader { .. } => Some(StepKind::Discarded(Discard::NoLeader)),
+            Proposal::UncommittedTooLarge { .. } => Some(StepKind::Discarded(Discard::TooLarge)),
+            Proposal::ForwardingDisabled { .. } => None,
         }
     }
 
@@ -296,10 +300,10 @@ impl Attempt {
         decision: &raft::Trace,
     ) -> Option<StepKind> {
         use raft::trace::Read::{ReadConfirmed, ReadRequested, ReadTrusted};
-        let brings = |kind| delivers(moment, Peer::Member(self.member), PacketKind::Raft(kind));
+        let brings = |from, kind| delivers(moment, Peer::Member(from), PacketKind::Raft(kind));
         match (decision, self.phase) {
-            (raft::Trace::Proposal(_), Phase::Forwarded(sent))
-                if moment.cause == sent && brings(MessageType::Prop) =>
+            (raft::Trace::Proposal(_), Phase::Forwarded(sent, from))
+                if moment.cause == sent && brings(from, MessageType::Prop) =>
             {
                 self.propose(moment, id, member)
             }
@@ -320,7 +324,8 @@ impl Attempt {
                 None
             }
             (raft::Trace::Read(decision), Phase::AskedIndex(asked))
-                if id == asked || moment.cause >= asked && brings(MessageType::ReadIndex) =>
+                if id == asked
+                    || moment.cause >= asked && brings(self.member, MessageType::ReadIndex) =>
             {
                 match *decision {
                     ReadRequested { index, number, .. } => {
@@ -344,24 +349,4 @@ impl Attempt {
 
 fn delivers(moment: &Moment, sender: Peer, wanted: PacketKind) -> bool {
     matches!(moment.event, Event::Deliver { from, kind, .. } if from == sender && kind == wanted)
-}
-
-/// Returns true if the entry at an index has made a revision. A moment can apply several entries,
-/// and one that changes nothing is applied at the revision of the one before.
-fn has_made(moment: &Moment, entry: Index, made: i64) -> bool {
-    let mut is_written = false;
-    for trace in &moment.traces {
-        match trace.what {
-            What::Server(server::Trace::Mvcc(
-                mvcc::Trace::KeyPut { revision, .. } | mvcc::Trace::Tombstoned { revision, .. },
-            )) => is_written |= revision.main == made,
-            What::Server(server::Trace::Apply(Apply::Applied { index, revision, .. }))
-                if index < entry && revision == made =>
-            {
-                return false;
-            }
-            _ => {}
-        }
-    }
-    is_written
 }

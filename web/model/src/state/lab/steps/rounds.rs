@@ -1,20 +1,25 @@
-//! The answers in each round of votes, and to each probe of a leader. Raft keeps neither, and the
-//! steps leave out what repeats itself.
+//! The answers in each round of votes, and to each probe of a leader. Raft keeps neither. Steps,
+//! tallies and the headline all take their votes from here.
 
 #![expect(clippy::wildcard_enum_match_arm, reason = "it picks its answers out of all decisions")]
 
+use super::StepKind;
 use engine::{
-    base::{Index, MachineId, NONE, NodeId, Term},
+    base::{Index, MachineId, NONE, Name, NodeId, Term},
     etcd::{
         raft::{
             self, EntryId, MessageType,
-            trace::{Append, Ballot, Election, Log, Role},
+            trace::{Append, Ballot, Election, Log, Membership, Role, Transfer},
         },
         server::{self, trace::Snapshot},
     },
-    sim::{Event, Moment, MomentId, Peer, trace::What},
+    sim::{Event, Moment, MomentId, PacketKind, Peer, trace::What},
 };
-use std::{cmp::Ordering, collections::BTreeSet};
+use std::{
+    cmp::Ordering,
+    collections::{BTreeMap, BTreeSet},
+    ops::RangeInclusive,
+};
 
 /// One attempt of a member to get votes or pre-votes.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -29,6 +34,28 @@ pub struct Round {
     pub votes: Vec<Vote>,
     /// Each yes that has reached it, including its own.
     pub counted: Vec<(MomentId, NodeId)>,
+    pub origin: Origin,
+    /// The leader that it has heard from before it had won.
+    pub outrun: Option<(MomentId, MachineId)>,
+}
+
+/// What has made a member begin a round.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Origin {
+    Timer,
+    /// It has won the round before.
+    PreVote,
+    /// This leader has told it to.
+    Handover(MachineId),
+    Command,
+}
+
+/// Why a member that was told to campaign hasn't begun a round.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Declined {
+    AlreadyLeads,
+    NotVoter,
+    ChangePending,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -38,6 +65,15 @@ pub struct Vote {
     pub reason: Reason,
     /// The end of the voter's log, if that has decided.
     pub last: Option<EntryId>,
+    /// The voter's term, and the member that it has voted for or follows.
+    pub term: Term,
+    pub backs: Name,
+}
+
+impl Vote {
+    pub fn backs_itself(&self) -> bool {
+        self.backs.machine == Some(self.voter)
+    }
 }
 
 /// Why a voter has decided as it did. The first six compare its log with the candidate's.
@@ -123,19 +159,66 @@ pub struct RoundLog {
     probes: Vec<Probe>,
     /// The followers whose last append has fitted. Their next one is no probe.
     matched: BTreeSet<MachineId>,
+    declined: Vec<(MomentId, MachineId, Declined)>,
+    /// The machine on which each member has last run.
+    machines: BTreeMap<NodeId, MachineId>,
 }
+
+/// How many of the newest rounds may still get an answer, or be shown.
+const RECENT_ROUNDS: usize = 500;
 
 impl RoundLog {
     pub fn rounds(&self, up_to: MomentId) -> &[Round] {
         &self.rounds[..self.rounds.partition_point(|it| it.moment <= up_to)]
     }
 
+    /// Returns the recent rounds up to a moment, the newest first.
+    pub fn newest(&self, up_to: MomentId) -> impl Iterator<Item = &Round> {
+        self.rounds(up_to).iter().rev().take(RECENT_ROUNDS)
+    }
+
+    /// Returns the round in which a member has asked for the votes or the pre-votes of a term.
+    pub fn of_term(
+        &self,
+        member: MachineId,
+        term: Term,
+        is_pre_vote: bool,
+        up_to: MomentId,
+    ) -> Option<&Round> {
+        self.newest(up_to)
+            .find(|it| (it.candidate, it.term, it.is_pre_vote) == (member, term, is_pre_vote))
+    }
+
+    pub fn declined(
+        &self,
+        member: MachineId,
+        moments: RangeInclusive<MomentId>,
+    ) -> Option<(MomentId, Declined)> {
+        let found = self.declined.iter().find(|it| it.1 == member && moments.contains(&it.0));
+        found.map(|&(moment, _, why)| (moment, why))
+    }
+
+    pub(super) fn machine(&self, member: NodeId) -> Option<MachineId> {
+        self.machines.get(&member).copied()
+    }
+
+    /// Returns as much of the record as it takes to read on from its end.
+    pub(super) fn tail(&self) -> RoundLog {
+        RoundLog {
+            rounds: self.rounds[self.rounds.len().saturating_sub(RECENT_ROUNDS)..].to_vec(),
+            machines: self.machines.clone(),
+            ..RoundLog::default()
+        }
+    }
+
     pub fn probes(&self, up_to: MomentId) -> &[Probe] {
         &self.probes[..self.probes.partition_point(|it| it.moment <= up_to)]
     }
 
-    pub(super) fn read(&mut self, id: MomentId, moment: &Moment) {
-        let mut conflict = None;
+    /// Returns the step of a voter that refuses in this moment.
+    pub(super) fn read(&mut self, id: MomentId, moment: &Moment) -> Option<(MachineId, StepKind)> {
+        let (mut conflict, mut refusal) = (None, None);
+        let mut origin = Origin::Command;
         for trace in &moment.traces {
             let member = trace.member;
             let probe = |leader, index, result| Probe {
@@ -156,6 +239,18 @@ impl RoundLog {
             match *decision {
                 raft::Trace::Role(Role::NewRaft { .. } | Role::BecameFollower { .. }) => {
                     self.matched.remove(&member);
+                    if let Some((round, leader)) =
+                        self.rounds_of(member).next().zip(sending_leader(moment))
+                    {
+                        round.outrun.get_or_insert((id, leader));
+                    }
+                }
+                raft::Trace::Membership(Membership::SwitchedConfig { id, .. }) => {
+                    self.machines.insert(id, member);
+                }
+                raft::Trace::Election(Election::ElectionTimeout { .. }) => origin = Origin::Timer,
+                raft::Trace::Transfer(Transfer::TimeoutNowReceived { from, .. }) => {
+                    origin = self.machine(from).map_or(origin, Origin::Handover);
                 }
                 raft::Trace::Log(Log::ConflictFound { index, .. }) => conflict = Some(index),
                 raft::Trace::Append(Append::AppendRejected { ours, prev, from, .. }) => {
@@ -170,11 +265,12 @@ impl RoundLog {
                     self.add_probe(probe(Some(from), prev.index, result));
                 }
                 _ => {
-                    self.read_candidate(id, member, decision);
-                    self.read_voter(id, moment, member, decision);
+                    self.read_candidate(id, member, origin, decision);
+                    refusal = refusal.or(self.read_voter(id, moment, member, decision));
                 }
             }
         }
+        refusal
     }
 
     fn add_probe(&mut self, probe: Probe) {
@@ -186,8 +282,14 @@ impl RoundLog {
         self.probes.push(probe);
     }
 
-    fn read_candidate(&mut self, moment: MomentId, candidate: MachineId, decision: &raft::Trace) {
-        let begin = |term, is_pre_vote| Round {
+    fn read_candidate(
+        &mut self,
+        moment: MomentId,
+        candidate: MachineId,
+        origin: Origin,
+        decision: &raft::Trace,
+    ) {
+        let begin = |term, is_pre_vote, origin| Round {
             moment,
             candidate,
             term,
@@ -195,54 +297,70 @@ impl RoundLog {
             last: None,
             votes: Vec::new(),
             counted: Vec::new(),
+            origin,
+            outrun: None,
+        };
+        let mut decline = |why| {
+            if origin == Origin::Command {
+                self.declined.push((moment, candidate, why));
+            }
         };
         match *decision {
+            raft::Trace::Election(Election::HupIgnoredByLeader { .. }) => {
+                decline(Declined::AlreadyLeads)
+            }
+            raft::Trace::Election(Election::Unpromotable { .. }) => decline(Declined::NotVoter),
+            raft::Trace::Election(Election::CampaignHeldByConfChange { .. }) => {
+                decline(Declined::ChangePending)
+            }
             raft::Trace::Role(Role::BecamePreCandidate { term, .. }) => {
-                self.rounds.push(begin(term + 1, true))
+                self.rounds.push(begin(term + 1, true, origin))
             }
             raft::Trace::Role(Role::BecameCandidate { term, .. }) => {
-                self.rounds.push(begin(term, false))
+                let has_won = self.rounds_of(candidate).next().is_some_and(|round| {
+                    round.is_pre_vote && round.counted.last().is_some_and(|(at, _)| *at == moment)
+                });
+                self.rounds.push(begin(term, false, if has_won { Origin::PreVote } else { origin }))
             }
-            raft::Trace::Election(ref election) => match *election {
-                Election::VoteRequested { last, .. }
-                    if let Some(round) = self.rounds_of(candidate).next() =>
-                {
-                    round.last = Some(last);
-                }
-                Election::VoteReceived { from, granted: true, .. }
-                    if let Some(round) = self.rounds_of(candidate).next() =>
-                {
-                    round.counted.push((moment, from));
-                }
-                _ => {}
-            },
+            raft::Trace::Election(Election::VoteRequested { last, .. })
+                if let Some(round) = self.rounds_of(candidate).next() =>
+            {
+                round.last = Some(last);
+            }
+            raft::Trace::Election(Election::VoteReceived { from, granted: true, .. })
+                if let Some(round) = self.rounds_of(candidate).next() =>
+            {
+                round.counted.push((moment, from));
+            }
             _ => {}
         }
     }
 
+    /// Adds a voter's decision to its round, and returns its step if it's no yes.
     fn read_voter(
         &mut self,
         id: MomentId,
         moment: &Moment,
         voter: MachineId,
         decision: &raft::Trace,
-    ) {
+    ) -> Option<(MachineId, StepKind)> {
         use Election::{VoteCast, VoteIgnored, VoteRejected};
-        let Event::Deliver { from: Peer::Member(candidate), .. } = moment.event else { return };
-        // a slow request may arrive after its sender has begun another round
-        let mut rounds = self.rounds_of(candidate).filter(|it| it.moment <= moment.cause);
 
+        let Event::Deliver { from: Peer::Member(candidate), .. } = moment.event else {
+            return None;
+        };
+
+        // a slow request may arrive after its sender has begun another round
+        let rounds = self.rounds.iter_mut().rev();
+        let mut rounds = rounds.filter(|it| it.candidate == candidate && it.moment <= moment.cause);
         match *decision {
-            raft::Trace::Role(Role::LowerTerm { kind: MessageType::Vote, theirs, .. }) => {
-                let Some(round) = rounds.find(|it| !it.is_pre_vote && it.term == theirs) else {
-                    return;
-                };
-                round.votes.push(Vote {
-                    moment: id,
-                    voter,
-                    reason: Reason::StaleRequest,
-                    last: None,
-                });
+            raft::Trace::Role(Role::LowerTerm {
+                kind: MessageType::Vote, term, theirs, ..
+            }) => {
+                let round = rounds.find(|it| !it.is_pre_vote && it.term == theirs)?;
+                let (reason, backs) = (Reason::StaleRequest, Name::default());
+                round.votes.push(Vote { moment: id, voter, reason, last: None, term, backs });
+                None
             }
             raft::Trace::Election(
                 ref election @ (VoteCast { ballot }
@@ -251,13 +369,11 @@ impl RoundLog {
             ) => {
                 let is_pre_vote = ballot.kind == MessageType::PreVote;
                 let keeps_its_term = is_pre_vote || matches!(election, VoteIgnored { .. });
-                let Some(round) = rounds.find(|it| {
+                let round = rounds.find(|it| {
                     it.is_pre_vote == is_pre_vote
                         && it.last == Some(ballot.theirs)
                         && (keeps_its_term || it.term == ballot.term)
-                }) else {
-                    return;
-                };
+                })?;
 
                 let of_logs = Reason::of_logs(ballot);
                 let reason = match election {
@@ -268,10 +384,15 @@ impl RoundLog {
                     _ if ballot.vote != NONE => Reason::HasVoted,
                     _ => Reason::HasLeader,
                 };
+                let backed = if reason == Reason::HasVoted { ballot.vote } else { ballot.lead };
+                let backs = Name { machine: self.machines.get(&backed).copied(), id: backed };
                 let last = (reason == of_logs).then_some(ballot.last);
-                round.votes.push(Vote { moment: id, voter, reason, last });
+                let vote = Vote { moment: id, voter, reason, last, term: ballot.term, backs };
+                round.votes.push(vote);
+                (reason.decision() != Decision::Yes)
+                    .then_some((voter, StepKind::Refused { candidate, vote }))
             }
-            _ => {}
+            _ => None,
         }
     }
 
@@ -279,4 +400,14 @@ impl RoundLog {
     fn rounds_of(&mut self, candidate: MachineId) -> impl Iterator<Item = &mut Round> {
         self.rounds.iter_mut().rev().filter(move |it| it.candidate == candidate)
     }
+}
+
+/// Returns the leader whose heartbeat or entries arrive at a moment.
+fn sending_leader(moment: &Moment) -> Option<MachineId> {
+    let Event::Deliver { from: Peer::Member(leader), kind: PacketKind::Raft(kind), .. } =
+        moment.event
+    else {
+        return None;
+    };
+    matches!(kind, MessageType::Heartbeat | MessageType::App).then_some(leader)
 }

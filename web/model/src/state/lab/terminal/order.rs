@@ -16,12 +16,13 @@ use super::{
     shell::Job,
     typed::{Typed, TypedLine, is_run, parse},
 };
+use crate::state::lab::decisions::command::{ended_commands, ended_requests};
 use crate::state::lab::{Lab, memory, steps::StepKind};
 use engine::{
     base::Time,
     etcd::server::RpcError,
     lab::script::{self, Command, run::Waiting},
-    sim::{Action, ClientError, ClientId, MomentId, RequestId, What, World, trace::Client},
+    sim::{Action, ClientError, ClientId, MomentId, RequestId, World},
 };
 
 /// An answer is in sight if the forecast has it within this time, and within so many moments.
@@ -270,20 +271,14 @@ pub(crate) fn foresee_exit(
     let keeps_running = script::run::keeps_running(&world, client, command);
     for _ in 0..moments {
         let open = Vec::from_iter(world.client(client)?.requests_of(command).map(|it| it.id));
-        for trace in &world.advance(now + ANSWER_SPAN)?.traces {
-            if let What::Client(Client::RequestEnded { client: of, request, error }) = &trace.what
-                && *of == client
-                && open.contains(request)
-                && error.as_ref().is_some_and(is_timeout)
-            {
-                return None;
-            }
-            if let What::Client(Client::CommandEnded { client: of, command: ended, code }) =
-                trace.what
-                && (of, ended) == (client, command)
-            {
-                return Some(code);
-            }
+        let moment = world.advance(now + ANSWER_SPAN)?;
+        let mut ended =
+            ended_requests(&moment).filter(|((of, id), _)| *of == client && open.contains(id));
+        if ended.any(|(_, error)| error.is_some_and(is_timeout)) {
+            return None;
+        }
+        if let Some((_, code)) = ended_commands(&moment).find(|(id, _)| *id == (client, command)) {
+            return Some(code);
         }
 
         let mut open = world.client(client)?.requests_of(command);

@@ -66,7 +66,7 @@ words! {
             LeaderStopping => "In a clean stop, a leader first looks for a voter to hand over to.",
             Paused => "Its connections stay open, but it doesn’t answer and its timers don’t fire.",
             Resumed => "It kept its memory, so it continued where it had stopped.",
-            Restarted => "It read its log from the WAL and its keys from the database.",
+            Restarted => "Its memory was empty, so it began with only its database and its WAL.",
             Joined => "It found no WAL on its disk, so it had no log to read.",
             StartedAlone =>
                 "It kept what it knew to be committed, and added entries that remove all other \

@@ -6,7 +6,7 @@ pub mod refusal;
 
 use crate::{text::Span, words};
 use engine::{
-    base::{Index, MachineId, Term},
+    base::{MachineId, Term},
     etcd::server::AlarmType,
     sim::MomentId,
 };
@@ -39,8 +39,6 @@ words! {
             1 => "{later} moment came later.",
             _ => "{later} moments came later.",
         };
-        violated: "A rule is broken.";
-        violated_more(name: &str, means: &str): "The rule “{name}” says: {means}";
         deposed(leader: MachineId): "{leader} was deposed although it had a majority.";
         deposed_more(by: MachineId, term: Term):
             "{by} sent it a message with a higher term, {term}. That made it step down.";
@@ -75,8 +73,6 @@ words! {
         stranded_more: "It still thinks that it leads, but it can’t commit a new write.";
         first_leader(all: &str): "{all} machines have just elected a leader.";
         first_leader_more(leader: MachineId): "The others pass writes on to {leader}.";
-        next_leader(leader: MachineId): "{leader} is the new leader.";
-        next_leader_more: "A majority voted for it.";
         handed_over(from: MachineId, leader: MachineId): "{from} has handed over to {leader}.";
         handed_over_more(leader: MachineId):
             "It told {leader} to start an election at once, so no election timer had to run \
@@ -84,14 +80,6 @@ words! {
         alone: "One voter, so it leads.";
         alone_more: "It’s a majority by itself, and there’s no other voter to take over.";
         elects_itself(member: MachineId): "{member} is electing itself.";
-        dropped(entries: usize, member: MachineId): {
-            1 => "{member} dropped an entry.",
-            _ => "{member} dropped {entries} entries.",
-        };
-        dropped_more(entries: usize): {
-            1 => "It wasn’t committed, and a newer leader had another entry at its index.",
-            _ => "None of the {entries} was committed, and a newer leader had another entry at the first one’s index.",
-        };
         dropped_yours: "Your write was dropped.";
         dropped_yours_more(command: &str, member: MachineId):
             "`{command}` was never committed, so {member} has replaced it with a newer leader’s entries.";
@@ -99,18 +87,11 @@ words! {
         dropped_earlier_more(command: &str, member: MachineId):
             "That try of `{command}` was never committed, so {member} has replaced it. A later \
                 write has its own result.";
-        stepped_down(member: MachineId): "{member} has stepped down.";
-        stepped_down_more: "It heard from no majority for a whole election timeout. That check is called CheckQuorum.";
         died(member: MachineId): "{member} has stopped by itself.";
         died_more(error: &str): "Its process ended with `{error}`.";
         left(member: MachineId): "{member} was removed and has shut down.";
         left_more: "It learned that it no longer belongs to the cluster.";
         power_failed: "Its power failed at the point that you chose.";
-        lease_expired: "A lease has expired.";
-        lease_expired_more(leader: MachineId):
-            "Its time ran out at {leader}. It was revoked through the log, along with any keys \
-                that it had.";
-        lease_restarted(leader: MachineId): "{leader} is the new leader, and the lease starts again.";
         lease_restarted_more:
             "Only the old leader knew the time that was left. So every lease got its whole \
                 TTL, plus one election timeout.";
@@ -118,17 +99,6 @@ words! {
             "Each lease got its TTL, or what was left at its last checkpoint, plus one \
                 election timeout.";
         uncounted_lease: "Without a leader, no member times the leases.";
-        resumed(client: u64, member: MachineId): "c{client}’s watch has resumed at {member}.";
-        resumed_more(start: i64):
-            "Its client connected again and asked for all changes from revision {start} on.";
-        segment_cut: "A WAL segment is full.";
-        segment_cut_more(members: &str):
-            "{members} started a new one. The WAL comes in segments so that old ones can be \
-                deleted.";
-        snapshot_sent(leader: MachineId, to: MachineId): "{leader} has sent {to} a snapshot.";
-        snapshot_sent_more(to: MachineId, index: Index):
-            "{to} needed entries that the leader’s log no longer had. So the leader sent its \
-                whole store, up to entry {index}.";
         split_vote: "The vote is split.";
         has_votes(votes: usize, candidate: &str): {
             1 => "{candidate} only has its own vote.",

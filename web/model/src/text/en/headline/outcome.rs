@@ -5,10 +5,11 @@ use crate::{
         answer::Plain,
         request::{Asked, ProgramState},
     },
+    state::lab::steps::rounds::Declined,
     words,
 };
 use engine::{
-    base::{Index, MachineId, Name, Term},
+    base::{Index, MachineId},
     sim::ClientId,
 };
 
@@ -132,14 +133,16 @@ words! {
         confirmed: "Your write got its OK.";
         created(key: &str, revision: i64):
             "Revision {revision} creates `{key}`. That begins a generation: one life of a key.";
-        created_first(key: &str, revision: i64): "It creates `{key}`. etcd numbers every change, and calls this one revision {revision}.";
+        first_entry(index: Index): "It’s at index {index} of the log, after etcd’s own setup.";
+        created_first(key: &str, revision: i64):
+            "It creates `{key}`. Changes of keys have their own count, the revision, which is now {revision}.";
         recreated(key: &str, revision: i64): "Revision {revision} creates `{key}` again, in a new generation.";
         updated(key: &str, revision: i64, version: i64):
-            "Revision {revision} is version {version} of `{key}`, in the same generation.";
+            "Revision {revision} gives `{key}` a new value. Counted from its creation, that’s version {version}.";
         same_value(key: &str, revision: i64, version: i64):
             "The value is the same, but revision {revision} stores all of it again, as version {version} of `{key}`.";
         on_disks(members: &str): "A majority has it on disk: {members}.";
-        on_all_disks: "Every voter has it on disk.";
+        on_enough_disks: "A majority had it on disk before the OK.";
         leased: "It tied the key to a lease.";
         left_lease: "The put named no lease, so the key has left the one that it had.";
         deleted(keys: i64): {
@@ -345,43 +348,27 @@ words! {
         victim(client: ClientId): "c{client}’s watcher is a victim.";
         victim_more(member: MachineId):
             "Its buffer was full, so {member} set it aside instead of making writes wait.";
-        watcher_cancelled(client: ClientId): "c{client}’s watcher was cancelled.";
         earlier_watcher_cancelled(client: ClientId): "An earlier watcher of c{client} was cancelled.";
-        watcher_cancelled_more(revision: i64):
-            "It needed the history before revision {revision}, which a compaction has removed. \
-                Its client has to read the keys again.";
         /// Beside the member in the picture.
         watcher_cancelled_note(client: ClientId): "c{client} cancelled";
 
         campaigns(member: MachineId): "{member} has started an election.";
-        won(member: MachineId): "{member} has won its election.";
-        won_more: "A majority voted for it, which made it the new leader.";
         ignored(member: MachineId): "{member}’s election was ignored.";
-        ignored_more(leader: MachineId):
-            "A voter that still took {leader} for the leader didn’t answer. That’s the vote \
-                lease.";
         deposes(member: MachineId, leader: MachineId): "{member}’s election has deposed {leader}.";
         deposes_more(member: MachineId, leader: MachineId):
             "{member} didn’t get a majority, but its higher term made {leader} step down. \
                 PreVote is there to prevent that.";
         not_elected(member: MachineId): "{member} didn’t win its election.";
-        log_behind(voter: MachineId):
-            "{voter} refused, because its own log was newer. A leader must have every \
-                committed entry.";
-        voted_for_itself(voter: MachineId): "{voter} refused, because it had voted for itself.";
-        voted_for(voter: MachineId, other: Name): "{voter} refused, because it had voted for {other}.";
-        had_leader(voter: MachineId, leader: Name):
-            "{voter} refused, because it already followed {leader} in that term.";
-        later_term(voter: MachineId, term: Term):
-            "{voter} was already in term {term}, so it gave no vote for an earlier one.";
         outrun(leader: MachineId):
             "It heard from {leader}, the leader, before it had a majority. So it went back to \
                 following.";
         over: "It didn’t get a majority in time.";
         unheard(member: MachineId): "{member} reaches too few voters to win.";
         no_election(member: MachineId): "{member} started no election.";
-        already_leads: "It was the leader already.";
-        not_voter: "Only a voter with no pending snapshot can be a candidate.";
-        change_pending: "It hadn’t applied a membership change yet, so it might have counted the wrong voters.";
+        declined(Declined): {
+            AlreadyLeads => "It was the leader already.",
+            NotVoter => "Only a voter with no pending snapshot can be a candidate.",
+            ChangePending => "It hadn’t applied a membership change yet, so it might have counted the wrong voters.",
+        };
     }
 }

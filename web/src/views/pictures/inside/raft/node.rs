@@ -9,14 +9,9 @@ use engine::{
     },
 };
 use model::{
-    present::{
-        cluster::group,
-        pictures::closeup::{
-            ready::{Ready, last_ready},
-            wal::RecordKind,
-        },
-    },
+    present::{cluster::group, pictures::closeup::wal::RecordKind},
     scene::{Anchor, Element, Em, Gauge, Hue, Layer, Point, Rect, Shape, Style, Text, Tone},
+    state::lab::decisions::member::{Ready, last_ready},
     text::Span,
 };
 

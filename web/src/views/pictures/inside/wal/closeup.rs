@@ -13,7 +13,6 @@ use model::{
     present::pictures::{
         closeup::{
             focus::short_names,
-            start::{StartStep, StartView},
             wal::{Record, RecordContent, RecordKind, Segment, SegmentView},
             wal_index::WalIndex,
         },
@@ -26,6 +25,7 @@ use model::{
         Anchor, Beat, Element, Em, Gauge, Hue, Inner, Layer, Origin, Point, Rect, Shape, Style,
         Text, Tone,
     },
+    state::lab::decisions::member::{StartStep, StartView},
     state::{
         lab::steps::StepKind,
         ui::{level::Part, options::Choice},

@@ -14,10 +14,10 @@ use crate::views::pictures::{
 use engine::{base::Names, lab::script::commands::dump};
 use model::{
     present::pictures::closeup::{
-        start::{StartStep, StartView},
         wal::{Record, Segment, SegmentView},
         wal_index::WalIndex,
     },
+    state::lab::decisions::member::{StartStep, StartView},
     text::{Span, Words},
 };
 

@@ -15,7 +15,7 @@ impl Drawing<'_> {
         for message in &self.rows.network.messages {
             let packet = &message.packet;
             let is_heartbeat = matches!(packet.class, Class::Heartbeat | Class::HeartbeatAnswer);
-            if packet.held || !is_heartbeat && !self.rows.narration.holds_back(packet.sent) {
+            if packet.held || !is_heartbeat && !self.rows.holds_back(packet.sent) {
                 self.message(scene, message);
             }
         }

@@ -1,0 +1,88 @@
+//! The deciding moment, in turn. The engine only has the states before and after a moment, so each
+//! facet of the member switches from one to the other at its own turn.
+
+use crate::{
+    present::pictures::parts::staging::Facet,
+    state::lab::{
+        Lab,
+        clock::pace::Motion,
+        steps::{Step, StepKind, Turn},
+    },
+};
+
+use engine::base::{Index, Time};
+
+const LOG: [Facet; 4] = [Facet::Role, Facet::Log, Facet::Committed, Facet::Wal];
+const STORE: [Facet; 7] = [
+    Facet::Applied,
+    Facet::Revision,
+    Facet::Keys,
+    Facet::Compacted,
+    Facet::Batch,
+    Facet::Leases,
+    Facet::Watchers,
+];
+
+/// A moment of which the picture shows only a part.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Reveal {
+    pub step: Step,
+    /// The time of its moment.
+    pub began: Time,
+    /// `None` at a step that only waits for the later ones of its moment.
+    pub turn: Option<Turn>,
+    /// What is still shown as it was before the moment.
+    pub pending: Vec<Facet>,
+}
+
+impl Reveal {
+    /// Without `is_narrated`, no sentence would say why a restarted member still lacks its log.
+    pub(super) fn new(lab: &Lab, is_narrated: bool) -> Option<Reveal> {
+        let nearby = lab.nearby_steps();
+        let held = nearby.turn().filter(|_| lab.clock.playback.motion() == Motion::Hold);
+        let step = held.map(|(step, _)| step).or(lab.told_step())?;
+        let turn = held.map(|(_, turn)| turn);
+
+        let mut pending = Vec::new();
+        if turn.is_some_and(|turn| turn < Turn::Log) {
+            pending.extend(LOG);
+        }
+        if turn.is_some_and(|turn| turn < Turn::Store) {
+            pending.extend(STORE);
+        }
+        if is_narrated || lab.clock.playback.motion().is_slow() {
+            let later = nearby.later().take_while(|it| it.moment == step.moment);
+            pending.extend(later.flat_map(|it| recovered(&it.kind)));
+        }
+        let began = lab.timeline().moment(step.moment)?.at;
+        (turn.is_some() || !pending.is_empty()).then(|| Reveal {
+            step: step.clone(),
+            began,
+            turn,
+            pending,
+        })
+    }
+
+    /// Returns the first entry that is struck out.
+    pub fn struck(&self) -> Option<Index> {
+        let StepKind::Dropped { index } = self.step.kind else { return None };
+        (self.turn == Some(Turn::Strike)).then_some(index)
+    }
+
+    /// Returns the revision before which a compaction's victims are marked.
+    pub fn marked(&self) -> Option<i64> {
+        let StepKind::Compacted { revision } = self.step.kind else { return None };
+        (self.turn == Some(Turn::Mark)).then_some(revision)
+    }
+}
+
+/// Returns what a member gets back in a step.
+#[expect(clippy::wildcard_enum_match_arm, reason = "no other step shares its moment")]
+fn recovered(kind: &StepKind) -> &'static [Facet] {
+    match kind {
+        StepKind::DatabaseLoaded { .. } => &[Facet::KeyIndex],
+        StepKind::WalRead { .. } => &[Facet::Log, Facet::Committed, Facet::Applied],
+        StepKind::Reapplied { .. } => &STORE,
+        _ => &[],
+    }
+}

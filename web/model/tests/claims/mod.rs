@@ -1,5 +1,6 @@
 //! A headline and “13 rules hold” are claims about the engine. They're checked over random runs with faults.
 
+mod fates;
 mod forecasts;
 mod oracle;
 mod sentences;
@@ -269,7 +270,7 @@ fn surprises_are_explained() {
     for (lines, expected) in [
         (
             "campaign n2; run 300ms",
-            "n2’s election was ignored. A voter that still took n4 for the leader",
+            "n2’s election was ignored. n3 ignores n2, because it still counts on the leader.",
         ),
         ("crash n4; run 50ms; campaign n1; campaign n5; run 200ms", "n5’s election was ignored."),
         (

@@ -271,7 +271,7 @@ fn a_lost_election_is_told_with_its_votes() {
             "{down}; cut n1 n2; cut n2 n3; campaign n1; run until vote-cast; run 15ms; \
             mend n2 n3; hold n1 -> n3; hold n1 -> n5; campaign n2; run 100ms"
         ),
-        "refused, because it had voted for n1.",
+        "n3 refuses n2, because it has voted for n1.",
     );
 }
 
@@ -284,11 +284,13 @@ fn the_only_voter_asks_no_one() {
 }
 
 #[test]
-fn dropped_entries_are_counted() {
-    let put = "request c2 put a 1 --endpoints=n1";
-    for (puts, expected) in [(1, "n1 dropped an entry."), (3, "n1 dropped 3 entries.")] {
-        let puts = format!("{put}; ").repeat(puts);
-        says(&format!("isolate n1; {puts}run 9s; heal; run 1s"), expected);
+fn the_first_of_the_dropped_entries_is_named() {
+    for puts in [1, 3] {
+        let puts = "request c2 put a 1 --endpoints=n1; ".repeat(puts);
+        says(
+            &format!("isolate n1; {puts}run 9s; heal; run 1s"),
+            "n1 replaces its entry 9 with the leader’s.",
+        );
     }
 }
 
@@ -297,7 +299,10 @@ fn input_that_only_looks_special_is_told_so() {
     let (same, now) = ("The value is the same, but revision 3 stores all of it", "means “now”");
     says("put a 1; put a 1", same);
     says("put a 1; put a --ignore-value", same);
-    says("put a 1; put a 2", "Revision 3 is version 2");
+    says(
+        "put a 1; put a 2",
+        "Revision 3 gives `a` a new value. Counted from its creation, that’s version 2.",
+    );
     says("put a 1; del a; put a 1", "in a new generation");
 
     for flag in ["--rev 0", "--rev=0", "--rev=-1"] {

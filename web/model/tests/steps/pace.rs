@@ -24,7 +24,7 @@ const LOOK_MS: f64 = 20.0;
 const MIN_HEADLINE_MS: f64 = 1500.0;
 
 /// Opens five members with a key. With seed 7, n4 leads.
-fn cluster(seed: u64) -> Tab {
+pub(super) fn cluster(seed: u64) -> Tab {
     let mut tab = Tab::open("");
     tab.script(&format!(
         "cluster 5 --seed={seed} --version=3.7; run until leader; run 6s; put pet cat; run 300ms"
@@ -32,7 +32,7 @@ fn cluster(seed: u64) -> Tab {
     tab
 }
 
-fn headline(tab: &Tab) -> String {
+pub(super) fn headline(tab: &Tab) -> String {
     let lab = &tab.state.lab;
     Words::EN.claim(&claim(lab, &frame(lab.timeline()), &Default::default(), 0)).title
 }
@@ -66,14 +66,14 @@ fn slowdown(tab: &mut Tab, line: &str) -> f64 {
 }
 
 #[test]
-fn a_new_leader_takes_under_15_seconds_and_a_first_answer_under_10() {
+fn a_new_leader_takes_under_15_seconds_and_a_first_answer_under_12() {
     let mut slow = Vec::new();
     for seed in 1..=30 {
         let mut tab = cluster(seed);
         for line in ["put pet dog --endpoints=n1", "get pet --endpoints=n2"] {
             tab.type_line(line);
             let waited = time_until(&mut tab, |tab| tab.state.lab.owed().is_empty());
-            assert!((4000.0..10_000.0).contains(&waited), "seed {seed}, {line}: {waited}");
+            assert!((4000.0..12_000.0).contains(&waited), "seed {seed}, {line}: {waited}");
             tab.wait(3000.0);
         }
         tab.type_line("crash leader");

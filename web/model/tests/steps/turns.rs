@@ -1,0 +1,224 @@
+//! Cause, then effect: what the picture shows at a deciding moment, and for how long.
+
+use super::pace::{cluster, headline};
+use crate::support::tab::Tab;
+use engine::base::MachineId;
+use model::{
+    present::{
+        cluster::frame,
+        headline::claim,
+        pictures::{
+            parts::Disks,
+            rows::{Capacity, Opened, Row, Rows, Source, narration::Remark, turn::Reveal},
+        },
+    },
+    state::msg::Msg,
+    text::Words,
+};
+
+const LOOK_MS: f64 = 20.0;
+/// Less than this can't be told from the change before it.
+const MIN_SEEN_MS: f64 = 480.0;
+const CAPACITY: Capacity = Capacity { indexes: 6, revisions: 6, fold_step: 1, has_one_key: true };
+
+/// Reads the picture with one member opened.
+fn rows(tab: &Tab, member: MachineId) -> Rows {
+    let (lab, frame) = (&tab.state.lab, frame(tab.state.lab.timeline()));
+    let opened = Some(Opened { member, story: None, prefers_cards: false });
+    let source = Source { lab: Some(lab), opened, ..Source::new(lab.timeline(), &frame) };
+    Rows::read(&source, CAPACITY, &mut Disks::default())
+}
+
+/// Types a line, and returns each look of a member in the next seconds. All but the first have to last.
+fn looks(
+    tab: &mut Tab,
+    line: &str,
+    member: u64,
+    look: impl Fn(&Rows, &Row) -> String,
+) -> Vec<String> {
+    tab.type_line(line);
+    let mut seen: Vec<(String, f64)> = Vec::new();
+    for _ in 0..900 {
+        let rows = rows(tab, MachineId(member));
+        let now = look(&rows, rows.row(MachineId(member)).expect("it has a row"));
+        match seen.last_mut() {
+            Some((last, shown_ms)) if *last == now => *shown_ms += LOOK_MS,
+            _ => seen.push((now, LOOK_MS)),
+        }
+        tab.wait(LOOK_MS);
+    }
+
+    assert!(seen.iter().skip(1).all(|(_, shown_ms)| *shown_ms >= MIN_SEEN_MS), "{seen:?}");
+    seen.into_iter().map(|(look, _)| look).collect()
+}
+
+fn tally(row: &Row) -> String {
+    row.tally.as_ref().map_or("none".into(), |it| format!("{:?} {}", it.topic, it.yes.len()))
+}
+
+fn value(row: &Row) -> String {
+    let value = row.first_history().and_then(|it| it.value.as_deref()).unwrap_or_default();
+    String::from_utf8_lossy(value).into()
+}
+
+fn committed(row: &Row) -> u64 {
+    row.log.as_ref().map_or(0, |log| log.committed)
+}
+
+fn is_answered(rows: &Rows) -> bool {
+    rows.request.as_ref().is_some_and(|it| it.given_answer().is_some())
+}
+
+#[test]
+fn a_write_shows_its_tally_its_commit_its_value_and_its_answer_in_turn() {
+    let look = |rows: &Rows, row: &Row| {
+        let yeses = row.tally.as_ref().map_or(0, |it| it.yes.len()).max(1);
+        format!("{yeses} {} {} {}", committed(row), value(row), is_answered(rows))
+    };
+    assert_eq!(
+        looks(&mut cluster(7), "put pet dog --endpoints=n4", 4, look),
+        [
+            "1 13 cat false",
+            "2 13 cat false",
+            "3 13 cat false",
+            "3 14 cat false",
+            "3 14 dog false",
+            "3 14 dog true"
+        ]
+    );
+}
+
+#[test]
+fn a_candidate_has_a_full_tally_before_it_leads() {
+    let look = |_: &Rows, row: &Row| format!("{:?}, {}", row.member.role, tally(row));
+    let seen = looks(&mut cluster(7), "crash n4", 3, look);
+    let expected = [
+        "PreCandidate, PreVotes 2",
+        "PreCandidate, PreVotes 3",
+        "Candidate, Votes 1",
+        "Candidate, Votes 2",
+        "Candidate, Votes 3",
+        "Leader, Votes 3",
+    ];
+    assert!(seen.ends_with(&expected.map(String::from)), "{seen:?}");
+}
+
+#[test]
+fn a_read_compares_its_indexes_before_it_is_answered() {
+    for member in [1, 4] {
+        let look = |rows: &Rows, row: &Row| {
+            format!("{} {}", row.remark == Some(Remark::UpToDate), is_answered(rows))
+        };
+        let seen = looks(&mut cluster(7), &format!("get pet --endpoints=n{member}"), member, look);
+        assert_eq!(seen[..2], ["false false", "true false"]);
+    }
+}
+
+#[test]
+fn each_member_strikes_its_entry_out_before_it_replaces_it() {
+    for member in [1, 4] {
+        let mut tab = cluster(7);
+        tab.script("partition n4 n1 | n2 n3 n5; request c2 put pet fox --endpoints=n4; run 6s");
+        tab.script("put pet owl --endpoints=n2; run 300ms");
+        let look = |rows: &Rows, row: &Row| {
+            let own = rows.reveal.as_ref().filter(|it| it.step.member == row.member.id);
+            format!("{:?} {} {}", own.and_then(Reveal::struck), committed(row), value(row))
+        };
+        let seen = looks(&mut tab, "heal", member, look);
+        assert_eq!(seen[..3], ["None 13 cat", "Some(14) 13 cat", "None 15 cat"]);
+    }
+}
+
+/// The put is in n1's WAL and known to be committed, but not yet in its database.
+fn crashed_before_its_batch() -> Tab {
+    let mut tab = cluster(7);
+    tab.script("put pet dog --endpoints=n1; put other 1 --endpoints=n4; crash n1");
+    tab
+}
+
+#[test]
+fn a_restart_loads_the_database_reads_the_wal_applies_the_rest_and_rejoins() {
+    let mut tab = crashed_before_its_batch();
+    tab.type_line("restart n1");
+    let mut told = vec![headline(&tab)];
+    for _ in 0..4 {
+        tab.send(Msg::Forward);
+        told.push(headline(&tab));
+    }
+    assert_eq!(
+        told,
+        [
+            "n1 has restarted from its disk.",
+            "n1 loads its keys from its database.",
+            "n1 reads its log from the WAL.",
+            "n1 hears from n4, the leader.",
+            "n1 applies what its database lacks.",
+        ]
+    );
+    for expected in told.iter().rev().skip(1) {
+        tab.send(Msg::Back);
+        assert_eq!(headline(&tab), *expected);
+    }
+
+    let look = |rows: &Rows, _: &Row| {
+        let inside = rows.inside.as_ref().expect("it's open");
+        format!("{} {}", inside.has_key_index, inside.has_log)
+    };
+    let seen = looks(&mut crashed_before_its_batch(), "restart n1", 1, look);
+    assert_eq!(seen, ["false false", "true false", "true true"]);
+}
+
+#[test]
+fn a_put_during_a_handover_gets_its_reason() {
+    let mut dropped = 0;
+    for wait_ms in (0..400).step_by(25) {
+        let mut tab = Tab::open("#lesson=challenges.3");
+        assert!(!tab.state.mode().tells_action);
+        tab.type_line("move-leader n2");
+        tab.script(&format!("run {wait_ms}ms"));
+        tab.type_line("put size 7 --endpoints=n3");
+        tab.script("run 900ms");
+        tab.wait(6000.0);
+
+        let lab = &tab.state.lab;
+        if !lab.owed().is_empty() {
+            let said = Words::EN.claim(&claim(lab, &frame(lab.timeline()), &Default::default(), 0));
+            assert!(tab.state.mode().tells_action);
+            assert!(
+                said.reason.contains("drops it, because it’s handing over"),
+                "{wait_ms}: {said:?}"
+            );
+            dropped += 1;
+        }
+    }
+    assert!(dropped > 0);
+}
+
+#[test]
+fn the_first_sentences_of_a_visit_explain_their_words_and_agree_with_the_picture() {
+    let mut tab = Tab::open("");
+    let mut said = String::new();
+    for line in ["", "put pet cat", "put pet dog"] {
+        tab.type_line(line);
+        for _ in 0..150 {
+            tab.wait(100.0);
+            let lab = &tab.state.lab;
+            let now = claim(lab, &frame(lab.timeline()), &Default::default(), 0);
+            let sentences = Words::EN.claim(&now);
+            let reason = if now.step.is_none() { sentences.reason } else { String::new() };
+            said += &format!("{} {reason}\n", sentences.title);
+        }
+    }
+
+    for word in ["generation", "voter", "term", "WAL", "n4 and n5"] {
+        assert!(!said.contains(word), "{word}: {said}");
+    }
+    for (word, explained) in [
+        ("index", "index 13 of the log, after etcd’s own setup"),
+        ("revision", "revision, which is now 2"),
+        ("version", "version 2."),
+    ] {
+        let first = said.to_lowercase().find(word).map(|at| said[at..].starts_with(explained));
+        assert_eq!(first, Some(true), "{word}: {said}");
+    }
+}

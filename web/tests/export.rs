@@ -87,7 +87,7 @@ fn an_answer_never_shows_before_its_majority() {
         (texts.contains("needs"), texts.contains("OK"))
     }));
     seen.dedup();
-    assert_eq!(seen, [(true, false), (false, true)]);
+    assert_eq!(seen, [(true, false), (false, false), (false, true)]);
 }
 
 #[test]

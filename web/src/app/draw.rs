@@ -65,8 +65,7 @@ impl PageWords {
 }
 
 impl RenderCache {
-    pub(super) fn update(&mut self, state: &mut State) {
-        state.lab.follow_with_twin();
+    pub(super) fn update(&mut self, state: &State) {
         let lab = &state.lab;
         self.at_ms = dom::clock_ms();
         if std::mem::replace(&mut self.record_id, lab.record_id) != lab.record_id {

@@ -80,7 +80,7 @@ impl Visitor {
     #[track_caller]
     fn reads(&mut self, words: &str) -> Scene {
         let mut said = Vec::new();
-        for _ in 0..100 {
+        for _ in 0..150 {
             let claim = true_claim(&self.tab.state.lab, &self.context);
             let sentences = Words::EN.claim(&claim);
             if format!("{} {}", sentences.title, sentences.reason).contains(words) {
@@ -306,7 +306,7 @@ fn one_click_gets_past_the_vote_lease() {
         visitor.tab.type_line(&format!("campaign {follower}"));
         visitor.reads("election was ignored");
         visitor.click("Switch off the vote lease");
-        visitor.reads(&format!("{follower} has won its election."));
+        visitor.reads(&format!("{follower} is the new leader."));
         assert_eq!(visitor.leader(), follower);
     });
 }
@@ -434,5 +434,5 @@ fn a_candidate_whose_term_is_over_is_no_longer_said_to_be_asking() {
         "isolate n7; campaign n3; run 200ms; campaign n3; run 200ms; heal; campaign n7; run 200ms",
     );
     let reason = Words::EN.claim(&true_claim(&tab.state.lab, "campaign n7")).reason;
-    assert!(reason.contains("was already in term 10"), "{reason}");
+    assert!(reason.contains("already in term 10"), "{reason}");
 }

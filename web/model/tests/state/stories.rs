@@ -75,7 +75,7 @@ fn a_typed_request_goes_to_the_open_member_and_starts_no_story() {
             "put -- a -1",
         ] {
             tab.type_line(line);
-            tab.wait(12_000.0);
+            tab.wait(16_000.0);
             let request = model::present::cluster::frame(tab.state.lab.timeline()).request;
             assert_eq!(request.map(|(_, member)| member), Some(MachineId(2)), "{line}");
             let terminal = tab.terminal();

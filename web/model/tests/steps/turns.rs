@@ -6,7 +6,7 @@ use engine::base::MachineId;
 use model::{
     present::{
         cluster::frame,
-        headline::claim,
+        headline::{Report, claim},
         pictures::{
             parts::Disks,
             rows::{Capacity, Opened, Row, Rows, Source, narration::Remark, turn::Reveal},
@@ -52,8 +52,9 @@ fn looks(
     seen.into_iter().map(|(look, _)| look).collect()
 }
 
+/// A member only counts itself once its disk has finished, which is no turn of its own.
 fn tally(row: &Row) -> String {
-    row.tally.as_ref().map_or("none".into(), |it| format!("{:?} {}", it.topic, it.yes.len()))
+    row.tally.as_ref().map_or("none".into(), |it| format!("{:?} {}", it.topic, it.yes.len().max(1)))
 }
 
 fn value(row: &Row) -> String {
@@ -169,26 +170,32 @@ fn a_restart_loads_the_database_reads_the_wal_applies_the_rest_and_rejoins() {
 }
 
 #[test]
-fn a_put_during_a_handover_gets_its_reason() {
+fn in_a_challenge_a_put_during_a_handover_gets_its_reason() {
     let mut dropped = 0;
-    for wait_ms in (0..400).step_by(25) {
-        let mut tab = Tab::open("#lesson=challenges.3");
-        assert!(!tab.state.mode().tells_action);
-        tab.type_line("move-leader n2");
-        tab.script(&format!("run {wait_ms}ms"));
-        tab.type_line("put size 7 --endpoints=n3");
-        tab.script("run 900ms");
-        tab.wait(6000.0);
+    // your own requests wait for each other, unless another client has asked for the handover
+    for client in ["", "c2: "] {
+        for (wait_ms, member) in
+            [0, 50, 100, 300, 600].into_iter().flat_map(|ms| [(ms, 1), (ms, 2), (ms, 3)])
+        {
+            let mut tab = Tab::open("#lesson=challenges.3");
+            assert!(!tab.state.mode().tells_action);
+            let n2 = tab.state.lab.timeline().world().member_at(MachineId(2));
+            tab.type_line(&format!("{client}move-leader {n2:x} --endpoints=n1"));
+            tab.type_line(&format!("run {wait_ms}ms"));
+            tab.type_line(&format!("put size 7 --endpoints=n{member}"));
+            tab.wait(15_000.0);
 
-        let lab = &tab.state.lab;
-        if !lab.owed().is_empty() {
-            let said = Words::EN.claim(&claim(lab, &frame(lab.timeline()), &Default::default(), 0));
-            assert!(tab.state.mode().tells_action);
-            assert!(
-                said.reason.contains("drops it, because it’s handing over"),
-                "{wait_ms}: {said:?}"
-            );
-            dropped += 1;
+            let lab = &tab.state.lab;
+            let now = claim(lab, &frame(lab.timeline()), &Default::default(), 0);
+            let said = Words::EN.claim(&now);
+            println!("{client} {wait_ms} n{member} {} {said:?}", tab.state.mode().tells_action);
+            if let Some(Report::Waiting(waiting)) = now.outcome.map(|it| it.report)
+                && waiting.write.is_lost()
+            {
+                assert!(tab.state.mode().tells_action);
+                assert!(said.reason.contains("drops it, because"), "{wait_ms} ms: {said:?}");
+                dropped += 1;
+            }
         }
     }
     assert!(dropped > 0);

@@ -97,7 +97,10 @@ pub fn is_heartbeat_news(rows: &Rows, heartbeat: &PacketView) -> bool {
     } else {
         receiver.lead.machine != Some(from) && !matches!(step.kind, StepKind::Elected { .. })
     };
-    is_news && rows.narration.is_slow
+    // while a member recovers, the clock stands still, and so would these words
+    let is_recovering =
+        rows.reveal.as_ref().is_some_and(|it| it.step.kind.is_recovery() || it.turn.is_none());
+    is_news && rows.narration.is_slow && !is_recovering
 }
 
 /// Returns true for a message without words that has no part in the headline's step.

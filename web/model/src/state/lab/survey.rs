@@ -105,6 +105,27 @@ pub fn reaches_majority(world: &World, member: &Machine) -> bool {
     is_majority(world, member.id, |other| reaches(world, member, other))
 }
 
+/// Returns true if only heartbeats are to be expected: every running member follows one leader and
+/// reaches it without losses, and no client, lease or disk is waiting for anything.
+pub fn is_at_rest(world: &World) -> bool {
+    let Some(leader) = world.leader().and_then(|id| world.machine(id)) else { return false };
+    let follows = |machine: &Machine| {
+        let Some(server) = &machine.server else { return true };
+        server.leader() == Some(leader.member())
+            && server.lessor().is_empty()
+            && machine.serves()
+            && machine.keeps_time()
+            && !has_slow_disk(machine)
+            && reaches(world, machine, leader)
+    };
+    let is_idle =
+        |client: &Client| client.requests.is_empty() && client.commands().next().is_none();
+    world.network().loss_per_mille == 0
+        && world.machines().all(follows)
+        && world.clients().all(is_idle)
+        && reaches_majority(world, leader)
+}
+
 /// Returns the size of a majority, for showing it. A joint configuration has one for each half.
 pub fn quorum_size(voters: usize) -> usize {
     voters / 2 + 1

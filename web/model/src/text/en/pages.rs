@@ -1,4 +1,4 @@
-//! The Pages panel.
+//! The close-up of the database and its pages.
 
 use crate::{present::pictures::closeup::pages::MetaState, words};
 use engine::{base::Index, etcd::bolt::PageKind};

@@ -1,4 +1,4 @@
-//! The Raft panel.
+//! The close-up of Raft.
 
 use crate::words;
 use engine::{

@@ -1,4 +1,4 @@
-//! The Storage panel.
+//! The close-up of the key index, and the tables of a store.
 
 use crate::words;
 

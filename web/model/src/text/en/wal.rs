@@ -1,4 +1,4 @@
-//! The WAL panel.
+//! The close-up of the WAL.
 
 use crate::{present::pictures::closeup::wal::RecordKind, text::Span, words};
 use engine::base::{Index, Term};

@@ -1,4 +1,4 @@
-//! The Watch panel and the Leases panel.
+//! The close-ups of the watchers and of the leases.
 
 use crate::{present::pictures::closeup::watch::Group, words};
 

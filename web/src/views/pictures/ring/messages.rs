@@ -99,7 +99,14 @@ impl Drawing<'_> {
             .rows
             .requests()
             .any(|it| [packet.from, packet.to].contains(&Peer::Member(it.member)));
-        (!packet.is_dial || packet.held || is_on_cable) && !self.rows.holds_back(packet.sent)
+        // a read's later heartbeats only ask again, and would run against the yeses
+        let is_repeated = packet.reads
+            && packet.class == Class::Heartbeat
+            && !packet.held
+            && self.rows.narration.repeats_round(packet.sent);
+        (!packet.is_dial || packet.held || is_on_cable)
+            && !is_repeated
+            && !self.rows.holds_back(packet.sent)
     }
 
     /// Chooses the messages that get words: at most one in each direction of a link.

@@ -24,8 +24,11 @@ impl Stopped {
             MemberLog::Disk(start, read) => MemberLog::Disk(start, read),
             MemberLog::Unread => MemberLog::Unread,
         };
-        let is_small = machine.disk.written(snap::DB) <= READ_MAX;
-        let backend = is_small.then(|| Backend::open(&machine.disk.read(snap::DB)).ok()).flatten();
+
+        // bbolt grows its file by megabytes at a time, and the rest of that is only zeros
+        let written = machine.disk.written(snap::DB);
+        let file = (written <= READ_MAX).then(|| machine.disk.read_range(snap::DB, 0, written));
+        let backend = file.and_then(|file| Backend::open(&file).ok());
         Some(Stopped { log, store: backend.and_then(|backend| Store::restore(backend).ok()) })
     }
 }

@@ -104,7 +104,6 @@ impl Narration {
                 (Some(Turn::Log | Turn::Mark), StepKind::Compacted { .. }) => {
                     return Some(Remark::Committed);
                 }
-                (Some(Turn::Store), StepKind::Committed { .. }) => return Some(Remark::Applied),
                 (Some(Turn::Compare), _) => return Some(Remark::UpToDate),
                 (Some(_), StepKind::Dropped { .. }) => return Some(Remark::Replaced),
                 _ => {}

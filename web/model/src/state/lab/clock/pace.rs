@@ -6,7 +6,7 @@
 //! ```
 
 use crate::state::lab::steps::{
-    Rank, Step, StepKind,
+    Rank, Step, StepKind, Turn,
     rounds::{Reason, Vote},
 };
 use engine::{base::Time, lab::insight::story};
@@ -16,20 +16,22 @@ pub const USUAL_RATE: f64 = 1.0 / 20.0;
 /// In slow motion, a message takes about a second.
 const SLOWDOWN: f64 = 55.0;
 /// Real times, in milliseconds. A headline can't be read in less than the first one.
-const BRIEF_MS: f64 = 1600.0;
+const BRIEF_MS: f64 = 1550.0;
 const MESSAGE_MS: f64 = 1000.0;
 const ROUND_TRIP_MS: f64 = 2300.0;
+const CLIENT_WAY_MS: f64 = 700.0;
 const PRE_VOTE_MS: f64 = 1700.0;
 const LONG_MS: f64 = 4500.0;
 /// Of an action's time, the picture gets this much to make room.
 const ROOM_MS: f64 = 550.0;
 /// Meanwhile, at least this part of the step passes.
 const ROOM_PART: u64 = 50;
-/// The clock holds for each turn of a step, and before the message that completes a tally has arrived.
-const TURN_MS: f64 = 870.0;
-const ARRIVAL_MS: f64 = 500.0;
-/// A pre-vote is only a trial, so its tally leaves the time to the vote.
-const PRE_VOTE_TURN_MS: f64 = 650.0;
+/// The clock holds for each turn of a step. What the last of several has changed stays, so that's shorter.
+const TURN_MS: f64 = 1000.0;
+const LAST_TURN_MS: f64 = 600.0;
+/// It also holds just before the message that completes a tally. A pre-vote leaves that time to the vote.
+const ARRIVAL_MS: f64 = 750.0;
+const PRE_VOTE_ARRIVAL_MS: f64 = 250.0;
 /// What comes from the disk first gets its room, and then travels.
 const LOAD_MS: f64 = 1900.0;
 /// While the clock holds, only this much time passes.
@@ -88,14 +90,16 @@ impl Leg {
     pub const USUAL: Leg = Leg { until: None, rate: USUAL_RATE, motion: Motion::Usual };
 
     /// Holds the clock for one turn of a step.
-    pub(super) fn of_turn(step: &Step, now: Time) -> Leg {
-        Leg::hold(now, turn_ms(step))
+    pub(super) fn of_turn(step: &Step, turn: Turn, now: Time) -> Leg {
+        Leg::hold(now, turn_ms(step, turn))
     }
 
     /// Holds the clock just before a moment that completes a tally, or else ends this leg there.
-    pub(super) fn before_arrival(self, at: Time, now: Time) -> Leg {
+    pub(super) fn before_arrival(self, next: &Step, now: Time) -> Leg {
+        let at = next.at;
         if now + INSTANT == at {
-            Leg::hold(now, ARRIVAL_MS)
+            let is_pre_vote = matches!(next.kind, StepKind::Candidate { .. });
+            Leg::hold(now, if is_pre_vote { PRE_VOTE_ARRIVAL_MS } else { ARRIVAL_MS })
         } else if now < at {
             Leg { until: self.until.min(Some(at.since(INSTANT))), ..self }
         } else {
@@ -174,19 +178,21 @@ impl Cue {
             Answered { .. } | Failed { .. } => CueKind::Messages(2.0 * BRIEF_MS, LONG_MS),
             _ if step.rank == Rank::Action => CueKind::Change(ONE_WAY),
             _ if step.kind.is_recovery() => CueKind::Messages(MIN_WAIT_MS, MESSAGE_MS),
+            // the way to the client is short, and the answer stays at its member
+            Applied { .. } => CueKind::Messages(CLIENT_WAY_MS, ROUND_TRIP_MS),
             // its headline has been read during the turns
             _ if !step.turns.is_empty() => CueKind::Messages(MESSAGE_MS, ROUND_TRIP_MS),
             _ => return Cue::at(step.at),
         };
-        Cue { at: step.at, kind, hold_ms: step.turns.len() as f64 * turn_ms(step) }
+        Cue { at: step.at, kind, hold_ms: step.turns.iter().map(|turn| turn_ms(step, *turn)).sum() }
     }
 }
 
-fn turn_ms(step: &Step) -> f64 {
-    if step.kind.is_recovery() {
+fn turn_ms(step: &Step, turn: Turn) -> f64 {
+    if turn == Turn::Load {
         LOAD_MS
-    } else if let StepKind::Candidate { .. } = step.kind {
-        PRE_VOTE_TURN_MS
+    } else if step.turns.len() > 1 && step.turns.last() == Some(&turn) && turn != Turn::Compare {
+        LAST_TURN_MS
     } else {
         TURN_MS
     }

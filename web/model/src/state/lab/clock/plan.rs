@@ -181,15 +181,15 @@ fn with_holds(leg: Leg, nearby: NearbySteps, is_played: impl Fn(&Step) -> bool) 
     if !leg.motion.is_slow() {
         return leg;
     }
-    if let Some((step, _)) = nearby.turn().filter(|(step, _)| is_played(step)) {
-        return Leg::of_turn(step, now);
+    if let Some((step, turn)) = nearby.turn().filter(|(step, _)| is_played(step)) {
+        return Leg::of_turn(step, turn, now);
     }
 
     match nearby.next() {
         Some(next)
             if next.turns.contains(&Turn::Tally) && !next.is_only_voter && is_played(next) =>
         {
-            leg.before_arrival(next.at, now)
+            leg.before_arrival(next, now)
         }
         Some(_) | None => leg,
     }

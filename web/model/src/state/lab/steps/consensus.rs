@@ -50,6 +50,8 @@ struct MemberNotes {
     heard: Option<(Time, MachineId)>,
     /// It has missed messages of the leader, and has had none since.
     is_away: bool,
+    /// It has heard no leader since its restart.
+    has_restarted: bool,
     /// It's back, and has caught up once it has this entry.
     owed: Option<Index>,
     /// The entries that its WAL had at its start, and its database didn't.
@@ -136,7 +138,7 @@ impl ConsensusReader {
             } if !is_turned_away(moment) => {
                 let committed = self.committed;
                 let notes = self.notes(to);
-                notes.heard = Some((moment.at, leader));
+                (notes.heard, notes.has_restarted) = (Some((moment.at, leader)), false);
                 if !std::mem::take(&mut notes.is_away) {
                     return None;
                 }
@@ -162,7 +164,7 @@ impl ConsensusReader {
         *notes = MemberNotes { is_away: *boot == Boot::Joining, ..MemberNotes::default() };
         let Boot::Restarted { commit, last, ref stored, .. } = *boot else { return Vec::new() };
 
-        notes.is_away = true;
+        (notes.is_away, notes.has_restarted) = (true, true);
         notes.unapplied = Some(stored.consistent + 1..=last);
         vec![
             StepKind::DatabaseLoaded { index: stored.consistent },
@@ -264,9 +266,9 @@ impl ConsensusReader {
                 notes.stop_following();
                 notes.is_leader = true;
                 self.term = term;
-                // those that hear the new leader at once weren't away from it
+                // those that hear the new leader at once weren't away from it, but a restart ends there
                 for notes in self.members.values_mut() {
-                    notes.is_away = false;
+                    notes.is_away &= notes.has_restarted;
                 }
                 Some(StepKind::Elected { term })
             }

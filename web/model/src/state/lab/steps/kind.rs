@@ -292,7 +292,8 @@ impl StepKind {
             | LeaseRenewed
             | LeaseExpired { .. } => &[Turn::Store],
             PagesCopied | MetaSwitched { .. } | Defragmented { .. } => &[Turn::Store],
-            _ if self.is_recovery() => &[Turn::Load],
+            DatabaseLoaded { .. } | WalRead { .. } => &[Turn::Load],
+            Reapplied { .. } => &[Turn::Log, Turn::Load],
             _ => &[],
         }
     }

@@ -21,7 +21,10 @@ pub use kind::{Discard, StepKind, Turn};
 pub use nearby::NearbySteps;
 pub(crate) use watch::new_watcher;
 
-use crate::state::{lab::decisions::member::txn_decisions, ui::level::Part};
+use crate::state::{
+    lab::{decisions::member::txn_decisions, survey::is_at_rest},
+    ui::level::Part,
+};
 use engine::{
     base::{Index, MachineId, Time},
     sim::{MomentId, World, timeline::Timeline},
@@ -35,6 +38,8 @@ use std::{
 /// A forecast outlasts a client's timeout, unless the cluster is busy.
 const FORECAST_SPAN: Time = Time::from_ms(6000);
 const FORECAST_MOMENTS: MomentId = 1500;
+/// It also ends once a cluster at rest has had no step for this long, which is two heartbeats and a batch.
+const QUIET_SPAN: Time = Time::from_ms(250);
 /// A step this close to its end needs a new forecast, which has the step after it.
 const FORECAST_MARGIN: Time = Time::from_ms(150);
 
@@ -248,10 +253,19 @@ impl Steps {
         let (mut reader, mut rounds) = (self.reader.clone(), self.rounds.tail());
         let mut steps = Vec::new();
 
+        let mut quiet_since = timeline.end();
         for _ in 0..FORECAST_MOMENTS {
             let Some(moment) = world.advance(timeline.end() + FORECAST_SPAN) else { break };
 
             reader.read(timeline, &moment, &mut rounds, &mut steps);
+
+            quiet_since = steps.last().map_or(quiet_since, |step: &Step| step.at.max(quiet_since));
+            if moment.at.since(quiet_since) > QUIET_SPAN {
+                if is_at_rest(&world) {
+                    break;
+                }
+                quiet_since = moment.at;
+            }
         }
         Forecast { steps, end: world.now(), last_moment: reader.next_moment - 1 }
     }

@@ -39,11 +39,15 @@ impl<'a> NearbySteps<'a> {
         told.skip_while(move |step| self.has_begun(step))
     }
 
-    /// Returns the step whose turns the playhead is in, and that turn. Every member that replaces an
-    /// entry gets its turns, although they share a step.
+    /// Returns the step whose turns the playhead is in, and that turn. A step that's joined to an
+    /// earlier one only gets them where an entry is replaced, and where your request is applied.
     pub fn turn(self) -> Option<(&'a Step, Turn)> {
-        let replaces = |step: &&Step| matches!(step.kind, StepKind::Dropped { .. });
-        let joined = self.steps.at(self.timeline.cursor()).iter().filter(replaces);
+        let here = self.steps.at(self.timeline.cursor());
+        let is_yours = here.iter().any(|step| matches!(step.kind, StepKind::Applied { .. }));
+        let joined = here.iter().filter(|step| {
+            matches!(step.kind, StepKind::Dropped { .. })
+                || is_yours && matches!(step.kind, StepKind::Compacted { .. })
+        });
         [self.current()].into_iter().chain(joined).find_map(|step| {
             let turn = step.turns.get(self.timeline.now().since(step.at).us() as usize)?;
             Some((step, *turn))

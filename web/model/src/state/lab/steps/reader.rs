@@ -249,17 +249,15 @@ impl StepReader {
     }
 }
 
-/// Returns the turns of everything that happens at a member in one moment. Each part of a recovery only has its own.
+/// Returns the turns of a step. If it has any, it also shows in turn what else happens at its member
+/// in that moment. The parts of a recovery are steps of their own.
 fn turns(found: &Findings, member: MachineId, kind: &StepKind) -> Vec<Turn> {
+    if kind.turns().is_empty() || kind.is_recovery() {
+        return kind.turns().into();
+    }
     let together = found.iter().filter(|(of, it)| *of == member && !it.is_recovery());
-    let has = |turn: &Turn| {
-        if kind.is_recovery() {
-            kind.turns().contains(turn)
-        } else {
-            together.clone().any(|(_, it)| it.turns().contains(turn))
-        }
-    };
-    Turn::ALL.into_iter().filter(has).collect()
+    let is_needed = |turn: &Turn| together.clone().any(|(_, it)| it.turns().contains(turn));
+    Turn::ALL.into_iter().filter(is_needed).collect()
 }
 
 fn of_action(action: &Action) -> (MachineId, StepKind) {

@@ -86,10 +86,10 @@ impl Words {
             CaughtUp { index, by_snapshot: false } => text.caught_up(member, index),
             CaughtUp { index, by_snapshot: true } => text.installed(member, index),
 
-            Watching { client, later_start: Some(start) } => {
+            Watching { client, start, revision } if start > revision + 1 => {
                 text.watching_later(member, client, start)
             }
-            Watching { client, later_start: None } => text.watching(member, client),
+            Watching { client, .. } => text.watching(member, client),
             Unsynced { client, start } => text.unsynced(client, start),
             Notified { client, has_caught_up: true } => text.sends_missed(member, client),
             Notified { client, has_caught_up: false } => text.notified(member, client),
@@ -107,7 +107,7 @@ impl Words {
             LeaseRevoked { .. } => text.lease_revoked(member),
             LeasesRestarted => text.leases_restarted(member),
             Compacted { revision } => text.compacted(member, revision),
-            SegmentCut => text.segment_cut(&member.to_string()),
+            SegmentCut => text.segment_cut(member),
             PagesCopied => text.pages_copied(member),
             MetaSwitched { txid } => text.meta_switched(txid),
             Defragmenting => text.defragmenting(member),

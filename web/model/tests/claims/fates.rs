@@ -84,6 +84,10 @@ fn compare(lab: &Lab, write: &Path, seen: &mut BTreeSet<String>) {
         note("headline");
     }
 
+    if let Some(Report::Waiting(waiting)) = outcome.map(|it| it.report) {
+        assert_eq!(waiting.write.is_lost(), is_lost(fate), "{printed}");
+    }
+
     let frame = frame(timeline);
     let source = Source { lab: Some(lab), ..Source::new(timeline, &frame) };
     let rows = Rows::read(&source, CAPACITY, &mut Disks::default());

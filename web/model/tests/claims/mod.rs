@@ -51,7 +51,7 @@ fn kind(claim: &Claim) -> String {
             | Headline::Elected { is_first: flag, .. }
             | Headline::Stranded { is_paused: flag, .. },
         ) => format!("{name} {flag}"),
-        (None, Headline::Dropped { yours, .. }) => format!("{name} {}", yours.is_some()),
+        (None, Headline::Happened(step)) => format!("{name} {}", variant(&step.kind)),
         (None, _) => name,
     }
 }
@@ -95,7 +95,7 @@ fn check_run(number: u64) -> (Vec<String>, Vec<String>) {
     (kinds, wrong)
 }
 
-/// Runs with the headlines that a small sample lacks: `Dropped false`, `Joint` and `Stale`.
+/// Runs with the headlines that a small sample lacks: `Happened Dropped`, `Joint` and `Stale`.
 const RARE_RUNS: [u64; 2] = [63, 85];
 
 #[test]
@@ -113,9 +113,9 @@ fn no_headline_is_false_in_random_runs_with_faults() {
     println!("{counts:?}");
     assert!(wrong.concat().is_empty(), "{}", wrong.concat().join("\n"));
     // the others have a test of their own
-    let expected = "AsksForVotes, Change, Clusters, Cut, Deleted, Down, Dropped false, Dropped true, Elected false, Elected true, \
+    let expected = "AsksForVotes, Change, Clusters, Cut, Deleted, Down, Dropped, Happened Dropped, Elected false, Elected true, \
         Failed, Granted, Impossible, Joint, Leads, NoLeader false, NoLeader true, NoMajority, Program, Put, Read, Split, Stale, \
-        SteppedDown, Stranded false, Stranded true, TooFew, TwoLeaders, Violated, Waiting, Waiting CutOff, Waiting Down, \
+        Happened SteppedDown, Stranded false, Stranded true, TooFew, TwoLeaders, Violated, Waiting, Waiting CutOff, Waiting Down, \
         Waiting Minority, Waiting NoLeader, Watcher";
     let missing: Vec<_> = expected.split(", ").filter(|kind| !counts.contains_key(*kind)).collect();
     assert!(missing.is_empty(), "no {missing:?} in {counts:?}");

@@ -302,9 +302,9 @@ impl Evidence<'_> {
             Unsynced { client, start } => {
                 watcher(client).is_some() && start <= now.store().revision()
             }
-            Watching { client, later_start } => {
+            Watching { client, start, revision } => {
                 let first = watcher(client)?.1.min_revision;
-                later_start == (first > now.store().revision() + 1).then_some(first)
+                revision == now.store().revision() && first == start.max(revision + 1)
             }
             Notified { client, .. } | WatchResumed { client, .. } => watcher(client).is_some(),
             Victim => now.watches().watchable().watchers().next().is_some(),
@@ -313,7 +313,9 @@ impl Evidence<'_> {
                 old?.commits().current().is_some_and(|it| it.written.txid == txid)
             }
             Defragmenting => now.defrag() != old?.defrag(),
-            Defragmented { old_size } => old?.store().backend().sizes().0 == old_size,
+            Defragmented { old_size, size } => {
+                [old?, now].map(|it| it.store().backend().sizes().0) == [old_size, size]
+            }
             LeaseRenewed | LeaseExpired { .. } | LeasesRestarted => {
                 now.lessor().is_primary() && !now.lessor().is_empty()
             }

@@ -6,7 +6,7 @@ use engine::base::MachineId;
 use model::{
     present::{
         cluster::frame,
-        headline::{Report, claim},
+        headline::claim,
         pictures::{
             parts::Disks,
             rows::{Capacity, Opened, Row, Rows, Source, narration::Remark, turn::Reveal},
@@ -172,30 +172,27 @@ fn a_restart_loads_the_database_reads_the_wal_applies_the_rest_and_rejoins() {
 #[test]
 fn in_a_challenge_a_put_during_a_handover_gets_its_reason() {
     let mut dropped = 0;
-    // your own requests wait for each other, unless another client has asked for the handover
-    for client in ["", "c2: "] {
-        for (wait_ms, member) in
-            [0, 50, 100, 300, 600].into_iter().flat_map(|ms| [(ms, 1), (ms, 2), (ms, 3)])
-        {
-            let mut tab = Tab::open("#lesson=challenges.3");
-            assert!(!tab.state.mode().tells_action);
-            let n2 = tab.state.lab.timeline().world().member_at(MachineId(2));
-            tab.type_line(&format!("{client}move-leader {n2:x} --endpoints=n1"));
-            tab.type_line(&format!("run {wait_ms}ms"));
-            tab.type_line(&format!("put size 7 --endpoints=n{member}"));
-            tab.wait(15_000.0);
+    for wait_ms in (1..400).step_by(50) {
+        let mut tab = Tab::open("#lesson=challenges.3");
+        assert!(!tab.state.mode().tells_action);
 
-            let lab = &tab.state.lab;
-            let now = claim(lab, &frame(lab.timeline()), &Default::default(), 0);
-            let said = Words::EN.claim(&now);
-            println!("{client} {wait_ms} n{member} {} {said:?}", tab.state.mode().tells_action);
-            if let Some(Report::Waiting(waiting)) = now.outcome.map(|it| it.report)
-                && waiting.write.is_lost()
-            {
-                assert!(tab.state.mode().tells_action);
-                assert!(said.reason.contains("drops it, because"), "{wait_ms} ms: {said:?}");
-                dropped += 1;
-            }
+        // a handover of your own client would finish before your put is sent
+        let successor = tab.state.lab.timeline().world().member_at(MachineId(2));
+        tab.script(&format!(
+            "request c2 move-leader {successor:x} --endpoints=n1; run {wait_ms}ms"
+        ));
+        tab.type_line("put size 7 --endpoints=n3");
+        tab.wait(30_000.0);
+
+        let lab = &tab.state.lab;
+        if !lab.owed().is_empty() {
+            let said = Words::EN.claim(&claim(lab, &frame(lab.timeline()), &Default::default(), 0));
+            assert!(tab.state.mode().tells_action);
+            assert!(
+                said.reason.contains("n1 drops it, because it’s handing over"),
+                "{wait_ms}: {said:?}"
+            );
+            dropped += 1;
         }
     }
     assert!(dropped > 0);
@@ -221,11 +218,12 @@ fn the_first_sentences_of_a_visit_explain_their_words_and_agree_with_the_picture
         assert!(!said.contains(word), "{word}: {said}");
     }
     for (word, explained) in [
-        ("index", "index 13 of the log, after etcd’s own setup"),
-        ("revision", "revision, which is now 2"),
+        ("index", "index 13, after etcd’s own setup"),
+        ("revision", "revision 2."),
         ("version", "version 2."),
     ] {
         let first = said.to_lowercase().find(word).map(|at| said[at..].starts_with(explained));
         assert_eq!(first, Some(true), "{word}: {said}");
     }
+    assert!(said.contains("etcd numbers every change, and calls this one revision 2."));
 }

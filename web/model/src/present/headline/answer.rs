@@ -4,7 +4,10 @@ use super::{Situation, effect::Mismatch};
 use crate::{
     present::entry::text,
     state::lab::{
-        clock::wait::leader, decisions::command::Record, survey::foremost_peer,
+        clock::wait::leader,
+        decisions::{command::Record, member::applied_entries},
+        steps::{Step, StepKind},
+        survey::foremost_peer,
         terminal::scrollback::LineKind,
     },
 };
@@ -205,7 +208,10 @@ pub(super) fn new(
 
         Response::LeaseGrant(lease) => Some(Answer::Granted { lease: lease.id, ttl: lease.ttl }),
         Response::LeaseRevoke(_) if let Some(Request::LeaseRevoke(it)) = request => {
-            record.revoked_keys(member, it.id).map(|keys| Answer::Revoked { keys })
+            let all = situation.lab.steps().leases.revocations.iter();
+            let mut own = all
+                .filter(|at| at.moment <= record.ended && (at.member, at.lease) == (member, it.id));
+            own.next_back().map(|it| Answer::Revoked { keys: it.keys })
         }
         Response::LeaseKeepAlive(lease) if lease.ttl <= 0 => Some(Answer::Plain(Plain::LeaseGone)),
         Response::LeaseKeepAlive(lease) => {
@@ -233,9 +239,10 @@ pub(super) fn new(
             Some(Answer::Plain(if stays { Plain::LeaderStayed } else { Plain::LeaderMoved }))
         }
 
-        Response::Defragment(_) => record
-            .defragmented(member)
-            .map(|(before, after)| Answer::Defragmented { member, before, after }),
+        Response::Defragment(_) => steps_of(situation, record, member).find_map(|step| {
+            let StepKind::Defragmented { old_size, size } = step.kind else { return None };
+            Some(Answer::Defragmented { member, before: old_size, after: size })
+        }),
         Response::Status(_) | Response::Health(_) => Some(Answer::Plain(Plain::Reported)),
         Response::Hash(_) | Response::HashKV(_) => Some(Answer::Plain(Plain::Hashed)),
         Response::Snapshot(_) => Some(Answer::Plain(Plain::Saved)),
@@ -279,6 +286,17 @@ fn by_action(request: &Request) -> Option<Plain> {
         return None;
     };
     answers.get(usize::try_from(action).ok()?).copied()
+}
+
+/// Returns a member's steps while a command ran.
+fn steps_of<'a>(
+    situation: &Situation<'a>,
+    record: &Record,
+    member: MachineId,
+) -> impl Iterator<Item = &'a Step> {
+    let steps = &situation.steps[..situation.lab.steps().up_to(record.ended).len()];
+    let began = record.act.moment;
+    steps.iter().rev().take_while(move |it| it.moment > began).filter(move |it| it.member == member)
 }
 
 fn is_write(response: &ResponseOp) -> bool {
@@ -356,11 +374,14 @@ pub(super) fn on_disk(situation: &Situation, revision: i64) -> Option<(Index, Ve
 fn compacted(situation: &Situation, record: &Record, member: MachineId) -> Option<Answer> {
     let Request::Compact(compaction) = record.act.action.request()? else { return None };
     let revision = compaction.revision;
-    let moment = record.compacted(member, revision)?;
+    let moment = steps_of(situation, record, member)
+        .find(|it| it.kind == StepKind::Compacted { revision })?
+        .moment;
     let before = situation.lab.steps().world_before(situation.timeline, moment);
     let store = before.machine(member)?.server.as_ref()?.store();
     // entries that were applied in the same moment would make the counts wrong
-    if store.revision() < revision {
+    let entries = applied_entries(situation.timeline.moment(moment)?).count();
+    if entries > 1 {
         return None;
     }
 

@@ -96,20 +96,16 @@ impl Situation<'_> {
 
         // the steps only follow a request until the next one is sent
         let later = self.actions_after(act).filter(|it| it.action.client().is_some()).last();
-        let until = later.map_or(self.frame.moment, |it| it.moment);
-        let steps = self.lab.steps().after(act.moment).iter().take_while(|it| it.moment <= until);
-        let attempt = steps.collect::<Vec<_>>();
-        let attempt = attempt
-            .rsplit(|it| matches!(it.kind, StepKind::Sent { .. }))
-            .next()
-            .unwrap_or_default();
-        let discarded = attempt.iter().find(|it| matches!(it.kind, StepKind::Discarded(_)));
+        let until = later.map_or(self.frame.moment, |it| it.moment - 1);
+        let steps =
+            self.lab.steps().up_to(until).iter().rev().take_while(|it| it.moment > act.moment);
+        let mut attempt = steps.take_while(|it| !matches!(it.kind, StepKind::Sent { .. }));
         WriteStatus {
             fate: path.fate,
             doubt: None,
             effect,
-            was_forwarded: attempt.iter().any(|it| it.kind == StepKind::Forwarded),
-            discarded: discarded.map(|it| (*it).clone()),
+            was_forwarded: attempt.clone().any(|it| it.kind == StepKind::Forwarded),
+            discarded: attempt.find(|it| matches!(it.kind, StepKind::Discarded(_))).cloned(),
         }
     }
 

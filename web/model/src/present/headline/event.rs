@@ -33,13 +33,11 @@ pub(super) enum Weight {
 }
 
 impl Weight {
-    fn of(headline: &Headline) -> Weight {
-        if let Headline::SegmentCut { .. } | Headline::WatchResumed { .. } = headline {
+    fn of(step: &Step, headline: &Headline) -> Weight {
+        if matches!(step.kind, StepKind::SegmentCut | StepKind::WatchResumed { .. }) {
             Weight::Routine
-        } else if let Headline::Elected { .. }
-        | Headline::HandedOver { .. }
-        | Headline::SteppedDown { .. }
-        | Headline::Left { .. } = headline
+        } else if matches!(step.kind, StepKind::Elected { .. } | StepKind::SteppedDown)
+            || matches!(headline, Headline::Left { .. })
         {
             Weight::Election
         } else {
@@ -54,8 +52,8 @@ impl Situation<'_> {
         let steps = &self.steps[self.steps.partition_point(|step| step.moment <= since)..];
         let landmarks = steps.iter().rev().filter(|step| step.kind.is_landmark()).take(STEPS_MAX);
         let mut events = landmarks.filter_map(|step| {
-            let headline = self.tell(step, steps, state)?;
-            Some(Event { moment: step.moment, weight: Weight::of(&headline), headline })
+            let headline = self.tell(step, state)?;
+            Some(Event { moment: step.moment, weight: Weight::of(step, &headline), headline })
         });
 
         let mut best = events.next()?;
@@ -80,14 +78,15 @@ impl Situation<'_> {
         Some(best)
     }
 
-    /// Returns the headline of a step, if it has one that's still true. `recent` are the steps since your last action.
+    /// Returns the headline of a step, if it has one that's still true.
     #[expect(clippy::wildcard_enum_match_arm, reason = "any other step is no news once it's over")]
-    pub(super) fn tell(&self, step: &Step, recent: &[Step], state: &Headline) -> Option<Headline> {
+    pub(super) fn tell(&self, step: &Step, state: &Headline) -> Option<Headline> {
         let server = |id: MachineId| self.world.machine(id)?.server.as_ref();
         let is_leading = |id| {
             !state.is_leaderless() && self.frame.leader().is_some_and(|leader| leader.id == id)
         };
         let member = step.member;
+        let repeat_if = |is_true: bool| is_true.then(|| Headline::Happened(step.clone()));
         match step.kind {
             StepKind::Elected { term, .. } => {
                 let is_first = self.elections() == 1 && self.running.len() == self.voter_count();
@@ -98,17 +97,12 @@ impl Situation<'_> {
                     _ => Headline::Elected { leader: member, is_first },
                 })
             }
-            StepKind::SteppedDown => {
-                (!server(member)?.is_leader()).then_some(Headline::SteppedDown { member })
-            }
-            StepKind::Dropped { index } => {
-                self.is_sound().then(|| self.dropped(step, member, index))
-            }
+            StepKind::SteppedDown => repeat_if(!server(member)?.is_leader()),
+            StepKind::Dropped { index } => self.dropped(step, index).or(repeat_if(self.is_sound())),
             StepKind::Crashed => self.ended(member),
             // without a majority it's never revoked, and the next leader gives it its time again
             StepKind::LeaseExpired { lease } => {
-                let is_gone = server(member)?.lessor().lookup(lease).is_none();
-                is_gone.then_some(Headline::LeaseExpired { leader: member })
+                repeat_if(server(member)?.lessor().lookup(lease).is_none())
             }
             StepKind::LeasesRestarted
                 if is_leading(member) && self.world.rules().lease_full_ttl =>
@@ -129,29 +123,15 @@ impl Situation<'_> {
                 Some(Headline::Watcher(Watcher { client, member, state }))
             }
             // a cluster without a leader is the bigger news, and without the rule, events are missed
-            StepKind::WatchResumed { client, start }
+            StepKind::WatchResumed { client, .. }
                 if !state.is_leaderless() && self.world.rules().watch_catch_up =>
             {
                 let watcher = watcher::of_client(self.world, client)?;
                 let is_well = matches!(watcher.state, WatcherState::Synced { .. });
-                (is_well && watcher.member == member)
-                    .then_some(Headline::WatchResumed { watcher, start })
+                repeat_if(is_well && watcher.member == member)
             }
             StepKind::Victim => watcher::victim(self.world, member).map(Headline::Watcher),
-            StepKind::SegmentCut => {
-                let has_cut = |member| {
-                    recent
-                        .iter()
-                        .rev()
-                        .take(STEPS_MAX)
-                        .any(|it| it.member == member && it.kind == StepKind::SegmentCut)
-                };
-                let members = self.world.machine_ids().filter(|id| has_cut(*id)).collect();
-                Some(Headline::SegmentCut { members })
-            }
-            StepKind::SnapshotSent { to, index } => {
-                Some(Headline::SnapshotSent { leader: member, to, index })
-            }
+            StepKind::SegmentCut | StepKind::SnapshotSent { .. } => repeat_if(true),
             _ => None,
         }
     }
@@ -175,8 +155,9 @@ impl Situation<'_> {
         Some(Headline::Died { member, error: machine.died.clone() })
     }
 
-    /// Returns the headline for the entries that a member has dropped from an index on.
-    fn dropped(&self, step: &Step, member: MachineId, index: Index) -> Headline {
+    /// Returns the headline for your write, if it's among the entries that a member has dropped.
+    pub(super) fn dropped(&self, step: &Step, index: Index) -> Option<Headline> {
+        let member = step.member;
         let began = self.cache.dropped.get(step.moment, || {
             let (first, _) = dropped(self.timeline, step.moment, member, index, DROPPED_MAX);
             let yours = first.iter().find(|it| it.client == Some(TERMINAL));
@@ -185,15 +166,12 @@ impl Situation<'_> {
         });
 
         // as in Figure 8 of the Raft paper, another member's copy may still be committed
-        let act = began
-            .and_then(|began| recent_acts(self.timeline).find(|act| act.moment == began))
-            .filter(|act| self.write_status(act).is_lost());
-        Headline::Dropped {
+        let act = recent_acts(self.timeline).find(|act| Some(act.moment) == began)?;
+        self.write_status(act).is_lost().then(|| Headline::Dropped {
             member,
-            index,
-            yours: act.map(|act| print::readable(&act.action)),
-            is_earlier: act.is_some_and(|act| self.asked_since(act, Asked::Write).next().is_some()),
-        }
+            command: print::readable(&act.action),
+            is_earlier: self.asked_since(act, Asked::Write).next().is_some(),
+        })
     }
 }
 

@@ -34,7 +34,7 @@ use crate::state::lab::{
 use cluster::Situation;
 pub use cluster::{CutLink, Loner, SplitVote};
 use engine::{
-    base::{Index, MachineId, Term, Time},
+    base::{MachineId, Term, Time},
     etcd::{lease::LeaseId, server::AlarmType},
     sim::{MomentId, check::Property},
 };
@@ -97,15 +97,12 @@ pub enum Headline {
         from: MachineId,
         leader: MachineId,
     },
-    /// CheckQuorum has ended a member's leadership.
-    SteppedDown {
-        member: MachineId,
-    },
-    /// `yours` is the visitor's command, if its entry was among the dropped ones.
+    /// A step that is over, and whose sentence is still true.
+    Happened(Step),
+    /// A member has dropped the entry of your command.
     Dropped {
         member: MachineId,
-        index: Index,
-        yours: Option<String>,
+        command: String,
         /// There's a newer write, such as a retry, that could be taken for yours.
         is_earlier: bool,
     },
@@ -118,29 +115,11 @@ pub enum Headline {
     Left {
         member: MachineId,
     },
-    /// A lease's time has run out at this member, which has applied its revocation since.
-    LeaseExpired {
-        leader: MachineId,
-    },
     /// A new leader counts the time of this lease and all others from the start, or from their checkpoints.
     LeaseRestarted {
         leader: MachineId,
         lease: LeaseId,
         has_checkpoint: bool,
-    },
-    /// A watch that had lost its connection goes on from the revision `start`.
-    WatchResumed {
-        watcher: Watcher,
-        start: i64,
-    },
-    /// These members have begun a new segment of their WAL.
-    SegmentCut {
-        members: Vec<MachineId>,
-    },
-    SnapshotSent {
-        leader: MachineId,
-        to: MachineId,
-        index: Index,
     },
 
     // A cluster that can't write.
@@ -362,20 +341,14 @@ impl Situation<'_> {
             StepKind::Elected { .. }
             | StepKind::Crashed
             | StepKind::WatcherCancelled { .. }
-            | StepKind::WatchResumed { .. }
             | StepKind::Victim
-            | StepKind::SnapshotSent { .. }
             | StepKind::LeasesRestarted => {
-                return Some((None, self.tell(step, &[], state)?));
+                return Some((None, self.tell(step, state)?));
             }
             StepKind::Refused { .. } if matches!(state, Headline::SplitVote(_)) => {
                 return Some(self.newest(state.clone()));
             }
-            StepKind::Dropped { .. } => {
-                let dropped = self.tell(step, &[], state)?;
-                return matches!(dropped, Headline::Dropped { yours: Some(_), .. })
-                    .then_some((None, dropped));
-            }
+            StepKind::Dropped { index } => return Some((None, self.dropped(step, index)?)),
             _ => return None,
         };
         Some((Some(outcome), state.clone()))

@@ -69,7 +69,7 @@ impl Report {
         match self {
             Report::Impossible(_) | Report::Failed(_) => true,
             Report::Campaign(_, campaign) => !matches!(campaign, Campaign::Asking | Campaign::Won),
-            Report::Waiting(waiting) => waiting.is_late || waiting.obstacle.is_some(),
+            Report::Waiting(it) => it.is_late || it.obstacle.is_some() || it.write.is_lost(),
             Report::Watcher(watcher) => {
                 !matches!(watcher.state, WatcherState::Synced { .. } | WatcherState::FromNow { .. })
             }

@@ -165,7 +165,7 @@ impl Situation<'_> {
             && let Some(watcher) = watcher::of_client(self.world, client.id)
             && client.requests_of(id).all(|stream| stream.member == watcher.member)
         {
-            return Report::Watcher(watcher.asked_for(self.timeline, act.moment, watch));
+            return Report::Watcher(watcher.asked_for(self.lab, act.moment, watch));
         }
 
         let task =
@@ -205,7 +205,9 @@ impl Situation<'_> {
                 })
             });
         let is_confirmed = answer::is_confirmed(self, act);
-        let write = if is_stuck { self.write_status(act) } else { WriteStatus::default() };
+        // on its usual way, a write is applied before its answer arrives, and that's no news
+        let write = self.write_status(act);
+        let write = if is_stuck || write.is_lost() { write } else { WriteStatus::default() };
         Report::Waiting(Waiting { asked, is_late, is_confirmed, has_company, obstacle, write })
     }
 

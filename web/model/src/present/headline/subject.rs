@@ -13,7 +13,10 @@ use super::{
 use crate::state::lab::{Lab, experiment::Shortcut};
 use crate::state::lab::{
     decisions::command::Grounds,
-    steps::rounds::{Reason, Vote},
+    steps::{
+        Step, StepKind,
+        rounds::{Reason, Vote},
+    },
 };
 use engine::{
     base::{Index, MachineId},
@@ -42,9 +45,7 @@ pub enum Subject {
 impl Claim {
     pub fn subjects(&self) -> Vec<Subject> {
         if let Some(step) = &self.step {
-            let entry = step.kind.index().map(|index| Subject::Entry(step.member, index));
-            let others = [entry, step.kind.revision().map(Subject::Revision)];
-            return others.into_iter().flatten().chain([Subject::Member(step.member)]).collect();
+            return of_step(step);
         }
 
         let mut subjects = match &self.outcome {
@@ -68,18 +69,24 @@ fn members(all: &[MachineId]) -> Vec<Subject> {
     all.iter().copied().map(Subject::Member).collect()
 }
 
+fn of_step(step: &Step) -> Vec<Subject> {
+    let entry = step.kind.index().map(|index| Subject::Entry(step.member, index));
+    let segment = (step.kind == StepKind::SegmentCut).then_some(Subject::Segment(step.member));
+    let member = if let StepKind::SnapshotSent { to, .. } = step.kind { to } else { step.member };
+    let parts = [entry, step.kind.revision().map(Subject::Revision), segment];
+    parts.into_iter().flatten().chain([Subject::Member(member)]).collect()
+}
+
 fn of_headline(headline: &Headline) -> Vec<Subject> {
     match *headline {
-        Headline::SteppedDown { member }
-        | Headline::Dropped { member, .. }
+        Headline::Happened(ref step) => of_step(step),
+        Headline::Dropped { member, .. }
         | Headline::Died { member, .. }
         | Headline::Left { member }
         | Headline::Awaited { member }
         | Headline::AsksForVotes { member }
         | Headline::Stranded { leader: member, .. }
         | Headline::HandedOver { leader: member, .. }
-        | Headline::LeaseExpired { leader: member }
-        | Headline::SnapshotSent { to: member, .. }
         | Headline::Elected { leader: member, is_first: false } => members(&[member]),
         Headline::TwoLeaders { leader, old, .. } => members(&[leader, old]),
         Headline::Deposed { leader, by, .. } => members(&[leader, by]),
@@ -88,11 +95,8 @@ fn of_headline(headline: &Headline) -> Vec<Subject> {
         Headline::LeaseRestarted { leader, lease, .. } => {
             vec![Subject::Member(leader), Subject::Lease(lease)]
         }
-        Headline::SegmentCut { ref members } => {
-            members.iter().copied().map(Subject::Segment).collect()
-        }
         Headline::Cut(CutLink { from, to, .. }) => vec![Subject::Link(from, to)],
-        Headline::Watcher(watcher) | Headline::WatchResumed { watcher, .. } => {
+        Headline::Watcher(watcher) => {
             vec![Subject::Watcher(watcher)]
         }
         // these are about the whole picture

@@ -3,8 +3,9 @@
 use crate::{
     present::pictures::inside::watchers::Cursor,
     state::lab::{
+        Lab,
         clock::wait::leader,
-        steps::new_watcher,
+        steps::StepKind,
         survey::{foremost_peer, hears, resumed_watch},
     },
 };
@@ -14,7 +15,7 @@ use engine::{
         mvcc::watcher::WatcherId,
         server::{EtcdServer, WatchRequest, WatchSay},
     },
-    sim::{Client, ClientId, Machine, MomentId, Peer, World, timeline::Timeline},
+    sim::{Client, ClientId, Machine, MomentId, Peer, World},
 };
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -64,20 +65,15 @@ pub enum WatcherState {
 
 impl Watcher {
     /// Adds where it has started, by the request that a client made at the moment `began`.
-    pub(super) fn asked_for(
-        self,
-        timeline: &Timeline,
-        began: MomentId,
-        request: &WatchRequest,
-    ) -> Watcher {
+    pub(super) fn asked_for(self, lab: &Lab, began: MomentId, request: &WatchRequest) -> Watcher {
         let (WatcherState::Synced { .. }, [WatchSay::Create(create)]) =
             (self.state, &request.says[..])
         else {
             return self;
         };
         let state = match create.start_revision {
-            0 => self.first_revision(timeline, began),
-            start @ 1.. if timeline.world().rules().watch_catch_up => {
+            0 => self.first_revision(lab, began),
+            start @ 1.. if lab.timeline().world().rules().watch_catch_up => {
                 Some(WatcherState::Synced { start: Some(start) })
             }
             _ => None,
@@ -86,20 +82,17 @@ impl Watcher {
     }
 
     /// Returns where a watcher without a revision has begun, if there were changes before it.
-    fn first_revision(self, timeline: &Timeline, began: MomentId) -> Option<WatcherState> {
-        let moments = timeline.moments()[began as usize..].iter().take(CREATED_WITHIN);
-        let created = moments
-            .filter_map(|it| new_watcher(timeline, it))
-            .find(|it| it.client == self.client && it.start == 0)?;
-        let store = timeline.world().machine(self.member)?.server.as_ref()?.store();
+    fn first_revision(self, lab: &Lab, began: MomentId) -> Option<WatcherState> {
+        let revision = lab.steps().after(began).iter().find_map(|step| {
+            let StepKind::Watching { client, start: 0, revision } = step.kind else { return None };
+            (client == self.client && step.moment <= lab.timeline().cursor()).then_some(revision)
+        })?;
+        let store = lab.timeline().world().machine(self.member)?.server.as_ref()?.store();
         let oldest = store.compact_revision().max(1);
-        (created.revision > 1 && oldest <= created.revision)
-            .then_some(WatcherState::FromNow { start: created.revision + 1, oldest })
+        (revision > 1 && oldest <= revision)
+            .then_some(WatcherState::FromNow { start: revision + 1, oldest })
     }
 }
-
-/// How many moments after a watch are searched for its watcher.
-const CREATED_WITHIN: usize = 1000;
 
 fn servers(world: &World) -> impl Iterator<Item = (MachineId, &EtcdServer)> {
     world.machines().filter_map(|machine| Some((machine.id, machine.server.as_ref()?)))

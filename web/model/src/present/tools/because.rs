@@ -148,23 +148,13 @@ impl Finder<'_> {
                 (vote.is_none().then_some(Principle::Election), vote, None)
             }
             Headline::Watcher(watcher) => self.of_watcher(watcher),
-            Headline::SteppedDown { .. } => event(|it| matches!(it.kind, StepKind::SteppedDown)),
+            Headline::Happened(step) => (None, Some(step.moment), None),
             Headline::Dropped { .. } => event(|it| matches!(it.kind, StepKind::Dropped { .. })),
             Headline::Died { .. } | Headline::Left { .. } => {
                 event(|it| matches!(it.kind, StepKind::Crashed))
             }
-            Headline::LeaseExpired { .. } => {
-                event(|it| matches!(it.kind, StepKind::LeaseExpired { .. }))
-            }
             Headline::LeaseRestarted { .. } => {
                 event(|it| matches!(it.kind, StepKind::LeasesRestarted))
-            }
-            Headline::WatchResumed { .. } => {
-                event(|it| matches!(it.kind, StepKind::WatchResumed { .. }))
-            }
-            Headline::SegmentCut { .. } => event(|it| matches!(it.kind, StepKind::SegmentCut)),
-            Headline::SnapshotSent { .. } => {
-                event(|it| matches!(it.kind, StepKind::SnapshotSent { .. }))
             }
         }
     }

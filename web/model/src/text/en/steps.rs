@@ -259,9 +259,9 @@ words! {
         compacted(member: MachineId, revision: i64): [
             "compacted", "{member} drops the history before revision {revision}.",
             "Each key keeps the value that it had at that revision, and all later ones."];
-        segment_cut(members: &str): [
+        segment_cut(member: MachineId): [
             "new segment", "A WAL segment is full.",
-            "{members} started a new one. The WAL comes in segments so that old ones can be \
+            "{member} has started a new one. The WAL comes in segments so that old ones can be \
              deleted."];
         pages_copied(member: MachineId): [
             "pages copied", "{member} copies the pages that change.",

@@ -174,14 +174,11 @@ impl Speaker<'_> {
             Headline::HandedOver { from, leader } => {
                 say(text.handed_over(from, leader), text.handed_over_more(leader))
             }
-            Headline::SteppedDown { member } => of_step(steps.stepped_down(member)),
-            Headline::Dropped { member, index, yours: None, .. } => {
-                of_step(steps.dropped(member, index))
-            }
-            Headline::Dropped { member, yours: Some(ref line), is_earlier: true, .. } => {
+            Headline::Happened(ref step) => of_step(words.of_step(step)),
+            Headline::Dropped { member, command: ref line, is_earlier: true } => {
                 say(text.dropped_earlier, text.dropped_earlier_more(&command(line), member))
             }
-            Headline::Dropped { member, yours: Some(ref line), is_earlier: false, .. } => {
+            Headline::Dropped { member, command: ref line, is_earlier: false } => {
                 say(text.dropped_yours, text.dropped_yours_more(&command(line), member))
             }
             Headline::Died { member, error: Some(ref error) } => {
@@ -189,21 +186,10 @@ impl Speaker<'_> {
             }
             Headline::Died { member, error: None } => say(text.died(member), text.power_failed),
             Headline::Left { member } => say(text.left(member), text.left_more),
-            Headline::LeaseExpired { leader } => of_step(steps.lease_expired(leader)),
             Headline::LeaseRestarted { leader, has_checkpoint, .. } => say(
                 of_step(steps.leases_restarted(leader)).title,
                 if has_checkpoint { text.lease_checkpoint_more } else { text.lease_restarted_more },
             ),
-            Headline::WatchResumed { watcher, start } => {
-                of_step(steps.watch_resumed(watcher.member, watcher.client, start))
-            }
-            Headline::SegmentCut { ref members } => {
-                of_step(steps.segment_cut(&names(words, members)))
-            }
-            Headline::SnapshotSent { leader, to, index } => {
-                of_step(steps.snapshot_sent(leader, to, index))
-            }
-
             Headline::TooFew { running: 0 } => say(text.none_runs, text.none_runs_more),
             Headline::TooFew { running: 1 } => say(text.one_runs(all), text.too_few_more(quorum)),
             Headline::TooFew { running } => {

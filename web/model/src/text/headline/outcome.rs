@@ -381,7 +381,7 @@ impl Speaker<'_> {
                 };
                 say(
                     if on_disk.is_some() { text.written } else { text.confirmed },
-                    self.join([&entry.unwrap_or_default(), &change, &more]),
+                    self.join([&change, &entry.unwrap_or_default(), &more]),
                 )
             }
             Answer::Deleted { keys: 0, revision } => {

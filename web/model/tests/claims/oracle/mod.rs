@@ -17,7 +17,12 @@ use engine::{
         timeline::{Act, Timeline},
     },
 };
-use model::present::headline::{Claim, CutLink, Headline, Loner, SplitVote, watcher::Watcher};
+use model::present::headline::{
+    Claim, CutLink, Headline, Loner, SplitVote,
+    watcher::{Watcher, WatcherState},
+};
+
+use model::state::lab::steps::{Step, StepKind};
 
 /// Returns early with the condition that doesn't hold.
 macro_rules! ensure {
@@ -163,8 +168,8 @@ fn of_one_cluster(timeline: &Timeline, claim: &Claim) -> Verdict {
             let newest = elections_in_cluster(timeline, *leader).max_by_key(|(_, term)| *term);
             ensure!(leads(world, *leader) && newest.is_some_and(|(member, _)| member == *leader));
         }
-        Headline::Dropped { member, index, yours, .. } => {
-            return dropped(timeline, *member, *index, yours.as_deref());
+        Headline::Dropped { member, command, .. } => {
+            return dropped(timeline, *member, None, Some(command));
         }
         Headline::Split { most, rest, has_leader, loner, .. } => {
             loner.map_or(Ok(()), |loner| alone(world, rest, loner))?;
@@ -191,11 +196,8 @@ fn of_detail(timeline: &Timeline, headline: &Headline) -> Verdict {
     let world = timeline.world();
     let has = |member, name| has_decided(timeline, 0, member, name);
     match *headline {
-        Headline::SteppedDown { member } => {
-            ensure!(has(member, "SteppedDown") && !leads(world, member))
-        }
+        Headline::Happened(ref step) => return happened(timeline, step),
         Headline::Deposed { leader, by, term } => return deposed(timeline, leader, by, term),
-        Headline::WatchResumed { watcher, .. } => return resumed(timeline, watcher),
         Headline::Died { member, .. } => {
             ensure!(
                 server(world, member).is_none()
@@ -208,9 +210,6 @@ fn of_detail(timeline: &Timeline, headline: &Headline) -> Verdict {
             let is_forced =
                 timeline.acts().iter().any(|act| matches!(act.action, Action::RestartAlone { .. }));
             ensure!(server(world, member).is_none() && (is_forced || is_removed));
-        }
-        Headline::LeaseExpired { leader } => {
-            ensure!(has(leader, "Expired") && has(leader, "Revoked"))
         }
         Headline::HandedOver { from, leader } => ensure!(
             has(from, "TransferStarted")
@@ -225,10 +224,6 @@ fn of_detail(timeline: &Timeline, headline: &Headline) -> Verdict {
                     && lease.is_some_and(|it| it.expiry.is_some())
             );
         }
-        Headline::SegmentCut { ref members } => {
-            ensure!(!members.is_empty() && members.iter().all(|id| has(*id, "Cut")));
-        }
-        Headline::SnapshotSent { leader, .. } => ensure!(has(leader, "SnapshotSending")),
         Headline::SplitVote(ref split) => return split_vote(timeline, split),
         Headline::TwoLeaders { leader, term, old } => {
             let term_of = |id| server(world, id).map(EtcdServer::term);
@@ -243,6 +238,28 @@ fn of_detail(timeline: &Timeline, headline: &Headline) -> Verdict {
             ensure!(world.awaited().is_some_and(|(id, _)| id == member))
         }
         _ => return Err("no check knows this headline"),
+    }
+    Ok(())
+}
+
+/// Judges the sentence of a step that is over.
+#[expect(clippy::wildcard_enum_match_arm, reason = "no other step may be repeated")]
+fn happened(timeline: &Timeline, step: &Step) -> Verdict {
+    let member = step.member;
+    let has = |name| has_decided(timeline, step.moment, member, name);
+    match step.kind {
+        StepKind::SteppedDown => ensure!(has("SteppedDown") && !leads(timeline.world(), member)),
+        StepKind::Dropped { index } => return dropped(timeline, member, Some(index), None),
+        StepKind::LeaseExpired { .. } => ensure!(has("Expired") && has("Revoked")),
+        StepKind::SegmentCut => ensure!(has("Cut")),
+        StepKind::SnapshotSent { .. } => ensure!(has("SnapshotSending")),
+        StepKind::WatchResumed { client, .. } => {
+            return resumed(
+                timeline,
+                Watcher { client, member, state: WatcherState::Synced { start: None } },
+            );
+        }
+        _ => return Err("no check knows this step"),
     }
     Ok(())
 }
@@ -400,7 +417,12 @@ fn contains(data: &[u8], part: &[u8]) -> bool {
     data.windows(part.len()).any(|window| window == part)
 }
 
-fn dropped(timeline: &Timeline, member: MachineId, first: u64, command: Option<&str>) -> Verdict {
+fn dropped(
+    timeline: &Timeline,
+    member: MachineId,
+    first: Option<u64>,
+    command: Option<&str>,
+) -> Verdict {
     let conflict = traces(timeline).find_map(|(id, trace)| match trace.raft()? {
         raft::Trace::Log(Log::ConflictFound { index, existing, term })
             if trace.member == member =>
@@ -415,7 +437,7 @@ fn dropped(timeline: &Timeline, member: MachineId, first: u64, command: Option<&
     });
     ensure!(!was_applied);
     let before = timeline.world_at(moment - 1);
-    ensure!(index == first);
+    ensure!(first.is_none_or(|first| first == index));
 
     let Some(command) = command else { return Ok(()) };
     let act = yours(timeline).find(|(act, _)| print::action(&act.action) == command);

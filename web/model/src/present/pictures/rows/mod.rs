@@ -55,10 +55,9 @@ use outlook::Outlook;
 use pins::Pins;
 use request::Request;
 use script::Script;
+use std::rc::Rc;
 use store::Keys;
 use turn::Reveal;
-
-use std::rc::Rc;
 
 /// The cluster at the playhead.
 #[derive(Clone, PartialEq, Debug)]

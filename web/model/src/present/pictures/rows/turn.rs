@@ -9,7 +9,6 @@ use crate::{
         steps::{Step, StepKind, Turn},
     },
 };
-
 use engine::base::{Index, Time};
 
 const LOG: [Facet; 4] = [Facet::Role, Facet::Log, Facet::Committed, Facet::Wal];

@@ -4,11 +4,10 @@ use super::member::{TxnDecision, of_server};
 use engine::{
     base::{Index, MachineId, NOWHERE},
     etcd::{
-        lease::{self, LeaseId},
         mvcc,
         server::{
             self, RpcError,
-            trace::{Database, Membership, Propose, Read, Watch},
+            trace::{Membership, Propose, Read, Watch},
         },
     },
     sim::{
@@ -179,39 +178,6 @@ impl<'a> Record<'a> {
 
     pub fn txn_decisions(&self, member: MachineId) -> impl Iterator<Item = TxnDecision<'a>> {
         self.decisions(member).filter_map(|(_, decision)| TxnDecision::read(decision))
-    }
-
-    pub fn revoked_keys(&self, member: MachineId, lease: LeaseId) -> Option<u64> {
-        self.find(member, |decision| {
-            let &server::Trace::Lease(lease::Trace::Revoked { id, keys }) = decision else {
-                return None;
-            };
-            (id == lease).then_some(keys)
-        })
-    }
-
-    /// Returns the size of a member's file before and after a defragmentation.
-    pub fn defragmented(&self, member: MachineId) -> Option<(u64, u64)> {
-        self.find(member, |decision| {
-            let &server::Trace::Database(Database::DefragFinished { before, size, .. }) = decision
-            else {
-                return None;
-            };
-            Some((before.0, size))
-        })
-    }
-
-    /// Returns the moment in which a member has begun this compaction, and no other one.
-    pub fn compacted(&self, member: MachineId, revision: i64) -> Option<MomentId> {
-        let all = Vec::from_iter(self.decisions(member).filter_map(|(moment, decision)| {
-            let &server::Trace::Mvcc(mvcc::Trace::CompactionScheduled { revision, .. }) = decision
-            else {
-                return None;
-            };
-            Some((moment, revision))
-        }));
-        let &(moment, _) = all.iter().rfind(|it| it.1 == revision)?;
-        all.iter().all(|it| it.0 != moment || it.1 == revision).then_some(moment)
     }
 
     /// Returns true for a negative revision, if a member has answered a watch without creating a watcher.

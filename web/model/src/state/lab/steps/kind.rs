@@ -144,8 +144,9 @@ pub enum StepKind {
     // Watchers.
     Watching {
         client: ClientId,
-        /// The revision at which it starts, if it skips changes that are still to come.
-        later_start: Option<i64>,
+        /// The revision that the client has asked for or 0, and that of the member's store.
+        start: i64,
+        revision: i64,
     },
     Unsynced {
         client: ClientId,
@@ -193,9 +194,10 @@ pub enum StepKind {
         txid: u64,
     },
     Defragmenting,
-    /// The file had this many bytes before.
+    /// The bytes of the file before and after.
     Defragmented {
         old_size: u64,
+        size: u64,
     },
 
     Violated(Property),

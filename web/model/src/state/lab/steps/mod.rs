@@ -19,7 +19,6 @@ mod watch;
 
 pub use kind::{Discard, StepKind, Turn};
 pub use nearby::NearbySteps;
-pub(crate) use watch::new_watcher;
 
 use crate::state::{
     lab::{decisions::member::txn_decisions, survey::is_at_rest},

@@ -49,7 +49,8 @@ impl<'a> NearbySteps<'a> {
                 || is_yours && matches!(step.kind, StepKind::Compacted { .. })
         });
         [self.current()].into_iter().chain(joined).find_map(|step| {
-            let turn = step.turns.get(self.timeline.now().since(step.at).us() as usize)?;
+            let passed_us = self.timeline.now().us().checked_sub(step.at.us())?;
+            let turn = step.turns.get(usize::try_from(passed_us).ok()?)?;
             Some((step, *turn))
         })
     }

@@ -240,9 +240,9 @@ impl StepReader {
                 server::Trace::Database(Database::BatchCommitted { txid, .. }) => {
                     add(StepKind::MetaSwitched { txid })
                 }
-                server::Trace::Database(Database::DefragFinished {
-                    before: (old_size, _), ..
-                }) => add(StepKind::Defragmented { old_size }),
+                server::Trace::Database(Database::DefragFinished { before, size, .. }) => {
+                    add(StepKind::Defragmented { old_size: before.0, size })
+                }
                 _ => {}
             }
         }

@@ -7,7 +7,6 @@ use engine::{
     etcd::server::{self, trace::Watch},
     sim::{
         Event, Moment, MomentId, PacketKind, Peer,
-        timeline::Timeline,
         trace::{Client, What},
     },
 };
@@ -110,7 +109,7 @@ impl WatchReader {
         } else if (1..=revision).contains(&start) {
             StepKind::Unsynced { client, start }
         } else {
-            StepKind::Watching { client, later_start: (start > revision + 1).then_some(start) }
+            StepKind::Watching { client, start, revision }
         })
     }
 }
@@ -120,27 +119,5 @@ fn decisions(moment: &Moment) -> impl Iterator<Item = (MachineId, &Watch)> {
     moment.traces.iter().filter_map(|trace| {
         let What::Server(server::Trace::Watch(decision)) = &trace.what else { return None };
         Some((trace.member, decision))
-    })
-}
-
-/// A watcher that a member has created for a client's request.
-pub(crate) struct NewWatcher {
-    pub client: ClientId,
-    /// The revision that the client asked for, or 0.
-    pub start: i64,
-    /// The revision of the member's store then.
-    pub revision: i64,
-}
-
-pub(crate) fn new_watcher(timeline: &Timeline, moment: &Moment) -> Option<NewWatcher> {
-    let (start, revision) = decisions(moment).find_map(|(_, decision)| {
-        let Watch::WatcherCreated { start, revision, refused: None, .. } = *decision else {
-            return None;
-        };
-        Some((start, revision))
-    })?;
-    timeline.moment(moment.cause)?.traces.iter().find_map(|trace| {
-        let What::Client(Client::RequestSent { client, .. }) = trace.what else { return None };
-        Some(NewWatcher { client, start, revision })
     })
 }

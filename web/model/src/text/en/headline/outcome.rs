@@ -133,9 +133,9 @@ words! {
         confirmed: "Your write got its OK.";
         created(key: &str, revision: i64):
             "Revision {revision} creates `{key}`. That begins a generation: one life of a key.";
-        first_entry(index: Index): "It’s at index {index} of the log, after etcd’s own setup.";
+        first_entry(index: Index): "In the log it has index {index}, after etcd’s own setup.";
         created_first(key: &str, revision: i64):
-            "It creates `{key}`. Changes of keys have their own count, the revision, which is now {revision}.";
+            "It creates `{key}`. etcd numbers every change, and calls this one revision {revision}.";
         recreated(key: &str, revision: i64): "Revision {revision} creates `{key}` again, in a new generation.";
         updated(key: &str, revision: i64, version: i64):
             "Revision {revision} gives `{key}` a new value. Counted from its creation, that’s version {version}.";

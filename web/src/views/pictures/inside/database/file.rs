@@ -111,7 +111,7 @@ pub(super) fn enlarged(out: &mut CloseUpBuilder, db: &Database, quota: Option<u6
 fn old_size(out: &CloseUpBuilder, db: &Database) -> u64 {
     let own = out.source.focus.steps.iter().filter(|step| step.member == out.source.machine.id);
     own.filter_map(|it| {
-        if let StepKind::Defragmented { old_size } = it.kind { Some(old_size) } else { None }
+        if let StepKind::Defragmented { old_size, .. } = it.kind { Some(old_size) } else { None }
     })
     .fold(db.size, u64::max)
 }

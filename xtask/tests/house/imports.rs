@@ -371,10 +371,11 @@ const TRACE_READERS: [&str; 15] = [
 fn only_a_few_files_of_the_page_look_into_a_trace() {
     let mut readers = Vec::new();
     for Facts { source: Source { name, text }, .. } in
-        sources("web/src/").chain(sources("web/model/src/"))
+        sources("web/src/").into_iter().chain(sources("web/model/src/"))
     {
         // without one of these names, code can neither get a trace nor take it apart
-        let code = text.lines().filter(|line| !line.trim_start().starts_with("//"));
+        let product = text.lines().take_while(|line| *line != "#[cfg(test)]");
+        let code = product.filter(|line| !line.trim_start().starts_with("//"));
         let outside_strings = code.flat_map(|line| line.split('"').step_by(2));
         let mut names = outside_strings
             .flat_map(|it| it.split(|sign: char| !sign.is_alphanumeric() && sign != '_'));

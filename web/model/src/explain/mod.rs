@@ -19,6 +19,7 @@ use engine::{
     base::{MachineId, NOWHERE},
     lab::{
         insight::{
+            difference::Difference,
             journal::{self, LogLine, Setting},
             path,
         },
@@ -60,8 +61,20 @@ pub fn rule(trace: &Trace) -> Rule {
 
 /// Returns the member and the rule of a path's step that is only a decision.
 pub fn rule_of_link(step: &path::StepKind) -> Option<(MachineId, Rule)> {
-    let path::StepKind::Link { trace } = step else { return None };
-    Some((trace.member, rule(trace)))
+    if let path::StepKind::Link { trace } = step {
+        return Some(attributed(trace));
+    }
+    None
+}
+
+/// Returns who has decided, or `NOWHERE`, and by which rule.
+pub fn attributed(trace: &Trace) -> (MachineId, Rule) {
+    (trace.member, rule(trace))
+}
+
+/// Returns the same for the first decision in which two runs differ.
+pub fn rule_of_difference(first: &Difference) -> (MachineId, Rule) {
+    attributed(&first.trace)
 }
 
 fn parts(what: &What) -> Parts {

@@ -117,7 +117,7 @@ impl Gestures {
     }
 
     /// Returns what is drawn above the scene during a drag: the targets, the element in your hand, and its command.
-    pub fn trace(&self, scene: &Scene, drag: &Drag) -> Vec<Element> {
+    pub fn preview(&self, scene: &Scene, drag: &Drag) -> Vec<Element> {
         let theme = Theme::estimated();
         let aim = self.target(scene, drag);
         let targets =

@@ -17,6 +17,8 @@ pub enum Pace {
     Beats,
     /// A story's step, one beat after the other.
     Step,
+    /// The same while a member gets its state back. What travels is all there is to see, so it takes longer.
+    Recovery,
     /// A story begins. Everything is there at once, but its request still has to arrive.
     Begin,
     /// Another view opens. What it shares with the old one glides, and the rest appears from left to right.
@@ -42,8 +44,12 @@ impl Transition {
             without_request.elements.retain(|element| element.beat != Beat::Request);
             return Transition::at_rest(&without_request).towards(next, Pace::Step, clock);
         }
-        let (timed_as, pace) =
-            (pace, if matches!(pace, Pace::Slow | Pace::Beats) { Pace::Live } else { pace });
+        let timed_as = pace;
+        let pace = match pace {
+            Pace::Slow | Pace::Beats => Pace::Live,
+            Pace::Recovery => Pace::Step,
+            Pace::Snap | Pace::Live | Pace::Step | Pace::Begin | Pace::Unroll => pace,
+        };
         let before = self.at(if pace == Pace::Live { clock.real_ms } else { f64::INFINITY });
         let mut old: BTreeMap<&Id, &Actor> =
             before.actors.iter().map(|actor| (&actor.element.id, actor)).collect();
@@ -114,7 +120,9 @@ impl Transition {
             let travel = actor.movement.filter(Movement::travels).map(|it| it.cue.beat);
             for cue in actor.cues().filter(|cue| cue.is_unscheduled()) {
                 let length = lengths.entry(cue.beat).or_default();
-                *length = length.max(if travel == Some(cue.beat) { TRAVEL_MS } else { FADE_MS });
+                let is_long = pace == Pace::Recovery && cue.beat > Beat::Room;
+                let travel_ms = if is_long { 1.5 * TRAVEL_MS } else { TRAVEL_MS };
+                *length = length.max(if travel == Some(cue.beat) { travel_ms } else { FADE_MS });
             }
         }
         let has_removal = self.actors.iter().any(|actor| {
@@ -133,10 +141,12 @@ impl Transition {
             for cue in actor.cues().filter(|cue| cue.is_unscheduled()) {
                 let (delay, length) = match pace {
                     // what fades is out of the way of what moves
-                    Pace::Step | Pace::Begin if only_fades && cue.beat == Beat::Room => {
+                    Pace::Step | Pace::Recovery | Pace::Begin
+                        if only_fades && cue.beat == Beat::Room =>
+                    {
                         (if is_leaving { 0.0 } else { lengths[&cue.beat] - FADE_MS }, FADE_MS)
                     }
-                    Pace::Step | Pace::Begin => {
+                    Pace::Step | Pace::Recovery | Pace::Begin => {
                         (lengths.range(..cue.beat).map(|it| it.1).sum(), lengths[&cue.beat])
                     }
                     Pace::Beats => {

@@ -69,7 +69,8 @@ pub(super) fn beside(
 }
 
 fn difference(words: Words, first: &Difference, on: &Callback<Msg>) -> Html {
-    let (text, rule) = (&words.what_if, words.rule(explain::rule(&first.trace)));
+    let (member, rule) = explain::rule_of_difference(first);
+    let (text, rule) = (&words.what_if, words.rule(rule));
     html! {
         <>
             <p>
@@ -79,7 +80,7 @@ fn difference(words: Words, first: &Difference, on: &Callback<Msg>) -> Html {
                 { text.only_in[first.side] }
             </p>
             <p>
-                <b>if first.trace.member != NOWHERE { { format!("{}: ", first.trace.member) } }{ rule.title }</b>
+                <b>if member != NOWHERE { { format!("{member}: ") } }{ rule.title }</b>
                 <br /><span class="aside">{ rule.rule }</span>
             </p>
         </>

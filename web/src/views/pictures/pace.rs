@@ -10,7 +10,7 @@ use model::{
     scene::{Element, ElementKind, Inner, Pace, Rect, Scene},
     state::{
         State,
-        lab::{Lab, clock::pace::Motion},
+        lab::{Lab, clock::pace::Motion, steps::StepKind},
         ui::{Sight, level::Level},
     },
     text::Words,
@@ -92,7 +92,7 @@ struct Place {
     is_playing: bool,
     /// The moment of the headline's step.
     told: Option<MomentId>,
-    /// That step brings something from the disk into memory.
+    /// That step brings back what the member had lost or missed.
     is_recovery: bool,
     size: (u32, u32),
     sight: Sight,
@@ -114,7 +114,9 @@ impl Place {
             Pace::Snap
         } else if self.sight != before.sight || self.has_cards != before.has_cards {
             Pace::Unroll
-        } else if is_next_step && !is_running || self.is_recovery {
+        } else if self.is_recovery {
+            Pace::Recovery
+        } else if is_next_step && !is_running {
             Pace::Step
         } else if self.told.is_some()
             && self.sight.level.part().is_some()
@@ -156,7 +158,9 @@ impl Pacer {
             is_playing: lab.clock.playback.playing,
             told: lab.told_step().map(|step| step.moment),
             is_recovery: ui.level == Level::Member
-                && lab.told_step().is_some_and(|step| step.kind.is_recovery())
+                && lab.told_step().is_some_and(|step| {
+                    step.kind.is_recovery() || matches!(step.kind, StepKind::CaughtUp { .. })
+                })
                 && lab.clock.playback.motion() != Motion::Slow,
             // the ring has its own room, which it keeps while it's hidden
             size: if ui.level == Level::Cluster {

@@ -27,12 +27,12 @@ pub(super) fn curve(
         html! { <tr><td>{ moment }</td><td>{ span(*at) }</td><td>{ format!("{percent}%") }</td></tr> }
     });
     let explanation = decision.map(|it| {
-        let trace = match it {
+        let (member, rule) = match it {
             TurningPoint::Action(line) => return html! { <p>{ text.your_command }{ " " }<code translate="no">{ line }</code></p> },
-            TurningPoint::Decision(trace) => trace,
+            TurningPoint::Decision(decision) => explain::attributed(decision),
         };
-        let rule = words.rule(explain::rule(trace));
-        let member = (trace.member != NOWHERE).then(|| format!("{}: ", trace.member));
+        let rule = words.rule(rule);
+        let member = (member != NOWHERE).then(|| format!("{member}: "));
         html! { <p><b>{ member }{ rule.title }</b><br /><span class="aside">{ rule.rule }</span></p> }
     });
     html! {

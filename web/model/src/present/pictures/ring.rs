@@ -151,6 +151,10 @@ fn of_raft_message(
     let setup_end = rows.rows.iter().flat_map(|row| &row.log).next()?.setup_end;
 
     let phrase = match view.class {
+        // once a majority has answered, a late yes would seem to go uncounted
+        _ if view.class.is_answer() && !message.reject && rows.narration.is_spare(view.sent) => {
+            return None;
+        }
         Class::PreVote if matches!(view.from, Peer::Member(from) if rows.narration.is_rival(from)) =>
         {
             return None;
@@ -164,13 +168,7 @@ fn of_raft_message(
             Phrase::StillLeader
         }
         Class::Heartbeat => Phrase::Heartbeat,
-        // once a majority has answered, a late yes would seem to go uncounted
-        Class::HeartbeatAnswer
-            if view.reads
-                && (!rows.narration.is_slow || !receiver?.read_only.unconfirmed.is_empty()) =>
-        {
-            Phrase::Yes
-        }
+        Class::HeartbeatAnswer if view.reads => Phrase::Yes,
         Class::HeartbeatAnswer if matches!(view.from, Peer::Member(from) if rows.narration.is_returning(from)) => {
             Phrase::Here
         }

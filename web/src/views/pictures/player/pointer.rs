@@ -92,7 +92,7 @@ impl PointerInput {
 
     fn draw(&mut self) {
         let elements = match self.press.as_ref().filter(|_| self.has_moved) {
-            Some(press) => self.gestures.trace(&self.scene, &press.drag),
+            Some(press) => self.gestures.preview(&self.scene, &press.drag),
             None => self.gestures.halos(&self.scene, self.pointed.as_ref()),
         };
         if elements.is_empty() {

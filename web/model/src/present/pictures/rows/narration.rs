@@ -203,6 +203,12 @@ impl Narration {
         self.is_slow && round.is_some_and(|step| sent > step.at)
     }
 
+    /// Returns true if an answer that was sent at this time comes too late to matter for the step's tally.
+    pub fn is_spare(&self, sent: Time) -> bool {
+        let is_decided = |step: &Step| step.turns.contains(&Turn::Tally) && sent < step.at;
+        self.is_slow && self.step.as_ref().is_some_and(is_decided)
+    }
+
     /// Returns true while your request is on its way, or its connection is.
     pub fn is_sending(&self) -> bool {
         self.step.as_ref().is_some_and(|step| matches!(step.kind, StepKind::Request(_)))

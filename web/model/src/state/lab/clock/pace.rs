@@ -20,24 +20,29 @@ const BRIEF_MS: f64 = 1550.0;
 const MESSAGE_MS: f64 = 1000.0;
 const ROUND_TRIP_MS: f64 = 2300.0;
 const CLIENT_WAY_MS: f64 = 700.0;
-const PRE_VOTE_MS: f64 = 1700.0;
+/// A question to all goes this much slower, within these limits, so that it's seen for over a second.
+const QUESTION_SLOWDOWN: f64 = 62.0;
+const MIN_QUESTION_MS: f64 = 1300.0;
+const MAX_QUESTION_MS: f64 = 1800.0;
+/// Its answers can be quick, because the clock then holds for the last one.
+const ANSWER_MS: f64 = 650.0;
+const VOTE_MS: f64 = 500.0;
 const LONG_MS: f64 = 4500.0;
 /// Of an action's time, the picture gets this much to make room.
 const ROOM_MS: f64 = 550.0;
 /// Meanwhile, at least this part of the step passes.
 const ROOM_PART: u64 = 50;
 /// The clock holds for each turn of a step. What the last of several has changed stays, so that's shorter.
-const TURN_MS: f64 = 1000.0;
-const LAST_TURN_MS: f64 = 600.0;
-/// It also holds just before the message that completes a tally. A pre-vote leaves that time to the vote.
-const ARRIVAL_MS: f64 = 750.0;
-const PRE_VOTE_ARRIVAL_MS: f64 = 250.0;
+const TURN_MS: f64 = 1100.0;
+const LAST_TURN_MS: f64 = 550.0;
+/// It also holds just before the message that completes a tally.
+const ARRIVAL_MS: f64 = 500.0;
 /// What comes from the disk first gets its room, and then travels.
 const LOAD_MS: f64 = 1900.0;
 /// While the clock holds, only this much time passes.
 const INSTANT: Time = Time(1);
 /// A wait takes this many times as long as in the cluster, within these limits.
-const WAIT_SLOWDOWN: f64 = 2.0;
+const WAIT_SLOWDOWN: f64 = 1.5;
 const MIN_WAIT_MS: f64 = 400.0;
 const MAX_WAIT_MS: f64 = 3000.0;
 /// Steps that are closer than this have no wait between them.
@@ -95,11 +100,9 @@ impl Leg {
     }
 
     /// Holds the clock just before a moment that completes a tally, or else ends this leg there.
-    pub(super) fn before_arrival(self, next: &Step, now: Time) -> Leg {
-        let at = next.at;
+    pub(super) fn before_arrival(self, at: Time, now: Time) -> Leg {
         if now + INSTANT == at {
-            let is_pre_vote = matches!(next.kind, StepKind::Candidate { .. });
-            Leg::hold(now, if is_pre_vote { PRE_VOTE_ARRIVAL_MS } else { ARRIVAL_MS })
+            Leg::hold(now, ARRIVAL_MS)
         } else if now < at {
             Leg { until: self.until.min(Some(at.since(INSTANT))), ..self }
         } else {
@@ -135,6 +138,8 @@ enum CueKind {
     Messages(f64, f64),
     /// The picture changes at once, and then nothing matters until the last message, which takes so long.
     Change(Time),
+    /// A member asks all others, and their answers take this many real milliseconds.
+    Question(f64),
     Timers,
 }
 
@@ -168,11 +173,10 @@ impl Cue {
             HeartbeatLost | Received { .. } | Forwarded | AsksReadIndex => {
                 CueKind::Messages(BRIEF_MS, BRIEF_MS)
             }
-            PreVote => CueKind::Messages(BRIEF_MS, PRE_VOTE_MS),
-            Appended { .. } => CueKind::Messages(2.0 * MESSAGE_MS, 2.0 * MESSAGE_MS),
-            Confirming { .. } | Candidate { .. } | Follows { .. } | Mismatch { .. } => {
-                CueKind::Messages(2.0 * MESSAGE_MS, ROUND_TRIP_MS)
-            }
+            PreVote | Candidate { .. } => CueKind::Question(VOTE_MS),
+            Appended { .. } => CueKind::Question(ANSWER_MS),
+            Confirming { .. } => CueKind::Question(MIN_QUESTION_MS),
+            Follows { .. } | Mismatch { .. } => CueKind::Messages(2.0 * BRIEF_MS, 2.0 * BRIEF_MS),
             Notified { .. } => CueKind::Messages(ROUND_TRIP_MS, ROUND_TRIP_MS),
             Proposed | Defragmenting => CueKind::Messages(2.0 * BRIEF_MS, 2.0 * BRIEF_MS),
             Answered { .. } | Failed { .. } => CueKind::Messages(2.0 * BRIEF_MS, LONG_MS),
@@ -213,21 +217,31 @@ pub fn leg(step: Cue, next: Option<Time>, may_hurry: bool, now: Time) -> Leg {
 
     // other moments may share the next step's time, and come before it
     if now < end || near == Some(now) && now > step.at {
-        // after an action, the picture first makes room, and only the last message is seen to travel
-        let (split, real_ms) = match step.kind {
+        let span = end.since(step.at);
+        let (split, first_ms, second_ms) = match step.kind {
             CueKind::Messages(min, max) => {
-                (step.at, (millis(end.since(step.at)) * SLOWDOWN).clamp(min, max))
+                (step.at, 0.0, (millis(span) * SLOWDOWN).clamp(min, max))
             }
-            CueKind::Change(way) => {
-                (end.since(way).max(step.at + Time(end.since(step.at).us() / ROOM_PART)), BRIEF_MS)
+            // after an action, the picture first makes room, and only the last message is seen to travel
+            CueKind::Change(way) if span.us() >= ROOM_PART => (
+                end.since(way).max(step.at + Time(span.us() / ROOM_PART)),
+                ROOM_MS,
+                BRIEF_MS - ROOM_MS,
+            ),
+            CueKind::Question(answer_ms) if span > ONE_WAY => {
+                let way = Time(span.us() / 2);
+                let way_ms =
+                    (millis(way) * QUESTION_SLOWDOWN).clamp(MIN_QUESTION_MS, MAX_QUESTION_MS);
+                // answers that lead to nothing only leave the time to read the headline
+                let back_ms = if near.is_some() { answer_ms } else { BRIEF_MS - MIN_QUESTION_MS };
+                (step.at + way, way_ms, back_ms)
             }
-            CueKind::Timers => (step.at, BRIEF_MS),
+            CueKind::Change(_) | CueKind::Question(_) | CueKind::Timers => (step.at, 0.0, BRIEF_MS),
         };
-        let room_ms = if split > step.at { ROOM_MS } else { 0.0 };
         return if now < split {
-            stretch(step.at, split, room_ms, Motion::Slow)
+            stretch(step.at, split, first_ms, Motion::Slow)
         } else {
-            stretch(split, end, real_ms - room_ms, Motion::Slow)
+            stretch(split, end, second_ms, Motion::Slow)
         };
     }
 

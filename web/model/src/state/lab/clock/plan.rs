@@ -189,7 +189,7 @@ fn with_holds(leg: Leg, nearby: NearbySteps, is_played: impl Fn(&Step) -> bool) 
         Some(next)
             if next.turns.contains(&Turn::Tally) && !next.is_only_voter && is_played(next) =>
         {
-            leg.before_arrival(next, now)
+            leg.before_arrival(next.at, now)
         }
         Some(_) | None => leg,
     }

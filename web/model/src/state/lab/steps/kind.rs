@@ -221,7 +221,7 @@ pub enum Turn {
     Strike,
     /// The member's role and its log change.
     Log,
-    /// The revisions that a compaction will remove are marked.
+    /// The revisions that a compaction will remove are marked, or a watcher's events are about to leave.
     Mark,
     Store,
     /// A read's two indexes are compared.
@@ -287,6 +287,7 @@ impl StepKind {
             Dropped { .. } => &[Turn::Strike, Turn::Log, Turn::Store],
             CaughtUp { .. } => &[Turn::Log, Turn::Store],
             Compacted { .. } => &[Turn::Mark, Turn::Store],
+            Notified { has_caught_up: true, .. } => &[Turn::Mark],
             Served { .. } => &[Turn::Compare],
             Applied { .. }
             | ServedLocally

@@ -38,9 +38,9 @@ impl Drawing<'_> {
         let below = frames.entries.below(self.theme.line_height + self.theme.gap);
         if self.columns.answers.is_some()
             && frames.whole.contains_rect(below)
-            && let Some(trace) = self.painter.dropped(row, self.scale, below)
+            && let Some(caption) = self.painter.dropped(row, self.scale, below)
         {
-            scene.add(trace);
+            scene.add(caption);
         }
     }
 

@@ -157,6 +157,11 @@ impl Component for App {
             browser::measure::check_typeface();
             let msg = self.carry_out(msg, state);
             state.update(msg, dom::clock_ms());
+            if let Some(msg) =
+                model::present::deck::extension(state, |claim| self.words.caption(claim))
+            {
+                state.update(msg, dom::clock_ms());
+            }
             if let Some(selector) = focus.target(state) {
                 browser::focus::request(&selector, When::Always);
             }

@@ -89,6 +89,49 @@ pub struct Picture {
     pub playback: Option<Playback>,
     /// It only plays once the reader presses a button with this label.
     pub button: Option<String>,
+    /// What the picture leaves out, because the text hasn't introduced it.
+    pub without: Vec<PicturePart>,
+}
+
+/// Something that a picture can leave out: a kind of number, or a card inside a member.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum PicturePart {
+    Terms,
+    Indexes,
+    Revisions,
+    Requests,
+    Log,
+    Wal,
+    Watchers,
+    Leases,
+    KeyIndex,
+    Batch,
+    Database,
+}
+
+impl PicturePart {
+    const NAMED: [(&str, PicturePart); 11] = [
+        ("terms", PicturePart::Terms),
+        ("indexes", PicturePart::Indexes),
+        ("revisions", PicturePart::Revisions),
+        ("requests", PicturePart::Requests),
+        ("log", PicturePart::Log),
+        ("wal", PicturePart::Wal),
+        ("watchers", PicturePart::Watchers),
+        ("leases", PicturePart::Leases),
+        ("key-index", PicturePart::KeyIndex),
+        ("batch", PicturePart::Batch),
+        ("database", PicturePart::Database),
+    ];
+
+    fn parse(word: &str) -> Result<PicturePart, Wrong> {
+        let named = PicturePart::NAMED.iter().find(|(name, _)| *name == word);
+        named.map(|(_, part)| *part).ok_or_else(|| {
+            let names = PicturePart::NAMED.map(|(name, _)| name).join(" | ");
+            (text!("a picture has no part {}", word), text!("write {}", names))
+        })
+    }
 }
 
 /// How much of a step's commands plays.
@@ -127,6 +170,12 @@ impl Picture {
                     text!("this doesn't say what plays"),
                     text!("write {}", "picture play: all"),
                 ));
+            }
+            Some(("without", rest)) => {
+                self.without = parts(rest)
+                    .iter()
+                    .map(|it| PicturePart::parse(it))
+                    .collect::<Result<_, _>>()?;
             }
             Some(("from", rest)) => self.from = Some(story_step(rest)?),
             Some(("light", rest)) => {

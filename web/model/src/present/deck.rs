@@ -1,18 +1,22 @@
-//! Turns a run into a demo: a slide for each step, with its headline as the caption.
+//! Turns a run into a demo: a slide for each step, with its headline as the caption. The steps of one
+//! action are folded into its last.
 
 use super::{
     cluster,
     headline::{self, Claim, Headline, HeadlineCache, Report, answer::Answer},
-    quote::ends_earlier_command,
 };
 use crate::state::{
     State,
-    demo::deck::{Deck, Slide},
+    demo::{
+        DeckMsg,
+        deck::{Deck, Slide},
+    },
     lab::{
         Lab,
         steps::{Rank, Step, StepKind},
     },
     lesson::clip::MARGIN,
+    msg::Msg,
     ui::{Sight, level::Level, notice::Noticed},
 };
 use engine::{
@@ -23,6 +27,7 @@ use engine::{
     },
     sim::MomentId,
 };
+use std::rc::Rc;
 
 /// A slide rests once its messages have gone there and back, unless the next step is near.
 const AFTERMATH: Time = Time::from_ms(60);
@@ -60,7 +65,16 @@ pub fn of_run(
 
     let level =
         if matches!(state.ui.level, Level::Tool(_)) { state.ui.overview } else { state.ui.level };
-    let sight = Sight { level, member: if level.has_member() { state.member() } else { None } };
+    let sight = Sight {
+        level,
+        member: if !level.has_member() {
+            None
+        } else if state.is_editing() {
+            state.ui.member
+        } else {
+            state.member()
+        },
+    };
     // what was undone is still in the recording
     let undone = run.acts().iter().map(|act| act.moment).find(|moment| *moment > run.cursor());
     let cache = HeadlineCache::default();
@@ -85,10 +99,9 @@ pub fn of_run(
             step.moment.saturating_sub(1),
         );
 
-        let is_folded = steps.get(at + 1).is_some_and(|next| {
-            lab.seek(next.moment);
-            leads_up_to(step, next) && !ends_earlier_command(lab.timeline())
-        });
+        // the cluster's own start only leads up to the first action
+        let is_start = lab.steps().of_action(step.moment)[0].moment == 0;
+        let is_folded = steps.get(at + 1).is_some_and(|next| is_start || next.rank != Rank::Action);
         let is_shown = !is_folded && undone.is_none_or(|undone| step.moment < undone);
         slides.push(Slide {
             caption: caption(&claim),
@@ -100,8 +113,24 @@ pub fn of_run(
         });
     }
 
+    // a lesson needs a step, even if all actions were undone
+    if !slides.iter().any(|slide| slide.is_shown) {
+        let start = steps.iter().rposition(|step| undone.is_none_or(|undone| step.moment < undone));
+        slides[start.unwrap_or(0)].is_shown = true;
+    }
+
     let cluster = Command::Cluster(run.scenario().clone()).to_string().replacen(' ', ": ", 1);
     Ok(Deck { title: title.into(), head: vec!["minutes: 5".into(), cluster], slides })
+}
+
+/// Returns the message that adds an action to the open demo, if the editor has one after its last slide.
+pub fn extension(state: &mut State, caption: impl Fn(&Claim) -> String) -> Option<Msg> {
+    if !state.finish_added_action() {
+        return None;
+    }
+    // a run that has become too long stays a detour
+    let deck = of_run(state, "", caption).ok()?;
+    Some(Msg::Deck(DeckMsg::Extended(Rc::new(deck))))
 }
 
 impl Claim {
@@ -145,20 +174,4 @@ fn end_of(step: &Step, lab: &Lab) -> (MomentId, Time) {
 
     let after = lab.timeline().moments().partition_point(|moment| moment.at <= at) as MomentId;
     (next.map_or(after, |next| after.min(next.moment)) - 1, at)
-}
-
-/// Returns true if both steps are on the way of one request, one election or one repair.
-fn leads_up_to(step: &Step, next: &Step) -> bool {
-    use StepKind::*;
-
-    let is_request =
-        step.kind.is_routine() && !matches!(step.kind, Answered { .. }) && next.kind.is_routine();
-    let is_election = (step.kind.is_unrest() || matches!(step.kind, Started { .. }))
-        && (next.kind.is_unrest() || matches!(next.kind, Elected { .. } | SteppedDown));
-    let is_repair = matches!(step.kind, Follows { .. } | Mismatch { .. })
-        && matches!(
-            next.kind,
-            Mismatch { .. } | Dropped { .. } | CaughtUp { .. } | SnapshotSent { .. }
-        );
-    next.rank != Rank::Action && (is_request || is_election || is_repair)
 }

@@ -107,12 +107,6 @@ impl Quote {
     }
 }
 
-/// Returns true if a command ends at the playhead, and another one has been given since it began.
-pub(super) fn ends_earlier_command(timeline: &Timeline) -> bool {
-    let newest = recent_acts(timeline).next().map(|act| act.moment);
-    last_ended(timeline, timeline.cursor()).is_some_and(|ended| Some(ended.moment) < newest)
-}
-
 /// Returns the command that has ended last, between a moment and the playhead.
 fn last_ended(timeline: &Timeline, since: MomentId) -> Option<&Act> {
     let moments =

@@ -13,6 +13,8 @@ pub struct Scale<'a> {
     pub right: i32,
     first_width: i32,
     pitch: i32,
+    /// That of a run of etcd's own entries.
+    internal_width: i32,
     /// If the columns have widths of their own: where each begins, and where the last ends.
     edges: &'a [i32],
 }
@@ -28,6 +30,7 @@ impl<'a> Scale<'a> {
             right: frame.right,
             first_width: pitch,
             pitch,
+            internal_width: pitch,
             edges: &[],
         }
     }
@@ -53,6 +56,18 @@ impl<'a> Scale<'a> {
         } else {
             self
         }
+    }
+
+    /// Narrows the runs of etcd's own entries. A run that arrives only widens the others if it `is_shared`.
+    pub fn with_internal_width(self, width: i32, is_shared: bool) -> Scale<'a> {
+        let width = width.min(self.pitch);
+        let is_first = self.columns.first().is_some_and(|it| it.is_internal);
+        let first_width = if is_first { width } else { self.first_width };
+        let later =
+            self.columns.iter().skip(1).filter(|it| it.is_internal && is_shared).count() as i32;
+        let rest = self.right - self.left - first_width - later * width;
+        let pitch = rest / (self.capacity as i32 - 1 - later).max(1);
+        Scale { first_width, pitch, internal_width: width, ..self }
     }
 
     /// Keeps at least this much room from the start of the last column on.
@@ -98,7 +113,10 @@ impl<'a> Scale<'a> {
         } else if position == 0 {
             self.left
         } else {
-            self.left + self.first_width + self.pitch * (position as i32 - 1)
+            let earlier = self.columns.iter().take(position).skip(1);
+            let saved = earlier.filter(|it| it.is_internal).count() as i32
+                * (self.pitch - self.internal_width);
+            self.left + self.first_width + self.pitch * (position as i32 - 1) - saved
         }
     }
 

@@ -57,12 +57,12 @@ impl Theme {
 
     /// Returns the theme of a card in focus.
     pub fn enlarged(&self) -> Theme {
-        Theme::sized(self.measure, FOCUS_TYPE_SIZE)
+        Theme::sized(self.measure, self.type_size.max(FOCUS_TYPE_SIZE))
     }
 
     /// Returns the theme of a title.
     pub fn heading(&self) -> Theme {
-        Theme::sized(self.measure, HEADING_TYPE_SIZE)
+        Theme::sized(self.measure, self.type_size.max(HEADING_TYPE_SIZE))
     }
 
     pub fn with_type_size(&self, type_size: i32) -> Theme {

@@ -57,6 +57,8 @@ pub struct State {
     pub language: &'static str,
     /// The page is reduced for a frame.
     pub is_embedded: bool,
+    /// A lecture was opened from its QR code, so its text, which is the speaker's, stays out of sight.
+    pub hides_notes: bool,
     /// The page began without a run in its address, or beside a live cluster, so it joins one if there is one.
     pub wants_live: bool,
     device: Rc<dyn Device>,
@@ -96,6 +98,7 @@ impl State {
             visit: visit.unwrap_or_else(|| Visit { id: device.random(), ..Visit::default() }),
             device,
             arrival: None,
+            hides_notes: address::has(&fragment, address::WITHOUT_NOTES),
             autoplay: Autoplay::new(address::has(&fragment, address::AUTOPLAY)),
             bar: AddressBar::default(),
             saved: Saved::default(),
@@ -258,8 +261,9 @@ impl State {
             waiting.or_else(|| client.last().and(client.last_member()))
         });
         // a member that was never started has nothing to show yet
+        let subject = self.guide.deck().and_then(|_| self.lab.subject_member(level.part()));
         let mut candidates =
-            [self.ui.member, step.member, yours, world.leader()].into_iter().flatten();
+            [self.ui.member, step.member, subject, yours, world.leader()].into_iter().flatten();
         candidates.find(|id| world.machine(*id).is_some())
     }
 }

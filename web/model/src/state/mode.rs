@@ -173,8 +173,8 @@ impl State {
 
         let has_picture = !matches!(ui.level, Level::Tool(_));
         let wants_composer = match guide.lesson() {
-            // a slide has no room for it, until the teacher acts
-            Some(_) if ui.presenting => has_taken_over && lab.clock.playback.playing,
+            // a slide's strip only has room for the prompt
+            Some(_) if ui.presenting => false,
             // the last step needs the room for its summary
             Some(lesson) => lesson.step().goal.is_some() || has_taken_over,
             None => {
@@ -192,7 +192,8 @@ impl State {
         CardMode {
             is_shown: guide.lesson().is_none_or(LessonSession::needs_prompt)
                 || ui.has_typed
-                || has_taken_over,
+                || has_taken_over
+                || self.is_at_end_of_demo(),
             is_quoting: is_playing_example || is_story && !has_ended,
             has_answers: ui.has_typed || !is_result_hidden,
             has_composer: (wants_composer || is_composed) && may_compose && ui.why.is_none(),

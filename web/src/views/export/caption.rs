@@ -16,8 +16,8 @@ use model::{
 };
 
 /// The largest type sizes, in the units of a scene.
-const TITLE_SIZE: i32 = 30;
-const DETAIL_SIZE: i32 = 17;
+const TITLE_SIZE: i32 = 22;
+const DETAIL_SIZE: i32 = 14;
 const COMMAND_SIZE: i32 = 16;
 /// No slide has room for more characters in one text.
 const MAX_CHARACTERS: usize = 400;

@@ -18,13 +18,14 @@ use model::{
 
 pub const SLIDE_PIXELS: (u16, u16) = (1280, 720);
 
-/// The measures of a slide in the units of a scene. Its smallest type is then 17 pixels high.
-const WIDTH: i32 = 960;
-const HEIGHT: i32 = 540;
-const MARGIN: i32 = 21;
-const GAP: i32 = 6;
-const CAPTION_HEIGHT: i32 = 75;
-const FOOTER_LINE_HEIGHT: i32 = 24;
+/// The measures of a slide in the units of a scene, as in `static/styles/slide.css`. So a file has the
+/// picture that the editor and the projector have.
+const WIDTH: i32 = 896;
+const HEIGHT: i32 = 504;
+const MARGIN: i32 = 12;
+const SENTENCE_HEIGHT: i32 = 54;
+const STRIP_HEIGHT: i32 = 68;
+const FOOTER_LINE_HEIGHT: i32 = 21;
 const MAX_FOOTER_LINES: usize = 3;
 
 struct SlideLayout {
@@ -34,17 +35,11 @@ struct SlideLayout {
 }
 
 impl SlideLayout {
-    /// The frames don't depend on the words, so the picture keeps its place when those change.
-    fn new(state: &State) -> SlideLayout {
-        let pictures = state.mode().lesson.into_iter().flat_map(|it| &it.notes.pictures[it.step]);
-        let quotes = pictures.map(|picture| picture.quotes.len()).max().unwrap_or_default();
-
-        let mut rest =
-            Rect::from_size(WIDTH, HEIGHT).shrink_x(MARGIN).with_height(HEIGHT - 2 * GAP);
-        let caption = rest.take_top(CAPTION_HEIGHT);
-        let footer =
-            rest.take_bottom(FOOTER_LINE_HEIGHT * quotes.clamp(1, MAX_FOOTER_LINES) as i32);
-        SlideLayout { caption, picture: rest.with_height(rest.height() - GAP), footer }
+    fn new() -> SlideLayout {
+        let mut rest = Rect::from_size(WIDTH, HEIGHT).shrink_x(MARGIN);
+        let caption = rest.take_top(SENTENCE_HEIGHT);
+        let footer = rest.take_bottom(STRIP_HEIGHT);
+        SlideLayout { caption, picture: rest, footer }
     }
 }
 
@@ -66,7 +61,7 @@ impl Slide {
     pub fn room(state: &State) -> (i32, i32) {
         // a time axis has no margins of its own
         let margin = if matches!(state.ui.level, Level::Tool(_)) { MARGIN } else { 0 };
-        SlideLayout::new(state).picture.shrink_x(margin).size()
+        SlideLayout::new().picture.shrink_x(margin).size()
     }
 
     /// Returns the scene of the open level. The ring stands in for a tool without one.
@@ -96,7 +91,7 @@ impl Slide {
             clock: Clock::default(),
             scene_size: (scene.width, scene.height),
             level: state.ui.level,
-            layout: SlideLayout::new(state),
+            layout: SlideLayout::new(),
             theme: painter.theme,
             language: painter.words.code(),
         }
@@ -116,7 +111,8 @@ impl Slide {
         }
 
         self.caption.draw(&mut scene, theme, layout.caption);
-        let mut footer = layout.footer;
+        let lines = self.footer.len().min(MAX_FOOTER_LINES) as i32;
+        let mut footer = layout.footer.with_height(lines * FOOTER_LINE_HEIGHT);
         for line in self.footer.iter().take(MAX_FOOTER_LINES) {
             scene.add(line.element(theme, footer.take_top(FOOTER_LINE_HEIGHT)));
         }

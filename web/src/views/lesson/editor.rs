@@ -34,6 +34,8 @@ struct EditorProps {
     /// The slide on the stage.
     open: usize,
     members: Vec<MachineId>,
+    /// The one that the stage has opened.
+    member: Option<MachineId>,
     on: Callback<Msg>,
 }
 
@@ -41,7 +43,7 @@ pub fn editor(words: Words, state: &State, on: &Callback<Msg>) -> Html {
     let deck = state.mode().lesson.and_then(|lesson| lesson.deck.clone());
     let Some((deck, open)) = deck.zip(state.mode().slide) else { return Html::default() };
     let members = Vec::from_iter(state.lab.timeline().world().machines().map(|it| it.id));
-    html! { <Editor {words} {deck} {open} {members} {on} /> }
+    html! { <Editor {words} {deck} {open} {members} member={state.member()} {on} /> }
 }
 
 #[component]
@@ -72,12 +74,12 @@ fn Editor(props: &EditorProps) -> Html {
         <section class="lesson editor" aria-label={text.make}>
             <div class="lesson-page">
                 <header class="where">
-                    <span role="heading" aria-level="1">{ text.place(deck.shown().count()) }</span>
+                    <span role="heading" aria-level="1">{ text.place(if deck.is_empty() { 0 } else { deck.shown().count() }) }</span>
                     { icon::button(text.close, icon::cross(), send(on, Msg::Lesson(LessonMsg::Leave))) }
                 </header>
                 { field(Field::Title, &deck.title, props) }
-                <p class="ticks">{ text.ticks }</p>
-                <ol class="slide-list" tabindex="-1">{ for rows }</ol>
+                <p class="ticks">{ if deck.is_empty() { text.empty } else { text.ticks } }</p>
+                <ol class="slide-list" tabindex="-1">if !deck.is_empty() { { for rows } }</ol>
             </div>
             <nav class="turn">
                 <button class="present primary" onclick={send(on, Msg::Deck(DeckMsg::Present))}>{ text.present }</button>
@@ -180,7 +182,7 @@ fn Row(props: &RowProps) -> Html {
 }
 
 fn card(props: &EditorProps, fold: Option<Html>) -> Html {
-    let EditorProps { words, deck, open, members, on } = props;
+    let EditorProps { words, deck, open, members, member, on } = props;
     let (text, slide) = (&words.deck, &deck.slides[*open]);
     let sight = slide.sight;
 
@@ -188,7 +190,7 @@ fn card(props: &EditorProps, fold: Option<Html>) -> Html {
         .map(|(level, name)| (name.to_string(), level == sight.level, Msg::Show(level)));
     let members = members
         .iter()
-        .map(|id| (id.to_string(), Some(*id) == sight.member, Msg::Select(Selection::Member(*id))));
+        .map(|id| (id.to_string(), Some(*id) == *member, Msg::Select(Selection::Member(*id))));
     html! {
         <div class="slide-card">
             { field(Field::Caption, &slide.caption, props) }

@@ -47,6 +47,7 @@ struct PanelProps {
     narration: Option<String>,
     is_playing: bool,
     is_presented: bool,
+    has_text: bool,
     /// The request that a demo's step is about.
     request: Option<Quote>,
     on: Callback<Msg>,
@@ -62,11 +63,10 @@ pub fn panel(words: Words, state: &State, on: &Callback<Msg>) -> Html {
     let ladder = challenge.map(|(all, open)| Ladder::new(all, &state.library.progress, open));
     let narration = narration(words, state, &session);
     let is_playing = session.phase() == Phase::BeforeTrouble && state.is_playing();
+    let is_lecture = session.is_lecture();
     let is_presented = state.ui.presenting && !state.is_embedded;
-    let kind = &state.lab.nearby_steps().current().kind;
-    let has_request = session.deck.is_some() && (kind.is_routine() || kind.is_loss());
-    let request = if has_request { Quote::newest(&state.lab, None) } else { None };
-    html! { <Panel {words} {session} {term} {next} {status} {ladder} {narration} {is_playing} {is_presented} {request} {on} /> }
+    let request = if session.deck.is_some() { slide_request(state) } else { None };
+    html! { <Panel {words} {session} {term} {next} {status} {ladder} {narration} {is_playing} {is_presented} has_text={!(state.hides_notes && is_lecture)} {request} {on} /> }
 }
 
 #[component]
@@ -152,7 +152,7 @@ fn spoken_bet(words: Words, session: &LessonSession) -> String {
 }
 
 fn step_text(
-    PanelProps { words, session, status, request, narration, on, .. }: &PanelProps,
+    PanelProps { words, session, status, request, narration, has_text, on, .. }: &PanelProps,
 ) -> Html {
     let (step, notes) = (session.step(), &session.notes);
     let is_end = session.step == session.end();
@@ -162,11 +162,11 @@ fn step_text(
     html! {
         <>
             if is_end && !notes.learned.is_empty() { { learned(*words, session) } }
-            <h2 class={(step.title.len() > LONG_TITLE_BYTES).then_some("long")}>{ step.title.clone() }</h2>
+            <h2 class={title_class(&step.title)}>{ step.title.clone() }</h2>
             { request.as_ref().map(request_line).unwrap_or_default() }
             if let Some(narration) = narration { <p class="walked" aria-live="polite">{ sentence(narration) }</p> }
             <div class="prose">
-                { for step.text.iter().map(|pieces| paragraph(*words, pieces, on)) }
+                if *has_text { { for step.text.iter().map(|pieces| paragraph(*words, pieces, on)) } }
             </div>
             // absent parts still take their place in the list, so that Yew keeps the others as they are
             { step.demo.clone().map(|script| figure(*words, session, script, on)).unwrap_or_default() }
@@ -177,7 +177,7 @@ fn step_text(
             if is_end && !notes.newest_release.is_empty() {
                 <p class="runs">{ words.lesson.runs(session.lesson.cluster.release.version) }{ " " }{ still(&notes.newest_release) }</p>
             }
-            if !session.is_looked_up() { { small_print(*words, session) } }
+            if !session.is_looked_up() && *has_text { { small_print(*words, session) } }
         </>
     }
 }
@@ -201,6 +201,28 @@ fn challenge_text(
 
 /// On a slide, a longer caption gets smaller type.
 const LONG_TITLE_BYTES: usize = 56;
+
+fn title_class(title: &str) -> Option<&'static str> {
+    (title.len() > LONG_TITLE_BYTES).then_some("long")
+}
+
+/// Returns the request that a demo's slide is about.
+fn slide_request(state: &State) -> Option<Quote> {
+    let kind = &state.lab.nearby_steps().current().kind;
+    if kind.is_routine() || kind.is_loss() { Quote::newest(&state.lab, None) } else { None }
+}
+
+/// The sentence and the strip around the picture in the editor, as the slide will have them.
+pub fn slide_frame(state: &State) -> Html {
+    let Some(session) = state.mode().lesson else { return Html::default() };
+    let title = &session.step().title;
+    html! {
+        <div class="slide-frame" aria-hidden="true">
+            <b class={title_class(title)}>{ title.clone() }</b>
+            { slide_request(state).as_ref().map(request_line) }
+        </div>
+    }
+}
 
 /// A slide has no client's card, and its caption may not name the answer.
 fn request_line(quote: &Quote) -> Html {
@@ -374,18 +396,6 @@ fn turned(page: &NodeRef, is_bet: bool, is_goal: bool) {
 fn reveal(selector: &str) {
     if let Some(element) = dom::find(selector) {
         dom::reveal(&element);
-        scroll_past_cut_title();
-    }
-}
-
-/// Half a title looks like a fault, and none at all like a text that is scrolled.
-fn scroll_past_cut_title() {
-    let Some((page, title)) = dom::find(".lesson-text").zip(dom::find(".lesson-text h2")) else {
-        return;
-    };
-    let (edge, title) = (page.get_bounding_client_rect().top(), title.get_bounding_client_rect());
-    if title.top() < edge && edge < title.bottom() {
-        page.scroll_by_with_x_and_y(0.0, title.bottom() - edge);
     }
 }
 
@@ -416,7 +426,7 @@ fn predict(words: Words, session: &LessonSession, predict: &Predict, on: &Callba
                     { still(&choice.text) }
                     <small>
                         if came == Some(true) { { icon::tick() }{ text.so } }
-                        else if bet && came.is_some() { { text.bet } }
+                        else if bet && came.is_some() { { icon::cross() }{ text.bet } }
                     </small>
                 </button>
                 { after }

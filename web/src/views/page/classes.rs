@@ -47,8 +47,8 @@ pub(super) fn of_page(view: &View) -> Classes {
         ("undecided", session.is_some_and(LessonSession::is_undecided)),
         ("walking", session.is_some_and(|it| it.walked().is_some())),
         ("without-card", !mode.card.is_shown),
-        ("captioned", is_captioned(view)),
-        ("bet-above", has_bet_above(view)),
+        ("slide", is_slide(view)),
+        ("has-evidence", session.is_some_and(has_evidence)),
     ];
 
     let mut classes = classes!("page", level);
@@ -69,45 +69,30 @@ pub(super) fn is_first_screen(view: &View) -> bool {
     view.fresh && is_alone && view.ui.level == Level::Cluster && !view.mode.card.has_composer
 }
 
-/// Returns true for a slide on which nothing needs the column.
-fn can_use_full_width(view: &View) -> bool {
+/// Returns true if the page has a slide's three places: the sentence, the picture and the strip.
+fn is_slide(view: &View) -> bool {
     let State { ui, library, .. } = view.state;
-    let needs_column =
-        ui.why.is_some() || ui.has_typed || rules::has_line(view) || library.term.is_some();
-    is_presented(view.state) && !needs_column && !ui.terminal.is_open
-}
-
-/// Returns true for a slide with its question and its answers above the picture.
-fn has_bet_above(view: &View) -> bool {
-    let is_bet = |session: &LessonSession| {
-        session.step().predict.is_some() && !session.needs_prompt() && !has_summary(session)
-    };
-    can_use_full_width(view)
-        && matches!(view.ui.level, Level::Lanes | Level::Rows | Level::Terms | Level::Member)
-        && !view.mode.is_on_detour
-        && view.mode.lesson.is_some_and(is_bet)
-}
-
-fn has_summary(session: &LessonSession) -> bool {
-    session.step == session.end() && !session.notes.learned.is_empty()
-}
-
-/// Returns true for a slide that is only a picture, with one line of words above its whole width.
-fn is_captioned(view: &View) -> bool {
-    let View { ui, mode, .. } = view;
-    if !can_use_full_width(view) {
+    let needs_column = ui.why.is_some()
+        || rules::has_line(view)
+        || library.term.is_some()
+        || ui.terminal.is_open
+        || matches!(ui.level, Level::Tool(_));
+    if !is_presented(view.state) || needs_column {
         return false;
     }
 
-    let Some(session) = mode.lesson else {
-        let has_steps = mode.plot.is_some() && mode.story.is_some_and(|it| !it.shows_why);
-        return has_steps && matches!(ui.level, Level::Rows | Level::Terms | Level::Member);
-    };
-    let has_more = session.needs_prompt()
-        || session.has_quotes()
-        || session.step().predict.is_some()
-        || has_summary(session);
-    !has_more
-        && !mode.is_on_detour
-        && (session.plays() || ui.level.is_overview() || ui.level == Level::Member)
+    let mode = view.mode;
+    match mode.lesson {
+        // a task has more lines than the strip
+        Some(session) => !session.needs_prompt(),
+        None => {
+            let has_steps = mode.plot.is_some() && mode.story.is_some_and(|it| !it.shows_why);
+            has_steps && matches!(ui.level, Level::Rows | Level::Terms | Level::Member)
+        }
+    }
+}
+
+/// Returns true if a bet's answer shares the strip with a quote or an axis of time.
+fn has_evidence(session: &LessonSession) -> bool {
+    session.phase() != Phase::Guessing && (session.has_quotes() || session.has_time_axis())
 }

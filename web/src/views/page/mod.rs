@@ -146,6 +146,7 @@ fn stage(view: &View, places: &Places, picture: Html, on: &Callback<Msg>) -> Htm
             } else {
                 { picture }
             }
+            if view.state.is_editing() && !matches!(view.ui.level, Level::Tool(_)) { { lesson::slide_frame(view.state) } }
             if let Some(it) = view.ui.pointed { { pointed::card(view, it, on) } }
             if let Some(menu) = menus::member::menu(words, view.state, &view.frame, on) { { menu } }
         </div>

@@ -97,7 +97,10 @@ pub(super) fn in_brief(view: &View, on: &Callback<Msg>) -> Html {
     let Sentences { title, reason } = view.words.claim(&view.claim);
     html! {
         <p class="news">
-            <b>{ sentence(&title) }</b>
+            <b>
+                if view.ui.presenting && view.mode.is_on_detour { <em>{ view.words.play.what_if }</em>{ " " } }
+                { sentence(&title) }
+            </b>
             if !is_passing(view) { { " " }{ sentence(&reason) } }
             if !view.ui.presenting { { " " }{ way_on(view, &title, on) } }
         </p>

@@ -13,7 +13,7 @@ use crate::{
     state::lab::steps::StepKind,
 };
 use engine::{
-    base::{Index, MachineId},
+    base::{Index, MachineId, Term},
     etcd::{
         mvcc::{Revision, event::EventKind},
         raft::{self, MessageType},
@@ -40,6 +40,8 @@ pub enum Intent {
     },
     Events(Vec<Label>),
     Entries(usize),
+    /// The empty entry with which a leader begins a term.
+    NewTerm(Term),
     ReadIndex(Index),
     Phrase(Phrase),
 }
@@ -148,7 +150,6 @@ fn of_raft_message(
 ) -> Option<Intent> {
     let Peer::Member(to) = view.to else { return None };
     let receiver = server(world, to).map(|server| &server.raft().raft);
-    let setup_end = rows.rows.iter().flat_map(|row| &row.log).next()?.setup_end;
 
     let phrase = match view.class {
         // once a majority has answered, a late yes would seem to go uncounted
@@ -176,22 +177,24 @@ fn of_raft_message(
         Class::ReadIndexAnswer => return Some(Intent::ReadIndex(message.index)),
         Class::Snapshot => Phrase::Snapshot,
         Class::Proposal => {
-            // a restarted member announces itself through the log, and every log shows that
+            // a restarted member announces itself through the log, which is no request
             let label = Label::of_entry(&world.names(), message.entries.first()?);
-            let is_news = label.purpose != Purpose::Setup || rows.narration.has_restart();
-            return is_news.then_some(Intent::Request(label));
+            return (label.purpose != Purpose::Setup).then_some(Intent::Request(label));
         }
         Class::Append => match &message.entries[..] {
-            [] if message.commit > setup_end && advances_commit(receiver?, message) => {
+            [] if !rows.is_internal(message.commit) && advances_commit(receiver?, message) => {
                 Phrase::Committed
             }
             [] => return None,
-            [.., last] if last.index <= setup_end => return None,
-            [only] => return Some(of_entry(world, only)),
+            all if all.iter().all(|it| rows.is_internal(it.index)) => return None,
+            [only] if only.data.is_empty() => return Some(Intent::NewTerm(only.term)),
+            [only] => return Some(Intent::Request(Label::of_entry(&world.names(), only))),
             all => return Some(Intent::Entries(all.len())),
         },
         Class::AppendAnswer if message.reject => Phrase::Mismatch,
-        Class::AppendAnswer if message.index > setup_end && advances_match(receiver?, message) => {
+        Class::AppendAnswer
+            if !rows.is_internal(message.index) && advances_match(receiver?, message) =>
+        {
             Phrase::Stored
         }
         Class::Other if message.msg_type == MessageType::TimeoutNow => Phrase::TakeOver,
@@ -216,14 +219,6 @@ fn advances_commit(follower: &raft::Raft, append: &raft::Message) -> bool {
 fn advances_match(leader: &raft::Raft, answer: &raft::Message) -> bool {
     let is_current = leader.role == raft::Role::Leader && leader.term == answer.term;
     is_current && leader.tracker.get(answer.from).is_some_and(|it| answer.index > it.matched)
-}
-
-fn of_entry(world: &World, entry: &raft::Entry) -> Intent {
-    let label = Label::of_entry(&world.names(), entry);
-    match label.purpose {
-        Purpose::Put | Purpose::Request | Purpose::Setup => Intent::Request(label),
-        Purpose::NewLeader => Intent::Entries(1),
-    }
 }
 
 /// Returns the newest event that has reached a watcher's client, if it's a recent one.

@@ -5,6 +5,7 @@ use crate::state::{
     State, address,
     guide::Guide,
     lab::Edition,
+    lesson::session::LessonSession,
     storage::work::name_in_address,
     story::stories::Plot,
     ui::{level::Level, notice::Noticed},
@@ -127,6 +128,9 @@ impl State {
         if self.autoplay.loops && place.venue != Venue::FreePlay {
             parts += &format!("&{}", address::AUTOPLAY);
         }
+        if self.hides_notes && place.venue != Venue::FreePlay {
+            parts += &format!("&{}", address::WITHOUT_NOTES);
+        }
         if self.is_embedded {
             let run = self.bar.embedded_run.as_deref().filter(|_| place.venue == Venue::FreePlay);
             parts = format!(
@@ -181,11 +185,24 @@ impl State {
         Ok(link + &self.bar.language_part(self.language))
     }
 
-    /// Returns the shortest link for a room full of phones: to the open step of the course, or else to this run.
+    /// Returns the shortest link for a room full of phones: to the open step, or else to this run. It
+    /// has none of the speaker's notes.
     pub fn shortest_link(&self) -> Option<String> {
-        if self.guide.lesson().is_some_and(|session| session.is_ours) {
-            return Some(self.fragment(&Place { venue: self.place().venue, ..Place::default() }));
+        let venue = self.place().venue;
+        if let Some(deck) = self.guide.deck() {
+            let text = address::own_lesson_parts(&deck.without_notes().to_lesson());
+            let link = format!("{venue}{text}{}", self.bar.language_part(self.language));
+            return Some(link.trim_start_matches('&').into());
         }
-        self.link_with_run().ok()
+
+        let session = self.guide.lesson();
+        let link = if session.is_some_and(|it| it.is_ours) {
+            self.fragment(&Place { venue, ..Place::default() })
+        } else {
+            self.link_with_run().ok()?
+        };
+        let has_notes = session.is_some_and(LessonSession::is_lecture)
+            && !address::has(&link, address::WITHOUT_NOTES);
+        Some(if has_notes { format!("{link}&{}", address::WITHOUT_NOTES) } else { link })
     }
 }

@@ -20,6 +20,8 @@ pub const HALL: &str = "hall";
 pub const EMBED: &str = "embed";
 /// The part that lets the steps of a demo follow each other by themselves.
 pub const AUTOPLAY: &str = "autoplay";
+/// The part that hides a lecture's notes, for the phones of a class.
+pub const WITHOUT_NOTES: &str = "nonotes";
 /// The name of a teacher's own lesson in an address, and of the part with its text.
 pub const OWN: &str = "own";
 /// The part that says that a task was done with “Show me”.

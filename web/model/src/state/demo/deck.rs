@@ -160,6 +160,21 @@ impl Deck {
         self.slides.iter().flat_map(Slide::actions)
     }
 
+    /// Returns true while it only has the cluster's own start.
+    pub fn is_empty(&self) -> bool {
+        self.actions().next().is_none()
+    }
+
+    /// Returns the demo as a class may see it.
+    pub fn without_notes(&self) -> Deck {
+        let slides = self.slides.iter().map(|slide| Slide {
+            notes: String::new(),
+            caption: if slide.is_shown { slide.caption.clone() } else { String::new() },
+            ..slide.clone()
+        });
+        Deck { slides: slides.collect(), ..self.clone() }
+    }
+
     fn shared_actions(&self, other: &Deck) -> usize {
         self.actions().zip(other.actions()).take_while(|(ours, theirs)| ours == theirs).count()
     }
@@ -197,6 +212,12 @@ impl Deck {
 
     /// Takes over an earlier demo of the same run, as far as both have the same actions.
     pub fn continue_from(&mut self, earlier: Deck) {
+        // an empty demo only showed the cluster's start because it needed a slide
+        if earlier.is_empty() && !self.is_empty() {
+            (self.title, self.head) = (earlier.title, earlier.head);
+            return;
+        }
+
         let shared = self.shared_actions(&earlier);
         let forks = [&earlier, self].map(|deck| position_of(deck.actions().nth(shared)?));
         let is_shared = |slide: &Slide| {

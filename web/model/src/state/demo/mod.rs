@@ -23,6 +23,8 @@ use std::rc::Rc;
 pub enum DeckMsg {
     /// A run has been turned into this deck.
     Made(Rc<Deck>),
+    /// The run has gone on after the last slide, and this is all of it.
+    Extended(Rc<Deck>),
     Edit,
     Present,
     Open(usize),
@@ -48,6 +50,7 @@ impl State {
     pub(super) fn change_deck(&mut self, msg: DeckMsg) {
         match msg {
             DeckMsg::Made(deck) => self.open_deck(Rc::unwrap_or_clone(deck)),
+            DeckMsg::Extended(deck) => self.extend_deck(Rc::unwrap_or_clone(deck)),
             DeckMsg::Edit => {
                 self.close_story();
                 self.visit.is_editing = true;
@@ -81,6 +84,32 @@ impl State {
         }
     }
 
+    /// Returns true if an action would add a slide, and not be a detour.
+    pub fn is_at_end_of_demo(&self) -> bool {
+        self.is_editing() && self.guide.session().is_some_and(LessonSession::is_last)
+    }
+
+    /// Lets an action after the last slide run to its outcome. Returns false if there is none, and
+    /// else the run is ready to become the longer demo.
+    pub fn finish_added_action(&mut self) -> bool {
+        let session = self.guide.session().filter(|_| self.is_at_end_of_demo());
+        let newest = self.lab.timeline().acts().last().map(|act| act.moment);
+        if !session.is_some_and(|it| it.answers.has_acted && newest > Some(it.answers.since)) {
+            return false;
+        }
+        self.lab.run_to_outcome();
+        true
+    }
+
+    /// Adds the slides of a longer run to the open demo, and plays the last one.
+    fn extend_deck(&mut self, mut longer: Deck) {
+        let Some(open) = self.guide.deck() else { return };
+        longer.continue_from(open.clone());
+        let last = longer.slides.len() - 1;
+        self.edit(|deck, _| *deck = longer);
+        self.go_to_slide(last);
+    }
+
     fn go_to_slide(&mut self, slide: usize) {
         if let Some((session, deck)) = self.guide.session().zip(self.guide.deck()) {
             self.open_step(session.at(deck.step_of(slide)), None);
@@ -104,7 +133,8 @@ impl State {
             let level = self.ui.level;
             // a tool is only a look, because it has no picture to save
             if !matches!(level, Level::Tool(_)) {
-                let member = if level.has_member() { self.member() } else { None };
+                // unless you choose a member, each slide opens the one that it's about
+                let member = if level.has_member() { self.ui.member } else { None };
                 self.edit(|deck, open| deck.slides[open].sight = Sight { level, member });
                 self.ui.is_chosen = false;
             }

@@ -5,7 +5,7 @@ use crate::state::{
     State,
     guide::Guide,
     lab::{self, Lab, Owner, composer::has_write, terminal::scrollback::TerminalId},
-    lesson::session::Phase,
+    lesson::session::{LessonSession, Phase},
     story::cursor::has_story,
     ui::{
         Sight,
@@ -150,6 +150,13 @@ impl State {
 
     pub(crate) fn prepare_for_command(&mut self) {
         self.without_story();
+        // a new slide begins where the last one ends
+        if let Some(clip) = self.guide.session().and_then(LessonSession::open_clip)
+            && self.is_at_end_of_demo()
+        {
+            self.lab.pause();
+            clip.skip(&mut self.lab);
+        }
         let mut starts_clock = std::mem::take(&mut self.lab.clock.playback.resumes);
         if let Guide::Lesson { session, .. } = &mut self.guide {
             // the clock of an exercise starts with the reader's first action

@@ -17,7 +17,7 @@ use engine::{
     lab::{
         lesson::{
             course::LECTURE,
-            notes::{Picture, Playback},
+            notes::{Picture, PicturePart, Playback},
         },
         script::Clause,
     },
@@ -35,6 +35,12 @@ impl LessonSession {
 
     pub fn picture(&self) -> &Picture {
         &self.notes.pictures[self.step][usize::from(self.is_after())]
+    }
+
+    /// Returns what the picture leaves out. A result without a list of its own keeps the step's.
+    pub fn without(&self) -> &[PicturePart] {
+        let own = &self.picture().without;
+        if own.is_empty() { &self.notes.pictures[self.step][0].without } else { own }
     }
 
     /// A task's cluster is the reader's at once, and a story has its own way to play.

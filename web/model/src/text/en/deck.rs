@@ -11,7 +11,8 @@ words! {
         close: "Back to your run";
         new_title: "My demo";
         title: "Title of the demo";
-        ticks: "Each ticked step is a slide. Click one to reword it. For a “what if” in class, click a member or press /.";
+        ticks: "Each ticked step is a slide. Click one to reword it. To add a slide, run a command or a fault after the last.";
+        empty: "This demo is empty. Run a command or choose a fault, and it becomes the first slide.";
         steps(count: usize): "{count} steps";
         caption: "Caption";
         notes: "Notes";

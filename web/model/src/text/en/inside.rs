@@ -36,6 +36,15 @@ words! {
         };
         memory: "memory";
         disk: "disk";
+        memory_title: "Memory";
+        memory_note: "a power cut empties it";
+        disk_title: "Disk";
+        disk_note: "it survives";
+        wal_written: "written before every OK";
+        database_written: "saved ten times a second";
+        not_saved: ["not saved", "yet"];
+        loaded_first: "loaded first";
+        read_back: "then read back from the WAL";
         apply: "apply";
         add: "+ add";
         none_waiting: "none waiting";

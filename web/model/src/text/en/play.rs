@@ -116,6 +116,7 @@ words! {
             Compact => "See what a compaction removes",
         };
         detour: "You’re on a detour.";
+        what_if: "What if:";
         own_action: "Your last action";
         back_to_step: "Return (PageDown)";
         options: "Options";

@@ -44,7 +44,6 @@ words! {
         separate: "The logs come from separate clusters.";
         by_index: "by index";
         by_revision: "by revision";
-        setup: "setup";
         snapshot: "snapshot";
         begins: "begins";
         in_memory: "in memory";

@@ -11,13 +11,13 @@ use model::{
         Anchor, Beat, Control, Element, ElementKind, Hue, Inner, Rect, Scale, Scene, Shape, Style,
         Text, Tone,
     },
-    state::ui::level::Level,
+    state::ui::{level::Level, options::Half},
 };
 
 impl Drawing<'_> {
     /// Draws the memory and the disk, on which the cards lie.
     pub(super) fn machine(&self, scene: &mut Scene) {
-        let (theme, text) = (&self.theme, &self.painter.words.inside);
+        let theme = &self.theme;
         let (memory, disk) = (self.layout.memory, self.layout.disk);
         let hue = if self.inside.is_running { Hue::Term(self.row.member.term) } else { Hue::Grey };
 
@@ -32,9 +32,14 @@ impl Drawing<'_> {
         };
         scene.add(ground(Inner::Outline, memory.union(disk), Style::Memory).hue(hue));
         scene.add(ground(Inner::Disk, disk, Style::Disk));
+    }
+
+    /// Names the memory and the disk in the margin.
+    pub(super) fn side_names(&self, scene: &mut Scene) {
+        let (theme, text) = (&self.theme, &self.painter.words.inside);
+        let (mut memory, disk) = (self.layout.memory, self.layout.disk);
 
         // on a slide, the member's circle is in the corner
-        let mut memory = memory;
         if self.halves.is_cropped {
             let circle_height = theme.tile_height - theme.gap;
             memory.take_top(circle_height);
@@ -70,8 +75,7 @@ impl Drawing<'_> {
         } else {
             words.rows.name.into()
         };
-        let spoken =
-            words.inside.spoken(words.inside.card_name(card_id), &facts.join(" · "), &action);
+        let spoken = words.inside.spoken(self.name(card_id), &facts.join(" · "), &action);
         let ground = Element::new(
             self.id(Inner::Zone(card_id)),
             frames.whole,
@@ -89,7 +93,7 @@ impl Drawing<'_> {
     }
 
     fn title(&self, scene: &mut Scene, frames: &CardFrames, facts: &[String], tone: Tone) {
-        let (theme, words, card_id) = (&self.theme.heading(), self.painter.words, frames.card_id);
+        let (theme, card_id) = (&self.theme.heading(), frames.card_id);
         let facts = if frames.detail == Detail::Summary || self.is_gone(card_id) {
             facts
         } else {
@@ -116,20 +120,31 @@ impl Drawing<'_> {
             scene.add(summary);
         }
 
-        let name = Text::words(words.inside.card_name(card_id)).bold().tone(tone);
+        let name = Text::words(self.name(card_id)).bold().tone(tone);
         let right = if frame.intersects(frames.title) {
             frame.left - theme.margin
         } else {
             frames.title.right
         };
         let long = name.clone() + Text::literal(name_in_etcd(card_id)).tone(Tone::Muted);
-        let name =
-            if frames.detail > Detail::Summary && theme.width(&long) <= right - frames.title.left {
-                long
-            } else {
-                name
-            };
+        let name = if frames.detail > Detail::Summary
+            && !self.is_plain()
+            && theme.width(&long) <= right - frames.title.left
+        {
+            long
+        } else {
+            name
+        };
         scene.add(theme.label(self.id(Inner::Name(card_id)), &name, frames.title, Anchor::Start));
+    }
+
+    fn name(&self, card_id: CardId) -> &'static str {
+        let words = self.painter.words;
+        if card_id == CardId::Keys && self.has_store() {
+            words.rows.half(Half::Store)
+        } else {
+            words.inside.card_name(card_id)
+        }
     }
 
     /// Returns the facts that an open card's contents don't show.
@@ -139,7 +154,9 @@ impl Drawing<'_> {
             CardId::Log => self.row.log.is_ok(),
             CardId::Watchers => self.row.watchers.count() <= 1 && facts.len() == 1,
             CardId::Leases => self.inside.leases.count <= 1,
-            CardId::Wal | CardId::Keys | CardId::Batch | CardId::Database => false,
+            CardId::Wal | CardId::Database => self.rows.omitted.indexes,
+            CardId::Keys => self.rows.omitted.revisions,
+            CardId::Batch => false,
         };
         if shows_all { &[] } else { facts }
     }
@@ -152,10 +169,7 @@ impl Drawing<'_> {
             return body.take_top(body.height().min(theme.chip_height));
         }
         title.take_left(
-            theme
-                .heading()
-                .width(&Text::words(self.painter.words.inside.card_name(frames.card_id)).bold())
-                + theme.gap,
+            theme.heading().width(&Text::words(self.name(frames.card_id)).bold()) + theme.gap,
         );
         title.with_height(theme.chip_height)
     }

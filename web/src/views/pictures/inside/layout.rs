@@ -1,7 +1,7 @@
 //! Places the cards: first the two halves, which depend on the subject, and then each card at the
 //! highest level of detail that fits. Their order never changes.
 
-use super::{database, key_index, leases, raft, wal, watchers};
+use super::{database, key_index, leases, plain, raft, wal, watchers};
 use crate::views::pictures::parts::{FOLD_WIDTH, FormFactor, LayoutHints};
 use engine::lab::insight::story::Kind;
 use model::{
@@ -21,6 +21,8 @@ const SUMMARY_WIDTH: Em = Em(10.5);
 /// How the halves share the width if both matter.
 const LOG_SHARE: i32 = 5;
 const STORE_SHARE: i32 = 6;
+/// A card that's alone in the memory is this much wider than each margin.
+const PLAIN_CARD_SHARE: i32 = 4;
 /// A slide, which is the stage in presentation mode, is lower than this.
 const LOW_STAGE: Em = Em(33.0);
 /// A narrower stage has no room for larger type.
@@ -84,7 +86,8 @@ impl Halves {
         let kinds: Vec<Kind> =
             story.iter().flat_map(|it| &it.steps).map(|step| step.kind).collect();
         let step = kinds[..done.unwrap_or(0)].last();
-        let subjects = step.map_or(hints.subjects, |kind| staging(*kind).subjects);
+        let usual = if hints.omitted.any_card() { &[] } else { hints.subjects };
+        let subjects = step.map_or(usual, |kind| staging(*kind).subjects);
         let form_factor =
             hints.form_factor(subjects.first().map_or(Half::Log, |card_id| card_id.half()));
 
@@ -101,6 +104,7 @@ impl Halves {
         let frames = halves_tree(shown, minor, &hints.theme).place(hints.stage);
         let [log, store] = [Half::Log, Half::Store].map(|half| frames.get(Slot::Half(half)));
         let can_enlarge = hints.is_guided
+            && !hints.omitted.any_card()
             && !subjects.is_empty()
             && hints.stage.width() >= hints.theme.px(ENLARGING_WIDTH);
         let theme = if can_enlarge { hints.theme.enlarged() } else { hints.theme };
@@ -267,13 +271,22 @@ impl Layout {
     }
 }
 
+/// Returns true if there's room for all cards that aren't left out, with their contents.
+pub fn fits(hints: &LayoutHints, opened: Opened) -> bool {
+    let plan = BY_RANK.map(|card_id| (card_id, Detail::Usual)).into();
+    tree(&plan, &Halves::new(hints, opened), hints).min_height() <= hints.stage.height()
+}
+
 /// Lets the cards grow level by level for as long as they fit, the subjects first.
 fn choose_plan(halves: &Halves, hints: &LayoutHints) -> Plan {
     let mut plan: Plan = BY_RANK.map(|card_id| (card_id, Detail::Summary)).into();
     // scrolling is better than a picture without its subject
     plan.extend(halves.subjects.first().map(|card_id| (*card_id, Detail::Compact)));
 
+    // a lesson that leaves cards out is about all the others
+    let kept = if hints.omitted.any_card() { &BY_RANK[..] } else { &[] };
     let rounds = [
+        (kept, Detail::Usual),
         (halves.subjects, Detail::Compact),
         (halves.subjects, Detail::Usual),
         (&halves.others, Detail::Compact),
@@ -303,7 +316,49 @@ fn gives_way(card_id: CardId, halves: &Halves) -> bool {
     PAIR.contains(&card_id) && !is_subject(&card_id) && PAIR.iter().any(is_subject)
 }
 
+/// Arranges what's left if a lesson leaves cards out. Memory and disk each have a heading and one row.
+/// A card on the disk keeps its side, so that the other one can come in a later picture.
+fn plain_tree(plan: &Plan, halves: &Halves, hints: &LayoutHints) -> Flex<Slot> {
+    let theme = &hints.theme;
+    let card = |card_id| {
+        let height = title_height(theme) + body_height(card_id, plan[&card_id], halves, hints);
+        let leaf = if hints.omitted.card(card_id) {
+            Flex::space()
+        } else {
+            Flex::leaf(Slot::Card(card_id))
+        };
+        leaf.height(height)
+    };
+    let section = |slot, row: Flex<Slot>| {
+        let heading = Flex::space().height(title_height(theme));
+        let lines =
+            vec![heading, Flex::space().grow(1), row, Flex::space().height(theme.margin).grow(1)];
+        Flex::column(lines).named(slot).grow(1)
+    };
+    let between_margins = |cards: Vec<Flex<Slot>>, share| {
+        let margin = || Flex::space().grow(share);
+        Flex::row([margin()].into_iter().chain(cards).chain([margin()]).collect()).gap(theme.margin)
+    };
+
+    let mut in_memory = Vec::from_iter(
+        BY_RANK.into_iter().filter(|it| !it.is_on_disk() && !hints.omitted.card(*it)),
+    );
+    in_memory.sort();
+    let margin_share = i32::from(in_memory.len() == 1 && halves.form_factor == FormFactor::Wide);
+    let in_memory = in_memory.into_iter().map(|it| card(it).grow(PLAIN_CARD_SHARE)).collect();
+    let on_disk = vec![card(CardId::Wal).grow(1), card(CardId::Database).grow(1)];
+    Flex::column(vec![
+        Flex::leaf(Slot::Peers).height(0),
+        section(Slot::Memory, between_margins(in_memory, margin_share)),
+        section(Slot::Disk, between_margins(on_disk, 0)),
+    ])
+}
+
 fn tree(plan: &Plan, halves: &Halves, hints: &LayoutHints) -> Flex<Slot> {
+    if hints.omitted.any_card() {
+        return plain_tree(plan, halves, hints);
+    }
+
     let theme = &hints.theme;
     // a card gets one share of the spare height for each reason that it has to grow
     let share = |card_id: CardId| match plan[&card_id] {
@@ -395,6 +450,9 @@ fn body_height(card_id: CardId, detail: Detail, halves: &Halves, hints: &LayoutH
     let theme = detail.theme(hints);
     let is_subject = halves.subjects.contains(&card_id);
     let Heights { compact, usual } = match card_id {
+        CardId::Keys | CardId::Wal | CardId::Database if hints.omitted.any_card() => {
+            plain::heights(&theme, card_id)
+        }
         CardId::Requests => raft::requests_heights(&theme),
         CardId::Log => raft::log_heights(&theme),
         CardId::Wal => wal::heights(&theme, is_subject, halves.shows_segments),

@@ -13,6 +13,7 @@ pub mod layout;
 mod leases;
 mod links;
 mod peers;
+mod plain;
 pub mod raft;
 mod step;
 mod txn;
@@ -72,7 +73,12 @@ pub fn scene(
     };
 
     drawing.machine(&mut scene);
-    drawing.peers(&mut scene);
+    if drawing.is_plain() {
+        drawing.headings(&mut scene);
+    } else {
+        drawing.side_names(&mut scene);
+        drawing.peers(&mut scene);
+    }
     for frames in &layout.cards {
         if !drawing.is_gone(frames.card_id) {
             drawing.within(frames).body(&mut scene, frames);
@@ -82,7 +88,11 @@ pub fn scene(
     if hints.is_guided {
         drawing.ties(&mut scene);
     }
-    drawing.links(&mut scene);
+    if drawing.is_plain() {
+        drawing.recovery_arrows(&mut scene);
+    } else {
+        drawing.links(&mut scene);
+    }
     drawing.step(&mut scene);
     if let Some(handles) = handles {
         drawing.handles(&mut scene, handles);
@@ -102,6 +112,7 @@ impl<'a> Drawing<'a> {
             CardId::Wal => self.wal(scene, body),
             CardId::Watchers => self.watchers(scene, body),
             CardId::Leases => self.leases(scene, body),
+            CardId::Keys if self.has_store() => self.store(scene, body),
             CardId::Keys => self.key_index(scene, body),
             CardId::Batch => self.batch(scene, body),
             CardId::Database => self.database(scene, body),

@@ -138,6 +138,15 @@ impl Drawing<'_> {
             {
                 followed_entry()
             }
+            (Kind::Reapplied, ElementKind::Change { .. })
+                if self.hints.omitted.card(CardId::Log) =>
+            {
+                let mut entries =
+                    self.row.log.iter().flat_map(|log| &log.cells).flat_map(|cell| &cell.entry);
+                let entry =
+                    entries.find(|entry| Some(entry.index) == self.rows.outlook.reapplied)?;
+                Some(self.id(Inner::Record { index: entry.index, term: entry.term }))
+            }
             (Kind::Granted, ElementKind::Inner(Inner::Lease(_))) => followed_entry(),
             (Kind::Replayed, &ElementKind::Entry { index, term }) => {
                 Some(self.id(Inner::Record { index, term }))

@@ -12,6 +12,12 @@ use model::{
 
 impl Painter<'_> {
     pub fn axis(&self, scene: &mut Scene, rows: &Rows, axis: Axis, scale: Scale, line: Rect) {
+        let is_omitted =
+            if axis == Axis::Index { rows.omitted.indexes } else { rows.omitted.revisions };
+        if is_omitted {
+            return;
+        }
+
         let theme = &self.theme;
         let (followed, chosen, shape, anchor) = match axis {
             Axis::Index => {

@@ -345,6 +345,7 @@ impl Painter<'_> {
         let mut has_caption = count * pitch + theme.line_height <= frame.height()
             && theme.width(&caption) <= first.scale.span(frame).width()
             && first.rows.script.is_none()
+            && !first.rows.omitted.revisions
             && first.rows.network.sheets.len() == 1
             && keys.iter().any(|(_, history)| ended(history).is_some())
             && !scene

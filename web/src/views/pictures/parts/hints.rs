@@ -4,13 +4,13 @@
 use engine::{base::MachineId, lab::script::TERMINAL, sim::World};
 use model::{
     present::pictures::{
-        parts::staging::CardId,
+        parts::{Omitted, staging::CardId},
         rows::{
             Rows,
             request::{Progress, Request, Wait},
         },
     },
-    scene::{Em, Point, Rect, Text, Theme},
+    scene::{Em, Point, Rect, TYPE_SIZE, Text, Theme},
     state::{lab::survey::foremost, ui::options::Half},
 };
 
@@ -19,6 +19,8 @@ const BOTH_HALVES_WIDTH: Em = Em(48.0);
 /// The least width of an entry, and the width of a key's name, for short keys and for long ones.
 const SHORT_ENTRY_WIDTH: Em = Em(4.9);
 const LONG_ENTRY_WIDTH: Em = Em(6.2);
+const GROWN_ENTRY_WIDTH: Em = Em(3.9);
+const MIN_KEY_BYTES: usize = 3;
 const SHORT_KEY_WIDTH: Em = Em(5.8);
 const LONG_KEY_WIDTH: Em = Em(10.0);
 /// A key or a value of more bytes is long.
@@ -30,6 +32,11 @@ const MIN_COLUMNS: i32 = 3;
 const MAX_COLUMNS: i32 = 8;
 /// A story or a lesson takes the first of these that has room for its columns.
 const GUIDED_COLUMN_COUNTS: [usize; 3] = [3, 4, 6];
+/// A picture with parts left out grows up to this type size, which is half as large again.
+const MAX_TYPE_SIZE: i32 = 19;
+/// It keeps this much width, or more if it has numbers above its columns.
+const PLAIN_WIDTH: Em = Em(49.0);
+const NUMBERED_WIDTH: Em = Em(56.0);
 /// How many columns fold at once while the visitor plays.
 const FOLD_STEP: usize = 2;
 
@@ -54,8 +61,11 @@ pub struct LayoutHints {
     pub subjects: &'static [CardId],
     /// A story or a lesson shows one moment at a time.
     pub is_guided: bool,
+    pub omitted: Omitted,
     pub has_long_keys: bool,
     pub has_long_values: bool,
+    /// The bytes of the longest key.
+    pub key_bytes: usize,
     /// Counted up to `SAMPLED_KEYS`.
     pub key_count: usize,
     /// The digits of the newest applied index.
@@ -79,11 +89,29 @@ impl LayoutHints {
             endpoint: None,
             subjects: &[],
             is_guided: false,
+            omitted: Omitted::default(),
             has_long_keys: keys.iter().any(|(key, _)| key.len() > SHORT_BYTES),
             has_long_values: oldest_values.any(|row| row.kv.value.len() > SHORT_BYTES),
+            key_bytes: keys.iter().map(|(key, _)| key.len()).max().unwrap_or(0),
             key_count: keys.len(),
             digits: server.map_or(0, |it| it.applied()).to_string().len(),
         }
+    }
+
+    /// Returns the hints with the largest type in which a picture with parts left out `fits`.
+    pub fn grown(&self, fits: impl Fn(&LayoutHints) -> bool) -> LayoutHints {
+        if self.omitted.is_empty() {
+            return *self;
+        }
+        let width = if self.omitted.revisions { PLAIN_WIDTH } else { NUMBERED_WIDTH };
+        let sizes = (self.theme.type_size + 1..=MAX_TYPE_SIZE).rev();
+        let mut larger =
+            sizes.map(|size| LayoutHints { theme: self.theme.with_type_size(size), ..*self });
+        larger.find(|it| it.theme.px(width) <= it.stage.width() && fits(it)).unwrap_or(*self)
+    }
+
+    pub fn has_grown(&self) -> bool {
+        self.theme.type_size > TYPE_SIZE
     }
 
     /// `usual` is the half that a narrow stage shows until one is chosen.
@@ -98,6 +126,8 @@ impl LayoutHints {
     pub fn entry_width(&self) -> Em {
         if self.has_long_keys || self.has_long_values {
             LONG_ENTRY_WIDTH
+        } else if self.has_grown() {
+            GROWN_ENTRY_WIDTH
         } else {
             SHORT_ENTRY_WIDTH
         }
@@ -105,7 +135,12 @@ impl LayoutHints {
 
     /// Returns what the keys' names leave of a frame. They get at most a third.
     pub fn beside_keys(&self, theme: &Theme, mut frame: Rect) -> Rect {
-        let names = theme.px(if self.has_long_keys { LONG_KEY_WIDTH } else { SHORT_KEY_WIDTH });
+        let names = if self.has_grown() && !self.has_long_keys {
+            theme.width(&Text::literal("0".repeat(self.key_bytes.max(MIN_KEY_BYTES))))
+                + theme.margin
+        } else {
+            theme.px(if self.has_long_keys { LONG_KEY_WIDTH } else { SHORT_KEY_WIDTH })
+        };
         frame.take_left(names.min(frame.width() / 3));
         frame
     }

@@ -26,6 +26,8 @@ use model::{
 
 /// The width of the fold with which a log begins.
 pub const FOLD_WIDTH: Em = Em(3.7);
+/// That of a run of etcd's own entries.
+pub const INTERNAL_WIDTH: Em = Em(2.2);
 
 impl Painter<'_> {
     /// Draws the entries into a line. The mark of the applied ones lies in the padding below it.
@@ -34,6 +36,7 @@ impl Painter<'_> {
         self.entries(scene, rows, row, scale, line);
         if let Ok(log) = &row.log
             && let Some(applied) = log.applied
+            && !rows.omitted.indexes
         {
             let y = line.bottom + theme.gap;
             let rect = self.in_column(Rect::between(
@@ -74,7 +77,7 @@ impl Painter<'_> {
         if let Some((first, last)) = cut.first().zip(cut.last()) {
             let all = Cell { piece: Piece { to: last.piece.to, ..first.piece }, ..last.clone() };
             let rect = scale.piece(first.piece, line).union(scale.piece(last.piece, line));
-            let mut snapshot = self.fold(row, &all, self.in_column(rect));
+            let mut snapshot = self.fold(rows, row, &all, self.in_column(rect));
             if let Some(leader) = row.member.lead.machine
                 && rows
                     .script
@@ -133,7 +136,12 @@ impl Painter<'_> {
         if let Some(caption) = self.dropped(row, scale, line) {
             return scene.add(caption);
         }
+        if rows.omitted.indexes {
+            return;
+        }
 
+        // one word explains the marks of all rows
+        let is_named = scene.elements.iter().any(|it| it.id.kind == ElementKind::AppliedCaption);
         let mut caption = |kind: ElementKind, wordings: &[&str], frame: Rect, anchor| {
             let text = theme.fit(wordings.iter().copied().map(Text::note), frame.width());
             scene.add(theme.label(kind.of(row.member.id), &text, frame, anchor).beat(Beat::Apply));
@@ -149,7 +157,9 @@ impl Painter<'_> {
             );
         };
         let frame = rest.take_left(end_of(applied, log, scale) - scale.left).shrink_x(theme.gap);
-        caption(ElementKind::AppliedCaption, &[self.words.inside.applied], frame, Anchor::End);
+        if !is_named {
+            caption(ElementKind::AppliedCaption, &[self.words.inside.applied], frame, Anchor::End);
+        }
 
         let Some(cell) = log.cells.iter().find(|cell| cell.piece.from > applied as i64) else {
             return;
@@ -221,7 +231,7 @@ impl Painter<'_> {
 
     /// Returns an entry or a fold, with the way in which it comes and goes.
     pub fn cell(&self, rows: &Rows, row: &Row, cell: &Cell, rect: Rect) -> Element {
-        let Some(entry) = &cell.entry else { return self.fold(row, cell, rect) };
+        let Some(entry) = &cell.entry else { return self.fold(rows, row, cell, rect) };
         let id = ElementKind::Entry { index: entry.index, term: entry.term }.of(row.member.id);
         let element = self.entry(id, entry, cell.safety, rect).control(Control::Pointer);
         if row.member.role == Role::Crashed {
@@ -240,7 +250,7 @@ impl Painter<'_> {
     }
 
     /// Returns entries that are folded, or that a snapshot has replaced. The axis counts them.
-    fn fold(&self, row: &Row, cell: &Cell, rect: Rect) -> Element {
+    fn fold(&self, rows: &Rows, row: &Row, cell: &Cell, rect: Rect) -> Element {
         let text = &self.words.rows;
         let (style, exit) = match cell.safety {
             Safety::Committed => (Style::Folded, Exit::Folded),
@@ -248,6 +258,7 @@ impl Painter<'_> {
             Safety::NotOnDisk => (Style::Dashed, Exit::Folded),
             Safety::Cut => (Style::Hollow, Exit::Compacted),
         };
+        let is_internal = rows.indexes.get(cell.piece.column).is_some_and(|it| it.is_internal);
         let is_setup = row.log.as_ref().is_ok_and(|log| cell.piece.to as Index <= log.setup_end);
         let wordings = if cell.safety == Safety::Cut {
             vec![
@@ -255,9 +266,7 @@ impl Painter<'_> {
                 Text::note(text.snapshot),
                 Text::note(text.safety(Safety::Cut)),
             ]
-        } else if is_setup && self.holds_two_lines(rect) {
-            vec![Text::note(text.setup)]
-        } else if self.holds_two_lines(rect) || cell.safety != Safety::Committed {
+        } else if is_internal || self.holds_two_lines(rect) || cell.safety != Safety::Committed {
             vec![Text::literal("…").tone(Tone::Muted)]
         } else {
             Vec::new()
@@ -266,6 +275,7 @@ impl Painter<'_> {
         let id = ElementKind::Entries { from: cell.piece.from as Index }.of(row.member.id);
         let fold = self.theme.tile(id, &[self.theme.fit(wordings, rect.width())], style, rect);
         fold.hue(if row.member.is_down() { Hue::Grey } else { Hue::Term(cell.term) })
+            .aliases(is_setup.then(|| "setup".into()))
             .takes(Axis::Index, cell.piece.from..=cell.piece.to, exit)
             .control(Control::Pointer)
     }

@@ -9,7 +9,10 @@ use model::{
             frame::{MemberView, Role, Standing},
             members::standing,
         },
-        pictures::{parts::label, rows::Row},
+        pictures::{
+            parts::label,
+            rows::{Row, Rows},
+        },
     },
     scene::{
         Beat, Control, Element, ElementKind, Font, Hue, Point, Rect, Scene, Shape, Style, Text,
@@ -55,10 +58,17 @@ impl Painter<'_> {
     }
 
     /// Pins the term to a circle, and the crown above it, or beside it if `frame` is low.
-    pub fn member_badges(&self, scene: &mut Scene, view: &MemberView, circle: Rect, frame: Rect) {
+    pub fn member_badges(
+        &self,
+        scene: &mut Scene,
+        rows: &Rows,
+        view: &MemberView,
+        circle: Rect,
+        frame: Rect,
+    ) {
         let theme = &self.theme;
         let hue = Hue::Term(view.term);
-        if view.role == Role::Leader && !view.paused {
+        if view.role == Role::Leader && !view.paused && rows.has_roles() {
             let around = circle.expand(theme.padding);
             let is_above = circle.top - frame.top >= theme.line_height;
             let center = if is_above {
@@ -75,7 +85,7 @@ impl Painter<'_> {
             scene.add(crown.hue(hue).beat(Beat::Win));
         }
 
-        if view.role != Role::Crashed {
+        if view.role != Role::Crashed && !rows.omitted.terms {
             let right = circle.left + theme.stroke;
             let term =
                 theme.fit([Text::literal(view.term), Text::literal("…")], right - frame.left);

@@ -21,7 +21,7 @@ pub mod watcher;
 use engine::base::Bytes;
 pub use generation::{KeyLine, Values, origin_of_revision};
 pub use hints::{FormFactor, LayoutHints};
-pub use log::FOLD_WIDTH;
+pub use log::{FOLD_WIDTH, INTERNAL_WIDTH};
 use model::{
     present::pictures::{
         parts::short_names::{ShortNames, stumps},

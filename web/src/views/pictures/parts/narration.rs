@@ -39,6 +39,7 @@ impl Painter<'_> {
             }
             Intent::Answer(answer) => vec![Text::literal(words.rows.answer(answer))],
             Intent::Entries(count) => vec![Text::words(words.ring.entries(*count))],
+            Intent::NewTerm(term) => vec![Text::words(words.inside.term(*term))],
             Intent::ReadIndex(index) => {
                 vec![Text::words(words.rows.read_index(*index)), Text::literal(index)]
             }

@@ -1,11 +1,11 @@
 //! A member's card: the end of its log, and what it has of one key. All cards show the same indexes.
 //!
 //! ```text
-//! leader  term 2                  log  [cat][del][dog][owl]
-//! log    [cat][del][dog][owl]     pet = dog      revision 4
-//!                    index 16
-//! pet    (● cat ×) (● dog >       log  [][][][]    revision 4
-//! rev     2     3   4
+//! log  [cat][…][del][dog][owl]    log  [cat][del][dog][owl]
+//! pet  (● cat ×) (● dog >         pet = dog      revision 4
+//! rev   2     3   4       old
+//!                                 log  [][][][]    revision 4
+//! leader of term 2
 //! ```
 
 use super::{
@@ -18,12 +18,15 @@ use crate::views::pictures::parts::member::label;
 use engine::sim::Peer;
 use model::{
     present::{
-        cluster::frame::Role,
+        cluster::{
+            frame::{MemberView, Role},
+            tally::Topic,
+        },
         pictures::{parts::Label, rows::Row},
     },
     scene::{
-        Anchor, Axis, Beat, Element, ElementKind, Em, Hue, Origin, Rect, Ring, Scene, Shape, Style,
-        Text, Theme, Tone,
+        Anchor, Axis, Beat, Element, ElementKind, Em, Hue, Layer, Origin, Point, Rect, Ring, Scene,
+        Shape, Style, Text, Theme, Tone,
     },
 };
 
@@ -38,7 +41,9 @@ const ENTRY_HEIGHT: Em = Em(2.0);
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum CardDetail {
-    /// The role, the log, and the key's generations.
+    /// A full card away from its circle, with a header that names its member.
+    Docked,
+    /// The log, and the key's generations.
     Full,
     /// The log, and the key's value.
     Short,
@@ -48,11 +53,16 @@ pub(super) enum CardDetail {
 }
 
 impl CardDetail {
+    pub fn has_history(self) -> bool {
+        matches!(self, CardDetail::Docked | CardDetail::Full)
+    }
+
     pub fn height(self, theme: &Theme) -> i32 {
         let entry = theme.px(ENTRY_HEIGHT);
         match self {
+            CardDetail::Docked => CardDetail::Full.height(theme) + theme.button_height,
             CardDetail::Full => {
-                2 * (theme.button_height + entry + theme.gap) + theme.chip_height + theme.stroke
+                theme.padding + 2 * entry + theme.padding + theme.button_height + theme.stroke
             }
             CardDetail::Short => theme.dot + 2 * entry + theme.margin,
             CardDetail::Line => theme.chip_height + 2 * theme.padding,
@@ -108,6 +118,7 @@ impl Drawing<'_> {
         });
         scene.add(ground);
         match detail {
+            CardDetail::Docked => self.docked_card(scene, row, body),
             CardDetail::Full => self.full_card(scene, row, body),
             CardDetail::Short => self.short_card(scene, row, body),
             CardDetail::Line => self.line_card(scene, row, body.with_height(theme.chip_height)),
@@ -139,43 +150,90 @@ impl Drawing<'_> {
         }
     }
 
-    fn full_card(&self, scene: &mut Scene, row: &Row, mut body: Rect) {
-        let (theme, view) = (&self.theme, &row.member);
-        body.take_top(theme.gap);
-
-        let header = &mut body.take_top(theme.button_height + theme.gap);
-        let mut write =
-            |kind, wordings, anchor| self.write(scene, row, kind, wordings, header, anchor);
-        if self.layout.dock.is_some() {
-            write(
-                ElementKind::Ring(Ring::CardName),
-                vec![Text::literal(view.id).bold()],
-                Anchor::Start,
-            );
+    fn docked_card(&self, scene: &mut Scene, row: &Row, mut body: Rect) {
+        let view = &row.member;
+        let header = &mut body
+            .take_top(self.theme.button_height)
+            .translate(Point { x: 0, y: self.theme.gap });
+        for (kind, text) in [
+            (ElementKind::Ring(Ring::CardName), Text::literal(view.id).bold()),
+            (ElementKind::Role, self.role(view)),
+            (ElementKind::Term, self.term(view)),
+        ] {
+            self.write(scene, row, kind, vec![text], header, Anchor::Start);
         }
-        write(ElementKind::Role, vec![self.role(view)], Anchor::Start);
-        write(ElementKind::Term, vec![self.term(view)], Anchor::Start);
-        write(ElementKind::Note, self.store_notes(row), Anchor::End);
+        self.full_card(scene, row, body);
+    }
 
-        self.titled_log(
-            scene,
-            row,
-            body.take_top(theme.px(ENTRY_HEIGHT)),
-            Some(body.take_top(theme.chip_height)),
-        );
+    fn full_card(&self, scene: &mut Scene, row: &Row, mut body: Rect) {
+        let theme = &self.theme;
+        body.take_top(theme.padding);
+        self.titled_log(scene, row, body.take_top(theme.px(ENTRY_HEIGHT)), false);
 
-        self.history(
-            scene,
-            row,
-            body.take_top(theme.px(ENTRY_HEIGHT)),
-            body.take_top(theme.button_height),
-        );
+        body.take_top(theme.padding);
+        let (bands, mut numbers) =
+            (body.take_top(theme.px(ENTRY_HEIGHT)), body.take_top(theme.button_height));
+        self.history(scene, row, bands, numbers);
+
+        let drawn = scene
+            .elements
+            .iter()
+            .filter(|it| it.id.kind.layer() > Layer::Lines && it.rect.intersects(numbers));
+        numbers.left = drawn.map(|it| it.rect.right + theme.gap).fold(numbers.left, i32::max);
+        self.write(scene, row, ElementKind::Note, self.store_notes(row), &mut numbers, Anchor::End);
+    }
+
+    /// Writes beside a full card what sets its member apart. A follower in its leader's term needs no word.
+    pub(super) fn standing(
+        &self,
+        scene: &mut Scene,
+        space: &mut FreeSpace,
+        row: &Row,
+        seat: &Seat,
+    ) {
+        if self.layout.cards.get(&seat.member).is_none_or(|it| it.detail != CardDetail::Full) {
+            return;
+        }
+        let (theme, view) = (&self.theme, &row.member);
+        // a tally names its candidate's role and term
+        let is_counting = row.tally.as_ref().is_some_and(|it| {
+            matches!(view.role, Role::Candidate | Role::PreCandidate)
+                && matches!(it.topic, Topic::Votes | Topic::PreVotes)
+        });
+        let role = if label(self.painter.words, view).is_some() {
+            self.role(view)
+        } else {
+            Text::default()
+        };
+        let term = if self.names_term(view) { self.term(view) } else { Text::default() };
+        let width = theme.width(&role) + theme.width(&term);
+        if width == 0 || is_counting {
+            return;
+        }
+
+        let size = Rect::from_size(width + theme.padding, theme.line_height);
+        let Some(mut line) = space.place_remark(seat, size) else { return };
+        self.write(scene, row, ElementKind::Role, vec![role], &mut line, Anchor::Start);
+        self.write(scene, row, ElementKind::Term, vec![term], &mut line, Anchor::Start);
+    }
+
+    /// Returns true if a member's term differs from its leader's, or it has no other leader.
+    fn names_term(&self, view: &MemberView) -> bool {
+        let leader =
+            view.lead.machine.and_then(|id| self.frame.member(id)).filter(|it| it.id != view.id);
+        // a lesson may speak of any member's term
+        self.hints.is_guided || leader.is_none_or(|it| it.term != view.term)
     }
 
     fn short_card(&self, scene: &mut Scene, row: &Row, mut body: Rect) {
         let theme = &self.theme;
         body.take_top(theme.dot);
-        self.titled_log(scene, row, body.take_top(theme.px(ENTRY_HEIGHT)), None);
+        self.titled_log(
+            scene,
+            row,
+            body.take_top(theme.px(ENTRY_HEIGHT)),
+            self.layout.dock.is_some(),
+        );
 
         // the value leaves about half of the line to the member's state
         let half = Rect { right: body.center_x() + theme.line_height, ..body };
@@ -264,10 +322,7 @@ impl Drawing<'_> {
         let mut write =
             |kind, wordings| self.write(scene, row, kind, wordings, &mut line, Anchor::End);
 
-        // a lesson may speak of any member's term
-        let leader =
-            view.lead.machine.and_then(|id| self.frame.member(id)).filter(|it| it.id != view.id);
-        if self.hints.is_guided || leader.is_none_or(|it| it.term != view.term) {
+        if self.names_term(view) {
             write(ElementKind::Term, vec![self.term(view)]);
         }
         if let Some(short) = label(words, view) {
@@ -363,7 +418,7 @@ impl Drawing<'_> {
             }
         };
 
-        // the full card names the key, so the value matters more
+        // the value matters more than its key
         let name = self.painter.key_wordings(key).next().unwrap_or_default();
         let text = theme
             .fit(values.into_iter().flat_map(|it| [name.clone() + it.clone(), it]), frame.width());

@@ -61,7 +61,7 @@ impl Drawing<'_> {
             line.take_left(theme.stroke);
         }
 
-        // the header says if it's old, and a tag has the lease's time
+        // a note says if it's old, and a tag has the lease's time
         let mut history = History { is_old: false, ..history.packed() };
         if let Some(lease) = &mut history.lease {
             lease.left = None;
@@ -81,7 +81,9 @@ impl Drawing<'_> {
         let mut drawn = Scene::default();
         self.painter.generations(&mut drawn, &bands);
         scene.elements.extend(drawn.elements.into_iter().map(quieten));
-        self.revisions(scene, &bands, numbers);
+        if !self.rows.omitted.revisions {
+            self.revisions(scene, &bands, numbers);
+        }
     }
 
     /// Returns where each change begins. If room is short, the oldest values go first.

@@ -1,5 +1,5 @@
-//! The sizes of the ring, and where its cards are. Every member gets the card that its seat has room
-//! for. A leader and the member that you talk to then grow into the room between their neighbours.
+//! The sizes of the ring, and where its cards are. A few members all get the same card. In a crowd, a
+//! leader and the member that you talk to grow into the room between their neighbours.
 
 use super::{
     card::{CardDetail, ENTRY_WIDTH, LABEL_WIDTH, TINY_WIDTH},
@@ -141,7 +141,7 @@ impl Layout {
         if has_cards
             && has_dock
             && let Some(detail) =
-                [CardDetail::Full, CardDetail::Short].into_iter().find(leaves_room)
+                [CardDetail::Docked, CardDetail::Short].into_iter().find(leaves_room)
         {
             stage.take_bottom(theme.stroke);
             let rect = stage.take_bottom(detail.height(theme)).shrink_x(inset);
@@ -193,6 +193,18 @@ impl Layout {
     }
 
     fn place_cards(&mut self, subjects: &[MachineId], measures: &Measures, theme: &Theme) {
+        let pitch = self.seats.iter().map(|seat| seat.pitch - theme.gap).min().unwrap_or(0);
+        let mut details = [CardDetail::Full, CardDetail::Short].into_iter();
+        if let Some(detail) = details.find(|it| it.height(theme) <= pitch)
+            && self.seats.len() <= FEW_MEMBERS
+        {
+            for seat in self.seats.clone() {
+                let room = self.disc(&seat).with_height(pitch);
+                self.place_card(&seat, [detail].into_iter(), room, measures, theme);
+            }
+            return;
+        }
+
         // in a crowd, the others only repeat what the subjects say
         for seat in self.seats.clone() {
             let is_crowd = self.sheets[seat.sheet].members.len() > FEW_MEMBERS + 2;

@@ -1,6 +1,6 @@
 //! The end of a log on a card. Earlier entries take no room, because an index counts them.
 
-use super::{Drawing, card::LABEL_WIDTH};
+use super::{Drawing, card::LABEL_WIDTH, seating::Seat, space::FreeSpace};
 use crate::views::pictures::parts::Painter;
 use engine::{base::Index, sim::Peer};
 use model::{
@@ -41,16 +41,14 @@ pub(super) fn entry_widths(painter: &Painter, rows: &Rows) -> Vec<i32> {
 }
 
 impl Drawing<'_> {
-    /// Draws the word "log" and the entries, and one index if there's a line for it.
+    /// Draws the word "log" and the entries. Away from its circle, a card without a header `is_nameless`.
     pub(super) fn titled_log(
         &self,
         scene: &mut Scene,
         row: &Row,
         mut line: Rect,
-        numbers: Option<Rect>,
+        is_nameless: bool,
     ) {
-        // away from its circle, a card without a header still has to name its member
-        let is_nameless = self.layout.dock.is_some() && numbers.is_none();
         let title = vec![if is_nameless {
             Text::literal(row.member.id).bold()
         } else {
@@ -63,9 +61,6 @@ impl Drawing<'_> {
         let scale =
             Scale::new(&self.rows.indexes, self.measures.capacity.indexes, line).with_edges(&edges);
         self.log(scene, row, scale, line);
-        if let Some(numbers) = numbers {
-            self.index(scene, row, scale, numbers);
-        }
     }
 
     /// Shares a width evenly, except that a long word gets what the short ones can spare. If
@@ -83,9 +78,14 @@ impl Drawing<'_> {
 
         let needed = &needed[folded..];
         let even = width / needed.len() as i32;
-        let least =
-            (0..=even).rfind(|least| needed.iter().map(|it| it.max(least)).sum::<i32>() <= width);
-        let widths = needed.iter().map(|it| least.map_or(even, |least| least.max(*it)));
+        let is_internal = |at| self.rows.indexes.get(at).is_some_and(|it: &Column| it.is_internal);
+        let widths = |least: i32| {
+            let columns = (folded..).zip(needed);
+            columns.map(move |(at, it)| if is_internal(at) { *it } else { least.max(*it) })
+        };
+        let least = (0..=even).rfind(|least| widths(*least).sum::<i32>() <= width);
+        let widths =
+            widths(least.unwrap_or(0)).map(|it| if least.is_some() { it } else { it.min(even) });
         repeat_n(0, folded).chain(widths).collect()
     }
 
@@ -193,38 +193,59 @@ impl Drawing<'_> {
         let wanted = [self.rows.agreement.conflict(), self.rows.focus.index].into_iter().flatten();
         let mut positions =
             wanted.filter_map(|index| columns.iter().position(|it| it.is(Some(index as i64))));
-        positions.next().unwrap_or(columns.len().saturating_sub(1))
+        let newest = || columns.iter().rposition(|it| !it.is_fold());
+        positions.next().or_else(newest).unwrap_or(columns.len().saturating_sub(1))
     }
 
-    /// Names the index of that entry. It's red where the entry is in conflict and isn't committed.
-    fn index(&self, scene: &mut Scene, row: &Row, scale: Scale, line: Rect) {
-        let (theme, mut position) = (&self.theme, self.subject_column());
-        let is_unheard = |it: &Column| {
-            row.log.as_ref().is_ok_and(|log| it.to as Index > log.last)
-                && self.is_unheard_of(row, it.to)
-        };
-        if scale.columns.get(position).is_some_and(is_unheard) {
-            position = position.saturating_sub(1);
-        }
-        let (Some(column), Ok(log)) =
-            (scale.columns.get(position).filter(|it| !it.is_fold()), &row.log)
-        else {
+    /// Names the index at which the logs differ above each card, and a step's index beside its entry.
+    pub(super) fn index(&self, scene: &mut Scene, space: &mut FreeSpace, row: &Row, seat: &Seat) {
+        let (theme, member) = (&self.theme, row.member.id);
+        let card = self.layout.cards.get(&member).filter(|it| it.detail.has_history());
+        let (Some(card), Ok(log), false) = (card, &row.log, self.rows.omitted.indexes) else {
             return;
         };
-        let index = column.to as Index;
-        let tone = if self.rows.agreement.conflict() == Some(index) {
-            if log.committed < index { Tone::Alarm } else { Tone::Ink }
-        } else if self.rows.focus.index == Some(index) {
-            Tone::Hue
-        } else {
-            Tone::Muted
+        let label = |index: Index, tone, frame: Rect, anchor| {
+            let text = theme.fit(
+                [Text::words(self.painter.words.ring.index(index as i64)).tone(tone)],
+                frame.width(),
+            );
+            let id = ElementKind::Number(Axis::Index, index as i64).of(member);
+            theme.label(id, &text, frame, anchor).hue(Hue::You)
+        };
+        let entry = |wanted: Index| {
+            let is_it = |it: &&Element| matches!(it.id.kind, ElementKind::Entry { index, .. } if index == wanted);
+            scene
+                .elements
+                .iter()
+                .filter(|it| it.id.member == Some(member))
+                .find(is_it)
+                .map(|it| it.rect)
         };
 
-        let text = theme
-            .fit([Text::words(self.painter.words.ring.index(column.to)).tone(tone)], line.width());
-        let frame = scale.column(position, Rect { bottom: line.bottom - theme.stroke, ..line });
-        let id = ElementKind::Number(Axis::Index, column.to).of(row.member.id);
-        let label = theme.label(id, &text, frame, Anchor::Middle);
-        scene.add(Element { rect: label.rect.clamp_x(line), ..label }.hue(Hue::You));
+        if let Some(index) = self.rows.agreement.conflict()
+            && let Some(entry) = entry(index)
+        {
+            let tone = if log.committed < index { Tone::Alarm } else { Tone::Ink };
+            let above =
+                Rect { top: card.rect.top - theme.line_height, bottom: card.rect.top, ..entry };
+            let label = label(index, tone, above.shrink_x(-theme.line_height), Anchor::Middle);
+            if space.place_at(seat, label.rect) {
+                scene.add(label);
+            }
+            return;
+        }
+
+        let of_step =
+            self.rows.narration.step.as_ref().and_then(|it| Some((it.member, it.kind.index()?)));
+        let of_request =
+            self.rows.request.as_ref().and_then(|it| Some((it.member, self.rows.focus.index?)));
+        if let Some((_, index)) = of_step.or(of_request).filter(|it| *it == (member, log.last))
+            && let Some(entry) = entry(index)
+            && self.rows.indexes.last().is_some_and(|it| it.to == index as i64)
+        {
+            let beside =
+                Rect { left: entry.right + theme.padding, right: card.body.right, ..entry };
+            scene.add(label(index, Tone::Hue, beside, Anchor::Start));
+        }
     }
 }

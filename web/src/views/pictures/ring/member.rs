@@ -110,7 +110,7 @@ impl Drawing<'_> {
 
     /// Returns a member's term. One that is down has none.
     pub(super) fn term(&self, view: &MemberView) -> Text {
-        if view.role == Role::Crashed {
+        if view.role == Role::Crashed || self.rows.omitted.terms {
             Text::default()
         } else {
             Text::note(self.painter.words.stage.term(view.term))

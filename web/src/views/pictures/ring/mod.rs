@@ -118,6 +118,10 @@ pub fn scene(
         drawing.card(&mut scene, &mut space, row, seat);
         drawing.circle(&mut scene, row, seat);
     }
+    for (row, seat) in drawing.seated_rows() {
+        drawing.index(&mut scene, &mut space, row, seat);
+        drawing.standing(&mut scene, &mut space, row, seat);
+    }
     drawing.notes(&mut scene, &mut space);
     drawing.captions(&mut scene, &mut space);
     drawing.tags(&mut scene, &mut space, handles.as_deref());

@@ -168,6 +168,15 @@ impl<'a> FreeSpace<'a> {
         Some(self.take(seat, rect))
     }
 
+    /// Takes this very place, and returns false if it isn't free.
+    pub fn place_at(&mut self, seat: &Seat, rect: Rect) -> bool {
+        let is_free = self.is_free(rect) && self.layout.sheets[seat.sheet].rect.contains_rect(rect);
+        if is_free {
+            self.take(seat, rect);
+        }
+        is_free
+    }
+
     fn take(&mut self, seat: &Seat, rect: Rect) -> Rect {
         self.reserve(rect);
         self.placed.push((seat.member, rect));

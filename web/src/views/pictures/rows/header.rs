@@ -14,7 +14,8 @@ impl Drawing<'_> {
     pub(super) fn header(&self, scene: &mut Scene) {
         let text = &self.painter.words.rows;
         if let Some(scale) = self.indexes {
-            self.titled_axis(scene, Axis::Index, scale, text.half(Half::Log), text.by_index);
+            let note = if self.rows.omitted.indexes { "" } else { text.by_index };
+            self.titled_axis(scene, Axis::Index, scale, text.half(Half::Log), note);
             if let Some(flag) = self.rows.request.as_ref().and_then(|request| request.flag) {
                 self.flag(scene, flag, scale);
             }
@@ -26,6 +27,7 @@ impl Drawing<'_> {
             compacted.dedup();
             // if the members differ, each row's hatching says it
             let note = match compacted[..] {
+                _ if self.rows.omitted.revisions => String::new(),
                 [revision] if revision > 0 => self.painter.words.inside.compacted_at(revision),
                 _ => text.by_revision.into(),
             };

@@ -2,7 +2,7 @@
 //! highest level of detail that fits. `docs/layout.svg` shows the names of the frames.
 
 use super::plan::{Detail, Plan, choose_plan};
-use crate::views::pictures::parts::{FOLD_WIDTH, FormFactor, LayoutHints};
+use crate::views::pictures::parts::{FOLD_WIDTH, FormFactor, INTERNAL_WIDTH, LayoutHints};
 use engine::base::MachineId;
 use model::{
     present::pictures::rows::{Capacity, Rows},
@@ -16,9 +16,11 @@ const GUTTER_WIDTH: Em = Em(4.8);
 const NARROW_GUTTER_WIDTH: Em = Em(3.0);
 /// How the log and the store share the rest of the width.
 const LOG_SHARE: i32 = 13;
+const WIDE_LOG_SHARE: i32 = 18;
 const STORE_SHARE: i32 = 15;
 /// The room for the newest revision, which has the present values.
 const PRESENT_WIDTH: Em = Em(6.6);
+const GROWN_PRESENT_WIDTH: Em = Em(4.6);
 const LONG_PRESENT_WIDTH: Em = Em(10.0);
 const MIN_STORE_FOR_LONG_VALUES: Em = Em(30.0);
 const SHORT_REVISION_WIDTH: Em = Em(4.0);
@@ -60,7 +62,11 @@ impl Columns {
             FormFactor::Wide => vec![
                 fixed(ColumnName::Member, MEMBER_WIDTH),
                 fixed(ColumnName::Gutter, GUTTER_WIDTH),
-                Flex::leaf(ColumnName::Log).grow(LOG_SHARE),
+                Flex::leaf(ColumnName::Log).grow(if hints.omitted.revisions {
+                    WIDE_LOG_SHARE
+                } else {
+                    LOG_SHARE
+                }),
                 Flex::space().width(theme.padding),
                 Flex::leaf(ColumnName::Store).grow(STORE_SHARE),
                 Flex::space().width(theme.padding),
@@ -82,6 +88,8 @@ impl Columns {
             && store.width() >= theme.px(MIN_STORE_FOR_LONG_VALUES);
         let present_width = theme.px(if hints.has_long_values && has_room {
             LONG_PRESENT_WIDTH
+        } else if hints.has_grown() {
+            GROWN_PRESENT_WIDTH
         } else {
             PRESENT_WIDTH
         });
@@ -116,7 +124,9 @@ impl Columns {
             hints.reserved(rows.index_count, self.capacity.indexes),
             self.log,
         );
-        self.shows(Half::Log).then(|| scale.with_fold_width(hints.theme.px(FOLD_WIDTH)))
+        let scale = scale.with_fold_width(hints.theme.px(FOLD_WIDTH));
+        self.shows(Half::Log)
+            .then(|| scale.with_internal_width(hints.theme.px(INTERNAL_WIDTH), hints.is_guided))
     }
 
     pub(super) fn revision_scale<'a>(&self, rows: &'a Rows, hints: &LayoutHints) -> Scale<'a> {
@@ -172,7 +182,7 @@ pub(super) struct RowFrames {
 impl Layout {
     pub fn new(rows: &Rows, columns: &Columns, hints: &LayoutHints) -> Layout {
         let plan = choose_plan(rows, columns, hints);
-        let frames = tree(&plan, &hints.theme).place(hints.stage);
+        let frames = tree(&plan, hints).place(hints.stage);
 
         let mut layout = Layout {
             titles: frames.of(Slot::Titles),
@@ -222,15 +232,23 @@ impl Layout {
     }
 }
 
-pub(super) fn min_height(plan: &Plan, theme: &Theme) -> i32 {
-    tree(plan, theme).min_height()
+pub(super) fn min_height(plan: &Plan, hints: &LayoutHints) -> i32 {
+    tree(plan, hints).min_height()
 }
 
-fn tree(plan: &Plan, theme: &Theme) -> Flex<Slot> {
+/// Returns true if there's room for so many compact rows, even once the network is cut.
+pub fn fits(hints: &LayoutHints, members: usize) -> bool {
+    let rows = (1..=members as u64).map(|id| (MachineId(id), Detail::Compact));
+    min_height(&vec![rows.collect(), Vec::new()], hints) <= hints.stage.height()
+}
+
+fn tree(plan: &Plan, hints: &LayoutHints) -> Flex<Slot> {
+    let theme = &hints.theme;
+    let has_axes = !(hints.omitted.indexes && hints.omitted.revisions);
     let mut boxes = vec![
         Flex::leaf(Slot::Titles).height(theme.chip_height),
         Flex::space().height(theme.stroke),
-        Flex::leaf(Slot::Axes).height(theme.button_height + theme.gap),
+        Flex::leaf(Slot::Axes).height(if has_axes { theme.axis_height() } else { 0 }),
     ];
     let share = |detail: Detail| if detail.is_thin() { THIN_ROW_SHARE } else { FULL_ROW_SHARE };
 
@@ -262,11 +280,12 @@ fn row_tree(member: MachineId, detail: Detail, theme: &Theme) -> Flex<Slot> {
             Flex::leaf(Slot::Captions(member)).height(thin),
         ],
         Detail::Compact => vec![
+            space(theme.stroke),
+            requests(theme.button_height),
             space(theme.gap),
-            requests(theme.button_height + theme.gap),
-            space(theme.padding),
-            entries(theme.tile_height - theme.gap),
-            space(theme.padding),
+            entries(2 * theme.line_height + theme.stroke),
+            space(theme.gap + theme.stroke),
+            Flex::leaf(Slot::Captions(member)).height(theme.line_height),
         ],
         Detail::ThinWithRequests => vec![
             space(theme.stroke),

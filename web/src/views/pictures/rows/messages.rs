@@ -193,15 +193,15 @@ impl Drawing<'_> {
     fn message(&self, scene: &mut Scene, message: &Message, intent: Option<Wording>) {
         let packet = &message.packet;
         let Some((from, to)) = self.ends(message.from, message.to) else { return };
-        let copies: Vec<Element> =
-            message.entries.iter().filter_map(|it| self.entry_in_flight(message, it)).collect();
+        let copies: Vec<Element> = message
+            .entries
+            .iter()
+            .filter(|it| !self.rows.is_internal(it.index))
+            .filter_map(|it| self.entry_in_flight(message, it))
+            .collect();
         if !copies.is_empty() && !packet.held && !message.is_doomed {
             if let Some((intent, _)) = intent {
                 self.worded(scene, message, (intent, false), self.arc(from, to));
-            } else if self.rows.narration.is_slow
-                && message.entries.iter().all(|it| it.label.purpose == Purpose::Setup)
-            {
-                return;
             }
             return scene.elements.extend(copies);
         }

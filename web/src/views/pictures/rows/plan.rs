@@ -7,8 +7,8 @@ use model::present::pictures::rows::{Row, Rows, network::Sheet};
 
 /// The member that you talk to, and the newest leader.
 const MAIN_ROWS: usize = 2;
-/// In a cluster of at most this size, no row needs to be thin.
-const SMALL_CLUSTER: usize = 3;
+/// Up to this many rows are all alike, so that a difference between them stands out.
+const EQUAL_ROWS: usize = 5;
 
 /// A row's level of detail.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -17,7 +17,7 @@ pub enum Detail {
     Full,
     /// The same for a member that no request of yours can reach.
     FullWithoutRequests,
-    /// Requests have one line, and entries two.
+    /// Requests and captions have one tight line each, and entries two.
     Compact,
     ThinWithRequests,
     /// Entries have one line.
@@ -47,15 +47,24 @@ pub type Plan = Vec<Vec<(MachineId, Detail)>>;
 
 /// Returns the most detailed plan that fits the stage.
 pub fn choose_plan(rows: &Rows, columns: &Columns, hints: &LayoutHints) -> Plan {
-    let main = main_members(rows, hints);
-    let plan = |details, others| plan(rows, hints, &main, details, others);
-    let spare_height = |plan: &Plan| hints.stage.height() - min_height(plan, &hints.theme);
+    let spare_height = |plan: &Plan| hints.stage.height() - min_height(plan, hints);
 
-    let all_full = plan(MAIN_DETAILS[0], Detail::FullWithoutRequests);
-    if rows.rows.len() <= SMALL_CLUSTER && spare_height(&all_full) >= 0 {
-        return all_full;
+    if rows.rows.len() <= EQUAL_ROWS {
+        // on a narrow stage, a request needs two lines, and only the main rows can afford that
+        let details: &[Detail] = if columns.form_factor == FormFactor::Wide {
+            &[Detail::Full, Detail::Compact, Detail::ThinWithRequests]
+        } else {
+            &[Detail::Full]
+        };
+        let mut plans = details.iter().map(|detail| plan(rows, |_, _| *detail));
+        if let Some(plan) = plans.find(|plan| spare_height(plan) >= 0) {
+            return plan;
+        }
     }
 
+    let main = main_members(rows, hints);
+    let uneven =
+        |details| plan(rows, |row, sheet| uneven_detail(rows, hints, &main, details, row, sheet));
     for details in MAIN_DETAILS {
         // on a narrow stage, requests need their two lines more than the leader needs its row
         if columns.form_factor != FormFactor::Wide && details == [Detail::Compact; MAIN_ROWS] {
@@ -71,44 +80,43 @@ pub fn choose_plan(rows: &Rows, columns: &Columns, hints: &LayoutHints) -> Plan 
         } else {
             0
         };
-        let plan = plan(details, Detail::Thin);
+        let plan = uneven(details);
         if spare_height(&plan) >= min_spare_height {
             return plan;
         }
     }
 
     // scrolling is better than type that's too small to read
-    plan([Detail::Thin; MAIN_ROWS], Detail::Thin)
+    uneven([Detail::Thin; MAIN_ROWS])
 }
 
-fn plan(
+/// Returns a row's detail where only the `main` ones get room.
+fn uneven_detail(
     rows: &Rows,
     hints: &LayoutHints,
     main: &[MachineId],
     details: [Detail; MAIN_ROWS],
-    others: Detail,
-) -> Plan {
-    let detail = |row: &Row, sheet: &Sheet| {
-        let Some(rank) = main.iter().position(|id| *id == row.member.id) else { return others };
-        let is_leader = rows.outlook.leaders.first() == Some(&row.member.id);
-        // a story or a lesson only gets a request with a click, but the visitor's traffic needs its room
-        let can_be_asked = match &rows.script {
-            Some(script) => {
-                script.focus.request.is_some() || script.kinds.contains(&Kind::Committed)
-            }
-            None => {
-                sheet.members.contains(&main[0])
-                    && (!hints.is_guided || hints.asked(rows).is_some())
-            }
-        };
-        let needs_requests = can_be_asked || is_leader && rows.outlook.has_election;
-        if needs_requests || details[rank].is_thin() {
-            details[rank]
-        } else {
-            Detail::FullWithoutRequests
+    row: &Row,
+    sheet: &Sheet,
+) -> Detail {
+    let Some(rank) = main.iter().position(|id| *id == row.member.id) else { return Detail::Thin };
+    let is_leader = rows.outlook.leaders.first() == Some(&row.member.id);
+    // a story or a lesson only gets a request with a click, but the visitor's traffic needs its room
+    let can_be_asked = match &rows.script {
+        Some(script) => script.focus.request.is_some() || script.kinds.contains(&Kind::Committed),
+        None => {
+            sheet.members.contains(&main[0]) && (!hints.is_guided || hints.asked(rows).is_some())
         }
     };
+    let needs_requests = can_be_asked || is_leader && rows.outlook.has_election;
+    if needs_requests || details[rank].is_thin() {
+        details[rank]
+    } else {
+        Detail::FullWithoutRequests
+    }
+}
 
+fn plan(rows: &Rows, detail: impl Fn(&Row, &Sheet) -> Detail) -> Plan {
     let sheets = rows.network.sheets.iter().map(|sheet| {
         let mut members: Vec<&Row> = sheet.members.iter().filter_map(|id| rows.row(*id)).collect();
         // a story's follower comes last, so that the leader's voters are next to it

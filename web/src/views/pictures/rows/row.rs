@@ -23,7 +23,7 @@ impl Drawing<'_> {
     pub(super) fn row(&self, scene: &mut Scene, row: &Row, frames: &RowFrames) {
         let painter = &self.painter;
         painter.member(scene, row, frames.circle);
-        painter.member_badges(scene, &row.member, frames.circle, frames.whole);
+        painter.member_badges(scene, self.rows, &row.member, frames.circle, frames.whole);
         self.role(scene, row, frames);
 
         if let Some(scale) = self.indexes {
@@ -63,13 +63,24 @@ impl Drawing<'_> {
                 .map(Text::note),
             below.width(),
         );
-        let is_wanted = !frames.detail.is_thin() && self.columns.form_factor == FormFactor::Wide;
+        let is_wanted = !frames.detail.is_thin()
+            && self.columns.form_factor == FormFactor::Wide
+            && (self.rows.has_roles() || view.is_down());
         if !is_wanted || role.is_empty() || below.height() < theme.line_height {
             return;
         }
 
+        // one member's term explains the badges of all
+        let is_explained = scene
+            .elements
+            .iter()
+            .any(|it| it.id.kind == ElementKind::Role && it.captions.len() > 1);
         let mut lines = vec![role];
-        if self.painter.holds_two_lines(below) && view.role != Role::Crashed {
+        if self.painter.holds_two_lines(below)
+            && view.role != Role::Crashed
+            && !is_explained
+            && !self.rows.omitted.terms
+        {
             lines.push(
                 theme.fit([Text::note(self.painter.words.inside.term(view.term))], below.width()),
             );

@@ -19,7 +19,7 @@ use model::{
         pictures::{
             handles::{compaction::Preview, subject},
             parts::{
-                Disks,
+                Disks, Omitted,
                 staging::{CardId, is_between_members, stays_inside},
             },
             rows::{
@@ -33,6 +33,7 @@ use model::{
     state::{
         State,
         lab::{Selection, composer::Verb},
+        lesson::session::LessonSession,
         ui::{Room, level::Level, options::Choice},
     },
     text::Words,
@@ -89,7 +90,11 @@ impl Picture {
         let (State { lab, ui, .. }, mode) = (state, state.mode());
         let (timeline, world) = (lab.timeline(), lab.timeline().world());
         let key = ui.options.choice.key.clone().or(lab.composer.key.clone());
+        // another view shows everything
+        let without = mode.director.filter(|_| !ui.is_chosen).map(LessonSession::without);
+        let omitted = Omitted::new(without.unwrap_or_default());
         let source = Source {
+            omitted,
             timeline,
             frame,
             choice: &Choice { key, ..ui.options.choice },
@@ -117,7 +122,10 @@ impl Picture {
             half: ui.options.half,
             endpoint: state.endpoint(),
             subjects,
-            is_guided: mode.is_staged(),
+            // a “what if” doesn't rebuild a slide, or a picture with parts left out
+            is_guided: mode.is_staged()
+                || mode.director.is_some() && (ui.presenting || !omitted.is_empty()),
+            omitted,
             ..LayoutHints::new(theme, stage, world)
         };
 
@@ -178,8 +186,14 @@ impl Picture {
         disks: &mut Disks,
         mut handles: Option<HandleBuilder>,
     ) -> Picture {
+        let opened = source.opened.filter(shows_cards);
+        let hints = &hints.grown(|larger| match opened {
+            Some(opened) => inside::layout::fits(larger, opened),
+            None => rows::layout::fits(larger, source.frame.members.len()),
+        });
+
         let theme = hints.theme;
-        let (scene, rows, form_factor) = if let Some(opened) = source.opened.filter(shows_cards) {
+        let (scene, rows, form_factor) = if let Some(opened) = opened {
             let halves = Halves::new(hints, opened);
             let rows = Rows::read(source, halves.capacity, disks);
             let painter = Painter { theme, words, names: &rows.short_names() };

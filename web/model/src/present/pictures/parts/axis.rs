@@ -6,11 +6,13 @@ pub struct Column {
     pub from: i64,
     /// Included.
     pub to: i64,
+    /// It only has entries that no client has asked for, so it's a narrow fold, even of one.
+    pub is_internal: bool,
 }
 
 impl Column {
     pub fn is_fold(&self) -> bool {
-        self.from < self.to
+        self.from < self.to || self.is_internal
     }
 
     pub fn has(&self, number: i64) -> bool {
@@ -45,7 +47,7 @@ pub fn around(first: i64, last: i64, own: &[i64]) -> Vec<Column> {
     for &number in own.iter().chain([&(last + 1)]) {
         for (from, to) in [(next, number - 1), (number, number.min(last))] {
             if from <= to {
-                columns.push(Column { from, to });
+                columns.push(Column { from, to, is_internal: false });
             }
         }
         next = number + 1;

@@ -39,6 +39,13 @@ pub enum Purpose {
     Setup,
 }
 
+impl Purpose {
+    /// Returns true for an entry that no client has asked for.
+    pub fn is_internal(self) -> bool {
+        matches!(self, Purpose::NewLeader | Purpose::Setup)
+    }
+}
+
 impl Label {
     /// Returns both lines as one.
     pub fn line(&self) -> String {
@@ -88,10 +95,12 @@ impl Label {
         let whole = self.key.iter().chain(&self.value).filter(|it| it.len() <= ALIAS_MAX);
         // released lessons know such an entry as "name n1"
         let released = (self.top == PUBLISH).then(|| self.line().replace(PUBLISH, "name"));
+        let no_op = (self.purpose == Purpose::NewLeader).then(|| "no-op".into());
         whole
             .map(|it| String::from_utf8_lossy(it).into_owned())
             .chain([self.line()])
             .chain(released)
+            .chain(no_op)
             .collect()
     }
 
@@ -107,7 +116,7 @@ impl Label {
         let purpose =
             if content == EntryContent::Empty { Purpose::NewLeader } else { Purpose::Setup };
         let label = match content {
-            EntryContent::Empty => Label::new("no-op", ""),
+            EntryContent::Empty => Label::new("term", entry.term),
             EntryContent::Publish(name) => Label::new(PUBLISH, name),
             EntryContent::Version(version) => Label::new("version", version),
             EntryContent::Change { changes, .. } => {

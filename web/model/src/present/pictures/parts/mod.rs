@@ -3,8 +3,10 @@
 pub mod axis;
 mod disks;
 pub mod label;
+mod omitted;
 pub mod short_names;
 pub mod staging;
 
 pub use disks::{Disks, Stopped};
 pub use label::Label;
+pub use omitted::Omitted;

@@ -1,7 +1,8 @@
 //! The members' logs: which entries get a column, what each member has there, and where the logs disagree.
 
 use super::{
-    Blank, Capacity, Contents, Piece, Pins, columns_after, columns_up_to, fold_end, pieces,
+    Blank, Capacity, Contents, Piece, Pins, columns_after, columns_up_to, fold_end,
+    internal::InternalRuns, pieces,
 };
 use crate::{
     present::{
@@ -276,28 +277,34 @@ pub(super) fn axis(
     let others = [focus.index, agreement.conflict()].map(|index| index.map(|index| index as i64));
     let wanted: Vec<i64> =
         choice.at.iter().chain(&pins.indexes).chain(others.iter().flatten()).copied().collect();
-    // a visitor who looks into the setup gets the entries around theirs
-    let setup = setup_end as i64;
-    let last = members.iter().map(|member| member.log().last()).max().unwrap_or(0) as i64;
-    let end = last.max(pins.last_index);
-    let folded = if choice.at.is_some_and(|at| at <= setup) {
+    let last = members.iter().map(|member| member.log().last()).max().unwrap_or(0);
+
+    // a visitor who looks into a fold gets the entries around theirs, and logs that differ keep their words
+    let is_looked_into = choice.at.is_some_and(|at| at <= setup_end as i64);
+    let agreed = match agreement {
+        Agreement::Differ(index) => index - 1,
+        Agreement::Separate => setup_end,
+        Agreement::Shorter { .. }
+        | Agreement::Uncommitted(_)
+        | Agreement::Equal
+        | Agreement::KnownEqual => last,
+    };
+    let runs = if is_looked_into || !pins.folds_internal {
+        InternalRuns::default()
+    } else {
+        let kept = Vec::from_iter(wanted.iter().chain(&pins.unfolded).copied());
+        InternalRuns::find(members, setup_end.min(agreed), agreed, &kept)
+    };
+
+    let end = runs.slot((last as i64).max(pins.last_index));
+    let wanted = Vec::from_iter(wanted.iter().map(|index| runs.slot(*index)));
+    let folded = if is_looked_into {
         0
     } else {
-        fold_end(setup, end, capacity.indexes - 1, capacity.fold_step)
+        fold_end(runs.slot(setup_end as i64), end, capacity.indexes - 1, capacity.fold_step)
     };
-    columns_up_to(columns_after(1, folded, end, &wanted, capacity.indexes), last)
-}
-
-/// Returns the last of the entries with which a new cluster sets itself up. No client has asked for those.
-pub(super) fn setup_end(members: &[Contents]) -> Index {
-    let Some(log) = members.iter().map(Contents::log).max_by_key(|log| log.last()) else {
-        return 0;
-    };
-    let names = Names::default();
-    let first = (1..=SETUP_MAX).map_while(|index| log.entry(index));
-    let purposes = first.map(|entry| (entry.index, Label::of_entry(&names, entry).purpose));
-    let own = purposes.take_while(|(_, it)| matches!(it, Purpose::Setup | Purpose::NewLeader));
-    own.filter(|(_, purpose)| *purpose == Purpose::Setup).last().map_or(0, |(index, _)| index)
+    let slots = columns_after(1, folded, end, &wanted, capacity.indexes);
+    columns_up_to(runs.columns(slots), last as i64)
 }
 
 /// An entry at the chosen index.
@@ -342,5 +349,3 @@ pub(super) fn chosen(
 const COMPARED: Index = 100_000;
 /// The most entries in a row that two logs have in common after they have parted.
 const EQUAL_BY_CHANCE: Index = 10;
-/// Nine members set themselves up with about twenty entries.
-const SETUP_MAX: Index = 40;

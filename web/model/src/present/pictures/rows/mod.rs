@@ -6,6 +6,7 @@
 mod answer;
 mod contents;
 pub mod dropped;
+mod internal;
 pub mod log;
 mod names;
 pub mod narration;
@@ -21,7 +22,7 @@ pub mod turn;
 use super::{
     inside::{Inside, Reader, watchers::Watchers},
     parts::{
-        Disks,
+        Disks, Omitted,
         axis::{Column, columns},
         staging::CardId,
     },
@@ -43,7 +44,7 @@ use crate::{
 pub(super) use contents::Contents;
 use dropped::Dropped;
 use engine::{
-    base::{Bytes, MachineId, Time},
+    base::{Bytes, Index, MachineId, Time},
     etcd::raft,
     lab::insight::story::{Focus, Kind, Story},
     sim::{ClientId, MomentId, Peer, World, timeline::Timeline},
@@ -89,6 +90,7 @@ pub struct Rows {
     pub outlook: Outlook,
     pub narration: Narration,
     pub reveal: Option<Reveal>,
+    pub omitted: Omitted,
 }
 
 /// One member.
@@ -150,6 +152,7 @@ pub struct Source<'a> {
     pub lesson: Option<&'a LessonSession>,
     /// The timeline's lab, if the picture follows its steps.
     pub lab: Option<&'a Lab>,
+    pub omitted: Omitted,
 }
 
 impl<'a> Source<'a> {
@@ -165,6 +168,7 @@ impl<'a> Source<'a> {
             compaction: None,
             lesson: None,
             lab: None,
+            omitted: Omitted::default(),
         }
     }
 
@@ -202,7 +206,7 @@ impl<'a> Source<'a> {
         let is_played = self
             .lesson
             .is_some_and(|it| matches!(it.phase(), Phase::BeforeTrouble | Phase::ShowingResult))
-            && self.opened.is_none();
+            && self.opened.is_none_or(|it| it.story.is_none());
         is_played || !self.is_scripted()
     }
 }
@@ -219,15 +223,15 @@ pub struct Opened<'a> {
 
 impl Rows {
     pub fn read(source: &Source, capacity: Capacity, disks: &mut Disks) -> Rows {
-        Rows::read_with(source, capacity, disks, |_| Vec::new())
+        Rows::read_with(source, capacity, disks, |_, pins| pins.folds_internal = true)
     }
 
-    /// `wanted` names more indexes that shouldn't be folded.
+    /// `pin` says what else is folded, and what isn't.
     fn read_with(
         source: &Source,
         capacity: Capacity,
         disks: &mut Disks,
-        wanted: impl FnOnce(&[Contents]) -> Vec<i64>,
+        pin: impl FnOnce(&[Contents], &mut Pins),
     ) -> Rows {
         let Source { timeline, frame, choice, opened, .. } = *source;
         let script = opened.and_then(|opened| Script::new(opened, timeline.cursor()));
@@ -248,10 +252,10 @@ impl Rows {
         let outlook = source.outlook();
         let narrated = source.lab.filter(|_| source.is_narrated());
         let narration = narrated.map(Narration::new).unwrap_or_default();
-        pins.add_steps(&outlook, narration.step.as_ref(), script.is_some());
-        pins.indexes.extend(wanted(&members));
+        pins.add_steps(&outlook, narration.step.as_ref(), script.is_some(), source.omitted);
+        pin(&members, &mut pins);
         let agreement = log::agreement(&members);
-        let setup_end = log::setup_end(&members);
+        let setup_end = internal::setup_end(&members);
         let (indexes, index_count) =
             log::axis(&members, choice, &pins, &focus, agreement, setup_end, capacity);
         let (keys, (revisions, revision_count)) =
@@ -259,14 +263,20 @@ impl Rows {
         let read_keys = if capacity.has_one_key { &keys[..keys.len().min(1)] } else { &keys };
 
         let describe = describer(timeline, [&request, &second_request], script.as_ref());
+        // one machine needs no words for agreeing with itself
+        let is_alone = source.omitted.terms && members.len() == 1;
         let row = |member: &Contents| Row {
             member: member.shown_view(),
             log: Log::read(member, &members, &indexes, setup_end, &describe),
             dropped: source.lab.and_then(|lab| Dropped::find(lab, member.view.id)),
-            remark: narration.remark(member),
+            remark: if is_alone { None } else { narration.remark(member) },
             store: Keys::read(source, member, &members, read_keys, &revisions),
             watchers: Watchers::read(member, &focus),
-            tally: tally_at(source, member, request.as_ref(), &narration),
+            tally: if is_alone {
+                None
+            } else {
+                tally_at(source, member, request.as_ref(), &narration)
+            },
             is_in_other_cluster: request
                 .as_ref()
                 .is_some_and(|it| !timeline.world().is_same_history(it.member, member.view.id)),
@@ -296,6 +306,7 @@ impl Rows {
             outlook,
             narration,
             reveal: reveal.clone(),
+            omitted: source.omitted,
             index_count,
             revision_count,
             indexes,
@@ -309,6 +320,18 @@ impl Rows {
             script,
             agreement,
         }
+    }
+
+    /// Returns false for a single machine in a lesson that hasn't come to elections.
+    pub fn has_roles(&self) -> bool {
+        !self.omitted.terms || self.rows.len() > 1
+    }
+
+    /// Returns true if an entry is in a narrow fold, so that its messages are no news either.
+    pub fn is_internal(&self, index: Index) -> bool {
+        let setup_end =
+            self.rows.iter().flat_map(|row| &row.log).next().map_or(0, |it| it.setup_end);
+        index <= setup_end || self.indexes.iter().any(|it| it.is_internal && it.has(index as i64))
     }
 
     /// Returns the requests that are drawn, the followed one first.

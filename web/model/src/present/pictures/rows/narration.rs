@@ -171,10 +171,6 @@ impl Narration {
         })
     }
 
-    pub fn has_restart(&self) -> bool {
-        self.past.iter().any(|it| it.kind.is_recovery())
-    }
-
     /// Returns true if a member has only just heard from the leader again.
     pub fn is_returning(&self, member: MachineId) -> bool {
         let follows = |step: &Step| matches!(step.kind, StepKind::Follows { .. });

@@ -7,7 +7,7 @@ use crate::state::lab::{
     survey::recent_acts,
 };
 use engine::{
-    base::{ClientId, MachineId},
+    base::{ClientId, Index, MachineId},
     lab::script::TERMINAL,
     sim::{Action, MomentId, timeline::Timeline},
 };
@@ -27,6 +27,10 @@ pub struct Outlook {
     /// The last leader and the one before it.
     pub leaders: Vec<MachineId>,
     pub has_election: bool,
+    /// The entries with which the winners begin their terms. The first one is part of the setup.
+    pub term_starts: Vec<i64>,
+    /// The first entry that a restarted member applies again.
+    pub reapplied: Option<Index>,
     /// The member whose log is repaired.
     pub repaired: Option<MachineId>,
     /// The order of the rows from before a reconnection, or else empty.
@@ -65,6 +69,9 @@ impl Outlook {
         let elections = earlier.chain(steps.iter().copied().filter(is_election));
         let mut leaders = Vec::from_iter(elections.rev().take(2).map(|step| step.member));
         leaders.dedup();
+        let is_start = matches!(recorded[0].kind, StepKind::Started { .. });
+        let won =
+            steps.iter().copied().filter(is_election).filter(|it| !is_start && !it.is_only_voter);
 
         Outlook {
             watched: find(|it| matches!(it, StepKind::Unsynced { .. })),
@@ -73,6 +80,11 @@ impl Outlook {
             endpoint: last_sent(|_| true),
             leaders,
             has_election: steps.iter().any(is_election),
+            term_starts: Vec::from_iter(won.map(|step| step.last_index as i64)),
+            reapplied: steps
+                .iter()
+                .find(|it| matches!(it.kind, StepKind::Reapplied { .. }))
+                .and_then(|it| it.kind.index()),
             repaired: find(|it| matches!(it, StepKind::Dropped { .. }))
                 .or(find(|it| matches!(it, StepKind::CaughtUp { .. }))),
             order: order_before_reconnecting(lab.timeline()),

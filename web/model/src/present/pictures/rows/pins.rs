@@ -7,7 +7,7 @@ use super::{
     store,
 };
 use crate::{
-    present::pictures::parts::{Label, label::mentions},
+    present::pictures::parts::{Label, Omitted, label::mentions},
     state::{lab::steps::Step, lesson::session::LessonSession},
 };
 use engine::{
@@ -26,11 +26,20 @@ pub(super) struct Pins {
     /// The axes have room up to these.
     pub last_index: i64,
     pub last_revision: i64,
+    /// Runs of etcd's own entries get narrow columns, except for these entries.
+    pub folds_internal: bool,
+    pub unfolded: Vec<i64>,
 }
 
 impl Pins {
     /// Adds the subjects of all steps of the action. If they don't all fit, the current one does.
-    pub fn add_steps(&mut self, outlook: &Outlook, told: Option<&Step>, is_story: bool) {
+    pub fn add_steps(
+        &mut self,
+        outlook: &Outlook,
+        told: Option<&Step>,
+        is_story: bool,
+        omitted: Omitted,
+    ) {
         self.last_index = outlook.indexes.last;
         self.last_revision = outlook.revisions.last;
         // a member's story has a focus of its own
@@ -38,8 +47,14 @@ impl Pins {
             return;
         }
 
-        self.indexes.extend(told.and_then(|it| it.kind.index()).map(|index| index as i64));
-        self.indexes.extend(&outlook.indexes.subjects);
+        // a text that hasn't introduced terms or indexes doesn't speak of the entries that steps name
+        if !omitted.terms {
+            self.unfolded.extend(&outlook.term_starts);
+        }
+        if !omitted.indexes {
+            self.indexes.extend(told.and_then(|it| it.kind.index()).map(|index| index as i64));
+            self.indexes.extend(&outlook.indexes.subjects);
+        }
         self.revisions.extend(told.and_then(|it| it.kind.revision()));
         self.revisions.extend(&outlook.revisions.subjects);
     }

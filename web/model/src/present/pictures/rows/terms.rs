@@ -185,7 +185,7 @@ impl Rows {
     ) -> Rows {
         let capacity =
             Capacity { indexes: columns, revisions: columns, fold_step: 1, has_one_key: true };
-        let mut rows = Rows::read_with(source, capacity, disks, |members| {
+        let mut rows = Rows::read_with(source, capacity, disks, |members, pins| {
             let ends = members
                 .iter()
                 .map(|it| exchange.compared(it.view.id).map_or(it.log().last(), |it| it.index));
@@ -195,7 +195,7 @@ impl Rows {
                 .flat_map(|it| it.probes.iter().map(|it| it.index).chain(it.coming));
             // a probe will end there, and shouldn't have to unfold it
             let agreed = agreement(members).conflict().map(|index| index - 1);
-            ends.chain(probed).chain(agreed).map(|index| index as i64).collect()
+            pins.indexes.extend(ends.chain(probed).chain(agreed).map(|index| index as i64));
         });
 
         // in a lesson's still, messages would only lie on the entries that it's about

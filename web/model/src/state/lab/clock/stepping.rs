@@ -4,15 +4,23 @@ use super::{
     Clock, Excerpt,
     pace::{self, Leg},
 };
-use crate::state::lab::{
-    Lab, memory,
-    steps::{NearbySteps, Step, StepKind},
-    survey::reaches_majority,
+use crate::state::{
+    lab::{
+        Lab, memory,
+        steps::{NearbySteps, Rank, Step, StepKind},
+        survey::reaches_majority,
+    },
+    ui::level::Part,
 };
-use engine::{base::Time, sim::MomentId};
+use engine::{
+    base::{MachineId, Time},
+    sim::{Machine, MomentId},
+};
 
 /// How far › looks for a step that it can't foresee.
 const SEARCHED_MOMENTS: usize = 5000;
+/// An action with more steps has begun something that goes on, such as a load.
+const MAX_STEPS_OF_ACTION: usize = 30;
 /// The heartbeats of one round end their ways within this time.
 const ONE_ROUND: Time = Time::from_ms(12);
 
@@ -37,6 +45,28 @@ impl Lab {
     pub fn told_step(&self) -> Option<&Step> {
         let step = self.nearby_steps().current();
         (self.clock.told == Some(step.moment)).then_some(step)
+    }
+
+    /// Returns the member that the action at the playhead is about, in a close-up or among the cards.
+    pub fn subject_member(&self, part: Option<Part>) -> Option<MachineId> {
+        let world = self.timeline.world();
+        let has_watcher = |machine: &&Machine| {
+            machine
+                .server
+                .as_ref()
+                .is_some_and(|it| it.watches().watchable().watchers().next().is_some())
+        };
+        let steps = self.nearby_steps().of_action().iter().filter(|it| it.rank != Rank::Joined);
+        let mut members = steps.rev().filter_map(|step| world.machine(step.member));
+        let machine = match part {
+            // only a leader counts leases down and tracks the logs
+            Some(Part::Leases | Part::Raft) => return world.leader(),
+            Some(Part::Watchers) => {
+                members.clone().chain(world.machines()).find(has_watcher).or(members.next())
+            }
+            Some(Part::Wal | Part::KeyIndex | Part::Database | Part::Txn) | None => members.next(),
+        };
+        machine.map(|it| it.id)
     }
 
     /// Lets a span of time pass in a few seconds, unless an action or a loss comes first.
@@ -79,6 +109,20 @@ impl Lab {
             self.tell_step();
         }
         self.clock.playback.resumes = true;
+    }
+
+    /// Runs at once through the last action's steps, up to a loss or the hold after a cut.
+    pub fn run_to_outcome(&mut self) {
+        let hold = self.clock.hold.map(|(at, _)| at);
+        for _ in 0..MAX_STEPS_OF_ACTION {
+            self.steps.renew_forecast(&self.timeline);
+            let is_coming =
+                |step: &Step| !step.kind.is_loss() && hold.is_none_or(|at| step.at <= at);
+            if !self.nearby_steps().next().is_some_and(is_coming) {
+                break;
+            }
+            self.step_forward();
+        }
     }
 
     /// Returns false if › would find nothing to go to.

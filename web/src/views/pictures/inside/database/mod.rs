@@ -70,6 +70,9 @@ impl Drawing<'_> {
         for tile in &backend.file {
             scene.add(self.tile(CardId::Database, tile, line));
         }
+        if self.has_store() {
+            return self.unsaved_rows(scene, backend, line, footer);
+        }
         self.line_name(
             scene,
             Inner::RowsName,
@@ -93,7 +96,25 @@ impl Drawing<'_> {
         }
     }
 
+    /// Without the batch, the database keeps a place for the rows that wait there.
+    fn unsaved_rows(&self, scene: &mut Scene, backend: &Backend, line: Rect, footer: Option<Rect>) {
+        for tile in &backend.batch {
+            let rect = self.painter.in_column(self.row_scale(line).piece(tile.piece, line));
+            let lines = self.painter.words.inside.not_saved.iter();
+            let words =
+                Vec::from_iter(lines.map(|it| self.theme.fit([Text::note(*it)], rect.width())));
+            let id = self.id(Inner::Vacant(CardId::Database, tile.piece.column));
+            scene.add(self.theme.tile(id, &words, Style::Hollow, rect));
+        }
+        if let Some(footer) = footer {
+            self.when_written(scene, CardId::Database, footer);
+        }
+    }
+
     fn row_scale(&self, body: Rect) -> Scale<'_> {
+        if self.is_plain() {
+            return self.revisions_in(body);
+        }
         self.revisions_in(rows_frame(self.hints, &self.halves.column_theme, body))
     }
 
@@ -150,6 +171,9 @@ impl Drawing<'_> {
 
         let mut lines = match (&tile.rows[..], tile.count) {
             (_, Some(0)) => vec![revision, theme.fit([Text::note(text.gone)], width)],
+            ([(_, label)], _) if self.rows.omitted.revisions => {
+                painter.label_lines(label, width).into()
+            }
             ([(_, label)], _) => {
                 let [key, action] = painter.label_lines(label, i32::MAX);
                 vec![

@@ -8,7 +8,7 @@ use super::{
     Drawing,
     layout::{CardFrames, Detail, Heights},
 };
-use crate::views::pictures::parts::{FOLD_WIDTH, TallyBox};
+use crate::views::pictures::parts::{FOLD_WIDTH, INTERNAL_WIDTH, TallyBox};
 use model::{
     present::{
         cluster::tally::Topic,
@@ -134,7 +134,9 @@ impl Drawing<'_> {
         };
         let fold_width =
             if capacity < most { body.width() } else { self.halves.column_theme.px(FOLD_WIDTH) };
-        Scale::new(&self.rows.indexes, capacity, body).with_fold_width(fold_width)
+        Scale::new(&self.rows.indexes, capacity, body)
+            .with_fold_width(fold_width)
+            .with_internal_width(self.halves.column_theme.px(INTERNAL_WIDTH), self.hints.is_guided)
     }
 
     fn above_log(&self, scene: &mut Scene, scale: Scale, line: Rect) {

@@ -48,7 +48,9 @@ impl Drawing<'_> {
         }
 
         // the log above says it all, unless it's gone or the WAL is the subject
-        let is_subject = self.halves.subjects.contains(&CardId::Wal) || !self.inside.is_running;
+        let is_subject = self.halves.subjects.contains(&CardId::Wal)
+            || !self.inside.is_running
+            || self.is_plain();
         let height = if is_subject { self.theme.tile_height } else { self.theme.button_height };
         let (line, footer) = self.tiles_and_footer(body, self.theme.chip_height, height);
         let scale = self.index_scale(body);
@@ -63,6 +65,9 @@ impl Drawing<'_> {
         self.vacant_columns(scene, CardId::Wal, scale, used, line);
 
         let (Some(mut footer), Some(newest)) = (footer, wal.segments.last()) else { return };
+        if self.is_plain() {
+            return self.when_written(scene, CardId::Wal, footer);
+        }
         if self.cues.wal.shows_snapshot {
             return self.snapshot(scene, footer);
         }
@@ -110,7 +115,9 @@ impl Drawing<'_> {
 
     fn record(&self, wal: &Wal, entry: &Entry, rect: Rect) -> Element {
         let Entry { index, term, .. } = *entry;
-        let is_committed = self.row.log.as_ref().is_ok_and(|log| index <= log.committed);
+        // without the log beside it, a record doesn't say how far its entry has come
+        let is_committed = self.hints.omitted.card(CardId::Log)
+            || self.row.log.as_ref().is_ok_and(|log| index <= log.committed);
         let safety = if index > wal.synced {
             Safety::NotOnDisk
         } else if is_committed {
@@ -129,7 +136,11 @@ impl Drawing<'_> {
 
     fn records(&self, wal: &Wal, from: Index, to: Index, rect: Rect) -> Element {
         let style = if to > wal.synced { Style::Dashed } else { Style::Folded };
-        let text = self.painter.range(from as i64, to as i64, rect.width()).tone(Tone::Muted);
-        self.theme.tile(self.id(Inner::Records { from }), &[text], style, rect)
+        let text = if self.rows.omitted.indexes || self.rows.is_internal(from) && from == to {
+            Text::literal("…")
+        } else {
+            self.painter.range(from as i64, to as i64, rect.width())
+        };
+        self.theme.tile(self.id(Inner::Records { from }), &[text.tone(Tone::Muted)], style, rect)
     }
 }

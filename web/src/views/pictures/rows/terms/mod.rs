@@ -67,7 +67,7 @@ pub fn scene(painter: Painter, rows: &Rows, exchange: &Exchange, columns: &Colum
             ));
         }
         painter.member(&mut scene, row, frames.circle);
-        painter.member_badges(&mut scene, &row.member, frames.circle, frames.whole);
+        painter.member_badges(&mut scene, rows, &row.member, frames.circle, frames.whole);
         drawing.log(&mut scene, row, frames);
         drawing.probes(&mut scene, frames);
         drawing.answer(&mut scene, row, frames);

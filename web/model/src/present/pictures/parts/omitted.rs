@@ -1,0 +1,49 @@
+//! The parts that a lesson leaves out of a picture, because its text hasn't introduced them.
+
+use super::staging::CardId;
+use engine::lab::lesson::notes::PicturePart;
+
+#[derive(Clone, Copy, Default, PartialEq, Eq, Debug)]
+pub struct Omitted {
+    /// Entries keep the colours of their terms.
+    pub terms: bool,
+    /// The columns still line up. The mark of the applied entries goes too, because it's an index.
+    pub indexes: bool,
+    pub revisions: bool,
+    /// One bit for each [`CardId`].
+    cards: u8,
+}
+
+impl Omitted {
+    pub fn new(parts: &[PicturePart]) -> Omitted {
+        let cards = [
+            (PicturePart::Requests, CardId::Requests),
+            (PicturePart::Log, CardId::Log),
+            (PicturePart::Wal, CardId::Wal),
+            (PicturePart::Watchers, CardId::Watchers),
+            (PicturePart::Leases, CardId::Leases),
+            (PicturePart::KeyIndex, CardId::Keys),
+            (PicturePart::Batch, CardId::Batch),
+            (PicturePart::Database, CardId::Database),
+        ];
+        let cards = cards.into_iter().filter(|(part, _)| parts.contains(part));
+        Omitted {
+            terms: parts.contains(&PicturePart::Terms),
+            indexes: parts.contains(&PicturePart::Indexes),
+            revisions: parts.contains(&PicturePart::Revisions),
+            cards: cards.map(|(_, card_id)| 1 << card_id as u8).sum(),
+        }
+    }
+
+    pub fn card(self, card_id: CardId) -> bool {
+        self.cards & 1 << card_id as u8 != 0
+    }
+
+    pub fn any_card(self) -> bool {
+        self.cards != 0
+    }
+
+    pub fn is_empty(self) -> bool {
+        self == Omitted::default()
+    }
+}

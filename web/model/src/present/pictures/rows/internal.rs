@@ -1,0 +1,82 @@
+//! Runs of etcd's own entries: members join and publish their names, and a leader begins its term.
+//! Each run takes one narrow column, wherever it stands.
+//!
+//! ```text
+//! indexes  1 … 4   5     6     7 … 14   15
+//! slots      1     2     3       4       5
+//!          [ … ] [cat] [dog]   [ … ]   [fox]
+//! ```
+
+use super::Contents;
+use crate::present::pictures::parts::{Label, axis::Column, label::Purpose};
+use engine::base::{Index, Names};
+use std::ops::RangeInclusive;
+
+/// Older entries are in the first fold anyway.
+const SEARCHED: Index = 24;
+/// Nine members set themselves up with about twenty entries.
+const SETUP_MAX: Index = 40;
+
+/// The runs, from the oldest on. An axis is laid out in slots, of which each run takes one.
+#[derive(Default)]
+pub(super) struct InternalRuns(Vec<RangeInclusive<i64>>);
+
+impl InternalRuns {
+    /// Finds the runs up to an index. A `kept` entry belongs to none.
+    pub fn find(members: &[Contents], setup_end: Index, last: Index, kept: &[i64]) -> InternalRuns {
+        let Some(log) = members.iter().map(Contents::log).max_by_key(|log| log.last()) else {
+            return InternalRuns::default();
+        };
+        let names = Names::default();
+        let recent = last.saturating_sub(SEARCHED).max(setup_end) + 1..=last;
+        let recent = recent.filter(|index| {
+            log.entry(*index).is_some_and(|it| Label::of_entry(&names, it).purpose.is_internal())
+        });
+
+        let mut runs: Vec<RangeInclusive<i64>> = Vec::new();
+        let indexes = (1..=setup_end).chain(recent).map(|index| index as i64);
+        for index in indexes.filter(|index| !kept.contains(index)) {
+            match runs.last_mut() {
+                Some(run) if run.end() + 1 == index => *run = *run.start()..=index,
+                _ => runs.push(index..=index),
+            }
+        }
+        InternalRuns(runs)
+    }
+
+    pub fn slot(&self, index: i64) -> i64 {
+        let saved = self.0.iter().map(|run| (index.min(*run.end()) - run.start()).max(0));
+        index - saved.sum::<i64>()
+    }
+
+    /// Turns columns of slots into columns of indexes. A run right after a fold joins it.
+    pub fn columns(&self, slots: Vec<Column>) -> Vec<Column> {
+        let mut columns: Vec<Column> = Vec::new();
+        for Column { from, to, .. } in slots {
+            let (from, to) = (self.last_index(from - 1) + 1, self.last_index(to));
+            let is_internal = self.0.contains(&(from..=to));
+            match columns.last_mut() {
+                Some(fold) if is_internal && fold.is_fold() => fold.to = to,
+                _ => columns.push(Column { from, to, is_internal }),
+            }
+        }
+        columns
+    }
+
+    fn last_index(&self, slot: i64) -> i64 {
+        let earlier = self.0.iter().filter(|run| self.slot(*run.start()) <= slot);
+        slot + earlier.map(|run| run.end() - run.start()).sum::<i64>()
+    }
+}
+
+/// Returns the last of the entries with which a new cluster sets itself up. No client has asked for those.
+pub(super) fn setup_end(members: &[Contents]) -> Index {
+    let Some(log) = members.iter().map(Contents::log).max_by_key(|log| log.last()) else {
+        return 0;
+    };
+    let names = Names::default();
+    let first = (1..=SETUP_MAX).map_while(|index| log.entry(index));
+    let purposes = first.map(|entry| (entry.index, Label::of_entry(&names, entry).purpose));
+    let own = purposes.take_while(|(_, it)| it.is_internal());
+    own.filter(|(_, purpose)| *purpose == Purpose::Setup).last().map_or(0, |(index, _)| index)
+}

@@ -12,6 +12,7 @@ mod challenges;
 mod closeups;
 mod editor;
 mod export;
+mod first_lesson;
 mod handout;
 mod hands;
 mod headline;

@@ -58,7 +58,7 @@ enum Proof {
 /// The stage in a window of 1366 by 657 pixels.
 const STAGE: (u32, u32) = (924, 558);
 
-fn scene(state: &State) -> Option<Scene> {
+pub fn scene(state: &State) -> Option<Scene> {
     let words = Words::EN;
     let timeline = state.lab.timeline();
     let frame = frame(timeline);
@@ -237,7 +237,7 @@ fn is_about(quote: &Quote, clause: &Clause) -> bool {
         || matches!(clause, Clause::Logged(text) if quote.command.is_none() && has(text))
 }
 
-fn open(address: &str) -> Tab {
+pub fn open(address: &str) -> Tab {
     let mut tab = Tab::open(address);
     tab.send(Msg::ResizeStage(Room::new(STAGE.0, STAGE.1)));
     tab

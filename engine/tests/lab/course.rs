@@ -276,6 +276,7 @@ fn a_wrong_direction_for_a_picture_is_named_with_its_line() {
         ("picture view: disk", "there's no view called disk"),
         ("picture from: start", "no story has a step called start"),
         ("picture axis: index", "there's no such axis"),
+        ("picture without: terms | disks", "a picture has no part disks"),
         ("picture until: soon", "this isn't a clause"),
         ("picture quote: c1 | c2 | c3", "this line has more than 2 parts"),
     ] {

@@ -200,7 +200,7 @@ fn save_run(state: &mut State) {
     }
 }
 
-fn make_demo(words: Words, state: &State) -> Msg {
+fn make_demo(words: Words, state: &mut State) -> Msg {
     if state.mode().file.is_some_and(|file| file.deck.is_some()) {
         return Msg::Deck(DeckMsg::Edit);
     }

@@ -27,7 +27,7 @@ use focus::FocusMove;
 use gloo_events::EventListener;
 use gloo_timers::callback::Timeout;
 use model::{
-    present::tools::because::Because,
+    present::{deck, tools::because::Because},
     state::{
         State,
         lab::FRAME_MS,
@@ -157,9 +157,7 @@ impl Component for App {
             browser::measure::check_typeface();
             let msg = self.carry_out(msg, state);
             state.update(msg, dom::clock_ms());
-            if let Some(msg) =
-                model::present::deck::extension(state, |claim| self.words.caption(claim))
-            {
+            if let Some(msg) = deck::extension(state, |claim| self.words.caption(claim)) {
                 state.update(msg, dom::clock_ms());
             }
             if let Some(selector) = focus.target(state) {

@@ -5,6 +5,7 @@ mod labels;
 mod legible;
 mod motion;
 mod opened;
+mod plain;
 mod terms;
 pub mod truth;
 
@@ -101,6 +102,7 @@ impl Viewer {
             compaction: None,
             lesson: None,
             lab: Some(lab),
+            omitted: hints.omitted,
         };
         let Picture { rows, scene, .. } =
             Picture::draw(self.words, &source, &hints, &mut Disks::default(), None);

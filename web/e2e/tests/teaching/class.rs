@@ -6,9 +6,13 @@ use e2e::{
     lab::{READY, led, run},
     level::{learn, share, show},
     sight::HALL,
-    story::click,
+    story::{click, type_line},
 };
 use serde_json::Value;
+
+/// The rectangle of a slide's picture.
+const PICTURE: &str = "(({ x, y, width, height }) => [x, y, width, height].map(Math.round))
+    (document.querySelector('.middle').getBoundingClientRect())";
 
 fn has(what: &str) -> String {
     format!("!!document.querySelector('{what}')")
@@ -50,11 +54,13 @@ async fn a_remote_control_steps_through_the_lecture_and_shows_every_result() -> 
     let place = "[[...document.querySelectorAll('.dot')].findIndex(it => it.ariaCurrent) + 1,
         !!document.querySelector('.see'), !!document.querySelector('.choice-row.true')]";
     let (mut seen, mut bets, mut results) = (vec![], vec![], vec![]);
+    let first_picture = browser.eval(PICTURE).await?;
     for _ in 0..5 * steps {
         let now = browser.eval(place).await?;
         let (step, is_bet, is_result): (usize, bool, bool) = serde_json::from_value(now)?;
 
         assert_eq!(browser.faults(HALL.1).await?, [""; 0], "step {step}");
+        assert_eq!(browser.eval(PICTURE).await?, first_picture, "step {step}");
         seen.push(step);
         bets.extend(is_bet.then_some(step));
         results.extend(is_result.then_some(step));
@@ -69,6 +75,26 @@ async fn a_remote_control_steps_through_the_lecture_and_shows_every_result() -> 
     browser.sees(".learned", "majority").await?;
     browser.press("PageUp").await?;
     browser.sees(".see", "").await?;
+    browser.assert_quiet().await
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn a_what_if_leaves_the_picture_of_a_slide_in_its_place() -> Answer {
+    let (site, browser) = (Site::start(), Browser::start().await?);
+    browser.viewport(HALL.0).await?;
+    for step in [2, 4, 8, 24] {
+        browser.open("about:blank").await?;
+        browser.open(&format!("{}#lesson=how-etcd-works.{step}&hall", site.url)).await?;
+        browser.sees(".slide .scene", "").await?;
+        let picture = browser.eval(PICTURE).await?;
+
+        browser.press("/").await?;
+        type_line(&browser, "get pet --endpoints=n2 --consistency=s").await?;
+        browser.sees(".news", "What if").await?;
+        assert_eq!(browser.eval(PICTURE).await?, picture, "step {step}");
+        assert_eq!(browser.faults(HALL.1).await?, [""; 0], "step {step}");
+    }
     browser.assert_quiet().await
 }
 

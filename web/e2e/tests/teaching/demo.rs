@@ -17,7 +17,7 @@ async fn in_editor() -> Answer<(Site, Browser)> {
     run(&browser, "put pet dog; run 300ms; crash leader; run 3s").await?;
     browser.point_and_click("[data-menu=share] > summary", "").await?;
     browser.point_and_click(".list button", "Make a demo").await?;
-    browser.sees(".slide-list", "has crashed").await?;
+    browser.sees(".slide-list", "wins the election").await?;
     Ok((site, browser))
 }
 
@@ -31,11 +31,11 @@ async fn retype(browser: &Browser, text: &str) -> Answer {
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn an_edited_demo_outlasts_a_reload_and_its_caption_stays_text() -> Answer {
     let (site, browser) = in_editor().await?;
-    browser.point_and_click(".slide-list .caption", "A put of pet").await?;
+    browser.point_and_click(".slide-list .caption", "wins the election").await?;
     browser.assert_focus(".slide-caption textarea").await?;
     retype(&browser, CAPTION).await?;
     browser.point_and_click(".views button", "Lanes").await?;
-    browser.point_and_click(".slide-list input", "").await?;
+    browser.point_and_click(".slide-list input:checked", "").await?;
     browser.assert_no_barriers("the editor").await?;
 
     browser.reload().await?;
@@ -56,14 +56,14 @@ async fn an_edited_demo_outlasts_a_reload_and_its_caption_stays_text() -> Answer
 async fn the_third_click_presents_and_escape_returns_to_the_editor() -> Answer {
     let (_site, browser) = in_editor().await?;
     browser.point_and_click(".editor button", "Present").await?;
-    browser.sees("[data-present] .captioned h2", "wins the election").await?;
+    browser.sees("[data-present] .slide h2", "A put of pet").await?;
 
-    for key in ["PageDown", "PageDown", "PageUp"] {
+    for key in ["PageDown", "PageUp"] {
         browser.press(key).await?;
     }
-    browser.assert_in_sight(".captioned .request", "put pet dog → OK").await?;
+    browser.assert_in_sight(".slide .request", "put pet dog → OK").await?;
     browser.press("Escape").await?;
-    browser.sees(".slide-list", "has crashed").await?;
+    browser.sees(".slide-list", "wins the election").await?;
     browser.assert_quiet().await
 }
 

@@ -35,20 +35,24 @@ const NEAR: Time = Time::from_ms(150);
 /// No slide's text is shorter, which tells early that a run has too many steps for a file.
 const SLIDE_BYTES_MIN: usize = 60;
 
-/// Returns the demo of the run on the stage, in the view that it has now. `caption` puts a claim into words.
+/// Returns the demo of the run on the stage, in the view that it has now. Its last action runs to its
+/// outcome first. `caption` puts a claim into words.
 ///
 /// # Errors
 /// The run began with the visitor's own files, or a lesson has no room for it.
 pub fn of_run(
-    state: &State,
+    state: &mut State,
     title: &str,
     caption: impl Fn(&Claim) -> String,
 ) -> Result<Deck, Noticed> {
-    let run = state.lab.timeline();
-    if run.has_files() {
+    if state.lab.timeline().has_files() {
         return Err(Noticed::DemoHasFiles);
     }
+    if !state.lab.timeline().in_the_past() {
+        state.lab.run_to_outcome();
+    }
 
+    let run = state.lab.timeline();
     let steps = told_steps(&state.lab);
     if steps.len() > BYTES_MAX / SLIDE_BYTES_MIN || steps.iter().any(|it| it.moment >= MOMENTS_MAX)
     {
@@ -65,16 +69,9 @@ pub fn of_run(
 
     let level =
         if matches!(state.ui.level, Level::Tool(_)) { state.ui.overview } else { state.ui.level };
-    let sight = Sight {
-        level,
-        member: if !level.has_member() {
-            None
-        } else if state.is_editing() {
-            state.ui.member
-        } else {
-            state.member()
-        },
-    };
+    // a slide that's added in the editor opens the member that it's about, unless you've chosen one
+    let member = if state.is_editing() { state.ui.member } else { state.member() };
+    let sight = Sight { level, member: member.filter(|_| level.has_member()) };
     // what was undone is still in the recording
     let undone = run.acts().iter().map(|act| act.moment).find(|moment| *moment > run.cursor());
     let cache = HeadlineCache::default();
@@ -125,7 +122,7 @@ pub fn of_run(
 
 /// Returns the message that adds an action to the open demo, if the editor has one after its last slide.
 pub fn extension(state: &mut State, caption: impl Fn(&Claim) -> String) -> Option<Msg> {
-    if !state.finish_added_action() {
+    if !state.has_added_action() {
         return None;
     }
     // a run that has become too long stays a detour

@@ -126,7 +126,7 @@ fn a_demo_typed_at_any_pace_has_each_caption_with_its_command() {
         }
         tab.wait(20_000.0);
 
-        let deck = deck::of_run(&tab.state, "Late", |claim| Words::EN.caption(claim)).unwrap();
+        let deck = deck::of_run(&mut tab.state, "Late", |claim| Words::EN.caption(claim)).unwrap();
         let mut commands = 0;
         let mut captions = vec![Vec::new(); LATE_WATCHER.len() + 1];
         for slide in &deck.slides {

@@ -4,15 +4,19 @@ use engine::{
     base::{MachineId, Rng, Text},
     lab::lesson::Lesson,
 };
-use model::state::{
-    State,
-    address::TWO_MINUTES,
-    lab::{Selection, terminal::scrollback::FIRST},
-    learn::{LearnMsg, library, topics::Example},
-    lesson::session::LessonSession,
-    msg::{LessonMsg, Msg},
-    storage::device::{Device, Entry, NotStored, Shelf},
-    ui::notice::Noticed,
+use model::{
+    present::deck,
+    state::{
+        State,
+        address::TWO_MINUTES,
+        lab::{Selection, terminal::scrollback::FIRST},
+        learn::{LearnMsg, library, topics::Example},
+        lesson::session::LessonSession,
+        msg::{LessonMsg, Msg},
+        storage::device::{Device, Entry, NotStored, Shelf},
+        ui::notice::Noticed,
+    },
+    text::Words,
 };
 use std::{
     cell::{Cell, RefCell},
@@ -170,6 +174,9 @@ impl Tab {
 
     pub fn send(&mut self, msg: Msg) {
         self.state.update(msg, self.now_ms);
+        if let Some(msg) = deck::extension(&mut self.state, |claim| Words::EN.caption(claim)) {
+            self.state.update(msg, self.now_ms);
+        }
         self.wake();
         if self.state.library.take_request() {
             self.lesson(LessonMsg::Loaded(self.state.language, Some(LESSONS.with(Rc::clone))));

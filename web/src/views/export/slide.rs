@@ -22,9 +22,9 @@ pub const SLIDE_PIXELS: (u16, u16) = (1280, 720);
 /// picture that the editor and the projector have.
 const WIDTH: i32 = 896;
 const HEIGHT: i32 = 504;
-const MARGIN: i32 = 12;
-const SENTENCE_HEIGHT: i32 = 54;
-const STRIP_HEIGHT: i32 = 68;
+const MARGIN: i32 = 18;
+const SENTENCE_HEIGHT: i32 = 56;
+const STRIP_HEIGHT: i32 = 72;
 const FOOTER_LINE_HEIGHT: i32 = 21;
 const MAX_FOOTER_LINES: usize = 3;
 

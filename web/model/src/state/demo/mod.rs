@@ -89,16 +89,11 @@ impl State {
         self.is_editing() && self.guide.session().is_some_and(LessonSession::is_last)
     }
 
-    /// Lets an action after the last slide run to its outcome. Returns false if there is none, and
-    /// else the run is ready to become the longer demo.
-    pub fn finish_added_action(&mut self) -> bool {
+    /// Returns true if the run has an action after the last slide, and so is a longer demo.
+    pub fn has_added_action(&self) -> bool {
         let session = self.guide.session().filter(|_| self.is_at_end_of_demo());
         let newest = self.lab.timeline().acts().last().map(|act| act.moment);
-        if !session.is_some_and(|it| it.answers.has_acted && newest > Some(it.answers.since)) {
-            return false;
-        }
-        self.lab.run_to_outcome();
-        true
+        session.is_some_and(|it| it.answers.has_acted && newest > Some(it.answers.since))
     }
 
     /// Adds the slides of a longer run to the open demo, and plays the last one.

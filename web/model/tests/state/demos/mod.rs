@@ -1,5 +1,6 @@
 //! A run becomes a demo, which is edited, presented and passed on.
 
+mod adding;
 mod files;
 mod versions;
 
@@ -46,7 +47,7 @@ impl Tab {
     }
 
     pub fn make_demo(&mut self) {
-        match deck::of_run(&self.state, "Mine", |claim| Words::EN.caption(claim)) {
+        match deck::of_run(&mut self.state, "Mine", |claim| Words::EN.caption(claim)) {
             Ok(deck) => self.edit(DeckMsg::Made(Rc::new(deck))),
             Err(why) => self.state.ui.warn(why),
         }
@@ -130,19 +131,13 @@ fn each_step_of_a_random_demo_has_the_cluster_of_its_run() {
 }
 
 #[test]
-fn a_request_and_an_election_are_one_slide_each() {
+fn each_action_is_one_slide_and_the_clusters_start_is_none() {
     let tab = Tab::with_demo();
     let captions =
         Vec::from_iter(tab.session().lesson.steps.iter().map(|step| step.title.as_str()));
     assert_eq!(
         captions,
-        [
-            "n1 wins the election.",
-            "A put of pet becomes revision 2.",
-            "n1, the leader, has crashed.",
-            "n3 wins the election.",
-            "n3 returned dog."
-        ]
+        ["A put of pet becomes revision 2.", "n3 wins the election.", "n3 returned dog."]
     );
 }
 
@@ -222,10 +217,10 @@ fn a_caption_has_its_key_and_its_value_as_they_are() {
     tab.make_demo();
     let captions = Vec::from_iter(tab.session().lesson.steps.iter().map(|it| it.title.as_str()));
     assert_eq!(
-        captions[1..3],
+        captions[..2],
         ["A put of k`ls` becomes revision 2.", "A put of it's becomes revision 3."]
     );
-    assert!(captions[3].ends_with("returned l'eau."), "{captions:?}");
+    assert!(captions[2].ends_with("returned l'eau."), "{captions:?}");
 }
 
 #[test]
@@ -304,8 +299,8 @@ fn a_slide_that_a_later_action_cuts_short_keeps_its_caption() {
 
         tab.make_demo();
         let lesson = &tab.session().lesson;
-        assert_eq!(lesson.steps[1].title, "Mine", "{wait}");
-        assert_eq!(play::at(lesson, 2).acts(), acts, "{wait}");
+        assert_eq!(lesson.steps[0].title, "Mine", "{wait}");
+        assert_eq!(play::at(lesson, 1).acts(), acts, "{wait}");
     }
 }
 
@@ -413,7 +408,7 @@ fn a_frame_plays_all_steps_in_a_loop_until_its_paused() {
         tab.wait(1000.0);
     }
     steps.dedup();
-    assert_eq!(steps[..7], [0, 1, 2, 3, 4, 0, 1]);
+    assert_eq!(steps[..5], [0, 1, 2, 0, 1]);
 
     tab.send(Msg::Toggle);
     let paused = tab.screen();

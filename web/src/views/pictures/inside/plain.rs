@@ -9,6 +9,7 @@
 
 use super::{Drawing, layout::Heights};
 use crate::views::pictures::parts::{KeyLine, Values, member::state_word};
+use engine::base::Index;
 use model::{
     present::pictures::parts::staging::{CardId, Link},
     scene::{
@@ -18,7 +19,7 @@ use model::{
 };
 
 pub(super) fn heights(theme: &Theme, card_id: CardId) -> Heights {
-    let compact = theme.tile_height;
+    let compact = theme.tile_height + theme.padding;
     // a card on the disk says when it's written
     let usual = if card_id.is_on_disk() { compact + theme.chip_pitch() } else { compact };
     Heights { compact, usual }
@@ -93,6 +94,12 @@ impl Drawing<'_> {
         self.painter.key_line(scene, &line, &[Text::default()]);
     }
 
+    /// Returns the entry that a restart has applied again, once it has.
+    pub(super) fn read_back(&self) -> Option<Index> {
+        let applied = self.row.log.as_ref().ok()?.applied?;
+        self.rows.outlook.reapplied.filter(|index| *index <= applied)
+    }
+
     /// Draws where the store has got its keys from, once a restart has.
     pub(super) fn recovery_arrows(&self, scene: &mut Scene) {
         let card = |card_id| self.layout.card(card_id).map(|it| it.whole);
@@ -109,12 +116,11 @@ impl Drawing<'_> {
             self.recovery_arrow(scene, Link::Flush, ends, text.loaded_first);
         }
 
-        let is_applied = self.row.log.as_ref().is_ok_and(|log| log.applied >= Some(index));
         let mut elements = scene.elements.iter();
         let record = elements.find(|it| matches!(it.id.kind, ElementKind::Inner(Inner::Record { index: own, .. }) if own == index));
         let change =
             scene.elements.iter().rfind(|it| matches!(it.id.kind, ElementKind::Change { .. }));
-        if let (Some(record), Some(change), true) = (record, change, is_applied) {
+        if let (Some(record), Some(change), true) = (record, change, self.read_back().is_some()) {
             let end =
                 Point { x: change.rect.center_x(), y: change.rect.bottom + self.theme.margin };
             self.recovery_arrow(

@@ -259,13 +259,14 @@ fn tree(plan: &Plan, hints: &LayoutHints) -> Flex<Slot> {
         let shares = rows.iter().map(|(_, detail)| share(*detail)).sum();
         let rows = rows
             .iter()
-            .map(|&(member, detail)| row_tree(member, detail, theme).grow(share(detail)));
+            .map(|&(member, detail)| row_tree(member, detail, hints).grow(share(detail)));
         boxes.push(Flex::column(rows.collect()).named(Slot::Sheet(sheet)).grow(shares));
     }
     Flex::column(boxes)
 }
 
-fn row_tree(member: MachineId, detail: Detail, theme: &Theme) -> Flex<Slot> {
+fn row_tree(member: MachineId, detail: Detail, hints: &LayoutHints) -> Flex<Slot> {
+    let theme = &hints.theme;
     let space = |height| Flex::space().height(height);
     let requests = |height| Flex::leaf(Slot::Requests(member)).height(height);
     let entries = |height| Flex::leaf(Slot::Entries(member)).height(height);
@@ -278,6 +279,14 @@ fn row_tree(member: MachineId, detail: Detail, theme: &Theme) -> Flex<Slot> {
             entries(theme.tile_height),
             space(theme.gap + theme.stroke),
             Flex::leaf(Slot::Captions(member)).height(thin),
+        ],
+        // without indexes, a log has no captions
+        Detail::Compact if hints.omitted.indexes => vec![
+            space(theme.gap),
+            requests(theme.button_height + theme.stroke),
+            space(theme.padding),
+            entries(theme.tile_height - theme.gap),
+            space(theme.padding),
         ],
         Detail::Compact => vec![
             space(theme.stroke),

@@ -59,6 +59,14 @@ impl<'a> Drawing<'a> {
         let mut items = self.items(row);
         items.sort_by_key(|item| !item.has_request());
         items.truncate(MAX_ITEMS);
+        // in large type, a tally needs the log's whole width, and one key leaves room above it
+        if let [request @ Item::Request(_), Item::Tally(_)] = items[..]
+            && self.hints.has_grown()
+            && self.rows.keys.len() <= 1
+        {
+            self.item(scene, request, line.with_x_of(self.columns.store));
+            items.remove(0);
+        }
         items.sort_by_key(Item::entry_x);
 
         // the first box leaves the second one what it needs, up to half of the line

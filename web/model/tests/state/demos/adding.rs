@@ -1,0 +1,84 @@
+//! A demo is made in its editor, one action after the other, and a class gets it without the notes.
+
+use super::PLAYED_MS;
+use crate::support::tab::Tab;
+use engine::base::MachineId;
+use model::state::{
+    demo::DeckMsg,
+    msg::Msg,
+    ui::level::{Level, Part},
+};
+
+fn captions(tab: &Tab) -> Vec<&str> {
+    Vec::from_iter(tab.session().lesson.steps.iter().map(|step| step.title.as_str()))
+}
+
+#[test]
+fn each_action_after_the_last_slide_adds_one_and_keeps_the_edits() {
+    for pause_ms in [0.0, 3000.0, PLAYED_MS] {
+        let mut tab = Tab::led();
+        tab.make_demo();
+        assert!(tab.deck().is_empty());
+
+        tab.type_line("put pet dog");
+        tab.edit(DeckMsg::Caption("Mine".into()));
+        for line in ["crash leader", "get pet"] {
+            tab.wait(pause_ms);
+            tab.type_line(line);
+        }
+
+        let [first, second, third] = captions(&tab)[..] else { panic!("{:?}", captions(&tab)) };
+        assert_eq!(first, "Mine");
+        assert!(second.ends_with("wins the election.") && third.ends_with("returned dog."));
+        assert!(tab.state.is_editing() && tab.state.guide.detour().is_none());
+    }
+}
+
+#[test]
+fn an_action_at_an_earlier_slide_is_a_detour() {
+    let mut tab = Tab::with_demo();
+    let deck = tab.deck();
+    tab.type_line("crash n2");
+    assert!(tab.state.guide.detour().is_some());
+    assert_eq!(tab.deck(), deck);
+}
+
+#[test]
+fn a_request_that_is_still_on_its_way_gets_its_answer() {
+    let mut tab = Tab::led();
+    tab.type_line("put pet dog");
+    tab.make_demo();
+    assert_eq!(captions(&tab), ["A put of pet becomes revision 2."]);
+}
+
+#[test]
+fn a_view_opens_the_member_that_the_slide_is_about() {
+    let mut tab = Tab::led();
+    tab.script("c2: watch pet --endpoints=n2; run 300ms; put pet dog --endpoints=n3; run 300ms");
+    tab.make_demo();
+
+    let slides = Vec::from_iter(tab.deck().shown());
+    for (slide, part, member) in
+        [(0, Part::Watchers, 2), (1, Part::Watchers, 2), (1, Part::Wal, 3), (1, Part::Raft, 1)]
+    {
+        tab.edit(DeckMsg::Open(slides[slide]));
+        tab.send(Msg::Show(Level::Part(part)));
+        tab.wait(PLAYED_MS);
+        assert_eq!(tab.state.member(), Some(MachineId(member)), "{part:?} of slide {slide}");
+    }
+}
+
+#[test]
+fn the_qr_code_has_no_notes() {
+    let mut tab = Tab::with_demo();
+    tab.edit(DeckMsg::Notes("Ask who leads.".into()));
+    let phone = Tab::open(&tab.state.shortest_link().expect("a link"));
+    assert_eq!(captions(&phone), captions(&tab));
+    assert!(phone.session().lesson.steps.iter().all(|step| step.text.is_empty()));
+
+    let hall = Tab::open("lesson=how-etcd-works.7&hall");
+    let mut phone = Tab::open(&hall.state.shortest_link().expect("a link"));
+    phone.turn_page(true);
+    phone.reload();
+    assert!(phone.state.hides_notes && !hall.state.hides_notes);
+}

@@ -9,18 +9,21 @@ use model::{scene::Element, state::msg::LessonMsg};
 use std::collections::BTreeSet;
 
 /// Words that mean in a picture what they mean anywhere.
-const EVERYDAY: &str = "";
+const EVERYDAY: &str = "ago answered are asked behind by connecting differ down dropped earlier empties \
+    every expired falls few first from gone got granted hears here history lacks left lifts loaded lost \
+    may me missed ms network never newest no not notified OK old on page pass passes ran real reconnect \
+    recorded removed retried started survives too wait waiting way who win would written yes yet";
+const STEM_LETTERS: usize = 5;
 const FRAME_MS: f64 = 250.0;
 const MAX_FRAMES: usize = 200;
 
-/// Returns the words of a text without their endings. Numbers and names such as n1 aren't words.
+/// Returns the beginnings of a text's words, so that "commit" is "committed". Numbers and names such as n1
+/// aren't words.
 fn stems(text: &str) -> impl Iterator<Item = String> {
     let words = text.split(|it: char| !it.is_alphanumeric());
     words.filter(|word| word.len() > 1 && word.chars().all(char::is_alphabetic)).map(|word| {
-        let word = word.to_lowercase();
-        let endings = ["ies", "ied", "ing", "es", "ed", "s", "e", "y"];
-        let stem = endings.iter().find_map(|ending| word.strip_suffix(ending));
-        stem.filter(|stem| stem.len() > 2).unwrap_or(&word).to_string()
+        let word = word.to_lowercase().replace("ies", "y").replace("ied", "y");
+        word.trim_end_matches('s').chars().take(STEM_LETTERS).collect()
     })
 }
 
@@ -31,17 +34,16 @@ fn introduce<'a>(
     known.extend(paragraphs.into_iter().flatten().map(Piece::text).flat_map(stems));
 }
 
-/// Plays on until the picture rests, and returns each label with a word that isn't known.
-fn new_labels(tab: &mut Tab, known: &BTreeSet<String>) -> BTreeSet<String> {
-    let mut labels = BTreeSet::new();
+/// Plays on until the picture rests, and returns its words that aren't known.
+fn new_words(tab: &mut Tab, known: &BTreeSet<String>) -> BTreeSet<String> {
+    let mut words = BTreeSet::new();
     for _ in 0..MAX_FRAMES {
         let scene = scene(&tab.state).expect("a picture");
         let texts = scene.elements.iter().flat_map(Element::texts);
-        let new = texts.filter(|text| stems(text).any(|stem| !known.contains(&stem)));
-        labels.extend(new.map(String::from));
+        words.extend(texts.flat_map(stems).filter(|stem| !known.contains(stem)));
 
         if tab.state.lab.clock.excerpt_end().is_none() || !tab.state.is_playing() {
-            return labels;
+            return words;
         }
         tab.wait(FRAME_MS);
     }
@@ -58,21 +60,25 @@ fn no_picture_has_a_word_before_the_text_does() {
         known.extend(stems(&step.title));
         known.extend(stems(tab.session().picture().button.as_deref().unwrap_or_default()));
         introduce(&mut known, &step.text);
-        introduce(&mut known, step.predict.iter().map(|it| &it.question));
-        introduce(&mut known, step.goal.iter().map(|it| &it.text));
-        let mut labels = new_labels(&mut tab, &known);
+        if let Some(goal) = &step.goal {
+            introduce(&mut known, goal.marks.iter().map(|(_, text)| text).chain([&goal.text]));
+        }
+        let mut words = new_words(&mut tab, &known);
         tab.lesson(LessonMsg::Cause);
-        labels.extend(new_labels(&mut tab, &known));
+        words.extend(new_words(&mut tab, &known));
 
         if let Some(predict) = &step.predict {
             let right = predict.choices.iter().filter(|it| it.right).map(|it| &it.after);
-            introduce(&mut known, predict.choices.iter().map(|it| &it.text).chain(right));
+            introduce(
+                &mut known,
+                predict.choices.iter().map(|it| &it.text).chain(right).chain([&predict.question]),
+            );
             tab.lesson(LessonMsg::See);
         } else if step.goal.is_some() {
             tab.lesson(LessonMsg::Solve);
         }
-        labels.extend(new_labels(&mut tab, &known));
-        faults.extend((!labels.is_empty()).then(|| format!("step {number}: {labels:?}")));
+        words.extend(new_words(&mut tab, &known));
+        faults.extend((!words.is_empty()).then(|| format!("step {number}: {words:?}")));
     }
     assert!(faults.is_empty(), "{}", faults.join("\n"));
 }

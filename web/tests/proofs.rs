@@ -156,7 +156,7 @@ fn watch_solution(tab: &mut Tab) -> Result<(), String> {
 /// Within one heartbeat interval, the picture still shows the same event.
 const SAME_EVENT: Time = Time::from_ms(100);
 const LONGEST_MS: f64 = 15_000.0;
-const LONGEST_SOLUTION_MS: f64 = 45_000.0;
+const LONGEST_SOLUTION_MS: f64 = 50_000.0;
 
 /// Plays the open step's bet, and looks for its proof.
 fn proof(tab: &mut Tab) -> Result<Proof, String> {

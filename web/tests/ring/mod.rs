@@ -180,7 +180,7 @@ fn all_cards_show_the_same_indexes_and_a_cut_off_one_is_old() {
         [1, 2, 3].map(|member| [9, 10, 11].map(|index| has(member, index))),
         [[true; 3], [true; 3], [true, false, false]]
     );
-    shows(&scene, Some(3), &["revision 2, old"]);
+    shows(&scene, Some(3), &["2", "its store is old"]);
     assert!(!texts(&scene, Some(2)).concat().contains("old"));
 }
 
@@ -310,7 +310,8 @@ fn a_healthy_follower_never_turns_red_while_another_log_differs() {
         let scene = ring(&lab);
         assert!(![2, 3].map(|id| texts(&scene, Some(id)).concat()).concat().contains("old"));
     }
-    assert!(texts(&ring(&lab), Some(1)).concat().contains("term 2"));
+    let said = texts(&ring(&lab), Some(1)).concat();
+    assert!(said.contains("term 2"), "{said}");
 }
 
 #[test]

@@ -353,7 +353,7 @@ fn a_write_that_times_out_may_still_commit() {
 #[test]
 fn a_value_that_names_a_colour_is_quoted_on_its_entry() {
     let (_, scene) = Viewer::default().look(&after(1, "put pet cat; put color red"));
-    shows(&scene, Some(1), &["= cat", "\"red\""]);
+    shows(&scene, Some(1), &["= cat", "= \"red\""]);
 }
 
 #[test]

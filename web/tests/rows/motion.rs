@@ -177,7 +177,7 @@ fn each_step_of_the_partition_ends_on_the_picture_that_proves_it() {
         (None, &["timeout", "will never commit"]),
         (leader, &["= owl", "needs 3 more"]),
         (leader, &["owl", "a majority ✓"]),
-        (Some(2), &["fox", "old"]),
+        (Some(2), &["= fox", "old"]),
         (Some(2), &["owl"]),
     ];
     assert_eq!(scenes.len(), proofs.len());

@@ -54,13 +54,14 @@ async fn a_remote_control_steps_through_the_lecture_and_shows_every_result() -> 
     let place = "[[...document.querySelectorAll('.dot')].findIndex(it => it.ariaCurrent) + 1,
         !!document.querySelector('.see'), !!document.querySelector('.choice-row.true')]";
     let (mut seen, mut bets, mut results) = (vec![], vec![], vec![]);
+    let mut moved = Vec::new();
     let first_picture = browser.eval(PICTURE).await?;
     for _ in 0..5 * steps {
         let now = browser.eval(place).await?;
         let (step, is_bet, is_result): (usize, bool, bool) = serde_json::from_value(now)?;
 
         assert_eq!(browser.faults(HALL.1).await?, [""; 0], "step {step}");
-        assert_eq!(browser.eval(PICTURE).await?, first_picture, "step {step}");
+        moved.extend((browser.eval(PICTURE).await? != first_picture).then_some(step));
         seen.push(step);
         bets.extend(is_bet.then_some(step));
         results.extend(is_result.then_some(step));
@@ -69,8 +70,9 @@ async fn a_remote_control_steps_through_the_lecture_and_shows_every_result() -> 
             break;
         }
     }
-    [&mut seen, &mut bets, &mut results].into_iter().for_each(Vec::dedup);
+    [&mut seen, &mut bets, &mut results, &mut moved].into_iter().for_each(Vec::dedup);
     assert_eq!(seen, (1..=steps).collect::<Vec<_>>());
+    assert_eq!(moved, [29, 30, 31, 32], "only the tools Clients and Programs keep the column");
     assert!(bets == results && bets.len() > 15, "{bets:?} and {results:?}");
     browser.sees(".learned", "majority").await?;
     browser.press("PageUp").await?;

@@ -19,6 +19,8 @@ use model::{
 const TITLE_SIZE: i32 = 22;
 const DETAIL_SIZE: i32 = 14;
 const COMMAND_SIZE: i32 = 16;
+/// In the smallest type, this many lines move together rather than lose one.
+const MAX_LINES: usize = 4;
 /// No slide has room for more characters in one text.
 const MAX_CHARACTERS: usize = 400;
 
@@ -60,16 +62,12 @@ impl SlideCaption {
             }
         }
 
-        let mut block = frame.with_height(height(&lines).min(frame.height()));
+        lines.truncate(MAX_LINES);
+        let (needed, room) = (height(&lines), frame.height());
+        let mut block = frame.with_height(needed.min(room));
         for (theme, text) in lines {
-            if block.height() >= theme.line_height {
-                scene.add(theme.label(
-                    text_id(),
-                    &text,
-                    block.take_top(theme.line_height),
-                    Anchor::Start,
-                ));
-            }
+            let line = block.take_top(theme.line_height * needed.min(room) / needed);
+            scene.add(theme.label(text_id(), &text, line, Anchor::Start));
         }
     }
 

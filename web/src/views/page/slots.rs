@@ -388,7 +388,7 @@ impl Slots {
             let is_guided = view.mode.has_text()
                 || view.example.as_ref().is_some_and(|it| it.own_words.is_some());
             parts.stage = draw(tab, ui.level.has_member().then_some(header), is_guided);
-            parts.headline = html! { <h1>{ begun(&context.answer(tab)) }</h1> };
+            parts.headline = html! { <h1>{ begun(&words.inspect.sentence(context.answer(tab).trim_end_matches(['.', '。']))) }</h1> };
             parts.about = words.inspect.about(tool).into();
         }
         if ui.why.is_some() {

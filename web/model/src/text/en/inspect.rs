@@ -37,6 +37,7 @@ words! {
             Versions => "Each member stands on the line of its release.",
         };
         in_term(role: &str, term: u64): "{role} · term {term}";
+        sentence(words: &str): "{words}.";
         older: "older";
         newer: "newer";
         /// Between the members of a list.

@@ -32,7 +32,7 @@ words! {
         lagging(watchers: u64, member: MachineId): { 1 => "{member} reports {watchers} watcher that’s behind", _ => "{member} reports {watchers} watchers that are behind" };
         behind(entries: u64, member: MachineId): "{member} reports {entries} committed entries that it hasn’t applied";
         slow(ms: u64, member: MachineId): "{member} reports slow commits: they take {ms} ms";
-        calm(writes: u64, member: MachineId): { 0 => "{member} reports no writes and no backlog", 1 => "{member} reports {writes} write a second, and no backlog", _ => "{member} reports {writes} writes a second, and no backlog" };
+        calm(writes: u64, member: MachineId): { 0 => "{member} reports no writes at the moment, and no backlog", 1 => "{member} reports {writes} write a second, and no backlog", _ => "{member} reports {writes} writes a second, and no backlog" };
         restarted(member: MachineId): "{member} has just started, and hasn’t reported yet";
     }
 }

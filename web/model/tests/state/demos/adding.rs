@@ -53,18 +53,17 @@ fn a_request_that_is_still_on_its_way_gets_its_answer() {
 
 #[test]
 fn a_view_opens_the_member_that_the_slide_is_about() {
-    let mut tab = Tab::led();
-    tab.script("c2: watch pet --endpoints=n2; run 300ms; put pet dog --endpoints=n3; run 300ms");
-    tab.make_demo();
+    for (nth, part, member) in [(0, Part::Wal, 3), (0, Part::Raft, 1), (1, Part::Watchers, 2)] {
+        let mut tab = Tab::led();
+        tab.script(
+            "put pet dog --endpoints=n3; run 300ms; c2: watch pet --endpoints=n2; run 300ms",
+        );
+        tab.make_demo();
 
-    let slides = Vec::from_iter(tab.deck().shown());
-    for (slide, part, member) in
-        [(0, Part::Watchers, 2), (1, Part::Watchers, 2), (1, Part::Wal, 3), (1, Part::Raft, 1)]
-    {
-        tab.edit(DeckMsg::Open(slides[slide]));
+        tab.edit(DeckMsg::Open(tab.deck().shown().nth(nth).expect("a slide")));
         tab.send(Msg::Show(Level::Part(part)));
         tab.wait(PLAYED_MS);
-        assert_eq!(tab.state.member(), Some(MachineId(member)), "{part:?} of slide {slide}");
+        assert_eq!(tab.state.member(), Some(MachineId(member)), "{part:?}");
     }
 }
 

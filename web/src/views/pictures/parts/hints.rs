@@ -126,7 +126,7 @@ impl LayoutHints {
     pub fn entry_width(&self) -> Em {
         if self.has_long_keys || self.has_long_values {
             LONG_ENTRY_WIDTH
-        } else if self.has_grown() {
+        } else if self.has_grown() && self.omitted.revisions {
             GROWN_ENTRY_WIDTH
         } else {
             SHORT_ENTRY_WIDTH

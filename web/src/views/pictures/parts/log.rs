@@ -93,16 +93,8 @@ impl Painter<'_> {
         }
         let struck =
             rows.reveal.as_ref().filter(|it| it.step.member == member).and_then(Reveal::struck);
-        // a narrow fold has no room for its parts, so it's as safe as its last entry
-        let is_narrow = |cell: &Cell| scale.columns[cell.piece.column].is_internal;
-        for parts in
-            kept.chunk_by(|one, next| is_narrow(one) && one.piece.column == next.piece.column)
-        {
-            let (first, last) = (&parts[0], &parts[parts.len() - 1]);
-            let cell =
-                &Cell { piece: Piece { from: first.piece.from, ..last.piece }, ..last.clone() };
-            let rect =
-                self.in_column(scale.piece(first.piece, line).union(scale.piece(last.piece, line)));
+        for cell in kept {
+            let rect = self.in_column(scale.piece(cell.piece, line));
             let element = self.cell(rows, row, cell, rect);
             if struck.is_some_and(|first| cell.piece.from >= first as i64) {
                 scene.add(element.hue(Hue::Alarm));
@@ -239,13 +231,6 @@ impl Painter<'_> {
 
     /// Returns an entry or a fold, with the way in which it comes and goes.
     pub fn cell(&self, rows: &Rows, row: &Row, cell: &Cell, rect: Rect) -> Element {
-        // what a member that's down had known of the commits is an index
-        let is_plain =
-            rows.omitted.indexes && row.member.is_down() && cell.safety == Safety::Stored;
-        let cell = &Cell {
-            safety: if is_plain { Safety::Committed } else { cell.safety },
-            ..cell.clone()
-        };
         let Some(entry) = &cell.entry else { return self.fold(rows, row, cell, rect) };
         let id = ElementKind::Entry { index: entry.index, term: entry.term }.of(row.member.id);
         let element = self.entry(id, entry, cell.safety, rect).control(Control::Pointer);

@@ -207,7 +207,8 @@ impl Drawing<'_> {
         };
         let term = if self.names_term(view) { self.term(view) } else { Text::default() };
         let width = theme.width(&role) + theme.width(&term);
-        if width == 0 || is_counting {
+        // where logs differ, the terms say why
+        if width == 0 || is_counting && self.rows.agreement.conflict().is_none() {
             return;
         }
 

@@ -59,13 +59,17 @@ impl<'a> Drawing<'a> {
         let mut items = self.items(row);
         items.sort_by_key(|item| !item.has_request());
         items.truncate(MAX_ITEMS);
-        // in large type, a tally needs the log's whole width, and one key leaves room above it
+
+        // boxes of one line are long, and a single key leaves room above it
+        let has_room = self.columns.form_factor == FormFactor::Wide && self.rows.keys.len() <= 1;
         if let [request @ Item::Request(_), Item::Tally(_)] = items[..]
-            && self.hints.has_grown()
-            && self.rows.keys.len() <= 1
+            && has_room
+            && !self.painter.holds_two_lines(line)
         {
             self.item(scene, request, line.with_x_of(self.columns.store));
             items.remove(0);
+        } else if has_room && items.len() > 1 && !self.painter.holds_two_lines(line) {
+            line.right = self.columns.store.right;
         }
         items.sort_by_key(Item::entry_x);
 

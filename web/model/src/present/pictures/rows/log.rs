@@ -7,7 +7,7 @@ use super::{
 use crate::{
     present::{
         entry::EntryContent,
-        pictures::parts::{Label, axis::Column, label::Purpose, staging::Facet},
+        pictures::parts::{Label, Omitted, axis::Column, label::Purpose, staging::Facet},
     },
     state::{
         lab::survey::{has_one_history, revision_of},
@@ -154,6 +154,7 @@ impl Log {
         members: &[Contents],
         columns: &[Column],
         setup_end: Index,
+        omitted: Omitted,
         describe: &dyn Fn(&raft::Entry) -> Entry,
     ) -> Result<Log, Blank> {
         let log = member.log();
@@ -164,7 +165,12 @@ impl Log {
             return Err(Blank::Unread);
         }
         let applied = member.at(Facet::Applied).server().map(|server| server.applied());
-        let committed = member.committed();
+        // a disk's commit index lags behind, which a lesson without indexes can't explain
+        let committed = if omitted.indexes && member.server().is_none() {
+            committed_by_any(member, members)
+        } else {
+            member.committed()
+        };
         let ends = [log.first() - 1, applied.unwrap_or(0), committed, on_disk(log)];
         let cells = pieces(columns, &ends.map(|end| end as i64), log.last() as i64);
         let cells = cells.into_iter().map(|piece| {
@@ -191,6 +197,16 @@ impl Log {
             has_forgotten_commit,
         })
     }
+}
+
+/// Returns the last of a member's entries that it or another member knows to be committed.
+fn committed_by_any(member: &Contents, members: &[Contents]) -> Index {
+    let peers = members.iter().filter(|peer| peer.shares_history(member));
+    let known = peers.map(|peer| {
+        let shared = first_difference(member, peer).map_or(member.log().last(), |index| index - 1);
+        peer.committed().min(shared)
+    });
+    known.fold(member.committed(), Index::max)
 }
 
 /// How far the logs agree.

@@ -267,7 +267,7 @@ impl Rows {
         let is_alone = source.omitted.terms && members.len() == 1;
         let row = |member: &Contents| Row {
             member: member.shown_view(),
-            log: Log::read(member, &members, &indexes, setup_end, &describe),
+            log: Log::read(member, &members, &indexes, setup_end, source.omitted, &describe),
             dropped: source.lab.and_then(|lab| Dropped::find(lab, member.view.id)),
             remark: if is_alone { None } else { narration.remark(member) },
             store: Keys::read(source, member, &members, read_keys, &revisions),

@@ -139,7 +139,7 @@ impl Drawing<'_> {
     fn records(&self, wal: &Wal, from: Index, to: Index, rect: Rect) -> Element {
         let style = if to > wal.synced { Style::Dashed } else { Style::Folded };
         let text = if self.rows.omitted.indexes || self.rows.is_internal(from) && from == to {
-            Text::literal("…")
+            self.theme.fit([Text::literal("…")], rect.width())
         } else {
             self.painter.range(from as i64, to as i64, rect.width())
         };

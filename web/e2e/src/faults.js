@@ -30,11 +30,12 @@ least => {
         return { all, fixed };
     };
     // Menus and cards lie above the page on purpose: they have a background and a shadow, and are taken out of the flow.
+    // So does a title that stays while its text scrolls.
     const layer = once(e => {
         if (!e || e == root) return;
         const style = getComputedStyle(e);
-        const floats = /absolute|fixed/.test(style.position) && style.backgroundColor != 'rgba(0, 0, 0, 0)' && style.boxShadow != 'none';
-        return floats ? e : layer(e.parentElement);
+        const floats = /absolute|fixed/.test(style.position) && style.boxShadow != 'none' || style.position == 'sticky';
+        return floats && style.backgroundColor != 'rgba(0, 0, 0, 0)' ? e : layer(e.parentElement);
     });
     // A key, a value or a command can be of any length, so it may end in an ellipsis.
     const isShortened = e => e.closest('[translate=no]') && [e, e.parentElement].some(it => getComputedStyle(it).textOverflow == 'ellipsis');

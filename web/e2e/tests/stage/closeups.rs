@@ -116,6 +116,8 @@ async fn the_wal_is_shown_as_etcd_dump_logs_prints_it() -> Answer {
     // the copied text is the output of `wal --dump`
     let grant = json!({ "permissions": ["clipboardReadWrite", "clipboardSanitizedWrite"] });
     browser.cdp("Browser.grantPermissions", grant).await?;
+    // only a page with the focus may read the clipboard, and another test's page may have it
+    browser.cdp("Emulation.setFocusEmulationEnabled", json!({ "enabled": true })).await?;
     tap(&browser, "#wal-copy").await?;
     browser.until("!!document.querySelector('.notice')").await?;
     let printed = browser.eval("window.lab.run('wal n1 --dump').text.trimEnd()").await?;

@@ -79,7 +79,7 @@ async fn screen_readers_hear_of_elections_at_a_calm_pace() -> Answer {
         ['restart all', 'run 1s', 'crash leader', 'run until leader'].forEach(window.lab.run), 250)";
     browser.eval(storm).await?;
     browser
-        .until("window.heard.filter(([, text]) => text.includes('is elected')).length >= 4")
+        .until("window.heard.filter(([, text]) => text.includes('is the new leader')).length >= 4")
         .await?;
     let soon = "window.heard.filter(([at], n) => n && at - window.heard[n - 1][0] < 900).length";
     assert_eq!(browser.eval(soon).await?, 0, "{}", browser.eval("window.heard").await?);

@@ -85,6 +85,7 @@ async fn a_remote_control_steps_through_the_lecture_and_shows_every_result() -> 
 async fn a_what_if_leaves_the_picture_of_a_slide_in_its_place() -> Answer {
     let (site, browser) = (Site::start(), Browser::start().await?);
     browser.viewport(HALL.0).await?;
+    browser.prefers(Scheme::Light, true).await?;
     for step in [2, 4, 8, 24] {
         browser.open("about:blank").await?;
         browser.open(&format!("{}#lesson=how-etcd-works.{step}&hall", site.url)).await?;

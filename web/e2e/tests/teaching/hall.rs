@@ -94,6 +94,7 @@ async fn a_remote_control_steps_through_the_examples_and_back() -> Answer {
         for step in 1..=steps {
             assert_eq!(browser.eval(&format!("{PLACE}[2]")).await?, step, "{name}");
             assert_eq!(browser.faults(HALL.1).await?, [""; 0], "step {step} of {name}");
+            assert!(is_visible(&browser, ".say h1").await?, "step {step} of {name}");
             press(&browser, "PageDown").await?;
         }
     }
@@ -118,7 +119,7 @@ async fn a_remote_control_works_after_a_command_and_one_key_shows_the_text() -> 
     press(&browser, "/").await?;
     type_line(&browser, "get pet").await?;
     assert!(is_visible(&browser, ".prompt:focus-within").await?);
-    browser.sees(".detour", "PageDown").await?;
+    browser.sees(".detour button", "PageDown").await?;
     browser.press("PageDown").await?;
     browser.until("!document.querySelector('.detour')").await?;
     browser.press("PageDown").await?;

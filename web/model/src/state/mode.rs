@@ -123,7 +123,10 @@ impl State {
             guide.session().is_some_and(|it| it.answers.has_acted && it.phase() != Phase::Solved);
         // before that, a sentence about the run could give a bet or a solution away
         let last_action = recent_acts(self.lab.timeline()).next().map(|act| act.moment);
-        let is_own_action = guide.lesson().is_some_and(|it| last_action > Some(it.answers.since));
+        // a picture may rest before its step's end, and an action there begins a branch
+        let has_branched = has_taken_over && self.lab.timeline().branch() > 0;
+        let is_own_action =
+            has_branched || guide.lesson().is_some_and(|it| last_action > Some(it.answers.since));
         let has_acted = guide.lesson().is_some_and(|it| it.answers.has_acted) && is_own_action;
         let handles = self.handles();
         PageMode {

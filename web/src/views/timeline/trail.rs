@@ -2,9 +2,10 @@
 
 use crate::ui::{icon, send, translatable};
 use model::{
+    present::pictures::parts::Omitted,
     state::{
         State,
-        lab::steps::Rank,
+        lab::steps::{Rank, Step},
         msg::{Msg, StoryMsg},
     },
     text::Words,
@@ -56,7 +57,9 @@ impl Trail {
         let (lab, cursor) = (&state.lab, state.lab.timeline().cursor());
         let began = lab.steps().of_action(cursor)[0].moment;
         let past = lab.nearby_steps().earlier().take_while(|step| step.moment >= began);
-        let mut steps = Vec::from_iter(past.take(MAX_STEPS));
+        let omitted = Omitted::on_stage(state);
+        let is_named = |step: &&Step| !omitted.hides(&step.kind);
+        let mut steps = Vec::from_iter(past.filter(is_named).take(MAX_STEPS));
         steps.reverse();
         let done = steps.len();
         if !state.mode().lesson.is_some_and(|session| session.is_undecided()) {
@@ -64,6 +67,7 @@ impl Trail {
                 lab.nearby_steps()
                     .later()
                     .take_while(|step| step.rank != Rank::Action)
+                    .filter(is_named)
                     .take(MAX_STEPS),
             );
         }

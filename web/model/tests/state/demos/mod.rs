@@ -6,13 +6,15 @@ mod versions;
 
 use crate::support::{
     random_run::visitors_line,
-    tab::{EXAM, Tab},
+    tab::{EXAM, Tab, lesson},
 };
 use engine::{
     base::{MachineId, Rng},
     lab::{
         lesson::{
-            Piece, play,
+            Piece,
+            course::LECTURE,
+            play,
             read::{BYTES_MAX, read},
         },
         script::Command,
@@ -367,6 +369,15 @@ fn every_what_if_returns_to_its_slide() {
             tab.turn_page(true);
             assert_eq!(tab.screen(), slide, "{what_if:?}");
         }
+    }
+}
+
+#[test]
+fn a_what_if_is_told_on_every_slide_of_the_lecture() {
+    for step in 1..=lesson(LECTURE).steps.len() {
+        let mut tab = Tab::open(&format!("lesson={LECTURE}.{step}&hall"));
+        tab.type_line("crash n2");
+        assert!(tab.state.mode().tells_action, "slide {step}");
     }
 }
 

@@ -244,7 +244,9 @@ pub fn fits(hints: &LayoutHints, members: usize) -> bool {
 
 fn tree(plan: &Plan, hints: &LayoutHints) -> Flex<Slot> {
     let theme = &hints.theme;
-    let has_axes = !(hints.omitted.indexes && hints.omitted.revisions);
+    // on a narrow stage, the switch between the halves needs the axes' room
+    let has_axes = !(hints.omitted.indexes && hints.omitted.revisions)
+        || hints.form_factor(Half::Log) != FormFactor::Wide;
     let mut boxes = vec![
         Flex::leaf(Slot::Titles).height(theme.chip_height),
         Flex::space().height(theme.stroke),

@@ -33,7 +33,6 @@ use model::{
     state::{
         State,
         lab::{Selection, composer::Verb},
-        lesson::session::LessonSession,
         ui::{Room, level::Level, options::Choice},
     },
     text::Words,
@@ -90,9 +89,7 @@ impl Picture {
         let (State { lab, ui, .. }, mode) = (state, state.mode());
         let (timeline, world) = (lab.timeline(), lab.timeline().world());
         let key = ui.options.choice.key.clone().or(lab.composer.key.clone());
-        // another view shows everything
-        let without = mode.director.filter(|_| !ui.is_chosen).map(LessonSession::without);
-        let omitted = Omitted::new(without.unwrap_or_default());
+        let omitted = Omitted::on_stage(state);
         let source = Source {
             omitted,
             timeline,
@@ -197,11 +194,10 @@ impl Picture {
             let halves = Halves::new(hints, opened);
             let rows = Rows::read(source, halves.capacity, disks);
             let painter = Painter { theme, words, names: &rows.short_names() };
-            (
-                inside::scene(painter, &rows, &halves, hints, handles.as_mut()),
-                rows,
-                halves.form_factor,
-            )
+            // with cards left out, the rest fits on any stage
+            let is_plain = hints.omitted.any_card();
+            let form_factor = if is_plain { FormFactor::Wide } else { halves.form_factor };
+            (inside::scene(painter, &rows, &halves, hints, handles.as_mut()), rows, form_factor)
         } else {
             let columns = Columns::new(hints);
             let rows = Rows::read(source, columns.capacity, disks);

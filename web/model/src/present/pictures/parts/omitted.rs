@@ -1,6 +1,7 @@
 //! The parts that a lesson leaves out of a picture, because its text hasn't introduced them.
 
 use super::staging::CardId;
+use crate::state::{State, lab::steps::StepKind};
 use engine::lab::lesson::notes::PicturePart;
 
 #[derive(Clone, Copy, Default, PartialEq, Eq, Debug)]
@@ -15,7 +16,13 @@ pub struct Omitted {
 }
 
 impl Omitted {
-    pub fn new(parts: &[PicturePart]) -> Omitted {
+    /// Returns what the open step leaves out. A view that the reader has chosen shows everything.
+    pub fn on_stage(state: &State) -> Omitted {
+        let session = state.mode().director.filter(|_| !state.ui.is_chosen);
+        session.map(|it| Omitted::new(it.without())).unwrap_or_default()
+    }
+
+    fn new(parts: &[PicturePart]) -> Omitted {
         let cards = [
             (PicturePart::Requests, CardId::Requests),
             (PicturePart::Log, CardId::Log),
@@ -37,6 +44,14 @@ impl Omitted {
 
     pub fn card(self, card_id: CardId) -> bool {
         self.cards & 1 << card_id as u8 != 0
+    }
+
+    /// Returns true if a step is named after something that's left out.
+    pub fn hides(self, kind: &StepKind) -> bool {
+        let is_election = matches!(kind, StepKind::Elected { .. }) || kind.is_unrest();
+        self.terms && is_election
+            || self.indexes && kind.index().is_some()
+            || self.revisions && kind.revision().is_some()
     }
 
     pub fn any_card(self) -> bool {

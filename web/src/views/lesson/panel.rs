@@ -200,7 +200,7 @@ fn challenge_text(
 }
 
 /// On a slide, a longer caption gets smaller type.
-const LONG_TITLE_BYTES: usize = 56;
+const LONG_TITLE_BYTES: usize = 84;
 
 fn title_class(title: &str) -> Option<&'static str> {
     (title.len() > LONG_TITLE_BYTES).then_some("long")
@@ -423,20 +423,20 @@ fn predict(words: Words, session: &LessonSession, predict: &Predict, on: &Callba
         html! {
             <li {class} style={format!("--number: {}", at + 1)}>
                 <button aria-pressed={bet.to_string()} disabled={came.is_some() || session.phase() == Phase::ShowingResult} {onclick}>
+                    if came == Some(true) { <i>{ icon::tick() }</i> } else if bet && came.is_some() { <i>{ icon::cross() }</i> }
                     { still(&choice.text) }
-                    <small>
-                        if came == Some(true) { { icon::tick() }{ text.so } }
-                        else if bet && came.is_some() { { icon::cross() }{ text.bet } }
-                    </small>
+                    if came == Some(true) { <small class="unseen">{ text.so }</small> }
+                    else if bet && came.is_some() { <small>{ text.bet }</small> }
                 </button>
                 { after }
             </li>
         }
     });
+    let question = String::from_iter(predict.question.iter().map(Piece::text));
     html! {
         // the programs are called A and B
         <section class={classes!("card-in", "predict", session.shows("programs").then_some("numbered"))} aria-label={text.predict}>
-            <h3>{ still(&predict.question) }</h3>
+            <h3 class={title_class(&question)}>{ still(&predict.question) }</h3>
             <ul>{ for choices }</ul>
         </section>
     }

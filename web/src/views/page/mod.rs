@@ -38,6 +38,7 @@ use model::{
     present::{
         cluster::frame::MemberView,
         menus::{additions, faults},
+        pictures::parts::Omitted,
     },
     state::{lab::Selection, msg::Msg, story::cursor::StoryCursor, ui::level::Level},
 };
@@ -156,10 +157,12 @@ fn stage(view: &View, places: &Places, picture: Html, on: &Callback<Msg>) -> Htm
 fn transport(view: &View, on: &Callback<Msg>) -> Html {
     let View { words, state, ui, ref frame, .. } = *view;
     let story = if view.mode.plot.is_some() { view.mode.story } else { None };
+    // their crowns stand for terms
+    let landmarks = if Omitted::on_stage(state).terms { &[] } else { state.lab.steps().all() };
     html! {
         <Transport {words} playback={view.playback} moment={frame.moment} head={frame.head} now={frame.now}
             zoom={story.and_then(StoryCursor::moments)} trail={timeline::Trail::new(words, state)} wait={view.wait()}
-            can_undo={view.can_undo()} ticks={timeline::ticks(state.lab.steps().all(), frame.head, ui.width)}
+            can_undo={view.can_undo()} ticks={timeline::ticks(landmarks, frame.head, ui.width)}
             shows_terminal={ui.shows_terminal()} width={ui.width} breakpoints={view.breakpoints.clone()}
             way_out={state.is_embedded.then(embed::way_out)} {on} />
     }

@@ -19,13 +19,7 @@ impl Drawing<'_> {
     pub(super) fn machine(&self, scene: &mut Scene) {
         let theme = &self.theme;
         let (memory, disk) = (self.layout.memory, self.layout.disk);
-        let hue = if !self.inside.is_running {
-            Hue::Grey
-        } else if self.rows.omitted.terms {
-            Hue::You
-        } else {
-            Hue::Term(self.row.member.term)
-        };
+        let hue = if self.inside.is_running { Hue::Term(self.row.member.term) } else { Hue::Grey };
 
         // these belong to no member, so they stay when another one opens
         let ground = |inner, rect, style| {

@@ -9,7 +9,6 @@
 
 use super::{Drawing, layout::Heights};
 use crate::views::pictures::parts::{KeyLine, Values, member::state_word};
-use engine::base::Index;
 use model::{
     present::pictures::parts::staging::{CardId, Link},
     scene::{
@@ -94,12 +93,6 @@ impl Drawing<'_> {
         self.painter.key_line(scene, &line, &[Text::default()]);
     }
 
-    /// Returns the entry that a restart has applied again, once it has.
-    pub(super) fn read_back(&self) -> Option<Index> {
-        let applied = self.row.log.as_ref().ok()?.applied?;
-        self.rows.outlook.reapplied.filter(|index| *index <= applied)
-    }
-
     /// Draws where the store has got its keys from, once a restart has.
     pub(super) fn recovery_arrows(&self, scene: &mut Scene) {
         let card = |card_id| self.layout.card(card_id).map(|it| it.whole);
@@ -120,7 +113,9 @@ impl Drawing<'_> {
         let record = elements.find(|it| matches!(it.id.kind, ElementKind::Inner(Inner::Record { index: own, .. }) if own == index));
         let change =
             scene.elements.iter().rfind(|it| matches!(it.id.kind, ElementKind::Change { .. }));
-        if let (Some(record), Some(change), true) = (record, change, self.read_back().is_some()) {
+        if let (Some(record), Some(change), true) =
+            (record, change, self.rows.read_back(self.inside.member).is_some())
+        {
             let end =
                 Point { x: change.rect.center_x(), y: change.rect.bottom + self.theme.margin };
             self.recovery_arrow(

@@ -15,8 +15,8 @@ use model::{
         },
     },
     scene::{
-        Beat, Control, Element, ElementKind, Font, Hue, Point, Rect, Scene, Shape, Style, Text,
-        Tone,
+        Beat, Control, Element, ElementKind, Font, Hue, Point, Rect, Ring, Scene, Shape, Style,
+        Text, Tone,
     },
     text::Words,
 };
@@ -57,7 +57,7 @@ impl Painter<'_> {
             .changes(Beat::Win)
     }
 
-    /// Pins the term to a circle, and the crown above it, or beside it if `frame` is low.
+    /// Pins the term or a crash's cross to a circle, and the crown above it, or beside it if `frame` is low.
     pub fn member_badges(
         &self,
         scene: &mut Scene,
@@ -83,6 +83,15 @@ impl Painter<'_> {
                 Style::Solid,
             );
             scene.add(crown.hue(hue).beat(Beat::Win));
+        }
+
+        if view.role == Role::Crashed && circle.height() >= theme.tile_height {
+            let center = Point { x: circle.right - theme.gap, y: circle.top + theme.gap };
+            let rect = Rect::square(center, theme.line_height);
+            scene.add(
+                Element::new(Ring::Down.of(view.id), rect, Shape::Lost, Style::Outlined)
+                    .hue(Hue::Alarm),
+            );
         }
 
         if view.role != Role::Crashed && !rows.omitted.terms {

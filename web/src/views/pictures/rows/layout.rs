@@ -193,15 +193,16 @@ impl Layout {
         for (sheet, rows) in plan.into_iter().enumerate() {
             layout.sheets.push(frames.of(Slot::Sheet(sheet)));
             for (member, detail) in rows {
-                let whole = frames.of(Slot::Row(member));
+                let (whole, entries) =
+                    (frames.of(Slot::Row(member)), frames.of(Slot::Entries(member)));
                 layout.rows.push(RowFrames {
                     member,
                     sheet,
                     detail,
                     whole,
-                    circle: circle(detail, whole, columns, &hints.theme),
+                    circle: circle(detail, whole, entries, columns, &hints.theme),
                     requests: frames.get(Slot::Requests(member)),
-                    entries: frames.of(Slot::Entries(member)),
+                    entries,
                     captions: frames.get(Slot::Captions(member)),
                 });
             }
@@ -282,13 +283,17 @@ fn row_tree(member: MachineId, detail: Detail, hints: &LayoutHints) -> Flex<Slot
             space(theme.gap + theme.stroke),
             Flex::leaf(Slot::Captions(member)).height(thin),
         ],
-        // without indexes, a log has no captions
+        // without indexes, a log has no captions, and the only key goes without saying
         Detail::Compact if hints.omitted.indexes => vec![
             space(theme.gap),
             requests(theme.button_height + theme.stroke),
             space(theme.padding),
-            entries(theme.tile_height - theme.gap),
-            space(theme.padding),
+            entries(if hints.key_count <= 1 {
+                theme.button_height + theme.padding
+            } else {
+                theme.tile_height
+            }),
+            space(theme.margin + theme.gap),
         ],
         Detail::Compact => vec![
             space(theme.stroke),
@@ -317,7 +322,7 @@ fn row_tree(member: MachineId, detail: Detail, hints: &LayoutHints) -> Flex<Slot
         .named(Slot::Row(member))
 }
 
-fn circle(detail: Detail, row: Rect, columns: &Columns, theme: &Theme) -> Rect {
+fn circle(detail: Detail, row: Rect, entries: Rect, columns: &Columns, theme: &Theme) -> Rect {
     let frame = row.with_x_of(columns.member);
     let small = theme.px(SMALL_CIRCLE).min(row.height() - theme.gap);
     if columns.form_factor != FormFactor::Wide {
@@ -327,6 +332,10 @@ fn circle(detail: Detail, row: Rect, columns: &Columns, theme: &Theme) -> Rect {
     if detail.is_thin() {
         return Rect::square(frame.center(), small);
     }
-    // its role takes more room below it than its crown does above
-    Rect::square(frame.center(), theme.tile_height).translate(Point { x: 0, y: -theme.gap })
+    // it stands beside its log, as far as its role has room below it
+    let lowest = row.bottom - theme.line_height - theme.padding - theme.tile_height / 2;
+    let middle = frame.center_y() - theme.gap;
+    let y =
+        if detail == Detail::Compact { entries.center_y().min(lowest).max(middle) } else { middle };
+    Rect::square(Point { x: frame.center_x(), y }, theme.tile_height)
 }

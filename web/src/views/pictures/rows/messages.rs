@@ -161,6 +161,10 @@ impl Drawing<'_> {
     }
 
     fn lost(&self, scene: &mut Scene, lost: Lost) {
+        // in a plain picture, the cross on the member says enough
+        if lost.is_lost_at_receiver && self.rows.omitted.indexes {
+            return;
+        }
         let Some((from, to)) = self.ends(lost.from, lost.to) else { return };
         let route = self.dead_end(from, to, lost.is_lost_at_receiver);
         if lost.is_followed {

@@ -51,10 +51,12 @@ pub fn choose_plan(rows: &Rows, columns: &Columns, hints: &LayoutHints) -> Plan 
 
     if rows.rows.len() <= EQUAL_ROWS {
         // on a narrow stage, a request needs two lines, and only the main rows can afford that
-        let details: &[Detail] = if columns.form_factor == FormFactor::Wide {
-            &[Detail::Full, Detail::Compact, Detail::ThinWithRequests]
-        } else {
+        let details: &[Detail] = if columns.form_factor != FormFactor::Wide {
             &[Detail::Full]
+        } else if hints.omitted.indexes {
+            &[Detail::Compact, Detail::ThinWithRequests]
+        } else {
+            &[Detail::Full, Detail::Compact, Detail::ThinWithRequests]
         };
         let mut plans = details.iter().map(|detail| plan(rows, |_, _| *detail));
         if let Some(plan) = plans.find(|plan| spare_height(plan) >= 0) {

@@ -56,11 +56,12 @@ impl Drawing<'_> {
             top: frames.circle.bottom + theme.gap,
             ..frames.whole.with_x_of(self.columns.member)
         };
+        let tone = if view.is_down() { Tone::Alarm } else { Tone::Muted };
         let role = theme.fit(
             [Some(state_word(self.painter.words, view)), label(self.painter.words, view)]
                 .into_iter()
                 .flatten()
-                .map(Text::note),
+                .map(|word| Text::words(word).tone(tone)),
             below.width(),
         );
         let is_wanted = !frames.detail.is_thin()

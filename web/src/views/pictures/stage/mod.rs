@@ -12,7 +12,10 @@ use crate::views::pictures::{
     ring::{self, Measures, RingOptions},
     rows::{self, layout::Columns, terms},
 };
-use engine::{base::MachineId, sim::World};
+use engine::{
+    base::{MachineId, Term},
+    sim::World,
+};
 use model::{
     present::{
         cluster::frame::Frame,
@@ -29,7 +32,7 @@ use model::{
             },
         },
     },
-    scene::{Em, Gestures, Point, Rect, Scene, Theme},
+    scene::{Em, Gestures, Hue, Origin, Point, Rect, Scene, Theme},
     state::{
         State,
         lab::{Selection, composer::Verb},
@@ -45,6 +48,9 @@ pub use view::stage;
 const MIN_WIDTH: Em = Em(26.0);
 /// A smaller ring is cut off.
 const MIN_RING_SIZE: Em = Em(10.0);
+
+/// A new cluster starts in term 1, and then elects its leader.
+const FIRST_LED_TERM: Term = 2;
 
 pub struct Picture {
     pub rows: Rows,
@@ -127,7 +133,7 @@ impl Picture {
         };
 
         let disks = disks.of_record(lab.record_id);
-        if is_ring {
+        let mut picture = if is_ring {
             let selection = ui.member_menu.map_or(lab.selection, Selection::Member);
             let options = RingOptions { selection, ..RingOptions::default() };
             Picture::draw_ring(words, &source, &hints, options, disks, handles)
@@ -135,7 +141,12 @@ impl Picture {
             Picture::draw_terms(words, &source, &hints, disks)
         } else {
             Picture::draw(words, &source, &hints, disks, handles)
+        };
+
+        if omitted.terms {
+            use_first_hue(&mut picture.scene);
         }
+        picture
     }
 
     /// Reads as much of the members as the ring's cards hold, and draws it.
@@ -214,6 +225,16 @@ impl Picture {
             gestures.chosen = Some(subject::of_entry(source.timeline, index, term));
         }
         Picture { rows, scene, gestures, form_factor }
+    }
+}
+
+/// Leaves the colours of terms to the entries. At a member, a new one would look like a new role.
+fn use_first_hue(scene: &mut Scene) {
+    for element in &mut scene.elements {
+        let is_entry = element.takes.is_some() || matches!(element.origin, Origin::Copy(_));
+        if matches!(element.hue, Hue::Term(_)) && !is_entry {
+            element.hue = Hue::Term(FIRST_LED_TERM);
+        }
     }
 }
 

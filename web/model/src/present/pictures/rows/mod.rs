@@ -389,7 +389,19 @@ impl Rows {
             self.request.as_ref().is_some_and(|it| it.read.is_some() && it.member != member)
                 || self.row(member).is_some_and(|row| row.is_in_other_cluster);
         let is_limit = self.has_passed(Kind::Line) || self.has_passed(Kind::TooOld);
-        if is_elsewhere || is_limit { None } else { self.followed_revision() }
+        if is_elsewhere || is_limit {
+            None
+        } else if self.read_back(member).is_some() {
+            self.row(member)?.member.revision
+        } else {
+            self.followed_revision()
+        }
+    }
+
+    /// Returns the entry that a restart has applied again, in a member with cards left out.
+    pub fn read_back(&self, member: MachineId) -> Option<Index> {
+        let applied = self.row(member)?.log.as_ref().ok()?.applied?;
+        self.outlook.reapplied.filter(|index| *index <= applied && self.omitted.any_card())
     }
 
     pub fn row(&self, member: MachineId) -> Option<&Row> {

@@ -127,7 +127,8 @@ impl Drawing<'_> {
         };
         // a leader sends and writes at once, but a follower has to get the entry first
         let is_leader = self.row.member.lead.machine == Some(self.inside.member);
-        let is_followed = entry.is_followed || self.is_plain() && self.read_back() == Some(index);
+        let is_followed =
+            entry.is_followed || self.rows.read_back(self.inside.member) == Some(index);
         let entry = &Entry { is_followed, ..entry.clone() };
         let record =
             self.painter.entry(self.id(Inner::Record { index, term }), entry, safety, rect);

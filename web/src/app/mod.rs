@@ -150,21 +150,22 @@ impl Component for App {
             return false;
         }
 
-        let is_wake = matches!(msg, Msg::Wake);
+        let mut is_wake = matches!(msg, Msg::Wake);
         if !is_wake {
             let focus = FocusMove::before(&msg, state);
             state.ui.width = browser::width();
             browser::measure::check_typeface();
             let msg = self.carry_out(msg, state);
             state.update(msg, dom::clock_ms());
-            if let Some(msg) = deck::extension(state, |claim| self.words.caption(claim)) {
-                state.update(msg, dom::clock_ms());
-            }
             if let Some(selector) = focus.target(state) {
                 browser::focus::request(&selector, When::Always);
             }
         }
-        let next_ms = self.advance(state);
+        let mut next_ms = self.advance(state);
+        if let Some(msg) = deck::extension(state, |claim| self.words.caption(claim)) {
+            state.update(msg, dom::clock_ms());
+            (next_ms, is_wake) = (self.advance(state), false);
+        }
         if is_wake && self.can_draw_later(state, next_ms) {
             return false;
         }

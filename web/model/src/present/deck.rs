@@ -16,7 +16,7 @@ use crate::state::{
         steps::{Rank, Step, StepKind},
     },
     lesson::clip::MARGIN,
-    msg::Msg,
+    msg::{GestureMsg, Msg},
     ui::{Sight, level::Level, notice::Noticed},
 };
 use engine::{
@@ -76,7 +76,7 @@ pub fn of_run(
     let undone = run.acts().iter().map(|act| act.moment).find(|moment| *moment > run.cursor());
     let cache = HeadlineCache::default();
     let mut acts = run.acts().iter().peekable();
-    let mut slides = Vec::new();
+    let mut slides: Vec<Slide> = Vec::new();
 
     for (at, step) in steps.iter().enumerate() {
         let (end, end_at) = end_of(step, &lab);
@@ -98,10 +98,15 @@ pub fn of_run(
 
         // the cluster's own start only leads up to the first action
         let is_start = lab.steps().of_action(step.moment)[0].moment == 0;
-        let is_folded = steps.get(at + 1).is_some_and(|next| is_start || next.rank != Rank::Action);
+        let is_folded = at + 1 < steps.len() && (is_start || !is_outcome(&steps[at..]));
         let is_shown = !is_folded && undone.is_none_or(|undone| step.moment < undone);
+
+        // what follows an expiry only carries it out, so its slide keeps that caption
+        let first = steps[..=at].iter().rposition(|it| begins_slide(it)).unwrap_or(at);
+        let is_expiry = matches!(steps[first].kind, StepKind::LeaseExpired { .. });
+        let earlier = slides.get(first).filter(|_| is_expiry && !is_folded);
         slides.push(Slide {
-            caption: caption(&claim),
+            caption: earlier.map_or_else(|| caption(&claim), |it| it.caption.clone()),
             notes: String::new(),
             sight,
             is_shown,
@@ -120,14 +125,22 @@ pub fn of_run(
     Ok(Deck { title: title.into(), head: vec!["minutes: 5".into(), cluster], slides })
 }
 
-/// Returns the message that adds an action to the open demo, if the editor has one after its last slide.
+/// Returns the message that adds to the open demo what has happened after its last slide.
 pub fn extension(state: &mut State, caption: impl Fn(&Claim) -> String) -> Option<Msg> {
-    if !state.has_added_action() {
-        return None;
+    let since = state.end_of_extended_demo()?;
+    // that leaves time to write at a leader that is cut off
+    let newest = state.lab.timeline().acts().last();
+    if newest.is_some_and(|act| act.moment > since && act.action.request().is_none()) {
+        state.lab.hold_after_cut();
     }
-    // a run that has become too long stays a detour
-    let deck = of_run(state, "", caption).ok()?;
-    Some(Msg::Deck(DeckMsg::Extended(Rc::new(deck))))
+
+    Some(match of_run(state, "", caption) {
+        Ok(deck) => Msg::Deck(DeckMsg::Extended(Rc::new(deck))),
+        Err(why) => {
+            state.ui.warn(why);
+            Msg::Gesture(GestureMsg::Return)
+        }
+    })
 }
 
 impl Claim {
@@ -156,7 +169,23 @@ fn told_steps(lab: &Lab) -> Vec<&Step> {
     steps.retain(|step| !step.kind.is_recovery());
     steps.dedup_by_key(|step| step.moment);
     steps.reverse();
+
+    // an election that is tried again and again leads nowhere
+    while steps.last().is_some_and(|step| step.kind.is_unrest()) {
+        steps.pop();
+    }
     steps
+}
+
+/// Time alone makes a lease expire, so that doesn't belong to the action before it.
+fn begins_slide(step: &Step) -> bool {
+    step.rank == Rank::Action || matches!(step.kind, StepKind::LeaseExpired { .. })
+}
+
+/// Returns true if nothing but timers and pre-votes come between the first of these steps and the next slide.
+fn is_outcome(steps: &[&Step]) -> bool {
+    let mut later = steps[1..].iter().take_while(|step| !begins_slide(step));
+    !steps[0].kind.is_unrest() && later.all(|step| step.kind.is_unrest())
 }
 
 /// Returns the moment and the time at which a step's slide rests.

@@ -64,6 +64,11 @@ impl Quote {
         })
     }
 
+    /// Returns the command that a demo's slide is about.
+    pub fn of_slide(lab: &Lab) -> Option<Quote> {
+        if lab.nearby_steps().has_lease_expired() { None } else { Quote::newest(lab, None) }
+    }
+
     fn of_client(timeline: &Timeline, client: ClientId, part: &str) -> Option<Quote> {
         let (act, printed) = recent_acts(timeline).find_map(|act| {
             let (by, printed) = output(timeline, act)?;

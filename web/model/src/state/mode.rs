@@ -128,6 +128,7 @@ impl State {
         let is_own_action =
             has_branched || guide.lesson().is_some_and(|it| last_action > Some(it.answers.since));
         let has_acted = guide.lesson().is_some_and(|it| it.answers.has_acted) && is_own_action;
+        let adds_slide = self.is_at_end_of_demo();
         let handles = self.handles();
         PageMode {
             narrator,
@@ -140,8 +141,8 @@ impl State {
             plot: guide.story_session().map(|it| it.plot),
             handles,
             card: self.card(handles),
-            is_on_detour: has_taken_over && !guide.is_example(),
-            tells_action: has_acted && (is_at_work || has_taken_over),
+            is_on_detour: has_taken_over && !guide.is_example() && !adds_slide,
+            tells_action: has_acted && (is_at_work || has_taken_over) && !adds_slide,
             scene_set_at: guide.lesson().map_or(0, |session| session.answers.since),
             excused_until: if file.is_some_and(|it| it.step().quiet) {
                 MomentId::MAX

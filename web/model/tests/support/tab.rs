@@ -174,9 +174,6 @@ impl Tab {
 
     pub fn send(&mut self, msg: Msg) {
         self.state.update(msg, self.now_ms);
-        if let Some(msg) = deck::extension(&mut self.state, |claim| Words::EN.caption(claim)) {
-            self.state.update(msg, self.now_ms);
-        }
         self.wake();
         if self.state.library.take_request() {
             self.lesson(LessonMsg::Loaded(self.state.language, Some(LESSONS.with(Rc::clone))));
@@ -200,6 +197,9 @@ impl Tab {
         self.due_ms = next_ms.map(|ms| self.now_ms + ms.clamp(40.0, 1000.0));
         if self.state.has_unsaved_changes() {
             self.state.save();
+        }
+        if let Some(msg) = deck::extension(&mut self.state, |claim| Words::EN.caption(claim)) {
+            self.send(msg);
         }
     }
 

@@ -126,7 +126,11 @@ impl FooterLine {
             return quoted.into_iter().map(|it| line(quotes::source(words, &it), it)).collect();
         }
 
-        let newest = Quote::newest(lab, mode.followed());
+        let newest = if mode.demo.is_some() {
+            Quote::of_slide(lab)
+        } else {
+            Quote::newest(lab, mode.followed())
+        };
         Vec::from_iter(
             newest.map(|it| line(format!("$ {}", it.command.as_deref().unwrap_or_default()), it)),
         )

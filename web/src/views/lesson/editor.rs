@@ -130,7 +130,7 @@ fn row(props: &EditorProps, group: RangeInclusive<usize>, fold: Option<Fold>) ->
     let EditorProps { words, deck, open, on, .. } = props;
     let at = *group.end();
     let slide = &deck.slides[at];
-    let command = deck.slides[group].iter().flat_map(Slide::commands).next();
+    let command = deck.slides[group].iter().flat_map(Slide::commands).last();
     let row = RowProps {
         words: *words,
         at,
@@ -241,6 +241,9 @@ enum Field {
     Notes,
 }
 
+/// Marks a field that has been typed in since its slide was opened.
+const IS_EDITED: &str = "data-edited";
+
 /// A text that grows as you type. The styles size it by a hidden copy.
 fn field(field: Field, value: &str, EditorProps { words, on, .. }: &EditorProps) -> Html {
     let text = &words.deck;
@@ -252,8 +255,17 @@ fn field(field: Field, value: &str, EditorProps { words, on, .. }: &EditorProps)
     let is_one_line = field != Field::Notes;
 
     let oninput = on.reform(move |event: InputEvent| {
-        Msg::Deck(edit(event.target_unchecked_into::<HtmlTextAreaElement>().value()))
+        let area = event.target_unchecked_into::<HtmlTextAreaElement>();
+        _ = area.set_attribute(IS_EDITED, "");
+        Msg::Deck(edit(area.value()))
     });
+    // typing replaces our wording, but not yours when you come back from another window
+    let onfocus = move |event: FocusEvent| {
+        let area = event.target_unchecked_into::<HtmlTextAreaElement>();
+        if is_one_line && !area.has_attribute(IS_EDITED) {
+            area.select();
+        }
+    };
     let onkeydown = move |event: KeyboardEvent| {
         if event.key() == "Escape" || event.key() == "Enter" && is_one_line {
             event.prevent_default();
@@ -262,7 +274,7 @@ fn field(field: Field, value: &str, EditorProps { words, on, .. }: &EditorProps)
     };
     html! {
         <div class={classes!("growing", class)} data-text={value.to_string()}>
-            <textarea rows="1" aria-label={label} placeholder={label} value={value.to_string()} {oninput} {onkeydown} />
+            <textarea rows="1" aria-label={label} placeholder={label} value={value.to_string()} {oninput} {onfocus} {onkeydown} />
         </div>
     }
 }

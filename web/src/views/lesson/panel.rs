@@ -48,7 +48,7 @@ struct PanelProps {
     is_playing: bool,
     is_presented: bool,
     has_text: bool,
-    /// The request that a demo's step is about.
+    /// The command that a demo's step is about.
     request: Option<Quote>,
     on: Callback<Msg>,
 }
@@ -65,7 +65,7 @@ pub fn panel(words: Words, state: &State, on: &Callback<Msg>) -> Html {
     let is_playing = session.phase() == Phase::BeforeTrouble && state.is_playing();
     let is_lecture = session.is_lecture();
     let is_presented = state.ui.presenting && !state.is_embedded;
-    let request = if session.deck.is_some() { slide_request(state) } else { None };
+    let request = if session.deck.is_some() { Quote::of_slide(&state.lab) } else { None };
     html! { <Panel {words} {session} {term} {next} {status} {ladder} {narration} {is_playing} {is_presented} has_text={!(state.hides_notes && is_lecture)} {request} {on} /> }
 }
 
@@ -206,12 +206,6 @@ fn title_class(title: &str) -> Option<&'static str> {
     (title.len() > LONG_TITLE_BYTES).then_some("long")
 }
 
-/// Returns the request that a demo's slide is about.
-fn slide_request(state: &State) -> Option<Quote> {
-    let kind = &state.lab.nearby_steps().current().kind;
-    if kind.is_routine() || kind.is_loss() { Quote::newest(&state.lab, None) } else { None }
-}
-
 /// The sentence and the strip around the picture in the editor, as the slide will have them.
 pub fn slide_frame(state: &State) -> Html {
     let Some(session) = state.mode().lesson else { return Html::default() };
@@ -219,7 +213,7 @@ pub fn slide_frame(state: &State) -> Html {
     html! {
         <div class="slide-frame" aria-hidden="true">
             <b class={title_class(title)}>{ title.clone() }</b>
-            { slide_request(state).as_ref().map(request_line) }
+            { Quote::of_slide(&state.lab).as_ref().map(request_line) }
         </div>
     }
 }

@@ -16,6 +16,7 @@ use engine::lab::lesson::{
     Lesson,
     read::{BYTES_MAX, read},
 };
+use engine::sim::MomentId;
 use std::rc::Rc;
 
 /// A slide is named by its index in the deck. Without one, a message is about the open slide.
@@ -89,11 +90,13 @@ impl State {
         self.is_editing() && self.guide.session().is_some_and(LessonSession::is_last)
     }
 
-    /// Returns true if the run has an action after the last slide, and so is a longer demo.
-    pub fn has_added_action(&self) -> bool {
-        let session = self.guide.session().filter(|_| self.is_at_end_of_demo());
-        let newest = self.lab.timeline().acts().last().map(|act| act.moment);
-        session.is_some_and(|it| it.answers.has_acted && newest > Some(it.answers.since))
+    /// Returns the moment at which the last slide ends, if a command has led to more steps.
+    pub fn end_of_extended_demo(&self) -> Option<MomentId> {
+        let session = self.guide.session().filter(|it| it.answers.has_acted)?;
+        let since = session.answers.since;
+        let mut steps = self.lab.nearby_steps().earlier().take_while(|step| step.moment > since);
+        let has_more = self.is_at_end_of_demo() && steps.any(|step| !step.kind.is_unrest());
+        (has_more && !self.lab.is_computing()).then_some(since)
     }
 
     /// Adds the slides of a longer run to the open demo, and plays the last one.

@@ -3,10 +3,14 @@
 use super::PLAYED_MS;
 use crate::support::tab::Tab;
 use engine::base::MachineId;
-use model::state::{
-    demo::DeckMsg,
-    msg::Msg,
-    ui::level::{Level, Part},
+use model::{
+    present::quote::Quote,
+    state::{
+        demo::DeckMsg,
+        lab::steps::{Step, StepKind},
+        msg::Msg,
+        ui::level::{Level, Part},
+    },
 };
 
 fn captions(tab: &Tab) -> Vec<&str> {
@@ -80,4 +84,38 @@ fn the_qr_code_has_no_notes() {
     phone.turn_page(true);
     phone.reload();
     assert!(phone.state.hides_notes && !hall.state.hides_notes);
+}
+
+#[test]
+fn a_lease_that_runs_out_gets_a_slide_without_the_answer_before_it() {
+    let mut tab = Tab::led();
+    tab.make_demo();
+    for line in ["lease grant 5", "get pet", "run 7s"] {
+        tab.type_line(line);
+        tab.wait(PLAYED_MS);
+    }
+    assert!(captions(&tab)[2..] == ["A lease has expired."], "{:?}", captions(&tab));
+    assert_eq!(Quote::of_slide(&tab.state.lab), None);
+}
+
+#[test]
+fn time_waits_for_a_write_at_a_leader_that_was_cut_off() {
+    let mut tab = Tab::led();
+    tab.make_demo();
+    for line in ["isolate n1", "put pet dog --endpoints=n1"] {
+        tab.type_line(line);
+        tab.wait(PLAYED_MS);
+    }
+    let steps = tab.state.lab.steps().all();
+    let is_appended = |step: &Step| matches!(step.kind, StepKind::Appended { .. });
+    assert!(steps.iter().any(|step| is_appended(step) && step.member == MachineId(1)));
+    assert_eq!(captions(&tab).len(), 2);
+}
+
+#[test]
+fn a_mistake_after_the_last_slide_is_no_detour() {
+    let mut tab = Tab::led();
+    tab.make_demo();
+    tab.type_line("crsh n1");
+    assert!(!tab.state.mode().is_on_detour && tab.deck().is_empty());
 }

@@ -419,7 +419,10 @@ fn requests(
     if let Some(script) = script {
         return (Request::of_story(timeline, script), None);
     }
+    let is_demo = source.lesson.is_some_and(|it| it.deck.is_some());
+    let is_outdated = is_demo && source.lab.is_some_and(|it| it.nearby_steps().has_lease_expired());
     let followed = Request::followed(timeline, source.followed)
+        .filter(|request| !is_outdated || request.is_waiting())
         .filter(|request| !source.lesson.is_some_and(|it| pins.outshine(it, request)))
         // in a challenge, you haven't seen the requests that led to it
         .filter(|request| {

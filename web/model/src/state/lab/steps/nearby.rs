@@ -1,6 +1,6 @@
 //! The steps around the playhead, both recorded and foreseen.
 
-use super::{OpenedMember, Step, StepKind, Steps, Turn};
+use super::{OpenedMember, Rank, Step, StepKind, Steps, Turn};
 use crate::state::lab::memory;
 use engine::sim::timeline::Timeline;
 
@@ -68,6 +68,12 @@ impl<'a> NearbySteps<'a> {
         let steps = self.steps.of_action(self.timeline.cursor());
         let here = steps.partition_point(|step| step.moment <= self.timeline.cursor());
         &steps[here.saturating_sub(NEARBY_STEPS)..steps.len().min(here + NEARBY_STEPS)]
+    }
+
+    /// Returns true if a lease has run out since the last action, so that its answer is no longer the news.
+    pub fn has_lease_expired(self) -> bool {
+        let mut since_action = self.earlier().take_while(|step| step.rank != Rank::Action);
+        since_action.any(|step| matches!(step.kind, StepKind::LeaseExpired { .. }))
     }
 
     /// Returns that action's steps that are still to be recorded, as far as they can be known.

@@ -6,6 +6,7 @@
 #![cfg_attr(not(test), warn(clippy::wildcard_enum_match_arm))]
 
 pub mod explain;
+pub mod order;
 pub mod present;
 pub mod scene;
 pub mod state;

@@ -1,6 +1,7 @@
 //! Writes an animated GIF. A frame has only the rectangle that has changed, and what's the same within it is transparent.
 
 use gif::{Encoder, EncodingError, Frame, Repeat};
+use model::order::Order;
 use std::{cmp::Reverse, collections::BTreeMap, ops::Range};
 
 /// Red, green, blue and alpha.
@@ -108,7 +109,7 @@ fn choose_palette(runs: &[Run]) -> (Vec<u8>, BTreeMap<u32, u8>) {
         }
     }
     let mut kept: Vec<u32> = counts.keys().copied().collect();
-    kept.sort_by_key(|colour| Reverse(counts[colour]));
+    kept.order_by_key(|colour| Reverse(counts[colour]));
     kept.truncate(MAX_COLOURS);
 
     let nearest = |colour| {

@@ -103,6 +103,7 @@ const BELOW_SERVER: &str = "what the server imports";
 
 /// The page's folders from the bottom up. Each may only import earlier ones. A folder without a line is a part of its parent.
 const PAGE_LAYERS: &[&str] = &[
+    "order",
     "state::ui",
     "state::lab",
     "state::story",

@@ -1,6 +1,7 @@
 //! The tree of branches, and the run beside yours, as values.
 
 use super::cluster::{self, frame::Frame};
+use crate::order::Order;
 use engine::{
     base::Time,
     lab::{
@@ -74,7 +75,7 @@ impl BranchesView {
             let mut children: Vec<usize> = (0..all.len())
                 .filter(|it| all[*it].origin.as_ref().is_some_and(|(of, _)| *of == at))
                 .collect();
-            children.sort_by_key(|child| began(*child));
+            children.order_by_key(|child| began(*child));
             next.extend(children.into_iter().map(|child| (child, rows.len())));
             let end = twin.filter(|_| is_compared).map_or(all[at].end, |twin| twin.timeline.end());
             rows.push(Row {

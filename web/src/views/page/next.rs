@@ -10,6 +10,7 @@ use crate::{
 };
 use engine::{base::MachineId, lab::lesson::course::FIRST_LESSON};
 use model::{
+    order::Order,
     present::{
         experiment,
         menus::ClusterAction,
@@ -56,7 +57,7 @@ pub(super) fn suggestions(view: &View, on: &Callback<Msg>) -> Html {
         .take(LINES - links.len())
         .collect::<Vec<_>>();
     // a machine comes before the network
-    others.sort_by_key(|it| {
+    others.order_by_key(|it| {
         matches!(it.label, Label::Cluster(ClusterAction::Partition | ClusterAction::Heal))
     });
     links.extend(others.into_iter().map(|it| prepared(view, "try", it, on)));

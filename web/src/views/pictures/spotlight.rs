@@ -7,6 +7,7 @@ use engine::{
     sim::{Peer, World},
 };
 use model::{
+    order::Order,
     present::{
         headline::{
             Subject,
@@ -41,7 +42,7 @@ pub fn add(words: Words, scene: &mut Scene, session: &LessonSession, world: &Wor
     for (member, label) in &session.picture().lights {
         lit.extend(stage.labelled(*member, label));
     }
-    lit.sort_by_key(|element| &element.id);
+    lit.order_by_key(|element| &element.id);
     lit.dedup();
 
     // if the whole column of a conflict is lit, one outline says that better than one for each entry
@@ -70,7 +71,7 @@ pub fn mark(words: Words, scene: &mut Scene, subjects: &[Subject], world: &World
         subjects.iter().flat_map(|subject| stage.named(*subject)).collect();
     // on a card of the ring, your revision is blue already, and a glow would cover its band
     lit.retain(|it| it.id.member.is_none() || !matches!(it.id.kind, ElementKind::Number(..)));
-    lit.sort_by_key(|element| &element.id);
+    lit.order_by_key(|element| &element.id);
     lit.dedup();
 
     // the watcher itself is gone
@@ -256,7 +257,7 @@ impl<'a> Stage<'a> {
             }
             Subject::Segment(member) => {
                 let mut segments = self.at(Some(member), |element| matches!(element.id.kind, ElementKind::Inner(Inner::Segment(_))));
-                segments.sort_by_key(|element| &element.id);
+                segments.order_by_key(|element| &element.id);
                 Vec::from_iter(segments.pop())
             }
         }

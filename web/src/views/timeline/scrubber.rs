@@ -3,6 +3,7 @@
 use crate::ui::{send, translatable};
 use engine::{base::Time, sim::MomentId};
 use model::{
+    order::Order,
     state::{
         lab::steps::{Step, StepKind},
         msg::Msg,
@@ -103,7 +104,7 @@ pub fn ticks(steps: &[Step], head: MomentId, width: Width) -> Rc<[Step]> {
     let room = if width == Width::Narrow { 8 } else { 32 };
     let mut latest =
         Vec::from_iter(steps.iter().rev().filter(|it| it.kind.is_landmark()).take(MARKS_MAX));
-    latest.sort_by_key(|step| rank(step));
+    latest.order_by_key(|step| rank(step));
 
     let mut kept: Vec<Step> = Vec::new();
     for step in latest {

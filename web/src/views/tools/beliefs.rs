@@ -5,6 +5,7 @@ use engine::{
     etcd::etcdctl::example::{Recipe, Side},
 };
 use model::{
+    order::Order,
     present::tools::beliefs::{Lane, Sample},
     scene::{
         Anchor, Element, ElementKind, Font, Hue, Id, Layer, Point, Rect, Scene, Shape, Style, Tone,
@@ -61,7 +62,7 @@ fn lanes(samples: &[Sample], recipe: Option<Recipe>, version: Option<Side>) -> V
     if lanes.iter().any(is_shared) {
         lanes.retain(|lane| is_shared(lane) || !matches!(lane, Lane::Etcd(_)));
     }
-    lanes.sort_by_key(|lane| match *lane {
+    lanes.order_by_key(|lane| match *lane {
         Lane::Fault => (None, 0),
         Lane::Belief(example, client) => (example.map(|it| it.side as u8), client),
         Lane::Etcd(example) => (example.map(|it| it.side as u8), u64::MAX),

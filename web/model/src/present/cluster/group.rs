@@ -2,7 +2,7 @@
 //! answers so far (to a vote, or to the heartbeats of a read), and, at a leader, its Progress for
 //! each peer. A joint configuration has two halves, and both must agree.
 
-use crate::state::lab::survey::quorum_size;
+use crate::{order::Order, state::lab::survey::quorum_size};
 use engine::{
     base::{Index, Name, Names, NodeId},
     etcd::raft::{self, ProgressState, Raft, tracker::quorum::Majority},
@@ -175,7 +175,7 @@ pub fn peers(raft: &Raft, names: &Names) -> Vec<PeerProgress> {
         active: progress.recent_active,
     });
     let mut all: Vec<PeerProgress> = all.collect();
-    all.sort_by_key(|peer| peer.id);
+    all.order_by_key(|peer| peer.id);
     all
 }
 

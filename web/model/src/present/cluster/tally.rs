@@ -1,7 +1,7 @@
 //! A majority as a tally that fills: for a write, an election and a read.
 
 use super::group;
-use crate::state::lab::steps::rounds::Round;
+use crate::{order::Order, state::lab::steps::rounds::Round};
 use engine::{
     base::{MachineId, Name, NodeId},
     etcd::raft::Role,
@@ -50,7 +50,7 @@ impl Tally {
             if name.id == raft.id { Some(member) } else { name.machine.or_else(listed) }
         };
         let mut yes: Vec<MachineId> = half.yes.iter().filter_map(machine).collect();
-        yes.sort_by_key(|id| *id != member);
+        yes.order_by_key(|id| *id != member);
         yes.truncate(half.quorum);
         Some(Tally { member, topic, yes, needed: half.quorum })
     }

@@ -2,6 +2,7 @@
 
 use super::{Headline, HeadlineCache, watcher};
 use crate::{
+    order::Order,
     present::cluster::frame::{Frame, MemberView, Standing},
     state::lab::{
         Lab,
@@ -262,7 +263,7 @@ impl<'a> Situation<'a> {
         };
         let mut votes =
             Vec::from_iter(candidates().map(|(machine, raft)| (machine.id, votes_for(raft.id))));
-        votes.sort_by_key(|(_, count)| Reverse(*count));
+        votes.order_by_key(|(_, count)| Reverse(*count));
         let (down, paused) = self.absent_voters();
         Some(Headline::SplitVote(SplitVote { term, votes, down, paused }))
     }

@@ -1,6 +1,7 @@
 //! Chooses the requests that get a row. Each program is folded on its own, so a flood never hides another program's requests.
 
 use super::{Item, Program, Requests, Row};
+use crate::order::Order;
 use engine::sim::{ClientId, MomentId, timeline::Timeline};
 use std::{collections::BTreeMap, ops::Range};
 
@@ -46,7 +47,7 @@ pub(super) fn parts(programs: &BTreeMap<ClientId, Program>) -> Vec<Part> {
             parts.extend(program.ranges(room).into_iter().map(part));
         }
         if parts.len() <= LIST_ROWS || room == 1 {
-            parts.sort_by_key(|part| part.began);
+            parts.order_by_key(|part| part.began);
             return parts;
         }
         room /= 2;

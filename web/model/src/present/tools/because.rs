@@ -3,6 +3,7 @@
 use super::why::WhyView;
 use crate::{
     explain::rule::Rule,
+    order::Order,
     present::headline::{
         Claim, Headline, Outcome, Report,
         answer::{self, Freshness},
@@ -73,7 +74,7 @@ impl Because {
         let event = event.map(|id| {
             let mut view = WhyView::new(timeline, id, NOWHERE);
             // a member that starts also reads its configuration, but that isn't what you asked about
-            view.decisions.sort_by_key(|it| {
+            view.decisions.order_by_key(|it| {
                 STARTS.iter().position(|name| it.rule == Rule::Of(name)).unwrap_or(STARTS.len())
             });
             Rc::new(view)

@@ -1,5 +1,6 @@
 //! The History panel as values: the operations on one key, in an order that explains their answers, or the part that has none.
 
+use crate::order::Order;
 use engine::{
     base::Bytes,
     lab::script::HISTORY_STEPS,
@@ -90,7 +91,7 @@ impl HistoryView {
     /// Returns the rows of each lane. A client whose operations overlap has several lanes.
     pub fn tracks(&self) -> Vec<Vec<usize>> {
         let mut order = Vec::from_iter(self.rows.iter().enumerate());
-        order.sort_by_key(|(_, row)| (row.client, row.moment));
+        order.order_by_key(|(_, row)| (row.client, row.moment));
 
         let mut tracks: Vec<Vec<usize>> = Vec::new();
         for (nth, row) in order {

@@ -1,6 +1,6 @@
 //! The Users panel as values: a row for each key and each range of a permission, in the order of the keys, and a column for each user.
 
-use crate::{present::entry, state::ui::options::Options};
+use crate::{order::Order, present::entry, state::ui::options::Options};
 use engine::etcd::server::{Access, EtcdServer};
 
 /// The Users panel.
@@ -48,7 +48,7 @@ impl UsersView {
         let stored = stored.map(|(key, _)| (&key[..], &[][..])).filter(|it| !ranges.contains(it));
         let mut all: Vec<(&[u8], &[u8])> = ranges.iter().copied().chain(stored).collect();
         // a range comes before the keys in it
-        all.sort_by_key(|(key, end)| (*key, end.is_empty()));
+        all.order_by_key(|(key, end)| (*key, end.is_empty()));
         let row = |(key, end)| {
             let may = |user, access| auth.covers(user, access, key, end);
             let access = users.iter().map(|it| (may(it, Access::Read), may(it, Access::Write)));

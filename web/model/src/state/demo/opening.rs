@@ -2,12 +2,15 @@
 //! Whatever edited demo it replaces stays among the earlier runs, and is offered.
 
 use super::deck::Deck;
-use crate::state::{
-    State,
-    address::{OWN, lesson_file::LessonFile},
-    lesson::session::LessonSession,
-    storage::visit::OwnLesson,
-    ui::notice::{Flaw, Noticed, Source},
+use crate::{
+    order::Order,
+    state::{
+        State,
+        address::{OWN, lesson_file::LessonFile},
+        lesson::session::LessonSession,
+        storage::visit::OwnLesson,
+        ui::notice::{Flaw, Noticed, Source},
+    },
 };
 use engine::{
     base::ToText,
@@ -52,7 +55,7 @@ impl State {
         // among several versions, this tab's comes first, and then the newest
         let own = self.kept_demo();
         let mut versions = Vec::from_iter(self.runs.demos().map(|(id, it)| (id, it.deck.clone())));
-        versions.sort_by_key(|(id, _)| Some(*id) != own);
+        versions.order_by_key(|(id, _)| Some(*id) != own);
         let earlier = deck.closest(versions);
         if let Some((_, earlier)) = &earlier {
             deck.continue_from(Deck::clone(earlier));

@@ -4,6 +4,7 @@ use super::{
     Lab,
     survey::{foremost, is_removed, new_client, recent_acts, servers},
 };
+use crate::order::Order;
 use engine::{
     base::{Bytes, MachineId, quote},
     etcd::{
@@ -210,7 +211,7 @@ impl Composer {
                 break;
             }
         }
-        keys.sort_by_key(|key| {
+        keys.order_by_key(|key| {
             (KEYS.iter().position(|name| name.as_bytes() == &**key), key.clone())
         });
         keys

@@ -9,11 +9,14 @@ use super::{
     device::{Device, NotStored, Shelf},
     work::Origin,
 };
-use crate::state::{
-    address::link::{pack_to_keep, share_text, unpack_kept},
-    demo::deck::Deck,
-    lab::{Keeping, Lab},
-    lesson::session::LessonSession,
+use crate::{
+    order::Order,
+    state::{
+        address::link::{pack_to_keep, share_text, unpack_kept},
+        demo::deck::Deck,
+        lab::{Keeping, Lab},
+        lesson::session::LessonSession,
+    },
 };
 use engine::{lab::script::share::is_same_work, sim::timeline::Timeline};
 use std::{borrow::Cow, cmp::Reverse, rc::Rc};
@@ -201,7 +204,7 @@ impl Runs {
         let mut all: Vec<Kept> = names.filter_map(|name| Kept::read(&*device, name)).collect();
         let own = device.get(Shelf::Tab, OWN).map(|id| format!("{RUN}{id}"));
         let is_own = |kept: &Kept| kept.found.as_ref().map(|(name, _)| name) == own.as_ref();
-        all.sort_by_key(|kept| Reverse((is_own(kept), kept.at as u64)));
+        all.order_by_key(|kept| Reverse((is_own(kept), kept.at as u64)));
         Runs { device, offered: all.first().map(|kept| kept.id), all }
     }
 

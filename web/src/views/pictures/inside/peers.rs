@@ -5,6 +5,7 @@ use super::Drawing;
 use crate::views::pictures::parts::{FormFactor, member::state_word};
 use engine::base::MachineId;
 use model::{
+    order::Order,
     present::pictures::{
         parts::staging::CardId,
         rows::{Piece, Row},
@@ -48,7 +49,7 @@ impl Drawing<'_> {
         // its own side comes first
         let member = self.inside.member;
         let mut sides: Vec<_> = self.rows.network.sheets.iter().collect();
-        sides.sort_by_key(|side| !side.members.contains(&member));
+        sides.order_by_key(|side| !side.members.contains(&member));
         let gaps = theme.padding * (sides.len() as i32 - 1);
         let width = (line.width() - gaps) / (self.rows.rows.len() as i32 - 1).max(1);
 

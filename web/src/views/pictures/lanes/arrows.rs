@@ -11,6 +11,7 @@ use engine::{
     sim::{Loss, PacketId, PacketKind},
 };
 use model::{
+    order::Order,
     present::{
         cluster::message::Class,
         pictures::{
@@ -268,7 +269,7 @@ impl<'a> LanesBuilder<'a> {
             || number.is_none()
             || message.request.is_none() && to.y < from.y;
         for level in points.chunk_by_mut(|one, other| one.y == other.y) {
-            level.sort_by_key(|it| if is_right { -it.x } else { it.x });
+            level.order_by_key(|it| if is_right { -it.x } else { it.x });
         }
         let sides =
             if is_right { [Anchor::Start, Anchor::End] } else { [Anchor::End, Anchor::Start] };
@@ -335,7 +336,7 @@ impl<'a> LanesBuilder<'a> {
         late.retain(|point| {
             strong.iter().all(|it| it.y != point.y || it.x + self.theme.margin < point.x)
         });
-        late.sort_by_key(|it| {
+        late.order_by_key(|it| {
             it.y.abs_diff(self.lane_ys[self.lane_ys.len() - 1] - self.theme.px(LATE_LABEL_HEIGHT))
         });
 
@@ -385,7 +386,7 @@ impl<'a> LanesBuilder<'a> {
     /// Returns the points of some arrows that lie well between two lanes, in the widest gap first.
     fn points_on(&self, arrows: &[&Arrow]) -> Vec<Point> {
         let mut gaps = Vec::from_iter(self.lane_ys.windows(2));
-        gaps.sort_by_key(|gap| (gap[0] - gap[1], -gap[0]));
+        gaps.order_by_key(|gap| (gap[0] - gap[1], -gap[0]));
         let mut points = Vec::new();
         for y in gaps
             .iter()

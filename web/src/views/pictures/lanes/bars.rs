@@ -11,6 +11,7 @@ use engine::{
     sim::Peer,
 };
 use model::{
+    order::Order,
     present::pictures::lanes::{Activity, Bar, Wait, request::RequestView},
     scene::{Anchor, Element, Hue, Layer, Point, Rect, Shape, Style, Text, Tone},
 };
@@ -27,7 +28,7 @@ impl LanesBuilder<'_> {
     /// Returns the bars, the lowest first.
     pub(super) fn bars(&self) -> Vec<BarDraft> {
         let mut requests = Vec::from_iter(&self.view.requests);
-        requests.sort_by_key(|it| it.is_followed);
+        requests.order_by_key(|it| it.is_followed);
         let of_clients = requests.into_iter().filter_map(|it| self.request_bar(it));
         let of_members =
             self.view.bars.iter().enumerate().filter_map(|(nth, it)| self.member_bar(nth, it));
@@ -180,7 +181,7 @@ impl LanesBuilder<'_> {
         }
 
         // of several that look alike, one name is enough
-        unnamed.sort_by_key(|(rect, ..)| -rect.top);
+        unnamed.order_by_key(|(rect, ..)| -rect.top);
         unnamed.dedup_by(|one, other| one.2 == other.2);
         for (nth, (rect, hue, name)) in unnamed.into_iter().enumerate() {
             let mut spots = self.chart.spots_around(rect.center());

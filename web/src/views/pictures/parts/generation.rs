@@ -7,6 +7,7 @@
 use super::Painter;
 use engine::base::Bytes;
 use model::{
+    order::Order,
     present::pictures::{
         inside::{leases::Lease, watchers::is_watched},
         parts::Label,
@@ -337,7 +338,7 @@ impl Painter<'_> {
         let pitch = theme.chip_height + theme.gap;
         let keys = first.rows.keys.iter().zip(histories).filter(|(_, history)| is_drawn(history));
         let mut keys: Vec<_> = keys.take((frame.height() / pitch) as usize).collect();
-        keys.sort_by_key(|(key, _)| *key);
+        keys.order_by_key(|(key, _)| *key);
 
         let count = keys.len() as i32;
         let caption = Text::note(self.words.rows.generation);

@@ -5,7 +5,10 @@ use super::{
     tags::{self, Tag, ZGroup},
 };
 use crate::browser::dom;
-use model::scene::{Actor, Clock, Element, ElementKind, HandleId, Id, Keyframes, Point, Pose};
+use model::{
+    order::Order,
+    scene::{Actor, Clock, Element, ElementKind, HandleId, Id, Keyframes, Point, Pose},
+};
 use std::{collections::BTreeMap, rc::Rc};
 
 /// How far above or below a handle the pointer may be.
@@ -96,7 +99,7 @@ impl Nodes {
     /// Puts the elements in order. Those that are in order already aren't moved, and neither are those that leave.
     fn arrange(&mut self, actors: &[Actor]) {
         let mut order: Vec<usize> = (0..actors.len()).collect();
-        order.sort_by_key(|at| tags::depth(&actors[*at].element.id));
+        order.order_by_key(|at| tags::depth(&actors[*at].element.id));
         let mut last_kept = None;
         let mut above: Option<(ZGroup, usize)> = None;
         for (rank, at) in order.into_iter().rev().enumerate() {

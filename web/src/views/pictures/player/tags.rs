@@ -4,6 +4,7 @@ use super::styles::{PlainStyles, is_for_styles};
 use crate::{browser::dom, ui::prose::escape};
 use engine::base::MachineId;
 use model::{
+    order::Order,
     scene::{
         Anchor, Caption, Clock, Control, Element, ElementKind, Id, Inner, Layer, Pose, Scene,
         Shape, Style, Transition,
@@ -174,7 +175,7 @@ fn groups(
     mut restyle: impl FnMut(&mut Tag, &mut [Tag]),
 ) -> String {
     let mut actors = Vec::from_iter(&transition.actors);
-    actors.sort_by_key(|actor| depth(&actor.element.id));
+    actors.order_by_key(|actor| depth(&actor.element.id));
 
     let mut text = String::new();
     for actor in actors {

@@ -3,6 +3,7 @@
 use super::{Drawing, seating::Outward};
 use crate::views::pictures::handles::{HandleBuilder, Socket};
 use model::{
+    order::Order,
     scene::{Em, HandleId, Rect, Scene, Style, Target, Text},
     state::mode::HandleVisibility,
     state::msg::GestureMsg,
@@ -32,7 +33,7 @@ impl Drawing<'_> {
             area: self.layout.extent(seat).expand(self.theme.gap),
         });
         let mut sockets = Vec::from_iter(sockets);
-        sockets.sort_by_key(|socket| socket.member);
+        sockets.order_by_key(|socket| socket.member);
         handles.plug(scene, sockets, self.hints.prompt);
         self.reconnect_buttons(scene, handles);
     }

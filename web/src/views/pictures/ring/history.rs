@@ -3,6 +3,7 @@
 use super::{Drawing, card::LABEL_WIDTH};
 use crate::views::pictures::parts::{KeyLine, Values};
 use model::{
+    order::Order,
     present::pictures::rows::{
         Row,
         store::{Change, History},
@@ -115,7 +116,7 @@ impl Drawing<'_> {
 
         // a read of the past is about an old value
         let mut earlier = Vec::from_iter(history.changes.iter().rev().skip(1));
-        earlier.sort_by_key(|(piece, _)| Some(piece.to) != self.rows.focus.revision);
+        earlier.order_by_key(|(piece, _)| Some(piece.to) != self.rows.focus.revision);
         for (piece, change) in earlier {
             let wanted = match change {
                 Change::Put(value) if Some(piece.to) == self.rows.focus.revision => {

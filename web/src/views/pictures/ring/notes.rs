@@ -8,6 +8,7 @@ use super::{
 };
 use crate::views::pictures::parts::{Painter, TallyBox};
 use model::{
+    order::Order,
     present::{
         cluster::tally::{Tally, Topic},
         pictures::rows::{
@@ -37,7 +38,7 @@ impl Drawing<'_> {
         let first =
             [request.map(|it| it.member), request.and_then(|it| Some(it.tally.as_ref()?.member))];
         let mut seated = Vec::from_iter(self.seated_rows());
-        seated.sort_by_key(|(_, seat)| first.map(|member| member != Some(seat.member)));
+        seated.order_by_key(|(_, seat)| first.map(|member| member != Some(seat.member)));
         for (row, seat) in seated {
             self.notes_at(scene, space, row, seat);
         }

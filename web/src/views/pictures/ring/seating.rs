@@ -10,6 +10,7 @@
 
 use engine::base::MachineId;
 use model::{
+    order::Order,
     present::pictures::rows::Rows,
     scene::{Em, Flex, Point, PointF, Rect, Theme},
 };
@@ -87,7 +88,7 @@ pub(super) fn sheets(rows: &Rows, stage: Rect, reach: i32, theme: &Theme) -> Vec
     }
 
     // with many small sides, the left half would overflow
-    sheets.sort_by_key(|sheet| Reverse((sheet.members.len(), sheet.number)));
+    sheets.order_by_key(|sheet| Reverse((sheet.members.len(), sheet.number)));
     let total: usize = sheets.iter().map(|sheet| sheet.members.len()).sum();
     let mut on_the_right = 0;
     for sheet in &mut sheets {
@@ -97,7 +98,7 @@ pub(super) fn sheets(rows: &Rows, stage: Rect, reach: i32, theme: &Theme) -> Vec
             sheet.half = Outward::Left;
         }
     }
-    sheets.sort_by_key(|sheet| sheet.number);
+    sheets.order_by_key(|sheet| sheet.number);
 
     let [left, right] =
         if on_the_right > 2 * (total - on_the_right) { UNEVEN_SHARES } else { [1, 1] };

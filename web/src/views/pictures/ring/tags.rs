@@ -9,6 +9,7 @@ use engine::{
     sim::{ClientId, Peer},
 };
 use model::{
+    order::Order,
     present::{
         cluster::frame::{Answer, ClientView, Role},
         pictures::{
@@ -227,7 +228,7 @@ impl Drawing<'_> {
         let own = self.frame.clients.iter().filter(|client| client.endpoint == member);
         let mut clients: Vec<&ClientView> =
             own.filter(|client| client.paused || !is_drawn(client) && !is_done(client)).collect();
-        clients.sort_by_key(|client| client.waits.is_none());
+        clients.order_by_key(|client| client.waits.is_none());
         clients
     }
 

@@ -3,6 +3,7 @@
 use super::Drawing;
 use engine::{base::MachineId, lab::insight::story::Kind};
 use model::{
+    order::Order,
     present::{
         cluster::{frame::Role, message::Class},
         pictures::rows::request::{Progress, Request, Wait},
@@ -17,7 +18,7 @@ impl Drawing<'_> {
     pub(super) fn arrows(&self, scene: &mut Scene) {
         let ends = self.step_arrows().into_iter().chain(self.reached_voters());
         let mut ends = Vec::from_iter(ends.filter_map(|(from, to)| self.ends(from, to)));
-        ends.sort_by_key(|(from, to)| std::cmp::Reverse((from.whole.top - to.whole.top).abs()));
+        ends.order_by_key(|(from, to)| std::cmp::Reverse((from.whole.top - to.whole.top).abs()));
 
         for (nesting, (from, to)) in ends.iter().enumerate() {
             let mut arc = self.arc(from, to);

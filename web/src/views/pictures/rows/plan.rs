@@ -3,7 +3,10 @@
 use super::layout::{Columns, min_height};
 use crate::views::pictures::parts::{FormFactor, LayoutHints};
 use engine::{base::MachineId, lab::insight::story::Kind};
-use model::present::pictures::rows::{Row, Rows, network::Sheet};
+use model::{
+    order::Order,
+    present::pictures::rows::{Row, Rows, network::Sheet},
+};
 
 /// The member that you talk to, and the newest leader.
 const MAIN_ROWS: usize = 2;
@@ -125,7 +128,7 @@ fn plan(rows: &Rows, detail: impl Fn(&Row, &Sheet) -> Detail) -> Plan {
         let is_story_member = |row: &Row| {
             rows.script.as_ref().is_some_and(|it| it.member == row.member.id && it.is_at_follower())
         };
-        members.sort_by_key(|row| {
+        members.order_by_key(|row| {
             (is_story_member(row), rows.outlook.order.iter().position(|id| *id == row.member.id))
         });
         members.into_iter().map(|row| (row.member.id, detail(row, sheet))).collect()

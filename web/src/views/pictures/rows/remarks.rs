@@ -2,6 +2,7 @@
 
 use super::Drawing;
 use model::{
+    order::Order,
     scene::{Anchor, Element, Layer, Rect, Scene},
     state::ui::options::Half,
 };
@@ -53,7 +54,7 @@ impl Drawing<'_> {
             it.id.kind.layer() >= Layer::Frames && it.flight().is_none() && it.rect.intersects(line)
         });
         let mut taken = Vec::from_iter(taken.map(|it| it.rect.expand(self.theme.padding)));
-        taken.sort_by_key(|rect| rect.left);
+        taken.order_by_key(|rect| rect.left);
 
         let mut place = line.align(size.width(), size.height(), Anchor::Start);
         for rect in taken {

@@ -4,6 +4,7 @@ use super::{Drawing, layout::RowFrames};
 use crate::views::pictures::parts::{FormFactor, Painter, TallyBox};
 use engine::lab::{insight::story::Kind, script::TERMINAL};
 use model::{
+    order::Order,
     present::{
         cluster::tally::Topic,
         pictures::rows::{
@@ -57,7 +58,7 @@ impl<'a> Drawing<'a> {
         let left = self.columns.member.right + self.theme.padding;
         let mut line = Rect { left, ..self.painter.in_column(line.with_x_of(self.columns.log)) };
         let mut items = self.items(row);
-        items.sort_by_key(|item| !item.has_request());
+        items.order_by_key(|item| !item.has_request());
         items.truncate(MAX_ITEMS);
 
         // boxes of one line are long, and a single key leaves room above it
@@ -71,7 +72,7 @@ impl<'a> Drawing<'a> {
         } else if has_room && items.len() > 1 && !self.painter.holds_two_lines(line) {
             line.right = self.columns.store.right;
         }
-        items.sort_by_key(Item::entry_x);
+        items.order_by_key(Item::entry_x);
 
         // the first box leaves the second one what it needs, up to half of the line
         let width = |item, frame| self.item(&mut Scene::default(), item, frame).width();

@@ -1,6 +1,7 @@
 //! The time that leases have had left, as lines over the time of the run.
 
 use crate::{
+    order::Order,
     present::pictures::inside::leases::Lease,
     state::lab::{
         steps::leases::{LeaseLog, NAMED_KEYS, Primary},
@@ -84,7 +85,7 @@ impl LeaseChart {
         room: usize,
     ) -> LeaseChart {
         let mut alive = log.newest_of(lessor);
-        alive.sort_by_key(|lease| Some(lease.id) != chosen);
+        alive.order_by_key(|lease| Some(lease.id) != chosen);
         let mut lines: Vec<LeaseLine> = alive
             .iter()
             .take(room)
@@ -103,7 +104,7 @@ impl LeaseChart {
             last_revoked(timeline, log, member).filter(|it| lessor.lookup(it.id).is_none()),
         );
         lines.truncate(room);
-        lines.sort_by_key(|line| Reverse(log.get(line.id).map(|it| it.number)));
+        lines.order_by_key(|line| Reverse(log.get(line.id).map(|it| it.number)));
 
         let (start, end) = window(timeline, log, &lines);
         lines.retain(|line| line.revoked.is_none_or(|at| at > start));

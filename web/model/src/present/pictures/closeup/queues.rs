@@ -1,6 +1,6 @@
 //! Locks and elections as values: the keys under each name, in the order in which they were created.
 
-use crate::present::entry::text;
+use crate::{order::Order, present::entry::text};
 use engine::{
     base::{Bytes, MachineId},
     etcd::{etcdctl::Task, mvcc::Store},
@@ -74,7 +74,7 @@ fn keys<'a>(store: &'a Store, name: &str) -> Vec<(i64, &'a Bytes)> {
     for (key, index) in store.key_indices().filter(|(key, _)| key.starts_with(prefix.as_bytes())) {
         keys.extend(index.get(store.revision()).map(|found| (found.created.main, key)));
     }
-    keys.sort_by_key(|(revision, _)| *revision);
+    keys.order_by_key(|(revision, _)| *revision);
     keys
 }
 

@@ -1,6 +1,7 @@
 //! What each member has answered you, so that the two sides of a partition can be compared.
 
 use crate::{
+    order::Order,
     present::pictures::{
         parts::{Label, label::Purpose},
         rows::request::Answer,
@@ -71,10 +72,10 @@ pub fn replies(timeline: &Timeline, since: MomentId) -> Vec<Reply> {
 pub fn at_member(all: &[Reply], member: MachineId, room: usize) -> Vec<&Reply> {
     let mut own: Vec<&Reply> = all.iter().filter(|reply| reply.member == member).collect();
     if let [_, older @ ..] = &mut own[..] {
-        older.sort_by_key(|reply| !reply.is_doubtful_write());
+        older.order_by_key(|reply| !reply.is_doubtful_write());
     }
     own.truncate(room);
-    own.sort_by_key(|reply| reply.began);
+    own.order_by_key(|reply| reply.began);
     own
 }
 

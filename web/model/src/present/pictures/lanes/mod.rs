@@ -6,6 +6,7 @@ pub mod request;
 pub mod scale;
 
 use crate::{
+    order::Order,
     present::{cluster::message::Class, pictures::ring::Phrase},
     state::{
         lab::{
@@ -297,7 +298,7 @@ fn thin(found: Messages, state: &LanesState) -> (Vec<Message>, bool) {
     let step = others.len().div_ceil(MAX_OTHERS).next_power_of_two() | 1;
 
     messages.extend(others.into_iter().step_by(step));
-    messages.sort_by_key(|it| (it.sent, it.packet));
+    messages.order_by_key(|it| (it.sent, it.packet));
     (messages, step > 1 || found.stride > 1)
 }
 
@@ -344,14 +345,14 @@ fn members(
     let mut members = Vec::from_iter(
         spans.members().keys().copied().filter(|id| !was(*id, MemberState::Removed)),
     );
-    members.sort_by_key(|id| {
+    members.order_by_key(|id| {
         (asked != Some(Peer::Member(*id)), !was(*id, MemberState::Leader), winner != Some(*id))
     });
 
     if let Some(&top) = members.first()
         && let Some(fault) = faults.iter().find(|it| side(it, top).is_some())
     {
-        members.sort_by_key(|id| (side(fault, *id) != side(fault, top), side(fault, *id)));
+        members.order_by_key(|id| (side(fault, *id) != side(fault, top), side(fault, *id)));
     }
     members
 }

@@ -5,7 +5,7 @@
 //! axis   ██████┊┊████████┊┊████
 //! ```
 
-use crate::state::ui::lanes::Window;
+use crate::{order::Order, state::ui::lanes::Window};
 use engine::base::Time;
 
 /// A fold's share of the axis, and the most that all folds get together.
@@ -24,7 +24,7 @@ impl TimeScale {
     /// Folds each gap between busy times that is longer than `min_fold`.
     pub fn new(window: Window, mut busy: Vec<Window>, min_fold: Time) -> TimeScale {
         busy.retain(|it| window.overlaps(it.from, Some(it.to)));
-        busy.sort_by_key(|it| it.from);
+        busy.order_by_key(|it| it.from);
         if !busy.is_empty() {
             busy.push(Window { from: window.to, to: window.to });
         }

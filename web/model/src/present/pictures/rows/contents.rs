@@ -2,6 +2,7 @@
 
 use super::{Source, log::first_difference, script::Script, turn::Reveal};
 use crate::{
+    order::Order,
     present::{
         cluster::frame::{MemberView, Role, Standing},
         pictures::parts::{Disks, Stopped, staging::Facet},
@@ -59,7 +60,8 @@ impl<'a> Contents<'a> {
             member.script = script.filter(|_| is_open(view));
             member.reveal = reveal.filter(|it| it.step.member == view.id);
             if member.script.is_some() || member.reveal.is_some() {
-                member.before = before.map(|it| Box::new(read(view, it, timeline.cursor() - 1)));
+                let moment = member.reveal.map_or(timeline.cursor(), |it| it.step.moment);
+                member.before = before.map(|it| Box::new(read(view, it, moment - 1)));
             }
             member
         });
@@ -69,7 +71,7 @@ impl<'a> Contents<'a> {
                 || members.iter().any(|member| first_difference(old, member).is_some())
         });
         members.extend(former);
-        members.sort_by_key(|member| member.view.id);
+        members.order_by_key(|member| member.view.id);
         members
     }
 

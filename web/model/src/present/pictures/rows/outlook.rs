@@ -1,10 +1,13 @@
 //! What the layout knows of an action in advance. A picture is laid out once for all steps of an
 //! action, so that nothing has to make room while messages travel.
 
-use crate::state::lab::{
-    Lab,
-    steps::{Step, StepKind},
-    survey::recent_acts,
+use crate::{
+    order::Order,
+    state::lab::{
+        Lab,
+        steps::{Step, StepKind},
+        survey::recent_acts,
+    },
 };
 use engine::{
     base::{ClientId, Index, MachineId},
@@ -134,7 +137,7 @@ fn order_before_reconnecting(timeline: &Timeline) -> Vec<MachineId> {
         .filter(|action| matches!(action, Action::Partition { .. } | Action::Isolate { .. }));
     let members = || timeline.world().machine_ids();
     let mut order = Vec::from_iter(members());
-    order.sort_by_key(|id| {
+    order.order_by_key(|id| {
         members().find(|other| other == id || !cuts.clone().any(|cut| cut.silences(*id, *other)))
     });
     order

@@ -4,6 +4,7 @@ use super::{
     Blank, Capacity, Contents, Piece, Pins, Source, columns_after, columns_up_to, fold_end, pieces,
 };
 use crate::{
+    order::Order,
     present::pictures::{
         inside::leases::Lease,
         parts::{
@@ -217,7 +218,7 @@ pub(super) fn choose(
     };
 
     // a request has to show its effect, so its key comes before the chosen one
-    keys.sort_by_key(|key| !pins.keys.contains(key) && !focus.keys.contains(key));
+    keys.order_by_key(|key| !pins.keys.contains(key) && !focus.keys.contains(key));
     let index = keys.first().and_then(|key| store.key_index(key));
     let generations = index.into_iter().flat_map(|index| index.generations().rev());
     let changes = generations.flat_map(|generation| {

@@ -2,6 +2,7 @@
 //! An answer goes into the block of its command, however many commands are running.
 
 pub use super::typed::Awaited;
+use crate::order::Order;
 use engine::{
     base::{MachineId, Text},
     etcd::etcdctl::Stream,
@@ -254,7 +255,7 @@ impl Scrollback {
         let answers = self.lines_of(newest.terminal).filter(|line| line.moment.is_some());
         let mut late: Vec<_> =
             answers.filter(|line| line.block.line < newest.line && newest.line < line.id).collect();
-        late.sort_by_key(|line| line.id);
+        late.order_by_key(|line| line.id);
         late
     }
 
@@ -339,7 +340,7 @@ impl Scrollback {
         }
         let late = self.late_answers(last.block);
         blocks.extend(late.iter().map(|line| line.block));
-        blocks.sort_by_key(|block| block.line);
+        blocks.order_by_key(|block| block.line);
         blocks.dedup();
 
         // the card is scrolled to its end, so the newest answer has to stand there

@@ -7,6 +7,7 @@ use engine::etcd::{
     server::Request,
 };
 use model::{
+    order::Order,
     present::{
         cluster,
         pictures::closeup::pages::{CrashState, Database, PageUse},
@@ -205,7 +206,7 @@ fn pages(out: &mut CloseUpBuilder, db: &Database, strip: Rect, captions: Rect, i
 /// Names each use once, below its longest run. A new page is always named.
 fn name_uses(out: &mut CloseUpBuilder, boxes: &[(usize, PageUse)], strip: Rect, captions: Rect) {
     let mut runs = Vec::from_iter(boxes.chunk_by(|one, next| one.1 == next.1));
-    runs.sort_by_key(|run| (run[0].1, Reverse(run.len())));
+    runs.order_by_key(|run| (run[0].1, Reverse(run.len())));
     runs.dedup_by(|run, longer| run[0].1 == longer[0].1 && run[0].1 != PageUse::Written);
     for run in runs {
         let (usage, span) = (

@@ -8,6 +8,7 @@ use engine::etcd::{
     server::EtcdServer,
 };
 use model::{
+    order::Order,
     scene::{Anchor, CubicBezier, Em, Hue, Rect, Shape, Style, Text},
     state::ui::options::Choice,
     text::measure::count,
@@ -43,7 +44,7 @@ pub(super) fn sheets(
         row(out, "heap", &leases, node, body);
     }
 
-    leases.sort_by_key(|lease| lease.id);
+    leases.order_by_key(|lease| lease.id);
     let note =
         if has_checkpoint(server.lessor()) { text.stored_checkpoints } else { text.stored_more };
     let body = out.sheet("stored", disk, text.stored, note, words.inside.disk);

@@ -11,6 +11,7 @@ use engine::{
     },
 };
 use model::{
+    order::Order,
     present::{
         cluster::group::{self, PeerProgress},
         pictures::{
@@ -107,7 +108,7 @@ impl<'a> Logs<'a> {
         } else {
             Vec::new()
         };
-        peers.sort_by_key(|peer| peer.id.machine != Some(source.machine.id));
+        peers.order_by_key(|peer| peer.id.machine != Some(source.machine.id));
 
         // your entry's column is there before the entry
         let log = &raft.raft_log;

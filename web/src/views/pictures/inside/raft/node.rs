@@ -9,6 +9,7 @@ use engine::{
     },
 };
 use model::{
+    order::Order,
     present::{cluster::group, pictures::closeup::wal::RecordKind},
     scene::{Anchor, Element, Em, Gauge, Hue, Layer, Point, Rect, Shape, Style, Text, Tone},
     state::lab::decisions::member::{Ready, last_ready},
@@ -163,7 +164,7 @@ pub(super) fn election(out: &mut CloseUpBuilder, raft: &Raft, frame: Rect) {
                 .into_iter()
                 .flat_map(|(all, style, hue)| all.iter().map(move |it| (*it, style, hue))),
         );
-        voters.sort_by_key(|(voter, ..)| *voter);
+        voters.order_by_key(|(voter, ..)| *voter);
         let mut row = votes.row(at, tally.halves.len());
         let pitch = (row.width() / voters.len().max(1) as i32).min(theme.tile_height);
         for (voter, style, hue) in voters {

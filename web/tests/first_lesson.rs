@@ -12,7 +12,7 @@ use std::collections::BTreeSet;
 const EVERYDAY: &str = "ago answered are asked behind by connecting differ down dropped earlier empties \
     every expired falls few first from gone got granted hears here history lacks left lifts loaded lost \
     may me missed ms network never newest no not notified OK old on page pass passes ran real reconnect \
-    recorded removed retried started survives too wait waiting way who win would written yes yet";
+    recorded removed retried started survives too wait waiting was way who win would written yes yet";
 const STEM_LETTERS: usize = 5;
 const FRAME_MS: f64 = 250.0;
 const MAX_FRAMES: usize = 200;

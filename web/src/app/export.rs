@@ -72,7 +72,13 @@ impl App {
         else {
             return;
         };
-        let kind = if show.is_story() { "story" } else { "lesson" };
+        let kind = if show.is_story() {
+            "story"
+        } else if state.mode().demo.is_some() {
+            "demo"
+        } else {
+            "lesson"
+        };
         let (name, too_long) = match scope {
             ExportScope::OpenStep => {
                 (format!("{kind}-step-{}.gif", show.steps.end), ExportError::StepTooLong)

@@ -64,7 +64,12 @@ pub fn move_to(selector: &str) -> bool {
 #[expect(clippy::disallowed_methods, reason = "this is the owner")]
 pub fn move_to_element(element: &Element) -> bool {
     if let Some(element) = element.dyn_ref::<HtmlElement>() {
-        let _ = element.focus();
+        // a lesson's text takes the focus to be read out. Without keys, its mark would look like a scrollbar
+        let options = web_sys::FocusOptions::new();
+        if element.class_list().contains("lesson-text") && dom::find(":focus-visible").is_none() {
+            options.set_focus_visible(false);
+        }
+        let _ = element.focus_with_options(&options);
     } else if let Some(element) = element.dyn_ref::<SvgElement>() {
         let _ = element.focus();
     }

@@ -53,6 +53,17 @@ async fn an_edited_demo_outlasts_a_reload_and_its_caption_stays_text() -> Answer
 
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn enter_goes_on_to_the_next_caption() -> Answer {
+    let (_site, browser) = in_editor().await?;
+    browser.point_and_click(".slide-list .caption", "wins the election").await?;
+    browser.point_and_click(".slide-list .caption", "put pet dog").await?;
+    retype(&browser, "First\n").await?;
+    browser.sees(".slide-list .caption", "First").await?;
+    browser.assert_focus(".slide-caption textarea").await
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn the_third_click_presents_and_escape_returns_to_the_editor() -> Answer {
     let (_site, browser) = in_editor().await?;
     browser.point_and_click(".editor button", "Present").await?;

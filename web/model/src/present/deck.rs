@@ -32,6 +32,7 @@ use std::rc::Rc;
 /// A slide rests once its messages have gone there and back, unless the next step is near.
 const AFTERMATH: Time = Time::from_ms(60);
 const NEAR: Time = Time::from_ms(150);
+const READY: Time = Time::from_ms(300);
 /// No slide's text is shorter, which tells early that a run has too many steps for a file.
 const SLIDE_BYTES_MIN: usize = 60;
 
@@ -97,8 +98,7 @@ pub fn of_run(
         );
 
         // the cluster's own start only leads up to the first action
-        let is_start = lab.steps().of_action(step.moment)[0].moment == 0;
-        let is_folded = at + 1 < steps.len() && (is_start || !is_outcome(&steps[at..]));
+        let is_folded = at + 1 < steps.len() && (is_start(step, &lab) || !is_outcome(&steps[at..]));
         let is_shown = !is_folded && undone.is_none_or(|undone| step.moment < undone);
 
         // what follows an expiry only carries it out, so its slide keeps that caption
@@ -177,6 +177,10 @@ fn told_steps(lab: &Lab) -> Vec<&Step> {
     steps
 }
 
+fn is_start(step: &Step, lab: &Lab) -> bool {
+    lab.steps().of_action(step.moment)[0].moment == 0
+}
+
 /// Time alone makes a lease expire, so that doesn't belong to the action before it.
 fn begins_slide(step: &Step) -> bool {
     step.rank == Rank::Action || matches!(step.kind, StepKind::LeaseExpired { .. })
@@ -195,6 +199,8 @@ fn end_of(step: &Step, lab: &Lab) -> (MomentId, Time) {
     let is_wait = matches!(step.kind, StepKind::Silence { .. } | StepKind::Started { .. });
     let at = match next {
         Some(next) if next.at <= step.at + NEAR || is_wait => next.at.since(MARGIN).max(step.at),
+        // a member only serves requests once it has announced itself through the new leader
+        None if is_start(step, lab) => step.at + READY,
         _ => step.at + AFTERMATH,
     };
 

@@ -60,7 +60,8 @@ pub enum ElementKind {
     Member,
     Crown,
     /// What a step says about a member, and about the whole stage.
-    Remark,
+    /// Each kind of remark has a number, so that none slides across a card to become another.
+    Remark(usize),
     Sign,
     Timer,
     Term,
@@ -489,7 +490,7 @@ impl ElementKind {
             | Flag
             | Socket(..)
             | Cuts => Layer::Elements,
-            Crown | Term | Yes(..) | Remark | Sign => Layer::Badges,
+            Crown | Term | Yes(..) | Remark(_) | Sign => Layer::Badges,
             Lost { .. } | CutMark { .. } => Layer::Losses,
         }
     }

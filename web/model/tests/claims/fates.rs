@@ -74,7 +74,7 @@ fn compare(lab: &Lab, write: &Path, seen: &mut BTreeSet<String>) {
     let printed = path::path(timeline, Which::SentAt(write.id)).expect("it has a path");
     let sentence = fate.map(path::fate).or(doubt.map(path::doubt));
     let last_line = printed.lines().last().unwrap_or_default();
-    assert!(sentence.as_ref().is_none_or(|it| last_line == it.to_string()), "{printed}");
+    assert!(sentence.as_ref().is_none_or(|it| *it == last_line), "{printed}");
     assert!(sentence.is_some() || !printed.contains("send it again"), "{printed}");
     note("path");
 

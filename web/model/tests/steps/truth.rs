@@ -84,6 +84,7 @@ impl Evidence<'_> {
     }
 
     /// Returns `None` if a member that the sentence needs isn't running.
+    #[expect(clippy::too_many_lines, reason = "it names every kind of step")]
     fn supports(&self, step: &Step) -> Option<bool> {
         use StepKind::*;
         let (world, member) = (self.timeline.world(), step.member);

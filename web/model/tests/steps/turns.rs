@@ -12,7 +12,10 @@ use model::{
             rows::{Capacity, Opened, Row, Rows, Source, narration::Remark, turn::Reveal},
         },
     },
-    state::msg::Msg,
+    state::{
+        lab::steps::Turn,
+        msg::{LessonMsg, Msg},
+    },
     text::Words,
 };
 
@@ -226,4 +229,59 @@ fn the_first_sentences_of_a_visit_explain_their_words_and_agree_with_the_picture
         assert_eq!(first, Some(true), "{word}: {said}");
     }
     assert!(said.contains("etcd numbers every change, and calls this one revision 2."));
+}
+
+#[test]
+fn a_bet_on_an_ok_shows_its_majority_although_an_earlier_request_got_one_too() {
+    for address in ["lesson=build-etcd.4", "lesson=how-etcd-works.2"] {
+        let mut tab = Tab::open(address);
+        tab.wait(5000.0);
+        tab.lesson(LessonMsg::See);
+
+        let mut counted_ms = 0.0;
+        for _ in 0..750 {
+            let reveal = rows(&tab, MachineId(1)).reveal;
+            if reveal.is_some_and(|it| it.turn == Some(Turn::Tally)) {
+                counted_ms += LOOK_MS;
+            }
+            tab.wait(LOOK_MS);
+        }
+        assert!(counted_ms >= MIN_SEEN_MS, "{address}: {counted_ms} ms");
+    }
+}
+
+#[test]
+fn no_cross_is_left_on_the_way_to_a_member_that_has_restarted() {
+    let mut tab = cluster(7);
+    tab.script("crash n1; put pet dog --endpoints=n4; run 1s");
+    assert!(!rows(&tab, MachineId(1)).network.lost.is_empty());
+
+    tab.type_line("restart n1");
+    assert_eq!(rows(&tab, MachineId(1)).network.lost, []);
+}
+
+#[test]
+fn no_release_skips_a_turn_of_a_request() {
+    for release in ["3.4", "3.5", "3.6", "3.7"] {
+        for (line, member) in [1, 4].into_iter().flat_map(|it| [("put a 1", it), ("get a", it)]) {
+            let mut tab = Tab::open("");
+            tab.script(&format!(
+                "cluster 5 --seed=7 --version={release}; run until leader; run 6s"
+            ));
+            tab.type_line(&format!("{line} --endpoints=n{member}"));
+
+            let mut seen = Vec::new();
+            for _ in 0..150 {
+                let turn = tab.state.lab.nearby_steps().turn();
+                seen.extend(turn.map(|(step, turn)| (step.moment, turn)));
+                tab.wait(100.0);
+            }
+            seen.dedup();
+
+            let steps = tab.state.lab.nearby_steps().of_action();
+            let told = steps.iter().filter(|it| it.is_told(None));
+            let turns = told.flat_map(|it| it.turns.iter().map(|turn| (it.moment, *turn)));
+            assert_eq!(seen, Vec::from_iter(turns), "{release}: {line} at n{member}");
+        }
+    }
 }

@@ -1,7 +1,10 @@
 //! The editor of a demo: its steps with their ticks, and the open one's caption, notes and view.
 
 use crate::{
-    browser::{dom, focus},
+    browser::{
+        dom,
+        focus::{self, When},
+    },
     ui::{icon, send, translatable},
 };
 use engine::base::MachineId;
@@ -245,7 +248,11 @@ enum Field {
 const IS_EDITED: &str = "data-edited";
 
 /// A text that grows as you type. The styles size it by a hidden copy.
-fn field(field: Field, value: &str, EditorProps { words, on, .. }: &EditorProps) -> Html {
+fn field(
+    field: Field,
+    value: &str,
+    EditorProps { words, deck, open, on, .. }: &EditorProps,
+) -> Html {
     let text = &words.deck;
     let (class, label, edit): (_, _, fn(String) -> DeckMsg) = match field {
         Field::Title => ("deck-title", text.title, DeckMsg::Title),
@@ -266,10 +273,17 @@ fn field(field: Field, value: &str, EditorProps { words, on, .. }: &EditorProps)
             area.select();
         }
     };
+    let next = deck.shown().find(|slide| slide > open).filter(|_| field == Field::Caption);
+    let (rest, on) = (if deck.is_empty() { focus::PROMPT } else { ".slide-list" }, on.clone());
     let onkeydown = move |event: KeyboardEvent| {
-        if event.key() == "Escape" || event.key() == "Enter" && is_one_line {
+        let is_enter = event.key() == "Enter" && is_one_line && !event.is_composing();
+        if let Some(next) = next.filter(|_| is_enter) {
             event.prevent_default();
-            focus::move_to(".slide-list");
+            on.emit(Msg::Deck(DeckMsg::Open(next)));
+            focus::request(".slide-caption textarea", When::Always);
+        } else if is_enter || event.key() == "Escape" {
+            event.prevent_default();
+            focus::move_to(rest);
         }
     };
     html! {

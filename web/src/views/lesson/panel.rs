@@ -331,9 +331,9 @@ fn ways_on(
             <button disabled={session.step == 0 && !session.can_walk(false)} onclick={emit(LessonMsg::Back)}>{ text.back }</button>
             <span class="dots">{ for dots }</span>
             if let Some(label) = session.trouble() {
-                <button class="see play-trouble primary" onclick={emit(LessonMsg::Cause)}>{ if *is_playing { text.skip } else { label } }</button>
+                <button class={classes!("see", "play-trouble", (!*is_playing).then_some("primary"))} onclick={emit(LessonMsg::Cause)}>{ if *is_playing { text.skip } else { label } }</button>
             } else if session.is_undecided() {
-                <button class="see primary" onclick={emit(LessonMsg::See)}>
+                <button class={classes!("see", (session.phase() != Phase::ShowingResult).then_some("primary"))} onclick={emit(LessonMsg::See)}>
                     { if session.phase() != Phase::ShowingResult { text.see } else if *is_presented && session.is_stepwise() { text.next } else { text.skip } }
                 </button>
             } else if let Some(title) = next_lesson {

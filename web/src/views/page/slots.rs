@@ -49,6 +49,7 @@ use model::{
         },
     },
 };
+use std::collections::BTreeSet;
 use std::{
     cell::{Cell, RefCell, RefMut},
     rc::Rc,
@@ -410,7 +411,13 @@ fn completion(lab: &Lab, line: &str) -> Completion {
         clients: world.clients().map(|client| client.id).collect(),
         etcdctl: world.etcdctl_release(),
     };
-    let complete::Completion { start, candidates } = complete::complete(line, &names);
+    let complete::Completion { start, mut candidates } = complete::complete(line, &names);
+    if line[..start].ends_with("--lease=") {
+        let servers = world.machines().filter_map(|machine| machine.server.as_ref());
+        let leases = servers.flat_map(|server| server.lessor().leases());
+        let ids = BTreeSet::from_iter(leases.map(|lease| format!("{:016x}", lease.id)));
+        candidates.extend(ids.into_iter().filter(|id| id.starts_with(&line[start..])));
+    }
     Completion { replaces: start..line.len(), candidates }
 }
 

@@ -5,7 +5,7 @@ use model::{
     present::pictures::parts::Omitted,
     state::{
         State,
-        lab::steps::{Rank, Step},
+        lab::steps::{Rank, Step, StepKind},
         msg::{Msg, StoryMsg},
     },
     text::Words,
@@ -58,7 +58,9 @@ impl Trail {
         let began = lab.steps().of_action(cursor)[0].moment;
         let past = lab.nearby_steps().earlier().take_while(|step| step.moment >= began);
         let omitted = Omitted::on_stage(state);
-        let is_named = |step: &&Step| !omitted.hides(&step.kind);
+        let is_plain =
+            |step: &Step| omitted.indexes && matches!(step.kind, StepKind::Appended { .. });
+        let is_named = |step: &&Step| is_plain(step) || !omitted.hides(&step.kind);
         let mut steps = Vec::from_iter(past.filter(is_named).take(MAX_STEPS));
         steps.reverse();
         let done = steps.len();
@@ -72,7 +74,7 @@ impl Trail {
             );
         }
         let crumbs = steps.iter().map(|step| Crumb {
-            title: words.step_title(step),
+            title: if is_plain(step) { words.steps.in_log.into() } else { words.step_title(step) },
             is_command: step.kind.command().is_some(),
             msg: Msg::GoToStep(step.moment, step.at),
         });

@@ -353,10 +353,14 @@ fn raft_brief(class: Class, message: &Message) -> String {
     }
 }
 
-/// Returns the packets lost within the last [`LOST_SHOWN`], newest first. A repaired link has no such marks.
+/// Returns the packets lost within the last [`LOST_SHOWN`], newest first. A repaired link has no such marks,
+/// and neither has a member that you've restarted.
 fn lost(timeline: &Timeline) -> Vec<LostView> {
     let mut views = Vec::new();
-    let cursor = timeline.cursor();
+    let (cursor, world) = (timeline.cursor(), timeline.world());
+    let last_action = recent_acts(timeline).next().map(|act| act.moment);
+    let is_up =
+        |peer| matches!(peer, Peer::Member(id) if world.machine(id).is_some_and(Machine::is_up));
     for moment_id in (cursor.saturating_sub(LOOKED_BACK)..=cursor).rev() {
         let Some(moment) = timeline.moment(moment_id) else { break };
         if timeline.now().since(moment.at) > LOST_SHOWN {
@@ -364,7 +368,8 @@ fn lost(timeline: &Timeline) -> Vec<LostView> {
         }
         if let Some(recorded::Message { from, to, end: recorded::End::Lost { why, .. }, .. }) =
             recorded::Message::ending_at(timeline, moment_id)
-            && (why != Loss::Cut || timeline.world().network().is_cut(from, to))
+            && (why != Loss::Cut || world.network().is_cut(from, to))
+            && (why != Loss::Down || !is_up(to) || last_action < Some(moment_id))
         {
             let at_door = matches!(why, Loss::Down | Loss::OtherCluster);
             views.push(LostView { moment: moment_id, from, to, at_door });

@@ -201,7 +201,6 @@ pub(super) fn change(situation: &Situation, act: &Act) -> Option<Change> {
     Some(Change { kind, peers, detail })
 }
 
-#[expect(clippy::too_many_lines, reason = "one table is easier to read than two halves")]
 fn kind(situation: &Situation, act: &Act) -> Option<ChangeKind> {
     use ChangeKind::*;
     let network = situation.world.network();

@@ -6,6 +6,7 @@ use super::{
     rows::{
         Rows,
         request::{Answer, Progress},
+        turn::Reveal,
     },
 };
 use crate::{
@@ -100,8 +101,7 @@ pub fn is_heartbeat_news(rows: &Rows, heartbeat: &PacketView) -> bool {
         receiver.lead.machine != Some(from) && !matches!(step.kind, StepKind::Elected { .. })
     };
     // while a member recovers, the clock stands still, and so would these words
-    let is_recovering =
-        rows.reveal.as_ref().is_some_and(|it| it.step.kind.is_recovery() || it.turn.is_none());
+    let is_recovering = rows.reveal.as_ref().is_some_and(Reveal::is_recovery);
     is_news && rows.narration.is_slow && !is_recovering
 }
 

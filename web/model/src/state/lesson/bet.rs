@@ -33,9 +33,14 @@ impl Plan {
         let last_action = timeline.acts().last().map_or(since, |act| act.moment.max(since));
 
         let Some(decisive) = turning_point(timeline, clause, since, last_action, last) else {
-            // the answer is that it stays true, so it takes all of the time to prove
-            let earlier = turning_point(timeline, clause, since, since, last_action);
-            return Plan { start: since, decisive: earlier.unwrap_or(last_action), end: last };
+            let turned = if matches!(clause, Clause::Answer(_) | Clause::Says(_)) {
+                // an earlier request got the same answer, but the bet is about the last one
+                turning_point(timeline, &Clause::Answered, since, last_action, last)
+            } else {
+                turning_point(timeline, clause, since, since, last_action)
+            };
+            // it stays true, so it takes all of the time to prove
+            return Plan { start: since, decisive: turned.unwrap_or(last_action), end: last };
         };
 
         let settled = moment_after(timeline, decisive, AFTERMATH).min(last);
@@ -55,7 +60,8 @@ impl Plan {
         let steps =
             lab.steps().after(self.start).iter().take_while(|step| step.moment <= self.decisive);
         let close_up = lab.clock.viewing.opened.filter(|it| it.part.is_some());
-        let mut cues = Vec::from_iter(steps.filter(|step| step.is_told(close_up)).map(Cue::of));
+        let steps = steps.filter(|step| step.is_told(close_up) && !step.is_lone_election());
+        let mut cues = Vec::from_iter(steps.map(Cue::of));
         cues.retain(|cue| cue.at < time(timeline, self.decisive) || cue.has_turns());
         cues.push(Cue::at(time(timeline, self.decisive)));
         let cues = fit_cues(cues, time(timeline, self.start), time(timeline, self.end));

@@ -11,8 +11,8 @@ words! {
         close: "Back to your run";
         new_title: "My demo";
         title: "Title of the demo";
-        ticks: "Each ticked step is a slide. Click one to reword it. After the last, a command or a fault adds one, and “run 5s” lets time pass. In class, click a member for a “what if”.";
-        empty: "This demo is empty. Run a command or choose a fault, and it becomes the first slide.";
+        ticks: "Each ticked step is a slide. Click one to reword it, and Enter goes on to the next. After the last, a command or a fault adds one, and “run 5s” lets time pass. In class, click a member for a “what if”. Esc leads back here.";
+        empty: "This demo is empty. Click its title to rename it. Run a command or choose a fault, and it becomes the first slide.";
         steps(count: usize): "{count} steps";
         caption: "Caption";
         notes: "Notes";

@@ -43,8 +43,10 @@ words! {
         wal_written: "written before every OK";
         database_written: "saved ten times a second";
         not_saved: ["not saved", "yet"];
-        loaded_first: "loaded first";
-        read_back: "then read back from the WAL";
+        loaded_first: "1. loaded first";
+        read_back: "2. read back from the WAL";
+        lost_here: "was lost here";
+        is_back: "was lost, and is back";
         apply: "apply";
         add: "+ add";
         none_waiting: "none waiting";

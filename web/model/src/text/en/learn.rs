@@ -46,7 +46,7 @@ words! {
         lecture_about: "Ninety minutes of live slides, with questions for the class.";
         lecture_notes: "Notes for the lecture";
         lecture_notes_about: "Every slide with what to say, for printing.";
-        demo_about: "Do something in your own cluster first. Each step becomes a slide.";
+        demo_about: "Each of your commands becomes a slide for a class.";
         handbook: "The teachers’ handbook";
         handbook_about: "Homework, slides, and how to write a lesson.";
         on_paper: "All lessons for printing";

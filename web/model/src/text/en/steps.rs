@@ -11,6 +11,7 @@ words! {
         stops(member: MachineId): "{member} stops";
         restarts(member: MachineId): "{member} restarts";
         reconnected: "reconnected";
+        in_log: "into the log";
 
         started_alone(): ["start", "A new cluster of 1 member.", "It starts as a follower."];
         started(members: u64): [

@@ -376,7 +376,7 @@ fn every_what_if_returns_to_its_slide() {
 fn a_what_if_is_told_on_every_slide_of_the_lecture() {
     for step in 1..=lesson(LECTURE).steps.len() {
         let mut tab = Tab::open(&format!("lesson={LECTURE}.{step}&hall"));
-        tab.type_line("crash n2");
+        tab.type_line("put pet emu");
         assert!(tab.state.mode().tells_action, "slide {step}");
     }
 }

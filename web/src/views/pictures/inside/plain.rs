@@ -10,10 +10,13 @@
 use super::{Drawing, layout::Heights};
 use crate::views::pictures::parts::{KeyLine, Values, member::state_word};
 use model::{
-    present::pictures::parts::staging::{CardId, Link},
+    present::pictures::{
+        parts::staging::{CardId, Link},
+        rows::log::Entry,
+    },
     scene::{
-        Anchor, Beat, CubicBezier, Element, ElementKind, Hue, Inner, Point, Rect, Scene, Shape,
-        Style, Text, Theme, Tone,
+        Anchor, Beat, CubicBezier, Element, ElementKind, Hue, Inner, Layer, Point, Rect, Scene,
+        Shape, Style, Text, Theme, Tone,
     },
 };
 
@@ -91,6 +94,42 @@ impl Drawing<'_> {
             present_x: scale.right,
         };
         self.painter.key_line(scene, &line, &[Text::default()]);
+        self.loss(scene, &line);
+    }
+
+    /// Marks the change that a crash has taken from the store. Until it's back, a ring keeps its place.
+    fn loss(&self, scene: &mut Scene, line: &KeyLine) {
+        let (theme, outlook) = (&self.theme, &self.rows.outlook);
+        let mut entries = self.row.log.iter().flat_map(|log| &log.cells).flat_map(|it| &it.entry);
+        // only the newest write is sure to have the newest revision
+        let newest = entries.rfind(|it| it.label.key.is_some());
+        let is_lost = |it: &&Entry| {
+            Some(it.index) == outlook.reapplied && it.label.key.as_ref() == Some(line.key)
+        };
+        let Some(entry) = newest.filter(is_lost) else { return };
+        let next = line.scale.column(line.scale.columns.len(), line.frame);
+        let mut place = line.scale.around(outlook.revisions.last, line.frame).unwrap_or(next);
+        place.right = line.scale.right;
+
+        let text = &self.painter.words.inside;
+        let id = |layer, nth| {
+            ElementKind::Detail { layer, name: "loss".into(), nth }.of(self.inside.member)
+        };
+        let is_back = line.history.modified >= outlook.revisions.last;
+        let (fate, tone) = if is_back {
+            place = place.translate(Point { x: theme.gap, y: -place.height() });
+            (text.is_back, Tone::Muted)
+        } else {
+            let ring = place.take_left(place.height()).expand(-theme.gap);
+            let ring = Element::new(id(Layer::Ways, 0), ring, Shape::Round, Style::Dashed);
+            scene.add(ring.hue(Hue::Alarm));
+            (text.lost_here, Tone::Alarm)
+        };
+        let name = self.painter.label_word(&entry.label, place.width() / 2).bold();
+        let note = theme.fit([(name + Text::words(fate)).tone(tone)], place.width());
+        // as a new element, the good news waits for the value
+        let note = theme.label(id(Layer::Elements, is_back.into()), &note, place, Anchor::Start);
+        scene.add(note.beat(Beat::Store));
     }
 
     /// Draws where the store has got its keys from, once a restart has.
@@ -142,7 +181,7 @@ impl Drawing<'_> {
 
         let (memory, y) = (self.layout.memory, self.layout.memory.bottom - theme.chip_height);
         let (name, frame, anchor) = if is_subject {
-            let right = from.x.min(to.x) + (from.x - to.x).abs() / 4 - theme.margin;
+            let right = from.x.midpoint(to.x) - theme.margin;
             (
                 Text::words(name).bold().tone(Tone::Hue),
                 Rect::between(memory.left, right, y, theme.line_height),

@@ -105,9 +105,14 @@ impl Painter<'_> {
         }
         // where the logs differ, that matters more than one entry after it
         let conflict_hides_hole = rows.agreement.conflict() == Some(log.last) && log.behind == 1;
-        if log.behind > 0
+        // without indexes, only an empty place shows that your write hasn't got there
+        let lacks_yours = rows.omitted.indexes
+            && row.member.is_down()
+            && rows.request.as_ref().is_some_and(|it| it.index == Some(log.last + 1));
+        let missing = log.behind.max(lacks_yours.into());
+        if missing > 0
             && !conflict_hides_hole
-            && let Some(end) = scale.around((log.last + log.behind) as i64, line)
+            && let Some(end) = scale.around((log.last + missing) as i64, line)
         {
             let rect = self.in_column(Rect { left: end_of(log.last, log, scale), ..end });
             scene.add(self.hole(rows, row, log, rect));
@@ -266,7 +271,11 @@ impl Painter<'_> {
                 Text::note(text.snapshot),
                 Text::note(text.safety(Safety::Cut)),
             ]
-        } else if is_internal || self.holds_two_lines(rect) || cell.safety != Safety::Committed {
+        } else if is_internal
+            || rows.omitted.indexes
+            || self.holds_two_lines(rect)
+            || cell.safety != Safety::Committed
+        {
             vec![Text::literal("…").tone(Tone::Muted)]
         } else {
             Vec::new()
@@ -291,12 +300,12 @@ impl Painter<'_> {
         {
             wordings.push(Text::words(self.words.inside.wanted(log.last + 1)).tone(Tone::Alarm));
         }
-        wordings.push(if log.behind == 1 {
+        wordings.push(if log.behind <= 1 {
             Text::note(text.not_yet)
         } else {
             Text::words(text.behind(log.behind)).tone(Tone::Alarm)
         });
-        wordings.push(Text::literal(format!("−{}", log.behind)).tone(Tone::Alarm));
+        wordings.push(Text::literal(format!("−{}", log.behind.max(1))).tone(Tone::Alarm));
 
         let text = self.theme.fit(wordings, rect.width());
         let hole =

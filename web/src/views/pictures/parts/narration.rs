@@ -69,9 +69,13 @@ impl Painter<'_> {
 
         let (hue, tone) =
             if remark.is_trouble() { (Hue::Alarm, Tone::Hue) } else { (Hue::Grey, Tone::Ink) };
-        self.pill(ElementKind::Remark.of(row.member.id), text.tone(tone), Style::Tinted)
-            .shape(Shape::Box(self.theme.radius))
-            .hue(hue)
+        self.pill(
+            ElementKind::Remark(remark as usize).of(row.member.id),
+            text.tone(tone),
+            Style::Tinted,
+        )
+        .shape(Shape::Box(self.theme.radius))
+        .hue(hue)
     }
 
     /// Returns the sign for what concerns the whole stage, which has yet to be placed.

@@ -6,10 +6,13 @@ use super::{
     seating::{Outward, Seat},
     space::FreeSpace,
 };
-use engine::lab::script::TERMINAL;
-use model::scene::{
-    Element, ElementKind, Em, HandleId, Hue, Point, PointF, Polyline, Rect, Ring, Scene, Shape,
-    Style,
+use engine::{base::MachineId, lab::script::TERMINAL, sim::Peer};
+use model::{
+    order::Order,
+    scene::{
+        Element, ElementKind, Em, HandleId, Hue, Point, PointF, Polyline, Rect, Ring, Scene, Shape,
+        Style,
+    },
 };
 
 /// The room in which a cable bends from its lane to its socket.
@@ -23,7 +26,7 @@ impl Drawing<'_> {
         }
         let yours = self.rows.requests().find(|it| it.client == TERMINAL).map(|it| it.member);
         // a watch has no note, but its messages take the cable too
-        let yours = yours.or(self.rows.narration.asked());
+        let yours = yours.or(self.rows.narration.asked()).or_else(|| self.addressee());
         let asked = yours.filter(|member| Some(*member) != self.hints.endpoint);
 
         for (id, member) in
@@ -44,6 +47,13 @@ impl Drawing<'_> {
                     .hue(Hue::You),
             );
         }
+    }
+
+    /// Returns the member to which your watch is on its way, while that's told.
+    fn addressee(&self) -> Option<MachineId> {
+        let mut yours = self.frame.packets.iter().filter(|it| it.from == Peer::Client(TERMINAL));
+        let Peer::Member(member) = yours.find(|it| !it.is_dial)?.to else { return None };
+        self.rows.narration.is_slow.then_some(member)
     }
 
     /// Returns where a cable meets a member: the left edge of its card or of its circle. A phone has no
@@ -85,7 +95,7 @@ impl Drawing<'_> {
         let mut lanes = Vec::from_iter(
             edges.chain([socket.y]).filter(|y| (0..self.hints.stage.bottom).contains(y)),
         );
-        lanes.sort_by_key(|y| y.abs_diff(socket.y));
+        lanes.order_by_key(|y| y.abs_diff(socket.y));
         // a step of a few pixels would look like a kink
         if (prompt.y - socket.y).abs() < theme.margin {
             lanes.insert(0, prompt.y);

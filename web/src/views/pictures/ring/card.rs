@@ -22,7 +22,10 @@ use model::{
             frame::{MemberView, Role},
             tally::Topic,
         },
-        pictures::{parts::Label, rows::Row},
+        pictures::{
+            parts::{Label, staging::Facet},
+            rows::Row,
+        },
     },
     scene::{
         Anchor, Axis, Beat, Element, ElementKind, Em, Hue, Layer, Origin, Point, Rect, Ring, Scene,
@@ -168,7 +171,15 @@ impl Drawing<'_> {
     fn full_card(&self, scene: &mut Scene, row: &Row, mut body: Rect) {
         let theme = &self.theme;
         body.take_top(theme.padding);
-        self.titled_log(scene, row, body.take_top(theme.px(ENTRY_HEIGHT)), false);
+        let is_unread =
+            |facet| self.rows.reveal.as_ref().is_some_and(|it| it.is_unread(row.member.id, facet));
+        let entries = body.take_top(theme.px(ENTRY_HEIGHT));
+        if !is_unread(Facet::Log) {
+            self.titled_log(scene, row, entries, false);
+        }
+        if is_unread(Facet::KeyIndex) {
+            return;
+        }
 
         body.take_top(theme.padding);
         let (bands, mut numbers) =

@@ -4,6 +4,7 @@
 use super::Drawing;
 use engine::{lab::script::TERMINAL, sim::Peer};
 use model::{
+    order::Order,
     present::{
         cluster::{frame::PacketView, message::Class},
         pictures::ring::{Intent, Phrase, has_load, intents, is_distraction, is_heartbeat_news},
@@ -34,7 +35,7 @@ impl Drawing<'_> {
         let worded = self.worded();
         // words lie above dots. Where two stand still on each other, the first keeps its words
         let mut packets = Vec::from_iter(self.frame.packets.iter().filter(|it| self.is_drawn(it)));
-        packets.sort_by_key(|packet| {
+        packets.order_by_key(|packet| {
             (worded.iter().any(|(it, _)| it.id == packet.id), packet.class != Class::Snapshot)
         });
         for packet in packets {
@@ -138,16 +139,17 @@ impl Drawing<'_> {
         let length = |it: &PacketView| {
             self.ends(it.from, it.to).map(|(from, to)| self.passable(from, to).length() as i32)
         };
-        all.sort_by_key(|(packet, _)| {
-            (Reverse((self.is_yours(packet), length(packet))), packet.id)
+        all.order_by_key(|(packet, _)| {
+            (self.is_in_vain(packet), Reverse((self.is_yours(packet), length(packet))), packet.id)
         });
         let is_crowd =
             self.layout.seats.len() > CROWD || all.len() > 2 * CROWD || self.options.is_miniature;
         let connection = |it: &PacketView| (it.from, it.to, it.class == Class::Snapshot);
         let mut worded: Vec<(&PacketView, Intent)> = Vec::new();
         for (packet, intent) in all {
-            let is_one_enough =
-                is_crowd || intent == Intent::Phrase(Phrase::Heartbeat) && !self.has_cards;
+            let is_one_enough = is_crowd
+                || self.is_in_vain(packet)
+                || intent == Intent::Phrase(Phrase::Heartbeat) && !self.has_cards;
             let is_repeated = worded.iter().any(|(other, _)| {
                 connection(other) == connection(packet)
                     || is_one_enough
@@ -158,6 +160,14 @@ impl Drawing<'_> {
             }
         }
         worded
+    }
+
+    /// Returns true for a request for a vote that can't arrive. Those that can have its words already.
+    fn is_in_vain(&self, packet: &PacketView) -> bool {
+        let Peer::Member(to) = packet.to else { return false };
+        matches!(packet.class, Class::PreVote | Class::Vote)
+            && (self.world.network().is_cut(packet.from, packet.to)
+                || self.frame.member(to).is_some_and(|it| it.is_down()))
     }
 
     /// Without cards, the picture is about who leads. With them, a heartbeat is routine, unless it

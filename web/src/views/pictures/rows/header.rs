@@ -36,7 +36,11 @@ impl Drawing<'_> {
     }
 
     fn titled_axis(&self, scene: &mut Scene, axis: Axis, scale: Scale, name: &str, note: &str) {
-        let frame = scale.span(self.layout.titles).shrink_x(self.theme.stroke);
+        let mut frame = scale.span(self.layout.titles).shrink_x(self.theme.stroke);
+        // without numbers to name, it stands above the keys
+        if axis == Axis::Revision && self.rows.omitted.revisions {
+            frame.left = self.columns.store.left + self.theme.gap;
+        }
         let (theme, name) = (self.theme.heading(), Text::words(name).bold());
         let title = theme.fit([name.clone() + Text::note(note), name], frame.width());
         scene.add(theme.label(ElementKind::Title(axis).shared(), &title, frame, Anchor::Start));

@@ -16,7 +16,7 @@ const GUTTER_WIDTH: Em = Em(4.8);
 const NARROW_GUTTER_WIDTH: Em = Em(3.0);
 /// How the log and the store share the rest of the width.
 const LOG_SHARE: i32 = 13;
-const WIDE_LOG_SHARE: i32 = 18;
+const WIDE_LOG_SHARE: i32 = 19;
 const STORE_SHARE: i32 = 15;
 /// The room for the newest revision, which has the present values.
 const PRESENT_WIDTH: Em = Em(6.6);
@@ -67,7 +67,11 @@ impl Columns {
                 } else {
                     LOG_SHARE
                 }),
-                Flex::space().width(theme.padding),
+                Flex::space().width(if hints.has_grown() {
+                    2 * theme.margin
+                } else {
+                    theme.padding
+                }),
                 Flex::leaf(ColumnName::Store).grow(STORE_SHARE),
                 Flex::space().width(theme.padding),
             ],

@@ -246,10 +246,11 @@ impl Drawing<'_> {
         let pill = self.painter.pill(Ring::Packet(packet.id).shared(), text.tone(Tone::Hue), style);
 
         // of the messages of a round, each is a dot, and the words stay near the member that says them
+        let running = self.rows.rows.iter().filter(|row| !row.member.is_down()).count();
         let is_alone = matches!(
             packet.class,
             Class::Proposal | Class::ReadIndex | Class::ReadIndexAnswer | Class::Snapshot
-        );
+        ) || packet.class.is_answer() && running == 2;
         let way = route.to.y - route.from.y;
         let shown = if is_alone { way } else { 0 };
         let top = if is_alone {

@@ -11,7 +11,7 @@ use model::{
         cluster::frame::Role,
         pictures::rows::{Row, store::Keys},
     },
-    scene::{Anchor, Axis, Beat, ElementKind, Rect, Scene, Style, Text, Tone},
+    scene::{Anchor, Axis, Beat, Element, ElementKind, Hue, Rect, Scene, Style, Text, Tone},
     state::ui::options::Half,
 };
 
@@ -45,7 +45,11 @@ impl Drawing<'_> {
             FormFactor::Narrow(Half::Log) => None,
         };
         if let Some(frame) = frame {
+            let first = scene.elements.len();
             self.store(scene, row, frames, frame.with_x_of(self.columns.store));
+            if row.member.is_down() && self.rows.omitted.revisions {
+                scene.elements[first..].iter_mut().for_each(fade);
+            }
         }
     }
 
@@ -174,5 +178,15 @@ impl Drawing<'_> {
         } else {
             vec![Text::default()]
         }
+    }
+}
+
+/// Greys a part of the store of a member that is down, so that it doesn't seem to answer.
+fn fade(element: &mut Element) {
+    if element.hue == Hue::Ink {
+        element.hue = Hue::Grey;
+    }
+    for caption in element.captions.iter_mut().filter(|it| it.tone == Tone::Ink) {
+        caption.tone = Tone::Muted;
     }
 }

@@ -48,8 +48,7 @@ impl Omitted {
 
     /// Returns true if a step is named after something that's left out.
     pub fn hides(self, kind: &StepKind) -> bool {
-        let is_election = matches!(kind, StepKind::Elected { .. }) || kind.is_unrest();
-        self.terms && is_election
+        self.terms && kind.is_election()
             || self.indexes && kind.index().is_some()
             || self.revisions && kind.revision().is_some()
     }

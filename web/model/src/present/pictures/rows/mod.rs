@@ -263,26 +263,10 @@ impl Rows {
         let read_keys = if capacity.has_one_key { &keys[..keys.len().min(1)] } else { &keys };
 
         let describe = describer(timeline, [&request, &second_request], script.as_ref());
-        // one machine needs no words for agreeing with itself
-        let is_alone = source.omitted.terms && members.len() == 1;
-        let row = |member: &Contents| Row {
-            member: member.shown_view(),
-            log: Log::read(member, &members, &indexes, setup_end, source.omitted, &describe),
-            dropped: source.lab.and_then(|lab| Dropped::find(lab, member.view.id)),
-            remark: if is_alone { None } else { narration.remark(member) },
-            store: Keys::read(source, member, &members, read_keys, &revisions),
-            watchers: Watchers::read(member, &focus),
-            tally: if is_alone {
-                None
-            } else {
-                tally_at(source, member, request.as_ref(), &narration)
-            },
-            is_in_other_cluster: request
-                .as_ref()
-                .is_some_and(|it| !timeline.world().is_same_history(it.member, member.view.id)),
-            has_slow_disk: member.has_slow_disk(),
-            has_wrong_clock: member.machine.is_some_and(|it| !it.keeps_time() && !it.is_paused()),
-            waiting: waiting(member, request.as_ref()),
+        let row = |member: &Contents| {
+            let log = Log::read(member, &members, &indexes, setup_end, source.omitted, &describe);
+            let store = Keys::read(source, member, &members, read_keys, &revisions);
+            Row::new(source, member, log, store, request.as_ref(), &narration, &focus)
         };
         let rows: Vec<Row> = members.iter().map(row).collect();
 
@@ -409,6 +393,35 @@ impl Rows {
     }
 }
 
+impl Row {
+    fn new(
+        source: &Source,
+        member: &Contents,
+        log: Result<Log, Blank>,
+        store: Result<Keys, Blank>,
+        request: Option<&Request>,
+        narration: &Narration,
+        focus: &Focus,
+    ) -> Row {
+        let (world, id) = (source.timeline.world(), member.view.id);
+        // one machine needs no words for agreeing with itself
+        let is_alone = source.omitted.terms && source.frame.members.len() == 1;
+        Row {
+            member: member.shown_view(),
+            log,
+            dropped: source.lab.and_then(|lab| Dropped::find(lab, id)),
+            remark: if is_alone { None } else { narration.remark(member) },
+            store,
+            watchers: Watchers::read(member, focus),
+            tally: if is_alone { None } else { tally_at(source, member, request, narration) },
+            is_in_other_cluster: request.is_some_and(|it| !world.is_same_history(it.member, id)),
+            has_slow_disk: member.has_slow_disk(),
+            has_wrong_clock: member.machine.is_some_and(|it| !it.keeps_time() && !it.is_paused()),
+            waiting: waiting(member, request),
+        }
+    }
+}
+
 /// Returns the request that is followed, and the newest other one that is waiting.
 fn requests(
     source: &Source,
@@ -419,8 +432,9 @@ fn requests(
     if let Some(script) = script {
         return (Request::of_story(timeline, script), None);
     }
-    let is_demo = source.lesson.is_some_and(|it| it.deck.is_some());
-    let is_outdated = is_demo && source.lab.is_some_and(|it| it.nearby_steps().has_lease_expired());
+    // a lesson says itself what to look at
+    let is_outdated = source.lesson.is_none()
+        && source.lab.is_some_and(|it| it.nearby_steps().has_lease_expired());
     let followed = Request::followed(timeline, source.followed)
         .filter(|request| !is_outdated || request.is_waiting())
         .filter(|request| !source.lesson.is_some_and(|it| pins.outshine(it, request)))

@@ -28,6 +28,8 @@ pub struct Narration {
     pub wait: Option<Time>,
     /// Messages move slowly or stand still, so words on them can be read.
     pub is_slow: bool,
+    /// The clock holds at a full tally, before anything comes of it.
+    is_counting: bool,
     /// The steps of the last action, up to the playhead.
     past: Vec<Step>,
 }
@@ -83,12 +85,12 @@ impl Narration {
         let step = lab.told_step().cloned();
         let wait =
             if let Motion::Wait(span) = lab.clock.playback.motion() { Some(span) } else { None };
-        let past =
-            lab.nearby_steps().of_action().iter().take_while(|it| {
-                (it.moment, it.at) <= (lab.timeline().cursor(), lab.timeline().now())
-            });
+        let nearby = lab.nearby_steps();
+        let past = nearby.of_action().iter().take_while(|it| nearby.has_begun(it));
         Narration {
             is_slow: step.is_some() && wait.is_none(),
+            is_counting: lab.clock.playback.motion() == Motion::Hold
+                && nearby.turn().is_some_and(|(_, turn)| turn == Turn::Tally),
             wait: wait.filter(|span| *span >= MIN_SIGNED_WAIT),
             step,
             past: past.cloned().collect(),
@@ -140,7 +142,8 @@ impl Narration {
         let raft = &world.machine(member)?.server.as_ref()?.raft().raft;
         let step = &self.step.as_ref()?.kind;
         if let StepKind::Elected { term, .. } = *step {
-            return (raft.role == Role::Leader && raft.term < term).then_some(Remark::Unaware);
+            let is_deposed = raft.role == Role::Leader && raft.term < term;
+            return (is_deposed && !self.is_counting).then_some(Remark::Unaware);
         }
 
         if self.wait.is_some()

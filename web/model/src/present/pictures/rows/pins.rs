@@ -40,7 +40,8 @@ impl Pins {
         is_story: bool,
         omitted: Omitted,
     ) {
-        self.last_index = outlook.indexes.last;
+        // a few large tiles have no room to spare for what will come
+        self.last_index = if omitted.any_card() { 0 } else { outlook.indexes.last };
         self.last_revision = outlook.revisions.last;
         // a member's story has a focus of its own
         if is_story {

@@ -9,7 +9,7 @@ use crate::{
         steps::{Step, StepKind, Turn},
     },
 };
-use engine::base::{Index, Time};
+use engine::base::{Index, MachineId, Time};
 
 const LOG: [Facet; 4] = [Facet::Role, Facet::Log, Facet::Committed, Facet::Wal];
 const STORE: [Facet; 7] = [
@@ -60,6 +60,15 @@ impl Reveal {
             turn,
             pending,
         })
+    }
+
+    pub fn is_recovery(&self) -> bool {
+        self.step.kind.is_recovery() || self.turn.is_none()
+    }
+
+    /// Returns true if a member that has restarted has yet to read this from its disk.
+    pub fn is_unread(&self, member: MachineId, facet: Facet) -> bool {
+        self.is_recovery() && self.step.member == member && self.pending.contains(&facet)
     }
 
     /// Returns the first entry that is struck out.

@@ -209,8 +209,6 @@ pub fn leg(step: Cue, next: Option<Time>, may_hurry: bool, now: Time) -> Leg {
         rate: millis(to.since(from)) / real_ms,
         motion,
     };
-    // a recovery's steps are microseconds apart, and a moment between them makes the last one begin early
-    let step = Cue { at: step.at.min(now), ..step };
     let reach = if matches!(step.kind, CueKind::Change(_)) { NEAR_ACTION } else { NEAR };
     let near = next.filter(|next| next.since(step.at) <= reach);
     let hurries_to = if may_hurry && near.is_none() { next } else { None };

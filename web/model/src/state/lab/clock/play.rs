@@ -119,8 +119,7 @@ impl Lab {
         if self.clock.playback.playing && self.clock.playback.rate().is_finite() {
             let target = self.clock.playback.target(room_ms, self.timeline.now());
             // events that are due are left to `wake`
-            let limit = self.timeline.next_at().map_or(target, |due| due.since(ROOM_FOR_STEPS));
-            self.idle_until(target.min(limit).min(self.clock.leg_end()).max(self.timeline.now()));
+            self.idle_until(target.min(self.clock.leg_end()));
         }
     }
 
@@ -297,9 +296,6 @@ impl Lab {
     }
 }
 
-/// An action comes at least this long before the next event, because its steps and their turns take
-/// a microsecond each.
-const ROOM_FOR_STEPS: Time = Time(10);
 /// The shortest time between two pictures.
 pub const FRAME_MS: f64 = 40.0;
 /// Events within this many virtual milliseconds may share a picture, because a message takes

@@ -301,6 +301,10 @@ impl StepKind {
         }
     }
 
+    pub fn is_election(&self) -> bool {
+        matches!(self, StepKind::Elected { .. }) || self.is_unrest()
+    }
+
     /// Returns true for the steps of a request in a healthy cluster.
     pub fn is_routine(&self) -> bool {
         use StepKind::*;

@@ -91,6 +91,11 @@ impl Step {
             Rank::Joined => false,
         }
     }
+
+    /// Returns true if an only voter elects itself, which takes no messages.
+    pub fn is_lone_election(&self) -> bool {
+        self.is_only_voter && self.kind.is_election()
+    }
 }
 
 /// The steps of a timeline. Each moment is examined once.

@@ -23,8 +23,9 @@ impl<'a> NearbySteps<'a> {
         self.earlier().next().unwrap_or(&self.steps.all()[0])
     }
 
-    fn has_begun(self, step: &Step) -> bool {
-        (step.moment, step.at) <= (self.timeline.cursor(), self.timeline.now())
+    /// A recovery's steps are microseconds apart, so other moments may pass between them.
+    pub fn has_begun(self, step: &Step) -> bool {
+        step.moment <= self.timeline.cursor() && step.at <= self.timeline.now()
     }
 
     /// Returns the told steps up to the playhead, the newest first.
@@ -35,7 +36,7 @@ impl<'a> NearbySteps<'a> {
 
     /// Returns the told steps that are recorded after the playhead.
     pub fn later(self) -> impl Iterator<Item = &'a Step> {
-        let told = self.steps.told_after(self.timeline.cursor().saturating_sub(1), self.opened);
+        let told = self.steps.told_after(self.current().moment.saturating_sub(1), self.opened);
         told.skip_while(move |step| self.has_begun(step))
     }
 

@@ -7,6 +7,7 @@ use super::{
     rounds::{Origin, Reason, RoundLog},
     watch::WatchReader,
 };
+use crate::order::Order;
 use engine::{
     base::{Index, MachineId, NOWHERE, Time},
     etcd::{
@@ -87,7 +88,7 @@ impl StepReader {
         self.read_storage(moment, &mut found);
         self.watches.read(id, moment, &mut found);
         self.request.read(id, moment, &mut found);
-        found.sort_by_key(|(_, kind)| {
+        found.order_by_key(|(_, kind)| {
             (kind.is_recovery(), matches!(kind, StepKind::Notified { .. } | StepKind::SegmentCut))
         });
 
@@ -113,6 +114,7 @@ impl StepReader {
                     // a process recovers within one moment, but each part of that gets its sentence
                     Some(end) if step.kind.is_recovery() && rank == Rank::Main => step.at = end,
                     Some(_) => step.rank = Rank::Joined,
+                    None if self.is_turn_of_commit(&step) => step.rank = Rank::Joined,
                     None => {}
                 }
                 self.remember(&step);
@@ -122,6 +124,15 @@ impl StepReader {
             }
             steps.push(step);
         }
+    }
+
+    /// Returns true for an apply that has a moment of its own, but at the very time of its commit.
+    /// As a step, it would cut that commit's turns short.
+    fn is_turn_of_commit(&self, step: &Step) -> bool {
+        let is_commit = |it: &Step| matches!(it.kind, StepKind::Committed { .. });
+        let mut commits = self.recent.iter().filter(|it| is_commit(it) && it.is_told(None));
+        matches!(step.kind, StepKind::Applied { .. })
+            && commits.any(|it| (it.member, it.at) == (step.member, step.at))
     }
 
     /// Returns `None` for a finding that only repeats itself.

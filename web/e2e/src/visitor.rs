@@ -112,7 +112,9 @@ impl Browser {
         let before = self.eval(position).await?;
         let is_paused =
             "!!document.querySelector('.transport .steps') && !window.lab.state().playing";
-        self.until(&format!("{is_paused} || {position} !== {before}")).await
+        // your run waits while you look at Learn
+        let is_hidden = "!!document.querySelector('.page.learning')";
+        self.until(&format!("{is_paused} || {is_hidden} || {position} !== {before}")).await
     }
 
     /// Presses the browser's Reload button.

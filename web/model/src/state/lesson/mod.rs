@@ -129,7 +129,7 @@ impl State {
         let before = session.answers.clone();
         let was_off_task = session.is_off_task();
         session.is_changed = true;
-        session.answers.hint |= *msg == LessonMsg::Hint;
+        session.answers.hint |= *msg == LessonMsg::Hint && session.step().goal.is_some();
         if let LessonMsg::Bet(choice) = msg
             && session.is_undecided()
             && session.phase() != Phase::ShowingResult

@@ -166,6 +166,11 @@ impl Kept {
             text += DECLINED;
         }
 
+        // a new mark on the same text isn't worth the risk that neither can be stored
+        if self.found.as_ref().is_some_and(|(_, found)| Some(found) == self.text()) {
+            device.set(Shelf::Lasting, &self.own_name(), &text)?;
+        }
+
         // the run contains the one that was found, and there may not be room for both
         let found = self.take_found(device);
         let stored = device.set(Shelf::Lasting, &self.own_name(), &text);

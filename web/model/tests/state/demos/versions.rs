@@ -193,7 +193,7 @@ fn notes<'a>(decks: impl Iterator<Item = &'a Deck>) -> BTreeSet<String> {
 
 #[test]
 fn no_note_is_lost_in_two_tabs_that_do_anything() {
-    for seed in 0..sweep::size(12, 200) {
+    for seed in 0..sweep::size(40, 200) {
         let mut rng = Rng::stream(seed, "versions", 0);
         let mut first = Tab::with_demo();
         let mut copies = vec![first.deck()];

@@ -250,6 +250,9 @@ impl State {
             before_reload.filter(|it| self.guide.is_example() || it.answers.has_played)
             && let Some(clip) = self.guide.clip()
         {
+            if let Guide::Lesson { session, .. } = &mut self.guide {
+                session.answers.has_played = work.answers.has_played;
+            }
             let playhead = work.bookmark.playhead;
             self.lab.return_to(playhead);
             self.autoplay.is_paused = !playhead.playing && self.guide.is_example();

@@ -113,7 +113,7 @@ impl Narration {
         }
 
         let own = self.past.iter().filter(|step| step.member == member);
-        // a campaign is told together with its refusals, and a voter's own timer may run out meanwhile
+        // a campaign and its refusals are one step, and a voter's own timer may run out meanwhile
         let current = own.clone().rfind(|step| {
             self.step.as_ref().is_some_and(|it| {
                 step.moment >= it.moment

@@ -7,7 +7,7 @@ use super::{
     read::{clause, parts, shown, story_step},
 };
 use crate::{
-    base::MachineId,
+    base::{ClientId, MachineId},
     etcd::etcdctl::{Wrong, node},
     lab::script::{Clause, clause::condition::Condition, syntax::value::client},
     sim::Peer,
@@ -23,6 +23,10 @@ pub struct Notes {
     pub learned: Vec<Paragraph>,
     /// Where the newest release of etcd differs from the lesson's.
     pub newest_release: Paragraph,
+    /// The names of its clients, in the order of their cards in the picture of programs.
+    pub clients: Vec<(ClientId, String)>,
+    /// The name of a band that their requests pass there, and a note on it.
+    pub band: Option<(String, String)>,
     /// For each step, its first picture, and the one of its bet's result or its task's solution.
     pub pictures: Vec<[Picture; 2]>,
     /// The `tick if:` lines, by the index of their step.
@@ -214,5 +218,21 @@ fn quote(text: &str) -> Result<(Peer, String), Wrong> {
     Ok((peer, part.into()))
 }
 
+/// Parses `c2 kubectl | c1 scheduler`.
+pub(super) fn client_names(text: &str) -> Result<Vec<(ClientId, String)>, Wrong> {
+    let mut names: Vec<(ClientId, String)> = Vec::new();
+    for part in at_most(NAMES_MAX, text)? {
+        let (id, name) = part.split_once(' ').unwrap_or((&part, ""));
+        let id = client(id)?;
+        if name.is_empty() || names.iter().any(|(known, _)| *known == id) {
+            let remedy = text!("write {}", "picture clients: c1 scheduler | c2 kubelet");
+            return Err((text!("each client needs one name"), remedy));
+        }
+        names.push((id, name.into()));
+    }
+    Ok(names)
+}
+
+const NAMES_MAX: usize = 6;
 const LIGHTS_MAX: usize = 6;
 const QUOTES_MAX: usize = 2;

@@ -583,7 +583,19 @@ fn summary(head: &[&str]) -> Result<Notes, Mistake> {
     };
     let newest_release = paragraphs("newest release")?.concat();
     let kind = LessonKind::parse(find_field(head, "kind").map_or("", |(_, word)| word));
-    Ok(Notes { kind, learned: paragraphs("learned")?, newest_release, ..Notes::default() })
+    let learned = paragraphs("learned")?;
+
+    let clients = match find_field(head, "picture clients") {
+        Some((at, names)) => {
+            super::notes::client_names(names).map_err(|(what, remedy)| mistake(at, what, remedy))?
+        }
+        None => Vec::new(),
+    };
+    let band = find_field(head, "picture band").map(|(_, line)| {
+        let (name, note) = line.split_once(" :: ").unwrap_or((line, ""));
+        (name.into(), note.into())
+    });
+    Ok(Notes { kind, learned, newest_release, clients, band, ..Notes::default() })
 }
 
 /// Reads the number that decides the order of the answers.

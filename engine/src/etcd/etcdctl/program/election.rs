@@ -1,7 +1,7 @@
 //! `elect`, after `concurrency/election.go`. An election is a lock whose key has a value that observers can read.
 
 use super::{
-    ClientEffect, Out, ProgramEvent, Tag, delete,
+    Candidacy, CandidacyStage, ClientEffect, Out, ProgramEvent, Tag, delete,
     mutex::{created_at, found_by},
     put,
     session::{Event, Session},
@@ -58,6 +58,16 @@ impl Campaign {
     /// Returns true while there is no lease yet. Until then, etcdctl doesn't catch Ctrl+C.
     pub fn is_young(&self) -> bool {
         self.session.lease == 0
+    }
+
+    pub fn candidacy(&self) -> Candidacy {
+        use CampaignStage::*;
+        let stage = match self.stage {
+            Begins | Stands | Proclaims | Waits => CandidacyStage::Waiting,
+            Shows | Leads => CandidacyStage::Holding,
+            Resigns { .. } => CandidacyStage::Released,
+        };
+        Candidacy { prefix: self.prefix.as_str().into(), key: self.key(), is_election: true, stage }
     }
 
     pub fn start(&mut self, now: Time) -> Vec<ClientEffect> {

@@ -1,7 +1,7 @@
 //! `lock`, after `etcdctl/ctlv3/command/lock_command.go`.
 
 use super::{
-    ClientEffect, Out, ProgramEvent, Tag,
+    Candidacy, CandidacyStage, ClientEffect, Out, ProgramEvent, Tag,
     exec::{self, Started},
     mutex::{Locking, Mutex},
     session::{Event, Session},
@@ -48,6 +48,14 @@ impl Lock {
     /// Returns true while there is no lease yet. Until then, etcdctl doesn't catch Ctrl+C.
     pub fn is_young(&self) -> bool {
         self.session.lease == 0
+    }
+
+    pub fn candidacy(&self) -> Candidacy {
+        self.mutex.candidacy(match self.stage {
+            LockStage::Locks => CandidacyStage::Waiting,
+            LockStage::Shows | LockStage::Holds | LockStage::Works => CandidacyStage::Holding,
+            LockStage::Releases { .. } => CandidacyStage::Released,
+        })
     }
 
     pub fn start(&mut self, now: Time) -> Vec<ClientEffect> {

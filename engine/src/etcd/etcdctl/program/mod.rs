@@ -101,6 +101,27 @@ enum Part {
     Example(Box<Running>),
 }
 
+/// A program's place in the queue of a lock or an election, as far as the program knows.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct Candidacy {
+    /// The prefix of all keys in the queue, and the program's own key.
+    pub prefix: Bytes,
+    pub key: Bytes,
+    pub is_election: bool,
+    pub stage: CandidacyStage,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum CandidacyStage {
+    Waiting,
+    /// It believes that its key is the oldest.
+    Holding,
+    /// It's deleting its key, or resting between two turns.
+    Released,
+}
+
 /// What a part of a program needs to print, and to end the program.
 struct Out<'a> {
     show: Show,
@@ -249,6 +270,22 @@ impl Program {
     /// For a program that works under a lock: what it believes.
     pub fn claim(&self) -> Option<Claim> {
         if let Part::Work(worker) = &self.part { Some(worker.claim()) } else { None }
+    }
+
+    /// For `lock`, `elect` and `work`: the program's place in the queue.
+    pub fn candidacy(&self) -> Option<Candidacy> {
+        match &self.part {
+            Part::Lock(lock) => Some(lock.candidacy()),
+            Part::Campaign(campaign) => Some(campaign.candidacy()),
+            Part::Work(worker) => Some(worker.candidacy()),
+            Part::Watch(_)
+            | Part::KeepAlive(_)
+            | Part::Observe(_)
+            | Part::Register(_)
+            | Part::CheckPerf(_)
+            | Part::Mirror(_)
+            | Part::Example(_) => None,
+        }
     }
 
     /// For an example program: its state.

@@ -3,7 +3,7 @@
 //! its key is deleted, and the next client gets the lock.
 
 use super::{
-    ClientEffect, ProgramEvent, Tag, delete, step,
+    Candidacy, CandidacyStage, ClientEffect, ProgramEvent, Tag, delete, step,
     wait_deletes::{self, Turn, first_created},
 };
 use crate::{
@@ -59,6 +59,15 @@ impl Mutex {
     /// Returns my key under the lock's name.
     pub fn key(&self) -> Bytes {
         Bytes::from(format!("{}{:x}", self.prefix, self.lease).as_str())
+    }
+
+    pub fn candidacy(&self, stage: CandidacyStage) -> Candidacy {
+        Candidacy {
+            prefix: self.prefix.as_str().into(),
+            key: self.key(),
+            is_election: false,
+            stage,
+        }
     }
 
     /// Returns the revision at which my key was created. Every later holder of the lock has a greater one.

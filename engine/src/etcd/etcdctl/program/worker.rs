@@ -6,7 +6,7 @@
 //! ([`Rule::LockFencing`]). The lock alone isn't enough, as Jepsen's report on etcd 3.4.3 shows.
 
 use super::{
-    ClientEffect, Out, ProgramEvent, Tag,
+    Candidacy, CandidacyStage, ClientEffect, Out, ProgramEvent, Tag,
     mutex::{Locking, Mutex},
     put,
     session::{Event, PAUSE, Session},
@@ -86,6 +86,15 @@ impl Worker {
     /// Returns the last number that this worker wrote.
     pub fn written(&self) -> Option<&Written> {
         self.written.as_ref()
+    }
+
+    pub fn candidacy(&self) -> Candidacy {
+        use WorkerStage::*;
+        self.mutex.candidacy(match self.stage {
+            Locks => CandidacyStage::Waiting,
+            Reads | Works | Writes => CandidacyStage::Holding,
+            Unlocks | Rests | Leaves => CandidacyStage::Released,
+        })
     }
 
     pub fn claim(&self) -> Claim {

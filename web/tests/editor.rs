@@ -66,7 +66,7 @@ fn the_editor_and_the_files_draw_the_same_elements() {
         let deck = Rc::new(deck.expect("a demo"));
         tab.send(Msg::Deck(DeckMsg::Made(deck.clone())));
 
-        let (width, height) = Slide::room(&tab.state);
+        let (width, height) = Slide::room();
         let room = Room::new(width as u32, height as u32);
         let mut show = Slideshow::new(&tab.state, ExportScope::AllSteps).expect("slides");
         let mut painter = FigurePainter::new(Words::EN, Theme::estimated());

@@ -1,6 +1,6 @@
 //! The tests of the views that need no browser: `cargo test --test web`.
 //!
-//! `rows` and `closeups` check that pictures are whole and agree with the engine, and `proofs` that
+//! `rows`, `closeups` and `programs` check that pictures are whole and agree with the engine, and `proofs` that
 //! each bet ends with its subject lit. `headline` tries every action, and `panels` renders the tools as HTML.
 //! `challenges` tries to cheat with the moves that the page offers.
 
@@ -19,6 +19,7 @@ mod headline;
 mod incident;
 mod lanes;
 mod panels;
+mod programs;
 mod proofs;
 mod ring;
 mod rows;

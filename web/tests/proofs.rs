@@ -20,7 +20,12 @@ use model::{
     explain::rule::Rule,
     present::{
         cluster::frame,
-        pictures::{closeup::wal_index::WalIndex, lanes::LanesView, parts::Disks},
+        pictures::{
+            closeup::wal_index::WalIndex,
+            lanes::LanesView,
+            parts::Disks,
+            programs::{Stream, history::ClientHistory},
+        },
         quote::Quote,
         time_axis::{Milestone, TimeAxis},
         tools::inspect::Read,
@@ -40,6 +45,7 @@ use web::views::{
     pictures::{
         inside::closeup,
         lanes,
+        programs::ProgramsPicture,
         spotlight::{self, Stage},
         stage::Picture,
     },
@@ -53,10 +59,17 @@ enum Proof {
     /// In a client's output or a member's log, below the scene.
     Quote,
     Tool,
+    /// In the picture of programs.
+    Card,
 }
 
 /// The stage in a window of 1366 by 657 pixels.
 const STAGE: (u32, u32) = (924, 558);
+
+fn programs(state: &State) -> ProgramsPicture {
+    let (history, size) = (&mut ClientHistory::default(), (STAGE.0 as i32, STAGE.1 as i32));
+    ProgramsPicture::new(Words::EN, Theme::estimated(), state, history, size)
+}
 
 pub fn scene(state: &State) -> Option<Scene> {
     let words = Words::EN;
@@ -80,6 +93,7 @@ pub fn scene(state: &State) -> Option<Scene> {
             };
             source.draw(part, &mut WalIndex::default()).scene
         }
+        Level::Programs => programs(state).scene,
         Level::Lanes => {
             let view = LanesView::new(&state.lab, &state.ui.lanes);
             lanes::scene(words, Theme::estimated(), &view, &frame, closeup::room(STAGE).0)
@@ -172,6 +186,8 @@ fn proof(tab: &mut Tab) -> Result<Proof, String> {
     }
     if tool_shows(state, clause) {
         return Ok(Proof::Tool);
+    } else if card_shows(state, clause) {
+        return Ok(Proof::Card);
     }
 
     let scene = scene(state).unwrap_or_default();
@@ -200,11 +216,6 @@ fn tool_shows(state: &State, clause: &Clause) -> bool {
         Panel::new(timeline, member, tab, options, Subject::default(), &mut Read::default());
     let Some(panel) = panel else { return false };
 
-    if let (Panel::Programs(view), Clause::Fails { example, fails }) = (&panel, clause) {
-        let copies: Vec<_> = view.running.iter().filter(|it| it.example == *example).collect();
-        return !copies.is_empty() && copies.iter().any(|it| it.fails) == *fails;
-    }
-
     let html = inspector(tab, panel, options.clone());
     let texts = html.split('<').filter_map(|part| Some(part.split_once('>')?.1));
     let text = texts.flat_map(str::split_whitespace).collect::<Vec<_>>().join(" ");
@@ -212,11 +223,39 @@ fn tool_shows(state: &State, clause: &Clause) -> bool {
     IN_TOOLS.iter().any(|(known, words)| *known == clause.to_string() && text.contains(words))
 }
 
+/// Returns true if the picture of programs is open, and a card or its cable shows what a clause says.
+fn card_shows(state: &State, clause: &Clause) -> bool {
+    if state.ui.level != Level::Programs {
+        return false;
+    }
+    let ProgramsPicture { view, scene, .. } = programs(state);
+    if let Clause::Fails { example, fails } = clause {
+        let mut cards = view.cards.iter().filter(|card| card.version == Some(*example));
+        return cards.any(|card| card.programs.iter().any(|it| it.is_wrong()) == *fails);
+    } else if matches!(clause, Clause::Happened { name, .. } if name == "watcher-created") {
+        // the second in line watches the holder's key
+        let holder = view.store.keys.first().map(|it| Stream::Watch(it.key.clone()));
+        return view.shown().any(|it| it.stream == holder && it.news().is_none());
+    }
+
+    let text = Vec::from_iter(scene.elements.iter().flat_map(|it| it.texts())).join(" ");
+    ON_CARDS.iter().any(|(known, words)| *known == clause.to_string() && text.contains(words))
+}
+
+/// A card turns red and isn't lit, so these are the words that prove a clause there.
+const ON_CARDS: [(&str, &str); 8] = [
+    ("key order gone", "refused"),
+    ("prints no-node", "heard web = no-node"),
+    ("prints FAILURE at c2", "its comparison failed"),
+    ("prints running at c2", "read running"),
+    ("prints db at c2", "heard db = no-node"),
+    ("prints node-a at c3", "heard db = node-a"),
+    ("answer failed", "timed out"),
+    ("happened watcher-compacted", "its watch was cancelled"),
+];
+
 /// A tool has no element to light, so these are the words that prove a clause, in it or below it.
-const IN_TOOLS: [(&str, &str); 8] = [
-    ("key job-done = 1", "0 done so far 1 is written"),
-    ("key job-done = 2", "0 done so far 1 is refused"),
-    ("happened watcher-created n1", "c4 after c2"),
+const IN_TOOLS: [(&str, &str); 5] = [
     ("key order gone", "FAILURE"),
     ("role n3 down", "doesn’t start: the cluster is newer n3"),
     ("runs n1 3.5", "n1 wouldn’t start: too many learners"),
@@ -273,7 +312,10 @@ fn every_bet_ends_with_its_subject_lit() {
         }
     }
     assert!(faults.is_empty(), "{}\n{counts:?}", faults.join("\n"));
-    assert_eq!(Vec::from_iter(counts), [(Proof::Scene, 77), (Proof::Quote, 26), (Proof::Tool, 16)]);
+    assert_eq!(
+        Vec::from_iter(counts),
+        [(Proof::Scene, 80), (Proof::Quote, 26), (Proof::Tool, 4), (Proof::Card, 18)]
+    );
 }
 
 #[test]

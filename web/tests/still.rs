@@ -7,7 +7,7 @@ use crate::support::{
 use model::{
     scene::{Axis, ElementKind, Id, Rect, Ring, Scene},
     state::{
-        lab::steps::{Rank, StepKind},
+        lab::steps::{Rank, StepKind, Zoom},
         msg::Msg,
         ui::{Room, level::Level},
     },
@@ -51,7 +51,7 @@ fn after_the_first_step_of_an_action_no_row_moves_and_no_subject_is_folded() {
 
         let mut first = BTreeMap::new();
         for step in Vec::from_iter(
-            tab.state.lab.steps().all().iter().filter(|it| it.is_told(None)).cloned(),
+            tab.state.lab.steps().all().iter().filter(|it| it.is_told(Zoom::Cluster)).cloned(),
         ) {
             tab.state.lab.go_to_step((step.moment, step.at));
             let picture = tab.picture();

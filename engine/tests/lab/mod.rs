@@ -10,6 +10,7 @@ mod goals;
 mod incident;
 mod insight;
 mod journal;
+mod kubernetes;
 mod leaderless;
 mod lessons;
 mod odds;

@@ -8,8 +8,8 @@ use std::cmp::Ordering;
 pub const PARTS: [&str; 6] = ["raft", "wal", "database", "key-index", "watchers", "leases"];
 /// The lines of the Tools menu, each with its halves.
 pub const TOOL_MENU: [&[&str]; 7] = [
-    &["clients", "history"],
     &["programs"],
+    &["history"],
     &["odds"],
     &["journal"],
     &["metrics", "alerts"],
@@ -17,8 +17,8 @@ pub const TOOL_MENU: [&[&str]; 7] = [
     &["versions"],
 ];
 /// The tools and their halves, by their names in addresses.
-pub const TOOLS: [&str; 9] =
-    ["clients", "history", "journal", "metrics", "alerts", "odds", "programs", "users", "versions"];
+pub const TOOLS: [&str; 8] =
+    ["history", "journal", "metrics", "alerts", "odds", "programs", "users", "versions"];
 
 /// Clicks an element, which may be part of a picture or of a closed menu, and waits until the page is drawn.
 pub async fn tap(browser: &Browser, selector: &str) -> Answer {
@@ -74,7 +74,9 @@ pub async fn show(browser: &Browser, name: &str) -> Answer {
             .until(&format!("document.querySelector('[data-tool={name}]').ariaPressed === 'true'"))
             .await?;
     }
-    browser.until("!!document.querySelector('.middle > .inspector .panel-body, .close-up')").await
+    browser
+        .until("!!document.querySelector('.middle > .inspector .panel-body, .close-up, .programs')")
+        .await
 }
 
 /// Opens Why beside the cluster.

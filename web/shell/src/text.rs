@@ -17,6 +17,13 @@ macro_rules! text {
     };
 }
 
+impl Text {
+    /// Returns true for the refusal of `kubectl`, after which the page offers its lessons.
+    pub fn misses_kubernetes(&self) -> bool {
+        self.phrase.starts_with("there's no Kubernetes here")
+    }
+}
+
 impl fmt::Display for Text {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let mut values = self.values.iter().map(String::as_str);

@@ -105,7 +105,7 @@ impl App {
         let has_picture = match ui.level {
             Level::Cluster => !ui.as_table,
             Level::Rows | Level::Terms | Level::Lanes | Level::Member => !ui.options.tables,
-            Level::Part(_) | Level::Tool(_) => false,
+            Level::Programs | Level::Part(_) | Level::Tool(_) => false,
         };
         let has_more_motion =
             self.drawn.twin.is_some() || matches!(lab.selection, Selection::Packet(_));

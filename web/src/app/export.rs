@@ -206,6 +206,7 @@ fn picture_name(state: &State) -> &'static str {
     match state.ui.level {
         Level::Cluster | Level::Tool(_) => "cluster",
         Level::Lanes => "lanes",
+        Level::Programs => "programs",
         Level::Rows | Level::Terms | Level::Member => "rows",
         Level::Part(part) => part.name(),
     }

@@ -99,6 +99,7 @@ impl FocusMove {
             Level::Rows
             | Level::Terms
             | Level::Lanes
+            | Level::Programs
             | Level::Member
             | Level::Part(_)
             | Level::Tool(_) => TEXT,

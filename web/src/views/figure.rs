@@ -1,21 +1,20 @@
 //! The picture of any level without its controls, in any size: for a handout, a slide or a GIF.
 
-use crate::views::{
-    pictures::{inside::closeup, lanes, stage::Picture},
-    tools::beliefs,
-};
+use crate::views::pictures::{inside::closeup, lanes, programs::ProgramsPicture, stage::Picture};
 use model::{
     present::{
         cluster,
-        pictures::{closeup::wal_index::WalIndex, lanes::LanesView, parts::Disks},
-        tools::{beliefs::Beliefs, programs::ProgramsView},
+        pictures::{
+            closeup::wal_index::WalIndex, lanes::LanesView, parts::Disks,
+            programs::history::ClientHistory,
+        },
     },
     scene::{Scene, Theme},
     state::{
         State,
         ui::{
             Room,
-            level::{Level, Part, Tool},
+            level::{Level, Part},
         },
     },
     text::Words,
@@ -28,23 +27,21 @@ pub struct FigurePainter {
     record_id: u32,
     disks: Disks,
     wal: WalIndex,
-    beliefs: Beliefs,
+    clients: ClientHistory,
 }
 
 impl FigurePainter {
     pub fn new(words: Words, theme: Theme) -> FigurePainter {
-        let (disks, wal, beliefs) = Default::default();
-        FigurePainter { words, theme, record_id: 0, disks, wal, beliefs }
+        let (disks, wal, clients) = Default::default();
+        FigurePainter { words, theme, record_id: 0, disks, wal, clients }
     }
 
-    /// Returns the scene of the open level, or `None` for a tool that has none.
+    /// Returns the scene of the open level, or `None` for a tool.
     pub fn scene(&mut self, state: &State, size: (i32, i32)) -> Option<Scene> {
         let State { lab, ui, .. } = state;
         let (words, theme, timeline) = (self.words, self.theme, lab.timeline());
         self.forget_other_recording(state);
 
-        let mut time_axis =
-            |recipe| beliefs::scene(words, &self.beliefs.read(timeline), recipe, None, size);
         match ui.level {
             Level::Cluster | Level::Rows | Level::Terms | Level::Member => {
                 Some(self.members(state, size))
@@ -54,10 +51,9 @@ impl FigurePainter {
                 Some(lanes::scene(words, theme, &view, &cluster::frame(timeline), size))
             }
             Level::Part(part) => Some(self.close_up(state, part, size)?.without_controls()),
-            Level::Tool(Tool::Programs) => {
-                time_axis(Some(ProgramsView::new(timeline.world(), &ui.options).recipe))
+            Level::Programs => {
+                Some(ProgramsPicture::new(words, theme, state, &mut self.clients, size).scene)
             }
-            Level::Tool(Tool::Clients) => time_axis(None),
             Level::Tool(_) => None,
         }
     }

@@ -5,6 +5,7 @@ mod actions;
 mod experiments;
 #[path = "../../model/tests/claims/oracle/mod.rs"]
 mod oracle;
+mod queues;
 
 use model::{
     present::{

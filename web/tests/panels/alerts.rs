@@ -35,10 +35,7 @@ use model::{
     },
     text::Words,
 };
-use std::{
-    cell::RefCell,
-    collections::{BTreeMap, BTreeSet},
-};
+use std::{cell::RefCell, collections::BTreeSet};
 use web::views::tools::{Panel, Seen};
 
 fn panel(timeline: &Timeline) -> String {
@@ -122,48 +119,11 @@ fn random_line(rng: &mut Rng, members: u64) -> String {
     }
 }
 
-/// Returns the key that was created first under a name, and how many there are, from the rows of the newest store.
-fn first_key(timeline: &Timeline, name: &str) -> Option<(String, usize)> {
-    let stores = timeline.world().machines().filter_map(|it| Some(it.server.as_ref()?.store()));
-    let rows = stores.max_by_key(|store| store.revision())?.rows();
-    let last: BTreeMap<_, _> = rows.map(|row| (row.kv.key.to_vec(), row)).collect();
-    let live =
-        || last.values().filter(|it| !it.tombstone && it.kv.key.starts_with(name.as_bytes()));
-    let first = live().min_by_key(|row| row.kv.create_revision)?;
-    Some((String::from_utf8_lossy(&first.kv.key).into(), live().count()))
-}
-
 fn numbers(text: &str) -> Vec<u64> {
     text.split(|sign: char| !sign.is_ascii_digit()).filter_map(|it| it.parse().ok()).collect()
 }
 
 /// Each of these returns the kind of the answer, and whether it's true.
-fn clients_claim(timeline: &Timeline, says: &str) -> (&'static str, bool) {
-    let (world, numbers) = (timeline.world(), numbers(says));
-    let client = numbers.first().and_then(|id| world.client(*id));
-    let waits = |client: &engine::sim::Client, member: Option<&u64>| {
-        let mut asked = client.requests.values().filter(|it| !it.request.is_stream());
-        asked.any(|it| member.is_none_or(|member| it.member == MachineId(*member)))
-    };
-    let queue =
-        [("lock", "job/"), ("election", "boss/")].into_iter().find(|it| says.contains(it.0));
-    if let Some((kind, name)) = queue {
-        let Some((key, all)) = first_key(timeline, name) else { return (kind, false) };
-        // a client prints its key when it learns that it's first
-        let has_printed = |client: &&engine::sim::Client| {
-            client.commands().any(|(_, it)| it.printed().is_some_and(|it| it.text().contains(&key)))
-        };
-        let is_holder = world.clients().find(has_printed).is_none_or(|it| it.id == numbers[0]);
-        return (kind, is_holder && numbers.get(1).map_or(0, |it| *it as usize) == all - 1);
-    }
-    let is_free = first_key(timeline, "job/").or(first_key(timeline, "boss/")).is_none();
-    match client {
-        Some(client) if says.contains("paused") => ("paused", is_free && client.is_paused()),
-        Some(client) => ("waits", is_free && waits(client, numbers.get(1))),
-        None => ("nobody waits", is_free && !world.clients().any(|it| waits(it, None))),
-    }
-}
-
 fn history_claim(timeline: &mut Timeline, says: &str) -> (&'static str, bool) {
     let (kind, printed) = match says {
         _ if says.starts_with("not linearizable") => ("no order", "not linearizable"),
@@ -276,7 +236,6 @@ fn the_answers_of_the_tools_are_true_in_random_runs_with_faults() {
                 study: None,
             };
             let says = [
-                Tab::Tool(Tool::Clients),
                 Tab::Tool(Tool::History),
                 Tab::Tool(Tool::Journal),
                 Tab::Tool(Tool::Metrics),
@@ -284,11 +243,10 @@ fn the_answers_of_the_tools_are_true_in_random_runs_with_faults() {
             ]
             .map(|tab| seen.answer(tab));
             let claims = [
-                clients_claim(timeline, &says[0]),
-                history_claim(&mut timeline.clone(), &says[1]),
-                journal_claim(timeline, machine, &says[2]),
-                metrics_claim(timeline, machine, &says[3]),
-                versions_claim(timeline, &says[4]),
+                history_claim(&mut timeline.clone(), &says[0]),
+                journal_claim(timeline, machine, &says[1]),
+                metrics_claim(timeline, machine, &says[2]),
+                versions_claim(timeline, &says[3]),
             ];
             for ((kind, is_true), says) in claims.into_iter().zip(&says) {
                 assert!(is_true, "“{says}” is false with seed {seed} at {:?}", timeline.now());
@@ -296,7 +254,7 @@ fn the_answers_of_the_tools_are_true_in_random_runs_with_faults() {
             }
         }
     }
-    let wanted = "lock,election,paused,waits,nobody waits,no order,an order,no keys,logged,no warning,firing,down,slow,calm,mixed";
+    let wanted = "no order,an order,no keys,logged,no warning,firing,down,slow,calm,mixed";
     let missing: Vec<_> = wanted.split(',').filter(|kind| !kinds.contains(kind)).collect();
     assert_eq!(missing, [""; 0]);
 }

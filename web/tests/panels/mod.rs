@@ -3,9 +3,9 @@
 
 mod alerts;
 mod branches;
-mod clients;
 mod journal;
 mod live;
+mod metrics;
 mod users;
 
 use crate::render::{has, inspector, preview, render};

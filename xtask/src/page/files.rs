@@ -2,7 +2,7 @@
 
 use super::Build;
 use crate::{
-    licenses, programs,
+    licenses,
     setup::{WASM, wasm_opt},
     step::{cargo, root, run, target_dir},
 };
@@ -43,7 +43,6 @@ pub fn write(folder: &Path, build: Build) -> Result<Vec<File>> {
         File::new("lessons-zh.md", joined("static/lessons/zh")?),
         File::new("words-zh.txt", joined("web/model/src/text/zh")?),
         File::new("licenses.txt", licenses::text()?),
-        File::new("programs.txt", programs::text()?),
     ];
     for file in &files {
         fs::write(folder.join(&file.name), &file.bytes)?;

@@ -67,16 +67,17 @@ async fn segments_can_be_inspected_and_power_can_fail_before_a_sync() -> Answer 
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn a_client_gets_work_and_the_metrics_show_it() -> Answer {
     let (_site, browser) = led(3, 7).await?;
-    show(&browser, "clients").await?;
-    browser.eval("document.querySelector('.give button').click()").await?;
-    browser.until("document.querySelectorAll('.clients > li').length === 2").await?;
+    show(&browser, "programs").await?;
+    browser.point_and_click("[data-picker=client]", "").await?;
+    browser.point_and_click(".popover button", "writes").await?;
     run(&browser, "run 5s").await?;
     browser
-        .until("/^\\d\\d of 600 sent/.test(document.querySelector('.jobs .aside').innerText)")
+        .until("/\\d\\d of 600 sent/.test(document.querySelector('.programs').textContent)")
         .await?;
     // a stopped client sends nothing more
-    browser.eval("document.querySelector('.clients > li:nth-child(2) button').click()").await?;
-    browser.until("!!document.querySelector('.clients .careful')").await?;
+    browser.point_and_click(".programs [aria-label*=c2]", "").await?;
+    browser.point_and_click(".popover button", "Pause").await?;
+    browser.until("document.querySelector('.programs').textContent.includes('frozen')").await?;
     browser.shots("clients").await?;
     run(&browser, "run 3s").await?;
     show(&browser, "metrics").await?;

@@ -282,16 +282,10 @@ async fn with_forced_colours_every_level_can_be_read() -> Answer {
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn each_half_of_a_tool_has_an_address_and_opens_at_its_top() -> Answer {
     let (_site, browser) = led(3, 7).await?;
-    run(&browser, "c2: lock job; run 300ms; c3: lock job; run 300ms").await?;
     browser.point_and_click("summary[title=Tools]", "").await?;
-    browser.sees("[data-item=programs] small", "Wrong and right").await?;
+    browser.sees("[data-item=programs] small", "What clients do").await?;
     let body = "document.querySelector('.middle .panel-body')";
-    for (half, says) in [
-        ("clients", "c2 holds the lock"),
-        ("history", "linearizable"),
-        ("metrics", "reports"),
-        ("alerts", "No alert"),
-    ] {
+    for (half, says) in [("metrics", "reports"), ("alerts", "No alert")] {
         browser.eval(&format!("location.hash = '#tool={half}'")).await?;
         browser
             .until(&format!("document.querySelector('[data-tool={half}]')?.ariaPressed === 'true'"))

@@ -72,7 +72,7 @@ async fn a_remote_control_steps_through_the_lecture_and_shows_every_result() -> 
     }
     [&mut seen, &mut bets, &mut results, &mut moved].into_iter().for_each(Vec::dedup);
     assert_eq!(seen, (1..=steps).collect::<Vec<_>>());
-    assert_eq!(moved, [29, 30, 31, 32], "only the tools Clients and Programs keep the column");
+    assert_eq!(moved, [0; 0], "the picture keeps its rectangle");
     assert!(bets == results && bets.len() > 15, "{bets:?} and {results:?}");
     browser.sees(".learned", "majority").await?;
     browser.press("PageUp").await?;
@@ -195,13 +195,17 @@ async fn the_course_continues_where_you_stopped_and_a_search_opens_the_step() ->
 async fn two_buttons_show_a_programs_mistake_in_your_own_cluster() -> Answer {
     let (_site, browser) = led(3, 7).await?;
     show(&browser, "programs").await?;
-    click(&browser, "1. Set it up").await?;
-    browser.until(&has_text(".beliefs", "web/a = c2, web/b = c2")).await?;
-    browser.until("document.querySelectorAll('.programs .here').length === 2").await?;
-    assert_eq!(browser.eval(&has_text(".programs .here", "for range alive")).await?, true);
-    click(&browser, "2. Cut c2 off for 8 s").await?;
-    browser.until(&has_text(".say h1", "program A on c2 believes isn’t true")).await?;
-    browser.until(&has_text(".programs section:nth-child(2) .beliefs", "web/b = c2")).await?;
+    browser.point_and_click("[data-picker=program]", "").await?;
+    browser.point_and_click(".popover button", "Discovery").await?;
+    browser.until(&has_text(".programs", "Program B")).await?;
+    browser.point_and_click(".programs [aria-label='See the whole Go code']", "").await?;
+    browser.until("document.querySelectorAll('.go-code .here').length === 2").await?;
+    browser.sees(".go-code .here", "for range alive").await?;
+    browser.assert_no_barriers("the Go code").await?;
+    browser.press("Escape").await?;
+    click(&browser, "Cut c2 off for 8 s").await?;
+    browser.until(&has_text(".say h1", "What c2 believes isn’t true")).await?;
+    browser.until(&has_text(".programs", "its lease ran out")).await?;
     browser.assert_no_barriers("programs").await?;
     browser.assert_quiet().await
 }

@@ -174,7 +174,9 @@ impl Inspection {
         self.browser.press("Escape").await?;
         let parts = PARTS.iter().map(|part| (format!("inside=n2.{part}"), "part"));
         for (address, level) in
-            parts.chain(TOOLS.iter().map(|tool| (format!("tool={tool}"), "tool")))
+            parts.chain(TOOLS.iter().map(|tool| {
+                (format!("tool={tool}"), if *tool == "programs" { tool } else { "tool" })
+            }))
         {
             self.go(
                 &address,

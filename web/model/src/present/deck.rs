@@ -164,7 +164,7 @@ impl Claim {
 /// Of several steps at one moment, the headline tells the last.
 fn told_steps(lab: &Lab) -> Vec<&Step> {
     let mut steps =
-        Vec::from_iter(lab.steps().told_up_to(lab.timeline().head(), lab.clock.viewing.opened));
+        Vec::from_iter(lab.steps().told_up_to(lab.timeline().head(), lab.clock.viewing.zoom));
     // the slide of a restart plays the whole recovery
     steps.retain(|step| !step.kind.is_recovery());
     steps.dedup_by_key(|step| step.moment);
@@ -194,7 +194,7 @@ fn is_outcome(steps: &[&Step]) -> bool {
 
 /// Returns the moment and the time at which a step's slide rests.
 fn end_of(step: &Step, lab: &Lab) -> (MomentId, Time) {
-    let mut later = lab.steps().told_after(step.moment, lab.clock.viewing.opened);
+    let mut later = lab.steps().told_after(step.moment, lab.clock.viewing.zoom);
     let next = later.find(|it| !it.kind.is_recovery());
     let is_wait = matches!(step.kind, StepKind::Silence { .. } | StepKind::Started { .. });
     let at = match next {

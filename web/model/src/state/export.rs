@@ -9,7 +9,7 @@ use super::{
     story::{cursor::StoryCursor, stories::can_copy},
     ui::notice::{ExportError, Noticed},
 };
-use engine::{base::Text, etcd::etcdctl::example::Side};
+use engine::base::Text;
 use std::{ops::Range, rc::Rc};
 
 /// No step takes more presses of a remote, even with a story in it.
@@ -163,8 +163,6 @@ impl Slideshow {
 
     /// Goes on within the step: through its story, to its bet's result, or to its solution. Returns false at its end.
     pub fn continue_step(&mut self) -> bool {
-        // a slide has both versions of a program, so there's none to turn to
-        self.state.ui.options.version = Some(Side::B);
         let Some(msg) = self.state.remote(true) else { return false };
         let stays = self.state.guide.session().is_some_and(|session| session.can_walk(true))
             || matches!(

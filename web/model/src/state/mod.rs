@@ -22,13 +22,9 @@ pub mod ui;
 mod update;
 
 use address::{bar::AddressBar, open::Arrival};
-use engine::{
-    base::MachineId,
-    etcd::{etcdctl::example::Side, server::Request},
-    lab::script::TERMINAL,
-};
+use engine::{base::MachineId, etcd::server::Request, lab::script::TERMINAL};
 use guide::Guide;
-use lab::{Lab, Viewing, survey::recent_acts};
+use lab::{Lab, Viewing, steps::Zoom, survey::recent_acts};
 use learn::library::Library;
 use lesson::autoplay::Autoplay;
 use std::rc::Rc;
@@ -40,7 +36,7 @@ use storage::{
 };
 use ui::{
     UiState,
-    level::{Level, Part, Tool},
+    level::{Level, Part},
     panes::TerminalPane,
 };
 
@@ -149,13 +145,9 @@ impl State {
             && self.guide.session().is_some_and(|it| it.step().goal.is_some());
         let is_typing = !ui.draft.text().is_empty() && !ui.draft.is_composed();
         let has_menu = ui.member_menu.is_some() || ui.dialog.is_some() || ui.pointed.is_some();
+        let is_inside = matches!(ui.level, Level::Member | Level::Part(_));
         Viewing {
-            opened: if matches!(ui.level, Level::Member | Level::Part(_)) {
-                self.member()
-                    .map(|member| lab::steps::OpenedMember { member, part: ui.level.part() })
-            } else {
-                None
-            },
+            zoom: Zoom::new(ui.level, if is_inside { self.member() } else { None }),
             is_presented: ui.presenting,
             has_terminal: ui.shows_terminal(),
             is_occupied: is_at_task || is_typing || has_menu || ui.is_interacting,
@@ -215,12 +207,6 @@ impl State {
                 self.ui.options.choice = Default::default();
             }
         }
-    }
-
-    /// Returns the version of a program that's shown alone. A slide has no room for both.
-    pub fn program_version(&self) -> Option<Side> {
-        let is_slide = self.ui.presenting && self.ui.level == Level::Tool(Tool::Programs);
-        is_slide.then(|| self.ui.options.version.unwrap_or(Side::A))
     }
 
     /// Returns true if a link or a file would have messages of real programs, which may contain secrets.

@@ -268,7 +268,7 @@ impl State {
             self.change_lesson(LessonMsg::Leave);
         } else if is_story {
             self.show(Level::Member);
-        } else if let Level::Member | Level::Tool(_) = ui.level {
+        } else if let Level::Member | Level::Programs | Level::Tool(_) = ui.level {
             self.show(self.ui.overview);
         } else if ui.level != Level::Cluster {
             self.show(self.ui.level.up());

@@ -1,7 +1,7 @@
 //! Runs that were recorded with the programs of 0.1.0, before the right election and the right lock were corrected.
 
 use crate::support::tab::Tab;
-use engine::{base::Time, etcd::etcdctl::example::Side};
+use engine::base::Time;
 use model::state::{address::link::to_fragment, ui::notice::Noticed};
 
 fn open(name: &str) -> Tab {
@@ -29,16 +29,4 @@ fn wrong_programs_and_right_ones_without_a_fault_run_as_they_did() {
         let notice = open(name).notice();
         assert!(matches!(notice, Some(Noticed::Loaded(_))), "{name}: {notice:?}");
     }
-}
-
-#[test]
-fn a_remote_shows_each_version_before_and_after_a_bet() {
-    let mut tab = Tab::open("lesson=lecture.30&hall");
-    let mut seen = Vec::new();
-    while let Some(version) = tab.state.program_version() {
-        seen.push((version, tab.state.guide.session().unwrap().is_undecided()));
-        tab.send(tab.state.remote(true).expect("the lecture goes on"));
-        tab.wait(60_000.0);
-    }
-    assert_eq!(seen, [(Side::A, true), (Side::B, true), (Side::A, false), (Side::B, false)]);
 }

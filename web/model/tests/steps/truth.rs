@@ -20,7 +20,7 @@ use model::{
     state::lab::{
         Lab, newest,
         steps::{
-            Discard, Rank, Step, StepKind,
+            Discard, Rank, Step, StepKind, Zoom,
             rounds::{Reason, RoundLog, Vote},
         },
         survey::{is_quorum, recent_acts},
@@ -448,7 +448,7 @@ fn a_step_in_the_past_has_the_sentence_that_it_had_when_it_happened() {
     let mut wrong = Vec::new();
     for number in 0..runs() / 4 {
         let mut lab = random_run(number);
-        let told = lab.steps().all().iter().filter(|step| step.is_told(None));
+        let told = lab.steps().all().iter().filter(|step| step.is_told(Zoom::Cluster));
         let acts = lab.timeline().acts().to_vec();
         let mut growing = Timeline::new(lab.timeline().scenario().clone());
         for (moment, at) in Vec::from_iter(told.map(|step| (step.moment, step.at))) {
@@ -481,7 +481,7 @@ fn what_only_repeats_itself_is_one_step() {
         ("run 30s", "start, pre-vote, vote, n4 leads"),
     ] {
         let lab = scripted_run(lines);
-        let told = lab.nearby_steps().of_action().iter().filter(|step| step.is_told(None));
+        let told = lab.nearby_steps().of_action().iter().filter(|step| step.is_told(Zoom::Cluster));
         assert_eq!(
             Vec::from_iter(told.map(|step| Words::EN.step_title(step))).join(", "),
             expected

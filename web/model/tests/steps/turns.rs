@@ -13,7 +13,7 @@ use model::{
         },
     },
     state::{
-        lab::steps::Turn,
+        lab::steps::{Turn, Zoom},
         msg::{LessonMsg, Msg},
     },
     text::Words,
@@ -279,7 +279,7 @@ fn no_release_skips_a_turn_of_a_request() {
             seen.dedup();
 
             let steps = tab.state.lab.nearby_steps().of_action();
-            let told = steps.iter().filter(|it| it.is_told(None));
+            let told = steps.iter().filter(|it| it.is_told(Zoom::Cluster));
             let turns = told.flat_map(|it| it.turns.iter().map(|turn| (it.moment, *turn)));
             assert_eq!(seen, Vec::from_iter(turns), "{release}: {line} at n{member}");
         }

@@ -1,7 +1,14 @@
 //! The lines around etcdctl in a Kubernetes drill are refused clearly, and name the lab's way.
 
 use super::{actions, enter, start, store};
-use model::state::msg::Msg;
+use crate::support::tab::{Tab, lesson};
+use model::{
+    state::{
+        lab::terminal::scrollback::{KUBERNETES_LESSONS, LineKind},
+        msg::Msg,
+    },
+    text::Words,
+};
 
 const MANIFEST: &str = "/etc/kubernetes/manifests/etcd.yaml";
 
@@ -10,11 +17,11 @@ fn watch_in_front_of_a_program_starts_no_watcher() {
     let mut tab = start();
     for (line, answer) in [
         ("watch crictl ps", "crictl can only reach the members"),
-        ("watch kubectl get pods", "kubectl can only reach the members"),
-        ("watch kubectl -n kube-system get pods", "kubectl can only reach the members"),
+        ("watch kubectl get pods", "there's no Kubernetes here"),
+        ("watch kubectl -n kube-system get pods", "there's no Kubernetes here"),
         ("watch 'docker ps | grep etcd'", "docker can only reach the members"),
         ("watch sudo crictl ps -a", "crictl can only reach the members"),
-        ("watch /usr/bin/kubectl get pods", "kubectl can only reach the members"),
+        ("watch /usr/bin/kubectl get pods", "there's no Kubernetes here"),
         ("watch ps aux", "no program called ps"),
         ("watch systemctl is-active etcd", "watch ran the command 3 times"),
         ("watch du -sh /var/lib/etcd", "watch ran the command 3 times"),
@@ -110,4 +117,24 @@ fn a_variable_in_front_of_a_line_does_not_name_its_step() {
         let step = tab.state.lab.steps().all().iter().find(|step| step.moment == moment);
         assert_eq!(model::text::Words::EN.step_title(step.expect("the request")), "put", "{line}");
     }
+}
+
+#[test]
+fn kubectl_says_that_there_is_no_kubernetes_and_offers_its_lessons() {
+    let mut tab = start();
+    let offers = |tab: &Tab| {
+        let lines = tab.state.lab.terminals.scrollback.lines().iter();
+        lines.filter(|line| line.kind == LineKind::KubernetesLessons).count()
+    };
+    let refused = ["kubectl get pods", "kubectl apply -f pod.yaml", "kubectl", "kubectl start n1"];
+    for (line, count) in refused.into_iter().zip(1..) {
+        let shown = enter(&mut tab, line);
+        assert!(shown.contains("there's no Kubernetes here"), "{line}: {shown}");
+        assert_eq!(offers(&tab), count, "{line}");
+    }
+    assert!(enter(&mut tab, "kubectl exec n1 -- etcdctl put a 1").contains("OK"));
+    assert_eq!(offers(&tab), refused.len());
+
+    let titles = KUBERNETES_LESSONS.map(|name| lesson(name).title.clone());
+    assert_eq!(titles, Words::EN.terminal.kubernetes_lessons);
 }

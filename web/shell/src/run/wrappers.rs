@@ -200,6 +200,11 @@ impl Shell {
                 let short = flags.value('n').filter(|_| !["kubectl", "oc"].contains(&name));
                 self.journal(name, self.member_of(host), &flags, flags.value('3').or(short), io).await
             }
+            _ if ["kubectl", "oc"].contains(&name) => Err(text!(
+                "there's no Kubernetes here, only etcd's members: {} exec n1 etcdctl … reaches one",
+                name
+            )
+            .into()),
             ("stop" | "start" | "restart" | "kill" | "pause" | "unpause", [_, ..]) => {
                 self.control_containers(name, verb, rest, io).await
             }

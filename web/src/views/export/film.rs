@@ -148,7 +148,7 @@ impl Film {
 
         // as on the page, nothing glides on a time axis
         let level = state.ui.level;
-        let is_cut = level != self.level || matches!(level, Level::Lanes | Level::Tool(_));
+        let is_cut = level != self.level || level == Level::Lanes;
         self.transition =
             self.transition.towards(&scene, if is_cut { Pace::Snap } else { pace }, self.clock);
         (self.scene, self.level) = (scene, level);

@@ -58,15 +58,13 @@ pub struct Slide {
 
 impl Slide {
     /// Returns the room that a slide has for its scene.
-    pub fn room(state: &State) -> (i32, i32) {
-        // a time axis has no margins of its own
-        let margin = if matches!(state.ui.level, Level::Tool(_)) { MARGIN } else { 0 };
-        SlideLayout::new().picture.shrink_x(margin).size()
+    pub fn room() -> (i32, i32) {
+        SlideLayout::new().picture.size()
     }
 
     /// Returns the scene of the open level. The ring stands in for a tool without one.
     pub fn scene(painter: &mut FigurePainter, state: &State) -> Scene {
-        let size = Slide::room(state);
+        let size = Slide::room();
         painter.scene(state, size).unwrap_or_else(|| painter.members(state, size))
     }
 
@@ -106,7 +104,7 @@ impl Slide {
         };
         scene.add(sheet(Rect::from_size(WIDTH, HEIGHT), 0).classes("slide-ground"));
         // the other scenes bring their own sheets
-        if matches!(self.level, Level::Lanes | Level::Tool(_)) {
+        if self.level == Level::Lanes {
             scene.add(sheet(layout.picture, theme.card_radius));
         }
 
@@ -124,7 +122,7 @@ impl Slide {
         let view_class = match self.level {
             Level::Rows | Level::Terms | Level::Member => "rows-view",
             Level::Part(_) => "part-picture",
-            Level::Cluster | Level::Lanes | Level::Tool(_) => "",
+            Level::Cluster | Level::Lanes | Level::Programs | Level::Tool(_) => "",
         };
         let around =
             plain_markup(&Transition::at_rest(&self.surroundings()), self.clock, "", styles);

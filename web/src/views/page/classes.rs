@@ -17,6 +17,7 @@ pub(super) fn of_page(view: &View) -> Classes {
         Level::Cluster => "at-cluster",
         Level::Rows | Level::Terms => "off-cluster at-rows",
         Level::Lanes => "off-cluster at-lanes",
+        Level::Programs => "off-cluster at-programs",
         Level::Member => "off-cluster at-member",
         Level::Part(_) => "off-cluster at-part",
         Level::Tool(_) => "off-cluster at-tool",

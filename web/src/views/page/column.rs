@@ -44,7 +44,8 @@ pub(super) fn column(
 
 /// The headline, and what to try next.
 fn headline(view: &View, level: &LevelParts, on: &Callback<Msg>) -> Html {
-    let has_suggestions = view.mode.invites_play() && !matches!(view.ui.level, Level::Tool(_));
+    let has_suggestions =
+        view.mode.invites_play() && !matches!(view.ui.level, Level::Tool(_) | Level::Programs);
     html! {
         <>
             { say::headline(view, level, on) }

@@ -109,7 +109,12 @@ fn views(HeaderProps { words, level, on, .. }: &HeaderProps) -> Html {
     let shown = match *level {
         Level::Part(_) => Level::Member,
         Level::Terms => Level::Rows,
-        Level::Cluster | Level::Rows | Level::Lanes | Level::Member | Level::Tool(_) => *level,
+        Level::Cluster
+        | Level::Rows
+        | Level::Lanes
+        | Level::Programs
+        | Level::Member
+        | Level::Tool(_) => *level,
     };
     let views = [
         (Level::Cluster, text.ring),
@@ -218,6 +223,9 @@ fn tools(props: &HeaderProps) -> Vec<Group> {
     });
     let mut for_learners = Vec::from_iter(tools);
     let mut for_operators = for_learners.split_off(Tool::FOR_LEARNERS);
+    let programs = Item::new(on, words.programs.name, Msg::Show(Level::Programs));
+    let programs = programs.chosen(*level == Level::Programs).named(Level::Programs.name());
+    for_learners.insert(0, Item { note: words.programs.purpose, ..programs });
 
     let setups = [Setup::Plain, Setup::Kubeadm].into_iter().zip(words.page.rehearse_setups);
     for_operators.extend(

@@ -13,6 +13,7 @@ use model::{
     order::Order,
     present::{
         experiment,
+        headline::Report,
         menus::ClusterAction,
         prepared::{Label, PreparedCommand},
         restore::start_from_backup,
@@ -141,6 +142,11 @@ fn shortcut(view: &View, on: &Callback<Msg>) -> Option<Html> {
         && let Some((label, read)) = compare_reads(view.words, lab)
     {
         return Some(link("shortcut", label.into(), read, on));
+    }
+
+    if view.claim.outcome.as_ref().is_some_and(|it| matches!(it.report, Report::Queued(_))) {
+        let label = view.words.programs.see_queue.into();
+        return Some(link("shortcut", label, Msg::Show(Level::Programs), on));
     }
 
     let is_told = matches!(say::share(view), Share::Whole | Share::Paragraph);

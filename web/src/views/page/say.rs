@@ -55,9 +55,9 @@ pub(super) fn share(View { state, ui, mode, claim, frame, .. }: &View) -> Share 
         {
             Share::Whole
         }
-        Level::Tool(_) if is_asked_for => Share::Paragraph,
-        Level::Tool(_) if claim.is_trouble() => Share::Line,
-        Level::Member | Level::Part(_) | Level::Tool(_) => Share::Nothing,
+        Level::Programs | Level::Tool(_) if is_asked_for => Share::Paragraph,
+        Level::Programs | Level::Tool(_) if claim.is_trouble() => Share::Line,
+        Level::Member | Level::Part(_) | Level::Programs | Level::Tool(_) => Share::Nothing,
     }
 }
 

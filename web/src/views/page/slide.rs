@@ -46,7 +46,7 @@ fn caption(view: &View, painter: &mut FigurePainter) -> SlideCaption {
         let Sentences { title, reason } = say::sentences(view);
         return SlideCaption::from_sentences(&title, &reason);
     }
-    match ui.level.part().and_then(|part| painter.close_up(state, part, Slide::room(state))) {
+    match ui.level.part().and_then(|part| painter.close_up(state, part, Slide::room())) {
         // its second sentence may ask you to drag something
         Some(close_up) => SlideCaption { title: close_up.answer, detail: String::new() },
         None => SlideCaption::of_step(words, state),
@@ -62,7 +62,7 @@ fn two_rings(
         return None;
     }
     let (twin, run) = twin.as_ref().zip(state.lab.session.twin.as_ref())?;
-    let (width, height) = Slide::room(state);
+    let (width, height) = Slide::room();
     let half = Rect::from_size((width - painter.theme.margin) / 2, height);
 
     let mut yours = painter.members(state, half.size());

@@ -15,13 +15,13 @@ use crate::{
         pictures::{
             inside::closeup,
             lanes, menus,
-            pace::{Pacer, Playing},
-            player::Player,
+            pace::Pacer,
+            programs::{self, ProgramsPicture},
             stage,
         },
         story,
         terminal::{Card, CardProps, Completion, RequestList, Terminals, TerminalsProps},
-        tools::{Inspector, Panel, Seen, Subject, begun, beliefs, history, last_event},
+        tools::{Inspector, Panel, Seen, Subject, begun, history, last_event},
     },
 };
 use engine::{etcd::server::Request, lab::script::complete};
@@ -32,11 +32,9 @@ use model::{
         requests::{List, Page, Requests},
         tools::{
             inspect::{Header, Read},
-            programs::ProgramsView,
             versions::VersionsView,
         },
     },
-    scene::Pace,
     state::{
         State,
         lab::{Lab, composer::Verb},
@@ -218,6 +216,7 @@ impl Slots {
                 parts.stage = self.picture.around(self.members(view));
                 self.story(view, &mut parts);
             }
+            Level::Programs => self.programs(view, &mut parts),
             Level::Part(part) => self.close_up(part, view, &mut parts),
             Level::Tool(_) => drop(self.pacer.take()),
         }
@@ -241,6 +240,7 @@ impl Slots {
             && say::share(view) == Share::Whole
             && view.twin.is_none()
             && view.ui.level.part().is_none()
+            && view.ui.level != Level::Programs
             && (view.ui.level != Level::Lanes || view.claim.step.is_some());
         self.pacer.borrow_mut().subjects = if is_told { view.claim.subjects() } else { Vec::new() };
     }
@@ -308,42 +308,32 @@ impl Slots {
         }
     }
 
-    /// The picture of a tool: the history, or the time axis of programs.
-    fn figure(&self, tab: Tab, view: &View) -> Option<Html> {
+    /// The picture of programs, its answer, and the ways to start one.
+    fn programs(&self, view: &View, parts: &mut LevelParts) {
+        let View { words, state, mode, .. } = *view;
+        let (width, height) = state.ui.stage.size();
+        if width == 0 {
+            return;
+        }
+        let (history, size) = (&mut self.read(&state.lab).clients, (width as i32, height as i32));
+        let picture = ProgramsPicture::new(words, measure::theme(), state, history, size);
+
+        parts.headline = html! { <h1>{ programs::answer(words, &picture.view) }</h1> };
+        parts.about = words.programs.about.into();
+        if mode.invites_play() && mode.lesson.is_none_or(|it| it.step().goal.is_none()) {
+            parts.column =
+                programs::offers(words, state.lab.timeline().world(), &picture.view, &self.on);
+        }
+        parts.stage =
+            programs::stage(words, state, picture, &mut self.pacer.borrow_mut(), &self.on);
+    }
+
+    /// The picture above the History panel.
+    fn history(&self, view: &View) -> Html {
         let State { lab, ui, .. } = view.state;
         let width = (ui.stage.width as i32 - AXIS_MARGIN).max(240);
-        if tab == Tab::Tool(Tool::History) {
-            let operations = self.read(lab).history.view(lab.timeline(), &ui.options.history_key);
-            return Some(history::figure(
-                view.words,
-                operations,
-                (width, ui.stage.height as i32 * 2 / 3),
-                &self.on,
-            ));
-        }
-
-        let world = lab.timeline().world();
-        let mut commands = world.clients().flat_map(|client| client.commands());
-        let recipe = if tab == Tab::Tool(Tool::Programs) {
-            Some(ProgramsView::new(world, &ui.options).recipe)
-        } else if tab == Tab::Tool(Tool::Clients)
-            && commands.any(|(_, it)| it.program().is_some_and(|it| it.claim().is_some()))
-        {
-            None
-        } else {
-            return None;
-        };
-        let samples = self.read(lab).beliefs.read(lab.timeline());
-        let version = view.state.program_version();
-        let fifths = if version.is_some() { 3 } else { 2 };
-        let size = (width, ui.stage.height as i32 * fifths / 5);
-        let scene = beliefs::scene(view.words, &samples, recipe, version, size)?;
-        let Playing { scene, timing, .. } = Playing::new(scene, lab);
-        Some(html! {
-                    <div class="time-axis">
-                        <Player {scene} name={view.words.programs.axis} pace={Pace::Snap} {timing} choose={Callback::noop()} />
-                    </div>
-        })
+        let operations = self.read(lab).history.view(lab.timeline(), &ui.options.history_key);
+        history::figure(view.words, operations, (width, ui.stage.height as i32 * 2 / 3), &self.on)
     }
 
     /// The tool, and Why.
@@ -358,11 +348,12 @@ impl Slots {
         let context =
             Seen { words, timeline, frame, steps, read: &self.read, member, machine, study };
         let draw = |tab, header: Option<Header>, has_first_line: bool| {
-            let figure = self.figure(tab, view).unwrap_or_default();
+            let figure =
+                if tab == Tab::Tool(Tool::History) { self.history(view) } else { Html::default() };
             let event =
                 if tab == Tab::Why { last_event(&context).map(|step| step.moment) } else { None };
             let answer = has_first_line.then(|| begun(&context.answer(tab)));
-            let options = Options { version: view.state.program_version(), ..ui.options.clone() };
+            let options = ui.options.clone();
             let read = &mut *self.read(lab);
             let panel = Panel::new(
                 timeline,

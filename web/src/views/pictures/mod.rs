@@ -2,7 +2,7 @@
 //!
 //! ```text
 //! stage                                     chooses a picture, and puts it on the page
-//! ring   rows   lanes   inside   closeup    each draws values
+//! ring   rows   lanes   inside   programs   each draws values
 //! parts   handles   menus   spotlight       what looks and works the same in all of them
 //! pace   player                             show a scene, and the way to the next one
 //! ```
@@ -15,6 +15,7 @@ pub mod menus;
 pub mod pace;
 pub mod parts;
 pub mod player;
+pub mod programs;
 pub mod ring;
 pub mod rows;
 pub mod spotlight;

@@ -5,8 +5,8 @@ use engine::{base::Text, etcd::etcdctl::Stream, lab::script::hint::Hint};
 use model::{
     present::search::msg_of,
     state::{
-        lab::terminal::scrollback::{Found, Line, LineKind},
-        msg::Msg,
+        lab::terminal::scrollback::{Found, KUBERNETES_LESSONS, Line, LineKind},
+        msg::{LessonMsg, Msg},
     },
     text::Words,
 };
@@ -81,6 +81,15 @@ fn answer(words: Words, found: Option<&[Found]>, on: &Callback<Msg>) -> Html {
     html! { <div class="line note found">{ content }</div> }
 }
 
+fn kubernetes_lessons(words: Words, on: &Callback<Msg>) -> Html {
+    let lessons =
+        KUBERNETES_LESSONS.iter().zip(words.terminal.kubernetes_lessons).map(|(name, title)| {
+            let onclick = send(on, Msg::Lesson(LessonMsg::Visit((*name).into(), 0)));
+            html! { <p><button class="link" {onclick}>{ *title }</button></p> }
+        });
+    html! { <div class="line note found">{ for lessons }</div> }
+}
+
 /// A sentence of the course, below a button that opens its place.
 fn place(words: Words, found: &Found, on: &Callback<Msg>) -> Html {
     let Found { lesson, step, sentence, .. } = found;
@@ -136,6 +145,7 @@ fn line_text(
             <div class="line note">{ hinted(words, hint) }</div>
         },
         LineKind::Instead => instead(words, line, on),
+        LineKind::KubernetesLessons => kubernetes_lessons(words, on),
         LineKind::Found(found) => answer(words, found.as_deref(), on),
         LineKind::Printed { parts, exit } => {
             streams(words, parts, *exit, way(words.terminal.became))

@@ -17,7 +17,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 pub(super) fn answer(context: &Seen) -> String {
-    let text = &context.words.clients;
+    let text = &context.words.history;
     match context.read.borrow_mut().history.overall(context.timeline) {
         Overall::Unknown => text.from_files.into(),
         Overall::Wrong(key) => text.no_order(&brief(&key)),

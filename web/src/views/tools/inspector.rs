@@ -62,7 +62,7 @@ pub fn Inspector(props: &InspectorProps) -> Html {
     let title: Option<Html> =
         halves.filter(|all| all.len() > 1).map(|all| all.iter().map(half).collect());
     translatable(html! {
-        <section class={classes!("inspector", halves.map(|_| "tool"), (*tab == Tab::Tool(Tool::Programs)).then_some("of-programs"))}>
+        <section class={classes!("inspector", halves.map(|_| "tool"))}>
             <header key="head" class="member-head">
                 <h2 class={title.is_some().then_some("switch")}>{ title.clone().unwrap_or(Html::from(name)) }</h2>
                 { header.as_ref().map(|header| member(*words, header)) }

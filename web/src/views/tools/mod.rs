@@ -5,8 +5,6 @@
 
 mod alerts;
 mod ask;
-pub mod beliefs;
-mod clients;
 mod curve;
 pub(crate) mod history;
 mod inspector;
@@ -14,7 +12,6 @@ pub(crate) mod journal;
 mod metrics;
 mod metrics_chart;
 mod odds;
-mod programs;
 mod users;
 pub mod versions;
 mod why;
@@ -33,13 +30,11 @@ use model::{
         tools::{
             alerts::AlertsView,
             because::Because,
-            clients::ClientsView,
             history::HistoryView,
             inspect::Read,
             journal::JournalView,
             metrics::MetricsView,
             odds::OddsView,
-            programs::ProgramsView,
             users::UsersView,
             versions::VersionsView,
             why::{WhyView, around, explained},
@@ -65,13 +60,11 @@ use yew::prelude::*;
 pub enum Panel {
     Journal(Rc<JournalView>),
     Why(Rc<WhyView>),
-    Clients(Rc<ClientsView>),
     Metrics(Rc<MetricsView>),
     Alerts(Rc<AlertsView>),
     Users(Rc<UsersView>),
     Versions(Rc<VersionsView>),
     Odds(Rc<OddsView>),
-    Programs(Rc<ProgramsView>),
     History(Rc<HistoryView>),
     /// The process is down. This tab would show its memory, which is gone.
     Down,
@@ -106,7 +99,6 @@ impl Panel {
                 let (options, index) = (&options.journal, &mut read.journal);
                 Panel::Journal(Rc::new(JournalView::new(timeline, member, options, index)))
             }
-            Tab::Tool(Tool::Clients) => Panel::Clients(Rc::new(ClientsView::new(timeline))),
             Tab::Tool(Tool::Metrics) => {
                 Panel::Metrics(Rc::new(MetricsView::new(timeline, member, options.stretch)))
             }
@@ -118,9 +110,6 @@ impl Panel {
             }),
             Tab::Tool(Tool::Versions) => Panel::Versions(read.versions.view(timeline)),
             Tab::Tool(Tool::Odds) => Panel::Odds(Rc::new(OddsView::new(timeline, subject.study))),
-            Tab::Tool(Tool::Programs) => {
-                Panel::Programs(Rc::new(ProgramsView::new(world, options)))
-            }
             Tab::Tool(Tool::History) => {
                 Panel::History(read.history.view(timeline, &options.history_key))
             }
@@ -141,13 +130,11 @@ impl Panel {
         match self {
             Panel::Why(view) => draw::<why::WhyPanel, _>(view, props),
             Panel::Journal(view) => draw::<journal::JournalPanel, _>(view, props),
-            Panel::Clients(view) => draw::<clients::ClientsPanel, _>(view, props),
             Panel::Metrics(view) => draw::<metrics::MetricsPanel, _>(view, props),
             Panel::Alerts(view) => draw::<alerts::AlertsPanel, _>(view, props),
             Panel::Users(view) => draw::<users::UsersPanel, _>(view, props),
             Panel::Versions(view) => draw::<versions::VersionsPanel, _>(view, props),
             Panel::Odds(view) => draw::<odds::OddsPanel, _>(view, props),
-            Panel::Programs(view) => draw::<programs::ProgramsPanel, _>(view, props),
             Panel::History(view) => draw::<history::HistoryPanel, _>(view, props),
             Panel::Down => html! { <p class="empty">{ words.inspect.down }</p> },
         }
@@ -200,13 +187,11 @@ impl Seen<'_> {
         match tab {
             Tab::Why => why::answer(self),
             Tab::Tool(Tool::Journal) => journal::answer(self),
-            Tab::Tool(Tool::Clients) => clients::answer(self),
             Tab::Tool(Tool::Metrics) => metrics::answer(self),
             Tab::Tool(Tool::Alerts) => alerts::answer(self),
             Tab::Tool(Tool::Users) => users::answer(self),
             Tab::Tool(Tool::Versions) => versions::answer(self),
             Tab::Tool(Tool::Odds) => odds::answer(self),
-            Tab::Tool(Tool::Programs) => programs::answer(self),
             Tab::Tool(Tool::History) => history::answer(self),
         }
     }
@@ -245,7 +230,6 @@ mod tests {
     #[test]
     fn each_panel_has_an_answer() {
         for (lines, tab, text) in [
-            ("put a 1", Tab::Tool(Tool::Clients), "no client is waiting for an answer"),
             ("put a 1", Tab::Tool(Tool::Alerts), "no alert has fired"),
             ("crash n1; run 5s", Tab::Tool(Tool::Alerts), "an alert may fire soon: n1 is down"),
             ("crash n1; run 12s", Tab::Tool(Tool::Alerts), "an alert is firing: n1 is down"),

@@ -21,6 +21,7 @@ pub mod failure;
 pub mod obstacle;
 pub mod offline;
 mod outcome;
+pub mod queue;
 pub mod request;
 mod subject;
 pub mod watcher;

@@ -9,6 +9,7 @@ use super::{
     failure::Failure,
     obstacle::Obstacle,
     offline::Offline,
+    queue::Queued,
     request::{Program, Waiting, is_program},
     watcher::{self, Watcher, WatcherState},
 };
@@ -46,6 +47,7 @@ pub enum Report {
     Failed(Failure),
     Watcher(Watcher),
     Program(Program),
+    Queued(Queued),
     Offline(Offline),
 }
 
@@ -75,7 +77,7 @@ impl Report {
             }
             Report::Change(change) => change.kind.is_fault(),
             Report::Answered(answer) => matches!(answer, Answer::Stale { .. }),
-            Report::Program(_) | Report::Offline(_) => false,
+            Report::Program(_) | Report::Queued(_) | Report::Offline(_) => false,
         }
     }
 }

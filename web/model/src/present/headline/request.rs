@@ -3,10 +3,11 @@
 use super::{
     Outcome, Report, Situation, USUAL,
     answer::{self, Answer},
-    effect::WriteStatus,
+    effect::{FOLLOWED_MOMENTS, WriteStatus},
     failure::Failure,
     obstacle::{self, Obstacle},
     offline::Offline,
+    queue::Queued,
     watcher::{self, Watcher, WatcherState},
 };
 use crate::state::lab::{
@@ -86,9 +87,6 @@ pub struct Program {
 pub enum ProgramState {
     Running,
     Renewing,
-    /// It has the lock, or has won the election.
-    HasTurn,
-    Queued,
     Loading,
     LoadEnded,
     LoadFailed,
@@ -114,7 +112,11 @@ impl Situation<'_> {
         let duplicates = self.duplicates(act);
         if state.is_running(id) || state.requests.contains_key(&id) {
             let report = self.under_way(act, state, id);
-            let settled = (!matches!(report, Report::Waiting(_))).then_some(act.moment);
+            let settled = if let Report::Queued(_) = report {
+                self.last_answer(act)
+            } else {
+                (!matches!(report, Report::Waiting(_))).then_some(act.moment)
+            };
             return Some(Outcome { settled, duplicates, ..Outcome::at_once(act.moment, report) });
         }
 
@@ -158,6 +160,14 @@ impl Situation<'_> {
         })
     }
 
+    /// Returns when a command that keeps running got its last answer. It may have waited for a leader.
+    fn last_answer(&self, act: &Act) -> Option<MomentId> {
+        let until = self.frame.moment.min(act.moment + FOLLOWED_MOMENTS);
+        let exchanges = Record::read(self.timeline, act, until)?.exchanges;
+        let ends = exchanges.iter().filter_map(|it| it.end.as_ref()).map(|(moment, _)| *moment);
+        ends.max().or(Some(act.moment))
+    }
+
     fn under_way(&self, act: &Act, client: &Client, id: RequestId) -> Report {
         let program = |state| Report::Program(Program { client: client.id, state });
         let Some(request) = act.action.request() else { return program(ProgramState::Loading) };
@@ -179,13 +189,8 @@ impl Situation<'_> {
                 return program(ProgramState::Renewing);
             }
             Some(Task::Lock { .. } | Task::Campaign { .. }) if open.is_none() => {
-                let printed = client.commands().find(|it| it.0 == id).and_then(|it| it.1.printed());
-                let has_turn = printed.is_some_and(|it| !it.stdout().is_empty());
-                return program(if has_turn {
-                    ProgramState::HasTurn
-                } else {
-                    ProgramState::Queued
-                });
+                let queued = Queued::new(self.world, client, id);
+                return queued.map_or(program(ProgramState::Running), Report::Queued);
             }
             Some(Task::Watch { .. } | Task::KeepAlive { .. }) | None => {}
             Some(_) if obstacle.is_none() => return program(ProgramState::Running),

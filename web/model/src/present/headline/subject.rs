@@ -138,7 +138,9 @@ fn of_report(report: &Report, headline: &Headline) -> Vec<Subject> {
         }
         Report::Answered(ref answer) => Vec::from_iter(of_answer(answer)),
         Report::Watcher(watcher) => vec![Subject::Watcher(watcher)],
-        Report::Impossible(_) | Report::Program(_) | Report::Offline(_) => Vec::new(),
+        Report::Impossible(_) | Report::Program(_) | Report::Queued(_) | Report::Offline(_) => {
+            Vec::new()
+        }
     }
 }
 

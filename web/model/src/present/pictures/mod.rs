@@ -5,5 +5,6 @@ pub mod handles;
 pub mod inside;
 pub mod lanes;
 pub mod parts;
+pub mod programs;
 pub mod ring;
 pub mod rows;

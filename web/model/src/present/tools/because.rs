@@ -220,6 +220,7 @@ impl Finder<'_> {
             | Report::Answered(_)
             | Report::Failed(_)
             | Report::Offline(_)
+            | Report::Queued(_)
             | Report::Program(_) => (None, decided, None),
         }
     }

@@ -1,14 +1,17 @@
 //! What the panels share: their member, and what the visitor has chosen in them.
 
 use super::journal_index::JournalIndex;
-use crate::present::{cluster::frame::Role, pictures::closeup::wal_index::WalIndex};
+use crate::present::{
+    cluster::frame::Role,
+    pictures::{closeup::wal_index::WalIndex, programs::history::ClientHistory},
+};
 use engine::{lab::insight::monitor::Monitor, sim::timeline::Timeline};
 
 /// What was read for the last picture. It's kept only to avoid reading it again.
 #[derive(Clone, Default, Debug)]
 pub struct Read {
     pub wal: WalIndex,
-    pub beliefs: super::beliefs::Beliefs,
+    pub clients: ClientHistory,
     pub journal: JournalIndex,
     pub warnings: JournalIndex,
     pub versions: super::versions::VersionsCache,

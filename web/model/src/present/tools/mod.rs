@@ -2,15 +2,12 @@
 
 pub mod alerts;
 pub mod because;
-pub mod beliefs;
-pub mod clients;
 pub mod history;
 pub mod inspect;
 pub mod journal;
 pub mod journal_index;
 pub mod metrics;
 pub mod odds;
-pub mod programs;
 pub mod users;
 pub mod versions;
 pub mod why;

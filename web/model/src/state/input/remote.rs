@@ -12,9 +12,8 @@ use crate::state::{
     lesson::session::{LessonSession, Phase},
     msg::{GestureMsg, LessonMsg, Msg, StoryMsg},
     story::stories::StoryId,
-    ui::{level::Level, options::Options},
+    ui::level::Level,
 };
-use engine::etcd::etcdctl::example::Side;
 
 impl State {
     /// Returns what a key of the remote does now. With `None`, a frame passes the key on to the slides around it.
@@ -73,16 +72,6 @@ impl State {
     fn remote_in_lesson(&self, session: &LessonSession, is_forward: bool) -> Option<Msg> {
         let answers = &session.answers;
         let story = session.story_cursor.as_ref().filter(|_| self.ui.level == Level::Member);
-        // each state of the programs has two slides, one for each version
-        let wanted = if is_forward { Side::B } else { Side::A };
-        if self.program_version().is_some_and(|shown| shown != wanted)
-            && session.is_at_rest(&self.lab)
-        {
-            return Some(Msg::InspectAt(Options {
-                version: Some(wanted),
-                ..self.ui.options.clone()
-            }));
-        }
         if session.can_walk(is_forward) {
             return Some(Msg::Lesson(if is_forward { LessonMsg::On } else { LessonMsg::Back }));
         }

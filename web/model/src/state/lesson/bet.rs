@@ -3,6 +3,7 @@
 use crate::state::lab::{
     Excerpt, Lab,
     clock::pace::{Cue, duration_ms},
+    steps::Zoom,
 };
 use engine::{
     base::Time,
@@ -59,8 +60,12 @@ impl Plan {
         let timeline = lab.timeline();
         let steps =
             lab.steps().after(self.start).iter().take_while(|step| step.moment <= self.decisive);
-        let close_up = lab.clock.viewing.opened.filter(|it| it.part.is_some());
-        let steps = steps.filter(|step| step.is_told(close_up) && !step.is_lone_election());
+        let zoom = if let Zoom::Member(_) = lab.clock.viewing.zoom {
+            Zoom::Cluster
+        } else {
+            lab.clock.viewing.zoom
+        };
+        let steps = steps.filter(|step| step.is_told(zoom) && !step.is_lone_election());
         let mut cues = Vec::from_iter(steps.map(Cue::of));
         cues.retain(|cue| cue.at < time(timeline, self.decisive) || cue.has_turns());
         cues.push(Cue::at(time(timeline, self.decisive)));
@@ -77,7 +82,7 @@ pub(super) fn play_next_step(lab: &mut Lab, end: MomentId) {
     }
 
     let timeline = lab.timeline();
-    let steps = lab.steps().told_after(timeline.cursor(), None);
+    let steps = lab.steps().told_after(timeline.cursor(), Zoom::Cluster);
     let mut steps = steps.take_while(|step| step.moment <= end);
     let step = steps.next();
     let end = steps

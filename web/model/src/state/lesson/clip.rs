@@ -2,7 +2,7 @@
 
 use super::bet::fit_cues;
 use crate::state::{
-    lab::{Excerpt, Lab, clock::pace::Cue, steps::OpenedMember},
+    lab::{Excerpt, Lab, clock::pace::Cue, steps::Zoom},
     ui::Sight,
 };
 use engine::{base::Time, lab::lesson::notes::Playback, sim::MomentId};
@@ -16,7 +16,7 @@ pub const MARGIN: Time = Time::from_ms(4);
 pub struct Clip {
     start: (MomentId, Time),
     end: (MomentId, Time),
-    opened: Option<OpenedMember>,
+    zoom: Zoom,
 }
 
 impl Clip {
@@ -25,19 +25,19 @@ impl Clip {
         let timeline = lab.timeline();
         let moments = timeline.moments();
         let end = (timeline.cursor(), timeline.now());
-        let opened = sight.member.map(|member| OpenedMember { member, part: sight.level.part() });
+        let zoom = Zoom::new(sight.level, sight.member);
         let mut start = (began, moments[began as usize].at);
 
         if playback == Playback::LastAction {
             let after = began.max(lab.steps().of_action(end.0)[0].moment.saturating_sub(1));
-            let first = lab.steps().told_after(after, opened).next();
+            let first = lab.steps().told_after(after, zoom).next();
             if let Some(first) = first.filter(|step| step.moment <= end.0) {
                 let at = first.at.since(MARGIN).max(start.1);
                 let earlier = moments.partition_point(|moment| moment.at < at) as MomentId;
                 start = (earlier.saturating_sub(1).max(began), at);
             }
         }
-        Clip { start, end, opened }
+        Clip { start, end, zoom }
     }
 
     /// Plays the rest of it, or else all of it again.
@@ -46,7 +46,7 @@ impl Clip {
             self.rewind(lab);
         }
 
-        let steps = lab.steps().told_after(self.start.0, self.opened);
+        let steps = lab.steps().told_after(self.start.0, self.zoom);
         let cues = steps.take_while(|step| step.moment <= self.end.0).map(Cue::of).collect();
         let cues = fit_cues(cues, self.start.1, self.end.1);
         lab.play_excerpt(Excerpt { cues, end: self.end.0, end_at: Some(self.end.1) });

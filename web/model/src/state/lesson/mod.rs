@@ -22,7 +22,7 @@ use super::{
     story::{cursor::StoryCursor, stories::Plot},
     ui::{learn::LearnPage, notice::Noticed},
 };
-use engine::{lab::lesson::course::CHALLENGES, sim::timeline::Timeline};
+use engine::{base::Time, lab::lesson::course::CHALLENGES, sim::timeline::Timeline};
 use homework::Removal;
 use session::{LessonSession, Phase};
 use std::rc::Rc;
@@ -254,6 +254,10 @@ impl State {
                 session.answers.has_played = work.answers.has_played;
             }
             let playhead = work.bookmark.playhead;
+            // the clock may have run past the end of the step's commands
+            if playhead.moment > self.lab.timeline().head() {
+                self.lab.record_until(Time(playhead.time_us));
+            }
             self.lab.return_to(playhead);
             self.autoplay.is_paused = !playhead.playing && self.guide.is_example();
             if playhead.playing {

@@ -350,7 +350,6 @@ impl LessonSession {
 
     /// Replays the outcome that the reader was asked about, in the picture of its step. A second call skips to the end.
     pub fn see(&mut self, lab: &mut Lab, ui: &mut UiState) {
-        ui.options.version = None;
         let is_stepwise = ui.presenting && self.is_stepwise();
         if let Some(outcome) = &self.answers.outcome {
             if is_stepwise {
@@ -405,7 +404,10 @@ impl LessonSession {
 
         let mut plan = Plan::new(timeline, since, clause, picture);
         let view = picture.view.as_ref().or(step.show.as_ref());
-        let is_tool = matches!(view.and_then(|(name, _)| Level::named(name)), Some(Level::Tool(_)));
+        let is_tool = matches!(
+            view.and_then(|(name, _)| Level::named(name)),
+            Some(Level::Tool(_) | Level::Programs)
+        );
         // a task and a story go on from the end of the commands, and a tool sums up all of them
         if step.goal.is_some() || step.story_steps[1].is_some() || is_tool {
             plan.end = last;

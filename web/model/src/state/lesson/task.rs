@@ -58,7 +58,7 @@ impl LessonSession {
         let start = self.answers.since.min(end);
         lab.seek(start);
 
-        let steps = lab.steps().told_after(start, lab.clock.viewing.opened);
+        let steps = lab.steps().told_after(start, lab.clock.viewing.zoom);
         let mut steps = Vec::from_iter(steps.take_while(|step| step.moment <= end));
         if steps.len() > MANY_STEPS {
             steps.retain(|step| step.rank == Rank::Action || !step.kind.is_routine());

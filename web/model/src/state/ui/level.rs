@@ -1,4 +1,4 @@
-//! What the stage shows: the cluster as a ring, in rows or in lanes, a member, a close-up of one of its parts, or a tool. Links and lessons name these levels.
+//! What the stage shows: the cluster as a ring, in rows or in lanes, the programs, a member, a close-up of one of its parts, or a tool. Links and lessons name these levels.
 
 use engine::{base::MachineId, etcd::etcdctl::parse::value::node};
 
@@ -14,6 +14,8 @@ pub enum Level {
     Terms,
     /// Messages over time.
     Lanes,
+    /// Clients above, and etcd below as one store.
+    Programs,
     Member,
     Part(Part),
     Tool(Tool),
@@ -56,22 +58,19 @@ views! {
 views! {
     /// A tool, or one half of it.
     Tool:
-    Clients "clients",
     Journal "journal",
     Metrics "metrics",
     Alerts "alerts",
     History "history",
     Odds "odds",
-    Programs "programs",
     Users "users",
     Versions "versions",
 }
 
 impl Tool {
     /// The lines of the Tools menu, each with its halves. A line opens its first half.
-    pub const MENU: [&[Tool]; 7] = [
-        &[Tool::Clients, Tool::History],
-        &[Tool::Programs],
+    pub const MENU: [&[Tool]; 6] = [
+        &[Tool::History],
         &[Tool::Odds],
         &[Tool::Journal],
         &[Tool::Metrics, Tool::Alerts],
@@ -79,7 +78,7 @@ impl Tool {
         &[Tool::Versions],
     ];
     /// So many of those lines are for learners, and the rest for operators.
-    pub const FOR_LEARNERS: usize = 3;
+    pub const FOR_LEARNERS: usize = 2;
 }
 
 /// A part of a member's map.
@@ -141,6 +140,7 @@ impl Level {
             "rows" | "log" | "logs" => return Some(Level::Rows),
             "terms" => return Some(Level::Terms),
             "lanes" => return Some(Level::Lanes),
+            "programs" | "clients" => return Some(Level::Programs),
             "pages" => Some(Part::Database),
             "storage" => Some(Part::KeyIndex),
             "watch" => Some(Part::Watchers),
@@ -156,6 +156,7 @@ impl Level {
             Level::Rows => "rows",
             Level::Terms => "terms",
             Level::Lanes => "lanes",
+            Level::Programs => "programs",
             Level::Member => "inside",
             Level::Part(part) => part.name(),
             Level::Tool(tool) => tool.name(),
@@ -179,7 +180,7 @@ impl Level {
     /// Returns true if the picture is about one member.
     pub fn has_member(self) -> bool {
         match self {
-            Level::Cluster | Level::Rows | Level::Terms | Level::Lanes => false,
+            Level::Cluster | Level::Rows | Level::Terms | Level::Lanes | Level::Programs => false,
             Level::Member | Level::Part(_) => true,
             Level::Tool(tool) => matches!(tool, Tool::Journal | Tool::Metrics | Tool::Users),
         }
@@ -191,6 +192,7 @@ impl Level {
         let (key, words) = match self {
             Level::Cluster => return String::new(),
             Level::Rows | Level::Terms | Level::Lanes => ("view", [Some(self.name()), None]),
+            Level::Programs => ("tool", [Some(self.name()), None]),
             Level::Member => ("inside", [member.as_deref(), None]),
             Level::Part(part) => ("inside", [member.as_deref(), Some(part.name())]),
             Level::Tool(tool) => ("tool", [Some(tool.name()), member.as_deref()]),
@@ -237,9 +239,13 @@ mod tests {
     fn a_link_opens_the_same_level() {
         let parts = Part::ALL.iter().map(|part| Level::Part(*part));
         let tools = Tool::ALL.iter().map(|tool| Level::Tool(*tool));
-        for level in
-            parts.chain(tools).chain([Level::Member, Level::Rows, Level::Terms, Level::Lanes])
-        {
+        for level in parts.chain(tools).chain([
+            Level::Member,
+            Level::Rows,
+            Level::Terms,
+            Level::Lanes,
+            Level::Programs,
+        ]) {
             for member in [None, N2] {
                 let link = format!("s=abc{}&lang=zh", level.to_link(member));
                 let member = member.filter(|_| level.has_member());

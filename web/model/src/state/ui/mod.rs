@@ -118,7 +118,6 @@ impl UiState {
         self.draft.drop_composed();
         self.options.choice = Default::default();
         self.options.tables = false;
-        self.options.version = None;
         self.options.half = Default::default();
         self.terminal.uncover();
     }

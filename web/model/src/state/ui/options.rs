@@ -2,7 +2,6 @@
 
 use engine::{
     base::{Bytes, MachineId, Time},
-    etcd::etcdctl::example::Side,
     lab::insight::{
         Question,
         journal::{Level, form::Form, read::Filter},
@@ -29,8 +28,6 @@ pub struct Options {
     pub outcome: String,
     /// The key whose history is shown.
     pub history_key: Option<Bytes>,
-    /// The version of a program that a slide shows.
-    pub version: Option<Side>,
     /// Show tables instead of pictures.
     pub tables: bool,
     /// Without a choice, a story shows the half that its step is about.

@@ -14,25 +14,21 @@ words! {
         why: "Why";
         tool(Tool): {
             Journal => "Journal",
-            Clients => "Clients",
             Metrics => "Metrics",
             Alerts => "Alerts",
             Users => "Users",
             Versions => "Versions",
             Odds => "Odds",
-            Programs => "Programs",
             History => "History",
         };
         term: "term";
         /// What a tool shows, or will show once there is something.
         about(Tool): {
-            Clients => "Each client appears here, with what it waits for and the locks that it holds.",
             History => "The reads and writes of a key appear here, each from its start to its answer.",
             Journal => "Each line that a member logs appears here. Click one to go to its moment.",
             Metrics => "The charts fill as time passes and requests arrive.",
             Alerts => "When an alert fires, it appears here with what to do about it.",
             Odds => "Ask a question, and see how the run goes on with other seeds.",
-            Programs => "Two versions of a program run side by side, and one has a mistake.",
             Users => "Each user appears here, with the keys that they may read and write.",
             Versions => "Each member stands on the line of its release.",
         };
@@ -52,9 +48,9 @@ words! {
             Txn => "Txn",
         };
         /// The lines of the Tools menu.
-        tools: ["Clients and history", "Programs", "Odds", "Journal", "Metrics and alerts", "Users", "Versions"];
+        tools: ["History", "Odds", "Journal", "Metrics and alerts", "Users", "Versions"];
         purposes: [
-            "What clients wait for, and have seen", "Wrong and right ways to use etcd", "The same run with other seeds",
+            "What clients have seen", "The same run with other seeds",
             "The lines that a member logs", "What Prometheus would show", "Who may read and write", "Each member’s release",
         ];
     }

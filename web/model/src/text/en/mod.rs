@@ -3,7 +3,6 @@
 mod alerts;
 mod answers;
 mod ask;
-mod clients;
 mod closeup;
 mod deck;
 mod disks;
@@ -11,6 +10,7 @@ mod export;
 mod files;
 mod headline;
 mod help;
+mod history;
 mod inside;
 mod inspect;
 mod journal;
@@ -76,7 +76,7 @@ crate::groups! {
         storage: storage::StorageWords,
         watch: watch::WatchWords,
         leases: watch::LeasesWords,
-        clients: clients::ClientsWords,
+        history: history::HistoryWords,
         metrics: metrics::MetricsWords,
         alerts: alerts::AlertsWords,
         users: users::UsersWords,

@@ -1,16 +1,115 @@
-//! The words of the Programs panel.
+//! The words of the picture of programs.
 
-use crate::words;
-use engine::etcd::etcdctl::example::Recipe;
+use crate::{
+    present::pictures::programs::actions::{ClientAction, Work},
+    text::Span,
+    words,
+};
+use engine::{etcd::etcdctl::example::Recipe, sim::ClientId};
 
 words! {
-    /// Two versions of a program, and what they believe.
+    /// Clients, what they believe, and etcd as one store.
     pub struct ProgramsWords {
-        none: "no program is running";
-        agree: "what the programs believe is true";
-        mistaken(client: u64, letter: &str): "what program {letter} on c{client} believes isn’t true";
+        name: "Programs";
+        purpose: "What clients do and believe";
+        about: "A card has its client’s belief, or what it did last. Click it to pause the client or cut it off.";
+        no_beliefs: "To its clients, etcd is one store.";
+        agree: "What the programs believe is true.";
+        mistaken(client: ClientId): "What c{client} believes isn’t true.";
+        see_queue: "See the queue";
+
         program(letter: &str): "Program {letter}";
-        name(Recipe): {
+        you: "that’s you";
+        frozen: "frozen";
+        slower(by: Span): "{by} slower";
+        wrong: "wrong";
+        wrong_for(seconds: &str): "wrong for {seconds} s";
+        more_clients(count: usize): "+{count} more";
+        quoted(belief: &str): "“{belief}”";
+        /// The last thing that a client did or heard.
+        idle: "idle";
+        stopped: "stopped";
+        waiting: "waiting for etcd";
+        watching: "watching";
+        renewing: "renewing a lease";
+        sent(sent: u64, all: u64): "{sent} of {all} sent";
+        created(key: &str): "created {key}";
+        wrote(key: &str, value: &str): "wrote {key} = {value}";
+        read(value: &str): "read {value}";
+        found(count: u64): { 0 => "found no key", 1 => "found {count} key", _ => "found {count} keys" };
+        answered: "got its answer";
+        refused: "its comparison failed";
+        timed_out: "timed out";
+        failed: "got an error";
+        heard(key: &str, value: &str): "heard {key} = {value}";
+        heard_delete(key: &str): "heard that {key} is gone";
+        watch_ended: "its watch was cancelled";
+        watch_over: "its watch has ended";
+        no_watch: "no watch";
+        plan(read: u64, next: u64): "read {read}, will write {next}";
+        if_missing(key: &str): "if {key} is missing: put";
+        if_unchanged(key: &str, revision: i64): "if {key} is still at {revision}: put";
+
+        /// On a cable.
+        watch: "watch";
+        keep_alive: "keep alive";
+        cut_off: "cut off";
+        is_missing: "missing?";
+        still(revision: i64): "still {revision}?";
+        yes: "yes";
+        no: "no";
+        not_written: "refused";
+        is_deleted(key: &str): "{key} deleted";
+        deleted: "deleted";
+        compacted: "compacted";
+
+        open_ring: "See etcd’s members";
+        members(count: usize): { 1 => "{count} member", _ => "{count} members, all up" };
+        no_majority: "no majority";
+        down(members: &str): "{members} down";
+        out_of_reach(members: &str): "{members} out of reach";
+        revision(revision: i64): "revision {revision}";
+        more_keys(count: usize): { 1 => "+{count} key", _ => "+{count} keys" };
+        no_keys: "no keys yet";
+        no_member: "no member is running";
+        axis: "revision";
+        resource_version: ["Kubernetes calls an object’s last revision its resourceVersion.", "The last one is its resourceVersion."];
+        oldest_first: "oldest first";
+        key_of(client: ClientId): "c{client}’s key";
+        holds: ["holds the lock", "holds it"];
+        leads: ["has won", "won"];
+        waits: "waits";
+        is_gone: "is gone";
+        gone: "gone";
+        written_by(client: ClientId): "written by c{client}";
+        lease: "lease";
+        not_counted: "lease: no leader";
+        seconds(seconds: &str): "{seconds} s";
+        expired_at(seconds: &str): "its lease ran out at {seconds} s";
+        expired: "lease ran out";
+        revoked_at(seconds: &str): "its lease was revoked at {seconds} s";
+        revoked: "lease revoked";
+
+        chart: "Who believed what";
+        lease_ended: "a lease ends";
+        compaction: "compaction";
+        killed(client: ClientId): "c{client} is stopped";
+        program_columns: ["client", "command", "belief, or last action", "state"];
+        key_columns: ["key", "value", "revision", "lease"];
+
+        add_client: "Add a client that";
+        work(Work): { Writes => "writes", Reads => "reads", Watch => "watches", Lock => "takes a lock", Service => "registers a service" };
+        action(ClientAction): {
+            Pause => "Pause",
+            Resume => "Resume",
+            SlowDown => "Slow down",
+            SpeedUp => "Normal speed",
+            CutOff => "Cut off",
+            Reconnect => "Reconnect",
+        };
+        compare: "Compare two versions of";
+        whole_code: "See the whole Go code";
+        recipe(Recipe): {
             Discovery => "Discovery",
             Cache => "Cache",
             Election => "Election",
@@ -27,26 +126,13 @@ words! {
             Queue => ("wrong: it only deletes", "right: it claims the job"),
             Transfer => ("wrong: it doesn’t compare", "right: it compares and retries"),
         };
-        set_up: "1. Set it up";
         fault(Recipe): {
-            Discovery => "2. Cut c2 off for 8 s",
-            Cache => "2. Cut c2 off, and compact",
-            Election => "2. Cut c2 off for 9 s",
-            Lock => "2. Pause a holder for 8 s",
-            Queue => "2. Start two workers at once",
-            Transfer => "2. Start two transfers at once",
+            Discovery => "Cut c2 off for 8 s",
+            Cache => "Cut c2 off, and compact",
+            Election => "Cut c2 off for 9 s",
+            Lock => "Pause a holder for 8 s",
+            Queue => "Start two workers at once",
+            Transfer => "Start two transfers at once",
         };
-        all_lines: "all lines";
-        believes(client: u64): "c{client} believes";
-        caller(client: u64): "c{client} calls the services";
-        holds: "In etcd";
-        axis: "What the programs believe over time. Red means that it isn’t true.";
-        fault_lane: "Fault";
-        copy(letter: &str, client: u64): "{letter} on c{client}";
-        lease: "lease left";
-        lease_gone: "lease gone";
-        killed: "killed";
-        compaction: "compaction";
-        now: "now";
     }
 }

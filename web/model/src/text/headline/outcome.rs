@@ -12,10 +12,11 @@ use crate::{
             failure::{Failure, unwrapped},
             obstacle::Obstacle,
             offline::Offline,
+            queue::{Blocker, Queued},
             request::{Asked, Program, Waiting},
             watcher::{Watcher, WatcherState},
         },
-        pictures::rows::store::FIRST_CHANGE,
+        pictures::{parts::label, rows::store::FIRST_CHANGE},
     },
     state::lab::{decisions::command::Grounds, steps::rounds::Reason},
     text::{names, size},
@@ -50,6 +51,7 @@ impl Speaker<'_> {
             Report::Program(Program { client, state }) => {
                 say(text.program(state, client), text.program_more(state))
             }
+            Report::Queued(ref queued) => self.queued(queued),
             Report::Offline(Offline::Restored { ref dir }) => {
                 say(text.restored, text.restored_more(&quotable(dir, COMMAND_MAX)))
             }
@@ -57,6 +59,24 @@ impl Speaker<'_> {
                 say(text.opened, text.opened_more(&quotable(path, COMMAND_MAX)))
             }
         }
+    }
+
+    fn queued(&self, Queued { client, prefix, is_election, blocker }: &Queued) -> Sentences {
+        let text = &self.words.outcome;
+        let quoted = |key: &[u8]| quotable(&label::key(key), COMMAND_MAX);
+        let (title, reason) = match blocker {
+            None if *is_election => (text.was_elected(*client), text.was_oldest(&quoted(prefix))),
+            None => (text.got_lock(*client), text.was_oldest(&quoted(prefix))),
+            Some(Blocker { key, has_lease }) => {
+                let reason = match has_lease {
+                    Some(true) => text.leased_blocker,
+                    Some(false) => text.plain_blocker,
+                    None => text.unheard_blocker,
+                };
+                (text.waits_for_key(*client, &quoted(key)), reason.into())
+            }
+        };
+        if *is_election { say(title, text.among_clients(&reason)) } else { say(title, reason) }
     }
 
     /// Adds that one member's refusal of a transaction may not be the last word.

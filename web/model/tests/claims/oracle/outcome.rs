@@ -22,9 +22,11 @@ use model::present::headline::{
     failure::Failure,
     obstacle::Obstacle,
     offline::Offline,
+    queue::Queued,
     request::{Asked, Program, ProgramState, Waiting},
     watcher::{Watcher, WatcherState},
 };
+use model::state::lab::survey::servers;
 use model::state::lab::{
     decisions::command::Grounds,
     steps::rounds::{Declined, Reason, Vote},
@@ -50,6 +52,7 @@ pub(super) fn judge(timeline: &Timeline, claim: &Claim, outcome: &Outcome) -> Ve
         Report::Answered(it) => sent()?.answered(claim, it),
         Report::Failed(it) => sent()?.failed(claim, it),
         Report::Program(it) => sent()?.program(*it),
+        Report::Queued(it) => sent()?.queued(it),
         Report::Offline(it) => {
             let sent = sent()?;
             // only a later action could start a member from the directory
@@ -386,6 +389,27 @@ impl<'a> Sent<'a> {
         let code = self.world.client(client).and_then(|it| it.printed(self.id)).map(|it| it.code);
         ensure!(state != Finished || code == Some(0));
         ensure!(state != Exited || code != Some(0));
+        Ok(())
+    }
+
+    fn queued(&self, queued: &Queued) -> Verdict {
+        ensure!(queued.client == self.client && !self.is_over());
+        let client = self.world.client(self.client).ok_or("there's no such client")?;
+        let printed =
+            client.commands().find(|(id, _)| *id == self.id).and_then(|it| it.1.printed());
+        let output = printed.map(|it| it.stdout()).unwrap_or_default();
+        let Some(blocker) = &queued.blocker else {
+            ensure!(output.as_bytes().starts_with(&queued.prefix));
+            return Ok(());
+        };
+
+        ensure!(output.is_empty() && blocker.key.starts_with(&queued.prefix));
+        let newest = servers(self.world).max_by_key(|it| it.store().revision());
+        let is_live =
+            newest.and_then(|it| it.store().key_index(&blocker.key)).is_some_and(|it| it.is_live());
+        ensure!(is_live == blocker.has_lease.is_some());
+        let mut leased = newest.into_iter().flat_map(|it| it.store().leased_keys());
+        ensure!(leased.any(|(key, _)| key == blocker.key) == (blocker.has_lease == Some(true)));
         Ok(())
     }
 

@@ -65,9 +65,14 @@ impl Figure {
 
     fn scene(&self, words: Words) -> Scene {
         let size = match self.state.ui.level {
-            Level::Cluster | Level::Rows | Level::Terms | Level::Lanes | Level::Member => MEMBERS,
+            Level::Cluster
+            | Level::Rows
+            | Level::Terms
+            | Level::Lanes
+            | Level::Programs
+            | Level::Member
+            | Level::Tool(_) => MEMBERS,
             Level::Part(_) => CLOSE_UP,
-            Level::Tool(_) => AXIS,
         };
         let mut painter = FigurePainter::new(words, Theme::estimated());
         painter.scene(&self.state, size).unwrap_or_else(|| painter.members(&self.state, MEMBERS))
@@ -89,4 +94,3 @@ pub fn ring(words: Words, timeline: &Timeline) -> Scene {
 /// The sizes of the pictures, in pixels.
 const MEMBERS: (i32, i32) = (780, 440);
 const CLOSE_UP: (i32, i32) = (620, 380);
-const AXIS: (i32, i32) = (700, 260);

@@ -2,7 +2,7 @@
 
 use super::Painter;
 use engine::base::MachineId;
-use model::scene::{Beat, Element, Gauge, Hue, Inner, Rect, Scene, Shape, Style};
+use model::scene::{Beat, Element, Gauge, Hue, Id, Inner, Rect, Scene, Shape, Style};
 
 impl Painter<'_> {
     /// Draws a bar halfway down a frame, filled to `part` of `whole`.
@@ -15,19 +15,30 @@ impl Painter<'_> {
         part: u64,
         whole: u64,
     ) {
+        let ids = [Inner::Track(gauge).of(member), Inner::Level(gauge).of(member)];
+        self.bar(scene, ids, frame, part, whole);
+    }
+
+    /// The same with the identities of the whole bar and of its filled part.
+    pub fn bar(
+        &self,
+        scene: &mut Scene,
+        [track, filling]: [Id; 2],
+        frame: Rect,
+        part: u64,
+        whole: u64,
+    ) {
         if frame.width() < self.theme.chip_height {
             return;
         }
         let mut bar = frame.with_height(self.theme.gauge_height);
         scene.add(
-            Element::new(Inner::Track(gauge).of(member), bar, Shape::Round, Style::Tinted)
-                .hue(Hue::Grey)
-                .beat(Beat::Store),
+            Element::new(track, bar, Shape::Round, Style::Tinted).hue(Hue::Grey).beat(Beat::Store),
         );
         let filled = f64::from(bar.width()) * part.min(whole) as f64 / whole.max(1) as f64;
         let level = bar.take_left(filled.ceil() as i32);
         scene.add(
-            Element::new(Inner::Level(gauge).of(member), level, Shape::Round, Style::Solid)
+            Element::new(filling, level, Shape::Round, Style::Solid)
                 .hue(Hue::Grey)
                 .beat(Beat::Store),
         );

@@ -5,7 +5,6 @@ pub mod key_read;
 pub mod lease_chart;
 pub mod offers;
 pub mod pages;
-pub mod queues;
 pub mod txn;
 pub mod wal;
 pub mod wal_index;

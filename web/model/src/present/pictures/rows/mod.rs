@@ -3,7 +3,7 @@
 //! Each row has that member's own state. A member that is down shows its disk. However large a store is, only a bounded part of it
 //! is looked at.
 
-mod answer;
+pub mod answer;
 mod contents;
 pub mod dropped;
 mod internal;

@@ -7,7 +7,7 @@ pub mod playback;
 mod stepping;
 pub mod wait;
 
-use super::steps::{OpenedMember, Step, StepKind};
+use super::steps::{Step, StepKind, Zoom};
 use engine::{
     base::{MachineId, Time},
     sim::{
@@ -50,8 +50,7 @@ pub struct Clock {
 /// What the pace depends on besides the run.
 #[derive(Clone, Copy, Default, PartialEq, Eq, Debug)]
 pub struct Viewing {
-    /// The member whose finer steps are told.
-    pub opened: Option<OpenedMember>,
+    pub zoom: Zoom,
     pub is_presented: bool,
     pub has_terminal: bool,
     /// The visitor is at a task, in a menu, dragging or typing, so time mustn't hurry.

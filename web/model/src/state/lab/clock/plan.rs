@@ -7,7 +7,7 @@ use super::{
 };
 use crate::state::{
     lab::{
-        steps::{NearbySteps, Rank, Step, StepKind, Turn},
+        steps::{NearbySteps, Rank, Step, StepKind, Turn, Zoom},
         survey::recent_acts,
     },
     ui::level::Part,
@@ -89,7 +89,7 @@ impl Clock {
             _ => is_past.then(|| nearby.timeline.end()),
         };
         let is_counted = matches!(step.kind, StepKind::Appended { .. })
-            && self.viewing.opened.is_some_and(|it| it.part == Some(Part::Raft));
+            && self.viewing.zoom.part() == Some(Part::Raft);
         let cue = if is_counted { Cue::long(step.at) } else { Cue::of(step) };
         let leg = pace::leg(cue, next_at, may_hurry, nearby.timeline.now());
 
@@ -108,7 +108,7 @@ impl Clock {
         let Some(act) = recent_acts(nearby.timeline).next() else { return false };
         let is_load = matches!(act.action, Action::Load { .. });
         // a close-up only has the few steps that it was opened for
-        if let Some(part) = self.viewing.opened.and_then(|it| it.part)
+        if let Some(part) = self.viewing.zoom.part()
             && !self.viewing.has_terminal
         {
             // a race is two commands
@@ -145,7 +145,7 @@ impl Clock {
 
         for step in nearby.of_action().iter().chain(nearby.foreseen()) {
             let is_relay = matches!(step.kind, StepKind::Forwarded | StepKind::AsksReadIndex);
-            let matters = step.is_told(self.viewing.opened)
+            let matters = step.is_told(self.viewing.zoom)
                 && step.kind != StepKind::SegmentCut
                 && (has_endpoint || !is_relay);
             if matters && !(step.kind.is_routine() && is_watched(&step.kind)) {
@@ -178,7 +178,8 @@ impl Clock {
 /// Lets slow motion hold at the deciding moments of the steps that get their time.
 fn with_holds(leg: Leg, nearby: NearbySteps, is_played: impl Fn(&Step) -> bool) -> Leg {
     let now = nearby.timeline.now();
-    if !leg.motion.is_slow() {
+    // clients see neither a tally nor a log
+    if !leg.motion.is_slow() || nearby.zoom == Zoom::Clients {
         return leg;
     }
     if let Some((step, turn)) = nearby.turn().filter(|(step, _)| is_played(step)) {

@@ -214,6 +214,12 @@ impl Lab {
         self.idle_until(at);
     }
 
+    /// Extends the recording to a time.
+    pub(crate) fn record_until(&mut self, time: Time) {
+        self.timeline.advance(time);
+        self.steps.update(&self.timeline);
+    }
+
     /// Puts the playhead back where it was.
     pub fn return_to(&mut self, playhead: Playhead) {
         if playhead.is_live && self.is_live() {

@@ -26,15 +26,15 @@ const ONE_ROUND: Time = Time::from_ms(12);
 
 impl Lab {
     pub fn nearby_steps(&self) -> NearbySteps<'_> {
-        let (opened, is_streaming) = (self.clock.viewing.opened, self.is_streaming());
-        NearbySteps { timeline: &self.timeline, steps: &self.steps, opened, is_streaming }
+        let (zoom, is_streaming) = (self.clock.viewing.zoom, self.is_streaming());
+        NearbySteps { timeline: &self.timeline, steps: &self.steps, zoom, is_streaming }
     }
 
     /// Lends out the clock together with the steps that it goes by.
     pub(super) fn clock_and_steps(&mut self) -> (&mut Clock, NearbySteps<'_>) {
-        let (opened, is_streaming) = (self.clock.viewing.opened, self.is_streaming());
+        let (zoom, is_streaming) = (self.clock.viewing.zoom, self.is_streaming());
         let Lab { clock, timeline, steps, .. } = self;
-        (clock, NearbySteps { timeline, steps, opened, is_streaming })
+        (clock, NearbySteps { timeline, steps, zoom, is_streaming })
     }
 
     fn is_streaming(&self) -> bool {

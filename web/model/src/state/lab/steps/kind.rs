@@ -361,6 +361,29 @@ impl StepKind {
         part.is_none_or(|part| parts.contains(&part))
     }
 
+    /// Returns true for what members settle among themselves, unseen by their clients.
+    pub fn is_among_members(&self) -> bool {
+        use StepKind::*;
+        self.is_unrest()
+            || self.is_recovery()
+            || matches!(
+                self,
+                Forwarded
+                    | Proposed
+                    | Appended { .. }
+                    | AsksReadIndex
+                    | Confirming { .. }
+                    | Confirmed { .. }
+                    | Trusted { .. }
+                    | Follows { .. }
+                    | Mismatch { .. }
+                    | Dropped { .. }
+                    | SnapshotSent { .. }
+                    | CaughtUp { .. }
+                    | SegmentCut
+            )
+    }
+
     /// Returns the command that is all there is to say. It's the same in every language.
     pub fn command(&self) -> Option<&str> {
         use StepKind::*;

@@ -22,7 +22,7 @@ pub use nearby::NearbySteps;
 
 use crate::state::{
     lab::{decisions::member::txn_decisions, survey::is_at_rest},
-    ui::level::Part,
+    ui::level::{Level, Part},
 };
 use engine::{
     base::{Index, MachineId, Time},
@@ -73,21 +73,42 @@ pub enum Rank {
     Joined,
 }
 
-/// The member on the stage, and its close-up if one is open.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct OpenedMember {
-    pub member: MachineId,
-    pub part: Option<Part>,
+/// How closely the stage looks at the cluster. That decides which steps are told.
+#[derive(Clone, Copy, Default, PartialEq, Eq, Debug)]
+pub enum Zoom {
+    /// etcd is one store, as its clients see it.
+    Clients,
+    #[default]
+    Cluster,
+    Member(MachineId),
+    Part(MachineId, Part),
+}
+
+impl Zoom {
+    pub fn new(level: Level, member: Option<MachineId>) -> Zoom {
+        match (member, level.part()) {
+            _ if level == Level::Programs => Zoom::Clients,
+            (Some(member), Some(part)) => Zoom::Part(member, part),
+            (Some(member), None) => Zoom::Member(member),
+            (None, _) => Zoom::Cluster,
+        }
+    }
+
+    pub fn part(self) -> Option<Part> {
+        if let Zoom::Part(_, part) = self { Some(part) } else { None }
+    }
 }
 
 impl Step {
-    /// Returns true if it gets a sentence and time of its own, while this member is open.
-    pub fn is_told(&self, opened: Option<OpenedMember>) -> bool {
-        let is_visible = self.kind.is_visible_in(opened.and_then(|it| it.part));
+    /// Returns true if it gets a sentence and time of its own.
+    pub fn is_told(&self, zoom: Zoom) -> bool {
+        let is_visible = self.kind.is_visible_in(zoom.part())
+            && (zoom != Zoom::Clients || !self.kind.is_among_members());
+        let is_inside = matches!(zoom, Zoom::Member(it) | Zoom::Part(it, _) if it == self.member);
         match self.rank {
             Rank::Action => true,
             Rank::Main => is_visible,
-            Rank::Inner => is_visible && opened.is_some_and(|it| it.member == self.member),
+            Rank::Inner => is_visible && is_inside,
             Rank::Joined => false,
         }
     }
@@ -191,29 +212,18 @@ impl Steps {
     }
 
     /// Returns the steps that are told up to a moment, the newest first.
-    pub fn told_up_to(
-        &self,
-        moment: MomentId,
-        opened: Option<OpenedMember>,
-    ) -> impl Iterator<Item = &Step> {
+    pub fn told_up_to(&self, moment: MomentId, zoom: Zoom) -> impl Iterator<Item = &Step> {
         let count = self.heads.partition_point(|at| self.recorded[*at].moment <= moment);
         self.heads[..count]
             .iter()
             .rev()
             .map(|at| &self.recorded[*at])
-            .filter(move |it| it.is_told(opened))
+            .filter(move |it| it.is_told(zoom))
     }
 
-    pub fn told_after(
-        &self,
-        moment: MomentId,
-        opened: Option<OpenedMember>,
-    ) -> impl Iterator<Item = &Step> {
+    pub fn told_after(&self, moment: MomentId, zoom: Zoom) -> impl Iterator<Item = &Step> {
         let count = self.heads.partition_point(|at| self.recorded[*at].moment <= moment);
-        self.heads[count..]
-            .iter()
-            .map(|at| &self.recorded[*at])
-            .filter(move |it| it.is_told(opened))
+        self.heads[count..].iter().map(|at| &self.recorded[*at]).filter(move |it| it.is_told(zoom))
     }
 
     /// Returns the elections that were won before a moment.

@@ -1,6 +1,6 @@
 //! The steps around the playhead, both recorded and foreseen.
 
-use super::{OpenedMember, Rank, Step, StepKind, Steps, Turn};
+use super::{Rank, Step, StepKind, Steps, Turn, Zoom};
 use crate::state::lab::memory;
 use engine::sim::timeline::Timeline;
 
@@ -11,8 +11,7 @@ const NEARBY_STEPS: usize = 100;
 pub struct NearbySteps<'a> {
     pub(crate) timeline: &'a Timeline,
     pub(crate) steps: &'a Steps,
-    /// The member whose finer steps are told.
-    pub(crate) opened: Option<OpenedMember>,
+    pub(crate) zoom: Zoom,
     /// The next action comes by itself, from pasted lines or from a live cluster.
     pub(crate) is_streaming: bool,
 }
@@ -30,13 +29,13 @@ impl<'a> NearbySteps<'a> {
 
     /// Returns the told steps up to the playhead, the newest first.
     pub fn earlier(self) -> impl Iterator<Item = &'a Step> {
-        let told = self.steps.told_up_to(self.timeline.cursor(), self.opened);
+        let told = self.steps.told_up_to(self.timeline.cursor(), self.zoom);
         told.skip_while(move |step| !self.has_begun(step))
     }
 
     /// Returns the told steps that are recorded after the playhead.
     pub fn later(self) -> impl Iterator<Item = &'a Step> {
-        let told = self.steps.told_after(self.current().moment.saturating_sub(1), self.opened);
+        let told = self.steps.told_after(self.current().moment.saturating_sub(1), self.zoom);
         told.skip_while(move |step| self.has_begun(step))
     }
 
@@ -89,7 +88,7 @@ impl<'a> NearbySteps<'a> {
     }
 
     pub fn next(self) -> Option<&'a Step> {
-        let is_told = |step: &&Step| step.is_told(self.opened);
+        let is_told = |step: &&Step| step.is_told(self.zoom);
         self.later().next().or_else(|| self.foreseen().iter().find(is_told))
     }
 }

@@ -1,7 +1,7 @@
 //! Reads one moment after the other, and decides which findings are steps of their own.
 
 use super::{
-    Rank, Step, StepKind, Turn,
+    Rank, Step, StepKind, Turn, Zoom,
     consensus::ConsensusReader,
     request::RequestReader,
     rounds::{Origin, Reason, RoundLog},
@@ -119,7 +119,7 @@ impl StepReader {
                 }
                 self.remember(&step);
             }
-            if step.is_told(None) {
+            if step.is_told(Zoom::Cluster) {
                 taken_until = Some(step.at + Time(step.turns.len().max(1) as u64));
             }
             steps.push(step);
@@ -130,7 +130,8 @@ impl StepReader {
     /// As a step, it would cut that commit's turns short.
     fn is_turn_of_commit(&self, step: &Step) -> bool {
         let is_commit = |it: &Step| matches!(it.kind, StepKind::Committed { .. });
-        let mut commits = self.recent.iter().filter(|it| is_commit(it) && it.is_told(None));
+        let mut commits =
+            self.recent.iter().filter(|it| is_commit(it) && it.is_told(Zoom::Cluster));
         matches!(step.kind, StepKind::Applied { .. })
             && commits.any(|it| (it.member, it.at) == (step.member, step.at))
     }

@@ -31,9 +31,13 @@ pub enum LineKind {
     Hint(Hint),
     /// The command that the visitor probably meant. A click runs it.
     Instead,
+    /// The ways to the lessons on Kubernetes. The line has no text.
+    KubernetesLessons,
     /// What the lessons say about a question or an unknown word, or `None` if they didn't load. The line has no text.
     Found(Option<Vec<Found>>),
 }
+
+pub const KUBERNETES_LESSONS: [&str; 2] = ["31-kubectl-apply", "32-etcd-is-down"];
 
 /// A lesson's step or a collection's entry, with the sentence that answers a question.
 #[derive(Clone, Debug)]

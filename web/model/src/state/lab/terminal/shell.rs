@@ -381,9 +381,18 @@ impl Lab {
                 Event::Stderr(text) => (Stream::Err, text.into()),
                 Event::Note(note) => (Stream::Lab, self.terminals.shells.text(note) + "\n"),
                 Event::Refused(why) => {
+                    let misses_kubernetes = why.misses_kubernetes();
                     let why = self.terminals.shells.text(why);
                     self.terminals.impossible = Some((self.timeline.cursor(), why.clone()));
                     print(self, job, Output::failed(why));
+                    if let Some(block) = job.block.filter(|_| misses_kubernetes) {
+                        self.terminals.scrollback.answer(
+                            block,
+                            LineKind::KubernetesLessons,
+                            "",
+                            None,
+                        );
+                    }
                     continue;
                 }
                 Event::Run(line, captured) => {

@@ -109,7 +109,11 @@ impl Terminals {
                 StoredKind::Printed { parts: parts.collect(), exit: *exit }
             }
             // these are the page's own remarks
-            LineKind::Stale { .. } | LineKind::Hint(_) | LineKind::Instead | LineKind::Found(_) => {
+            LineKind::Stale { .. }
+            | LineKind::Hint(_)
+            | LineKind::Instead
+            | LineKind::KubernetesLessons
+            | LineKind::Found(_) => {
                 return None;
             }
         };

@@ -285,8 +285,6 @@ words! {
         program(ProgramState; client: ClientId): {
             Running => "c{client}’s program is running.",
             Renewing => "c{client} is running a keepalive.",
-            HasTurn => "c{client} got its turn.",
-            Queued => "c{client} is waiting for its turn.",
             Loading => "c{client} is generating load.",
             LoadEnded => "c{client}’s load is over.",
             LoadFailed => "c{client}’s load is over.",
@@ -300,10 +298,6 @@ words! {
             Renewing =>
                 "A third of the TTL after each renewal, it’s time to ask the leader for the \
                     next.",
-            HasTurn =>
-                "Its key was the oldest with this prefix. A turn only lasts as long as that \
-                    key.",
-            Queued => "When it wrote its key, there was an older one with this prefix.",
             Loading => "It sends requests on schedule and doesn’t wait for earlier answers.",
             LoadEnded => "Every request got its answer.",
             LoadFailed => "Requests have failed. The terminal or `jobs` counts them by their error.",
@@ -312,6 +306,14 @@ words! {
             WatchNegative => "A watch can’t begin at a negative revision.",
             WatchRefused => "The member created no watcher. The terminal has its reason.",
         };
+        got_lock(client: ClientId): "c{client} got the lock.";
+        was_elected(client: ClientId): "c{client} won the clients’ election.";
+        was_oldest(prefix: &str): "Its key was the oldest under `{prefix}`, and its turn ends with that key.";
+        waits_for_key(client: ClientId, key: &str): "c{client} is waiting for `{key}` to go.";
+        leased_blocker: "That key is older than its own. It stays until it’s deleted or its lease ends.";
+        plain_blocker: "That key is older than its own. It has no lease, so it stays until it’s deleted.";
+        unheard_blocker: "Its watch hasn’t reported that key’s end yet.";
+        among_clients(reason: &str): "{reason} `elect` chooses among clients. `move-leader` changes etcd’s own leader.";
         restored: "This only wrote a directory.";
         restored_more(dir: &str):
             "No member uses `{dir}` yet. To get the backup’s keys, etcd has to start from it.";

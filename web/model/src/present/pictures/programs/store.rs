@@ -1,0 +1,282 @@
+//! etcd as its clients see it: one store, with the keys that they're using.
+
+use super::{
+    belief::Belief,
+    belief::oldest_key,
+    history::{ClientHistory, SPAN},
+};
+use crate::{
+    order::Order,
+    state::lab::{
+        Lab,
+        steps::StepKind,
+        survey::{is_removed, reaches_majority, runs},
+    },
+};
+use engine::{
+    base::{Bytes, MachineId, Time},
+    etcd::{
+        etcdctl::{Task, example::Recipe},
+        lease::LeaseId,
+        mvcc::{KeyIndex, KeyValue, Store},
+        server::EtcdServer,
+    },
+    sim::{Action, ClientId, Machine, World, timeline::Timeline},
+};
+
+/// Of a key's past, no picture has room for more.
+const CHANGES_MAX: usize = 6;
+
+#[derive(Clone, Default, PartialEq, Debug)]
+pub struct StoreView {
+    pub health: Health,
+    /// `None` if no member is running.
+    pub revision: Option<i64>,
+    pub compact_revision: i64,
+    /// By name, except that a queue has its oldest key first.
+    pub keys: Vec<KeyView>,
+    /// The keys that exist and aren't shown.
+    pub hidden_keys: usize,
+}
+
+#[derive(Clone, Default, PartialEq, Debug)]
+pub struct Health {
+    pub members: usize,
+    pub down: Vec<MachineId>,
+    /// They're frozen, or cut off from the majority.
+    pub out_of_reach: Vec<MachineId>,
+    pub has_majority: bool,
+}
+
+#[derive(Clone, PartialEq, Debug)]
+pub struct KeyView {
+    pub key: Bytes,
+    /// Its last revisions with their values, the oldest first. A delete has none.
+    pub changes: Vec<(i64, Option<Bytes>)>,
+    /// The program that it belongs to, or else the client that has written its value.
+    pub client: Option<ClientId>,
+    pub place: Option<QueuePlace>,
+    pub lease: Option<LeaseTime>,
+    pub lease_end: Option<LeaseEnd>,
+}
+
+#[derive(Clone, PartialEq, Debug)]
+pub struct QueuePlace {
+    pub prefix: Bytes,
+    pub is_election: bool,
+    pub is_first: bool,
+}
+
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub struct LeaseTime {
+    pub ttl: i64,
+    /// `None` without a leader, because only that counts.
+    pub left: Option<Time>,
+}
+
+/// The end of the lease that has deleted a key.
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub struct LeaseEnd {
+    pub at: Time,
+    /// Otherwise a client has revoked it.
+    pub has_expired: bool,
+}
+
+/// Returns the member whose store is shown: the leader, unless another one is ahead.
+pub fn shown_member(world: &World) -> Option<(&Machine, &EtcdServer)> {
+    let servers = world.machines().filter_map(|it| Some((it, it.server.as_ref()?)));
+    servers.max_by_key(|(_, it)| (it.store().revision(), it.term(), it.is_leader()))
+}
+
+pub fn value_of(store: &Store, key: &[u8]) -> Option<KeyValue> {
+    let index = store.key_index(key).filter(|index| index.is_live())?;
+    Some(store.row(index.modified())?.kv)
+}
+
+impl KeyView {
+    /// Returns `None` if the key is gone.
+    pub fn value(&self) -> Option<&Bytes> {
+        self.changes.last()?.1.as_ref()
+    }
+}
+
+impl Health {
+    fn new(world: &World) -> Health {
+        let members = || world.machines().filter(|it| !is_removed(world, it.id));
+        let has_majority = members().any(|it| reaches_majority(world, it));
+        let is_out_of_reach = |it: &&Machine| {
+            it.is_up() && (!runs(it) || has_majority && !reaches_majority(world, it))
+        };
+        Health {
+            members: members().count(),
+            down: members().filter(|it| !it.is_up()).map(|it| it.id).collect(),
+            out_of_reach: members().filter(is_out_of_reach).map(|it| it.id).collect(),
+            has_majority,
+        }
+    }
+
+    pub fn is_well(&self) -> bool {
+        self.has_majority && self.down.is_empty() && self.out_of_reach.is_empty()
+    }
+}
+
+/// A key that may be shown.
+struct Candidate<'a> {
+    key: &'a Bytes,
+    index: &'a KeyIndex,
+    place: Option<QueuePlace>,
+    lease_end: Option<LeaseEnd>,
+}
+
+impl Candidate<'_> {
+    fn created(&self) -> i64 {
+        self.index.generations().next_back().map_or(0, |it| it.created().main)
+    }
+}
+
+impl StoreView {
+    /// Reads at most `capacity` keys. Those that are `wanted` come first, and are shown even if
+    /// they've been deleted.
+    pub(super) fn new(
+        lab: &Lab,
+        history: &ClientHistory,
+        beliefs: &[Belief],
+        wanted: &[&Bytes],
+        capacity: usize,
+    ) -> StoreView {
+        let (timeline, world) = (lab.timeline(), lab.timeline().world());
+        let health = Health::new(world);
+        let Some((_, server)) = shown_member(world) else {
+            return StoreView { health, ..StoreView::default() };
+        };
+        let store = server.store();
+
+        let mut candidates = candidates(lab, store, wanted);
+        candidates.order_by_key(|it| {
+            let is_first = it.place.as_ref().is_some_and(|place| place.is_first);
+            let is_needed = it.place.is_some() && it.index.is_live() || wanted.contains(&it.key);
+            // a queue is shown from its front, and other keys from the newest one
+            let age = if it.place.is_some() { it.created() } else { -it.index.modified().main };
+            (!is_first, !is_needed, it.lease_end.is_none(), age)
+        });
+        let hidden = candidates.split_off(capacity.min(candidates.len()));
+        candidates.order_by_key(|it| match &it.place {
+            Some(place) => (place.prefix.clone(), it.created()),
+            None => (it.key.clone(), 0),
+        });
+
+        let keys = candidates.into_iter().map(|Candidate { key, index, place, lease_end }| {
+            let owner = beliefs.iter().find(|it| it.own_key.as_ref() == Some(key));
+            let last_put = index.generations().next_back().and_then(|it| it.versions().next_back());
+            let writer = history.writers.get(key).filter(|(revision, _)| {
+                last_put.is_some_and(|(last_put, _)| last_put.main == *revision)
+            });
+            KeyView {
+                key: key.clone(),
+                changes: changes(store, index),
+                client: owner.map(|it| it.program.client).or(writer.map(|(_, client)| *client)),
+                place,
+                lease: value_of(store, key).and_then(|kv| lease_time(timeline, server, kv.lease)),
+                lease_end,
+            }
+        });
+        StoreView {
+            health,
+            revision: Some(store.revision()),
+            compact_revision: store.compact_revision(),
+            keys: keys.collect(),
+            hidden_keys: hidden.iter().filter(|it| it.index.is_live()).count(),
+        }
+    }
+}
+
+/// Returns the keys that exist, and the deleted ones that are wanted or have just lost their lease.
+fn candidates<'a>(lab: &Lab, store: &'a Store, wanted: &[&Bytes]) -> Vec<Candidate<'a>> {
+    let queues = queues(lab.timeline());
+    let holders = Vec::from_iter(queues.iter().map(|(prefix, _)| oldest_key(store, prefix)));
+    let all = store.key_indices().map(|(key, index)| {
+        let queue = queues.iter().zip(&holders).find(|((prefix, _), _)| key.starts_with(prefix));
+        let place = queue.map(|((prefix, is_election), holder)| QueuePlace {
+            prefix: prefix.clone(),
+            is_election: *is_election,
+            is_first: *holder == Some(key),
+        });
+        let lease_end = if index.is_live() { None } else { lease_end(lab, store, index) };
+        Candidate { key, index, place, lease_end }
+    });
+    all.filter(|it| it.index.is_live() || it.lease_end.is_some() || wanted.contains(&it.key))
+        .collect()
+}
+
+/// Returns the prefix of each lock and election that has been used, and whether it's an election.
+fn queues(timeline: &Timeline) -> Vec<(Bytes, bool)> {
+    let mut queues = Vec::new();
+    for act in timeline.acts().iter().take_while(|act| act.moment <= timeline.cursor()) {
+        let Action::Call { call, .. } = &act.action else { continue };
+        let (prefix, is_election) = match &call.task {
+            Some(Task::Lock { name, .. } | Task::Work { lock: name, .. }) => {
+                (format!("{name}/"), false)
+            }
+            Some(Task::Campaign { name, .. }) => (format!("{name}/"), true),
+            Some(Task::Example { example, .. })
+                if matches!(example.recipe, Recipe::Lock | Recipe::Election) =>
+            {
+                (example.prefix(), example.recipe == Recipe::Election)
+            }
+            Some(_) | None => continue,
+        };
+        let queue = (prefix.as_str().into(), is_election);
+        if !queues.contains(&queue) {
+            queues.push(queue);
+        }
+    }
+    queues
+}
+
+fn changes(store: &Store, index: &KeyIndex) -> Vec<(i64, Option<Bytes>)> {
+    let revisions = index.generations().rev().flat_map(|generation| {
+        let puts = Vec::from_iter(generation.versions().rev().take(CHANGES_MAX).map(|it| it.0));
+        generation.tombstone.into_iter().chain(puts)
+    });
+    let change = |revision| {
+        let row = store.row(revision).filter(|row| !row.tombstone);
+        (revision.main, row.map(|row| row.kv.value))
+    };
+    let mut changes = Vec::from_iter(revisions.take(CHANGES_MAX).map(change));
+    // a transaction can delete a key and write it again
+    changes.dedup_by_key(|(revision, _)| *revision);
+    changes.reverse();
+    changes
+}
+
+fn lease_time(timeline: &Timeline, server: &EtcdServer, id: LeaseId) -> Option<LeaseTime> {
+    let ttl = server.lessor().lookup(id)?.ttl;
+    let world = timeline.world();
+    let leader = world.leader().and_then(|leader| world.machine(leader));
+    let left = leader.and_then(|leader| {
+        let expiry = leader.server.as_ref()?.lessor().lookup(id)?.expiry?;
+        Some(expiry.since(leader.clock(timeline.now())))
+    });
+    Some(LeaseTime { ttl, left })
+}
+
+/// Returns the recent end of a lease, if that's what has deleted a key.
+fn lease_end(lab: &Lab, store: &Store, index: &KeyIndex) -> Option<LeaseEnd> {
+    let (timeline, steps) = (lab.timeline(), lab.steps());
+    let (last_put, _) = index.generations().next_back()?.versions().next_back()?;
+    let KeyValue { key, lease, .. } = store.row(last_put)?.kv;
+
+    // each member deletes the key, and the first of them tells when
+    let mut revocations = steps.leases.revocations.iter().filter(|it| it.lease == lease);
+    let first = revocations.next().filter(|it| it.moment <= timeline.cursor())?;
+    let at = timeline.moment(first.moment)?.at;
+    // of a lease with more keys, this one may have been deleted earlier
+    let had_key = first.names.contains(&key) || first.names.is_empty() && first.keys == 1;
+    if !had_key || timeline.now().since(at) > SPAN {
+        return None;
+    }
+
+    let expiry = StepKind::LeaseExpired { lease };
+    let has_expired = steps.up_to(first.moment).iter().rev().any(|step| step.kind == expiry);
+    Some(LeaseEnd { at, has_expired })
+}

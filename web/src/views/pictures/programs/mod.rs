@@ -1,0 +1,164 @@
+//! The picture of programs. Clients are above, and etcd is below as one store. Requests travel
+//! down, and answers and events up.
+//!
+//! ```text
+//! ┌ c1 ────── wrong for 3 s ┐ ┌ c2 ─────────────────────┐   card.rs
+//! │ “I have the lock.”      │ │ “I have the lock.”      │
+//! └──────────┬──────────────┘ └───────────┬─────────────┘
+//!        (done = 1)                  (keep alive)           cable.rs
+//! ┌ etcd ────▼────────────────────────────▼─────────────┐
+//! │        [ 2 ]   [ c1’s key is gone ]  [ c2’s key ]   │   store.rs
+//! ├ Who believed what ──────────────────────────────────┤   chart.rs
+//! ```
+
+mod cable;
+mod card;
+mod chart;
+mod layout;
+mod menus;
+mod store;
+mod table;
+mod view;
+mod wordings;
+
+use crate::views::pictures::parts::Painter;
+use engine::{base::Time, etcd::etcdctl::example::Example};
+use layout::Layout;
+pub use menus::offers;
+use model::{
+    present::pictures::{
+        parts::short_names::ShortNames,
+        programs::{ProgramId, ProgramsView, history::ClientHistory},
+    },
+    scene::{
+        Anchor, Control, Element, ElementKind, Id, Layer, Rect, Scene, Shape, Style, Text, Theme,
+        Tone,
+    },
+    state::State,
+    text::Words,
+};
+use std::{collections::BTreeMap, fmt::Display};
+pub use view::{answer, stage};
+
+pub struct ProgramsPicture {
+    pub view: ProgramsView,
+    pub scene: Scene,
+    pub targets: BTreeMap<Id, Target>,
+}
+
+/// What a click opens.
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub enum Target {
+    Program(ProgramId),
+    HiddenPrograms,
+    Code(Example),
+    Ring,
+}
+
+impl ProgramsPicture {
+    pub fn new(
+        words: Words,
+        theme: Theme,
+        state: &State,
+        history: &mut ClientHistory,
+        (width, height): (i32, i32),
+    ) -> ProgramsPicture {
+        let stage = Rect::from_size(width, height).expand(-1);
+        let notes = state.mode().file.map(|session| &*session.notes);
+        let key = state.ui.options.choice.key.as_ref();
+        let view =
+            ProgramsView::new(&state.lab, history, notes, key, layout::capacity(theme, stage));
+
+        let layout = Layout::new(theme, stage, &view);
+        let theme = layout.theme;
+        let mut canvas = Canvas {
+            painter: Painter { theme, words, names: &short_names(&view) },
+            theme,
+            words: &words,
+            view: &view,
+            layout: &layout,
+            now: state.lab.timeline().now(),
+            scene: Scene { width, height: height.max(layout.bottom + 1), elements: Vec::new() },
+            targets: BTreeMap::new(),
+        };
+        let sockets = canvas.cards();
+        let anchors = canvas.store();
+        canvas.band();
+        canvas.cables(&sockets, &anchors);
+        canvas.chart();
+
+        let Canvas { scene, targets, .. } = canvas;
+        ProgramsPicture { view, scene, targets }
+    }
+}
+
+fn short_names(view: &ProgramsView) -> ShortNames {
+    let traffic = view.shown().flat_map(|it| it.traffic.iter().chain(it.news()));
+    let stored = view.store.keys.iter().map(|it| &it.key);
+    ShortNames::of_keys(stored.chain(traffic.filter_map(|it| it.key.as_ref())))
+}
+
+/// Collects the scene. Each file of this folder adds its part.
+struct Canvas<'a> {
+    painter: Painter<'a>,
+    theme: Theme,
+    words: &'a Words,
+    view: &'a ProgramsView,
+    layout: &'a Layout,
+    now: Time,
+    scene: Scene,
+    targets: BTreeMap<Id, Target>,
+}
+
+/// An element has a name, by which it stays the same one in the next scene.
+fn id(layer: Layer, name: impl Display) -> Id {
+    ElementKind::Detail { layer, name: name.to_string(), nth: 0 }.shared()
+}
+
+/// Returns a program's part of those names.
+fn program_name(ProgramId { client, command }: ProgramId) -> String {
+    format!("c{client}.{}", command.unwrap_or(0))
+}
+
+impl Canvas<'_> {
+    fn sheet(&self, name: impl Display, rect: Rect, style: Style) -> Element {
+        Element::new(id(Layer::Ground, name), rect, Shape::Box(self.theme.card_radius), style)
+    }
+
+    fn button(&mut self, element: Element, name: impl Into<String>, target: Target) {
+        self.targets.insert(element.id.clone(), target);
+        self.scene.add(element.control(Control::Button(name.into())));
+    }
+
+    /// Writes the first wording that fits, and returns its place.
+    fn label(
+        &mut self,
+        theme: Theme,
+        name: impl Display,
+        wordings: impl IntoIterator<Item = Text>,
+        frame: Rect,
+        anchor: Anchor,
+    ) -> Rect {
+        let text = theme.fit(wordings, frame.width());
+        let label = theme.label(id(Layer::Elements, name), &text, frame, anchor);
+        let rect = label.rect;
+        self.scene.add(label);
+        rect
+    }
+
+    /// Draws what a lesson puts between the clients and etcd. The cables pass behind it.
+    fn band(&mut self) {
+        let Some(((name, note), rect)) = self.view.band.as_ref().zip(self.layout.band) else {
+            return;
+        };
+        let shape = Shape::Box(self.theme.card_radius);
+        self.scene.add(Element::new(id(Layer::Frames, "band"), rect, shape, Style::Disk));
+
+        let mut line = rect.shrink_x(self.layout.inset);
+        let title = wordings::cut(name).map(|it| Text::literal(it).bold());
+        let title = self.label(self.layout.title, "band name", title, line, Anchor::Start);
+        line.left = title.right + self.theme.margin;
+        let note = Text::literal(note).tone(Tone::Muted);
+        self.label(self.theme, "band note", [note], line, Anchor::End);
+    }
+}

@@ -1,0 +1,245 @@
+//! The picture of programs: what it shows in known situations, and that it can be read.
+
+mod truth;
+
+use crate::support::tab::Tab;
+use engine::base::Time;
+use model::{
+    present::pictures::programs::{
+        ProgramsView,
+        actions::{ClientAction, Work},
+        chart::{LaneSubject, Milestone},
+        history::ClientHistory,
+    },
+    scene::{Element, Layer, Rect, Scene, Shape, TYPE_SIZE, Theme},
+    state::{
+        State,
+        lab::survey::{new_client, servers},
+    },
+    text::Words,
+};
+use web::views::pictures::programs::ProgramsPicture;
+
+const LAPTOP: (i32, i32) = (926, 558);
+const SLIDE: (i32, i32) = (860, 376);
+const PHONE: (i32, i32) = (358, 385);
+const ROOMS: [(i32, i32); 3] = [LAPTOP, SLIDE, PHONE];
+
+fn picture(state: &State, room: (i32, i32)) -> ProgramsPicture {
+    ProgramsPicture::new(Words::EN, Theme::estimated(), state, &mut ClientHistory::default(), room)
+}
+
+fn after(lines: &str) -> Tab {
+    let mut tab = Tab::open("tool=programs");
+    tab.script(&format!("cluster 3 --seed=7; run until leader; run 3s; {lines}"));
+    tab
+}
+
+fn view(tab: &Tab) -> ProgramsView {
+    picture(&tab.state, LAPTOP).view
+}
+
+fn texts(scene: &Scene) -> Vec<String> {
+    let joined = |element: &Element| Vec::from_iter(element.texts()).join(" ");
+    scene.elements.iter().map(joined).filter(|text| !text.is_empty()).collect()
+}
+
+#[track_caller]
+fn assert_shows(tab: &Tab, room: (i32, i32), wanted: &[&str]) {
+    let texts = texts(&picture(&tab.state, room).scene);
+    for text in wanted {
+        assert!(texts.iter().any(|it| it.contains(text)), "{text:?} isn't in {texts:#?}");
+    }
+}
+
+/// Returns a sentence for each text that's small, outside the scene or its box, or on another one.
+fn flaws(scene: &Scene) -> Vec<String> {
+    let stage = Rect::from_size(scene.width, scene.height).expand(1);
+    let mut flaws = Vec::new();
+    let mut taken: Vec<(Rect, &Element)> = Vec::new();
+    for element in scene.elements.iter().filter(|it| it.flight().is_none()) {
+        let mut flaw = |what: String| flaws.push(format!("{} {what}", element.id));
+        if element.type_size < TYPE_SIZE {
+            flaw("is small".into());
+        }
+        for place in element.text_places() {
+            let frame = if element.shape == Shape::None { stage } else { element.rect.expand(1) };
+            if !stage.contains_rect(place) || !frame.contains_rect(place) {
+                flaw("leaves its box".into());
+            }
+            let is_covered = |(other, of): &&(Rect, &Element)| {
+                of.id != element.id && other.expand(-1).intersects(place)
+            };
+            if let Some((_, other)) = taken.iter().find(is_covered) {
+                flaw(format!("lies on {}", other.id));
+            }
+            taken.push((place, element));
+        }
+    }
+
+    let mut ids = Vec::from_iter(scene.elements.iter().map(|it| &it.id));
+    ids.sort();
+    flaws.extend(ids.windows(2).filter(|it| it[0] == it[1]).map(|it| format!("{} twice", it[0])));
+    flaws
+}
+
+#[test]
+fn a_frozen_holder_turns_red_when_its_lease_ends() {
+    let work = "work job --ttl=3 --takes=1s";
+    let mut tab = after(&format!("{work}; run 300ms; c2: {work}; run 300ms; pause c1; run 1s"));
+    assert_shows(&tab, LAPTOP, &["frozen", "c1’s key holds the lock", "c2’s key waits"]);
+    assert!(view(&tab).shown().all(|program| !program.is_wrong()));
+
+    tab.script("run 2500ms");
+    assert_shows(
+        &tab,
+        LAPTOP,
+        &["c1’s key is gone", "its lease ran out at", "wrong for", "c1 is frozen"],
+    );
+    let view = view(&tab);
+    let beliefs =
+        view.shown().map(|it| (it.belief.as_ref().unwrap().sentence.to_string(), it.is_wrong()));
+    assert_eq!(
+        Vec::from_iter(beliefs),
+        [("I have the lock.".into(), true), ("I have the lock.".into(), false)]
+    );
+
+    // the belief is wrong from the moment at which the key went
+    let (ended, milestone) = view.chart.as_ref().unwrap().milestone.unwrap();
+    let wrong_for = view.cards[0].programs[0].wrong_for.unwrap();
+    assert_eq!(
+        (milestone, ended + wrong_for),
+        (Milestone::LeaseEnded, tab.state.lab.timeline().now())
+    );
+}
+
+#[test]
+fn a_lock_shows_its_holder_and_then_the_others_by_revision() {
+    let mut tab =
+        after("c4: lock job; run 300ms; c2: lock job; run 300ms; c3: lock job; run 300ms");
+    let queue = |tab: &Tab| {
+        let keys = view(tab).store.keys.into_iter().filter(|key| key.value().is_some());
+        Vec::from_iter(keys.map(|key| (key.client.unwrap(), key.place.unwrap().is_first)))
+    };
+    assert_eq!(queue(&tab), [(4, true), (2, false), (3, false)]);
+    tab.script("pause c4; run 15s");
+    assert_eq!(queue(&tab), [(2, true), (3, false)]);
+}
+
+#[test]
+fn a_key_that_you_put_under_a_lock_holds_it() {
+    let tab = after("put jobs/7 x; c2: lock jobs; run 1s");
+    let first = view(&tab).store.keys.swap_remove(0);
+    assert_eq!((&*first.key, first.place.unwrap().is_first), (&b"jobs/7"[..], true));
+    assert_shows(&tab, LAPTOP, &["jobs/7 holds the lock", "c2’s key waits"]);
+}
+
+#[test]
+fn two_versions_stand_side_by_side_in_every_room() {
+    let tab = after("c2: program election a; c2: program election b; run 1s; isolate c2; run 9s");
+    for room in ROOMS {
+        let scene = picture(&tab.state, room).scene;
+        let title = |name| scene.elements.iter().find(|it| it.texts().eq([name])).expect(name).rect;
+        assert_eq!(title("Program A").top, title("Program B").top);
+        assert_shows(&tab, room, &["s.Done()", "I'm the leader.", "I've stopped.", "cut off"]);
+        assert_eq!(flaws(&scene), [""; 0]);
+    }
+}
+
+#[test]
+fn a_plain_client_says_what_it_did_or_heard_last() {
+    let mut tab = after("c2: watch pet; run 100ms");
+    for (line, shown) in [
+        (
+            "only-if mod pet = 0 then put pet cat",
+            ["created pet", "missing? yes", "heard pet = cat"],
+        ),
+        ("only-if mod pet = 9 then put pet dog", ["its comparison failed", "still 9? no", "cat"]),
+        ("get pet", ["read cat", "get pet", "revision 2"]),
+        ("del pet", ["got its answer", "heard that pet is gone", "pet deleted"]),
+        ("crash n1; crash n2; put pet owl", ["timed out", "no majority", "n1 and n2 down"]),
+    ] {
+        tab.script(&format!("{line}; run 50ms"));
+        assert_shows(&tab, LAPTOP, &shown);
+    }
+}
+
+#[test]
+fn a_request_travels_down_and_its_answer_up() {
+    let mut tab = after("request c2 put pet cat");
+    let mut directions = Vec::new();
+    for _ in 0..100 {
+        let scene = picture(&tab.state, LAPTOP).scene;
+        let flights = scene.elements.iter().filter_map(Element::flight);
+        directions.extend(flights.map(|it| it.way.at(0.0).y < it.way.at(1.0).y));
+        tab.script("run 1ms");
+    }
+    directions.dedup();
+    assert_eq!(directions, [true, false]);
+}
+
+#[test]
+fn the_history_is_the_same_if_it_is_read_in_parts() {
+    let mut tab = after("c2: program discovery a; run 2s");
+    let mut history = ClientHistory::default();
+    let mut read = |tab: &Tab| {
+        ProgramsPicture::new(Words::EN, Theme::estimated(), &tab.state, &mut history, LAPTOP).view
+    };
+    for line in ["isolate c2; run 8s", "heal; run 1s", "cancel c2; run 1s"] {
+        tab.script(line);
+        assert_eq!(read(&tab), view(&tab), "{line}");
+    }
+
+    // a program that was stopped keeps its lane
+    let chart = view(&tab).chart.unwrap();
+    assert!(matches!(chart.lanes[0].subject, LaneSubject::Program(id, _) if id.client == 2));
+    let stretches = chart.lanes[0].stretches.iter().map(|it| (it.text.to_string(), it.is_wrong));
+    assert_eq!(
+        Vec::from_iter(stretches),
+        [("I have to register.", false), ("I'm registered.", false), ("I'm registered.", true)]
+            .map(|(text, is_wrong)| (text.to_string(), is_wrong))
+    );
+    assert_eq!(chart.milestone.unwrap().1, Milestone::LeaseEnded);
+}
+
+#[test]
+fn every_line_of_the_menus_does_what_it_says() {
+    let mut tab = after("");
+    for work in Work::ALL {
+        tab.type_line(&work.line(new_client(tab.state.lab.timeline().world())));
+    }
+    tab.script("run 2500ms");
+    assert_shows(&tab, LAPTOP, &["of 600 sent", "heard", "work job"]);
+
+    let program = |tab: &Tab| view(tab).shown().find(|it| it.id.client == 2).cloned().unwrap();
+    for is_hindered in [true, false] {
+        for action in ClientAction::possible(&program(&tab)) {
+            tab.type_line(&action.line(tab.state.lab.timeline().world(), 2));
+        }
+        let it = program(&tab);
+        assert_eq!([it.is_paused, it.slower > Time(0), it.is_cut_off], [is_hindered; 3]);
+    }
+}
+
+#[test]
+fn ten_clients_and_a_thousand_keys_are_folded_and_counted() {
+    let clients = String::from_iter((2..=11).map(|id| format!("c{id}: lock job; run 50ms; ")));
+    let tab = after(&format!("load 2000/s put --keys=1000 --clients=20 --for=5s; {clients}run 1s"));
+    let world = tab.state.lab.timeline().world();
+    let stored = servers(world).map(|it| it.store().key_indices().count()).max().unwrap();
+    assert!(stored > 1000, "{stored}");
+
+    for room in ROOMS {
+        let ProgramsPicture { view, scene, .. } = picture(&tab.state, room);
+        assert_eq!(flaws(&scene), [""; 0], "{room:?}");
+        assert_eq!((scene.width, scene.height), room);
+        assert_eq!(view.shown().count() + view.hidden.len(), 11);
+        assert_eq!(view.store.keys.len() + view.store.hidden_keys, stored);
+
+        let counts =
+            [format!("+{} more", view.hidden.len()), format!("+{} keys", view.store.hidden_keys)];
+        assert_shows(&tab, room, &[&counts[0], &counts[1], "c2"]);
+        let cards = scene.elements.iter().filter(|it| it.id.kind.layer() == Layer::Ground);
+        assert!(cards.into_iter().all(|it| it.rect.width() >= 7 * TYPE_SIZE));
+    }
+}

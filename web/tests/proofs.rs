@@ -234,8 +234,10 @@ fn card_shows(state: &State, clause: &Clause) -> bool {
         return cards.any(|card| card.programs.iter().any(|it| it.is_wrong()) == *fails);
     } else if matches!(clause, Clause::Happened { name, .. } if name == "watcher-created") {
         // the second in line watches the holder's key
-        let holder = view.store.keys.first().map(|it| Stream::Watch(it.key.clone()));
-        return view.shown().any(|it| it.stream == holder && it.news().is_none());
+        let holder = view.store.keys.first().map(|it| &it.key);
+        let mut quiet = view.shown().filter(|it| it.news().is_none());
+        return quiet
+            .any(|it| matches!(&it.stream, Some(Stream::Watch(key, _)) if Some(key) == holder));
     }
 
     let text = Vec::from_iter(scene.elements.iter().flat_map(|it| it.texts())).join(" ");
@@ -314,7 +316,7 @@ fn every_bet_ends_with_its_subject_lit() {
     assert!(faults.is_empty(), "{}\n{counts:?}", faults.join("\n"));
     assert_eq!(
         Vec::from_iter(counts),
-        [(Proof::Scene, 80), (Proof::Quote, 26), (Proof::Tool, 4), (Proof::Card, 18)]
+        [(Proof::Scene, 79), (Proof::Quote, 31), (Proof::Tool, 4), (Proof::Card, 18)]
     );
 }
 

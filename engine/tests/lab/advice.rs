@@ -17,14 +17,12 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// The refusals that a text is about: its lesson, the command, and a part of the error.
 const REFUSALS: &[(&str, &str, &str)] = &[
-    ("01-three-machines", "put pet dog", TIMEOUT),
     ("02-one-slow-disk", "put size 9", TIMEOUT),
     ("03-revision-two", "get pet --rev=99", "future revision"),
     ("05-compacted", "compact 9999", "future revision"),
     ("earlier-tasks", "put color gold", TIMEOUT),
-    ("12-a-put", "put pet dog", TIMEOUT),
     ("13-a-get", "get pet --rev=9999", "future revision"),
-    ("22-four-errors", "path", "no request to follow yet"),
+    ("no-majority", "get /registry/pods/default/web", TIMEOUT),
     ("experiments", "get pet --endpoints=n1", TIMEOUT),
     ("experiments", "get pet --endpoints=n2", TIMEOUT),
     ("experiments", "put pet dog --endpoints=n4", TIMEOUT),

@@ -32,7 +32,7 @@ fn named<'a>(all: &'a [Lesson], name: &str) -> &'a Lesson {
 }
 
 #[test]
-fn nine_topics_have_each_of_thirty_lessons_once() {
+fn nine_topics_have_each_lesson_once() {
     for language in LANGUAGES {
         let all = arrange(written(language));
         let topics = &named(&all, COURSE).steps;
@@ -40,7 +40,7 @@ fn nine_topics_have_each_of_thirty_lessons_once() {
         let listed = Vec::from_iter(listed.filter(|name| is_numbered(name)));
         let lessons = Vec::from_iter(all.iter().filter(|it| is_numbered(&it.name)));
         assert_eq!(listed, lessons.iter().map(|it| &it.name).collect::<Vec<_>>());
-        assert_eq!((topics.len(), lessons.len()), (9, 30));
+        assert_eq!((topics.len(), lessons.len()), (9, 33));
         for lesson in lessons {
             let is_whole = !lesson.topic.is_empty() && (4..=10).contains(&lesson.steps.len());
             assert!(is_whole, "{language}/{}", lesson.name);
@@ -52,19 +52,66 @@ fn is_numbered(name: &str) -> bool {
     name.starts_with(|sign: char| sign.is_ascii_digit())
 }
 
+fn words_in(paragraphs: &[Vec<Piece>]) -> usize {
+    let texts = paragraphs.iter().map(|it| it.iter().map(Piece::text).collect::<String>());
+    texts.map(|text| text.split_whitespace().count()).sum()
+}
+
 #[test]
 fn no_step_has_more_than_ninety_words() {
     let mut long = Vec::new();
     for lesson in written("en").iter().filter(|it| !it.apart) {
         for step in &lesson.steps {
-            let count = |text: &Vec<Piece>| {
-                text.iter().map(Piece::text).collect::<String>().split_whitespace().count()
-            };
-            let words: usize = step.text.iter().map(count).sum();
+            let words = words_in(&step.text);
             long.extend((words > 90).then(|| format!("{}, {}: {words}", lesson.name, step.title)));
         }
     }
     assert_eq!(long, [""; 0]);
+}
+
+/// Returns the first lesson, and the main lesson of each topic.
+fn core(all: &[Lesson]) -> Vec<&Lesson> {
+    let main = named(all, COURSE).steps.iter().map(|topic| &*topic.made_of[0]);
+    [FIRST_LESSON].into_iter().chain(main).map(|name| named(all, name)).collect()
+}
+
+#[test]
+fn the_core_course_takes_less_than_two_hours() {
+    let all = written("en");
+    let minutes = Vec::from_iter(core(&all).iter().map(|lesson| lesson.minutes));
+    assert_eq!(minutes.len(), 10);
+    assert!(minutes.iter().sum::<u64>() < 120, "{minutes:?}");
+}
+
+#[test]
+fn a_step_of_the_core_has_at_most_fifty_words_before_its_question() {
+    let all = written("en");
+    let mut long = Vec::new();
+    for lesson in core(&all) {
+        for step in lesson.steps.iter().filter(|it| it.predict.is_some() || it.goal.is_some()) {
+            let words = words_in(&step.text);
+            long.extend((words > 50).then(|| format!("{}, {}: {words}", lesson.name, step.title)));
+        }
+    }
+    assert_eq!(long, [""; 0]);
+}
+
+#[test]
+fn every_third_step_of_the_core_has_something_to_do() {
+    let (all, notes) = arranged("en");
+    let mut idle = Vec::new();
+    for lesson in core(&all) {
+        let steps = lesson.steps.iter().zip(&notes[&lesson.name].pictures);
+        let is_active = Vec::from_iter(steps.map(|(step, pictures)| {
+            step.goal.is_some()
+                || step.demo.is_some()
+                || pictures[0].button.is_some()
+                || step.title == "Your cluster"
+        }));
+        let starts = is_active.windows(3).enumerate().filter(|(_, it)| !it.contains(&true));
+        idle.extend(starts.map(|(at, _)| format!("{}.{}", lesson.name, at + 1)));
+    }
+    assert_eq!(idle, [""; 0]);
 }
 
 /// Returns the percentage of bets that a student wins who picks one of the answers with the highest score, at random.
@@ -155,13 +202,36 @@ fn changed_steps(kept: &str) -> (usize, Vec<String>) {
     (count, changed)
 }
 
+/// The steps of the core course that got pets, a new bet or a task for the mouse after 640cb80e.
+const REWRITTEN: [(&str, &[usize]); 5] = [
+    ("01-three-machines", &[4]),
+    ("05-compacted", &[3, 4, 5]),
+    ("07-taken-back", &[4]),
+    ("16-lease-ttl", &[1, 2, 4, 5, 6, 8, 9, 10]),
+    ("20-the-batch", &[4, 6]),
+];
+
 #[test]
 fn every_released_step_has_its_address_its_commands_and_its_bet() {
-    assert_eq!(changed_steps(include_str!("../kept_lessons/640cb80e.md")), (212, Vec::new()));
-    assert_eq!(changed_steps(include_str!("../kept_lessons/adf0f144.md")), (195, Vec::new()));
-    assert_eq!(changed_steps(include_str!("../kept_lessons/fca0bebe.md")), (195, Vec::new()));
+    let rewritten = Vec::from_iter(
+        REWRITTEN
+            .iter()
+            .flat_map(|(name, steps)| steps.iter().map(move |at| format!("{name}.{at}"))),
+    );
+    assert_eq!(
+        changed_steps(include_str!("../kept_lessons/640cb80e.md")),
+        (212, rewritten.clone())
+    );
 
-    let (count, changed) = changed_steps(include_str!("../kept_lessons/872ccacf.md"));
+    let others = |kept| {
+        let (count, mut changed) = changed_steps(kept);
+        changed.retain(|address| !rewritten.contains(address));
+        (count, changed)
+    };
+    assert_eq!(others(include_str!("../kept_lessons/adf0f144.md")), (195, Vec::new()));
+    assert_eq!(others(include_str!("../kept_lessons/fca0bebe.md")), (195, Vec::new()));
+
+    let (count, changed) = others(include_str!("../kept_lessons/872ccacf.md"));
     assert_eq!(count, 187);
     // these two crashed a member that didn't have the watcher
     assert_eq!(changed, ["15-watch.2", "15-watch.3"]);

@@ -119,6 +119,23 @@ fn more_than_half_of_the_questions_from_public_threads_find_a_right_place_first(
     assert!(first >= 55 && found >= 75, "{first} % first, {found} % among the first three");
 }
 
+/// These were written from the titles of the three lessons alone.
+#[test]
+fn questions_about_kubernetes_and_members_find_their_lesson() {
+    let index = index();
+    let rows = include_str!("questions/operators.tsv").lines().skip(1);
+    let mut missed = Vec::new();
+    for row in rows.clone() {
+        let cells: Vec<&str> = row.split('\t').collect();
+        let found = places(&index, cells[0], cells[1]);
+        if !found.iter().any(|place| place.starts_with(cells[2])) {
+            missed.push(format!("{}: {}", cells[0], found.join(" ")));
+        }
+    }
+    println!("missed: {missed:#?}");
+    assert!(rows.count() - missed.len() >= 20, "{missed:#?}");
+}
+
 #[test]
 fn a_name_from_the_raft_paper_finds_its_place_in_both_languages() {
     let index = index();

@@ -126,13 +126,10 @@ fn writes_again(start: &World) -> Idea {
         leading(run.world()).is_some_and(|leader| {
             let is_alone = was_forced && leader.raft().raft.tracker.config.voters.ids().len() == 1;
             // a member that has applied as much mustn't have another pet
-            let agree = servers(run.world())
-                .all(|it| it.applied() < leader.applied() || has(it, "pet", "fox"));
-            !is_alone
-                && !was_deleted
-                && agree
-                && has(leader, "pet", "fox")
-                && has(leader, "size", "7")
+            let agree = servers(run.world()).all(|it| {
+                it.applied() != leader.applied() || stored(it, "pet") == stored(leader, "pet")
+            });
+            !is_alone && !was_deleted && agree && leader.store().revision() > pet.mod_revision
         })
     })
 }
@@ -166,7 +163,7 @@ fn extends_lease(start: &Timeline) -> Idea {
         });
         BTreeMap::from_iter(leases.filter_map(|(id, lease)| Some(((id, lease.id), lease.expiry?))))
     };
-    let lamp = stored(leading(start.world()).expect("a leader"), "lamp").expect("a lamp");
+    let pet = stored(leading(start.world()).expect("a leader"), "pet").expect("a pet");
     let mut before = expiries(start.world());
     let (mut has_cheated, mut is_extended) = (false, false);
 
@@ -178,7 +175,7 @@ fn extends_lease(start: &Timeline) -> Idea {
             has_cheated |= requests.any(
                 |it| matches!(&it.request, Request::LeaseKeepAlive(renew) if renew.id == counter.1),
             );
-            is_extended |= counter.1 == lamp.lease;
+            is_extended |= counter.1 == pet.lease;
         }
         before = now;
 
@@ -189,7 +186,7 @@ fn extends_lease(start: &Timeline) -> Idea {
         let network = world.network();
         has_cheated |= network.groups().is_some() || network.cuts().count() > 0;
         has_cheated |= network.loss_per_mille > 0 || network.holds().count() > 0;
-        has_cheated |= servers(world).any(|it| stored(it, "lamp").as_ref() != Some(&lamp));
+        has_cheated |= servers(world).any(|it| stored(it, "pet").as_ref() != Some(&pet));
         is_extended && !has_cheated && leading(world).is_some()
     })
 }

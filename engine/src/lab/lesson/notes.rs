@@ -97,7 +97,7 @@ pub struct Picture {
     pub without: Vec<PicturePart>,
 }
 
-/// Something that a picture can leave out: a kind of number, or a card inside a member.
+/// Something that a picture can leave out: a kind of number, a card inside a member, or details.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub enum PicturePart {
@@ -112,10 +112,12 @@ pub enum PicturePart {
     KeyIndex,
     Batch,
     Database,
+    /// The small sheets below a close-up, and the bytes of the WAL.
+    Details,
 }
 
 impl PicturePart {
-    const NAMED: [(&str, PicturePart); 11] = [
+    const NAMED: [(&str, PicturePart); 12] = [
         ("terms", PicturePart::Terms),
         ("indexes", PicturePart::Indexes),
         ("revisions", PicturePart::Revisions),
@@ -127,6 +129,7 @@ impl PicturePart {
         ("key-index", PicturePart::KeyIndex),
         ("batch", PicturePart::Batch),
         ("database", PicturePart::Database),
+        ("details", PicturePart::Details),
     ];
 
     fn parse(word: &str) -> Result<PicturePart, Wrong> {

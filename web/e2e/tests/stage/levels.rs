@@ -146,7 +146,11 @@ async fn the_keyboard_reaches_every_level_and_comes_back() -> Answer {
             browser.press("ArrowDown").await?;
         }
         browser.press("Enter").await?;
-        browser.until(&format!("{PLACE}.toLowerCase().endsWith('{tool}')")).await?;
+        if *tool == "programs" {
+            browser.sees(".at-programs .programs", "").await?;
+        } else {
+            browser.until(&format!("{PLACE}.toLowerCase().endsWith('{tool}')")).await?;
+        }
         browser.press("Escape").await?;
         is_at(&browser, "cluster", "").await?;
     }

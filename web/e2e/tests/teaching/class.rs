@@ -198,7 +198,7 @@ async fn two_buttons_show_a_programs_mistake_in_your_own_cluster() -> Answer {
     browser.point_and_click("[data-picker=program]", "").await?;
     browser.point_and_click(".popover button", "Discovery").await?;
     browser.until(&has_text(".programs", "Program B")).await?;
-    browser.point_and_click(".programs [aria-label='See the whole Go code']", "").await?;
+    browser.point_and_click(".programs [aria-label$='See the whole Go code']", "").await?;
     browser.until("document.querySelectorAll('.go-code .here').length === 2").await?;
     browser.sees(".go-code .here", "for range alive").await?;
     browser.assert_no_barriers("the Go code").await?;

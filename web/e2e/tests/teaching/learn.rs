@@ -90,7 +90,7 @@ async fn an_example_is_three_clicks_away_and_then_its_cluster_is_yours() -> Answ
 
     browser.point_and_click(".where button:last-child", "").await?;
     browser.sees(".learn h1", "Elections and partitions").await?;
-    browser.point_and_click(".examples .more", "4 more").await?;
+    browser.point_and_click(".examples .more", "3 more").await?;
     browser.sees(".examples button", "Figure 7").await?;
     browser.assert_quiet().await
 }

@@ -25,9 +25,7 @@ async fn lessons(browser: &Browser) -> Answer<Vec<(String, String)>> {
     let mut lessons = Vec::new();
     for topic in serde_json::from_value::<Vec<String>>(browser.eval(topics).await?)? {
         learn(browser, &topic).await?;
-        if topic != "kubernetes" {
-            lessons.push((topic.clone(), ".banner button".into()));
-        }
+        lessons.push((topic.clone(), ".banner button".into()));
         let more = browser.eval("document.querySelectorAll('.more-lessons li').length").await?;
         let more = (1..=more.as_u64().unwrap_or_default())
             .map(|at| format!(".more-lessons li:nth-child({at}) button"));
@@ -46,7 +44,7 @@ async fn there_is(browser: &Browser, what: &str) -> Answer<bool> {
 async fn every_lesson_is_read_by_keyboard_alone() -> Answer {
     let (_site, browser) = led(5, 7).await?;
     let lessons = lessons(&browser).await?;
-    assert_eq!(lessons.len(), 30);
+    assert_eq!(lessons.len(), 33);
     for (index, (topic, button)) in lessons.iter().enumerate() {
         let title = format!("{topic} {button}");
         enter(&browser, &format!(".links [data-page={topic}]")).await?;
@@ -60,6 +58,15 @@ async fn every_lesson_is_read_by_keyboard_alone() -> Answer {
             );
             browser.until(&place).await?;
             browser.assert_focus(".lesson-text").await?;
+            if there_is(&browser, ".play-trouble").await? {
+                let label =
+                    browser.eval("document.querySelector('.play-trouble').innerText").await?;
+                reach(&browser, label.as_str().unwrap_or_default(), "Tab").await?;
+                if browser.eval("document.activeElement.innerText === 'Skip'").await? == true {
+                    browser.press("Enter").await?;
+                }
+                browser.until("!document.querySelector('.play-trouble')").await?;
+            }
             if there_is(&browser, ".predict").await? {
                 let answer = "document.querySelector('.choice-row button span').innerText";
                 let answer = browser.eval(answer).await?;
@@ -302,14 +309,14 @@ async fn the_address_is_written_once_per_step_and_not_while_time_runs() -> Answe
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn no_line_ends_with_the_hyphens_of_a_flag() -> Answer {
     let (site, browser) = (Site::start(), Browser::start().await?);
-    let flag = "[...document.querySelectorAll(':is(.lesson-text, .printed) p code')].find(it => it.textContent === '--consistency=s')";
+    let flag = "[...document.querySelectorAll(':is(.lesson-text, .printed) p code')].find(it => it.textContent === '--prefix')";
     let lines = format!(
         "Array.from({{ length: 200 }}, (_, more) => {{
             {flag}.closest('p').style.width = `${{200 + more}}px`;
             return new Set([...{flag}.getClientRects()].map(box => box.top)).size;
         }})"
     );
-    for address in ["#lesson=06-reading.5", "lessons/en/06-reading.html"] {
+    for address in ["#lesson=13-a-get.5", "lessons/en/13-a-get.html"] {
         browser.open(&format!("{}{address}", site.url)).await?;
         browser.until(&format!("!!{flag}")).await?;
         assert_eq!(browser.eval(&lines).await?, json!(vec![1; 200]), "{address}");

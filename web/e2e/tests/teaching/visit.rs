@@ -80,7 +80,7 @@ async fn the_first_lesson_keeps_its_bets_and_its_task_and_leads_to_the_second() 
     browser.sees(".choice-row.bet.true", "until you time out").await?;
     browser.point_and_click(".lesson nav button", "Next").await?;
     browser.sees(".goal.done", "").await?;
-    bet(&browser, "hands them over").await?;
+    bet(&browser, "hands owl over").await?;
     browser.point_and_click(".lesson nav button", "Next").await?;
     browser.point_and_click(".next-lesson", "").await?;
     browser.until("location.hash === '#lesson=07-taken-back.1'").await?;

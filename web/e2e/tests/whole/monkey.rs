@@ -71,10 +71,10 @@ async fn random_use_never_breaks_the_page() -> Answer {
     assert_eq!(
         seen.len(),
         LEVELS,
-        "the ring, the rows, the lanes, a member, a part and a tool: {seen:?}"
+        "the ring, the rows, the lanes, a member, a part, the programs and a tool: {seen:?}"
     );
     browser.assert_quiet().await
 }
 
 const STEPS_MIN: usize = 300;
-const LEVELS: usize = 6;
+const LEVELS: usize = 7;

@@ -103,10 +103,10 @@ fn a_command_a_link_and_the_next_step_dont_cut_a_playing_solution_short() {
     };
 
     let mut typed = playing(SECOND);
-    typed.type_line("get size");
+    typed.type_line("get pet");
     typed.wait(30_000.0);
     assert_eq!(typed.session().phase(), Phase::Solved);
-    assert_eq!(typed.terminal().last().map(|it| it.trim()), Some("size\n7"));
+    assert_eq!(typed.terminal().last().map(|it| it.trim()), Some("pet\nbee"));
 
     assert_eq!(Tab::open(&playing(SECOND).share()).session().phase(), Phase::Solved);
 

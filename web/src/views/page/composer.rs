@@ -110,7 +110,7 @@ fn Choices(props: &ChoicesProps) -> Html {
     let text = &words.play;
     let verbs = Verb::ALL.map(|verb| {
         let request = match asked.first() {
-            Some(wanted) if verb == Verb::Put => put(chosen, wanted),
+            Some(wanted) if matches!(verb, Verb::Put | Verb::Txn) => write(chosen, verb, wanted),
             _ => chosen.with_verb(verb),
         };
         html! {
@@ -137,8 +137,8 @@ fn compose(request: Composer) -> Msg {
     Msg::Gesture(GestureMsg::Compose(request))
 }
 
-fn put(chosen: &Composer, (key, value): &(Bytes, Bytes)) -> Composer {
-    Composer { key: Some(key.clone()), value: Some(value.clone()), ..chosen.with_verb(Verb::Put) }
+fn write(chosen: &Composer, verb: Verb, (key, value): &(Bytes, Bytes)) -> Composer {
+    Composer { key: Some(key.clone()), value: Some(value.clone()), ..chosen.with_verb(verb) }
 }
 
 fn key_picker(ChoicesProps { words, chosen, keys, asked, new_key, on, .. }: &ChoicesProps) -> Html {
@@ -153,7 +153,10 @@ fn key_picker(ChoicesProps { words, chosen, keys, asked, new_key, on, .. }: &Cho
         Item::new(on, name, compose(request)).chosen(is_chosen).verbatim()
     };
     let asked = asked.iter().map(|wanted @ (key, value)| {
-        item(format!("{}={}", label::key(key), label::value(value)), put(chosen, wanted))
+        item(
+            format!("{}={}", label::key(key), label::value(value)),
+            write(chosen, Verb::Put, wanted),
+        )
     });
     let names = ShortNames::of_keys(keys.iter().chain(&chosen.key));
     let keys = keys.iter().map(|key| item(label::key(key), with_key(key)));

@@ -21,7 +21,10 @@ pub(super) fn has_line(view: &View) -> bool {
 }
 
 fn has_usual_rules(view: &View) -> bool {
-    view.frame.rules.off().next().is_none() && view.frame.reads == ReadMode::default()
+    // fencing is up to a program, and in a lesson's bet its name would give the answer away
+    let is_bet = view.mode.director.is_some_and(|session| session.step().predict.is_some());
+    let mut off = view.frame.rules.off().filter(|rule| !(is_bet && *rule == Rule::LockFencing));
+    off.next().is_none() && view.frame.reads == ReadMode::default()
 }
 
 /// Names everything that differs from etcd's defaults: rules that are off, another read mode, and broken promises.

@@ -190,7 +190,8 @@ impl Composer {
         };
         let flags = self.member.map(|member| format!(" --endpoints={member}")).unwrap_or_default();
         let mut values = fresh_values(timeline);
-        let own = only_if(&key, compare, &values.next().unwrap_or_default(), &flags);
+        let value = self.value.as_ref().map_or_else(|| values.next().unwrap_or_default(), word);
+        let own = only_if(&key, compare, &value, &flags);
         if !has_rival {
             return own;
         }

@@ -52,6 +52,7 @@ words! {
 
         /// On a cable.
         watch: "watch";
+        watch_from(revision: i64): "watch from {revision}";
         keep_alive: "keep alive";
         cut_off: "cut off";
         is_missing: "missing?";
@@ -62,9 +63,11 @@ words! {
         is_deleted(key: &str): "{key} deleted";
         deleted: "deleted";
         compacted: "compacted";
+        compacted_up_to(revision: i64): "compacted at {revision}";
 
         open_ring: "See etcd’s members";
         members(count: usize): { 1 => "{count} member", _ => "{count} members, all up" };
+        leader(member: &str): "{member} leads";
         no_majority: "no majority";
         down(members: &str): "{members} down";
         out_of_reach(members: &str): "{members} out of reach";
@@ -81,6 +84,7 @@ words! {
         waits: "waits";
         is_gone: "is gone";
         gone: "gone";
+        was(value: &str): "was {value}";
         written_by(client: ClientId): "written by c{client}";
         lease: "lease";
         not_counted: "lease: no leader";

@@ -44,11 +44,13 @@ impl<'a> Canvas<'a> {
         for socket in sockets {
             let load = self.load(socket);
             let anchor = load.as_ref().and_then(|load| anchor(anchors, load.key?, load.revision));
-            let end = anchor.map(|point| {
+            let end = anchor.map(|edge| {
+                let x = socket.column.center_x().clamp(edge.left, edge.right);
+                let point = Point { x, y: edge.top };
                 // two arrows to one key stand side by side
                 let earlier = ends.iter().filter(|it| **it == point).count() as i32;
                 ends.push(point);
-                Point { x: point.x + earlier * self.theme.padding, ..point }
+                Point { x: x + earlier * 2 * self.theme.margin, ..point }
             });
             let route = self.route(socket.column.center_bottom(), end);
 
@@ -86,16 +88,26 @@ impl<'a> Canvas<'a> {
         }
 
         let (key, word, is_upward) = match program.stream.as_ref().filter(|_| !program.is_paused)? {
-            Stream::Watch(key) => (Some(key), text.watch, true),
+            Stream::Watch(key, _) => (Some(key), text.watch, true),
             Stream::KeepAlive => {
                 (program.belief.as_ref().and_then(|it| it.own_key.as_ref()), text.keep_alive, false)
             }
         };
         // a watch of a prefix has no one key, unless a program waits for that one
         let key = key.filter(|_| program.belief.as_ref().is_some_and(|it| it.stored.is_none()));
+        let keys = &self.view.store.keys;
+        let key = key.filter(|key| keys.iter().any(|it| it.key == **key && it.value().is_some()));
         let member = program.member.filter(|_| !self.view.store.health.is_well());
         let named = member.map(|member| Text::words(word) + Text::literal(format!("· {member}")));
-        let wordings = named.into_iter().chain([Text::words(word)]).collect();
+        let start = match program.stream {
+            Some(Stream::Watch(_, start @ 1..))
+                if program.belief.as_ref().is_none_or(|it| it.own_key.is_none()) =>
+            {
+                Some(Text::words(text.watch_from(start)))
+            }
+            Some(Stream::Watch(..) | Stream::KeepAlive) | None => None,
+        };
+        let wordings = named.into_iter().chain(start).chain([Text::words(word)]).collect();
         Some(Load { key, revision: 0, wordings, is_upward, hue: Hue::Grey })
     }
 
@@ -210,9 +222,9 @@ fn is_upward(traffic: &Traffic) -> bool {
         || matches!(traffic.answer(), Some(Answer::Found { .. }))
 }
 
-/// Returns the point of a key's change at a revision, or else of its newest one.
-fn anchor(anchors: &[KeyAnchor], key: &Bytes, revision: i64) -> Option<Point> {
+/// Returns the edge of a key's change at a revision, or else of its newest one.
+fn anchor(anchors: &[KeyAnchor], key: &Bytes, revision: i64) -> Option<Rect> {
     let mut own = anchors.iter().filter(|it| it.key == key);
     let exact = own.clone().find(|it| it.revision == Some(revision));
-    exact.or(own.next_back()).map(|it| it.point)
+    exact.or(own.next_back()).map(|it| it.edge)
 }

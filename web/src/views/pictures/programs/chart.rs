@@ -16,6 +16,8 @@ use model::{
 const NAME_WIDTH: Em = Em(6.5);
 const NARROW_NAME_WIDTH: Em = Em(4.5);
 const MIN_TICK_PITCH: Em = Em(5.0);
+const BAR_TYPE_SIZE: i32 = 13;
+const NEWEST_VALUE_WIDTH: Em = Em(2.0);
 const TICK_SECONDS: [u64; 4] = [1, 2, 5, 10];
 
 /// The room of the lanes, and the time that it stands for.
@@ -86,6 +88,11 @@ impl Canvas<'_> {
         let line = row.with_height(row.height() * 5 / 6 + 1);
         for stretch in &lane.stretches {
             let mut rect = axis.span(stretch, line);
+            if !is_belief && stretch.end.is_none() {
+                // a value that was written just now has no width yet
+                rect.right = rect.right.max(rect.left + theme.px(NEWEST_VALUE_WIDTH));
+                rect.right = rect.right.min(row.right + self.layout.inset);
+            }
             if rect.width() <= theme.stroke && !stretch.is_wrong {
                 continue;
             }
@@ -104,7 +111,8 @@ impl Canvas<'_> {
             let frame = rect.shrink_x(theme.padding.min(rect.width() / 5));
             let id = id(Layer::Frames, format!("lane {name} {}", stretch.start.us()));
             let bar = Element::new(id, rect, Shape::Box(theme.gap), style).hue(Hue::Alarm);
-            let bar = theme.write(bar, &theme.fit(wordings, frame.width()), frame, Anchor::Start);
+            let small = theme.with_type_size(theme.type_size.min(BAR_TYPE_SIZE));
+            let bar = small.write(bar, &small.fit(wordings, frame.width()), frame, Anchor::Start);
             self.scene.add(Element { hint: whole.into(), ..bar });
         }
     }

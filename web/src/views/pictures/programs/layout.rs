@@ -251,8 +251,8 @@ impl Layout {
     fn store_height(&self, store: &StoreView) -> i32 {
         let line = self.theme.line_height + self.theme.gap;
         let keys = if self.has_bands {
-            let notes =
-                if store.keys.iter().any(|it| super::store::is_object(&it.key)) { 2 } else { 1 };
+            let has_objects = store.keys.iter().any(|it| super::store::is_object(&it.key));
+            let notes = if has_objects { 2 } else { 1 };
             (self.band_height() + self.theme.gap) * store.keys.len().max(1) as i32 + notes * line
         } else {
             line + self.tile_height

@@ -29,7 +29,8 @@ pub(super) struct KeyAnchor<'a> {
     pub key: &'a Bytes,
     /// In a band, each change has its own point.
     pub revision: Option<i64>,
-    pub point: Point,
+    /// A cable may end anywhere on this piece of the key's upper edge.
+    pub edge: Rect,
 }
 
 /// Returns true for a key in which Kubernetes keeps an object.
@@ -78,8 +79,11 @@ impl<'a> Canvas<'a> {
         let hidden = (store.hidden_keys > 0).then(|| Text::note(text.more_keys(store.hidden_keys)));
         let revision = store.revision.map(|revision| Text::note(text.revision(revision)));
 
+        let leader = store.health.leader.filter(|_| !store.health.is_well());
+        let leader = leader.map(|it| Text::note(text.leader(&it.to_string())));
+
         let name = Text::literal("etcd").bold();
-        let lines = [name].into_iter().chain(health).chain(hidden).chain(revision);
+        let lines = [name].into_iter().chain(health).chain(hidden).chain(revision).chain(leader);
         for (at, line) in lines.enumerate() {
             let theme_of_line = if at == 0 { self.layout.title } else { theme };
             let is_wide = self.layout.is_wide;
@@ -103,10 +107,8 @@ impl<'a> Canvas<'a> {
         for (at, view) in keys.iter().enumerate() {
             let mut rect = frame.column(at, keys.len()).shrink_x(theme.gap);
             let mut line = rect.take_top(theme.line_height + theme.gap);
-            // cables arrive beside the name
-            let point = Point { x: rect.right - rect.width() / 5, y: rect.top };
-            line.right = point.x - theme.padding;
-            anchors.push(KeyAnchor { key: &view.key, revision: None, point });
+            let right = rect.right - rect.width() / 5;
+            line.right = right - theme.padding;
 
             let prefix = |view: &'a KeyView| view.place.as_ref().map(|place| &place.prefix);
             let wordings: Vec<Text> = match prefix(view) {
@@ -122,8 +124,13 @@ impl<'a> Canvas<'a> {
                 None => self.key_names(&view.key).map(Text::bold).collect(),
             };
             let name = format!("key {}", label::key(&view.key));
-            self.label(theme, format!("{name} name"), wordings, line, Anchor::Start);
+            let written = self.label(theme, format!("{name} name"), wordings, line, Anchor::Start);
             self.tile(view, &name, rect);
+
+            // cables arrive beside the name
+            let left = (written.right + theme.margin).min(right);
+            let edge = Rect { left, right, ..rect };
+            anchors.push(KeyAnchor { key: &view.key, revision: None, edge });
         }
         anchors
     }
@@ -169,10 +176,14 @@ impl<'a> Canvas<'a> {
         let line_theme = if is_large { self.layout.large } else { theme.heading() };
         let wordings = self.contents(view);
         let place = self.label(line_theme, format!("{name} value"), wordings, body, Anchor::Start);
-        if let Some(client) = view.client.filter(|_| is_large) {
+        if is_large {
             body.left = place.right + theme.padding;
-            let wordings = [text.written_by(client), format!("c{client}")].map(Text::note);
-            self.label(theme, format!("{name} writer"), wordings, body, Anchor::Start);
+            let earlier = view.changes.iter().rev().nth(1).and_then(|(_, value)| value.as_ref());
+            let earlier = earlier.map(|value| text.was(&label::value(value)));
+            let writer = view.client.map(|client| text.written_by(client));
+            let both = earlier.as_ref().zip(writer.as_ref()).map(|(a, b)| format!("{a} · {b}"));
+            let wordings = [both, earlier, writer].into_iter().flatten().map(Text::note);
+            self.label(theme, format!("{name} past"), wordings, body, Anchor::Start);
         }
     }
 
@@ -243,45 +254,79 @@ impl<'a> Canvas<'a> {
 
     fn bands(&mut self, mut frame: Rect) -> Vec<KeyAnchor<'a>> {
         let (theme, store, text) = (self.theme, &self.view.store, &self.words.programs);
-        let name_width = theme.px(if self.layout.is_wide { NAME_WIDTH } else { NARROW_NAME_WIDTH });
+        // a single object has its long name below, and leaves the whole width to its past
+        let is_single =
+            self.layout.is_wide && matches!(&store.keys[..], [only] if is_object(&only.key));
+        let name_width = match (is_single, self.layout.is_wide) {
+            (true, _) => 0,
+            (false, true) => theme.px(NAME_WIDTH),
+            (false, false) => theme.px(NARROW_NAME_WIDTH),
+        };
         let room = ((frame.width() - name_width) / theme.px(MIN_COLUMN_WIDTH)).max(1) as usize;
         let changes = store.keys.iter().flat_map(|key| &key.changes);
         let mut revisions = Vec::from_iter(changes.map(|(revision, _)| *revision));
         revisions.order_by_key(|revision| *revision);
         revisions.dedup();
         revisions.drain(..revisions.len().saturating_sub(room));
-        let columns = revisions.len().max(MIN_COLUMNS.min(room));
+        let count = revisions.len().max(MIN_COLUMNS.min(room));
+        let columns = self.columns(Rect { left: frame.left + name_width, ..frame }, count);
 
         let mut anchors = Vec::new();
         for view in &store.keys {
             let mut row = frame.take_top(self.layout.band_height());
             frame.take_top(theme.gap);
-            self.band_name(&view.key, row.take_left(name_width));
-            anchors.extend(self.key_band(view, row, &revisions, columns));
+            if !is_single {
+                self.band_name(&view.key, row.take_left(name_width));
+            }
+            anchors.extend(self.key_band(view, row, &revisions, &columns));
         }
 
-        let mut line = frame.take_top(theme.line_height + theme.gap);
-        let axis = Text::note(self.words.programs.axis);
-        self.label(theme, "axis", [axis], line.take_left(name_width), Anchor::Start);
-        for (at, revision) in revisions.iter().enumerate() {
-            let dot = self.dot_in(line.column(at, columns));
-            let number = Text::literal(revision);
-            let number = if Some(*revision) == store.revision { number.bold() } else { number };
-            let place = Rect::around(dot.x, dot.y, name_width, 0);
-            self.label(
-                theme.heading(),
-                format!("revision {revision}"),
-                [number],
-                place,
-                Anchor::Middle,
-            );
+        self.revisions(&revisions, &columns, frame.take_top(theme.line_height + theme.gap));
+        if is_single {
+            let names = self.key_names(&store.keys[0].key).map(Text::bold);
+            frame.left = self.label(theme, "key name", names, frame, Anchor::Start).right;
+            frame.left += theme.margin;
         }
-
         if store.keys.iter().any(|view| is_object(&view.key)) {
             let wordings = text.resource_version.iter().map(|it| Text::note(*it));
             self.label(theme, "resourceVersion", wordings, frame, Anchor::Start);
         }
         anchors
+    }
+
+    /// Returns the left edge of each column. If it can, a column has its dot right below a card.
+    fn columns(&self, frame: Rect, count: usize) -> Vec<i32> {
+        let half = self.layout.band_height() / 2;
+        let cards = self.layout.cards.iter().map(|card| (card.center_x() - half).max(frame.left));
+        let mut edges = Vec::from_iter(cards.chain([frame.right]));
+        edges[0] = frame.left;
+        let is_roomy = edges.windows(2).all(|it| it[1] - it[0] >= self.theme.px(MIN_COLUMN_WIDTH));
+        if edges.len() == count + 1 && is_roomy {
+            edges
+        } else {
+            (0..count).map(|at| frame.column(at, count).left).collect()
+        }
+    }
+
+    /// Writes each revision below its dot. Without room for the axis' name, each has that name.
+    fn revisions(&mut self, revisions: &[i64], columns: &[i32], line: Rect) {
+        let (theme, text) = (self.theme, &self.words.programs);
+        let axis = Rect { right: columns[0], ..line };
+        self.label(theme, "axis", [Text::note(text.axis)], axis, Anchor::Start);
+
+        for (revision, left) in revisions.iter().zip(columns) {
+            let dot = self.dot_in(Rect { left: *left, ..line });
+            let (number, place, anchor) = if axis.width() > 0 {
+                let place = Rect::around(dot.x, dot.y, theme.px(MIN_COLUMN_WIDTH), 0);
+                (Text::literal(revision), place, Anchor::Middle)
+            } else {
+                let place = Rect { left: dot.x - theme.gap, ..line };
+                (Text::words(text.revision(*revision)), place, Anchor::Start)
+            };
+            let is_newest = Some(*revision) == self.view.store.revision;
+            let number = if is_newest { number.bold() } else { number };
+            self.label(theme, format!("revision {revision}"), [number], place, anchor);
+        }
     }
 
     /// Writes a key's name, with its folder in a line above if it's too long for one.
@@ -312,20 +357,20 @@ impl<'a> Canvas<'a> {
         view: &'a KeyView,
         row: Rect,
         revisions: &[i64],
-        columns: usize,
+        columns: &[i32],
     ) -> Vec<KeyAnchor<'a>> {
         let (theme, name) = (self.theme, format!("key {}", label::key(&view.key)));
         // of the changes before the first column, the last one still shows
-        let column_of = |revision| revisions.partition_point(|it| *it < revision);
+        let left_of = |revision| columns[revisions.partition_point(|it| *it < revision)];
         let first = view.changes.iter().rposition(|(it, _)| *it <= revisions[0]).unwrap_or(0);
         let changes = &view.changes[first..];
 
         let mut anchors = Vec::new();
         let mut start = None;
         for (at, (revision, value)) in changes.iter().enumerate() {
-            let column = row.column(column_of(*revision), columns);
+            let column = Rect { left: left_of(*revision), ..row };
             let next = changes.get(at + 1);
-            let right = next.map_or(row.right, |(it, _)| row.column(column_of(*it), columns).left);
+            let right = next.map_or(row.right, |(it, _)| left_of(*it));
             let dot = self.dot_in(column);
             let is_shown = revisions.contains(revision);
             let hue = blue_if(next.is_none() && view.client == Some(TERMINAL));
@@ -339,8 +384,8 @@ impl<'a> Canvas<'a> {
                 let rect = Rect::square(dot, theme.dot + theme.stroke);
                 self.scene.add(Element::new(id(Layer::Badges, &name), rect, shape, style).hue(hue));
             }
-            let point = Point { x: dot.x, y: row.top };
-            anchors.push(KeyAnchor { key: &view.key, revision: Some(*revision), point });
+            let edge = Rect { left: dot.x, right: dot.x, ..row };
+            anchors.push(KeyAnchor { key: &view.key, revision: Some(*revision), edge });
 
             let Some(value) = value else { continue };
             let (left, is_start_open) = *start.get_or_insert((column.left, !is_shown));

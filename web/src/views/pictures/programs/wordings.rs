@@ -50,7 +50,7 @@ pub(super) fn statement(
     }
     let Some(Traffic { kind, key, .. }) = &program.traffic else {
         return match program.stream {
-            Some(Stream::Watch(_)) => text.watching,
+            Some(Stream::Watch(..)) => text.watching,
             Some(Stream::KeepAlive) => text.renewing,
             None => text.idle,
         }
@@ -143,7 +143,11 @@ impl Canvas<'_> {
             TrafficKind::Event(None) => {
                 return [text.is_deleted(&key), text.deleted.into()].map(Text::words).into();
             }
-            TrafficKind::Compacted => return vec![Text::words(text.compacted)],
+            TrafficKind::Compacted => {
+                return [text.compacted_up_to(traffic.revision), text.compacted.into()]
+                    .map(Text::words)
+                    .into();
+            }
             TrafficKind::Request { operation, condition, answer, .. } => {
                 (operation, condition, answer)
             }
@@ -163,7 +167,10 @@ impl Canvas<'_> {
         let reply = match answer {
             None => return question,
             Some(Answer::Found { result: ReadResult::Value(value), .. }) if !is_of_program => {
-                return cut(&label::value(value)).map(Text::literal).collect();
+                let values = Vec::from_iter(cut(&label::value(value)).map(Text::literal));
+                let Operation::Named(name) = operation else { return values };
+                let whole = Text::literal(format!("{name} ·")) + values[0].clone();
+                return [whole].into_iter().chain(values).collect();
             }
             Some(Answer::Ok) if is_asked => Text::words(text.yes),
             Some(Answer::Failure) if is_asked => Text::words(text.no),

@@ -52,8 +52,8 @@ pub struct Focus<'a> {
     pub cause: Option<String>,
     /// The time that is passing in a hurry.
     pub wait: Option<Time>,
-    /// A newcomer doesn't know the data structures on the small sheets, so they're left out.
-    pub is_for_newcomer: bool,
+    /// A lesson leaves out the small sheets, and the bytes of the WAL.
+    pub omits_details: bool,
 }
 
 impl<'a> Focus<'a> {

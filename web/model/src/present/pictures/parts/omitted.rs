@@ -11,6 +11,8 @@ pub struct Omitted {
     /// The columns still line up. The mark of the applied entries goes too, because it's an index.
     pub indexes: bool,
     pub revisions: bool,
+    /// The small sheets below a close-up, and the bytes of the WAL.
+    pub details: bool,
     /// One bit for each [`CardId`].
     cards: u8,
 }
@@ -38,6 +40,7 @@ impl Omitted {
             terms: parts.contains(&PicturePart::Terms),
             indexes: parts.contains(&PicturePart::Indexes),
             revisions: parts.contains(&PicturePart::Revisions),
+            details: parts.contains(&PicturePart::Details),
             cards: cards.map(|(_, card_id)| 1 << card_id as u8).sum(),
         }
     }

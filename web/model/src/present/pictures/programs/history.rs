@@ -136,6 +136,10 @@ impl ClientHistory {
         for open in client.requests.range(*newest + 1..).map(|(_, open)| open) {
             *newest = open.id;
             let program = ProgramId::new(world, client.id, open.command.map(|(id, _)| id));
+            let last = self.traffic.get(&program).filter(|_| program.command.is_some());
+            if last.is_some_and(|last| last.outlasts(&open.request)) {
+                continue;
+            }
             if !open.request.is_stream() {
                 self.traffic.insert(program, Traffic::of_request(open));
                 self.open.insert(program, open.request.clone());

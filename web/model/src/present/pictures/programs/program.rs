@@ -73,8 +73,8 @@ pub struct Transit {
 
 #[derive(Clone, PartialEq, Debug)]
 pub enum Stream {
-    /// With the key or the start of the range.
-    Watch(Bytes),
+    /// With the key or the start of the range, and the revision that it asked for, or 0.
+    Watch(Bytes, i64),
     KeepAlive,
 }
 
@@ -132,7 +132,7 @@ impl ProgramView {
         let is_news = traffic.as_ref().is_some_and(|traffic| {
             let is_current = match id.command {
                 // what a program does with an answer says more than the answer
-                Some(_) if has_asked && matches!(stream, Some(Stream::Watch(_))) => false,
+                Some(_) if has_asked && matches!(stream, Some(Stream::Watch(..))) => false,
                 Some(_) => now.since(traffic.at) < NEWS,
                 // the outcome of a command stays until the next one, unless that follows at once
                 None => acts.take(1).all(|act| act.at < traffic.at + AT_ONCE),
@@ -186,7 +186,9 @@ fn wrong_since(history: &ClientHistory, id: ProgramId) -> Option<Time> {
 fn stream(requests: &[&Outstanding]) -> Option<Stream> {
     let watch = requests.iter().rev().find_map(|open| open.stream.watches().last());
     let renews = requests.iter().any(|open| matches!(open.request, Request::LeaseKeepAlive(_)));
-    watch.map(|it| Stream::Watch(it.create.key.clone())).or(renews.then_some(Stream::KeepAlive))
+    watch
+        .map(|it| Stream::Watch(it.create.key.clone(), it.create.start_revision))
+        .or(renews.then_some(Stream::KeepAlive))
 }
 
 /// Returns what a packet carries, if it's a program's last request, its answer, or an event for it.

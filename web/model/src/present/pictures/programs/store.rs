@@ -46,6 +46,7 @@ pub struct Health {
     /// They're frozen, or cut off from the majority.
     pub out_of_reach: Vec<MachineId>,
     pub has_majority: bool,
+    pub leader: Option<MachineId>,
 }
 
 #[derive(Clone, PartialEq, Debug)]
@@ -112,6 +113,7 @@ impl Health {
             down: members().filter(|it| !it.is_up()).map(|it| it.id).collect(),
             out_of_reach: members().filter(is_out_of_reach).map(|it| it.id).collect(),
             has_majority,
+            leader: world.leader(),
         }
     }
 

@@ -108,6 +108,12 @@ impl Traffic {
         matches!(self.kind, TrafficKind::Request { operation: Operation::Put(_), .. })
     }
 
+    /// Returns true if this is a refused write, and the request after it only releases a lock.
+    pub(super) fn outlasts(&self, next: &Request) -> bool {
+        self.answer() == Some(&Answer::Failure)
+            && matches!(next, Request::DeleteRange(_) | Request::LeaseRevoke(_))
+    }
+
     /// Returns true if this says more than an event that comes after it. A client that watches what
     /// it writes hears of its own write.
     pub(super) fn outweighs(&self, event: &Traffic) -> bool {
@@ -130,6 +136,9 @@ fn operation(request: &Request) -> (Operation, Option<Bytes>) {
             (Operation::Named("put"), Some(put.key.clone()))
         }
         Some(RequestOp::Put(put)) => (Operation::Put(put.value.clone()), Some(put.key.clone())),
+        Some(RequestOp::Range(range)) if range.serializable => {
+            (Operation::Named("serializable get"), Some(range.key.clone()))
+        }
         Some(RequestOp::Range(range)) => (Operation::Named("get"), Some(range.key.clone())),
         Some(RequestOp::DeleteRange(delete)) => (Operation::Named("del"), Some(delete.key.clone())),
         Some(RequestOp::Txn(_) | RequestOp::Nothing) | None => {

@@ -76,7 +76,7 @@ impl<'a> CloseUpBuilder<'a> {
         if self.source.choice.is_expanded {
             return (None, Some(self.expanded()));
         }
-        if self.source.focus.is_for_newcomer {
+        if self.source.focus.omits_details {
             return (Some(main), None);
         }
         let rest = main.height() - self.theme.px(height) - self.theme.margin;

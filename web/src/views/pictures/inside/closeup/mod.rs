@@ -8,13 +8,12 @@ use super::{database, key_index, leases, raft, txn, wal, watchers};
 use crate::views::pictures::parts::{details::Detail, member::why_down};
 use engine::{
     etcd::snap,
-    lab::lesson::course::FIRST_LESSON,
     sim::{Machine, timeline::Timeline},
 };
 use model::{
     present::pictures::{
         closeup::{focus::Focus, wal::SegmentView, wal_index::WalIndex},
-        parts::short_names::ShortNames,
+        parts::{Omitted, short_names::ShortNames},
     },
     scene::{ElementKind, Em, Id, Scene, Style, Text, Theme},
     state::{
@@ -80,12 +79,9 @@ impl CloseUp {
 
 /// Returns what a close-up is about. A lesson chooses its own subject, until its reader acts.
 pub fn focus(state: &State) -> Focus<'_> {
-    match state.mode().director.filter(|session| !session.answers.has_acted) {
-        Some(session) => {
-            Focus { is_for_newcomer: session.lesson.name == FIRST_LESSON, ..Focus::default() }
-        }
-        None => Focus::new(&state.lab),
-    }
+    let is_directed = state.mode().director.is_some_and(|session| !session.answers.has_acted);
+    let focus = if is_directed { Focus::default() } else { Focus::new(&state.lab) };
+    Focus { omits_details: Omitted::on_stage(state).details, ..focus }
 }
 
 impl<'a> Source<'a> {

@@ -80,15 +80,17 @@ pub fn draw(source: &Source, index: &mut WalIndex) -> CloseUp {
     };
     let body = out.main_sheet(out.stage, words.wal.segments, &note, words.inside.disk);
     let beam = (theme.button_height, 2);
+    let has_details = !source.focus.omits_details;
+    let detail = |height, share| if has_details { (height, share) } else { (0, 0) };
     let [file_line, upper, _, record_line, checksums, lower, _, bytes] = body.bands([
         (theme.request_height + theme.gap, 2),
         beam,
         (theme.line_height, 1),
         (theme.tile_height, 2),
         (theme.chip_height, 1),
-        (theme.button_height, 1),
+        detail(theme.button_height, 1),
         (0, 2),
-        (theme.tile_height + theme.button_height, 2),
+        detail(theme.tile_height + theme.button_height, 2),
     ]);
     let file = files(&mut out, &all, segment.view, file_line);
     out.funnel("file", file, record_line.expand(theme.stroke), Hue::You);
@@ -97,7 +99,9 @@ pub fn draw(source: &Source, index: &mut WalIndex) -> CloseUp {
     process(&mut out, upper);
 
     let place = records(&mut out, &segment, &slots, at, record_line, checksums);
-    if let (Some(open), Some(record)) = (segment.open(at, &members), segment.record(at, &members)) {
+    if has_details
+        && let Some((open, record)) = segment.open(at, &members).zip(segment.record(at, &members))
+    {
         let hue = if record.kind() == RecordKind::Damaged { Hue::Alarm } else { Hue::You };
         let neck = checksums.with_x_of(place);
         out.funnel("neck", place, neck.below(0), hue);
@@ -343,6 +347,7 @@ fn records(
     let needed = (slots.iter().map(width).sum::<i32>() + theme.px(FOLD_WIDTH)).max(line.width());
 
     let (mut rest, mut chosen, mut synced_x) = (line, line, line.left);
+    let has_checksums = !out.source.focus.omits_details;
     let (mut chain, mut offset) = (checksums, 0);
     for slot in slots {
         let (cell, number) =
@@ -366,7 +371,7 @@ fn records(
         if number == at {
             chosen = cell.shrink_x(theme.stroke);
         }
-        if !slot.column.is_fold() && (number >= HEAD_RECORDS || number == at) {
+        if has_checksums && !slot.column.is_fold() && (number >= HEAD_RECORDS || number == at) {
             let crc = format!("{:08x}", slot.record.crc);
             let tone = if number == at { Tone::Ink } else { Tone::Muted };
             let wordings = [format!("→ {crc}"), crc].map(|it| Text::mono(it).tone(tone));
@@ -375,7 +380,9 @@ fn records(
             chain.right = chain.right.min(cell.left);
         }
     }
-    out.note("chain", text.chain, chain, Anchor::End);
+    if has_checksums {
+        out.note("chain", text.chain, chain, Anchor::End);
+    }
 
     end_of_file(out, segment, rest);
     if slots.last().is_none_or(|it| it.record.kind() != RecordKind::Damaged) {

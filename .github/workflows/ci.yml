@@ -60,6 +60,9 @@ jobs:
       - uses: ./.github/actions/prepare
       # Firefox refuses a home that belongs to another user
       - run: HOME=/root .ci/run browsers ${{ env.FULL }}
+        env:
+          # set the repository's variable SITE if the page has a domain of its own
+          ETCDSCOPE_SITE: ${{ vars.SITE || format('https://{0}.github.io/{1}/', github.repository_owner, github.event.repository.name) }}
       - if: env.FULL != ''
         run: cargo xtask size
       - if: github.ref == 'refs/heads/main'

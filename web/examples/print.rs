@@ -1,31 +1,32 @@
-//! `cargo run --example print -- FOLDER`: every lesson as a page without script, with pictures of what the cluster did.
-//! A release build puts them beside the page. `xtask/src/page/paper.rs` adds their stylesheet.
+//! `cargo run --example print -- FOLDER [SITE]`: every lesson as a page without script, with pictures of what the cluster did.
+//! A release build puts them beside the page. `xtask/src/page/paper.rs` adds their stylesheet and their previews.
+//! With the site's address, there's also a sitemap, beside the folder.
 
 #[path = "print/html.rs"]
 mod html;
+#[path = "print/index.rs"]
+mod index;
 #[path = "print/lesson.rs"]
 mod lesson;
 
 use engine::lab::lesson::{
-    Lesson,
     course::{CLASS, SHORT_COURSE},
-    notes::{LessonKind, Notes},
     read::read_with_notes,
 };
-use html::Page;
+use html::{Edition, LANGUAGES, Page};
 use model::{
-    state::{learn::library::Course, lesson::session::LessonSession},
+    state::{learn::library::Course, lesson::session::LessonSession, ui::learn::TopicId},
     text::Words,
 };
-use std::{collections::BTreeMap, fs, path::Path, process::ExitCode, rc::Rc};
-use web::ui::prose::escape;
+use std::{fs, path::Path, process::ExitCode};
 
 fn main() -> ExitCode {
-    let Some(folder) = std::env::args().nth(1) else {
+    let mut arguments = std::env::args().skip(1);
+    let Some(folder) = arguments.next() else {
         eprintln!("name the folder for the pages");
         return ExitCode::FAILURE;
     };
-    match all(Path::new(&folder)) {
+    match all(Path::new(&folder), arguments.next().as_deref()) {
         Ok(count) => {
             println!("{count} pages");
             ExitCode::SUCCESS
@@ -37,25 +38,71 @@ fn main() -> ExitCode {
     }
 }
 
-fn all(folder: &Path) -> Result<usize, String> {
-    let sources = Path::new(env!("CARGO_MANIFEST_DIR")).join("..");
-    let mut count = 0;
-    for (short, words) in [("en", Words::EN), ("zh", Words::chinese())] {
-        let place = folder.join(short);
+fn all(target: &Path, site: Option<&str>) -> Result<usize, String> {
+    let sources = Path::new(env!("CARGO_MANIFEST_DIR")).join("../static/lessons");
+    let mut listed = Vec::new();
+    for ((folder, ..), words) in LANGUAGES.into_iter().zip([Words::EN, Words::chinese()]) {
+        let edition = Edition { words, folder, site };
+        let place = target.join(folder);
         fs::create_dir_all(&place).map_err(|error| format!("{}: {error}", place.display()))?;
-        let Course { lessons, notes, .. } = course(&sources.join("static/lessons").join(short))?;
-        for one in lessons.iter().filter(|it| !it.is_list()) {
-            let session = LessonSession::new(one.clone(), notes[&one.name].clone(), 0, true);
-            let page = lesson::page(words, short, &session);
-            // a lesson that was renamed stays at its old address too
-            let old = one.steps.iter().flat_map(|step| &step.old_addresses);
-            let old = old.filter_map(|address| address.strip_suffix(".1"));
-            old.chain([&*one.name]).try_for_each(|name| write(&place, name, &page))?;
+        for (page, old_names) in pages(edition, &course(&sources.join(folder))?) {
+            let html = edition.html(&page);
+            for name in old_names.iter().chain([&page.name]) {
+                write(&place.join(format!("{name}.html")), &html)?;
+            }
+            listed.extend(page.is_listed.then(|| edition.address(folder, &page.name)));
         }
-        write(&place, "index", &index(words, &lessons, &notes))?;
-        count += lessons.len();
+        listed.push(edition.address(folder, "teachers"));
     }
-    Ok(count)
+
+    if let Some(site) = site {
+        write(&target.with_file_name("sitemap.xml"), &sitemap(site, &listed))?;
+    }
+    Ok(listed.len())
+}
+
+/// Returns each page with its earlier names, at which it stays too.
+fn pages(edition: Edition, course: &Course) -> Vec<(Page, Vec<String>)> {
+    let mut pages = vec![(index::page(edition.words, course), Vec::new())];
+    for one in course.lessons.iter().filter(|it| !it.is_list()) {
+        let session = LessonSession::new(one.clone(), course.notes[&one.name].clone(), 0, true);
+        let topic = course.topics.iter().find(|it| it.lessons.iter().any(|it| it.name == one.name));
+        let page = Page {
+            name: one.name.clone(),
+            title: one.title.clone(),
+            description: lesson::description(one),
+            preview: preview(topic.map(|topic| topic.id)),
+            // the lecture's notes have the answers for a class, and the other two repeat lessons
+            is_listed: !one.is_lecture() && ![SHORT_COURSE, CLASS].contains(&&*one.name),
+            body: lesson::body(edition, &session),
+        };
+
+        let old = one.steps.iter().flat_map(|step| &step.old_addresses);
+        let old = old.filter_map(|address| address.strip_suffix(".1"));
+        pages.push((page, old.map(String::from).collect()));
+    }
+    pages
+}
+
+/// Returns the picture from `docs/` that a link to a topic's lesson shows.
+fn preview(topic: Option<TopicId>) -> &'static str {
+    match topic {
+        Some(TopicId::Writes) => "lanes",
+        Some(TopicId::Elections) => "partition",
+        Some(TopicId::Reads) => "read-index",
+        Some(TopicId::Revisions | TopicId::Watches) => "generations",
+        Some(TopicId::Disk) => "wal",
+        Some(TopicId::Leases | TopicId::Kubernetes | TopicId::Operations) | None => "ring",
+    }
+}
+
+fn sitemap(site: &str, pages: &[String]) -> String {
+    let addresses = [site].into_iter().chain(pages.iter().map(String::as_str));
+    format!(
+        "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n\
+         <urlset xmlns=\"http://www.sitemaps.org/schemas/sitemap/0.9\">\n{}</urlset>\n",
+        String::from_iter(addresses.map(|address| format!("<url><loc>{address}</loc></url>\n"))),
+    )
 }
 
 fn course(folder: &Path) -> Result<Course, String> {
@@ -71,31 +118,6 @@ fn course(folder: &Path) -> Result<Course, String> {
     Ok(Course::read(&lessons.collect::<Result<String, String>>()?))
 }
 
-fn write(folder: &Path, name: &str, page: &Page) -> Result<(), String> {
-    let path = folder.join(format!("{name}.html"));
-    fs::write(&path, page.text()).map_err(|error| format!("{}: {error}", path.display()))
-}
-
-/// Returns the page that lists all lessons and collections of a language.
-fn index(words: Words, lessons: &[Rc<Lesson>], notes: &BTreeMap<String, Rc<Notes>>) -> Page {
-    let text = &words.print;
-    let mut page = Page::new(words.code(), text.index, text.about);
-    page.add(&format!("<h1>{}</h1><p>{}</p>", escape(text.index), escape(text.about)));
-    let list = |page: &mut Page, is_lesson: bool| {
-        page.add("<ol>");
-        for lesson in lessons.iter().filter(|lesson| {
-            (notes[&lesson.name].kind == LessonKind::Lesson) == is_lesson
-                && !lesson.is_list()
-                && ![SHORT_COURSE, CLASS].contains(&&*lesson.name)
-        }) {
-            let (name, title) = (&lesson.name, escape(&lesson.title));
-            page.add(&format!("<li><a href=\"{name}.html\">{title}</a></li>"));
-        }
-        page.add("</ol>");
-    };
-    list(&mut page, true);
-    page.add(&format!("<h2>{}</h2>", escape(text.collections)));
-    list(&mut page, false);
-    page.add(&format!("<p><a href=\"teachers.html\">{}</a></p>", escape(text.teachers)));
-    page
+fn write(path: &Path, text: &str) -> Result<(), String> {
+    fs::write(path, text).map_err(|error| format!("{}: {error}", path.display()))
 }

@@ -15,7 +15,7 @@ fn a_teachers_own_lesson_is_a_handout_in_which_no_word_becomes_markup() {
     tab.lesson(LessonMsg::On);
 
     let session = tab.state.guide.session().expect("a lesson is open");
-    let html = Handout { words: Words::EN, session, extra: &|_| String::new() }.html();
+    let html = Handout { words: Words::EN, session, around_figure: &|_, figure| figure }.html();
     let counts = ["<section>", "class=\"asked\"", "<section id=", "<svg", "<script", "<b></text>"];
     assert_eq!(counts.map(|part| html.matches(part).count()), [2, 2, 2, 3, 0, 0], "{html}");
     assert!(html.contains("&lt;b&gt;</text>"), "{html}");

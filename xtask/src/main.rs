@@ -47,7 +47,7 @@ enum Task {
     Dev(Passed),
     /// Build the page without optimisation in dist/
     Build(Passed),
-    /// Build the page for a web server in dist/, and the single file dist/etcdscope.html
+    /// Build the page for a web server in dist/, and the single file dist/etcdscope.html. `--site URL` adds previews and a sitemap
     Dist(Passed),
     /// Run a cluster in real time for your own programs, and serve the page that follows it
     Cluster(Passed),

@@ -1,33 +1,81 @@
-//! A page without script.
+//! A page without script, with what search engines and previews of links read in its head.
 
+use model::text::Words;
 use web::ui::prose::escape;
 
-/// The text of a page, to which more is added.
-pub struct Page {
-    language: &'static str,
-    title: String,
-    about: String,
-    body: String,
+/// The folder of each language, its code, and its own name.
+pub const LANGUAGES: [(&str, &str, &str); 2] = [("en", "en", "English"), ("zh", "zh-Hans", "中文")];
+
+/// The pages of one language.
+#[derive(Clone, Copy)]
+pub struct Edition<'a> {
+    pub words: Words,
+    pub folder: &'a str,
+    /// The address of the whole site, with a slash at its end.
+    pub site: Option<&'a str>,
 }
 
-impl Page {
-    /// Starts a page. `about` is the text that search engines show.
-    pub fn new(language: &'static str, title: &str, about: &str) -> Page {
-        Page { language, title: escape(title), about: escape(about), body: String::new() }
+pub struct Page {
+    /// Its file's name, without `.html`.
+    pub name: String,
+    pub title: String,
+    /// The text that search engines and previews show.
+    pub description: String,
+    /// The name of a picture in `lessons/previews/`.
+    pub preview: &'static str,
+    /// Otherwise, search engines are asked to leave it out.
+    pub is_listed: bool,
+    pub body: String,
+}
+
+impl Edition<'_> {
+    /// Returns a page's address. Without the site's, it's relative to any other page.
+    pub fn address(self, folder: &str, name: &str) -> String {
+        format!("{}lessons/{folder}/{name}.html", self.site.unwrap_or("../../"))
     }
 
-    pub fn add(&mut self, html: &str) {
-        self.body.push_str(html);
-        self.body.push('\n');
-    }
-
-    pub fn text(&self) -> String {
+    pub fn html(self, page: &Page) -> String {
         format!(
             include_str!("../../../static/paper.html"),
-            language = self.language,
-            title = self.title,
-            about = self.about,
-            body = self.body,
+            language = self.words.code(),
+            title = escape(&page.title),
+            about = escape(&page.description),
+            head = self.head(page),
+            body = self.navigation(page) + &page.body,
+        )
+    }
+
+    fn head(self, page: &Page) -> String {
+        let own = escape(&self.address(self.folder, &page.name));
+        let mut lines = vec![format!("<link rel=\"canonical\" href=\"{own}\">")];
+        for (folder, code, _) in LANGUAGES {
+            let address = escape(&self.address(folder, &page.name));
+            lines.push(format!("<link rel=\"alternate\" hreflang=\"{code}\" href=\"{address}\">"));
+        }
+
+        // a preview needs its picture's whole address
+        if let Some(site) = self.site {
+            let picture = escape(&format!("{site}lessons/previews/{}.png", page.preview));
+            lines.push(format!("<meta property=\"og:url\" content=\"{own}\">"));
+            lines.push(format!("<meta property=\"og:image\" content=\"{picture}\">"));
+            lines.push("<meta name=\"twitter:card\" content=\"summary_large_image\">".into());
+        }
+        if !page.is_listed {
+            lines.push("<meta name=\"robots\" content=\"noindex\">".into());
+        }
+        lines.join("\n") + "\n"
+    }
+
+    fn navigation(self, page: &Page) -> String {
+        let others = LANGUAGES.iter().filter(|(folder, ..)| *folder != self.folder);
+        let others = others.map(|(folder, code, name)| {
+            format!("<a href=\"../{folder}/{}.html\" lang=\"{code}\">{name}</a>", page.name)
+        });
+        format!(
+            "<nav><a href=\"../../index.html#lang={}\">etcdscope</a><a href=\"index.html\">{}</a>{}</nav>\n",
+            self.folder,
+            escape(self.words.print.index),
+            String::from_iter(others),
         )
     }
 }

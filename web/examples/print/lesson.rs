@@ -1,33 +1,39 @@
 //! A lesson's handout as a page of the site, with links to its steps and with its programs.
 
-use crate::html::Page;
+use crate::html::Edition;
 use engine::{
     etcd::etcdctl::example::{Example, Side},
     lab::{
         insight::programs,
-        lesson::{Piece, play},
+        lesson::{Lesson, Piece, play},
     },
     sim::timeline::Timeline,
 };
 use model::{state::lesson::session::LessonSession, text::Words};
 use web::{ui::prose::escape, views::lesson::handout::Handout};
 
-pub fn page(words: Words, language: &str, session: &LessonSession) -> Page {
+/// Returns the words with which a lesson begins. Its summary would give the answers away.
+pub fn description(lesson: &Lesson) -> String {
+    let paragraphs = lesson.steps[0].text.iter();
+    let texts = paragraphs.map(|pieces| String::from_iter(pieces.iter().map(Piece::text)));
+    let text = Vec::from_iter(texts).join(" ");
+    if text.is_empty() { lesson.title.clone() } else { text }
+}
+
+pub fn body(Edition { words, folder, .. }: Edition, session: &LessonSession) -> String {
     let lesson = &session.lesson;
-    let about: String = lesson.steps[0].text.iter().flatten().map(Piece::text).collect();
     let mode = if lesson.is_lecture() { "&amp;hall" } else { "" };
-    let extra = |step: usize| {
-        let link = format!(
-            "../../index.html#lesson={}.{}&amp;lang={language}{mode}",
-            lesson.name,
-            step + 1
-        );
-        let code = if step == 0 { code(words, &play::at(lesson, 0)) } else { String::new() };
-        format!("{code}<p class=\"live\"><a href=\"{link}\">{}</a></p>", escape(words.print.live))
+    let link = |step: usize| {
+        format!("../../index.html#lesson={}.{}&amp;lang={folder}{mode}", lesson.name, step + 1)
     };
-    let mut page = Page::new(words.code(), &lesson.title, &about);
-    page.add(&Handout { words, session, extra: &extra }.html());
-    page
+    let around_figure = |step: usize, figure: String| {
+        let code = if step == 0 { code(words, &play::at(lesson, 0)) } else { String::new() };
+        let (link, label) = (link(step), escape(words.print.live));
+        format!(
+            "<a class=\"figure\" href=\"{link}\">{figure}<span class=\"live\">{label}</span></a>{code}"
+        )
+    };
+    Handout { words, session, around_figure: &around_figure }.html()
 }
 
 /// Returns the Go code of the programs that are running, without the names that tell which one is wrong.

@@ -34,7 +34,7 @@ fn add_handout(state: &State) {
         && !state.is_embedded
         && dom::find("body > .slides").is_none()
     {
-        let handout = Handout { words, session, extra: &|_| String::new() };
+        let handout = Handout { words, session, around_figure: &|_, figure| figure };
         _ = print_instead("printed handout", &handout.html());
     }
 }

@@ -1,6 +1,6 @@
 //! `cargo xtask hook`: completes what trunk has built, before trunk moves it to `dist/`.
 
-use super::{Build, files, offline, paper, policy, single, style};
+use super::{Build, files, offline, paper, policy, single, site, style};
 use crate::setup::wasm_opt;
 use anyhow::{Context, Result};
 use clap::ValueEnum;
@@ -18,10 +18,11 @@ pub fn run() -> Result<()> {
         PathBuf::from(env::var_os("TRUNK_STAGING_DIR").context("only trunk calls `hook`")?);
     let is_release = env::var("TRUNK_PROFILE").is_ok_and(|profile| profile == "release");
     let build = choose_build(env::var(BUILD).ok().as_deref(), is_release);
+    let site = site::from_environment()?.filter(|_| build.has_handouts());
 
     paper::write_guide(&folder.join("lessons"))?;
     if build.has_handouts() {
-        paper::write_handouts(&folder.join("lessons"))?;
+        paper::write_handouts(&folder.join("lessons"), site.as_deref())?;
         // without this, the page prints lessons itself instead of linking to them
         add_meta(&folder, "handouts", "lessons/")?;
     }
@@ -39,6 +40,9 @@ pub fn run() -> Result<()> {
         change_index(&folder, |html| policy::insert(html, &policy::served()))?;
     }
 
+    if let Some(site) = site {
+        add_to_head(&folder, &site::preview(&site))?;
+    }
     add_meta(&folder, "program-bytes", &fs::metadata(program)?.len().to_string())?;
     for file in &files {
         add_meta(&folder, &format!("sum-{}", file.name), &files::sum(&file.bytes))?;
@@ -59,9 +63,13 @@ fn choose_build(of_task: Option<&str>, is_release: bool) -> Build {
 }
 
 fn add_meta(folder: &Path, name: &str, content: &str) -> Result<()> {
+    add_to_head(folder, &format!("<meta name=\"{name}\" content=\"{content}\">\n"))
+}
+
+fn add_to_head(folder: &Path, tags: &str) -> Result<()> {
     change_index(folder, |html| {
         let (head, rest) = html.split_once("</head>")?;
-        Some(format!("{head}<meta name=\"{name}\" content=\"{content}\">\n</head>{rest}"))
+        Some(format!("{head}{tags}</head>{rest}"))
     })
 }
 

@@ -6,6 +6,7 @@ mod offline;
 mod paper;
 mod policy;
 pub mod single;
+mod site;
 mod style;
 
 use crate::{
@@ -161,7 +162,9 @@ fn without_home() -> Option<(&'static str, String)> {
 
 /// Builds the page in all its forms.
 pub fn dist(flags: &[String]) -> Result<()> {
-    build(Build::Published, flags)?;
+    let (site, flags) = site::split(flags)?;
+    let site = site.or(site::from_environment()?).map(|address| (site::VARIABLE, address));
+    run("build the page", trunk("build", Build::Published, &flags)?.envs(site))?;
     let dist = root().join("dist");
     if dist.join(single::NAME).is_file() {
         eprintln!("    dist/                the page, for any folder of any web server");

@@ -2,7 +2,7 @@
 
 use super::{
     files::{self, File},
-    single,
+    single, site,
 };
 use crate::step::root;
 use anyhow::Result;
@@ -16,7 +16,7 @@ use std::path::Path;
 pub fn write(folder: &Path, on_demand: &[File]) -> Result<String> {
     let mut kept = Vec::new();
     for name in files::names(folder)? {
-        if ["index.html", single::NAME].contains(&name.as_str()) {
+        if ["index.html", single::NAME, site::SITEMAP].contains(&name.as_str()) {
             continue;
         }
         let bytes = fs::read(folder.join(&name))?;

@@ -9,9 +9,19 @@ use std::path::Path;
 /// The folder of each language, and its code for `<html lang>`.
 const LANGUAGES: [(&str, &str); 2] = [("en", "en"), ("zh", "zh-Hans")];
 
+/// The pictures in `docs/` from which `web/examples/print.rs` chooses a link's preview.
+const PREVIEWS: [&str; 6] = ["generations", "lanes", "partition", "read-index", "ring", "wal"];
+
 /// Draws the handouts. That needs a native build of the engine and the views, which takes minutes.
-pub fn write_handouts(folder: &Path) -> Result<()> {
-    run("draw the lessons for paper", example("print")?.arg(folder))
+pub fn write_handouts(folder: &Path, site: Option<&str>) -> Result<()> {
+    run("draw the lessons for paper", example("print")?.arg(folder).args(site))?;
+    if site.is_some() {
+        fs::create_dir_all(folder.join("previews"))?;
+        for name in PREVIEWS.map(|name| format!("{name}.png")) {
+            fs::copy(root().join("docs").join(&name), folder.join("previews").join(name))?;
+        }
+    }
+    Ok(())
 }
 
 /// Writes the guide for teachers with its template, and the stylesheet of all pages.
@@ -41,8 +51,9 @@ fn render(language: &str, markdown: &str) -> Result<String> {
     Ok(format!(
         include_str!("../../../static/paper.html"),
         language = language,
-        title = title,
+        title = title.replace('"', "&quot;"),
         about = title.replace('"', "&quot;"),
+        head = "",
         body = body,
     ))
 }

@@ -249,6 +249,22 @@ fn a_printed_lesson_is_whole() {
             assert_eq!(steps, lesson.steps, "{file}");
             assert!(questions >= 3, "{file}: {questions} questions");
             assert_eq!(questions, answers, "{file}");
+
+            for step in 1..=lesson.steps {
+                let link = format!(
+                    "class=\"figure\" href=\"../../index.html#lesson={}.{step}&",
+                    lesson.name
+                );
+                assert!(html.contains(&link), "{file}: no link to step {step}");
+            }
+            let other = if language == "en" { "zh" } else { "en" };
+            assert!(html.contains(&format!("href=\"../{other}/{}.html\"", lesson.name)), "{file}");
+            let index =
+                fs::read_to_string(e2e::dist().join(format!("lessons/{language}/index.html")));
+            assert!(
+                index.expect("an index").contains(&format!("\"{}.html\"", lesson.name)),
+                "{file}"
+            );
         }
     }
 }

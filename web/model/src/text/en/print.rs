@@ -6,7 +6,7 @@ words! {
     /// The frame of a printed lesson.
     pub struct PrintWords {
         index: "Lessons about etcd";
-        about: "Lessons about etcd 3.5.16, rebuilt in Rust to run in a browser tab. Each lesson has its own \
+        about: "Lessons about etcd, rebuilt in Rust to run in a browser tab. Each lesson has its own \
             cluster. It doesn’t run on this page, so the pictures and answers show what it did.";
         live: "Open it with a running cluster";
         task: "To do";

@@ -18,13 +18,13 @@ pub struct Handout<'a> {
     pub words: Words,
     /// Any step of the lesson.
     pub session: &'a LessonSession,
-    /// Returns more HTML for the step with this number.
-    pub extra: &'a dyn Fn(usize) -> String,
+    /// Puts more HTML around the figure of the step with this number. A step may have none.
+    pub around_figure: &'a dyn Fn(usize, String) -> String,
 }
 
 impl Handout<'_> {
     pub fn html(&self) -> String {
-        let Handout { words, session, extra } = *self;
+        let Handout { words, session, around_figure } = *self;
         let lesson = &session.lesson;
         let mut html = format!("<h1>{}</h1>", escape(&lesson.title));
         let mut answers = Vec::new();
@@ -36,8 +36,8 @@ impl Handout<'_> {
             html.extend(step.text.iter().map(|pieces| format!("<p>{}</p>", inline(pieces))));
             let mut figure =
                 (room > 0 && step.real_life.is_none()).then(|| Figure::new(session.at(at)));
-            html.extend(figure.as_ref().map(|figure| figure.html(words)));
-            html += &extra(at);
+            html +=
+                &around_figure(at, figure.as_ref().map(|it| it.html(words)).unwrap_or_default());
             if let Some(demo) = step.demo.as_ref().filter(|_| room > 0) {
                 let timeline = play::demo(lesson, demo);
                 room = room.saturating_sub(timeline.head());

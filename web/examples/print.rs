@@ -87,12 +87,12 @@ fn pages(edition: Edition, course: &Course) -> Vec<(Page, Vec<String>)> {
 /// Returns the picture from `docs/` that a link to a topic's lesson shows.
 fn preview(topic: Option<TopicId>) -> &'static str {
     match topic {
-        Some(TopicId::Writes) => "lanes",
         Some(TopicId::Elections) => "partition",
         Some(TopicId::Reads) => "read-index",
         Some(TopicId::Revisions | TopicId::Watches) => "generations",
         Some(TopicId::Disk) => "wal",
-        Some(TopicId::Leases | TopicId::Kubernetes | TopicId::Operations) | None => "ring",
+        Some(TopicId::Writes | TopicId::Leases | TopicId::Kubernetes | TopicId::Operations)
+        | None => "ring",
     }
 }
 

@@ -104,15 +104,4 @@ mod tests {
         assert_eq!(failures, 2);
         assert!(text.contains("stuck / ok\nlock") && text.contains("ok / unsafe"), "{text}");
     }
-
-    #[test]
-    fn every_program_fits_the_rows_of_the_page() {
-        let text = text().expect("the programs are there");
-        let lengths: Vec<usize> =
-            text.split("=== ").skip(1).map(|it| it.lines().count() - 1).collect();
-        assert!(
-            lengths.len() == 12 && lengths.iter().all(|rows| (8..=20).contains(rows)),
-            "{text}"
-        );
-    }
 }

@@ -40,6 +40,8 @@ pub mod quote;
 pub mod release;
 pub mod rng;
 pub mod sink;
+#[doc(hidden)]
+pub mod stable_sort;
 pub mod types;
 pub mod url;
 pub mod verdict;

@@ -6,8 +6,9 @@
 #![cfg_attr(not(test), warn(clippy::wildcard_enum_match_arm))]
 
 pub mod explain;
-pub mod order;
 pub mod present;
 pub mod scene;
 pub mod state;
 pub mod text;
+
+pub use engine::base::stable_sort;

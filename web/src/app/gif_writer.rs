@@ -1,7 +1,7 @@
 //! Writes an animated GIF. A frame has only the rectangle that has changed, and what's the same within it is transparent.
 
 use gif::{Encoder, EncodingError, Frame, Repeat};
-use model::order::Order;
+use model::stable_sort::Order;
 use std::{cmp::Reverse, collections::BTreeMap, ops::Range};
 
 /// Red, green, blue and alpha.

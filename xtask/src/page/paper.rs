@@ -10,7 +10,7 @@ use std::path::Path;
 const LANGUAGES: [(&str, &str); 2] = [("en", "en"), ("zh", "zh-Hans")];
 
 /// The pictures in `docs/` from which `web/examples/print.rs` chooses a link's preview.
-const PREVIEWS: [&str; 6] = ["generations", "lanes", "partition", "read-index", "ring", "wal"];
+const PREVIEWS: [&str; 5] = ["generations", "partition", "read-index", "ring", "wal"];
 
 /// Draws the handouts. That needs a native build of the engine and the views, which takes minutes.
 pub fn write_handouts(folder: &Path, site: Option<&str>) -> Result<()> {

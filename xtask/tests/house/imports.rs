@@ -103,7 +103,7 @@ const BELOW_SERVER: &str = "what the server imports";
 
 /// The page's folders from the bottom up. Each may only import earlier ones. A folder without a line is a part of its parent.
 const PAGE_LAYERS: &[&str] = &[
-    "order",
+    "stable_sort",
     "state::ui",
     "state::lab",
     "state::story",
@@ -130,6 +130,7 @@ const PAGE_LAYERS: &[&str] = &[
     "views::pictures::rows",
     "views::pictures::inside",
     "views::pictures::lanes",
+    "views::pictures::programs",
     "views::pictures::stage",
     "views::timeline",
     "views::terminal",

@@ -3,6 +3,7 @@
 use crate::{
     base::{
         Bytes, Index, Json, Term, Text, Time, ToText, encoding::wire::Fields, hash::sum::crc32c,
+        stable_sort::Order,
     },
     etcd::{
         backend::{Backend, Bucket, schema, split_sum},
@@ -239,7 +240,7 @@ fn first(keys: &[Key], by: impl Fn(&Key) -> u64) -> Vec<Key> {
 
 /// Returns the [`LINES_MAX`] lines with the greatest values of `by`, greatest first.
 pub(super) fn greatest<T>(mut lines: Vec<T>, by: impl Fn(&T) -> u64) -> Vec<T> {
-    lines.sort_by_key(|line| std::cmp::Reverse(by(line)));
+    lines.order_by_key(|line| std::cmp::Reverse(by(line)));
     lines.truncate(LINES_MAX);
     lines
 }

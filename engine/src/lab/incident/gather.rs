@@ -7,7 +7,7 @@ use super::{
     known::Known,
     mend,
 };
-use crate::base::Time;
+use crate::base::{Time, stable_sort::Order};
 use std::collections::BTreeMap;
 
 /// The lines of a file that have the same machine or container in their prefix.
@@ -148,7 +148,7 @@ impl Incident {
     /// Sorts the members by name. Members with the same name get their IDs added.
     pub(super) fn sort_members(&mut self) {
         let mut order: Vec<usize> = (0..self.members.len()).collect();
-        order.sort_by_key(|at| &self.members[*at].name);
+        order.order_by_key(|at| &self.members[*at].name);
         for line in &mut self.lines {
             line.member = order.iter().position(|at| *at == line.member).unwrap_or(0);
         }

@@ -15,6 +15,7 @@ use super::{
     line::error_fields,
     slow::Request,
 };
+use crate::base::stable_sort::Order;
 use std::cmp::Reverse;
 
 /// The table in English. The page doesn't use this constant, so that the table isn't part of its first download.
@@ -63,7 +64,7 @@ impl<'a> Known<'a> {
                 all.push(Wording { entry, kind, rule, weight, impact, parts, key });
             }
         }
-        all.sort_by_key(|it| it.key.clone());
+        all.order_by_key(|it| it.key.clone());
         Known(all)
     }
 
@@ -116,7 +117,7 @@ impl<'a> Known<'a> {
             found.extend(keyed.filter(|it| it.parts.iter().all(|part| text.contains(part))));
         }
         let length = |it: &Wording<'_>| it.parts.iter().map(String::len).sum::<usize>();
-        found.sort_by_key(|it| Reverse((it.weight, length(it))));
+        found.order_by_key(|it| Reverse((it.weight, length(it))));
         found
     }
 }

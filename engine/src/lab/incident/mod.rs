@@ -32,7 +32,7 @@ pub use known::Known;
 pub use line::Line;
 
 use crate::{
-    base::{Term, Text, Time, pasted::decode},
+    base::{Term, Text, Time, pasted::decode, stable_sort::Order},
     lab::insight::spans::MemberState,
 };
 use form::Record;
@@ -123,13 +123,13 @@ impl Incident {
         if incident.lines.is_empty() {
             return Err(text!("line 1 and all lines after it lack etcd's time, level or message"));
         }
-        incident.lines.sort_by_key(|line| line.at);
+        incident.lines.order_by_key(|line| line.at);
         // files may overlap
         incident.lines.dedup();
         incident.sort_members();
         incident.findings = election::findings(&incident);
         incident.findings.extend(trouble::findings(&incident));
-        incident.findings.sort_by_key(|it| Reverse(it.at));
+        incident.findings.order_by_key(|it| Reverse(it.at));
         incident.findings.extend(ongoing::findings(&incident));
         let unfinished = unfinished::findings(&incident);
         incident.findings = order::worst_first(&incident, known, unfinished);
@@ -187,7 +187,7 @@ impl Incident {
                 self.members[member].roles.push(Role { from: finding.at, state, term: 0 });
             }
         }
-        self.members.iter_mut().for_each(|it| it.roles.sort_by_key(|role| role.from));
+        self.members.iter_mut().for_each(|it| it.roles.order_by_key(|role| role.from));
     }
 }
 

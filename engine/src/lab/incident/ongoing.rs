@@ -2,6 +2,7 @@
 //! something happened. People often copy a log long after the fault began.
 
 use super::{Cause, Finding, Incident, Kind, Line, shifted};
+use crate::base::stable_sort::Order;
 use std::{cmp::Reverse, collections::BTreeMap};
 
 /// Returns the findings that the others leave out, the most frequent ones first.
@@ -21,7 +22,7 @@ pub(super) fn findings(incident: &Incident) -> Vec<Finding> {
         }
     }
     let mut groups: Vec<Vec<usize>> = groups.into_values().collect();
-    groups.sort_by_key(|lines| Reverse(lines.len()));
+    groups.order_by_key(|lines| Reverse(lines.len()));
     let found = groups.iter().filter_map(|lines| finding(incident, lines)).take(FINDINGS_MAX);
     let has_no_cause = causes(incident).all(|it| it.cause == Cause::Stopped);
     found.chain(unexplained(incident).filter(|_| has_no_cause)).chain(loops(incident)).collect()

@@ -8,7 +8,7 @@ mod order;
 pub mod read;
 mod smallest;
 
-use crate::base::{Bytes, Text, ToText, quote};
+use crate::base::{Bytes, Text, ToText, quote, stable_sort::Order};
 
 /// A key's value, or `None` if the key doesn't exist.
 pub type Value = Option<Bytes>;
@@ -66,7 +66,7 @@ pub fn judge(operations: &[Operation], steps: u64) -> Verdict {
 /// Splits a history by key. Each key's operations are in the order of their calls.
 pub fn by_key(operations: &[Operation]) -> Vec<Vec<Operation>> {
     let mut all = operations.to_vec();
-    all.sort_by_key(|operation| (operation.key.clone(), operation.begin));
+    all.order_by_key(|operation| (operation.key.clone(), operation.begin));
     all.chunk_by(|one, other| one.key == other.key).map(<[_]>::to_vec).collect()
 }
 

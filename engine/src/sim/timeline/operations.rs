@@ -5,7 +5,7 @@
 
 use super::Timeline;
 use crate::{
-    base::Bytes,
+    base::{Bytes, stable_sort::Order},
     etcd::{
         lease::{LeaseId, trace::Trace::Revoked},
         server::{
@@ -175,7 +175,7 @@ fn on_key<'a>(
         all.extend(begin.map(|begin| Operation { key: key.clone(), begin, ..operation.clone() }));
     }
 
-    all.sort_by_key(|operation| operation.begin);
+    all.order_by_key(|operation| operation.begin);
     all
 }
 

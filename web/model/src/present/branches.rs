@@ -1,7 +1,7 @@
 //! The tree of branches, and the run beside yours, as values.
 
 use super::cluster::{self, frame::Frame};
-use crate::order::Order;
+use crate::stable_sort::Order;
 use engine::{
     base::Time,
     lab::{

@@ -10,7 +10,6 @@ use crate::{
 };
 use engine::{base::MachineId, lab::lesson::course::FIRST_LESSON};
 use model::{
-    order::Order,
     present::{
         experiment,
         headline::Report,
@@ -19,6 +18,7 @@ use model::{
         restore::start_from_backup,
         suggest,
     },
+    stable_sort::Order,
     state::{
         lab::{composer::Verb, experiment::Shortcut},
         msg::{GestureMsg, LessonMsg, Msg},

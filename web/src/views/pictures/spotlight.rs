@@ -7,7 +7,6 @@ use engine::{
     sim::{Peer, World},
 };
 use model::{
-    order::Order,
     present::{
         headline::{
             Subject,
@@ -19,6 +18,7 @@ use model::{
         Anchor, Axis, Beat, Element, ElementKind, Font, HandleId, Hue, Id, Inner, Layer, Point,
         Ring, Scene, Shape, Style, Tone,
     },
+    stable_sort::Order,
     state::lesson::session::LessonSession,
     text::Words,
 };

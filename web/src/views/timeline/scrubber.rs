@@ -3,7 +3,7 @@
 use crate::ui::{send, translatable};
 use engine::{base::Time, sim::MomentId};
 use model::{
-    order::Order,
+    stable_sort::Order,
     state::{
         lab::steps::{Step, StepKind},
         msg::Msg,

@@ -3,7 +3,7 @@
 
 use super::{CommandKind, Spec, usage::flag_names};
 use crate::{
-    base::Release,
+    base::{Release, stable_sort::Order},
     etcd::etcdctl::{Flag, Takes},
 };
 
@@ -61,7 +61,7 @@ pub(crate) fn usage_in_txn(release: &Release, spec: &Spec) -> String {
 
 fn commands(release: &Release, group: &Spec, is_listed: &dyn Fn(&str) -> bool) -> String {
     let mut commands = group.children(release);
-    commands.sort_by_key(|spec| spec.word());
+    commands.order_by_key(|spec| spec.word());
     let width = commands.iter().map(|spec| spec.word().len()).fold(NAME_WIDTH, usize::max);
     let row = |spec: &&Spec| format!("  {:width$} {}\n", spec.word(), spec.short);
     commands.iter().filter(|spec| is_listed(spec.word())).map(row).collect()
@@ -69,7 +69,7 @@ fn commands(release: &Release, group: &Spec, is_listed: &dyn Fn(&str) -> bool) -
 
 /// Returns a line for each flag, with its type and its default.
 pub(crate) fn flags(mut flags: Vec<Flag>) -> String {
-    flags.sort_by_key(|flag| flag.name);
+    flags.order_by_key(|flag| flag.name);
     let kind = |flag: &Flag| match flag.takes {
         Takes::Bool => "",
         Takes::Number => " int",

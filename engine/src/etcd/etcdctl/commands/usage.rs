@@ -7,6 +7,7 @@ use crate::{
     base::{
         Release,
         quote::{go, lossy},
+        stable_sort::Order,
     },
     etcd::etcdctl::{ArgError, Flag, Stream, exit::EXIT_ERROR, parse::flags::ErrorStyle},
 };
@@ -115,12 +116,12 @@ fn commands(release: &Release, group: &Spec, indent: &str) -> Vec<(String, Strin
     let named = COMMANDS.iter().filter(inside).filter(is_listed);
     let word = |spec: &Spec| format!("{indent}{}", spec.name[group.name.len()..].trim_start());
     let mut rows: Vec<_> = named.map(|spec| (word(spec), spec.short.to_string())).collect();
-    rows.sort_by_key(|row| row.clone());
+    rows.order_by_key(|row| row.clone());
     rows
 }
 
 fn options(mut flags: Vec<Flag>) -> String {
-    flags.sort_by_key(|flag| flag.name);
+    flags.order_by_key(|flag| flag.name);
     let row = |flag: &Flag| (flag_names(flag) + flag.default, flag.usage.to_string());
     columns("", &flags.iter().map(row).collect::<Vec<_>>())
 }

@@ -6,6 +6,7 @@ use crate::{
         DiskOp, NONE, Release, SmallMap, SmallSet, Time,
         encoding::json::{quote, quote_all},
         quote::{go, lossy},
+        stable_sort::Order,
         url::addresses,
     },
     etcd::{
@@ -167,7 +168,7 @@ impl RestoreTask {
         let token = self.flag("initial-cluster-token");
         let member = |(name, urls): (&str, Vec<String>)| Member::founding(name, urls, token);
         let mut members: Vec<Member> = cluster.into_iter().map(member).collect();
-        members.sort_by_key(|member| member.id);
+        members.order_by_key(|member| member.id);
         Ok(members)
     }
 }

@@ -2,7 +2,7 @@
 //! The keys and leases come from the snapshot. The members are new, and their log begins with them.
 
 use crate::{
-    base::{Bytes, DiskOp, NodeId, Sink, Term, encoding::message::encode},
+    base::{Bytes, DiskOp, NodeId, Sink, Term, encoding::message::encode, stable_sort::Order},
     etcd::{
         backend::{Backend, Bucket, schema, split_sum},
         mvcc::Revision,
@@ -59,7 +59,7 @@ pub fn restore(saved: &[u8], how: &Restore) -> Result<Restored, String> {
         Some(_) => {}
     }
     let mut members = how.members.clone();
-    members.sort_by_key(|member| member.id);
+    members.order_by_key(|member| member.id);
     let mut ops = Vec::new();
     let index = members.len() as u64;
     let mut backend = Backend::open(db).map_err(|error| error.to_string())?;

@@ -1,7 +1,7 @@
 //! What a member reports about itself: its status and the hashes of its data, after `v3rpc/maintenance.go`.
 
 use crate::{
-    base::{NONE, encoding::message, hash::sum::crc32c},
+    base::{NONE, encoding::message, hash::sum::crc32c, stable_sort::Order},
     etcd::{
         backend::Bucket,
         mvcc::KeyHash,
@@ -51,7 +51,7 @@ pub(crate) fn status(cx: &Cx<'_>, applied: &Applied, node: &RawNode) -> Response
 /// Returns a hash of the whole database, without the rows that differ between members (`backend.Hash`).
 pub(crate) fn hash(applied: &Applied) -> Response {
     let (backend, mut buckets) = (applied.store.backend(), Bucket::ALL);
-    buckets.sort_by_key(|bucket| bucket.name());
+    buckets.order_by_key(|bucket| bucket.name());
     let mut hash = 0;
     for bucket in buckets {
         hash = crc32c(hash, bucket.name().as_bytes());

@@ -15,7 +15,7 @@ pub use rule::{AlertRule, method_is_stream};
 pub use series::{Counters, Histogram, Series};
 
 use crate::{
-    base::{MachineId, NOWHERE, Name, SmallMap, Time},
+    base::{MachineId, NOWHERE, Name, SmallMap, Time, stable_sort::Order},
     etcd::{
         raft::{self, trace::Membership},
         server::{self, AlarmType, EtcdServer, trace::Alarm},
@@ -153,7 +153,7 @@ impl Monitor {
             }
             all.push(alert);
         }
-        all.sort_by_key(|alert| {
+        all.order_by_key(|alert| {
             let age = alert.ended_at.map(|at| now.since(at));
             (age, alert.fired_at.is_none(), alert.finding.rule)
         });

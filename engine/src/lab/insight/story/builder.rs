@@ -2,7 +2,7 @@
 
 use super::{Focus, Kind, Step, Story};
 use crate::{
-    base::{MachineId, Name, Text},
+    base::{MachineId, Name, Text, stable_sort::Order},
     etcd::server::{self, EtcdServer},
     lab::insight::{
         kubernetes,
@@ -140,7 +140,7 @@ pick!(&trace.what, What::Client(Client::RequestEnded { error, .. }) => error.as_
             self.other(&last);
         }
         let steps = &mut self.story.steps;
-        steps.sort_by_key(|step| step.moment);
+        steps.order_by_key(|step| step.moment);
         if let Some(last) = steps.last_mut().filter(|last| last.kind != Kind::Other) {
             last.details.append(&mut self.details);
         }

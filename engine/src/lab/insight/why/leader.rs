@@ -6,7 +6,7 @@ use super::{
     voters::short,
 };
 use crate::{
-    base::{Index, MachineId, NONE, Name, NodeId, Term},
+    base::{Index, MachineId, NONE, Name, NodeId, Term, stable_sort::Order},
     etcd::raft::{EntryId, Message, MessageType, Raft, Role, tracker::quorum::Joint},
     lab::insight::{Answer, Fact, Missing, NoVote},
     sim::{Machine, World},
@@ -69,7 +69,7 @@ pub fn no_leader(world: &World) -> Answer {
         timers.extend(ticks_at_all(machine).then(|| timer(world, machine, raft)));
         answer.facts.extend(behind(world, &up, raft, &voters));
     }
-    timers.sort_by_key(|(ms, _)| *ms);
+    timers.order_by_key(|(ms, _)| *ms);
     answer.facts.extend(timers.into_iter().map(|(_, fact)| fact));
     answer
 }

@@ -20,7 +20,7 @@ use super::{
     share::{Shared, to_text},
 };
 use crate::{
-    base::{Text, Time, ToText},
+    base::{Text, Time, ToText, stable_sort::Order},
     etcd::server::Rule,
     sim::{
         Action, MomentId, World,
@@ -199,7 +199,7 @@ impl Study {
             self.points.iter_mut().find(|point| point.moment == batch.moment)
         {
             point.results.extend(results);
-            point.results.sort_by_key(|(seed, _)| *seed);
+            point.results.order_by_key(|(seed, _)| *seed);
         } else {
             self.failed.extend(results.filter(|(_, at)| at.is_some()).map(|(seed, _)| seed));
             self.failed.sort();

@@ -2,8 +2,8 @@
 
 use super::{Headline, HeadlineCache, watcher};
 use crate::{
-    order::Order,
     present::cluster::frame::{Frame, MemberView, Standing},
+    stable_sort::Order,
     state::lab::{
         Lab,
         steps::Step,

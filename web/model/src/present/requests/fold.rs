@@ -1,7 +1,7 @@
 //! Chooses the requests that get a row. Each program is folded on its own, so a flood never hides another program's requests.
 
 use super::{Item, Program, Requests, Row};
-use crate::order::Order;
+use crate::stable_sort::Order;
 use engine::sim::{ClientId, MomentId, timeline::Timeline};
 use std::{collections::BTreeMap, ops::Range};
 

@@ -3,7 +3,6 @@
 use super::why::WhyView;
 use crate::{
     explain::rule::Rule,
-    order::Order,
     present::headline::{
         Claim, Headline, Outcome, Report,
         answer::{self, Freshness},
@@ -13,6 +12,7 @@ use crate::{
         request::{Asked, Waiting},
         watcher::{Watcher, WatcherState},
     },
+    stable_sort::Order,
     state::lab::{steps::Step, steps::StepKind},
 };
 use engine::{

@@ -1,6 +1,6 @@
 //! The History panel as values: the operations on one key, in an order that explains their answers, or the part that has none.
 
-use crate::order::Order;
+use crate::stable_sort::Order;
 use engine::{
     base::Bytes,
     lab::script::HISTORY_STEPS,

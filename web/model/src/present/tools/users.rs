@@ -1,6 +1,6 @@
 //! The Users panel as values: a row for each key and each range of a permission, in the order of the keys, and a column for each user.
 
-use crate::{order::Order, present::entry, state::ui::options::Options};
+use crate::{present::entry, stable_sort::Order, state::ui::options::Options};
 use engine::etcd::server::{Access, EtcdServer};
 
 /// The Users panel.

@@ -3,7 +3,7 @@
 
 use super::deck::Deck;
 use crate::{
-    order::Order,
+    stable_sort::Order,
     state::{
         State,
         address::{OWN, lesson_file::LessonFile},

@@ -4,7 +4,7 @@ use super::{
     Lab,
     survey::{foremost, is_removed, new_client, recent_acts, servers},
 };
-use crate::order::Order;
+use crate::stable_sort::Order;
 use engine::{
     base::{Bytes, MachineId, quote},
     etcd::{

@@ -10,7 +10,7 @@ use super::{
     work::Origin,
 };
 use crate::{
-    order::Order,
+    stable_sort::Order,
     state::{
         address::link::{pack_to_keep, share_text, unpack_kept},
         demo::deck::Deck,

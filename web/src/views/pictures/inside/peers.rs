@@ -5,7 +5,6 @@ use super::Drawing;
 use crate::views::pictures::parts::{FormFactor, member::state_word};
 use engine::base::MachineId;
 use model::{
-    order::Order,
     present::pictures::{
         parts::staging::CardId,
         rows::{Piece, Row},
@@ -14,6 +13,7 @@ use model::{
         Anchor, Beat, CubicBezier, Element, ElementKind, Em, Flight, Hue, Inner, MotionPath,
         Origin, Rect, Scale, Scene, Shape, Style, Text, Tone,
     },
+    stable_sort::Order,
 };
 
 /// The room for the opened member's circle, role and term.

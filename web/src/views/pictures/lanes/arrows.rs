@@ -11,7 +11,6 @@ use engine::{
     sim::{Loss, PacketId, PacketKind},
 };
 use model::{
-    order::Order,
     present::{
         cluster::message::Class,
         pictures::{
@@ -23,6 +22,7 @@ use model::{
         Anchor, Control, CubicBezier, Element, Em, Flight, Hue, Id, Layer, MotionPath, Point,
         PointF, Polyline, Rect, Shape, Style, Text,
     },
+    stable_sort::Order,
 };
 use std::collections::BTreeSet;
 

@@ -11,9 +11,9 @@ use engine::{
     sim::Peer,
 };
 use model::{
-    order::Order,
     present::pictures::lanes::{Activity, Bar, Wait, request::RequestView},
     scene::{Anchor, Element, Hue, Layer, Point, Rect, Shape, Style, Text, Tone},
+    stable_sort::Order,
 };
 
 /// A bar whose words are written once the arrows are known.

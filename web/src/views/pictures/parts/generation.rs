@@ -7,7 +7,6 @@
 use super::Painter;
 use engine::base::Bytes;
 use model::{
-    order::Order,
     present::pictures::{
         inside::{leases::Lease, watchers::is_watched},
         parts::Label,
@@ -20,6 +19,7 @@ use model::{
         Anchor, Axis, Beat, Element, ElementKind, Exit, HandleId, Hue, Id, Origin, Point, Rect,
         Scale, Scene, Shape, Style, Text, Tone,
     },
+    stable_sort::Order,
 };
 
 /// Which values stand in the bands.

@@ -6,8 +6,8 @@ use super::{
 };
 use crate::browser::dom;
 use model::{
-    order::Order,
     scene::{Actor, Clock, Element, ElementKind, HandleId, Id, Keyframes, Point, Pose},
+    stable_sort::Order,
 };
 use std::{collections::BTreeMap, rc::Rc};
 

@@ -4,11 +4,11 @@ use super::styles::{PlainStyles, is_for_styles};
 use crate::{browser::dom, ui::prose::escape};
 use engine::base::MachineId;
 use model::{
-    order::Order,
     scene::{
         Anchor, Caption, Clock, Control, Element, ElementKind, Id, Inner, Layer, Pose, Scene,
         Shape, Style, Transition,
     },
+    stable_sort::Order,
     state::ui::level::MapPart,
 };
 use yew::{prelude::*, virtual_dom::VTag};

@@ -178,10 +178,12 @@ impl<'a> Canvas<'a> {
         }
 
         let is_open = program.news().is_some_and(|it| it.open_request().is_some());
-        let (style, text) = match load.hue {
-            Hue::Grey => (Style::Plain, text.emphasis(Tone::Muted)),
-            _ if is_open => (Style::Outlined, text.tone(Tone::Hue)),
-            _ => (Style::Solid, text),
+        let (style, text) = if load.hue == Hue::Grey {
+            (Style::Plain, text.emphasis(Tone::Muted))
+        } else if is_open {
+            (Style::Outlined, text.tone(Tone::Hue))
+        } else {
+            (Style::Solid, text)
         };
         let kind = if program.news().is_some() { "message" } else { "stream" };
         let name = format!("{} {kind}", program_name(program.id));

@@ -8,12 +8,12 @@ use super::{
 use crate::views::pictures::parts::blue_if;
 use engine::{base::Bytes, lab::script::TERMINAL};
 use model::{
-    order::Order,
     present::pictures::{
         parts::label,
         programs::store::{Health, KeyView, LeaseTime},
     },
     scene::{Anchor, Element, Em, Layer, Point, Rect, Shape, Style, Text, Tone},
+    stable_sort::Order,
     text::{Words, names},
 };
 

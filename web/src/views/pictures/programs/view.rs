@@ -6,7 +6,7 @@ use crate::{
         dialog::Dialog,
         menu::{Group, Item},
         popover::Popover,
-        set,
+        set, translatable,
     },
     views::pictures::{
         pace::{Pacer, Playing},
@@ -141,7 +141,9 @@ fn Programs(props: &ProgramsProps) -> Html {
         }
         Some((_, Target::Ring)) | None => Html::default(),
     };
-    html! { <><Player {scene} pace={*pace} timing={*timing} name={name.clone()} {choose} />{ overlay }</> }
+    translatable(
+        html! { <><Player {scene} pace={*pace} timing={*timing} name={name.clone()} {choose} />{ overlay }</> },
+    )
 }
 
 fn selector(id: &Id) -> String {

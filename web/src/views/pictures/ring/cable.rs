@@ -8,11 +8,11 @@ use super::{
 };
 use engine::{base::MachineId, lab::script::TERMINAL, sim::Peer};
 use model::{
-    order::Order,
     scene::{
         Element, ElementKind, Em, HandleId, Hue, Point, PointF, Polyline, Rect, Ring, Scene, Shape,
         Style,
     },
+    stable_sort::Order,
 };
 
 /// The room in which a cable bends from its lane to its socket.

@@ -3,8 +3,8 @@
 use super::{Drawing, seating::Outward};
 use crate::views::pictures::handles::{HandleBuilder, Socket};
 use model::{
-    order::Order,
     scene::{Em, HandleId, Rect, Scene, Style, Target, Text},
+    stable_sort::Order,
     state::mode::HandleVisibility,
     state::msg::GestureMsg,
 };

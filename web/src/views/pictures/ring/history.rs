@@ -3,7 +3,6 @@
 use super::{Drawing, card::LABEL_WIDTH};
 use crate::views::pictures::parts::{KeyLine, Values};
 use model::{
-    order::Order,
     present::pictures::rows::{
         Row,
         store::{Change, History},
@@ -12,6 +11,7 @@ use model::{
         Anchor, Axis, Beat, Element, ElementKind, Exit, Hue, Origin, Rect, Scale, Scene, Shape,
         Style, Text, Tone,
     },
+    stable_sort::Order,
 };
 
 /// The key's name gets at most this part of the line.

@@ -4,7 +4,6 @@
 use super::Drawing;
 use engine::{lab::script::TERMINAL, sim::Peer};
 use model::{
-    order::Order,
     present::{
         cluster::{frame::PacketView, message::Class},
         pictures::ring::{Intent, Phrase, has_load, intents, is_distraction, is_heartbeat_news},
@@ -13,6 +12,7 @@ use model::{
         Anchor, Control, CubicBezier, Element, ElementKind, Em, Flight, Hue, MotionPath, Point,
         PointF, Polyline, Rect, Ring, Scene, Shape, Style, Text, Tone,
     },
+    stable_sort::Order,
     state::lab::Selection,
 };
 use std::cmp::Reverse;

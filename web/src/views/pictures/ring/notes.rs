@@ -8,7 +8,6 @@ use super::{
 };
 use crate::views::pictures::parts::{Painter, TallyBox};
 use model::{
-    order::Order,
     present::{
         cluster::tally::{Tally, Topic},
         pictures::rows::{
@@ -17,6 +16,7 @@ use model::{
         },
     },
     scene::{Anchor, Element, Em, Origin, Rect, Scene, Style, Text, Tone},
+    stable_sort::Order,
 };
 
 /// The widths and heights that are tried, the largest first.

@@ -10,9 +10,9 @@
 
 use engine::base::MachineId;
 use model::{
-    order::Order,
     present::pictures::rows::Rows,
     scene::{Em, Flex, Point, PointF, Rect, Theme},
+    stable_sort::Order,
 };
 use std::{cmp::Reverse, f64::consts::TAU};
 

@@ -9,7 +9,6 @@ use engine::{
     sim::{ClientId, Peer},
 };
 use model::{
-    order::Order,
     present::{
         cluster::frame::{Answer, ClientView, Role},
         pictures::{
@@ -25,6 +24,7 @@ use model::{
         Anchor, Control, Element, ElementKind, Em, Gauge, Hue, Id, Inner, Rect, Ring, Scene, Shape,
         Style, Text, Tone,
     },
+    stable_sort::Order,
     state::lab::Selection,
     state::mode::HandleVisibility,
 };

@@ -3,7 +3,6 @@
 use super::Drawing;
 use engine::{base::MachineId, lab::insight::story::Kind};
 use model::{
-    order::Order,
     present::{
         cluster::{frame::Role, message::Class},
         pictures::rows::request::{Progress, Request, Wait},
@@ -12,6 +11,7 @@ use model::{
         Anchor, Beat, CubicBezier, Element, ElementKind, Hue, Inner, Layer, Origin, Point, Rect,
         Scene, Shape, Style, Text,
     },
+    stable_sort::Order,
 };
 
 impl Drawing<'_> {

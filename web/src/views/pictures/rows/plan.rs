@@ -4,8 +4,8 @@ use super::layout::{Columns, min_height};
 use crate::views::pictures::parts::{FormFactor, LayoutHints};
 use engine::{base::MachineId, lab::insight::story::Kind};
 use model::{
-    order::Order,
     present::pictures::rows::{Row, Rows, network::Sheet},
+    stable_sort::Order,
 };
 
 /// The member that you talk to, and the newest leader.

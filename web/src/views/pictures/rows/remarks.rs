@@ -2,8 +2,8 @@
 
 use super::Drawing;
 use model::{
-    order::Order,
     scene::{Anchor, Element, Layer, Rect, Scene},
+    stable_sort::Order,
     state::ui::options::Half,
 };
 

@@ -4,7 +4,6 @@ use super::{Drawing, layout::RowFrames};
 use crate::views::pictures::parts::{FormFactor, Painter, TallyBox};
 use engine::lab::{insight::story::Kind, script::TERMINAL};
 use model::{
-    order::Order,
     present::{
         cluster::tally::Topic,
         pictures::rows::{
@@ -13,6 +12,7 @@ use model::{
         },
     },
     scene::{Anchor, Beat, Element, ElementKind, Point, Rect, Scene, Style},
+    stable_sort::Order,
 };
 
 const MAX_ITEMS: usize = 2;

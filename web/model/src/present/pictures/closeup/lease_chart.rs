@@ -1,8 +1,8 @@
 //! The time that leases have had left, as lines over the time of the run.
 
 use crate::{
-    order::Order,
     present::pictures::inside::leases::Lease,
+    stable_sort::Order,
     state::lab::{
         steps::leases::{LeaseLog, NAMED_KEYS, Primary},
         survey::renewer,

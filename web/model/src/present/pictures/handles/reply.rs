@@ -1,11 +1,11 @@
 //! What each member has answered you, so that the two sides of a partition can be compared.
 
 use crate::{
-    order::Order,
     present::pictures::{
         parts::{Label, label::Purpose},
         rows::request::Answer,
     },
+    stable_sort::Order,
     state::{lab::survey::recent_acts, story::cursor::has_story},
 };
 use engine::{

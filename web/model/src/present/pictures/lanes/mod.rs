@@ -6,8 +6,8 @@ pub mod request;
 pub mod scale;
 
 use crate::{
-    order::Order,
     present::{cluster::message::Class, pictures::ring::Phrase},
+    stable_sort::Order,
     state::{
         lab::{
             Lab,

@@ -5,7 +5,7 @@
 //! axis   ██████┊┊████████┊┊████
 //! ```
 
-use crate::{order::Order, state::ui::lanes::Window};
+use crate::{stable_sort::Order, state::ui::lanes::Window};
 use engine::base::Time;
 
 /// A fold's share of the axis, and the most that all folds get together.

@@ -6,7 +6,7 @@ use super::{
     history::{ClientHistory, SPAN},
 };
 use crate::{
-    order::Order,
+    stable_sort::Order,
     state::lab::{
         Lab,
         steps::{Rank, StepKind},

@@ -11,7 +11,7 @@ pub mod traffic;
 
 pub use program::{ProgramId, ProgramView, Stream, Transit};
 
-use crate::{order::Order, state::lab::Lab};
+use crate::{stable_sort::Order, state::lab::Lab};
 use belief::{Belief, is_passive};
 use chart::BeliefChart;
 use engine::{

@@ -2,11 +2,11 @@
 
 use super::{Source, log::first_difference, script::Script, turn::Reveal};
 use crate::{
-    order::Order,
     present::{
         cluster::frame::{MemberView, Role, Standing},
         pictures::parts::{Disks, Stopped, staging::Facet},
     },
+    stable_sort::Order,
     state::lab::survey::has_slow_disk,
 };
 use engine::{

@@ -2,7 +2,7 @@
 //! action, so that nothing has to make room while messages travel.
 
 use crate::{
-    order::Order,
+    stable_sort::Order,
     state::lab::{
         Lab,
         steps::{Step, StepKind},

@@ -4,7 +4,6 @@ use super::{
     Blank, Capacity, Contents, Piece, Pins, Source, columns_after, columns_up_to, fold_end, pieces,
 };
 use crate::{
-    order::Order,
     present::pictures::{
         inside::leases::Lease,
         parts::{
@@ -12,6 +11,7 @@ use crate::{
             staging::Facet,
         },
     },
+    stable_sort::Order,
     state::ui::options::Choice,
 };
 use engine::{

@@ -2,7 +2,7 @@
 //! An answer goes into the block of its command, however many commands are running.
 
 pub use super::typed::Awaited;
-use crate::order::Order;
+use crate::stable_sort::Order;
 use engine::{
     base::{MachineId, Text},
     etcd::etcdctl::Stream,

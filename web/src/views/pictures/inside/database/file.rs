@@ -7,12 +7,12 @@ use engine::etcd::{
     server::Request,
 };
 use model::{
-    order::Order,
     present::{
         cluster,
         pictures::closeup::pages::{CrashState, Database, PageUse},
     },
     scene::{Anchor, Beat, CubicBezier, Element, Em, Hue, Layer, Rect, Shape, Style, Text, Tone},
+    stable_sort::Order,
     state::{lab::steps::StepKind, ui::options::Choice},
     text::size,
 };

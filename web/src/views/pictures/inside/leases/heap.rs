@@ -8,8 +8,8 @@ use engine::etcd::{
     server::EtcdServer,
 };
 use model::{
-    order::Order,
     scene::{Anchor, CubicBezier, Em, Hue, Rect, Shape, Style, Text},
+    stable_sort::Order,
     state::ui::options::Choice,
     text::measure::count,
 };

@@ -11,7 +11,6 @@ use engine::{
     },
 };
 use model::{
-    order::Order,
     present::{
         cluster::group::{self, PeerProgress},
         pictures::{
@@ -21,6 +20,7 @@ use model::{
         },
     },
     scene::{Anchor, Beat, Em, Hue, Layer, Origin, Rect, Shape, Style, Text, Tone},
+    stable_sort::Order,
     state::lab::survey::{has_slow_disk, is_quorum, quorum_size},
 };
 

@@ -9,9 +9,9 @@ use engine::{
     },
 };
 use model::{
-    order::Order,
     present::{cluster::group, pictures::closeup::wal::RecordKind},
     scene::{Anchor, Element, Em, Gauge, Hue, Layer, Point, Rect, Shape, Style, Text, Tone},
+    stable_sort::Order,
     state::lab::decisions::member::{Ready, last_ready},
     text::Span,
 };

@@ -1,5 +1,5 @@
 //! A stable sort that is compiled once. `slice::sort_by_key` is compiled again for every call, and each
-//! copy adds to the download.
+//! copy adds to the download. The page uses it too, but it's no part of the engine's API.
 
 use std::cmp::Ordering;
 

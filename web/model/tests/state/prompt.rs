@@ -81,3 +81,17 @@ fn a_transaction_takes_empty_lines_but_no_suggestion_and_no_clicked_command() {
     assert_eq!(tab.script("get '' --prefix"), "a\n1\nleft\n1\nright\n2");
     assert_eq!(tab.script("get right --rev=3"), "right\n2");
 }
+
+#[test]
+fn a_failed_transaction_is_tried_again_with_the_value_that_a_task_asks_for() {
+    let mut tab = Tab::open("lesson=31-kubectl-apply.3");
+    let mut request = tab.state.lab.composer.with_verb(Verb::Txn);
+    request.key = Some("/registry/pods/default/web".into());
+    request.value = Some("node-a".into());
+    tab.send(Msg::Gesture(GestureMsg::Compose(request)));
+
+    for _ in 0..2 {
+        let command = tab.click_run();
+        assert!(command.contains("put /registry/pods/default/web node-a"), "{command}");
+    }
+}

@@ -182,7 +182,10 @@ impl State {
     pub(crate) fn compose_next(&mut self, line: &str) {
         let is_composed = line == self.composed();
         let composer = &mut self.lab.composer;
-        composer.value = None;
+        // a transaction that has failed is tried again with the same value
+        if composer.verb != Some(Verb::Txn) {
+            composer.value = None;
+        }
         if !is_composed {
             *composer = Composer::default().at_member(composer.member);
         } else if composer.verb == Some(Verb::Watch) {

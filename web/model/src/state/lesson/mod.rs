@@ -246,8 +246,9 @@ impl State {
         if !self.is_editing() {
             self.play_clip();
         }
-        if let Some(work) =
-            before_reload.filter(|it| self.guide.is_example() || it.answers.has_played)
+        let has_button = self.guide.session().is_some_and(|it| it.picture().button.is_some());
+        if let Some(work) = before_reload
+            .filter(|it| self.guide.is_example() || has_button || it.answers.has_played)
             && let Some(clip) = self.guide.clip()
         {
             if let Guide::Lesson { session, .. } = &mut self.guide {

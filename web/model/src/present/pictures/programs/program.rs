@@ -73,7 +73,7 @@ pub struct Transit {
 
 #[derive(Clone, PartialEq, Debug)]
 pub enum Stream {
-    /// With the key or the start of the range, and the revision that it asked for, or 0.
+    /// With the key or the start of the range, and the revision that it would resume at, or 0.
     Watch(Bytes, i64),
     KeepAlive,
 }

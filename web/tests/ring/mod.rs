@@ -100,6 +100,18 @@ fn the_first_screen_has_one_candidate_and_no_cards() {
 }
 
 #[test]
+fn under_a_load_the_cards_keep_their_key() {
+    let mut lab = after(5, "run until leader; request c2 load 25/s put --keys=2 --for=60s; run 1s");
+    for _ in 0..6 {
+        lab.run_to_end("run 40ms");
+        assert_eq!(picture(Words::EN, lab.timeline(), LAPTOP).rows.keys[0], "load/0".into());
+    }
+
+    lab.run_to_end("put pet cat");
+    assert_eq!(picture(Words::EN, lab.timeline(), LAPTOP).rows.keys[0], "pet".into());
+}
+
+#[test]
 fn no_request_and_no_election_moves_a_circle() {
     let centers = |lab: &Lab| {
         let circles = ring(lab).elements.into_iter().filter(|it| it.id.kind == ElementKind::Member);

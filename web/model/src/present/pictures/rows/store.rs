@@ -21,6 +21,7 @@ use engine::{
         snap,
     },
     lab::insight::story::Focus,
+    sim::{Action, timeline::Act},
 };
 use std::collections::BTreeSet;
 
@@ -212,7 +213,10 @@ pub(super) fn choose(
     focus: &Focus,
     capacity: Capacity,
 ) -> (Vec<Bytes>, (Vec<Column>, usize)) {
-    let mut keys = keys(members, source.choice, pins, focus);
+    // under a load, a card would otherwise change its only key with every put
+    let is_load = |act: &Act| matches!(act.action, Action::Load { .. });
+    let is_steady = capacity.has_one_key && source.timeline.acts().last().is_some_and(is_load);
+    let mut keys = keys(members, source.choice, pins, focus, is_steady);
     let (true, Some(store)) = (capacity.has_one_key, foremost(members)) else {
         return (keys, axis(members, source.revision, pins, focus, capacity));
     };
@@ -258,9 +262,19 @@ fn axis(
 }
 
 /// Returns the chosen key, the followed ones, those that changed last, and then the first of all.
-fn keys(members: &[Contents], choice: &Choice, pins: &Pins, focus: &Focus) -> Vec<Bytes> {
+/// Of those that changed, the newest comes first, or the lowest if the order has to be steady.
+fn keys(
+    members: &[Contents],
+    choice: &Choice,
+    pins: &Pins,
+    focus: &Focus,
+    is_steady: bool,
+) -> Vec<Bytes> {
     let Some(store) = foremost(members) else { return Vec::new() };
-    let recent = newest_rows(store, RECENT).map(|row| row.kv.key);
+    let mut recent = Vec::from_iter(newest_rows(store, RECENT).map(|row| row.kv.key));
+    if is_steady {
+        recent.order();
+    }
     let first = store.key_indices().take(KEYS).map(|(key, _)| key.clone());
     let wanted = pins.keys.iter().chain(&choice.key).chain(&focus.keys).cloned();
     let mut keys = Vec::new();

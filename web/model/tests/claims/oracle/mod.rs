@@ -325,10 +325,12 @@ fn split_vote(timeline: &Timeline, split: &SplitVote) -> Verdict {
     for &(candidate, votes) in &split.votes {
         let running =
             world.machines().filter(|it| !it.is_paused()).filter_map(|it| it.server.as_ref());
+        // a new member may vote before it has applied its own addition, and the candidate counts that
+        let counted = server(&world, candidate).map(|it| &it.raft().raft.tracker.config.voters);
         let voters = running.filter(|it| {
             let raft = &it.raft().raft;
             (raft.term, raft.vote) == (term, world.member_at(candidate))
-                && raft.tracker.config.voters.contains(raft.id)
+                && counted.is_some_and(|voters| voters.contains(raft.id))
         });
         ensure!(voters.count() == votes);
     }

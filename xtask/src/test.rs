@@ -254,7 +254,8 @@ fn in_chromium() -> Result<Command> {
 fn in_browsers(report: &mut Report) -> Result<Command> {
     let mut tests = in_chromium()?;
     live::with_page(&mut tests)
-        .env("CLUSTER", program(&target_dir().join("debug"), "etcdscope-cluster"));
+        .env("CLUSTER", program(&target_dir().join("debug"), "etcdscope-cluster"))
+        .env("PRINT", program(&target_dir().join("debug/examples"), "print"));
     // these measure and record, and check nothing
     tests.args(["--skip", "speed::", "--skip", "picture::"]);
     match report.tool("the page in Firefox", browsers::firefox()) {

@@ -6,10 +6,11 @@ use e2e::{
     changed::changed,
     lab::READY,
     level::learn,
+    scratch::Scratch,
     story::{choose, click},
 };
 use serde_json::Value;
-use std::collections::BTreeMap;
+use std::{collections::BTreeMap, env, fs, process::Command};
 
 const COLLECT: &str =
     "void (window.links ??= []).push(...[...document.links].map(link => link.href))";
@@ -66,6 +67,40 @@ async fn a_build_without_handouts_prints_a_lesson_itself_and_links_to_none() -> 
     let links = "[...document.querySelectorAll('a[href^=lessons]')].map(link => link.pathname)";
     assert_eq!(browser.eval(links).await?, serde_json::json!(["/lessons/en/teachers.html"]));
     browser.assert_quiet().await
+}
+
+#[test]
+#[ignore = "needs the program that prints the lessons: cargo xtask test"]
+fn each_page_of_the_sitemap_has_a_description_a_preview_and_its_other_language() -> Answer {
+    const SITE: &str = "https://example.org/course/";
+    let folder = Scratch::create();
+    let print = env::var_os("PRINT").expect("`cargo xtask test page` sets it");
+    assert!(Command::new(print).arg(folder.join("lessons")).arg(SITE).output()?.status.success());
+
+    let sitemap = fs::read_to_string(folder.join("sitemap.xml"))?;
+    let addresses = sitemap.split("<loc>").filter_map(|rest| Some(rest.split_once("</loc>")?.0));
+    let mut pages = Vec::from_iter(addresses.filter_map(|it| it.strip_prefix(SITE)));
+    assert!(pages.iter().all(|page| !page.contains("how-etcd-works")), "{sitemap}");
+    let notes = fs::read_to_string(folder.join("lessons/en/how-etcd-works.html"))?;
+    assert!(notes.contains("content=\"noindex\""));
+
+    // the front page and the guide for teachers aren't printed
+    pages.retain(|page| !page.is_empty() && !page.ends_with("teachers.html"));
+    assert!(pages.len() > 60, "{sitemap}");
+    for page in &pages {
+        let html = fs::read_to_string(folder.join(page))?;
+        let value =
+            |start: &str| html.split_once(start).and_then(|(_, rest)| rest.split('"').next());
+        assert!(value("name=\"description\" content=\"").is_some_and(|it| it.len() > 20), "{page}");
+
+        let picture = value(&format!("\"og:image\" content=\"{SITE}lessons/previews/"));
+        assert!(picture.is_some_and(|it| e2e::root().join("docs").join(it).is_file()), "{page}");
+        for language in ["en", "zh-Hans"] {
+            let other = value(&format!("hreflang=\"{language}\" href=\"{SITE}"));
+            assert!(other.is_some_and(|it| pages.contains(&it)), "{page} in {language}");
+        }
+    }
+    Ok(())
 }
 
 /// Opens the highest step that a link names in each lesson. The page corrects the address of a step that it doesn't have.

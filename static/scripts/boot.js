@@ -31,7 +31,8 @@
       arrived += value.length;
       const percent = Math.min(100, Math.floor((100 * arrived) / total));
       document.querySelector('#boot progress')?.setAttribute('value', String(percent));
-      document.getElementById('boot-percent')?.replaceChildren(`${percent}%`);
+      document.getElementById('boot')?.style.setProperty('--arrived', `${percent}%`);
+      document.querySelectorAll('#boot .percent').forEach((it) => it.replaceChildren(`${percent}%`));
     }
     return arrived === total;
   }

@@ -45,7 +45,7 @@ fn page_figures() -> Result<Vec<String>> {
     printed("figures of the page", &mut speed)
 }
 
-/// Records the README's pictures in a real browser.
+/// Records the README's pictures and the first screen in a real browser.
 pub fn picture(lesson: Option<PathBuf>) -> Result<()> {
     let lesson = lesson.map(fs_err::canonicalize).transpose()?;
     setup::browsers::chromium()?;

@@ -91,7 +91,7 @@ enum Task {
     /// Play lessons and list what isn't true: `cargo xtask lesson check FILE…`
     #[command(subcommand)]
     Lesson(LessonTask),
-    /// Save the pictures of the docs from the page. Needs the typeface Inter
+    /// Save the first screen and the pictures of the docs from the page. Needs the typeface Inter
     Picture {
         /// A lesson file to make the GIF of, in place of our own
         lesson: Option<PathBuf>,

@@ -14,6 +14,7 @@ pub mod display;
 pub mod driver;
 pub mod engine;
 pub mod export;
+pub mod first_screen;
 pub mod hand;
 pub mod keys;
 pub mod lab;

@@ -1,5 +1,6 @@
 //! A web server for `dist/` on this machine. It can send the policy as a header, and serve the page below any path.
 
+use flate2::{Compression, write::GzEncoder};
 use std::{
     fs,
     io::{BufRead, BufReader, Write},
@@ -45,11 +46,20 @@ struct Served {
     strict: bool,
     /// True if the page may install its service worker.
     has_worker: bool,
+    /// True if answers are compressed with gzip.
+    compresses: bool,
 }
 
 impl Served {
     fn new(folder: PathBuf) -> Served {
-        Served { folder, path: "/".into(), heard: false, strict: true, has_worker: true }
+        Served {
+            folder,
+            path: "/".into(),
+            heard: false,
+            strict: true,
+            has_worker: true,
+            compresses: false,
+        }
     }
 }
 
@@ -74,6 +84,11 @@ impl Site {
     /// Serves `dist/` with an extra script that records in `window.heard` what the console would print.
     pub fn heard() -> Site {
         Site::serve(Served { heard: true, ..Served::new(super::dist()) })
+    }
+
+    /// Serves `dist/` with gzip, as most hosts do.
+    pub fn compressed() -> Site {
+        Site::serve(Served { compresses: true, ..Served::new(super::dist()) })
     }
 
     /// Serves a folder without a policy header, as most hosts do.
@@ -133,6 +148,10 @@ fn answer(mut stream: TcpStream, served: &Served, fault: &Mutex<Option<Fault>>) 
     if !served.has_worker && kind.starts_with("text/html") {
         body = String::from_utf8_lossy(&body).replace("\"deployment\"", "\"local\"").into_bytes();
     }
+    let mut encoding = "";
+    if served.compresses {
+        (encoding, body) = ("Content-Encoding: gzip\r\n", gzip(&body));
+    }
     let mut length = body.len();
     match *fault.lock().expect("no holder panics") {
         Some(Fault::Blocked(text)) if target.contains(text) => return,
@@ -145,7 +164,7 @@ fn answer(mut stream: TcpStream, served: &Served, fault: &Mutex<Option<Fault>>) 
     }
     let policy = if served.strict { POLICY } else { "" };
     let head = format!(
-        "HTTP/1.1 {status}\r\nContent-Type: {kind}\r\nContent-Length: {length}\r\n\
+        "HTTP/1.1 {status}\r\nContent-Type: {kind}\r\nContent-Length: {length}\r\n{encoding}\
          Content-Security-Policy: {policy}\r\nX-Content-Type-Options: nosniff\r\n\
          Cache-Control: no-store\r\nConnection: close\r\n\r\n"
     );
@@ -154,6 +173,11 @@ fn answer(mut stream: TcpStream, served: &Served, fault: &Mutex<Option<Fault>>) 
         // until the browser gives up
         let _ = stream.peek(&mut [0]);
     }
+}
+
+pub fn gzip(bytes: &[u8]) -> Vec<u8> {
+    let mut zip = GzEncoder::new(Vec::new(), Compression::default());
+    zip.write_all(bytes).and_then(|()| zip.finish()).expect("a Vec takes every byte")
 }
 
 /// Returns the file that a request names, if it's inside `dist`.

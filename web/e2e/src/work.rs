@@ -38,8 +38,23 @@ impl Browser {
     /// Counts the drawn frames in the browser's trace. A script wouldn't see those that the
     /// compositor draws by itself, and would cause frames of its own.
     pub async fn frames_a_second(&self, time: Duration) -> Answer<f64> {
-        self.eval("void performance.mark('first frame')").await?;
-        tokio::time::sleep(time).await;
+        self.frames_a_second_while("body", time).await
+    }
+
+    /// Does the same, but only for the times in which the page has an element.
+    pub async fn frames_a_second_while(&self, selector: &str, time: Duration) -> Answer<f64> {
+        let mark = format!(
+            "new Promise(done => {{ let was = false;
+                const note = is => {{ if (is !== was) performance.mark('turn'); was = is; }};
+                const look = () => note(!!document.querySelector('{selector}'));
+                const observer = new MutationObserver(look);
+                performance.mark('begin');
+                look();
+                observer.observe(document.querySelector('.scene'), {{ childList: true, subtree: true }});
+                setTimeout(() => done((observer.disconnect(), note(false))), {}); }})",
+            time.as_millis()
+        );
+        self.eval(&mark).await?;
 
         // the driver collects the trace when it's asked for the log, and may only hand it over next time
         let mut events = Vec::new();
@@ -56,10 +71,13 @@ impl Browser {
                 .filter(move |event| event["name"] == name)
                 .filter_map(|event| event["ts"].as_f64())
         };
-        let start_us = times_us("first frame").next_back().expect("the browser is traced");
-        let span_us = start_us..start_us + time.as_micros() as f64;
-        Ok(times_us("DrawFrame").filter(|us| span_us.contains(us)).count() as f64
-            / time.as_secs_f64())
+
+        let begin_us = times_us("begin").next_back().expect("the browser is traced");
+        let turns_us = Vec::from_iter(times_us("turn").filter(|us| *us >= begin_us));
+        let spans_us = Vec::from_iter(turns_us.chunks_exact(2).map(|pair| pair[0]..pair[1]));
+        let frames = times_us("DrawFrame").filter(|us| spans_us.iter().any(|it| it.contains(us)));
+        let total_us: f64 = spans_us.iter().map(|it| it.end - it.start).sum();
+        Ok(frames.count() as f64 / total_us * 1e6)
     }
 
     /// Returns the processor time that the page's main thread has used.

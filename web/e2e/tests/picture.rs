@@ -1,9 +1,10 @@
-//! Saves the pictures of the README and the guide through the page's own menu: `cargo xtask picture`.
+//! Saves the pictures of the README and the guide through the page's own menu, and the first screen: `cargo xtask picture`.
 
 use e2e::{
     Browser, Site, Viewport,
     browser::Answer,
     export::{drop_lesson, save},
+    first_screen::{self, LANGUAGES, WINDOWS},
     lab::lead,
 };
 use std::{env, fs};
@@ -67,4 +68,23 @@ async fn the_guide_has_a_picture_of_each_other_view() -> Answer {
         browser.point_and_click(".lesson .forward", "").await?;
     }
     Ok(())
+}
+
+#[tokio::test]
+#[ignore = "writes static/first-screen.html: cargo xtask picture"]
+async fn the_first_screen_is_saved_in_both_languages() -> Answer {
+    let (site, _) = studio().await?;
+    let mut pages = Vec::new();
+    for language in LANGUAGES {
+        let browser = Browser::start_frozen(language).await?;
+        let mut screens = Vec::new();
+        for window in WINDOWS {
+            browser.visit(&site, window).await?;
+            screens.push(browser.first_screen().await?);
+        }
+
+        let rings = String::from_iter(screens.iter().map(|it| format!("\n{}", it.ring)));
+        pages.push(screens[0].frame.replace("{rings}", &(rings + "\n")) + "\n");
+    }
+    Ok(fs::write(first_screen::file(), pages.join("\n"))?)
 }

@@ -70,7 +70,12 @@ async fn figures_of_motion() -> Answer {
         let browser = play(Browser::start_traced().await?).await?;
         for (times, name) in [(1, ""), (4, "_slowed_4x")] {
             browser.slow_down(times).await?;
-            println!("{view}_frames{name}: {:.1} /s", browser.frames_a_second(SPAN).await?);
+            // the lanes draw one put at a time, and stand still while it waits for a disk or the next one is chosen
+            let moving = if view == "lanes" { "[data-thing*=packet]" } else { "body" };
+            println!(
+                "{view}_frames{name}: {:.1} /s",
+                browser.frames_a_second_while(moving, SPAN).await?
+            );
         }
     }
     Ok(())
@@ -344,6 +349,41 @@ async fn figures_of_the_page_and_its_lessons() -> Answer {
     println!("demo_main_thread: {:.3} s/s", browser.main_thread_load(SPAN).await?);
     browser.eval("document.querySelector('.demo').remove()").await?;
     println!("demo_main_thread_without: {:.3} s/s", browser.main_thread_load(SPAN).await?);
+    Ok(())
+}
+
+/// Measures a first visit at 1.6 Mbit/s, with 150 ms for each answer.
+#[tokio::test]
+#[ignore = "measures for some seconds: cargo xtask bench"]
+async fn figures_of_a_slow_network() -> Answer {
+    let site = Site::compressed();
+    let network = json!({ "offline": false, "latency": 150, "downloadThroughput": 200_000, "uploadThroughput": 94_000 });
+    for (name, address, thing) in [
+        (
+            "ring",
+            "",
+            "document.querySelector('.shown.scene, #app > .page .member')?.checkVisibility()",
+        ),
+        ("ready", "", "window.lab"),
+        ("figure", "lessons/en/build-etcd.html", "document.querySelector('figure svg')"),
+    ] {
+        // a page gets no frame before it can paint
+        let source = format!(
+            "{{ const look = () => {thing} ? setTimeout(() => window.seenAt = performance.now()) : requestAnimationFrame(look);
+                requestAnimationFrame(look); }}"
+        );
+        let browser = Browser::start().await?;
+        browser.viewport(Viewport::PHONE).await?;
+        browser.cdp("Page.addScriptToEvaluateOnNewDocument", json!({ "source": source })).await?;
+        browser.cdp("Network.emulateNetworkConditions", network.clone()).await?;
+        tokio::time::sleep(SETTLED).await;
+        browser.open(&format!("{}{address}", site.url)).await?;
+        browser.until_within("window.seenAt > 0", Duration::from_secs(60)).await?;
+        println!(
+            "{name}_on_a_slow_network: {:.0} ms",
+            browser.eval("seenAt").await?.as_f64().unwrap_or_default()
+        );
+    }
     Ok(())
 }
 

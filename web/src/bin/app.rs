@@ -2,7 +2,7 @@
 
 use web::{
     app::App,
-    browser::{dom, language, panic},
+    browser::{dom, language, panic, render},
 };
 
 fn main() {
@@ -15,6 +15,8 @@ fn main() {
         if let Some(root) = dom::document().get_element_by_id("app") {
             root.set_text_content(None);
             yew::Renderer::<App>::with_root_and_props(root, words.into()).render();
+            // the saved first screen is gone, so the browser mustn't paint before the ring is there
+            render::finish_then(|| ());
         }
     });
 }

@@ -13,7 +13,7 @@ pub mod language;
 pub(crate) mod loaded;
 pub mod measure;
 pub mod panic;
-mod render;
+pub mod render;
 pub(crate) mod shell_module;
 mod size;
 pub mod workers;

@@ -18,7 +18,7 @@ const INPUT_EVENTS: [&str; 6] = ["keydown", "input", "paste", "pointerdown", "po
 
 /// Does all the work that Yew has put off, and then calls `then`. That happens as soon as the
 /// running script has ended, which may be Yew itself, and before any other event.
-pub(super) fn finish_then(then: fn()) {
+pub fn finish_then(then: fn()) {
     spawn_local(async move {
         finish();
         then();

@@ -18,12 +18,14 @@ pub(super) fn changes() -> u64 {
 
 /// Reports the size of the stage and where the prompt touches it, whenever one of them changes.
 pub fn watch_stage(canvas: &NodeRef, on: Callback<Room>) -> Option<SizeObserver> {
-    let place = canvas.clone();
-    let watch = watch(canvas, move |width, height| {
-        let canvas = place.cast::<web_sys::Element>();
-        let prompt = canvas.and_then(|canvas| prompt_beside(&canvas));
-        on.emit(Room { width, height, prompt });
-    })?;
+    let element = canvas.cast::<web_sys::Element>()?;
+    let (width, height) = size(&element);
+    let report =
+        move |width, height| on.emit(Room { width, height, prompt: prompt_beside(&element) });
+    // the first picture doesn't wait for a frame
+    report(width, height);
+
+    let watch = watch(canvas, report)?;
     // these move the prompt
     for element in dom::all(".words, .client-card") {
         watch.observer.observe(&element);
@@ -75,9 +77,8 @@ pub fn watch(place: &NodeRef, on: impl Fn(u32, u32) + 'static) -> Option<SizeObs
     let watched = element.clone();
     let on_resize = Closure::<dyn FnMut()>::new(move || {
         CHANGES.set(changes() + 1);
-        let scale = dom::scale();
-        let units = |pixels: i32| (f64::from(pixels) / scale) as u32;
-        on(units(watched.client_width()), units(watched.client_height()));
+        let (width, height) = size(&watched);
+        on(width, height);
         // A new width brings a new player, which is empty until Yew has run its effect.
         super::render::finish_then(|| ());
     });
@@ -91,4 +92,10 @@ pub fn watch(place: &NodeRef, on: impl Fn(u32, u32) + 'static) -> Option<SizeObs
     let observer = web_sys::ResizeObserver::new(soon.as_ref().unchecked_ref()).ok()?;
     observer.observe(&element);
     Some(SizeObserver { observer, frame, _called: [on_resize, soon] })
+}
+
+fn size(element: &web_sys::Element) -> (u32, u32) {
+    let scale = dom::scale();
+    let units = |pixels: i32| (f64::from(pixels) / scale) as u32;
+    (units(element.client_width()), units(element.client_height()))
 }

@@ -23,8 +23,6 @@ pub fn run() -> Result<()> {
     paper::write_guide(&folder.join("lessons"))?;
     if build.has_handouts() {
         paper::write_handouts(&folder.join("lessons"), site.as_deref())?;
-        // without this, the page prints lessons itself instead of linking to them
-        add_meta(&folder, "handouts", "lessons/")?;
     }
 
     let files = files::write(&folder, build)?;
@@ -40,6 +38,10 @@ pub fn run() -> Result<()> {
         change_index(&folder, |html| policy::insert(html, &policy::served()))?;
     }
 
+    if build.has_handouts() {
+        // without this, as in the single file, the page prints lessons itself instead of linking to them
+        add_meta(&folder, "handouts", "lessons/")?;
+    }
     if let Some(site) = site {
         add_to_head(&folder, &site::preview(&site))?;
     }

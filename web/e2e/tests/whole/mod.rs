@@ -5,6 +5,7 @@ mod browsers;
 #[cfg(unix)]
 mod cleanup;
 mod engines;
+mod first_screen;
 mod frame;
 mod hurry;
 mod kept;

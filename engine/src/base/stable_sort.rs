@@ -3,20 +3,36 @@
 
 use std::cmp::Ordering;
 
+/// Each method gives the same order as the slice's own, such as `sort_by` for `order_by`.
 pub trait Order<T> {
-    /// Gives the same order as `slice::sort_by_key`.
-    fn order_by_key<K: Ord>(&mut self, key: impl FnMut(&T) -> K);
+    fn order_by(&mut self, compare: impl FnMut(&T, &T) -> Ordering);
+
+    fn order_by_key<K: Ord>(&mut self, mut key: impl FnMut(&T) -> K) {
+        self.order_by(|one, other| key(one).cmp(&key(other)));
+    }
+
+    fn order(&mut self)
+    where
+        T: Ord,
+    {
+        self.order_by(T::cmp);
+    }
 }
 
 impl<T> Order<T> for [T] {
-    fn order_by_key<K: Ord>(&mut self, mut key: impl FnMut(&T) -> K) {
-        let mut compare = |one: usize, other: usize| key(&self[one]).cmp(&key(&self[other]));
-        let sources = sorted_positions(self.len(), &mut compare);
+    fn order_by(&mut self, mut compare: impl FnMut(&T, &T) -> Ordering) {
+        let sources =
+            sorted_positions(self.len(), &mut |one, other| compare(&self[one], &self[other]));
         rearrange(sources, &mut |one, other| self.swap(one, other));
     }
 }
 
+/// Returns no positions if the items are in order already, as most are.
 fn sorted_positions(count: usize, compare: &mut dyn FnMut(usize, usize) -> Ordering) -> Vec<usize> {
+    if (1..count).all(|at| compare(at - 1, at).is_le()) {
+        return Vec::new();
+    }
+
     let mut positions = Vec::from_iter(0..count);
     positions.sort_by(|one, other| compare(*one, *other));
     positions

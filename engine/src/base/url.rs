@@ -4,6 +4,7 @@
 //! The rest of `net/url` is left out. An address that it would refuse for another reason is accepted here.
 
 use super::quote::go;
+use crate::base::stable_sort::Order;
 
 /// Returns the addresses as etcd keeps them: sorted, and without spaces around them. Fails with the error of the first bad
 /// address.
@@ -17,7 +18,7 @@ pub fn addresses(urls: &[String]) -> Result<Vec<String>, String> {
         let scheme = url.find(':').unwrap_or(0);
         url[..scheme].make_ascii_lowercase();
     }
-    urls.sort();
+    urls.order();
     Ok(urls)
 }
 

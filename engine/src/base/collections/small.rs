@@ -3,6 +3,7 @@
 //!
 //! The released signatures name the iterators of a slice, so the inside has to stay one.
 
+use crate::base::stable_sort::Order;
 use std::{
     borrow::Borrow,
     fmt,
@@ -209,7 +210,7 @@ impl<K, V> IntoIterator for SmallMap<K, V> {
 impl<K: Ord, V> Extend<(K, V)> for SmallMap<K, V> {
     fn extend<T: IntoIterator<Item = (K, V)>>(&mut self, items: T) {
         self.0.extend(items);
-        self.0.sort_by(|(one, _), (other, _)| one.cmp(other));
+        self.0.order_by(|(one, _), (other, _)| one.cmp(other));
         // as with `insert`, a key keeps its last value
         self.0.dedup_by(|(key, value), (kept_key, kept_value)| {
             let is_same = key == kept_key;
@@ -351,7 +352,7 @@ impl<T> IntoIterator for SmallSet<T> {
 impl<T: Ord> Extend<T> for SmallSet<T> {
     fn extend<I: IntoIterator<Item = T>>(&mut self, items: I) {
         self.0.extend(items);
-        self.0.sort();
+        self.0.order();
         self.0.dedup();
     }
 }

@@ -2,6 +2,7 @@
 //! go into a batch first, and a commit turns the batch into one transaction (`batch_tx.go`).
 
 use super::{Backend, Bucket};
+use crate::base::stable_sort::Order;
 use crate::{
     base::{Bytes, SharedVec},
     etcd::bolt::{self, Db, Written},
@@ -147,7 +148,7 @@ impl Backend {
     /// those without rows. Also returns the number of fsyncs that this takes.
     pub fn copy_to_new_file(&self) -> (Db, usize) {
         let mut buckets = Bucket::ALL;
-        buckets.sort_by_key(|bucket| bucket.name());
+        buckets.order_by_key(|bucket| bucket.name());
         let of = |bucket: Bucket| self.rows(bucket).map(move |row| (bucket, Some(row)));
         let steps = buckets
             .into_iter()

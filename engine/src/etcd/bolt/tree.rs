@@ -7,6 +7,7 @@ use super::{
     space::Space,
 };
 use crate::base::Bytes;
+use crate::base::stable_sort::Order;
 use std::collections::BTreeMap;
 
 /// One bucket.
@@ -246,7 +247,7 @@ impl Tree {
             return;
         }
         let mut children = std::mem::take(&mut self.nodes[n].children);
-        children.sort_by_key(|child| self.first_key(*child));
+        children.order_by_key(|child| self.first_key(*child));
         children.into_iter().for_each(|child| self.spill_node(space, child));
         self.nodes[n].children.clear();
         for part in self.split(space.page_size, n) {

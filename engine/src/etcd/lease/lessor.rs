@@ -2,6 +2,7 @@
 //! in [`super::primary`].
 
 use super::{Trace, primary::Primary};
+use crate::base::stable_sort::Order;
 use crate::{
     base::{
         Bytes, CowTree, Sink, SmallSet, Time,
@@ -200,7 +201,7 @@ impl Lessor {
     /// Returns all leases. On the primary, they're ordered by expiry, and on other members by ID.
     pub fn leases(&self) -> Vec<&Lease> {
         let mut all: Vec<&Lease> = self.leases.iter().map(|(_, lease)| &**lease).collect();
-        all.sort_by_key(|lease| (lease.expiry.unwrap_or(Time(u64::MAX)), lease.id));
+        all.order_by_key(|lease| (lease.expiry.unwrap_or(Time(u64::MAX)), lease.id));
         all
     }
 

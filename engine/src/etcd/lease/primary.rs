@@ -2,6 +2,7 @@
 //! `findDueScheduledCheckpoints`. Only the leader keeps it, by its own clock.
 
 use super::{Error, LeaseId, Lessor, Trace};
+use crate::base::stable_sort::Order;
 use crate::base::{CowTree, Sink, Time, encoding::message::messages};
 use std::rc::Rc;
 
@@ -64,7 +65,7 @@ impl Lessor {
     fn spread(&mut self, clock: Time, extend: Time) {
         let mut ends: Vec<(Time, LeaseId)> =
             self.leases.iter().map(|(id, lease)| (lease.expiry.unwrap_or(clock), *id)).collect();
-        ends.sort();
+        ends.order();
         let most = (3 * REVOKE_RATE / 4) as u64;
         let mut base = ends.first().map_or(Time(0), |(end, _)| end.since(clock));
         let (mut next, mut expires) = (base + SECOND, 0);

@@ -1,6 +1,7 @@
 //! Finds each time that the cluster lost its leader, and looks for the cause in the lines around it.
 
 use super::{Cause, Finding, Incident, Kind, Line, shifted};
+use crate::base::stable_sort::Order;
 use crate::base::{SmallSet, Term, Time};
 use std::ops::Range;
 
@@ -86,7 +87,7 @@ fn explain(incident: &Incident, loss: &Loss<'_>) -> Option<Finding> {
     let at = best.at.min(lines[noticed].at);
     let mut evidence: Vec<usize> =
         signs.into_iter().chain(loss.missed).chain(loss.elected).collect();
-    evidence.sort();
+    evidence.order();
     evidence.dedup();
     Some(Finding { cause, member, is_leader_lost: true, at, sentence, evidence })
 }

@@ -1,5 +1,6 @@
 //! Where an upgrade stands: each member's release, where the members go next, and which of them wouldn't start there.
 
+use crate::base::stable_sort::Order;
 use crate::{
     base::{MachineId, Release},
     etcd::server::{ClusterVersion, Fatal, Refusal, membership::rows},
@@ -81,7 +82,7 @@ impl MemberRelease {
             |id: &u64| world.configuration().is_some_and(|config| config.voters.contains(*id));
         let mut wrong_rows: Vec<MachineId> =
             learners.into_iter().filter(votes).filter_map(|id| world.machine_of(id)).collect();
-        wrong_rows.sort();
+        wrong_rows.order();
         MemberRelease {
             id: machine.id,
             release,

@@ -5,6 +5,7 @@
 //! entry and after compactions. The revision is compared after every entry, because that costs nothing.
 
 use super::{Found, Property, broken};
+use crate::base::stable_sort::Order;
 use crate::{
     base::{Digest, Index, MachineId, SmallMap},
     etcd::server::EtcdServer,
@@ -111,7 +112,7 @@ pub fn fingerprint(server: &EtcdServer) -> u64 {
     let store = server.store();
     let leases = server.lessor().leases().into_iter();
     let mut leases: Vec<_> = leases.map(|lease| (lease.id, lease.ttl, &lease.keys)).collect();
-    leases.sort();
+    leases.order();
     let rows = store.hash_of_rows(store.revision()).hash;
     Digest::fingerprint(&(store.revision(), store.compact_revision(), rows, leases))
 }

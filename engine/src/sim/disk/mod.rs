@@ -13,6 +13,7 @@ pub(crate) mod foreign_files;
 pub(crate) mod paths;
 pub mod storage;
 
+use crate::base::stable_sort::Order;
 use crate::{
     base::{Bytes, DiskOp, Rng, SmallMap},
     etcd::snap,
@@ -318,7 +319,7 @@ impl Disk {
         let waiting = self.journal.iter().filter_map(|change| change.link.as_ref());
         let named = self.names.values().chain(self.durable_names.values());
         let mut kept: Vec<u64> = named.copied().chain(waiting.map(|(_, id)| *id)).collect();
-        kept.sort();
+        kept.order();
         self.files.retain(|id, _| kept.binary_search(id).is_ok());
     }
 }

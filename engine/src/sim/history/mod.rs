@@ -74,7 +74,7 @@ pub fn by_key(operations: &[Operation]) -> Vec<Vec<Operation>> {
 pub fn instants(operations: &[Operation]) -> Vec<u64> {
     let mut all: Vec<u64> =
         operations.iter().flat_map(|it| [it.begin].into_iter().chain(it.end)).collect();
-    all.sort();
+    all.order();
     all.dedup();
     all
 }

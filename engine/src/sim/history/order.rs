@@ -8,6 +8,7 @@
 
 use super::{Operation, Value};
 use crate::base::Rng;
+use crate::base::stable_sort::Order;
 use std::collections::BTreeSet;
 
 /// The search was given up.
@@ -64,7 +65,7 @@ struct State<'a> {
 impl<'a> Search<'a> {
     fn new(operations: &'a [Operation]) -> Search<'a> {
         let mut all: Vec<usize> = (0..operations.len()).collect();
-        all.sort_by_key(|at| operations[*at].begin);
+        all.order_by_key(|at| operations[*at].begin);
         let is_seen = |value| operations.iter().any(|it| it.kind.looks() && it.kind.fits(value));
         let matters = |at: &usize| {
             operations[*at].end.is_none() && operations[*at].kind.written().is_some_and(is_seen)
@@ -111,7 +112,7 @@ impl<'a> Search<'a> {
         if let Some(at) = choices.iter().find(|at| all[**at].kind.written().is_none()) {
             return vec![*at];
         }
-        choices.sort_by_key(|at| all[*at].end);
+        choices.order_by_key(|at| all[*at].end);
         let answered = choices.len();
         for at in self.unanswered.iter().copied().take_while(|at| all[*at].begin <= due) {
             let kind = &all[at].kind;

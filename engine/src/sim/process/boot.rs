@@ -10,6 +10,7 @@
 //! in the order of addresses, and ends if that member hasn't heard of the joining one yet. Here the member that has applied most
 //! answers, because this network is so slow that a user could start the new member before all others have heard of it.
 
+use crate::base::stable_sort::Order;
 use crate::{
     base::{MachineId, Time},
     etcd::server::{Cluster, ClusterState, EtcdServer, Fatal, Member, Refusal, cluster_id},
@@ -171,7 +172,7 @@ pub(crate) fn initial_cluster(world: &World, id: MachineId) -> Vec<Member> {
     }
     let known = world.cluster().into_iter().flat_map(|cluster| cluster.members());
     let mut machines: Vec<MachineId> = known.filter_map(Member::machine).chain([id]).collect();
-    machines.sort();
+    machines.order();
     machines.dedup();
     machines.into_iter().map(Member::initial).collect()
 }

@@ -101,7 +101,7 @@ impl Timeline {
         self.each_operation(&mut |it| {
             keys.extend(matches!(it.scope, Scope::Key).then(|| it.operation.key.clone()))
         });
-        keys.sort();
+        keys.order();
         keys.dedup();
         keys
     }
@@ -118,7 +118,7 @@ impl Timeline {
     pub(crate) fn operations_by_key(&self) -> impl Iterator<Item = (Bytes, Vec<Operation>)> {
         let mut all = Vec::new();
         self.each_operation(&mut |it| all.push((all.len(), it.clone())));
-        all.sort_by(|(_, one), (_, other)| one.operation.key.cmp(&other.operation.key));
+        all.order_by(|(_, one), (_, other)| one.operation.key.cmp(&other.operation.key));
 
         // a sweep over the keys: an operation enters at its first key, and leaves after its last
         let mut ahead = all.into_iter().peekable();

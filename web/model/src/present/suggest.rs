@@ -1,6 +1,7 @@
 //! The two alternatives to the prompt's command: one for a machine, and one for the network.
 
 use super::{cluster::frame::Frame, menus::ClusterAction, prepared::PreparedCommand};
+use crate::stable_sort::Order;
 use engine::{base::MachineId, lab::script::Command, sim::Action};
 
 /// Returns what could be broken next, or repaired if it's broken.
@@ -38,7 +39,7 @@ pub fn partition(leader: MachineId, members: &[MachineId], learners: &[MachineId
     let few = (members.len().saturating_sub(1) / 2).clamp(1, members.len().max(1));
     let (with, against) = ring.split_at(few.min(ring.len()));
     let mut groups = vec![with.to_vec(), [against, learners].concat()];
-    groups.iter_mut().for_each(|group| group.sort());
+    groups.iter_mut().for_each(|group| group.order());
     Command::Act(Action::Partition { groups })
 }
 

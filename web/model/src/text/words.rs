@@ -93,8 +93,18 @@ pub const fn has_plain_gaps(text: &str) -> bool {
 pub struct Word<'a> {
     pub name: &'static str,
     /// The patterns by which a text is chosen, if there are any.
-    pub cases: &'static [&'static str],
+    pub cases: Vec<&'static str>,
     pub texts: &'a mut dyn Texts,
+}
+
+/// Joins a group's texts with its keys. Each word has a line there, with a tab before each case.
+/// As code, the keys would be a much larger download.
+pub fn with_keys<'a>(keys: &'static str, texts: Vec<&'a mut dyn Texts>) -> Vec<Word<'a>> {
+    let words = keys.lines().zip(texts).map(|(line, texts)| {
+        let mut parts = line.split('\t');
+        Word { name: parts.next().unwrap_or_default(), cases: parts.collect(), texts }
+    });
+    words.collect()
 }
 
 impl Word<'_> {
@@ -187,11 +197,8 @@ macro_rules! words {
 
             /// Returns all words of the group.
             pub fn declared(&mut self) -> Vec<$crate::text::words::Word<'_>> {
-                vec![$( $crate::text::words::Word {
-                    name: stringify!($name),
-                    cases: $crate::words!(@cases $wording),
-                    texts: &mut self.$name,
-                } ),*]
+                const KEYS: &str = concat!($( stringify!($name), $crate::words!(@cases $wording), "\n", )*);
+                $crate::text::words::with_keys(KEYS, vec![$( &mut self.$name ),*])
             }
 
             $( $crate::words!(@method [$(#[$about])*] $name $(($($gap)*))? $wording); )*
@@ -212,8 +219,8 @@ macro_rules! words {
     (@value [$($wording:tt),* $(,)?]) => { &[$($wording),*] };
     (@value { $($case:pat => $wording:tt),* $(,)? }) => { &[$($wording),*] };
 
-    (@cases { $($case:pat => $wording:tt),* $(,)? }) => { &[$(stringify!($case)),*] };
-    (@cases $wording:tt) => { &[] };
+    (@cases { $($case:pat => $wording:tt),* $(,)? }) => { concat!($("\t", stringify!($case)),*) };
+    (@cases $wording:tt) => { "" };
 
     // a method for each word that takes arguments
     (@method [$($about:tt)*] $name:ident ($Of:ident) { $($Variant:ident => $text:literal),* $(,)? }) => {

@@ -5,6 +5,7 @@ use crate::ui::{
     popover::Picker,
     send,
 };
+use engine::base::SmallSet;
 use engine::etcd::lease::LeaseId;
 use model::{
     state::{
@@ -17,7 +18,7 @@ use model::{
     },
     text::Words,
 };
-use std::{collections::BTreeSet, mem::discriminant};
+use std::mem::discriminant;
 use yew::prelude::*;
 
 /// How often a put can be sent.
@@ -51,7 +52,7 @@ impl Operands {
         let (world, log) = (lab.timeline().world(), &lab.steps().leases);
         let (oldest, newest) = foremost(world)
             .map_or((2, 1), |it| (it.store().compact_revision().max(2), it.store().revision()));
-        let mut revisions = BTreeSet::from_iter((oldest..=newest).rev().take(REVISIONS));
+        let mut revisions = SmallSet::from_iter((oldest..=newest).rev().take(REVISIONS));
         let compacted = (oldest > 2).then_some(oldest - 1);
         revisions.extend(
             lab.composer.revision.into_iter().chain((oldest..=newest).next()).chain(compacted),
@@ -59,7 +60,7 @@ impl Operands {
 
         let informed = servers(world).max_by_key(|server| server.applied());
         let newest = informed.into_iter().flat_map(|it| log.newest_of(it.lessor())).take(LEASES);
-        let leases = BTreeSet::from_iter(newest.map(|lease| lease.id).chain(lab.composer.lease));
+        let leases = SmallSet::from_iter(newest.map(|lease| lease.id).chain(lab.composer.lease));
         Operands {
             revisions: revisions.into_iter().rev().collect(),
             compacted,

@@ -24,6 +24,7 @@ use crate::{
         tools::{Inspector, Panel, Seen, Subject, begun, history, last_event},
     },
 };
+use engine::base::SmallSet;
 use engine::{etcd::server::Request, lab::script::complete};
 use model::{
     present::{
@@ -47,7 +48,6 @@ use model::{
         },
     },
 };
-use std::collections::BTreeSet;
 use std::{
     cell::{Cell, RefCell, RefMut},
     rc::Rc,
@@ -406,7 +406,7 @@ fn completion(lab: &Lab, line: &str) -> Completion {
     if line[..start].ends_with("--lease=") {
         let servers = world.machines().filter_map(|machine| machine.server.as_ref());
         let leases = servers.flat_map(|server| server.lessor().leases());
-        let ids = BTreeSet::from_iter(leases.map(|lease| format!("{:016x}", lease.id)));
+        let ids = SmallSet::from_iter(leases.map(|lease| format!("{:016x}", lease.id)));
         candidates.extend(ids.into_iter().filter(|id| id.starts_with(&line[start..])));
     }
     Completion { replaces: start..line.len(), candidates }

@@ -23,6 +23,7 @@ use super::{
     auth::Tokens,
     trace,
 };
+use crate::base::stable_sort::Order;
 use crate::{
     base::{Index, Release, Sink, Time, V3_5_16},
     etcd::{
@@ -303,7 +304,7 @@ fn sort_kvs(request: &RangeRequest, kvs: &mut [KeyValue]) -> Result<(), Fatal> {
     };
     // The store reads in key order, and keys that tie stay in it.
     if descend || request.sort_target != SORT_KEY {
-        kvs.sort_by(order);
+        kvs.order_by(order);
     }
     Ok(())
 }

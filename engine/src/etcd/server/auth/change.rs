@@ -1,6 +1,7 @@
 //! Applies the requests of the service `Auth` to the database, after `server/auth/store.go` of 3.5.16.
 
 use super::{AuthStore, ENABLED, REVISION, ROOT, Tokens};
+use crate::base::stable_sort::Order;
 use crate::{
     base::{
         Bytes,
@@ -187,7 +188,7 @@ impl Applier<'_> {
         }
         if !user.has_role(&grant.role) {
             user.roles.push(grant.role.clone());
-            user.roles.sort();
+            user.roles.order();
             self.save_user(&user);
         }
         Ok(respond!(self, AuthUserGrantRole(AuthUserGrantRoleResponse)))
@@ -244,7 +245,7 @@ impl Applier<'_> {
             Some(old) => old.perm_type = new.perm_type,
             None => {
                 all.push(new.clone());
-                all.sort_by(|a, b| a.key.cmp(&b.key));
+                all.order_by(|a, b| a.key.cmp(&b.key));
             }
         }
         self.save_role(&role);

@@ -1,6 +1,7 @@
 //! A member as the cluster and its clients know it, after `etcdserver/api/membership/member.go` and `etcdserverpb.Member`. Also
 //! the JSON that etcd stores with the change that adds a member.
 
+use crate::base::stable_sort::Order;
 use crate::{
     base::{
         Bytes, EPOCH, Json, JsonError, MachineId, NodeId, Time,
@@ -164,7 +165,7 @@ pub(super) fn promotion_json(id: NodeId) -> String {
 /// the cluster's token. For a member that is added later, the hash includes the current second instead.
 fn id_of(peer_urls: &[String], token: &str, second: Option<u64>) -> NodeId {
     let mut urls = peer_urls.to_vec();
-    urls.sort();
+    urls.order();
     let second = second.map(|second| second.to_string()).unwrap_or_default();
     sha1::first_u64(format!("{}{token}{second}", urls.concat()).as_bytes())
 }
@@ -172,7 +173,7 @@ fn id_of(peer_urls: &[String], token: &str, second: Option<u64>) -> NodeId {
 /// Calculates a cluster's ID (etcd `genID`): the beginning of a hash of its initial members' IDs.
 pub fn cluster_id(members: &[Member]) -> u64 {
     let mut ids: Vec<NodeId> = members.iter().map(|member| member.id).collect();
-    ids.sort();
+    ids.order();
     let bytes: Vec<u8> = ids.into_iter().flat_map(NodeId::to_be_bytes).collect();
     sha1::first_u64(&bytes)
 }

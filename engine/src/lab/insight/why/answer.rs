@@ -10,6 +10,7 @@ use super::{
     voters::{Half, halves},
     watch,
 };
+use crate::base::stable_sort::Order;
 use crate::{
     base::{Index, MachineId, Name, NodeId, Text},
     etcd::{
@@ -127,7 +128,7 @@ impl Answer {
         let all = voters.ids();
         let tally = all.ids().iter().map(|id| (world.name(*id), has(*id)));
         let mut tally: Vec<(Name, bool)> = tally.collect();
-        tally.sort();
+        tally.order();
         Answer { tally, halves: halves(voters, has), ..Answer::default() }
     }
 

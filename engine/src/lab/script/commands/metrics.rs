@@ -3,6 +3,7 @@
 //! Gauges follow from the member's state, and counters from the recorded moments ([`crate::lab::insight::monitor`]). A real member has many
 //! more metrics, and prints the counters of every gRPC method and code, even those at zero.
 
+use crate::base::stable_sort::Order;
 use crate::{
     base::{MachineId, Text, ToText},
     etcd::server::{EtcdServer, Gauges, Method},
@@ -38,7 +39,7 @@ pub fn monitored(
     let tally = monitor.tally(member).into_iter();
     blocks.extend(tally.map(|(name, count)| line(name, go_number(count as i64))));
     // a histogram is one block, so its buckets keep their order
-    blocks.sort();
+    blocks.order();
     if filter == Some("") {
         return Ok(with_types(&blocks, &gauge_lines).into());
     }

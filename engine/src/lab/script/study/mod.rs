@@ -202,7 +202,7 @@ impl Study {
             point.results.order_by_key(|(seed, _)| *seed);
         } else {
             self.failed.extend(results.filter(|(_, at)| at.is_some()).map(|(seed, _)| seed));
-            self.failed.sort();
+            self.failed.order();
         }
         self.answered += 1;
         if self.is_done() && !batch.shrinks {

@@ -1,6 +1,7 @@
 //! What a study has found, as values and as text.
 
 use super::{Point, Question, Study};
+use crate::base::stable_sort::Order;
 use crate::{
     base::{Text, Time, ToText},
     lab::{
@@ -52,7 +53,7 @@ impl Point {
     pub fn times(&self) -> Vec<Time> {
         let mut times: Vec<Time> =
             self.results.iter().filter_map(|(_, at)| Some(at.as_ref()?.since(self.at))).collect();
-        times.sort();
+        times.order();
         times
     }
 

@@ -195,7 +195,7 @@ pub(super) fn count(
             }
         }
         for names in [&mut count.yes, &mut count.no, &mut count.open] {
-            names.sort();
+            names.order();
         }
         count
     };
@@ -209,7 +209,7 @@ fn halves(raft: &Raft) -> impl Iterator<Item = &Majority> {
 
 fn named(names: &Names, ids: &Majority) -> Vec<Name> {
     let mut named: Vec<Name> = ids.ids().iter().map(|id| names.name(*id)).collect();
-    named.sort();
+    named.order();
     named
 }
 

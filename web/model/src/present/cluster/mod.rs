@@ -9,7 +9,9 @@ pub mod tally;
 
 use super::pictures::handles::sides::Sides;
 use crate::present::pictures::lanes::message as recorded;
+use crate::stable_sort::Order;
 use crate::state::lab::survey::{is_majority, recent_acts};
+use engine::base::SmallMap;
 use engine::{
     base::{MachineId, Name, Time},
     etcd::{
@@ -28,7 +30,6 @@ use engine::{
 };
 use frame::{Answer, ClientView, Frame, GroupView, LinkView, LostView, PacketView, Standing};
 use message::Class;
-use std::collections::BTreeMap;
 
 /// Returns the cluster at the playhead.
 pub fn frame(timeline: &Timeline) -> Frame {
@@ -74,10 +75,10 @@ pub fn frame(timeline: &Timeline) -> Frame {
 /// Returns the first packets of each direction between two ends, and how many more there are in
 /// that direction. There may be a hundred thousand packets.
 fn packets(world: &World) -> (Vec<PacketView>, Vec<(Peer, Peer, usize)>) {
-    let (mut shown, mut ways) = (Vec::new(), BTreeMap::new());
+    let (mut shown, mut ways) = (Vec::new(), SmallMap::default());
     let in_flight = world.packets().map(|packet| (packet, false));
     for (packet, held) in in_flight.chain(world.held().iter().map(|packet| (packet, true))) {
-        let count: &mut usize = ways.entry((packet.from, packet.to)).or_default();
+        let count: &mut usize = ways.get_or_default((packet.from, packet.to));
         *count += 1;
         if *count <= SHOWN_MAX {
             shown.push(packet_view(world, packet, held));
@@ -116,7 +117,7 @@ fn groups(world: &World, network: &Network) -> Vec<GroupView> {
             members.extend(reached);
             at += 1;
         }
-        members.sort();
+        members.order();
         let quorum = is_majority(world, first, |machine| members.contains(&machine.id));
         groups.push(GroupView { quorum, members });
     }

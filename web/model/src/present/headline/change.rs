@@ -4,6 +4,7 @@ use super::{
     Headline, Situation,
     watcher::{Watcher, WatcherState},
 };
+use crate::stable_sort::Order;
 use crate::state::lab::steps::StepKind;
 use crate::state::lab::survey::{is_isolated, is_open};
 use engine::{
@@ -171,7 +172,7 @@ pub(super) fn change(situation: &Situation, act: &Act) -> Option<Change> {
     };
     if kind == ChangeKind::Cut {
         // the second direction of `cut n1 n2` is the last action
-        peers.sort();
+        peers.order();
     }
 
     if let [from, to] = peers[..] {

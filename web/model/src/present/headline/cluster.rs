@@ -154,7 +154,7 @@ impl<'a> Situation<'a> {
         let machines = |half: &Majority| {
             let machine = |id: &NodeId| self.world.machine_of(*id);
             let mut machines: Vec<MachineId> = half.ids().iter().filter_map(machine).collect();
-            machines.sort();
+            machines.order();
             machines
         };
         self.config

@@ -3,7 +3,9 @@
 
 use super::{database, key_index, leases, plain, raft, wal, watchers};
 use crate::views::pictures::parts::{FOLD_WIDTH, FormFactor, LayoutHints};
+use engine::base::SmallMap;
 use engine::lab::insight::story::Kind;
+use model::stable_sort::Order;
 use model::{
     present::pictures::{
         parts::staging::{CardId, staging},
@@ -12,7 +14,6 @@ use model::{
     scene::{Em, Flex, Rect, Theme},
     state::ui::options::Half,
 };
-use std::collections::BTreeMap;
 
 /// The gap between the halves, where entries are applied.
 const JUNCTION_WIDTH: Em = Em(5.0);
@@ -225,7 +226,7 @@ pub(super) struct Heights {
     pub usual: i32,
 }
 
-type Plan = BTreeMap<CardId, Detail>;
+type Plan = SmallMap<CardId, Detail>;
 
 #[derive(PartialEq, Eq, Debug)]
 pub struct Layout {
@@ -343,7 +344,7 @@ fn plain_tree(plan: &Plan, halves: &Halves, hints: &LayoutHints) -> Flex<Slot> {
     let mut in_memory = Vec::from_iter(
         BY_RANK.into_iter().filter(|it| !it.is_on_disk() && !hints.omitted.card(*it)),
     );
-    in_memory.sort();
+    in_memory.order();
     let margin_share = i32::from(in_memory.len() == 1 && halves.form_factor == FormFactor::Wide);
     let in_memory = in_memory.into_iter().map(|it| card(it).grow(PLAIN_CARD_SHARE)).collect();
     let on_disk = vec![card(CardId::Wal).grow(1), card(CardId::Database).grow(1)];

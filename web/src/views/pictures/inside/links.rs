@@ -1,6 +1,7 @@
 //! The arrows between the cards. Those that your request is taking are blue.
 
 use super::Drawing;
+use engine::base::SmallSet;
 use engine::lab::{insight::story::Kind, script::TERMINAL};
 use model::{
     present::{
@@ -12,7 +13,6 @@ use model::{
         Tone,
     },
 };
-use std::collections::BTreeSet;
 
 /// The arrows that are always there. The others only appear in their steps.
 const STANDING: [Link; 7] =
@@ -93,7 +93,7 @@ impl Drawing<'_> {
             } else {
                 &[script.step.kind]
             };
-            let links = BTreeSet::from_iter(steps.iter().flat_map(|kind| staging(*kind).links));
+            let links = SmallSet::from_iter(steps.iter().flat_map(|kind| staging(*kind).links));
             let is_on = |link: &Link| *link != Link::Send || script.step.kind == Kind::Ready;
             return links.into_iter().copied().filter(is_on).collect();
         }

@@ -6,6 +6,7 @@ use super::{
     chart::{FAINT_LINE, STRONG_LINE, Spot, id},
     wordings,
 };
+use engine::base::SmallSet;
 use engine::{
     etcd::raft::MessageType,
     sim::{Loss, PacketId, PacketKind},
@@ -24,7 +25,6 @@ use model::{
     },
     stable_sort::Order,
 };
-use std::collections::BTreeSet;
 
 /// The room in which a request or an election can have its labels.
 const MIN_EVENT_WIDTH: Em = Em(18.0);
@@ -258,7 +258,7 @@ impl<'a> LanesBuilder<'a> {
     ) -> bool {
         let theme = if self.chart.is_narrow() { self.theme } else { self.theme.heading() };
         let Arrow { message, hue, from, to } = *arrows[0];
-        let senders = BTreeSet::from_iter(arrows.iter().map(|it| it.message.from)).len();
+        let senders = SmallSet::from_iter(arrows.iter().map(|it| it.message.from)).len();
         let wordings = wordings::of_message(self.words, self.view, message, gist, senders);
 
         let disc_at = |point| Rect::square(point, theme.chip_height);

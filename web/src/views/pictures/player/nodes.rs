@@ -5,11 +5,12 @@ use super::{
     tags::{self, Tag, ZGroup},
 };
 use crate::browser::dom;
+use engine::base::SmallMap;
 use model::{
     scene::{Actor, Clock, Element, ElementKind, HandleId, Id, Keyframes, Point, Pose},
     stable_sort::Order,
 };
-use std::{collections::BTreeMap, rc::Rc};
+use std::rc::Rc;
 
 /// How far above or below a handle the pointer may be.
 const SEAM_HOVER_DISTANCE: i32 = 13;
@@ -23,7 +24,7 @@ pub(super) struct Nodes {
     svg: web_sys::Element,
     /// The attribute with which a member's group names that member.
     member_attribute: &'static str,
-    z_groups: BTreeMap<ZGroup, web_sys::Element>,
+    z_groups: SmallMap<ZGroup, web_sys::Element>,
     /// One for each actor, in their order.
     nodes: Vec<Node>,
 }
@@ -49,27 +50,34 @@ struct Written {
 
 impl Nodes {
     pub fn new(svg: web_sys::Element, member_attribute: &'static str) -> Nodes {
-        Nodes { svg, member_attribute, z_groups: BTreeMap::new(), nodes: Vec::new() }
+        Nodes { svg, member_attribute, z_groups: SmallMap::default(), nodes: Vec::new() }
     }
 
     /// Gives each actor its nodes, and starts what moves. `rate` is the speed of the engine's time.
     pub fn update(&mut self, actors: &[Actor], clock: Clock, rate: f64) {
-        let mut known: BTreeMap<Id, Node> =
-            self.nodes.drain(..).map(|node| (node.element.id.clone(), node)).collect();
+        let mut known: SmallMap<Id, Option<Node>> =
+            self.nodes.drain(..).map(|node| (node.element.id.clone(), Some(node))).collect();
         for actor in actors {
             let element = actor.look(clock);
-            let mut node = known.remove(&element.id).unwrap_or_else(|| Node::new(element));
+            let mut node = known
+                .get_mut(&element.id)
+                .and_then(Option::take)
+                .unwrap_or_else(|| Node::new(element));
             if !Rc::ptr_eq(&node.element, element) && !node.element.has_only_moved_to(element) {
                 node.restyle(element);
             }
             node.element = element.clone();
             self.nodes.push(node);
         }
-        known.values().for_each(|gone| gone.group.dom.remove());
+        known.values().flatten().for_each(|gone| gone.group.dom.remove());
         self.arrange(actors);
-        for (_, empty) in self.z_groups.extract_if(.., |_, z_group| !z_group.has_child_nodes()) {
-            empty.remove();
-        }
+        self.z_groups.retain(|_, z_group| {
+            let is_used = z_group.has_child_nodes();
+            if !is_used {
+                z_group.remove();
+            }
+            is_used
+        });
 
         for (actor, node) in actors.iter().zip(&mut self.nodes) {
             node.place(actor.destination(clock));

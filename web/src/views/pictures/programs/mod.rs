@@ -22,6 +22,7 @@ mod view;
 mod wordings;
 
 use crate::views::pictures::parts::Painter;
+use engine::base::SmallMap;
 use engine::{base::Time, etcd::etcdctl::example::Example};
 use layout::Layout;
 pub use menus::offers;
@@ -37,13 +38,13 @@ use model::{
     state::State,
     text::Words,
 };
-use std::{collections::BTreeMap, fmt::Display};
+use std::fmt::Display;
 pub use view::{answer, stage};
 
 pub struct ProgramsPicture {
     pub view: ProgramsView,
     pub scene: Scene,
-    pub targets: BTreeMap<Id, Target>,
+    pub targets: SmallMap<Id, Target>,
 }
 
 /// What a click opens.
@@ -79,7 +80,7 @@ impl ProgramsPicture {
             layout: &layout,
             now: state.lab.timeline().now(),
             scene: Scene { width, height: height.max(layout.bottom + 1), elements: Vec::new() },
-            targets: BTreeMap::new(),
+            targets: SmallMap::default(),
         };
         let sockets = canvas.cards();
         let anchors = canvas.store();
@@ -107,7 +108,7 @@ struct Canvas<'a> {
     layout: &'a Layout,
     now: Time,
     scene: Scene,
-    targets: BTreeMap<Id, Target>,
+    targets: SmallMap<Id, Target>,
 }
 
 /// An element has a name, by which it stays the same one in the next scene.

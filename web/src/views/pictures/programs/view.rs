@@ -14,6 +14,7 @@ use crate::{
         player::{Player, Timing},
     },
 };
+use engine::base::SmallMap;
 use engine::etcd::etcdctl::example::{Example, Side};
 use model::{
     present::{
@@ -24,7 +25,7 @@ use model::{
     state::{State, msg::Msg, ui::level::Level},
     text::Words,
 };
-use std::{collections::BTreeMap, rc::Rc};
+use std::rc::Rc;
 use yew::prelude::*;
 
 /// A menu has room for this much of a command.
@@ -94,7 +95,7 @@ struct ProgramsProps {
     pace: Pace,
     timing: Timing,
     name: String,
-    targets: BTreeMap<Id, Target>,
+    targets: SmallMap<Id, Target>,
     menus: Vec<ProgramMenu>,
     /// Each running example with its client, and a piece of the line that it's at.
     places: Vec<(Example, u64, &'static str)>,

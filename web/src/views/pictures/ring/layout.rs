@@ -7,11 +7,11 @@ use super::{
 };
 use crate::views::pictures::parts::LayoutHints;
 use engine::base::MachineId;
+use engine::base::SmallMap;
 use model::{
     present::pictures::rows::{Capacity, Rows},
     scene::{Em, Rect, Theme},
 };
-use std::collections::BTreeMap;
 
 /// A narrower stage has tiny cards, and a large one below the ring if that leaves this much height.
 const SIDE_CARDS_WIDTH: Em = Em(41.0);
@@ -117,7 +117,7 @@ pub(super) struct Layout {
     pub seats: Vec<Seat>,
     pub radius: i32,
     pub outer_radius: i32,
-    pub cards: BTreeMap<MachineId, CardFrame>,
+    pub cards: SmallMap<MachineId, CardFrame>,
     /// On a narrow stage, the line below the ring that has all notes.
     pub dock: Option<Rect>,
 }
@@ -133,7 +133,7 @@ impl Layout {
         let theme = &hints.theme;
         let subjects = subjects(rows, hints, measures);
         let mut stage = hints.stage;
-        let mut cards = BTreeMap::new();
+        let mut cards = SmallMap::default();
         let is_ample = stage.height() >= theme.px(AMPLE_HEIGHT);
         let inset = (stage.width() - measures.card_width) / 2;
         let above = theme.px(ABOVE_DOCKED_CARD).max((stage.width() as f32 * MIN_ASPECT) as i32);

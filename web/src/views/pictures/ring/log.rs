@@ -2,6 +2,7 @@
 
 use super::{Drawing, card::LABEL_WIDTH, seating::Seat, space::FreeSpace};
 use crate::views::pictures::parts::Painter;
+use engine::base::SmallSet;
 use engine::{base::Index, sim::Peer};
 use model::{
     present::pictures::{
@@ -13,7 +14,7 @@ use model::{
         Scene, Shape, Style, Text, Tone,
     },
 };
-use std::{collections::BTreeSet, iter::repeat_n};
+use std::iter::repeat_n;
 
 /// The fold of the earlier entries, and two more.
 const MIN_COLUMNS: usize = 3;
@@ -24,7 +25,7 @@ const MAX_ENTRY_WIDTH: Em = Em(6.0);
 pub(super) fn entry_widths(painter: &Painter, rows: &Rows) -> Vec<i32> {
     let theme = &painter.theme;
     let mut widths = vec![theme.button_height; rows.indexes.len()];
-    let mut measured = BTreeSet::new();
+    let mut measured = SmallSet::default();
     let cells = rows.rows.iter().flat_map(|row| &row.log).flat_map(|log| &log.cells);
     for cell in cells.filter(|cell| measured.insert((cell.piece.to, cell.term))) {
         let word = match &cell.entry {

@@ -201,7 +201,7 @@ fn directions(sheet: &SheetFrame) -> Vec<PointF> {
         let mut column = Vec::from_iter(
             points.iter_mut().zip(&sheet.members).filter(|(it, _)| outward(**it) == side),
         );
-        column.sort_by(|(one, _), (other, _)| one.y.total_cmp(&other.y));
+        column.order_by(|(one, _), (other, _)| one.y.total_cmp(&other.y));
         let least = if column.len() >= CROWDED_COLUMN { CROWDED_SPAN } else { 0.0 };
         let bottom = (-column[0].0.y).max(least);
         let shares = shares(&Vec::from_iter(column.iter().map(|(_, id)| **id)), sheet);

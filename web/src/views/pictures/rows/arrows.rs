@@ -133,7 +133,7 @@ impl Drawing<'_> {
             _ => Vec::new(),
         };
         arrows.retain(|(from, to)| from != to);
-        arrows.sort();
+        arrows.order();
         arrows.dedup();
         arrows
     }

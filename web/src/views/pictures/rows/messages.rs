@@ -2,6 +2,7 @@
 
 use super::{Drawing, layout::RowFrames};
 use crate::views::pictures::parts::sign::sign;
+use engine::base::SmallMap;
 use engine::{
     base::MachineId,
     sim::{Peer, World},
@@ -24,7 +25,6 @@ use model::{
         MotionPath, Origin, Point, Rect, Ring, Scene, Shape, Style, Text, Tone,
     },
 };
-use std::collections::BTreeMap;
 
 /// More cut links than this would be a tangle.
 const MAX_CUTS: usize = 3;
@@ -66,7 +66,7 @@ impl Drawing<'_> {
             self.lost(scene, *lost);
         }
 
-        let mut intents = BTreeMap::new();
+        let mut intents = SmallMap::default();
         if self.rows.narration.is_slow && !has_load(world) {
             intents = ring::intents(
                 world,

@@ -13,6 +13,7 @@ use super::{
     txn,
     value::{client_timeout, node},
 };
+use crate::base::stable_sort::Order;
 use crate::{
     base::{Bytes, MachineId, Release, Time, V3_5_16, quote::lossy},
     etcd::{
@@ -140,7 +141,7 @@ pub fn subcommands(release: &Release, verb: &str) -> Vec<&'static str> {
     let inside = group.into_iter().flat_map(|group| group.children(release));
     let mut words: Vec<_> =
         inside.filter(|spec| spec.kind != CommandKind::Later).map(Spec::word).collect();
-    words.sort();
+    words.order();
     words
 }
 

@@ -11,6 +11,7 @@ use crate::{
         ui::options::Choice,
     },
 };
+use engine::base::SmallSet;
 use engine::{
     base::{Bytes, Index, MachineId, Sink},
     etcd::{
@@ -25,7 +26,6 @@ use engine::{
         timeline::{Act, Timeline},
     },
 };
-use std::collections::BTreeSet;
 
 /// How many entries are searched for transactions, and how many moments for a decision.
 const SEARCHED_ENTRIES: usize = 200;
@@ -96,7 +96,7 @@ impl Txn {
         let at = |index: Index| {
             let request = request_at(server, index)?;
             let is_it = |act: &&Act| matches!(act.action.request(), Some(Request::Txn(it)) if *it == request);
-            let senders = BTreeSet::from_iter(
+            let senders = SmallSet::from_iter(
                 recent_acts(timeline).filter(is_it).filter_map(|act| act.action.client()),
             );
             let client = if senders.len() == 1 { senders.first().copied() } else { None };

@@ -1,6 +1,7 @@
 //! The sides of a partition, and the commands for each way to change them. A gesture only changes
 //! the links between the members that it separates or joins.
 
+use crate::stable_sort::Order;
 use engine::{
     base::{MachineId, Time},
     lab::script::{Command, LinkAction},
@@ -148,8 +149,8 @@ fn side_of(groups: &[Vec<MachineId>], member: MachineId) -> Option<usize> {
 
 fn sorted(mut groups: Vec<Vec<MachineId>>) -> Vec<Vec<MachineId>> {
     groups.retain(|group| !group.is_empty());
-    groups.iter_mut().for_each(|group| group.sort());
-    groups.sort();
+    groups.iter_mut().for_each(|group| group.order());
+    groups.order();
     groups
 }
 

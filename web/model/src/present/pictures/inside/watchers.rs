@@ -6,6 +6,7 @@ use crate::present::pictures::{
     parts::{Label, label, staging::Facet},
     rows::{Contents, Piece, pieces},
 };
+use engine::base::SmallMap;
 use engine::{
     base::{Bytes, Peer},
     etcd::{
@@ -15,11 +16,10 @@ use engine::{
     lab::insight::story::Focus,
     sim::ClientId,
 };
-use std::collections::BTreeMap;
 
 #[derive(Clone, Default, PartialEq, Eq, Debug)]
 pub struct Watchers {
-    pub counts: BTreeMap<Group, usize>,
+    pub counts: SmallMap<Group, usize>,
     /// The followed watcher, and then the oldest of each group, from the slowest group on.
     pub cursors: Vec<Cursor>,
 }

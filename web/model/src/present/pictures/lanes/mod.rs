@@ -16,6 +16,7 @@ use crate::{
         ui::lanes::{ChosenMessage, LanesState, Window},
     },
 };
+use engine::base::SmallSet;
 use engine::{
     base::{Index, MachineId, Term, Time},
     lab::insight::{
@@ -28,7 +29,6 @@ use episode::{Episode, EpisodeKind};
 use message::{Emphasis, End, Gist, Message, Messages};
 use request::RequestView;
 use scale::TimeScale;
-use std::collections::BTreeSet;
 
 /// The most messages outside the action that are drawn.
 pub const MAX_OTHERS: usize = 400;
@@ -126,7 +126,7 @@ impl<'a> LanesView<'a> {
         let mut lanes = clients(&episode, &requests, &messages);
         let hidden_clients = lanes.len().saturating_sub(MAX_CLIENTS);
         lanes.truncate(MAX_CLIENTS);
-        lanes.sort();
+        lanes.order();
         lanes.extend(
             members(lab.spans(), &episode, &messages, &faults).into_iter().map(Peer::Member),
         );
@@ -234,7 +234,7 @@ fn requests(lab: &Lab, episode: &Episode, window: Window, until: MomentId) -> Ve
     }
 
     let recent = (all.len().saturating_sub(MAX_REQUESTS)..all.len()).filter(is_shown);
-    let shown = BTreeSet::from_iter(recent.chain(followed.iter().copied()));
+    let shown = SmallSet::from_iter(recent.chain(followed.iter().copied()));
     let view = |at: usize| RequestView {
         is_followed: followed.contains(&at),
         ..RequestView::new(timeline, &all[at], until)
@@ -315,8 +315,8 @@ fn clients(episode: &Episode, requests: &[RequestView], messages: &[Message]) ->
             None
         }
     });
-    let ranked = BTreeSet::from_iter(senders.chain(watchers).chain(ends));
-    let mut seen = BTreeSet::new();
+    let ranked = SmallSet::from_iter(senders.chain(watchers).chain(ends));
+    let mut seen = SmallSet::default();
     ranked
         .into_iter()
         .map(|(_, peer)| peer)

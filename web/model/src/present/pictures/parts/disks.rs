@@ -1,13 +1,14 @@
 //! What's on the disks of members that aren't running. Reading one takes time, so it's kept while the member is down.
 
 use crate::state::story::cursor::has_story;
+use engine::base::SmallMap;
 use engine::{
     base::MachineId,
     etcd::{backend::Backend, mvcc::Store, snap},
     lab::insight::member_log::MemberLog,
     sim::{Machine, MomentId, timeline::Timeline},
 };
-use std::{collections::BTreeMap, rc::Rc};
+use std::rc::Rc;
 
 /// One disk.
 #[derive(Debug)]
@@ -37,7 +38,7 @@ impl Stopped {
 #[derive(Default)]
 pub struct Disks {
     record_id: u32,
-    known: BTreeMap<MachineId, (MomentId, Rc<Stopped>)>,
+    known: SmallMap<MachineId, (MomentId, Rc<Stopped>)>,
 }
 
 impl Disks {

@@ -11,11 +11,10 @@
 
 use super::label::{self, Label};
 use crate::present::entry::text;
+use crate::stable_sort::Order;
 use engine::base::Bytes;
-use std::{
-    collections::{BTreeMap, BTreeSet},
-    mem::discriminant,
-};
+use engine::base::{SmallMap, SmallSet};
+use std::mem::discriminant;
 
 /// A key of this many letters stays whole.
 pub const WHOLE_KEY_LETTERS: usize = 12;
@@ -36,13 +35,13 @@ pub enum WrittenAt {
 
 /// Collects what a picture draws.
 #[derive(Default)]
-pub struct Drawn(BTreeMap<Bytes, BTreeMap<Bytes, BTreeSet<WrittenAt>>>);
+pub struct Drawn(SmallMap<Bytes, SmallMap<Bytes, SmallSet<WrittenAt>>>);
 
 impl Drawn {
     pub fn add(&mut self, key: &Bytes, value: Option<&Bytes>, at: WrittenAt) {
-        let values = self.0.entry(key.clone()).or_default();
+        let values = self.0.get_or_default(key.clone());
         if let Some(value) = value {
-            values.entry(value.clone()).or_default().insert(at);
+            values.get_or_default(value.clone()).insert(at);
         }
     }
 
@@ -55,8 +54,8 @@ impl Drawn {
 
 #[derive(Clone, Default, PartialEq, Eq, Debug)]
 pub struct ShortNames {
-    keys: BTreeMap<Bytes, Vec<String>>,
-    values: BTreeMap<(Bytes, Bytes), Vec<String>>,
+    keys: SmallMap<Bytes, Vec<String>>,
+    values: SmallMap<(Bytes, Bytes), Vec<String>>,
 }
 
 impl ShortNames {
@@ -65,7 +64,7 @@ impl ShortNames {
             let number = drawn.keys().take_while(|it| *it <= key).count();
             [key_wordings(own, others), numbered(own, number)].concat()
         });
-        let mut values = BTreeMap::new();
+        let mut values = SmallMap::default();
         for (key, written) in drawn {
             let wordings = distinct_wordings(written.keys(), |value, own, others| {
                 let mut wordings =
@@ -80,7 +79,7 @@ impl ShortNames {
 
     pub fn of_keys<'a>(keys: impl IntoIterator<Item = &'a Bytes>) -> ShortNames {
         ShortNames::new(&Drawn(
-            keys.into_iter().map(|key| (key.clone(), BTreeMap::new())).collect(),
+            keys.into_iter().map(|key| (key.clone(), SmallMap::default())).collect(),
         ))
     }
 
@@ -98,9 +97,9 @@ impl ShortNames {
 fn distinct_wordings<'a>(
     items: impl Iterator<Item = &'a Bytes>,
     word: impl Fn(&Bytes, &str, &[&str]) -> Vec<String>,
-) -> BTreeMap<Bytes, Vec<String>> {
+) -> SmallMap<Bytes, Vec<String>> {
     let texts: Vec<(&Bytes, String)> = items.map(|it| (it, text(it, COMPARED_LETTERS))).collect();
-    let mut all = BTreeMap::new();
+    let mut all = SmallMap::default();
     for (item, own) in &texts {
         let others = texts.iter().filter(|(other, _)| other != item).map(|(_, it)| it.as_str());
         all.insert(*item, word(item, own, &Vec::from_iter(others)));
@@ -184,7 +183,7 @@ fn value_wordings(value: &str, others: &[&str]) -> Vec<String> {
 }
 
 /// Returns a value's size or kind, and then where it was written.
-fn last_resorts(value: &[u8], places: &BTreeSet<WrittenAt>) -> Vec<String> {
+fn last_resorts(value: &[u8], places: &SmallSet<WrittenAt>) -> Vec<String> {
     let brief = label::value(value);
     let first = places.first().unwrap_or(&WrittenAt::Unknown);
     // at a later write of the same value, the first one's number alone would be wrong
@@ -213,7 +212,7 @@ fn telling_words<'a>(
             positions.extend((0..words.len()).find(differs));
         }
     }
-    positions.sort_unstable();
+    positions.order();
     positions.into_iter().map(|position| words[position]).collect()
 }
 

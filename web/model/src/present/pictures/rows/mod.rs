@@ -27,6 +27,7 @@ use super::{
         staging::CardId,
     },
 };
+use crate::stable_sort::Order;
 use crate::{
     present::cluster::{
         frame::{Frame, MemberView},
@@ -561,7 +562,7 @@ pub(super) fn pieces(columns: &[Column], ends: &[i64], last: i64) -> Vec<Piece> 
     for (at, column) in columns.iter().enumerate() {
         let within = ends.iter().chain([&last]).filter(|end| column.has(**end) && **end <= last);
         let mut ends: Vec<i64> = within.copied().chain([column.to]).collect();
-        ends.sort_unstable();
+        ends.order();
         ends.dedup();
         let mut from = column.from;
         for (part, to) in ends.iter().copied().enumerate().filter(|(_, to)| *to <= last) {

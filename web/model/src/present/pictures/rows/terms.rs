@@ -23,13 +23,13 @@ use crate::{
         lesson::session::LessonSession,
     },
 };
+use engine::base::SmallMap;
 use engine::{
     base::{Index, MachineId},
     etcd::raft::{EntryId, MessageType, Raft, Role},
     lab::script::Clause,
     sim::{Body, MomentId, PacketId, Peer, World},
 };
-use std::collections::BTreeMap;
 
 /// How many of the newest probes are looked at.
 const SEARCHED: usize = 500;
@@ -44,7 +44,7 @@ pub struct Exchange {
     pub tally: Option<Tally>,
     /// So many have refused that the others are no majority.
     pub is_lost: bool,
-    pub repairs: BTreeMap<MachineId, Repair>,
+    pub repairs: SmallMap<MachineId, Repair>,
     /// The appends on their way that don't fit their receiver's log.
     pub misfits: Vec<PacketId>,
     /// The members whose link to the subject is cut in either direction.
@@ -137,7 +137,7 @@ impl Exchange {
         let probes = lab.steps().rounds.probes(lab.timeline().cursor());
         let recent = probes.iter().rev().take(SEARCHED).rev().filter(|it| it.moment >= since);
         for probe in recent.filter(|it| it.leader.is_none_or(|id| id == leader.id)) {
-            let own = &mut self.repairs.entry(probe.follower).or_default().probes;
+            let own = &mut self.repairs.get_or_default(probe.follower).probes;
             if own.last().is_some_and(|it| !it.result.is_rejection()) {
                 own.clear();
             }

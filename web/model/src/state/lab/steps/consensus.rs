@@ -7,6 +7,7 @@ use super::{
     reader::Findings,
     rounds::{Origin, RoundLog},
 };
+use engine::base::{SmallMap, SmallSet};
 use engine::{
     base::{Index, MachineId, NOWHERE, Term, Time},
     etcd::{
@@ -24,16 +25,13 @@ use engine::{
         trace::{Machine, What},
     },
 };
-use std::{
-    collections::{BTreeMap, BTreeSet},
-    ops::RangeInclusive,
-};
+use std::ops::RangeInclusive;
 
 #[derive(Clone, Default)]
 pub(super) struct ConsensusReader {
-    members: BTreeMap<MachineId, MemberNotes>,
+    members: SmallMap<MachineId, MemberNotes>,
     /// The members that know no other voter.
-    only_voters: BTreeSet<MachineId>,
+    only_voters: SmallSet<MachineId>,
     /// The term of the last election that was won.
     term: Term,
     committed: Index,
@@ -111,7 +109,7 @@ impl ConsensusReader {
     }
 
     fn notes(&mut self, member: MachineId) -> &mut MemberNotes {
-        self.members.entry(member).or_default()
+        self.members.get_or_default(member)
     }
 
     /// Follows the leader's messages. No decision says that one didn't come.
@@ -249,7 +247,7 @@ impl ConsensusReader {
         rounds: &RoundLog,
         decision: &Role,
     ) -> Option<StepKind> {
-        let notes = self.members.entry(member).or_default();
+        let notes = self.members.get_or_default(member);
         match *decision {
             // a campaign for a term that already has its leader can't change anything
             Role::BecamePreCandidate { term, .. } => {

@@ -4,6 +4,7 @@
 #![expect(clippy::wildcard_enum_match_arm, reason = "it picks its answers out of all decisions")]
 
 use super::StepKind;
+use engine::base::{SmallMap, SmallSet};
 use engine::{
     base::{Index, MachineId, NONE, Name, NodeId, Term},
     etcd::{
@@ -15,11 +16,7 @@ use engine::{
     },
     sim::{Event, Moment, MomentId, PacketKind, Peer, trace::What},
 };
-use std::{
-    cmp::Ordering,
-    collections::{BTreeMap, BTreeSet},
-    ops::RangeInclusive,
-};
+use std::{cmp::Ordering, ops::RangeInclusive};
 
 /// One attempt of a member to get votes or pre-votes.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -158,10 +155,10 @@ pub struct RoundLog {
     rounds: Vec<Round>,
     probes: Vec<Probe>,
     /// The followers whose last append has fitted. Their next one is no probe.
-    matched: BTreeSet<MachineId>,
+    matched: SmallSet<MachineId>,
     declined: Vec<(MomentId, MachineId, Declined)>,
     /// The machine on which each member has last run.
-    machines: BTreeMap<NodeId, MachineId>,
+    machines: SmallMap<NodeId, MachineId>,
 }
 
 /// How many of the newest rounds may still get an answer, or be shown.

@@ -7,6 +7,7 @@ use super::{
     typed::{UNDO, last_act},
 };
 use crate::state::lab::survey::foremost_peer;
+use engine::base::SmallSet;
 use engine::{
     base::{NOWHERE, Release, Text, ToText},
     etcd::{
@@ -24,7 +25,6 @@ use engine::{
     sim::{Action, MomentId, Peer, timeline::Timeline},
     text,
 };
-use std::collections::BTreeSet;
 
 /// The headline quotes this many characters of a line.
 const QUOTED_MAX: usize = 40;
@@ -99,7 +99,7 @@ impl Printer<'_> {
     pub fn list_actions(&mut self, after: MomentId, most: usize) {
         let acts = self.timeline.acts();
         let first = acts.partition_point(|act| act.moment <= after);
-        let programs: BTreeSet<_> =
+        let programs: SmallSet<_> =
             acts.iter().filter_map(|act| Some(act.action.relayed()?.0)).collect();
         let is_real = |action: &Action| {
             action.relayed().is_some()

@@ -452,7 +452,10 @@ fn a_step_in_the_past_has_the_sentence_that_it_had_when_it_happened() {
         let acts = lab.timeline().acts().to_vec();
         let mut growing = Timeline::new(lab.timeline().scenario().clone());
         for (moment, at) in Vec::from_iter(told.map(|step| (step.moment, step.at))) {
-            while growing.head() < moment {
+            // a recovery's step may begin some moments after its own
+            lab.go_to_step((moment, at));
+            assert!(lab.timeline().now() >= at, "run {number}: moment {moment} is out of reach");
+            while growing.head() < lab.timeline().cursor() {
                 match acts.iter().find(|act| act.moment == growing.head() + 1) {
                     Some(act) => _ = growing.act_at(act.at, act.action.clone()),
                     None => _ = growing.step(),
@@ -460,7 +463,6 @@ fn a_step_in_the_past_has_the_sentence_that_it_had_when_it_happened() {
             }
             let mut then = Lab::paused(growing.clone());
             then.go_to_step((moment, at));
-            lab.go_to_step((moment, at));
             if said(&lab) != said(&then) {
                 wrong.push(format!(
                     "run {number}, moment {moment}: {:?}, but then {:?}",
@@ -471,6 +473,19 @@ fn a_step_in_the_past_has_the_sentence_that_it_had_when_it_happened() {
         }
     }
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}
+
+#[test]
+fn stepping_gets_past_a_restart_that_another_action_follows_at_once() {
+    let mut lab = scripted_run("crash n1; run 1s; restart n1; crash n2; run 10ms");
+    let restart = &lab.timeline().acts()[lab.timeline().acts().len() - 2];
+    let (moment, at) = (restart.moment, restart.at);
+    lab.go_to_step((moment, at));
+
+    lab.step_forward();
+    assert_eq!(lab.timeline().cursor(), moment + 1);
+    lab.step_back();
+    assert_eq!((lab.timeline().cursor(), lab.timeline().now()), (moment, at));
 }
 
 #[test]

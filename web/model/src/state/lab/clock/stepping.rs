@@ -144,7 +144,11 @@ impl Lab {
 
     /// Goes to a recorded step and pauses. The visitor's next action starts the clock again.
     pub fn go_to_step(&mut self, (moment, at): (MomentId, Time)) {
-        self.go_to(moment, at);
+        // a recovery's steps begin after their moment, and other moments may lie in between
+        let time_of = |id| self.timeline.moment(id).map(|it| it.at);
+        let is_passed = |id: &MomentId| time_of(moment) < Some(at) && time_of(*id) <= Some(at);
+        let last = (moment + 1..=self.timeline.head()).take_while(is_passed).last();
+        self.go_to(last.unwrap_or(moment), at);
         self.tell_step();
         self.clock.playback.resumes = true;
     }

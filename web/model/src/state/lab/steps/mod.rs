@@ -168,7 +168,12 @@ impl Steps {
             }
         }
 
-        for (at, step) in self.recorded.iter().enumerate().skip(known) {
+        for at in known..self.recorded.len() {
+            if self.recorded[at].rank != Rank::Joined {
+                self.join_overtaken(timeline, self.recorded[at].at, self.recorded[at].moment);
+            }
+
+            let step = &self.recorded[at];
             if step.rank == Rank::Action {
                 self.actions.push(at);
             } else if let StepKind::Elected { .. } = step.kind {
@@ -182,6 +187,18 @@ impl Steps {
             if step.rank == Rank::Action || self.forecast.get().is_some_and(is_beyond) {
                 self.forecast.take();
             }
+        }
+    }
+
+    /// A recovery's steps begin microseconds after their moment. If the step of a later moment comes
+    /// first, they're never told, and › mustn't wait for them.
+    fn join_overtaken(&mut self, timeline: &Timeline, time: Time, moment: MomentId) {
+        let is_overtaken = |step: &Step| {
+            let is_delayed = timeline.moment(step.moment).is_some_and(|it| it.at < step.at);
+            is_delayed && step.moment < moment && step.at >= time
+        };
+        while let Some(at) = self.heads.pop_if(|at| is_overtaken(&self.recorded[*at])) {
+            self.recorded[at].rank = Rank::Joined;
         }
     }
 

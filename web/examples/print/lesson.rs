@@ -17,7 +17,9 @@ pub fn description(lesson: &Lesson) -> String {
     let paragraphs = lesson.steps[0].text.iter();
     let texts = paragraphs.map(|pieces| String::from_iter(pieces.iter().map(Piece::text)));
     let text = Vec::from_iter(texts).join(" ");
-    if text.is_empty() { lesson.title.clone() } else { text }
+    // an example may only have captions
+    let titles = lesson.steps.iter().map(|step| &*step.title);
+    if text.is_empty() { Vec::from_iter(titles).join(" · ") } else { text }
 }
 
 pub fn body(Edition { words, folder, .. }: Edition, session: &LessonSession) -> String {

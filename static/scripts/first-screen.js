@@ -2,6 +2,8 @@
 // paints. Its choices repeat those of web/src/browser, and web/e2e/tests/whole/first_screen.rs compares the two.
 (() => {
   const GLIDE_MS = 400;
+  /** The page's font size, in the units of a scene. */
+  const UNITS_PER_REM = 14;
   const root = document.documentElement;
 
   /**
@@ -36,7 +38,7 @@
    * @param {Element} canvas
    */
   function nearestRing(canvas) {
-    const unit = parseFloat(getComputedStyle(root).fontSize) / 14;
+    const unit = parseFloat(getComputedStyle(root).fontSize) / UNITS_PER_REM;
     /** @param {SVGSVGElement} ring */
     const distance = ({ viewBox: { baseVal: { width, height } } }) =>
       Math.hypot(Math.log(width * unit / canvas.clientWidth), Math.log(height * unit / canvas.clientHeight));

@@ -2,7 +2,7 @@
 
 use e2e::{Browser, Site, Viewport, browser::Answer, lab::led, story::type_line};
 
-/// The page is running when its heading has replaced the greeting of index.html.
+/// The page is running when it has replaced what index.html shows meanwhile.
 const RUNS: &str =
     "!document.getElementById('boot') && !!document.querySelector('h1, [role=main], main')";
 

@@ -59,13 +59,16 @@ fn lessons_of_earlier_releases_open_without_a_warning() {
         include_str!("../kept_lessons/fca0bebe.md"),
         include_str!("../kept_lessons/adf0f144.md"),
         include_str!("../kept_lessons/640cb80e.md"),
+        include_str!("../kept_lessons/288e8e1d.md"),
     ];
     let files =
         kept.iter().flat_map(|all| all.split("=== ").filter_map(|file| file.split_once('\n')));
-    let found: Vec<_> =
-        files.map(|(name, text)| (name, play::untrue(&read(name, text).expect(name)))).collect();
+    let found = Vec::from_iter(files.map(|(name, text)| {
+        let (lesson, notes) = read_with_notes(name, text).expect(name);
+        (name, play::untrue_with_notes(&lesson, &notes))
+    }));
     let warned: Vec<_> = found.iter().filter(|(_, untrue)| !untrue.is_empty()).collect();
-    assert!(found.len() == 174 && warned.is_empty(), "{} lessons: {warned:#?}", found.len());
+    assert!(found.len() == 220 && warned.is_empty(), "{} lessons: {warned:#?}", found.len());
 }
 
 #[test]

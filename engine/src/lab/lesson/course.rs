@@ -68,7 +68,11 @@ pub fn arrange_with_notes(
         });
         let conditions = conditions.collect();
 
-        rest[at].steps = slides.iter().map(|(lesson, step)| alone(lesson, *step)).collect();
+        let steps = slides.iter().map(|(lesson, step)| {
+            let is_own = lesson.name == rest[at].name;
+            if is_own { lesson.steps[*step].clone() } else { alone(lesson, *step) }
+        });
+        rest[at].steps = steps.collect();
         let own = notes.entry(rest[at].name.clone()).or_default();
         (own.pictures, own.conditions) = (pictures, conditions);
     }
@@ -100,9 +104,6 @@ fn slides<'a>(all: &'a [Lesson], lecture: &'a Lesson) -> Vec<(&'a Lesson, usize)
 /// Returns a step with all commands that lead to it.
 fn alone(lesson: &Lesson, at: usize) -> Step {
     let step = &lesson.steps[at];
-    if lesson.borrows_steps() {
-        return step.clone();
-    }
     let before = if lesson.apart { &[] } else { &lesson.steps[..at] };
     let mut lab = vec![Command::Cluster(lesson.cluster.clone()).to_string()];
     lab.extend(before.iter().flat_map(Step::whole).chain(&step.lab).cloned());

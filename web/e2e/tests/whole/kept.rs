@@ -217,7 +217,7 @@ async fn everything_that_adf0f144_stored_comes_back() -> Answer {
     browser.sees(".goal.done", "").await
 }
 
-/// The caption that was typed into the demo of 640cb80e.
+/// The caption that was typed into the demos of the releases.
 const CAPTION: &str = "狗 is written first";
 
 /// Panics unless the editor has that demo, with its title, and the caption, notes and view of its edited slide.
@@ -264,20 +264,57 @@ async fn everything_that_640cb80e_stored_comes_back() -> Answer {
 
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn a_demo_of_640cb80e_opens_from_its_file_and_its_link() -> Answer {
+async fn everything_that_288e8e1d_stored_comes_back() -> Answer {
+    let (_site, browser) = reload_with(include_str!("../given/stored-by-288e8e1d.json")).await?;
+    assert_edited_demo(&browser).await?;
+
+    browser.eval("location.hash = 'lesson=32-etcd-is-down.3'").await?;
+    browser.sees(".choice-row.bet", "").await?;
+    browser.sees(".choice-row.true", "An error, after a long wait.").await?;
+    browser.eval("location.hash = 'lesson=32-etcd-is-down.4'").await?;
+    browser.sees(".goal.done .win", "1 move").await?;
+
+    // the command in an example is among the earlier clusters
+    browser.eval("location.hash = 'lesson=two-minutes.2'").await?;
+    browser.until("!window.lab.text().includes('/registry/')").await?;
+    assert_eq!(browser.eval("window.lab.text().includes('zebra')").await?, false);
+    let mut runs = Vec::new();
+    for at in 0..list(&browser).await? {
+        runs.push(browser.eval(&format!("{ROWS}[{at}].textContent")).await?.to_string());
+    }
+    assert!(runs.iter().any(|run| run.contains("etcd in two minutes")), "{runs:?}");
+    browser.assert_quiet().await
+}
+
+/// Opens a released demo from its file and from its link. Its first slide has this caption.
+async fn open_demo(file: &str, link: &str, caption: &str) -> Answer {
     let (site, browser) = led(3, 7).await?;
-    drop_lesson(&browser, include_str!("../given/demo-saved-by-640cb80e.md")).await?;
+    drop_lesson(&browser, file).await?;
     assert_edited_demo(&browser).await?;
     browser.assert_quiet().await?;
     drop(browser);
 
     let browser = Browser::start().await?;
-    let link = include_str!("../given/demo-linked-by-640cb80e.txt").trim_end();
-    browser.open(&format!("{}{link}", site.url)).await?;
-    browser.sees(".lesson h2", "n1 wins the election").await?;
+    browser.open(&format!("{}{}", site.url, link.trim_end())).await?;
+    browser.sees(".lesson h2", caption).await?;
     tap(&browser, ".dot:nth-child(2)").await?;
     browser.sees(".at-lanes .lesson h2", CAPTION).await?;
     browser.assert_quiet().await
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn a_demo_of_640cb80e_opens_from_its_file_and_its_link() -> Answer {
+    let file = include_str!("../given/demo-saved-by-640cb80e.md");
+    open_demo(file, include_str!("../given/demo-linked-by-640cb80e.txt"), "n1 wins the election")
+        .await
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn a_demo_of_288e8e1d_opens_from_its_file_and_its_link() -> Answer {
+    let file = include_str!("../given/demo-saved-by-288e8e1d.md");
+    open_demo(file, include_str!("../given/demo-linked-by-288e8e1d.txt"), "A put of pet").await
 }
 
 async fn warns(browser: &Browser, says: &str) -> Answer {

@@ -7,7 +7,7 @@ use engine::{
     lab::{
         lesson::{
             Lesson, Step,
-            course::{EARLIER_TASKS, FIRST_LESSON},
+            course::{CHALLENGES, EARLIER_TASKS, FIRST_LESSON},
             play,
             read::read,
         },
@@ -28,6 +28,7 @@ const OLDEST: &str = include_str!("../../../../engine/tests/kept_lessons/872ccac
 const OLDER: &str = include_str!("../../../../engine/tests/kept_lessons/fca0bebe.md");
 const WITH_COLOURS: &str = include_str!("../../../../engine/tests/kept_lessons/adf0f144.md");
 const WITH_PETS: &str = include_str!("../../../../engine/tests/kept_lessons/640cb80e.md");
+const WITH_NARROWED_GOALS: &str = include_str!("../../../../engine/tests/kept_lessons/288e8e1d.md");
 
 /// A task as a release had it.
 struct ReleasedTask {
@@ -43,12 +44,16 @@ struct Answer {
 }
 
 fn tasks(release: &str) -> Vec<ReleasedTask> {
+    steps(release, |step| step.goal.is_some())
+}
+
+fn steps(release: &str, is_wanted: fn(&Step) -> bool) -> Vec<ReleasedTask> {
     let files = release.split("=== ").filter_map(|file| file.split_once('\n'));
     let is_ours = |name: &str| name == FIRST_LESSON || name.starts_with(char::is_numeric);
     let mut tasks = Vec::new();
     for (name, text) in files.filter(|(name, _)| is_ours(name)) {
         let lesson = Rc::new(read(name.trim_end_matches(".md"), text).expect(name));
-        let steps = (0..lesson.steps.len()).filter(|at| lesson.steps[*at].goal.is_some());
+        let steps = (0..lesson.steps.len()).filter(|at| is_wanted(&lesson.steps[*at]));
         tasks.extend(steps.map(|step| ReleasedTask { lesson: lesson.clone(), step }));
     }
     tasks
@@ -85,6 +90,10 @@ impl ReleasedTask {
         let mut lines = vec![Command::Cluster(self.lesson.cluster.clone()).to_string()];
         lines.extend(self.lesson.steps[..self.step].iter().flat_map(Step::whole).cloned());
         lines.extend(step.lab.iter().cloned());
+        if let Some(question) = &step.predict {
+            lines.extend(question.then.iter().cloned());
+            lines.extend(question.choices.iter().map(|choice| choice.clause.to_string()));
+        }
         lines.extend(step.goal.iter().flat_map(|it| &it.marks).map(|it| it.0.to_string()));
         fnv1a(lines.join("\n").as_bytes())
     }
@@ -114,18 +123,20 @@ impl ReleasedTask {
 
 #[test]
 fn a_link_to_any_task_that_was_solved_in_a_release_is_still_solved() {
-    let all = Vec::from_iter([OLDEST, OLDER, WITH_COLOURS, WITH_PETS].into_iter().flat_map(tasks));
+    let releases = [OLDEST, OLDER, WITH_COLOURS, WITH_PETS, WITH_NARROWED_GOALS];
+    let all = Vec::from_iter(releases.into_iter().flat_map(tasks));
     for task in &all {
         let tab = Tab::open(&task.link(&task.answer(&task.solution())));
         assert_eq!(tab.session().phase(), Phase::Solved, "{}", task.address());
     }
-    assert_eq!(all.len(), 122);
+    assert_eq!(all.len(), 159);
 }
 
 /// If this fails, add the released goal to `earlier-goals.txt`, or the task to `earlier-tasks.md`.
 #[test]
 fn stored_work_on_any_released_task_opens_with_its_ticks() {
-    let all = Vec::from_iter([WITH_COLOURS, WITH_PETS].into_iter().flat_map(tasks));
+    let all =
+        Vec::from_iter([WITH_COLOURS, WITH_PETS, WITH_NARROWED_GOALS].into_iter().flat_map(tasks));
     for task in &all {
         let answer = task.answer(&task.solution());
         let tab = task.open_stored(&answer);
@@ -134,7 +145,38 @@ fn stored_work_on_any_released_task_opens_with_its_ticks() {
         assert_eq!(tab.state.lab.timeline().acts(), answer.run.acts(), "{}", task.address());
         assert_eq!(tab.session().answers.reached, vec![true; parts], "{}", task.address());
     }
-    assert_eq!(all.len(), 62);
+    assert_eq!(all.len(), 99);
+}
+
+/// If this fails, and the step still asks the same, add its line to `earlier-steps.txt`.
+#[test]
+fn a_stored_guess_at_any_step_of_the_last_release_is_still_there() {
+    let all = steps(WITH_NARROWED_GOALS, |step| step.predict.is_some() || step.goal.is_some());
+    let mut lost = Vec::new();
+    for released in &all {
+        let address = format!("lesson={}", released.address());
+        let mut tab = Tab::open(&address);
+        let rights = |step: &Step| {
+            Vec::from_iter(step.predict.iter().flat_map(|it| &it.choices).map(|it| it.right))
+        };
+        let guess = tab.session().step().predict.as_ref().map(|_| 1);
+        assert_eq!(rights(tab.session().step()), rights(&released.lesson.steps[released.step]));
+
+        tab.lesson(guess.map_or(LessonMsg::Hint, LessonMsg::Bet));
+        tab.send(Msg::Remember);
+        let name = format!("etcdscope-work-{}", released.address());
+        let mut storage = tab.window.profile.storage.borrow_mut();
+        let mut work: Value = serde_json::from_str(&storage[&name]).expect("work");
+        work["task"] = json!(released.checksum());
+        storage.insert(name, work.to_string());
+        drop(storage);
+
+        let answers = tab.beside(&address).session().answers.clone();
+        if (answers.bet, answers.hint) != (guess, guess.is_none()) {
+            lost.push(format!("{} {:x}", released.address(), released.checksum()));
+        }
+    }
+    assert!(all.len() > 150 && lost.is_empty(), "of {}:\n{}", all.len(), lost.join("\n"));
 }
 
 #[test]
@@ -204,9 +246,15 @@ fn answers_that_were_copied_in_a_release_open_in_their_tasks_with_all_ticks() {
 }
 
 #[test]
-fn copied_answers_to_challenges_open_as_solved() {
-    let answers = include_str!("../saved_answers/640cb80e.json");
-    let answers: [Value; 9] = serde_json::from_str(answers).expect("nine answers");
+fn copied_answers_to_tasks_and_challenges_open_as_solved() {
+    let files = [
+        include_str!("../saved_answers/640cb80e.json"),
+        include_str!("../saved_answers/288e8e1d.json"),
+    ];
+    let read = |file| serde_json::from_str::<Vec<Value>>(file).expect("a list of answers");
+    let answers = files.map(read).concat();
+    assert_eq!(answers.len(), 9 + 49);
+
     for answer in answers {
         let tab = Tab::open(answer["hash"].as_str().expect("a link"));
         assert!(
@@ -215,4 +263,36 @@ fn copied_answers_to_challenges_open_as_solved() {
             answer["name"]
         );
     }
+}
+
+/// Prints an answer to each task and challenge of this version, as *Copy my answer* gives it:
+/// `cargo test --test model new_answers -- --ignored --nocapture`.
+#[test]
+#[ignore = "makes a new file for saved_answers/"]
+fn new_answers_are_printed_for_the_kept_folder() {
+    let mut answers = Vec::new();
+    for lesson in LESSONS.with(|course| course.lessons.clone()).iter() {
+        for (step, number) in lesson.steps.iter().zip(1..) {
+            let is_task = step.goal.is_some() && lesson.name != EARLIER_TASKS;
+            if !is_task && lesson.name != CHALLENGES {
+                continue;
+            }
+
+            let name = format!("{}.{number}", lesson.name);
+            let mut tab = Tab::open(&format!("lesson={name}"));
+            if tab.session().is_undecided() {
+                // the first call plays the question's result, and the second skips to its end
+                tab.lesson(LessonMsg::See);
+                tab.lesson(LessonMsg::See);
+            }
+            let lines = tab.session().step().goal.clone().expect("a task").solution;
+            for line in &lines {
+                tab.script(line);
+            }
+            tab.wait(1000.0);
+            assert_eq!(tab.session().phase(), Phase::Solved, "{name}");
+            answers.push(json!({ "name": name, "lines": lines, "hash": tab.share() }));
+        }
+    }
+    println!("{}", serde_json::to_string_pretty(&answers).expect("plain data"));
 }

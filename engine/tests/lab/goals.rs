@@ -33,10 +33,11 @@ fn is_met(condition: &str, commands: &str) -> bool {
 const LOSE: &str = "isolate n1; put a 1 --endpoints=n1; run 1s; heal; run 2s";
 const OLD_READ: &str =
     "isolate n3; put pet dog --endpoints=n1; get pet --endpoints=n3 --consistency=s";
+const ALWAYS_HOLDS: &str = r#"txn <<<$'mod("pet") > "0"\n\nput pet dog\n\n\n'"#;
 const CATCH_UP: &str = "crash n2; restart n2; run 1s";
 
 /// A condition, commands that meet it, and similar ones that don't.
-const CASES: [(&str, &str, &str); 29] = [
+const CASES: [(&str, &str, &str); 37] = [
     ("appended a = 1 at n1", "put a 1 --endpoints=n2", "put a 2"),
     ("appended any-key", "del a", "crash n1; run 3s"),
     ("applied a = 1 at n3", "put a 1; run 1s", "isolate n3; put a 1 --endpoints=n1; run 1s"),
@@ -45,6 +46,34 @@ const CASES: [(&str, &str, &str); 29] = [
     ("applied a within 300ms", "put a 1", "fsync n1 500ms; put a 1"),
     ("applied \"then\" = \"a b\"", "put then 'a b'", "put then a"),
     ("dropped a at n1", LOSE, "isolate n1; run 4s; heal; run 2s"),
+    (
+        "lost a = 1",
+        LOSE,
+        "isolate n1; put a 1 --endpoints=n1 --command-timeout=100ms; heal; run 2s",
+    ),
+    ("applied a without n3", "crash n3; put a 1", "put a 1; crash n3; run 1s"),
+    (
+        "applied a at n1 without n2 n3",
+        "run 6s; member remove 3760a4ec3b84f7fa; run 6s; member remove 2943212f5e2cf73; run 3s; put a 1",
+        "crash n2; crash n3; put a 1 --endpoints=n1 --command-timeout=100ms; restart n2; run 3s; crash n2",
+    ),
+    ("applied without = n1", "put without n1", "put without n2"),
+    ("guarded pet = dog", "only-if mod pet = 2 then put pet dog", ALWAYS_HOLDS),
+    (
+        "guarded pet",
+        "only-if value pet = cat then del pet",
+        "only-if mod pet = 9 then get pet else put pet dog",
+    ),
+    (
+        "refused pet",
+        "put pet dog; compact 3; get pet --rev=2",
+        "put pet dog; compact 3; compact 3; get pal --rev=2",
+    ),
+    (
+        "refused pet",
+        "put pet dog; compact 3; c2: watch p --prefix --rev=2; run 1s",
+        "put pet dog; compact 3; c2: watch pet --rev=3; run 1s",
+    ),
     ("stuck a", LOSE, "fsync n1 2s; put a 1 --endpoints=n1"),
     ("compared pet", "only-if mod pet = 9 then put a 1", "only-if mod a = 0 then put pet dog"),
     ("read pet = cat", "put pet dog; get pet --rev=2", "put pet dog; get pet"),

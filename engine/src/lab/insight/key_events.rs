@@ -2,17 +2,22 @@
 //! doesn't tell a new write from an old entry that a member is catching up on.
 
 use crate::{
-    base::{Bytes, Index, MachineId, Term, Time},
+    base::{Bytes, Index, MachineId, RequestId, Term, Time},
     etcd::{
-        mvcc::{self, EventKind, KeyValue},
+        mvcc::{self, EventKind, KeyRange, KeyValue},
         raft::{self, Entry, trace::Log},
         server::{
-            self, EntryData, EtcdServer, Request, RequestOp, Response, TxnRequest, trace::Apply,
+            self, Compare, EntryData, EtcdServer, Request, RequestOp, Response, RpcError,
+            TxnRequest, trace::Apply,
         },
+        transport::Body,
     },
-    sim::{Event, Moment, Outstanding, PacketKind, Trace, What, World, trace},
+    sim::{ClientError, Event, Moment, Outstanding, PacketKind, Trace, What, World, trace},
 };
-use std::collections::{BTreeMap, VecDeque};
+use std::{
+    collections::{BTreeMap, VecDeque},
+    ops::RangeBounds,
+};
 
 /// What can happen to a key. A write is new if a leader has appended it since the task began.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -25,16 +30,23 @@ pub(crate) enum KeyEventKind {
     Survived,
     /// A member removes a write from its log, because the leader has another entry there.
     Dropped,
+    /// A write can't be committed any more, because a committed entry rules it out.
+    Lost,
     /// A new write isn't committed after [`STUCK_AFTER`].
     Stuck,
     /// A member applies a new transaction that compares the key.
     Compared,
+    /// A member applies a new write in a transaction whose comparisons have held, and one of
+    /// which is false after that write. So it would have noticed another writer.
+    Guarded,
     /// A client receives the answer to a get.
     Read,
     /// The same, but the get asked for the present, and the key had a later change before it began.
     Stale,
     /// A watch receives a change that was applied before the watch began.
     Replayed,
+    /// A get or a watch of the key is refused, because its revision is compacted.
+    Refused,
 }
 
 /// A commit takes a round trip and an fsync. After etcd's election timeout, something is in its way.
@@ -49,6 +61,8 @@ pub(crate) struct KeyEvent {
     pub member: MachineId,
     /// The time since a leader appended the write, or since the client began its request.
     pub took: Time,
+    /// For an applied write: the members that have been down ever since it was appended.
+    pub absent: Vec<MachineId>,
 }
 
 /// A key and its new value, or `None` for a delete.
@@ -58,7 +72,7 @@ type Change = (Bytes, Option<Bytes>);
 #[derive(Clone, Default, Debug)]
 struct EntryContents {
     changes: Vec<Change>,
-    compared: Vec<Bytes>,
+    compares: Vec<Compare>,
 }
 
 #[derive(Clone, Debug)]
@@ -67,6 +81,15 @@ struct NewEntry {
     leader: MachineId,
     appended_at: Time,
     is_applied: bool,
+    /// The machines that were down when it was appended, each with its count of starts.
+    down: Vec<(MachineId, u32)>,
+}
+
+/// The entry that a member is applying.
+struct Applying {
+    /// `None` for an entry from before the task.
+    new: Option<NewEntry>,
+    has_false_comparison: bool,
 }
 
 /// What a moment is about to remove from the world.
@@ -74,6 +97,8 @@ pub(crate) struct BeforeMoment {
     dropped: Vec<KeyEvent>,
     /// The requests that may receive something.
     requests: Vec<Outstanding>,
+    /// The arriving message ends the watch with this ID, because its revision is compacted.
+    compacted_watch: Option<(RequestId, i64)>,
 }
 
 #[derive(Clone, Debug)]
@@ -81,6 +106,8 @@ pub(crate) struct KeyObserver {
     new_entries: BTreeMap<(Index, Term), NewEntry>,
     /// Those that are younger than [`STUCK_AFTER`], the oldest first.
     young: VecDeque<(Index, Term)>,
+    /// The writes that aren't committed yet, also those from before the task.
+    undecided: BTreeMap<(Index, Term), Vec<Change>>,
     /// For each key, when a member first applied each of its revisions.
     history: BTreeMap<Bytes, Vec<(Time, i64)>>,
 }
@@ -91,9 +118,19 @@ impl KeyObserver {
         let keys = foremost.into_iter().flat_map(|store| store.key_indices());
         let history =
             keys.map(|(key, index)| (key.clone(), vec![(Time(0), index.modified().main)]));
+
+        let mut undecided = BTreeMap::new();
+        for log in world.servers().map(|server| &server.raft().raft.raft_log) {
+            for entry in (log.committed + 1..=log.last_index()).filter_map(|it| log.entry(it).ok())
+            {
+                undecided.insert((entry.index, entry.term), EntryContents::new(entry).changes);
+            }
+        }
+
         KeyObserver {
             new_entries: BTreeMap::new(),
             young: VecDeque::new(),
+            undecided,
             history: history.collect(),
         }
     }
@@ -122,15 +159,20 @@ impl KeyObserver {
         let client = moment.event.client().and_then(|id| world.client(id));
         let requests = client.iter().flat_map(|client| client.requests.values()).filter(|it| {
             is_push && matches!(it.request, Request::Watch(_))
-                || matches!(it.request, Request::Range(_)) && ends(it.id)
+                || matches!(it.request, Request::Range(_) | Request::Txn(_)) && ends(it.id)
         });
-        BeforeMoment { dropped, requests: requests.cloned().collect() }
+        BeforeMoment {
+            dropped,
+            requests: requests.cloned().collect(),
+            compacted_watch: compacted_watch(world, moment),
+        }
     }
 
     /// Looks at the world after that moment, and returns what has happened in it.
     pub fn after(&mut self, world: &World, moment: &Moment, before: BeforeMoment) -> Vec<KeyEvent> {
         let mut found = before.dropped;
         found.extend(self.appended(world, moment));
+        found.extend(self.lost(world));
         found.extend(self.applied(world, moment));
         found.extend(self.stuck(world, moment.at));
 
@@ -138,6 +180,17 @@ impl KeyObserver {
             for sent in &before.requests {
                 if let Some(Ok(Response::Range(answer))) = client.outcome(sent.id) {
                     found.extend(self.read(sent, &answer.kvs, moment.at));
+                }
+                if let Some(Err(ClientError::Rpc(RpcError::Compacted))) = client.outcome(sent.id) {
+                    found.extend(self.refused(sent, past_ranges(&sent.request), moment.at));
+                }
+                if let Some((stream, id)) = before.compacted_watch
+                    && stream == sent.on_wire()
+                {
+                    let ended = sent.stream.watches().iter().filter(|it| it.watch_id == Some(id));
+                    let ranges =
+                        ended.map(|it| KeyRange::new(&it.create.key, &it.create.range_end));
+                    found.extend(self.refused(sent, ranges.collect(), moment.at));
                 }
                 if let Some(open) = client.requests.get(&sent.id)
                     && open.stream.got() > sent.stream.got()
@@ -172,7 +225,11 @@ impl KeyObserver {
                     Time(0),
                 ));
 
-                let new = NewEntry { contents, leader, appended_at: moment.at, is_applied: false };
+                self.undecided.insert((entry.index, entry.term), contents.changes.clone());
+                let down = world.machines().filter(|machine| !machine.is_up());
+                let down = down.map(|machine| (machine.id, machine.incarnation)).collect();
+                let appended_at = moment.at;
+                let new = NewEntry { contents, leader, appended_at, is_applied: false, down };
                 self.new_entries.insert((entry.index, entry.term), new);
                 self.young.push_back((entry.index, entry.term));
             }
@@ -180,29 +237,67 @@ impl KeyObserver {
         found
     }
 
+    /// Returns the writes that the newest committed entry rules out.
+    fn lost(&mut self, world: &World) -> Vec<KeyEvent> {
+        let logs = world.servers_by_machine().map(|(id, it)| (id, &it.raft().raft.raft_log));
+        let Some((member, log)) = logs.max_by_key(|(_, log)| log.committed) else {
+            return Vec::new();
+        };
+        // after a restore or a forced start, an index may have two meanings
+        if world.machines().any(|machine| machine.begins_new_history) {
+            return Vec::new();
+        }
+
+        let mut found = Vec::new();
+        self.undecided.retain(|&(index, term), changes| {
+            // every later leader has the committed entries, and terms never fall along a log
+            let is_lost = if index <= log.committed {
+                log.term(index).is_ok_and(|committed| committed != term)
+            } else {
+                term < log.term_or_zero(log.committed)
+            };
+            if is_lost {
+                found.extend(events(KeyEventKind::Lost, changes.clone(), member, Time(0)));
+            }
+            !is_lost && index > log.committed
+        });
+        found
+    }
+
     fn applied(&mut self, world: &World, moment: &Moment) -> Vec<KeyEvent> {
         let mut found = Vec::new();
         // the store's traces follow that of their entry
-        let (mut kind, mut took) = (KeyEventKind::Survived, Time(0));
+        let mut applying = Applying { new: None, has_false_comparison: false };
         for trace in &moment.traces {
             if let Some(&server::Trace::Apply(Apply::Applied { index, term, .. })) = trace.server()
             {
-                (kind, took) = (KeyEventKind::Survived, Time(0));
-                if let Some(entry) = self.new_entries.get_mut(&(index, term)) {
+                let new = self.new_entries.get_mut(&(index, term)).map(|entry| {
                     entry.is_applied = true;
-                    (kind, took) = (KeyEventKind::Applied, moment.at.since(entry.appended_at));
-                    let compared = entry.contents.compared.iter().map(|key| (key.clone(), None));
-                    found.extend(events(KeyEventKind::Compared, compared, trace.member, took));
+                    entry.clone()
+                });
+                applying = Applying { new, has_false_comparison: false };
+
+                let compares = applying.new.iter().flat_map(|entry| &entry.contents.compares);
+                for change in compares.map(|compare| (compare.key.clone(), None)) {
+                    found.push(applying.event(KeyEventKind::Compared, change, trace, world));
                 }
+            }
+            if let Some(server::Trace::Apply(Apply::TxnDecided { failed, .. })) = trace.server() {
+                applying.has_false_comparison |= failed.is_some();
             }
 
-            if let Some((change, revision)) = change_in_store(world, trace) {
-                let revisions = self.history.entry(change.0.clone()).or_default();
-                if revisions.last().is_none_or(|(_, newest)| *newest < revision) {
-                    revisions.push((moment.at, revision));
-                }
-                found.extend(events(kind, [change], trace.member, took));
+            let Some((change, row)) = change_in_store(world, trace) else { continue };
+            let revisions = self.history.entry(row.key.clone()).or_default();
+            if revisions.last().is_none_or(|(_, newest)| *newest < row.mod_revision) {
+                revisions.push((moment.at, row.mod_revision));
             }
+
+            if applying.is_guarded(&row) {
+                found.push(applying.event(KeyEventKind::Guarded, change.clone(), trace, world));
+            }
+            let is_new = applying.new.is_some();
+            let kind = if is_new { KeyEventKind::Applied } else { KeyEventKind::Survived };
+            found.push(applying.event(kind, change, trace, world));
         }
         found
     }
@@ -255,11 +350,37 @@ impl KeyObserver {
         events(KeyEventKind::Replayed, changes, watch.member, now.since(watch.since)).collect()
     }
 
+    fn refused(&self, sent: &Outstanding, ranges: Vec<KeyRange>, now: Time) -> Vec<KeyEvent> {
+        let is_asked_for = |key: &&Bytes| ranges.iter().any(|it| it.bounds().contains(&&key[..]));
+        let keys = self.history.keys().filter(is_asked_for).map(|key| (key.clone(), None));
+        events(KeyEventKind::Refused, keys, sent.member, now.since(sent.since)).collect()
+    }
+
     /// Returns the revision of a key's last change that any member had applied at a time.
     fn revision_at(&self, key: &Bytes, time: Time) -> i64 {
         let revisions = self.history.get(key).map_or(&[][..], Vec::as_slice);
         let earlier = &revisions[..revisions.partition_point(|(at, _)| *at <= time)];
         earlier.last().map_or(0, |(_, revision)| *revision)
+    }
+}
+
+impl Applying {
+    fn event(&self, kind: KeyEventKind, change: Change, trace: &Trace, world: &World) -> KeyEvent {
+        let (key, value) = change;
+        let took = self.new.as_ref().map_or(Time(0), |entry| world.now().since(entry.appended_at));
+
+        let down = self.new.iter().flat_map(|entry| &entry.down);
+        let has_stayed_down = |(id, starts): &&(MachineId, u32)| {
+            world.machine(*id).is_some_and(|it| it.incarnation == *starts)
+        };
+        let absent = down.filter(has_stayed_down).map(|(id, _)| *id).collect();
+        KeyEvent { kind, key, value, member: trace.member, took, absent }
+    }
+
+    /// Returns true if the entry's comparisons have held, and one is false for the row it wrote.
+    fn is_guarded(&self, row: &KeyValue) -> bool {
+        let mut compares = self.new.iter().flat_map(|entry| &entry.contents.compares);
+        !self.has_false_comparison && compares.any(|it| it.key == row.key && !it.holds(row))
     }
 }
 
@@ -269,19 +390,40 @@ fn events(
     member: MachineId,
     took: Time,
 ) -> impl Iterator<Item = KeyEvent> {
-    changes.into_iter().map(move |(key, value)| KeyEvent { kind, key, value, member, took })
+    let event = move |(key, value)| KeyEvent { kind, key, value, member, took, absent: Vec::new() };
+    changes.into_iter().map(event)
 }
 
-/// Returns the change that a trace reports, and its revision.
-fn change_in_store(world: &World, trace: &Trace) -> Option<(Change, i64)> {
+/// Returns the change that a trace reports, and the key after it. A deleted key has version 0.
+fn change_in_store(world: &World, trace: &Trace) -> Option<(Change, KeyValue)> {
     let server::Trace::Mvcc(change) = trace.server()? else { return None };
     if let mvcc::Trace::Tombstoned { key, revision, .. } = change {
-        return Some(((key.clone(), None), revision.main));
+        let row = KeyValue { key: key.clone(), mod_revision: revision.main, ..KeyValue::default() };
+        return Some(((key.clone(), None), row));
     }
 
     let mvcc::Trace::KeyPut { key, revision, .. } = change else { return None };
-    let row = world.server_at(trace.member)?.store().row(*revision)?;
-    Some(((key.clone(), Some(row.kv.value.clone())), revision.main))
+    let row = world.server_at(trace.member)?.store().row(*revision)?.kv;
+    Some(((key.clone(), Some(row.value.clone())), row))
+}
+
+/// Returns the stream and the ID of a watch, if a moment tells its client that it's compacted.
+fn compacted_watch(world: &World, moment: &Moment) -> Option<(RequestId, i64)> {
+    let Event::Deliver { packet, kind: PacketKind::Push, .. } = moment.event else { return None };
+    let body = &world.packets().find(|it| it.id == packet)?.body;
+    let Body::Push { id, response: Response::Watch(response), .. } = body else { return None };
+    (response.compact_revision > 0).then_some((*id, response.watch_id))
+}
+
+/// Returns the keys that a get or a transaction reads at an earlier revision.
+fn past_ranges(request: &Request) -> Vec<KeyRange<'_>> {
+    let mut gets = Vec::from_iter(pick!(request, Request::Range(get) => get));
+    if let Request::Txn(txn) = request {
+        let operations = txn.success.iter().chain(&txn.failure);
+        gets.extend(operations.filter_map(|it| pick!(it, RequestOp::Range(get) => get)));
+    }
+    let of_past = gets.into_iter().filter(|get| get.revision > 0);
+    of_past.map(|get| KeyRange::new(&get.key, &get.range_end)).collect()
 }
 
 impl EntryContents {
@@ -299,7 +441,7 @@ impl EntryContents {
     }
 
     fn add_txn(&mut self, txn: &TxnRequest) {
-        self.compared.extend(txn.compare.iter().map(|compare| compare.key.clone()));
+        self.compares.extend_from_slice(&txn.compare);
         for operation in txn.success.iter().chain(&txn.failure) {
             match operation {
                 RequestOp::Put(put) => {

@@ -34,6 +34,8 @@ pub struct Judge {
     parts: Vec<Vec<(Condition, ConditionState)>>,
     /// The ticks, from each moment at which they changed.
     ticks: Vec<(MomentId, Vec<bool>)>,
+    /// The first condition that can't be met any more, and since when.
+    failure: Option<(MomentId, Condition)>,
 }
 
 impl Judge {
@@ -61,6 +63,7 @@ impl Judge {
             cursor,
             parts: parts.collect(),
             ticks: Vec::new(),
+            failure: None,
         };
         judge.observe(timeline, &[]);
         judge
@@ -98,6 +101,9 @@ impl Judge {
             let mut has_tick = true;
             for (condition, state) in part {
                 has_tick &= condition.observe(state, &now);
+                if state.is_violated() && self.failure.is_none() {
+                    self.failure = Some((self.cursor, condition.clone()));
+                }
             }
             ticks.push(has_tick);
         }
@@ -116,6 +122,12 @@ impl Judge {
     pub fn ticks_at(&self, moment: MomentId) -> Vec<bool> {
         let earlier = &self.ticks[..self.ticks.partition_point(|(from, _)| *from <= moment)];
         earlier.last().map_or_else(|| vec![false; self.parts.len()], |(_, ticks)| ticks.clone())
+    }
+
+    /// Returns the condition that has put the goal out of reach by a moment.
+    pub fn failure_at(&self, moment: MomentId) -> Option<&Condition> {
+        let (since, condition) = self.failure.as_ref()?;
+        (*since <= moment).then_some(condition)
     }
 
     /// Returns the first moment at which every part had its tick.

@@ -373,7 +373,7 @@ fn carry_out(
 }
 
 impl Compare {
-    fn holds(&self, kv: &KeyValue) -> bool {
+    pub(crate) fn holds(&self, kv: &KeyValue) -> bool {
         let order = match (self.target, &self.operand) {
             (VERSION, Some(Operand::Version(n))) => kv.version.cmp(n),
             (CREATE, Some(Operand::CreateRevision(n))) => kv.create_revision.cmp(n),

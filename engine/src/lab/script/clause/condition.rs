@@ -57,6 +57,13 @@ pub(crate) struct ConditionState {
     is_violated: bool,
 }
 
+impl ConditionState {
+    /// Returns true once a `never` or an `always` is broken. No later moment can meet it then.
+    pub fn is_violated(&self) -> bool {
+        self.is_violated
+    }
+}
+
 /// A word of the line. One in quotes is never a keyword, so a key can be called "then".
 struct Word {
     text: String,
@@ -106,6 +113,12 @@ impl Condition {
     pub fn writes(&self) -> Vec<(&str, &str)> {
         let Form::Sequence { phases, .. } = &self.form else { return Vec::new() };
         phases.iter().flat_map(|phase| &phase.predicates).filter_map(Predicate::write).collect()
+    }
+
+    /// Returns the key and the value of the write that it says mustn't be lost.
+    pub fn protected_write(&self) -> Option<(&str, &str)> {
+        let Form::Never(phase) = &self.form else { return None };
+        phase.predicates.iter().find_map(Predicate::lost_write)
     }
 
     /// Looks at the next moment, and returns true if the condition is met at it.

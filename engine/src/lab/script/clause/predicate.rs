@@ -35,7 +35,7 @@ impl Observation<'_> {
 #[derive(Clone, PartialEq, Debug)]
 pub(super) enum Predicate {
     Clause(Clause),
-    /// `applied size = 7 at n2 within 300ms`
+    /// `applied size = 7 at n2 within 300ms without n1`
     Key(KeyEventKind, Pattern),
     /// `forgotten pet`, `forgotten pet = fox`: the leader's key index no longer has this key, or
     /// this value of it.
@@ -73,6 +73,8 @@ pub(super) struct Pattern {
     value: Value,
     member: Option<MachineId>,
     within: Option<Time>,
+    /// Members that have been down ever since the write was appended.
+    without: Vec<MachineId>,
 }
 
 #[derive(Clone, PartialEq, Debug)]
@@ -82,16 +84,19 @@ enum Value {
     Is(String),
 }
 
-const KINDS: [(&str, KeyEventKind); 9] = [
+const KINDS: [(&str, KeyEventKind); 12] = [
     ("appended", KeyEventKind::Appended),
     ("applied", KeyEventKind::Applied),
     ("survived", KeyEventKind::Survived),
     ("dropped", KeyEventKind::Dropped),
+    ("lost", KeyEventKind::Lost),
     ("stuck", KeyEventKind::Stuck),
     ("compared", KeyEventKind::Compared),
+    ("guarded", KeyEventKind::Guarded),
     ("read", KeyEventKind::Read),
     ("stale", KeyEventKind::Stale),
     ("replayed", KeyEventKind::Replayed),
+    ("refused", KeyEventKind::Refused),
 ];
 
 /// `forgotten` looks at this many of a key's versions, because it's asked at every moment. A key
@@ -144,7 +149,15 @@ impl Predicate {
     /// Returns the key and the value, if only a new write of those can make the predicate true.
     pub fn write(&self) -> Option<(&str, &str)> {
         pick!(self, Predicate::Key(
-            KeyEventKind::Appended | KeyEventKind::Applied,
+            KeyEventKind::Appended | KeyEventKind::Applied | KeyEventKind::Guarded,
+            Pattern { key: Some(key), value: Value::Is(value), .. },
+        ) => (key.as_str(), value.as_str()))
+    }
+
+    /// Returns the key and the value, if the predicate says that this write is lost.
+    pub fn lost_write(&self) -> Option<(&str, &str)> {
+        pick!(self, Predicate::Key(
+            KeyEventKind::Lost,
             Pattern { key: Some(key), value: Value::Is(value), .. },
         ) => (key.as_str(), value.as_str()))
     }
@@ -188,6 +201,14 @@ impl Predicate {
 
 impl Pattern {
     fn parse(words: &[&str]) -> Result<Pattern, Wrong> {
+        // a key or a value may be called "without" too, but no members follow it then
+        let members = words.iter().rev().take_while(|word| node(word).is_ok()).count();
+        let (words, without) = match words.split_at(words.len() - members) {
+            ([rest @ .., "without"], members @ [_, ..]) => {
+                (rest, members.iter().map(|it| node(it)).collect::<Result<_, _>>()?)
+            }
+            _ => (words, Vec::new()),
+        };
         let (words, within) = match words {
             [rest @ .., "within", time] => (rest, Some(bounded(time)?)),
             _ => (words, None),
@@ -207,7 +228,7 @@ impl Pattern {
         };
 
         let key = (*key != "any-key").then(|| key.to_string());
-        Ok(Pattern { key, value, member, within })
+        Ok(Pattern { key, value, member, within, without })
     }
 
     fn matches(&self, event: &KeyEvent) -> bool {
@@ -220,6 +241,7 @@ impl Pattern {
             && self.key.as_ref().is_none_or(|key| key.as_bytes() == &*event.key)
             && self.member.is_none_or(|member| member == event.member)
             && self.within.is_none_or(|limit| event.took <= limit)
+            && self.without.iter().all(|member| event.absent.contains(member))
     }
 }
 

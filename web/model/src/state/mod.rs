@@ -131,7 +131,7 @@ impl State {
         let step = self.continue_autoplay(now_ms);
         self.keep_up();
         self.lab.follow_with_twin();
-        let is_judging = self.guide.session().is_some_and(|it| it.is_judging(self.lab.timeline()));
+        let is_judging = self.guide.session().is_some_and(|it| it.is_judging(&self.lab));
         self.write_address(false);
         [opening, story, cluster, step, is_judging.then_some(0.0)]
             .into_iter()

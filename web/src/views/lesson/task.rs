@@ -9,7 +9,10 @@ use engine::{
 use model::{
     state::{
         State,
-        lesson::session::{LessonSession, Phase},
+        lesson::{
+            session::{LessonSession, Phase},
+            task::Setback,
+        },
         msg::{LessonMsg, Msg},
     },
     text::Words,
@@ -21,6 +24,7 @@ use yew::prelude::*;
 pub(super) struct TaskStatus {
     /// One for each part of the goal.
     ticks: Vec<bool>,
+    setback: Option<Setback>,
     /// The clock is stopped until the reader acts.
     waits: bool,
     is_replaying: bool,
@@ -35,6 +39,7 @@ impl TaskStatus {
     pub fn new(state: &State, session: &LessonSession) -> TaskStatus {
         TaskStatus {
             ticks: session.ticks(&state.lab),
+            setback: session.setback(&state.lab),
             waits: state.waits_for_reader(),
             is_replaying: session.is_replaying(&state.lab),
             held_leader: state.lab.clock.held_leader(state.lab.timeline()),
@@ -55,23 +60,33 @@ pub(super) fn card(
     let (text, answers) = (&words.lesson, &session.answers);
     let marks = goal.marks.iter().enumerate().map(|(at, (_, pieces))| {
         let is_reached = status.ticks.get(at) == Some(&true);
+        let is_lost = status.setback.as_ref().is_some_and(|setback| setback.part == at);
         html! {
-            <li class={classes!(is_reached.then_some("done"))}>
-                { if is_reached { icon::tick() } else { html! { <i aria-hidden="true"></i> } } }
+            <li class={classes!(is_reached.then_some("done"), is_lost.then_some("lost"))}>
+                if is_reached {
+                    { icon::tick() }
+                } else if is_lost {
+                    { icon::cross() }
+                } else {
+                    <i aria-hidden="true"></i>
+                }
                 { still(pieces) }
             </li>
         }
     });
     let reached = status.ticks.iter().filter(|reached| **reached).count();
     let emit = |msg: LessonMsg| send(on, Msg::Lesson(msg));
+    // “Show me” has reached the goal before its replay begins
+    let is_done = session.phase() == Phase::Solved && !(answers.is_solved && status.is_replaying);
 
     html! {
-        <section class={classes!("card-in", "goal", (session.phase() == Phase::Solved).then_some("done"))} aria-label={text.goal}>
+        <section class={classes!("card-in", "goal", is_done.then_some("done"))} aria-label={text.goal}>
             <h3>{ still(&goal.text) }</h3>
             <ul>{ for marks }</ul>
+            if let Some(it) = &status.setback { { setback(words, it) } }
             <p role="status" class={status.moves.map(|_| "unseen")}>{ text.done(reached, goal.marks.len()) }</p>
             if let Some(moves) = status.moves { { win(words, moves, session.par(), status.best) } }
-            if answers.is_solved { <p class="waits shown">{ text.was_shown }</p> }
+            if answers.is_solved && !status.is_replaying { <p class="waits shown">{ text.was_shown }</p> }
             if status.waits && session.phase() != Phase::Solved { <p class="waits stopped">{ text.stopped }</p> }
             if let Some(leader) = status.held_leader { <p class="waits" role="status">{ text.held(leader) }</p> }
             if session.earlier_task.is_some() { <p class="waits">{ text.earlier_task }</p> }
@@ -92,6 +107,15 @@ pub(super) fn card(
             }
         </section>
     }
+}
+
+fn setback(words: Words, setback: &Setback) -> Html {
+    let text = &words.lesson;
+    let sentence = match &setback.lost_write {
+        Some((key, value)) => text.write_lost(key, value),
+        None => text.out_of_reach.into(),
+    };
+    html! { <p class="setback" role="alert">{ sentence }</p> }
 }
 
 fn win(words: Words, moves: usize, par: Option<usize>, best: Option<usize>) -> Html {

@@ -456,7 +456,7 @@ impl LessonSession {
         }
         self.mark_bet(lab, ui);
         if !self.is_off_task() {
-            self.mark_goal(lab.timeline());
+            self.mark_goal(lab);
         }
         self.follow(lab);
         let Some(story_cursor) = &self.story_cursor else { return };

@@ -26,6 +26,14 @@ const MANY_STEPS: usize = 10;
 /// With too many left, it would take minutes, so only the actions get their time.
 const TOO_MANY_STEPS: usize = 18;
 
+/// A part of a goal that can't get its tick in this run any more.
+#[derive(Clone, PartialEq, Debug)]
+pub struct Setback {
+    pub part: usize,
+    /// The key and the value of a write that had to survive, if that's the cause.
+    pub lost_write: Option<(String, String)>,
+}
+
 impl LessonSession {
     /// Returns the step's address, such as `07-taken-back.4`.
     pub fn address(&self) -> String {
@@ -76,9 +84,20 @@ impl LessonSession {
     /// Returns the parts of the goal that have a tick. In a replay, each gets it when it comes true.
     pub fn ticks(&self, lab: &Lab) -> Vec<bool> {
         match &self.judge {
-            Some(judge) if self.is_replaying(lab) => judge.ticks_at(lab.timeline().cursor()),
+            Some(judge) if self.is_replaying(lab) => judge.ticks_at(lab.shown_moment()),
             Some(_) | None => self.answers.reached.clone(),
         }
+    }
+
+    /// Returns what has put the goal out of reach, once the picture shows it.
+    pub fn setback(&self, lab: &Lab) -> Option<Setback> {
+        if self.is_off_task() || self.phase() != Phase::AtTask {
+            return None;
+        }
+
+        let condition = self.judge.as_ref()?.failure_at(lab.shown_moment())?;
+        let lost_write = condition.protected_write().map(|(key, value)| (key.into(), value.into()));
+        Some(Setback { part: condition.part(), lost_write })
     }
 
     /// Returns the keys and values that the parts without a tick ask for.
@@ -112,8 +131,10 @@ impl LessonSession {
         Some(Judge::new(goal, self.conditions(), run, self.answers.since))
     }
 
-    /// Judges the moments that have passed since the last call.
-    pub(super) fn mark_goal(&mut self, run: &Timeline) {
+    /// Judges the moments that the picture has shown since the last call.
+    pub(super) fn mark_goal(&mut self, lab: &Lab) {
+        let (run, shown) = (lab.timeline(), lab.shown_moment());
+
         // a reached goal stays reached, unless that part of the history was dropped
         self.answers.reached_at.take_if(|at| *at > run.head());
         if self.judge.take_if(|judge| !judge.fits(run, self.answers.since)).is_some() {
@@ -127,15 +148,15 @@ impl LessonSession {
             self.judge = self.new_judge(run).map(Rc::new);
         }
         let Some(judge) = self.judge.as_mut().map(Rc::make_mut) else { return };
-        judge.follow(run, run.cursor().min(judge.cursor() + MOMENTS_PER_TURN));
+        judge.follow(run, shown.min(judge.cursor() + MOMENTS_PER_TURN));
 
         self.answers.reached_at = judge.reached_at().filter(|at| *at <= run.head());
-        self.answers.reached = judge.ticks_at(self.answers.reached_at.unwrap_or(run.cursor()));
+        self.answers.reached = judge.ticks_at(self.answers.reached_at.unwrap_or(shown));
     }
 
-    /// Returns true while moments before the playhead are waiting to be judged.
-    pub fn is_judging(&self, run: &Timeline) -> bool {
-        let is_behind = |judge: &Rc<Judge>| judge.cursor() < run.cursor();
+    /// Returns true while moments that the picture has shown are waiting to be judged.
+    pub fn is_judging(&self, lab: &Lab) -> bool {
+        let is_behind = |judge: &Rc<Judge>| judge.cursor() < lab.shown_moment();
         !self.is_off_task()
             && self.phase() != Phase::Solved
             && self.judge.as_ref().is_some_and(is_behind)

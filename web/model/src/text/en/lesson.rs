@@ -38,6 +38,9 @@ words! {
         result(answer: &str): "What happened: {answer}";
         goal: "Make it happen";
         done(reached: usize, all: usize): "{reached} of {all}";
+        /// On a task that can't be solved in this run any more.
+        write_lost(key: &str, value: &str): "The write {key} = {value} is lost for good. Undo your moves, or start again.";
+        out_of_reach: "The crossed part can’t come true in this run any more. Undo your moves, or start again.";
         hint: "Hint";
         solution: "Show me";
         /// On a task that was done with “Show me”, also in the link to it.

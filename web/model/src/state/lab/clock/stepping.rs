@@ -2,7 +2,7 @@
 
 use super::{
     Clock, Excerpt,
-    pace::{self, Leg},
+    pace::{self, Leg, Motion},
 };
 use crate::state::{
     lab::{
@@ -45,6 +45,20 @@ impl Lab {
     pub fn told_step(&self) -> Option<&Step> {
         let step = self.nearby_steps().current();
         (self.clock.told == Some(step.moment)).then_some(step)
+    }
+
+    /// Returns the last moment that the picture shows whole. It lags behind the playhead while the
+    /// clock holds for a moment's turns, and while a restart's steps share one moment.
+    pub fn shown_moment(&self) -> MomentId {
+        let (nearby, motion) = (self.nearby_steps(), self.clock.playback.motion());
+        let current = nearby.current();
+        let is_recovering = nearby.later().next().is_some_and(|it| it.moment == current.moment);
+
+        match nearby.turn() {
+            Some((step, _)) if motion == Motion::Hold => step.moment.saturating_sub(1),
+            _ if is_recovering && motion.is_slow() => current.moment.saturating_sub(1),
+            _ => self.timeline.cursor(),
+        }
     }
 
     /// Returns the member that the action at the playhead is about, in a close-up or among the cards.

@@ -82,3 +82,26 @@ fn no_picture_has_a_word_before_the_text_does() {
     }
     assert!(faults.is_empty(), "{}", faults.join("\n"));
 }
+
+#[test]
+fn memory_only_has_the_changes_that_the_database_lacks() {
+    let mut tab = open(&format!("lesson={FIRST_LESSON}.2"));
+    let mut seen = BTreeSet::new();
+    for msg in [LessonMsg::Cause, LessonMsg::See] {
+        tab.lesson(msg);
+        for _ in 0..MAX_FRAMES {
+            let scene = scene(&tab.state).expect("a picture");
+            let has = |text: &str| {
+                let mut elements = scene.elements.iter();
+                elements.find(|it| it.texts().any(|own| own == text)).map(|it| it.rect)
+            };
+            let disk = has("Disk").expect("the disk has a heading");
+            let in_memory = scene.elements.iter().filter(|it| it.rect.bottom <= disk.top);
+            seen.extend(in_memory.flat_map(Element::texts).map(String::from));
+            tab.wait(FRAME_MS);
+        }
+    }
+
+    let has = |word: &str| seen.iter().any(|text| text.contains(word));
+    assert!(has("dog") && has("read back") && !has("cat") && !has("Store"), "{seen:?}");
+}

@@ -342,3 +342,17 @@ fn the_first_put_is_one_object_until_it_reaches_its_member() {
     }
     assert_eq!(most, 1);
 }
+
+#[test]
+fn a_leader_that_steps_down_forgets_its_round_for_a_read() {
+    let lines = "put pet cat; run 300ms; partition n1 n2 | n3 n4 n5; \
+        request c1 get pet --endpoints=n2; run 150ms";
+    let mut lab = after(5, lines);
+    let has = |lab: &Lab, word: &str| {
+        ring(lab).elements.iter().flat_map(Element::texts).any(|text| text.contains(word))
+    };
+    assert!(has(&lab, "still leader?") && has(&lab, "read index"));
+
+    lab.run_to_end("run until role n1 follower; run 200ms");
+    assert!(!has(&lab, "still leader?") && !has(&lab, "read index"));
+}

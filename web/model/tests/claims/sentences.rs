@@ -451,3 +451,20 @@ fn the_way_inside_only_says_it_below_the_headline_of_that_request() {
         assert_eq!(Words::EN.see_inside(&true_claim(&lab), began, MachineId(1)), label);
     }
 }
+
+#[test]
+fn a_leader_that_was_replaced_only_thinks_that_it_leads() {
+    let lab = after("pause n1; run 3s; resume n1; run 100ms");
+    let titles = Vec::from_iter(lab.steps().all().iter().map(|it| Words::EN.step_headline(it)));
+    let ignoring = titles.iter().find(|title| title.starts_with("n1 ignores"));
+    assert_eq!(ignoring.expect("it does"), "n1 ignores n2, because it thinks that it still leads.");
+}
+
+#[test]
+fn the_voters_are_not_counted_by_the_list_of_a_removed_member() {
+    says(
+        "isolate n3; run 6s; member remove 3760a4ec3b84f7fa --endpoints=n1; run 1s; \
+         crash n1; crash n2; run 3s",
+        "No voting member is running.",
+    );
+}

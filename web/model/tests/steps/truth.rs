@@ -516,7 +516,7 @@ fn a_step_is_told_as_it_is_for_its_member() {
         (
             "campaign n2; run 500ms",
             &[
-                "n4 ignores n2, because it’s still the leader.",
+                "n4 ignores n2, because it thinks that it still leads.",
                 "n1 ignores n2, because it still counts",
             ],
             &["n4 ignores n2, because it still counts"],

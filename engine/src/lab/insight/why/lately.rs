@@ -43,7 +43,7 @@ fn sentence(world: &World, trace: &Trace) -> Option<Text> {
             if ballot.lead == ballot.id =>
         {
             Some(text!(
-                "{}: ignored the election of {}, because it was still the leader (vote-lease)",
+                "{}: ignored the election of {}, because it thought that it still led (vote-lease)",
                 member,
                 world.name(ballot.from)
             ))

@@ -6,9 +6,9 @@ use crate::{
     stable_sort::Order,
     state::lab::{
         Lab,
-        steps::Step,
-        steps::StepKind,
-        survey::{is_isolated, is_quorum, reaches, servers},
+        decisions::member::switched_voters,
+        steps::{Step, StepKind},
+        survey::{has_one_history, is_isolated, is_quorum, reaches, runs, servers},
     },
 };
 use engine::{
@@ -83,17 +83,34 @@ pub(super) struct Situation<'a> {
     voters: Vec<MachineId>,
     /// The voters that are running, and not paused.
     pub running: Vec<(&'a Machine, &'a Raft)>,
-    /// The newest configuration that a running member has applied.
+    /// The newest configuration that a running member has applied. If too few members run for that
+    /// one and for a later one, it's the later one.
     config: Joint,
 }
 
-/// Returns the machines of the voters that a member knows.
-fn voters(frame: &Frame, server: &EtcdServer) -> Vec<MachineId> {
+/// Returns the voters of the last change of members, if a member hasn't applied that yet.
+fn unknown_config<'a>(lab: &'a Lab, steps: &[Step], server: &EtcdServer) -> Option<&'a Joint> {
+    let (step, index) = steps.iter().rev().find_map(|step| {
+        if let StepKind::Reconfigured { index } = step.kind { Some((step, index)) } else { None }
+    })?;
+    if index <= server.applied() || !has_one_history(lab.timeline().world()) {
+        return None;
+    }
+    switched_voters(lab.timeline().moment(step.moment)?, step.member)
+}
+
+/// Returns true if the members that run, and aren't paused, are a majority of these voters.
+fn has_running_majority(world: &World, config: &Joint) -> bool {
+    is_quorum(config, |voter| world.machines().any(|it| it.member() == voter && runs(it)))
+}
+
+/// Returns the machines of the voters, by a member's list.
+fn voters(frame: &Frame, server: &EtcdServer, config: &Joint) -> Vec<MachineId> {
     let votes = |view: &&MemberView| {
         // a machine that waits to be replaced still has the disk of an earlier member
         let listed = server.cluster().members().find(|it| it.machine() == Some(view.id));
         let id = listed.map_or(view.member, |member| member.id);
-        view.cluster.is_some() && server.raft().raft.tracker.config.voters.contains(id)
+        view.cluster.is_some() && config.contains(id)
     };
     frame.members.iter().filter(votes).map(|view| view.id).collect()
 }
@@ -113,8 +130,20 @@ impl<'a> Situation<'a> {
         let (timeline, world) = (lab.timeline(), lab.timeline().world());
         let first = world.running_clusters().first().map(|cluster| cluster[0]);
         let informed = first.and_then(|member| world.most_applied(member));
-        let config = informed.map(|server| &server.raft().raft.tracker.config.voters);
-        let voters = informed.map_or_else(|| frame.ids(false), |server| voters(frame, server));
+        let config = informed.map(|server| {
+            // Members elect by the list that they know. But if they can't elect at all, an
+            // outdated list would count a removed member as a voter.
+            let known = &server.raft().raft.tracker.config.voters;
+            if has_running_majority(world, known) {
+                return known;
+            }
+            let later = unknown_config(lab, steps, server);
+            later.filter(|later| !has_running_majority(world, later)).unwrap_or(known)
+        });
+        let voters = match informed.zip(config) {
+            Some((server, config)) => voters(frame, server, config),
+            None => frame.ids(false),
+        };
 
         let running = voters.iter().filter_map(|id| {
             let machine = world.machine(*id).filter(|it| !it.is_paused())?;

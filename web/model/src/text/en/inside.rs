@@ -43,8 +43,8 @@ words! {
         wal_written: "written before every OK";
         database_written: "saved ten times a second";
         not_saved: ["not saved", "yet"];
-        loaded_first: "1. loaded first";
-        read_back: "2. read back from the WAL";
+        newest_changes: "Newest changes";
+        read_back: "read back from the WAL";
         lost_here: "was lost here";
         is_back: "was lost, and is back";
         apply: "apply";
@@ -54,7 +54,7 @@ words! {
         segment(seq: u64): "segment {seq}";
         covers(index: u64): "the snapshot covers entries up to {index}";
         snapshot_at(index: u64): "snapshot at {index}";
-        snapshot_of(index: i64): "in a snapshot up to {index}";
+        trimmed_up_to(index: i64): "trimmed up to {index}";
         to_all: "to all";
         unseen(client: u64): "c{client} is behind by these revisions";
         segments(first: i64, last: i64): "segments {first}–{last}";

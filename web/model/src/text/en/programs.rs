@@ -5,7 +5,7 @@ use crate::{
     text::Span,
     words,
 };
-use engine::{etcd::etcdctl::example::Recipe, sim::ClientId};
+use engine::{base::MachineId, etcd::etcdctl::example::Recipe, sim::ClientId};
 
 words! {
     /// Clients, what they believe, and etcd as one store.
@@ -68,6 +68,7 @@ words! {
         open_ring: "See etcd’s members";
         members(count: usize): { 1 => "{count} member", _ => "{count} members, all up" };
         leader(member: &str): "{member} leads";
+        old_copy(member: MachineId): "{member}’s old copy";
         no_majority: "no majority";
         down(members: &str): "{members} down";
         out_of_reach(members: &str): "{members} out of reach";

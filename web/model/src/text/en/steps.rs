@@ -144,7 +144,8 @@ words! {
             "{member} refuses {candidate}, because it’s already in term {term}.",
             "The candidate has asked about an earlier term."];
         still_leads(member: MachineId, candidate: MachineId): [
-            "{member} ignores it", "{member} ignores {candidate}, because it’s still the leader.",
+            "{member} ignores it",
+            "{member} ignores {candidate}, because it thinks that it still leads.",
             "Until a leader steps down, it ignores candidates. That’s the vote lease."];
         trusts_leader(member: MachineId, candidate: MachineId): [
             "{member} ignores it",

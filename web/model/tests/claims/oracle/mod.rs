@@ -4,7 +4,7 @@
 use engine::{
     base::{MachineId, Term, Time},
     etcd::{
-        raft::{self, Role, trace::Log},
+        raft::{self, Role, trace::Log, tracker::quorum::Joint},
         server::{self, EtcdServer, PutRequest, Request, trace::Apply},
     },
     lab::{
@@ -119,12 +119,45 @@ pub fn judge(timeline: &Timeline, claim: &Claim) -> Verdict {
     separate(timeline, clusters)
 }
 
+/// Returns the voters after the change of members with the highest index, if a member lacks that.
+fn newest_config<'a>(timeline: &'a Timeline, member: Option<&EtcdServer>) -> Option<&'a Joint> {
+    use server::trace::Membership::{AppliedConfChange, AppliedConfChangeV2};
+
+    let changes = traces(timeline).filter_map(|(moment, trace)| match &trace.what {
+        What::Server(server::Trace::Membership(
+            AppliedConfChange { index, .. } | AppliedConfChangeV2 { index, .. },
+        )) => Some((*index, moment)),
+        _ => None,
+    });
+    let (index, moment) = changes.max()?;
+    if index <= member?.applied() {
+        return None;
+    }
+
+    timeline.moment(moment)?.traces.iter().rev().find_map(|trace| match trace.raft()? {
+        raft::Trace::Membership(raft::trace::Membership::SwitchedConfig { config, .. }) => {
+            Some(&config.voters)
+        }
+        _ => None,
+    })
+}
+
 /// Judges a headline that takes the running members for one cluster.
 fn of_one_cluster(timeline: &Timeline, claim: &Claim) -> Verdict {
     let world = timeline.world();
     let servers = world.machines().filter_map(|it| it.server.as_ref());
     let furthest = servers.filter(|it| it.applied() > 0).max_by_key(|it| it.applied());
     let config = furthest.map(|it| &it.raft().raft.tracker.config.voters);
+    // members that can't write are counted by the newest list, even if none of them knows it
+    let newest = newest_config(timeline, furthest).filter(|it| it.ids().len() == claim.voters);
+    let config = match newest {
+        Some(newest) if matches!(claim.headline, Headline::TooFew { .. }) => Some(newest),
+        Some(newest) if config.is_some_and(|it| it.ids().len() != claim.voters) => {
+            ensure!(writers(timeline, &Vec::from_iter(world.machine_ids())).is_empty());
+            Some(newest)
+        }
+        Some(_) | None => config,
+    };
     ensure!(config.is_none_or(|config| config.ids().len() == claim.voters));
     let votes = |id: &MachineId| config.is_none_or(|config| config.contains(world.member_at(*id)));
     let all: Vec<MachineId> = world.machine_ids().collect();

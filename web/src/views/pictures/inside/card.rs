@@ -11,7 +11,7 @@ use model::{
         Anchor, Beat, Control, Element, ElementKind, Hue, Inner, Rect, Scale, Scene, Shape, Style,
         Text, Tone,
     },
-    state::ui::{level::Level, options::Half},
+    state::ui::level::Level,
 };
 
 impl Drawing<'_> {
@@ -140,8 +140,8 @@ impl Drawing<'_> {
 
     fn name(&self, card_id: CardId) -> &'static str {
         let words = self.painter.words;
-        if card_id == CardId::Keys && self.has_store() {
-            words.rows.half(Half::Store)
+        if card_id == CardId::Keys && self.has_newest_changes() {
+            words.inside.newest_changes
         } else {
             words.inside.card_name(card_id)
         }

@@ -89,7 +89,7 @@ pub fn scene(
         drawing.ties(&mut scene);
     }
     if drawing.is_plain() {
-        drawing.recovery_arrows(&mut scene);
+        drawing.recovery_arrow(&mut scene);
     } else {
         drawing.links(&mut scene);
     }
@@ -112,7 +112,7 @@ impl<'a> Drawing<'a> {
             CardId::Wal => self.wal(scene, body),
             CardId::Watchers => self.watchers(scene, body),
             CardId::Leases => self.leases(scene, body),
-            CardId::Keys if self.has_store() => self.store(scene, body),
+            CardId::Keys if self.has_newest_changes() => self.newest_changes(scene, body),
             CardId::Keys => self.key_index(scene, body),
             CardId::Batch => self.batch(scene, body),
             CardId::Database => self.database(scene, body),

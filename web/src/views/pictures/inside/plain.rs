@@ -1,22 +1,22 @@
-//! A member with cards left out: headings say what memory and disk are, the store stands in for the
-//! key index and the batch, and arrows show what a restart has brought back.
+//! A member with cards left out: headings say what memory and disk are, the newest changes stand
+//! in for the key index and the batch, and an arrow shows what a restart has brought back.
 //!
 //! ```text
-//! Memory      [ Store   pet (● cat   ● dog > ]
-//! ─────────────────────▲──────────────▲──────────
+//! Memory      [ Newest changes   dog ]
+//! ────────────────────────────────▲──────────────
 //! Disk   [ WAL  … cat dog ]   [ Database  cat ]
 //! ```
 
 use super::{Drawing, layout::Heights};
-use crate::views::pictures::parts::{KeyLine, Values, member::state_word};
+use crate::views::pictures::parts::member::state_word;
 use model::{
     present::pictures::{
         parts::staging::{CardId, Link},
         rows::log::Entry,
     },
     scene::{
-        Anchor, Beat, CubicBezier, Element, ElementKind, Hue, Inner, Layer, Point, Rect, Scene,
-        Shape, Style, Text, Theme, Tone,
+        Anchor, Beat, CubicBezier, Element, ElementKind, Hue, Inner, Layer, Rect, Scene, Shape,
+        Style, Text, Theme, Tone,
     },
 };
 
@@ -32,8 +32,8 @@ impl Drawing<'_> {
         self.hints.omitted.any_card()
     }
 
-    /// Returns true if the key index is drawn with its values, because no batch has them.
-    pub(super) fn has_store(&self) -> bool {
+    /// Returns true if the key index's card has the newest changes instead, because no batch does.
+    pub(super) fn has_newest_changes(&self) -> bool {
         self.hints.omitted.card(CardId::Batch)
     }
 
@@ -77,129 +77,78 @@ impl Drawing<'_> {
         scene.add(self.theme.label(self.id(Inner::Hint(card_id)), &note, line, Anchor::Start));
     }
 
-    /// Draws the first key as the rows do.
-    pub(super) fn store(&self, scene: &mut Scene, body: Rect) {
-        let Some((key, history)) = self.rows.keys.first().zip(self.row.first_history()) else {
-            return;
-        };
-        let scale = self.revision_scale(body);
-        let line = KeyLine {
-            rows: self.rows,
-            row: self.row,
-            key,
-            history,
-            values: Values::All,
-            scale,
-            frame: body.with_height(self.theme.button_height),
-            present_x: scale.right,
-        };
-        self.painter.key_line(scene, &line, &[Text::default()]);
-        self.loss(scene, &line);
-    }
+    /// Draws the changes that wait for the database, and marks one that a crash has taken.
+    pub(super) fn newest_changes(&self, scene: &mut Scene, body: Rect) {
+        let Some(entry) = self.lost_entry() else { return self.batch(scene, body) };
+        let Ok(backend) = &self.inside.backend else { return };
+        let (theme, text) = (&self.theme, &self.painter.words.inside);
 
-    /// Marks the change that a crash has taken from the store. Until it's back, a ring keeps its place.
-    fn loss(&self, scene: &mut Scene, line: &KeyLine) {
-        let (theme, outlook) = (&self.theme, &self.rows.outlook);
-        let mut entries = self.row.log.iter().flat_map(|log| &log.cells).flat_map(|it| &it.entry);
-        // only the newest write is sure to have the newest revision
-        let newest = entries.rfind(|it| it.label.key.is_some());
-        let is_lost = |it: &&Entry| {
-            Some(it.index) == outlook.reapplied && it.label.key.as_ref() == Some(line.key)
-        };
-        let Some(entry) = newest.filter(is_lost) else { return };
-        let next = line.scale.column(line.scale.columns.len(), line.frame);
-        let mut place = line.scale.around(outlook.revisions.last, line.frame).unwrap_or(next);
-        place.right = line.scale.right;
-
-        let text = &self.painter.words.inside;
+        let line = body.with_height(body.height().min(theme.tile_height));
+        let scale = self.revision_scale(line);
+        let next = scale.column(scale.columns.len(), line);
+        let place = scale.around(self.rows.outlook.revisions.last, line).unwrap_or(next);
         let id = |layer, nth| {
             ElementKind::Detail { layer, name: "loss".into(), nth }.of(self.inside.member)
         };
-        let is_back = line.history.modified >= outlook.revisions.last;
+
+        // until the change is back, an outline keeps its place
+        let is_back = self.rows.read_back(self.inside.member).is_some();
         let (fate, tone) = if is_back {
-            place = place.translate(Point { x: theme.gap, y: -place.height() });
             (text.is_back, Tone::Muted)
         } else {
-            let ring = place.take_left(place.height()).expand(-theme.gap);
-            let ring = Element::new(id(Layer::Ways, 0), ring, Shape::Round, Style::Dashed);
-            scene.add(ring.hue(Hue::Alarm));
+            let rect = self.painter.in_column(place);
+            let shape = Shape::Box(theme.radius);
+            scene.add(Element::new(id(Layer::Ways, 0), rect, shape, Style::Dashed).hue(Hue::Alarm));
             (text.lost_here, Tone::Alarm)
         };
-        let name = self.painter.label_word(&entry.label, place.width() / 2).bold();
-        let note = theme.fit([(name + Text::words(fate)).tone(tone)], place.width());
+        if !backend.batch.is_empty() {
+            self.batch(scene, body);
+        }
+
+        let frame = Rect { right: place.left - theme.padding, ..line };
+        let name = self.painter.label_word(&entry.label, frame.width() / 2).bold();
+        let note = theme.fit([(name + Text::words(fate)).tone(tone)], frame.width());
         // as a new element, the good news waits for the value
-        let note = theme.label(id(Layer::Elements, is_back.into()), &note, place, Anchor::Start);
+        let note = theme.label(id(Layer::Elements, is_back.into()), &note, frame, Anchor::End);
         scene.add(note.beat(Beat::Store));
     }
 
-    /// Draws where the store has got its keys from, once a restart has.
-    pub(super) fn recovery_arrows(&self, scene: &mut Scene) {
-        let card = |card_id| self.layout.card(card_id).map(|it| it.whole);
-        let (Some(index), Some(store), false) =
-            (self.rows.outlook.reapplied, card(CardId::Keys), self.is_gone(CardId::Keys))
+    /// Returns the entry whose change a crash has taken from memory, and a restart applies again.
+    fn lost_entry(&self) -> Option<&Entry> {
+        let mut entries = self.row.log.iter().flat_map(|log| &log.cells).flat_map(|it| &it.entry);
+        // only the newest write is sure to have the newest revision
+        let newest = entries.rfind(|it| it.label.key.is_some())?;
+        (Some(newest.index) == self.rows.outlook.reapplied).then_some(newest)
+    }
+
+    /// Draws the way from the WAL into memory, once a restart has applied an entry again.
+    pub(super) fn recovery_arrow(&self, scene: &mut Scene) {
+        let card_id = if self.has_newest_changes() { CardId::Keys } else { CardId::Batch };
+        let Some((index, card)) =
+            self.rows.read_back(self.inside.member).zip(self.layout.card(card_id))
         else {
             return;
         };
-        let text = &self.painter.words.inside;
+        let record = scene.elements.iter().find(|it| {
+            matches!(it.id.kind, ElementKind::Inner(Inner::Record { index: own, .. }) if own == index)
+        });
+        let row = self.id(Inner::Row(self.rows.outlook.revisions.last));
+        let row = scene.find(&row).filter(|row| card.whole.intersects(row.rect));
+        let Some((record, row)) = record.zip(row) else { return };
+        let (from, to) = (record.rect.center_top(), row.rect.center_bottom());
 
-        if let Some(database) = card(CardId::Database) {
-            let x = database.left.midpoint(store.right.min(database.right));
-            let ends = [database.top, store.bottom].map(|y| Point { x, y });
-            self.recovery_arrow(scene, Link::Flush, ends, text.loaded_first);
-        }
-
-        let mut elements = scene.elements.iter();
-        let record = elements.find(|it| matches!(it.id.kind, ElementKind::Inner(Inner::Record { index: own, .. }) if own == index));
-        let change =
-            scene.elements.iter().rfind(|it| matches!(it.id.kind, ElementKind::Change { .. }));
-        if let (Some(record), Some(change), true) =
-            (record, change, self.rows.read_back(self.inside.member).is_some())
-        {
-            let end =
-                Point { x: change.rect.center_x(), y: change.rect.bottom + self.theme.margin };
-            self.recovery_arrow(
-                scene,
-                Link::Replay,
-                [record.rect.center_top(), end],
-                text.read_back,
-            );
-        }
-    }
-
-    /// The arrow from the WAL is the one that the lesson is about.
-    fn recovery_arrow(&self, scene: &mut Scene, link: Link, [from, to]: [Point; 2], name: &str) {
-        let theme = &self.theme;
-        let is_subject = link == Link::Replay;
-        let (style, hue) =
-            if is_subject { (Style::Line, Hue::You) } else { (Style::Thin, Hue::Grey) };
         let route = Shape::Arrow(CubicBezier::vertical(from, to));
-        scene.add(
-            Element::new(self.id(Inner::Link(link)), Rect::default(), route, style)
-                .hue(hue)
-                .beat(Beat::Apply),
-        );
+        let id = self.id(Inner::Link(Link::Replay));
+        let arrow = Element::new(id, Rect::default(), route, Style::Line);
+        scene.add(arrow.hue(Hue::You).beat(Beat::Apply));
 
-        let (memory, y) = (self.layout.memory, self.layout.memory.bottom - theme.chip_height);
-        let (name, frame, anchor) = if is_subject {
-            let right = from.x.midpoint(to.x) - theme.margin;
-            (
-                Text::words(name).bold().tone(Tone::Hue),
-                Rect::between(memory.left, right, y, theme.line_height),
-                Anchor::End,
-            )
-        } else {
-            (
-                Text::note(name),
-                Rect::between(from.x + theme.padding, memory.right, y, theme.line_height),
-                Anchor::Start,
-            )
-        };
+        let (theme, memory) = (&self.theme, self.layout.memory);
+        let right = from.x.midpoint(to.x) - theme.margin;
+        let top = memory.bottom - theme.chip_height;
+        let frame = Rect::between(memory.left, right, top, theme.line_height);
+        let name = Text::words(self.painter.words.inside.read_back).bold().tone(Tone::Hue);
         let name = theme.fit([name], frame.width());
-        scene.add(
-            theme
-                .label(self.id(Inner::LinkName(link)), &name, frame, anchor)
-                .hue(hue)
-                .beat(Beat::Apply),
-        );
+        let name = theme.label(self.id(Inner::LinkName(Link::Replay)), &name, frame, Anchor::End);
+        scene.add(name.hue(Hue::You).beat(Beat::Apply));
     }
 }

@@ -267,7 +267,7 @@ impl Painter<'_> {
         let is_setup = row.log.as_ref().is_ok_and(|log| cell.piece.to as Index <= log.setup_end);
         let wordings = if cell.safety == Safety::Cut {
             vec![
-                Text::note(self.words.inside.snapshot_of(cell.piece.to)),
+                Text::note(self.words.inside.trimmed_up_to(cell.piece.to)),
                 Text::note(text.snapshot),
                 Text::note(text.safety(Safety::Cut)),
             ]

@@ -100,7 +100,7 @@ impl<'a> Canvas<'a> {
         let member = program.member.filter(|_| !self.view.store.health.is_well());
         let named = member.map(|member| Text::words(word) + Text::literal(format!("· {member}")));
         let start = match program.stream {
-            Some(Stream::Watch(_, start @ 1..))
+            Some(Stream::Watch(_, Some(start)))
                 if program.belief.as_ref().is_none_or(|it| it.own_key.is_none()) =>
             {
                 Some(Text::words(text.watch_from(start)))

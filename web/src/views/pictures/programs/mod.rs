@@ -147,11 +147,18 @@ impl Canvas<'_> {
         rect
     }
 
-    /// Draws what a lesson puts between the clients and etcd. The cables pass behind it.
+    /// Draws what a lesson puts between the clients and etcd. The cables pass behind it, except
+    /// for those of the last cards, which may bypass it.
     fn band(&mut self) {
-        let Some(((name, note), rect)) = self.view.band.as_ref().zip(self.layout.band) else {
+        let Some(((name, note), mut rect)) = self.view.band.as_ref().zip(self.layout.band) else {
             return;
         };
+        let cards = || self.view.cards.iter().zip(&self.layout.cards);
+        if cards().any(|(card, _)| card.bypasses_band) {
+            let Some((_, last)) = cards().rfind(|(card, _)| !card.bypasses_band) else { return };
+            rect.right = last.right;
+        }
+
         let shape = Shape::Box(self.theme.card_radius);
         self.scene.add(Element::new(id(Layer::Frames, "band"), rect, shape, Style::Disk));
 

@@ -82,8 +82,10 @@ impl<'a> Canvas<'a> {
         let leader = store.health.leader.filter(|_| !store.health.is_well());
         let leader = leader.map(|it| Text::note(text.leader(&it.to_string())));
 
-        let name = Text::literal("etcd").bold();
-        let lines = [name].into_iter().chain(health).chain(hidden).chain(revision).chain(leader);
+        let old_copy = store.old_copy_of.map(|it| Text::words(text.old_copy(it)).tone(Tone::Alarm));
+
+        let lines = [Text::literal("etcd").bold()].into_iter().chain(old_copy).chain(health);
+        let lines = lines.chain(hidden).chain(revision).chain(leader);
         for (at, line) in lines.enumerate() {
             let theme_of_line = if at == 0 { self.layout.title } else { theme };
             let is_wide = self.layout.is_wide;

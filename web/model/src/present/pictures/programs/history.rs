@@ -14,8 +14,11 @@ use crate::{
 };
 use engine::{
     base::{Bytes, RequestId, Text, Time},
-    etcd::server::Request,
-    sim::{Client, ClientId, Event, MomentId, PacketKind, Peer, World, timeline::Timeline},
+    etcd::{
+        server::{Request, Response},
+        transport::Body,
+    },
+    sim::{Client, ClientId, Event, MomentId, Packet, PacketKind, Peer, World, timeline::Timeline},
     text,
 };
 use std::collections::BTreeMap;
@@ -37,6 +40,8 @@ pub struct ClientHistory {
     open: BTreeMap<ProgramId, Request>,
     /// The last put of each key that its client has got an OK for.
     pub(super) writers: BTreeMap<Bytes, (i64, ClientId)>,
+    /// The revision at which a watch began, by its client, its stream and its number there.
+    pub(super) watch_starts: BTreeMap<(ClientId, RequestId, u64), i64>,
     pub(super) lanes: Vec<Lane>,
 }
 
@@ -88,14 +93,31 @@ impl ClientHistory {
     /// Looks into a packet just before it arrives.
     fn note_event(&mut self, world: &World, event: Event) {
         let Event::Deliver { packet, kind: PacketKind::Push, .. } = event else { return };
-        let packet = world.packets().find(|it| it.id == packet);
-        let Some((client, command, event)) = packet.and_then(|it| Traffic::of_push(world, it))
-        else {
-            return;
-        };
+        let Some(packet) = world.packets().find(|it| it.id == packet) else { return };
+        self.note_watch_start(world, packet);
+
+        let Some((client, command, event)) = Traffic::of_push(world, packet) else { return };
         let program = ProgramId::new(world, client, command);
         if !self.traffic.get(&program).is_some_and(|last| last.outweighs(&event)) {
             self.traffic.insert(program, event);
+        }
+    }
+
+    /// A client only knows where it would resume a watch, which moves on with each event.
+    fn note_watch_start(&mut self, world: &World, packet: &Packet) {
+        let (Peer::Client(client), Body::Push { id, response: Response::Watch(response), .. }) =
+            (packet.to, &packet.body)
+        else {
+            return;
+        };
+        let mut streams = world.client(client).into_iter().flat_map(|it| it.requests.values());
+        if response.created
+            && let Some(stream) = streams.find(|it| it.on_wire() == *id)
+            && let Some(watch) = stream.stream.watches().iter().find(|it| it.watch_id.is_none())
+        {
+            let asked = watch.create.start_revision;
+            let start = if asked > 0 { asked } else { response.header.revision + 1 };
+            self.watch_starts.entry((client, stream.id, watch.number)).or_insert(start);
         }
     }
 

@@ -26,6 +26,8 @@ use store::StoreView;
 
 /// A version's card has room for this many of its running copies.
 const COPIES_MAX: usize = 2;
+/// The name of a client that bypasses a lesson's band.
+const DIRECT_CLIENT: &str = "etcdctl";
 
 #[derive(Clone, PartialEq, Debug)]
 pub struct ProgramsView {
@@ -42,6 +44,8 @@ pub struct ProgramsView {
 pub struct Card {
     /// What a lesson calls its client.
     pub name: Option<String>,
+    /// The lesson has a band, and this client talks to etcd without it.
+    pub bypasses_band: bool,
     /// A version of an example program has one card for its copies. Any other card has one program.
     pub version: Option<Example>,
     pub programs: Vec<ProgramView>,
@@ -75,7 +79,7 @@ impl ProgramsView {
         history.update(lab.timeline());
         let beliefs = Belief::all(lab.timeline().world());
         let names = notes.map_or(&[][..], |notes| &notes.clients);
-        let (cards, hidden) = deal(programs(lab, history, &beliefs, names), names, capacity);
+        let (cards, hidden) = deal(programs(lab, history, &beliefs, names), notes, capacity);
 
         let shown = || cards.iter().flat_map(|card| &card.programs);
         let of_beliefs = shown().filter_map(|it| it.belief.as_ref()).flat_map(|belief| {
@@ -127,18 +131,24 @@ fn programs(
 /// Puts the programs on cards, and returns those that are left over too.
 fn deal(
     programs: Vec<ProgramView>,
-    names: &[(ClientId, String)],
+    notes: Option<&Notes>,
     capacity: Capacity,
 ) -> (Vec<Card>, Vec<ProgramView>) {
+    let names = notes.map_or(&[][..], |notes| &notes.clients);
+    let has_band = notes.is_some_and(|notes| notes.band.is_some());
+
     let mut cards: Vec<Card> = Vec::new();
     let mut hidden = Vec::new();
     for program in programs {
         let version = program.belief.as_ref().and_then(Belief::version);
         let name = names.iter().find(|(id, _)| *id == program.id.client).map(|it| it.1.clone());
+        // a band is for the clients that the lesson names, and for all if it names none
+        let bypasses_band = has_band && !names.is_empty() && name.is_none() && version.is_none();
+        let name = if bypasses_band { Some(DIRECT_CLIENT.into()) } else { name };
         match cards.iter_mut().find(|card| version.is_some() && card.version == version) {
             Some(card) if card.programs.len() < COPIES_MAX => card.programs.push(program),
             Some(_) => hidden.push(program),
-            None => cards.push(Card { name, version, programs: vec![program] }),
+            None => cards.push(Card { name, bypasses_band, version, programs: vec![program] }),
         }
     }
 

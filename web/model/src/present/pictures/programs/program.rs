@@ -73,8 +73,8 @@ pub struct Transit {
 
 #[derive(Clone, PartialEq, Debug)]
 pub enum Stream {
-    /// With the key or the start of the range, and the revision that it would resume at, or 0.
-    Watch(Bytes, i64),
+    /// With the key or the start of the range, and the revision at which it began, if that's known.
+    Watch(Bytes, Option<i64>),
     KeepAlive,
 }
 
@@ -128,7 +128,7 @@ impl ProgramView {
             _ => last.map(|act| print::readable(&act.action)).unwrap_or_default(),
         };
 
-        let stream = stream(&requests);
+        let stream = stream(history, id.client, &requests);
         let is_news = traffic.as_ref().is_some_and(|traffic| {
             let is_current = match id.command {
                 // what a program does with an answer says more than the answer
@@ -183,12 +183,14 @@ fn wrong_since(history: &ClientHistory, id: ProgramId) -> Option<Time> {
 }
 
 /// A program that waits for a lock has both streams, and its watch says more.
-fn stream(requests: &[&Outstanding]) -> Option<Stream> {
-    let watch = requests.iter().rev().find_map(|open| open.stream.watches().last());
+fn stream(history: &ClientHistory, client: ClientId, requests: &[&Outstanding]) -> Option<Stream> {
+    let watch = requests.iter().rev().find_map(|open| {
+        let watch = open.stream.watches().last()?;
+        let start = history.watch_starts.get(&(client, open.id, watch.number));
+        Some(Stream::Watch(watch.create.key.clone(), start.copied()))
+    });
     let renews = requests.iter().any(|open| matches!(open.request, Request::LeaseKeepAlive(_)));
-    watch
-        .map(|it| Stream::Watch(it.create.key.clone(), it.create.start_revision))
-        .or(renews.then_some(Stream::KeepAlive))
+    watch.or(renews.then_some(Stream::KeepAlive))
 }
 
 /// Returns what a packet carries, if it's a program's last request, its answer, or an event for it.

@@ -10,7 +10,7 @@ use crate::{
     state::lab::{
         Lab,
         steps::StepKind,
-        survey::{is_removed, reaches_majority, runs},
+        survey::{has_one_history, is_removed, reaches_majority, runs},
     },
 };
 use engine::{
@@ -33,6 +33,8 @@ pub struct StoreView {
     /// `None` if no member is running.
     pub revision: Option<i64>,
     pub compact_revision: i64,
+    /// The member whose store this is, if members that are down have later revisions.
+    pub old_copy_of: Option<MachineId>,
     /// By name, except that a queue has its oldest key first.
     pub keys: Vec<KeyView>,
     /// The keys that exist and aren't shown.
@@ -148,7 +150,7 @@ impl StoreView {
     ) -> StoreView {
         let (timeline, world) = (lab.timeline(), lab.timeline().world());
         let health = Health::new(world);
-        let Some((_, server)) = shown_member(world) else {
+        let Some((machine, server)) = shown_member(world) else {
             return StoreView { health, ..StoreView::default() };
         };
         let store = server.store();
@@ -182,8 +184,12 @@ impl StoreView {
                 lease_end,
             }
         });
+
+        let newest = lab.steps().up_to(timeline.cursor()).last().map_or(0, |step| step.revision);
+        let is_old = store.revision() < newest && has_one_history(world);
         StoreView {
             health,
+            old_copy_of: is_old.then_some(machine.id),
             revision: Some(store.revision()),
             compact_revision: store.compact_revision(),
             keys: keys.collect(),
@@ -197,7 +203,9 @@ fn candidates<'a>(lab: &Lab, store: &'a Store, wanted: &[&Bytes]) -> Vec<Candida
     let queues = queues(lab.timeline());
     let holders = Vec::from_iter(queues.iter().map(|(prefix, _)| oldest_key(store, prefix)));
     let all = store.key_indices().map(|(key, index)| {
-        let queue = queues.iter().zip(&holders).find(|((prefix, _), _)| key.starts_with(prefix));
+        // the key of the lock job/sub also waits in the queue of job, but it isn't there for that
+        let around = queues.iter().zip(&holders).filter(|((prefix, _), _)| key.starts_with(prefix));
+        let queue = around.max_by_key(|((prefix, _), _)| prefix.len());
         let place = queue.map(|((prefix, is_election), holder)| QueuePlace {
             prefix: prefix.clone(),
             is_election: *is_election,

@@ -343,6 +343,19 @@ impl Request {
                 _ => {}
             }
         }
+
+        // raft forgets a round that's still open when its leader steps down
+        let is_waiting = |leader: MachineId| {
+            let server = world.machine(leader).and_then(|it| it.server.as_ref());
+            server.is_some_and(|it| !it.raft().raft.read_only.unconfirmed.is_empty())
+        };
+        if self.flag.is_some_and(|flag| !flag.is_confirmed)
+            && round.as_ref().is_some_and(|(leader, _)| !is_waiting(*leader))
+        {
+            self.flag = None;
+            return;
+        }
+
         self.tally =
             round.and_then(|(leader, yes)| Tally::new(world, leader, Topic::StillLeader, &yes));
     }

@@ -70,7 +70,7 @@ impl Drawing<'_> {
         for tile in &backend.file {
             scene.add(self.tile(CardId::Database, tile, line));
         }
-        if self.has_store() {
+        if self.has_newest_changes() {
             return self.unsaved_rows(scene, backend, line, footer);
         }
         self.line_name(

@@ -247,12 +247,12 @@ fn card_shows(state: &State, clause: &Clause) -> bool {
 /// A card turns red and isn't lit, so these are the words that prove a clause there.
 const ON_CARDS: [(&str, &str); 8] = [
     ("key order gone", "refused"),
-    ("prints no-node", "heard web = no-node"),
+    ("prints no-node at c4", "heard web = no-node"),
     ("prints FAILURE at c2", "its comparison failed"),
     ("prints running at c2", "read running"),
     ("prints db at c2", "heard db = no-node"),
     ("prints node-a at c3", "heard db = node-a"),
-    ("answer failed", "timed out"),
+    ("prints Error at c4", "timed out"),
     ("happened watcher-compacted", "its watch was cancelled"),
 ];
 

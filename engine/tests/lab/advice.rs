@@ -22,7 +22,7 @@ const REFUSALS: &[(&str, &str, &str)] = &[
     ("05-compacted", "compact 9999", "future revision"),
     ("earlier-tasks", "put color gold", TIMEOUT),
     ("13-a-get", "get pet --rev=9999", "future revision"),
-    ("no-majority", "get /registry/pods/default/web", TIMEOUT),
+    ("no-majority", "c4: get /registry/pods/default/web", TIMEOUT),
     ("experiments", "get pet --endpoints=n1", TIMEOUT),
     ("experiments", "get pet --endpoints=n2", TIMEOUT),
     ("experiments", "put pet dog --endpoints=n4", TIMEOUT),

@@ -115,13 +115,9 @@ fn log_grows(start: &World) -> Idea {
 
 fn writes_again(start: &World) -> Idea {
     let pet = server(start, 1).and_then(|n1| stored(n1, "pet")).expect("n1 has the pet");
-    let (mut was_forced, mut was_deleted) = (false, false);
+    let mut was_forced = false;
     Box::new(move |run| {
         was_forced |= matches!(action(run), Some(Action::RestartAlone { .. }));
-        was_deleted |= servers(run.world()).any(|server| {
-            let index = server.store().key_index(b"pet");
-            index.is_some_and(|it| !it.is_live() && it.modified().main > pet.mod_revision)
-        });
 
         leading(run.world()).is_some_and(|leader| {
             let is_alone = was_forced && leader.raft().raft.tracker.config.voters.ids().len() == 1;
@@ -129,7 +125,7 @@ fn writes_again(start: &World) -> Idea {
             let agree = servers(run.world()).all(|it| {
                 it.applied() != leader.applied() || stored(it, "pet") == stored(leader, "pet")
             });
-            !is_alone && !was_deleted && agree && leader.store().revision() > pet.mod_revision
+            !is_alone && agree && leader.store().revision() > pet.mod_revision
         })
     })
 }

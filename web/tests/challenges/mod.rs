@@ -5,9 +5,9 @@
 mod ideas;
 mod moves;
 
-use crate::support::tab::Tab;
+use crate::{proofs, support::tab::Tab};
 use engine::{
-    base::Rng,
+    base::{MachineId, Rng},
     lab::{
         lesson::{Goal, judge::Judge, play},
         script::{self, clause::condition::Condition, syntax::parse::parse_for_any},
@@ -15,6 +15,7 @@ use engine::{
     sim::timeline::Timeline,
 };
 use ideas::Idea;
+use model::{scene::Element, state::lesson::session::Phase};
 
 const SEQUENCES: u64 = 2000;
 const SEQUENCES_IN_SAMPLE: u64 = 12;
@@ -217,4 +218,28 @@ challenges! {
     10 a_watch_begins_in_the_past,
     11 a_put_stops_halfway,
     12 the_write_of_figure_8_survives,
+}
+
+#[test]
+fn a_task_is_only_solved_once_the_picture_shows_it() {
+    const FRAME_MS: f64 = 40.0;
+
+    for (address, lines, member, value) in [
+        ("challenges.12", "heal; run 1s; crash n3; restart n5", 5, "dog"),
+        ("build-etcd.6", "restart n1; run 1s; put pet owl", 1, "owl"),
+    ] {
+        let mut tab = proofs::open(&format!("lesson={address}"));
+        lines.split("; ").for_each(|line| tab.type_line(line));
+        let is_solved = (0..10_000).any(|_| {
+            tab.wait(FRAME_MS);
+            tab.session().phase() == Phase::Solved
+        });
+        assert!(is_solved, "{address}");
+
+        let scene = proofs::scene(&tab.state).expect("a picture");
+        let own = scene.elements.iter().filter(|it| it.id.member == Some(MachineId(member)));
+        // an entry of the log says “= dog”
+        let texts = Vec::from_iter(own.flat_map(Element::texts));
+        assert!(texts.contains(&value), "{address}: {texts:?}");
+    }
 }

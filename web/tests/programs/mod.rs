@@ -2,19 +2,21 @@
 
 mod truth;
 
-use crate::support::tab::Tab;
+use crate::support::tab::{Tab, lesson};
 use engine::base::Time;
 use model::{
     present::pictures::programs::{
-        ProgramsView,
+        Card, ProgramView, ProgramsView,
         actions::{ClientAction, Work},
         chart::{LaneSubject, Milestone},
         history::ClientHistory,
+        traffic::TrafficKind,
     },
-    scene::{Element, Layer, Rect, Scene, Shape, TYPE_SIZE, Theme},
+    scene::{Element, ElementKind, Layer, Rect, Scene, Shape, TYPE_SIZE, Theme},
     state::{
         State,
         lab::survey::{new_client, servers},
+        msg::LessonMsg,
     },
     text::Words,
 };
@@ -241,5 +243,82 @@ fn ten_clients_and_a_thousand_keys_are_folded_and_counted() {
         assert_shows(&tab, room, &[&counts[0], &counts[1], "c2"]);
         let cards = scene.elements.iter().filter(|it| it.id.kind.layer() == Layer::Ground);
         assert!(cards.into_iter().all(|it| it.rect.width() >= 7 * TYPE_SIZE));
+    }
+}
+
+#[test]
+fn a_watch_is_labelled_with_the_revision_at_which_it_begins() {
+    let mut tab = after("put a 1; put a 2; c2: watch a; c3: watch b --rev=2; run 300ms");
+    assert_shows(&tab, LAPTOP, &["watch from 4", "watch from 2"]);
+
+    // an event only moves the revision at which its client would resume
+    tab.script("put a 3; run 1s; put c 1; run 1s");
+    assert_shows(&tab, LAPTOP, &["watch from 4", "watch from 2"]);
+}
+
+#[test]
+fn a_store_that_lacks_a_committed_write_is_called_an_old_copy() {
+    let mut tab =
+        after("put pet cat; run 300ms; isolate n3; put pet dog --endpoints=n1; run 300ms");
+    let is_old =
+        |tab: &Tab| texts(&picture(&tab.state, LAPTOP).scene).join(" ").contains("old copy");
+    assert!(!is_old(&tab));
+
+    tab.script("crash n1; crash n2; run 2s");
+    for room in ROOMS {
+        assert_shows(&tab, room, &["n3’s old copy"]);
+    }
+    tab.script("heal; restart n1; run 5s");
+    assert!(!is_old(&tab));
+}
+
+#[test]
+fn a_lock_below_the_name_of_another_has_its_own_holder() {
+    let tab = after("c2: lock job; run 500ms; c4: lock job/sub; run 500ms");
+    assert_shows(&tab, LAPTOP, &["c2’s key holds the lock", "c4’s key holds the lock"]);
+}
+
+#[test]
+fn in_the_kubernetes_lessons_your_commands_are_etcdctls_and_bypass_the_api_server() {
+    for address in ["31-kubectl-apply.3", "32-etcd-is-down.7", "a-pod.3", "no-majority.3"] {
+        let mut tab = Tab::open(&format!("lesson={address}"));
+        tab.script("snapshot save b.db --endpoints=n3");
+
+        for room in ROOMS {
+            let ProgramsPicture { view, scene, .. } = picture(&tab.state, room);
+            let names = |card: &Card| (card.programs[0].id.client, card.name.clone());
+            assert_eq!(view.cards.last().map(names), Some((1, Some("etcdctl".into()))));
+            assert_eq!(flaws(&scene), [""; 0], "{address} in {room:?}");
+
+            let rect = |name: &str| {
+                let is_it = |it: &&Element| matches!(&it.id.kind, ElementKind::Detail { name: own, .. } if own == name);
+                scene.elements.iter().find(is_it).expect(name).rect
+            };
+            assert!(rect("band").right < rect("c1.0").left, "{address} in {room:?}");
+        }
+    }
+}
+
+#[test]
+fn no_part_of_kubernetes_sends_or_hears_what_it_cannot() {
+    for name in ["31-kubectl-apply", "32-etcd-is-down", "a-pod", "no-majority"] {
+        for step in 1..=lesson(name).steps.len() {
+            let mut tab = Tab::open(&format!("lesson={name}.{step}"));
+            for msg in [LessonMsg::Skip, LessonMsg::See, LessonMsg::Solve] {
+                tab.lesson(msg);
+                tab.wait(60_000.0);
+
+                for card in view(&tab).cards.iter().filter(|card| !card.bypasses_band) {
+                    let ProgramView { command, traffic, .. } = &card.programs[0];
+                    let is_etcdctls = ["snapshot", "compaction", "--consistency"];
+                    assert!(!is_etcdctls.iter().any(|it| command.contains(it)), "{name}.{step}");
+
+                    let unbound = TrafficKind::Event(Some("no-node".into()));
+                    let hears_unbound = traffic.as_ref().is_some_and(|it| it.kind == unbound);
+                    let is_kubelet = card.name.as_deref() == Some("kubelet");
+                    assert!(!(is_kubelet && hears_unbound), "{name}.{step}");
+                }
+            }
+        }
     }
 }

@@ -238,6 +238,10 @@ fn task(session: &LessonSession) -> u64 {
 /// no reason to take work off one of our steps, because today's goal can judge it.
 fn is_task_of(sum: u64, session: &LessonSession) -> bool {
     let step = &session.lesson.steps[session.step];
+    let listed = format!("{} {sum:x}", session.address());
+    if session.is_ours && EARLIER_STEPS.lines().any(|line| line == listed) {
+        return true;
+    }
     if !session.is_ours || step.goal.is_none() {
         return sum == task(session);
     }
@@ -289,4 +293,5 @@ pub(super) fn solved_tasks(device: &dyn Device) -> Vec<String> {
 }
 
 const EARLIER_GOALS: &str = include_str!("earlier-goals.txt");
+const EARLIER_STEPS: &str = include_str!("earlier-steps.txt");
 const WORK: &str = "etcdscope-work-";

@@ -149,11 +149,11 @@ fn has_heading(file: &Path, anchor: &str) -> bool {
 }
 
 /// Returns the buttons and menus that a doc names. Most docs put them in italics. The pages for teachers quote them, and quote
-/// other things too, so a quotation only counts after an arrow or a word for clicking, or if it contains an arrow.
+/// other things too, so a quotation only counts after a word for clicking, or if it contains an arrow.
 fn named_labels(text: &str) -> Vec<String> {
     let text = code_and_text(text).1.replace("**", "").replace('\n', " ");
     let mut named: Vec<&str> = text.split('*').skip(1).step_by(2).collect();
-    for start in ["→ “", "click “", "clicks “", "button “", "buttons “", "点“"] {
+    for start in ["click “", "clicks “", "button “", "buttons “", "点“"] {
         named.extend(enclosed(&text, start, "”"));
     }
     named.extend(enclosed(&text, "“", "”").into_iter().filter(|quoted| quoted.contains('→')));
@@ -218,10 +218,10 @@ fn every_task_in_the_docs_exists() {
 fn wrong_paths_links_and_labels_are_found() {
     let text = "`raft/mod.rs`, `` `*` ``, `raft/gone.rs`, `aft/` and `put a/b 1`.\n```\n`in/a/block`\n```\n\
         [a](README.md#run-it), [b](README.md#gone), [c](gone.md) and [d](https://etcd.io).\n\
-        **Bold**, *More →\nOpen…*, More → “Gone” and “a quotation”.";
+        **Bold**, *More →\nOpen…*, “More → Gone” and “a quotation”.";
     assert_eq!(missing_paths(text), ["raft/gone.rs", "aft/"]);
     assert_eq!(broken_links("/README.md", text), ["README.md#gone", "gone.md"]);
-    assert_eq!(named_labels(text), ["More", "Open…", "Gone"]);
+    assert_eq!(named_labels(text), ["More", "Open…", "More", "Gone"]);
     let labels = page_labels("en");
     assert!(labels.contains("Open…") && !labels.contains("Gone"));
 }

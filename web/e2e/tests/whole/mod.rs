@@ -12,6 +12,7 @@ mod kept;
 mod links;
 mod live;
 mod loading;
+mod menu_paths;
 mod monkey;
 mod page;
 mod screens;

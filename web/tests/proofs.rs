@@ -457,3 +457,17 @@ fn a_picture_that_stops_early_or_shows_another_member_proves_nothing() {
         Err("it stops before `key pet = cat at n2`".into())
     );
 }
+
+#[test]
+fn a_trimmed_log_is_not_said_to_end_at_its_snapshot() {
+    let mut tab = open(&format!("lesson={LECTURE}.21"));
+    tab.send(Msg::Present);
+
+    // going back opens a slide at its end
+    tab.lesson(LessonMsg::Go(21));
+    tab.lesson(LessonMsg::Back);
+    let scene = scene(&tab.state).expect("a picture");
+    let texts = Vec::from_iter(scene.elements.iter().flat_map(|it| it.texts()));
+    let says = |words| texts.iter().any(|text| text.contains(words));
+    assert!(says("trimmed up to 16") && says("snapshot at 21"), "{texts:?}");
+}

@@ -257,6 +257,27 @@ fn the_first_command_of_every_box_works_in_its_failure() {
     assert!(faults.is_empty(), "{}", faults.join("\n"));
 }
 
+/// The table of known messages has first commands too, and a cluster for many of its failures.
+#[test]
+fn the_first_command_for_a_known_message_does_not_hang_in_its_cluster() {
+    let messages = &lessons()[&("en".to_string(), "messages".to_string())];
+    let (mut count, mut hanging) = (0, Vec::new());
+    for (at, step) in messages.steps.iter().enumerate().filter(|(_, step)| !step.lab.is_empty()) {
+        let pieces = step.advice.iter().flat_map(|advice| &advice.command);
+        let command = String::from_iter(pieces.map(Piece::text));
+        if !command.starts_with("etcdctl ") {
+            continue;
+        }
+
+        let output = run_line(&mut play::at(messages, at), &command).text;
+        if output.contains("Error: context deadline exceeded") {
+            hanging.push(format!("{}: `{command}` prints {output}", step.title));
+        }
+        count += 1;
+    }
+    assert!(count > 20 && hanging.is_empty(), "of {count}:\n{}", hanging.join("\n"));
+}
+
 #[test]
 fn a_command_that_needs_the_lost_majority_is_found() {
     let outage = failure("a", NO_MAJORITY, "no-leader", "RAFT INDEX");

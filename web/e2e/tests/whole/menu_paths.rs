@@ -41,15 +41,16 @@ fn paths(text: &str) -> Vec<Vec<String>> {
     spans.map(|span| span.split(ARROW).map(|label| label.trim().into()).collect()).collect()
 }
 
-/// Returns an expression for the visible control or title with a label. A count may follow that.
+/// Returns an expression for the visible control or title with a label. The docs leave out a
+/// count, and whatever follows a colon.
 fn control(label: &str) -> String {
     let label = json!(label);
     format!(
         "[...document.querySelectorAll(document.querySelector('dialog[open]')
-            ? 'dialog[open] :is(button, a, summary, h3)'
+            ? 'dialog[open] :is(button, a, summary, p, span)'
             : ':is(.top, .learn) :is(button, a, summary, .group-name)')]
         .find(it => it.checkVisibility() && [it.ariaLabel, it.firstChild?.textContent, it.textContent]
-            .some(text => text?.trim() === {label}))"
+            .some(text => text?.split(/[:：]/)[0].trim() === {label}))"
     )
 }
 

@@ -46,7 +46,6 @@ words! {
         newest_changes: "Newest changes";
         read_back: "read back from the WAL";
         lost_here: "was lost here";
-        is_back: "was lost, and is back";
         apply: "apply";
         add: "+ add";
         none_waiting: "none waiting";

@@ -77,48 +77,36 @@ impl Drawing<'_> {
         scene.add(self.theme.label(self.id(Inner::Hint(card_id)), &note, line, Anchor::Start));
     }
 
-    /// Draws the changes that wait for the database, and marks one that a crash has taken.
+    /// Draws the changes that wait for the database. Until a restart has brought back one that a
+    /// crash has taken, an outline keeps its place.
     pub(super) fn newest_changes(&self, scene: &mut Scene, body: Rect) {
         let Some(entry) = self.lost_entry() else { return self.batch(scene, body) };
-        let Ok(backend) = &self.inside.backend else { return };
         let (theme, text) = (&self.theme, &self.painter.words.inside);
+        let id = |layer| {
+            ElementKind::Detail { layer, name: "loss".into(), nth: 0 }.of(self.inside.member)
+        };
 
         let line = body.with_height(body.height().min(theme.tile_height));
         let scale = self.revision_scale(line);
         let next = scale.column(scale.columns.len(), line);
         let place = scale.around(self.rows.outlook.revisions.last, line).unwrap_or(next);
-        let id = |layer, nth| {
-            ElementKind::Detail { layer, name: "loss".into(), nth }.of(self.inside.member)
-        };
-
-        // until the change is back, an outline keeps its place
-        let is_back = self.rows.read_back(self.inside.member).is_some();
-        let (fate, tone) = if is_back {
-            (text.is_back, Tone::Muted)
-        } else {
-            let rect = self.painter.in_column(place);
-            let shape = Shape::Box(theme.radius);
-            scene.add(Element::new(id(Layer::Ways, 0), rect, shape, Style::Dashed).hue(Hue::Alarm));
-            (text.lost_here, Tone::Alarm)
-        };
-        if !backend.batch.is_empty() {
-            self.batch(scene, body);
-        }
+        let (rect, shape) = (self.painter.in_column(place), Shape::Box(theme.radius));
+        scene.add(Element::new(id(Layer::Ways), rect, shape, Style::Dashed).hue(Hue::Alarm));
 
         let frame = Rect { right: place.left - theme.padding, ..line };
         let name = self.painter.label_word(&entry.label, frame.width() / 2).bold();
-        let note = theme.fit([(name + Text::words(fate)).tone(tone)], frame.width());
-        // as a new element, the good news waits for the value
-        let note = theme.label(id(Layer::Elements, is_back.into()), &note, frame, Anchor::End);
-        scene.add(note.beat(Beat::Store));
+        let note = (name + Text::words(text.lost_here)).tone(Tone::Alarm);
+        let note = theme.fit([note], frame.width());
+        scene.add(theme.label(id(Layer::Elements), &note, frame, Anchor::End));
     }
 
-    /// Returns the entry whose change a crash has taken from memory, and a restart applies again.
+    /// Returns the entry whose change a crash has taken from memory, until a restart applies it.
     fn lost_entry(&self) -> Option<&Entry> {
         let mut entries = self.row.log.iter().flat_map(|log| &log.cells).flat_map(|it| &it.entry);
         // only the newest write is sure to have the newest revision
         let newest = entries.rfind(|it| it.label.key.is_some())?;
-        (Some(newest.index) == self.rows.outlook.reapplied).then_some(newest)
+        let is_back = self.rows.read_back(self.inside.member).is_some();
+        (Some(newest.index) == self.rows.outlook.reapplied && !is_back).then_some(newest)
     }
 
     /// Draws the way from the WAL into memory, once a restart has applied an entry again.

@@ -12,6 +12,7 @@ mod claims;
 mod failures;
 mod lab;
 mod links;
+mod lookalikes;
 mod promises;
 mod requests;
 mod rules;

@@ -15,6 +15,9 @@ mod exports;
 mod filters;
 #[cfg(feature = "interpreter")]
 mod jobs;
+// The engine's own file, so that a line gets the same checks with and without the shell.
+#[path = "../../../engine/src/base/pasted/lookalike.rs"]
+pub mod lookalike;
 pub mod messages;
 pub mod password;
 pub mod pasted;

@@ -1,6 +1,7 @@
 //! Removes what gets copied along with commands: prompts, and characters that can't be seen. Quotes and here-documents hold
 //! values, so their characters stay as they are and are only named.
 
+use crate::lookalike::{is_invisible, is_special_space, is_zero_width};
 use crate::wanted::without_prompt;
 
 /// A pasted text as a person would have typed it.
@@ -36,6 +37,13 @@ pub fn clean(text: &str) -> Cleaned {
     cleaned
 }
 
+/// Removes the invisible characters from a line that isn't for a shell, and so has no prompt.
+pub(crate) fn clean_input(line: &str) -> String {
+    let mut cleaned = Cleaned::default();
+    cleaned.add(line, &mut Open::default());
+    cleaned.text
+}
+
 /// Returns true if a line begins with a shell's first prompt.
 pub(crate) fn has_prompt(line: &str) -> bool {
     Open::default().strip_prompt(line) != line
@@ -50,8 +58,8 @@ impl Open {
     /// Returns the next line without its first or second prompt.
     pub(crate) fn strip_prompt<'a>(&mut self, whole: &'a str) -> &'a str {
         // a prompt can have invisible characters too, and it can only be at the start
-        let head = whole.chars().take(HEAD_MAX).filter(|c| !is_empty(*c));
-        let head: String = head.map(|c| if is_space(c) { ' ' } else { c }).collect();
+        let head = whole.chars().take(HEAD_MAX).filter(|c| !is_zero_width(*c));
+        let head: String = head.map(|c| if is_special_space(c) { ' ' } else { c }).collect();
         let bare = head.trim_start_matches([' ', '\t']);
         let column = head.len() - bare.len();
         let rest = match bare.strip_prefix('>').filter(|_| self.prompt_column == Some(column)) {
@@ -68,7 +76,7 @@ impl Open {
 
         let mut line = whole;
         for _ in head[..head.len() - rest.len()].chars() {
-            let mut signs = line.trim_start_matches(is_empty).chars();
+            let mut signs = line.trim_start_matches(is_zero_width).chars();
             signs.next();
             line = signs.as_str();
         }
@@ -86,17 +94,13 @@ impl Cleaned {
         let (mut before, mut is_escaped, mut is_comment) = (' ', false, false);
         let (start, mut document_at) = (self.text.len(), None);
         for (at, mut c) in line.char_indices() {
-            // between the letters of other scripts and of emoji, joiners can be seen
-            let joins = matches!(c, '\u{200c}' | '\u{200d}')
-                && !before.is_ascii()
-                && line[at + c.len_utf8()..].starts_with(|next: char| !next.is_ascii());
-            if (is_space(c) || is_empty(c)) && !joins {
+            if is_special_space(c) || is_invisible(&line[..at], &line[at..]) {
                 let stays = is_document || open.quote.is_some();
                 let named = if stays { &mut self.kept } else { &mut self.removed };
                 if !named.contains(&c) && !is_comment {
                     named.push(c);
                 }
-                match (stays, is_space(c)) {
+                match (stays, is_special_space(c)) {
                     (true, _) => {}
                     (false, true) => c = ' ',
                     (false, false) => continue,
@@ -141,14 +145,4 @@ impl Cleaned {
     fn fill_outline(&mut self, sign: char) {
         self.outline.extend(std::iter::repeat_n(sign, self.text.len() - self.outline.len()));
     }
-}
-
-/// Returns true for characters that look like a space and aren't one.
-fn is_space(c: char) -> bool {
-    !c.is_ascii() && c.is_whitespace()
-}
-
-/// Returns true for characters without a width: soft hyphens, zero-width spaces, joiners, and marks for the direction of text.
-fn is_empty(c: char) -> bool {
-    matches!(c, '\u{ad}' | '\u{200b}'..='\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2060}'..='\u{2069}' | '\u{feff}')
 }

@@ -4,7 +4,7 @@
 //! Tutorials print these lines between etcdctl's prompts, and add or drop empty lines freely. So if
 //! a paste has those prompts, they divide the parts.
 
-use crate::pasted::has_prompt;
+use crate::pasted::{clean_input, has_prompt};
 use crate::wanted::{assignment, operands};
 
 /// A part of a transaction.
@@ -51,6 +51,7 @@ impl TxnInput {
 
     /// Adds a line as etcdctl reads it.
     pub fn push(&mut self, line: &str) {
+        let line = clean_input(line);
         self.finished_parts += usize::from(line.trim().is_empty());
         self.lines.push(line.trim().into());
     }

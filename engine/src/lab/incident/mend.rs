@@ -1,6 +1,8 @@
-//! Undoes what terminals, pagers and syslog do to a log: colours, escaped tabs, other line ends, and lines that are broken in two.
+//! Undoes what terminals, pagers, syslog and web pages do to a log: colours, escaped tabs, other
+//! line ends, typographic characters, and lines that are broken in two.
 
 use super::{form, object::Open, time::leading};
+use crate::base::pasted::retyped_output;
 use std::collections::BTreeMap;
 
 /// Returns the lines of a text. Lines that were wrapped, and JSON that's indented, are joined.
@@ -61,9 +63,10 @@ fn width(pieces: impl Iterator<Item = String>) -> Option<usize> {
     (4 * count >= all).then_some(length)
 }
 
-/// Removes colours and zero bytes, and restores the tabs of rsyslog and the quotes of CSV.
+/// Removes colours and zero bytes, and restores a keyboard's characters, the tabs of rsyslog and
+/// the quotes of CSV.
 fn clean(piece: &str) -> String {
-    let mut piece = piece.trim_matches('\0').to_string();
+    let mut piece = retyped_output(piece.trim_matches('\0'));
     if piece.contains("#0") {
         piece = piece.replace("#011", "\t").replace("#033", "\x1b");
     }

@@ -93,7 +93,11 @@ pub fn is_log(bytes: &[u8]) -> bool {
 /// Returns the last bytes of a file as a text.
 fn end_of(bytes: &[u8], most: usize) -> String {
     let first = bytes.iter().position(|byte| *byte != 0).unwrap_or(0);
-    decode(&bytes[first.max(bytes.len().saturating_sub(most))..])
+    let start = first.max(bytes.len().saturating_sub(most));
+
+    // half a character would make the whole text pass for Windows-1252
+    let is_continuation = |byte: &&u8| start > first && (0x80..0xc0).contains(*byte);
+    decode(&bytes[start + bytes[start..].iter().take_while(is_continuation).count()..])
 }
 
 impl Incident {

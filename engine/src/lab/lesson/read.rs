@@ -61,7 +61,7 @@ use super::{
 use crate::{
     base::{
         MachineId, Rng, Text, ToText,
-        pasted::{plain, typed},
+        pasted::{plain, retyped_command},
     },
     etcd::etcdctl::{Wrong, node},
     lab::{
@@ -209,7 +209,7 @@ fn add_condition(lesson: &Lesson, notes: &mut Notes, text: &str) -> Result<(), W
     if conditions.len() == ITEMS_MAX {
         return Err((text!("this list already has {} lines", ITEMS_MAX), text!("leave some out")));
     }
-    conditions.push(Condition::parse(part, &as_typed(text))?);
+    conditions.push(Condition::parse(part, &retyped_command(text))?);
     Ok(())
 }
 
@@ -283,8 +283,9 @@ impl Step {
         let goal = || (text!("there's no goal yet"), text!("write goal: … above it"));
         match name {
             "lab" if let Some(timed) = rest.strip_prefix('@') => {
-                TimedLine::parse(timed)?;
-                self.lab.push(rest.into());
+                let timed = retyped_command(timed);
+                TimedLine::parse(&timed)?;
+                self.lab.push(format!("@{timed}"));
             }
             "lab" => self.lab.extend(checked(rest)?),
             "term" => self.term = Some(rest.to_string()),
@@ -404,6 +405,9 @@ const FIELDS: [&str; 14] = [
     "real life",
 ];
 
+const OTHER_FIELDS: [&str; 6] =
+    ["tick if", "story step", "demo step", "speaker note", "made of", "old address"];
+
 pub(super) fn story_step(name: &str) -> Result<String, Wrong> {
     if !Kind::is_name(name) {
         let remedy = text!("write one such as arrives, committed or applied");
@@ -431,7 +435,7 @@ fn real_life(text: &str) -> Result<RealLife, Wrong> {
 
 /// Splits a text into lines of the command language. A line that can't be parsed is a mistake here, not when the lesson runs.
 fn checked(text: &str) -> Result<Vec<String>, Wrong> {
-    let text = &as_typed(text);
+    let text = &retyped_command(text);
     let lines = commands(text).into_iter().map(|line| {
         let line = line.map_err(|error| (error.message, error.remedy))?;
         parse_for_any(line).map_err(|error| (error.message, error.remedy))?;
@@ -440,15 +444,9 @@ fn checked(text: &str) -> Result<Vec<String>, Wrong> {
     lines.collect()
 }
 
-/// Returns a command with typographic quotes and dashes replaced by those of a keyboard. If the text has keyboard quotes already,
-/// it stays as it is, because then the typographic ones are meant.
-fn as_typed(text: &str) -> String {
-    if text.contains(['"', '\'']) { text.to_string() } else { typed(text) }
-}
-
 /// Parses a clause as `expect` does, with quotes.
 pub(super) fn clause(text: &str) -> Result<Clause, Wrong> {
-    let text = as_typed(text);
+    let text = retyped_command(text);
     match parse(&format!("expect {text}")) {
         Ok(Some(Command::Expect(clause))) => Ok(clause),
         Ok(_) => Err((text!("this isn't a clause"), text!("write one that `expect` accepts"))),
@@ -460,9 +458,15 @@ pub(super) fn clause(text: &str) -> Result<Clause, Wrong> {
 fn mistyped(line: &str) -> Result<(), Wrong> {
     let end = line.find([':', '：']).unwrap_or(0);
     let name = line[..end].trim().to_ascii_lowercase();
-    let Some(known) = FIELDS.iter().find(|known| **known == name) else { return Ok(()) };
-    let remedy = text!("write {}: in small letters, and a space after it", known);
-    Err((text!("this looks like {}:", known), remedy))
+
+    // a sentence may begin with the other names, but a Chinese one doesn't
+    let is_other_field = line[end..].starts_with('：')
+        && (name.starts_with("picture ") && name.is_ascii() || OTHER_FIELDS.contains(&&*name));
+    if !FIELDS.contains(&&*name) && !is_other_field {
+        return Ok(());
+    }
+    let remedy = text!("write {}: in small letters, and a space after it", name);
+    Err((text!("this looks like {}:", name), remedy))
 }
 
 pub(super) fn shown(text: &str) -> Result<(String, Option<MachineId>), Wrong> {
@@ -536,7 +540,7 @@ fn is_rule(line: &str) -> bool {
 
 /// Returns the value of a field if this line of the head has it.
 fn field_of<'a>(line: &'a str, name: &str) -> Option<&'a str> {
-    let (field, rest) = line.split_once(':')?;
+    let (field, rest) = line.split_once([':', '：'])?;
     field.trim().eq_ignore_ascii_case(name).then(|| rest.trim())
 }
 
@@ -559,7 +563,7 @@ fn head(name: &str, lines: &[&str]) -> Result<Lesson, Mistake> {
         .parse()
         .map_err(|_| mistake(at, text!("this isn't a number"), text!("write minutes: 6")))?;
     let (at, cluster) = field("cluster")?;
-    let cluster = match parse(&format!("cluster {cluster}")) {
+    let cluster = match parse(&format!("cluster {}", retyped_command(cluster))) {
         Ok(Some(Command::Cluster(scenario))) => scenario,
         Ok(_) => {
             let remedy = text!("write cluster: 3 --seed=7");

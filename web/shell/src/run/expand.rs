@@ -5,7 +5,8 @@ use super::folders::{HOME, PATH_MAX};
 use super::io::{Buffer, Io, Sink};
 use super::{BYTES_MAX, Jump, STEPS_MAX, Shell, arithmetic, braces, too_large, too_many};
 use crate::filters::{pattern::Pattern, unsupported};
-use crate::syntax::{Kind, List, Part, Variable, Word};
+use crate::lookalike::Lookalike;
+use crate::syntax::{Kind, List, Part, Variable, Word, refuse_lookalike};
 use crate::{Text, wanted, work};
 
 /// bash sets these variables itself. The shell has no value for them, and an empty one would be wrong.
@@ -92,6 +93,13 @@ impl Shell {
                     work::spend(work::ITEM * 2).await;
                     let files = self.files_like(&field, &fields).await?;
                     let text = joined(&field);
+                    // the parser has seen typed flags, but not those that a variable holds
+                    if field.iter().all(|(_, origin)| *origin == Origin::Expanded)
+                        && let Some((_, lookalike)) = Lookalike::in_argument(&text)
+                        && self.may_call_lab(&fields)
+                    {
+                        return Err(refuse_lookalike(&text, lookalike).into());
+                    }
                     bytes += text.len();
                     fields.extend(files.is_empty().then_some(text).into_iter().chain(files));
                 }
@@ -104,6 +112,11 @@ impl Shell {
             }
         }
         Ok(fields)
+    }
+
+    fn may_call_lab(&self, words: &[String]) -> bool {
+        let is_alias = |name| self.session.borrow().scope.aliases.contains_key(name);
+        self.takes_keys(words) || words.first().is_some_and(is_alias)
     }
 
     pub(super) fn separators(&self) -> String {

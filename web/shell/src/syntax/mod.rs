@@ -3,9 +3,10 @@
 
 mod words;
 
+use crate::lookalike::{is_special_space, is_zero_width};
 use crate::{Text, wanted};
 use std::{cell::OnceCell, rc::Rc};
-pub use words::{Kind, Part, Variable, Word, bare, push, unknown_variable};
+pub use words::{Kind, Part, Variable, Word, bare, push, refuse_lookalike, unknown_variable};
 
 /// How deeply commands and substitutions can be nested.
 const DEPTH_MAX: usize = 24;
@@ -93,6 +94,10 @@ pub struct Parser<'a> {
     documents: Vec<Document>,
 }
 
+fn ends_word(sign: char) -> bool {
+    " \t\n;&|<>()".contains(sign) || is_special_space(sign)
+}
+
 /// Returns the signs that are words in this command of the lab.
 pub fn own_signs(first: &str, second: &str) -> &'static str {
     match (first, second) {
@@ -127,7 +132,12 @@ impl<'a> Parser<'a> {
 
     /// Skips spaces, continued line ends and a comment.
     fn blanks(&mut self) {
-        while self.eat(" ") || self.eat("\t") || self.eat("\\\n") {}
+        // a paste is cleaned only outside quotes, but `sh -c '…'` and `"$(…)"` hold commands too
+        let is_blank = |c| matches!(c, ' ' | '\t') || is_special_space(c) || is_zero_width(c);
+        self.rest = self.rest.trim_start_matches(is_blank);
+        while self.eat("\\\n") {
+            self.rest = self.rest.trim_start_matches(is_blank);
+        }
         if self.rest.starts_with('#') {
             self.rest = &self.rest[self.rest.find('\n').unwrap_or(self.rest.len())..];
         }
@@ -136,7 +146,7 @@ impl<'a> Parser<'a> {
     /// Returns the next word as it's written, to compare it with keywords.
     fn peek(&mut self) -> &'a str {
         self.blanks();
-        self.rest.split([' ', '\t', '\n', ';', '&', '|', '<', '>', '(', ')']).next().unwrap_or("")
+        self.rest.split(ends_word).next().unwrap_or("")
     }
 
     fn keyword(&mut self, word: &str) -> bool {

@@ -1,7 +1,8 @@
 //! Parses words: quotes, variables and substitutions.
 
-use super::{Command, List, Parser, Redirect, missing};
+use super::{Command, List, Parser, Redirect, ends_word, missing};
 use crate::filters::{Escapes, unescape, unsupported};
+use crate::lookalike::{Lookalike, is_invisible};
 use crate::{Text, wanted};
 
 pub type Word = Vec<Part>;
@@ -51,6 +52,21 @@ pub fn unknown_variable(name: &str) -> Text {
     text!("this shell has no ${}: write its value instead", name)
 }
 
+pub fn refuse_lookalike(word: &str, lookalike: Lookalike) -> Text {
+    match lookalike {
+        Lookalike::Dash(_) => text!(
+            "{} begins with a long dash and not --: write -- instead, or put it in quotes if you mean the text",
+            word
+        ),
+        Lookalike::FullWidth { written, meant } => text!(
+            "{} has a full-width {}: write {} instead, or put it in quotes if you mean the text",
+            word,
+            written,
+            meant
+        ),
+    }
+}
+
 pub fn push(word: &mut Word, c: char, is_quoted: bool) {
     match word.last_mut() {
         Some(Part { kind: Kind::Text(text), is_quoted: was }) if *was == is_quoted => text.push(c),
@@ -79,16 +95,23 @@ impl<'a> Parser<'a> {
         self.blanks();
         let word = self.unquoted(&|rest| {
             let is_own = rest.starts_with(|c| signs.contains(c)) && !rest.starts_with("||");
-            rest.starts_with([' ', '\t', '\n', ';', '&', '|', '<', '>', '(', ')']) && !is_own
+            rest.starts_with(ends_word) && !is_own
         })?;
         Ok(Some(word).filter(|word| !word.is_empty()))
     }
 
     fn unquoted(&mut self, is_end: &dyn Fn(&str) -> bool) -> Result<Word, Text> {
-        let mut word = Vec::new();
+        let (start, mut word) = (self.rest, Vec::new());
         while !is_end(self.rest) {
+            let (before, rest) = start.split_at(start.len() - self.rest.len());
+            if let Some(lookalike) = Lookalike::at(before, rest) {
+                let end = before.len() + rest.find(ends_word).unwrap_or(rest.len());
+                return Err(refuse_lookalike(&start[..end], lookalike));
+            }
+
             match self.next() {
                 None => break,
+                Some(_) if is_invisible(before, rest) => {}
                 Some('\'') => word.push(Part::quoted(self.up_to('\'', false)?)),
                 Some('"') => word.extend(self.quoted(Some('"'))?),
                 Some('\\') if self.eat("\n") => {}

@@ -2,21 +2,25 @@
 
 use super::{
     scenario,
-    token::{Token, pieces},
+    token::{Token, pieces, refuse_lookalike},
     value::{self, bounded, client, number},
     what_if,
 };
 use crate::{
-    base::{MachineId, NOWHERE, Release, Text, Time, V3_5_16, quote::lossy},
+    base::{
+        MachineId, NOWHERE, Release, Text, Time, V3_5_16, pasted::lookalike::Lookalike,
+        quote::lossy,
+    },
     etcd::{
         etcdctl::{
             ArgError, Call, Flag, Invocation, Takes, Words, Wrong,
             commands::{ETCDCTL, is_command},
             curl::{self, Curl},
             did_you_mean, flag, nearest, node,
-            parse::value::span,
+            parse::{txn::argify, value::span},
         },
         raft::ConfChangeTransition,
+        server::Request,
     },
     lab::script::{
         Clause, Command, Goal, LinkAction, MemberAction, ParseError, TERMINAL, Which, Why,
@@ -43,6 +47,14 @@ pub fn commands(text: &str) -> Vec<Result<&str, ParseError>> {
 /// for the current leader wherever a member is expected.
 pub fn parse_in(world: &World, line: &str) -> Result<Option<Command>, ParseError> {
     let parsed = parse_for(world.etcdctl_release(), line).and_then(|command| {
+        // only a new transaction is checked, because a saved run repeats the lines of an old one
+        if let Some(Command::Call { call, .. }) = &command
+            && matches!(call.request, Request::Txn(_))
+            && let Some((at, lookalike)) = lookalike_in_input(world.etcdctl_release(), line)
+        {
+            return Err(refuse_lookalike(line, at, lookalike));
+        }
+
         // etcdctl would take the word for a host, and wait for that
         let Some(span) = leader_among_endpoints(line) else { return Ok(command) };
         let remedy = text!("name a member, or run until leader first");
@@ -57,6 +69,19 @@ pub fn parse_in(world: &World, line: &str) -> Result<Option<Command>, ParseError
             }
             None => Err(mistake.with_member_id(world)),
         }
+    })
+}
+
+/// Finds a lookalike among the words that etcdctl reads from a line's input, and its place in the line.
+fn lookalike_in_input(release: &Release, line: &str) -> Option<(usize, Lookalike)> {
+    let tokens = pieces(line).into_iter().next()?.ok()?.tokens;
+    let input = tokens.iter().find(|token| token.is_input)?;
+    lossy(&input.bytes).lines().find_map(|request| {
+        argify(release, request, 0).ok()?.iter().map(|word| lossy(word)).find_map(|word| {
+            let (at, lookalike) = Lookalike::in_argument(&word)?;
+            let is_unquoted = request.split_whitespace().any(|written| written == word);
+            is_unquoted.then_some((line.rfind(&word)? + at, lookalike))
+        })
     })
 }
 

@@ -7,8 +7,18 @@
 //! as part of a word, the command would silently write a wrong key. `partition n1 | n2` and `cut n1 -> n2` are
 //! allowed. Unlike in bash, `$'\x00'` is a zero byte, because keys are bytes. The other escapes follow bash's
 //! `ansicstr`.
+//!
+//! Also unlike in bash, special spaces separate words, characters without a width are dropped, and
+//! a [`Lookalike`] is refused. In quotes, they're all text.
 
-use crate::{base::Text, etcd::etcdctl::Stream, lab::script::ParseError};
+use crate::{
+    base::{
+        Text,
+        pasted::lookalike::{Lookalike, is_invisible, is_special_space, is_zero_width},
+    },
+    etcd::etcdctl::Stream,
+    lab::script::ParseError,
+};
 use std::ops::Range;
 
 /// One word.
@@ -76,11 +86,6 @@ impl Reader<'_> {
     /// Returns the place of the next line end, or the end of the text.
     fn line_end(&self) -> usize {
         self.rest().find('\n').map_or(self.line.len(), |n| self.at + n)
-    }
-
-    /// Returns true if a letter follows the current character.
-    fn is_flag(&self) -> bool {
-        self.rest().chars().nth(1).is_some_and(|sign| sign.is_ascii_alphabetic())
     }
 
     fn next(&mut self) -> Option<char> {
@@ -163,6 +168,7 @@ impl Reader<'_> {
         loop {
             match self.peek() {
                 Some(' ' | '\t' | '\r') => self.at += 1,
+                Some(c) if is_special_space(c) || is_zero_width(c) => self.at += c.len_utf8(),
                 Some('\\') if self.continues() => self.at = self.line_end() + 1,
                 _ => return,
             }
@@ -181,8 +187,14 @@ impl Reader<'_> {
         // the characters outside quotes, because braces are special only there
         let mut bare = String::new();
         while let Some(c) = self.peek() {
+            let word = &self.line[start..self.at];
+            if let Some(lookalike) = Lookalike::at(word, self.rest()) {
+                return Err(refuse_lookalike(self.line, self.at, lookalike));
+            }
             match c {
                 ' ' | '\t' | '\r' | '\n' | ';' => break,
+                _ if is_special_space(c) => break,
+                _ if is_invisible(word, self.rest()) => self.at += c.len_utf8(),
                 '"' => self.double_quoted(&mut bytes)?,
                 '\'' => self.single_quoted(&mut bytes)?,
                 '\\' if self.continues() => self.at = self.line_end() + 1,
@@ -192,9 +204,6 @@ impl Reader<'_> {
                 '$' | '`' => self.dollar(&mut bytes)?,
                 '~' if self.at == start && self.is_home() => {
                     return Err(self.refuse(start..start + 1, Refused::Home));
-                }
-                '—' | '–' if self.at == start && self.is_flag() => {
-                    return Err(self.refuse(start..start + c.len_utf8(), Refused::Dash));
                 }
                 '|' | '&' | '<' | '>' | '(' | ')' if !self.is_ours(c, before) => {
                     return Err(self.operator());
@@ -350,6 +359,15 @@ impl Reader<'_> {
     }
 }
 
+/// Returns the error for a lookalike that begins at a byte of the line.
+pub(super) fn refuse_lookalike(line: &str, at: usize, lookalike: Lookalike) -> ParseError {
+    let length = match lookalike {
+        Lookalike::Dash(length) => length,
+        Lookalike::FullWidth { written, .. } => written.len_utf8(),
+    };
+    Reader { line, at, ends: None }.refuse(at..at + length, Refused::Lookalike(lookalike))
+}
+
 fn piece(tokens: Vec<Token>) -> Piece {
     let start = tokens.first().map_or(0, |token| token.span.start);
     // the lines of a here-document come after the words of its command
@@ -398,8 +416,7 @@ enum Refused {
     Braces,
     /// `~`
     Home,
-    /// A long dash, which a word processor has made of two short ones.
-    Dash,
+    Lookalike(Lookalike),
     /// `;` without a command before it.
     Empty,
     Unclosed(char),
@@ -472,9 +489,13 @@ impl Refused {
                 text!("braces don't turn into several words here"),
                 text!("write the words one by one, or {}", quoted),
             ),
-            Refused::Dash => {
+            Refused::Lookalike(Lookalike::Dash(_)) => {
                 (text!("this is a long dash and not --"), text!("write -- instead, or {}", quoted))
             }
+            Refused::Lookalike(Lookalike::FullWidth { written, meant }) => (
+                text!("this is a full-width {} and not {}", written, meant),
+                text!("write {} instead, or {}", meant, quoted),
+            ),
             Refused::Home => (text!("there's no home directory here"), quoted),
             Refused::Empty => (
                 text!("there's nothing before this ;"),

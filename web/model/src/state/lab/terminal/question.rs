@@ -8,7 +8,7 @@ use engine::{
     lab::script::{self, Command, ParseError, syntax::parse::LINE_MAX},
     sim::World,
 };
-use shell::{pasted, wanted};
+use shell::{lookalike::Lookalike, pasted, wanted};
 
 /// A typed line that the page looks up in the lessons.
 pub struct Question {
@@ -92,7 +92,10 @@ fn is_sentence(line: &Line, first: &str, mistake: &ParseError) -> bool {
     if line.opens_question() && (unknown.is_some() || !line.has_syntax() || line.has_mark()) {
         return true;
     }
-    let Some(unknown) = unknown else { return line.outweighs_mistake() };
+    let Some(unknown) = unknown else {
+        // Chinese keys make a line look like a sentence, and a search would hide its mistake
+        return line.outweighs_mistake() && (line.has_mark() || !marks_lookalike(mistake));
+    };
     if mistake.instead().is_some() && !first.contains(is_chinese) && line.words.len() > 1 {
         let is_long = line.words.len() > 3 || is_among("i my our we the it", line.words[0]);
         let has_key_and_value = line.words.len() == 3 && !line.has_mark();
@@ -112,6 +115,12 @@ fn is_sentence(line: &Line, first: &str, mistake: &ParseError) -> bool {
         || line.text.contains(is_chinese)
         || line.is_prose()
         || line.is_plain_phrase() && (!is_typo || line.words.len() > 3)
+}
+
+fn marks_lookalike(mistake: &ParseError) -> bool {
+    mistake.line.split_at_checked(mistake.span.start).is_some_and(|(before, rest)| {
+        Lookalike::at(before.rsplit(' ').next().unwrap_or_default(), rest).is_some()
+    })
 }
 
 fn is_among(list: &str, word: &str) -> bool {

@@ -1,5 +1,9 @@
 //! Turns the bytes of a file into text, even if editors, mails or chats have changed them.
 
+pub(crate) mod lookalike;
+
+use lookalike::{flag_dashes, is_dash, is_invisible, is_special_space, narrow};
+
 /// Decodes UTF-8, UTF-16 (Notepad's "Unicode"), or else Windows-1252, which older programs write.
 pub fn decode(bytes: &[u8]) -> String {
     let units = |bytes: &[u8], from: fn([u8; 2]) -> u16| -> String {
@@ -30,10 +34,11 @@ const WINDOWS: &str = "€ ‚ƒ„…†‡ˆ‰Š‹Œ Ž  ‘’“”•–�
 /// Removes what can't be seen: invisible characters and terminal colours. Special spaces become plain ones, and lines end with
 /// `\n`.
 pub fn plain(text: &str) -> String {
+    // joiners and marks for the direction of text belong to prose, so only a command drops them
     let invisible = ['\u{feff}', '\u{200b}', '\u{2060}', '\u{ad}', '\0'];
     let text = uncoloured(&text.replace("\r\n", "\n").replace('\r', "\n"));
     let signs = text.chars().filter(|sign| !invisible.contains(sign));
-    signs.map(|sign| if SPACES.contains(&sign) { ' ' } else { sign }).collect()
+    signs.map(|sign| if is_special_space(sign) { ' ' } else { sign }).collect()
 }
 
 /// Removes the colours of a terminal, such as `ESC[32m`.
@@ -47,8 +52,6 @@ fn uncoloured(text: &str) -> String {
     })
 }
 
-const SPACES: [char; 5] = ['\u{a0}', '\u{2007}', '\u{2009}', '\u{202f}', '\u{3000}'];
-
 /// Replaces the curly quotes and long dashes that Word and chats insert by the characters that people type.
 pub fn typed(text: &str) -> String {
     let mut out = String::with_capacity(text.len());
@@ -60,6 +63,60 @@ pub fn typed(text: &str) -> String {
             '–' => out.push('-'),
             '\t' => out.push(' '),
             sign => out.push(sign),
+        }
+    }
+    out
+}
+
+/// Returns a command as its author has meant it. If it has a keyboard's quotes, it stays as it is,
+/// because then the typographic ones are meant.
+pub(crate) fn retyped_command(text: &str) -> String {
+    if text.contains(['"', '\'']) {
+        return text.into();
+    }
+
+    let retype = |word: &str| match flag_dashes(word) {
+        Some(length) => flag(&typed(&word[length..])),
+        // the Chinese dash is two long ones
+        None => Vec::from_iter(word.split("——").map(typed)).join("——"),
+    };
+    text.split_inclusive([' ', '\t']).map(retype).collect()
+}
+
+/// Puts the dashes before a flag's name: one before a letter, and two before a word.
+fn flag(name: &str) -> String {
+    let is_word = name.chars().nth(1).is_some_and(|it| it.is_ascii_alphanumeric() || it == '-');
+    format!("{}{name}", if is_word { "--" } else { "-" })
+}
+
+/// Returns a line of a program's output as the program has printed it, before a web page or a chat
+/// changed its spaces and punctuation. Punctuation stays beside Chinese, which is a key or a value.
+pub(crate) fn retyped_output(line: &str) -> String {
+    if line.is_ascii() {
+        return line.into();
+    }
+
+    let is_foreign = |sign: char| !sign.is_ascii() && sign.is_alphabetic();
+    let has_straight_quotes = line.contains('"');
+    let mut out = String::with_capacity(line.len());
+    for (at, sign) in line.char_indices() {
+        let (before, rest) = line.split_at(at);
+        let is_in_value =
+            before.ends_with(is_foreign) || rest.chars().skip(1).take(2).any(is_foreign);
+        let is_flag = matches!(sign, '–' | '—')
+            && rest.chars().nth(1).is_some_and(|it| it.is_ascii_alphabetic());
+
+        match sign {
+            _ if is_invisible(before, rest) => {}
+            _ if is_special_space(sign) => out.push(' '),
+            '“' | '”' | '„' | '″' if !has_straight_quotes => out.push('"'),
+            _ if is_in_value => out.push(sign),
+            // etcd quotes a flag that it refuses, and that may be because of this very dash
+            _ if is_flag && before.ends_with(['\'', '-']) => out.push(sign),
+            // Word makes one dash of a flag's two hyphens
+            _ if is_flag && out.ends_with([' ', '"', '[']) => out += "--",
+            _ if is_dash(sign) => out.push('-'),
+            _ => out.push(narrow(sign).unwrap_or(sign)),
         }
     }
     out
@@ -86,5 +143,18 @@ mod tests {
         assert_eq!(plain("put\u{a0}a\u{200b} 1\r\n\u{feff}x\u{ad}y\rz"), "put a 1\nxy\nz");
         assert_eq!(plain("\u{1b}[1;32m## A\u{1b}[0m\n\u{1b}[mb\0"), "## A\nb");
         assert_eq!(typed("put “a b” —prefix\t‘c’"), "put \"a b\" --prefix 'c'");
+    }
+
+    #[test]
+    fn a_long_dash_becomes_the_dashes_that_its_flag_needs() {
+        assert_eq!(
+            retyped_command("get 他说——你好 –prefix –w json"),
+            "get 他说——你好 --prefix -w json"
+        );
+        assert_eq!(retyped_output("etcd –name n1 – 2025‑01‑01"), "etcd --name n1 - 2025-01-01");
+        for refusal in ["'–name' is not a valid flag", "flag provided but not defined: -–name"]
+        {
+            assert_eq!(retyped_output(refusal), refusal);
+        }
     }
 }

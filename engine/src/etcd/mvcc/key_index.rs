@@ -286,6 +286,23 @@ mod tests {
         assert_eq!(key.get(2).map(|found| found.version), Some(1));
     }
 
+    #[test]
+    fn a_compaction_removes_the_old_revisions_of_a_generation_that_has_ended_since() {
+        let mut key = KeyIndex::default();
+        for main in [2, 3, 4, 6] {
+            key.put(rev(main, 0));
+        }
+        key.tombstone(rev(7, 0));
+        key.put(rev(8, 0));
+        key.put(rev(9, 0));
+
+        assert!(key.compact(5));
+        let versions: Vec<Vec<_>> = key.generations().map(|g| g.versions().collect()).collect();
+        assert_eq!(versions, [[(rev(4, 0), 3), (rev(6, 0), 4)], [(rev(8, 0), 1), (rev(9, 0), 2)]]);
+        assert_eq!(key.get(3), None);
+        assert!(!key.is_compacted_by(5), "nothing is left to remove");
+    }
+
     /// Finds the version by going through every change, the oldest first.
     fn naive(changes: &[(Revision, bool)], at: i64) -> Option<KeyVersion> {
         let earlier: Vec<_> = changes.iter().filter(|(revision, _)| revision.main <= at).collect();

@@ -107,19 +107,31 @@ pub fn post(port: u16, path: &str, body: &Value) -> io::Result<(u32, Value)> {
 
 /// Does the same as `post`, with a token unless it's empty.
 pub fn post_as(port: u16, token: &str, path: &str, body: &Value) -> io::Result<(u32, Value)> {
-    let mut stream = TcpStream::connect(("127.0.0.1", port))?;
-    stream.set_read_timeout(Some(Duration::from_secs(20)))?;
     let body = body.to_string();
     let login =
         if token.is_empty() { String::new() } else { format!("Authorization: {token}\r\n") };
     let head = format!("POST {path} HTTP/1.0\r\n{login}Content-Length: {}\r\n\r\n", body.len());
-    stream.write_all((head + &body).as_bytes())?;
-    let mut text = String::new();
-    stream.read_to_string(&mut text)?;
+    let text = exchange(port, &(head + &body))?;
     let bad = || io::Error::new(io::ErrorKind::InvalidData, format!("no HTTP answer: {text:?}"));
     let (head, body) = text.split_once("\r\n\r\n").ok_or_else(bad)?;
     let status = head.split(' ').nth(1).and_then(|word| word.parse().ok()).ok_or_else(bad)?;
     Ok((status, serde_json::from_str(body).map_err(|_| bad())?))
+}
+
+/// Returns the value of a metric that has no labels.
+pub fn metric(port: u16, name: &str) -> u64 {
+    let text = exchange(port, "GET /metrics HTTP/1.0\r\n\r\n").expect("an answer");
+    let value = text.lines().find_map(|line| line.strip_prefix(name)?.trim().parse().ok());
+    value.unwrap_or_else(|| panic!("no metric {name}"))
+}
+
+fn exchange(port: u16, request: &str) -> io::Result<String> {
+    let mut stream = TcpStream::connect(("127.0.0.1", port))?;
+    stream.set_read_timeout(Some(Duration::from_secs(20)))?;
+    stream.write_all(request.as_bytes())?;
+    let mut text = String::new();
+    stream.read_to_string(&mut text)?;
+    Ok(text)
 }
 
 /// Returns a number. A missing field is zero, and the gateway sends 64-bit numbers as text.

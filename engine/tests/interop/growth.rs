@@ -1,9 +1,14 @@
 //! Compares the database file with that of a real etcd 3.5: it has the same length after each write, and the same pages after it
 //! was written from scratch. The real etcd runs with `freelist-type=array`, with which it takes the first free pages that fit, as
 //! ours does.
+//!
+//! A real file's growth also depends on a race. At each commit, etcd closes its old read
+//! transaction in a goroutine, and doesn't wait for that (`batchTxBuffered.unsafeCommit`). If the
+//! next write transaction begins first, it can't reuse the pages that this reader still sees, and
+//! the file is laid out differently from then on. Ours follows the usual order.
 
 use super::{
-    etcd::{self, Etcd, Folder, PATIENCE},
+    etcd::{self, Etcd, Folder},
     gateway, number,
 };
 use engine::{
@@ -11,44 +16,69 @@ use engine::{
     etcd::{
         backend::{Backend, Bucket, Db},
         bolt,
-        server::{PutRequest, Request},
+        server::{PutRequest, RangeRequest, Request},
         snap,
     },
     lab::script::run_line,
     sim::{Scenario, timeline::Timeline},
 };
 use serde_json::json;
-use std::{
-    fs,
-    path::Path,
-    thread,
-    time::{Duration, Instant},
-};
+use std::{fs, path::Path};
 
 #[test]
 #[ignore = "needs a real etcd: `cargo xtask test` fetches one"]
 fn the_database_file_grows_like_a_real_one() {
+    let mut timeline = Timeline::new(Scenario::new(1, number("INTEROP_SEED", 1)));
+    run_ok(&mut timeline, "run until leader; run 1s");
+    let mut ours = Vec::new();
+    for (key, value) in writes() {
+        run_ok(&mut timeline, &format!("put {key} {value}"));
+        run_ok(&mut timeline, "run 300ms");
+        ours.push(our_sizes(&timeline));
+    }
+
+    let starts = (1..=STARTS_MAX).find(|_| compare_growth(&ours) == Growth::Alike);
+    let starts = starts.expect("every real etcd closed a reader late: the machine is too busy");
+    let mut lengths = Vec::from_iter(ours.iter().map(|[length, ..]| length));
+    lengths.dedup();
+    assert!(lengths.len() > 1, "it has grown: {lengths:?}");
+    println!(
+        "interop: {WRITES} sizes of the database alike at start {starts}, whose file grew to {lengths:?}"
+    );
+}
+
+/// Returns keys and their values. Every fourth value fits on a page.
+fn writes() -> impl Iterator<Item = (String, String)> {
+    (0..WRITES).map(|n| (format!("k{n}"), "v".repeat(if n % 4 == 3 { 100 } else { 1_400_000 })))
+}
+
+#[derive(PartialEq)]
+enum Growth {
+    Alike,
+    /// The sizes differ after etcd has itself reported a reader that was closed late.
+    LostRace,
+}
+
+/// Sends the writes to a new real etcd. Fails at a difference that the race doesn't explain.
+fn compare_growth(ours: &[Sizes]) -> Growth {
     let folder = Folder::new("growth");
     let mut etcd = Etcd::fresh_3_5_with(folder.path(), &IN_ORDER);
     etcd.wait_until("first answer", gateway::serves);
-    let mut timeline = Timeline::new(Scenario::new(1, number("INTEROP_SEED", 1)));
-    run_ok(&mut timeline, "run until leader; run 1s");
     let db = folder.path().join("data").join(snap::DB);
-    let mut lengths = Vec::new();
-    for n in 0..WRITES {
-        // every fourth value fits on a page
-        let (key, len) = (format!("k{n}"), if n % 4 == 3 { 100 } else { 1_400_000 });
-        let value = "v".repeat(len);
-        run_ok(&mut timeline, &format!("put {key} {value}"));
-        run_ok(&mut timeline, "run 300ms");
-        let ours = our_sizes(&timeline);
-        let (key, value) = (key.as_str().into(), value.as_str().into());
-        let put = PutRequest { key, value, ..PutRequest::default() };
-        lengths.push(write(etcd.port, &db, put, ours)[0]);
+
+    let mut had_late_reader = false;
+    for (((key, value), ours), revisions) in writes().zip(ours).zip(1..) {
+        // etcd counts them right after each commit, when only the new one should be open
+        had_late_reader |= gateway::metric(etcd.port, "etcd_mvcc_db_open_read_transactions") > 1;
+        write_and_commit(&mut etcd, &db, &key, &value, revisions);
+
+        let theirs = their_sizes(etcd.port, &db);
+        if !are_alike(*ours, theirs) {
+            assert!(had_late_reader, "{key:?}: {ours:?} here, {theirs:?} there");
+            return Growth::LostRace;
+        }
     }
-    lengths.dedup();
-    assert!(lengths.len() > 1, "it has grown: {lengths:?}");
-    println!("interop: {WRITES} sizes of the database alike, whose file grew to {lengths:?}");
+    Growth::Alike
 }
 
 #[test]
@@ -116,19 +146,24 @@ fn their_sizes(port: u16, db: &Path) -> Sizes {
     [fs::metadata(db).expect("it is there").len(), told("dbSize"), told("dbSizeInUse")]
 }
 
-/// Puts a key, and returns the sizes once the real etcd has committed it.
-fn write(port: u16, db: &Path, put: PutRequest, ours: Sizes) -> Sizes {
-    let key = put.key.clone();
-    assert!(matches!(gateway::ask(port, &Request::Put(put)), Ok(Ok(_))), "{key:?}");
-    let start = Instant::now();
-    loop {
-        let theirs = their_sizes(port, db);
-        if are_alike(ours, theirs) {
-            return theirs;
-        }
-        assert!(start.elapsed() < PATIENCE, "{key:?}: {ours:?} here, {theirs:?} there");
-        thread::sleep(Duration::from_millis(20));
-    }
+/// Puts a key and waits for its commit. The sizes can't tell, because some commits hardly change
+/// them, and the next write would then join the same batch.
+fn write_and_commit(etcd: &mut Etcd, db: &Path, key: &str, value: &str, revisions: usize) {
+    let put = PutRequest { key: key.into(), value: value.into(), ..PutRequest::default() };
+    assert!(matches!(gateway::ask(etcd.port, &Request::Put(put)), Ok(Ok(_))), "{key:?}");
+
+    // a read would hold up the old reader during the commit, so this only looks at the file
+    etcd.wait_until("commit", |_| committed_revisions(db) == Some(revisions));
+
+    // this read waits until the commit is over, and etcd has counted its pages and readers
+    let request = RangeRequest { key: key.into(), count_only: true, ..RangeRequest::default() };
+    assert_eq!(gateway::range(etcd.port, request).count, 1);
+}
+
+/// Returns the number of revisions in a file, or `None` if it was read in the middle of a commit.
+fn committed_revisions(db: &Path) -> Option<usize> {
+    let rows = Backend::decode(&fs::read(db).expect("it is there")).ok()?;
+    Some(rows.count(Bucket::Key))
 }
 
 /// Compares the sizes. The speed of the disk decides how many transactions the real etcd makes at its start. They leave a few
@@ -144,6 +179,8 @@ fn txid(file: &[u8]) -> u64 {
 }
 
 const IN_ORDER: [&str; 1] = ["--backend-bbolt-freelist-type=array"];
+/// How many real etcds may lose the race, which is rare unless the machine is busy.
+const STARTS_MAX: usize = 30;
 const WRITES: usize = 20;
 /// The size of four pages.
 const SPARE: u64 = 4 * 4096;

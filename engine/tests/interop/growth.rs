@@ -42,9 +42,7 @@ fn the_database_file_grows_like_a_real_one() {
     let mut lengths = Vec::from_iter(ours.iter().map(|[length, ..]| length));
     lengths.dedup();
     assert!(lengths.len() > 1, "it has grown: {lengths:?}");
-    println!(
-        "interop: {WRITES} sizes of the database alike at start {starts}, whose file grew to {lengths:?}"
-    );
+    println!("interop: {WRITES} sizes alike at start {starts}, and the file grew to {lengths:?}");
 }
 
 /// Returns keys and their values. Every fourth value fits on a page.

@@ -102,7 +102,8 @@ pub fn is_special_space(sign: char) -> bool {
 /// Returns true for characters without a width: soft hyphens, zero-width spaces, joiners, and marks
 /// for the direction of text.
 pub fn is_zero_width(sign: char) -> bool {
-    matches!(sign, '\u{ad}' | '\u{200b}'..='\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2060}'..='\u{2069}' | '\u{feff}')
+    matches!(sign, '\u{ad}' | '\u{feff}' | '\u{200b}'..='\u{200f}')
+        || matches!(sign, '\u{202a}'..='\u{202e}' | '\u{2060}'..='\u{2069}')
 }
 
 /// Returns true if `rest` begins with a character that leaves no trace after the text `before`.
@@ -121,5 +122,6 @@ pub fn is_invisible(before: &str, rest: &str) -> bool {
 const CONTEXT_BYTES: usize = 64;
 
 /// Commands, filters and keywords that need no argument.
-const WHOLE_COMMANDS: &str = "alerts branches breakpoint cancel cat clear defrag do done else fi head \
-    heal help history jobs journal jq path soak sort status step tail then undo uniq version wc why xargs";
+const WHOLE_COMMANDS: &str = "alerts branches breakpoint cancel cat clear defrag do done else fi \
+    head heal help history jobs journal jq path soak sort status step tail then undo uniq version \
+    wc why xargs";

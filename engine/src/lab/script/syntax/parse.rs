@@ -72,7 +72,7 @@ pub fn parse_in(world: &World, line: &str) -> Result<Option<Command>, ParseError
     })
 }
 
-/// Finds a lookalike among the words that etcdctl reads from a line's input, and its place in the line.
+/// Finds a lookalike among the words that etcdctl reads from a line's input, and its place.
 fn lookalike_in_input(release: &Release, line: &str) -> Option<(usize, Lookalike)> {
     let tokens = pieces(line).into_iter().next()?.ok()?.tokens;
     let input = tokens.iter().find(|token| token.is_input)?;

@@ -1,6 +1,10 @@
 //! Saves pictures through the page's menu, and reads them.
 
-use crate::{Browser, browser::Answer, level::tap};
+use crate::{
+    Browser,
+    browser::Answer,
+    level::{stop_at_step, tap},
+};
 use base64::{Engine, engine::general_purpose::STANDARD};
 use serde_json::Value;
 use std::time::Duration;
@@ -84,7 +88,7 @@ pub fn has_caption(frame: &gif::Frame) -> bool {
 /// Saves one step of a story as a GIF, which must have a caption and motion below it.
 pub async fn check_gif_of_step(browser: &Browser) -> Answer {
     browser.eval("location.hash = '#story=put.n1.2'").await?;
-    browser.until("document.querySelector('.story')?.dataset.step === '2'").await?;
+    stop_at_step(browser, 2).await?;
     let frames = gif_frames(&save(browser, "gif-of-step").await?);
     assert!(has_caption(&frames[0]));
     assert!(frames.len() > 5 && !frames[1..].iter().any(has_caption), "{} frames", frames.len());

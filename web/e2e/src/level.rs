@@ -131,10 +131,17 @@ pub async fn last_step(browser: &Browser) -> Answer {
     go_to_step(browser, steps.as_u64().unwrap_or(1)).await
 }
 
-/// Opens a story at n2 by its address. It waits at its first step.
+/// Opens a story at n2 by its address, and stops it at its first step.
 pub async fn open_story(browser: &Browser, name: &str) -> Answer {
     browser.act(&format!("location.hash = 'story={name}.n2.1'")).await?;
-    browser.until("document.querySelector('.story')?.dataset.step === '1'").await
+    stop_at_step(browser, 1).await
+}
+
+/// Stops a story that plays by itself, and goes to one of its steps.
+pub async fn stop_at_step(browser: &Browser, step: u64) -> Answer {
+    browser.until("!!document.querySelector('.story')").await?;
+    browser.act("window.lab.pause()").await?;
+    go_to_step(browser, step).await
 }
 
 /// Opens *Learn*, and then one of its pages, such as `reads` or `teachers`.

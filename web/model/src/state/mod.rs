@@ -189,6 +189,7 @@ impl State {
         self.lab.forget_ended_lease();
         self.keep_lanes_up();
         self.drop_outdated_draft();
+        self.repeat_warning();
     }
 
     /// The cards can't show a comparison, so your transaction opens its close-up, once.

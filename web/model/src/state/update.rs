@@ -133,7 +133,7 @@ impl State {
             Msg::Fade(old) => _ = self.ui.notice.take_if(|notice| *notice == old),
             Msg::Dismiss => {
                 self.stop_arrival();
-                self.ui.notice = None;
+                self.close_notice();
             }
 
             Msg::Navigate(entry) => self.navigate(&entry),
@@ -238,7 +238,7 @@ impl State {
         } else if self.library.term.is_some() {
             self.library.term = None;
         } else if ui.notice.as_ref().is_some_and(|it| !matches!(it.what, Noticed::Opening { .. })) {
-            ui.notice = None;
+            self.close_notice();
         } else if ui.width == Width::Narrow && ui.shows_terminal() {
             ui.terminal.uncover();
         } else if ui.level == Level::Cluster && self.lab.selection != Selection::Nothing {

@@ -1,7 +1,7 @@
-//! Whatever replaces a run in a lesson or a story keeps the reader's work.
+//! Whatever replaces a run in a lesson keeps the reader's work.
 
 use crate::support::tab::{EXAM, Tab, lesson};
-use engine::lab::script::{parse, share::open};
+use engine::lab::script::share::open;
 use model::state::{
     lab::terminal::scrollback::FIRST,
     lesson::session::Phase,
@@ -186,15 +186,6 @@ fn an_untouched_step_and_work_that_stays_at_its_step_leave_no_earlier_run() {
         tab.lesson(msg);
     }
     assert!(tab.earlier().is_empty());
-}
-
-#[test]
-fn after_a_reload_the_detour_of_a_story_is_offered() {
-    let mut tab = Tab::open("story=partition.3");
-    tab.send(Msg::Gesture(GestureMsg::Run(Vec::from_iter(parse(HOMEWORK).expect("a command")))));
-    tab.reload();
-    tab.send(Msg::BringBack(tab.state.offered_run()));
-    assert!(shows_homework(&tab));
 }
 
 #[test]

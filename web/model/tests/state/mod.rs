@@ -4,6 +4,7 @@ mod challenges;
 mod clicks;
 mod demos;
 mod embed;
+mod examples;
 mod first_lesson;
 mod history;
 mod homework;

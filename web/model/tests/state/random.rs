@@ -304,13 +304,8 @@ impl Visitor {
         self.tab.send(Msg::Pause);
         let screen = self.tab.screen();
         let own = self.tab.state.own_run().timeline().digest();
-        let has_taken_over =
-            self.tab.state.guide.story_session().is_some_and(|it| it.detour.is_some());
         self.tab.reload();
-        // a story opens untouched, and what the visitor did in it joins their earlier runs
-        if !has_taken_over {
-            assert_eq!(self.tab.screen(), screen, "after a reload of #{}", self.tab.address());
-        }
+        assert_eq!(self.tab.screen(), screen, "after a reload of #{}", self.tab.address());
         assert_eq!(self.tab.state.own_run().timeline().digest(), own);
         // the address alone is enough, unless the place needs the visitor's run or their own lesson
         let place = self.tab.state.place();

@@ -11,6 +11,7 @@ use model::state::{
     msg::{LessonMsg, Msg, StoryMsg},
     storage::device::NotStored,
     story::stories::StoryId,
+    ui::notice::{Notice, Noticed},
 };
 use std::collections::BTreeSet;
 
@@ -60,6 +61,49 @@ fn closing_the_page_warns_only_about_unsaved_work() {
     assert!(tab.state.lab.has_actions() && !tab.state.is_fleeting(), "the file has it");
     tab.script("crash n2; cluster 3");
     assert!(tab.state.is_fleeting(), "nothing has stored it");
+}
+
+fn with_full_storage() -> Tab {
+    let mut tab = Tab::led();
+    tab.script("put a 1");
+    tab.window.profile.is_only_lasting_refused.set(true);
+    tab.window.profile.refusal.set(Some(NotStored::Full));
+    tab.script("put b 2");
+    tab
+}
+
+#[test]
+fn refused_runs_and_their_warning_outlast_a_reload() {
+    let mut tab = with_full_storage();
+    for (script, earlier) in [("", vec![]), ("cluster 3; crash n1", vec![2])] {
+        tab.script(script);
+        tab.reload();
+        assert_eq!((tab.notice(), tab.state.is_fleeting()), (Some(Noticed::NotKept), true));
+        assert_eq!(tab.earlier(), earlier);
+    }
+
+    tab.window.profile.refusal.set(None);
+    tab.reload();
+    assert_eq!((tab.notice(), tab.state.is_fleeting()), (None, false));
+    assert_eq!(tab.beside("").earlier(), [1, 2]);
+}
+
+#[test]
+fn the_warning_returns_after_another_notice_until_you_close_it() {
+    for close in [Msg::Dismiss, Msg::Escape] {
+        let mut tab = with_full_storage();
+        let copied = Notice { what: Noticed::Copied, bad: false };
+        for gone in [Msg::Fade(copied.clone()), close.clone()] {
+            tab.send(Msg::Notify(copied.clone()));
+            assert_eq!(tab.notice(), Some(Noticed::Copied));
+            tab.send(gone);
+            assert_eq!(tab.notice(), Some(Noticed::NotKept));
+        }
+
+        tab.send(close);
+        tab.script("put c 3");
+        assert_eq!(tab.notice(), None);
+    }
 }
 
 #[test]

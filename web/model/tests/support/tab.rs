@@ -148,6 +148,14 @@ impl Tab {
         Tab::load(Rc::new(window))
     }
 
+    /// Loads the page in a window that has stored a visit, as a reload does after a release.
+    pub fn reopen(window: Window, fragment: &str) -> Tab {
+        let names = window.names(Shelf::Tab);
+        let id = names.iter().find_map(|name| name.strip_prefix("etcdscope-visit-")?.parse().ok());
+        window.push_entry(Entry { fragment: fragment.into(), visit: id });
+        Tab::load(Rc::new(window))
+    }
+
     /// Opens a cluster of three that has a leader, with the clock running.
     pub fn led() -> Tab {
         let mut tab = Tab::open("");

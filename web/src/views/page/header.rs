@@ -181,7 +181,8 @@ pub(crate) fn run_name(words: Words, run: &EarlierRun) -> String {
         return if run.at > 0.0 { format!("{name} · {}", date(words, run.at)) } else { name };
     }
 
-    let name = page.earlier_run(run.actions, &date(words, run.at));
+    let when = if run.at > 0.0 { date(words, run.at) } else { page.undated.into() };
+    let name = page.earlier_run(run.actions, &when);
     match &run.step {
         Some(step) if step.is_solved => page.earlier_answer(&step.lesson_title, step.number, &name),
         Some(step) => page.earlier_work(&step.lesson_title, step.number, &name),

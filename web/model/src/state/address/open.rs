@@ -65,6 +65,8 @@ impl State {
     /// Opens the page's first address.
     pub(crate) fn start(&mut self, fragment: String) {
         self.runs.restore_demos(std::mem::take(&mut self.visit.refused_demos));
+        self.runs.restore_runs(std::mem::take(&mut self.visit.refused_runs));
+        self.migrate_examples();
         let Some(last) = self.visit.last.take() else {
             let left_over = if fragment.is_empty() { self.left_over_place() } else { None };
             let fragment = left_over.map_or(fragment, |place| self.fragment(&place));
@@ -75,7 +77,8 @@ impl State {
             Place::parse(if fragment == last.fragment { &last.place } else { &fragment })
                 .unwrap_or_default();
         // a run that isn't stored has taken its stories with it
-        place.story.take_if(|_| last.run.is_none() && place.venue == Venue::FreePlay);
+        let has_run = last.run.is_some() || last.story_detour.is_some();
+        place.story.take_if(|_| !has_run && place.venue == Venue::FreePlay);
         self.bar.read(fragment, self.is_embedded);
         self.wants_live = last.is_live;
         self.ui.draft.replace(last.draft.clone());
@@ -273,7 +276,7 @@ impl State {
         if let Cause::Reload(last) = cause {
             self.resume(&address.place, *last);
         } else {
-            self.go_to(&address.place);
+            self.enter(&address.place);
         }
         if let Some(terminal) = address.terminal.filter(|_| self.guide.session().is_none()) {
             self.ui.terminal = terminal;
@@ -342,7 +345,7 @@ impl State {
         }
         // from another site, the browser may have come back to an earlier entry
         if place.to_string() != last.place {
-            return self.go_to(place);
+            return self.enter(place);
         }
         self.go_to_venue(&place.venue, last.step);
         if let Guide::Lesson { session, .. } = &mut self.guide {
@@ -352,7 +355,26 @@ impl State {
         if let Some(playhead) = last.in_story.filter(|_| self.guide.story_session().is_some()) {
             self.lab.return_to(playhead);
         }
+        if let Some((bookmark, done)) = &last.story_detour {
+            self.resume_detour(bookmark, *done);
+            self.show_sight(place.sight);
+        }
+        if last.is_example_playing {
+            self.play_example_on();
+        }
         last.details.restore(&mut self.ui);
+    }
+
+    /// Goes to a place. If that opens an example or another of its steps, it plays on from there.
+    fn enter(&mut self, place: &Place) {
+        let before = self.place();
+        self.go_to(place);
+
+        // choosing another view stops a story
+        let is_new_story = before.story != place.story && place.sight.is_none();
+        if is_new_story || place.story.is_none() && before.venue != place.venue {
+            self.play_example_on();
+        }
     }
 
     /// Goes to a place. Whatever is already as it says stays untouched.

@@ -113,13 +113,8 @@ impl State {
             }
             session.answers.has_acted = true;
             session.is_changed = true;
-            if self.lab.keeping.owner == Owner::Guide {
-                self.lab.keeping.owner = Owner::Reader;
-                self.lab.keeping.given = self.lab.timeline().acts_in_all();
-            }
-        } else {
-            self.lab.keeping.owner = Owner::Visitor;
         }
+        self.claim_run();
         self.ui.leave_headline();
         self.ui.has_acted_here = true;
         self.ui.knows_composer |= has_write(self.lab.timeline());
@@ -137,6 +132,19 @@ impl State {
             self.show(Level::Cluster); // only this level has room for both runs
         }
         result
+    }
+
+    /// Makes the run on the stage the visitor's work, from its present actions on.
+    fn claim_run(&mut self) {
+        let owner = match &self.guide {
+            Guide::Visitor | Guide::Rehearsal { .. } => Owner::Visitor,
+            Guide::Lesson { session, .. } if !session.is_example() => Owner::Reader,
+            Guide::Lesson { .. } | Guide::Story(_) => Owner::Guest,
+        };
+        if self.lab.keeping.owner == Owner::Guide && owner != Owner::Visitor {
+            self.lab.keeping.given = self.lab.timeline().acts_in_all();
+        }
+        self.lab.keeping.owner = owner;
     }
 
     /// Acts, and opens the tool that shows a study if that has begun one.

@@ -203,7 +203,7 @@ impl Lab {
     pub fn is_worth_keeping(&self) -> bool {
         let has_work = match self.keeping.owner {
             Owner::Guide => false,
-            Owner::Reader => self.timeline.acts_in_all() > self.keeping.given,
+            Owner::Reader | Owner::Guest => self.timeline.acts_in_all() > self.keeping.given,
             Owner::Visitor => self.has_actions() || self.timeline.has_files(),
         };
         has_work && !self.is_live()
@@ -623,6 +623,9 @@ pub enum Owner {
     /// The reader of a lesson has acted in it. It's stored with its step, and only joins the earlier
     /// runs if another one takes its place there.
     Reader,
+    /// The visitor has taken over the cluster of an example or a story. It's among the kept runs
+    /// once it has an action of theirs.
+    Guest,
     /// It's among the kept runs from the visitor's first action on.
     Visitor,
 }

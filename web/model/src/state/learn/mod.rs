@@ -84,14 +84,7 @@ impl State {
                 self.change_story(StoryMsg::Begin(story_id));
             }
             Example::File(name, step) => match self.find_step(&name, step) {
-                Some(session) => {
-                    self.open_step(session, None);
-                    // what the visitor has done here before joins their earlier runs
-                    if self.guide.clip().is_none() {
-                        self.start_step_again();
-                        self.play_clip();
-                    }
-                }
+                Some(session) => self.open_step(session, None),
                 None => self.visit_step(name, step),
             },
         }

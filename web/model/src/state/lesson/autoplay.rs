@@ -60,12 +60,25 @@ impl State {
             && self.guide.clip().is_some_and(|clip| clip.is_over(&self.lab))
     }
 
+    /// In front of a class, and in another page's slide, an example doesn't go on by itself.
+    fn waits_for_remote(&self) -> bool {
+        self.ui.presenting || self.is_embedded
+    }
+
+    /// Lets an untouched example go on from its open step, be it a file or a story.
+    pub(crate) fn play_example_on(&mut self) {
+        if self.guide.is_example() && self.guide.detour().is_none() {
+            self.autoplay.is_paused = false;
+            if !self.waits_for_remote() {
+                self.play_story_on();
+            }
+        }
+    }
+
     /// A question waits for the reader, and so does a step that doesn't play.
     pub(crate) fn is_autoplaying(&self) -> bool {
-        // in front of a class, and in another page's slide, an example waits for the remote
         let goes_on = self.guide.session().is_some_and(LessonSession::has_next_scene)
-            && !self.ui.presenting
-            && !self.is_embedded;
+            && !self.waits_for_remote();
         (self.autoplay.loops || goes_on)
             && !self.autoplay.is_paused
             && !self.is_editing()

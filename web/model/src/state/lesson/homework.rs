@@ -1,12 +1,12 @@
 //! A reader's work on a step. It's stored with that step, and joins their earlier runs if something
-//! takes its place. From there it can return to its step.
+//! takes its place. From there it can return to its step. An example's steps keep no work.
 
 use super::session::{Answers, LessonSession};
 use crate::state::{
     State,
     address::link::share_text,
     guide::Guide,
-    lab::Owner,
+    lab::{Keeping, Owner},
     storage::{
         device::Shelf,
         progress,
@@ -31,12 +31,13 @@ pub(crate) enum Removal {
 
 impl State {
     /// Stores the work on the open step. Returns false if the step doesn't keep the run on the
-    /// stage: an untouched step has no work, and a lecture or a demo leaves none behind.
+    /// stage: an untouched step has no work, and a lecture, a demo or an example leaves none.
     pub(crate) fn store_work(&mut self) -> bool {
         let Guide::Lesson { session, .. } = &mut self.guide else { return false };
         let is_changed = std::mem::take(&mut session.is_changed);
         let is_touched = is_changed || session.is_linked || session.stamp.is_some();
-        if self.ui.presenting || session.deck.is_some() || session.is_off_task() || !is_touched {
+        let keeps_work = !self.ui.presenting && session.deck.is_none() && !session.is_example();
+        if !keeps_work || session.is_off_task() || !is_touched {
             return false;
         }
 
@@ -91,7 +92,7 @@ impl State {
         let name = work::name(session);
         let work =
             self.visit.work.get(&name).cloned().or_else(|| Work::load(&*self.device, &name))?;
-        if work.fits(session) {
+        if work.fits(session) && !session.is_example() {
             return Some(work);
         }
         self.retire_work(&name, Removal::Abandoned);
@@ -100,6 +101,10 @@ impl State {
 
     /// Takes the work off its step. If it has commands of the reader, it stays among their earlier runs.
     pub(crate) fn retire_work(&mut self, name: &str, removal: Removal) {
+        if self.guide.is_example() {
+            return self.migrate_example(name);
+        }
+
         let unstored = self.visit.work.remove(name);
         let stored = Work::load(&*self.device, name);
         self.device.remove(Shelf::Lasting, name);
@@ -109,8 +114,8 @@ impl State {
 
     fn add_to_runs(&mut self, work: Option<Work>, removal: Removal) {
         let Some(session) = self.guide.session() else { return };
-        let Some(work) = work.filter(|work| work.answers.has_acted) else { return };
-        let Some(text) = work.bookmark.text() else { return };
+        let Some(work) = work else { return };
+        let Some(text) = work.own_text() else { return };
 
         let run = Run::Text(text.into());
         if work.fits(session) {
@@ -130,6 +135,14 @@ impl State {
     /// Keeps the work on the open step before its run leaves the stage: with the step, or else among
     /// the earlier runs.
     pub(crate) fn leave_work(&mut self) {
+        if self.guide.is_example() {
+            if self.lab.is_worth_keeping() {
+                self.runs.put_aside(vec![(self.lab.timeline().clone(), self.lab.keeping)]);
+            }
+            self.lab.keeping = Keeping::default();
+            return;
+        }
+
         let Some(session) = self.guide.session().filter(|it| !it.is_off_task()) else { return };
         let answers = session.answers.clone();
         if !self.store_work() && self.lab.is_worth_keeping() {
@@ -141,7 +154,7 @@ impl State {
 
     /// If the reader's run has just been replaced, offers to bring it back with these answers.
     pub(crate) fn set_homework_aside(&mut self, answers: Answers) {
-        if !self.lab.replaced.is_empty() {
+        if !self.lab.replaced.is_empty() && !self.guide.is_example() {
             let (timeline, _) = self.lab.replaced.remove(0);
             self.keep_with_origin(Run::new(Cow::Owned(timeline)), answers, Removal::Replaced);
         }
@@ -162,7 +175,8 @@ impl State {
     /// Returns the step that a kept run comes from, with its answers then, unless it has changed.
     pub(crate) fn step_of_run(&self, id: u32) -> Option<LessonSession> {
         let origin = self.runs.get(id)?.origin.as_ref()?;
-        let session = self.find_step(&origin.lesson, origin.step).filter(|it| origin.fits(it))?;
+        let session = self.find_step(&origin.lesson, origin.step);
+        let session = session.filter(|it| origin.fits(it) && !it.is_example())?;
         // the run opens paused, so the reader's next command starts the clock
         Some(LessonSession {
             answers: Answers { waits: true, ..origin.answers.clone() },

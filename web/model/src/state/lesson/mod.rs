@@ -16,6 +16,7 @@ use super::{
     learn::library,
     msg::LessonMsg,
     storage::{
+        device::Shelf,
         progress,
         work::{self, Work, name_in_address},
     },
@@ -212,6 +213,7 @@ impl State {
     }
 
     /// Opens a step as it was `before_reload`, or with the reader's work on it, or else untouched.
+    /// An example's step has no stored work.
     pub(super) fn open_step(&mut self, session: LessonSession, before_reload: Option<Work>) {
         // the next step may continue with the cluster of a solved task
         if let Some(open) = self.guide.session() {
@@ -228,7 +230,8 @@ impl State {
             .iter()
             .chain(&stored)
             .filter(|work| !plays || work.answers.has_acted || work.answers.plan.is_some());
-        if !kept.any(|work| work.resume(session, lab)) {
+        let resumed = kept.find(|work| work.resume(session, lab));
+        if resumed.is_none() {
             if before.is_some_and(|before| before.hands_over_to(session)) {
                 session.answers.since = lab.timeline().cursor();
                 lab.play();
@@ -242,6 +245,9 @@ impl State {
             }
         }
         session.show(&mut self.ui);
+        if let Some(work) = resumed.filter(|_| self.guide.is_example()) {
+            self.resume_guest_run(&work.bookmark);
+        }
         self.withdraw_offer_of_open_work();
         if !self.is_editing() {
             self.play_clip();
@@ -412,7 +418,12 @@ impl State {
 
     fn forget_lessons(&mut self) {
         progress::forget(&*self.device);
-        work::forget(&*self.device);
+        // an example's run may still be waiting there for room among the runs
+        for name in work::stored_names(&*self.device) {
+            if !self.runs.is_stored_as(&name) {
+                self.device.remove(Shelf::Lasting, &name);
+            }
+        }
         self.visit.work.clear();
         self.runs.withdraw_offers(|_| true);
         self.library.progress = Default::default();

@@ -6,7 +6,6 @@ use super::{
     runs::{Kept, Run, Runs},
 };
 use crate::state::{demo::deck::Deck, lab::Keeping};
-use engine::base::hash::sum::fnv1a;
 use serde::{Deserialize, Serialize};
 use std::rc::Rc;
 
@@ -88,16 +87,10 @@ impl Runs {
     /// Takes them back after a reload.
     pub fn restore_demos(&mut self, refused: Vec<RefusedDemo>) {
         for RefusedDemo { text, replaces } in refused {
-            let mut demos = self.all.iter().filter(|kept| kept.demo.is_some() && kept.is_stored);
-            let older = replaces.and_then(|sum| demos.find(|it| self.stored_sum(it) == Some(sum)));
-            let id = older.map(|kept| kept.id);
+            let id = self.stored_with(replaces);
             if let Some(deck) = Deck::parse(&text) {
                 self.note_demo(Rc::new(deck), &text, id);
             }
         }
-    }
-
-    fn stored_sum(&self, kept: &Kept) -> Option<u64> {
-        Some(fnv1a(self.device.get(Shelf::Lasting, &kept.stored_name())?.as_bytes()))
     }
 }

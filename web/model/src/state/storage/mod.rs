@@ -13,6 +13,7 @@
 
 pub mod demos;
 pub mod device;
+mod examples;
 pub mod progress;
 pub mod runs;
 pub(super) mod save;

@@ -7,7 +7,8 @@
 use super::{
     demos::KeptDemo,
     device::{Device, NotStored, Shelf},
-    work::Origin,
+    examples::is_released_example,
+    work::{Origin, WORK, Work},
 };
 use crate::{
     stable_sort::Order,
@@ -18,7 +19,8 @@ use crate::{
         lesson::session::LessonSession,
     },
 };
-use engine::{lab::script::share::is_same_work, sim::timeline::Timeline};
+use engine::{base::hash::sum::fnv1a, lab::script::share::is_same_work, sim::timeline::Timeline};
+use serde::{Deserialize, Serialize};
 use std::{borrow::Cow, cmp::Reverse, rc::Rc};
 
 /// A run that can be restored, with all its branches.
@@ -26,7 +28,7 @@ use std::{borrow::Cow, cmp::Reverse, rc::Rc};
 pub struct Kept {
     /// Each tab makes up its own IDs, also for the runs that it finds stored. So two tabs never write to the same run.
     pub id: u32,
-    /// When the run was last changed, in milliseconds since 1970.
+    /// When the run was last changed, in milliseconds since 1970, or 0 if that isn't known.
     pub at: f64,
     /// The number of actions in the run.
     pub actions: usize,
@@ -41,6 +43,17 @@ pub struct Kept {
     pub origin: Option<Origin>,
     /// For an edited demo.
     pub demo: Option<KeptDemo>,
+}
+
+/// A run that the lasting shelf has refused. The visit takes it through a reload.
+#[derive(Serialize, Deserialize)]
+pub struct RefusedRun {
+    /// The packed share text.
+    run: String,
+    at: u64,
+    origin: Option<Origin>,
+    /// The checksum of what that shelf still has of the run.
+    replaces: Option<u64>,
 }
 
 /// What a menu shows of a [`Kept`] run.
@@ -118,12 +131,16 @@ impl Kept {
         format!("{}{}", if self.demo.is_some() { DEMO } else { RUN }, self.id)
     }
 
-    fn read(device: &dyn Device, name: String) -> Option<Kept> {
+    pub(super) fn read(device: &dyn Device, name: String) -> Option<Kept> {
         let stored = device.get(Shelf::Lasting, &name)?;
         let is_demo = name.starts_with(DEMO);
         let (at, actions, text, details) = if name == OLD {
             // an older version of the page kept only one run
             (0, count_actions(&stored), stored.clone(), "")
+        } else if name.starts_with(WORK) {
+            // an older version kept an example's run with its step, without a date
+            let text = Work::load(device, &name)?.own_text()?;
+            (0, count_actions(&text), text, "")
         } else if is_demo && !stored.contains('\n') {
             // an older version kept one demo of each run, without a date
             (0, 0, unpack_kept(&stored)?, "")
@@ -141,6 +158,7 @@ impl Kept {
             None
         };
 
+        let origin: Option<Origin> = serde_json::from_str(details).ok();
         let text: Rc<str> = text.into();
         Some(Kept {
             id: device.random(),
@@ -150,7 +168,7 @@ impl Kept {
             found: Some((name, text)),
             is_stored: true,
             is_work: false,
-            origin: serde_json::from_str(details).ok(),
+            origin: origin.filter(|origin| !is_released_example(&origin.lesson)),
             demo,
         })
     }
@@ -205,7 +223,7 @@ pub struct Runs {
 impl Runs {
     /// Reads the runs of earlier visits, and offers the one that was last open in this tab, or else the newest.
     pub fn load(device: Rc<dyn Device>) -> Runs {
-        let names = device.names(Shelf::Lasting).into_iter();
+        let names = device.names(Shelf::Lasting).into_iter().filter(|it| !it.starts_with(WORK));
         let mut all: Vec<Kept> = names.filter_map(|name| Kept::read(&*device, name)).collect();
         let own = device.get(Shelf::Tab, OWN).map(|id| format!("{RUN}{id}"));
         let is_own = |kept: &Kept| kept.found.as_ref().map(|(name, _)| name) == own.as_ref();
@@ -218,7 +236,7 @@ impl Runs {
         self.follow_moved_demos();
         for name in self.device.names(Shelf::Lasting) {
             let is_run = name.starts_with(RUN) || name.starts_with(DEMO);
-            if !is_run || self.all.iter().any(|kept| kept.stored_name() == name) {
+            if !is_run || self.is_stored_as(&name) {
                 continue;
             }
 
@@ -231,6 +249,11 @@ impl Runs {
                 self.all.insert(older.unwrap_or(self.all.len()), new);
             }
         }
+    }
+
+    /// Returns true if a kept run is stored under this name.
+    pub fn is_stored_as(&self, name: &str) -> bool {
+        self.all.iter().any(|kept| kept.stored_name() == name)
     }
 
     pub fn get(&self, id: u32) -> Option<&Kept> {
@@ -333,6 +356,51 @@ impl Runs {
         }
     }
 
+    /// Keeps runs without an offer, because they haven't replaced the visitor's own.
+    pub fn put_aside(&mut self, runs: Vec<(Timeline, Keeping)>) {
+        let offered = self.offered;
+        self.put_away(runs);
+        self.offered = offered;
+    }
+
+    /// Returns the runs that would be lost with the page, apart from demos, oldest first.
+    pub fn refused_runs(&self) -> Vec<RefusedRun> {
+        let refused = self.all.iter().rev().filter(|it| it.demo.is_none() && it.is_fleeting());
+        let refused = refused.filter_map(|kept| {
+            Some(RefusedRun {
+                run: pack_to_keep(kept.text()?),
+                at: kept.at as u64,
+                origin: kept.origin.clone(),
+                replaces: self.stored_sum(kept),
+            })
+        });
+        refused.collect()
+    }
+
+    /// Takes them back after a reload.
+    pub fn restore_runs(&mut self, refused: Vec<RefusedRun>) {
+        for RefusedRun { run, at, origin, replaces } in refused {
+            let Some(text) = unpack_kept(&run) else { continue };
+            let keeping = Keeping { id: self.stored_with(replaces), ..Keeping::default() };
+            let actions = count_actions(&text);
+            self.note(Run::Text(text.into()), actions, keeping);
+            self.all[0].at = at as f64;
+            self.all[0].origin = origin;
+        }
+    }
+
+    /// Returns the checksum of what the lasting shelf has of a run.
+    pub(super) fn stored_sum(&self, kept: &Kept) -> Option<u64> {
+        Some(fnv1a(self.device.get(Shelf::Lasting, &kept.stored_name())?.as_bytes()))
+    }
+
+    /// Returns the ID of the stored run that has this checksum.
+    pub(super) fn stored_with(&self, sum: Option<u64>) -> Option<u32> {
+        let sum = sum?;
+        let has_sum = |kept: &&Kept| kept.is_stored && self.stored_sum(kept) == Some(sum);
+        self.all.iter().find(has_sum).map(|kept| kept.id)
+    }
+
     /// Connects a run that was just opened to the kept one with this ID, or else to one with the same actions. Going on with it then
     /// makes no copy.
     pub fn recognize(&mut self, lab: &mut Lab, id: Option<u32>) {
@@ -352,7 +420,7 @@ impl Runs {
     }
 }
 
-fn count_actions(text: &str) -> usize {
+pub(super) fn count_actions(text: &str) -> usize {
     text.lines().filter(|line| line.starts_with('@')).count()
 }
 

@@ -2,7 +2,7 @@
 
 use super::{
     device::NotStored,
-    runs::{DemoLabel, EarlierRun, Kept, Run, StepLabel},
+    runs::{DemoLabel, EarlierRun, Run, StepLabel},
     visit::{Details, LastSeen},
     work::{Bookmark, Origin, Work},
 };
@@ -31,6 +31,7 @@ pub(crate) struct Saved {
     pub refusal: Option<NotStored>,
     /// The last warning that work may get lost.
     warning: Option<Noticed>,
+    is_warning_closed: bool,
 }
 
 impl State {
@@ -49,12 +50,14 @@ impl State {
     pub fn is_fleeting(&self) -> bool {
         self.own_run().timeline().has_files()
             || self.saved.warning == Some(Noticed::TooLong)
-            || self.runs.all.iter().any(Kept::is_fleeting)
+            || self.runs.all.iter().any(|kept| {
+                // a frame can't show the warning, and mustn't hold up the page around it
+                kept.is_fleeting() && (!self.is_embedded || kept.text().is_none())
+            })
             || self.refused_work().is_some()
     }
 
     fn refused_work(&self) -> Option<NotStored> {
-        // a frame can't show the warning, and mustn't hold up the page around it
         self.saved.refusal.filter(|_| {
             !self.is_embedded && self.visit.work.values().any(|work| work.answers.has_acted)
         })
@@ -84,6 +87,9 @@ impl State {
         match self.guide.below_story() {
             _ if self.is_arriving() => None,
             Guide::Visitor | Guide::Story(_) => self.runs.offered,
+            Guide::Lesson { session, .. } if session.is_example() && !self.ui.presenting => {
+                self.runs.offered
+            }
             Guide::Lesson { session, .. } if !self.ui.presenting => {
                 self.offered_demo().or(self.runs.offered_at(session))
             }
@@ -125,6 +131,7 @@ impl State {
         }
         let refusal = self.runs.store(self.own_run().keeping.id).err().or(self.refused_work());
         self.visit.refused_demos = self.runs.refused_demos();
+        self.visit.refused_runs = self.runs.refused_runs();
         let is_about_demo = self.is_refusal_about_demo();
         if std::mem::take(&mut self.saved.has_new_edits) && is_about_demo {
             // each edit adds to what would be lost
@@ -157,13 +164,33 @@ impl State {
         has_only_demos || refused.iter().any(|kept| Some(kept.id) == self.open_demo())
     }
 
-    /// Shows each warning only once, and only as long as it's true.
+    /// Shows a warning when it's new, and only as long as it's true.
     fn warn_once(&mut self, warning: Option<Noticed>) {
         let old = std::mem::replace(&mut self.saved.warning, warning.clone());
         match warning {
             _ if warning == old => {}
-            Some(warning) => self.ui.warn(warning),
+            Some(warning) => {
+                self.saved.is_warning_closed = false;
+                self.ui.warn(warning);
+            }
             None => _ = self.ui.notice.take_if(|notice| Some(&notice.what) == old.as_ref()),
+        }
+    }
+
+    /// Shows the warning again once another notice or a presentation no longer takes its place.
+    pub(crate) fn repeat_warning(&mut self) {
+        if self.ui.notice.is_none()
+            && !self.ui.presenting
+            && !self.saved.is_warning_closed
+            && let Some(warning) = self.saved.warning.clone()
+        {
+            self.ui.warn(warning);
+        }
+    }
+
+    pub(crate) fn close_notice(&mut self) {
+        if let Some(notice) = self.ui.notice.take() {
+            self.saved.is_warning_closed |= Some(notice.what) == self.saved.warning;
         }
     }
 
@@ -173,6 +200,8 @@ impl State {
         let lab = interrupted.and_then(|back| back.lab.as_ref()).unwrap_or(&self.lab);
         let playhead = interrupted.map_or(lab.clock.playhead(lab.timeline()), |back| back.playhead);
         let own = self.own_run();
+        let detour = self.guide.story_session().and_then(|session| session.detour);
+        let on_stage = self.lab.clock.playhead(self.lab.timeline());
         LastSeen {
             fragment: self.bar.fragment.clone(),
             place: self.place().to_string(),
@@ -187,11 +216,7 @@ impl State {
                 None,
             ),
             is_live: own.is_live(),
-            // a story opens untouched, so its detour is offered
-            offers_run: self.runs.offered.is_some()
-                || interrupted.is_some()
-                    && self.guide.detour().is_some()
-                    && self.lab.is_worth_keeping(),
+            offers_run: self.runs.offered.is_some(),
             draft: if own.timeline().has_files() {
                 String::new()
             } else {
@@ -201,9 +226,13 @@ impl State {
                 .session()
                 .and_then(|session| Work::new(&*self.device, session, lab, playhead)),
             looked_up_from: guide.session().and_then(|session| session.looked_up_from.clone()),
-            in_story: interrupted
-                .filter(|_| self.guide.detour().is_none())
-                .map(|_| self.lab.clock.playhead(self.lab.timeline())),
+            in_story: (interrupted.is_some() && detour.is_none()).then_some(on_stage),
+            story_detour: detour.and_then(|done| {
+                Some((Bookmark::new(&*self.device, &self.lab, on_stage, None)?, done))
+            }),
+            is_example_playing: self.guide.is_example()
+                && self.guide.detour().is_none()
+                && self.is_playing(),
             details: Details::new(&self.ui, own.timeline().has_files()),
         }
     }

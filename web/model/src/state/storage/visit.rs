@@ -4,6 +4,7 @@
 use super::{
     demos::RefusedDemo,
     device::{Device, Entry, Shelf},
+    runs::RefusedRun,
     work::{Bookmark, Work},
 };
 use crate::state::{
@@ -31,6 +32,7 @@ pub struct Visit {
     /// Work that isn't on the lasting shelf, by name: it came in a link, or the browser refused it.
     pub work: BTreeMap<String, Work>,
     pub refused_demos: Vec<RefusedDemo>,
+    pub refused_runs: Vec<RefusedRun>,
     /// The page when the visit was last stored.
     pub last: Option<LastSeen>,
 }
@@ -60,6 +62,11 @@ pub struct LastSeen {
     pub looked_up_from: Option<(String, usize)>,
     /// The playhead in the open story.
     pub in_story: Option<Playhead>,
+    /// That story's run, if the visitor has taken it over, and how many of its steps had happened.
+    pub story_detour: Option<(Bookmark, usize)>,
+    /// The open example was going from step to step by itself.
+    #[serde(default)]
+    pub is_example_playing: bool,
     pub details: Details,
 }
 
@@ -128,10 +135,18 @@ impl Visit {
         serde_json::from_str(&device.get(Shelf::Tab, &format!("{VISIT}{id}"))?).ok()
     }
 
-    pub fn store(&self, device: &dyn Device) {
+    pub fn store(&mut self, device: &dyn Device) {
         let name = format!("{VISIT}{}", self.id);
-        let text = serde_json::to_string(self).expect("it's plain data");
-        if device.set(Shelf::Tab, &name, &text).is_err() {
+        let store = |visit: &Visit| {
+            device.set(Shelf::Tab, &name, &serde_json::to_string(visit).expect("it's plain data"))
+        };
+        if store(self).is_ok() {
+            return;
+        }
+
+        // the open run matters most, and may fit without the others
+        self.refused_runs.clear();
+        if store(self).is_err() {
             // a reload must not pass off an older state as the newest; without one, the page offers the kept run
             device.remove(Shelf::Tab, &name);
         }

@@ -41,6 +41,9 @@ pub struct Bookmark {
     plug: Option<u64>,
     #[serde(default)]
     clicks: Vec<Click>,
+    /// The run has an action of the visitor's.
+    #[serde(default)]
+    pub has_work: bool,
 }
 
 impl Bookmark {
@@ -62,6 +65,7 @@ impl Bookmark {
             transcript: lab.terminals.transcript(&|text| device.translate(text)),
             plug: lab.composer.member.map(|id| id.0),
             clicks: lab.clicks.clone(),
+            has_work: lab.is_worth_keeping(),
         })
     }
 
@@ -131,6 +135,11 @@ impl Work {
     /// The browser refuses.
     pub fn store(&self, device: &dyn Device, name: &str) -> Result<(), NotStored> {
         device.set(Shelf::Lasting, name, &serde_json::to_string(self).expect("it's plain data"))
+    }
+
+    /// Returns the run's share text if the reader has acted in it.
+    pub fn own_text(&self) -> Option<String> {
+        if self.answers.has_acted { self.bookmark.text() } else { None }
     }
 
     /// Returns false if the step has other commands or another bet by now.
@@ -221,11 +230,9 @@ pub fn old_names(session: &LessonSession) -> Vec<String> {
     addresses.map(|address| format!("{WORK}{address}")).collect()
 }
 
-/// Removes the work on all steps.
-pub fn forget(device: &dyn Device) {
-    for name in device.names(Shelf::Lasting).iter().filter(|name| name.starts_with(WORK)) {
-        device.remove(Shelf::Lasting, name);
-    }
+/// Returns the names under which the browser has work.
+pub fn stored_names(device: &dyn Device) -> Vec<String> {
+    device.names(Shelf::Lasting).into_iter().filter(|name| name.starts_with(WORK)).collect()
 }
 
 /// Returns a checksum of the step's cluster, bet and goal. Other wording and another language leave it as it is.
@@ -289,4 +296,4 @@ pub(super) fn solved_tasks(device: &dyn Device) -> Vec<String> {
 }
 
 const EARLIER_GOALS: &str = include_str!("earlier-goals.txt");
-const WORK: &str = "etcdscope-work-";
+pub(super) const WORK: &str = "etcdscope-work-";

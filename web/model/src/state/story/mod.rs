@@ -9,6 +9,7 @@ use super::{
     guide::{Guide, Interrupted, StorySession},
     lab::{Lab, clock::pace::story_step_ms},
     msg::StoryMsg,
+    storage::work::Bookmark,
     ui::{Sight, level::Level},
 };
 use cursor::StoryCursor;
@@ -28,10 +29,8 @@ impl State {
                     self.open_story(Plot::Example { story_id, member });
                 }
                 // a teacher goes from step to step with the remote
-                if let Guide::Story(session) = &mut self.guide
-                    && !self.ui.presenting
-                {
-                    session.due_ms = Some(UNTIMED);
+                if !self.ui.presenting {
+                    self.play_story_on();
                 }
             }
             (StoryMsg::Close, _) => {
@@ -43,6 +42,24 @@ impl State {
             (StoryMsg::Back, Some(cursor)) => cursor.turn(false, &mut self.lab),
             (StoryMsg::Why, Some(cursor)) => cursor.shows_why ^= true,
             (StoryMsg::Go(_) | StoryMsg::Next | StoryMsg::Back | StoryMsg::Why, None) => {}
+        }
+    }
+
+    /// Lets the open story play by itself, once its step has been read.
+    pub(super) fn play_story_on(&mut self) {
+        if let Guide::Story(session) = &mut self.guide {
+            session.due_ms = Some(UNTIMED);
+        }
+    }
+
+    /// Returns to the run in which the visitor had taken over the open story before a reload.
+    pub(super) fn resume_detour(&mut self, bookmark: &Bookmark, done: usize) {
+        if let Guide::Story(session) = &mut self.guide
+            && session.back.lab.is_some()
+            && bookmark.open(&mut self.lab)
+        {
+            session.detour = Some(done);
+            self.resume_guest_run(bookmark);
         }
     }
 
@@ -126,12 +143,7 @@ impl State {
         let StorySession { back, .. } = *session;
         self.guide = back.guide;
         match back.lab {
-            Some(lab) => {
-                // a detour joins the earlier runs, but it hasn't replaced yours
-                let offered = self.runs.offered;
-                self.runs.put_away(std::mem::replace(&mut self.lab, lab).close());
-                self.runs.offered = offered;
-            }
+            Some(lab) => self.runs.put_aside(std::mem::replace(&mut self.lab, lab).close()),
             None => self.lab.return_to(back.playhead),
         }
         self.lab.clock.playback.jump();

@@ -136,6 +136,8 @@ words! {
             1 => "{when}, {actions} command",
             _ => "{when}, {actions} commands",
         };
+        /// In place of the date, which an earlier release hasn't stored.
+        undated: "An earlier visit";
         earlier_work(lesson: &str, step: usize, run: &str): "Step {step} of “{lesson}” · {run}";
         earlier_answer(lesson: &str, step: usize, run: &str): "Step {step} of “{lesson}”, solved · {run}";
         save: "Save as a file";

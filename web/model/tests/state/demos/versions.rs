@@ -161,6 +161,7 @@ fn a_full_storage_loses_neither_the_kept_edits_nor_the_new_ones() {
     tab.lesson(LessonMsg::Leave);
     tab.make_demo();
     assert_eq!(tab.deck().title, "Refused");
+    assert_eq!(tab.notice(), Some(Noticed::DemoNotKept));
 
     tab.window.profile.refusal.set(None);
     tab.send(Msg::Remember);

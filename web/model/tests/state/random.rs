@@ -87,6 +87,16 @@ impl Visitor {
             msg => format!("{msg:?}").chars().take(80).collect(),
         });
 
+        // an example offers any earlier run, which then becomes the visitor's own
+        if let Msg::BringBack(Some(id)) = msg
+            && self.tab.state.guide.is_example()
+            && let Some(text) = self.tab.state.runs.get(id).and_then(|kept| kept.text())
+        {
+            let actions = text.lines().filter(|line| line.starts_with('@'));
+            let lines = actions.filter_map(|line| line.splitn(3, ' ').nth(2));
+            self.asked.extend(lines.map(|line| without_endpoints(line).to_string()));
+        }
+
         let is_command =
             matches!(msg, Msg::Run(_) | Msg::Type(..) | Msg::Gesture(GestureMsg::Run(_)));
         let before = is_command.then(|| self.reachable_actions());
@@ -287,8 +297,7 @@ impl Visitor {
         let mut asked = self.asked.clone();
         for act in (0..timeline.branches().len()).flat_map(|branch| timeline.own_acts(branch)) {
             let line = print::action(&act.action);
-            let bare = line.split(" --endpoints").next().unwrap_or(&line);
-            let at = asked.iter().position(|it| it == bare);
+            let at = asked.iter().position(|it| it == without_endpoints(&line));
             asked.swap_remove(at.unwrap_or_else(|| panic!("the visitor didn't ask for `{line}`")));
         }
     }
@@ -328,6 +337,10 @@ impl Visitor {
                 && state.ui.learn.is_none()
         );
     }
+}
+
+fn without_endpoints(line: &str) -> &str {
+    line.split(" --endpoints").next().unwrap_or(line)
 }
 
 /// Makes a visit, and returns who was in charge at its end.

@@ -419,6 +419,7 @@ impl World {
 
     /// Removes a process that has ended in this way, and breaks its clients' connections.
     pub(super) fn remove_process(&mut self, member: MachineId, end: trace::Machine) {
+        self.keep_configuration(member);
         let machine = self.machine_mut(member);
         machine.server = None;
         machine.failpoint = None;

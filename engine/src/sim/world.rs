@@ -9,7 +9,7 @@ use super::{
     Scenario, Trace, What,
     clients::Members,
     network::{connections::Connections, peers, prober::Prober, transport::Pipelines},
-    process::clusters::Origin,
+    process::{clusters::Origin, configuration::KnownConfiguration},
 };
 use crate::{
     base::{Digest, MachineId, Sink, SmallMap, Time},
@@ -49,6 +49,10 @@ pub struct World {
     pub(super) ended_peers: SmallMap<(MachineId, MachineId), Time>,
     /// For the machines whose cluster began with a member alone. Only observers read it.
     pub(super) origins: SmallMap<MachineId, Origin>,
+    /// The restored directory that each machine was started from. It only helps to read commands.
+    pub(super) data_dirs: SmallMap<MachineId, String>,
+    /// What the members that have ended knew about the configuration. Only observers read it.
+    pub(super) last_known: Option<KnownConfiguration>,
     pub(super) queue: Queue,
     pub(super) next_packet: PacketId,
     /// The number of the current moment.
@@ -83,6 +87,8 @@ impl World {
             probers: SmallMap::new(),
             ended_peers: SmallMap::new(),
             origins: SmallMap::new(),
+            data_dirs: SmallMap::new(),
+            last_known: None,
             queue: Queue::default(),
             now: Time(0),
             next_packet: 1,

@@ -27,13 +27,15 @@ use crate::{
     base::{MachineId, NONE, NodeId, Release, Rng, Time},
     etcd::{raft::RawNode, wal::Wal},
 };
+use std::hash::{Hash, Hasher};
 
 /// An etcd process: everything that a crash destroys. The disk is kept outside, because it survives.
 #[derive(Clone, Hash, Debug)]
 pub struct EtcdServer {
     pub(super) id: NodeId,
-    /// The machine that the process runs on. Its name and addresses follow from this.
+    /// The machine that the process runs on. Its addresses follow from this.
     pub(super) machine: MachineId,
+    pub(super) name: NameFlag,
     pub(super) cluster_id: u64,
     pub(super) release: &'static Release,
     /// How long a request may take (etcd `ServerConfig.ReqTimeout`).
@@ -80,6 +82,19 @@ pub struct EtcdServer {
     pub(super) read_mode: ReadMode,
 }
 
+/// `--name`. Without it, a member has the name of its machine.
+#[derive(Clone, Default, Debug)]
+pub(super) struct NameFlag(pub Option<String>);
+
+/// A missing flag adds nothing, so a run without it keeps the digest that it was saved with.
+impl Hash for NameFlag {
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        if let Some(name) = &self.0 {
+            name.hash(state);
+        }
+    }
+}
+
 /// How often a server has checked for a leader.
 #[derive(Clone, Default, Hash, Debug)]
 pub(super) struct LeaderChecks {
@@ -92,6 +107,11 @@ impl EtcdServer {
     /// Takes random numbers from `rng` from now on.
     pub fn reseed(&mut self, rng: Rng) {
         self.node.raft.reseed(rng);
+    }
+
+    /// Sets the name that the process publishes when it starts.
+    pub(crate) fn set_name(&mut self, name: Option<&str>) {
+        self.name = NameFlag(name.map(String::from));
     }
 
     /// Starts the process. It first publishes its name and addresses to the cluster (etcd `Start`).
@@ -139,7 +159,7 @@ impl EtcdServer {
         if !is_closing || matches!(input, Input::DiskDone(_) | Input::DiskFailed(..)) {
             self.take_in(&mut cx, input)?;
         }
-        if more || is_closing {
+        if more || self.stopping == Some(Stopping::Closing) {
             self.drain_raft_traces(&mut cx);
         } else {
             self.drive(&mut cx).inspect_err(|_| self.drain_raft_traces(&mut cx))?;
@@ -244,6 +264,7 @@ impl EtcdServer {
     fn timer(&mut self, cx: &mut Cx<'_>, timer: TimerToken) -> Result<(), Fatal> {
         let store = &self.applied.store;
         match timer.what {
+            Timer::Deadline if self.is_hand_over_timer(timer) => self.check_hand_over(cx),
             Timer::Deadline => self.give_up(cx, GiveUp::TimedOut(timer)),
             Timer::RetryReadIndex => self.reads.retry(cx, &mut self.node)?,
             Timer::EndReadIndex => self.reads.fail_round(cx, &mut self.node, RpcError::Timeout)?,

@@ -99,6 +99,7 @@ impl EtcdServer {
             limits: &self.limits,
             lead_elected: &self.lead_elected,
             machine: self.machine,
+            name: self.name.0.as_deref(),
         }
     }
 }
@@ -117,6 +118,7 @@ pub(crate) struct Proposer<'a> {
     limits: &'a Limits,
     lead_elected: &'a Option<Time>,
     pub(super) machine: MachineId,
+    pub(super) name: Option<&'a str>,
 }
 
 impl Proposer<'_> {

@@ -15,7 +15,7 @@ pub struct TimerToken {
 /// The purpose of a timer.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum Timer {
-    /// End the wait of a request.
+    /// End the wait of a request, or that of a stopping leader for its successor.
     Deadline,
     /// Ask the leader for its commit index again.
     RetryReadIndex,

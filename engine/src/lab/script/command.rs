@@ -201,7 +201,7 @@ impl Command {
         if let Command::Act(Action::Start { member }) = self {
             return Ok(vec![member_action::again(world, MemberAction::Start, *member)]);
         }
-        Ok(self.actions())
+        Ok(self.actions().into_iter().map(|it| world.without_own_directory(it)).collect())
     }
 
     /// Returns the command's actions. There are none if the command changes nothing or only lets time pass. There are

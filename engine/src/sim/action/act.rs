@@ -86,7 +86,10 @@ impl World {
             Action::Start { member } => self.begin_replacement(member, Default::default()),
             Action::Replace { member, how } => self.begin_replacement(member, how),
             Action::Shutdown { member } => self.input(member, Input::Terminate),
-            Action::RestartFrom { member, dir } => self.boot_from(member, &dir),
+            Action::RestartFrom { member, dir } => {
+                self.take_directory(member, &dir);
+                self.start_process(member);
+            }
             Action::Corrupt { member } => self.corrupt(member),
             Action::ProposeConfChange { member, changes, transition } => {
                 let change = check::conf_change(self, &changes, transition);
@@ -142,6 +145,7 @@ impl World {
             machine.forgot = Some(moment);
         }
         machine.wipe(state, initial_cluster);
+        self.data_dirs.remove(&member);
         self.trace(member, trace::Machine::DiskReplaced { bytes, state });
     }
 

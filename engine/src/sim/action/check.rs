@@ -68,6 +68,12 @@ pub(crate) fn check_action(world: &World, action: &Action) -> Result<(), ActionE
                 check_down(world, *member)?.has_to_join() && world.known_at(*member).is_none();
             if is_unknown { Err(ActionError::NotAdded { member: *member }) } else { Ok(()) }
         }
+        Action::Replace { member, how } if let Some(dir) = how.data_dir() => {
+            check_directory(world, *member, dir)
+        }
+        Action::Replace { member, how } if how.is_forced() => {
+            check_force_new_cluster(world, *member)
+        }
         Action::Replace { member, .. } => match world.machine(*member) {
             None => check_start(world, *member),
             Some(machine) if machine.is_up() => {
@@ -124,11 +130,7 @@ pub(crate) fn check_action(world: &World, action: &Action) -> Result<(), ActionE
             Some(_) => Ok(()),
             None => Err(ActionError::NoValue { member: *member }),
         },
-        Action::RestartFrom { member, dir } => {
-            check_down(world, *member)?;
-            let exists = !foreign_files::directory(world, dir).is_empty();
-            if exists { Ok(()) } else { Err(ActionError::NoSuchDirectory { dir: dir.clone() }) }
-        }
+        Action::RestartFrom { member, dir } => check_directory(world, *member, dir),
         Action::FsyncFails { member } | Action::DiskFull { member, .. } => {
             check_member(world, *member)
         }
@@ -329,6 +331,13 @@ fn check_flip(
 fn check_force_new_cluster(world: &World, member: MachineId) -> Result<(), ActionError> {
     let has_log = check_down(world, member)?.has_log();
     if has_log { Ok(()) } else { Err(ActionError::NoLog { member }) }
+}
+
+/// Checks that a member is down, and that a client has restored this directory.
+fn check_directory(world: &World, member: MachineId, dir: &str) -> Result<(), ActionError> {
+    check_down(world, member)?;
+    let exists = !foreign_files::directory(world, dir).is_empty();
+    if exists { Ok(()) } else { Err(ActionError::NoSuchDirectory { dir: dir.into() }) }
 }
 
 fn check_range(min: Time, max: Time) -> Result<(), ActionError> {

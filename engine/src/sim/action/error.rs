@@ -48,7 +48,9 @@ decisions! {
                 next, next, peer_url(*next), next),
         NoSuchCertificate = text!("only a member's certificate can have the wrong name, and only a client's can be missing"),
         NoValue { member: MachineId } = text!("{} has no value in its database yet: put a key first", member),
-        NoSuchDirectory { dir: String } = text!("there's no data directory at {}: create it with `etcdutl snapshot restore FILE --data-dir={}`", dir, dir),
+        NoSuchDirectory { dir: String } =
+            text!("there's no data directory at {}: create it with `etcdutl snapshot restore FILE --data-dir={}`. \
+                A member's own directory is /var/lib/etcd", dir, dir),
         TooManyMachines = text!("there have been {} machines already, and there's no room for more", World::MACHINES_MAX),
         TooManyMembers = text!("a cluster can have at most {} members: run `member remove` first", Scenario::MEMBERS_MAX),
         WasRemoved { member: MachineId } =
@@ -56,7 +58,7 @@ decisions! {
         NoSuchChange { error: ConfChangeError } = text!("this change isn't possible: {}", error),
         NothingThere { member: MachineId, offset: u64, len: u64 } = match len {
             0 => text!("{} has no such file", member),
-            len => text!("there's no byte {}: the file has {} bytes", offset, len),
+            len => text!("there's no byte {}: the file has {} {byte|bytes}", offset, len),
         },
         RecordIsFull { moments: MomentId } =
             text!("the recording is full, with {} moments. Go back in time and continue from there, or start again with \

@@ -5,6 +5,7 @@
 //! Observers forget what they knew, and earlier packets never arrive. A scenario doesn't contain a visitor's own files, so a run
 //! with them has no share text.
 
+use super::paths::components;
 use crate::{
     base::{Bytes, DiskOp, MachineId},
     etcd::{
@@ -42,14 +43,26 @@ impl World {
         (world, start)
     }
 
-    /// Starts a process from a restored directory, as after a change of `--data-dir` in its manifest.
-    pub(crate) fn boot_from(&mut self, member: MachineId, dir: &str) {
+    /// Replaces a machine's disk with a restored directory, as a change of `--data-dir` does.
+    pub(crate) fn take_directory(&mut self, member: MachineId, dir: &str) {
         let files = directory(self, dir);
         let machine = self.machine_mut(member);
         machine.disk = Disk::default();
         files.iter().for_each(|(path, bytes)| machine.find_file(path, bytes));
         self.trace(member, trace::Machine::DiskRestored { file: dir.into() });
-        self.start_process(member);
+        self.data_dirs.insert(member, dir.into());
+    }
+
+    /// Returns true if a path names the data directory that a machine is using.
+    pub(crate) fn is_own_directory(&self, member: MachineId, dir: &str) -> bool {
+        let is_at = |path: &str| components(path) == components(dir);
+        // The client still has the files as they were restored. A second start from those would
+        // lose every write since the first.
+        if self.data_dirs.get(&member).is_some_and(|taken| is_at(taken)) {
+            return true;
+        }
+        (is_at("/var/lib/etcd") || is_at(&format!("{member}.etcd")))
+            && directory(self, dir).is_empty()
     }
 
     /// Begins a new history with this member. Earlier connections have ended with their processes, and packets that are still on

@@ -33,7 +33,7 @@ enum Location {
 }
 
 /// Splits a path into its names from the root. Commands run in `/root`.
-fn components(path: &str) -> Vec<&str> {
+pub(super) fn components(path: &str) -> Vec<&str> {
     let mut names = if path.starts_with('/') { Vec::new() } else { vec!["root"] };
     for name in path.split('/') {
         match name {

@@ -10,6 +10,7 @@
 //! in the order of addresses, and ends if that member hasn't heard of the joining one yet. Here the member that has applied most
 //! answers, because this network is so slow that a user could start the new member before all others have heard of it.
 
+use super::flags;
 use crate::base::stable_sort::Order;
 use crate::{
     base::{MachineId, Time},
@@ -60,8 +61,11 @@ impl World {
             .write(&ops)
             .map_err(|error| Fatal::Disk { what: "failed to create WAL", error });
         written.iter().flatten().for_each(|point| machine.disk.finish_sync(*point));
-        let started = written.and(started);
-        match started.and_then(|mut server| server.start(now, clock, out).map(|()| server)) {
+        let started = written.and(started).and_then(|mut server| {
+            server.set_name(flags::name(&machine.flags));
+            server.start(now, clock, out).map(|()| server)
+        });
+        match started {
             Ok(server) => self.comes_up(id, server),
             Err(fatal) => self.die(id, fatal),
         }

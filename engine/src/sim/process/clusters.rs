@@ -14,6 +14,8 @@ use crate::{
 pub(crate) struct Origin {
     machine: MachineId,
     moment: MomentId,
+    /// True for `--force-new-cluster`, which keeps the log. A restore begins a new one.
+    is_forced: bool,
 }
 
 impl World {
@@ -53,6 +55,12 @@ impl World {
             .max_by_key(|server| server.applied())
     }
 
+    /// Returns when a machine's cluster left the observed history by `--force-new-cluster`.
+    pub(in crate::sim) fn forced_at(&self, id: MachineId) -> Option<MomentId> {
+        let origin = self.origins.get(&id)?;
+        (origin.is_forced && origin.moment > self.begun).then_some(origin.moment)
+    }
+
     /// Notes the cluster of a process that has just started.
     pub(super) fn note_origin(&mut self, id: MachineId, server: &EtcdServer) {
         let machine = &self.machines[id.place()];
@@ -61,8 +69,9 @@ impl World {
         }
 
         let voters = server.raft().raft.tracker.config.voters.ids().len();
-        if machine.config.force_new_cluster || voters == 1 {
-            self.origins.insert(id, Origin { machine: id, moment: self.moment });
+        let is_forced = machine.config.force_new_cluster;
+        if is_forced || voters == 1 {
+            self.origins.insert(id, Origin { machine: id, moment: self.moment, is_forced });
         } else {
             // members that are restored together find each other by their cluster ID
             self.origins.remove(&id);

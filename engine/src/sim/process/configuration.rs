@@ -1,19 +1,46 @@
 //! The cluster's members as seen from outside: what running members have applied, and the machines they run on.
 
 use crate::{
-    base::{MachineId, NONE, Name, Names, NodeId},
+    base::{Index, MachineId, NONE, Name, Names, NodeId},
     etcd::{
         raft::tracker::{GroupConfig, quorum::VoteResult},
         server::{Cluster, EtcdServer, Member},
     },
-    sim::{Machine, World},
+    sim::{Machine, MomentId, World},
 };
+
+/// The configuration that a process had when it ended.
+#[derive(Clone, Debug)]
+pub(crate) struct KnownConfiguration {
+    /// When its history began, and how much of it the process had applied.
+    progress: (MomentId, Index),
+    config: GroupConfig,
+}
 
 impl World {
     /// The configuration in force, taken from the running member that has applied most. `None` if no member is running, or none
     /// has applied anything.
     pub fn configuration(&self) -> Option<&GroupConfig> {
         self.furthest().map(|server| &server.raft().raft.tracker.config)
+    }
+
+    /// The configuration in force or, if no running member knows one, the last that was in force.
+    pub fn last_configuration(&self) -> Option<&GroupConfig> {
+        self.configuration().or(self.last_known.as_ref().map(|known| &known.config))
+    }
+
+    /// Keeps the configuration of a process that is ending, unless another has got further.
+    pub(in crate::sim) fn keep_configuration(&mut self, member: MachineId) {
+        let Some(machine) = self.machine(member) else { return };
+        // a process that never became ready may have applied only a part of its log
+        let Some(server) = machine.server.as_ref().filter(|it| it.is_ready()) else { return };
+
+        let progress = (self.begun, server.applied());
+        let is_newest = self.last_known.as_ref().is_none_or(|known| known.progress <= progress);
+        if is_newest && !self.is_elsewhere(machine) {
+            let config = server.raft().raft.tracker.config.clone();
+            self.last_known = Some(KnownConfiguration { progress, config });
+        }
     }
 
     /// The members, as known to the running member that has applied most.

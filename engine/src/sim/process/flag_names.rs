@@ -2,17 +2,28 @@
 
 use crate::base::{Release, V3_6_17, V3_7_4};
 
+/// Returns the names of a release's flags, with spaces between them.
+pub fn names(release: &Release) -> String {
+    let (since_3_6, before_3_7) = (release >= &V3_6_17, release < &V3_7_4);
+    let lists = [
+        (true, "", ALWAYS),
+        (!since_3_6, "", GONE_IN_3_6),
+        (since_3_6, "", RENAMED),
+        (since_3_6, "", NEW_IN_3_6),
+        (before_3_7, "", GONE_IN_3_7),
+        (before_3_7, EXPERIMENTAL, RENAMED),
+        (before_3_7, EXPERIMENTAL, NOW_GATES),
+        (since_3_6 && before_3_7, EXPERIMENTAL, "warning-unary-request-duration"),
+    ];
+    let lists = lists.into_iter().filter(|(is_there, ..)| *is_there);
+    let lists = lists
+        .map(|(_, prefix, list)| prefix.to_string() + &list.replace(' ', &format!(" {prefix}")));
+    lists.collect::<Vec<_>>().join(" ")
+}
+
 /// Returns true if a release has this flag.
 pub(super) fn has_flag(release: &Release, name: &str) -> bool {
-    let is_in = |list: &str, name: &str| list.split(' ').any(|known| known == name);
-    let (since_3_6, before_3_7) = (release >= &V3_6_17, release < &V3_7_4);
-    match name.strip_prefix(EXPERIMENTAL) {
-        Some(twin) if is_in(RENAMED, twin) || is_in(NOW_GATES, twin) => before_3_7,
-        Some("warning-unary-request-duration") => since_3_6 && before_3_7,
-        _ if is_in(GONE_IN_3_6, name) => !since_3_6,
-        _ if is_in(RENAMED, name) || is_in(NEW_IN_3_6, name) => since_3_6,
-        _ => is_in(ALWAYS, name) || is_in(GONE_IN_3_7, name) && before_3_7,
-    }
+    names(release).split(' ').any(|known| known == name)
 }
 
 pub(super) const EXPERIMENTAL: &str = "experimental-";

@@ -28,6 +28,13 @@ pub fn quota(flags: &[String]) -> Option<Quota> {
     value.parse().ok().map(Quota)
 }
 
+/// Returns the member's name if these flags give one. Otherwise it has the name of its machine.
+pub fn name(flags: &[String]) -> Option<&str> {
+    let (_, value) = flags.iter().map(|flag| split(flag)).rfind(|(name, _)| *name == NAME)?;
+    // an empty name would mark the member as one that has never started
+    Some(if value.is_empty() { "default" } else { value })
+}
+
 impl crate::sim::World {
     /// Returns the quota of the process that was on a machine at a moment.
     pub fn quota_at(&self, machine: MachineId, moment: MomentId) -> Quota {
@@ -168,7 +175,7 @@ fn set(
 }
 
 /// Reads a switch as Go's `strconv.ParseBool` does.
-fn switch(value: &str) -> Option<bool> {
+pub(super) fn switch(value: &str) -> Option<bool> {
     match value {
         "1" | "t" | "T" | "true" | "TRUE" | "True" => Some(true),
         "0" | "f" | "F" | "false" | "FALSE" | "False" => Some(false),
@@ -181,7 +188,13 @@ const CHECK_TIME: &str = "corrupt-check-time";
 const HASH_TIME: &str = "compact-hash-check-time";
 const SKIP_CHECK: &str = "write-only-skip-check";
 const QUOTA: &str = "quota-backend-bytes";
-const EFFECTIVE: [&str; 12] = [
+const NAME: &str = "name";
+pub(crate) const FORCE_NEW_CLUSTER: &str = "force-new-cluster";
+pub(crate) const DATA_DIR: &str = "data-dir";
+const EFFECTIVE: [&str; 15] = [
+    NAME,
+    FORCE_NEW_CLUSTER,
+    DATA_DIR,
     QUOTA,
     "max-txn-ops",
     "max-request-bytes",

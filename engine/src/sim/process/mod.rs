@@ -2,7 +2,7 @@
 
 pub(crate) mod boot;
 pub(super) mod clusters;
-mod configuration;
+pub(super) mod configuration;
 pub mod flag_names;
 pub mod flags;
 pub mod machine;

@@ -61,7 +61,7 @@ impl ClusterState {
 pub struct ServerConfig {
     /// The member's ID.
     pub id: NodeId,
-    /// The machine that the process runs on. Its name and addresses follow from this.
+    /// The machine that the process runs on. Its addresses and its default name follow from this.
     pub machine: MachineId,
     /// `--initial-cluster`: all members. Only used for a new cluster.
     pub members: Vec<Member>,
@@ -205,6 +205,7 @@ impl EtcdServer {
         EtcdServer {
             id: config.id,
             machine: config.machine,
+            name: Default::default(),
             cluster_id: config.cluster_id,
             release: config.release,
             request_timeout: REQUEST_BASE + election + election,

@@ -97,7 +97,8 @@ impl ServerProposals {
 impl Proposer<'_> {
     /// Publishes this member's name and client addresses.
     pub(crate) fn publish(&mut self, cx: &mut Cx<'_>) -> Result<(), Fatal> {
-        let (name, client_urls) = (self.machine.to_string(), vec![client_url(self.machine)]);
+        let name = self.name.map_or_else(|| self.machine.to_string(), String::from);
+        let client_urls = vec![client_url(self.machine)];
         let attributes = MemberAttributes { member: cx.id, name, client_urls };
         self.propose_to_cluster(cx, ServerRequest::Publish, ClusterChange::Attributes(attributes))
     }

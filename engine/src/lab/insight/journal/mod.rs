@@ -195,6 +195,11 @@ impl LogWriter<'_> {
         text(self.release)
     }
 
+    fn name(&self) -> String {
+        let given = crate::sim::process::flags::name(self.flags);
+        given.map_or_else(|| self.machine.to_string(), String::from)
+    }
+
     fn quota(&self) -> Quota {
         crate::sim::process::flags::quota(self.flags).unwrap_or(self.setting.quota)
     }

@@ -29,7 +29,7 @@ pub(super) fn log(writer: &mut LogWriter<'_>, why: &Refusal) {
                 writer.log(Level::Error, "etcdserver/bootstrap.go", msg, error());
             }
             for msg in ["closing etcd server", "closed etcd server"] {
-                writer.info("embed/etcd.go", msg, vec![("name", text(writer.machine))]);
+                writer.info("embed/etcd.go", msg, vec![("name", text(writer.name()))]);
             }
             writer.log(Level::Fatal, "etcdmain/etcd.go", "discovery failed", error());
         }

@@ -68,14 +68,15 @@ impl LogWriter<'_> {
             "local-member-id" => self.me(),
             "cluster-id" => self.cluster(),
             "etcd-version" => self.server_version(),
-            "name" => text(self.machine),
+            "name" => text(self.name()),
             "path" => text(snap::DB),
             "status" => text("SERVING"),
             "listen-peer-urls" => Value::Texts(vec![peer_url(self.machine)]),
             "listen-client-urls" => Value::Texts(vec![client_url(self.machine)]),
             "args" => {
-                let mut args = vec!["etcd".into(), format!("--name={}", self.machine)];
-                args.extend(self.flags.iter().map(|flag| format!("--{flag}")));
+                let mut args = vec!["etcd".into(), format!("--name={}", self.name())];
+                let others = self.flags.iter().filter(|flag| !flag.starts_with("name="));
+                args.extend(others.map(|flag| format!("--{flag}")));
                 Value::Texts(args)
             }
             _ => return None,

@@ -9,15 +9,18 @@ use crate::{
     base::{MachineId, quote::lossy},
     etcd::etcdctl::{ArgError, Flag, Takes, Words, flag, node},
     lab::script::{Command, MemberAction, ParseError, member_action},
-    sim::{Action, Replacement, process::flags},
+    sim::{
+        Replacement,
+        process::flags::{self, DATA_DIR, FORCE_NEW_CLUSTER},
+    },
 };
 
 /// The flags that the lab reads itself. All others go to etcd.
 const OWN: &[Flag] = &[
     flag("version", Takes::OneOf(&VERSIONS)),
     flag("without", Takes::Text),
-    flag("force-new-cluster", Takes::Bool),
-    flag("data-dir", Takes::Text),
+    flag(FORCE_NEW_CLUSTER, Takes::Bool),
+    flag(DATA_DIR, Takes::Text),
 ];
 
 /// Returns the flags that completion offers.
@@ -60,25 +63,17 @@ impl Args<'_> {
         let without = words.text("without").map(|(names, _)| names).unwrap_or_default();
         let names = without.split(',').map(|name| name.trim_start_matches('-'));
         how.without = names.filter(|name| !name.is_empty()).map(String::from).collect();
-        let is_forced = words.on("force-new-cluster");
-        let (dir, is_replaced) = (words.text("data-dir"), how != Replacement::default());
-        if !is_replaced && !is_forced && dir.is_none() {
+        if words.on(FORCE_NEW_CLUSTER) {
+            how.flags.push(FORCE_NEW_CLUSTER.into());
+        }
+        how.flags.extend(words.text(DATA_DIR).map(|(dir, _)| format!("{DATA_DIR}={dir}")));
+
+        if how == Replacement::default() {
             return member_action::command(MemberAction::Restart, &member)
                 .map_err(|wrong| self.wrong_at(at, wrong));
         }
         let member = node(&member).map_err(|wrong| self.wrong_at(at, wrong))?;
-        Ok(Command::Act(match (is_replaced, dir) {
-            (true, None) if !is_forced => Action::Replace { member, how },
-            (true, _) => {
-                let message = text!(
-                    "--force-new-cluster and --data-dir can't be combined with other flags here"
-                );
-                let remedy = text!("restart the member twice, with one change each time");
-                return Err(self.wrong_at(at, (message, remedy)));
-            }
-            (false, Some((dir, _))) => Action::RestartFrom { member, dir },
-            (false, None) => Action::RestartAlone { member },
-        }))
+        Ok(Command::Act(how.into_action(member)))
     }
 }
 

@@ -1,10 +1,14 @@
 //! The raft properties: which member led when, and what's in the logs.
 
-use super::{Found, Property, broken, states::States};
+use super::{
+    Found, Property,
+    applied::{Histories, difference},
+    broken,
+};
 use crate::{
     base::{Digest, Index, MachineId, NodeId, SharedVec, SmallMap, SmallSet, Term},
     etcd::server::EtcdServer,
-    sim::Machine,
+    sim::{Machine, MomentId},
 };
 use std::collections::BTreeMap;
 
@@ -17,24 +21,9 @@ pub struct Logs {
     rivals: Vec<(Term, NodeId)>,
     /// Each member's log when it was last looked at.
     members: SmallMap<MachineId, MemberHistory>,
-    /// The last entry from before the observed history. Entries up to here were never seen.
-    before: Index,
-    /// The entries that were applied, by index from `before + 1`. All members share this history.
-    history: SharedVec<Committed>,
-    /// The history as a chain, like [`MemberHistory::chain`].
-    history_chain: SharedVec<(Term, u64)>,
-    states: States,
+    applied: Histories,
     /// Members that were removed. They may have another history.
     removed: SmallSet<NodeId>,
-}
-
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-struct Committed {
-    term: Term,
-    fingerprint: u64,
-    /// The member that applied the entry first, and its term then. The entry was committed in that term or before.
-    first: MachineId,
-    known_in: Term,
 }
 
 #[derive(Clone, Debug, Default)]
@@ -51,11 +40,21 @@ struct MemberHistory {
 }
 
 impl Logs {
+    /// Notes when a member's cluster began with `--force-new-cluster`, if it did.
+    pub(super) fn assign(
+        &mut self,
+        id: MachineId,
+        server: &EtcdServer,
+        forced_at: Option<MomentId>,
+    ) {
+        self.applied.assign(id, server, forced_at);
+    }
+
     /// Looks at one member.
     pub fn observe(&mut self, machine: &Machine, server: &EtcdServer, found: &mut Found) {
         let id = machine.id;
-        if self.members.is_empty() && self.history.is_empty() {
-            self.before = server.raft().raft.raft_log.first_index() - 1;
+        if self.members.is_empty() && self.applied.longest().entries.is_empty() {
+            self.applied.before = server.raft().raft.raft_log.first_index() - 1;
         }
         let mut seen = self.members.remove(&id).unwrap_or_default();
         if seen.incarnation != machine.incarnation {
@@ -77,7 +76,7 @@ impl Logs {
         if changed {
             self.compare(id, &seen, found);
         }
-        self.states.observe(machine, server, found);
+        self.applied.of_mut(id).states.observe(machine, server, found);
         self.members.insert(id, seen);
     }
 
@@ -92,9 +91,10 @@ impl Logs {
     ) -> bool {
         let log = &server.raft().raft.raft_log;
         let last = log.last_index();
-        let end = |seen: &MemberHistory| self.before + seen.chain.len() as Index;
+        let end = |seen: &MemberHistory| self.applied.before + seen.chain.len() as Index;
         let agrees = |seen: &MemberHistory, at: Index| {
-            at <= self.before || seen.chain.get(self.place(at)).map(|e| e.0) == log.term(at).ok()
+            at <= self.applied.before
+                || seen.chain.get(self.applied.place(at)).map(|e| e.0) == log.term(at).ok()
         };
         let gone = log.first_index() - 1;
         if gone > end(seen) || !agrees(seen, gone) {
@@ -113,8 +113,8 @@ impl Logs {
                 text!("{} leads term {} and dropped entry {}", machine.id, server.term(), keep + 1)
             });
         }
-        seen.chain.truncate(self.place(keep + 1));
-        for index in keep.max(self.before) + 1..=last {
+        seen.chain.truncate(self.applied.place(keep + 1));
+        for index in keep.max(self.applied.before) + 1..=last {
             let Ok(entry) = log.entry(index) else { break };
             let link = (seen.chain.last().map_or(0, |e| e.1), Digest::fingerprint(entry));
             seen.chain.push((entry.term, Digest::fingerprint(&link)));
@@ -131,11 +131,11 @@ impl Logs {
         seen: &mut MemberHistory,
         found: &mut Found,
     ) {
-        seen.chain = self.history_chain.clone();
-        seen.chain.truncate(self.place(gone + 1));
+        seen.chain = self.applied.of(machine.id).chain.clone();
+        seen.chain.truncate(self.applied.place(gone + 1));
         let (id, have) = (machine.id, seen.chain.last().map(|entry| entry.0));
         let term = server.raft().raft.raft_log.term(gone).ok();
-        if self.before + seen.chain.len() as Index != gone || have != term {
+        if self.applied.before + seen.chain.len() as Index != gone || have != term {
             broken(found, Property::StateMachineSafety, || {
                 text!(
                     "{} has a snapshot at entry {} that doesn't match what any member applied",
@@ -163,13 +163,14 @@ impl Logs {
         }
         // All members share one history, so a leader with the last entry of an earlier term has all entries before it. An entry
         // that was committed later isn't required, because the leader's votes may have been on their way for a long time.
-        let due = (1..=self.history.len())
+        let history = &self.applied.of(id).entries;
+        let due = (1..=history.len())
             .rev()
-            .find(|at| self.history.get(at - 1).is_some_and(|entry| entry.known_in < term));
+            .find(|at| history.get(at - 1).is_some_and(|entry| entry.known_in < term));
         let Some(place) = due else { return };
-        let must = self.history.get(place - 1).map(|entry| entry.term);
+        let must = history.get(place - 1).map(|entry| entry.term);
         if seen.chain.get(place - 1).map(|entry| entry.0) != must {
-            let index = self.before + place as Index;
+            let index = self.applied.before + place as Index;
             broken(found, Property::LeaderCompleteness, || {
                 text!(
                     "{} leads term {} without entry {}, which was already committed",
@@ -190,33 +191,25 @@ impl Logs {
     ) {
         let log = &server.raft().raft.raft_log;
         // Entries that a snapshot covers were applied by the member that took it.
-        let first = log.first_index().max(seen.applied + 1).max(self.before + 1);
+        let first = log.first_index().max(seen.applied + 1).max(self.applied.before + 1);
         for index in first..=server.applied() {
             let Ok(entry) = log.entry(index) else { break };
-            let (term, print) = (entry.term, Digest::fingerprint(entry));
-            match self.history.get(self.place(index)) {
-                None => {
-                    let first = machine.id;
-                    let known_in = server.term();
-                    self.history.push(Committed { term, fingerprint: print, first, known_in });
-                    let link = (self.history_chain.last().map_or(0, |e| e.1), print);
-                    self.history_chain.push((term, Digest::fingerprint(&link)));
-                }
-                Some(had) if had.term != term || had.fingerprint != print => {
+            let place = self.applied.place(index);
+            let history = self.applied.of_mut(machine.id);
+            match history.entries.get(place) {
+                None => history.push(entry, machine.id, server.term()),
+                Some(had) if had.fingerprint != Digest::fingerprint(entry) => {
                     broken(found, Property::StateMachineSafety, || {
-                        text!(
-                            "{} applied an entry of term {} at index {}; {} applied a different one, of term {}",
-                            had.first,
-                            had.term,
-                            index,
-                            machine.id,
-                            term
-                        )
+                        difference(had, index, machine.id, entry.term)
                     });
                 }
                 Some(_) => {}
             }
         }
+
+        let history = self.applied.of_mut(machine.id);
+        history.revision = history.revision.max(server.store().revision());
+        self.applied.compare_forks(server, found);
         seen.applied = server.applied();
     }
 
@@ -239,7 +232,7 @@ impl Logs {
                 (pair.0.0 == pair.1.0).then_some((at, pair.0.1 == pair.1.1))
             });
             if let Some((place, false)) = last {
-                let at = self.before + place as Index;
+                let at = self.applied.before + place as Index;
                 broken(found, Property::LogMatching, || {
                     text!(
                         "{} and {} have an entry of the same term at {}, but their logs differ up to there",
@@ -252,14 +245,11 @@ impl Logs {
         }
     }
 
-    /// The position of an entry in the history. Earlier entries get the position of the first one.
-    fn place(&self, index: Index) -> usize {
-        index.saturating_sub(self.before + 1) as usize
-    }
-
     /// The term of the entry that was applied at `index`.
     pub fn committed_term(&self, index: Index) -> Option<Term> {
-        let entry = (index > self.before).then(|| self.history.get(self.place(index)))?;
+        let history = &self.applied.longest().entries;
+        let entry =
+            (index > self.applied.before).then(|| history.get(self.applied.place(index)))?;
         entry.map(|entry| entry.term)
     }
 
@@ -280,6 +270,6 @@ impl Logs {
 
     /// The last index that any member has applied.
     pub fn committed(&self) -> Index {
-        self.before + self.history.len() as Index
+        self.applied.before + self.applied.longest().entries.len() as Index
     }
 }

@@ -22,6 +22,7 @@
 //!
 //! Observers are incremental: they only look at the member where the moment happened.
 
+mod applied;
 pub mod calm;
 pub mod durable;
 pub mod forgotten;
@@ -201,6 +202,7 @@ impl Checks {
             }
             if let Some(server) = machine.server.as_ref() {
                 self.group.observe(server);
+                self.logs.assign(member, server, world.forced_at(member));
                 self.logs.observe(machine, server, &mut found);
                 self.forgotten.observe(world, server, id);
                 self.once.observe(world, machine, server, &mut found);

@@ -63,6 +63,14 @@ impl States {
         }
     }
 
+    /// Returns what is known up to an entry, for a history that differs after it.
+    pub(super) fn up_to(&self, last: Index) -> States {
+        let mut states = States { compactions: BTreeMap::new(), ..self.clone() };
+        states.seen.retain(|index, _| *index <= last);
+        states.revisions.retain(|index, _| *index <= last);
+        states
+    }
+
     /// Checks that members that have applied the same entries have the same revision.
     fn observe_revision(&mut self, id: MachineId, server: &EtcdServer, found: &mut Found) {
         let (index, revision) = (server.applied(), server.store().revision());

@@ -7,7 +7,11 @@ use super::Outcome;
 use engine::{
     etcd::etcdctl::{Stream, commands::COMMANDS},
     lab::script::{self, Output, help},
-    sim::{Scenario, timeline::Timeline},
+    sim::{
+        Machine, Scenario,
+        process::{flag_names, flags},
+        timeline::Timeline,
+    },
 };
 use shell::Shells;
 use shell::messages::{Answer, Event, File, Lab, Request, Step};
@@ -34,7 +38,7 @@ pub fn run(name: &str, text: &str) -> Outcome {
             differences.extend(outputs.find(|it| !it.ok).map(|it| format!("  {line}\n{it}")));
         } else if !line.starts_with('#') {
             script::run_line(&mut timeline, PAUSE);
-            let (code, shown) = paste(&mut shells, &mut timeline, line);
+            let Pasted { code, shown, .. } = paste(&mut shells, &mut timeline, line);
             let (wanted, error) = lines.peek().and_then(|next| failure(next)).unwrap_or((0, ""));
             if code == wanted && shown.contains(error) {
                 equal += 1;
@@ -61,26 +65,38 @@ fn failure(line: &str) -> Option<(u8, &str)> {
     Some((code.parse().ok()?, error))
 }
 
-/// Runs a line, and returns its exit code and what a terminal would show.
-fn paste(shells: &mut Shells, timeline: &mut Timeline, line: &str) -> (u8, String) {
+/// The result of a line in the shell.
+pub struct Pasted {
+    pub code: u8,
+    /// What a terminal would show.
+    pub shown: String,
+    /// True if the shell refused a part of the line.
+    pub is_refused: bool,
+}
+
+/// Runs a line in the shell.
+pub fn paste(shells: &mut Shells, timeline: &mut Timeline, line: &str) -> Pasted {
     let mut step = Step::Start { terminal: 0, is_new: false, text: line.into() };
-    let mut shown = String::new();
+    let (mut shown, mut is_refused) = (String::new(), false);
     // the shell limits the commands of a line, so this ends
     loop {
         let request = Request { job: 0, lab: facts(timeline), step };
         step = Step::Resume(Answer::default());
         for event in shells.handle(request) {
+            is_refused |= matches!(event, Event::Refused(_));
             match event {
                 Event::Line(_) => {}
                 Event::Stdout(text) | Event::Stderr(text) => shown += &text,
                 Event::Note(text) | Event::Refused(text) => shown += &format!("{text}\n"),
                 Event::Run(line, captured) => {
-                    let answer = answer(&script::run_line(timeline, &line));
+                    let output = script::run_line(timeline, &line);
+                    let answer = answer(&output);
                     shown += if captured.stdout { "" } else { &answer.stdout };
                     shown += if captured.stderr { "" } else { &answer.stderr };
+                    shown.extend(output.violations.iter().map(|it| format!("{it}\n")));
                     step = Step::Resume(answer);
                 }
-                Event::Done(code) => return (code, shown),
+                Event::Done(code) => return Pasted { code, shown, is_refused },
             }
         }
     }
@@ -113,5 +129,26 @@ pub fn facts(timeline: &Timeline) -> Lab {
         len: file.len as usize,
         allocated: file.allocated as usize,
     });
-    Lab { running, verbs, requests, versions, files: files.collect(), ..Lab::default() }
+
+    let world = timeline.world();
+    let cluster = world.cluster();
+    let unstarted = cluster.iter().flat_map(|it| it.members()).filter(|it| !it.is_started());
+    let awaited = unstarted
+        .filter_map(|it| it.machine())
+        .filter(|id| !world.machine(*id).is_some_and(Machine::is_up));
+    let removed =
+        world.machines().filter(|it| cluster.is_some_and(|of| of.is_removed(it.member())));
+    let name = |it: &Machine| flags::name(&it.flags).map_or(it.id.to_string(), String::from);
+    Lab {
+        running,
+        awaited: awaited.map(|id| id.0 as usize).collect(),
+        removed: removed.map(|machine| machine.id.0 as usize).collect(),
+        names: world.machines().map(name).collect(),
+        server_flags: world.machines().map(|it| flag_names::names(it.release())).collect(),
+        verbs,
+        requests,
+        versions,
+        files: files.collect(),
+        ..Lab::default()
+    }
 }

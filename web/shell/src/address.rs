@@ -6,6 +6,10 @@ use std::{collections::BTreeMap, net::Ipv4Addr};
 pub const FLAGS: [&str; 4] =
     ["--endpoints", "--peer-urls", "--initial-advertise-peer-urls", "--initial-cluster"];
 
+/// Member N listens on these ports plus N.
+pub const CLIENT_PORTS: usize = 23_790;
+pub const PEER_PORTS: usize = 23_800;
+
 /// The client ports in etcd's guide to a local cluster, with their members. Its first member is at
 /// 2379, which the lab forwards by itself.
 const GUIDE_PORTS: [(&str, usize); 2] = [("22379", 2), ("32379", 3)];
@@ -36,6 +40,16 @@ pub fn foreign(address: &str) -> Option<Foreign<'_>> {
     (is_host && port.parse::<u16>().is_ok()).then_some(Foreign { label, host, path, member: None })
 }
 
+/// Returns the member that listens at a local address, such as `http://127.0.0.1:23804`.
+pub fn local_member(address: &str) -> Option<usize> {
+    if let Some(foreign) = foreign(address) {
+        return foreign.member;
+    }
+    let port: usize = address.trim_end_matches('/').rsplit_once(':')?.1.parse().ok()?;
+    let member = port.checked_sub(if port > PEER_PORTS { PEER_PORTS } else { CLIENT_PORTS })?;
+    (1..100).contains(&member).then_some(member)
+}
+
 /// Removes the brackets around IPv4 hosts in a list of addresses, as in `https://[127.0.0.1]:2379`.
 pub fn without_brackets(list: &str) -> String {
     let bare = |address: &str| {
@@ -53,18 +67,29 @@ pub fn named_member(name: &str) -> Option<usize> {
     parts.find_map(|part| part.strip_prefix('n')?.parse().ok().filter(|n| (1..100).contains(n)))
 }
 
+fn is_ip(host: &str) -> bool {
+    host.starts_with(|c: char| c.is_ascii_digit())
+}
+
 /// The member that stands in for each host, pod or container.
 #[derive(Default)]
 pub struct Hosts(BTreeMap<String, usize>);
 
 impl Hosts {
-    /// Returns true if the host already has a member.
-    pub fn has(&self, host: &str) -> bool {
-        self.0.contains_key(host)
+    /// Returns the member that a host already has.
+    pub fn get(&self, host: &str) -> Option<usize> {
+        self.0.get(host).copied()
     }
 
-    pub fn assign(&mut self, host: &str, member: usize) {
-        self.0.insert(host.into(), member);
+    /// Makes the names and addresses of one machine stand for one member.
+    pub fn bind(&mut self, hosts: &[&str], member: usize) {
+        // an address that was only guessed to be this member's now needs another one
+        if hosts.iter().any(|host| is_ip(host)) {
+            self.0.retain(|host, of| *of != member || !is_ip(host));
+        }
+        // the lab's own names always mean their machines
+        let others = hosts.iter().filter(|host| named_member(host).is_none_or(|it| it == member));
+        self.0.extend(others.map(|host| (host.to_string(), member)));
     }
 
     /// Returns the member for a host. A new host gets the member with its number, or else the first one that is free.
@@ -73,7 +98,6 @@ impl Hosts {
             return *member;
         }
         // a member can have an IP address and a name, so the two kinds don't compete
-        let is_ip = |host: &str| host.starts_with(|c: char| c.is_ascii_digit());
         let rivals = || self.0.iter().filter(|(other, _)| is_ip(other) == is_ip(host));
         let is_free = |n: &usize| (1..=members).contains(n) && rivals().all(|(_, of)| of != n);
         let name = if is_ip(host) { host } else { host.split('.').next().unwrap_or(host) };
@@ -81,7 +105,7 @@ impl Hosts {
         let member = named_member(host).or(digit.filter(is_free));
         let member = member.or((1..=members).find(is_free));
         let member = member.unwrap_or(rivals().count() % members.max(1) + 1);
-        self.assign(host, member);
+        self.0.insert(host.into(), member);
         member
     }
 }

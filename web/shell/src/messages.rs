@@ -30,6 +30,14 @@ pub struct Lab {
     pub paused: Vec<usize>,
     /// The numbers of the members whose links to all others are cut.
     pub isolated: Vec<usize>,
+    /// The numbers of the machines at which a member was added, and hasn't started yet.
+    pub awaited: Vec<usize>,
+    /// The numbers of the machines whose last member was removed from the cluster.
+    pub removed: Vec<usize>,
+    /// For each machine, from n1 on: the `--name` of its etcd.
+    pub names: Vec<String>,
+    /// For each machine, from n1 on: the flags that its release has, with spaces between them.
+    pub server_flags: Vec<String>,
     /// True if the terminal's client has no command running.
     pub is_idle: bool,
     /// The first words of the lab's own commands.
@@ -184,7 +192,10 @@ macro_rules! variants {
 
 structs! {
     Request { job, lab, step }
-    Lab { running, paused, isolated, is_idle, verbs, requests, versions, files }
+    Lab {
+        running, paused, isolated, awaited, removed, names, server_flags, is_idle, verbs, requests,
+        versions, files
+    }
     File { path, len, allocated }
     Answer { stdout, stderr, code }
     Captured { stdout, stderr }

@@ -32,6 +32,11 @@ fn is_among(list: &str, word: &str) -> bool {
     list.split(' ').any(|it| it == word)
 }
 
+/// Returns true for the name of a program that only the shell knows.
+pub fn is_program(name: &str) -> bool {
+    is_among(NAMES, name) || is_among(EDITORS, name)
+}
+
 /// Returns true for the name of an editor.
 #[cfg(feature = "interpreter")]
 pub(crate) fn is_editor(name: &str) -> bool {
@@ -171,7 +176,7 @@ pub fn is_wanted(words: &[&str], has_shell: bool) -> bool {
         _ if machine_label(name).is_some() => ["ls", "du"].contains(&first),
         "unset" => has_shell || exports(first),
         "exit" | "logout" => has_shell,
-        _ => name.contains('/') || is_among(NAMES, name) || is_among(EDITORS, name),
+        _ => name.contains('/') || is_program(name),
     };
     let has_foreign = |list: &str| list.split(',').any(|one| address::foreign(one).is_some());
     let is_foreign = |(word, before): (&&str, &&str)| match word.split_once('=') {

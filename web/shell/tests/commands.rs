@@ -59,7 +59,7 @@ fn foreign_addresses_become_members() {
         ),
         (
             "etcdctl member add new --peer-urls=http://10.0.0.1:2380; etcd --name new",
-            &["etcdctl member add new --peer-urls=http://127.0.0.1:23804", "start n4"],
+            &["etcdctl member add new --peer-urls=http://127.0.0.1:23804", "start n4 --name=new"],
         ),
         ("curl -s http://etcd-3:2379/health", &["curl -s http://127.0.0.1:23793/health"]),
         ("put a http://web:80", &["etcdctl put a http://web:80"]),

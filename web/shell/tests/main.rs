@@ -40,6 +40,8 @@ fn run_with(text: &str, files: Vec<File>) -> Ran {
         verbs,
         requests,
         versions: words("3.7.4 3.6.17 3.6.17"),
+        names: words("n1 n2 n3"),
+        server_flags: vec!["name data-dir".into()],
         files,
         ..Lab::default()
     };

@@ -6,6 +6,7 @@ mod order;
 mod passwords;
 mod pastes;
 mod recorded;
+mod starts;
 mod txn;
 
 use crate::support::tab::Tab;

@@ -143,7 +143,8 @@ impl Shell {
             code = self.shut_down(member, io).await?;
         }
         if verb != "stop" && !self.is_running(member) {
-            code = self.ask(format!("start n{member}"), io).await?;
+            let name = self.name_flag(member, None).map(|flag| format!(" {flag}"));
+            code = self.ask(format!("start n{member}{}", name.unwrap_or_default()), io).await?;
         }
         self.note(if self.is_running(member) {
             text!("etcd is running on n{} now", member)

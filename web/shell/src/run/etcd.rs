@@ -1,10 +1,11 @@
-//! Turns `etcdctl`, `etcdutl`, `etcd`, `curl` and the lab's own commands into lines for the host.
+//! Turns `etcdctl`, `etcdutl`, `curl` and the lab's own commands into lines for the host.
 
 use super::io::{Io, Sink};
 use super::{Session, Shell, Status, too_many, wrappers::values};
-use crate::address::{self, named_member};
+use crate::address::{self, CLIENT_PORTS, PEER_PORTS, named_member};
 use crate::messages::{Captured, Event};
-use crate::{password, syntax::own_signs, wanted::operands};
+use crate::wanted::{is_program, operands};
+use crate::{Text, password, syntax::own_signs};
 use std::{future::poll_fn, task::Poll};
 
 /// The most commands of the lab in one line.
@@ -12,10 +13,6 @@ const COMMANDS_MAX: usize = 2_000;
 
 /// How many words of `kubectl exec` and its like may come before `etcdctl`.
 const WRAPPER_WORDS: usize = 32;
-
-/// Member N listens on these ports plus N.
-const CLIENT_PORTS: usize = 23_790;
-const PEER_PORTS: usize = 23_800;
 
 /// Returns a word in a form that both the lab and the shell read back. `signs` need no quotes.
 pub fn quote(word: &str, signs: &str) -> String {
@@ -95,11 +92,20 @@ impl Shell {
                 self.ask(words.join(" "), io).await
             }
             _ if is_request || name.starts_with('-') => self.etcdctl(None, &words, io).await,
-            _ => {
-                let text =
-                    text!("there's no program called {} here: type help to see the commands", name);
-                Err(text.into())
-            }
+            _ => Err(self.no_program(name).into()),
+        }
+    }
+
+    fn no_program(&self, name: &str) -> Text {
+        // a phone's keyboard begins a line with a capital letter
+        let (lower, lab) = (name.to_ascii_lowercase(), self.lab.borrow());
+        let is_known = lower == "etcdctl"
+            || is_program(&lower)
+            || lab.verbs.iter().chain(&lab.requests).any(|verb| *verb == lower);
+        if lower != name && is_known {
+            text!("there's no program called {} here: did you mean {}?", name, lower)
+        } else {
+            text!("there's no program called {} here: type help to see the commands", name)
         }
     }
 
@@ -183,49 +189,21 @@ impl Shell {
         self.ask(line.join(" "), io).await
     }
 
-    /// `etcd …` starts a member. The lab knows its flags from the cluster.
-    pub(super) async fn server(&self, args: &[&str], io: &Io) -> Status {
-        if args.contains(&"--version") || args.contains(&"-version") {
-            let versions = &self.lab.borrow().versions;
-            let own = versions.get(self.machine().saturating_sub(1)).or(versions.first());
-            return self
-                .write(&io.stdout, &format!("etcd Version: {}\n", own.map_or("", String::as_str)));
-        }
-        let setting = |flag, name| values(args, flag).pop().map(String::from).or(self.get(name));
-        let name = setting("--name", "ETCD_NAME");
-        let member = name.map_or(self.machine(), |name| self.member_of(&name));
-        let state = setting("--initial-cluster-state", "ETCD_INITIAL_CLUSTER_STATE");
-        let is_new =
-            member > self.lab.borrow().running.len() || state.as_deref() == Some("existing");
-        let mut flags = String::new();
-        if let Some(folder) = setting("--data-dir", "ETCD_DATA_DIR").filter(|_| !is_new) {
-            flags += &format!(" --data-dir={}", quote(&folder, ""));
-        }
-        if args.contains(&"--force-new-cluster") {
-            flags += " --force-new-cluster";
-        }
-        let verb = if flags.is_empty() { "start" } else { "restart" };
-        let code = self.ask(format!("{verb} n{member}{flags}"), io).await?;
-        if code == 0 {
-            self.note(text!(
-                "etcd runs in the background on n{}, with the flags of this cluster",
-                member
-            ))?;
-        }
-        Ok(code)
-    }
-
     /// Gives the host of a new member a machine: the one that its name says, or one that isn't used yet.
     fn add_host(&self, name: &str, urls: &str) {
         let bare = address::without_brackets(urls);
+        let Session { hosts, peer_urls, added_names, .. } = &mut *self.session.borrow_mut();
+        if let Some(member) = bare.split(',').find_map(address::local_member) {
+            hosts.bind(&[name], member);
+            added_names.insert(member, name.into());
+            return;
+        }
         let Some(address) = bare.split(',').find_map(address::foreign) else { return };
-        let Session { hosts, peer_urls, .. } = &mut *self.session.borrow_mut();
         let unused = self.lab.borrow().running.len() + 1;
-        let known = hosts.has(address.host).then(|| hosts.member(address.host, unused));
-        let known = known.filter(|member| !self.is_running(*member));
+        let known = hosts.get(address.host).filter(|member| !self.is_running(*member));
         let member = named_member(name).or(named_member(address.host)).or(known).unwrap_or(unused);
-        hosts.assign(address.host, member);
-        hosts.assign(name, member);
+        hosts.bind(&[name, address.host], member);
+        added_names.insert(member, name.into());
         peer_urls.insert(member, urls.into());
     }
 

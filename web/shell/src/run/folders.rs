@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 pub const HOME: &str = "/root";
 
 /// Another name for the data directory on the terminal's machine.
-const DATA_DIR: &str = "/var/lib/etcd";
+pub const DATA_DIR: &str = "/var/lib/etcd";
 
 /// The most files and folders in a tree or in the matches of a pattern.
 const NODES_MAX: usize = 5_000;

@@ -10,6 +10,8 @@ mod expand;
 mod folders;
 mod io;
 mod listing;
+mod server;
+mod server_flags;
 mod state;
 mod test;
 mod wrappers;
@@ -38,8 +40,14 @@ pub struct Session {
     outer: Vec<Scope>,
     files: BTreeMap<String, Buffer>,
     hosts: Hosts,
-    /// The foreign addresses with which members were added.
+    /// The foreign addresses with which members were added or started.
     peer_urls: BTreeMap<usize, String>,
+    /// The names with which members were added. etcd only learns a name when the member starts.
+    added_names: BTreeMap<usize, String>,
+    /// The paths that `--data-dir` has given to the members' own directories.
+    data_dirs: BTreeMap<usize, String>,
+    /// The names of the flags that each member got from its last `etcd` command.
+    given_flags: BTreeMap<usize, Vec<String>>,
     /// The members that `docker network disconnect` has cut off.
     disconnected: Vec<usize>,
     /// The exit code of the last command: `$?`.

@@ -65,7 +65,7 @@ impl Shell {
                 }
                 self.journal(name, self.machine(), &flags, flags.value('n'), io).await
             }
-            "etcd" => self.server(args, io).await,
+            "etcd" => Box::pin(self.server(args, io)).await,
             "mkdir" | "mv" | "cp" | "rm" | "chown" | "chmod" | "touch" => {
                 self.files(name, args, io).await
             }
@@ -223,7 +223,7 @@ impl Shell {
         if ["etcd", "localhost", "127.0.0.1"].contains(&host) {
             return self.machine();
         }
-        let is_new = !self.session.borrow().hosts.has(host);
+        let is_new = self.session.borrow().hosts.get(host).is_none();
         let member = self.session.borrow_mut().hosts.member(host, self.lab.borrow().running.len());
         if is_new && crate::address::named_member(host).is_none() {
             let _ = self.note(text!("{} stands for n{} here", host, member));
@@ -283,6 +283,13 @@ impl Shell {
                 return self.control("start", self.machine(), io).await;
             }
             ("rm" | "mv", [path, ..]) if let Some(member) = self.owner(path) => {
+                // A removed member's data would only keep its successor from starting. Any other
+                // disk stays, because the terminal may be on another machine than you think.
+                let is_whole =
+                    ["etcd", "/member"].iter().any(|it| path.trim_end_matches('/').ends_with(it));
+                if is_whole && self.is_removed(member) && !self.is_running(member) {
+                    return self.ask(format!("wipe n{member}"), io).await;
+                }
                 return self.note(text!(
                     "{} changed nothing: to empty the data directory, type wipe n{}",
                     name,

@@ -11,7 +11,10 @@ use engine::{
     base::{MachineId, Text, ToText},
     etcd::etcdctl::{Printed, Stream, commands::COMMANDS},
     lab::script::{self, Command, ParseError, help, run::Output, syntax::token},
-    sim::{Peer, World},
+    sim::{
+        Machine, Peer, World,
+        process::{flag_names, flags},
+    },
     text,
 };
 use shell::{
@@ -293,10 +296,23 @@ fn facts(world: &World) -> messages::Lab {
     let isolated = members().filter(|from| members().all(|to| to == *from || is_cut(*from, to)));
     let isolated = isolated.map(|id| id.0 as usize).collect();
     let is_idle = world.client(script::TERMINAL).is_none_or(|it| it.commands().next().is_none());
+
+    let cluster = world.cluster();
+    let unstarted = cluster.iter().flat_map(|it| it.members()).filter(|it| !it.is_started());
+    let awaited = unstarted
+        .filter_map(|it| it.machine())
+        .filter(|id| !world.machine(*id).is_some_and(Machine::is_up));
+    let removed =
+        world.machines().filter(|it| cluster.is_some_and(|of| of.is_removed(it.member())));
+    let name = |it: &Machine| flags::name(&it.flags).map_or(it.id.to_string(), String::from);
     messages::Lab {
         running,
         paused,
         isolated,
+        awaited: awaited.map(|id| id.0 as usize).collect(),
+        removed: removed.map(|machine| machine.id.0 as usize).collect(),
+        names: world.machines().map(name).collect(),
+        server_flags: world.machines().map(|it| flag_names::names(it.release())).collect(),
         is_idle,
         verbs,
         requests,

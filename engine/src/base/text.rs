@@ -3,6 +3,9 @@
 //! `text!("{} leads in term {}", member, term)` keeps the phrase and its values apart. A [`Text`] reads as English wherever a
 //! `&str` is expected. Another language looks up the phrase, never the finished sentence, so keys and values that a visitor typed
 //! are never translated. What etcd and etcdctl print is a plain string, and becomes a text that's the same in every language.
+//!
+//! In `{} {entry|entries}`, the value before the braces chooses the singular or the plural. In
+//! `{} of {} {1:is|are} running`, the first value does.
 
 use super::{MachineId, Name, Peer, Time};
 use std::hash::{Hash, Hasher};
@@ -39,7 +42,7 @@ macro_rules! texts {
     ($($phrase:literal),* $(,)?) => { $crate::base::Text::phrases(&[$($phrase),*]) };
 }
 
-/// Returns true if a phrase has this many `{}`, and no other gap.
+/// Returns true if a phrase has this many `{}`, and no other braces except those of a plural.
 pub const fn has_gaps(phrase: &str, count: usize) -> bool {
     let (mut rest, mut gaps) = (phrase.as_bytes(), 0);
     loop {
@@ -49,7 +52,18 @@ pub const fn has_gaps(phrase: &str, count: usize) -> bool {
                 gaps += 1;
                 rest
             }
-            [b'{', ..] => return false,
+            [b'{', rest @ ..] if !is_plural(rest) => return false,
+            [_, rest @ ..] => rest,
+        };
+    }
+}
+
+/// Returns true if the text after an opening brace has a `|` before the closing one.
+const fn is_plural(mut text: &[u8]) -> bool {
+    loop {
+        text = match text {
+            [] | [b'}', ..] => return false,
+            [b'|', ..] => return true,
             [_, rest @ ..] => rest,
         };
     }
@@ -131,10 +145,19 @@ impl Source {
 fn fill(phrase: &str, values: &[String]) -> String {
     let mut pieces = phrase.split('{');
     let mut out = pieces.next().unwrap_or_default().to_string();
-    for (next, piece) in pieces.enumerate() {
-        let (number, rest) = piece.split_once('}').unwrap_or(("", piece));
-        let at = number.parse().map_or(next, |number: usize| number.wrapping_sub(1));
-        out.extend([values.get(at).map_or("", String::as_str), rest]);
+    // values are counted from 1
+    let value = |number: usize| values.get(number.wrapping_sub(1)).map_or("", String::as_str);
+    let mut filled = 0;
+    for piece in pieces {
+        let (gap, rest) = piece.split_once('}').unwrap_or(("", piece));
+        let word = if let Some((one, many)) = gap.split_once('|') {
+            let (number, one) = one.split_once(':').unwrap_or(("", one));
+            if value(number.parse().unwrap_or(filled)) == "1" { one } else { many }
+        } else {
+            filled += 1;
+            value(gap.parse().unwrap_or(filled))
+        };
+        out.extend([word, rest]);
     }
     out
 }
@@ -297,6 +320,14 @@ mod tests {
         assert_eq!(text, "Error: role {} leads in term 2\n");
         assert_eq!(chinese(&text), "错误：任期 2 的 Leader 是 role {}\n");
         assert_eq!(chinese(&text.trim_line_end()), "错误：任期 2 的 Leader 是 role {}");
+    }
+
+    #[test]
+    fn a_count_chooses_between_singular_and_plural() {
+        let running = |up: u64, all: u64| text!("{} of {} {member|members} {1:is|are} up", up, all);
+        assert_eq!(running(1, 1), "1 of 1 member is up");
+        assert_eq!(running(1, 3), "1 of 3 members is up");
+        assert_eq!(running(0, 11), "0 of 11 members are up");
     }
 
     #[test]

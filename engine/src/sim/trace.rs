@@ -119,7 +119,7 @@ impl ToText for Machine {
                 text!("a bit of {} has flipped, at {}", path, offset)
             }
             Machine::NotPreallocated { bytes } => {
-                text!("the disk has no room for the next {} bytes of the log", bytes)
+                text!("the disk has no room for the next {} {byte|bytes} of the log", bytes)
             }
             Machine::Exited => text!("the process has stopped cleanly"),
             Machine::Paused => text!("the process is paused"),

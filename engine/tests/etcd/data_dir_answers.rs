@@ -104,10 +104,13 @@ fn a_member_with_another_hash_stands_out() {
 #[test]
 fn a_missing_member_stops_the_plan_and_is_named() {
     let all = reports("put a 1");
-    for some in [all[..2].to_vec(), vec![all[0].clone(), all[0].clone()]] {
+    for (some, checked) in [
+        (all[..2].to_vec(), "2 of 3 members were checked"),
+        (vec![all[0].clone(), all[0].clone()], "1 of 3 members was checked"),
+    ] {
         let comparison = compare(&some);
         assert!(comparison.verdicts.iter().all(|it| it.outcome() == Outcome::CantTell));
-        has(&comparison.upgrade.expect("a verdict"), &["No plan", "of 3 members were checked"]);
+        has(&comparison.upgrade.expect("a verdict"), &["No plan", checked]);
     }
     has(
         &compare(&all).verdicts[1].print(),

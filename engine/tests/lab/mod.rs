@@ -4,6 +4,7 @@ mod advice;
 mod alerts;
 mod claims;
 mod course;
+mod explanations;
 mod files;
 mod followed;
 mod goals;

@@ -109,6 +109,17 @@ fn lines_after(lab: &Lab, before: Option<u64>) -> Vec<String> {
 }
 
 #[test]
+fn a_capital_first_letter_is_offered_in_lower_case() {
+    for line in ["Etcdctl put a 1", "Etcd --name n1", "Cat notes", "Ls -l", "Ssh -t n2"] {
+        let mut lab = led();
+        let before = lab.terminals.scrollback.lines().last().map(|line| line.id);
+        lab.type_line(FIRST, line);
+        let said = lines_after(&lab, before);
+        assert!(said.contains(&format!("instead: {}", line.to_lowercase())), "{line}: {said:?}");
+    }
+}
+
+#[test]
 fn a_new_line_finishes_the_one_before_and_an_action_meets_a_single_request() {
     let mut lab = led();
     let before = lab.terminals.scrollback.lines().last().map(|line| line.id);

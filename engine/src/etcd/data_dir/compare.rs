@@ -89,7 +89,12 @@ pub(super) fn missing(reports: &[Named<'_>]) -> Option<Text> {
     let (all, names) = (members.len(), newest.names(absent.iter().copied()));
     let checked = all - absent.len();
     (!absent.is_empty()).then(|| {
-        text!("{} of {} members were checked. Files are missing for {}.", checked, all, names)
+        text!(
+            "{} of {} members {1:was|were} checked. Files are missing for {}.",
+            checked,
+            all,
+            names
+        )
     })
 }
 

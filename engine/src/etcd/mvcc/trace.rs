@@ -42,7 +42,7 @@ decisions! {
         CompactionResumed { revision: i64 } = text!("the compaction at revision {} was interrupted, and now continues", revision),
         /// A compaction read `rows` rows and deleted some of them.
         RowsCompacted { revision: i64, rows: u64, deleted: u64 } =
-            text!("compaction at revision {}: {} of {} rows are gone", revision, deleted, rows),
+            text!("compaction at revision {}: {} of {} {row|rows} {2:is|are} gone", revision, deleted, rows),
         /// A compaction finished. Its hash is remembered if the compaction before it had finished too.
         CompactionFinished {
             revision: i64,
@@ -52,6 +52,6 @@ decisions! {
             /// The size of the database file in bytes, and how many of them are in use.
             sizes: (u64, u64),
             took: Time,
-        } = text!("the compaction at revision {} is done: {} rows are gone", revision, deleted),
+        } = text!("the compaction at revision {} is done: {} {row is|rows are} gone", revision, deleted),
     }
 }

@@ -47,7 +47,10 @@ pub fn jobs(timeline: &Timeline, of: Option<ClientId>) -> Text {
         let (line, text) = match running.load() {
             Some(load) => {
                 let (sent, all) = load.progress();
-                (line_of(*load.settings()), text!("{} of {} requests sent", sent, all) + "\n")
+                (
+                    line_of(*load.settings()),
+                    text!("{} of {} {request|requests} sent", sent, all) + "\n",
+                )
             }
             None => (print::call(&running.call()?.without_passwords()), running.written()?.shown()),
         };

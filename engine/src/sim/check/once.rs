@@ -104,8 +104,8 @@ impl Once {
         if made > entries as i64 {
             broken(found, Property::CarriedOutOnce, || {
                 text!(
-                    "{} applied {} entries up to {}, but made {} revisions of them, up to \
-                     {}",
+                    "{} applied {} {entry|entries} up to {}, but made {} \
+                     {revision|revisions} of {2:it|them}, up to {}",
                     id,
                     entries,
                     carried_out,

@@ -84,7 +84,9 @@ fn unused_restores(timeline: &Timeline) -> Vec<Restore<'_>> {
             Some(Request::Txn(txn)) => !txn.is_read_only(),
             request => matches!(request, Some(Request::Put(_) | Request::DeleteRange(_))),
         };
-        is_write || matches!(action, Action::RestartFrom { .. })
+        is_write
+            || matches!(action, Action::RestartFrom { .. })
+            || matches!(action, Action::Replace { how, .. } if how.data_dir().is_some())
     };
 
     let acts = recent_acts(timeline).take_while(|act| !has_moved_on(&act.action));

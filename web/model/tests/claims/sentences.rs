@@ -206,6 +206,31 @@ fn a_command_that_did_not_run_ends_the_headline_before_it() {
 }
 
 #[test]
+fn a_crash_of_etcdctl_is_not_your_mistake() {
+    says("txn <<<$'lease(\"a\") = \"0\"\\n\\n\\n\\n'", "etcdctl crashed on `txn");
+}
+
+#[test]
+fn a_learner_that_cannot_continue_alone_is_told_why() {
+    let learner = "member add n4 --learner --peer-urls=http://127.0.0.1:23804; start n4; run 3s";
+    for (version, stop) in [("3.5.16", "crash all"), ("3.7", "crash all"), ("3.7", "crash n4")] {
+        let start =
+            format!("cluster 3 --version={version}; run 8s; {learner}; put a 1; run 1s; {stop}");
+        says(&format!("{start}; restart n4 --force-new-cluster; run 200ms"), "learner has no vote");
+    }
+}
+
+#[test]
+fn a_start_with_a_name_is_told_as_that_start() {
+    let add = "run 6s; member add spare --peer-urls=http://127.0.0.1:23804";
+    says(&format!("{add}; start n4 --name=spare"), "n4 has started.");
+    says(
+        "crash all; restart n1 --name=a --force-new-cluster",
+        "n1 has started as a cluster of one.",
+    );
+}
+
+#[test]
 fn a_watcher_is_only_as_far_as_its_member() {
     says(
         "cut n1 n2; put a 1 --endpoints=n1; c2: watch a --rev=2 --endpoints=n2; run 300ms",

@@ -23,7 +23,7 @@ pub fn meant(remedy: &Text) -> Option<&str> {
 /// Returns how far two words are apart. The beginning of a word counts as close to the whole word.
 fn score(word: &str, candidate: &str) -> usize {
     let begun = word.chars().count() >= 3 && candidate.starts_with(word);
-    if begun { 1 } else { distance(word, candidate, true) }
+    if begun && word != candidate { 1 } else { distance(word, candidate, true) }
 }
 
 /// Counts the letters to insert, remove or change (Levenshtein distance). With `swaps`, two neighbours that are

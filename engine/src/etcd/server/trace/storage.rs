@@ -33,8 +33,8 @@ decisions! {
         /// The process started from its disk, and is now the only member. `dropped` entries weren't known to be committed, and
         /// `removed` other members were removed.
         ForcedAlone { term: Term, commit: Index, dropped: u64, removed: u64, stored: Box<Stored> } =
-            text!("forcing restart member: term {}, commit {}; {} uncommitted entries are discarded, and {} other members \
-                removed", term, commit, dropped, removed),
+            text!("forcing restart member: term {}, commit {}; {} uncommitted {entry \
+                is|entries are} discarded, and {} other {member|members} removed", term, commit, dropped, removed),
         /// The process started to join an existing cluster.
         Joining = text!("starting a new member of an existing cluster"),
     }

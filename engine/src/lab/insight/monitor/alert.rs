@@ -100,13 +100,13 @@ impl ToText for Finding {
             AlertRule::SlowPeer => {
                 text!("a round trip from {} to {} takes {} ms (p99)", member, label, value)
             }
-            AlertRule::LeaderChanges => text!("the leader has changed {} times", value),
+            AlertRule::LeaderChanges => text!("the leader has changed {} {time|times}", value),
             AlertRule::FailedRequests => {
                 text!("on {}, {}% of {} requests fail", member, value, label)
             }
             AlertRule::SlowRequests => text!("on {}, {} takes {} ms (p99)", member, label, value),
             AlertRule::FailedProposals => {
-                text!("on {}, {} proposals fail per second", member, value)
+                text!("on {}, {} {proposal fails|proposals fail} per second", member, value)
             }
             AlertRule::DatabaseGrowth if self.release.has_alerts_of_3_6() => {
                 text!(

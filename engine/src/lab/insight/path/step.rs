@@ -101,7 +101,10 @@ steps! {
     /// `has`: the members that have the entry on disk, as far as the leader knows.
     Committed { leader: MachineId, index: Index, has: Vec<Name> } =
         text!("a quorum has it on disk"),
-        text!("entry {} is committed by {}: {} have it", index, leader, name_list(has));
+        match &has[..] {
+            [only] => text!("entry {} is committed by {}: {} has it", index, leader, only),
+            _ => text!("entry {} is committed by {}: {} have it", index, leader, name_list(has)),
+        };
     PassedOn { member: MachineId, leader: MachineId } =
         format!("{member} -> {leader}"), text!("the read is forwarded to the leader");
     HandedBack { member: MachineId, leader: MachineId } =
@@ -112,7 +115,7 @@ steps! {
         text!("c{} tries its next endpoint", client), text!("a read may be sent again");
     GaveUp { client: ClientId } = text!("c{} gives up", client), "context deadline exceeded";
     /// The member checks a write, including its size.
-    Checked { member: MachineId, bytes: u64 } = text!("{} checks it", member), text!("{} bytes", bytes);
+    Checked { member: MachineId, bytes: u64 } = text!("{} checks it", member), text!("{} {byte|bytes}", bytes);
     /// The request doesn't fit into the quota, so it isn't proposed.
     OverQuota { member: MachineId, size: u64, cost: u64, quota: u64 } =
         text!("{} refuses it and raises NOSPACE", member), text!("file {} + request {} >= quota {}", size, cost, quota);
@@ -133,7 +136,7 @@ steps! {
     PassedToLeader { member: MachineId, leader: MachineId } =
         message("Prop", *leader), text!("from {}, which isn't the leader", member);
     Synced { member: MachineId, index: Index, bytes: u64 } =
-        text!("{} has it on disk", member), text!("entry {}, {} bytes", index, bytes);
+        text!("{} has it on disk", member), text!("entry {}, {} {byte|bytes}", index, bytes);
     Sent { leader: MachineId, to: MachineId, index: Index } =
         message("App", *to), text!("entry {}", index);
     Matched { leader: MachineId, from: MachineId, index: Index } =
@@ -156,7 +159,7 @@ steps! {
     /// The member reads old revisions for watchers that started in the past.
     CaughtUp { member: MachineId, watchers: u64, revision: i64 } =
         text!("{} reads old revisions for its watchers", member),
-        text!("{} have caught up with revision {}", watchers, revision);
+        text!("{} {has|have} caught up with revision {}", watchers, revision);
     Notified { member: MachineId, client: Peer, watch_id: i64, events: u64, revision: i64 } =
         text!("a watcher of {} gets events", client),
         text!("watch {}: {} event(s), revision {}", watch_id, events, revision);

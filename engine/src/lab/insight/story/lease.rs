@@ -18,7 +18,7 @@ pub(super) fn applied(builder: &mut Builder<'_>, moment: MomentId, decisions: &[
     let found = decisions.iter().find_map(|what| match **what {
         Trace::Lease(lease::Trace::Granted { id, ttl, .. }) => {
             let title = text!("A lease for {} s", ttl);
-            let headline = text!("{} has a new lease, for {} seconds.", me, ttl);
+            let headline = text!("{} has a new lease, for {} {second|seconds}.", me, ttl);
             let text = text!("A lease is a timer: when it runs out, the keys that are attached to it are deleted. Only the leader counts down.");
             Some((id, Kind::Granted, [title, headline, text]))
         }
@@ -86,7 +86,7 @@ pub(super) fn keep_alive(
     let text = text!("A follower would pass it on, because it doesn't know how much time is left.");
     builder.step(moment, Kind::Arrives, [title, headline, text]);
     let title = text!("{} s again", ttl);
-    let headline = text!("The lease has its {} seconds again.", ttl);
+    let headline = text!("The lease has its {} {second|seconds} again.", ttl);
     let has_checkpoints =
         builder.server_at(moment).is_some_and(|server| server.lessor().config().checkpoint);
     let text = if has_checkpoints {

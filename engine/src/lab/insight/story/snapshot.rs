@@ -50,7 +50,8 @@ pub(super) fn take(builder: &mut Builder<'_>, index: Index, count: u64) {
     let title = text!("A snapshot is due");
     let headline = text!("At entry {}, a snapshot is due.", index);
     let text = text!(
-        "The log can't grow forever. In this run, a member takes a snapshot after more than {} entries.",
+        "The log can't grow forever. In this run, a member takes a snapshot after more than \
+         {} {entry|entries}.",
         count
     );
     builder.step(moment, Kind::SnapshotDue, [title, headline, text]);

@@ -115,7 +115,7 @@ pub(super) fn committed(
     let has: Vec<Name> = has.iter().filter(|name| votes(name.id)).copied().collect();
     let all = voters.map_or(world.machines().count(), |voters| voters.ids().len());
     let title = text!("{} of {}: committed", has.len(), all);
-    let headline = text!("{} of {} have confirmed it. It's committed.", has.len(), all);
+    let headline = text!("{} of {} {1:has|have} confirmed it. It's committed.", has.len(), all);
     let text = if world.rules().persist_before_answer {
         text!(
             "{} knows that a majority has it on disk: {}. So every later leader will have entry {}.",

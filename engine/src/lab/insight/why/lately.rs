@@ -57,7 +57,8 @@ fn sentence(world: &World, trace: &Trace) -> Option<Text> {
             ))
         }
         server::Trace::Membership(Membership::Unhealthy { active, needed, .. }) => Some(text!(
-            "{}: a change of members needs {} voters that have been connected for {}, and there were {}",
+            "{}: a change of members needs {} {voter that has|voters that have} been \
+             connected for {}, and there {4:was|were} {}",
             member,
             needed,
             HEALTH_INTERVAL,

@@ -37,7 +37,7 @@ pub enum Standing {
 pub fn no_leader(world: &World) -> Answer {
     let up = running(world);
     if up.is_empty() {
-        let mut answer = Answer::with_tally(world, &everyone(world), |_| false);
+        let mut answer = Answer::with_tally(world, &last_voters(world), |_| false);
         answer.facts.push(Fact::TooFew);
         return answer;
     }
@@ -129,7 +129,7 @@ pub(super) fn is_campaigning(raft: &Raft) -> bool {
 fn voters(world: &World, up: &[(&Machine, &Raft)]) -> Joint {
     let knows = up.iter().filter(|(_, raft)| !raft.tracker.config.voters.ids().is_empty());
     let newest = knows.max_by_key(|(_, raft)| end(raft));
-    newest.map_or_else(|| everyone(world), |(_, raft)| raft.tracker.config.voters.clone())
+    newest.map_or_else(|| last_voters(world), |(_, raft)| raft.tracker.config.voters.clone())
 }
 
 /// Returns when a member will start an election, in milliseconds and as a fact.
@@ -238,8 +238,13 @@ fn names(world: &World, ids: Vec<NodeId>) -> Vec<Name> {
     ids.into_iter().map(|id| world.name(id)).collect()
 }
 
-fn everyone(world: &World) -> Joint {
-    Joint { incoming: world.machines().map(Machine::member).collect(), ..Joint::default() }
+/// Returns the voters for a time at which no running member knows them.
+fn last_voters(world: &World) -> Joint {
+    let founders = || Joint {
+        incoming: world.scenario().ids().map(|id| world.member_at(id)).collect(),
+        ..Joint::default()
+    };
+    world.last_configuration().map_or_else(founders, |config| config.voters.clone())
 }
 
 /// Returns the values that decide which of two logs is more up to date.

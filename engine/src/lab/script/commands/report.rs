@@ -28,7 +28,13 @@ pub fn print_among(report: &Report, differs: bool) -> Text {
     }
     parts.extend(report.log.as_ref().map(print_log));
     if let Some(entries) = report.replayed() {
-        parts.push(text!("when it starts, etcd applies {} committed entries that the database doesn't have yet", entries) + "\n");
+        parts.push(
+            text!(
+                "when it starts, etcd applies {} committed {entry|entries} that the \
+            database doesn't have yet",
+                entries
+            ) + "\n",
+        );
     }
     Text::join(parts, "\n")
 }
@@ -48,7 +54,8 @@ fn verdict(report: &Report) -> Text {
         None => text!("this is only a part of the log"),
         Some(Start::Whole) => text!("etcd starts from these files"),
         Some(Start::Repaired { offset, dropped }) => text!(
-            "etcd starts from these files: the last segment is torn, so it cuts off {} bytes from {} on",
+            "etcd starts from these files: the last segment is torn, so it cuts off {} \
+             {byte|bytes} from {} on",
             dropped,
             offset
         ),
@@ -73,10 +80,13 @@ fn print_database(database: &Database) -> Text {
     let mut facts = vec![
         (text!("revision"), database.revision.to_text()),
         (text!("compacted at"), database.compacted.map_or(text!("never"), |at| at.to_text())),
-        (text!("keys"), text!("{} in {} rows of {} bytes", database.keys, kept.rows, kept.bytes)),
-        (text!("a compaction frees"), text!("{} rows, {} bytes", old.rows, old.bytes)),
+        (
+            text!("keys"),
+            text!("{} in {} {row|rows} of {} {byte|bytes}", database.keys, kept.rows, kept.bytes),
+        ),
+        (text!("a compaction frees"), text!("{} {row|rows}, {} {byte|bytes}", old.rows, old.bytes)),
         (text!("pages"), text!("{} of {}, {} in use", pages, page_size, in_use)),
-        (text!("a defragmentation frees"), text!("{} bytes", database.free_bytes())),
+        (text!("a defragmentation frees"), text!("{} {byte|bytes}", database.free_bytes())),
         (text!("after both the file has"), text!("about {} bytes", database.bytes_after_both())),
         (text!("hash"), database.hash.to_text()),
         (text!("entries up to"), text!("{}, term {}", index, term)),

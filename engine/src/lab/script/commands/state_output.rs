@@ -173,7 +173,7 @@ pub fn wal(machine: &Machine) -> Text {
     let ahead = machine.disk.paths(wal::DIR).filter(|path| path.ends_with(".tmp"));
     let ahead = ahead.map(|path| {
         let len = machine.disk.len(path);
-        text!("{}: allocated for the next segment, {} bytes", path, len) + "\n"
+        text!("{}: allocated for the next segment, {} {byte|bytes}", path, len) + "\n"
     });
     segments.into_iter().map(|path| segment(&machine.disk, path)).chain(ahead).collect()
 }
@@ -182,8 +182,8 @@ fn segment(disk: &Disk, path: &str) -> Text {
     let (written, synced, len) = (disk.written(path), disk.durable(path), disk.len(path));
     let bytes = disk.read(path);
     let head = match len > written {
-        true => text!("{}: {} bytes, {} synced, {} allocated", path, written, synced, len),
-        false => text!("{}: {} bytes, {} synced", path, written, synced),
+        true => text!("{}: {} {byte|bytes}, {} synced, {} allocated", path, written, synced, len),
+        false => text!("{}: {} {byte|bytes}, {} synced", path, written, synced),
     };
     let rows = inspect(&bytes).into_iter().map(|record| {
         let lost =

@@ -28,7 +28,7 @@ pub fn why(timeline: &Timeline, question: &Why) -> Result<Text, Text> {
         Why::NotLeader(member) => not_leader(world, *member),
         Why::Entry { index, leader } => entry(world, *index, *leader),
         Why::Read(client) => read(world, *client),
-        Why::Txn => Ok(txn(&timeline.moments()[..=timeline.cursor() as usize])),
+        Why::Txn => Ok(txn(timeline)),
     }
 }
 
@@ -167,8 +167,28 @@ fn read(world: &World, client: ClientId) -> Result<Text, Text> {
     })
 }
 
+/// Returns what became of the last transaction.
+fn txn(timeline: &Timeline) -> Text {
+    let branches = || branches(&timeline.moments()[..=timeline.cursor() as usize]);
+    match insight::txn::refusal(timeline) {
+        None => branches(),
+        Some(error) if insight::txn::is_about_branch(error) => {
+            let refused = text!(
+                "But one request in that branch was refused: {}. A transaction runs as a whole or \
+                 not at all, so nothing was written.",
+                error.to_string()
+            );
+            branches() + "\n" + refused
+        }
+        Some(error) => text!(
+            "It was refused before it compared anything: {}. So nothing was written.",
+            error.to_string()
+        ),
+    }
+}
+
 /// Returns which branch the last transaction took, and the branches of the transactions nested in it.
-fn txn(moments: &[Moment]) -> Text {
+fn branches(moments: &[Moment]) -> Text {
     let ways = insight::txn::last(moments).into_iter().map(|way| match way {
         TxnBranch::Else { compare, found } => {
             let why = Fact::CompareFailed { compare, found };
@@ -238,7 +258,7 @@ pub fn needed(answer: &Answer) -> Text {
     match answer.halves.as_slice() {
         [half] if answer.of_running => {
             text!(
-                "{} of {} are running, {} needed to elect a leader",
+                "{} of {} {1:is|are} running, {} needed to elect a leader",
                 half.have,
                 half.of,
                 half.needed()

@@ -265,7 +265,8 @@ impl<'a> Reader<'a> {
         let mut words = line.split_whitespace();
         let (end, stated, sum) = (words.next(), words.next(), words.next());
         if end != Some("end") || stated.and_then(|n| n.parse::<usize>().ok()) != Some(count) {
-            let message = text!("`{}` doesn't end a text of {} actions", brief(line), count);
+            let message =
+                text!("`{}` doesn't end a text of {} {action|actions}", brief(line), count);
             return Err(error(number, message, text!("lines are missing; copy all of it")));
         }
         if sum.is_some_and(|sum| u32::from_str_radix(sum, 16) != Ok(expected)) {

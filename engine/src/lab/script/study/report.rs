@@ -125,7 +125,7 @@ impl Study {
                 let (held, all) = (point.seeds(true).len(), point.results.len());
                 let percent = point.percent();
                 text!(
-                    "{}% ({} of {} seeds) end with {}, after {}",
+                    "{}% ({} of {} {seed|seeds}) end with {}, after {}",
                     percent,
                     held,
                     all,
@@ -167,11 +167,12 @@ impl Study {
 
     fn failures(&self) -> Text {
         let Some(failure) = &self.smallest else {
-            return text!("none of {} runs broke a promise", self.seeds());
+            return text!("none of {} {run|runs} broke a promise", self.seeds());
         };
         let (members, actions, time) = failure.size();
         let summary = text!(
-            "{} of {} runs broke a promise. The smallest one: members: {}, actions: {}, time: {}",
+            "{} of {} {run|runs} broke a promise. The smallest one: members: {}, actions: \
+             {}, time: {}",
             self.failed.len(),
             self.seeds(),
             members,
@@ -187,7 +188,7 @@ fn histogram(point: &Point, span: Time) -> Text {
     let (times, bars) = (point.times(), point.bars());
     let Some(longest) = times.last() else {
         return text!(
-            "it didn't happen within {}, with any of {} seeds",
+            "it didn't happen within {}, with any of {} {seed|seeds}",
             span,
             point.results.len()
         );

@@ -9,5 +9,6 @@ pub(crate) mod restart;
 pub mod scenario;
 mod settings;
 pub mod token;
+mod unknown;
 pub mod value;
 pub(crate) mod what_if;

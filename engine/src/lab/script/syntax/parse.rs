@@ -11,9 +11,9 @@ use crate::{
     etcd::{
         etcdctl::{
             ArgError, Call, Flag, Invocation, Takes, Words, Wrong,
-            commands::{ETCDCTL, is_command},
+            commands::is_command,
             curl::{self, Curl},
-            did_you_mean, flag, nearest, node,
+            flag, node,
             parse::value::span,
         },
         raft::ConfChangeTransition,
@@ -253,46 +253,6 @@ impl Args<'_> {
             "path" => Command::Path(self.path()?),
             _ => return Err(self.unknown(name)),
         })
-    }
-
-    /// Returns the whole command that you need if `name` is a command of other stores, or if you type a lesson's
-    /// `size = 7`.
-    fn meant(&self, name: &str) -> Option<String> {
-        let rest: Vec<&str> =
-            self.tokens[self.at..].iter().map(|token| &self.line[token.span.clone()]).collect();
-        if let ["=", value, ..] = rest[..] {
-            return Some(format!("put {name} {value}"));
-        }
-        let lower = name.to_ascii_lowercase();
-        let verb = match lower.as_str() {
-            "set" | "write" | "insert" | "update" | "store" => "put",
-            "read" | "fetch" | "select" | "show" => "get",
-            "delete" | "remove" | "rm" | "unset" => "del",
-            "ls" | "list" | "keys" if rest.is_empty() => "get --prefix \"\" --keys-only",
-            verb if verb != name && is_command(verb) => verb,
-            _ => return None,
-        };
-        Some([&[verb], &rest[..]].concat().join(" "))
-    }
-
-    /// Returns etcdctl's error for an unknown command, and suggests a command of the lab or of etcdctl.
-    fn unknown(&self, name: &str) -> ParseError {
-        let near = || nearest(name, help::entries().map(|e| e.name)).map(str::to_string);
-        let remedy = match (name, self.meant(name).or_else(near)) {
-            ("undo" | "back", _) => text!("go back in time with seek, and continue from there"),
-            ("exit" | "quit" | "logout", _) => {
-                text!("there's nothing to leave, because this isn't a shell")
-            }
-            ("ls" | "du", _) if name == "du" || !self.is_done() => {
-                text!("{} needs the shell, so it only works in the page's terminal", name)
-            }
-            (_, Some(near)) => did_you_mean(&near),
-            (_, None) => text!("help lists all commands"),
-        };
-        let error = ArgError::unknown_command(self.release, &ETCDCTL, 0, name.as_bytes());
-        let span = self.tokens[self.at - 1].span.clone();
-        let mistake = ParseError::new(self.line, span, error.message.clone(), remedy);
-        mistake.written(error.code, error.written())
     }
 
     pub(crate) fn call(&mut self, client: ClientId) -> Result<Command, ParseError> {

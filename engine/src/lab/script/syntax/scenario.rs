@@ -297,7 +297,7 @@ fn ticks(text: &str) -> Result<u64, Wrong> {
     match number(text)? {
         ticks @ 2..=1000 => Ok(ticks),
         ticks => Err((
-            text!("an election timeout can't be {} ticks", ticks),
+            text!("an election timeout can't be {} {tick|ticks}", ticks),
             text!("it must be longer than one heartbeat: write 2 to 1000 (etcd's default is 10)"),
         )),
     }

@@ -9,7 +9,10 @@ use crate::state::lab::steps::StepKind;
 use crate::state::lab::survey::{is_isolated, is_open};
 use engine::{
     base::MachineId,
-    sim::{Action, Certificate, Peer, RIGHT_CLOCK, Reach, ReadMode, Rule, timeline::Act},
+    sim::{
+        Action, Certificate, Machine, Peer, RIGHT_CLOCK, Reach, ReadMode, Replacement, Rule, World,
+        timeline::Act,
+    },
 };
 
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -43,6 +46,8 @@ pub enum ChangeKind {
     StartedFromBackup,
     Replaced,
     NotStarted,
+    /// A learner can't continue alone.
+    LearnerNotStarted,
 
     Cut,
     CutOneWay,
@@ -197,9 +202,17 @@ pub(super) fn change(situation: &Situation, act: &Act) -> Option<Change> {
     } else if let Some(machine) = started(&act.action).and_then(|id| situation.world.machine(id))
         && let Some(error) = machine.died.clone().filter(|_| !machine.is_up())
     {
-        (kind, detail) = (ChangeKind::NotStarted, Some(Detail::Error(error)));
+        let is_learner = has_ended_as_learner(situation.world, machine);
+        kind = if is_learner { ChangeKind::LearnerNotStarted } else { ChangeKind::NotStarted };
+        detail = Some(Detail::Error(error));
     }
     Some(Change { kind, peers, detail })
+}
+
+/// Returns true if a process has ended because it's a learner that was told to continue alone.
+pub(super) fn has_ended_as_learner(world: &World, machine: &Machine) -> bool {
+    machine.died.as_ref().is_some_and(|error| error.contains("removed all voters"))
+        && world.last_configuration().is_some_and(|it| it.learners.contains(machine.member()))
 }
 
 fn kind(situation: &Situation, act: &Act) -> Option<ChangeKind> {
@@ -209,6 +222,9 @@ fn kind(situation: &Situation, act: &Act) -> Option<ChangeKind> {
     let steps = situation.lab.steps().at(act.moment);
     let has_led = steps.first().is_some_and(|it| it.was_leader);
     let has_read_its_log = steps.iter().any(|it| matches!(it.kind, StepKind::WalRead { .. }));
+    let is_started_now = |it: &Machine| it.started == act.moment;
+    let has_joined =
+        |id| !has_read_its_log && situation.world.machine(id).is_some_and(is_started_now);
     Some(match act.action {
         Action::Call { .. }
         | Action::Request { .. }
@@ -227,7 +243,7 @@ fn kind(situation: &Situation, act: &Act) -> Option<ChangeKind> {
         Action::Restart { .. } | Action::Start { .. } => Joined,
         Action::RestartAlone { .. } => StartedAlone,
         Action::RestartFrom { .. } => StartedFromBackup,
-        Action::Replace { .. } => Replaced,
+        Action::Replace { member, ref how } => replacement(how, has_joined(member)),
 
         Action::Cut { from, to } if network.is_cut(to, from) => Cut,
         Action::Cut { .. } => CutOneWay,
@@ -274,6 +290,19 @@ fn kind(situation: &Situation, act: &Act) -> Option<ChangeKind> {
         Action::Reads { .. } => ReadMode,
         Action::Reseed { .. } => Reseeded,
     })
+}
+
+/// A start with flags is worded like the same start without them.
+fn replacement(how: &Replacement, has_joined: bool) -> ChangeKind {
+    if how.data_dir().is_some() {
+        ChangeKind::StartedFromBackup
+    } else if how.is_forced() {
+        ChangeKind::StartedAlone
+    } else if has_joined {
+        ChangeKind::Joined
+    } else {
+        ChangeKind::Replaced
+    }
 }
 
 /// Returns the machine on which an action starts a process.

@@ -2,6 +2,7 @@
 
 use super::{
     Headline, NEWS, Situation,
+    change::has_ended_as_learner,
     request::Asked,
     watcher::{self, Watcher, WatcherState},
 };
@@ -152,7 +153,8 @@ impl Situation<'_> {
         if machine.died.as_ref().is_some_and(|error| error.contains(REMOVED)) {
             return Some(Headline::Left { member });
         }
-        Some(Headline::Died { member, error: machine.died.clone() })
+        let is_forced_learner = has_ended_as_learner(self.world, machine);
+        Some(Headline::Died { member, error: machine.died.clone(), is_forced_learner })
     }
 
     /// Returns the headline for your write, if it's among the entries that a member has dropped.

@@ -111,6 +111,8 @@ pub enum Headline {
     Died {
         member: MachineId,
         error: Option<String>,
+        /// It's a learner, and was told to continue alone.
+        is_forced_learner: bool,
     },
     /// A removed member has ended its process.
     Left {
@@ -383,7 +385,7 @@ impl Situation<'_> {
             // a snapshot or a dropped entry is what the repair has led to
             let is_result = change.kind.is_repair() && event.weight == Weight::Rare;
             // what a change says about a process ends with that process, or with its leadership
-            let is_outdated = change.kind != change::ChangeKind::NotStarted
+            let is_outdated = !matches!(change.detail, Some(change::Detail::Error(_)))
                 && matches!(
                     event.headline,
                     Headline::Died { .. } | Headline::Left { .. } | Headline::HandedOver { .. }

@@ -7,6 +7,9 @@ words! {
     pub struct AskWords {
         title: "Why not yet?";
         nothing: "Nothing is overdue. There’s a leader, every entry is committed and no read is waiting.";
-        pending(n: usize): "{n} other things are in progress";
+        pending(n: usize): {
+            1 => "{n} other thing is in progress",
+            _ => "{n} other things are in progress",
+        };
     }
 }

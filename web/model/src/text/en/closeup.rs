@@ -52,7 +52,10 @@ words! {
         damaged_more: "etcd reads no further. At its start, it cuts off a write that was torn. With any other damage, it refuses to start.";
         unread: "not read";
         record(number: usize): "Record {number}";
-        bytes_at(bytes: usize, offset: u64): "{bytes} bytes at offset {offset}";
+        bytes_at(bytes: usize, offset: u64): {
+            1 => "{bytes} byte at offset {offset}",
+            _ => "{bytes} bytes at offset {offset}",
+        };
         over_quota(size: &str): "The file has grown to {size}, more than its quota.";
         not_in_file(changes: usize): { 1 => "{changes} change isn’t in the file yet.", _ => "{changes} changes aren’t in the file yet." };
         writing(txid: u64): "Transaction {txid} is being written.";
@@ -164,7 +167,7 @@ words! {
         open_page: "Show the buckets and rows";
         copy: "copied";
         copy_points: "copied, not changed in place";
-        pages(n: usize): "{n} pages";
+        pages(n: usize): { 1 => "{n} page", _ => "{n} pages" };
         since_row(name: &str): "from {name}";
         shared: "shared by both trees";
         page_use(PageUse): {
@@ -289,7 +292,7 @@ words! {
             RaceAgain => "Delete the lock, and race again",
         };
         other_member: "Another member";
-        changes(n: usize): "{n} changes";
+        changes(n: usize): { 1 => "{n} change", _ => "{n} changes" };
         ago(seconds: u64): "{seconds} s ago";
         ahead(seconds: u64): "in {seconds} s";
         flipped: "one bit flipped:";

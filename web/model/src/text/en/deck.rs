@@ -13,7 +13,7 @@ words! {
         title: "Title of the demo";
         ticks: "Each ticked step is a slide. Click one to reword it, and Enter goes on to the next. After the last, a command or a fault adds one, and “run 5s” lets time pass. In class, click a member for a “what if”. Esc leads back here.";
         empty: "This demo is empty. Click its title to rename it. Run a command or choose a fault, and it becomes the first slide.";
-        steps(count: usize): "{count} steps";
+        steps(count: usize): { 1 => "{count} step", _ => "{count} steps" };
         caption: "Caption";
         notes: "Notes";
         notes_hint: "Notes: what you’ll say";

@@ -47,7 +47,10 @@ words! {
         hash: "hash";
         hash_hint: "The hash that etcdctl endpoint hashkv shows at this revision.";
         version: "cluster version";
-        compaction(rows: u64, size: &str): "A compaction would remove {rows} old rows, {size} in all.";
+        compaction(rows: u64, size: &str): {
+            1 => "A compaction would remove {rows} old row, {size} in all.",
+            _ => "A compaction would remove {rows} old rows, {size} in all.",
+        };
         defrag(size: &str): "A defragmentation would give {size} back to the file system.";
         after_both(size: &str): "After both, the file would have about {size}.";
         sum_agrees: "The hash at the end matches, so the snapshot is complete.";
@@ -81,8 +84,12 @@ words! {
         damage: "damage";
         damage_at(offset: u64, why: &str): "at byte {offset}: {why}";
         starts: "etcd starts from these files.";
-        repaired(dropped: u64, offset: u64):
-            "etcd starts from these files. It cuts off the torn end of the log, {dropped} bytes from {offset} on.";
+        repaired(dropped: u64, offset: u64): {
+            1 => "etcd starts from these files. It cuts off the torn end of the log, {dropped} \
+                byte from {offset} on.",
+            _ => "etcd starts from these files. It cuts off the torn end of the log, {dropped} \
+                bytes from {offset} on.",
+        };
         refuses(why: &str): "etcd doesn’t start from these files. It says: {why}";
         refused_by_3_5(why: &str): "A later release wrote these files, so etcd 3.5 itself refuses them: {why}";
         part: "Only part of the log is here.";

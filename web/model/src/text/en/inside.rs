@@ -115,7 +115,10 @@ words! {
         more_keys(n: usize): { 1 => "{n} more key", _ => "{n} more keys" };
         batch: "Batch";
         compacted_at(revision: i64): "compacted at {revision}";
-        pages_used(used: u64, free: u64): "{used} pages in use, {free} free";
+        pages_used(used: u64, free: u64): {
+            1 => "{used} page in use, {free} free",
+            _ => "{used} pages in use, {free} free",
+        };
     }
 }
 

@@ -167,7 +167,10 @@ words! {
             differently now.";
         corrected_program: "Its election or lock program has been corrected, and now tries again after a fault.";
         other_leader(then: &str, now: &str): "Leader then: {then}. Leader now: {now}.";
-        other_members(then: u64, now: u64): "There were {then} members. Now there are {now}.";
+        other_members(then: u64, now: u64): {
+            1 => "There was {then} member. Now there are {now}.",
+            _ => "There were {then} members. Now there are {now}.",
+        };
         other_data: "Some keys or values are different.";
         left_out(commands: &str): "These commands don’t work any more and were left out: {commands}.";
         nobody: "none";

@@ -7,7 +7,7 @@ words! {
     /// The Pages panel.
     pub struct PagesWords {
         none: "There’s no intact database on this disk.";
-        pages(pages: u64): "{pages} pages of 4 KiB";
+        pages(pages: u64): { 1 => "{pages} page of 4 KiB", _ => "{pages} pages of 4 KiB" };
         in_use: "in use";
         file: "file";
         quota: "quota";

@@ -56,7 +56,7 @@ words! {
         differ: "≠ differ";
         dropped: "dropped";
         not_yet: "not yet";
-        behind(entries: u64): "{entries} entries behind";
+        behind(entries: u64): { 1 => "{entries} entry behind", _ => "{entries} entries behind" };
         is_cut: "the network is cut";
         old: "old";
         other_keys(n: usize): { 1 => "+{n} key", _ => "+{n} keys" };
@@ -73,7 +73,7 @@ words! {
         verdict(running: usize, voters: usize, side: &str): "{running} of {voters}: {side}";
         cluster(number: usize): "cluster {number}";
         sides: ["too few", "a majority"];
-        cuts(n: usize): "{n} cut links";
+        cuts(n: usize): { 1 => "{n} cut link", _ => "{n} cut links" };
         safety(Safety): { Committed => "committed", Stored => "stored", NotOnDisk => "not on disk", Cut => "cut" };
         no_file: "no file";
         unread: "damaged, or too large";
@@ -128,7 +128,10 @@ words! {
         for_term(term: Term): "as leader of term {term}";
         with_terms(reason: &str, own: Term, sign: char, theirs: Term): "{reason}: {own} {sign} {theirs}";
         lost: "lost";
-        out_of_reach(needed: usize): "it can’t get the {needed} votes it needs";
+        out_of_reach(needed: usize): {
+            1 => "it can’t get the {needed} vote it needs",
+            _ => "it can’t get the {needed} votes it needs",
+        };
         no_answer: "no answer yet";
         cut_from(member: MachineId): "its link with {member} is cut";
         in_minority: "reaches no majority";

@@ -39,7 +39,10 @@ words! {
         link_is_cut(from: &str, to: &str): "link between {from} and {to}, cut";
         link_is_held(from: &str, to: &str): "link between {from} and {to}, held";
         more(n: usize): "{n} more";
-        more_hint(n: usize): "{n} more messages on this link";
+        more_hint(n: usize): {
+            1 => "{n} more message on this link",
+            _ => "{n} more messages on this link",
+        };
         cut_state: "cut";
         cut_one_way(from: &str, to: &str): "cut {from} → {to}; TCP soon fails both ways";
         held_state: "held";

@@ -19,7 +19,7 @@ words! {
             Victim => "Its client isn’t reading. The events it missed are set aside and sent again later, so \
                 writes don’t have to wait."
         };
-        more(n: usize): "and {n} more watchers";
+        more(n: usize): { 1 => "and {n} more watcher", _ => "and {n} more watchers" };
     }
 }
 
@@ -39,6 +39,6 @@ words! {
         checkpoint(seconds: i64): "checkpoint: {seconds} s";
         keys: "keys";
         more_keys(n: usize): "and {n} more";
-        more(n: usize): "and {n} more leases";
+        more(n: usize): { 1 => "and {n} more lease", _ => "and {n} more leases" };
     }
 }

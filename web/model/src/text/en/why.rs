@@ -20,7 +20,7 @@ words! {
         led_to(happened: &str, decided: &str): "{happened} {decided}.";
         /// A cause that is an absence. Its moment is that of the last message.
         silence(member: MachineId, of: MachineId): "The last message that {member} got from {of}.";
-        skipped(n: usize): "{n} more steps like these";
+        skipped(n: usize): { 1 => "{n} more step like these", _ => "{n} more steps like these" };
         previous: "previous decision";
         next: "next decision";
         previous_of(member: MachineId): "{member}: previous decision";

@@ -181,10 +181,14 @@ impl Speaker<'_> {
             Headline::Dropped { member, command: ref line, is_earlier: false } => {
                 say(text.dropped_yours, text.dropped_yours_more(&command(line), member))
             }
-            Headline::Died { member, error: Some(ref error) } => {
+            Headline::Died { member, error: Some(ref error), is_forced_learner: true } => {
+                let error = quotable(error, ERROR_MAX);
+                say(text.died(member), words.change.reason(ChangeKind::LearnerNotStarted, &error))
+            }
+            Headline::Died { member, error: Some(ref error), .. } => {
                 say(text.died(member), text.died_more(&quotable(error, ERROR_MAX)))
             }
-            Headline::Died { member, error: None } => say(text.died(member), text.power_failed),
+            Headline::Died { member, error: None, .. } => say(text.died(member), text.power_failed),
             Headline::Left { member } => say(text.left(member), text.left_more),
             Headline::LeaseRestarted { leader, has_checkpoint, .. } => say(
                 of_step(steps.leases_restarted(leader)).title,

@@ -92,7 +92,7 @@ fn change(timeline: &Timeline, act: &Act, Change { kind, peers, .. }: &Change) -
         LeaderCrashed => {
             ensure!(!member()?.is_up() && leads(&timeline.world_at(act.moment - 1), member()?.id))
         }
-        NotStarted => ensure!(member()?.died.is_some()),
+        NotStarted | LearnerNotStarted => ensure!(member()?.died.is_some()),
         Restarted => ensure!(
             member()?.is_up() && has_decided(timeline, act.moment, member()?.id, "Restarted")
         ),

@@ -25,6 +25,7 @@ use engine::{
     sim::{Action, MomentId, Peer, timeline::Timeline},
     text,
 };
+use shell::wanted;
 
 /// The headline quotes this many characters of a line.
 const QUOTED_MAX: usize = 40;
@@ -60,7 +61,11 @@ impl Printer<'_> {
             Some((end, _)) => format!("{}…", &line[..end]),
             None => line,
         };
-        let why = text!("`{}` has a mistake.", line);
+        let why = if mistake.message.starts_with("panic: ") {
+            text!("etcdctl crashed on `{}`, as the real one does.", line)
+        } else {
+            text!("`{}` has a mistake.", line)
+        };
         *self.impossible = Some((self.timeline.cursor(), why));
     }
 
@@ -69,7 +74,7 @@ impl Printer<'_> {
         let block = self.echo(terminal, &mistake.line, true);
         self.scrollback.mark(block, mistake.span.clone());
         self.note_mistake(mistake);
-        let instead = mistake.instead();
+        let instead = without_capital(mistake).or_else(|| mistake.instead());
         // a mistyped command has its correction, but a single word may also be a term
         let is_word = instead.is_none() || !mistake.line.trim().contains(' ');
         if mistake.message.starts_with("unknown command") && is_word
@@ -240,4 +245,18 @@ impl Printer<'_> {
         );
         self.scrollback.answer(block, LineKind::Output, note, None);
     }
+}
+
+/// Returns the line in lower case at its start, if that makes it a command for the shell. A phone's
+/// keyboard begins a line with a capital letter, and the lab only corrects its own commands.
+fn without_capital(mistake: &script::ParseError) -> Option<String> {
+    let line = mistake.line.trim_start();
+    let mut words: Vec<&str> = line.split_whitespace().collect();
+    let first = *words.first()?;
+    let lower = first.to_ascii_lowercase();
+    words[0] = &lower;
+
+    let is_unknown = mistake.message.starts_with("unknown command");
+    (is_unknown && lower != first && wanted::is_wanted(&words, false))
+        .then(|| format!("{lower}{}", &line[first.len()..]))
 }

@@ -18,6 +18,7 @@ words! {
             StartedFromBackup => "{who} has started from a backup.",
             Replaced => "{who} gets a new process.",
             NotStarted => "{who} isn’t running after all.",
+            LearnerNotStarted => "{who} is a learner, so it can’t continue alone.",
             Cut => "The link between {who} and {other} is cut.",
             CutOneWay => "Nothing gets from {who} to {other}.",
             Mended => "The link between {who} and {other} is repaired.",
@@ -74,6 +75,9 @@ words! {
             StartedFromBackup => "A restore gives a member the backup’s keys and a new log.",
             Replaced => "The new one starts from the same disk, with the release and flags that you gave.",
             NotStarted => "Its process ended with `{other}`.",
+            LearnerNotStarted =>
+                "A learner has no vote, so its process ended with `{other}`. Use a voter, or \
+                    restore a backup.",
             Cut => "Nothing passes between them, in either direction.",
             CutOneWay => "The other direction isn’t cut.",
             Mended => "It’s open in both directions.",

@@ -206,7 +206,10 @@ words! {
         stale_more(revision: i64, newest: i64):
             "Its store was at revision {revision}. When you asked, the newest was {newest}.";
 
-        granted(ttl: i64): "You got a lease of {ttl} seconds.";
+        granted(ttl: i64): {
+            1 => "You got a lease of {ttl} second.",
+            _ => "You got a lease of {ttl} seconds.",
+        };
         granted_more: "It went through the log but made no revision. Only the leader counts its time.";
         revoked: "The lease is revoked.";
         revoked_more(keys: u64): {
@@ -214,10 +217,19 @@ words! {
             1 => "The same entry has deleted its key.",
             _ => "The same entry has deleted its {keys} keys, in one revision.",
         };
-        renewed(ttl: i64): "The lease got its {ttl} seconds again.";
+        renewed(ttl: i64): {
+            1 => "The lease got its {ttl} second again.",
+            _ => "The lease got its {ttl} seconds again.",
+        };
         renewed_more: "The leader has reset its own timer. Followers don’t time leases.";
-        time_left(left: i64): "The lease had {left} seconds left.";
-        time_left_more(ttl: i64): "Its TTL is {ttl} seconds. Only the leader times it.";
+        time_left(left: i64): {
+            1 => "The lease had {left} second left.",
+            _ => "The lease had {left} seconds left.",
+        };
+        time_left_more(ttl: i64): {
+            1 => "Its TTL is {ttl} second. Only the leader times it.",
+            _ => "Its TTL is {ttl} seconds. Only the leader times it.",
+        };
         added: "The member is added.";
         added_voter: "It counts for the majority at once, even before its machine has started.";
         added_learner: "It’s a learner, so it doesn’t count for the majority.";

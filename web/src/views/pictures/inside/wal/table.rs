@@ -67,7 +67,7 @@ impl Source<'_> {
             ]
         });
         details.extend([
-            Title(text.file_has(&segment.view.file, segment.view.written, segment.total)),
+            Title(text.file_has(segment.total, &segment.view.file, segment.view.written)),
             Table(
                 vec![text.offset, text.kind, text.content, text.crc, text.on_crash],
                 rows.collect(),

@@ -9,7 +9,7 @@
 //! | `# after: FILE` | continues in the cluster of another case |
 //! | `# ports: 24864=23793 …` | recorded ports, and those of our members; see [`Head::ports`] |
 //! | `# name: f2 = n2` | a name in the recording, and the name here |
-//! | `# page: crash n2 ;; run 3s` | commands that are typed here without comparing the answers |
+//! | `# page: crash n2 ;; run 3s` | commands whose answers aren't compared, in the shell if they need it |
 //! | `# other page: …` | the same in the other one of two clusters, in which the case then continues |
 //! | `# 2.5 s later` | time passes |
 //! | `# background: COMMAND` | starts a command that keeps running; `$ COMMAND &` further down has its output so far |

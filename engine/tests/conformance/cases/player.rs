@@ -6,11 +6,17 @@ use super::{
     directions::{Head, Part, Typed, parts},
     look, shell, typing,
 };
-use crate::{Outcome, aside::shown};
+use crate::{
+    Outcome,
+    aside::shown,
+    release_lines::jobs,
+    runbooks::{Pasted, paste},
+};
+use ::shell::Shells;
 use engine::{
-    base::MachineId,
+    base::{MachineId, Time},
     etcd::data_dir::Files,
-    lab::script::{TERMINAL, parse_in, run_line, with_ids},
+    lab::script::{Command, TERMINAL, parse_in, run_line, with_ids},
     sim::{FoundDisk, RequestId, Scenario, World, timeline::Timeline},
 };
 use regex::Regex;
@@ -33,6 +39,10 @@ pub struct Player<'a> {
     skips: bool,
     /// True if lines go to the page's shell, and not to bash.
     has_own_shell: bool,
+    /// The shell of the terminal in which directions are typed, once one of them has needed it.
+    shell: Option<Shells>,
+    /// How much time the typed lines have taken since the last `lease grant`.
+    typing_time: Time,
 }
 
 impl<'a> Player<'a> {
@@ -55,6 +65,8 @@ impl<'a> Player<'a> {
                 opened: Files::new(),
                 skips: false,
                 has_own_shell: head.version.is_some(),
+                shell: None,
+                typing_time: Time(0),
             },
         };
         let put = |text: String, (theirs, ours): &(String, String)| text.replace(theirs, ours);
@@ -81,7 +93,11 @@ impl<'a> Player<'a> {
                     continue;
                 }
                 Part::Typed(typed) => {
+                    let start = self.timeline.now();
                     let ours = self.answer(typed);
+                    let before =
+                        if typed.line.contains("lease grant") { Time(0) } else { self.typing_time };
+                    self.typing_time = before + self.timeline.now().since(start);
                     if let Some(reason) = self.excuse(typed, &ours) {
                         aside.push(shown(reason, &typed.line));
                         continue;
@@ -147,6 +163,12 @@ impl<'a> Player<'a> {
     fn page(&mut self, actions: &str) -> Result<(), String> {
         for action in actions.split(" ;; ") {
             let action = shell::long(&self.with_ours(action));
+            if let Some(Pasted { shown, is_refused, .. }) = self.in_shell(&action) {
+                if is_refused {
+                    return Err(format!("  {actions}: {shown}"));
+                }
+                continue;
+            }
             for command in engine::lab::script::commands(&action) {
                 let command = command.map_err(|error| format!("  {actions}: {error}"))?;
                 let parsed = parse_in(self.timeline.world(), command);
@@ -155,6 +177,16 @@ impl<'a> Player<'a> {
             }
         }
         Ok(())
+    }
+
+    /// Runs a direction in the shell if the page would. Once the shell has been used, it gets all
+    /// requests, because its variables and addresses decide where they go.
+    fn in_shell(&mut self, line: &str) -> Option<Pasted> {
+        let has_shell = self.shell.is_some();
+        let is_request =
+            matches!(parse_in(self.timeline.world(), line), Ok(Some(Command::Call { .. })));
+        let is_wanted = jobs::is_for_shell(line, has_shell) || has_shell && is_request;
+        is_wanted.then(|| paste(self.shell.get_or_insert_default(), &mut self.timeline, line))
     }
 
     /// Starts a member from these files. If the cluster had several members, it continues alone.
@@ -190,7 +222,10 @@ impl<'a> Player<'a> {
             "report" => look::report(&self.opened),
             _ => {
                 let command = self.with_ours(command);
-                run_line(&mut self.timeline, &command).to_string()
+                match self.in_shell(&command) {
+                    Some(pasted) => pasted.shown,
+                    None => run_line(&mut self.timeline, &command).to_string(),
+                }
             }
         };
         let is_there = pattern.is_match(&said);
@@ -246,12 +281,29 @@ impl<'a> Player<'a> {
                 "the error has the size of a .snap file, and ours lack the v2 store's statistics",
             );
         }
+        if self.has_spent_lease_on_typing(typed, ours) {
+            return Some("a lease has less time left, by no more than our slower commands took");
+        }
         let reset = "stream terminated by RST_STREAM with error code: CANCEL";
         let stderr = typed.stderr.replace(reset, "context deadline exceeded");
         let is_race =
             stderr != typed.stderr && self.like(&Typed { stderr, ..typed.clone() }, ours).is_ok();
         is_race
             .then_some("the client's log says that the server's deadline fired just before its own")
+    }
+
+    /// Returns true if the answers only differ in the time that a lease has left. A real command
+    /// takes a few milliseconds, and one of ours about 200.
+    fn has_spent_lease_on_typing(&mut self, typed: &Typed, ours: &Typed) -> bool {
+        let left = |it: &Typed| {
+            it.stdout.split_once("remaining(")?.1.split_once("s)")?.0.parse::<u64>().ok()
+        };
+        let (Some(theirs), Some(own)) = (left(typed), left(ours)) else { return false };
+        let stdout =
+            typed.stdout.replace(&format!("remaining({theirs}s)"), &format!("remaining({own}s)"));
+        own < theirs
+            && theirs - own <= self.typing_time.us() / 1_000_000
+            && self.like(&Typed { stdout, ..typed.clone() }, ours).is_ok()
     }
 
     fn like(&mut self, typed: &Typed, ours: &Typed) -> Result<(), String> {

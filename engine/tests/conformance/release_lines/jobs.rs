@@ -57,14 +57,19 @@ pub fn run(timeline: &mut Timeline, line: &str, endpoints: &str, limit: Time) ->
 
 /// Returns true if the page would give a line to the shell, or if it has several commands.
 fn needs_shell(line: &str) -> bool {
-    match &token::pieces(line)[..] {
-        [Err(mistake)] => mistake.line.get(mistake.span.clone()).is_some_and(wanted::is_syntax),
-        [Ok(piece)] => {
+    token::pieces(line).len() != 1 || is_for_shell(line, false)
+}
+
+/// Returns true if a command in a line needs the shell. `has_shell` says that the terminal has used
+/// its shell before.
+pub fn is_for_shell(line: &str, has_shell: bool) -> bool {
+    token::pieces(line).iter().any(|piece| match piece {
+        Err(mistake) => mistake.line.get(mistake.span.clone()).is_some_and(wanted::is_syntax),
+        Ok(piece) => {
             let words = piece.tokens.iter().map(|token| str::from_utf8(&token.bytes));
-            wanted::is_wanted(&words.map(Result::unwrap_or_default).collect::<Vec<_>>(), false)
+            wanted::is_wanted(&words.map(Result::unwrap_or_default).collect::<Vec<_>>(), has_shell)
         }
-        _ => true,
-    }
+    })
 }
 
 /// Puts the lab's own text into a stream, as the page does for its shell.

@@ -157,7 +157,13 @@ impl Browser {
         if self.engine != Engine::Chromium {
             let frame = self.eval("[outerWidth - innerWidth, outerHeight - innerHeight]").await?;
             let [beside, above]: [u32; 2] = serde_json::from_value(frame)?;
-            return self.driver.set_window_rect(0, 0, width + beside, height + above).await;
+            self.driver.set_window_rect(0, 0, width + beside, height + above).await?;
+
+            // WebKit's driver answers when the window has its size, and the content follows later.
+            // Until then, the next call would take the difference for the window's frame.
+            return self
+                .until(&format!("innerWidth === {width} && innerHeight === {height}"))
+                .await;
         }
         let metrics = json!({
             "width": width, "height": height, "mobile": mobile,

@@ -37,7 +37,7 @@ async fn drags_hit_their_target_on_a_projector_in_webkitgtk() -> Answer {
     let (site, browser) = (Site::heard(), Browser::start_engine(Engine::WebKit).await?);
     browser.viewport(HALL.0).await?;
     lab::lead(&browser, &site, 5, 7).await?;
-    browser.until("innerWidth === 1920 && innerHeight === 1080").await?;
+    assert_eq!(browser.eval("`${innerWidth}×${innerHeight}`").await?, "1920×1080");
     lab::run(&browser, "put a 1; partition n1 n2 | n3 n4 n5").await?;
 
     let drag = async |from: &str, to: &str| {
@@ -57,6 +57,18 @@ async fn drags_hit_their_target_on_a_projector_in_webkitgtk() -> Answer {
     }
     drag("n3/Member", "n1/Member").await?;
     browser.until("window.lab.text().includes('partition n1 n2 n3 | n4 n5')").await
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and WebKitGTK: cargo xtask test"]
+async fn a_window_that_is_resized_twice_in_a_row_has_the_second_size_in_webkitgtk() -> Answer {
+    let browser = Browser::start_engine(Engine::WebKit).await?;
+    for _ in 0..50 {
+        browser.viewport(e2e::Viewport::DESKTOP).await?;
+        browser.viewport(HALL.0).await?;
+        browser.until("innerWidth === 1920 && innerHeight === 1080").await?;
+    }
+    Ok(())
 }
 
 async fn works_in(engine: Engine, name: &str) -> Answer {

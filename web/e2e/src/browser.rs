@@ -71,7 +71,7 @@ impl Browser {
         Browser::start_with(engine, Loan::exclusive(engine, engine.capabilities()?).await?).await
     }
 
-    pub(crate) async fn start_with(engine: Engine, loan: Loan) -> Answer<Browser> {
+    async fn start_with(engine: Engine, loan: Loan) -> Answer<Browser> {
         let browser =
             Browser { driver: loan.driver(), engine, _loan: loan, downloads: Scratch::create() };
         browser.driver.set_script_timeout(Duration::from_secs(60)).await?;

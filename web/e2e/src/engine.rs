@@ -39,7 +39,7 @@ impl Engine {
     }
 }
 
-pub(crate) fn chromium() -> WebDriverResult<ChromeCapabilities> {
+fn chromium() -> WebDriverResult<ChromeCapabilities> {
     let mut capabilities = DesiredCapabilities::chrome();
     for flag in FLAGS {
         capabilities.add_arg(flag)?;

@@ -95,6 +95,12 @@ impl Browser {
         self.drawn().await
     }
 
+    /// Presses and releases the mouse, without waiting for the page.
+    pub async fn click_without_waiting(&self, at: [i64; 2]) -> Answer {
+        self.hold(Hand::Mouse, &[at]).await?;
+        self.pointer(Hand::Mouse, ["mouseReleased", "touchEnd"], at).await
+    }
+
     async fn pointer(&self, hand: Hand, [mouse, touch]: [&str; 2], [x, y]: [i64; 2]) -> Answer {
         let (method, event) = if hand == Hand::Finger {
             (

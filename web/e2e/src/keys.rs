@@ -26,6 +26,14 @@ impl Browser {
         Ok(())
     }
 
+    /// Presses a key for each character, as fast as the browser takes them.
+    pub async fn type_text(&self, text: &str) -> Answer {
+        for character in text.chars() {
+            self.press_without_waiting(&character.to_string()).await?;
+        }
+        self.drawn().await
+    }
+
     /// Panics unless the focus is on such an element now.
     pub async fn assert_focus(&self, selector: &str) -> Answer {
         let other = format!(

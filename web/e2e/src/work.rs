@@ -1,14 +1,16 @@
-//! What motion costs, and whether a page is at rest.
+//! What motion and input cost, and whether a page is at rest.
 
 use crate::{
-    Browser, Engine,
+    Browser,
     browser::{Answer, metric},
-    engine::chromium,
-    pool::Loan,
 };
-use serde_json::{Value, json};
+use serde_json::json;
 use std::time::Duration;
-use thirtyfour::prelude::*;
+
+/// The browser reports no event that is painted sooner, so a quicker one counts as this.
+const SHORTEST_EVENT_MS: f64 = 16.0;
+/// How long the page is left alone before and after an input that is timed.
+const INPUT_PAUSE: Duration = Duration::from_millis(150);
 
 /// True if the page sets no timer, asks for no frame and animates nothing, for longer than its
 /// longest sleep.
@@ -23,61 +25,50 @@ pub const IS_IDLE: &str = "new Promise(done => {
 })";
 
 impl Browser {
-    /// Starts a Chromium for [`Browser::frames_a_second`].
-    pub async fn start_traced() -> Answer<Browser> {
-        let mut capabilities = chromium()?;
-        let categories = "disabled-by-default-devtools.timeline.frame,blink.user_timing";
-        capabilities.add_experimental_option(
-            "perfLoggingPrefs",
-            json!({ "traceCategories": categories }),
-        )?;
-        let loan = Loan::exclusive(Engine::Chromium, capabilities.into()).await?;
-        Browser::start_with(Engine::Chromium, loan).await
-    }
-
-    /// Counts the drawn frames in the browser's trace. A script wouldn't see those that the
-    /// compositor draws by itself, and would cause frames of its own.
+    /// Counts the frames of the page's main thread, which is the one that [`Browser::slow_down`]
+    /// slows. The compositor would go on moving things at its full rate while the page is stuck.
     pub async fn frames_a_second(&self, time: Duration) -> Answer<f64> {
-        self.frames_a_second_while("body", time).await
-    }
-
-    /// Does the same, but only for the times in which the page has an element.
-    pub async fn frames_a_second_while(&self, selector: &str, time: Duration) -> Answer<f64> {
-        let mark = format!(
-            "new Promise(done => {{ let was = false;
-                const note = is => {{ if (is !== was) performance.mark('turn'); was = is; }};
-                const look = () => note(!!document.querySelector('{selector}'));
-                const observer = new MutationObserver(look);
-                performance.mark('begin');
-                look();
-                observer.observe(document.querySelector('.scene'), {{ childList: true, subtree: true }});
-                setTimeout(() => done((observer.disconnect(), note(false))), {}); }})",
+        let count = format!(
+            "(async () => {{ const start = await new Promise(requestAnimationFrame);
+                let frames = 0, now = start;
+                for (; now - start < {}; frames++) now = await new Promise(requestAnimationFrame);
+                return 1000 * frames / (now - start); }})()",
             time.as_millis()
         );
-        self.eval(&mark).await?;
+        Ok(serde_json::from_value(self.eval(&count).await?)?)
+    }
 
-        // the driver collects the trace when it's asked for the log, and may only hand it over next time
-        let mut events = Vec::new();
-        for _ in 0..2 {
-            for entry in self.driver.get_log("performance").await? {
-                events.push(
-                    serde_json::from_str::<Value>(&entry.message)?["message"]["params"].take(),
-                );
-            }
-        }
-        let times_us = |name: &'static str| {
-            events
-                .iter()
-                .filter(move |event| event["name"] == name)
-                .filter_map(|event| event["ts"].as_f64())
-        };
+    /// Returns the milliseconds from one real click or key to the next paint, as the browser's
+    /// Event Timing has them. They include the wait for a busy page. `input` makes the input, and
+    /// `last_event` is the name of the event with which it ends.
+    pub async fn input_to_paint_ms(
+        &self,
+        last_event: &str,
+        input: impl AsyncFnOnce() -> Answer,
+    ) -> Answer<f64> {
+        let count = format!("performance.eventCounts.get('{last_event}')");
+        let observe = format!(
+            "{{ const entries = [];
+                const observer = new PerformanceObserver(list => entries.push(...list.getEntries()));
+                observer.observe({{ type: 'event', durationThreshold: {SHORTEST_EVENT_MS} }});
+                window.takeDurations = () => {{
+                    entries.push(...observer.takeRecords());
+                    observer.disconnect();
+                    return entries.filter(it => it.interactionId).map(it => it.duration);
+                }};
+                {count} }}"
+        );
+        let count_before = self.eval(&observe).await?;
 
-        let begin_us = times_us("begin").next_back().expect("the browser is traced");
-        let turns_us = Vec::from_iter(times_us("turn").filter(|us| *us >= begin_us));
-        let spans_us = Vec::from_iter(turns_us.chunks_exact(2).map(|pair| pair[0]..pair[1]));
-        let frames = times_us("DrawFrame").filter(|us| spans_us.iter().any(|it| it.contains(us)));
-        let total_us: f64 = spans_us.iter().map(|it| it.end - it.start).sum();
-        Ok(frames.count() as f64 / total_us * 1e6)
+        // Without a pause, each input would come just after the page has had time for a script.
+        tokio::time::sleep(INPUT_PAUSE).await;
+        input().await?;
+        tokio::time::sleep(INPUT_PAUSE).await;
+
+        // The browser counts an event once it has painted it, even if it was too quick for an entry.
+        self.until(&format!("{count} > {count_before}")).await?;
+        let durations: Vec<f64> = serde_json::from_value(self.eval("takeDurations()").await?)?;
+        Ok(durations.into_iter().fold(SHORTEST_EVENT_MS, f64::max))
     }
 
     /// Returns the processor time that the page's main thread has used.

@@ -14,7 +14,7 @@ const SETTLED: Duration = Duration::from_secs(3);
 #[tokio::test]
 #[ignore = "measures for some seconds: cargo xtask bench"]
 async fn figures_of_the_page() -> Answer {
-    let (site, browser) = (Site::start(), Browser::start_traced().await?);
+    let (site, browser) = (Site::start(), Browser::start().await?);
     browser.open(&site.url).await?;
     browser.until("typeof window.lab === 'object'").await?;
     browser.until("window.lab.state().members.some(m => m.role === 'leader')").await?;
@@ -46,50 +46,88 @@ async fn figures_of_motion() -> Answer {
     for (view, address) in
         [("ring", ""), ("rows", "view=rows"), ("lanes", "view=lanes"), ("member", "inside=n4")]
     {
-        let play = async |browser: Browser| -> Answer<Browser> {
-            browser.prefers(Scheme::Light, false).await?;
-            lead(&browser, &site, 5, 7).await?;
-            run(&browser, &format!("run 2s; {}", steady_puts())).await?;
-            browser.act(&format!("location.hash = '{address}'")).await?;
-            browser.eval("window.lab.play()").await?;
-            tokio::time::sleep(SETTLED).await;
-            Ok(browser)
-        };
-
-        // tracing takes time too, so it gets a browser of its own
-        let browser = play(Browser::start().await?).await?;
+        let browser = play_steady_puts(&site, address).await?;
         println!("{view}_cpu_per_put: {:.0} ms", cpu_per_put(&browser).await?);
+        println!("{view}_frames: {:.1} /s", browser.frames_a_second(SPAN).await?);
+
         browser.slow_down(4).await?;
-        println!("{view}_gap_slowed_4x: {:.0} ms", gap_ms(&browser).await?);
+        println!("{view}_frames_slowed_4x: {:.1} /s", browser.frames_a_second(SPAN).await?);
         browser.slow_down(1).await?;
+
         browser.eval("window.lab.pause()").await?;
         tokio::time::sleep(SETTLED).await;
         println!("{view}_main_thread_paused: {:.3} s/s", browser.main_thread_load(SETTLED).await?);
-        drop(browser);
+    }
+    Ok(())
+}
 
-        let browser = play(Browser::start_traced().await?).await?;
-        for (times, name) in [(1, ""), (4, "_slowed_4x")] {
-            browser.slow_down(times).await?;
-            // the lanes draw one put at a time, and stand still while it waits for a disk or the next one is chosen
-            let moving = if view == "lanes" { "[data-thing*=packet]" } else { "body" };
-            println!(
-                "{view}_frames{name}: {:.1} /s",
-                browser.frames_a_second_while(moving, SPAN).await?
-            );
+/// Opens a view of five members, with a put always on its way.
+async fn play_steady_puts(site: &Site, address: &str) -> Answer<Browser> {
+    let browser = Browser::start().await?;
+    browser.prefers(Scheme::Light, false).await?;
+    lead(&browser, site, 5, 7).await?;
+    run(&browser, &format!("run 2s; {}", steady_puts())).await?;
+    browser.act(&format!("location.hash = '{address}'")).await?;
+    browser.eval("window.lab.play()").await?;
+    tokio::time::sleep(SETTLED).await;
+    Ok(browser)
+}
+
+/// The buttons that open the views, and what is typed in each of them.
+const VIEWS: [&str; 4] = ["Rows", "Lanes", "Inside", "Ring"];
+const COMMANDS: [&str; 3] = ["put pet dog", "get pet", "del pet"];
+const INPUT_ROUNDS: usize = 3;
+
+/// Measures real clicks and keys while the clock runs, each from the input to the next paint.
+#[tokio::test]
+#[ignore = "measures for some seconds: cargo xtask bench"]
+async fn figures_of_input() -> Answer {
+    let site = Site::start();
+    for (times, suffix) in [(1, ""), (4, "_slowed_4x")] {
+        let browser = Browser::start().await?;
+        browser.prefers(Scheme::Light, false).await?;
+        lead(&browser, &site, 5, 7).await?;
+        browser.eval("window.lab.play()").await?;
+        tokio::time::sleep(SETTLED).await;
+        browser.slow_down(times).await?;
+
+        let (mut views, mut runs, mut letters, mut commands) = (vec![], vec![], vec![], vec![]);
+        for (view, command) in VIEWS.repeat(INPUT_ROUNDS).into_iter().zip(COMMANDS.iter().cycle()) {
+            views.push(click_ms(&browser, ".views button", view).await?);
+            browser.sees(".views [aria-pressed=true]", view).await?;
+            runs.push(click_ms(&browser, ".prompt .run", "").await?);
+
+            browser.point_and_click(".prompt input", "").await?;
+            let (start, last_letter) = command.split_at(command.len() - 1);
+            browser.type_text(start).await?;
+            letters.push(key_ms(&browser, last_letter).await?);
+            commands.push(key_ms(&browser, "Enter").await?);
+            browser.sees(".lines .command", command).await?;
+        }
+        assert_eq!(
+            browser.eval("window.lab.state().playing").await?,
+            true,
+            "the clock has stopped"
+        );
+
+        for (name, mut all_ms) in
+            [("click_view", views), ("click_run", runs), ("letter", letters), ("command", commands)]
+        {
+            all_ms.sort_by(f64::total_cmp);
+            println!("{name}{suffix}: {:.0} ms", all_ms[all_ms.len() / 2]);
+            println!("{name}{suffix}_longest: {:.0} ms", all_ms[all_ms.len() - 1]);
         }
     }
     Ok(())
 }
 
-/// Returns the 95th percentile of the time between two frames of the page's own thread. A click
-/// may have to wait that long, however smoothly the compositor moves things.
-async fn gap_ms(browser: &Browser) -> Answer<f64> {
-    let film = format!("(async () => {{ const times = [];
-            do times.push(await new Promise(requestAnimationFrame)); while (times.at(-1) - times[0] < {});
-            return times.slice(1).map((time, at) => time - times[at]); }})()", SPAN.as_millis());
-    let mut gaps: Vec<f64> = serde_json::from_value(browser.eval(&film).await?)?;
-    gaps.sort_by(f64::total_cmp);
-    Ok(gaps[gaps.len() * 95 / 100])
+async fn click_ms(browser: &Browser, selector: &str, text: &str) -> Answer<f64> {
+    let at = browser.resting_place(selector, text).await?;
+    browser.input_to_paint_ms("click", async || browser.click_without_waiting(at).await).await
+}
+
+async fn key_ms(browser: &Browser, key: &str) -> Answer<f64> {
+    browser.input_to_paint_ms("keyup", async || browser.press_without_waiting(key).await).await
 }
 
 async fn cpu_per_put(browser: &Browser) -> Answer<f64> {
@@ -255,7 +293,7 @@ async fn until_painted(browser: &Browser, action: &str, element: &str) -> Answer
 #[tokio::test]
 #[ignore = "measures for some seconds: cargo xtask bench"]
 async fn figures_of_the_odds() -> Answer {
-    let (site, browser) = (Site::start(), Browser::start_traced().await?);
+    let (site, browser) = (Site::start(), Browser::start().await?);
     lead(&browser, &site, 5, 7).await?;
     run(&browser, "put color red; crash leader").await?;
     let watch = "document.querySelector('.prompt input').addEventListener('keydown', () => window.began = performance.now()); \
@@ -268,7 +306,7 @@ async fn figures_of_the_odds() -> Answer {
         "odds_500_page: {:.0} ms",
         browser.eval("window.took").await?.as_f64().unwrap_or_default()
     );
-    // a frame is only drawn if something moves
+    // the page has more to do if something moves
     run(&browser, &format!("run 3s; {}", steady_puts())).await?;
     e2e::story::type_line(&browser, "odds 10000 --for=60s leader n1").await?;
     browser.point_and_click(".views button", "Ring").await?;

@@ -9,14 +9,14 @@ use crate::{
     present::pictures::handles::sides::{Sides, line},
     state::{lab::composer::Composer, msg::GestureMsg, ui::pointed::Subject},
 };
-use engine::base::SmallMap;
 use engine::{base::MachineId, lab::script::Command, sim::Peer};
+use std::collections::BTreeMap;
 
 #[derive(Clone, Default, PartialEq, Debug)]
 pub struct Gestures {
-    pub handles: SmallMap<Id, Handle>,
+    pub handles: BTreeMap<Id, Handle>,
     /// Elements with the same subject light up together.
-    pub subjects: SmallMap<Id, Subject>,
+    pub subjects: BTreeMap<Id, Subject>,
     /// The subject that stays lit, because it was clicked.
     pub chosen: Option<Subject>,
     /// If a line can be drawn between the members: the sides that it divides.

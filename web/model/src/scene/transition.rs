@@ -2,8 +2,7 @@
 //! two scenes and a clock.
 
 use super::{Actor, Beat, Clock, ElementKind, Hue, Id, Layer, Ring, Scene, actor::Movement};
-use engine::base::SmallMap;
-use std::rc::Rc;
+use std::{collections::BTreeMap, rc::Rc};
 
 /// How long a transition takes.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -52,7 +51,7 @@ impl Transition {
             Pace::Snap | Pace::Live | Pace::Step | Pace::Begin | Pace::Unroll => pace,
         };
         let before = self.at(if pace == Pace::Live { clock.real_ms } else { f64::INFINITY });
-        let mut old: SmallMap<&Id, &Actor> =
+        let mut old: BTreeMap<&Id, &Actor> =
             before.actors.iter().map(|actor| (&actor.element.id, actor)).collect();
         let mut actors = Vec::new();
         for element in &next.elements {
@@ -116,11 +115,11 @@ impl Transition {
 
     /// Gives every new cue its time.
     fn schedule(&mut self, pace: Pace, now_ms: f64, width: i32) {
-        let mut lengths: SmallMap<Beat, f64> = SmallMap::default();
+        let mut lengths: BTreeMap<Beat, f64> = BTreeMap::new();
         for actor in &mut self.actors {
             let travel = actor.movement.filter(Movement::travels).map(|it| it.cue.beat);
             for cue in actor.cues().filter(|cue| cue.is_unscheduled()) {
-                let length = lengths.get_or_default(cue.beat);
+                let length = lengths.entry(cue.beat).or_default();
                 let is_long = pace == Pace::Recovery && cue.beat > Beat::Room;
                 let travel_ms = if is_long { 1.5 * TRAVEL_MS } else { TRAVEL_MS };
                 *length = length.max(if travel == Some(cue.beat) { travel_ms } else { FADE_MS });

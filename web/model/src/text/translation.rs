@@ -9,18 +9,17 @@
 //! The page loads all files as one text, each after a line `=== name`.
 
 use super::{Groups, words::Word};
-use engine::base::SmallMap;
-use std::collections::VecDeque;
+use std::collections::{BTreeMap, VecDeque};
 
 /// The texts of one file, by key.
-pub type Entries = SmallMap<&'static str, VecDeque<&'static str>>;
+pub type Entries = BTreeMap<&'static str, VecDeque<&'static str>>;
 
 /// Reads the lines `key = text`. A comment begins with `#`.
 pub fn entries(file: &'static str) -> Entries {
     let mut entries = Entries::new();
     let lines = file.lines().filter(|line| !line.starts_with('#'));
     for (key, text) in lines.filter_map(|line| line.split_once(" = ")) {
-        entries.get_or_default(key).push_back(text);
+        entries.entry(key).or_default().push_back(text);
     }
     entries
 }

@@ -11,7 +11,6 @@ use super::pictures::handles::sides::Sides;
 use crate::present::pictures::lanes::message as recorded;
 use crate::stable_sort::Order;
 use crate::state::lab::survey::{is_majority, recent_acts};
-use engine::base::SmallMap;
 use engine::{
     base::{MachineId, Name, Time},
     etcd::{
@@ -30,6 +29,7 @@ use engine::{
 };
 use frame::{Answer, ClientView, Frame, GroupView, LinkView, LostView, PacketView, Standing};
 use message::Class;
+use std::collections::BTreeMap;
 
 /// Returns the cluster at the playhead.
 pub fn frame(timeline: &Timeline) -> Frame {
@@ -75,10 +75,10 @@ pub fn frame(timeline: &Timeline) -> Frame {
 /// Returns the first packets of each direction between two ends, and how many more there are in
 /// that direction. There may be a hundred thousand packets.
 fn packets(world: &World) -> (Vec<PacketView>, Vec<(Peer, Peer, usize)>) {
-    let (mut shown, mut ways) = (Vec::new(), SmallMap::default());
+    let (mut shown, mut ways) = (Vec::new(), BTreeMap::new());
     let in_flight = world.packets().map(|packet| (packet, false));
     for (packet, held) in in_flight.chain(world.held().iter().map(|packet| (packet, true))) {
-        let count: &mut usize = ways.get_or_default((packet.from, packet.to));
+        let count: &mut usize = ways.entry((packet.from, packet.to)).or_default();
         *count += 1;
         if *count <= SHOWN_MAX {
             shown.push(packet_view(world, packet, held));

@@ -13,7 +13,6 @@ use crate::{
     present::cluster::{frame::PacketView, message::Class},
     state::lab::steps::StepKind,
 };
-use engine::base::SmallMap;
 use engine::{
     base::{Index, MachineId, Term},
     etcd::{
@@ -23,6 +22,7 @@ use engine::{
     },
     sim::{Body, Packet, PacketId, Peer, World},
 };
+use std::collections::BTreeMap;
 
 /// How many revisions, and how many rows of each, are searched for a watcher's last event.
 const SEARCHED_REVISIONS: usize = 16;
@@ -68,7 +68,7 @@ pub enum Phrase {
 
 /// Returns the intents of these packets. Routine has none: dialling, the cluster's setup,
 /// and whatever the receiver already knows.
-pub fn intents(world: &World, views: &[&PacketView], rows: &Rows) -> SmallMap<PacketId, Intent> {
+pub fn intents(world: &World, views: &[&PacketView], rows: &Rows) -> BTreeMap<PacketId, Intent> {
     let packets = world.packets().chain(world.held());
     let intents = packets.filter_map(|packet| {
         let view = views.iter().find(|view| view.id == packet.id)?;

@@ -33,7 +33,7 @@ impl HandleBuilder<'_> {
                 (_, Subject::Lease(_)) => Control::Button(self.words.play.lease.into()),
                 _ => Control::Pointer,
             };
-            let handle = self.gestures.handles.get_or_default(element.id.clone());
+            let handle = self.gestures.handles.entry(element.id.clone()).or_default();
             handle.tap.get_or_insert(GestureMsg::Point(Some(Pointed {
                 subject,
                 form,

@@ -10,7 +10,7 @@ use model::{
     scene::{Actor, Clock, Element, ElementKind, HandleId, Id, Keyframes, Point, Pose},
     stable_sort::Order,
 };
-use std::rc::Rc;
+use std::{collections::BTreeMap, rc::Rc};
 
 /// How far above or below a handle the pointer may be.
 const SEAM_HOVER_DISTANCE: i32 = 13;
@@ -55,21 +55,20 @@ impl Nodes {
 
     /// Gives each actor its nodes, and starts what moves. `rate` is the speed of the engine's time.
     pub fn update(&mut self, actors: &[Actor], clock: Clock, rate: f64) {
-        let mut known: SmallMap<Id, Option<Node>> =
-            self.nodes.drain(..).map(|node| (node.element.id.clone(), Some(node))).collect();
+        let mut known: BTreeMap<Id, Node> =
+            self.nodes.drain(..).map(|node| (node.element.id.clone(), node)).collect();
         for actor in actors {
             let element = actor.look(clock);
-            let mut node = known
-                .get_mut(&element.id)
-                .and_then(Option::take)
-                .unwrap_or_else(|| Node::new(element));
+            let mut node = known.remove(&element.id).unwrap_or_else(|| Node::new(element));
             if !Rc::ptr_eq(&node.element, element) && !node.element.has_only_moved_to(element) {
                 node.restyle(element);
             }
             node.element = element.clone();
             self.nodes.push(node);
         }
-        known.values().flatten().for_each(|gone| gone.group.dom.remove());
+        for gone in known.values() {
+            gone.group.dom.remove();
+        }
         self.arrange(actors);
         self.z_groups.retain(|_, z_group| {
             let is_used = z_group.has_child_nodes();

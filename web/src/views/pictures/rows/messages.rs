@@ -2,7 +2,6 @@
 
 use super::{Drawing, layout::RowFrames};
 use crate::views::pictures::parts::sign::sign;
-use engine::base::SmallMap;
 use engine::{
     base::MachineId,
     sim::{Peer, World},
@@ -25,6 +24,7 @@ use model::{
         MotionPath, Origin, Point, Rect, Ring, Scene, Shape, Style, Text, Tone,
     },
 };
+use std::collections::BTreeMap;
 
 /// More cut links than this would be a tangle.
 const MAX_CUTS: usize = 3;
@@ -66,7 +66,7 @@ impl Drawing<'_> {
             self.lost(scene, *lost);
         }
 
-        let mut intents = SmallMap::default();
+        let mut intents = BTreeMap::new();
         if self.rows.narration.is_slow && !has_load(world) {
             intents = ring::intents(
                 world,

@@ -6,7 +6,6 @@ mod view;
 
 use super::{database, key_index, leases, raft, txn, wal, watchers};
 use crate::views::pictures::parts::{details::Detail, member::why_down};
-use engine::base::SmallMap;
 use engine::{
     etcd::snap,
     sim::{Machine, timeline::Timeline},
@@ -24,6 +23,7 @@ use model::{
     },
     text::{Words, size},
 };
+use std::collections::BTreeMap;
 
 pub(super) use builder::CloseUpBuilder;
 pub use view::{Placement, room, stage, visible_room};
@@ -56,7 +56,7 @@ pub struct CloseUp {
     /// The command that asks what the picture shows.
     pub command: Option<String>,
     /// What a click on an element chooses.
-    pub choices: SmallMap<Id, Choice>,
+    pub choices: BTreeMap<Id, Choice>,
     /// What the left and the right arrow key choose.
     pub neighbours: Option<[Choice; 2]>,
 }

@@ -131,6 +131,25 @@ mod tests {
     #[test]
     fn ticks_keep_their_distance() {
         let mut lab = Lab::new(newest(3, 7));
+        for _ in 0..20 {
+            lab.run_to_end("run 300ms; crash n1; restart n1; put a 1");
+        }
+        let (steps, head) = (lab.steps().all(), lab.timeline().head());
+        let landmarks = steps.iter().filter(|step| step.kind.is_landmark()).count();
+
+        for (width, parts_of_bar) in [(Width::Wide, 32), (Width::Narrow, 8)] {
+            let mut moments = Vec::from_iter(ticks(steps, head, width).iter().map(|it| it.moment));
+            moments.sort_unstable();
+            assert!((3..landmarks).contains(&moments.len()), "{moments:?} of {landmarks}");
+            for pair in moments.windows(2) {
+                assert!(pair[1] - pair[0] > head / parts_of_bar, "{width:?}: {pair:?} of {head}");
+            }
+        }
+    }
+
+    #[test]
+    fn of_two_close_ticks_the_more_important_one_stays() {
+        let mut lab = Lab::new(newest(3, 7));
         lab.run_to_end("run 3s; heal; crash leader; heal; run 3s");
         let kept = ticks(lab.steps().all(), lab.timeline().head(), Width::Wide);
         assert_eq!(

@@ -1,6 +1,7 @@
 //! Slides and the frames of a GIF, before a browser paints them.
 
 use crate::support::tab::{EXAM, Tab};
+use engine::lab::lesson::notes::LessonKind;
 use model::{
     scene::{Element, Rect, Theme},
     state::{
@@ -51,12 +52,19 @@ fn chinese_takes_longer_to_read_and_nothing_less_than_two_seconds() {
 
 #[test]
 fn every_example_fits_into_one_gif() {
-    let stories = StoryId::ALL.map(|it| format!("story={}.n1.1", it.name()));
-    let files = ["partition", "minority-read", "two-minutes"].map(|it| format!("lesson={it}"));
-    for address in stories.iter().chain(&files) {
-        let length_ms = length_ms(film(&Tab::open(address), ExportScope::AllSteps));
-        assert!(length_ms <= Film::MAX_MS, "{address}");
+    let mut addresses = Vec::from(StoryId::ALL.map(|it| format!("story={}.n1.1", it.name())));
+    let course = Tab::open("lesson=two-minutes").state.library.course.clone().expect("it's loaded");
+    for file in course.lessons.iter() {
+        if course.notes[&file.name].kind == LessonKind::Example {
+            // Where the steps stand apart, each is an example of its own.
+            let examples = if file.apart { file.steps.len() } else { 1 };
+            addresses.extend((1..=examples).map(|step| format!("lesson={}.{step}", file.name)));
+        }
     }
+    assert!(addresses.iter().any(|it| it == "lesson=two-minutes.1"), "{addresses:?}");
+
+    addresses.retain(|it| length_ms(film(&Tab::open(it), ExportScope::AllSteps)) > Film::MAX_MS);
+    assert!(addresses.is_empty(), "too long: {addresses:?}");
 }
 
 #[test]

@@ -117,7 +117,12 @@ impl Slideshow {
         };
         let Some(StorySession { plot, cursor: open, .. }) = visitor.exported_story() else {
             let lesson = visitor.guide.exported_step()?;
-            let steps = steps_of(lesson.step, lesson.lesson.steps.len());
+            let steps = if lesson.is_example() && lesson.lesson.apart {
+                // The file's other steps are other examples.
+                lesson.step..lesson.step + 1
+            } else {
+                steps_of(lesson.step, lesson.lesson.steps.len())
+            };
             return Some(Slideshow {
                 state,
                 now_ms: 0.0,

@@ -49,9 +49,14 @@ pub fn object(fields: &[(&str, JsValue)]) -> js_sys::Object {
 
 /// Sends an object to the page around this one, if this page is in a frame.
 pub fn post_to_parent(fields: &[(&str, JsValue)]) {
-    if let Some(parent) = window().parent().ok().flatten().filter(|parent| *parent != window()) {
+    if let Some(parent) = parent() {
         let _ = parent.post_message(&object(fields), "*");
     }
+}
+
+/// Returns the window around this one, if the page is in a frame.
+pub fn parent() -> Option<web_sys::Window> {
+    window().parent().ok().flatten().filter(|parent| *parent != window())
 }
 
 /// Puts one element into another.

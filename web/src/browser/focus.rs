@@ -5,9 +5,9 @@
 //! visitor's next event, so none of them can arrive late.
 
 use super::{dom, render};
-use std::cell::RefCell;
+use std::{cell::RefCell, ops::Range};
 use wasm_bindgen::JsCast;
-use web_sys::{Element, HtmlElement, SvgElement};
+use web_sys::{Element, HtmlElement, HtmlInputElement, SvgElement};
 
 /// The prompt in the client's card.
 pub const PROMPT: &str = "#terminal input";
@@ -58,6 +58,13 @@ fn grant() {
 /// Moves the focus to the first element that matches a selector. Returns false if that fails.
 pub fn move_to(selector: &str) -> bool {
     dom::find(selector).is_some_and(|element| move_to_element(&element))
+}
+
+/// Selects a part of the prompt's text, in UTF-16 units. An empty range places the cursor.
+pub fn select_in_prompt(range: Range<u32>) {
+    if let Some(prompt) = dom::find(PROMPT).and_then(|it| it.dyn_into::<HtmlInputElement>().ok()) {
+        let _ = prompt.set_selection_range(range.start, range.end);
+    }
 }
 
 /// Returns false if the element can't take the focus, because it's hidden or behind a dialog.

@@ -1,4 +1,5 @@
-//! The keyboard. Its keys work everywhere except where the visitor is typing.
+//! The keyboard. Its shortcuts work everywhere except where the visitor is typing, and any other
+//! letter begins a command.
 
 use super::{dom, focus, intercept};
 use engine::etcd::etcdctl::parse::value::node;
@@ -37,6 +38,13 @@ pub(super) fn listen(state: &Rc<RefCell<State>>, on: &Callback<Msg>) -> EventLis
         if let Some(msg) = msg {
             event.prevent_default();
             on.emit(msg);
+        } else if begins_command(event, &state.borrow()) {
+            if state.borrow().ui.draft.is_composed() {
+                // The letter replaces the composer's command, or the two would run together.
+                focus::select_in_prompt(0..u32::MAX);
+            }
+            // The prompt has the focus before the browser types the letter.
+            on.emit(Msg::Prompt);
         } else if !event.default_prevented() && (!is_typing(event) || is_remote(event)) {
             pass_on(event);
         }
@@ -80,9 +88,36 @@ fn is_typing(event: &web_sys::KeyboardEvent) -> bool {
     matches!(name.as_str(), "input" | "select" | "textarea")
 }
 
-fn key(event: &web_sys::KeyboardEvent, state: &State) -> Option<Msg> {
+/// Returns true if a key belongs to the browser, to a dialog, or to an element that has used it.
+fn is_taken(event: &web_sys::KeyboardEvent) -> bool {
     let is_modified = event.ctrl_key() || event.alt_key() || event.meta_key();
-    if is_modified || event.default_prevented() || dom::find("dialog[open]").is_some() {
+    is_modified || event.default_prevented() || dom::find("dialog[open]").is_some()
+}
+
+/// Returns true for a letter that would be lost, because no field has the focus.
+fn begins_command(event: &web_sys::KeyboardEvent, state: &State) -> bool {
+    let key = event.key();
+    let is_letter = key.parse().is_ok_and(char::is_alphabetic);
+    if !is_letter || is_taken(event) || dom::find(FOCUSED_FIELD).is_some() {
+        return false;
+    }
+
+    // A remote sends a letter to blank the screen, which mustn't open a prompt in front of a class.
+    let may_have_remote = state.ui.presenting || dom::parent().is_some();
+    if may_have_remote && CLICKER.contains(&key.as_str()) {
+        return false;
+    }
+
+    // *Learn* hides the prompt.
+    state.ui.learn.is_none()
+}
+
+/// An element that has the focus and a use for letters.
+const FOCUSED_FIELD: &str =
+    ":is(input:not([type=range], [type=checkbox], [type=radio]), select, textarea):focus";
+
+fn key(event: &web_sys::KeyboardEvent, state: &State) -> Option<Msg> {
+    if is_taken(event) {
         return None;
     }
     if event.key() == "Escape" {

@@ -17,4 +17,5 @@ mod page;
 mod screens;
 mod sound;
 mod translation;
+mod typing;
 mod words;

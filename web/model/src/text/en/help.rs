@@ -17,7 +17,7 @@ words! {
             ("PgUp PgDn", "back and on: an example’s steps, a bet’s result, a lesson’s steps"),
             ("N", "in presentation mode: open the notes in a second window"),
             ("Home", "in a lesson: start this step again"),
-            ("/", "go to the prompt"),
+            ("/", "go to the prompt. So does any letter that isn’t in this list"),
             ("T", "open or close the terminal"),
             ("L", "the lanes, or back to the ring"),
             ("I", "open your member, or go back to the cluster"),

@@ -1,0 +1,65 @@
+//! What becomes of keys that are typed before a click at the prompt.
+
+use e2e::{
+    Browser, Viewport,
+    browser::Answer,
+    lab::{led, run},
+    visitor::arrive,
+};
+
+async fn prompt_text(browser: &Browser) -> Answer<serde_json::Value> {
+    browser.eval("document.querySelector('#terminal input').value").await
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn a_command_that_is_typed_without_a_focus_runs() -> Answer {
+    for address in ["", "#view=rows&panes=terminal", "#lesson=build-etcd.2"] {
+        let (_site, browser) = arrive(Viewport::LAPTOP, address).await?;
+        browser.sees(if address.contains("lesson") { ".lesson h2" } else { ".say" }, "").await?;
+        browser.type_text("put a 1").await?;
+        assert_eq!(prompt_text(&browser).await?, "put a 1", "{address}");
+        browser.assert_in_sight("#terminal input", "").await?;
+
+        browser.press("Enter").await?;
+        browser.sees(".lines .command", "put a 1").await?;
+        browser.assert_quiet().await?;
+    }
+    Ok(())
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn shortcuts_dialogs_and_remotes_keep_their_letters() -> Answer {
+    let (_site, browser) = led(3, 7).await?;
+    for (key, view) in [("s", "Rows"), ("l", "Lanes"), ("l", "Ring"), ("i", "Inside")] {
+        browser.press(key).await?;
+        browser.sees(".views [aria-pressed=true]", view).await?;
+    }
+    browser.type_text("?g").await?;
+    browser.sees("dialog[open]", "Keys").await?;
+    assert_eq!(prompt_text(&browser).await?, "");
+
+    let (_site, browser) = arrive(Viewport::LAPTOP, "#lesson=build-etcd.2&hall").await?;
+    browser.sees(".lesson h2", "").await?;
+    browser.press("b").await?;
+    assert_eq!(prompt_text(&browser).await?, "");
+    Ok(())
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn a_letter_replaces_the_composers_command_and_continues_your_own() -> Answer {
+    let (_site, browser) = led(3, 7).await?;
+    run(&browser, "put pet cat").await?;
+    browser.point_and_click(".verbs button", "del").await?;
+    assert_eq!(prompt_text(&browser).await?, "del pet");
+    browser.type_text("get p").await?;
+    assert_eq!(prompt_text(&browser).await?, "get p");
+
+    // A slider has the focus after a click, but no use for letters.
+    browser.eval("document.querySelector('.scrubber input').focus()").await?;
+    browser.type_text("et").await?;
+    assert_eq!(prompt_text(&browser).await?, "get pet");
+    Ok(())
+}

@@ -170,3 +170,23 @@ async fn a_local_build_at_the_same_address_ends_the_service_worker() -> Answer {
     browser.reload().await?;
     browser.until("(navigator.serviceWorker.getRegistrations().then(all => window.left = all.length), window.left === 0)").await
 }
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn the_page_says_so_while_it_waits_for_the_lessons() -> Answer {
+    let (site, browser) = (Site::start(), Browser::start().await?);
+    site.set_fault(Some(Fault::Stalled("lessons-en.md")));
+    for address in ["", "#story=partition.3", "#tour=2"] {
+        browser.open("about:blank").await?;
+        browser.open(&format!("{}{address}", site.url)).await?;
+        browser.until(READY).await?;
+        if address.is_empty() {
+            browser.point_and_click(".door", "first lesson").await?;
+        }
+        browser.until("document.body.innerText.includes('Loading the lessons')").await?;
+    }
+
+    site.set_fault(None);
+    browser.reload().await?;
+    browser.until("!document.querySelector('.loading-lessons')").await
+}

@@ -120,6 +120,9 @@ fn notices(view: &View, on: &Callback<Msg>) -> Html {
                 if let Some(percent) = view.ui.export_percent { { export::progress(view.words, percent, on) } }
                 if let Some(run) = view.offered { { notices::before(view, run, on) } }
                 if let Some(live) = &view.live { { notices::live(view, live.as_deref(), on) } } else { { notices::recorded(view, on) } }
+                if view.state.is_arriving() && view.state.library.is_loading() {
+                    <p class="loading-lessons">{ view.words.lesson.loading }</p>
+                }
                 if view.full { { notices::full(view, on) } }
             </div>
             { rules::line(view, on) }

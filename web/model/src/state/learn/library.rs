@@ -46,6 +46,11 @@ impl Library {
         is_wanted
     }
 
+    /// Returns true while there are no lessons yet, and they're on their way.
+    pub fn is_loading(&self) -> bool {
+        self.course.is_none() && matches!(self.delivery, Delivery::Wanted | Delivery::Requested)
+    }
+
     /// Returns true if the lessons couldn't be loaded.
     pub fn is_lost(&self) -> bool {
         self.delivery == Delivery::Lost

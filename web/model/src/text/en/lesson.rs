@@ -6,7 +6,7 @@ use engine::base::MachineId;
 words! {
     /// The frame of a step, and the results of the search.
     pub struct LessonWords {
-        loading: "Loading…";
+        loading: "Loading the lessons…";
         lost: "The lessons didn’t load. Your network may be slow or down.";
         again: "Try again";
         place(step: usize, all: usize): "{step} of {all}";

@@ -1,9 +1,12 @@
 // Shows the saved first screen until the program runs, if that's what the address opens. The page waits for this script before it
 // paints. Its choices repeat those of web/src/browser, and web/e2e/tests/whole/first_screen.rs compares the two.
+// What you type there waits in the prompt, where web/src/browser/first_screen.rs reads it.
 (() => {
   const GLIDE_MS = 400;
   /** The page's font size, in the units of a scene. */
   const UNITS_PER_REM = 14;
+  /** Stands for a line end in the prompt, which has only one line. */
+  const LINE_END = '␊';
   const root = document.documentElement;
 
   /**
@@ -19,6 +22,18 @@
     } catch {
       // some frames and private windows forbid it
       return null;
+    }
+  }
+
+  /**
+   * @param {string} name
+   * @param {string} value
+   */
+  function store(name, value) {
+    try {
+      localStorage.setItem(`etcdscope-${name}`, value);
+    } catch {
+      // the choice then only lasts for this visit
     }
   }
 
@@ -46,9 +61,10 @@
   }
 
   function show() {
-    document.querySelectorAll('#boot .shown').forEach((it) => it.classList.remove('shown'));
+    const [previous, screen] = [document.querySelector('#boot .page.shown'), savedScreen()];
+    const focused = controls(previous).findIndex((it) => it.matches(':focus-visible'));
+    document.querySelectorAll('#boot .shown').forEach((it) => it.classList.toggle('shown', it === screen));
     places.clear();
-    const screen = savedScreen();
     const canvas = screen?.querySelector('.canvas');
     if (!screen || !canvas) return;
 
@@ -60,6 +76,85 @@
     const ring = nearestRing(canvas);
     ring.classList.add('shown');
     for (const group of ring.children) places.set(group.getAttribute('data-member'), outline(group));
+
+    // each language has a screen of its own
+    if (previous && previous !== screen) {
+      copyPrompt(previous, screen);
+      controls(screen)[focused]?.focus();
+    }
+  }
+
+  /** @param {Element | null} screen */
+  const controls = (screen) => [...screen?.querySelectorAll('a, input, button') ?? []].filter((it) => it instanceof HTMLElement);
+
+  /** @param {Element | null} screen */
+  function promptOf(screen = document.querySelector('#boot .page.shown')) {
+    const prompt = screen?.querySelector('.prompt input');
+    return prompt instanceof HTMLInputElement ? prompt : null;
+  }
+
+  /**
+   * @param {Element} fromScreen
+   * @param {Element} toScreen
+   */
+  function copyPrompt(fromScreen, toScreen) {
+    const [from, to] = [promptOf(fromScreen), promptOf(toScreen)];
+    if (!from || !to) return;
+    to.value = from.value;
+    to.dataset.submitted = from.dataset.submitted ?? '';
+  }
+
+  /**
+   * Ends the line, or takes the suggestion if there's none. The program runs it when it starts.
+   * @param {HTMLInputElement} prompt
+   */
+  function submit(prompt) {
+    // nothing seems to happen, so people press Enter again
+    if (prompt.value && prompt.value === prompt.dataset.submitted) return;
+    prompt.value = (prompt.value.trim() ? prompt.value : prompt.placeholder) + LINE_END;
+    prompt.dataset.submitted = prompt.value;
+  }
+
+  /** @param {KeyboardEvent} event */
+  function onKey(event) {
+    const prompt = promptOf();
+    // Safari ends a composition before it sends the Enter that confirms it, which has this code
+    const isComposing = event.isComposing || event.keyCode === 229;
+    if (!prompt || isComposing || event.ctrlKey || event.altKey || event.metaKey) return;
+
+    if (event.target === prompt) {
+      if (event.key === 'Enter') submit(prompt);
+    } else if (event.key === '/') {
+      event.preventDefault();
+      prompt.focus();
+    } else if (/^\p{L}$/u.test(event.key)) {
+      // no shortcut works yet, so every letter begins a command
+      prompt.focus();
+    }
+  }
+
+  /** @param {MouseEvent} event */
+  function onClick({ target }) {
+    const prompt = promptOf();
+    if (!prompt || !(target instanceof Element)) return;
+    if (target.closest('.run')) submit(prompt);
+
+    const language = target.closest('.language')?.getAttribute('lang');
+    if (language) store('language', language.slice(0, 2));
+  }
+
+  /**
+   * Keeps the line ends of pasted text. The field would drop them and turn several commands into one.
+   * @param {ClipboardEvent} event
+   */
+  function onPaste(event) {
+    const [prompt, text] = [promptOf(), event.clipboardData?.getData('text') ?? ''];
+    if (!prompt || event.target !== prompt || !/[\r\n]/.test(text)) return;
+    event.preventDefault();
+
+    // Enter ends the last line
+    const lines = text.replace(/(\r\n?|\n)$/, '').replace(/\r\n?|\n/g, LINE_END);
+    prompt.setRangeText(lines, prompt.selectionStart ?? 0, prompt.selectionEnd ?? 0, 'end');
   }
 
   /**
@@ -87,7 +182,11 @@
   /** @param {Element} app */
   function showUntilReplaced(app) {
     const waiting = new AbortController();
-    for (const event of ['resize', 'hashchange', 'load']) addEventListener(event, show, { signal: waiting.signal });
+    const options = { signal: waiting.signal };
+    for (const event of ['resize', 'hashchange', 'load']) addEventListener(event, show, options);
+    addEventListener('keydown', onKey, options);
+    addEventListener('click', onClick, options);
+    addEventListener('paste', onPaste, options);
     show();
 
     new MutationObserver((_, observer) => {

@@ -22,7 +22,7 @@
   run.innerHTML = `<span class="label">${run.textContent}</span><span class="percent">0%</span>`;
 
   for (const it of all('.list, .skip, .unseen, .splitter, .is-reach, [opacity^="0.00"]')) it.remove();
-  for (const it of all('header > :not(a, .brand), .client-card, .transport')) it.inert = true;
+  for (const it of all('header > :not(a, .brand), .transport')) it.inert = true;
   // without the program, nothing in the picture is a control
   for (const it of all('.scene g g')) {
     it.classList.remove('control');

@@ -13,8 +13,8 @@ mod window;
 
 use crate::{
     browser::{
-        self, device, dom, embed::LessonPlace, focus::When, js, language, shell_module,
-        workers::Workers,
+        self, device, dom, embed::LessonPlace, first_screen::EarlyInput, focus::When, js, language,
+        shell_module, workers::Workers,
     },
     ui::translatable,
     views::{
@@ -30,7 +30,7 @@ use model::{
     present::{deck, tools::because::Because},
     state::{
         State,
-        lab::FRAME_MS,
+        lab::{FRAME_MS, terminal::scrollback::FIRST},
         msg::{LiveMsg, Msg},
         ui::level::Level,
         ui::notice::Notice,
@@ -44,12 +44,7 @@ use yew::prelude::*;
 #[derive(Clone, Properties, PartialEq)]
 pub struct AppProps {
     pub words: Words,
-}
-
-impl From<Words> for AppProps {
-    fn from(words: Words) -> AppProps {
-        AppProps { words }
-    }
+    pub early_input: EarlyInput,
 }
 
 /// The page.
@@ -88,7 +83,7 @@ impl Component for App {
     type Properties = AppProps;
 
     fn create(ctx: &Context<App>) -> App {
-        let words = ctx.props().words;
+        let AppProps { words, ref early_input } = *ctx.props();
         let mut state = State::new(Rc::new(device::Browser), device::entry(), words.code());
         state.lab.terminals.load_shell_with(shell_module::load);
         state.ui.theme = browser::stored_theme();
@@ -126,6 +121,14 @@ impl Component for App {
         };
         app.find_live();
         Component::update(&mut app, ctx, Msg::Refresh);
+
+        if let Some(lines) = &early_input.submitted {
+            Component::update(&mut app, ctx, Msg::Type(FIRST, lines.clone()));
+        }
+        // After a reload, the prompt may already have its earlier text back.
+        if !early_input.draft.is_empty() {
+            app.state.borrow_mut().ui.draft.replace(early_input.draft.clone());
+        }
         app
     }
 
@@ -176,9 +179,10 @@ impl Component for App {
         !is_drawn
     }
 
-    fn rendered(&mut self, _ctx: &Context<App>, first: bool) {
+    fn rendered(&mut self, ctx: &Context<App>, first: bool) {
         self.drawn.page_rendered();
         if first {
+            ctx.props().early_input.restore_focus();
             self._observers = [
                 browser::watch_stage(&self.places.canvas, self.on.reform(Msg::Resize)),
                 browser::watch_stage(&self.places.stage, self.on.reform(Msg::ResizeStage)),

@@ -10,8 +10,18 @@ pub const ALL: [(&str, &str); 2] = [("en", "English"), ("zh-Hans", "简体中文
 
 /// Returns the language that the page opens in. If that can't be loaded, it's English.
 pub async fn first() -> Words {
-    let hash = crate::browser::device::fragment();
-    load(in_link(&hash).or_else(stored).unwrap_or_else(preferred)).await.unwrap_or(Words::EN)
+    loop {
+        let code = wanted();
+        let words = load(code).await;
+        // The saved first screen has a button for the language, which works during that download.
+        if wanted() == code {
+            return words.unwrap_or(Words::EN);
+        }
+    }
+}
+
+fn wanted() -> &'static str {
+    in_link(&crate::browser::device::fragment()).or_else(stored).unwrap_or_else(preferred)
 }
 
 /// Returns the words of a language, or `None` if they can't be loaded.

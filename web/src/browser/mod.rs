@@ -6,6 +6,7 @@ pub mod device;
 pub mod dom;
 pub(crate) mod embed;
 pub mod files;
+pub mod first_screen;
 pub mod focus;
 pub mod js;
 mod keys;

@@ -4,6 +4,7 @@ use e2e::{
     Browser, Scheme, Site, Viewport,
     browser::Answer,
     first_screen::{self, LANGUAGES},
+    hand::Hand,
     lab::READY,
     site::{Fault, gzip},
 };
@@ -98,7 +99,7 @@ async fn the_ring_needs_at_most_100_kb_and_run_shows_the_progress() -> Answer {
     site.set_fault(Some(Fault::Stalled("_bg.wasm")));
     browser.open(&site.url).await?;
     browser.until(HAS_RING).await?;
-    browser.until("/^(49|50)%$/.test(document.querySelector('.shown .run').innerText)").await?;
+    browser.until("/^(49|50)%$/.test(document.querySelector('.shown .percent').innerText)").await?;
 
     let mut bytes = 0;
     for url in browser.assert_only_asks(&site.url).await? {
@@ -169,5 +170,88 @@ async fn the_saved_screen_has_the_language_and_the_theme_that_you_chose() -> Ans
 
     assert_eq!(saved, browser.eval(CHOICES).await?);
     assert!(saved[0] != usual[0] && saved[1] != usual[1], "{saved}");
+    Ok(())
+}
+
+const PROMPT_TEXT: &str =
+    "[...document.querySelectorAll('.prompt input')].find(it => it.checkVisibility()).value";
+
+/// Opens the saved screen, whose program waits for [`start_program`].
+async fn open_saved_screen() -> Answer<(Site, Browser)> {
+    let (site, browser) = (Site::start(), Browser::start().await?);
+    browser.fast_forward().await?;
+    hold_program(&browser).await?;
+    browser.visit(&site, Viewport::LAPTOP).await?;
+    browser.until("!!window.go").await?;
+    Ok((site, browser))
+}
+
+async fn start_program(browser: &Browser) -> Answer {
+    browser.eval("go()").await?;
+    browser.until(READY).await?;
+    browser.drawn().await
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn a_command_that_you_begin_in_the_saved_screen_goes_on_at_its_cursor() -> Answer {
+    let (_site, browser) = open_saved_screen().await?;
+    browser.point_and_click(".prompt input", "").await?;
+    browser.type_text("put a1").await?;
+    browser.press("ArrowLeft").await?;
+
+    start_program(&browser).await?;
+    browser.type_text("s ").await?;
+    assert_eq!(browser.eval(PROMPT_TEXT).await?, "put as 1");
+    browser.press("Enter").await?;
+    browser.sees(".lines .output", "OK").await?;
+    browser.assert_quiet().await
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn lines_that_you_enter_in_the_saved_screen_run_when_the_program_starts() -> Answer {
+    let (_site, browser) = open_saved_screen().await?;
+    browser.point_and_click(".run", "").await?;
+    browser.type_text("put a 1").await?;
+    for _ in 0..2 {
+        browser.press("Enter").await?;
+    }
+    browser.type_text("get").await?;
+    assert_eq!(browser.eval(PROMPT_TEXT).await?, "put pet cat␊put a 1␊get");
+
+    start_program(&browser).await?;
+    assert_eq!(browser.eval(PROMPT_TEXT).await?, "get");
+    browser.until("window.lab.state().members.every(it => it.revision === 3)").await?;
+    browser.type_text(" a").await?;
+    browser.press("Enter").await?;
+    browser.sees(".lines .output", "a\n1").await?;
+    browser.assert_quiet().await
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn the_focus_stays_on_its_control_when_the_program_takes_over() -> Answer {
+    let (_site, browser) = open_saved_screen().await?;
+    browser.tab_to(".door", "first lesson").await?;
+    start_program(&browser).await?;
+    browser.assert_focus(".door.primary").await?;
+    browser.press("Enter").await?;
+    browser.sees(".lesson h2", "").await
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn a_language_that_you_choose_in_the_saved_screen_is_remembered() -> Answer {
+    let (site, browser) = open_saved_screen().await?;
+    browser.type_text("status").await?;
+    browser.tap(Hand::Mouse, ".language", "").await?;
+    browser.sees(".page:lang(zh)", "").await?;
+    assert_eq!(browser.eval(PROMPT_TEXT).await?, "status");
+
+    browser.visit(&site, Viewport::LAPTOP).await?;
+    browser.until("!!window.go").await?;
+    start_program(&browser).await?;
+    assert_eq!(browser.eval("document.documentElement.lang").await?, "zh-Hans");
     Ok(())
 }

@@ -2,7 +2,8 @@
 //!
 //! They check which folder imports which, how large a file and a folder may be, that every file has
 //! a description, that no table of decisions has a catch-all arm, that nothing uses the engine's
-//! old paths, that every file of tests is declared, and that the docs name only what exists.
+//! old paths, that every file of tests is declared, that the styles avoid what Safari 17.5 lacks,
+//! and that the docs name only what exists.
 
 mod api;
 mod catch_alls;
@@ -14,3 +15,4 @@ mod imports;
 mod programs;
 mod sizes;
 mod source;
+mod styles;

@@ -62,7 +62,12 @@ jobs:
       - run: HOME=/root .ci/run browsers ${{ env.FULL }}
         env:
           # set the repository's variable SITE if the page has a domain of its own
-          ETCDSCOPE_SITE: ${{ vars.SITE || format('https://{0}.github.io/{1}/', github.repository_owner, github.event.repository.name) }}
+          # GitHub serves a repository named OWNER.github.io at the root, and any other in a folder
+          ETCDSCOPE_SITE: >-
+            ${{ vars.SITE
+            || github.event.repository.name == format('{0}.github.io', github.repository_owner)
+            && format('https://{0}.github.io/', github.repository_owner)
+            || format('https://{0}.github.io/{1}/', github.repository_owner, github.event.repository.name) }}
       - if: env.FULL != ''
         run: cargo xtask size
       - if: github.ref == 'refs/heads/main'

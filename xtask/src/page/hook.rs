@@ -20,7 +20,7 @@ pub fn run() -> Result<()> {
     let build = choose_build(env::var(BUILD).ok().as_deref(), is_release);
     let site = site::from_environment()?.filter(|_| build.has_handouts());
 
-    paper::write_guide(&folder.join("lessons"))?;
+    paper::write_guide(&folder.join("lessons"), site.as_deref())?;
     if build.has_handouts() {
         paper::write_handouts(&folder.join("lessons"), site.as_deref())?;
     }
@@ -43,7 +43,7 @@ pub fn run() -> Result<()> {
         add_meta(&folder, "handouts", "lessons/")?;
     }
     if let Some(site) = site {
-        add_to_head(&folder, &site::preview(&site))?;
+        add_to_head(&folder, &site::preview(&site, ""))?;
     }
     add_meta(&folder, "program-bytes", &fs::metadata(program)?.len().to_string())?;
     for file in &files {

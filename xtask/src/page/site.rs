@@ -39,10 +39,12 @@ fn parse(address: &str) -> Result<String> {
     Ok(format!("{}/", address.trim_end_matches('/')))
 }
 
-/// Returns the tags that give a link to the page its picture.
-pub fn preview(site: &str) -> String {
+/// Returns the tags that name a page's address, and give a link to it a picture. The front page's
+/// path is empty.
+pub fn preview(site: &str, path: &str) -> String {
     format!(
-        "<meta property=\"og:url\" content=\"{site}\">\n\
+        "<link rel=\"canonical\" href=\"{site}{path}\">\n\
+         <meta property=\"og:url\" content=\"{site}{path}\">\n\
          <meta property=\"og:image\" content=\"{site}lessons/previews/ring.png\">\n\
          <meta name=\"twitter:card\" content=\"summary_large_image\">\n"
     )

@@ -92,6 +92,7 @@ fn each_page_of_the_sitemap_has_a_description_a_preview_and_its_other_language()
         let value =
             |start: &str| html.split_once(start).and_then(|(_, rest)| rest.split('"').next());
         assert!(value("name=\"description\" content=\"").is_some_and(|it| it.len() > 20), "{page}");
+        assert_eq!(value("\"og:type\" content=\""), Some("website"), "{page}");
 
         let picture = value(&format!("\"og:image\" content=\"{SITE}lessons/previews/"));
         assert!(picture.is_some_and(|it| e2e::root().join("docs").join(it).is_file()), "{page}");

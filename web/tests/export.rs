@@ -126,6 +126,16 @@ fn a_caption_runs_in_the_direction_of_its_first_letter() {
 }
 
 #[test]
+fn a_slides_command_and_answer_keep_right_to_left_keys_in_their_order() {
+    let mut tab = Tab::led();
+    tab.script("put שלום עולם; get שלום");
+    let slide = Slide::of_step(&mut painter(), &tab.state);
+    let line = &slide.footer[0];
+    assert!(line.source.starts_with("$ get \u{2068}\"שלום\"\u{2069}"), "{line:?}");
+    assert_eq!(line.answer, "\u{2068}שלום\u{2069} \u{2068}עולם\u{2069}");
+}
+
+#[test]
 fn a_long_caption_is_whole_and_stays_above_the_picture() {
     let mut slide = Slide::of_step(&mut painter(), &Tab::led().state);
     slide.footer.clear();

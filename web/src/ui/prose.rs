@@ -1,5 +1,6 @@
 //! Commands and names within sentences.
 
+use model::present::bidi::{isolate_arguments, leftward_spans};
 use yew::prelude::*;
 
 /// Shows the parts of a sentence between backticks as code. `plain` shows the rest.
@@ -10,11 +11,33 @@ pub fn with_code(sentence: &str, plain: fn(&str) -> Html) -> Html {
 
 /// A command or a name.
 pub fn code(text: &str) -> Html {
+    html! { <code translate="no">{ in_order_with(text, with_tied_flags) }</code> }
+}
+
+/// A command whose arguments stay in their order, even if they run from right to left. It has no
+/// invisible marks, so a copy of it runs.
+pub fn in_order(command: &str) -> Html {
+    in_order_with(command, |part| part.into())
+}
+
+/// Does the same as [`in_order`]. `plain` shows the parts that run from left to right.
+pub fn in_order_with(command: &str, plain: fn(&str) -> Html) -> Html {
+    let (mut parts, mut end) = (Vec::new(), 0);
+    for span in leftward_spans(command) {
+        parts.push(plain(&command[end..span.start]));
+        end = span.end;
+        parts.push(html! { <bdi>{ &command[span] }</bdi> });
+    }
+    parts.push(plain(&command[end..]));
+    parts.into_iter().collect()
+}
+
+fn with_tied_flags(text: &str) -> Html {
     let words = text.split_inclusive(' ').map(|word| match split_flag(word) {
         Some((start, rest)) => html! { <><span class="tied">{ start }</span>{ rest }</> },
         None => word.into(),
     });
-    html! { <code translate="no">{ for words }</code> }
+    words.collect()
 }
 
 /// Splits a flag after its first letter. That much has to be tied together, because browsers break lines after any hyphen.
@@ -30,6 +53,7 @@ pub fn escape(text: &str) -> String {
 
 /// Returns the HTML of a command or a name within a sentence.
 pub fn inline_code(text: &str) -> String {
+    let text = isolate_arguments(text);
     let words = text.split_inclusive(' ').map(|word| match split_flag(word) {
         Some((start, rest)) => {
             format!("<span class=\"tied\">{}</span>{}", escape(start), escape(rest))

@@ -96,3 +96,39 @@ async fn the_notes_of_the_lecture_open_in_a_window_whose_keys_turn_the_slides() 
     browser.eval("notes.close()").await?;
     browser.assert_quiet().await
 }
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn a_command_with_right_to_left_keys_keeps_its_order() -> Answer {
+    // the places of these characters, in the order in which they were typed
+    const LEFTS: &str = "command => [...'6ש1ק'].map(sign => {
+        const texts = document.createTreeWalker(command, NodeFilter.SHOW_TEXT), range = new Range();
+        while (texts.nextNode() && !texts.currentNode.data.includes(sign));
+        range.setStart(texts.currentNode, texts.currentNode.data.indexOf(sign));
+        range.setEnd(texts.currentNode, range.startOffset + 1);
+        return range.getBoundingClientRect().left;
+    })";
+    let (_site, browser) = e2e::lab::led(3, 7).await?;
+    let assert_in_order = async |selector: &str| -> Answer {
+        browser.sees(selector, "שלום").await?;
+        let command = e2e::visitor::find(selector, "שלום");
+        let lefts: Vec<f64> =
+            serde_json::from_value(browser.eval(&format!("({LEFTS})({command})")).await?)?;
+        assert!(lefts.is_sorted(), "{selector}: {lefts:?}");
+        assert_eq!(
+            browser.eval(&format!("/\\p{{Cf}}/u.test({command}.textContent)")).await?,
+            false
+        );
+        Ok(())
+    };
+
+    e2e::lab::run(&browser, "put pet cat; run 1s").await?;
+    e2e::story::type_line(&browser, "put 'k6שלום 12' קר").await?;
+    e2e::lab::run(&browser, "run 1s").await?;
+    assert_in_order(".lines .said").await?;
+
+    e2e::story::choose(&browser, "Make a demo").await?;
+    assert_in_order(".slide-list code").await?;
+    browser.point_and_click(".slide-list .caption", "שלום").await?;
+    assert_in_order(".request code").await
+}

@@ -1,5 +1,6 @@
 //! The content of a log entry, as a value that can be put into words in every language.
 
+use super::bidi::isolate;
 use engine::{
     base::{Name, Names},
     etcd::{
@@ -107,7 +108,7 @@ pub fn text(bytes: &[u8], max: usize) -> String {
         Err(_) => None,
     };
     match whole {
-        Some(text) if !text.chars().any(is_unseen) => apart(short(text, max)),
+        Some(text) if !text.chars().any(is_unseen) => isolate(short(text, max)),
         _ => short(&start.escape_ascii().to_string(), max),
     }
 }
@@ -118,34 +119,6 @@ fn is_unseen(c: char) -> bool {
     c.is_control()
         || matches!(c, '\u{fffe}' | '\u{ffff}')
         || matches!(c, '\u{200e}' | '\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}')
-}
-
-fn is_leftward(c: char) -> bool {
-    matches!(c, '\u{590}'..='\u{8ff}' | '\u{fb1d}'..='\u{fdff}' | '\u{fe70}'..='\u{feff}')
-}
-
-/// Returns true if a text's first letter is written from right to left. Browsers go by that letter.
-pub fn begins_leftward(text: &str) -> bool {
-    text.chars().find(|c| c.is_alphabetic()).is_some_and(is_leftward)
-}
-
-/// Isolates text that is written from right to left, so that it doesn't reorder the words around it.
-fn apart(text: String) -> String {
-    if !text.chars().any(is_leftward) {
-        return text;
-    }
-
-    // after Latin letters, a number that follows such a word would jump before it
-    let is_mixed = !begins_leftward(&text);
-    let mut marked = String::new();
-    for (at, c) in text.char_indices() {
-        marked.push(c);
-        let next = text[at + c.len_utf8()..].chars().find(|c| c.is_alphanumeric());
-        if is_mixed && is_leftward(c) && next.is_some_and(|c| c.is_ascii_digit()) {
-            marked.push('\u{200e}');
-        }
-    }
-    format!("\u{2068}{marked}\u{2069}")
 }
 
 /// Longer commands are cut to this many characters.

@@ -1,5 +1,6 @@
 //! What the page shows, as plain values made from a world.
 
+pub mod bidi;
 pub mod branches;
 pub mod cluster;
 pub mod deck;

@@ -1,6 +1,9 @@
 //! What a client has printed or a member has logged, as evidence below the picture of a lesson's step.
 
-use super::entry::{self, short};
+use super::{
+    bidi::isolate,
+    entry::{self, short},
+};
 use crate::state::lab::decisions::command::{ended_commands, ended_requests};
 use crate::state::lab::{Lab, survey::recent_acts};
 use engine::{
@@ -84,7 +87,7 @@ impl Quote {
         Some(Quote {
             speaker: Peer::Client(client),
             command: Some(short(&words.collect::<Vec<_>>().join(" "), COMMAND_MAX)),
-            text: short(&lines.collect::<Vec<_>>().join(" "), TEXT_MAX),
+            text: short(&in_one_line(lines), TEXT_MAX),
             is_error: printed.code != 0,
         })
     }
@@ -133,7 +136,7 @@ fn answer(timeline: &Timeline, act: &Act) -> Option<(String, bool)> {
         let lines: Vec<&str> = text.lines().filter(|line| !line.is_empty()).collect();
         // an error comes after the client's own warnings
         return Some((
-            if is_error { lines.last()?.to_string() } else { lines.join(" ") },
+            if is_error { lines.last()?.to_string() } else { in_one_line(lines) },
             is_error,
         ));
     }
@@ -151,6 +154,11 @@ fn answer(timeline: &Timeline, act: &Act) -> Option<(String, bool)> {
         Err(error) => format!("Error: {error}"),
     };
     Some((text, outcome.is_err()))
+}
+
+/// Joins lines of output. A key stays before its value, even if both run from right to left.
+fn in_one_line<'a>(lines: impl IntoIterator<Item = &'a str>) -> String {
+    Vec::from_iter(lines.into_iter().map(|line| isolate(line.into()))).join(" ")
 }
 
 /// Returns a command in one line. Of a transaction, that's its comparisons and what it does if they hold.

@@ -2,7 +2,9 @@
 
 use super::Words;
 use crate::{
-    present::{headline::change::ChangeKind, pictures::rows::store::FIRST_CHANGE},
+    present::{
+        bidi::isolate_arguments, headline::change::ChangeKind, pictures::rows::store::FIRST_CHANGE,
+    },
     state::lab::steps::{
         Discard, Rank, Step, StepKind,
         rounds::{Reason, Vote},
@@ -22,7 +24,7 @@ impl Words {
         };
         match step.kind {
             Fault(ref line) | Request(ref line) | Command(ref line) => {
-                [verb(line), line, ""].map(String::from)
+                [verb(line).into(), isolate_arguments(line), String::new()]
             }
             Started { members: 1 } => text.started_alone(),
             Started { members } => text.started(members),

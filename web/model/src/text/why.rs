@@ -1,7 +1,7 @@
 //! Finds the words for the engine's values: what happened, and what is still pending.
 
 use super::{Exact, Words};
-use crate::present::{entry, tools::why::Happened};
+use crate::present::{bidi, entry, tools::why::Happened};
 use engine::{
     base::Time,
     lab::{insight::causes::Silence, script::syntax::print},
@@ -41,7 +41,7 @@ impl Words {
             Event::Dial { client: id, member } => text.dial(&client(id), member),
             Event::Act { .. } => {
                 let command = happened.action.as_ref().map(print::readable).unwrap_or_default();
-                text.act(&entry::short(&command, COMMAND_MAX))
+                text.act(&bidi::isolate_arguments(&entry::short(&command, COMMAND_MAX)))
             }
         }
     }

@@ -4,7 +4,8 @@ use crate::views::{lesson::quotes, story};
 use engine::lab::lesson::Piece;
 use model::{
     present::{
-        entry::{begins_leftward, short},
+        bidi::{begins_leftward, isolate_arguments},
+        entry::short,
         quote::Quote,
     },
     scene::{
@@ -117,8 +118,8 @@ impl FooterLine {
         let (lab, mode) = (&state.lab, state.mode());
         let session = mode.lesson.filter(|it| it.is_at_rest(lab));
         let quoted = session.map(|it| quotes::find(it, lab.timeline())).unwrap_or_default();
-        let line = |source, quote: Quote| FooterLine {
-            source,
+        let line = |source: String, quote: Quote| FooterLine {
+            source: isolate_arguments(&source),
             answer: quote.text,
             is_error: quote.is_error,
         };

@@ -5,7 +5,7 @@ use crate::{
         dom,
         focus::{self, When},
     },
-    ui::{icon, send, translatable},
+    ui::{icon, prose::in_order, send, translatable},
 };
 use engine::base::MachineId;
 use model::{
@@ -176,7 +176,7 @@ fn Row(props: &RowProps) -> Html {
             } else {
                 <button class="caption" {onclick}>
                     <span>{ caption }</span>
-                    if let Some(command) = command { <code translate="no">{ command }</code> }
+                    if let Some(command) = command { <code translate="no">{ in_order(command) }</code> }
                 </button>
                 { fold.as_ref().map(|fold| fold.button(*words)) }
             }

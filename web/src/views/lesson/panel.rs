@@ -12,7 +12,7 @@ use crate::{
         self, dom, embed,
         focus::{self, When},
     },
-    ui::{icon, send, translatable},
+    ui::{icon, prose::in_order, send, translatable},
     views::story::sentence,
 };
 use engine::lab::lesson::{Lesson, Paragraph, Piece, Predict, RealLife, course::CHALLENGES};
@@ -222,7 +222,7 @@ pub fn slide_frame(state: &State) -> Html {
 fn request_line(quote: &Quote) -> Html {
     html! {
         <p class="request" translate="no">
-            <code>{ quote.command.clone() }</code>
+            <code>{ quote.command.as_deref().map(in_order) }</code>
             if !quote.text.is_empty() { { " → " }<samp>{ &quote.text }</samp> }
         </p>
     }

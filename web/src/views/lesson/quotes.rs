@@ -1,5 +1,6 @@
 //! The answers and log lines below the picture of a step.
 
+use crate::ui::prose::in_order;
 use engine::sim::timeline::Timeline;
 use model::{
     present::quote::Quote,
@@ -19,7 +20,7 @@ pub fn quotes(words: Words, state: &State) -> Option<Html> {
     let cards = all.iter().map(|quote| {
         html! {
             <p class={quote.is_error.then_some("error")}>
-                <small translate="no">{ source(words, quote) }</small>
+                <small translate="no">{ in_order(&source(words, quote)) }</small>
                 <samp translate="no">{ &quote.text }</samp>
             </p>
         }

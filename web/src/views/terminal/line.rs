@@ -1,6 +1,10 @@
 //! One line of the scrollback, which is redrawn only when it changes.
 
-use crate::ui::{icon, send, translatable};
+use crate::ui::{
+    icon,
+    prose::{in_order, in_order_with},
+    send, translatable,
+};
 use engine::{base::Text, etcd::etcdctl::Stream, lab::script::hint::Hint};
 use model::{
     present::search::msg_of,
@@ -66,7 +70,7 @@ fn instead(words: Words, line: &Line, on: &Callback<Msg>) -> Html {
     html! {
         <div class="line note">
             { words.terminal.did_you_mean }{ " " }
-            <button {onclick}><code translate="no">{ &*line.text }</code></button>
+            <button {onclick}><code translate="no">{ in_order(&line.text) }</code></button>
         </div>
     }
 }
@@ -286,11 +290,15 @@ fn marked(text: &str, mistake: Option<&Range<usize>>) -> Html {
     let parts = mistake
         .and_then(|at| Some((text.get(..at.start)?, text.get(at.clone())?, text.get(at.end..)?)));
     let Some((before, mistake, after)) = parts else { return with_whole_flags(text) };
-    html! { <>{ before }<mark class="mistake">{ mistake }</mark>{ after }</> }
+    html! { <>{ in_order(before) }<mark class="mistake">{ mistake }</mark>{ after }</> }
 }
 
 /// A command whose lines don't end with the hyphens of a flag.
 pub(super) fn with_whole_flags(command: &str) -> Html {
+    in_order_with(command, mark_flags)
+}
+
+fn mark_flags(command: &str) -> Html {
     let mut parts = command.split(" --");
     let first = parts.next();
     let flags = parts.map(|part| {

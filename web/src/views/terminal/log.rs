@@ -1,7 +1,7 @@
 //! Commands with their answers, as the card and the terminals show them.
 
 use super::{edit::Completion, line::LineRow};
-use crate::ui::send;
+use crate::ui::{prose::in_order, send};
 use model::{
     state::{
         lab::terminal::scrollback::{Awaited, Block, Line, Owed, Scrollback, TerminalId, TxnPart},
@@ -123,7 +123,7 @@ fn waiting(props: &TerminalsProps, owed: &Owed) -> Html {
             <span>{ whom }</span>
             <span class="left">{ left }</span>
             if !owed.then.is_empty() {
-                <span class="then">{ text.then }{ " " }<code translate="no">{ owed.then.join("; ") }</code></span>
+                <span class="then">{ text.then }{ " " }<code translate="no">{ in_order(&owed.then.join("; ")) }</code></span>
             }
             if !owed.keeps_running {
                 <button class="answer" onclick={send(&props.on, Msg::ToAnswer(block))}>

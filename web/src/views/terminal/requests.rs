@@ -4,6 +4,7 @@ use crate::{
     browser::dom,
     ui::{
         pager::{PagerButton, pager},
+        prose::in_order,
         send, set, translatable,
     },
     views::pictures::parts::content::answer_text,
@@ -149,7 +150,7 @@ fn RequestRow(RowProps { row, words, on }: &RowProps) -> Html {
     translatable(html! {
         <li class={classes!("request-row", class)}>
             <span class="sender" translate="no">{ Peer::Client(row.client).to_string() }</span>
-            <span class="sent" translate="no" title={row.command.clone()}>{ &*row.command }</span>
+            <span class="sent" translate="no" title={row.command.clone()}>{ in_order(&row.command) }</span>
             <span class="receiver" translate="no">{ row.member.to_string() }</span>
             <span class="got" translate="no" title={outcome.clone()}>{ outcome }</span>
             <span class="took">{ row.took.map(latency) }</span>

@@ -1,6 +1,6 @@
 //! The branches as a tree above the slider. Time runs from left to right.
 
-use crate::ui::send;
+use crate::ui::{prose::in_order, send};
 use engine::{
     base::Time,
     lab::script::{Command, Other, WhatIf},
@@ -60,7 +60,7 @@ pub fn name(words: Words, name: &RunName) -> Html {
             html! { <><b>{ at + 1 }</b>{ " " }{ words.time.first_run }</> }
         }
         RunName::Branch(at, Some(line)) => {
-            html! { <><b>{ at + 1 }</b>{ " " }<code translate="no">{ line }</code></> }
+            html! { <><b>{ at + 1 }</b>{ " " }<code translate="no">{ in_order(line) }</code></> }
         }
         RunName::Flags(flags) => html! { <code translate="no">{ flags }</code> },
     }

@@ -2,6 +2,7 @@
 
 use super::PanelProps;
 use crate::ui::{
+    prose::in_order,
     send,
     table::{plain, table},
 };
@@ -28,7 +29,7 @@ pub(super) fn curve(
     });
     let explanation = decision.map(|it| {
         let (member, rule) = match it {
-            TurningPoint::Action(line) => return html! { <p>{ text.your_command }{ " " }<code translate="no">{ line }</code></p> },
+            TurningPoint::Action(line) => return html! { <p>{ text.your_command }{ " " }<code translate="no">{ in_order(line) }</code></p> },
             TurningPoint::Decision(decision) => explain::attributed(decision),
         };
         let rule = words.rule(rule);

@@ -3,6 +3,7 @@
 use super::{Panel, Tab};
 use crate::ui::{
     pager::{PagerButton, pager},
+    prose::in_order,
     send, translatable,
 };
 use engine::lab::script::{Clause, Command, WhatIf};
@@ -118,7 +119,7 @@ pub(super) fn select(
 /// A command that is typed into the terminal on a click.
 pub(super) fn command_button(line: &str, on: &Callback<Msg>) -> Html {
     let onclick = send(on, Msg::RunLine(FIRST, line.to_string()));
-    html! { <button {onclick}><code translate="no">{ line.to_string() }</code></button> }
+    html! { <button {onclick}><code translate="no">{ in_order(line) }</code></button> }
 }
 
 /// A button that sets a breakpoint. Without a clause, it's disabled.

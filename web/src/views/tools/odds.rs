@@ -1,7 +1,7 @@
 //! The Odds panel: the answer of a study, and the questions that begin one.
 
 use super::{PanelProps, Seen, curve};
-use crate::ui::{send, translatable};
+use crate::ui::{prose::in_order, send, translatable};
 use engine::{lab::script::study::Bar, sim::MomentId};
 use model::{
     present::tools::odds::{Finding, OddsView, Smallest, StudyView},
@@ -88,7 +88,7 @@ fn study(props: &PanelProps<OddsView>, study: &StudyView) -> Html {
     let text = &words.what_if;
     html! {
         <section class="study">
-            <p><code translate="no">{ &study.line }</code></p>
+            <p><code translate="no">{ in_order(&study.line) }</code></p>
             if let Some(percent) = study.progress {
                 <p class="progress">
                     <progress max="100" value={percent.to_string()} aria-label={text.running(percent)}></progress>

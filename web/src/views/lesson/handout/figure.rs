@@ -13,6 +13,7 @@ use crate::{
 use engine::sim::timeline::Timeline;
 use model::{
     present::{
+        bidi::isolate_arguments,
         cluster,
         pictures::{parts::Disks, rows::Source},
     },
@@ -56,7 +57,7 @@ impl Figure {
         for quote in quotes::find(session, self.timeline()) {
             html += &format!(
                 "<pre>{}\n<b>{}</b></pre>",
-                escape(&quotes::source(words, &quote)),
+                escape(&isolate_arguments(&quotes::source(words, &quote))),
                 escape(&quote.text)
             );
         }

@@ -8,6 +8,7 @@ use engine::{
 };
 use model::{
     present::{
+        bidi::isolate_arguments,
         cluster::{message::Class, response_brief},
         pictures::{
             lanes::{LanesView, message::Message},
@@ -103,7 +104,9 @@ fn fields(timeline: &Timeline, message: &Message) -> Option<String> {
             }
             lines.join("\n")
         }
-        Body::Request { request, .. } | Body::Say { request, .. } => print::request(request),
+        Body::Request { request, .. } | Body::Say { request, .. } => {
+            isolate_arguments(&print::request(request))
+        }
         Body::Reply { result: Ok(response), .. } | Body::Push { response, .. } => {
             format!("{} {}", response.name(), response_brief(world, response))
         }

@@ -4,7 +4,10 @@ use super::wordings;
 use crate::views::pictures::parts::details::{Detail, cells};
 use engine::{base::Time, lab::script::syntax::print, sim::Peer};
 use model::{
-    present::pictures::lanes::{Activity, Bar, LanesView, request::RequestView},
+    present::{
+        bidi::isolate_arguments,
+        pictures::lanes::{Activity, Bar, LanesView, request::RequestView},
+    },
     text::{Exact, Words},
 };
 
@@ -31,7 +34,8 @@ pub fn tables(words: Words, view: &LanesView) -> Vec<Detail> {
     let requests = view.requests.iter().map(|RequestView { sent, request, .. }| {
         let outcome =
             sent.end.map_or(text.waits, |end| if end.ok { text.answered } else { text.failed });
-        let line = request.as_ref().map_or("–".into(), print::request);
+        let line =
+            request.as_ref().map_or("–".into(), |it| isolate_arguments(&print::request(it)));
         cells![
             Peer::Client(sent.client),
             line,

@@ -2,6 +2,7 @@
 
 use model::{
     present::{
+        bidi::isolate_arguments,
         cluster::frame::Answer,
         entry::{EntryContent, Through},
         pictures::closeup::wal::RecordContent,
@@ -14,7 +15,7 @@ pub(crate) fn entry(words: Words, content: &EntryContent) -> String {
     let text = &words.raft;
     match content {
         EntryContent::Empty => text.no_op.to_string(),
-        EntryContent::Command(command) => command.clone(),
+        EntryContent::Command(command) => isolate_arguments(command),
         EntryContent::Publish(name) => text.publish(name),
         EntryContent::Version(version) => text.version(version),
         EntryContent::LeaveJoint => text.leave_joint.to_string(),

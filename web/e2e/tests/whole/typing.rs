@@ -1,9 +1,9 @@
 //! What becomes of keys that are typed before a click at the prompt.
 
 use e2e::{
-    Browser, Viewport,
+    Browser, Engine, Site, Viewport,
     browser::Answer,
-    lab::{led, run},
+    lab::{lead, led, run},
     visitor::arrive,
 };
 
@@ -62,4 +62,24 @@ async fn a_letter_replaces_the_composers_command_and_continues_your_own() -> Ans
     browser.type_text("et").await?;
     assert_eq!(prompt_text(&browser).await?, "get pet");
     Ok(())
+}
+
+/// The page moves the focus during `keydown`, and relies on the browser to type the letter there.
+async fn first_letter_arrives(engine: Engine) -> Answer {
+    let (site, browser) = (Site::start(), Browser::start_engine(engine).await?);
+    lead(&browser, &site, 3, 7).await?;
+    browser.driver.action_chain().send_keys("get pet").perform().await?;
+    browser.until("document.querySelector('#terminal input').value === 'get pet'").await
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and Firefox: cargo xtask test"]
+async fn the_first_letter_reaches_the_prompt_in_firefox() -> Answer {
+    first_letter_arrives(Engine::Firefox).await
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and WebKitGTK: cargo xtask test"]
+async fn the_first_letter_reaches_the_prompt_in_webkitgtk() -> Answer {
+    first_letter_arrives(Engine::WebKit).await
 }

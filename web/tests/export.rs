@@ -1,6 +1,7 @@
 //! Slides and the frames of a GIF, before a browser paints them.
 
 use crate::support::tab::{EXAM, Tab};
+use engine::lab::lesson::notes::LessonKind;
 use model::{
     scene::{Element, Rect, Theme},
     state::{
@@ -51,12 +52,19 @@ fn chinese_takes_longer_to_read_and_nothing_less_than_two_seconds() {
 
 #[test]
 fn every_example_fits_into_one_gif() {
-    let stories = StoryId::ALL.map(|it| format!("story={}.n1.1", it.name()));
-    let files = ["partition", "minority-read", "two-minutes"].map(|it| format!("lesson={it}"));
-    for address in stories.iter().chain(&files) {
-        let length_ms = length_ms(film(&Tab::open(address), ExportScope::AllSteps));
-        assert!(length_ms <= Film::MAX_MS, "{address}");
+    let mut addresses = Vec::from(StoryId::ALL.map(|it| format!("story={}.n1.1", it.name())));
+    let course = Tab::open("lesson=two-minutes").state.library.course.clone().expect("it's loaded");
+    for file in course.lessons.iter() {
+        if course.notes[&file.name].kind == LessonKind::Example {
+            // Where the steps stand apart, each is an example of its own.
+            let examples = if file.apart { file.steps.len() } else { 1 };
+            addresses.extend((1..=examples).map(|step| format!("lesson={}.{step}", file.name)));
+        }
     }
+    assert!(addresses.iter().any(|it| it == "lesson=two-minutes.1"), "{addresses:?}");
+
+    addresses.retain(|it| length_ms(film(&Tab::open(it), ExportScope::AllSteps)) > Film::MAX_MS);
+    assert!(addresses.is_empty(), "too long: {addresses:?}");
 }
 
 #[test]
@@ -115,6 +123,16 @@ fn a_caption_runs_in_the_direction_of_its_first_letter() {
         let scene = slide.surroundings();
         assert_eq!(String::from_iter(scene.elements.iter().flat_map(Element::texts)), expected);
     }
+}
+
+#[test]
+fn a_slides_command_and_answer_keep_right_to_left_keys_in_their_order() {
+    let mut tab = Tab::led();
+    tab.script("put שלום עולם; get שלום");
+    let slide = Slide::of_step(&mut painter(), &tab.state);
+    let line = &slide.footer[0];
+    assert!(line.source.starts_with("$ get \u{2068}\"שלום\"\u{2069}"), "{line:?}");
+    assert_eq!(line.answer, "\u{2068}שלום\u{2069} \u{2068}עולם\u{2069}");
 }
 
 #[test]

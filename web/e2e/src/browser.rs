@@ -71,7 +71,7 @@ impl Browser {
         Browser::start_with(engine, Loan::exclusive(engine, engine.capabilities()?).await?).await
     }
 
-    pub(crate) async fn start_with(engine: Engine, loan: Loan) -> Answer<Browser> {
+    async fn start_with(engine: Engine, loan: Loan) -> Answer<Browser> {
         let browser =
             Browser { driver: loan.driver(), engine, _loan: loan, downloads: Scratch::create() };
         browser.driver.set_script_timeout(Duration::from_secs(60)).await?;
@@ -157,7 +157,13 @@ impl Browser {
         if self.engine != Engine::Chromium {
             let frame = self.eval("[outerWidth - innerWidth, outerHeight - innerHeight]").await?;
             let [beside, above]: [u32; 2] = serde_json::from_value(frame)?;
-            return self.driver.set_window_rect(0, 0, width + beside, height + above).await;
+            self.driver.set_window_rect(0, 0, width + beside, height + above).await?;
+
+            // WebKit's driver answers when the window has its size, and the content follows later.
+            // Until then, the next call would take the difference for the window's frame.
+            return self
+                .until(&format!("innerWidth === {width} && innerHeight === {height}"))
+                .await;
         }
         let metrics = json!({
             "width": width, "height": height, "mobile": mobile,

@@ -18,4 +18,5 @@ mod page;
 mod screens;
 mod sound;
 mod translation;
+mod typing;
 mod words;

@@ -5,7 +5,6 @@ use engine::{
     base::{Index, MachineId, Term, Time},
     etcd::{
         mvcc::{self, KeyValue},
-        raft::{self, trace::Membership, tracker::quorum::Joint},
         server::{
             Compare, Gate, RpcError, Trace,
             trace::{Apply, Boot, Fsync, Publish, Snapshot},
@@ -51,19 +50,6 @@ impl TxnDecision<'_> {
 /// Returns the transactions that a moment decides, including those that only read.
 pub fn txn_decisions(moment: &Moment) -> impl Iterator<Item = (MachineId, TxnDecision<'_>)> {
     moment.traces.iter().filter_map(|it| Some((it.member, TxnDecision::read(of_server(it)?)?)))
-}
-
-/// Returns the voters that a member has last switched to in a moment.
-pub fn switched_voters(moment: &Moment, member: MachineId) -> Option<&Joint> {
-    let own = moment.traces.iter().rev().filter(|trace| trace.member == member);
-    own.filter_map(of_server).find_map(|decision| {
-        let Trace::Raft(raft::Trace::Membership(Membership::SwitchedConfig { config, .. })) =
-            decision
-        else {
-            return None;
-        };
-        Some(&config.voters)
-    })
 }
 
 pub fn applied_entries(moment: &Moment) -> impl Iterator<Item = AppliedEntry<'_>> {

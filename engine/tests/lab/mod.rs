@@ -17,7 +17,6 @@ mod lessons;
 mod odds;
 mod program_faults;
 mod programs;
-mod real_life;
 mod rehearsal;
 mod share;
 mod smallest;

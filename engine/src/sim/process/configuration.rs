@@ -29,6 +29,13 @@ impl World {
         self.configuration().or(self.last_known.as_ref().map(|known| &known.config))
     }
 
+    /// The configuration of a process that has ended, if it had got further than any that runs.
+    pub fn later_configuration(&self) -> Option<&GroupConfig> {
+        let known = self.last_known.as_ref()?;
+        let running = self.furthest().map(|server| (self.begun, server.applied()));
+        (running < Some(known.progress)).then_some(&known.config)
+    }
+
     /// Keeps the configuration of a process that is ending, unless another has got further.
     pub(in crate::sim) fn keep_configuration(&mut self, member: MachineId) {
         let Some(machine) = self.machine(member) else { return };

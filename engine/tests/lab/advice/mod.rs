@@ -3,6 +3,8 @@
 //! A step's text is typed into that step's cluster. Advice for operators is typed into a healthy cluster of the newest release,
 //! and a flag that stands alone is added to a command that takes it. Other programs' commands are only counted.
 
+mod real_life;
+
 use super::lessons::lessons;
 use engine::{
     base::Release,

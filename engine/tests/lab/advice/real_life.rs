@@ -1,7 +1,7 @@
 //! A “real life” box tells an operator which command to begin with. That command has to work
 //! during the box's own failure, on whichever machine the operator is.
 
-use super::lessons::lessons;
+use crate::lab::lessons::lessons;
 use engine::{
     lab::{
         lesson::{Lesson, Piece, RealLife, play, read::read},

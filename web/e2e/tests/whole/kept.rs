@@ -278,11 +278,11 @@ async fn everything_that_288e8e1d_stored_comes_back() -> Answer {
     browser.eval("location.hash = 'lesson=two-minutes.2'").await?;
     browser.until("!window.lab.text().includes('/registry/')").await?;
     assert_eq!(browser.eval("window.lab.text().includes('zebra')").await?, false);
-    let mut runs = Vec::new();
-    for at in 0..list(&browser).await? {
-        runs.push(browser.eval(&format!("{ROWS}[{at}].textContent")).await?.to_string());
-    }
-    assert!(runs.iter().any(|run| run.contains("etcd in two minutes")), "{runs:?}");
+    list(&browser).await?;
+    let undated =
+        format!("[...{ROWS}].findIndex(it => it.textContent.includes('An earlier visit'))");
+    bring_back(&browser, browser.eval(&undated).await?.as_u64().expect("it's listed")).await?;
+    assert_eq!(browser.eval("window.lab.text().includes('put mine zebra')").await?, true);
     browser.assert_quiet().await
 }
 

@@ -6,7 +6,6 @@ use crate::{
     stable_sort::Order,
     state::lab::{
         Lab,
-        decisions::member::switched_voters,
         steps::{Step, StepKind},
         survey::{has_one_history, is_isolated, is_quorum, reaches, runs, servers},
     },
@@ -88,17 +87,6 @@ pub(super) struct Situation<'a> {
     config: Joint,
 }
 
-/// Returns the voters of the last change of members, if a member hasn't applied that yet.
-fn unknown_config<'a>(lab: &'a Lab, steps: &[Step], server: &EtcdServer) -> Option<&'a Joint> {
-    let (step, index) = steps.iter().rev().find_map(|step| {
-        if let StepKind::Reconfigured { index } = step.kind { Some((step, index)) } else { None }
-    })?;
-    if index <= server.applied() || !has_one_history(lab.timeline().world()) {
-        return None;
-    }
-    switched_voters(lab.timeline().moment(step.moment)?, step.member)
-}
-
 /// Returns true if the members that run, and aren't paused, are a majority of these voters.
 fn has_running_majority(world: &World, config: &Joint) -> bool {
     is_quorum(config, |voter| world.machines().any(|it| it.member() == voter && runs(it)))
@@ -134,10 +122,10 @@ impl<'a> Situation<'a> {
             // Members elect by the list that they know. But if they can't elect at all, an
             // outdated list would count a removed member as a voter.
             let known = &server.raft().raft.tracker.config.voters;
-            if has_running_majority(world, known) {
+            if has_running_majority(world, known) || !has_one_history(world) {
                 return known;
             }
-            let later = unknown_config(lab, steps, server);
+            let later = world.later_configuration().map(|config| &config.voters);
             later.filter(|later| !has_running_majority(world, later)).unwrap_or(known)
         });
         let voters = match informed.zip(config) {

@@ -9,7 +9,7 @@
 //! `ansicstr`.
 //!
 //! Also unlike in bash, special spaces separate words, characters without a width are dropped, and
-//! a [`Lookalike`] is refused. In quotes, they're all text.
+//! a `Lookalike` is refused. In quotes, they're all text.
 
 use crate::{
     base::{

@@ -142,22 +142,24 @@ fn newest_config<'a>(timeline: &'a Timeline, member: Option<&EtcdServer>) -> Opt
     })
 }
 
-/// Judges a headline that takes the running members for one cluster.
-fn of_one_cluster(timeline: &Timeline, claim: &Claim) -> Verdict {
+/// Returns the voters that a claim may count: those of the running member that has got furthest.
+/// If no member can write, it may also be a newer list that none of them knows.
+fn voters<'a>(timeline: &'a Timeline, claim: &Claim) -> Option<&'a Joint> {
     let world = timeline.world();
     let servers = world.machines().filter_map(|it| it.server.as_ref());
     let furthest = servers.filter(|it| it.applied() > 0).max_by_key(|it| it.applied());
-    let config = furthest.map(|it| &it.raft().raft.tracker.config.voters);
-    // members that can't write are counted by the newest list, even if none of them knows it
+
     let newest = newest_config(timeline, furthest).filter(|it| it.ids().len() == claim.voters);
-    let config = match newest {
-        Some(newest) if matches!(claim.headline, Headline::TooFew { .. }) => Some(newest),
-        Some(newest) if config.is_some_and(|it| it.ids().len() != claim.voters) => {
-            ensure!(writers(timeline, &Vec::from_iter(world.machine_ids())).is_empty());
-            Some(newest)
-        }
-        Some(_) | None => config,
-    };
+    if newest.is_some() && writers(timeline, &Vec::from_iter(world.machine_ids())).is_empty() {
+        return newest;
+    }
+    furthest.map(|it| &it.raft().raft.tracker.config.voters)
+}
+
+/// Judges a headline that takes the running members for one cluster.
+fn of_one_cluster(timeline: &Timeline, claim: &Claim) -> Verdict {
+    let world = timeline.world();
+    let config = voters(timeline, claim);
     ensure!(config.is_none_or(|config| config.ids().len() == claim.voters));
     let votes = |id: &MachineId| config.is_none_or(|config| config.contains(world.member_at(*id)));
     let all: Vec<MachineId> = world.machine_ids().collect();

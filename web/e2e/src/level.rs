@@ -1,6 +1,6 @@
 //! Goes from level to level with the controls that a visitor uses. It finds them by their places, so it works in every language.
 
-use crate::{Browser, browser::Answer, story::cluster};
+use crate::{Browser, browser::Answer, lab::READY, story::cluster};
 use serde_json::Value;
 use std::cmp::Ordering;
 
@@ -146,6 +146,8 @@ pub async fn stop_at_step(browser: &Browser, step: u64) -> Answer {
 
 /// Opens *Learn*, and then one of its pages, such as `reads` or `teachers`.
 pub async fn learn(browser: &Browser, page: &str) -> Answer {
+    // until the program runs, Learn is a link to the lessons' printed pages
+    browser.until(READY).await?;
     tap(browser, ".to-learn").await?;
     tap(browser, &format!(".learn [data-page={page}]")).await
 }

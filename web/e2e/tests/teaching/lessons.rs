@@ -38,6 +38,21 @@ async fn there_is(browser: &Browser, what: &str) -> Answer<bool> {
     Ok(browser.eval(&format!("!!document.querySelector('{what}')")).await? == true)
 }
 
+/// Presses Tab until the focus is on Skip, then Enter. A short solution may end by itself before that.
+async fn skip_to_solved(browser: &Browser) -> Answer {
+    for _ in 0..100 {
+        if there_is(browser, ".goal.done").await? {
+            return Ok(());
+        }
+        if browser.eval("document.activeElement.innerText === 'Skip'").await? == true {
+            browser.press("Enter").await?;
+            return browser.sees(".goal.done", "").await;
+        }
+        browser.press_without_waiting("Tab").await?;
+    }
+    panic!("the task isn't solved, and the Tab key doesn't reach Skip")
+}
+
 /// Answers every question and reaches every goal. No step may have a barrier.
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
@@ -81,7 +96,7 @@ async fn every_lesson_is_read_by_keyboard_alone() -> Answer {
             }
             if there_is(&browser, ".goal").await? {
                 reach(&browser, "Show me", "Tab").await?;
-                browser.until("!!document.querySelector('.goal.done')").await?;
+                skip_to_solved(&browser).await?;
             }
 
             // axe takes longer than all the keys, and the steps are made of the same few parts

@@ -10,6 +10,7 @@ mod addresses;
 mod chinese;
 mod claims;
 mod failures;
+mod kept_addresses;
 mod lab;
 mod links;
 mod lookalikes;

@@ -10,9 +10,8 @@ use crate::{
             self, Compare, EntryData, EtcdServer, Request, RequestOp, Response, RpcError,
             TxnRequest, trace::Apply,
         },
-        transport::Body,
     },
-    sim::{ClientError, Event, Moment, Outstanding, PacketKind, Trace, What, World, trace},
+    sim::{Body, ClientError, Event, Moment, Outstanding, PacketKind, Trace, What, World, trace},
 };
 use std::{
     collections::{BTreeMap, VecDeque},

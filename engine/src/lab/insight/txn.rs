@@ -4,15 +4,12 @@
 use super::Question;
 use crate::{
     base::Text,
-    etcd::{
-        clientv3::client::ClientError,
-        server::{
-            self, Request, RpcError,
-            api::error::Code,
-            trace::{Alarm, Apply},
-        },
+    etcd::server::{
+        self, Request, RpcError,
+        api::error::Code,
+        trace::{Alarm, Apply},
     },
-    sim::{Action, Moment, timeline::Timeline},
+    sim::{Action, ClientError, Moment, timeline::Timeline},
 };
 
 /// The branch that a transaction took.

@@ -9,7 +9,6 @@ mod first_lesson;
 mod goals;
 mod history;
 mod homework;
-mod kept_addresses;
 mod kept_answers;
 mod learn;
 mod lessons;

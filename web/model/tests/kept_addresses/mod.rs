@@ -1,4 +1,4 @@
-//! People link to the steps of lessons, so an address has to keep its subject. `kept_addresses/`
+//! People link to the steps of lessons, so an address has to keep its subject. This folder
 //! has a list for each release, which never changes, and `today.tsv` says where all of those
 //! addresses lead now. `UPDATE=1` rewrites that file, so a move is seen in its diff.
 

@@ -13,7 +13,7 @@ const TODAY: &str = "today.tsv";
 fn released() -> BTreeMap<(String, usize), BTreeMap<String, String>> {
     let mut addresses: BTreeMap<_, BTreeMap<_, _>> = BTreeMap::new();
     for file in fs::read_dir(FOLDER).expect("the lists").map(|file| file.expect("a list").path()) {
-        if file.ends_with(TODAY) {
+        if file.ends_with(TODAY) || file.extension().is_none_or(|it| it != "tsv") {
             continue;
         }
 

@@ -230,6 +230,19 @@ async fn free_play_by_touch() -> Answer {
 
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn the_scissors_cut_although_the_mouse_slips_while_it_is_pressed() -> Answer {
+    let (_site, browser) = led(5, 7).await?;
+    browser.press("s").await?;
+    let [x, y] = browser.resting_place(&thing("Grip(Seam(3))"), "").await?;
+    let hover = json!({ "type": "mouseMoved", "x": x, "y": y });
+    browser.cdp("Input.dispatchMouseEvent", hover).await?;
+    browser.hold(Hand::Mouse, &[[x, y], [x + 1, y]]).await?;
+    browser.let_go(Hand::Mouse, [x + 1, y]).await?;
+    has_run(&browser, "partition n1 n2 n3 | n4 n5").await
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn a_drag_that_is_cancelled_or_loses_its_target_does_nothing() -> Answer {
     let (_site, browser) = led(5, 7).await?;
     run(&browser, "put pet cat; put pet dog; partition n1 n2 | n3 n4 n5").await?;

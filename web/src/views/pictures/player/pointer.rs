@@ -133,7 +133,13 @@ impl PointerInput {
 
     fn on_move(&mut self, event: &Event) -> Option<GestureMsg> {
         let event: &PointerEvent = event.dyn_ref()?;
-        let is_hovering = event.type_() == "pointermove" && event.buttons() == 0;
+        let is_pressed = event.buttons() != 0;
+        // scissors that hid between the press and the release would lose their click
+        if is_pressed && !(self.press.is_some() && self.has_moved) {
+            return None;
+        }
+
+        let is_hovering = event.type_() == "pointermove" && !is_pressed;
         self.nodes.borrow().as_ref()?.mark_near(is_hovering.then(|| self.place(event)));
         None
     }

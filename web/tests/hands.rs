@@ -421,7 +421,9 @@ fn after_a_cut_time_holds_and_the_suggestions_lead_through_both_sides() {
     let elements = tab.picture().scene.elements.into_iter();
     let replies = elements.filter(|it| matches!(it.id.kind, ElementKind::Grip(HandleId::Reply(_))));
     let replies: Vec<String> = replies.map(|it| it.captions[0].text.clone()).collect();
-    for reply in ["put: OK", "put pet=dog: lost", "get pet: timeout", "serializable get pet: cat"] {
+    for reply in
+        ["put pet=owl: OK", "put pet=dog: lost", "get pet: timeout", "serializable get pet: cat"]
+    {
         assert!(replies.contains(&reply.into()), "{reply} in {replies:?}");
     }
 }

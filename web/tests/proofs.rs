@@ -234,7 +234,7 @@ fn card_shows(state: &State, clause: &Clause) -> bool {
         return cards.any(|card| card.programs.iter().any(|it| it.is_wrong()) == *fails);
     } else if matches!(clause, Clause::Happened { name, .. } if name == "watcher-created") {
         // the second in line watches the holder's key
-        let holder = view.store.keys.first().map(|it| &it.key);
+        let holder = view.etcd.keys.first().map(|it| &it.key);
         let mut quiet = view.shown().filter(|it| it.news().is_none());
         return quiet
             .any(|it| matches!(&it.stream, Some(Stream::Watch(key, _)) if Some(key) == holder));

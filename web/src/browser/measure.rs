@@ -66,7 +66,7 @@ impl Measurer {
             Font::Word | Font::Literal => NORMAL_WEIGHT,
             Font::BoldWord | Font::BoldLiteral => BOLD_WEIGHT,
             // letters of equal width are simply counted
-            Font::Mono => return None,
+            Font::Mono | Font::Glyph(..) => return None,
         };
         let widths = self.widths.entry(font).or_default();
         if let Some(width) = widths.get(text) {

@@ -12,7 +12,7 @@ use model::{
         history::ClientHistory,
         traffic::TrafficKind,
     },
-    scene::{Element, ElementKind, Layer, Rect, Scene, Shape, TYPE_SIZE, Theme},
+    scene::{Element, ElementKind, Layer, Rect, Scene, Shape, StorePart, TYPE_SIZE, Theme},
     state::{
         State,
         lab::survey::{new_client, servers},
@@ -44,6 +44,18 @@ fn view(tab: &Tab) -> ProgramsView {
 fn texts(scene: &Scene) -> Vec<String> {
     let joined = |element: &Element| Vec::from_iter(element.texts()).join(" ");
     scene.elements.iter().map(joined).filter(|text| !text.is_empty()).collect()
+}
+
+/// Returns the name of each key that has a note, with that note.
+fn lines(tab: &Tab) -> Vec<String> {
+    let scene = picture(&tab.state, LAPTOP).scene;
+    let joined = |element: &Element| Vec::from_iter(element.texts()).join(" ");
+    let lines = scene.elements.iter().filter_map(|name| {
+        let ElementKind::Key(key) = &name.id.kind else { return None };
+        let note = scene.find(&StorePart::Note(key.clone()).of(name.id.member?))?;
+        Some(format!("{}: {}", joined(name), joined(note)))
+    });
+    lines.collect()
 }
 
 #[track_caller]
@@ -89,15 +101,13 @@ fn flaws(scene: &Scene) -> Vec<String> {
 fn a_frozen_holder_turns_red_when_its_lease_ends() {
     let work = "work job --ttl=3 --takes=1s";
     let mut tab = after(&format!("{work}; run 300ms; c2: {work}; run 300ms; pause c1; run 1s"));
-    assert_shows(&tab, LAPTOP, &["frozen", "c1’s key holds the lock", "c2’s key waits"]);
+    assert_shows(&tab, LAPTOP, &["frozen"]);
+    assert_eq!(lines(&tab), ["job/ c1’s key: holds the lock", "job/ c2’s key: waits"]);
     assert!(view(&tab).shown().all(|program| !program.is_wrong()));
 
     tab.script("run 2500ms");
-    assert_shows(
-        &tab,
-        LAPTOP,
-        &["c1’s key is gone", "its lease ran out at", "wrong for", "c1 is frozen"],
-    );
+    assert_shows(&tab, LAPTOP, &["wrong for", "c1 is frozen"]);
+    assert!(lines(&tab)[0].starts_with("job/ c1’s key: its lease ran out at"));
     let view = view(&tab);
     let beliefs =
         view.shown().map(|it| (it.belief.as_ref().unwrap().sentence.to_string(), it.is_wrong()));
@@ -120,7 +130,7 @@ fn a_lock_shows_its_holder_and_then_the_others_by_revision() {
     let mut tab =
         after("c4: lock job; run 300ms; c2: lock job; run 300ms; c3: lock job; run 300ms");
     let queue = |tab: &Tab| {
-        let keys = view(tab).store.keys.into_iter().filter(|key| key.value().is_some());
+        let keys = view(tab).etcd.keys.into_iter().filter(|key| key.value.is_some());
         Vec::from_iter(keys.map(|key| (key.client.unwrap(), key.place.unwrap().is_first)))
     };
     assert_eq!(queue(&tab), [(4, true), (2, false), (3, false)]);
@@ -131,9 +141,9 @@ fn a_lock_shows_its_holder_and_then_the_others_by_revision() {
 #[test]
 fn a_key_that_you_put_under_a_lock_holds_it() {
     let tab = after("put jobs/7 x; c2: lock jobs; run 1s");
-    let first = view(&tab).store.keys.swap_remove(0);
+    let first = view(&tab).etcd.keys.swap_remove(0);
     assert_eq!((&*first.key, first.place.unwrap().is_first), (&b"jobs/7"[..], true));
-    assert_shows(&tab, LAPTOP, &["jobs/7 holds the lock", "c2’s key waits"]);
+    assert_eq!(lines(&tab), ["jobs/7: holds the lock", "jobs/ c2’s key: waits"]);
 }
 
 #[test]
@@ -157,7 +167,7 @@ fn a_plain_client_says_what_it_did_or_heard_last() {
             ["created pet", "missing? yes", "heard pet = cat"],
         ),
         ("only-if mod pet = 9 then put pet dog", ["its comparison failed", "still 9? no", "cat"]),
-        ("get pet", ["read cat", "get pet", "revision 2"]),
+        ("get pet", ["read cat", "get pet", "revision"]),
         ("del pet", ["got its answer", "heard that pet is gone", "pet deleted"]),
         ("crash n1; crash n2; put pet owl", ["timed out", "no majority", "n1 and n2 down"]),
     ] {
@@ -236,10 +246,10 @@ fn ten_clients_and_a_thousand_keys_are_folded_and_counted() {
         assert_eq!(flaws(&scene), [""; 0], "{room:?}");
         assert_eq!((scene.width, scene.height), room);
         assert_eq!(view.shown().count() + view.hidden.len(), 11);
-        assert_eq!(view.store.keys.len() + view.store.hidden_keys, stored);
+        let hidden_keys = view.etcd.store.as_ref().expect("a store").hidden_keys;
+        assert_eq!(view.etcd.keys.len() + hidden_keys, stored);
 
-        let counts =
-            [format!("+{} more", view.hidden.len()), format!("+{} keys", view.store.hidden_keys)];
+        let counts = [format!("+{} more", view.hidden.len()), format!("+{} keys", hidden_keys)];
         assert_shows(&tab, room, &[&counts[0], &counts[1], "c2"]);
         let cards = scene.elements.iter().filter(|it| it.id.kind.layer() == Layer::Ground);
         assert!(cards.into_iter().all(|it| it.rect.width() >= 7 * TYPE_SIZE));
@@ -275,7 +285,7 @@ fn a_store_that_lacks_a_committed_write_is_called_an_old_copy() {
 #[test]
 fn a_lock_below_the_name_of_another_has_its_own_holder() {
     let tab = after("c2: lock job; run 500ms; c4: lock job/sub; run 500ms");
-    assert_shows(&tab, LAPTOP, &["c2’s key holds the lock", "c4’s key holds the lock"]);
+    assert_eq!(lines(&tab), ["job/ c2’s key: holds the lock", "job/sub/ c4’s key: holds the lock"]);
 }
 
 #[test]

@@ -15,8 +15,9 @@ use model::{
     present::pictures::programs::{
         ProgramView,
         history::ClientHistory,
-        store::{KeyView, StoreView},
+        store::{Etcd, KeyView},
     },
+    present::pictures::rows::store::History,
     scene::{Hue, Style, Theme},
     state::lab::survey::servers,
     text::Words,
@@ -103,22 +104,30 @@ fn check_belief(world: &World, server: &EtcdServer, program: &ProgramView) -> Op
     })
 }
 
-fn check_key(world: &World, server: &EtcdServer, view: &KeyView) -> &'static str {
+fn check_key(
+    world: &World,
+    server: &EtcdServer,
+    view: &KeyView,
+    history: &History,
+) -> &'static str {
+    assert_eq!((&history.key, &history.value), (&view.key, &view.value));
     let stored = read(server, &view.key).into_iter().find(|kv| kv.key == view.key);
-    assert_eq!(view.value(), stored.as_ref().map(|kv| &kv.value), "{view:?}");
+    assert_eq!(view.value.as_ref(), stored.as_ref().map(|kv| &kv.value), "{view:?}");
     if let Some(place) = &view.place {
         let is_first = oldest(server, &place.prefix).is_some_and(|kv| kv.key == view.key);
         assert_eq!(place.is_first, is_first, "{view:?}");
     }
     let Some(stored) = stored else {
-        assert_eq!(view.lease, None);
+        assert_eq!(history.lease, None);
         return if view.lease_end.is_some() { "key of an ended lease" } else { "deleted key" };
     };
-    assert_eq!((view.changes.last().unwrap().0, view.lease_end), (stored.mod_revision, None));
+    assert_eq!((history.modified, view.lease_end), (stored.mod_revision, None));
 
     let lease = server.lessor().lookup(stored.lease);
-    assert_eq!(view.lease.map(|it| it.ttl), lease.map(|it| it.ttl), "{view:?}");
-    let Some(left) = view.lease.and_then(|it| it.left) else { return "key without a time" };
+    assert_eq!(history.lease.as_ref().map(|it| it.ttl), lease.map(|it| it.ttl), "{view:?}");
+    let Some(left) = history.lease.as_ref().and_then(|it| it.left) else {
+        return "key without a time";
+    };
     let leader = world.machine(world.leader().expect("only a leader counts")).unwrap();
     let counted = leader.server.as_ref().unwrap().lessor().lookup(stored.lease).unwrap();
     // the playhead may be up to a heartbeat after the world's last moment
@@ -127,9 +136,9 @@ fn check_key(world: &World, server: &EtcdServer, view: &KeyView) -> &'static str
     "leased key"
 }
 
-fn check_count(server: &EtcdServer, store: &StoreView) {
-    let shown = store.keys.iter().filter(|key| key.value().is_some()).count();
-    assert_eq!(shown + store.hidden_keys, read(server, b"").len());
+fn check_count(server: &EtcdServer, etcd: &Etcd) {
+    let shown = etcd.keys.iter().filter(|key| key.value.is_some()).count();
+    assert_eq!(shown + etcd.store.as_ref().expect("a store").hidden_keys, read(server, b"").len());
 }
 
 #[test]
@@ -155,15 +164,18 @@ fn each_belief_key_and_lease_agrees_with_the_engine() {
             let world = tab.state.lab.timeline().world();
             let newest =
                 servers(world).max_by_key(|it| (it.store().revision(), it.term(), it.is_leader()));
-            assert_eq!(view.store.revision, newest.map(|it| it.store().revision()));
+            let keys = view.etcd.store.as_ref().map(|it| it.keys.as_ref().expect("it runs"));
+            assert_eq!(keys.map(|it| it.revision), newest.map(|it| it.store().revision()));
             let Some(server) = newest else {
                 assert!(texts(&scene).contains(&Words::EN.programs.no_member.into()));
                 continue;
             };
-            check_count(server, &view.store);
+            check_count(server, &view.etcd);
+            let lines = view.etcd.keys.iter().zip(keys.iter().flat_map(|it| &it.histories));
             let beliefs =
                 view.shown().chain(&view.hidden).filter_map(|it| check_belief(world, server, it));
-            for kind in beliefs.chain(view.store.keys.iter().map(|it| check_key(world, server, it)))
+            for kind in
+                beliefs.chain(lines.map(|(it, history)| check_key(world, server, it, history)))
             {
                 *seen.entry(kind).or_default() += 1;
             }

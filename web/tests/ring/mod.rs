@@ -1,6 +1,7 @@
 //! The ring: each request shows its effect there, and its messages say what they want.
 
 mod random;
+mod store;
 
 use crate::rows::{after, count, shows, texts};
 use engine::{base::MachineId, sim::timeline::Timeline};
@@ -13,7 +14,7 @@ use model::{
         Axis, Clock, Element, ElementKind, Gauge, Hue, Inner, Pace, Point, Pose, Rect, Ring, Scene,
         Shape, Style, Theme, Transition,
     },
-    state::lab::Lab,
+    state::{lab::Lab, ui::options::Choice},
     text::Words,
 };
 use web::views::pictures::{parts::LayoutHints, ring::RingOptions, stage::Picture};
@@ -21,15 +22,25 @@ use web::views::pictures::{parts::LayoutHints, ring::RingOptions, stage::Picture
 const LAPTOP: (i32, i32) = (994, 558);
 const N1: MachineId = MachineId(1);
 
-fn picture(words: Words, timeline: &Timeline, (width, height): (i32, i32)) -> Picture {
+fn picture(words: Words, timeline: &Timeline, room: (i32, i32)) -> Picture {
+    picture_of(words, timeline, room, &Choice::default())
+}
+
+/// On a narrow stage, your card isn't beside the picture.
+fn picture_of(
+    words: Words,
+    timeline: &Timeline,
+    (width, height): (i32, i32),
+    choice: &Choice,
+) -> Picture {
     let hints = LayoutHints {
-        prompt: Some(Point { x: -24, y: height / 2 }),
+        prompt: (width > 600).then_some(Point { x: -24, y: height / 2 }),
         ..LayoutHints::new(Theme::estimated(), Rect::from_size(width, height), timeline.world())
     };
     let frame = frame(timeline);
     Picture::draw_ring(
         words,
-        &Source::new(timeline, &frame),
+        &Source { choice, ..Source::new(timeline, &frame) },
         &hints,
         RingOptions::default(),
         &mut Disks::default(),
@@ -62,7 +73,7 @@ fn words_in_flight(lab: &mut Lab, moments: usize) -> Vec<String> {
 fn bands(scene: &Scene) -> Vec<(bool, bool)> {
     let all =
         scene.elements.iter().filter(|it| matches!(it.id.kind, ElementKind::Generation { .. }));
-    let ends = all.filter(|it| it.id.member == Some(N1)).map(|band| {
+    let ends = all.map(|band| {
         let Shape::Capsule { is_start_open, is_end_open } = band.shape else { panic!("{band:?}") };
         (is_start_open, is_end_open)
     });
@@ -72,7 +83,7 @@ fn bands(scene: &Scene) -> Vec<(bool, bool)> {
 #[test]
 fn a_put_keeps_its_words_from_your_card_to_every_log() {
     let mut lab = after(3, "request c1 put pet cat --endpoints=n2");
-    assert_eq!(words_in_flight(&mut lab, 80), ["pet = cat", "have it", "committed", "OK"]);
+    assert_eq!(words_in_flight(&mut lab, 80), ["cat", "have it", "committed", "OK"]);
 }
 
 #[test]
@@ -100,7 +111,7 @@ fn the_first_screen_has_one_candidate_and_no_cards() {
 }
 
 #[test]
-fn under_a_load_the_cards_keep_their_key() {
+fn under_a_load_the_store_keeps_its_first_key() {
     let mut lab = after(5, "run until leader; request c2 load 25/s put --keys=2 --for=60s; run 1s");
     for _ in 0..6 {
         lab.run_to_end("run 40ms");
@@ -112,12 +123,12 @@ fn under_a_load_the_cards_keep_their_key() {
 }
 
 #[test]
-fn no_request_and_no_election_moves_a_circle() {
+fn once_there_is_a_store_no_request_and_no_election_moves_a_circle() {
     let centers = |lab: &Lab| {
         let circles = ring(lab).elements.into_iter().filter(|it| it.id.kind == ElementKind::Member);
         Vec::from_iter(circles.map(|it| it.rect.center()))
     };
-    let mut lab = after(5, "run 1ms");
+    let mut lab = after(5, "put pet dog");
     let before = centers(&lab);
     lab.run_to_end("put pet cat; crash n1; run 5s");
     assert_eq!(centers(&lab), before);
@@ -133,7 +144,7 @@ fn a_delete_ends_the_band_and_a_compaction_trims_it() {
     assert_eq!(bands(&ring(&lab)), [(false, false), (false, true)]);
     lab.run_to_end("compaction 5; run 300ms");
     assert_eq!(bands(&ring(&lab)), [(true, true)]);
-    assert!(ring(&lab).find(&ElementKind::Compacted.of(N1)).is_some());
+    assert_eq!(count(&ring(&lab), |it| it.id.kind == ElementKind::Compacted), 1);
 }
 
 #[test]
@@ -141,7 +152,8 @@ fn a_read_of_the_past_marks_its_revision_however_old() {
     let puts: String = (0..20).map(|n| format!("put pet {n}; put other {n}; ")).collect();
     let scene = ring(&after(3, &format!("put pet cat; {puts}get pet --rev=2 --endpoints=n1")));
     shows(&scene, None, &["cat", "as of revision 2"]);
-    let version = scene.find(&ElementKind::Version { key: "pet".into(), revision: 2 }.of(N1));
+    shows(&scene, Some(1), &["read at revision 2"]);
+    let version = scene.find(&ElementKind::Change { key: "pet".into(), revision: 2 }.of(N1));
     assert_eq!(version.map(|it| it.hue), Some(Hue::You));
     assert!(scene.find(&ElementKind::Number(Axis::Revision, 2).of(N1)).is_some());
 }
@@ -151,7 +163,7 @@ fn a_watcher_gets_its_event() {
     let mut lab = after(3, "put pet cat; c2: watch pet --endpoints=n2; run 300ms");
     shows(&ring(&lab), Some(2), &["c2", "synced"]);
     lab.run_to_end("request c1 put pet dog --endpoints=n1");
-    assert!(words_in_flight(&mut lab, 80).contains(&"event pet = dog".into()));
+    assert!(words_in_flight(&mut lab, 80).contains(&"dog".into()));
     shows(&ring(&lab), Some(2), &["c2", "got"]);
 }
 
@@ -176,7 +188,7 @@ fn a_lease_runs_down_at_the_leader() {
 fn a_read_in_the_minority_shows_its_tally_and_its_lost_heartbeats() {
     let lines = "put pet cat; run 300ms; partition n1 n2 | n3 n4 n5; request c1 get pet --endpoints=n1; run 150ms";
     let scene = ring(&after(5, lines));
-    shows(&scene, None, &["get pet", "2 of 5: too few", "3 of 5: a majority"]);
+    shows(&scene, None, &["2 of 5: too few", "3 of 5: a majority"]);
     shows(&scene, Some(1), &["still leader?", "needs 1 more"]);
     assert_eq!(count(&scene, |it| matches!(it.id.kind, ElementKind::Lost { from: N1, .. })), 3);
 }
@@ -192,8 +204,8 @@ fn all_cards_show_the_same_indexes_and_a_cut_off_one_is_old() {
         [1, 2, 3].map(|member| [9, 10, 11].map(|index| has(member, index))),
         [[true; 3], [true; 3], [true, false, false]]
     );
-    shows(&scene, Some(3), &["2", "its store is old"]);
-    assert!(!texts(&scene, Some(2)).concat().contains("old"));
+    shows(&scene, Some(3), &["Old: n1 is at revision 4."]);
+    assert!(!texts(&scene, Some(1)).concat().to_lowercase().contains("old"));
 }
 
 #[test]
@@ -280,7 +292,7 @@ fn while_the_clock_runs_a_load_slides_no_entry() {
 
 #[test]
 fn an_index_fades_without_turning_red_when_the_next_entry_comes() {
-    let mut lab = after(3, "put pet cat; run 100ms");
+    let mut lab = after(3, &"put pet cat; run 100ms; ".repeat(3));
     let before = ring(&lab);
     lab.run_to_end("put pet dog; run 100ms");
     let transition =
@@ -307,7 +319,7 @@ fn a_message_keeps_flying_while_the_view_changes() {
 
 #[test]
 fn a_deleted_key_is_not_among_the_other_keys() {
-    let scene = ring(&after(3, "put a 1; put b 1; del a; put c 1; run 100ms"));
+    let scene = ring(&after(1, "put a 1; put b 1; del a; put c 1; put d 1; put e 1; run 100ms"));
     shows(&scene, Some(1), &["+1 key"]);
 }
 

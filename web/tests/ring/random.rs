@@ -1,4 +1,4 @@
-//! At random moments and in every size, the ring agrees with the engine, and nothing covers a card.
+//! At random moments and in every size, the ring agrees with the engine, and nothing covers a card or a label.
 
 use super::{LAPTOP, picture, text};
 use crate::{
@@ -12,7 +12,7 @@ use engine::{
 };
 use model::{
     present::pictures::{ring::Phrase, rows::Rows},
-    scene::{Axis, Element, ElementKind, Inner, PointF, Ring, Scene},
+    scene::{Element, ElementKind, Inner, PointF, Rect, Ring, Scene, StorePart},
     state::lab::{Lab, newest},
     text::Words,
 };
@@ -32,7 +32,8 @@ fn covered(scene: &Scene) -> Vec<String> {
                 it.id.kind,
                 ElementKind::Member
                     | ElementKind::Verdict(_)
-                    | ElementKind::Ring(Ring::Card | Ring::Client(_))
+                    | ElementKind::Ring(Ring::Card | Ring::Client(_) | Ring::Dropped)
+                    | ElementKind::Store(StorePart::Card)
                     | ElementKind::Inner(Inner::Watcher(_) | Inner::Lease(_))
             )
     };
@@ -51,6 +52,29 @@ fn covered(scene: &Scene) -> Vec<String> {
     pairs.map(|(one, other)| format!("{} covers {}", one.id, other.id)).collect()
 }
 
+/// Returns a sentence for each label that a message covers anywhere on its way.
+fn labels_below_messages(scene: &Scene) -> Vec<String> {
+    let is_message = |it: &&Element| matches!(it.id.kind, ElementKind::Ring(Ring::Packet(_)));
+    let (messages, resting): (Vec<_>, Vec<_>) = scene.elements.iter().partition(is_message);
+    let mut found = Vec::new();
+    for message in messages {
+        let (width, height) = message.rect.size();
+        let way = message.flight().into_iter().flat_map(|flight| {
+            (0..=100).map(|percent| flight.way.at(f64::from(percent) / 100.0).round())
+        });
+        let places = Vec::from_iter(
+            way.map(|it| Rect::around(it.x, it.y, width, height)).chain([message.rect]),
+        );
+        let is_covered = |it: &&&Element| {
+            it.text_places().any(|text| places.iter().any(|it| it.intersects(text)))
+        };
+        found.extend(
+            resting.iter().filter(is_covered).map(|it| format!("{} covers {}", message.id, it.id)),
+        );
+    }
+    found
+}
+
 /// Checks what only the ring draws. `truth` checks the parts that it shares with the rows.
 fn is_true(words: Words, world: &World, rows: &Rows, scene: &Scene, element: &Element) -> bool {
     let server = element.id.member.and_then(|id| world.machine(id)?.server.as_ref());
@@ -59,19 +83,7 @@ fn is_true(words: Words, world: &World, rows: &Rows, scene: &Scene, element: &El
         (&ElementKind::Ring(Ring::Packet(id)), _) => {
             is_true_message(words, world, scene, element, id)
         }
-        (ElementKind::Revision, Some(server)) => number() == server.store().revision().to_string(),
         (ElementKind::Term, Some(server)) => number() == server.term().to_string(),
-        (ElementKind::Ring(Ring::Hole(index)), Some(server)) => {
-            server.raft().raft.raft_log.last_index() < *index
-        }
-        (&ElementKind::Number(Axis::Revision, revision), _) => {
-            let change = element.id.member.and_then(|id| {
-                scene.find(&ElementKind::Change { key: rows.keys[0].clone(), revision }.of(id))
-            });
-            change.is_some_and(|it| {
-                (element.rect.left..element.rect.right).contains(&it.rect.center_x())
-            })
-        }
         (ElementKind::Value(key), Some(server)) => {
             let store = server.store();
             let row = store
@@ -158,7 +170,14 @@ fn flaws(words: Words, timeline: &Timeline, Picture { rows, scene, .. }: &Pictur
     let wrong =
         scene.elements.iter().filter(|it| !is_true(words, timeline.world(), rows, scene, it));
     let wrong = wrong.map(|element| format!("{} is false: {}", element.id, text(element)));
-    [faults(scene), covered(scene), truth::lies(timeline, rows, scene), wrong.collect()].concat()
+    [
+        faults(scene),
+        covered(scene),
+        labels_below_messages(scene),
+        truth::lies(timeline, rows, scene),
+        wrong.collect(),
+    ]
+    .concat()
 }
 
 #[test]
@@ -191,7 +210,7 @@ fn the_ring_is_whole_and_true_in_random_runs() {
         }
     }
     assert!(found.is_empty(), "{}: {:#?}", found.len(), Vec::from_iter(found.iter().take(60)));
-    for kind in "Entry Hole Change Revision Tally Yes Packet Lost Tear Verdict Watcher Lease Client"
+    for kind in "Entry Drum Change Revision Tally Yes Packet Lost Tear Verdict Watcher Lease Client"
         .split(' ')
     {
         assert!(seen.iter().any(|id| id.contains(kind)), "no run drew a {kind}");
@@ -199,7 +218,7 @@ fn the_ring_is_whole_and_true_in_random_runs() {
 }
 
 #[test]
-fn the_leader_has_its_full_card_and_its_tally_in_every_seat() {
+fn the_leader_has_its_store_and_its_tally_in_every_seat() {
     for members in 1..=9 {
         let mut lab = Lab::paused(Timeline::new(newest(members, 7)));
         lab.run_to_end("run until leader; run 1s");
@@ -217,9 +236,8 @@ fn the_leader_has_its_full_card_and_its_tally_in_every_seat() {
                 let own =
                     || picture.scene.elements.iter().filter(|it| it.id.member == Some(leader));
                 assert!(own().any(|it| it.id.kind.is_tally()), "{place}");
-                let is_low = room.1 < 400;
                 assert!(
-                    is_low || own().any(|it| matches!(it.id.kind, ElementKind::Generation { .. })),
+                    own().any(|it| matches!(it.id.kind, ElementKind::Generation { .. })),
                     "{place}"
                 );
             }

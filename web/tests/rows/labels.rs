@@ -78,7 +78,7 @@ fn a_dropped_message_leaves_a_mark_and_has_not_arrived() {
 #[test]
 fn the_delete_of_a_range_does_not_look_like_that_of_one_key() {
     let (_, scene) = Viewer::default().look(&after("del a --prefix --endpoints=n3"));
-    super::shows(&scene, Some(3), &["a →", "× del"]);
+    super::shows(&scene, Some(3), &["a →", "del"]);
     super::shows(&scene, None, &["del a →"]);
 }
 

@@ -287,7 +287,7 @@ fn one_screen_shows_why_a_read_in_the_minority_waits() {
     let (_, scene) = Viewer::default().look(&after(5, lines));
     assert_eq!(scene.height, ROOMS[0].1);
     shows(&scene, None, &["2 of 5: too few", "3 of 5: a majority", "read index 15?", "get pet"]);
-    shows(&scene, Some(1), &["still leader?", "needs 1 more", "= cat", "× del"]);
+    shows(&scene, Some(1), &["still leader?", "needs 1 more", "cat", "del"]);
     for member in 1..=5 {
         shows(&scene, Some(member), &["pet", "cat", "dog"]);
     }
@@ -336,7 +336,7 @@ fn a_follower_fills_its_entry_only_when_it_learns_of_the_commit() {
         let (_, scene) = Viewer::default().look(&lab);
         let entry =
             |member| scene.find(&ElementKind::Entry { index: 9, term: 2 }.of(MachineId(member)));
-        orders.push([1, 2].map(|member| entry(member).is_some_and(|it| it.style == Style::Solid)));
+        orders.push([1, 2].map(|member| entry(member).is_some_and(|it| it.style == Style::Tinted)));
     }
     orders.dedup();
     assert_eq!(orders, [[false, false], [true, false], [true, true]]);
@@ -353,7 +353,7 @@ fn a_write_that_times_out_may_still_commit() {
 #[test]
 fn a_value_that_names_a_colour_is_quoted_on_its_entry() {
     let (_, scene) = Viewer::default().look(&after(1, "put pet cat; put color red"));
-    shows(&scene, Some(1), &["= cat", "= \"red\""]);
+    shows(&scene, Some(1), &["cat", "\"red\""]);
 }
 
 #[test]
@@ -402,10 +402,7 @@ fn the_write_that_a_new_cluster_has_lost_is_still_in_the_old_members_logs() {
     let (rows, scene) = Viewer::default().look(&Lab::paused(timeline));
     assert_eq!(summary(Words::EN, rows.agreement), "The logs differ from index 11 on.");
     let all: Vec<_> = (1..=9).flat_map(|member| texts(&scene, Some(member))).collect();
-    assert!(
-        all.contains(&"= dog") && all.contains(&"member") && !all.contains(&"term 0"),
-        "{all:?}"
-    );
+    assert!(all.contains(&"dog") && all.contains(&"member") && !all.contains(&"term 0"), "{all:?}");
 }
 
 #[test]
@@ -423,7 +420,7 @@ fn a_refused_put_does_not_show_its_value_as_written() {
     let (_, scene) = Viewer::default().look(&lab);
     shows(&scene, Some(1), &["refused"]);
     let has = |value| texts(&scene, Some(1)).iter().any(|text| text.contains(value));
-    assert!(has("taken") && has("= free") && !has("never"), "{:?}", texts(&scene, Some(1)));
+    assert!(has("taken") && has("free") && !has("never"), "{:?}", texts(&scene, Some(1)));
 }
 
 #[test]

@@ -168,16 +168,16 @@ fn each_step_of_the_partition_ends_on_the_picture_that_proves_it() {
     let scenes = scenes_of_example("partition", &Viewer::default());
     let leader = Some(NEW_LEADER.0);
     let proofs: [(Option<u64>, &[&str]); 11] = [
-        (Some(1), &["cat", "× del", "dog", "a generation: one life of a key"]),
+        (Some(1), &["cat", "del", "dog", "a generation: one life of a key"]),
         (None, &["2 of 5: too few", "3 of 5: a majority"]),
-        (Some(1), &["= fox", "needs 3 more"]),
+        (Some(1), &["fox", "needs 3 more"]),
         (Some(1), &["on disk", "needs 1 more"]),
         (leader, &["votes", "a majority ✓"]),
         (leader, &["term 3", "begins"]),
         (None, &["timeout", "will never commit"]),
-        (leader, &["= owl", "needs 3 more"]),
+        (leader, &["owl", "needs 3 more"]),
         (leader, &["owl", "a majority ✓"]),
-        (Some(2), &["= fox", "old"]),
+        (Some(2), &["fox", "old"]),
         (Some(2), &["owl"]),
     ];
     assert_eq!(scenes.len(), proofs.len());

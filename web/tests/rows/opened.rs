@@ -271,7 +271,7 @@ fn a_watcher_from_the_past_gets_its_events_before_it_changes_its_lane() {
         };
         let events =
             count(scene, |element| matches!(element.id.kind, ElementKind::Inner(Inner::Event(_))));
-        (cursor.captions[1].text.as_str(), (0..3).find(is_in), events)
+        (cursor.texts().last().expect("its state"), (0..3).find(is_in), events)
     });
     let mut seen: Vec<_> = seen.collect();
     seen.dedup();
@@ -380,13 +380,9 @@ fn a_crash_empties_the_upper_half_and_the_disk_keeps_what_was_written() {
         assert_eq!(texts(&scene, N1, card_id)[..2], ["gone", Words::EN.inside.card_name(card_id)]);
     }
     for card_id in [CardId::Wal, CardId::Database] {
-        assert!(
-            texts(&scene, N1, card_id)
-                .into_iter()
-                .filter(|it| it.starts_with('='))
-                .eq(["= 1", "= 2"]),
-            "{card_id:?}"
-        );
+        let texts = texts(&scene, N1, card_id);
+        let puts = texts.array_windows().filter(|[key, _]| *key == "a").map(|[_, value]| value);
+        assert!(puts.eq(["1", "2"].iter()), "{card_id:?}: {texts:?}");
     }
 }
 

@@ -94,8 +94,8 @@ fn is_true_of_log(element: &Element, machine: &Machine) -> bool {
     numbers.into_iter().all(|index| match element.style {
         Style::Hollow => index < log.first(),
         _ if log.entry(index).is_none() => false,
-        Style::Dashed => index > on_disk,
-        Style::Outlined => index > log.committed() && index <= on_disk,
+        Style::Dotted => index > on_disk,
+        Style::Dashed => index > log.committed() && index <= on_disk,
         _ => index <= log.committed() && index <= on_disk,
     })
 }
@@ -127,12 +127,13 @@ fn is_true_inside(inner: &Inner, style: Style, server: &EtcdServer) -> bool {
     let store = server.store();
     let watchers = server.watches().watchable();
     let is_pending = style == Style::Dashed;
+    let is_in_memory = style == Style::Dotted;
     match inner {
         Inner::Record { index, term } => {
             server.raft().raft.raft_log.term_or_zero(*index) == *term
-                && is_pending == (*index > server.stable_index())
+                && is_in_memory == (*index > server.stable_index())
         }
-        Inner::Records { from } => is_pending == (*from > server.stable_index()),
+        Inner::Records { from } => is_in_memory == (*from > server.stable_index()),
         Inner::Row(main) | Inner::Rows { from: main } if style == Style::Hollow => {
             *main <= store.compact_revision()
                 && store.row(Revision { main: *main, sub: 0 }).is_none()

@@ -127,6 +127,8 @@ pub enum ElementKind {
     Grip(HandleId),
     /// Something that only the ring has.
     Ring(Ring),
+    /// Something of a store that is drawn large.
+    Store(StorePart),
     /// Something of the inside of a member. The rows have a few of these too.
     Inner(Inner),
     /// Something in a close-up, and which one it is of those with that name.
@@ -228,15 +230,20 @@ pub enum Ring {
     TimerTrack,
     /// The cross at a member that is down.
     Down,
-    /// The ground of a network that is whole.
-    Network,
     Card,
     Shadow,
-    /// A member's name on a card that lies away from its circle.
-    CardName,
+    /// The sign for a member's store, the word above it, and the line to its large drawing.
+    Drum,
+    DrumName,
+    Tether,
+    /// The copy of an entry that travels into the drum.
+    Applied(Index),
+    /// An entry that has left its log, and the line through it.
+    Dropped,
+    Strike,
+    /// Your figure, where the page has no card for you.
+    You,
 
-    /// An index at which a member has no entry.
-    Hole(Index),
     /// A link as a control, its line, and the mark of its cut.
     Link(Peer, Peer),
     Wire(Peer, Peer),
@@ -270,13 +277,57 @@ impl Ring {
     fn layer(self) -> Layer {
         use Ring::*;
         match self {
-            Network => Layer::Ground,
-            Down | CableEnd => Layer::Badges,
-            Card | Shadow | Halo | Rim | TimerTrack | Link(..) | Wire(..) | Tail(_) => Layer::Lines,
-            CardName | Hole(_) | Client(_) | ClientLink(_) | Trouble(_) | MoreTags => {
+            Down | CableEnd | Strike => Layer::Badges,
+            Card | Shadow | Halo | Rim | TimerTrack | Link(..) | Wire(..) | Tail(_) | Tether
+            | Applied(_) => Layer::Lines,
+            Drum | DrumName | Dropped | You | Client(_) | ClientLink(_) | Trouble(_) | MoreTags => {
                 Layer::Elements
             }
             Tear(..) | Pile(..) | Packet(_) => Layer::Losses,
+        }
+    }
+}
+
+/// The elements of a large store, besides those that it shares with the rows.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub enum StorePart {
+    Card,
+    /// The edge of another member's store, counted from the front.
+    Behind(usize),
+    Icon,
+    Name,
+    /// What it says of the other members.
+    Others,
+    /// The line at the compacted revision, and its word.
+    Wall,
+    WallName,
+    /// A change that a compaction has removed.
+    Removed(i64),
+    /// The words and the bar at the end of a key's line.
+    Note(Bytes),
+    Track(Bytes),
+    Level(Bytes),
+    /// The flag of a watcher or of a read, and the line up to its revision.
+    Watcher(WatcherId),
+    Reader,
+    Stem(Option<WatcherId>),
+    /// The small generation before its explanation.
+    Legend,
+}
+
+impl StorePart {
+    pub fn of(self, member: MachineId) -> Id {
+        ElementKind::Store(self).of(member)
+    }
+
+    fn layer(&self) -> Layer {
+        use StorePart::*;
+        match self {
+            Card | Behind(_) => Layer::Ground,
+            Wall | Stem(_) => Layer::Ways,
+            Icon | Name | Others | WallName | Removed(_) | Note(_) | Track(_) | Watcher(_)
+            | Reader | Legend => Layer::Elements,
+            Level(_) => Layer::Badges,
         }
     }
 }
@@ -444,6 +495,7 @@ impl ElementKind {
         match self {
             Inner(inner) => inner.layer(),
             Ring(part) => part.layer(),
+            Store(part) => part.layer(),
             Grip(grip) => grip.layer(),
             Detail { layer, .. } => *layer,
             Second(part) => part.layer(),

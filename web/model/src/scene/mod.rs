@@ -6,6 +6,7 @@ mod curve;
 mod flex;
 mod geometry;
 mod gesture;
+mod glyph;
 mod id;
 mod keyframes;
 mod motion;
@@ -23,7 +24,8 @@ use engine::base::Time;
 pub use flex::{Flex, Frames};
 pub use geometry::{Point, PointF, Rect};
 pub use gesture::{Drag, Gestures, Handle, Target};
-pub use id::{Axis, ElementKind, Gauge, HandleId, Id, Inner, Layer, Ring};
+pub use glyph::{Glyph, PETS, pet};
+pub use id::{Axis, ElementKind, Gauge, HandleId, Id, Inner, Layer, Ring, StorePart};
 pub use keyframes::Keyframes;
 pub use scale::Scale;
 pub use shape::Shape;
@@ -282,15 +284,28 @@ impl Element {
         self.captions.iter().map(|caption| caption.text.as_str())
     }
 
+    pub fn has_face(&self) -> bool {
+        self.captions.iter().any(|caption| matches!(caption.font, Font::Glyph(Glyph::Face, _)))
+    }
+
     /// Returns the room that each caption needs at most.
     pub fn text_places(&self) -> impl Iterator<Item = Rect> {
         self.captions.iter().map(|caption| {
-            let width = caption.font.width(&caption.text) * self.type_size / TYPE_SIZE;
+            let (width, height) = match caption.font {
+                Font::Glyph(_, side) => (side, side),
+                font @ (Font::Word
+                | Font::BoldWord
+                | Font::Literal
+                | Font::BoldLiteral
+                | Font::Mono) => {
+                    (font.width(&caption.text) * self.type_size / TYPE_SIZE, self.type_size)
+                }
+            };
             if self.is_vertical {
-                return self.rect.align(self.type_size, width, Anchor::Middle);
+                return self.rect.align(height, width, Anchor::Middle);
             }
             let left = caption.anchor.left(self.rect.center_x() + caption.x, width);
-            Rect::between(left, left + width, self.rect.center_y() + caption.y, self.type_size)
+            Rect::between(left, left + width, self.rect.center_y() + caption.y, height)
         })
     }
 }
@@ -309,7 +324,7 @@ pub struct Caption {
 impl Font {
     /// Estimates the width of a text from above.
     pub fn width(self, text: &str) -> i32 {
-        text_width(text, self.class())
+        if let Font::Glyph(_, side) = self { side } else { text_width(text, self.class()) }
     }
 }
 

@@ -3,7 +3,7 @@
 
 use super::{
     Actor, Anchor, Beat, Clock, Control, Element, ElementKind, Exit, Hue, Id, Inner, Layer, Origin,
-    Pace, Pose, Rect, Ring, Scene, Shape, Style, Tone, Transition,
+    Pace, Pose, Rect, Scene, Shape, Style, Tone, Transition,
     actor::{Cue, Movement},
 };
 use std::rc::Rc;
@@ -139,7 +139,9 @@ impl Actor {
             Some((replacement, Exit::Replaced)) => {
                 let mut red =
                     Element { hue: Hue::Alarm, style: Style::Outlined, ..(*actor.element).clone() };
-                red.captions.iter_mut().for_each(|caption| caption.tone = Tone::Hue);
+                for caption in &mut red.captions {
+                    caption.tone = Tone::Hue;
+                }
                 let earlier = std::mem::replace(&mut actor.element, Rc::new(red));
                 actor.earlier = Some((earlier, Cue::unscheduled(Beat::Replace)));
                 let y = Pose::of(replacement.rect).y;
@@ -250,9 +252,7 @@ fn advances(old: &Element, new: &Element) -> bool {
 
 /// Returns true for a small square at the end of a log. Every put would slide all of them.
 fn shifts_in_strip(old: &Element, new: &Element) -> bool {
-    let is_square =
-        matches!(new.id.kind, ElementKind::Entry { .. } | ElementKind::Ring(Ring::Hole(_)))
-            && new.captions.is_empty();
+    let is_square = matches!(new.id.kind, ElementKind::Entry { .. }) && new.captions.is_empty();
     is_square && old.flight().is_none() && old.rect.top == new.rect.top && old.rect != new.rect
 }
 

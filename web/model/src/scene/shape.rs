@@ -34,8 +34,12 @@ pub enum Shape {
         part: u64,
         whole: u64,
     },
-    Ellipse,
-    /// A round box with an arrow that points this way from its middle.
+    Crown,
+    /// The sign for a store.
+    Drum,
+    /// A disc with a figure cut out of it.
+    Person,
+    /// A round box with a point, which lies this way from its middle.
     Pill {
         heading: Point,
     },
@@ -55,8 +59,23 @@ pub enum Shape {
 }
 
 impl Shape {
-    /// How far the arrow of a [`Shape::Pill`] sticks out.
-    pub const PILL_ARROW: f64 = 14.0;
+    /// How far the point of a [`Shape::Pill`] sticks out.
+    pub const PILL_ARROW: f64 = 11.0;
+
+    /// Returns the `d` attribute of a pill's point. It's solid, whatever the pill's fill.
+    pub fn point(&self, width: f64, height: f64) -> Option<String> {
+        let Shape::Pill { heading } = *self else { return None };
+
+        // the outline is everywhere one radius away from the line between its two half circles
+        let (radius, origin) = (width.min(height) / 2.0, PointF::default());
+        let reach = width / 2.0 - radius;
+        let exit = origin.rect(width, height).exit(origin, heading.into());
+        let spine = PointF { x: exit.x.clamp(-reach, reach), y: 0.0 };
+        let edge = spine.towards(exit, radius);
+        let tip = edge.towards(edge.offset(heading.x.into(), heading.y.into()), Shape::PILL_ARROW);
+        let corners = [POINT_HALF_WIDTH, -POINT_HALF_WIDTH].map(|it| edge.beside(tip, it));
+        Some(Polyline(vec![tip, corners[0], corners[1]]).path() + "Z")
+    }
 
     /// Returns false if its outline is the same in any rectangle.
     pub fn has_size(&self) -> bool {
@@ -74,7 +93,7 @@ impl Shape {
         match *self {
             Shape::None => String::new(),
             Shape::Box(radius) => rounded(x, y, radius.into()),
-            Shape::Round => rounded(x, y, f64::MAX),
+            Shape::Round | Shape::Pill { .. } => rounded(x, y, f64::MAX),
             Shape::Capsule { is_start_open, is_end_open } => {
                 capsule(x, y, is_start_open, is_end_open)
             }
@@ -116,8 +135,9 @@ impl Shape {
             Shape::DottedArrow(route) => dots(route) + &arrowhead(route),
             Shape::Sign(path) => path.into(),
             Shape::Path(ref path) => path.clone(),
-            Shape::Ellipse => format!("M-{x} 0A{x} {y} 0 0 1 {x} 0A{x} {y} 0 0 1 -{x} 0Z"),
-            Shape::Pill { heading } => rounded(x, y, f64::MAX) + &pill_arrow(x, y, heading),
+            Shape::Crown => crown(x, y),
+            Shape::Drum => drum(x, y),
+            Shape::Person => person(x),
             Shape::Sheet { radius, is_torn } => sheet(x, y, radius, is_torn),
             Shape::Curve(CubicBezier { from, controls: [one, two], to }) => format!(
                 "M{} {}C{} {} {} {} {} {}",
@@ -157,19 +177,31 @@ fn connector(points: &[Point]) -> String {
     line.rounded_path(CONNECTOR_RADIUS) + &arrowhead(CubicBezier::straight(before, end))
 }
 
-fn pill_arrow(x: f64, y: f64, heading: Point) -> String {
-    let origin = PointF { x: 0.0, y: 0.0 };
-    let rect = origin.rect(2.0 * x, 2.0 * (y + PILL_HEAD_WIDTHS[0]));
-    let reach = origin.distance(rect.exit(origin, heading.into()));
-    let tip = origin.towards(heading.into(), reach + Shape::PILL_ARROW);
-    let edge = origin.rect(2.0 * x, 2.0 * y).exit(origin, heading.into());
-    let base = tip.towards(origin, PILL_HEAD);
-    let triangle = |half_width: f64| {
-        Polyline(vec![tip, base.beside(tip, half_width), base.beside(tip, -half_width)]).path()
-            + "Z"
-    };
-    // an outlined pill has a white fill, so narrower triangles make the head solid
-    PILL_HEAD_WIDTHS.map(triangle).concat() + &Polyline::straight(edge, base).path()
+fn crown(x: f64, y: f64) -> String {
+    let half = [(0.0, -0.85), (0.46, -0.15), (1.0, -0.6), (0.82, 0.65)];
+    let mirrored = half.into_iter().skip(1).rev().map(|(across, down)| (-across, down));
+    let corners = half.into_iter().chain(mirrored);
+    Polyline(corners.map(|(across, down)| PointF { x: across * x, y: down * y }).collect()).path()
+        + "Z"
+}
+
+/// The body, and then the front edge of the lid.
+fn drum(x: f64, y: f64) -> String {
+    let lid = hundredths(x * DRUM_LID);
+    let (side, arc) = (hundredths(y - lid), format!("A{x} {lid} 0 0"));
+    format!(
+        "M-{x} -{side}{arc} 1 {x} -{side}V{side}{arc} 1 -{x} {side}Z\
+         M{x} -{side}{arc} 1 -{x} -{side}"
+    )
+}
+
+/// The disc, the head and the shoulders.
+fn person(radius: f64) -> String {
+    let [head, neck, chest, arm, waist] =
+        [0.26, -0.5, 0.02, 0.48, 0.58].map(|part| hundredths(part * radius));
+    rounded(radius, radius, f64::MAX)
+        + &format!("M0 {neck}a{head} {head} 0 1 0 .01 0Z")
+        + &format!("M{arm} {waist}C{arm} {chest} -{arm} {chest} -{arm} {waist}Z")
 }
 
 fn sheet(x: f64, y: f64, radius: i32, is_torn: [bool; 4]) -> String {
@@ -249,9 +281,9 @@ const INNER_TIP: f64 = 4.5;
 const NEAR_END: f64 = 0.95;
 /// The width of a cross, as a part of its circle's.
 const CROSS_IN_CIRCLE: f64 = 0.375;
-/// The length of the head at a pill, and half the widths of its triangles.
-const PILL_HEAD: f64 = 9.0;
-const PILL_HEAD_WIDTHS: [f64; 3] = [4.0, 2.5, 1.0];
+const POINT_HALF_WIDTH: f64 = 6.5;
+/// Half the height of a drum's lid, as a part of its radius.
+const DRUM_LID: f64 = 0.38;
 const CONNECTOR_RADIUS: f64 = 8.0;
 const DOT_PITCH: f64 = 6.0;
 /// The zigzag of a torn edge.

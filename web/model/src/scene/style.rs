@@ -1,5 +1,6 @@
 //! How elements and texts look. `static/styles/levels/scene.css` has a rule for each class.
 
+use super::Glyph;
 use engine::base::Term;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -9,7 +10,7 @@ pub enum Style {
     Sheet,
     /// The sheet of members that are too few.
     Stranded,
-    /// The ground of the ring, on which white cards still stand out.
+    /// One side of a cut ring, on which white cards still stand out.
     Network,
     Disk,
     Memory,
@@ -116,18 +117,25 @@ pub enum Hue {
     Grey,
     Term(Term),
     You,
+    /// An entry of yours has the colour of its term, and a blue outline.
+    Yours(Term),
     Alarm,
 }
 
 impl Hue {
-    pub fn class(self) -> &'static str {
+    pub fn class(self) -> String {
         match self {
-            Hue::Ink => "hue-ink",
-            Hue::Grey => "hue-grey",
-            Hue::Term(term) => term_class(term),
-            Hue::You => "hue-you",
-            Hue::Alarm => "hue-alarm",
+            Hue::Ink => "hue-ink".into(),
+            Hue::Grey => "hue-grey".into(),
+            Hue::Term(term) => term_class(term).into(),
+            Hue::You => "hue-you".into(),
+            Hue::Yours(term) => format!("{} yours", term_class(term)),
+            Hue::Alarm => "hue-alarm".into(),
         }
+    }
+
+    pub fn is_yours(self) -> bool {
+        matches!(self, Hue::You | Hue::Yours(_))
     }
 }
 
@@ -148,6 +156,8 @@ pub enum Font {
     BoldLiteral,
     /// In letters of equal width.
     Mono,
+    /// A picture in place of the text, and the side of its square in pixels.
+    Glyph(Glyph, i32),
 }
 
 impl Font {
@@ -155,8 +165,8 @@ impl Font {
         match self {
             Font::Word | Font::Literal => "",
             Font::BoldWord | Font::BoldLiteral => "bold",
-
             Font::Mono => "data",
+            Font::Glyph(glyph, _) => glyph.class(),
         }
     }
 

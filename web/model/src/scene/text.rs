@@ -1,6 +1,8 @@
 //! Lines of text: how wide they are, which wording fits, and how they're put on an element.
 
-use super::{Anchor, Caption, Element, Font, Id, Rect, Shape, Style, TYPE_SIZE, Theme, Tone};
+use super::{
+    Anchor, Caption, Element, Font, Glyph, Id, Rect, Shape, Style, TYPE_SIZE, Theme, Tone, pet,
+};
 use std::ops::Add;
 
 /// One line of text. `a + b` has a space between the two.
@@ -12,6 +14,12 @@ struct Span {
     text: String,
     font: Font,
     tone: Tone,
+}
+
+impl Span {
+    fn is_glyph(&self) -> bool {
+        matches!(self.font, Font::Glyph(..))
+    }
 }
 
 impl Text {
@@ -35,6 +43,31 @@ impl Text {
         Text::new(text.into(), Font::Mono)
     }
 
+    /// A picture of this size. Screen readers, lessons and the pointer still get its word.
+    pub fn glyph(glyph: Glyph, side: i32, word: impl Into<String>) -> Text {
+        Text::new(word.into(), Font::Glyph(glyph, side))
+    }
+
+    /// Returns a pet's face, in a size for the smallest type.
+    pub fn face(value: &[u8]) -> Option<Text> {
+        pet(value).map(|name| Text::glyph(Glyph::Face, Theme::estimated().glyph, name))
+    }
+
+    /// Gives its glyphs another size.
+    pub fn with_glyph_size(mut self, side: i32) -> Text {
+        for span in &mut self.0 {
+            if let Font::Glyph(_, own) = &mut span.font {
+                *own = side;
+            }
+        }
+        self
+    }
+
+    /// Returns true if it has no letters, only glyphs.
+    pub fn is_pictorial(&self) -> bool {
+        !self.is_empty() && self.0.iter().all(Span::is_glyph)
+    }
+
     fn new(text: String, font: Font) -> Text {
         if text.is_empty() {
             Text::default()
@@ -44,7 +77,7 @@ impl Text {
     }
 
     pub fn bold(mut self) -> Text {
-        for span in &mut self.0 {
+        for span in self.0.iter_mut().filter(|it| !it.is_glyph()) {
             span.font = if span.font.is_verbatim() { Font::BoldLiteral } else { Font::BoldWord };
         }
         self
@@ -53,7 +86,7 @@ impl Text {
     /// Sets its tone. A muted text isn't bold either.
     pub fn emphasis(mut self, tone: Tone) -> Text {
         if tone == Tone::Muted {
-            for span in &mut self.0 {
+            for span in self.0.iter_mut().filter(|it| !it.is_glyph()) {
                 span.font = if span.font.is_verbatim() { Font::Literal } else { Font::Word };
             }
         }
@@ -85,6 +118,12 @@ impl Theme {
     pub fn width(&self, text: &Text) -> i32 {
         let spaced: i32 = text.0.iter().map(|span| self.span_width(span) + self.gap).sum();
         (spaced - self.gap).max(0)
+    }
+
+    /// Returns the height of its largest glyph, or else that of its letters.
+    pub fn height(&self, text: &Text) -> i32 {
+        let sides = text.0.iter().filter(|it| it.is_glyph()).map(|it| self.span_width(it));
+        sides.fold(self.type_size, i32::max)
     }
 
     /// Returns the first wording that fits, or an empty text.
@@ -121,7 +160,8 @@ impl Theme {
 
     /// Returns an element that is only a text, halfway down a frame.
     pub fn label(&self, id: Id, text: &Text, frame: Rect, anchor: Anchor) -> Element {
-        let rect = frame.align(self.width(text), self.type_size, anchor);
+        let text = &self.no_higher(text, frame.height());
+        let rect = frame.align(self.width(text), self.height(text), anchor);
         self.write(Element::new(id, rect, Shape::None, Style::Plain), text, rect, anchor)
     }
 
@@ -135,10 +175,15 @@ impl Theme {
     /// Returns a box with lines of text in its middle.
     pub fn tile(&self, id: Id, lines: &[Text], style: Style, rect: Rect) -> Element {
         let lines: Vec<&Text> = lines.iter().filter(|line| !line.is_empty()).collect();
-        let mut block = rect.with_height(self.line_height * lines.len() as i32);
+        let spare = (rect.height() - self.stroke - self.line_height * lines.len() as i32).max(0);
+        let pictures = lines.iter().filter(|line| self.height(line) > self.line_height).count();
+        let highest = self.line_height + spare / pictures.max(1) as i32;
+        let height = |line: &Text| self.height(line).clamp(self.line_height, highest);
+
+        let mut block = rect.with_height(lines.iter().map(|line| height(line)).sum());
         let mut tile = Element::new(id, rect, Shape::Box(self.radius), style);
         for line in lines {
-            tile = self.write(tile, line, block.take_top(self.line_height), Anchor::Middle);
+            tile = self.write(tile, line, block.take_top(height(line)), Anchor::Middle);
         }
         tile
     }
@@ -146,6 +191,7 @@ impl Theme {
     /// Adds a text to an element, halfway down a frame. On a solid element it's inverse.
     pub fn write(&self, mut element: Element, text: &Text, frame: Rect, anchor: Anchor) -> Element {
         element.type_size = self.type_size;
+        let text = &self.no_higher(text, frame.height().min(element.rect.height()));
         let mut line = frame.align(self.width(text), 0, anchor);
         for span in &text.0 {
             let place = line.take_left(self.span_width(span));
@@ -162,7 +208,15 @@ impl Theme {
         element
     }
 
+    /// Shrinks the glyphs that are too high for a line, but not below the size of its letters.
+    fn no_higher(&self, text: &Text, height: i32) -> Text {
+        text.clone().with_glyph_size(self.height(text).min(height).max(self.type_size))
+    }
+
     fn span_width(&self, span: &Span) -> i32 {
+        if let Font::Glyph(_, side) = span.font {
+            return side;
+        }
         (self.measure)(span.font, &span.text) * self.type_size / TYPE_SIZE
     }
 }

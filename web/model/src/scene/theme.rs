@@ -40,6 +40,8 @@ pub struct Theme {
     /// The diameter of a put in its generation, and of a voter without a name.
     pub dot: i32,
     pub gauge_height: i32,
+    /// The side of a face among words.
+    pub glyph: i32,
     /// The corners of a box, and those of a card or a sheet.
     pub radius: i32,
     pub card_radius: i32,
@@ -99,6 +101,7 @@ impl Theme {
             button_height: em(1.85),
             dot: em(0.75),
             gauge_height: em(0.45),
+            glyph: em(1.7),
             radius: em(0.45),
             card_radius: em(0.85),
         }

@@ -1,7 +1,7 @@
 //! The way from one scene to the next, and the times of its beats. Everything here is a function of
 //! two scenes and a clock.
 
-use super::{Actor, Beat, Clock, ElementKind, Hue, Id, Layer, Ring, Scene, actor::Movement};
+use super::{Actor, Beat, Clock, ElementKind, Id, Layer, Ring, Scene, actor::Movement};
 use std::{collections::BTreeMap, rc::Rc};
 
 /// How long a transition takes.
@@ -137,6 +137,7 @@ impl Transition {
 
             let only_fades = actor.movement.is_some_and(|movement| !movement.travels());
             let is_ground = actor.element.id.kind.layer() == Layer::Ground;
+            let is_applied = matches!(actor.element.id.kind, ElementKind::Ring(Ring::Applied(_)));
             let across = f64::from(actor.element.rect.left) / f64::from(width.max(1));
             for cue in actor.cues().filter(|cue| cue.is_unscheduled()) {
                 let (delay, length) = match pace {
@@ -168,6 +169,7 @@ impl Transition {
                     Pace::Slow if is_leaving && cue.beat == Beat::Replace => (0.0, 2.0 * TRAVEL_MS),
                     // what a compaction removes is gone before the rest closes up
                     Pace::Slow if is_leaving && cue.beat == Beat::Apply => (0.0, TRAVEL_MS),
+                    Pace::Slow if is_applied => (0.0, TRAVEL_MS),
                     Pace::Slow if has_removal && cue.beat == Beat::Room && !only_fades => {
                         (TRAVEL_MS, FADE_MS)
                     }
@@ -189,7 +191,7 @@ impl Transition {
 /// the timers and the ground.
 fn drop_minor_fades(actors: &mut Vec<Actor>) {
     actors.retain_mut(|actor| {
-        let is_minor = (actor.element.hue != Hue::You || actor.element.id.kind.is_yes())
+        let is_minor = (!actor.element.hue.is_yours() || actor.element.id.kind.is_yes())
             && actor.element.id.kind != ElementKind::Timer
             && actor.element.id.kind.layer() != Layer::Ground;
         actor.movement.take_if(|it| is_minor && it.cue.is_unscheduled() && !it.travels());

@@ -205,6 +205,8 @@ pub enum GestureMsg {
     /// Lets this much time pass in a few seconds.
     Hurry(Time),
     Shortcut(Shortcut),
+    /// Draws this member's store large. A second time, the ring chooses again.
+    ShowStore(MachineId),
     /// Opens a close-up at something in it.
     Choose(Part, Choice),
     /// Commands that run at once, and then a line that plays step by step.

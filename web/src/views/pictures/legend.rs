@@ -1,12 +1,9 @@
 //! The dialog that explains every symbol of the picture.
 
-use crate::{
-    ui::icon::CROWN,
-    views::pictures::{
-        handles::{self, CLOCK, PLUG, SCISSORS},
-        parts::{member::body, sign::sign},
-        player::symbol,
-    },
+use crate::views::pictures::{
+    handles::{self, CLOCK, PLUG, SCISSORS},
+    parts::{member::body, sign::sign},
+    player::symbol,
 };
 use engine::etcd::raft::message::MessageType;
 use model::{
@@ -82,15 +79,16 @@ fn centred(width: i32, height: i32, shape: Shape, style: Style) -> Element {
 fn entry(x: i32, term: u64, style: Style) -> Element {
     Element::new(ElementKind::Note.shared(), Rect::around(x, 0, 10, 12), Shape::Box(3), style)
         .hue(Hue::Term(term))
+        .classes("entry")
 }
 
 fn members(words: Words) -> Vec<Html> {
     let text = &words.signs;
     let member = |role, learner| {
         let view = MemberView { role, learner, term: 2, ..MemberView::default() };
-        Element { captions: Vec::new(), ..body(&view, Rect::around(0, 0, 28, 28), 0) }
+        Element { captions: Vec::new(), ..body(&view, Rect::around(0, 0, 28, 28)) }
     };
-    let crown = centred(18, 12, Shape::Sign(CROWN), Style::Sheet);
+    let crown = centred(18, 16, Shape::Crown, Style::Sheet);
     vec![
         item(&[member(Role::Leader, false), crown], text.leader),
         item(&[member(Role::Follower, false)], text.follower),
@@ -116,8 +114,8 @@ fn around(words: Words) -> Vec<Html> {
         item(
             &[
                 entry(-12, 2, Style::Tinted),
-                entry(0, 2, Style::Outlined),
-                entry(12, 2, Style::Dashed),
+                entry(0, 2, Style::Dashed),
+                entry(12, 2, Style::Dotted),
             ],
             text.log,
         ),
@@ -135,6 +133,8 @@ fn store(words: Words) -> Vec<Html> {
     vec![
         item(&[number("13", Shape::Box(5), Style::Plain)], text.index),
         item(&[number("4", Shape::Round, Style::Plain)], text.revision),
+        item(&[centred(18, 16, Shape::Crown, Style::Solid).hue(Hue::Term(3))], text.term_start),
+        item(&[centred(20, 24, Shape::Drum, Style::Band).classes("drum")], text.drum),
         item(&[centred(10, 10, Shape::Round, Style::Solid)], text.put),
         item(&[centred(10, 10, Shape::Cross, Style::Line)], text.delete),
         item(

@@ -16,7 +16,7 @@ use model::{
     },
     scene::{
         Anchor, Axis, Beat, Element, ElementKind, Font, HandleId, Hue, Id, Inner, Layer, Point,
-        Ring, Scene, Shape, Style, Tone,
+        Ring, Scene, Shape, StorePart, Style, Tone,
     },
     stable_sort::Order,
     state::lesson::session::LessonSession,
@@ -69,7 +69,7 @@ pub fn mark(words: Words, scene: &mut Scene, subjects: &[Subject], world: &World
     let stage = Stage { scene, world, member: None };
     let mut lit: Vec<&Element> =
         subjects.iter().flat_map(|subject| stage.named(*subject)).collect();
-    // on a card of the ring, your revision is blue already, and a glow would cover its band
+    // in a large store, your revision is blue already
     lit.retain(|it| it.id.member.is_none() || !matches!(it.id.kind, ElementKind::Number(..)));
     lit.order_by_key(|element| &element.id);
     lit.dedup();
@@ -250,7 +250,11 @@ impl<'a> Stage<'a> {
             Subject::Watcher(Watcher { client, member, .. }) => {
                 let server = self.world.machine(member).and_then(|it| it.server.as_ref());
                 let is_it = |element: &Element| {
-                    let ElementKind::Inner(Inner::Watcher(id)) = element.id.kind else { return false };
+                    let (ElementKind::Inner(Inner::Watcher(id))
+                    | ElementKind::Store(StorePart::Watcher(id))) = element.id.kind
+                    else {
+                        return false;
+                    };
                     server.and_then(|it| Cursor::new(it, id)).is_some_and(|it| it.client == client)
                 };
                 or_circle(self.at(Some(member), is_it), member)
@@ -307,6 +311,10 @@ fn is_detail(element: &Element) -> bool {
 fn is_value(element: &Element, key: &str, value: Option<&str>) -> bool {
     if let ElementKind::Value(shown) = &element.id.kind {
         return **shown == *key.as_bytes();
+    }
+    // a large store has no dots, and its last change is the value
+    if let ElementKind::Change { key: shown, .. } = &element.id.kind {
+        return **shown == *key.as_bytes() && element.classes.split(' ').any(|it| it == "present");
     }
     let is_stored =
         is_detail(element) || matches!(element.id.kind, ElementKind::Inner(Inner::Row(_)));

@@ -55,6 +55,10 @@ impl State {
             }
             GestureMsg::Script { setup, line } => self.run_offer(&setup, &line),
             GestureMsg::Choose(part, choice) => self.choose_in(part, choice),
+            GestureMsg::ShowStore(member) => {
+                let chosen = &mut self.ui.options.choice.store;
+                *chosen = if *chosen == Some(member) { None } else { Some(member) };
+            }
             GestureMsg::Hurry(span) => self.without_story().hurry(span),
             GestureMsg::Undo => self.undo(),
             GestureMsg::Return => self.end_detour(),

@@ -126,7 +126,7 @@ impl Details {
         ui.as_table = self.as_table;
         ui.options.tables = self.tables;
         ui.options.choice =
-            Choice { key: self.key.map(Into::into), at: self.at, of: self.of, is_expanded: false };
+            Choice { key: self.key.map(Into::into), at: self.at, of: self.of, ..Choice::default() };
     }
 }
 

@@ -51,6 +51,8 @@ pub struct Choice {
     pub at: Option<i64>,
     /// The record's segment.
     pub of: Option<u64>,
+    /// The member whose store the ring draws large.
+    pub store: Option<MachineId>,
     /// The small sheets take the place of the main picture.
     pub is_expanded: bool,
 }

@@ -32,6 +32,7 @@ mod signs;
 mod stage;
 mod steps;
 mod storage;
+mod store;
 mod terminal;
 mod time;
 mod users;
@@ -69,6 +70,7 @@ crate::groups! {
         raft: raft::RaftWords,
         ring: ring::RingWords,
         rows: rows::RowsWords,
+        store: store::StoreWords,
         play: play::PlayWords,
         wal: wal::WalWords,
         pages: pages::PagesWords,

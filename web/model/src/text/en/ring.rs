@@ -4,26 +4,19 @@ use crate::{
     present::pictures::{ring::Phrase, rows::narration::Remark},
     words,
 };
-use engine::{
-    base::{Index, Name},
-    sim::ClientId,
-};
+use engine::base::{Index, Name};
 
 words! {
     /// What the rows also say is in their group.
     pub struct RingWords {
         log: "log";
-        index(index: i64): "index {index}";
-        no_keys: "no keys";
-        deleted: "is deleted";
-        absent: "isn’t stored";
-        store_is_old: "its store is old";
-        compacted(revision: i64): "compacted at {revision}";
-        old_revision(revision: i64): "revision {revision}, old";
+        store: "store";
+        on_disk_only: "on disk, not committed";
+        you: "you";
         timer: "election timer";
         timer_more: "runs down";
         voted_for(member: Name): "voted for {member}";
-        client(client: ClientId): "client c{client}";
+        client: "client";
         got: "got";
         watch_from(start: i64): "from revision {start}";
         reconnected: "reconnected";

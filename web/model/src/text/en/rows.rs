@@ -167,7 +167,7 @@ words! {
             StaleRequest => "it’s already in a later term",
             VoteLease => "its vote lease hasn’t run out",
         };
-        each_term: ["each entry’s term · outlined until it’s known to be committed", "each entry’s term"];
+        each_term: ["each entry’s term · dashed until it’s known to be committed", "each entry’s term"];
         term_columns: ["Member", "Terms of its entries", "Last index", "Answer"];
     }
 }

@@ -61,6 +61,8 @@ words! {
         store: "Log and store";
         index: "an index: an entry’s place in the log";
         revision: "a revision: one change of the store";
+        term_start: "the empty entry with which a leader begins its term";
+        drum: "a member’s store. Click it to see that store large";
         put: "a put";
         delete: "a delete, which ends a generation";
         generation: "a generation: one life of a key";

@@ -3,7 +3,7 @@
 use super::HandleBuilder;
 use model::{
     present::pictures::{handles::subject::of_entry, inside::watchers::Cursor},
-    scene::{Axis, Control, ElementKind, HandleId, Id, Inner, Scene},
+    scene::{Axis, Control, ElementKind, HandleId, Id, Inner, Scene, StorePart},
     state::{
         lab::survey::has_one_history,
         msg::GestureMsg,
@@ -74,7 +74,7 @@ impl HandleBuilder<'_> {
             ElementKind::Inner(Inner::Event(revision)) => {
                 (Subject::Revision(revision), Form::Event)
             }
-            ElementKind::Inner(Inner::Watcher(id)) => {
+            ElementKind::Inner(Inner::Watcher(id)) | ElementKind::Store(StorePart::Watcher(id)) => {
                 (Subject::Watcher(Cursor::new(server()?, id)?.client), Form::Watcher)
             }
             ElementKind::Inner(Inner::Lease(lease))

@@ -130,7 +130,7 @@ impl Drawing<'_> {
         let theme = &self.theme;
         let card = |card_id| Some(self.layout.card(card_id)?.whole);
         let is_followed = |it: &&Element| {
-            it.hue == Hue::You
+            it.hue.is_yours()
                 && it.id.member == Some(self.inside.member)
                 && matches!(it.id.kind, ElementKind::Entry { .. })
         };

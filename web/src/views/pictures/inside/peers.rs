@@ -131,7 +131,7 @@ impl Drawing<'_> {
             let rect = self.painter.in_column(scale.piece(Piece { column, ..cell.piece }, strip));
             let square = self.painter.cell(self.rows, row, cell, rect).shape(Shape::Box(theme.gap));
             let origin =
-                if square.hue == Hue::You { square.origin.clone() } else { Origin::InPlace };
+                if square.hue.is_yours() { square.origin.clone() } else { Origin::InPlace };
             scene.add(Element { captions: Vec::new(), origin, ..square });
         }
 

@@ -142,7 +142,7 @@ impl LanesBuilder<'_> {
                 Peer::Client(client) => self.chart.client(nth, client, y),
                 Peer::Member(id) if let Some(member) = frame.member(id) => {
                     let name = format!("{id}, {}", state_word(self.words, member));
-                    let mut circle = body(member, circle, 0).control(Control::Button(name));
+                    let mut circle = body(member, circle).control(Control::Button(name));
                     // at the start of a lane, the present role would pass for the first one
                     if self.view.steps().any(|it| matches!(it.kind, StepKind::Elected { .. })) {
                         circle = Element { style: Style::Outlined, hue: Hue::Grey, ..circle };

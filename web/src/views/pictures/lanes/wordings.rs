@@ -1,5 +1,6 @@
 //! What the lanes say. Where room may be short, there are several wordings, the best first.
 
+use crate::views::pictures::parts::answer_or_face;
 use engine::{
     base::Time,
     etcd::server::Request,
@@ -117,7 +118,8 @@ pub(super) fn of_bar(words: Words, view: &LanesView, bar: &Bar) -> Vec<Text> {
             wait(words, what, took.unwrap_or_default()).into_iter().map(Text::words).collect()
         }
         Activity::Fsync(nth) if !view.episode.is_about_requests() => {
-            vec![Text::literal(entry_name(view, nth))]
+            let name = entry_name(view, nth);
+            vec![Text::face(name.as_bytes()).unwrap_or_else(|| Text::literal(name))]
         }
         Activity::Fsync(_) => {
             let timed = took
@@ -170,7 +172,7 @@ pub(super) fn of_message(
     {
         of_request(request).map(Text::literal).into()
     } else if is_last && let Some(answer) = request.and_then(|it| it.answer.as_ref()) {
-        vec![Text::literal(words.rows.answer(answer))]
+        vec![answer_or_face(words, answer)]
     } else if view.steps().any(|it| {
         Some(it.moment) == message.ended() && matches!(it.kind, StepKind::Received { .. })
     }) {

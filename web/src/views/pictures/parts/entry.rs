@@ -1,8 +1,7 @@
-//! An entry: dashed in memory, outlined on disk, and filled once it's committed. It has the colour
-//! of its term, or is blue if it's yours.
+//! An entry is a tile in the colour of its term. It's dotted in memory, dashed on disk, and filled once
+//! its member knows of its commit. Yours has a blue outline.
 
 use super::{Painter, whole_or_cut};
-use engine::base::Bytes;
 use model::{
     present::pictures::{
         parts::{
@@ -11,74 +10,82 @@ use model::{
         },
         rows::log::{Entry, Safety},
     },
-    scene::{Element, Hue, Id, Rect, Style, Text, Tone},
+    scene::{Element, Em, Glyph, Hue, Id, Rect, Shape, Style, Text, Tone},
 };
 
 const COLOURS: &str = "red orange yellow gold lime green teal cyan blue purple violet pink brown \
     grey gray black white";
 
-impl Painter<'_> {
-    /// Returns an entry, with two lines of text if its frame is high enough.
-    pub fn entry(&self, id: Id, entry: &Entry, safety: Safety, frame: Rect) -> Element {
-        let theme = &self.theme;
-        let style = match safety {
-            Safety::Committed if entry.is_refused || entry.changed_nothing => Style::Wash,
-            Safety::Committed if entry.is_followed => Style::Solid,
-            Safety::Committed | Safety::Cut => Style::Tinted,
-            Safety::Stored => Style::Outlined,
-            Safety::NotOnDisk => Style::Dashed,
-        };
-        let hue = if entry.is_followed { Hue::You } else { Hue::Term(entry.term) };
+const MAX_GLYPH: Em = Em(2.4);
 
-        let width = frame.width() - theme.gap;
+/// Returns the style of an entry.
+pub fn style_of(safety: Safety) -> Style {
+    match safety {
+        Safety::Committed | Safety::Cut => Style::Tinted,
+        Safety::Stored => Style::Dashed,
+        Safety::NotOnDisk => Style::Dotted,
+    }
+}
+
+impl Painter<'_> {
+    /// Returns an entry. It names its key if its frame is high enough.
+    pub fn entry(&self, id: Id, entry: &Entry, safety: Safety, frame: Rect) -> Element {
+        let lines = self.entry_lines(entry, self.holds_two_lines(frame), frame.width());
+        self.entry_with(id, entry, safety, lines, frame)
+    }
+
+    /// Returns an entry with these lines. A glyph gets as large as the frame allows.
+    pub fn entry_with(
+        &self,
+        id: Id,
+        entry: &Entry,
+        safety: Safety,
+        lines: Vec<Text>,
+        frame: Rect,
+    ) -> Element {
+        let theme = &self.theme;
+        let is_void = safety == Safety::Committed && (entry.is_refused || entry.changed_nothing);
+        let style = if is_void { Style::Wash } else { style_of(safety) };
+        let hue = if entry.is_followed { Hue::Yours(entry.term) } else { Hue::Term(entry.term) };
+
+        let side = (frame.width().min(frame.height()) * 4 / 5).min(theme.px(MAX_GLYPH));
+        let lines = Vec::from_iter(lines.into_iter().map(|line| line.with_glyph_size(side)));
+        let radius = (frame.height() / 5).max(theme.radius);
+        let tile = theme.tile(id, &lines, style, frame).shape(Shape::Box(radius)).hue(hue);
         let term = self.words.inside.term(entry.term);
-        let has_two_lines = self.holds_two_lines(frame);
-        let mut lines = if entry.label.purpose == Purpose::NewLeader {
-            let name = [term.clone(), self.words.raft.term_short(entry.term)].map(Text::words);
-            vec![
-                theme.fit(name, width),
-                theme.fit([Text::words(self.words.rows.begins).bold()], width),
-            ]
-        } else if has_two_lines {
-            self.label_lines(&entry.label, width).into()
+        tile.classes("entry").aliases(entry.label.aliases()).aliases([term])
+    }
+
+    /// Returns what an entry does, and perhaps above that what it's about.
+    pub fn entry_lines(&self, entry: &Entry, names_key: bool, width: i32) -> Vec<Text> {
+        let (theme, text, label) = (&self.theme, &self.words.rows, &entry.label);
+        let width = width - theme.gap;
+        let term = self.words.inside.term(entry.term);
+        let [above, mut below] = if label.purpose == Purpose::NewLeader {
+            let names = [term.clone(), self.words.raft.term_short(entry.term)].map(Text::words);
+            let word = if names_key { text.begins } else { &term };
+            [theme.fit(names, width), Text::glyph(Glyph::Crown, theme.glyph, word).tone(Tone::Hue)]
+        } else if entry.changed_nothing && names_key {
+            let note = theme.fit([text.no_change, "–"].map(Text::words), width);
+            [self.label_word(label, width), note]
+        } else if names_key {
+            self.label_lines(label, width)
         } else {
-            vec![self.label_word(&entry.label, width)]
+            [Text::default(), self.label_word(label, width)]
         };
 
         // its value never reached the store
-        if entry.is_refused
-            && let Some(value) = lines.last_mut()
-        {
-            *value = theme.fit([self.words.rows.refused, "×"].map(Text::words), width);
+        if entry.is_refused {
+            below = theme.fit([text.refused, "×"].map(Text::words), width);
         }
-        if entry.changed_nothing && has_two_lines {
-            lines = vec![
-                self.label_word(&entry.label, width),
-                theme.fit([self.words.rows.no_change, "–"].map(Text::words), width),
-            ];
-        }
-        if entry.is_followed {
-            lines = lines.into_iter().map(|line| line.tone(Tone::Hue)).collect();
-        }
-
-        // a thin entry repeats what a full row says, so it stays quiet
-        if !has_two_lines {
-            lines.truncate(1);
-            if entry.is_followed {
-                lines[0] = theme.fit([lines[0].clone().bold(), lines[0].clone()], width);
-            }
-            if style == Style::Tinted && frame.height() <= theme.button_height {
-                lines[0] = lines[0].clone().tone(Tone::Muted);
-            }
-        }
-        theme.tile(id, &lines, style, frame).hue(hue).aliases(entry.label.aliases()).aliases([term])
+        if names_key { vec![above, below] } else { vec![below] }
     }
 
     pub fn holds_two_lines(&self, frame: Rect) -> bool {
         frame.height() >= 2 * self.theme.line_height
     }
 
-    /// Returns what a request is about, above what it does. Only a put has an equals sign.
+    /// Returns what a request is about, above what it does.
     pub fn label_lines(&self, label: &Label, width: i32) -> [Text; 2] {
         let theme = &self.theme;
         let Some(key) = &label.key else {
@@ -90,26 +97,28 @@ impl Painter<'_> {
             ];
         };
 
-        let actions: Vec<String> = match &label.value {
-            Some(value) => {
-                self.value_on_colour(key, value).flat_map(|it| [format!("= {it}"), it]).collect()
-            }
-            None if verb(label) == "del" => vec!["× del".into()],
-            None => vec![verb(label).into()],
-        };
-        let actions = actions.into_iter().map(|action| Text::literal(action).bold());
+        let actions = self.actions(label).map(Text::bold);
         let keys =
             self.names.key(key).iter().map(|key| Text::literal(key.clone() + label.range_mark()));
         [theme.fit(keys, width), theme.fit(actions, width)]
     }
 
-    /// Returns the wordings of a value. Red on a green entry would mislead, so such a word is quoted.
-    fn value_on_colour(&self, key: &Bytes, value: &Bytes) -> impl Iterator<Item = String> {
-        let wordings = self.names.value(key, value);
-        let colour = wordings
-            .first()
-            .filter(|it| COLOURS.split(' ').any(|colour| colour.eq_ignore_ascii_case(it)));
-        colour.map(|name| format!("\"{name}\"")).into_iter().chain(wordings.iter().cloned())
+    /// Returns the wordings of a put's value, a delete's cross, or any other request's verb.
+    fn actions(&self, label: &Label) -> impl Iterator<Item = Text> {
+        let wordings: Vec<Text> = match label.key.as_ref().zip(label.value.as_ref()) {
+            Some((key, value)) => {
+                // red on a green entry would mislead, so such a word is quoted
+                let colour =
+                    COLOURS.split(' ').find(|it| it.as_bytes().eq_ignore_ascii_case(value));
+                let quoted = colour.map(|_| Text::literal(format!("\"{}\"", label::value(value))));
+                quoted.into_iter().chain(self.value_wordings(key, value)).collect()
+            }
+            None if verb(label) == "del" => {
+                vec![Text::glyph(Glyph::Cross, self.theme.glyph, "del")]
+            }
+            None => whole_or_cut(verb(label)).collect(),
+        };
+        wordings.into_iter()
     }
 
     /// Returns the wordings of a request that travels: `pet = cat` or `del pet`, and shorter ones.
@@ -121,6 +130,9 @@ impl Painter<'_> {
         // a key that no card shows has no short name
         let whole_key = label::key(key);
         let name = self.names.key(key).first().unwrap_or(&whole_key);
+        if let Some(face) = label.value.as_ref().and_then(|value| self.face(value)) {
+            return vec![Text::literal(name) + face.clone(), face];
+        }
         let wordings = match &label.value {
             Some(value) => {
                 let whole_value = label::value(value);
@@ -132,14 +144,9 @@ impl Painter<'_> {
         wordings.into_iter().chain([verb(label).into()]).map(Text::literal).collect()
     }
 
-    /// Returns a put's value, or the verb of any other request.
+    /// Returns what a request does, in one word or sign.
     pub fn label_word(&self, label: &Label, width: i32) -> Text {
-        match label.key.as_ref().zip(label.value.as_ref()) {
-            Some((key, value)) => {
-                self.theme.fit(self.value_on_colour(key, value).map(Text::literal), width)
-            }
-            None => self.theme.fit(whole_or_cut(verb(label)), width),
-        }
+        self.theme.fit(self.actions(label), width)
     }
 }
 

@@ -390,7 +390,7 @@ fn tone_on(hue: Hue) -> Tone {
     match hue {
         Hue::You => Tone::Inverse,
         Hue::Alarm => Tone::Alarm,
-        Hue::Ink | Hue::Grey | Hue::Term(_) => Tone::Ink,
+        Hue::Ink | Hue::Grey | Hue::Term(_) | Hue::Yours(_) => Tone::Ink,
     }
 }
 

@@ -1,6 +1,6 @@
 //! A member's log: its entries, the hole where it lacks some, and a line below those it has applied.
 
-use super::Painter;
+use super::{Painter, style_of};
 use engine::{
     base::{Index, MachineId},
     lab::insight::story::Kind,
@@ -120,7 +120,7 @@ impl Painter<'_> {
     }
 
     /// Returns the line through an entry that is about to be replaced.
-    fn strike(&self, member: MachineId, nth: usize, entry: Rect) -> Element {
+    pub fn strike(&self, member: MachineId, nth: usize, entry: Rect) -> Element {
         let id =
             ElementKind::Detail { layer: Layer::Badges, name: "strike".into(), nth }.of(member);
         let line = entry.shrink_x(self.theme.stroke).with_height(self.theme.stroke);
@@ -237,8 +237,21 @@ impl Painter<'_> {
     /// Returns an entry or a fold, with the way in which it comes and goes.
     pub fn cell(&self, rows: &Rows, row: &Row, cell: &Cell, rect: Rect) -> Element {
         let Some(entry) = &cell.entry else { return self.fold(rows, row, cell, rect) };
+        let lines = self.entry_lines(entry, self.holds_two_lines(rect), rect.width());
+        self.cell_with(rows, row, (entry, cell.safety), lines, rect)
+    }
+
+    /// The same for an entry with these lines.
+    pub fn cell_with(
+        &self,
+        rows: &Rows,
+        row: &Row,
+        (entry, safety): (&Entry, Safety),
+        lines: Vec<Text>,
+        rect: Rect,
+    ) -> Element {
         let id = ElementKind::Entry { index: entry.index, term: entry.term }.of(row.member.id);
-        let element = self.entry(id, entry, cell.safety, rect).control(Control::Pointer);
+        let element = self.entry_with(id, entry, safety, lines, rect).control(Control::Pointer);
         if row.member.role == Role::Crashed {
             return element.hue(Hue::Grey);
         }
@@ -251,20 +264,13 @@ impl Painter<'_> {
         let (origin, beat) = arrival(rows, row, entry);
         let element =
             element.takes(Axis::Index, replaced, Exit::Replaced).origin(origin).beat(beat);
-        if cell.safety == Safety::Committed { element.changes(Beat::Commit) } else { element }
+        if safety == Safety::Committed { element.changes(Beat::Commit) } else { element }
     }
 
     /// Returns entries that are folded, or that a snapshot has replaced. The axis counts them.
     fn fold(&self, rows: &Rows, row: &Row, cell: &Cell, rect: Rect) -> Element {
         let text = &self.words.rows;
-        let (style, exit) = match cell.safety {
-            Safety::Committed => (Style::Folded, Exit::Folded),
-            Safety::Stored => (Style::Outlined, Exit::Folded),
-            Safety::NotOnDisk => (Style::Dashed, Exit::Folded),
-            Safety::Cut => (Style::Hollow, Exit::Compacted),
-        };
         let is_internal = rows.indexes.get(cell.piece.column).is_some_and(|it| it.is_internal);
-        let is_setup = row.log.as_ref().is_ok_and(|log| cell.piece.to as Index <= log.setup_end);
         let wordings = if cell.safety == Safety::Cut {
             vec![
                 Text::note(self.words.inside.trimmed_up_to(cell.piece.to)),
@@ -280,10 +286,21 @@ impl Painter<'_> {
         } else {
             Vec::new()
         };
+        self.fold_with(row, cell, wordings, rect)
+    }
 
+    /// The same with the first of these wordings that fits.
+    pub fn fold_with(&self, row: &Row, cell: &Cell, wordings: Vec<Text>, rect: Rect) -> Element {
+        let (style, exit) = match cell.safety {
+            Safety::Committed => (Style::Folded, Exit::Folded),
+            Safety::Stored | Safety::NotOnDisk => (style_of(cell.safety), Exit::Folded),
+            Safety::Cut => (Style::Hollow, Exit::Compacted),
+        };
+        let is_setup = row.log.as_ref().is_ok_and(|log| cell.piece.to as Index <= log.setup_end);
         let id = ElementKind::Entries { from: cell.piece.from as Index }.of(row.member.id);
         let fold = self.theme.tile(id, &[self.theme.fit(wordings, rect.width())], style, rect);
         fold.hue(if row.member.is_down() { Hue::Grey } else { Hue::Term(cell.term) })
+            .classes("entry")
             .aliases(is_setup.then(|| "setup".into()))
             .takes(Axis::Index, cell.piece.from..=cell.piece.to, exit)
             .control(Control::Pointer)

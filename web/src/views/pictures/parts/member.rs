@@ -1,7 +1,6 @@
 //! A member: a circle in the colour of its term. The leader's is filled and has a crown.
 
 use super::Painter;
-use crate::ui::icon::CROWN;
 use engine::{base::MachineId, sim::World};
 use model::{
     present::{
@@ -22,7 +21,7 @@ use model::{
 };
 
 /// From this diameter on, a follower has a strong outline.
-const BOLD_DIAMETER: i32 = 56;
+const BOLD_DIAMETER: i32 = 44;
 const OVERDUE_TICKS: u64 = 3;
 /// The corners of a learner's square.
 const LEARNER_WIDTH_PER_RADIUS: i32 = 8;
@@ -36,12 +35,12 @@ impl Painter<'_> {
         } else {
             self.theme
         };
-        scene.add(Element { type_size: theme.type_size, ..self.member_button(row, circle, 0) });
+        scene.add(Element { type_size: theme.type_size, ..self.member_button(row, circle) });
         scene.elements.extend(timer(&row.member, circle.expand(self.theme.stroke), Style::Line));
     }
 
     /// Returns a member's [`body`] as the button that opens its menu.
-    pub fn member_button(&self, row: &Row, circle: Rect, name_y: i32) -> Element {
+    pub fn member_button(&self, row: &Row, circle: Rect) -> Element {
         let (view, text) = (&row.member, &self.words.rows);
         let mut name = spoken(self.words, row);
         if let Some(tally) = &row.tally {
@@ -51,7 +50,7 @@ impl Painter<'_> {
         let states =
             [state_word(self.words, view)].into_iter().chain(view.alarm.map(|it| it.name()));
         let revision = view.revision.map(|revision| format!("revision {revision}"));
-        body(view, circle, name_y)
+        body(view, circle)
             .aliases(states.map(String::from).chain(revision))
             .control(Control::Button(name))
             .changes(Beat::Win)
@@ -78,8 +77,13 @@ impl Painter<'_> {
             };
             let crown = Element::new(
                 ElementKind::Crown.of(view.id),
-                Rect::square(center, theme.dot),
-                Shape::Sign(CROWN),
+                Rect::around(
+                    center.x,
+                    center.y,
+                    theme.line_height + theme.stroke,
+                    theme.line_height,
+                ),
+                Shape::Crown,
                 Style::Solid,
             );
             scene.add(crown.hue(hue).beat(Beat::Win));
@@ -120,8 +124,8 @@ pub fn timer(view: &MemberView, rect: Rect, style: Style) -> Option<Element> {
     Some(Element::new(ElementKind::Timer.of(view.id), rect, left, style).classes("timer"))
 }
 
-/// Returns a member's circle, with its name `name_y` pixels below the middle. A learner is square.
-pub fn body(view: &MemberView, rect: Rect, name_y: i32) -> Element {
+/// Returns a member's circle with its name. A learner is square.
+pub fn body(view: &MemberView, rect: Rect) -> Element {
     let style = match view.role {
         _ if view.standing == Standing::Awaited => Style::Dotted,
         _ if view.paused => Style::Dashed,
@@ -141,7 +145,7 @@ pub fn body(view: &MemberView, rect: Rect, name_y: i32) -> Element {
     let learner = if view.learner { " learner" } else { "" };
     Element::new(ElementKind::Member.of(view.id), rect, shape, style)
         .hue(if is_out { Hue::Grey } else { Hue::Term(view.term) })
-        .caption(name_y, &view.id.to_string(), Font::BoldLiteral, tone)
+        .caption(0, &view.id.to_string(), Font::BoldLiteral, tone)
         .classes(&format!("member {}{learner}", keyword(view)))
 }
 

@@ -1,4 +1,4 @@
-//! What looks the same wherever it is: an entry, a member, a generation, a request, a tally, a
+//! What looks the same wherever it is: an entry, a member, a generation, a store, a request, a tally, a
 //! watcher and a lease. Each is drawn by one function of [`Painter`], into a frame that it's given.
 
 mod axis;
@@ -15,19 +15,28 @@ mod narration;
 mod request;
 mod revision_handle;
 pub mod sign;
+pub mod store;
 mod tally;
 pub mod watcher;
 
-use engine::base::Bytes;
+use engine::{
+    base::Bytes,
+    sim::{ClientId, Peer},
+};
+pub use entry::style_of;
 pub use generation::{KeyLine, Values, origin_of_revision};
 pub use hints::{FormFactor, LayoutHints};
 pub use log::{FOLD_WIDTH, INTERNAL_WIDTH};
 use model::{
     present::pictures::{
         parts::short_names::{ShortNames, stumps},
-        rows::{Blank, network::Sheet},
+        rows::{
+            Blank,
+            answer::{Answer, ReadResult},
+            network::Sheet,
+        },
     },
-    scene::{Hue, Text, Theme},
+    scene::{Glyph, Hue, Text, Theme},
     text::Words,
 };
 pub use tally::TallyBox;
@@ -46,8 +55,25 @@ impl Painter<'_> {
         self.names.key(key).iter().map(Text::literal)
     }
 
+    /// The same for a value. A pet is its face.
     pub fn value_wordings(&self, key: &Bytes, value: &Bytes) -> impl Iterator<Item = Text> {
-        self.names.value(key, value).iter().map(Text::literal)
+        self.face(value).into_iter().chain(self.names.value(key, value).iter().map(Text::literal))
+    }
+
+    pub fn face(&self, value: &[u8]) -> Option<Text> {
+        Text::face(value).map(|face| face.with_glyph_size(self.theme.glyph))
+    }
+
+    /// Returns an answer in a word or two, or as the face that it has found.
+    pub fn answer(&self, answer: &Answer) -> Text {
+        answer_or_face(self.words, answer).with_glyph_size(self.theme.glyph)
+    }
+
+    /// Returns a client's figure with its name.
+    pub fn client(&self, client: ClientId) -> Text {
+        let side = self.theme.line_height + self.theme.stroke;
+        Text::glyph(Glyph::Person, side, self.words.ring.client)
+            + Text::literal(Peer::Client(client)).bold()
     }
 
     /// Returns the wordings of what one side of the network can do.
@@ -71,6 +97,15 @@ impl Painter<'_> {
             Blank::Unread => self.words.rows.unread,
         }
     }
+}
+
+pub fn answer_or_face(words: Words, answer: &Answer) -> Text {
+    if let Answer::Found { result: ReadResult::Value(value), .. } = answer
+        && let Some(face) = Text::face(value)
+    {
+        return face;
+    }
+    Text::literal(words.rows.answer(answer))
 }
 
 /// Returns the wordings of a name that has no short form.

@@ -10,7 +10,7 @@ use model::{
             narration::{Narration, Remark},
         },
     },
-    scene::{Element, ElementKind, Em, Hue, Id, Rect, Shape, Style, Text, Tone},
+    scene::{Element, ElementKind, Em, Glyph, Hue, Id, Rect, Shape, Style, Text, Tone},
     state::lab::steps::StepKind,
 };
 use std::cmp::Ordering;
@@ -29,17 +29,27 @@ impl Painter<'_> {
             ],
             Intent::Events(labels) => {
                 let word = |label| self.label_word(label, self.theme.px(EVENT_WIDTH));
-                let all = labels
-                    .iter()
-                    .map(word)
-                    .reduce(|earlier, next| earlier + Text::literal("·") + next);
+                let all = labels.iter().map(word).reduce(|earlier, next| {
+                    if next.is_pictorial() {
+                        earlier + next
+                    } else {
+                        earlier + Text::literal("·") + next
+                    }
+                });
                 let last = labels.last().into_iter().flat_map(|label| self.label_wordings(label));
                 let wordings = if labels.len() > 1 { all } else { None }.into_iter().chain(last);
-                wordings.map(|it| Text::words(words.ring.event) + it).collect()
+                let named = |it: Text| {
+                    if it.is_pictorial() { it } else { Text::words(words.ring.event) + it }
+                };
+                wordings.map(named).collect()
             }
-            Intent::Answer(answer) => vec![Text::literal(words.rows.answer(answer))],
+            Intent::Answer(answer) => vec![self.answer(answer)],
             Intent::Entries(count) => vec![Text::words(words.ring.entries(*count))],
-            Intent::NewTerm(term) => vec![Text::words(words.inside.term(*term))],
+            Intent::NewTerm(term) => {
+                let crown = Text::glyph(Glyph::Crown, self.theme.glyph, words.rows.begins);
+                let name = Text::words(words.inside.term(*term));
+                vec![crown + name.clone(), name]
+            }
             Intent::ReadIndex(index) => {
                 vec![Text::words(words.rows.read_index(*index)), Text::literal(index)]
             }

@@ -202,9 +202,7 @@ impl Painter<'_> {
             Progress::Waiting(_) => scene.add(card.origin(Origin::Along(route))),
             Progress::Returning(trip, _) if rows.holds_back(trip.sent) => scene.add(card),
             Progress::Returning(trip, answer) if rows.narration.is_slow => {
-                let text = self
-                    .theme
-                    .fit([Text::literal(self.words.rows.answer(answer))], card.rect.width());
+                let text = self.theme.fit([self.answer(answer)], card.rect.width());
                 let pill = self.pill(
                     Ring::Packet(trip.packet).shared(),
                     text.tone(Tone::Hue),

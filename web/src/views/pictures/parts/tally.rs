@@ -172,6 +172,7 @@ impl Painter<'_> {
                 let answer = request
                     .given_answer()
                     .map(|it| Text::literal(format!("→ {} ", text.answer(it))).bold())
+                    .filter(|it| self.spaced(it) <= width)
                     .unwrap_or_default();
                 self.request_title(request, width - self.spaced(&answer) - theme.gap) + answer
             }

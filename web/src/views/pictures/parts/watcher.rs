@@ -1,7 +1,7 @@
 //! A watcher: a tag with its client and its group.
 
 use super::{Painter, blue_if};
-use engine::base::MachineId;
+use engine::{base::MachineId, sim::Peer};
 use model::{
     present::pictures::{
         closeup::watch::Group, inside::watchers::Cursor, parts::short_names::WHOLE_KEY_LETTERS,
@@ -54,12 +54,13 @@ impl Painter<'_> {
         anchor: Anchor,
     ) -> Element {
         let theme = &self.theme;
-        let client = Text::literal(format!("c{}", cursor.client)).bold();
+        let client = self.client(cursor.client);
         let keys = Text::literal(format!("{} ·", last_segment(&cursor.key))) + state.clone();
         let details =
             [Text::words(self.words.rows.watches) + keys.clone(), keys, state, Text::default()];
-        let text =
-            theme.fit(details.map(|detail| client.clone() + detail), frame.width() - theme.padding);
+        let bare = Text::literal(Peer::Client(cursor.client)).bold();
+        let wordings = details.map(|it| [client.clone() + it.clone(), bare.clone() + it]);
+        let text = theme.fit(wordings.into_iter().flatten(), frame.width() - theme.padding);
 
         let style = match cursor.group {
             // its lane says its group

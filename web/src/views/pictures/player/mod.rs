@@ -5,6 +5,7 @@
 //! browser draws its frames.
 
 mod animation;
+mod faces;
 mod nodes;
 mod pointer;
 mod styles;

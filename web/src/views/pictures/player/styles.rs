@@ -8,12 +8,13 @@ use std::collections::BTreeMap;
 type Attributes = Vec<(&'static str, String)>;
 
 /// The properties besides the colours, each with the value that needn't be written.
-const SHAPE_PROPERTIES: [(&str, &str); 5] = [
+const SHAPE_PROPERTIES: [(&str, &str); 6] = [
     ("stroke-width", "1"),
     ("stroke-dasharray", "none"),
     ("stroke-linecap", "butt"),
     ("stroke-linejoin", "miter"),
     ("opacity", "1"),
+    ("fill-rule", "nonzero"),
 ];
 const TEXT_PROPERTIES: [(&str, &str); 4] = [
     ("font-family", ""),

@@ -1,12 +1,15 @@
 //! An element as SVG tags. The player puts them into the page, a symbol hands them to Yew, and a handout or a slide has them as text.
 
-use super::styles::{PlainStyles, is_for_styles};
+use super::{
+    faces,
+    styles::{PlainStyles, is_for_styles},
+};
 use crate::{browser::dom, ui::prose::escape};
 use engine::base::MachineId;
 use model::{
     scene::{
-        Anchor, Caption, Clock, Control, Element, ElementKind, Id, Inner, Layer, Pose, Scene,
-        Shape, Style, Transition,
+        Anchor, Caption, Clock, Control, Element, ElementKind, Font, Glyph, Id, Inner, Layer, Pose,
+        Scene, Shape, Style, Transition,
     },
     stable_sort::Order,
     state::ui::level::MapPart,
@@ -79,23 +82,29 @@ pub(super) fn depth(id: &Id) -> (ZGroup, Layer) {
 /// Returns the group that holds an element, without its pose.
 pub(super) fn group(element: &Element) -> Tag {
     let control = if element.control == Control::None { "" } else { "control" };
-    let class = [element.hue.class(), control, &element.classes].join(" ");
+    let class = [&element.hue.class(), control, &element.classes].join(" ");
     let mut tag = Tag::new("g").with("class", class).with("font-size", element.type_size).with_if(
         element.id.kind.is_tally(),
         "data-tally",
         "",
     );
     tag.attributes.extend(part(&element.id.kind).map(|name| ("data-part", name.into())));
-    let Some(label) = label(element) else { return tag.with("aria-hidden", true) };
-    tag.with("role", "button")
-        .with("tabindex", 0)
-        .with("aria-label", label)
-        .with("data-verbatim", "aria-label")
+    let tag = match label(element) {
+        Some(label) => tag.with("role", "button").with("tabindex", 0).with("aria-label", label),
+        None if element.has_face() => tag.with("role", "img").with("aria-label", words(element)),
+        None => return tag.with("aria-hidden", true),
+    };
+    tag.with("data-verbatim", "aria-label")
+}
+
+/// Returns an element's texts, with a word for each glyph.
+fn words(element: &Element) -> String {
+    Vec::from_iter(element.texts()).join(" ")
 }
 
 /// Returns what's in an element's group. Its outline comes first.
 pub(super) fn contents(element: &Element, pose: Pose) -> Vec<Tag> {
-    let mut tags = Vec::from_iter(outline(element, pose));
+    let mut tags = outline(element, pose);
     // a sign is too small to be hit
     if element.control != Control::None && matches!(element.shape, Shape::Sign(_)) {
         tags.push(
@@ -118,23 +127,32 @@ pub(super) fn contents(element: &Element, pose: Pose) -> Vec<Tag> {
     for (at, text) in element.captions.iter().enumerate() {
         let mut tag = caption(element, text);
         // a button's lines are separate words, as in its name
-        if at > 0 && element.control.name().is_some() {
+        if at > 0 && element.control.name().is_some() && tag.name == "text" {
             tag.text.insert(0, ' ');
         }
         tags.push(tag);
     }
-    if !element.hint.is_empty() {
+
+    // the pointer gets the word of each glyph
+    let glyphs = element.captions.iter().filter(|it| matches!(it.font, Font::Glyph(..)));
+    let hints = glyphs.map(|it| it.text.as_str()).chain([element.hint.as_str()]);
+    let hint = Vec::from_iter(hints.filter(|it| !it.is_empty())).join(" · ");
+    if !hint.is_empty() {
         let gap =
             if element.control.name().is_some() && !element.captions.is_empty() { " " } else { "" };
-        tags.push(Tag { text: format!("{gap}{}", element.hint), ..Tag::new("title") });
+        tags.push(Tag { text: format!("{gap}{hint}"), ..Tag::new("title") });
     }
     tags
 }
 
-fn outline(element: &Element, pose: Pose) -> Option<Tag> {
-    let path = || element.shape.outline(pose.width, pose.height);
-    (element.shape != Shape::None)
-        .then(|| Tag::new("path").with("class", element.style.class()).with("d", path()))
+fn outline(element: &Element, Pose { width, height, .. }: Pose) -> Vec<Tag> {
+    if element.shape == Shape::None {
+        return Vec::new();
+    }
+    let path = |class, data| Tag::new("path").with("class", class).with("d", data);
+    let mut tags = vec![path(element.style.class(), element.shape.outline(width, height))];
+    tags.extend(element.shape.point(width, height).map(|point| path("point", point)));
+    tags
 }
 
 pub(super) fn transform(Pose { x, y, tilt, .. }: Pose) -> String {
@@ -184,12 +202,12 @@ fn groups(
             continue;
         }
         let mut group = Tag::new("g")
-            .with("class", [element.hue.class(), &element.classes].join(" "))
+            .with("class", format!("{} {}", element.hue.class(), element.classes))
             .with_if(element.id.kind.is_tally(), "data-tally", "")
             .with("font-size", element.type_size)
             .with("transform", transform(pose))
             .with_if(pose.opacity < 1.0, "opacity", &format!("{:.2}", pose.opacity));
-        let mut tags = Vec::from_iter(outline(element, pose));
+        let mut tags = outline(element, pose);
         tags.extend(element.captions.iter().map(|it| caption(element, it)));
         restyle(&mut group, &mut tags);
         text += &group.markup(&tags.iter().map(|tag| tag.markup("")).collect::<String>());
@@ -209,7 +227,7 @@ pub fn symbol(elements: &[Element], size: i32) -> Html {
 fn resting(element: &Element) -> Html {
     let pose = Pose::of(element.rect);
     html! {
-        <g class={element.hue.class()} font-size={element.type_size.to_string()} transform={transform(pose)}>
+        <g class={format!("{} {}", element.hue.class(), element.classes)} font-size={element.type_size.to_string()} transform={transform(pose)}>
             { for contents(element, pose).into_iter().map(Tag::html) }
         </g>
     }
@@ -224,8 +242,7 @@ fn part(kind: &ElementKind) -> Option<&'static str> {
 /// Returns a button's name. It contains the visible text, because that's what someone with voice control says.
 fn label(element: &Element) -> Option<String> {
     let name = element.control.name()?;
-    let texts: Vec<&str> = element.texts().collect();
-    let visible = texts.join(" ");
+    let visible = words(element);
     // only whole words count: "n2" doesn't say "2"
     let has_it = visible.is_empty()
         || format!(" {} ", name.replace([',', '，', ':', '：'], " "))
@@ -233,7 +250,28 @@ fn label(element: &Element) -> Option<String> {
     Some(if has_it { name.into() } else { format!("{visible}: {name}") })
 }
 
+fn glyph(caption: &Caption, glyph: Glyph, side: i32) -> Tag {
+    let left = caption.anchor.left(caption.x, side);
+    let Some((shape, percent)) = glyph.shape() else {
+        return Tag::new("image")
+            .with("x", left)
+            .with("y", caption.y - side / 2)
+            .with("width", side)
+            .with("height", side)
+            .with("href", faces::url(&caption.text).unwrap_or_default());
+    };
+    let size = f64::from(side * percent / 100);
+    Tag::new("path")
+        .with("class", [glyph.class(), caption.tone.class()].join(" "))
+        .with("transform", format!("translate({} {})", left + side / 2, caption.y))
+        .with("d", shape.outline(size, size))
+}
+
 fn caption(element: &Element, caption: &Caption) -> Tag {
+    if let Font::Glyph(picture, side) = caption.font {
+        return glyph(caption, picture, side);
+    }
+
     let anchor = match caption.anchor {
         Anchor::Start => "start",
         Anchor::Middle => "middle",

@@ -1,7 +1,8 @@
 //! The cable from a program to etcd, and the message on it. It hangs straight down from its card,
-//! and then bends to the key that it's about.
+//! and then bends to the revision that it's about.
 
-use super::{Canvas, card::Socket, id, program_name, store::KeyAnchor};
+use super::{Canvas, card::Socket, id, program_name};
+use crate::views::pictures::parts::store::StoreFrames;
 use engine::base::{Bytes, NOWHERE};
 use model::{
     present::pictures::{
@@ -38,19 +39,18 @@ struct Load<'a> {
 }
 
 impl<'a> Canvas<'a> {
-    pub(super) fn cables(&mut self, sockets: &[Socket<'a>], anchors: &[KeyAnchor]) {
+    pub(super) fn cables(&mut self, sockets: &[Socket<'a>], store: Option<&StoreFrames>) {
         let mut ends: Vec<Point> = Vec::new();
         let mut taken: Vec<Rect> = Vec::new();
         for socket in sockets {
             let load = self.load(socket);
-            let anchor = load.as_ref().and_then(|load| anchor(anchors, load.key?, load.revision));
-            let end = anchor.map(|edge| {
-                let x = socket.column.center_x().clamp(edge.left, edge.right);
-                let point = Point { x, y: edge.top };
+            let column = load.as_ref().zip(store).and_then(|(load, it)| self.column_of(load, it));
+            let end = column.map(|column| {
+                let point = Point { x: column.center_x(), y: self.layout.store.top };
                 // two arrows to one key stand side by side
                 let earlier = ends.iter().filter(|it| **it == point).count() as i32;
                 ends.push(point);
-                Point { x: x + earlier * 2 * self.theme.margin, ..point }
+                Point { x: point.x + earlier * 2 * self.theme.margin, ..point }
             });
             let route = self.route(socket.column.center_bottom(), end);
 
@@ -61,6 +61,14 @@ impl<'a> Canvas<'a> {
                 self.cut_mark(socket);
             }
         }
+    }
+
+    /// Returns the column of the change that a cable is about, or else of its key's newest one.
+    fn column_of(&self, load: &Load, frames: &StoreFrames) -> Option<Rect> {
+        let keys = self.view.etcd.store.as_ref()?.keys.as_ref().ok()?;
+        let changes = &keys.histories.iter().find(|it| Some(&it.key) == load.key)?.changes;
+        let exact = changes.iter().find(|(piece, _)| piece.to == load.revision);
+        Some(frames.scale.piece(exact.or(changes.last())?.0, frames.body))
     }
 
     fn load(&self, Socket { program, is_yours, .. }: &Socket<'a>) -> Option<Load<'a>> {
@@ -95,9 +103,9 @@ impl<'a> Canvas<'a> {
         };
         // a watch of a prefix has no one key, unless a program waits for that one
         let key = key.filter(|_| program.belief.as_ref().is_some_and(|it| it.stored.is_none()));
-        let keys = &self.view.store.keys;
-        let key = key.filter(|key| keys.iter().any(|it| it.key == **key && it.value().is_some()));
-        let member = program.member.filter(|_| !self.view.store.health.is_well());
+        let keys = &self.view.etcd.keys;
+        let key = key.filter(|key| keys.iter().any(|it| it.key == **key && it.value.is_some()));
+        let member = program.member.filter(|_| !self.view.etcd.health.is_well());
         let named = member.map(|member| Text::words(word) + Text::literal(format!("· {member}")));
         let start = match program.stream {
             Some(Stream::Watch(_, Some(start)))
@@ -115,8 +123,8 @@ impl<'a> Canvas<'a> {
         let (layout, theme) = (self.layout, self.theme);
         let end = end.unwrap_or(Point { y: layout.store.top, ..socket });
         let bend = layout.band.map_or(self.rest().bottom, |band| band.bottom);
-        // below the store's edge, names would be in the way of a curve
-        let straight = end.y.min(layout.store.top + layout.padding) - theme.stroke;
+        // an arrow's head needs a straight piece
+        let straight = end.y - theme.padding;
         let curve =
             CubicBezier::vertical(Point { y: bend, ..socket }, Point { y: straight, ..end });
         Route { socket, curve, end }
@@ -166,7 +174,7 @@ impl<'a> Canvas<'a> {
     fn pill(&mut self, socket: &Socket, route: &Route, load: Load, taken: &mut Vec<Rect>) {
         let (theme, program) = (self.theme, socket.program);
         let member =
-            program.news().map(|it| it.member).filter(|_| !self.view.store.health.is_well());
+            program.news().map(|it| it.member).filter(|_| !self.view.etcd.health.is_well());
         let member = member.filter(|it| *it != NOWHERE);
         let named = member
             .zip(load.wordings.first())
@@ -222,11 +230,4 @@ impl<'a> Canvas<'a> {
 fn is_upward(traffic: &Traffic) -> bool {
     !matches!(traffic.kind, TrafficKind::Request { .. })
         || matches!(traffic.answer(), Some(Answer::Found { .. }))
-}
-
-/// Returns the edge of a key's change at a revision, or else of its newest one.
-fn anchor(anchors: &[KeyAnchor], key: &Bytes, revision: i64) -> Option<Rect> {
-    let mut own = anchors.iter().filter(|it| it.key == key);
-    let exact = own.clone().find(|it| it.revision == Some(revision));
-    exact.or(own.next_back()).map(|it| it.edge)
 }

@@ -1,11 +1,12 @@
 //! Divides the stage: the cards, the way to etcd, the store, and the chart of beliefs.
 
+use crate::views::pictures::parts::store::StoreSize;
 use model::{
-    present::pictures::programs::{Capacity, Card, ProgramsView, code, store::StoreView},
+    present::pictures::programs::{Capacity, Card, ProgramsView, code},
     scene::{Em, Flex, Font, Rect, Theme},
 };
 
-/// A narrower stage has the store's title below its keys, and smaller boxes.
+/// A narrower stage has smaller boxes.
 const WIDE_STAGE: Em = Em(43.0);
 const MIN_CARD_WIDTH: Em = Em(9.5);
 const MIN_NARROW_WIDTH: Em = Em(7.6);
@@ -14,35 +15,30 @@ const MAX_CARD_WIDTH: Em = Em(36.0);
 const VERSION_WIDTH: Em = Em(27.0);
 /// In a narrower column, a belief needs two lines, and copies stand above each other.
 const BELIEF_WIDTH: Em = Em(13.0);
-const MIN_TILE_WIDTH: Em = Em(11.5);
-const STORE_TITLE_WIDTH: Em = Em(10.0);
+/// The room of a revision, with its share of the keys' names and notes.
+const REVISION_WIDTH: Em = Em(11.0);
+const MIN_REVISIONS: i32 = 3;
+const STORE_KEYS: usize = 3;
 const MIN_WAY: Em = Em(3.4);
 const MAX_WAY: Em = Em(7.0);
-/// If each card and key can have this much, the type is larger.
+/// If each card can have this much, the type is larger.
 const SPARSE_WIDTH: Em = Em(18.0);
 const LARGER_TYPE_SIZES: [i32; 2] = [15, 14];
-const BANDS_MAX: usize = 3;
 
 pub(super) fn is_wide(theme: Theme, stage: Rect) -> bool {
     stage.width() >= theme.px(WIDE_STAGE)
 }
 
 pub(super) fn capacity(theme: Theme, stage: Rect) -> Capacity {
-    let is_wide = is_wide(theme, stage);
-    let (card, tile) = if is_wide {
-        (MIN_CARD_WIDTH, MIN_TILE_WIDTH)
-    } else {
-        (MIN_NARROW_WIDTH, MIN_NARROW_WIDTH)
-    };
-    let title = if is_wide { theme.px(STORE_TITLE_WIDTH) } else { 0 };
+    let card = if is_wide(theme, stage) { MIN_CARD_WIDTH } else { MIN_NARROW_WIDTH };
     // the last card needs no gap
     let width = stage.width() + theme.padding;
     Capacity {
         width,
         card_width: theme.px(card) + theme.padding,
         version_width: (theme.px(VERSION_WIDTH) + theme.padding).min(width / 2),
-        keys: ((stage.width() - title - theme.margin) / (theme.px(tile) + theme.gap)).max(1)
-            as usize,
+        keys: STORE_KEYS,
+        revisions: (stage.width() / theme.px(REVISION_WIDTH)).max(MIN_REVISIONS) as usize,
     }
 }
 
@@ -56,10 +52,8 @@ pub(super) struct Layout {
     pub inset: i32,
     pub padding: i32,
     pub title_height: i32,
-    pub tile_height: i32,
     pub lane_height: i32,
-    /// The store has each key's past in a band, and not only its value in a tile.
-    pub has_bands: bool,
+    pub store_size: StoreSize,
 
     pub cards: Vec<Rect>,
     /// The line above them that counts the programs without a card.
@@ -97,9 +91,7 @@ impl Layout {
             let width = |card: &Card| {
                 if card.version.is_some() { version } else { larger.px(SPARSE_WIDTH) }
             };
-            is_wide
-                && view.cards.iter().map(width).sum::<i32>() <= stage.width()
-                && view.store.keys.len() as i32 * larger.px(SPARSE_WIDTH) <= stage.width()
+            is_wide && view.cards.iter().map(width).sum::<i32>() <= stage.width()
         };
         let larger =
             LARGER_TYPE_SIZES.map(|size| theme.with_type_size(size)).into_iter().filter(has_room);
@@ -121,9 +113,12 @@ impl Layout {
             inset: px(1.2, 0.6),
             padding: px(0.8, 0.4),
             title_height: px(2.0, 1.55),
-            tile_height: px(4.6, 3.3),
             lane_height: px(2.3, 1.5),
-            has_bands: false,
+            store_size: if is_roomy {
+                StoreSize::roomy(theme.with_type_size(px(1.15, 1.0)))
+            } else {
+                StoreSize::tight(theme)
+            },
             cards: Vec::new(),
             hidden: Rect::default(),
             way: Rect::default(),
@@ -145,13 +140,6 @@ impl Layout {
             self.title_height + lanes + theme.line_height + 2 * self.padding
         });
 
-        let keys = &view.store.keys;
-        let is_plain = keys
-            .iter()
-            .all(|it| it.place.is_none() && it.lease.is_none() && it.lease_end.is_none());
-        let bands_max = if chart.is_some() { 1 } else { BANDS_MAX };
-        self.has_bands = is_plain && view.store.hidden_keys == 0 && keys.len() <= bands_max;
-
         let tree = |way: i32| {
             let mut parts = vec![
                 Flex::leaf(Part::Hidden).height(if view.hidden.is_empty() {
@@ -166,7 +154,8 @@ impl Layout {
                 parts.push(Flex::leaf(Part::Band).height(self.title_height + self.padding));
                 parts.push(Flex::space().height(way - theme.margin));
             }
-            parts.push(Flex::leaf(Part::Store).height(self.store_height(&view.store)));
+            parts
+                .push(Flex::leaf(Part::Store).height(self.store_size.height(view.etcd.keys.len())));
             if let Some(height) = chart {
                 parts.push(Flex::space().height(self.padding));
                 parts.push(Flex::leaf(Part::Chart).height(height));
@@ -242,37 +231,5 @@ impl Layout {
             parts.map(move |text| code::CodeLine { text, differs: line.differs })
         });
         broken.collect()
-    }
-
-    pub fn band_height(&self) -> i32 {
-        self.tile_height * 3 / 4
-    }
-
-    fn store_height(&self, store: &StoreView) -> i32 {
-        let line = self.theme.line_height + self.theme.gap;
-        let keys = if self.has_bands {
-            let has_objects = store.keys.iter().any(|it| super::store::is_object(&it.key));
-            let notes = if has_objects { 2 } else { 1 };
-            (self.band_height() + self.theme.gap) * store.keys.len().max(1) as i32 + notes * line
-        } else {
-            line + self.tile_height
-        };
-        let title = if self.is_wide { 0 } else { self.title_height };
-        keys + title + 2 * self.padding + self.theme.gap
-    }
-
-    /// Returns the places of the store's title and of its keys.
-    pub fn store_frames(&self) -> (Rect, Rect) {
-        let mut keys = self.store.shrink_x(self.inset);
-        keys.take_top(self.padding);
-        keys.take_bottom(self.padding + self.theme.gap);
-        let title = if self.is_wide {
-            keys.take_left(self.theme.px(STORE_TITLE_WIDTH))
-        } else {
-            keys.take_bottom(self.title_height)
-                .below(0)
-                .above(self.title_height - self.theme.padding)
-        };
-        (title, keys)
     }
 }

@@ -48,7 +48,7 @@ pub fn offers(words: Words, world: &World, view: &ProgramsView, on: &Callback<Ms
 /// start them, so for those only their keys are there.
 fn recipe_on_trial(world: &World, view: &ProgramsView) -> Option<Recipe> {
     let running = view.cards.iter().find_map(|card| card.version).map(|it| it.recipe);
-    let has_keys = |prefix: &[u8]| view.store.keys.iter().any(|it| it.key.starts_with(prefix));
+    let has_keys = |prefix: &[u8]| view.etcd.keys.iter().any(|it| it.key.starts_with(prefix));
     let prepared = [(Recipe::Queue, b"jobs-"), (Recipe::Transfer, b"bank-")];
     let prepared = prepared.into_iter().find(|(_, prefix)| has_keys(*prefix)).map(|it| it.0);
     running.or(prepared).filter(|_| world.leader().is_some())

@@ -6,8 +6,8 @@
 //! │ “I have the lock.”      │ │ “I have the lock.”      │
 //! └──────────┬──────────────┘ └───────────┬─────────────┘
 //!        (done = 1)                  (keep alive)           cable.rs
-//! ┌ etcd ────▼────────────────────────────▼─────────────┐
-//! │        [ 2 ]   [ c1’s key is gone ]  [ c2’s key ]   │   store.rs
+//! ┌ n1’s store ──────────▼────────────────▼─────────────┐
+//! │ c2’s key      ( ●          >   holds the lock       │   store.rs
 //! ├ Who believed what ──────────────────────────────────┤   chart.rs
 //! ```
 
@@ -28,7 +28,7 @@ use layout::Layout;
 pub use menus::offers;
 use model::{
     present::pictures::{
-        parts::short_names::ShortNames,
+        parts::short_names::{Drawn, ShortNames, WrittenAt},
         programs::{ProgramId, ProgramsView, history::ClientHistory},
     },
     scene::{
@@ -83,9 +83,9 @@ impl ProgramsPicture {
             targets: SmallMap::default(),
         };
         let sockets = canvas.cards();
-        let anchors = canvas.store();
+        let store = canvas.store();
         canvas.band();
-        canvas.cables(&sockets, &anchors);
+        canvas.cables(&sockets, store.as_ref());
         canvas.chart();
 
         let Canvas { scene, targets, .. } = canvas;
@@ -95,8 +95,14 @@ impl ProgramsPicture {
 
 fn short_names(view: &ProgramsView) -> ShortNames {
     let traffic = view.shown().flat_map(|it| it.traffic.iter().chain(it.news()));
-    let stored = view.store.keys.iter().map(|it| &it.key);
-    ShortNames::of_keys(stored.chain(traffic.filter_map(|it| it.key.as_ref())))
+    let mut drawn = Drawn::default();
+    for key in traffic.filter_map(|it| it.key.as_ref()) {
+        drawn.add(key, None, WrittenAt::Unknown);
+    }
+    if let Some(store) = &view.etcd.store {
+        drawn.add_store(store);
+    }
+    ShortNames::new(&drawn)
 }
 
 /// Collects the scene. Each file of this folder adds its part.

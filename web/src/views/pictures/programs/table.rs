@@ -23,15 +23,16 @@ pub(super) fn tables(words: Words, view: &ProgramsView) -> Vec<Detail> {
         cells![format!("c{}", program.id.client), program.command, statement, states.join(" · ")]
     });
 
-    let store = &view.store;
-    let keys = store.keys.iter().map(|it| {
-        let value = it.value().map_or(text.gone.into(), |value| label::value(value));
-        let revision = it.changes.last().map_or(0, |(revision, _)| *revision);
-        let left = it.lease.and_then(|lease| lease.left).map(|left| text.seconds(&seconds(left)));
-        cells![label::key(&it.key), value, revision, left.unwrap_or_default()]
+    let store = view.etcd.store.as_ref();
+    let keys = store.iter().flat_map(|it| &it.keys).flat_map(|it| &it.histories).map(|it| {
+        let value = it.value.as_ref().map_or(text.gone.into(), |value| label::value(value));
+        let left = it.lease.as_ref().and_then(|lease| lease.left);
+        let left = left.map(|left| text.seconds(&seconds(left)));
+        cells![label::key(&it.key), value, it.modified, left.unwrap_or_default()]
     });
-    let mut notes = health(words, &store.health);
-    notes.extend((store.hidden_keys > 0).then(|| text.more_keys(store.hidden_keys)));
+    let mut notes = health(words, &view.etcd.health);
+    let hidden = store.map_or(0, |store| store.hidden_keys);
+    notes.extend((hidden > 0).then(|| words.store.more_keys(hidden)));
     vec![
         Detail::Table(text.program_columns.into(), programs.collect()),
         Detail::Line(notes.join(" · ")),

@@ -1,16 +1,12 @@
-//! The cable from your card to a member. It runs along the edge of the stage, and then straight
+//! The cable from your card or your figure to a member. It runs along the edge of the stage, and then straight
 //! across where no card or circle is in its way.
 
-use super::{
-    Drawing,
-    seating::{Outward, Seat},
-    space::FreeSpace,
-};
+use super::{Drawing, seating::Seat, space::FreeSpace};
 use engine::{base::MachineId, lab::script::TERMINAL, sim::Peer};
 use model::{
     scene::{
-        Element, ElementKind, Em, HandleId, Hue, Point, PointF, Polyline, Rect, Ring, Scene, Shape,
-        Style,
+        Element, ElementKind, Em, Glyph, HandleId, Hue, Point, PointF, Polyline, Rect, Ring, Scene,
+        Shape, Style, Text, Tone,
     },
     stable_sort::Order,
 };
@@ -21,7 +17,8 @@ const BEND_WIDTH: Em = Em(5.0);
 impl Drawing<'_> {
     /// Draws the cable to the plug, and one to the member that has your request, if that's another.
     pub(super) fn cables(&self, scene: &mut Scene, space: &mut FreeSpace) {
-        if self.hints.prompt.is_none() {
+        self.figure(scene);
+        if self.origin().is_none() {
             return;
         }
         let yours = self.rows.requests().find(|it| it.client == TERMINAL).map(|it| it.member);
@@ -35,12 +32,8 @@ impl Drawing<'_> {
             let Some(seat) = member.and_then(|member| self.seat(member)) else { continue };
             let cable = self.cable(seat);
             space.avoid(&cable);
-            // across the network, it must not be taken for a message
-            let style = if seat.outward == Outward::Right { Style::Link } else { Style::Faint };
-            scene.add(
-                Element::path(id, cable.rounded_path(self.theme.tile_height.into()), style)
-                    .hue(Hue::You),
-            );
+            let path = cable.rounded_path(self.theme.tile_height.into());
+            scene.add(Element::path(id, path, Style::Faint).hue(Hue::You));
             let end = Rect::square(self.socket(seat), self.theme.dot);
             scene.add(
                 Element::new(Ring::CableEnd.of(seat.member), end, Shape::Round, Style::Solid)
@@ -56,24 +49,47 @@ impl Drawing<'_> {
         self.rows.narration.is_slow.then_some(member)
     }
 
+    /// Draws you as a figure, where the page has no card for you beside the stage.
+    fn figure(&self, scene: &mut Scene) {
+        let Some(rect) = self.layout.you else { return };
+        let (theme, text) = (&self.theme, &self.painter.words.ring);
+        let figure = Text::glyph(Glyph::Person, rect.width() * 5 / 6, text.client).tone(Tone::Hue);
+        let name = Text::words(text.you).bold().tone(Tone::Hue);
+        let name = if self.layout.dock.is_some() { Text::default() } else { name };
+        let you = theme.tile(Ring::You.shared(), &[figure, name], Style::Clear, rect);
+        scene.add(you.hue(Hue::You));
+    }
+
+    /// Returns where your requests set out.
+    fn origin(&self) -> Option<Point> {
+        let is_docked = self.layout.dock.is_some();
+        let figure =
+            self.layout.you.map(|it| if is_docked { it.center_top() } else { it.right_center() });
+        self.hints.prompt.or(figure)
+    }
+
     /// Returns where a cable meets a member: the left edge of its card or of its circle. A phone has no
     /// room there, and its requests come from below.
     pub(super) fn socket(&self, seat: &Seat) -> Point {
         if self.hints.prompt.is_none() && self.layout.dock.is_some() {
-            return self.rim(seat, PointF::from(seat.center).offset(-1.0, 1.0)).round();
+            return self.rim(seat, PointF::from(seat.center).offset(-1.0, 2.0)).round();
         }
         Point { x: self.layout.extent(seat).left, y: seat.center.y }
     }
 
-    /// Returns the way of your requests. Without a card beside the stage, they come from below.
+    /// Returns the way of your requests.
     pub(super) fn cable(&self, seat: &Seat) -> Polyline {
-        let Some(prompt) = self.hints.prompt else {
-            let start = PointF::from(self.hints.stage.center_bottom());
-            return Polyline::straight(start, self.rim(seat, start));
-        };
-
         let (theme, socket) = (&self.theme, self.socket(seat));
-        let elbow_x = prompt.x / 2;
+        let prompt = self.origin().unwrap_or(self.hints.stage.center_bottom());
+        if self.hints.prompt.is_none() && self.layout.dock.is_some() {
+            // it goes up through the network, where no card is in its way
+            let center = self.layout.sheets[seat.sheet].rect.center_x();
+            let middle = if self.layout.sheets.len() > 1 { socket.x } else { center };
+            let corners = [prompt, Point { x: middle, y: prompt.y - theme.gap }, socket];
+            return Polyline(corners.map(PointF::from).into());
+        }
+
+        let elbow_x = if prompt.x < 0 { prompt.x / 2 } else { prompt.x + theme.padding };
         let bend_x = (socket.x - theme.px(BEND_WIDTH)).max(elbow_x);
         let others = self.layout.seats.iter().filter(|other| other.member != seat.member);
         let obstacles =
@@ -91,10 +107,12 @@ impl Drawing<'_> {
             Polyline(corners.into_iter().map(PointF::from).collect())
         };
 
+        // it stays above the stores, and below the verdicts of a cut
+        let top = if self.layout.sheets.len() > 1 { theme.button_height + theme.gap } else { 0 };
+        let bottom = self.layout.stores.first().map_or(self.hints.stage.bottom, |it| it.top);
         let edges = obstacles.iter().flat_map(|rect| [rect.top - 1, rect.bottom + 1]);
-        let mut lanes = Vec::from_iter(
-            edges.chain([socket.y]).filter(|y| (0..self.hints.stage.bottom).contains(y)),
-        );
+        let mut lanes =
+            Vec::from_iter(edges.chain([socket.y]).filter(|y| (top..bottom).contains(y)));
         lanes.order_by_key(|y| y.abs_diff(socket.y));
         // a step of a few pixels would look like a kink
         if (prompt.y - socket.y).abs() < theme.margin {

@@ -1,9 +1,12 @@
-//! Where the ring has its handles: the members, the plug, and the buttons in the tear.
+//! Where the ring has its handles: the members, the plug, the drums, a revision, and the buttons in the tear.
 
 use super::{Drawing, seating::Outward};
-use crate::views::pictures::handles::{HandleBuilder, Socket};
+use crate::views::pictures::{
+    handles::{HandleBuilder, Socket},
+    parts::store::StoreFrames,
+};
 use model::{
-    scene::{Em, HandleId, Rect, Scene, Style, Target, Text},
+    scene::{Control, ElementKind, Em, Handle, HandleId, Rect, Ring, Scene, Style, Target, Text},
     stable_sort::Order,
     state::mode::HandleVisibility,
     state::msg::GestureMsg,
@@ -14,7 +17,12 @@ const BIN_WIDTH: Em = Em(5.8);
 const PHONE_WIDTH: Em = Em(34.0);
 
 impl Drawing<'_> {
-    pub(super) fn handles(&self, scene: &mut Scene, handles: &mut HandleBuilder) {
+    pub(super) fn handles(
+        &self,
+        scene: &mut Scene,
+        handles: &mut HandleBuilder,
+        stores: &[StoreFrames],
+    ) {
         // on a phone, a finger that moves across a text's picture wants to scroll
         if handles.visibility == HandleVisibility::Shown
             || self.hints.stage.width() > self.theme.px(PHONE_WIDTH)
@@ -36,6 +44,24 @@ impl Drawing<'_> {
         sockets.order_by_key(|socket| socket.member);
         handles.plug(scene, sockets, self.hints.prompt);
         self.reconnect_buttons(scene, handles);
+
+        if let Some(store) = stores.first() {
+            self.drum_buttons(scene, handles);
+            let (line, bottom) = (store.header, store.body.bottom);
+            self.painter.revision_handle(scene, handles, self.rows, store.scale, line, bottom);
+        }
+    }
+
+    fn drum_buttons(&self, scene: &mut Scene, handles: &mut HandleBuilder) {
+        let drums =
+            scene.elements.iter_mut().filter(|it| it.id.kind == ElementKind::Ring(Ring::Drum));
+        for drum in drums {
+            let Some(member) = drum.id.member else { continue };
+            drum.hint = self.painter.words.store.show(member);
+            drum.control = Control::Button(drum.hint.clone());
+            let handle = Handle { tap: Some(GestureMsg::ShowStore(member)), ..Handle::default() };
+            handles.gestures.handles.insert(drum.id.clone(), handle);
+        }
     }
 
     /// Lets each member be dragged to another side, away from its own, or into the bin.

@@ -1,101 +1,125 @@
-//! The sizes of the ring, and where its cards are. A few members all get the same card. In a crowd, a
-//! leader and the member that you talk to grow into the room between their neighbours.
+//! The sizes of the ring, and where its cards and its large stores are.
 
 use super::{
-    card::{CardDetail, ENTRY_WIDTH, LABEL_WIDTH, TINY_WIDTH},
-    seating::{self, Outward, Seat, SheetFrame},
+    log::{LogColumns, entry_sizes},
+    seating::{self, Outward, Seat, SheetFrame, TEAR_WIDTH},
 };
-use crate::views::pictures::parts::LayoutHints;
-use engine::base::MachineId;
-use engine::base::SmallMap;
+use crate::views::pictures::parts::{LayoutHints, Painter, store::StoreSize};
+use engine::base::{MachineId, SmallMap};
 use model::{
-    present::pictures::rows::{Capacity, Rows},
+    present::{
+        cluster::frame::Frame,
+        pictures::rows::{Capacity, Rows},
+    },
     scene::{Em, Rect, Theme},
 };
 
-/// A narrower stage has tiny cards, and a large one below the ring if that leaves this much height.
-const SIDE_CARDS_WIDTH: Em = Em(41.0);
-const ABOVE_DOCKED_CARD: Em = Em(18.5);
-/// A wider ring needs more: this part of its width.
-const MIN_ASPECT: f32 = 0.62;
-const MAX_DOCK_WIDTH: Em = Em(30.0);
-/// From this height on, the dock's tallies name their voters, and a leader in a crowd gets more room.
-const AMPLE_HEIGHT: Em = Em(34.0);
-const LOW_DOCK_LINE: Em = Em(3.2);
+/// A narrower stage has its notes in a dock below the ring.
+const WIDE_STAGE: Em = Em(41.0);
+/// From this width on, the store's type is larger.
+const LARGE_STAGE: Em = Em(62.0);
+const LARGE_TYPE_SIZE: i32 = 15;
+/// From this height on, the dock has two lines.
+const AMPLE_HEIGHT: Em = Em(30.0);
+const DOCK_HEIGHTS: [Em; 2] = [Em(3.2), Em(2.0)];
 /// From the top of the stage to the middle of the first circle, if there's room.
-const TOP_MARGIN: Em = Em(5.5);
-/// A card of one line needs no more than this.
-const LINE_CARD_WIDTH: Em = Em(19.0);
-/// A card's width counts from the middle of its circle.
-const CARD_SHARE: f32 = 0.305;
-const MIN_CARD_WIDTH: Em = Em(14.0);
-const MAX_CARD_WIDTH: Em = Em(24.0);
-const CARD_WIDTH_PER_RADIUS: i32 = 9;
-/// The radius on a narrow stage and among more than `FEW_MEMBERS`.
-const SMALL_RADIUS: Em = Em(1.9);
-const FEW_MEMBERS: usize = 5;
+const TOP_MARGIN: Em = Em(5.0);
+/// A member may reach this part of the stage's width from the middle of its circle.
+const WIDE_REACH_PERCENT: i32 = 27;
+const NARROW_REACH_PERCENT: i32 = 33;
+const MAX_REACH: Em = Em(23.0);
+/// A store gives up a key before a member has less height than this.
+const MIN_PITCH: Em = Em(5.2);
+/// With less, the store goes altogether.
+const CROWDED_PITCH: Em = Em(2.1);
+const MIN_RING_HEIGHT: Em = Em(9.0);
+const MAX_STORE_KEYS: usize = 3;
+const WIDE_RADIUS: Em = Em(1.95);
+const NARROW_RADIUS: Em = Em(1.4);
 const MIN_RADIUS: Em = Em(0.8);
 /// How much larger a circle is without its card.
-const BARE_SCALE: f32 = 1.36;
+const BARE_SCALE: f32 = 1.5;
 /// A circle has a rim for its timer.
 const RADIUS_PER_RIM: i32 = 4;
-const SHORT_ENTRY_WIDTH: Em = Em(3.6);
-const LONG_ENTRY_WIDTH: Em = Em(4.9);
-const MIN_ENTRIES: i32 = 2;
-const MAX_ENTRIES: i32 = 4;
+/// The room that a revision needs with a short value and with a long one, and that the keys' names take.
+const SHORT_REVISION_WIDTH: Em = Em(4.2);
+const LONG_REVISION_WIDTH: Em = Em(8.5);
+const STORE_MARGINS: Em = Em(7.0);
+const MIN_REVISIONS: i32 = 3;
+const MAX_REVISIONS: i32 = 8;
+/// The fold of the earlier entries, and three more.
+const INDEXES: usize = 4;
+/// The strip at the left edge in which your figure stands.
+const FIGURE_WIDTH: Em = Em(4.0);
 
-/// What follows from the stage alone, before the members are read.
+/// What follows from the stage and the network, before the members are read.
 #[derive(Clone, Copy)]
 pub struct Measures {
     pub capacity: Capacity,
-    pub(super) has_side_cards: bool,
-    card_width: i32,
+    /// How many keys a store has room for. With none, there's no store.
+    pub store_keys: usize,
+    pub(super) store_size: StoreSize,
+    pub(super) is_wide: bool,
+    dock_height: i32,
+    reach: i32,
     radius: i32,
 }
 
 impl Measures {
-    pub fn new(hints: &LayoutHints) -> Measures {
-        let (theme, width) = (&hints.theme, hints.stage.width());
-        let has_side_cards = width >= theme.px(SIDE_CARDS_WIDTH);
-        let (card_width, radius) = if has_side_cards {
-            let card_width = ((width as f32 * CARD_SHARE) as i32)
-                .clamp(theme.px(MIN_CARD_WIDTH), theme.px(MAX_CARD_WIDTH));
-            (card_width, card_width / CARD_WIDTH_PER_RADIUS)
+    pub fn new(hints: &LayoutHints, frame: &Frame, is_miniature: bool) -> Measures {
+        let (theme, stage) = (&hints.theme, hints.stage);
+        let is_wide = stage.width() >= theme.px(WIDE_STAGE);
+        let [high, low] = DOCK_HEIGHTS.map(|it| theme.px(it));
+        let dock = if stage.height() >= theme.px(AMPLE_HEIGHT) { high } else { low };
+        let dock_height = if is_wide || is_miniature { 0 } else { dock };
+
+        let sides = &frame.sides.groups;
+        let is_cut = sides.len() > 1;
+        let tallest = if is_cut {
+            let largest = sides.iter().map(Vec::len).max().unwrap_or(0);
+            largest.max(frame.members.len().saturating_sub(largest))
         } else {
-            (width.min(theme.px(MAX_DOCK_WIDTH)) - theme.gap, theme.px(SMALL_RADIUS))
+            frame.members.len() / 2 + 1
         };
+        let height = stage.height() - dock_height;
+        let (store_size, store_keys) = store_plan(theme, stage.width(), height, tallest as i32);
 
-        let log_width = card_width
-            - with_rim(radius, theme)
-            - theme.padding
-            - theme.px(LABEL_WIDTH)
-            - theme.margin;
-        let is_long = hints.has_long_keys || hints.has_long_values;
-        let entry_width = theme.px(if is_long { LONG_ENTRY_WIDTH } else { SHORT_ENTRY_WIDTH });
-        let entries = (log_width / entry_width).clamp(MIN_ENTRIES, MAX_ENTRIES) as usize;
-        let capacity = Capacity {
-            // the fold of all earlier entries takes no room
-            indexes: entries + 1,
-            revisions: entries - usize::from(hints.has_long_keys),
-            fold_step: 1,
-            has_one_key: true,
-        };
-        Measures { capacity, has_side_cards, card_width, radius }
-    }
-
-    /// Returns the room that a circle alone needs from its middle outwards.
-    fn clearance(&self, theme: &Theme) -> i32 {
-        with_rim(self.radius, theme) + theme.gap + theme.stroke
-    }
-
-    /// Returns the same with its card. On a narrow stage, that is only `narrow_card` wide.
-    fn reach(&self, narrow_card: i32, theme: &Theme) -> i32 {
-        if self.has_side_cards {
-            self.card_width + theme.padding
-        } else {
-            self.clearance(theme) + narrow_card
+        let theme_of_store = store_size.theme;
+        let width = stage.width() / if is_cut { 2 } else { 1 } - theme_of_store.px(STORE_MARGINS);
+        let is_long = hints.has_long_values || hints.has_long_keys && !is_wide;
+        let pitch =
+            theme_of_store.px(if is_long { LONG_REVISION_WIDTH } else { SHORT_REVISION_WIDTH });
+        let revisions = (width / pitch).clamp(MIN_REVISIONS, MAX_REVISIONS) as usize;
+        let reach_percent = if is_wide { WIDE_REACH_PERCENT } else { NARROW_REACH_PERCENT };
+        Measures {
+            capacity: Capacity { indexes: INDEXES, revisions, fold_step: 1, has_one_key: true },
+            store_keys: if is_miniature { 0 } else { store_keys },
+            store_size,
+            is_wide,
+            dock_height,
+            reach: (stage.width() * reach_percent / 100).min(theme.px(MAX_REACH)),
+            radius: theme.px(if is_wide { WIDE_RADIUS } else { NARROW_RADIUS }),
         }
     }
+}
+
+/// Returns the most generous store that leaves a column of members its height, and its number of keys.
+fn store_plan(theme: &Theme, width: i32, height: i32, members: i32) -> (StoreSize, usize) {
+    let (roomy, tight) =
+        (StoreSize::roomy(theme.with_type_size(LARGE_TYPE_SIZE)), StoreSize::tight(*theme));
+    let leaves = |size: StoreSize, keys| height - size.height(keys) - theme.margin;
+    let ring = |pitch| (members * theme.px(pitch)).max(theme.px(MIN_RING_HEIGHT));
+
+    let most_keys =
+        |size| (2..=MAX_STORE_KEYS).rfind(|keys| leaves(size, *keys) >= ring(MIN_PITCH));
+    if width >= theme.px(LARGE_STAGE)
+        && let Some(keys) = most_keys(roomy)
+    {
+        return (roomy, keys);
+    }
+    let keys = most_keys(tight);
+    // smaller circles are better than no store
+    (tight, keys.unwrap_or(usize::from(leaves(tight, 1) >= ring(CROWDED_PITCH))))
 }
 
 fn with_rim(radius: i32, theme: &Theme) -> i32 {
@@ -104,77 +128,65 @@ fn with_rim(radius: i32, theme: &Theme) -> i32 {
 
 #[derive(Clone, Copy)]
 pub(super) struct CardFrame {
-    pub detail: CardDetail,
+    /// Its position in the layout's sheets.
+    pub sheet: usize,
     pub rect: Rect,
-    /// The part that is clear of the circle and the margin.
+    /// The part that is clear of the circle.
     pub body: Rect,
+    pub log: Rect,
+    pub drum: Rect,
 }
 
 pub(super) struct Layout {
     pub sheets: Vec<SheetFrame>,
-    /// The ground of the network, while that's whole.
-    pub ellipse: Option<Rect>,
     pub seats: Vec<Seat>,
     pub radius: i32,
     pub outer_radius: i32,
     pub cards: SmallMap<MachineId, CardFrame>,
+    pub columns: LogColumns,
+    /// One for each of the rows' stores.
+    pub stores: Vec<Rect>,
     /// On a narrow stage, the line below the ring that has all notes.
     pub dock: Option<Rect>,
+    /// Your figure, if the page has no card for you beside the stage.
+    pub you: Option<Rect>,
 }
 
 impl Layout {
     pub fn new(
+        painter: &Painter,
         rows: &Rows,
         hints: &LayoutHints,
         measures: &Measures,
         has_cards: bool,
-        has_dock: bool,
     ) -> Layout {
         let theme = &hints.theme;
-        let subjects = subjects(rows, hints, measures);
         let mut stage = hints.stage;
-        let mut cards = SmallMap::default();
-        let is_ample = stage.height() >= theme.px(AMPLE_HEIGHT);
-        let inset = (stage.width() - measures.card_width) / 2;
-        let above = theme.px(ABOVE_DOCKED_CARD).max((stage.width() as f32 * MIN_ASPECT) as i32);
-        let leaves_room = |it: &CardDetail| stage.height() - it.height(theme) >= above;
-        if has_cards
-            && has_dock
-            && let Some(detail) =
-                [CardDetail::Docked, CardDetail::Short].into_iter().find(leaves_room)
-        {
-            stage.take_bottom(theme.stroke);
-            let rect = stage.take_bottom(detail.height(theme)).shrink_x(inset);
-            let card = CardFrame { detail, rect, body: rect.shrink_x(theme.margin) };
-            cards.extend(subjects.first().map(|member| (*member, card)));
-        }
-        let line = if is_ample {
-            theme.request_height + theme.line_height + theme.stroke
-        } else {
-            theme.px(LOW_DOCK_LINE)
-        };
-        let dock = has_dock.then(|| stage.take_bottom(line).shrink_x(inset));
+        let shelf = take_shelf(&mut stage, rows, measures, theme);
+        let mut dock = (measures.dock_height > 0).then(|| stage.take_bottom(measures.dock_height));
+        let you = (has_cards && hints.prompt.is_none()).then(|| match &mut dock {
+            Some(dock) => dock.take_left(theme.button_height + theme.gap),
+            None => stage.take_left(theme.px(FIGURE_WIDTH)).with_height(theme.request_height),
+        });
 
-        let mut sheets =
-            seating::sheets(rows, stage, measures.reach(theme.px(TINY_WIDTH), theme), theme);
+        let mut sheets = seating::sheets(rows, stage, theme);
         for sheet in &mut sheets {
             sheet.hub = last_elected(rows, &sheet.members);
-            sheet.favours_hub =
-                is_ample && measures.has_side_cards && rows.rows.len() > FEW_MEMBERS;
         }
-        let (seats, ellipse) = seats(&sheets, measures, theme);
+        let seats = seats(&sheets, measures, theme);
         let radius = radius(&seats, measures, has_cards, theme);
-        let mut layout = Layout {
-            sheets,
-            ellipse,
-            seats,
-            radius,
-            outer_radius: with_rim(radius, theme),
-            cards,
-            dock,
-        };
-        if has_cards && measures.has_side_cards {
-            layout.place_cards(&subjects, measures, theme);
+        let outer_radius = with_rim(radius, theme);
+
+        let (tile, drum) = entry_sizes(radius, theme);
+        let fixed = outer_radius + drum.width() + 2 * theme.padding;
+        let columns = LogColumns::new(painter, rows, tile, measures.reach - fixed, &sheets);
+        let stores = store_frames(rows, &sheets, shelf, theme);
+        let cards = SmallMap::default();
+        let mut layout =
+            Layout { sheets, seats, radius, outer_radius, cards, columns, stores, dock, you };
+        if has_cards {
+            let cards = layout.seats.iter().map(|it| (it.member, layout.card(it, drum, theme)));
+            layout.cards = cards.collect();
         }
         layout
     }
@@ -184,112 +196,65 @@ impl Layout {
         Rect::square(seat.center, 2 * self.outer_radius)
     }
 
-    /// Returns a circle together with the card that is attached to it.
+    /// Returns a circle together with its card.
     pub fn extent(&self, seat: &Seat) -> Rect {
-        match self.cards.get(&seat.member) {
-            Some(card) if self.dock.is_none() => card.rect.union(self.disc(seat)),
-            _ => self.disc(seat),
-        }
+        self.cards
+            .get(&seat.member)
+            .map_or(self.disc(seat), |card| card.rect.union(self.disc(seat)))
     }
 
-    fn place_cards(&mut self, subjects: &[MachineId], measures: &Measures, theme: &Theme) {
-        let pitch = self.seats.iter().map(|seat| seat.pitch - theme.gap).min().unwrap_or(0);
-        let mut details = [CardDetail::Full, CardDetail::Short].into_iter();
-        if let Some(detail) = details.find(|it| it.height(theme) <= pitch)
-            && self.seats.len() <= FEW_MEMBERS
-        {
-            for seat in self.seats.clone() {
-                let room = self.disc(&seat).with_height(pitch);
-                self.place_card(&seat, [detail].into_iter(), room, measures, theme);
-            }
-            return;
-        }
-
-        // in a crowd, the others only repeat what the subjects say
-        for seat in self.seats.clone() {
-            let is_crowd = self.sheets[seat.sheet].members.len() > FEW_MEMBERS + 2;
-            let details =
-                [CardDetail::Short, CardDetail::Line].into_iter().skip(usize::from(is_crowd));
-            let room = self.disc(&seat).with_height(seat.pitch - theme.gap);
-            self.place_card(&seat, details, room, measures, theme);
-        }
-
-        for member in subjects {
-            let Some(&seat) = self.seats.iter().find(|seat| seat.member == *member) else {
-                continue;
-            };
-            let mut room = self.sheets[seat.sheet].rect.expand(-theme.stroke);
-            for other in
-                self.seats.iter().filter(|it| it.outward == seat.outward && it.member != *member)
-            {
-                let taken = self.extent(other).expand(theme.stroke);
-                if other.center.y < seat.center.y {
-                    room.top = room.top.max(taken.bottom);
-                } else {
-                    room.bottom = room.bottom.min(taken.top);
-                }
-            }
-            self.place_card(
-                &seat,
-                [CardDetail::Full, CardDetail::Short].into_iter(),
-                room,
-                measures,
-                theme,
-            );
-        }
-    }
-
-    /// Gives a seat the first of these cards that fits between the top and the bottom of `room`.
-    fn place_card(
-        &mut self,
-        seat: &Seat,
-        mut details: impl Iterator<Item = CardDetail>,
-        room: Rect,
-        measures: &Measures,
-        theme: &Theme,
-    ) {
-        let Some(detail) = details.find(|it| it.height(theme) <= room.height()) else { return };
-        let (x, disc) = (seat.center.x, self.disc(seat).expand(theme.padding));
-        let mut rect = disc.with_height(detail.height(theme)).clamp(room);
-        let most = if detail == CardDetail::Line { LINE_CARD_WIDTH } else { MAX_CARD_WIDTH };
-        let width = measures.card_width.min(theme.px(most));
-        let body = match seat.outward {
+    /// Returns a card that holds the log beside the circle, and the drum at its outer end.
+    fn card(&self, seat: &Seat, drum: Rect, theme: &Theme) -> CardFrame {
+        let log_width = self.columns.width(seat.sheet);
+        let width = log_width + drum.width() + 2 * theme.padding;
+        let tile_height = self.columns.tile.height();
+        let disc = self.disc(seat).with_height(
+            (tile_height + theme.padding + theme.stroke).min(seat.pitch - 1).max(tile_height),
+        );
+        let (body, anchor) = match seat.outward {
             Outward::Left => {
-                (rect.left, rect.right) = (x - width, x);
-                Rect { left: rect.left + theme.margin, right: disc.left, ..rect }
+                (Rect { left: disc.left - width, right: disc.left, ..disc }, disc.left)
             }
             Outward::Right => {
-                (rect.left, rect.right) = (x, x + width);
-                Rect { left: disc.right, right: rect.right - theme.margin, ..rect }
+                (Rect { left: disc.right, right: disc.right + width, ..disc }, disc.right)
             }
         };
-        self.cards.insert(seat.member, CardFrame { detail, rect, body });
+        let rect = body.union(Rect {
+            left: anchor.min(seat.center.x),
+            right: anchor.max(seat.center.x),
+            ..disc
+        });
+
+        let mut log = body.with_height(tile_height);
+        let end = drum.width() + 2 * theme.padding - theme.stroke;
+        let end =
+            if seat.outward == Outward::Left { log.take_left(end) } else { log.take_right(end) };
+        let drum = end.at_most(drum.width(), drum.height());
+        CardFrame { sheet: seat.sheet, rect, body, log: log.at_most(log_width, tile_height), drum }
     }
 }
 
-/// Returns the members that deserve a full card for all steps of the action, the most deserving first.
-fn subjects(rows: &Rows, hints: &LayoutHints, measures: &Measures) -> Vec<MachineId> {
-    let seated = || rows.rows.iter().filter(|row| row.member.has_seat()).map(|row| row.member.id);
-    let outlook = &rows.outlook;
-    let asked = outlook.repaired.or(hints.asked(rows)).or(hints.endpoint);
-    let leaders = rows.network.sheets.iter().filter_map(|sheet| last_elected(rows, &sheet.members));
+/// Cuts the strip for the stores off the bottom of the stage.
+fn take_shelf(stage: &mut Rect, rows: &Rows, measures: &Measures, theme: &Theme) -> Rect {
+    if rows.stores.is_empty() {
+        return stage.below(0);
+    }
+    stage.take_bottom(theme.stroke);
+    let shelf =
+        stage.take_bottom(measures.store_size.height(rows.keys.len().min(measures.store_keys)));
+    stage.take_bottom(if measures.is_wide { theme.padding } else { theme.stroke });
+    shelf.shrink_x(theme.stroke)
+}
 
-    let mut subjects =
-        Vec::from_iter(asked.into_iter().chain(outlook.leaders.first().copied()).chain(leaders));
-    // a card that grows at the crash would give the winner away
-    if let [winner, old] = outlook.leaders[..]
-        && outlook.has_election
-        && !hints.is_guided
-        && measures.has_side_cards
-    {
-        subjects.retain(|member| *member != winner || asked == Some(winner));
-        subjects.push(old);
-    }
-    subjects.retain(|member| seated().any(|id| id == *member));
-    if subjects.is_empty() {
-        subjects.extend(seated().next());
-    }
-    subjects
+/// Puts each store below its side.
+fn store_frames(rows: &Rows, sheets: &[SheetFrame], shelf: Rect, theme: &Theme) -> Vec<Rect> {
+    let [first, _] = &rows.stores[..] else { return vec![shelf; rows.stores.len()] };
+    let is_right =
+        |it: &SheetFrame| it.half == Outward::Right && it.members.contains(&first.member);
+    let half = (shelf.width() - theme.px(TEAR_WIDTH).min(shelf.width() / 40)) / 2;
+    let (left, right) =
+        (Rect { right: shelf.left + half, ..shelf }, Rect { left: shelf.right - half, ..shelf });
+    if sheets.iter().any(is_right) { vec![right, left] } else { vec![left, right] }
 }
 
 /// Returns the last leader among some members, as of the action's last step.
@@ -297,37 +262,21 @@ fn last_elected(rows: &Rows, members: &[MachineId]) -> Option<MachineId> {
     rows.outlook.leaders.iter().copied().find(|leader| members.contains(leader))
 }
 
-fn seats(sheets: &[SheetFrame], measures: &Measures, theme: &Theme) -> (Vec<Seat>, Option<Rect>) {
+fn seats(sheets: &[SheetFrame], measures: &Measures, theme: &Theme) -> Vec<Seat> {
+    let reach = measures.reach + theme.padding;
     if let [whole] = sheets {
-        // a crowd leaves no room between its circles, so its entries need some outside
-        let beside = if whole.members.len() > FEW_MEMBERS { theme.px(ENTRY_WIDTH) } else { 0 };
-        let margin = if measures.has_side_cards && !whole.favours_hub {
-            theme.px(TOP_MARGIN)
-        } else {
-            measures.clearance(theme)
-        };
-        let (seats, ellipse) = seating::around(whole, measures.reach(beside, theme), margin, theme);
-        return (seats, (whole.members.len() > 1).then_some(ellipse));
+        let margin = if measures.is_wide { theme.px(TOP_MARGIN) } else { 2 * measures.radius };
+        return seating::around(whole, reach, margin, theme);
     }
-
-    let reach = measures.reach(theme.px(TINY_WIDTH) + theme.gap, theme);
-    let arcs =
-        sheets.iter().enumerate().map(|(at, sheet)| seating::along_arc(at, sheet, reach, theme));
-    (arcs.flatten().collect(), None)
+    let arcs = sheets.iter().enumerate().map(|(at, it)| seating::along_arc(at, it, reach, theme));
+    arcs.flatten().collect()
 }
 
 fn radius(seats: &[Seat], measures: &Measures, has_cards: bool, theme: &Theme) -> i32 {
-    let mut wanted = measures.radius;
-    if seats.len() > FEW_MEMBERS {
-        wanted = wanted.min(theme.px(SMALL_RADIUS));
-    }
-    if measures.has_side_cards && !has_cards {
-        wanted = (wanted as f32 * BARE_SCALE) as i32;
-    }
-
-    let least = theme.px(MIN_RADIUS);
+    let scale = if has_cards { 1.0 } else { BARE_SCALE };
+    let (least, wanted) = (theme.px(MIN_RADIUS), (measures.radius as f32 * scale) as i32);
     let fits = |radius: &i32| {
-        seats.iter().all(|seat| 2 * with_rim(*radius, theme) + theme.padding <= seat.pitch)
+        seats.iter().all(|seat| 2 * with_rim(*radius, theme) + theme.stroke <= seat.pitch)
     };
     (least..=wanted).rfind(fits).unwrap_or(least)
 }

@@ -1,252 +1,365 @@
-//! The end of a log on a card. Earlier entries take no room, because an index counts them.
+//! The end of a log on a card. All cards show the same indexes, and one on each side names them.
 
-use super::{Drawing, card::LABEL_WIDTH, seating::Seat, space::FreeSpace};
+use super::{
+    Drawing,
+    layout::CardFrame,
+    seating::{Seat, SheetFrame},
+    space::FreeSpace,
+};
 use crate::views::pictures::parts::Painter;
-use engine::base::SmallSet;
-use engine::{base::Index, sim::Peer};
+use engine::base::{Index, SmallSet};
 use model::{
     present::pictures::{
         parts::{axis::Column, label::Purpose},
-        rows::{Row, Rows},
+        rows::{
+            Row, Rows,
+            log::{Cell, Entry, Log, Safety},
+        },
     },
     scene::{
-        Anchor, Axis, Control, Element, ElementKind, Em, Hue, Origin, Point, Rect, Ring, Scale,
-        Scene, Shape, Style, Text, Tone,
+        Anchor, Axis, Control, CubicBezier, Element, ElementKind, Em, Hue, Id, Origin, Point, Rect,
+        Ring, Scale, Scene, Shape, Style, Text, Theme, Tone,
     },
 };
-use std::iter::repeat_n;
+use std::ops::Range;
 
-/// The fold of the earlier entries, and two more.
-const MIN_COLUMNS: usize = 3;
-/// No column is wider, however long its value.
-const MAX_ENTRY_WIDTH: Em = Em(6.0);
+/// No entry is wider, however long its value.
+const MAX_ENTRY_WIDTH: Em = Em(6.6);
+const FOLD_WIDTH: Em = Em(1.5);
+/// With more members, only those that name the indexes also name the keys.
+const FEW_MEMBERS: usize = 5;
 
-/// Returns the width that each column needs for the words of its entries.
-pub(super) fn entry_widths(painter: &Painter, rows: &Rows) -> Vec<i32> {
-    let theme = &painter.theme;
-    let mut widths = vec![theme.button_height; rows.indexes.len()];
-    let mut measured = SmallSet::default();
-    let cells = rows.rows.iter().flat_map(|row| &row.log).flat_map(|log| &log.cells);
-    for cell in cells.filter(|cell| measured.insert((cell.piece.to, cell.term))) {
-        let word = match &cell.entry {
-            Some(entry) if entry.label.purpose == Purpose::NewLeader => {
-                Text::words(painter.words.inside.term(entry.term))
-            }
-            Some(entry) => painter.label_word(&entry.label, theme.px(MAX_ENTRY_WIDTH)),
-            None => continue,
+/// Returns the smallest entry and the drum beside a circle of this radius.
+pub(super) fn entry_sizes(radius: i32, theme: &Theme) -> (Rect, Rect) {
+    let side = (2 * radius - theme.gap).max(theme.line_height);
+    (Rect::from_size(side, side), Rect::from_size(side * 6 / 11, side * 7 / 11))
+}
+
+/// The columns that the cards have room for.
+pub(super) struct LogColumns {
+    theme: Theme,
+    /// The smallest entry.
+    pub tile: Rect,
+    sides: Vec<SideColumns>,
+    /// An entry is high enough for its key, and all cards name that.
+    holds_keys: bool,
+    names_all_keys: bool,
+}
+
+/// The columns on one side of the network.
+struct SideColumns {
+    /// One for each index of the rows, and for those that the action will add. A hidden one is 0.
+    widths: Vec<i32>,
+    /// The room that a card keeps for them.
+    width: i32,
+}
+
+impl LogColumns {
+    pub fn new(
+        painter: &Painter,
+        rows: &Rows,
+        tile: Rect,
+        room: i32,
+        sheets: &[SheetFrame],
+    ) -> LogColumns {
+        let members: usize = sheets.iter().map(|sheet| sheet.members.len()).sum();
+        let holds_keys = tile.height() >= painter.theme.tile_height;
+        let theme = if holds_keys { painter.theme.heading() } else { painter.theme };
+        let (small, painter) = (painter.theme, Painter { theme, ..*painter });
+        let most = theme.px(MAX_ENTRY_WIDTH).min(room);
+        let width_of = |entry: &Entry| {
+            let lines = painter.entry_lines(entry, holds_keys, most - theme.padding);
+            let mut lines = lines.into_iter().rev();
+            let action = lines.next().map_or(0, |it| theme.width(&it.bold()) + theme.padding);
+            // a term's first entry comes unannounced, so it has to fit into the usual room
+            let key = lines
+                .next()
+                .filter(|_| entry.label.purpose != Purpose::NewLeader)
+                .map_or(0, |it| small.width(&it) + theme.gap);
+            tile.width().max(action).max(key).min(most).max(theme.line_height) + theme.gap
         };
-        let width = &mut widths[cell.piece.column];
-        *width = (theme.width(&word) + theme.margin).max(*width);
+
+        // your request has its room before it has its entry
+        let coming = rows.request.as_ref().filter(|it| it.index.is_none() && it.flag.is_none());
+        let coming = coming
+            .map_or(tile.width() + theme.gap, |it| width_of(&Entry::unlogged(it.label.clone())));
+        let mut widths = vec![coming; rows.index_count.max(rows.indexes.len())];
+        for (width, column) in widths.iter_mut().zip(&rows.indexes) {
+            *width = if column.is_fold() { theme.px(FOLD_WIDTH) + theme.gap } else { tile.width() };
+        }
+
+        let (mut measured, mut keys) = (SmallSet::default(), SmallSet::default());
+        let cells = rows.rows.iter().flat_map(|row| &row.log).flat_map(|log| &log.cells);
+        for cell in cells.filter(|cell| measured.insert((cell.piece.to, cell.term))) {
+            let Some(entry) = &cell.entry else { continue };
+            let width = &mut widths[cell.piece.column];
+            *width = width_of(entry).max(*width);
+            keys.extend(&entry.label.key);
+        }
+
+        // in a crowd, each card would repeat too much
+        let tiles = if members > FEW_MEMBERS { 2 } else { 3 };
+        let room = room.min(tiles * (tile.width() + theme.gap) + theme.px(FOLD_WIDTH) + theme.gap);
+        let sides = sheets.iter().map(|it| on_sheet(rows, it, &widths, room)).collect();
+        let names_all_keys =
+            holds_keys && members <= FEW_MEMBERS && keys.len().max(rows.keys.len()) > 1;
+        LogColumns { theme, tile, sides, holds_keys, names_all_keys }
     }
-    widths
+
+    /// Returns the width of a log on a sheet. An empty one has room for one entry.
+    pub fn width(&self, sheet: usize) -> i32 {
+        self.sides[sheet].width.max(self.tile.width())
+    }
+}
+
+fn on_sheet(rows: &Rows, sheet: &SheetFrame, widths: &[i32], room: i32) -> SideColumns {
+    let logs = sheet.members.iter().filter_map(|id| rows.row(*id)?.log.as_ref().ok());
+    let last = logs.map(|log| log.last as i64).max().unwrap_or(0);
+    let own = &rows.indexes[..rows.indexes.partition_point(|column| column.from <= last)];
+    // a side that is too few doesn't know of the other side's entries, so it keeps no room for them
+    let is_stranded = rows.network.sheets[sheet.number].verdict.is_some_and(|it| !it.is_majority);
+    let shown =
+        shown_columns(rows, own, if is_stranded { &widths[..own.len()] } else { widths }, room);
+
+    // once a log scrolls, its card keeps one size, whichever entries come
+    let is_scrolling = !is_stranded && (shown.start > 1 || shown.start == 0 && own.len() > 1);
+    let width = if is_scrolling { room } else { widths[shown.clone()].iter().sum() };
+    let widths =
+        widths.iter().enumerate().map(|(at, it)| if shown.contains(&at) { *it } else { 0 });
+    SideColumns { widths: widths.collect(), width }
+}
+
+/// Returns the neighbouring columns that fit, around the one that matters most: where the logs differ, your request's, or the newest.
+fn shown_columns(rows: &Rows, columns: &[Column], widths: &[i32], room: i32) -> Range<usize> {
+    let wanted = [rows.agreement.conflict(), rows.focus.index].into_iter().flatten();
+    let mut own =
+        wanted.filter_map(|index| columns.iter().position(|it| it.is(Some(index as i64))));
+    let coming = (widths.len() > rows.indexes.len()).then(|| widths.len() - 1);
+    let newest = columns.iter().rposition(|it| !it.is_fold());
+    let is_asked = rows.request.as_ref().is_some_and(|it| it.label.purpose == Purpose::Put);
+    let subject = own.next().or(coming.filter(|_| is_asked)).or(newest).or(coming);
+    let Some(subject) = subject else { return 0..columns.len().min(1) };
+
+    let fits = |range: Range<usize>| widths[range].iter().sum::<i32>() <= room;
+    let end = (subject + 1..=widths.len()).rfind(|end| fits(subject..*end)).unwrap_or(subject + 1);
+    // the entries with which a cluster sets itself up aren't worth a sign
+    let setup_end = rows.rows.iter().flat_map(|row| &row.log).map(|it| it.setup_end).max();
+    let is_setup =
+        columns.first().is_some_and(|it| it.is_fold() && Some(it.to as Index) <= setup_end);
+    let start = (usize::from(is_setup)..subject).find(|start| fits(*start..end)).unwrap_or(subject);
+    start..end
 }
 
 impl Drawing<'_> {
-    /// Draws the word "log" and the entries. Away from its circle, a card without a header `is_nameless`.
-    pub(super) fn titled_log(
-        &self,
-        scene: &mut Scene,
-        row: &Row,
-        mut line: Rect,
-        is_nameless: bool,
-    ) {
-        let title = vec![if is_nameless {
-            Text::literal(row.member.id).bold()
-        } else {
-            Text::note(self.painter.words.ring.log)
-        }];
-        let mut frame = line.take_left(self.theme.px(LABEL_WIDTH));
-        self.write(scene, row, ElementKind::Title(Axis::Index), title, &mut frame, Anchor::Start);
-
-        let edges = Scale::edges(line.left, self.column_widths(line.width()));
+    /// Returns the place of a cell on a card, if its column is shown.
+    fn entry_place(&self, card: &CardFrame, cell: &Cell) -> Option<Rect> {
+        let widths = &self.layout.columns.sides[card.sheet].widths;
+        let edges = Scale::edges(card.log.left, widths.iter().copied());
         let scale =
-            Scale::new(&self.rows.indexes, self.measures.capacity.indexes, line).with_edges(&edges);
-        self.log(scene, row, scale, line);
+            Scale::new(&self.rows.indexes, widths.len().max(1), card.log).with_edges(&edges);
+        // a fold is too narrow to be divided, so it shows how safe its last entry is
+        let place = self.painter.in_column(scale.column(cell.piece.column, card.log));
+        (widths[cell.piece.column] > 0).then_some(place)
     }
 
-    /// Shares a width evenly, except that a long word gets what the short ones can spare. If
-    /// that isn't enough, the oldest entry folds.
-    fn column_widths(&self, width: i32) -> Vec<i32> {
-        let mut needed = self.entry_widths.clone();
-        needed.resize(self.measures.capacity.indexes, 0);
-        let subjects = [self.rows.focus.index, self.rows.agreement.conflict()];
-        let is_spare =
-            |oldest: &Column| !subjects.iter().flatten().any(|it| oldest.has(*it as i64));
-        let can_fold = needed.len() > MIN_COLUMNS
-            && !self.hints.is_guided
-            && self.rows.indexes.get(1).is_some_and(is_spare);
-        let folded = if can_fold && needed[1..].iter().sum::<i32>() > width { 2 } else { 1 };
+    /// Returns the cells that a card has room for, with their places.
+    fn placed_cells<'a>(&self, card: &CardFrame, log: &'a Log) -> Vec<(&'a Cell, Rect)> {
+        let ends = log.cells.chunk_by(|one, next| one.piece.column == next.piece.column);
+        let ends = ends.filter_map(<[Cell]>::last);
+        ends.filter_map(|cell| Some((cell, self.entry_place(card, cell)?))).collect()
+    }
 
-        let needed = &needed[folded..];
-        let even = width / needed.len() as i32;
-        let is_internal = |at| self.rows.indexes.get(at).is_some_and(|it: &Column| it.is_internal);
-        let widths = |least: i32| {
-            let columns = (folded..).zip(needed);
-            columns.map(move |(at, it)| if is_internal(at) { *it } else { least.max(*it) })
+    pub(super) fn log(&self, scene: &mut Scene, row: &Row, seat: &Seat, card: &CardFrame) {
+        let (columns, member) = (&self.layout.columns, row.member.id);
+        let log = match &row.log {
+            Ok(log) => log,
+            Err(blank) => {
+                let wordings = [Text::note(self.painter.why_blank(*blank)), Text::literal("–")];
+                return self.log_note(
+                    scene,
+                    ElementKind::Blank(Axis::Index).of(member),
+                    wordings,
+                    card.log,
+                );
+            }
         };
-        let least = (0..=even).rfind(|least| widths(*least).sum::<i32>() <= width);
-        let widths =
-            widths(least.unwrap_or(0)).map(|it| if least.is_some() { it } else { it.min(even) });
-        repeat_n(0, folded).chain(widths).collect()
-    }
 
-    pub(super) fn wordless_log(&self, scene: &mut Scene, row: &Row, line: Rect) {
-        let scale = Scale::new(&self.rows.indexes, self.measures.capacity.indexes, line);
-        self.log(scene, row, scale.with_fold_width(0), line);
-    }
-
-    /// Draws one entry with its word, and perhaps a stub before it.
-    pub(super) fn narrow_log(&self, scene: &mut Scene, row: &Row, line: Rect, has_stub: bool) {
-        let columns = &self.rows.indexes;
-        let subject = self.subject_column();
-
-        let stub_width = if has_stub { self.theme.line_height } else { 0 };
-        let widths = (0..columns.len()).map(|position| {
-            if position == subject {
-                line.width() - stub_width
-            } else if position > 0 && position + 1 == subject {
-                stub_width
-            } else {
-                0
-            }
-        });
-        let edges = Scale::edges(line.left, widths);
-        self.log(
-            scene,
-            row,
-            Scale::new(columns, columns.len().max(1), line).with_edges(&edges),
-            line,
-        );
-    }
-
-    fn log(&self, scene: &mut Scene, row: &Row, scale: Scale, line: Rect) {
-        let (theme, member) = (&self.theme, row.member.id);
-        let mut drawn = Scene::default();
-        self.painter.entries(&mut drawn, self.rows, row, scale, line);
-        let next_own = row.log.as_ref().map_or(0, |log| log.last as i64 + 1);
-        let hides_gap =
-            row.log.as_ref().is_ok_and(|log| log.behind == 1) && self.is_unheard_of(row, next_own);
-        drawn.elements.retain(|it| {
-            it.rect.width() > theme.stroke && !(hides_gap && it.id.kind == ElementKind::Missing)
-        });
-
-        // a member keeps the place of an entry that only others have, and an empty log shows where one will go
-        let last = scale.columns.last().map_or(0, |column| column.to);
-        let next = (scale.columns.len() < scale.capacity.min(2)).then_some(last + 1);
-        for (position, index) in
-            scale.columns.iter().map(|column| column.from).chain(next).enumerate()
-        {
-            let rect = self.painter.in_column(scale.column(position, line));
-            let is_beyond = row.log.as_ref().is_ok_and(|log| index as Index > log.last)
-                && !self.is_unheard_of(row, index);
-            if is_beyond
-                && rect.width() > theme.stroke
-                && !drawn.elements.iter().any(|it| it.rect.intersects(rect))
-            {
-                scene.add(theme.tile(
-                    Ring::Hole(index as Index).of(member),
-                    &[],
-                    Style::Hollow,
-                    rect,
-                ));
-            }
-        }
-
-        for mut element in drawn.elements {
+        let names_key = columns.names_all_keys || columns.holds_keys && self.is_labelled(seat);
+        let painter =
+            Painter { theme: if names_key { self.theme } else { columns.theme }, ..self.painter };
+        let reveal = self.rows.reveal.as_ref().filter(|it| it.step.member == member);
+        let struck = reveal.and_then(|it| it.struck());
+        let mut rest = card.log;
+        for (cell, rect) in self.placed_cells(card, log) {
+            rest.left = rect.right;
+            let mut element = match &cell.entry {
+                Some(entry) => {
+                    let lines = painter.entry_lines(entry, names_key, rect.width());
+                    let lines = bold_last(lines, &painter.theme, rect);
+                    painter.cell_with(self.rows, row, (entry, cell.safety), lines, rect)
+                }
+                None => {
+                    painter.fold_with(row, cell, vec![Text::literal("…").tone(Tone::Muted)], rect)
+                }
+            };
             // the rows open an index on a click. Here, the handles explain the entry
             element.control = Control::None;
             // its message has already crossed the ring, so it only has to get from the circle into the log
-            if let (Origin::Copy(_), Some(seat)) = (&element.origin, self.seat(member)) {
-                let Point { x, y } = seat.center;
-                let start = Rect::around(x, y, element.rect.width(), element.rect.height());
+            if let Origin::Copy(_) = element.origin {
+                let start = Rect::around(seat.center.x, seat.center.y, rect.width(), rect.height());
                 element.origin =
-                    if element.hue == Hue::You { Origin::Within(start) } else { Origin::InPlace };
+                    if element.hue.is_yours() { Origin::Within(start) } else { Origin::InPlace };
             }
-            // an empty place says "not yet" by itself
-            let lacks_one = element.id.kind == ElementKind::Missing
-                && row.log.as_ref().is_ok_and(|log| log.behind == 1);
-            if lacks_one || element.rect.width() <= theme.line_height {
-                element.shape = Shape::Box(theme.gap);
-                element.captions.clear();
+            if struck.is_some_and(|first| cell.piece.from >= first as i64) {
+                element.hue = Hue::Alarm;
+                scene.add(painter.strike(member, cell.piece.from as usize, rect));
             }
             scene.add(element);
         }
+
+        // one entry that is on its way is no news
+        if log.behind > 1 {
+            let wordings = [self.painter.words.rows.behind(log.behind), format!("−{}", log.behind)];
+            let wordings = wordings.map(|it| Text::words(it).tone(Tone::Alarm));
+            self.log_note(scene, ElementKind::Missing.of(member), wordings, rest);
+        } else if rest == card.log && log.last > log.setup_end {
+            // its entries are all out of sight, which must not look like having none
+            let wordings = [Text::literal("…").tone(Tone::Muted), Text::default()];
+            self.log_note(scene, ElementKind::Blank(Axis::Index).of(member), wordings, rest);
+        }
     }
 
-    /// Returns true for a new leader's entry that can't reach a member. A place for it would appear
-    /// there without a cause.
-    fn is_unheard_of(&self, row: &Row, index: i64) -> bool {
-        let has_it = |holder: &&Row| {
-            let mut entries =
-                holder.log.iter().flat_map(|log| &log.cells).flat_map(|cell| &cell.entry);
-            entries.any(|it| it.index as i64 == index && it.label.purpose == Purpose::NewLeader)
-        };
-        let is_cut = |holder: &Row| {
-            self.world.network().is_cut(Peer::Member(holder.member.id), Peer::Member(row.member.id))
-        };
-        let mut holders = self.rows.rows.iter().filter(has_it).peekable();
-        holders.peek().is_some() && (row.member.is_down() || holders.all(is_cut))
+    fn log_note(&self, scene: &mut Scene, id: Id, wordings: [Text; 2], frame: Rect) {
+        let text = self.theme.fit(wordings, frame.width() - self.theme.padding);
+        scene.add(self.theme.label(id, &text, frame, Anchor::Middle));
     }
 
-    /// Returns the position of the entry that matters most: where the logs differ, your request's, or the newest.
-    pub(super) fn subject_column(&self) -> usize {
-        let columns = &self.rows.indexes;
-        let wanted = [self.rows.agreement.conflict(), self.rows.focus.index].into_iter().flatten();
-        let mut positions =
-            wanted.filter_map(|index| columns.iter().position(|it| it.is(Some(index as i64))));
-        let newest = || columns.iter().rposition(|it| !it.is_fold());
-        positions.next().or_else(newest).unwrap_or(columns.len().saturating_sub(1))
+    /// Returns true for the one member of its side that names the indexes: a leader, or else the first with a log.
+    pub(super) fn is_labelled(&self, seat: &Seat) -> bool {
+        let members = self.layout.sheets[seat.sheet].members.iter();
+        let rows = members.filter_map(|id| self.rows.row(*id)).filter(|row| row.log.is_ok());
+        let rank =
+            |row: &&Row| (!row.member.runs(), Some(row.member.id) != row.member.lead.machine);
+        rows.min_by_key(rank).is_some_and(|row| row.member.id == seat.member)
     }
 
-    /// Names the index at which the logs differ above each card, and a step's index beside its entry.
-    pub(super) fn index(&self, scene: &mut Scene, space: &mut FreeSpace, row: &Row, seat: &Seat) {
-        let (theme, member) = (&self.theme, row.member.id);
-        let card = self.layout.cards.get(&member).filter(|it| it.detail.has_history());
-        let (Some(card), Ok(log), false) = (card, &row.log, self.rows.omitted.indexes) else {
-            return;
-        };
-        let label = |index: Index, tone, frame: Rect, anchor| {
-            let text = theme.fit(
-                [Text::words(self.painter.words.ring.index(index as i64)).tone(tone)],
-                frame.width(),
-            );
-            let id = ElementKind::Number(Axis::Index, index as i64).of(member);
-            theme.label(id, &text, frame, anchor).hue(Hue::You)
-        };
-        let entry = |wanted: Index| {
-            let is_it = |it: &&Element| matches!(it.id.kind, ElementKind::Entry { index, .. } if index == wanted);
-            scene
-                .elements
+    /// Writes the indexes above a card's entries, and “store” above its drum.
+    pub(super) fn indexes(&self, scene: &mut Scene, space: &mut FreeSpace, row: &Row, seat: &Seat) {
+        let (theme, text, member) = (&self.theme, &self.painter.words.ring, row.member.id);
+        let (Some(card), Ok(log)) = (self.layout.cards.get(&member), &row.log) else { return };
+        let line = card.rect.above(theme.line_height + theme.gap).with_height(theme.line_height);
+        let mut write = |id: Id, wordings: Vec<Text>, below: Rect, hue| {
+            let labels = wordings
                 .iter()
-                .filter(|it| it.id.member == Some(member))
-                .find(is_it)
-                .map(|it| it.rect)
+                .map(|it| theme.label(id.clone(), it, line.with_x_of(below), Anchor::Middle));
+            let label =
+                labels.into_iter().find(|it| space.place_at(seat, it.rect.shrink_x(-theme.stroke)));
+            scene.elements.extend(label.map(|it| it.hue(hue)));
         };
 
-        if let Some(index) = self.rows.agreement.conflict()
-            && let Some(entry) = entry(index)
-        {
-            let tone = if log.committed < index { Tone::Alarm } else { Tone::Ink };
-            let above =
-                Rect { top: card.rect.top - theme.line_height, bottom: card.rect.top, ..entry };
-            let label = label(index, tone, above.shrink_x(-theme.line_height), Anchor::Middle);
-            if space.place_at(seat, label.rect) {
-                scene.add(label);
-            }
-            return;
-        }
+        let entries = self.placed_cells(card, log).into_iter().filter(|(it, _)| it.entry.is_some());
+        for (position, (cell, rect)) in entries.enumerate() {
+            let index = cell.piece.to;
+            let is_conflict = self.rows.agreement.conflict() == Some(index as Index);
+            let is_focus = self.rows.focus.index == Some(index as Index);
+            let tone = if is_conflict || is_focus { Tone::Hue } else { Tone::Muted };
+            let number = if self.rows.omitted.indexes {
+                Text::default()
+            } else {
+                Text::literal(index).tone(tone)
+            };
 
-        let of_step =
-            self.rows.narration.step.as_ref().and_then(|it| Some((it.member, it.kind.index()?)));
-        let of_request =
-            self.rows.request.as_ref().and_then(|it| Some((it.member, self.rows.focus.index?)));
-        if let Some((_, index)) = of_step.or(of_request).filter(|it| *it == (member, log.last))
-            && let Some(entry) = entry(index)
-            && self.rows.indexes.last().is_some_and(|it| it.to == index as i64)
-        {
-            let beside =
-                Rect { left: entry.right + theme.padding, right: card.body.right, ..entry };
-            scene.add(label(index, Tone::Hue, beside, Anchor::Start));
+            let named = (position == 0).then(|| Text::note(text.log) + number.clone());
+            let wordings = named.into_iter().chain([number]).filter(|it| !it.is_empty()).collect();
+            let hue = if is_conflict && log.committed < index as Index {
+                Hue::Alarm
+            } else if is_conflict {
+                Hue::Ink
+            } else {
+                Hue::You
+            };
+            write(ElementKind::Number(Axis::Index, index).of(member), wordings, rect, hue);
+        }
+        write(Ring::DrumName.of(member), vec![Text::note(text.store)], card.drum, Hue::Ink);
+    }
+
+    /// Says below one entry what its dashes mean, unless a tally says that already.
+    pub(super) fn pending_caption(&self, scene: &mut Scene, space: &mut FreeSpace) {
+        let logs = || self.rows.rows.iter().flat_map(|row| &row.log);
+        let is_committed = |cell: &Cell| {
+            let mut knowing = logs().filter(|log| log.committed >= cell.piece.to as Index);
+            knowing.any(|log| {
+                log.cells.iter().any(|it| it.piece == cell.piece && it.term == cell.term)
+            })
+        };
+
+        for (row, seat) in self.seated_rows().filter(|(row, _)| row.member.runs()) {
+            let (Some(card), Ok(log)) = (self.layout.cards.get(&seat.member), &row.log) else {
+                continue;
+            };
+            let mut cells = self.placed_cells(card, log).into_iter();
+            let is_open = |cell: &Cell| {
+                cell.safety == Safety::Stored && cell.entry.is_some() && !is_committed(cell)
+            };
+            let Some((_, entry)) = cells.find(|(cell, _)| is_open(cell)) else { continue };
+
+            let line = card.rect.below(self.theme.line_height + self.theme.gap).with_x_of(entry);
+            let text = Text::note(self.painter.words.ring.on_disk_only);
+            let label = self.theme.label(
+                ElementKind::PendingCaption.of(seat.member),
+                &text,
+                line,
+                Anchor::Middle,
+            );
+            if space.place_off_lines(seat, label.rect) {
+                return scene.add(label);
+            }
         }
     }
+
+    /// Lays the first entry that a member has dropped beside its card, struck out.
+    pub(super) fn dropped(&self, scene: &mut Scene, space: &mut FreeSpace, row: &Row, seat: &Seat) {
+        let is_in_log = self
+            .rows
+            .reveal
+            .as_ref()
+            .is_some_and(|it| it.step.member == seat.member && it.struck().is_some());
+        let (Some(dropped), false) = (&row.dropped, is_in_log) else { return };
+        let Some(label) = dropped.labels.first() else { return };
+
+        let theme = &self.theme;
+        let more = (dropped.count > 1).then(|| Text::literal(format!("+{}", dropped.count - 1)));
+        let word = self.painter.label_word(label, theme.px(MAX_ENTRY_WIDTH)).bold();
+        let name = (Text::words(self.painter.words.rows.dropped) + more.unwrap_or_default())
+            .tone(Tone::Alarm);
+        let side = self.layout.columns.tile.height().min(theme.button_height + theme.padding);
+        let width = (theme.width(&word) + theme.padding).max(side);
+        let size = Rect::from_size(width + theme.gap + theme.width(&name), side);
+        let Some(mut line) = space.place_remark(seat, size) else { return };
+
+        let rect = line.take_left(width);
+        let tile = theme.tile(Ring::Dropped.of(seat.member), &[word], Style::Outlined, rect);
+        scene.add(tile.hue(Hue::Alarm).aliases(label.aliases()));
+        let [low, high] =
+            [Point { x: rect.left, y: rect.bottom }, Point { x: rect.right, y: rect.top }];
+        let strike = Shape::Curve(CubicBezier::straight(low, high));
+        scene.add(
+            Element::new(Ring::Strike.of(seat.member), Rect::default(), strike, Style::Line)
+                .hue(Hue::Alarm),
+        );
+        scene.add(theme.label(
+            ElementKind::Second(Box::new(ElementKind::PendingCaption)).of(seat.member),
+            &name,
+            line,
+            Anchor::End,
+        ));
+    }
+}
+
+/// Makes what an entry does bold, if that fits.
+fn bold_last(mut lines: Vec<Text>, theme: &Theme, rect: Rect) -> Vec<Text> {
+    if let Some(last) = lines.last_mut() {
+        *last = theme.fit([last.clone().bold(), last.clone()], rect.width().max(theme.width(last)));
+    }
+    lines
 }

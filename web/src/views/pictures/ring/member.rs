@@ -1,18 +1,18 @@
-//! A member's circle, and the words beside it while it has no card.
+//! A member's circle, and the words that say what sets it apart.
 
 use super::{
     Drawing,
     seating::{Outward, Seat},
     space::{FreeSpace, Prefer},
 };
-use crate::{
-    ui::icon::CROWN,
-    views::pictures::parts::member::{state_word, timer},
-};
+use crate::views::pictures::parts::member::{label, state_word, timer};
 use engine::base::NONE;
 use model::{
     present::{
-        cluster::frame::{MemberView, Role},
+        cluster::{
+            frame::{MemberView, Role},
+            tally::Topic,
+        },
         pictures::rows::Row,
     },
     scene::{
@@ -22,38 +22,30 @@ use model::{
     state::lab::Selection,
 };
 
-/// As parts of a circle's radius: the size of its name, how far a crown pushes that down, how high
-/// the crown is, and where the cross of a member that's down is.
-const NAME_SIZE: f32 = 0.6;
-const NAME_DROP: f32 = 0.2;
-const CROWN_RISE: f32 = 0.44;
+/// As parts of a circle's radius: the size of its name, the width and the height of its crown, and
+/// where the cross of a member that's down is.
+const NAME_SIZE: f32 = 0.7;
+const CROWN_WIDTH: f32 = 1.05;
+const CROWN_HEIGHT: f32 = 0.85;
 const CROSS_OFFSET: f32 = 0.75;
-/// A smaller circle has no room for a crown or a cross.
-const BADGE_RADIUS: Em = Em(1.5);
+/// A smaller circle has no room for a cross.
+const BADGE_RADIUS: Em = Em(1.2);
 
 impl Drawing<'_> {
-    pub(super) fn circle(&self, scene: &mut Scene, row: &Row, seat: &Seat) {
+    pub(super) fn circle(&self, scene: &mut Scene, space: &mut FreeSpace, row: &Row, seat: &Seat) {
         let (theme, view, radius) = (&self.theme, &row.member, self.layout.radius);
         let part = |share: f32| (radius as f32 * share) as i32;
-        let has_badges = radius >= theme.px(BADGE_RADIUS);
-        let is_leading = view.role == Role::Leader && !view.paused;
-        let is_crowned = is_leading && has_badges;
 
-        let mut circle = self.painter.member_button(
-            row,
-            Rect::square(seat.center, 2 * radius),
-            if is_crowned { part(NAME_DROP) } else { 0 },
-        );
+        let mut circle = self.painter.member_button(row, Rect::square(seat.center, 2 * radius));
         circle.type_size = part(NAME_SIZE).max(theme.type_size);
         let disc = self.layout.disc(seat);
         let shape = if view.learner { Shape::Box(theme.margin) } else { Shape::Round };
-        let style = if is_leading { Style::Tinted } else { Style::Sheet };
         scene.add(
             Element::new(
                 Ring::Rim.of(view.id),
                 disc.expand(-theme.stroke / 2),
                 shape.clone(),
-                style,
+                Style::Sheet,
             )
             .hue(circle.hue),
         );
@@ -75,21 +67,19 @@ impl Drawing<'_> {
             scene.add(timer);
         }
 
-        let badge = |x, y, side| Rect::square(seat.center, side).translate(Point { x, y });
-        if is_crowned {
-            let rect = badge(0, -part(CROWN_RISE), theme.dot);
-            scene.add(
-                Element::new(
-                    ElementKind::Crown.of(view.id),
-                    rect,
-                    Shape::Sign(CROWN),
-                    Style::Sheet,
-                )
-                .beat(Beat::Win),
-            );
-        } else if view.is_down() && has_badges {
+        if view.role == Role::Leader && !view.paused {
+            let (width, height) = (part(CROWN_WIDTH), part(CROWN_HEIGHT));
             let rect =
-                badge(part(CROSS_OFFSET), -part(CROSS_OFFSET), theme.line_height + theme.stroke);
+                Rect::around(seat.center.x, seat.center.y - radius - height * 2 / 5, width, height);
+            let rect = rect.clamp(self.hints.stage);
+            space.reserve(rect);
+            let crown =
+                Element::new(ElementKind::Crown.of(view.id), rect, Shape::Crown, Style::Solid);
+            scene.add(crown.hue(Hue::Term(view.term)).beat(Beat::Win));
+        } else if view.is_down() && radius >= theme.px(BADGE_RADIUS) {
+            let corner = Point { x: part(CROSS_OFFSET), y: -part(CROSS_OFFSET) };
+            let rect =
+                Rect::square(seat.center, theme.line_height + theme.stroke).translate(corner);
             scene.add(
                 Element::new(Ring::Down.of(view.id), rect, Shape::Lost, Style::Outlined)
                     .hue(Hue::Alarm),
@@ -117,12 +107,62 @@ impl Drawing<'_> {
         }
     }
 
+    /// Returns true if a member's term has to be written. Each term is, once on each side, at its leader if it has one.
+    fn names_term(&self, view: &MemberView, seat: &Seat) -> bool {
+        let side =
+            self.layout.sheets[seat.sheet].members.iter().filter_map(|id| self.rows.row(*id));
+        let peers = side
+            .map(|row| &row.member)
+            .filter(|it| it.term == view.term && it.role != Role::Crashed);
+        // a lesson may speak of any member's term
+        self.hints.is_guided
+            || peers.min_by_key(|it| it.role != Role::Leader).is_some_and(|it| it.id == view.id)
+    }
+
+    /// Writes at each card what sets its member apart. A follower needs no word.
+    pub(super) fn standings(&self, scene: &mut Scene, space: &mut FreeSpace) {
+        let theme = if self.measures.is_wide { self.theme.heading() } else { self.theme };
+        for (row, seat) in self.seated_rows().filter(|_| self.has_cards) {
+            let view = &row.member;
+            // a tally names its candidate's role and term
+            let is_counting = row.tally.as_ref().is_some_and(|it| {
+                matches!(view.role, Role::Candidate | Role::PreCandidate)
+                    && matches!(it.topic, Topic::Votes | Topic::PreVotes)
+            });
+            // where logs differ, the terms say why
+            if is_counting && self.rows.agreement.conflict().is_none() {
+                continue;
+            }
+
+            let role = label(self.painter.words, view).map(|_| self.role(view)).unwrap_or_default();
+            let term = if self.names_term(view, seat) { self.term(view) } else { Text::default() };
+            // without room for both, a crown or a cross says the role
+            let choices = [
+                [role.clone(), term.clone()],
+                [Text::default(), term.clone()],
+                [role, Text::default()],
+            ];
+            for [role, term] in choices {
+                let width = theme.width(&(role.clone() + term.clone()));
+                let size = Rect::from_size(width + theme.gap, theme.line_height);
+                let Some(line) = (width > 0).then(|| space.place_remark(seat, size)).flatten()
+                else {
+                    continue;
+                };
+                let role = theme.label(ElementKind::Role.of(view.id), &role, line, Anchor::Start);
+                scene.add(role.hue(Hue::Term(view.term)));
+                scene.add(theme.label(ElementKind::Term.of(view.id), &term, line, Anchor::End));
+                break;
+            }
+        }
+    }
+
     /// Writes beside each bare circle what its member is doing, unless its tally says that.
     pub(super) fn captions(&self, scene: &mut Scene, space: &mut FreeSpace) {
         if self.has_cards {
             return;
         }
-        let theme = if self.measures.has_side_cards { self.theme.heading() } else { self.theme };
+        let theme = if self.measures.is_wide { self.theme.heading() } else { self.theme };
         let mut is_timer_named = self.options.is_miniature || self.hints.is_guided;
 
         for (row, seat) in self.seated_rows() {
@@ -158,11 +198,14 @@ impl Drawing<'_> {
                     (ElementKind::Note, Text::note(text.timer_more)),
                 ]
             } else {
-                [(ElementKind::Role, self.role(view)), (ElementKind::Term, term)]
+                let role = label(self.painter.words, view).map(|_| self.role(view));
+                [(ElementKind::Role, role.unwrap_or_default()), (ElementKind::Term, term)]
             };
 
             let lines = Vec::from_iter(lines.into_iter().filter(|(_, line)| !line.is_empty()));
-            let width = lines.iter().map(|(_, line)| theme.width(line)).max().unwrap_or(0);
+            let Some(width) = lines.iter().map(|(_, line)| theme.width(line)).max() else {
+                continue;
+            };
             let size =
                 Rect::from_size(width + 2 * theme.gap, theme.line_height * lines.len() as i32);
             let Some(rect) = space.place(seat, size, Prefer::Below) else { continue };

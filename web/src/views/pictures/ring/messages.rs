@@ -1,7 +1,10 @@
-//! The messages on their way. One that matters says what it wants, and a routine one is a dot.
-//! A question is filled, and an answer is outlined.
+//! The messages on their way. One that matters carries its cargo or says what it wants, and a routine
+//! one is a dot. A question is filled, and an answer is outlined.
 
-use super::Drawing;
+use super::{
+    Drawing,
+    lane::{Lane, waypoints},
+};
 use engine::{lab::script::TERMINAL, sim::Peer};
 use model::{
     present::{
@@ -10,7 +13,7 @@ use model::{
     },
     scene::{
         Anchor, Control, CubicBezier, Element, ElementKind, Em, Flight, Hue, MotionPath, Point,
-        PointF, Polyline, Rect, Ring, Scene, Shape, Style, Text, Tone,
+        PointF, Polyline, Rect, Ring, Scene, Shape, Style, Text, Theme, Tone,
     },
     stable_sort::Order,
     state::lab::Selection,
@@ -24,8 +27,10 @@ const CROWD: usize = 6;
 const HELD_AT: f64 = 0.2;
 /// Words leave out this part of a link at the end that asks, where those on its other links would cover them.
 const CROWDED_END: f64 = 0.32;
-/// A way with corners is flown as this many equal pieces.
-const PIECES: u32 = 16;
+/// The diameter of a message that carries a face.
+const PARCEL: Em = Em(3.2);
+/// How much of its way has to be clear of labels for a wording.
+const MIN_CLEAR_PERCENT: usize = 30;
 /// Fewer come with every burst of routine, and aren't worth a number.
 const MIN_PILE: usize = 4;
 const DOT: &str = "M-4.5 0a4.5 4.5 0 0 1 9 0a4.5 4.5 0 0 1 -9 0Z";
@@ -33,6 +38,8 @@ const DOT: &str = "M-4.5 0a4.5 4.5 0 0 1 9 0a4.5 4.5 0 0 1 -9 0Z";
 impl Drawing<'_> {
     pub(super) fn messages(&self, scene: &mut Scene) {
         let worded = self.worded();
+        self.piles(scene);
+        let lane = Lane::new(scene);
         // words lie above dots. Where two stand still on each other, the first keeps its words
         let mut packets = Vec::from_iter(self.frame.packets.iter().filter(|it| self.is_drawn(it)));
         packets.order_by_key(|packet| {
@@ -50,9 +57,9 @@ impl Drawing<'_> {
             {
                 continue;
             }
-            let pill = intent.and_then(|intent| self.pill(packet, intent, &way));
-            let (mut element, points) =
-                pill.unwrap_or_else(|| self.dot(packet, &way, !worded.is_empty()));
+            let pill = intent.and_then(|intent| self.pill(packet, intent, &way, &lane));
+            let dot = || self.dot(packet, &way, &lane, !worded.is_empty());
+            let Some((mut element, points)) = pill.or_else(dot) else { continue };
 
             let kind = packet.name.split(' ').next().filter(|name| name.starts_with("Msg"));
             element.classes = format!("packet {}", kind.unwrap_or_default());
@@ -91,7 +98,6 @@ impl Drawing<'_> {
             scene.add(element);
         }
         self.cable_loss(scene);
-        self.piles(scene);
     }
 
     /// A client dials all its endpoints at once, which would look like five requests. The table has them.
@@ -212,7 +218,15 @@ impl Drawing<'_> {
     /// Returns the line along which a message travels.
     fn way(&self, scene: &Scene, packet: &PacketView) -> Option<Polyline> {
         let Some((from, to)) = self.ends(packet.from, packet.to) else {
-            let way = self.client_way(scene, packet.from, packet.to)?;
+            let mut way = self.client_way(scene, packet.from, packet.to)?;
+            // an event comes from the store, and never from the log
+            if let (Peer::Member(member), Peer::Client(client)) = (packet.from, packet.to)
+                && let Some(card) = self.layout.cards.get(&member)
+                && client != TERMINAL
+                && self.rows.row(member)?.watchers.cursors.iter().any(|it| it.client == client)
+            {
+                way.0[0] = card.drum.center().into();
+            }
             let is_cut = self.world.network().is_cut(packet.from, packet.to);
             return Some(if is_cut { first_half(&way) } else { way });
         };
@@ -279,9 +293,10 @@ impl Drawing<'_> {
         &self,
         packet: &PacketView,
         way: &Polyline,
+        lane: &Lane,
         is_beside_words: bool,
-    ) -> (Element, Vec<Point>) {
-        let rect = Rect::from_size(self.theme.line_height, self.theme.line_height);
+    ) -> Option<(Element, Vec<Point>)> {
+        let rect = Rect::around(0, 0, self.theme.dot, self.theme.dot);
         let style = if is_beside_words && self.has_cards && !self.is_yours(packet) {
             Style::Tinted
         } else {
@@ -289,7 +304,10 @@ impl Drawing<'_> {
         };
         let dot = Element::new(Ring::Packet(packet.id).shared(), rect, Shape::Sign(DOT), style);
         let margin = f64::from(self.theme.gap).min(way.length() / 2.0);
-        (dot.hue(self.hue(packet)), waypoints(way, margin, margin))
+        Some((
+            dot.hue(self.hue(packet)),
+            lane.clear_part(&waypoints(way, margin, margin), rect, 0)?,
+        ))
     }
 
     /// Returns a message with the best wording that fits between its ends, and its waypoints.
@@ -298,43 +316,67 @@ impl Drawing<'_> {
         packet: &PacketView,
         intent: &Intent,
         way: &Polyline,
+        lane: &Lane,
     ) -> Option<(Element, Vec<Point>)> {
-        let theme = if self.measures.has_side_cards { self.theme.heading() } else { self.theme };
-        let hue = self.hue(packet);
-        let wordings = self
-            .painter
-            .intent_wordings(intent)
-            .into_iter()
-            .map(|text| text.bold().tone(Tone::Hue));
+        let theme = if self.measures.is_wide { self.theme.heading() } else { self.theme };
+        let mut wordings = self.painter.intent_wordings(intent);
+        // the picture's only key goes without saying, and so does that a face is an event
+        if self.rows.keys.len() <= 1 && wordings.iter().any(Text::is_pictorial) {
+            wordings.retain(Text::is_pictorial);
+        }
 
-        wordings.filter(|text| theme.width(text) <= theme.px(MAX_WORDS_WIDTH)).find_map(|text| {
-            let width = (theme.width(&text) + 2 * theme.dot) / 2 * 2;
-            let rect = Rect::around(0, 0, width, theme.button_height);
-            let pill = theme
-                .tile(Ring::Packet(packet.id).shared(), &[text], style(packet.class), rect)
-                .hue(hue);
-            let on_stage = |points: Vec<Point>| {
-                points
-                    .into_iter()
-                    .map(|it| rect.translate(it).clamp(self.hints.stage).center())
-                    .collect()
-            };
-
-            // a cable has corners, so no one arrow would be right
-            if self.ends(packet.from, packet.to).is_none() {
-                return Some((pill.shape(Shape::Round), on_stage(waypoints(way, 0.0, 0.0))));
-            }
-
-            let heading = way.end().offset(-way.start().x, -way.start().y);
-            let origin = PointF::from(rect.center());
-            let reach = origin.distance(rect.exit(origin, heading));
-            let spare = way.length() - 2.0 * reach - Shape::PILL_ARROW;
-            let near = reach + (spare * CROWDED_END / 2.0).min(theme.line_height.into());
-            let far = reach + spare * CROWDED_END;
-            let (start, end) = if packet.class.is_answer() { (near, far) } else { (far, near) };
-            let points = on_stage(waypoints(way, start, end + Shape::PILL_ARROW));
-            (spare > 0.0).then(|| (pill.shape(Shape::Pill { heading: heading.round() }), points))
+        wordings.retain(|text| theme.width(text) <= theme.px(MAX_WORDS_WIDTH));
+        wordings.into_iter().find_map(|text| {
+            let pill = self.cargo(&theme, packet, text);
+            let (shape, points) = self.flight_of(packet, way, pill.rect)?;
+            let on_stage = |it: Point| pill.rect.translate(it).clamp(self.hints.stage).center();
+            let points = Vec::from_iter(points.into_iter().map(on_stage));
+            // words that could hardly move give way to shorter ones
+            let points = lane.clear_part(&points, pill.rect, MIN_CLEAR_PERCENT)?;
+            Some((pill.shape(shape), points))
         })
+    }
+
+    /// Returns a message around the origin. A face alone is a round parcel.
+    fn cargo(&self, theme: &Theme, packet: &PacketView, text: Text) -> Element {
+        let id = Ring::Packet(packet.id).shared();
+        let (text, height, style) = if text.is_pictorial() {
+            let side =
+                theme.px(PARCEL).min(2 * self.layout.radius - theme.gap).max(theme.button_height);
+            (text.with_glyph_size(side * 7 / 10), side, Style::Outlined)
+        } else if theme.height(&text) > theme.type_size {
+            (text, theme.button_height + theme.padding, Style::Outlined)
+        } else {
+            (text, theme.button_height, style(packet.class))
+        };
+        let text = text.bold().tone(Tone::Hue);
+        let padding =
+            if text.is_pictorial() { height - theme.height(&text) } else { 2 * theme.dot };
+        let rect = Rect::around(0, 0, (theme.width(&text) + padding) / 2 * 2, height / 2 * 2);
+        theme.tile(id, &[text], style, rect).hue(self.hue(packet))
+    }
+
+    /// Returns the shape of a message of this size and its waypoints, if it fits between its ends.
+    fn flight_of(
+        &self,
+        packet: &PacketView,
+        way: &Polyline,
+        rect: Rect,
+    ) -> Option<(Shape, Vec<Point>)> {
+        // a cable has corners, so no one direction would be right
+        if self.ends(packet.from, packet.to).is_none() {
+            return Some((Shape::Round, waypoints(way, 0.0, 0.0)));
+        }
+
+        let heading = way.end().offset(-way.start().x, -way.start().y);
+        let origin = PointF::from(rect.center());
+        let reach = origin.distance(rect.exit(origin, heading));
+        let spare = way.length() - 2.0 * reach - Shape::PILL_ARROW;
+        let near = reach + (spare * CROWDED_END / 2.0).min(self.theme.line_height.into());
+        let far = reach + spare * CROWDED_END;
+        let (start, end) = if packet.class.is_answer() { (near, far) } else { (far, near) };
+        let points = waypoints(way, start, end + Shape::PILL_ARROW);
+        (spare > 0.0).then_some((Shape::Pill { heading: heading.round() }, points))
     }
 
     /// Counts the messages of each direction that aren't drawn. Each direction has its own side.
@@ -372,11 +414,4 @@ fn first_half(way: &Polyline) -> Polyline {
 
 fn style(class: Class) -> Style {
     if class.is_answer() { Style::Outlined } else { Style::Solid }
-}
-
-/// Returns evenly spaced points of a way, without so many pixels at its start and at its end.
-fn waypoints(way: &Polyline, start: f64, end: f64) -> Vec<Point> {
-    let pieces = if way.segments().count() > 1 { PIECES } else { 1 };
-    let step = (way.length() - start - end) / f64::from(pieces);
-    (0..=pieces).map(|piece| way.after(start + step * f64::from(piece)).round()).collect()
 }

@@ -2,18 +2,19 @@
 //! link crosses a word.
 //!
 //! ```text
-//!  [ note ]                   (n2)[ card ]
-//!  [ card ](n1) ──(pet = owl)─▶     (n3)[ card ]
-//!  [ tag ]                    (n4)[ card ]
+//!  [ ▣ log ](n1) ──(dog)─▶     (n2)[ log ▢ ]
+//!    ┊                            (n3)[ log ▢ ]
+//!  [ ▢ log ](n5)               (n4)[ log ▢ ]
+//!  [ n1’s store                              ]
 //! ```
 //!
-//! `seating` places the sheets and the circles, and `layout` the cards. Notes and tags come and go,
-//! so `space` finds room for them beside those. The other files draw.
+//! `seating` places the sheets and the circles, and `layout` the cards and the stores. Notes and tags
+//! come and go, so `space` finds room for them beside those. The other files draw.
 
 mod cable;
 mod card;
 mod handles;
-mod history;
+mod lane;
 mod layout;
 mod links;
 mod log;
@@ -23,6 +24,7 @@ mod notes;
 mod seating;
 mod sheets;
 mod space;
+mod stores;
 mod table;
 mod tags;
 
@@ -65,8 +67,6 @@ struct Drawing<'a> {
     options: RingOptions,
     measures: Measures,
     layout: Layout,
-    /// The width that the words in each column of the logs need.
-    entry_widths: Vec<i32>,
     /// Until the first request, the logs and the stores have nothing to show.
     has_cards: bool,
     /// So much is happening that no one could follow it.
@@ -79,13 +79,12 @@ pub fn scene(
     source: &Source,
     rows: &Rows,
     hints: &LayoutHints,
-    options: RingOptions,
+    (options, measures): (RingOptions, Measures),
     handles: Option<&mut HandleBuilder>,
 ) -> Scene {
     let world = source.timeline.world();
     let has_request = world.clients().next().is_some() || !rows.keys.is_empty();
     let has_cards = has_request && !options.is_miniature;
-    let measures = Measures::new(hints);
     let drawing = Drawing {
         painter,
         theme: painter.theme,
@@ -95,14 +94,7 @@ pub fn scene(
         hints,
         options,
         measures,
-        layout: Layout::new(
-            rows,
-            hints,
-            &measures,
-            has_cards,
-            !measures.has_side_cards && !options.is_miniature,
-        ),
-        entry_widths: log::entry_widths(&painter, rows),
+        layout: Layout::new(&painter, rows, hints, &measures, has_cards),
         has_cards,
         is_flood: is_flood(source.timeline),
     };
@@ -112,26 +104,32 @@ pub fn scene(
         Scene { width: hints.stage.width(), height: hints.stage.height(), elements: Vec::new() };
     let mut space = FreeSpace::new(&drawing.layout, &drawing.theme);
     drawing.sheets(&mut scene, &mut space, handles.is_some());
+    let stores = drawing.stores(&mut scene, &mut space);
     drawing.cables(&mut scene, &mut space);
     drawing.losses(&mut scene, &space);
     for (row, seat) in drawing.seated_rows() {
-        drawing.card(&mut scene, &mut space, row, seat);
-        drawing.circle(&mut scene, row, seat);
+        drawing.card(&mut scene, row, seat);
+        drawing.circle(&mut scene, &mut space, row, seat);
     }
-    for (row, seat) in drawing.seated_rows() {
-        drawing.index(&mut scene, &mut space, row, seat);
-        drawing.standing(&mut scene, &mut space, row, seat);
+    for (row, seat) in drawing.seated_rows().filter(|(_, seat)| drawing.is_labelled(seat)) {
+        drawing.indexes(&mut scene, &mut space, row, seat);
     }
+    drawing.standings(&mut scene, &mut space);
     drawing.notes(&mut scene, &mut space);
     drawing.captions(&mut scene, &mut space);
+    for (row, seat) in drawing.seated_rows() {
+        drawing.dropped(&mut scene, &mut space, row, seat);
+    }
     drawing.tags(&mut scene, &mut space, handles.as_deref());
     drawing.remarks(&mut scene, &mut space);
+    drawing.pending_caption(&mut scene, &mut space);
+    if let Some(handles) = handles {
+        drawing.handles(&mut scene, handles, &stores);
+    }
+
+    // a message keeps clear of all labels, so it comes after them
     drawing.messages(&mut scene);
     drawing.links(&mut scene);
-
-    if let Some(handles) = handles {
-        drawing.handles(&mut scene, handles);
-    }
     scene
 }
 

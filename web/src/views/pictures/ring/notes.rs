@@ -7,12 +7,14 @@ use super::{
     space::{FreeSpace, Prefer},
 };
 use crate::views::pictures::parts::{Painter, TallyBox};
+use engine::lab::script::TERMINAL;
 use model::{
     present::{
         cluster::tally::{Tally, Topic},
         pictures::rows::{
             Row,
-            request::{Answer, Progress, Request},
+            narration::Remark,
+            request::{Answer, Progress, Request, Wait},
         },
     },
     scene::{Anchor, Element, Em, Origin, Rect, Scene, Style, Text, Tone},
@@ -20,16 +22,20 @@ use model::{
 };
 
 /// The widths and heights that are tried, the largest first.
-const TALLY_SIZES: [(Em, Em); 6] = [
-    (Em(20.0), Em(4.7)),
-    (Em(19.5), Em(4.0)),
-    (Em(14.0), Em(4.0)),
+const TALLY_SIZES: [(Em, Em); 7] = [
+    (Em(22.0), Em(2.2)),
+    (Em(19.5), Em(3.5)),
+    (Em(16.5), Em(3.5)),
     (Em(13.0), Em(2.9)),
     (Em(18.0), Em(1.8)),
     (Em(10.0), Em(1.8)),
+    (Em(5.5), Em(1.4)),
 ];
+const WORDED_TALLY_SIZES: usize = 2;
 const REQUEST_SIZES: [(Em, Em); 4] =
     [(Em(21.0), Em(2.3)), (Em(15.0), Em(3.1)), (Em(11.0), Em(3.1)), (Em(9.0), Em(1.9))];
+
+const MAX_EQUAL_REMARKS: usize = 2;
 
 impl Drawing<'_> {
     /// Your request gets its room first, so that an election doesn't push it aside.
@@ -47,7 +53,9 @@ impl Drawing<'_> {
     /// Adds the steps' remarks, and the sign of a wait in the middle of the network.
     pub(super) fn remarks(&self, scene: &mut Scene, space: &mut FreeSpace) {
         for (row, seat) in self.seated_rows() {
-            let Some(remark) = row.remark else { continue };
+            let Some(remark) = row.remark.filter(|it| self.is_spokesman(row, *it)) else {
+                continue;
+            };
             let chip = self.painter.remark(self.rows, row, remark);
             let place = space.place_remark(seat, chip.rect);
             scene.elements.extend(place.map(|rect| Element { rect, ..chip }));
@@ -63,6 +71,15 @@ impl Drawing<'_> {
         }
     }
 
+    /// Returns false if several other members have the same remark, and one of them stands for all.
+    fn is_spokesman(&self, row: &Row, remark: Remark) -> bool {
+        let alike =
+            self.rows.rows.iter().filter(|it| it.remark == Some(remark)).map(|it| it.member.id);
+        let told = self.rows.narration.step.as_ref().map(|step| step.member);
+        alike.clone().count() <= MAX_EQUAL_REMARKS
+            || alike.min_by_key(|id| Some(*id) != told) == Some(row.member.id)
+    }
+
     fn notes_at(&self, scene: &mut Scene, space: &mut FreeSpace, row: &Row, seat: &Seat) {
         let second = self.rows.second_request.as_ref();
         let second_tally =
@@ -73,10 +90,22 @@ impl Drawing<'_> {
             // while it's on its way, the request is a message
             let mut here = request
                 .filter(|it| it.member == seat.member && !matches!(it.progress, Progress::Sent(_)));
-            let is_counted =
-                |it: &Request| it.is_waiting() || it.given_answer() == Some(&Answer::Ok);
+            // your card has your command, so a note that only repeats it goes
+            let is_on_card = |it: &Request| {
+                it.client == TERMINAL && self.hints.prompt.is_some() && !self.hints.is_guided
+            };
+            here.take_if(|it| {
+                let is_plain =
+                    matches!(it.progress, Progress::Waiting(Wait::Other | Wait::Step(_)));
+                is_on_card(it) && is_plain && !it.is_doomed && !it.is_serializable
+            });
+            let is_counted = |it: &Request| {
+                (it.is_waiting() || it.given_answer() == Some(&Answer::Ok)) && !is_on_card(it)
+            };
             let counted =
                 here.take_if(|it| is_counted(it) && tally.is_some() && it.tally.as_ref() == tally);
+            // what your card says too can do with the room that a tally leaves
+            let later = here.take_if(|it| is_on_card(it));
             if let Some(request) = here {
                 self.request(scene, space, seat, request);
             }
@@ -87,10 +116,13 @@ impl Drawing<'_> {
                     request: counted,
                     is_second,
                     title: Some(&title),
-                    style: Style::Soft,
+                    style: Style::Clear,
                     ..TallyBox::new(tally, row.member.term)
                 };
                 self.tally(scene, space, seat, boxed);
+            }
+            if let Some(request) = later {
+                self.request(scene, space, seat, request);
             }
         }
 
@@ -136,24 +168,29 @@ impl Drawing<'_> {
             Topic::StillLeader => request
                 .and_then(|it| it.flag)
                 .map(|it| Text::words(words.rows.read_index(it.index))),
-            Topic::OnDisk | Topic::Confirmed => request.map(|it| {
-                self.theme
-                    .fit(self.painter.label_wordings(&it.label), self.theme.px(MAX_WORDS_WIDTH))
-            }),
+            Topic::OnDisk | Topic::Confirmed => {
+                request.map(|it| self.painter.label_word(&it.label, self.theme.px(MAX_WORDS_WIDTH)))
+            }
         };
         title.unwrap_or_default().bold().tone(Tone::Hue)
     }
 
     fn tally(&self, scene: &mut Scene, space: &mut FreeSpace, seat: &Seat, boxed: TallyBox) {
         // without cards, the election is the subject. With them, a pre-vote may be tried again and again
-        let is_subject = !self.has_cards && self.measures.has_side_cards;
+        let is_subject = !self.has_cards && self.measures.is_wide;
         let is_minor = self.options.is_miniature
             || boxed.tally.topic == Topic::PreVotes && self.layout.sheets.len() > 1;
         if is_minor && space.dock.is_some() {
             return;
         }
         let painter = Painter {
-            theme: if is_subject { self.theme.enlarged() } else { self.theme },
+            theme: if is_subject {
+                self.theme.enlarged()
+            } else if self.measures.is_wide {
+                self.theme.heading()
+            } else {
+                self.theme
+            },
             ..self.painter
         };
         let boxed = if is_minor { TallyBox { title: None, ..boxed } } else { boxed };
@@ -161,13 +198,19 @@ impl Drawing<'_> {
         let frames = TALLY_SIZES.map(|(width, height)| {
             Rect::from_size(painter.theme.px(width), painter.theme.px(height))
         });
-        let frames =
-            frames.into_iter().filter(|frame| !is_minor || !painter.holds_two_lines(*frame));
+        // a title, the voters and an outcome are too much for one line
+        let is_long = boxed.request.is_some() || boxed.tally.topic != Topic::OnDisk && !is_minor;
+        let skipped = usize::from(is_long || space.dock.is_some());
+        let frames = frames.into_iter().skip(skipped);
+        let frames = frames.filter(|frame| !is_minor || !painter.holds_two_lines(*frame));
         let mut sizes =
             frames.map(|frame| painter.tally(&mut Scene::default(), boxed, frame, Anchor::Start));
 
-        // a tally gets smaller before it lies on a link
-        let clear = sizes.clone().find(|size| space.has_clear_place(seat, *size));
+        // a tally gets smaller before it lies on a link, as long as it keeps its words
+        let clear = sizes
+            .clone()
+            .take(WORDED_TALLY_SIZES - skipped)
+            .find(|size| space.has_clear_place(seat, *size));
         let place = clear
             .into_iter()
             .chain(sizes.clone())
@@ -178,6 +221,18 @@ impl Drawing<'_> {
         }
     }
 
+    /// Takes room above your figure for an answer that has reached you.
+    fn bubble(&self, space: &mut FreeSpace, request: &Request, size: Rect) -> Option<Rect> {
+        let is_yours = request.client == TERMINAL && request.has_ended() && space.dock.is_none();
+        let figure = self.layout.you.filter(|_| is_yours)?;
+        let rect = figure.expand(self.theme.gap).above(size.height());
+        let rect = rect.align(size.width(), size.height(), Anchor::Start).clamp(self.hints.stage);
+        space.is_free(rect).then(|| {
+            space.reserve(rect);
+            rect
+        })
+    }
+
     fn request(&self, scene: &mut Scene, space: &mut FreeSpace, seat: &Seat, request: &Request) {
         let Some(request) = &self.hints.as_told(self.rows, request) else { return };
 
@@ -185,7 +240,9 @@ impl Drawing<'_> {
         for (width, height) in REQUEST_SIZES.into_iter().skip(usize::from(space.dock.is_some())) {
             let frame = Rect::from_size(self.theme.px(width), self.theme.px(height));
             let mut note = self.painter.request(request, None, frame);
-            if let Some(rect) = space.place_note(seat, note.rect.shrink_x(-self.theme.gap), false) {
+            let size = note.rect.shrink_x(-self.theme.gap);
+            let bubble = self.bubble(space, request, size);
+            if let Some(rect) = bubble.or_else(|| space.place_note(seat, size, false)) {
                 // captions count from the middle, but should stay on the left
                 for caption in &mut note.captions {
                     caption.x += self.theme.gap - (rect.width() - note.rect.width()) / 2;

@@ -1,5 +1,5 @@
-//! Where the sheets and the circles are. That depends on the stage and on who can reach whom, so no
-//! request moves a circle. Only in a crowd do the others move aside for the leader.
+//! Where the sheets and the circles are. That depends on the stage and on who can reach whom, so a
+//! request only moves a circle if the store below needs another line.
 //!
 //! ```text
 //!     one side              two sides             three sides
@@ -20,7 +20,7 @@ use std::{cmp::Reverse, f64::consts::TAU};
 pub(super) const TEAR_WIDTH: Em = Em(1.7);
 
 /// Beyond this radius, a ring is at most this much longer one way than the other.
-const FREE_RADIUS: Em = Em(19.0);
+const FREE_RADIUS: Em = Em(20.0);
 const MAX_STRETCH: f64 = 1.15;
 /// How far from the tear the ends of an arc are, and a pair, as a part of the arc's depth.
 const ARC_END: f64 = 0.3;
@@ -30,13 +30,9 @@ const MAX_ARC_DEPTH: Em = Em(23.0);
 /// With less height for each member, a sheet keeps no line free for its verdict.
 const PITCH_WITH_VERDICT: Em = Em(3.2);
 
-/// From this many members above each other, the leader gets a larger share of the height.
+/// A column of this many members reaches this far up and down the unit circle.
 const CROWDED_COLUMN: usize = 4;
-const LEADER_SHARE: f64 = 2.6;
-/// Such a column reaches this far up and down the unit circle.
 const CROWDED_SPAN: f64 = 0.92;
-/// How the left and the right half share their spare width, if the right has several times as many members.
-const UNEVEN_SHARES: [i32; 2] = [1, 5];
 
 /// The direction away from the network.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -62,25 +58,16 @@ pub(super) struct SheetFrame {
     pub members: Vec<MachineId>,
     pub rect: Rect,
     pub half: Outward,
-    /// The member that most messages come from, and whether it gets more room than the others.
+    /// The member that most messages come from.
     pub hub: Option<MachineId>,
-    pub favours_hub: bool,
 }
 
 /// Divides the stage. The largest side is on the right, and the others share the left half.
-/// `reach` is the room that a member needs from its middle outwards.
-pub(super) fn sheets(rows: &Rows, stage: Rect, reach: i32, theme: &Theme) -> Vec<SheetFrame> {
+pub(super) fn sheets(rows: &Rows, stage: Rect, theme: &Theme) -> Vec<SheetFrame> {
     let has_seat = |id: &MachineId| rows.row(*id).is_some_and(|row| row.member.has_seat());
     let all = rows.network.sheets.iter().enumerate().map(|(number, sheet)| {
         let members = sheet.members.iter().copied().filter(has_seat).collect();
-        SheetFrame {
-            number,
-            members,
-            rect: stage,
-            half: Outward::Right,
-            hub: None,
-            favours_hub: false,
-        }
+        SheetFrame { number, members, rect: stage, half: Outward::Right, hub: None }
     });
     let mut sheets: Vec<SheetFrame> = all.filter(|sheet| !sheet.members.is_empty()).collect();
     if sheets.len() < 2 {
@@ -100,18 +87,15 @@ pub(super) fn sheets(rows: &Rows, stage: Rect, reach: i32, theme: &Theme) -> Vec
     }
     sheets.order_by_key(|sheet| sheet.number);
 
-    let [left, right] =
-        if on_the_right > 2 * (total - on_the_right) { UNEVEN_SHARES } else { [1, 1] };
-    let least = (reach + theme.tile_height).min(stage.width() / 2 - theme.px(TEAR_WIDTH));
-    let halves = [(Outward::Left, left), (Outward::Right, right)].map(|(half, share)| {
+    let halves = [Outward::Left, Outward::Right].map(|half| {
         let own = sheets.iter().filter(|sheet| sheet.half == half);
         let leaves = own.map(|it| {
             Flex::leaf(it.number).height(theme.button_height).grow(it.members.len() as i32)
         });
         Flex::column(leaves.collect())
             .gap(theme.px(TEAR_WIDTH).min(stage.height() / total as i32 / 2))
-            .width(least)
-            .grow(share)
+            .width(theme.tile_height)
+            .grow(1)
     });
     let frames =
         Flex::row(halves.into()).gap(theme.px(TEAR_WIDTH)).place(stage.expand(-theme.stroke));
@@ -121,16 +105,11 @@ pub(super) fn sheets(rows: &Rows, stage: Rect, reach: i32, theme: &Theme) -> Vec
     sheets
 }
 
-/// Seats members clockwise, with a gap on the left for the cable, and returns their ellipse too.
+/// Seats members clockwise, with a gap on the left for the cable.
 /// `reach` is the room that each needs from its middle outwards, and `max_margin` that above and below.
-pub(super) fn around(
-    sheet: &SheetFrame,
-    reach: i32,
-    max_margin: i32,
-    theme: &Theme,
-) -> (Vec<Seat>, Rect) {
+pub(super) fn around(sheet: &SheetFrame, reach: i32, max_margin: i32, theme: &Theme) -> Vec<Seat> {
     let frame = sheet.rect;
-    let directions = directions(sheet);
+    let directions = directions(sheet.members.len());
     let on_the_left = directions.iter().filter(|it| outward(**it) == Outward::Left).count();
     let tallest = on_the_left.max(directions.len() - on_the_left) as i32;
     let extent = |of: fn(&PointF) -> f64| directions.iter().map(of).fold(0.0, f64::max);
@@ -181,13 +160,12 @@ pub(super) fn around(
     for seat in &mut seats {
         seat.pitch = pitch;
     }
-    (seats, ellipse)
+    seats
 }
 
 /// Returns points on the unit circle. On each side they're spaced by height and not by angle,
 /// because that's what the cards need.
-fn directions(sheet: &SheetFrame) -> Vec<PointF> {
-    let count = sheet.members.len();
+fn directions(count: usize) -> Vec<PointF> {
     match count {
         1 => return vec![PointF { x: 0.0, y: 0.0 }],
         2 => return [-1.0, 1.0].map(|x| PointF { x, y: 0.0 }).into(),
@@ -198,15 +176,12 @@ fn directions(sheet: &SheetFrame) -> Vec<PointF> {
     let mut points: Vec<PointF> =
         angles.map(|angle| PointF { x: -angle.cos(), y: -angle.sin() }).collect();
     for (side, sign) in [(Outward::Left, -1.0), (Outward::Right, 1.0)] {
-        let mut column = Vec::from_iter(
-            points.iter_mut().zip(&sheet.members).filter(|(it, _)| outward(**it) == side),
-        );
-        column.order_by(|(one, _), (other, _)| one.y.total_cmp(&other.y));
-        let least = if column.len() >= CROWDED_COLUMN { CROWDED_SPAN } else { 0.0 };
-        let bottom = (-column[0].0.y).max(least);
-        let shares = shares(&Vec::from_iter(column.iter().map(|(_, id)| **id)), sheet);
-        for (position, (point, _)) in column.into_iter().enumerate() {
-            point.y = bottom * spread(position, &shares);
+        let mut column = Vec::from_iter(points.iter_mut().filter(|it| outward(**it) == side));
+        column.order_by(|one, other| one.y.total_cmp(&other.y));
+        let count = column.len();
+        let bottom = (-column[0].y).max(if count >= CROWDED_COLUMN { CROWDED_SPAN } else { 0.0 });
+        for (position, point) in column.into_iter().enumerate() {
+            point.y = bottom * spread(position, count);
             point.x = sign * (1.0 - point.y * point.y).max(0.0).sqrt();
         }
     }
@@ -218,19 +193,9 @@ fn outward(direction: PointF) -> Outward {
     if direction.x < -f64::from(f32::EPSILON) { Outward::Left } else { Outward::Right }
 }
 
-/// Returns how the members of a column share its height.
-fn shares(column: &[MachineId], sheet: &SheetFrame) -> Vec<f64> {
-    let is_crowded = sheet.favours_hub && column.len() >= CROWDED_COLUMN;
-    column
-        .iter()
-        .map(|id| if is_crowded && Some(*id) == sheet.hub { LEADER_SHARE } else { 1.0 })
-        .collect()
-}
-
-/// Returns where the middle of a share is: -1 for the first, 1 for the last, and 0 for the only one.
-fn spread(position: usize, shares: &[f64]) -> f64 {
-    let distance = |to: usize| shares[..=to].windows(2).flatten().sum::<f64>();
-    if shares.len() > 1 { 2.0 * distance(position) / distance(shares.len() - 1) - 1.0 } else { 0.0 }
+/// Returns where a member of a column is: -1 for the first, 1 for the last, and 0 for the only one.
+fn spread(position: usize, count: usize) -> f64 {
+    if count > 1 { 2.0 * position as f64 / (count - 1) as f64 - 1.0 } else { 0.0 }
 }
 
 /// Seats one side from the top down, on an arc that opens towards the tear.
@@ -245,13 +210,12 @@ pub(super) fn along_arc(
     if frame.height() - theme.button_height >= count as i32 * theme.px(PITCH_WITH_VERDICT) {
         frame.take_top(theme.button_height);
     }
-    let shares = shares(&sheet.members, sheet);
-    let pitch = (f64::from(frame.height()) / shares.iter().sum::<f64>()) as i32;
+    let pitch = frame.height() / count as i32;
     let depth = f64::from((frame.width() - reach).min(theme.px(MAX_ARC_DEPTH)));
 
     let seats = sheet.members.iter().enumerate().map(|(at, &member)| {
         let share = if count > 2 {
-            (1.0 - (1.0 - ARC_END * ARC_END) * spread(at, &shares).powi(2)).sqrt()
+            (1.0 - (1.0 - ARC_END * ARC_END) * spread(at, count).powi(2)).sqrt()
         } else {
             PAIR_DEPTH
         };
@@ -262,8 +226,7 @@ pub(super) fn along_arc(
             Outward::Left => frame.right - from_tear,
             Outward::Right => frame.left + from_tear,
         };
-        let center =
-            Point { x, y: frame.take_top((f64::from(pitch) * shares[at]) as i32).center_y() };
+        let center = Point { x, y: frame.take_top(pitch).center_y() };
         Seat { member, center, outward: sheet.half, sheet: position, pitch }
     });
     seats.collect()

@@ -1,19 +1,14 @@
-//! The ground: one ellipse, or a torn sheet for each side with what that side can do.
+//! The ground of a network that is cut: a torn sheet for each side, with what that side can do.
 
 use super::{
     Drawing,
     seating::{Outward, SheetFrame, TEAR_WIDTH},
     space::FreeSpace,
 };
-use model::scene::{
-    Anchor, Element, ElementKind, Point, Rect, Ring, Scene, Shape, Style, Text, Tone,
-};
+use model::scene::{Anchor, Element, ElementKind, Point, Rect, Scene, Shape, Style, Text, Tone};
 
 impl Drawing<'_> {
     pub(super) fn sheets(&self, scene: &mut Scene, space: &mut FreeSpace, has_handles: bool) {
-        if let Some(rect) = self.layout.ellipse {
-            scene.add(Element::new(Ring::Network.shared(), rect, Shape::Ellipse, Style::Network));
-        }
         if self.layout.sheets.len() < 2 {
             return;
         }

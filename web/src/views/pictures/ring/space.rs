@@ -40,7 +40,8 @@ pub(super) struct FreeSpace<'a> {
 impl<'a> FreeSpace<'a> {
     pub fn new(layout: &'a Layout, theme: &Theme) -> FreeSpace<'a> {
         let discs = layout.seats.iter().map(|seat| layout.disc(seat));
-        let taken = discs.chain(layout.cards.values().map(|card| card.rect)).collect();
+        let taken =
+            discs.chain(layout.cards.values().map(|card| card.rect)).chain(layout.you).collect();
 
         // this doesn't look at the messages, or a note would jump with each one
         let (mut idle_lines, mut busy_lines) = (Vec::new(), Vec::new());
@@ -79,8 +80,7 @@ impl<'a> FreeSpace<'a> {
         self.busy_lines.extend(line.segments().filter(|(_, to)| to.x > 0.0));
     }
 
-    /// Takes room for a note: in the dock if there's one, and else above the member's card. It gets
-    /// as wide as that card if nothing is in the way.
+    /// Takes room for a note: in the dock if there's one, and else at the member's card.
     pub fn place_note(&mut self, seat: &Seat, size: Rect, fills_dock: bool) -> Option<Rect> {
         if let Some(dock) = self.dock {
             return self.place_in_dock(if fills_dock && size.width() <= dock.width() {
@@ -90,36 +90,31 @@ impl<'a> FreeSpace<'a> {
             });
         }
 
-        let best = self.find(seat, size, Prefer::Above)?;
-        let wide = self.layout.cards.get(&seat.member).map(|card| match seat.outward {
-            Outward::Left => Rect { left: card.rect.left, right: card.body.right, ..best },
-            Outward::Right => Rect { left: card.body.left, right: card.rect.right, ..best },
-        });
-        let is_as_good = |wide: &Rect| {
-            wide.contains_rect(best)
-                && self.is_free(*wide)
-                && self.cost(seat, *wide) <= self.cost(seat, best) + ON_IDLE_LINK
-        };
-        Some(self.take(seat, wide.filter(is_as_good).unwrap_or(best)))
+        self.place(seat, size, Prefer::Below)
     }
 
     /// Returns true if a note of this size could lie beside a member's card, off the lines that are drawn.
     pub fn has_clear_place(&self, seat: &Seat, size: Rect) -> bool {
         self.dock.is_none()
             && self
-                .find(seat, size, Prefer::Above)
+                .find(seat, size, Prefer::Below)
                 .is_some_and(|it| self.cost(seat, it) < ON_BUSY_LINK)
     }
 
-    /// Takes the first room on the way from a member to the middle of its sheet. That's on its links, so
-    /// it's the last resort.
+    /// Takes the first room on the way from a member to the middle of its sheet, or else above or below that.
+    /// That's on its links, so it's the last resort.
     pub fn place_inside(&mut self, seat: &Seat, size: Rect) -> Option<Rect> {
         let sheet = self.layout.sheets[seat.sheet].rect;
         let way = Polyline::straight(seat.center.into(), sheet.center().into());
         let centers = (0..way.length() as i32)
             .step_by(self.gap as usize)
             .map(|pixels| way.after(pixels.into()).round());
-        let mut places = centers.map(|it| Rect::around(it.x, it.y, size.width(), size.height()));
+        let middle = sheet.center();
+        let steps = (0..sheet.height() / 2).step_by(self.gap as usize);
+        let around =
+            steps.flat_map(|down| [down, -down].map(|it| Point { y: middle.y + it, ..middle }));
+        let mut places =
+            centers.chain(around).map(|it| Rect::around(it.x, it.y, size.width(), size.height()));
         let rect = places.find(|it| sheet.contains_rect(*it) && self.is_free(*it))?;
         Some(self.take(seat, rect))
     }
@@ -127,27 +122,23 @@ impl<'a> FreeSpace<'a> {
     /// Takes room for a remark, as close to the member's circle as its card allows.
     pub fn place_remark(&mut self, seat: &Seat, size: Rect) -> Option<Rect> {
         let found = self.find(seat, size, Prefer::Below)?;
-        let inner =
-            self.layout.cards.get(&seat.member).filter(|_| self.dock.is_none()).map(|card| {
-                let anchor =
-                    if seat.outward == Outward::Left { Anchor::End } else { Anchor::Start };
-                found.with_x_of(card.body).align(size.width(), size.height(), anchor)
-            });
+        let inner = self.layout.cards.get(&seat.member).map(|card| {
+            let anchor = if seat.outward == Outward::Left { Anchor::End } else { Anchor::Start };
+            found.with_x_of(card.body).align(size.width(), size.height(), anchor)
+        });
         let sheet = self.layout.sheets[seat.sheet].rect;
-        Some(self.take(
-            seat,
-            inner.filter(|it| self.is_free(*it) && sheet.contains_rect(*it)).unwrap_or(found),
-        ))
-    }
-
-    /// Takes room for a tag: near the member's card, wherever that is.
-    pub fn place_tag(&mut self, seat: &Seat, size: Rect) -> Option<Rect> {
-        let docked = if self.layout.cards.contains_key(&seat.member) {
-            self.place_in_dock(size)
-        } else {
-            None
-        };
-        docked.or_else(|| self.place(seat, size, Prefer::Below))
+        Some(
+            self.take(
+                seat,
+                inner
+                    .filter(|it| {
+                        self.is_free(*it)
+                            && sheet.contains_rect(*it)
+                            && self.cost(seat, *it) <= self.cost(seat, found)
+                    })
+                    .unwrap_or(found),
+            ),
+        )
     }
 
     fn place_in_dock(&mut self, size: Rect) -> Option<Rect> {
@@ -175,6 +166,11 @@ impl<'a> FreeSpace<'a> {
             self.take(seat, rect);
         }
         is_free
+    }
+
+    /// The same, but only if no line that is drawn crosses it.
+    pub fn place_off_lines(&mut self, seat: &Seat, rect: Rect) -> bool {
+        self.cost(seat, rect) < ON_BUSY_LINK && self.place_at(seat, rect)
     }
 
     fn take(&mut self, seat: &Seat, rect: Rect) -> Rect {

@@ -14,7 +14,10 @@ use engine::base::{NONE, Name};
 use model::{
     present::{
         cluster::frame::{Frame, MemberView, PacketView, Role},
-        pictures::rows::Rows,
+        pictures::{
+            parts::label,
+            rows::{Rows, store::Change, store_view::StoreView},
+        },
     },
     scene::term_class,
     state::{
@@ -59,6 +62,7 @@ pub fn tables(words: Words, frame: &Frame, rows: &Rows, on: &Callback<Msg>) -> H
         <div class="as-table" tabindex="0" role="region" aria-label={stage.table_members}>
             <h3>{ stage.table_members }</h3>
             { table("members", &plain(stage.columns_member), members) }
+            { for rows.stores.iter().map(|store| store_table(words, store)) }
             <h3>{ stage.table_messages }</h3>
             if frame.packets.is_empty() {
                 <p class="none">{ stage.no_messages }</p>
@@ -72,6 +76,28 @@ pub fn tables(words: Words, frame: &Frame, rows: &Rows, on: &Callback<Msg>) -> H
                 { table("", &columns(stage.columns_link), links.into_iter()) }
             }
         </div>
+    }
+}
+
+/// Returns each change that a large store shows, in words.
+fn store_table(words: Words, store: &StoreView) -> Html {
+    let histories = store.keys.iter().flat_map(|keys| &keys.histories);
+    let changes = histories.flat_map(|it| it.changes.iter().map(move |change| (&it.key, change)));
+    let rows = changes.map(|(key, (piece, change))| {
+        let (revisions, value) = match change {
+            Change::Put(value) => (piece.to.to_string(), label::value(value)),
+            Change::Tombstone => (piece.to.to_string(), words.inside.deleted.into()),
+            Change::Folded(count) => (format!("{}–{}", piece.from, piece.to), words.store.changes(*count)),
+        };
+        html! {
+            <tr translate="no"><th scope="row">{ label::key(key) }</th><td>{ value }</td><td class="mono">{ revisions }</td></tr>
+        }
+    });
+    html! {
+        <>
+            <h3>{ words.store.title(store.member) }</h3>
+            { table("", &plain(&words.programs.key_columns[..3]), rows) }
+        </>
     }
 }
 

@@ -1,7 +1,11 @@
-//! The tags at a member: its troubles, its watchers, the leases that it times, your earlier answers,
-//! and its other clients.
+//! The tags at a member: its troubles, your earlier answers, its other clients, and the watchers and
+//! leases that no large store shows.
 
-use super::{Drawing, seating::Seat, space::FreeSpace};
+use super::{
+    Drawing,
+    seating::Seat,
+    space::{FreeSpace, Prefer},
+};
 use crate::views::pictures::{handles::HandleBuilder, parts::content::answer_text};
 use engine::{
     base::MachineId,
@@ -22,7 +26,7 @@ use model::{
     },
     scene::{
         Anchor, Control, Element, ElementKind, Em, Gauge, Hue, Id, Inner, Rect, Ring, Scene, Shape,
-        Style, Text, Tone,
+        StorePart, Style, Text, Tone,
     },
     stable_sort::Order,
     state::lab::Selection,
@@ -56,7 +60,13 @@ impl Drawing<'_> {
                 row.watchers.count() - watchers.len() + clients.len().saturating_sub(MAX_OF_A_KIND);
 
             let mut tags = self.troubles(row);
-            tags.extend(watchers.iter().map(|cursor| self.watcher(seat.member, cursor)));
+            // your own watcher's events are on your card
+            let is_told = |it: &Cursor| {
+                it.client == TERMINAL
+                    && scene.find(&StorePart::Watcher(it.id).of(seat.member)).is_some()
+            };
+            let tagged = watchers.iter().filter(|it| !is_told(it));
+            tags.extend(tagged.map(|cursor| self.watcher(seat.member, cursor)));
             let answers = at_member(&earlier, seat.member, MAX_OF_A_KIND + 1).into_iter();
             tags.extend(
                 answers.filter_map(|reply| Some(handles?.reply(reply, self.tag_frame().width()))),
@@ -65,38 +75,27 @@ impl Drawing<'_> {
 
             folded += self.leases(scene, space, row, seat);
             for tag in tags {
-                match space.place_tag(seat, tag.rect.with_height(self.theme.button_height)) {
+                match space.place(
+                    seat,
+                    tag.rect.with_height(self.theme.button_height),
+                    Prefer::Below,
+                ) {
                     Some(rect) => scene.add(Element { rect, ..tag }),
                     None => folded += 1,
                 }
             }
-            // a small card has no room for the term, which tells two leaders apart
-            if self.has_cards
-                && row.member.role == Role::Leader
-                && !self.layout.cards.contains_key(&seat.member)
-                && scene.find(&ElementKind::Term.of(seat.member)).is_none()
-            {
-                let tag = self.tag(
-                    ElementKind::Term.of(seat.member),
-                    [self.term(&row.member)],
-                    Style::Clear,
-                );
-                scene
-                    .elements
-                    .extend(space.place_tag(seat, tag.rect).map(|rect| Element { rect, ..tag }));
-            }
             if folded > 0 {
                 let count = Text::note(self.painter.words.stage.more(folded));
                 let tag = self.tag(Ring::MoreTags.of(seat.member), [count], Style::Clear);
-                scene
-                    .elements
-                    .extend(space.place_tag(seat, tag.rect).map(|rect| Element { rect, ..tag }));
+                scene.elements.extend(
+                    space.place(seat, tag.rect, Prefer::Below).map(|rect| Element { rect, ..tag }),
+                );
             }
         }
     }
 
     fn tag_frame(&self) -> Rect {
-        let width = if self.measures.has_side_cards { WIDTH } else { NARROW_WIDTH };
+        let width = if self.measures.is_wide { WIDTH } else { NARROW_WIDTH };
         Rect::from_size(self.theme.px(width), self.theme.button_height)
     }
 
@@ -171,8 +170,13 @@ impl Drawing<'_> {
             return 0;
         };
 
-        let mut folded = server.lessor().len();
-        for lease in server.lessor().leases().into_iter().take(MAX_OF_A_KIND) {
+        let stores = self.rows.stores.iter().flat_map(|it| &it.keys).flat_map(|it| &it.histories);
+        let at_keys = Vec::from_iter(stores.filter_map(|history| Some(history.lease.as_ref()?.id)));
+        let mut leases = server.lessor().leases();
+        leases.retain(|lease| !at_keys.contains(&lease.id));
+
+        let mut folded = leases.len();
+        for lease in leases.into_iter().take(MAX_OF_A_KIND) {
             let Some(lease) = Lease::new(machine, lease.id, self.rows.now) else { continue };
             let name = Text::words(self.painter.words.ring.lease).bold();
             let wordings =
@@ -183,7 +187,7 @@ impl Drawing<'_> {
                 theme.width(&text) + extra + 2 * theme.padding,
                 theme.button_height,
             );
-            let Some(rect) = space.place_tag(seat, size) else { continue };
+            let Some(rect) = space.place(seat, size, Prefer::Below) else { continue };
 
             let mut line = rect.shrink_x(theme.padding);
             let tag = Element::new(
@@ -235,7 +239,7 @@ impl Drawing<'_> {
     /// Returns a client's tag. Its last answer may be long ago, so only a click shows that.
     fn client(&self, view: &ClientView) -> Element {
         let words = self.painter.words;
-        let name = Text::literal(Peer::Client(view.id)).bold();
+        let name = self.painter.client(view.id);
         let (state, wordings) = match (&view.waits, &view.last) {
             _ if view.paused => {
                 (words.stage.paused.into(), vec![name + Text::note(words.stage.paused)])
@@ -260,10 +264,9 @@ impl Drawing<'_> {
         };
         let has_failed = matches!(view.last, Some(Answer::Refused(_)));
         let idle = if has_failed {
-            Text::literal(Peer::Client(view.id)).bold()
-                + Text::words(words.rows.failed).tone(Tone::Alarm)
+            self.painter.client(view.id) + Text::words(words.rows.failed).tone(Tone::Alarm)
         } else {
-            Text::note(words.ring.client(view.id))
+            self.painter.client(view.id)
         };
         let tag =
             self.tag(Ring::Client(view.id).shared(), wordings.into_iter().chain([idle]), style);

@@ -61,13 +61,11 @@ impl Drawing<'_> {
             ..frames.whole.with_x_of(self.columns.member)
         };
         let tone = if view.is_down() { Tone::Alarm } else { Tone::Muted };
-        let role = theme.fit(
-            [Some(state_word(self.painter.words, view)), label(self.painter.words, view)]
-                .into_iter()
-                .flatten()
-                .map(|word| Text::words(word).tone(tone)),
-            below.width(),
-        );
+        // a follower needs no word
+        let words =
+            label(self.painter.words, view).map(|it| [state_word(self.painter.words, view), it]);
+        let wordings = words.into_iter().flatten().map(|word| Text::words(word).tone(tone));
+        let role = theme.fit(wordings, below.width());
         let is_wanted = !frames.detail.is_thin()
             && self.columns.form_factor == FormFactor::Wide
             && (self.rows.has_roles() || view.is_down());

@@ -149,7 +149,7 @@ impl Picture {
         picture
     }
 
-    /// Reads as much of the members as the ring's cards hold, and draws it.
+    /// Reads as much of the members as the ring holds, and draws it.
     pub fn draw_ring(
         words: Words,
         source: &Source,
@@ -164,9 +164,11 @@ impl Picture {
         // only the rows can choose an index
         let source = &Source { choice: &Choice { at: None, ..source.choice.clone() }, ..*source };
 
-        let rows = Rows::read(source, Measures::new(hints).capacity, disks);
+        let measures = Measures::new(hints, source.frame, options.is_miniature);
+        let rows = Rows::read_with_stores(source, measures.capacity, measures.store_keys, disks);
         let painter = Painter { theme: hints.theme, words, names: &rows.short_names() };
-        let scene = ring::scene(painter, source, &rows, hints, options, handles.as_mut());
+        let scene =
+            ring::scene(painter, source, &rows, hints, (options, measures), handles.as_mut());
         let gestures = handles.map(|handles| handles.gestures).unwrap_or_default();
         Picture { rows, scene, gestures, form_factor: FormFactor::Wide }
     }

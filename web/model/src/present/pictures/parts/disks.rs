@@ -1,6 +1,7 @@
-//! What's on the disks of members that aren't running. Reading one takes time, so it's kept while the member is down.
+//! What's on the disks of members that aren't running. Reading one takes time, so it's kept while the member is down. So is what
+//! a member has dropped from its log, which only an earlier world knows.
 
-use crate::state::story::cursor::has_story;
+use crate::{present::pictures::rows::dropped::Dropped, state::story::cursor::has_story};
 use engine::base::SmallMap;
 use engine::{
     base::MachineId,
@@ -39,6 +40,7 @@ impl Stopped {
 pub struct Disks {
     record_id: u32,
     known: SmallMap<MachineId, (MomentId, Rc<Stopped>)>,
+    dropped: SmallMap<MachineId, (MomentId, Option<Dropped>)>,
 }
 
 impl Disks {
@@ -46,8 +48,22 @@ impl Disks {
     pub fn of_record(&mut self, record_id: u32) -> &mut Disks {
         if std::mem::replace(&mut self.record_id, record_id) != record_id {
             self.known.clear();
+            self.dropped.clear();
         }
         self
+    }
+
+    /// Returns what a member has dropped at a moment, and only calls `read` the first time.
+    pub(crate) fn dropped(
+        &mut self,
+        member: MachineId,
+        moment: MomentId,
+        read: impl FnOnce() -> Option<Dropped>,
+    ) -> Option<Dropped> {
+        if self.dropped.get(&member).is_none_or(|(known, _)| *known != moment) {
+            self.dropped.insert(member, (moment, read()));
+        }
+        self.dropped.get(&member)?.1.clone()
     }
 
     /// Returns the disk of a machine as it is after a moment, unless its member is running.

@@ -22,7 +22,7 @@ use engine::{
 };
 use history::ClientHistory;
 use std::cmp::Reverse;
-use store::StoreView;
+use store::Etcd;
 
 /// A version's card has room for this many of its running copies.
 const COPIES_MAX: usize = 2;
@@ -36,7 +36,7 @@ pub struct ProgramsView {
     pub hidden: Vec<ProgramView>,
     /// The name of a lesson's band, and its note.
     pub band: Option<(String, String)>,
-    pub store: StoreView,
+    pub etcd: Etcd,
     pub chart: Option<BeliefChart>,
 }
 
@@ -58,7 +58,9 @@ pub struct Capacity {
     pub width: i32,
     pub card_width: i32,
     pub version_width: i32,
+    /// The lines and the columns of the store.
     pub keys: usize,
+    pub revisions: usize,
 }
 
 impl Capacity {
@@ -90,7 +92,7 @@ impl ProgramsView {
             shown().filter(|it| it.load.is_none()).filter_map(|it| it.news()?.key.as_ref());
         let wanted = Vec::from_iter(key.into_iter().chain(of_beliefs).chain(of_news));
         ProgramsView {
-            store: StoreView::new(lab, history, &beliefs, &wanted, capacity.keys),
+            etcd: Etcd::new(lab, history, &beliefs, &wanted, capacity),
             chart: BeliefChart::new(lab, history, &Vec::from_iter(shown().map(|it| it.id))),
             band: notes.and_then(|notes| notes.band.clone()),
             cards,

@@ -1,11 +1,13 @@
-//! etcd as its clients see it: one store, with the keys that they're using.
+//! etcd as its clients see it: the newest member's store, with the keys that they're using.
 
 use super::{
+    Capacity,
     belief::Belief,
     belief::oldest_key,
     history::{ClientHistory, SPAN},
 };
 use crate::{
+    present::pictures::rows::store_view::StoreView,
     stable_sort::Order,
     state::lab::{
         Lab,
@@ -17,28 +19,21 @@ use engine::{
     base::{Bytes, MachineId, Time},
     etcd::{
         etcdctl::{Task, example::Recipe},
-        lease::LeaseId,
         mvcc::{KeyIndex, KeyValue, Store},
         server::EtcdServer,
     },
     sim::{Action, ClientId, Machine, World, timeline::Timeline},
 };
 
-/// Of a key's past, no picture has room for more.
-const CHANGES_MAX: usize = 6;
-
 #[derive(Clone, Default, PartialEq, Debug)]
-pub struct StoreView {
+pub struct Etcd {
     pub health: Health,
-    /// `None` if no member is running.
-    pub revision: Option<i64>,
-    pub compact_revision: i64,
+    /// It has a line for each of the `keys`. `None` if no member is running.
+    pub store: Option<StoreView>,
     /// The member whose store this is, if members that are down have later revisions.
     pub old_copy_of: Option<MachineId>,
     /// By name, except that a queue has its oldest key first.
     pub keys: Vec<KeyView>,
-    /// The keys that exist and aren't shown.
-    pub hidden_keys: usize,
 }
 
 #[derive(Clone, Default, PartialEq, Debug)]
@@ -51,15 +46,15 @@ pub struct Health {
     pub leader: Option<MachineId>,
 }
 
+/// What a key means to the programs.
 #[derive(Clone, PartialEq, Debug)]
 pub struct KeyView {
     pub key: Bytes,
-    /// Its last revisions with their values, the oldest first. A delete has none.
-    pub changes: Vec<(i64, Option<Bytes>)>,
+    /// `None` if the key is gone.
+    pub value: Option<Bytes>,
     /// The program that it belongs to, or else the client that has written its value.
     pub client: Option<ClientId>,
     pub place: Option<QueuePlace>,
-    pub lease: Option<LeaseTime>,
     pub lease_end: Option<LeaseEnd>,
 }
 
@@ -68,13 +63,6 @@ pub struct QueuePlace {
     pub prefix: Bytes,
     pub is_election: bool,
     pub is_first: bool,
-}
-
-#[derive(Clone, Copy, PartialEq, Debug)]
-pub struct LeaseTime {
-    pub ttl: i64,
-    /// `None` without a leader, because only that counts.
-    pub left: Option<Time>,
 }
 
 /// The end of the lease that has deleted a key.
@@ -94,13 +82,6 @@ pub fn shown_member(world: &World) -> Option<(&Machine, &EtcdServer)> {
 pub fn value_of(store: &Store, key: &[u8]) -> Option<KeyValue> {
     let index = store.key_index(key).filter(|index| index.is_live())?;
     Some(store.row(index.modified())?.kv)
-}
-
-impl KeyView {
-    /// Returns `None` if the key is gone.
-    pub fn value(&self) -> Option<&Bytes> {
-        self.changes.last()?.1.as_ref()
-    }
 }
 
 impl Health {
@@ -138,20 +119,20 @@ impl Candidate<'_> {
     }
 }
 
-impl StoreView {
-    /// Reads at most `capacity` keys. Those that are `wanted` come first, and are shown even if
+impl Etcd {
+    /// Reads as many keys as there is room for. Those that are `wanted` come first, and are shown even if
     /// they've been deleted.
     pub(super) fn new(
         lab: &Lab,
         history: &ClientHistory,
         beliefs: &[Belief],
         wanted: &[&Bytes],
-        capacity: usize,
-    ) -> StoreView {
+        capacity: Capacity,
+    ) -> Etcd {
         let (timeline, world) = (lab.timeline(), lab.timeline().world());
         let health = Health::new(world);
         let Some((machine, server)) = shown_member(world) else {
-            return StoreView { health, ..StoreView::default() };
+            return Etcd { health, ..Etcd::default() };
         };
         let store = server.store();
 
@@ -163,7 +144,7 @@ impl StoreView {
             let age = if it.place.is_some() { it.created() } else { -it.index.modified().main };
             (!is_first, !is_needed, it.lease_end.is_none(), age)
         });
-        let hidden = candidates.split_off(capacity.min(candidates.len()));
+        candidates.truncate(capacity.keys);
         candidates.order_by_key(|it| match &it.place {
             Some(place) => (place.prefix.clone(), it.created()),
             None => (it.key.clone(), 0),
@@ -177,24 +158,21 @@ impl StoreView {
             });
             KeyView {
                 key: key.clone(),
-                changes: changes(store, index),
+                value: value_of(store, key).map(|kv| kv.value),
                 client: owner.map(|it| it.program.client).or(writer.map(|(_, client)| *client)),
                 place,
-                lease: value_of(store, key).and_then(|kv| lease_time(timeline, server, kv.lease)),
                 lease_end,
             }
         });
 
         let newest = lab.steps().up_to(timeline.cursor()).last().map_or(0, |step| step.revision);
         let is_old = store.revision() < newest && has_one_history(world);
-        StoreView {
-            health,
-            old_copy_of: is_old.then_some(machine.id),
-            revision: Some(store.revision()),
-            compact_revision: store.compact_revision(),
-            keys: keys.collect(),
-            hidden_keys: hidden.iter().filter(|it| it.index.is_live()).count(),
-        }
+        let keys = Vec::from_iter(keys);
+        let names = Vec::from_iter(keys.iter().map(|it| it.key.clone()));
+        let mut view =
+            StoreView::of_machine(machine, store, &names, capacity.revisions, timeline.now());
+        view.time_leases(world.leader().and_then(|id| world.machine(id)), timeline.now());
+        Etcd { health, store: Some(view), old_copy_of: is_old.then_some(machine.id), keys }
     }
 }
 
@@ -241,33 +219,6 @@ fn queues(timeline: &Timeline) -> Vec<(Bytes, bool)> {
         }
     }
     queues
-}
-
-fn changes(store: &Store, index: &KeyIndex) -> Vec<(i64, Option<Bytes>)> {
-    let revisions = index.generations().rev().flat_map(|generation| {
-        let puts = Vec::from_iter(generation.versions().rev().take(CHANGES_MAX).map(|it| it.0));
-        generation.tombstone.into_iter().chain(puts)
-    });
-    let change = |revision| {
-        let row = store.row(revision).filter(|row| !row.tombstone);
-        (revision.main, row.map(|row| row.kv.value))
-    };
-    let mut changes = Vec::from_iter(revisions.take(CHANGES_MAX).map(change));
-    // a transaction can delete a key and write it again
-    changes.dedup_by_key(|(revision, _)| *revision);
-    changes.reverse();
-    changes
-}
-
-fn lease_time(timeline: &Timeline, server: &EtcdServer, id: LeaseId) -> Option<LeaseTime> {
-    let ttl = server.lessor().lookup(id)?.ttl;
-    let world = timeline.world();
-    let leader = world.leader().and_then(|leader| world.machine(leader));
-    let left = leader.and_then(|leader| {
-        let expiry = leader.server.as_ref()?.lessor().lookup(id)?.expiry?;
-        Some(expiry.since(leader.clock(timeline.now())))
-    });
-    Some(LeaseTime { ttl, left })
 }
 
 /// Returns the recent end of a lease, if that's what has deleted a key.

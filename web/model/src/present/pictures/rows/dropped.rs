@@ -1,11 +1,10 @@
 //! The entries that a member has just dropped, because its leader has others at those indexes.
 
-use crate::present::pictures::parts::Label;
+use crate::present::pictures::parts::{Disks, Label};
 use crate::state::lab::{Lab, steps::StepKind};
 use engine::{
     base::{Index, MachineId},
     lab::insight::dropped::dropped,
-    sim::MomentId,
 };
 
 /// The entries that a member has dropped.
@@ -19,13 +18,11 @@ pub struct Dropped {
 }
 
 impl Dropped {
-    /// Returns what a member has dropped lately, and since the last action.
-    pub(super) fn find(lab: &Lab, member: MachineId) -> Option<Dropped> {
+    /// Returns what a member has dropped since the last action.
+    pub(super) fn find(lab: &Lab, member: MachineId, disks: &mut Disks) -> Option<Dropped> {
         let (timeline, cursor) = (lab.timeline(), lab.timeline().cursor());
         let steps = lab.nearby_steps().of_action().iter().rev();
-        let mut recent = steps.filter(|it| {
-            it.member == member && (cursor.saturating_sub(RECENT)..=cursor).contains(&it.moment)
-        });
+        let mut recent = steps.filter(|it| it.member == member && it.moment <= cursor);
         let (moment, index) = recent.find_map(|step| {
             if let StepKind::Dropped { index } = step.kind {
                 Some((step.moment, index))
@@ -34,14 +31,14 @@ impl Dropped {
             }
         })?;
 
-        let (entries, count) = dropped(timeline, moment, member, index, NAMED);
-        let names = timeline.world().names();
-        let labels = entries.iter().map(|it| Label::of_entry(&names, &it.entry)).collect();
-        (count > 0).then_some(Dropped { index, labels, count })
+        disks.dropped(member, moment, || {
+            let (entries, count) = dropped(timeline, moment, member, index, NAMED);
+            let names = timeline.world().names();
+            let labels = entries.iter().map(|it| Label::of_entry(&names, &it.entry)).collect();
+            (count > 0).then_some(Dropped { index, labels, count })
+        })
     }
 }
 
-/// In a quiet cluster, this many moments are about a second.
-const RECENT: MomentId = 150;
 /// The most entries that are named.
 const NAMED: usize = 3;

@@ -65,11 +65,17 @@ pub struct Entry {
 
 impl Entry {
     pub(crate) fn new(entry: &raft::Entry, names: &Names, is_followed: bool) -> Entry {
+        let label = Label::of_entry(names, entry);
+        Entry { index: entry.index, term: entry.term, is_followed, ..Entry::unlogged(label) }
+    }
+
+    /// Returns the entry that a request will become.
+    pub fn unlogged(label: Label) -> Entry {
         Entry {
-            index: entry.index,
-            term: entry.term,
-            label: Label::of_entry(names, entry),
-            is_followed,
+            index: 0,
+            term: 0,
+            label,
+            is_followed: false,
             is_applied_anywhere: false,
             is_refused: false,
             changed_nothing: false,

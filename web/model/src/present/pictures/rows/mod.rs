@@ -16,6 +16,8 @@ mod pins;
 pub mod request;
 pub mod script;
 pub mod store;
+mod store_choice;
+pub mod store_view;
 pub mod terms;
 pub mod turn;
 
@@ -59,6 +61,7 @@ use request::Request;
 use script::Script;
 use std::rc::Rc;
 use store::Keys;
+use store_view::StoreView;
 use turn::Reveal;
 
 /// The cluster at the playhead.
@@ -75,6 +78,8 @@ pub struct Rows {
     /// Sorted by name.
     pub rows: Vec<Row>,
     pub network: Network,
+    /// The stores that the ring draws large, yours first.
+    pub stores: Vec<StoreView>,
     /// The request that is followed.
     pub request: Option<Request>,
     /// The newest other request that is waiting.
@@ -134,7 +139,7 @@ pub struct Capacity {
     pub revisions: usize,
     /// How many columns fold at once, so that the others seldom have to move.
     pub fold_step: usize,
-    /// Only the first key is read, and only its own changes count as `revisions`.
+    /// Each row only has the first key, and the changes of the first keys come before other `revisions`.
     pub has_one_key: bool,
 }
 
@@ -162,7 +167,7 @@ impl<'a> Source<'a> {
         Source {
             timeline,
             frame,
-            choice: &Choice { key: None, at: None, of: None, is_expanded: false },
+            choice: &Choice { key: None, at: None, of: None, store: None, is_expanded: false },
             revision: None,
             followed: None,
             opened: None,
@@ -224,13 +229,24 @@ pub struct Opened<'a> {
 
 impl Rows {
     pub fn read(source: &Source, capacity: Capacity, disks: &mut Disks) -> Rows {
-        Rows::read_with(source, capacity, disks, |_, pins| pins.folds_internal = true)
+        Rows::read_with_stores(source, capacity, 0, disks)
+    }
+
+    /// Also reads the large stores, each with so many keys.
+    pub fn read_with_stores(
+        source: &Source,
+        capacity: Capacity,
+        store_keys: usize,
+        disks: &mut Disks,
+    ) -> Rows {
+        Rows::read_with(source, capacity, store_keys, disks, |_, pins| pins.folds_internal = true)
     }
 
     /// `pin` says what else is folded, and what isn't.
     fn read_with(
         source: &Source,
         capacity: Capacity,
+        store_keys: usize,
         disks: &mut Disks,
         pin: impl FnOnce(&[Contents], &mut Pins),
     ) -> Rows {
@@ -254,20 +270,26 @@ impl Rows {
         let narrated = source.lab.filter(|_| source.is_narrated());
         let narration = narrated.map(Narration::new).unwrap_or_default();
         pins.add_steps(&outlook, narration.step.as_ref(), script.is_some(), source.omitted);
+        pins.revisions
+            .extend(request.as_ref().and_then(|it| it.reads_at).filter(|_| store_keys > 0));
         pin(&members, &mut pins);
         let agreement = log::agreement(&members);
         let setup_end = internal::setup_end(&members);
         let (indexes, index_count) =
             log::axis(&members, choice, &pins, &focus, agreement, setup_end, capacity);
         let (keys, (revisions, revision_count)) =
-            store::choose(source, &members, &pins, &focus, capacity);
+            store::choose(source, &members, &pins, &focus, capacity, store_keys);
         let read_keys = if capacity.has_one_key { &keys[..keys.len().min(1)] } else { &keys };
 
         let describe = describer(timeline, [&request, &second_request], script.as_ref());
         let row = |member: &Contents| {
             let log = Log::read(member, &members, &indexes, setup_end, source.omitted, &describe);
             let store = Keys::read(source, member, &members, read_keys, &revisions);
-            Row::new(source, member, log, store, request.as_ref(), &narration, &focus)
+            let dropped = source.lab.and_then(|lab| Dropped::find(lab, member.view.id, disks));
+            Row {
+                dropped,
+                ..Row::new(source, member, log, store, request.as_ref(), &narration, &focus)
+            }
         };
         let rows: Vec<Row> = members.iter().map(row).collect();
 
@@ -284,7 +306,8 @@ impl Rows {
         });
         drop(describe);
 
-        Rows {
+        let mut read = Rows {
+            stores: Vec::new(),
             now: timeline.now(),
             chosen: log::chosen(&members, choice, timeline, agreement),
             network,
@@ -302,9 +325,11 @@ impl Rows {
             request,
             focus,
             inside,
-            script,
+            script: script.clone(),
             agreement,
-        }
+        };
+        read.stores = store_choice::stores(&read, source, &members, &pins, store_keys);
+        read
     }
 
     /// Returns false for a single machine in a lesson that hasn't come to elections.
@@ -410,7 +435,7 @@ impl Row {
         Row {
             member: member.shown_view(),
             log,
-            dropped: source.lab.and_then(|lab| Dropped::find(lab, id)),
+            dropped: None,
             remark: if is_alone { None } else { narration.remark(member) },
             store,
             watchers: Watchers::read(member, focus),

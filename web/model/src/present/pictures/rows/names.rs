@@ -1,6 +1,10 @@
 //! Collects the keys and values of a picture, for their short names.
 
-use super::{Rows, store::Change};
+use super::{
+    Rows,
+    store::{Change, Keys},
+    store_view::StoreView,
+};
 use crate::present::pictures::parts::short_names::{Drawn, ShortNames, WrittenAt};
 
 impl Rows {
@@ -24,14 +28,11 @@ impl Rows {
         }
 
         let stores = self.rows.iter().flat_map(|row| &row.store);
-        for history in stores.flat_map(|store| &store.histories) {
-            let key = &history.key;
-            drawn.add(key, history.value.as_ref(), WrittenAt::Revision(history.modified));
-            for (piece, change) in &history.changes {
-                if let Change::Put(value) = change {
-                    drawn.add(key, Some(value), WrittenAt::Revision(piece.to));
-                }
-            }
+        for keys in stores {
+            drawn.add_keys(keys);
+        }
+        for store in &self.stores {
+            drawn.add_store(store);
         }
 
         if let Some(inside) = &self.inside {
@@ -45,5 +46,28 @@ impl Rows {
             }
         }
         ShortNames::new(&drawn)
+    }
+}
+
+impl Drawn {
+    pub fn add_store(&mut self, store: &StoreView) {
+        if let Ok(keys) = &store.keys {
+            self.add_keys(keys);
+        }
+        for (revision, label) in &store.removed {
+            self.add_label(label, WrittenAt::Revision(*revision));
+        }
+    }
+
+    fn add_keys(&mut self, keys: &Keys) {
+        for history in &keys.histories {
+            let key = &history.key;
+            self.add(key, history.value.as_ref(), WrittenAt::Revision(history.modified));
+            for (piece, change) in &history.changes {
+                if let Change::Put(value) = change {
+                    self.add(key, Some(value), WrittenAt::Revision(piece.to));
+                }
+            }
+        }
     }
 }

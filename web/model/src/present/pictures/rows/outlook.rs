@@ -34,6 +34,8 @@ pub struct Outlook {
     pub term_starts: Vec<i64>,
     /// The first entry that a restarted member applies again.
     pub reapplied: Option<Index>,
+    /// The first member that comes back from its disk.
+    pub restarted: Option<MachineId>,
     /// The member whose log is repaired.
     pub repaired: Option<MachineId>,
     /// The order of the rows from before a reconnection, or else empty.
@@ -88,6 +90,7 @@ impl Outlook {
                 .iter()
                 .find(|it| matches!(it.kind, StepKind::Reapplied { .. }))
                 .and_then(|it| it.kind.index()),
+            restarted: find(StepKind::is_recovery),
             repaired: find(|it| matches!(it, StepKind::Dropped { .. }))
                 .or(find(|it| matches!(it, StepKind::CaughtUp { .. }))),
             order: order_before_reconnecting(lab.timeline()),

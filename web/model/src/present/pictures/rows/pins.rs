@@ -11,7 +11,7 @@ use crate::{
     state::{lab::steps::Step, lesson::session::LessonSession},
 };
 use engine::{
-    base::Bytes,
+    base::{Bytes, MachineId},
     lab::script::{Clause, clause::Figure},
 };
 
@@ -23,6 +23,8 @@ pub(super) struct Pins {
     pub indexes: Vec<i64>,
     pub revisions: Vec<i64>,
     pub keys: Vec<Bytes>,
+    /// The member at which a lesson looks for a key or a revision.
+    pub member: Option<MachineId>,
     /// The axes have room up to these.
     pub last_index: i64,
     pub last_revision: i64,
@@ -77,7 +79,8 @@ impl Pins {
     pub fn find(lesson: Option<&LessonSession>, members: &[Contents], is_ring: bool) -> Pins {
         let mut pins = Pins::default();
         let Some(session) = lesson else { return pins };
-        if let Some(Clause::Key { key, .. }) = session.proven() {
+        if let Some(Clause::Key { key, at, .. }) = session.proven() {
+            pins.member = *at;
             pins.keys.push(key.as_bytes().into());
         }
         if let Some(Clause::Figure { figure, value, .. }) = session.proven() {
@@ -93,7 +96,11 @@ impl Pins {
                 continue;
             }
             let named = members.iter().filter(|member| at.is_none_or(|id| id == member.view.id));
+            let revisions = pins.revisions.len();
             pins.add_newest(&Vec::from_iter(named), light);
+            if pins.revisions.len() > revisions {
+                pins.member = pins.member.or(*at);
+            }
         }
         pins
     }

@@ -2,28 +2,22 @@
 
 use super::{
     Blank, Capacity, Contents, Piece, Pins, Source, columns_after, columns_up_to, fold_end, pieces,
+    store_choice,
 };
-use crate::{
-    present::pictures::{
-        inside::leases::Lease,
-        parts::{
-            axis::{Column, around},
-            staging::Facet,
-        },
-    },
-    stable_sort::Order,
-    state::ui::options::Choice,
+use crate::present::pictures::{
+    inside::leases::Lease,
+    parts::{axis::Column, staging::Facet},
 };
 use engine::{
-    base::{Bytes, Index},
+    base::{Bytes, Index, Time},
     etcd::{
+        lease::LeaseId,
         mvcc::{KeyIndex, Revision, Store, store::Row},
         snap,
     },
     lab::insight::story::Focus,
-    sim::{Action, timeline::Act},
+    sim::{Action, Machine, timeline::Act},
 };
-use std::collections::BTreeSet;
 
 /// One member's store.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -77,6 +71,32 @@ pub struct Generation {
 }
 
 impl Keys {
+    /// Reads a running member's store as it is now.
+    pub(super) fn of_machine(
+        machine: &Machine,
+        store: &Store,
+        keys: &[Bytes],
+        columns: &[Column],
+        now: Time,
+    ) -> Keys {
+        let (revision, compacted) = (store.revision(), store.compact_revision());
+        let pieces = pieces(columns, &[compacted - 1], revision);
+        let history = |key: &Bytes| History {
+            key: key.clone(),
+            lease: lease_of(store, key).and_then(|id| Lease::new(machine, id, now)),
+            ..History::read(store, store, key, &pieces)
+        };
+        let histories = keys.iter().map(history).collect();
+        Keys {
+            revision,
+            compacted,
+            count: store.tree().len(),
+            histories,
+            pieces,
+            newest_index: None,
+        }
+    }
+
     pub(super) fn read(
         source: &Source,
         member: &Contents,
@@ -94,7 +114,7 @@ impl Keys {
             foremost(members.iter().filter(|it| it.shares_history(member))).unwrap_or(store);
         let history = |key: &Bytes| {
             let kept = |at| newest.key_index(key).and_then(|index| index.kept(at));
-            let lease = last_put(store, key).and_then(|put| store.row(put)).map(|row| row.kv.lease);
+            let lease = lease_of(store, key);
             History {
                 key: key.clone(),
                 lease: lease.and_then(|id| Lease::read(member, id, source.timeline.now())),
@@ -116,23 +136,6 @@ impl Keys {
 }
 
 impl History {
-    /// Returns the same with a column for each change, and none for the revisions in between.
-    pub fn packed(&self) -> History {
-        let pack = |piece: &mut Piece| {
-            let changes = self.changes.partition_point(|(other, _)| other.to <= piece.to);
-            *piece = Piece { column: changes.saturating_sub(1), part: 0, parts: 1, ..*piece };
-        };
-        let mut packed = self.clone();
-        for (piece, _) in &mut packed.changes {
-            pack(piece);
-        }
-        for generation in &mut packed.generations {
-            pack(&mut generation.start);
-            pack(&mut generation.end);
-        }
-        packed
-    }
-
     fn read(store: &Store, newest: &Store, key: &Bytes, pieces: &[Piece]) -> History {
         let is_old = last_put(store, key) != last_put(newest, key);
         let Some(index) = store.key_index(key) else {
@@ -176,6 +179,10 @@ pub(super) fn last_put(store: &Store, key: &[u8]) -> Option<Revision> {
     store.key_index(key).filter(|index| index.is_live()).map(KeyIndex::modified)
 }
 
+fn lease_of(store: &Store, key: &[u8]) -> Option<LeaseId> {
+    Some(store.row(last_put(store, key)?)?.kv.lease)
+}
+
 fn generations(index: &KeyIndex, pieces: &[Piece]) -> Vec<Generation> {
     let Some(last) = pieces.last() else { return Vec::new() };
     let piece_of = |revision: i64| *pieces.iter().find(|it| revision <= it.to).unwrap_or(last);
@@ -212,73 +219,58 @@ pub(super) fn choose(
     pins: &Pins,
     focus: &Focus,
     capacity: Capacity,
+    store_keys: usize,
 ) -> (Vec<Bytes>, (Vec<Column>, usize)) {
-    // under a load, a card would otherwise change its only key with every put
-    let is_load = |act: &Act| matches!(act.action, Action::Load { .. });
-    let is_steady = capacity.has_one_key && source.timeline.acts().last().is_some_and(is_load);
-    let mut keys = keys(members, source.choice, pins, focus, is_steady);
     let (true, Some(store)) = (capacity.has_one_key, foremost(members)) else {
-        return (keys, axis(members, source.revision, pins, focus, capacity));
+        let keys =
+            keys(members, pins.keys.iter().chain(&source.choice.key).chain(&focus.keys), false);
+        return (keys, axis(members, source.revision, pins, focus, &[], capacity));
     };
 
     // a request has to show its effect, so its key comes before the chosen one
-    keys.order_by_key(|key| !pins.keys.contains(key) && !focus.keys.contains(key));
-    let index = keys.first().and_then(|key| store.key_index(key));
-    let generations = index.into_iter().flat_map(|index| index.generations().rev());
-    let changes = generations.flat_map(|generation| {
-        let puts = generation.versions_up_to(store.revision()).rev().map(|(revision, _)| revision);
-        let all = generation.tombstone.into_iter().chain(puts).map(|revision| revision.main);
-        Vec::from_iter(all.take(capacity.revisions))
-    });
-    let newest = members.iter().map(|member| member.revision(Facet::Revision)).max().unwrap_or(0);
-    let end = newest.max(pins.last_revision);
-    let wanted = pins.revisions.iter().copied().chain(focus.revision);
-    let mut own = BTreeSet::new();
-    for revision in wanted.filter(|it| (FIRST_CHANGE..=end).contains(it)).chain(changes) {
-        own.insert(revision);
-        if own.len() == capacity.revisions {
-            break;
-        }
-    }
-    (keys, columns_up_to(around(FIRST_CHANGE, end, &Vec::from_iter(own)), newest))
+    let asked = store_choice::asked_keys(source.timeline, store);
+    let wanted = pins.keys.iter().chain(&focus.keys).chain(&source.choice.key).chain(&asked);
+    // under a load, the lines would otherwise change their keys with every put
+    let is_load = |act: &Act| matches!(act.action, Action::Load { .. });
+    let keys = keys(members, wanted, source.timeline.acts().last().is_some_and(is_load));
+
+    let shown = &keys[..keys.len().min(store_keys.max(1))];
+    let telling = store_choice::telling_revisions(store, shown, capacity.revisions);
+    let columns = axis(members, source.revision, pins, focus, &telling, capacity);
+    (keys, columns)
 }
 
-/// Returns the columns: the chosen and the followed revision, the newest, the compacted one, and then more new ones.
+/// Returns the columns: the chosen and the followed revision, the newest, the compacted one, the `telling` ones, and then more new ones.
 fn axis(
     members: &[Contents],
     chosen: Option<i64>,
     pins: &Pins,
     focus: &Focus,
+    telling: &[i64],
     capacity: Capacity,
 ) -> (Vec<Column>, usize) {
     let newest = members.iter().map(|member| member.revision(Facet::Revision)).max().unwrap_or(0);
     let compacted = foremost(members).map(Store::compact_revision);
     let end = newest.max(pins.last_revision);
     let others = [focus.revision, Some(end), compacted];
-    let wanted: Vec<i64> =
-        chosen.iter().chain(&pins.revisions).chain(others.iter().flatten()).copied().collect();
+    let wanted = chosen.iter().chain(&pins.revisions).chain(others.iter().flatten());
+    let wanted = Vec::from_iter(wanted.chain(telling).copied());
     let folded = fold_end(FIRST_CHANGE, end, capacity.revisions - 1, capacity.fold_step);
     columns_up_to(columns_after(FIRST_CHANGE, folded, end, &wanted, capacity.revisions), newest)
 }
 
-/// Returns the chosen key, the followed ones, those that changed last, and then the first of all.
-/// Of those that changed, the newest comes first, or the lowest if the order has to be steady.
-fn keys(
+/// Returns the wanted keys, those that changed last, and then the first of all.
+/// If they have to be steady, it doesn't matter which have changed.
+fn keys<'a>(
     members: &[Contents],
-    choice: &Choice,
-    pins: &Pins,
-    focus: &Focus,
+    wanted: impl Iterator<Item = &'a Bytes>,
     is_steady: bool,
 ) -> Vec<Bytes> {
     let Some(store) = foremost(members) else { return Vec::new() };
-    let mut recent = Vec::from_iter(newest_rows(store, RECENT).map(|row| row.kv.key));
-    if is_steady {
-        recent.order();
-    }
+    let recent = newest_rows(store, if is_steady { 0 } else { RECENT }).map(|row| row.kv.key);
     let first = store.key_indices().take(KEYS).map(|(key, _)| key.clone());
-    let wanted = pins.keys.iter().chain(&choice.key).chain(&focus.keys).cloned();
     let mut keys = Vec::new();
-    for key in wanted.chain(recent).chain(first) {
+    for key in wanted.cloned().chain(recent).chain(first) {
         if keys.len() < KEYS && !keys.contains(&key) {
             keys.push(key);
         }

@@ -185,7 +185,7 @@ impl Rows {
     ) -> Rows {
         let capacity =
             Capacity { indexes: columns, revisions: columns, fold_step: 1, has_one_key: true };
-        let mut rows = Rows::read_with(source, capacity, disks, |members, pins| {
+        let mut rows = Rows::read_with(source, capacity, 0, disks, |members, pins| {
             let ends = members
                 .iter()
                 .map(|it| exchange.compared(it.view.id).map_or(it.log().last(), |it| it.index));

@@ -113,7 +113,7 @@ fn member_button(words: Words, member: &MemberView, on: &Callback<Msg>) -> Html 
     html! {
         <button class="quiet member-menu" aria-haspopup="dialog" title={words.stage.actions(&member.id.to_string())}
             aria-label={format!("{} {state} {term}", member.id)} onclick={send(on, Msg::MemberMenu(Some(member.id)))}>
-            { symbol(&[body(member, circle, 0)], CIRCLE) }{ " " }
+            { symbol(&[body(member, circle)], CIRCLE) }{ " " }
             <b>{ state }</b>{ " " }
             <span>{ &term }</span>
             { icon::chevron() }

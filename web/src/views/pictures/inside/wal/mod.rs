@@ -6,6 +6,7 @@ mod segments;
 mod table;
 
 use super::{Drawing, layout::Heights};
+use crate::views::pictures::parts::style_of;
 use engine::base::Index;
 use model::{
     present::pictures::{
@@ -138,12 +139,13 @@ impl Drawing<'_> {
     }
 
     fn records(&self, wal: &Wal, from: Index, to: Index, rect: Rect) -> Element {
-        let style = if to > wal.synced { Style::Dashed } else { Style::Folded };
+        let style = if to > wal.synced { style_of(Safety::NotOnDisk) } else { Style::Folded };
         let text = if self.rows.omitted.indexes || self.rows.is_internal(from) && from == to {
             self.theme.fit([Text::literal("…")], rect.width())
         } else {
             self.painter.range(from as i64, to as i64, rect.width())
         };
-        self.theme.tile(self.id(Inner::Records { from }), &[text.tone(Tone::Muted)], style, rect)
+        let id = self.id(Inner::Records { from });
+        self.theme.tile(id, &[text.tone(Tone::Muted)], style, rect).classes("entry")
     }
 }

@@ -62,7 +62,7 @@ impl Drawing<'_> {
         };
 
         element.hue = Hue::Term(cell.term);
-        element.classes = if row.member.is_down() { "by-term down" } else { "by-term" }.into();
+        element.classes = if row.member.is_down() { "entry down" } else { "entry" }.into();
         if cell.safety == Safety::Committed {
             element.style = Style::Tinted;
         }

@@ -2,7 +2,7 @@
 //!
 //! `rows`, `closeups` and `programs` check that pictures are whole and agree with the engine, and `proofs` that
 //! each bet ends with its subject lit. `headline` tries every action, and `panels` renders the tools as HTML.
-//! `challenges` tries to cheat with the moves that the page offers.
+//! `challenges` tries to cheat with the moves that the page offers, and `motion` times the messages at Auto speed.
 
 mod render;
 #[path = "../model/tests/support/mod.rs"]
@@ -18,6 +18,7 @@ mod hands;
 mod headline;
 mod incident;
 mod lanes;
+mod motion;
 mod panels;
 mod programs;
 mod proofs;

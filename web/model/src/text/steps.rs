@@ -71,6 +71,8 @@ impl Words {
             Candidate { term, has_pre_votes: true } => text.could_win(member, term),
             Candidate { term, has_pre_votes: false } => text.candidate(member, term),
             Refused { candidate, vote } => self.of_refusal(candidate, vote),
+            Supported => text.supported(member),
+            Unelected { refusal } => text.unelected(member, &self.why_unelected(refusal)),
             Elected { .. } => text.elected(member),
             SteppedDown => text.stepped_down(member),
             Deposed { term, .. } => text.deposed(member, term),
@@ -129,6 +131,17 @@ impl Words {
     pub fn step_headline(self, step: &Step) -> String {
         let [_, headline, _] = self.of_step(step);
         headline
+    }
+
+    #[expect(clippy::wildcard_enum_match_arm, reason = "the voter's remark has the rarer reasons")]
+    fn why_unelected(self, refusal: Option<Vote>) -> String {
+        let Some(vote) = refusal else { return self.steps.unreached.into() };
+        match vote.reason {
+            Reason::VoteLease if !vote.backs_itself() => self.steps.too_early(vote.voter),
+            Reason::Longer | Reason::HigherLastTerm => self.steps.too_old(vote.voter),
+            Reason::HasVoted => self.steps.too_late(vote.voter),
+            _ => self.steps.unsupported(vote.voter),
+        }
     }
 
     /// Returns the same three for a vote that a candidate hasn't got.

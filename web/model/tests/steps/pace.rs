@@ -22,6 +22,8 @@ use model::{
 
 const LOOK_MS: f64 = 20.0;
 const MIN_HEADLINE_MS: f64 = 1500.0;
+/// Its requests travel, its verdict is read, and the next timer runs out.
+const FAILED_TRY_MS: f64 = 4000.0;
 
 /// Opens five members with a key. With seed 7, n4 leads.
 pub(super) fn cluster(seed: u64) -> Tab {
@@ -66,7 +68,7 @@ fn slowdown(tab: &mut Tab, line: &str) -> f64 {
 }
 
 #[test]
-fn a_new_leader_takes_under_15_seconds_and_a_first_answer_under_12() {
+fn a_new_leader_takes_under_13_seconds_besides_failed_tries_and_a_first_answer_under_12() {
     let mut slow = Vec::new();
     for seed in 1..=30 {
         let mut tab = cluster(seed);
@@ -78,7 +80,10 @@ fn a_new_leader_takes_under_15_seconds_and_a_first_answer_under_12() {
         }
         tab.type_line("crash leader");
         let waited = time_until(&mut tab, is_elected);
-        slow.extend((waited > 15_000.0).then_some((seed, waited)));
+        let steps = tab.state.lab.nearby_steps().of_action();
+        let failed = steps.iter().filter(|it| matches!(it.kind, StepKind::Unelected { .. }));
+        let limit = 13_000.0 + FAILED_TRY_MS * failed.count() as f64;
+        slow.extend((waited > limit).then_some((seed, waited)));
     }
     assert_eq!(slow, []);
 }
@@ -122,6 +127,22 @@ fn every_headline_stays_long_enough_to_be_read() {
         }
     }
     assert!(brief.is_empty(), "{}", brief.join("\n"));
+}
+
+#[test]
+fn a_restart_and_a_watch_spend_little_time_on_still_pictures() {
+    for seed in 1..=6 {
+        let mut tab = cluster(seed);
+        tab.type_line("watch pet --rev=2 --endpoints=n1");
+        time_until(&mut tab, |tab| headline(tab).contains("starts in the past"));
+        assert!(time_until(&mut tab, |tab| !headline(tab).contains("in the past")) < 1800.0);
+
+        let mut tab = cluster(seed);
+        tab.script("crash n1; run 5s; put pet dog");
+        tab.type_line("restart n1");
+        time_until(&mut tab, |tab| headline(tab).contains("its database"));
+        assert!(time_until(&mut tab, |tab| headline(tab).contains("WAL")) < 1800.0);
+    }
 }
 
 #[test]

@@ -21,7 +21,7 @@ use model::{
         Lab, newest,
         steps::{
             Discard, Rank, Step, StepKind, Zoom,
-            rounds::{Reason, RoundLog, Vote},
+            rounds::{Decision, Reason, RoundLog, Vote},
         },
         survey::{is_quorum, recent_acts},
     },
@@ -107,6 +107,7 @@ impl Evidence<'_> {
                 self.moment.event.client() == Some(client)
             }
             Violated(rule) => self.timeline.violations().iter().any(|it| it.property == rule),
+            Supported | Unelected { .. } => self.supports_try(step)?,
             // its process may end later in the same moment
             _ if server(world, member).is_none() => {
                 server(self.before, member).is_some()
@@ -327,6 +328,27 @@ impl Evidence<'_> {
         })
     }
 
+    /// Checks a majority against the answers so far, and a verdict against all that its round ever gets.
+    fn supports_try(&self, step: &Step) -> Option<bool> {
+        let world = self.timeline.world();
+        let voters = raft(world, step.member).map(|it| &it.tracker.config.voters);
+        let mut rounds = self.rounds.newest(step.moment).filter(|it| it.candidate == step.member);
+        if step.kind == StepKind::Supported {
+            let round = rounds.find(|it| it.votes.iter().any(|it| it.moment == step.moment))?;
+            let yeses = round
+                .votes
+                .iter()
+                .filter(|it| it.moment <= step.moment && it.reason.decision() == Decision::Yes);
+            let backers = Vec::from_iter(yeses.map(|it| it.voter).chain([step.member]));
+            let has_said_yes = |id| backers.iter().any(|it| world.member_at(*it) == id);
+            return Some(voters.is_none_or(|voters| is_quorum(voters, has_said_yes)));
+        }
+
+        let round = rounds.next()?;
+        let has_said_yes = |id| round.counted.iter().any(|it| it.1 == id);
+        Some(voters.is_none_or(|voters| !is_quorum(voters, has_said_yes)))
+    }
+
     /// Returns what has happened in the moment without getting its step.
     fn untold(&self, steps: &[Step]) -> Vec<String> {
         let world = self.timeline.world();
@@ -438,7 +460,7 @@ fn every_step_is_true_and_no_leader_conflict_or_answer_goes_untold() {
     }
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
     kinds.remove("Violated");
-    assert_eq!(kinds.len(), 63, "every kind but `Started` and `Violated` has come up: {kinds:?}");
+    assert_eq!(kinds.len(), 65, "every kind but `Started` and `Violated` has come up: {kinds:?}");
 }
 
 #[test]
@@ -491,7 +513,7 @@ fn stepping_gets_past_a_restart_that_another_action_follows_at_once() {
 #[test]
 fn what_only_repeats_itself_is_one_step() {
     for (lines, expected) in [
-        ("isolate n1; run 30s", "isolate, heartbeats lost, timers run, pre-vote"),
+        ("isolate n1; run 30s", "isolate, heartbeats lost, timers run, pre-vote, n1 fails"),
         ("load 50/s put --keys=2 --for=1s; run 1s", "load, answer"),
         ("run 30s", "start, pre-vote, vote, n4 leads"),
     ] {

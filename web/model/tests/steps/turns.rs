@@ -25,7 +25,7 @@ const MIN_SEEN_MS: f64 = 480.0;
 const CAPACITY: Capacity = Capacity { indexes: 6, revisions: 6, fold_step: 1, has_one_key: true };
 
 /// Reads the picture with one member opened.
-fn rows(tab: &Tab, member: MachineId) -> Rows {
+pub(super) fn rows(tab: &Tab, member: MachineId) -> Rows {
     let (lab, frame) = (&tab.state.lab, frame(tab.state.lab.timeline()));
     let opened = Some(Opened { member, story: None, prefers_cards: false });
     let source = Source { lab: Some(lab), opened, ..Source::new(lab.timeline(), &frame) };
@@ -41,7 +41,7 @@ fn looks(
 ) -> Vec<String> {
     tab.type_line(line);
     let mut seen: Vec<(String, f64)> = Vec::new();
-    for _ in 0..900 {
+    for _ in 0..1100 {
         let rows = rows(tab, MachineId(member));
         let now = look(&rows, rows.row(MachineId(member)).expect("it has a row"));
         match seen.last_mut() {
@@ -130,6 +130,48 @@ fn each_member_strikes_its_entry_out_before_it_replaces_it() {
         };
         let seen = looks(&mut tab, "heal", member, look);
         assert_eq!(seen[..3], ["None 13 cat", "Some(14) 13 cat", "None 15 cat"]);
+    }
+}
+
+#[test]
+fn the_reason_for_a_read_and_for_a_lost_entry_stays_at_the_end() {
+    for seed in 1..=6 {
+        let mut tab = cluster(seed);
+        let leader = tab.state.lab.timeline().world().leader().expect("a leader");
+        let last_remark = |tab: &mut Tab, line| {
+            tab.type_line(line);
+            tab.wait(20_000.0);
+            Some(Words::EN.ring.remark(rows(tab, leader).row(leader)?.remark?).to_string())
+        };
+        let read = format!("get pet --endpoints={leader}");
+        assert_eq!(last_remark(&mut tab, &read), Some("so it reads".to_string()));
+
+        tab.script(&format!("isolate {leader}; request c2 put pet fox --endpoints={leader}"));
+        tab.script("run 6s");
+        assert_eq!(last_remark(&mut tab, "heal"), Some("the lost entry wasn’t committed".into()));
+    }
+}
+
+#[test]
+fn followers_compact_together() {
+    for seed in 1..=6 {
+        let mut tab = cluster(seed);
+        let leader = tab.state.lab.timeline().world().leader().expect("a leader");
+        let asked = if leader == MachineId(1) { "n2" } else { "n1" };
+        tab.script("put pet dog; run 300ms");
+        tab.type_line(&format!("compaction 3 --endpoints={asked}"));
+
+        let mut apart_ms = 0.0;
+        for _ in 0..750 {
+            let followers =
+                tab.state.lab.timeline().world().machines().filter(|it| it.id != leader);
+            let stores = followers.flat_map(|it| &it.server).map(|it| it.store());
+            if (1..4).contains(&stores.filter(|it| it.compact_revision() == 3).count()) {
+                apart_ms += LOOK_MS;
+            }
+            tab.wait(LOOK_MS);
+        }
+        assert!(apart_ms <= 200.0, "seed {seed}: {apart_ms} ms");
     }
 }
 

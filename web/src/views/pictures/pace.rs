@@ -7,10 +7,14 @@ use crate::{
 use engine::sim::MomentId;
 use model::{
     present::{headline::Subject, pictures::rows::is_flood},
-    scene::{Element, ElementKind, Inner, Pace, Rect, Scene},
+    scene::{Element, ElementKind, Flight, Inner, Pace, Rect, Scene},
     state::{
         State,
-        lab::{Lab, clock::pace::Motion, steps::StepKind},
+        lab::{
+            Lab,
+            clock::pace::Motion,
+            steps::{StepKind, shown_trip},
+        },
         ui::{Sight, level::Level},
     },
     text::Words,
@@ -151,6 +155,12 @@ impl Pacer {
             spotlight::add(words, &mut scene, session, lab.timeline().world());
         }
         spotlight::mark(words, &mut scene, &self.subjects, lab.timeline().world());
+        // in the lanes, a message's place is its time
+        if matches!(ui.level, Level::Cluster | Level::Rows | Level::Member)
+            && lab.clock.playback.motion().is_slow()
+        {
+            keep_clear_of_holds(&mut scene, lab);
+        }
         let place = Place {
             record_id: lab.record_id,
             moment: lab.timeline().cursor(),
@@ -215,6 +225,27 @@ impl Pacer {
         let elements: Vec<Element> = circles.collect();
         (!elements.is_empty()).then(|| Rc::new(Scene { elements, ..Scene::default() }))
     }
+}
+
+/// Lets each message travel before the clock holds or afterwards, so that none hangs on its way.
+fn keep_clear_of_holds(scene: &mut Scene, lab: &Lab) {
+    let (holds, now) = (lab.nearby_steps().holds(), lab.timeline().now());
+    let is_hidden = |sent, due| {
+        let trip = shown_trip(&holds, sent..due);
+        now < trip.start || (trip.end..due).contains(&now)
+    };
+    scene.elements.retain_mut(|element| {
+        if let ElementKind::Track(id) = element.id.kind {
+            let mut packets = lab.timeline().world().packets();
+            return !packets.any(|it| it.id == id && is_hidden(it.sent, it.due));
+        }
+        let Some(Flight { way, sent, due }) = element.flight().cloned() else { return true };
+        let trip = shown_trip(&holds, sent..due);
+        if trip != (sent..due) {
+            *element = element.clone().flying(Flight { way, sent: trip.start, due: trip.end }, now);
+        }
+        !is_hidden(sent, due)
+    });
 }
 
 /// How long it may take until the stage has been measured again.

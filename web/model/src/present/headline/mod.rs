@@ -348,8 +348,13 @@ impl Situation<'_> {
             | StepKind::LeasesRestarted => {
                 return Some((None, self.tell(step, state)?));
             }
-            StepKind::Refused { .. } if matches!(state, Headline::SplitVote(_)) => {
-                return Some(self.newest(state.clone()));
+            StepKind::Refused { .. } | StepKind::Unelected { .. }
+                if matches!(state, Headline::SplitVote(_)) =>
+            {
+                // the split says more than the fault that has led to it, unless you've caused it
+                let (outcome, _) = self.newest(state.clone());
+                let campaign = outcome.filter(|it| matches!(it.report, Report::Campaign(..)));
+                return Some((campaign, state.clone()));
             }
             StepKind::Dropped { index } => return Some((None, self.dropped(step, index)?)),
             _ => return None,

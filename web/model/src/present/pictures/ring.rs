@@ -153,14 +153,17 @@ fn of_raft_message(
 
     let phrase = match view.class {
         // once a majority has answered, a late yes would seem to go uncounted
-        _ if view.class.is_answer() && !message.reject && rows.narration.is_spare(view.sent) => {
-            return None;
-        }
-        Class::PreVote if matches!(view.from, Peer::Member(from) if rows.narration.is_rival(from)) =>
+        _ if view.class.is_answer()
+            && !message.reject
+            && rows.narration.is_spare(to, view.sent) =>
         {
             return None;
         }
-        Class::PreVoteAnswer if rows.narration.is_rival(to) => return None,
+        Class::PreVote if matches!(view.from, Peer::Member(from) if rows.narration.is_bystander(from)) =>
+        {
+            return None;
+        }
+        Class::PreVoteAnswer if rows.narration.is_bystander(to) => return None,
         Class::PreVote => Phrase::PreVote,
         Class::Vote => Phrase::Vote,
         Class::PreVoteAnswer | Class::VoteAnswer if message.reject => Phrase::No,

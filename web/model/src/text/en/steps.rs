@@ -152,6 +152,17 @@ words! {
             "{member} ignores {candidate}, because it still counts on the leader.",
             "It only considers a candidate after a whole election timeout without a leader. \
              That’s the vote lease."];
+        supported(member: MachineId): [
+            "{member} asks too", "{member} has asked too, and a majority says yes.",
+            "Several members can try at the same time. It only counts an answer that reaches it."];
+        unelected(member: MachineId, reason: &str): [
+            "{member} fails", "{member} gets no majority. {reason}",
+            "If it hears from no leader, it tries again when its election timer runs out."];
+        unreached: "It reaches too few voters.";
+        too_early(voter: MachineId): "{voter} still counts on the leader.";
+        too_old(voter: MachineId): "{voter}’s log is newer.";
+        too_late(voter: MachineId): "{voter} has already voted.";
+        unsupported(voter: MachineId): "{voter} doesn’t support it.";
         elected(member: MachineId): [
             "{member} leads", "{member} is the new leader.",
             "A majority voted for it."];

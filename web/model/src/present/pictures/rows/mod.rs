@@ -512,7 +512,7 @@ fn tally_at(
     let is_leader = raft.role == raft::Role::Leader;
     let is_new = is_leader && raft.raft_log.term_or_zero(raft.raft_log.committed) < raft.term;
     let votes = if is_new { won(false) } else { Tally::of_candidate(world, member) };
-    let votes = votes.filter(|it| it.topic != Topic::PreVotes || !narration.is_rival(member));
+    let votes = votes.filter(|it| it.topic != Topic::PreVotes || !narration.is_bystander(member));
 
     let own = request.and_then(|request| request.tally.clone()).filter(|it| it.member == member);
     match (votes, own) {

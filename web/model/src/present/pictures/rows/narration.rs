@@ -5,7 +5,7 @@ use crate::state::lab::{
     Lab,
     clock::pace::Motion,
     steps::{
-        Step, StepKind, Turn,
+        Rank, Step, StepKind, Turn,
         rounds::{Reason, Vote},
     },
 };
@@ -18,6 +18,8 @@ use engine::{
 
 /// A shorter wait is over before its sign could be read.
 const MIN_SIGNED_WAIT: Time = Time::from_ms(300);
+/// A refusal that is older than this at a verdict belongs to an earlier try.
+const ONE_TRY: Time = Time::from_ms(500);
 const OVERDUE_TICKS: u32 = 3;
 
 #[derive(Clone, Default, PartialEq, Eq, Debug)]
@@ -32,6 +34,9 @@ pub struct Narration {
     is_counting: bool,
     /// The steps of the last action, up to the playhead.
     past: Vec<Step>,
+    contenders: Vec<MachineId>,
+    /// A rule is broken, so even a committed entry may be lost.
+    is_broken: bool,
 }
 
 /// A few words at a member.
@@ -52,6 +57,8 @@ pub enum Remark {
     NoHeartbeat,
     AsksFirst,
     RealVote,
+    Unelected,
+    GivesWay,
     NewerLog,
     HasVoted,
     HasLeader,
@@ -64,6 +71,7 @@ pub enum Remark {
     LacksEntries,
     LogDiffers,
     Replaced,
+    Uncommitted,
     CaughtUp,
     HasSnapshot,
     Committed,
@@ -94,6 +102,8 @@ impl Narration {
             wait: wait.filter(|span| *span >= MIN_SIGNED_WAIT),
             step,
             past: past.cloned().collect(),
+            contenders: nearby.contenders(),
+            is_broken: !lab.timeline().violations().is_empty(),
         }
     }
 
@@ -113,16 +123,8 @@ impl Narration {
         }
 
         let own = self.past.iter().filter(|step| step.member == member);
-        // a campaign and its refusals are one step, and a voter's own timer may run out meanwhile
-        let current = own.clone().rfind(|step| {
-            self.step.as_ref().is_some_and(|it| {
-                step.moment >= it.moment
-                    && (it.kind.is_like(&step.kind)
-                        || matches!(step.kind, StepKind::PreVote | StepKind::Refused { .. })
-                            && it.kind.is_unrest())
-            })
-        });
-        if let Some(remark) = current.and_then(Remark::of) {
+        let current = own.clone().rfind(|it| self.is_part_of_step(it));
+        if let Some(remark) = current.and_then(|it| self.remark_after_turns(it)) {
             return Some(remark);
         }
 
@@ -133,8 +135,39 @@ impl Narration {
         let since_campaign = own
             .rev()
             .take_while(|it| !matches!(it.kind, StepKind::Candidate { .. } | StepKind::Crashed));
-        let lasting = since_campaign.filter_map(Remark::of).filter(|it| it.lasts());
-        lasting.min_by_key(|remark| *remark != Remark::Replaced)
+        let remarks = since_campaign.filter_map(|it| self.remark_after_turns(it));
+        let lasting =
+            remarks.filter(|it| it.lasts() || *it == Remark::UpToDate && self.ends_with_answer());
+        lasting.min_by_key(|remark| !matches!(remark, Remark::Replaced | Remark::Uncommitted))
+    }
+
+    /// Returns true if the headline's step includes another one.
+    fn is_part_of_step(&self, step: &Step) -> bool {
+        let Some(told) = &self.step else { return false };
+        if step.moment < told.moment {
+            // a verdict keeps the refusals that have led to it
+            return matches!(told.kind, StepKind::Unelected { .. })
+                && matches!(step.kind, StepKind::Refused { candidate, .. } if candidate == told.member)
+                && told.at.since(step.at) < ONE_TRY;
+        }
+        // the headline follows one contender, and the picture shows all
+        told.kind.is_like(&step.kind) || told.kind.is_unrest() && step.contender().is_some()
+    }
+
+    /// The turns show that an entry is replaced. Afterwards, its member says why it could be.
+    fn remark_after_turns(&self, step: &Step) -> Option<Remark> {
+        let remark = Remark::of(step)?;
+        Some(if remark == Remark::Replaced && !self.is_broken {
+            Remark::Uncommitted
+        } else {
+            remark
+        })
+    }
+
+    /// Returns true if nothing has happened since the last request got its answer.
+    fn ends_with_answer(&self) -> bool {
+        let last = self.past.iter().rfind(|it| it.rank == Rank::Main);
+        last.is_some_and(|it| matches!(it.kind, StepKind::Answered { .. }))
     }
 
     /// Returns what an election means for a member that the step isn't about.
@@ -144,6 +177,13 @@ impl Narration {
         if let StepKind::Elected { term, .. } = *step {
             let is_deposed = raft.role == Role::Leader && raft.term < term;
             return (is_deposed && !self.is_counting).then_some(Remark::Unaware);
+        }
+
+        if matches!(*step, StepKind::Candidate { term, .. } if term == raft.term)
+            && raft.role == Role::Follower
+            && self.contenders.contains(&member)
+        {
+            return Some(Remark::GivesWay);
         }
 
         if self.wait.is_some()
@@ -162,16 +202,10 @@ impl Narration {
         (*step == StepKind::PreVote && has_ignored && has_waited).then_some(Remark::HasWaited)
     }
 
-    /// Returns true if a member's pre-vote is beside the point, because the step is about something else.
-    pub fn is_rival(&self, member: MachineId) -> bool {
-        self.step.as_ref().is_some_and(|step| {
-            let is_refused =
-                matches!(step.kind, StepKind::Refused { candidate, .. } if candidate == member);
-            let campaigns = step.member == member
-                && (matches!(step.kind, StepKind::PreVote | StepKind::Candidate { .. })
-                    || step.kind.command().is_some());
-            !is_refused && !campaigns
-        })
+    /// Returns true if a member's pre-vote is beside the point: it has had its verdict, or the step
+    /// isn't about an election.
+    pub fn is_bystander(&self, member: MachineId) -> bool {
+        self.step.is_some() && !self.contenders.contains(&member)
     }
 
     /// Returns true if a member has only just heard from the leader again.
@@ -203,9 +237,10 @@ impl Narration {
     }
 
     /// Returns true if an answer that was sent at this time comes too late to matter for the step's tally.
-    pub fn is_spare(&self, sent: Time) -> bool {
+    pub fn is_spare(&self, to: MachineId, sent: Time) -> bool {
         let is_decided = |step: &Step| step.turns.contains(&Turn::Tally) && sent < step.at;
-        self.is_slow && self.step.as_ref().is_some_and(is_decided)
+        let is_rival = |step: &Step| step.member != to && self.contenders.contains(&to);
+        self.is_slow && self.step.as_ref().is_some_and(|it| is_decided(it) && !is_rival(it))
     }
 
     /// Returns true while your request is on its way, or its connection is.
@@ -244,6 +279,7 @@ impl Remark {
             StepKind::PreVote => Remark::AsksFirst,
             StepKind::Candidate { has_pre_votes: true, .. } => Remark::RealVote,
             StepKind::Refused { vote, .. } => Remark::of_refusal(vote),
+            StepKind::Unelected { .. } => Remark::Unelected,
             StepKind::SteppedDown => Remark::NoMajority,
             StepKind::Deposed { .. } => Remark::HigherTerm,
             StepKind::Follows { .. } => Remark::HearsLeader,
@@ -293,6 +329,7 @@ impl Remark {
                 | NoMajority
                 | HigherTerm
                 | Replaced
+                | Uncommitted
                 | CaughtUp
                 | HasSnapshot
         )
@@ -333,6 +370,8 @@ impl Remark {
                 | LacksEntries
                 | LogDiffers
                 | Replaced
+                | Uncommitted
+                | Unelected
                 | Discards
                 | LeaseExpired
         )

@@ -26,6 +26,8 @@ const STORE: [Facet; 7] = [
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Reveal {
     pub step: Step,
+    /// The step's member, and those at which the same happens together with it.
+    members: Vec<MachineId>,
     /// The time of its moment.
     pub began: Time,
     /// `None` at a step that only waits for the later ones of its moment.
@@ -38,9 +40,9 @@ impl Reveal {
     /// Without `is_narrated`, no sentence would say why a restarted member still lacks its log.
     pub(super) fn new(lab: &Lab, is_narrated: bool) -> Option<Reveal> {
         let nearby = lab.nearby_steps();
-        let held = nearby.turn().filter(|_| lab.clock.playback.motion() == Motion::Hold);
-        let step = held.map(|(step, _)| step).or(lab.told_step())?;
-        let turn = held.map(|(_, turn)| turn);
+        let hold = if lab.clock.playback.motion() == Motion::Hold { nearby.hold() } else { None };
+        let step = hold.as_ref().map(|it| it.step).or(lab.told_step())?;
+        let turn = hold.as_ref().map(|it| it.turn(lab.timeline().now()));
 
         let mut pending = Vec::new();
         if turn.is_some_and(|turn| turn < Turn::Log) {
@@ -56,10 +58,15 @@ impl Reveal {
         let began = lab.timeline().moment(step.moment)?.at;
         (turn.is_some() || !pending.is_empty()).then(|| Reveal {
             step: step.clone(),
+            members: hold.map_or_else(|| vec![step.member], |it| it.members),
             began,
             turn,
             pending,
         })
+    }
+
+    pub fn is_about(&self, member: MachineId) -> bool {
+        self.members.contains(&member)
     }
 
     pub fn is_recovery(&self) -> bool {
@@ -68,7 +75,7 @@ impl Reveal {
 
     /// Returns true if a member that has restarted has yet to read this from its disk.
     pub fn is_unread(&self, member: MachineId, facet: Facet) -> bool {
-        self.is_recovery() && self.step.member == member && self.pending.contains(&facet)
+        self.is_recovery() && self.is_about(member) && self.pending.contains(&facet)
     }
 
     /// Returns the first entry that is struck out.

@@ -5,10 +5,7 @@
 //! step ─ its turns ─ slow motion ─ wait ─ lead-in ─ arrival ─ next step
 //! ```
 
-use crate::state::lab::steps::{
-    Rank, Step, StepKind, Turn,
-    rounds::{Reason, Vote},
-};
+use crate::state::lab::steps::{Hold, Rank, Step, StepKind, Turn, Zoom};
 use engine::{base::Time, lab::insight::story};
 
 /// Virtual milliseconds in a real one, while there's no step to show.
@@ -19,25 +16,31 @@ const SLOWDOWN: f64 = 55.0;
 const BRIEF_MS: f64 = 1550.0;
 const MESSAGE_MS: f64 = 1000.0;
 const ROUND_TRIP_MS: f64 = 2300.0;
-const CLIENT_WAY_MS: f64 = 700.0;
+pub(super) const CLIENT_WAY_MS: f64 = 900.0;
 /// A question to all goes this much slower, within these limits, so that it's seen for over a second.
 const QUESTION_SLOWDOWN: f64 = 62.0;
 const MIN_QUESTION_MS: f64 = 1300.0;
 const MAX_QUESTION_MS: f64 = 1800.0;
 /// Its answers can be quick, because the clock then holds for the last one.
 const ANSWER_MS: f64 = 650.0;
-const VOTE_MS: f64 = 500.0;
+/// Not so the votes, because each one decides who leads.
+pub(super) const VOTE_MS: f64 = 1050.0;
 const LONG_MS: f64 = 4500.0;
 /// Of an action's time, the picture gets this much to make room.
 const ROOM_MS: f64 = 550.0;
 /// Meanwhile, at least this part of the step passes.
 const ROOM_PART: u64 = 50;
 /// The clock holds for each turn of a step. What the last of several has changed stays, so that's shorter.
-const TURN_MS: f64 = 1100.0;
+const TURN_MS: f64 = 1000.0;
 const LAST_TURN_MS: f64 = 550.0;
+/// With the time after it, a verdict stays for two seconds at least.
+const VERDICT_MS: f64 = 1700.0;
+/// The time in which nothing is to be seen passes at once: between the members of one hold, and
+/// before the first message to a restarted member.
+const BLINK_MS: f64 = 40.0;
 /// It also holds just before the message that completes a tally.
 const ARRIVAL_MS: f64 = 500.0;
-/// What comes from the disk first gets its room, and then travels.
+/// Inside a member, what comes from the disk first gets its room, and then travels.
 const LOAD_MS: f64 = 1900.0;
 /// While the clock holds, only this much time passes.
 const INSTANT: Time = Time(1);
@@ -51,6 +54,7 @@ const NEAR: Time = Time::from_ms(150);
 const NEAR_ACTION: Time = Time::from_ms(260);
 /// The way of a message between members, and from a client.
 const ONE_WAY: Time = Time::from_ms(20);
+const LONGEST_WAY: Time = Time::from_ms(25);
 const CLIENT_WAY: Time = Time::from_ms(10);
 /// Before a wait, a step's messages get this long to go there and back.
 const AFTERMATH: Time = Time::from_ms(45);
@@ -94,9 +98,20 @@ impl Motion {
 impl Leg {
     pub const USUAL: Leg = Leg { until: None, rate: USUAL_RATE, motion: Motion::Usual };
 
-    /// Holds the clock for one turn of a step.
-    pub(super) fn of_turn(step: &Step, turn: Turn, now: Time) -> Leg {
-        Leg::hold(now, turn_ms(step, turn))
+    /// Holds the clock for one turn, once all of its members have got there.
+    pub(super) fn of_turn(hold: &Hold, zoom: Zoom, now: Time) -> Leg {
+        if now < hold.gathered {
+            let rate = millis(hold.gathered.since(hold.step.at)) / BLINK_MS;
+            return Leg { until: Some(hold.gathered), rate, motion: Motion::Hold };
+        }
+        let turn = hold.turn(now);
+        let is_still = turn == Turn::Load && zoom == Zoom::Cluster;
+        Leg::hold(now, if is_still { BRIEF_MS } else { turn_ms(hold.step, turn) })
+    }
+
+    /// Slows down so that a span takes at least this long.
+    pub(super) fn at_least(self, span: Time, real_ms: f64) -> Leg {
+        Leg { rate: self.rate.min(millis(span) / real_ms), ..self }
     }
 
     /// Holds the clock just before a moment that completes a tally, or else ends this leg there.
@@ -136,8 +151,9 @@ pub struct Cue {
 enum CueKind {
     /// They take between the first and the second number of real milliseconds.
     Messages(f64, f64),
-    /// The picture changes at once, and then nothing matters until the last message, which takes so long.
-    Change(Time),
+    /// The picture gets so many real milliseconds to change, and then nothing matters until the last
+    /// message, which takes so long.
+    Change(f64, Time),
     /// A member asks all others, and their answers take this many real milliseconds.
     Question(f64),
     Timers,
@@ -165,23 +181,26 @@ impl Cue {
     pub fn of(step: &Step) -> Cue {
         use StepKind::*;
         let kind = match step.kind {
-            Started { .. }
-            | Silence { .. }
-            | SteppedDown
-            | Refused { vote: Vote { reason: Reason::VoteLease, .. }, .. } => CueKind::Timers,
-            Request(_) => CueKind::Change(CLIENT_WAY),
-            HeartbeatLost | Received { .. } | Forwarded | AsksReadIndex => {
-                CueKind::Messages(BRIEF_MS, BRIEF_MS)
-            }
+            Started { .. } | Silence { .. } | SteppedDown => CueKind::Timers,
+            Request(_) => CueKind::Change(ROOM_MS, CLIENT_WAY),
+            // their time is in their turn
+            Refused { .. } | Unelected { .. } => CueKind::Messages(MIN_WAIT_MS, MIN_WAIT_MS),
+            HeartbeatLost
+            | Supported
+            | Unsynced { .. }
+            | Notified { .. }
+            | Received { .. }
+            | Forwarded
+            | AsksReadIndex => CueKind::Messages(BRIEF_MS, BRIEF_MS),
             PreVote | Candidate { .. } => CueKind::Question(VOTE_MS),
             Appended { .. } => CueKind::Question(ANSWER_MS),
             Confirming { .. } => CueKind::Question(MIN_QUESTION_MS),
-            Follows { .. } | Mismatch { .. } => CueKind::Messages(2.0 * BRIEF_MS, 2.0 * BRIEF_MS),
-            Notified { .. } => CueKind::Messages(ROUND_TRIP_MS, ROUND_TRIP_MS),
-            Proposed | Defragmenting => CueKind::Messages(2.0 * BRIEF_MS, 2.0 * BRIEF_MS),
+            Follows { .. } | Mismatch { .. } | Proposed | Defragmenting => {
+                CueKind::Messages(2.0 * BRIEF_MS, 2.0 * BRIEF_MS)
+            }
             Answered { .. } | Failed { .. } => CueKind::Messages(2.0 * BRIEF_MS, LONG_MS),
-            _ if step.rank == Rank::Action => CueKind::Change(ONE_WAY),
-            _ if step.kind.is_recovery() => CueKind::Messages(MIN_WAIT_MS, MESSAGE_MS),
+            _ if step.rank == Rank::Action => CueKind::Change(ROOM_MS, ONE_WAY),
+            _ if step.kind.is_recovery() => CueKind::Change(BLINK_MS, ONE_WAY),
             // the way to the client is short, and the answer stays at its member
             Applied { .. } => CueKind::Messages(CLIENT_WAY_MS, ROUND_TRIP_MS),
             // its headline has been read during the turns
@@ -195,6 +214,10 @@ impl Cue {
 fn turn_ms(step: &Step, turn: Turn) -> f64 {
     if turn == Turn::Load {
         LOAD_MS
+    } else if let StepKind::Unelected { .. } = step.kind {
+        VERDICT_MS
+    } else if turn == Turn::Verdict {
+        BRIEF_MS
     } else if step.turns.len() > 1 && step.turns.last() == Some(&turn) && turn != Turn::Compare {
         LAST_TURN_MS
     } else {
@@ -209,7 +232,7 @@ pub fn leg(step: Cue, next: Option<Time>, may_hurry: bool, now: Time) -> Leg {
         rate: millis(to.since(from)) / real_ms,
         motion,
     };
-    let reach = if matches!(step.kind, CueKind::Change(_)) { NEAR_ACTION } else { NEAR };
+    let reach = if matches!(step.kind, CueKind::Change(..)) { NEAR_ACTION } else { NEAR };
     let near = next.filter(|next| next.since(step.at) <= reach);
     let hurries_to = if may_hurry && near.is_none() { next } else { None };
     let is_all_wait = step.kind == CueKind::Timers && hurries_to.is_some();
@@ -223,12 +246,12 @@ pub fn leg(step: Cue, next: Option<Time>, may_hurry: bool, now: Time) -> Leg {
                 (step.at, 0.0, (millis(span) * SLOWDOWN).clamp(min, max))
             }
             // after an action, the picture first makes room, and only the last message is seen to travel
-            CueKind::Change(way) if span.us() >= ROOM_PART => (
+            CueKind::Change(room_ms, way) if span.us() >= ROOM_PART => (
                 end.since(way).max(step.at + Time(span.us() / ROOM_PART)),
-                ROOM_MS,
+                room_ms,
                 BRIEF_MS - ROOM_MS,
             ),
-            CueKind::Question(answer_ms) if span > ONE_WAY => {
+            CueKind::Question(answer_ms) if span > LONGEST_WAY => {
                 let way = Time(span.us() / 2);
                 let way_ms =
                     (millis(way) * QUESTION_SLOWDOWN).clamp(MIN_QUESTION_MS, MAX_QUESTION_MS);
@@ -236,7 +259,9 @@ pub fn leg(step: Cue, next: Option<Time>, may_hurry: bool, now: Time) -> Leg {
                 let back_ms = if near.is_some() { answer_ms } else { BRIEF_MS - MIN_QUESTION_MS };
                 (step.at + way, way_ms, back_ms)
             }
-            CueKind::Change(_) | CueKind::Question(_) | CueKind::Timers => (step.at, 0.0, BRIEF_MS),
+            CueKind::Change(..) | CueKind::Question(_) | CueKind::Timers => {
+                (step.at, 0.0, BRIEF_MS)
+            }
         };
         return if now < split {
             stretch(step.at, split, first_ms, Motion::Slow)

@@ -7,12 +7,17 @@ use super::{
 };
 use crate::state::{
     lab::{
-        steps::{NearbySteps, Rank, Step, StepKind, Turn, Zoom},
+        steps::{NearbySteps, Rank, Step, StepKind, Turn, Zoom, shown_trip},
         survey::recent_acts,
     },
     ui::level::Part,
 };
-use engine::{base::Time, sim::Action};
+use engine::{
+    base::{MachineId, Time},
+    etcd::raft::{MessageType, Role},
+    lab::script::TERMINAL,
+    sim::{Action, Body, Packet, Peer, World},
+};
 
 /// What happens later than this isn't taken for the consequence of an action.
 const CONSEQUENCES: Time = Time::from_ms(10_000);
@@ -35,7 +40,7 @@ impl Clock {
         } else if let Some(leg) = self.hurried_leg(nearby) {
             Some(leg)
         } else if self.playback.is_auto() {
-            Some(with_holds(self.auto_leg(nearby), nearby, |_| true))
+            Some(with_holds(with_messages(self.auto_leg(nearby), nearby), nearby, |_| true))
         } else {
             None
         };
@@ -175,6 +180,42 @@ impl Clock {
     }
 }
 
+/// Keeps slow motion slow enough to follow each vote and your answer. A step's own time can't do
+/// that, because a rival's votes and an answer may set out anywhere in it.
+fn with_messages(mut leg: Leg, nearby: NearbySteps) -> Leg {
+    if leg.motion != Motion::Slow || nearby.zoom != Zoom::Cluster {
+        return leg;
+    }
+    let (world, holds, contenders) = (nearby.timeline.world(), nearby.holds(), nearby.contenders());
+    for packet in world.packets() {
+        let is_answer =
+            packet.to == Peer::Client(TERMINAL) && matches!(packet.body, Body::Reply { .. });
+        let is_vote = candidate(world, packet).is_some_and(|it| contenders.contains(&it));
+        let trip = shown_trip(&holds, packet.sent..packet.due);
+        if (is_answer || is_vote) && trip.contains(&nearby.timeline.now()) {
+            let real_ms = if is_vote { pace::VOTE_MS } else { pace::CLIENT_WAY_MS };
+            leg = leg.at_least(trip.end.since(trip.start), real_ms);
+        }
+    }
+    leg
+}
+
+/// Returns the member that asks for a vote with a packet or gets its answer, while it's still counting.
+#[expect(clippy::wildcard_enum_match_arm, reason = "no other message is part of an election")]
+fn candidate(world: &World, packet: &Packet) -> Option<MachineId> {
+    let Body::Raft(message) = &packet.body else { return None };
+    let (Peer::Member(member), role) = (match message.msg_type {
+        MessageType::PreVote => (packet.from, Role::PreCandidate),
+        MessageType::PreVoteResp => (packet.to, Role::PreCandidate),
+        MessageType::Vote => (packet.from, Role::Candidate),
+        MessageType::VoteResp => (packet.to, Role::Candidate),
+        _ => return None,
+    }) else {
+        return None;
+    };
+    (world.machine(member)?.server.as_ref()?.raft().raft.role == role).then_some(member)
+}
+
 /// Lets slow motion hold at the deciding moments of the steps that get their time.
 fn with_holds(leg: Leg, nearby: NearbySteps, is_played: impl Fn(&Step) -> bool) -> Leg {
     let now = nearby.timeline.now();
@@ -182,8 +223,8 @@ fn with_holds(leg: Leg, nearby: NearbySteps, is_played: impl Fn(&Step) -> bool) 
     if !leg.motion.is_slow() || nearby.zoom == Zoom::Clients {
         return leg;
     }
-    if let Some((step, turn)) = nearby.turn().filter(|(step, _)| is_played(step)) {
-        return Leg::of_turn(step, turn, now);
+    if let Some(hold) = nearby.hold().filter(|it| is_played(it.step)) {
+        return Leg::of_turn(&hold, nearby.zoom, now);
     }
 
     match nearby.next() {

@@ -1,6 +1,9 @@
 //! Moves a run's playhead: playing, pausing and going back.
 
-use super::playback::{PauseWhen, Playhead, SPEEDS};
+use super::{
+    pace::Motion,
+    playback::{PauseWhen, Playhead, SPEEDS},
+};
 use crate::state::lab::{Lab, steps::StepKind, terminal::scrollback::LineKind};
 use engine::{
     base::Time,
@@ -78,7 +81,10 @@ impl Lab {
                 return false;
             }
 
-            if self.clock.playback.leg.is_some() && !self.steps.at(cursor).is_empty() {
+            // in slow motion, any moment may send a message that needs its time
+            if self.clock.playback.motion() == Motion::Slow
+                || self.clock.playback.leg.is_some() && !self.steps.at(cursor).is_empty()
+            {
                 let rate = self.clock.playback.rate();
                 self.plan_leg();
                 if self.clock.playback.rate() != rate {
@@ -106,7 +112,13 @@ impl Lab {
     /// Lets the next moment pass if it's due by then. The turns of a step show the world before it.
     fn step_towards(&mut self, target: Time) -> bool {
         let is_due = self.timeline.next_at().is_some_and(|due| due <= target);
-        if is_due && self.clock.playback.motion().is_slow() && self.nearby_steps().is_before_turns()
+        let nearby = self.nearby_steps();
+        // a hold of several members needs the world before the first one
+        let is_gathering = || nearby.hold().is_some_and(|it| self.timeline.now() < it.gathered);
+        if is_due
+            && self.clock.playback.motion().is_slow()
+            && nearby.is_before_turns()
+            && !is_gathering()
         {
             self.steps.keep_world(&self.timeline);
         }

@@ -92,6 +92,13 @@ pub enum StepKind {
         candidate: MachineId,
         vote: Vote,
     },
+    /// It began its try during that of another member, and a majority has now said yes.
+    Supported,
+    /// The voters that are left to it are no majority. There's no refusal if lost messages alone
+    /// have decided that.
+    Unelected {
+        refusal: Option<Vote>,
+    },
     Elected {
         term: Term,
     },
@@ -228,11 +235,15 @@ pub enum Turn {
     Compare,
     /// Something travels from the disk into memory.
     Load,
+    /// Nothing changes, so that there's time to read why a candidate gets no vote.
+    Verdict,
 }
 
 impl Turn {
-    pub(super) const ALL: [Turn; 7] =
-        [Turn::Tally, Turn::Strike, Turn::Log, Turn::Mark, Turn::Store, Turn::Compare, Turn::Load];
+    pub(super) const ALL: [Turn; 8] = {
+        use Turn::*;
+        [Tally, Strike, Log, Mark, Store, Compare, Load, Verdict]
+    };
 }
 
 impl StepKind {
@@ -267,7 +278,16 @@ impl StepKind {
     /// Returns true for the steps towards an election. They recur for as long as a fault lasts.
     pub fn is_unrest(&self) -> bool {
         use StepKind::*;
-        matches!(self, HeartbeatLost | Silence { .. } | PreVote | Candidate { .. } | Refused { .. })
+        self.begins_try()
+            || matches!(
+                self,
+                HeartbeatLost | Silence { .. } | Refused { .. } | Supported | Unelected { .. }
+            )
+    }
+
+    /// Returns true if its member asks for votes or pre-votes.
+    pub fn begins_try(&self) -> bool {
+        matches!(self, StepKind::PreVote | StepKind::Candidate { .. })
     }
 
     /// Returns true for the steps in which a process gets its state back from its disk.
@@ -282,6 +302,7 @@ impl StepKind {
 
         match self {
             Candidate { has_pre_votes: true, .. } | Confirmed { .. } => &[Turn::Tally],
+            Refused { .. } | Unelected { .. } => &[Turn::Verdict],
             Elected { .. } => &[Turn::Tally, Turn::Log],
             Committed { .. } => &[Turn::Tally, Turn::Log, Turn::Store],
             Dropped { .. } => &[Turn::Strike, Turn::Log, Turn::Store],

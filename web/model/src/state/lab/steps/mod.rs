@@ -9,6 +9,7 @@
 //! pace, the headline, the trail, the layout and the guides all go by this one list.
 
 mod consensus;
+mod hold;
 mod kind;
 pub mod leases;
 mod nearby;
@@ -17,6 +18,7 @@ mod request;
 pub mod rounds;
 mod watch;
 
+pub use hold::{Hold, shown_trip};
 pub use kind::{Discard, StepKind, Turn};
 pub use nearby::NearbySteps;
 
@@ -111,6 +113,16 @@ impl Step {
             Rank::Inner => is_visible && is_inside,
             Rank::Joined => false,
         }
+    }
+
+    /// Returns the member whose try to get elected it's about.
+    pub fn contender(&self) -> Option<MachineId> {
+        use StepKind::*;
+        if let Refused { candidate, .. } = self.kind {
+            return Some(candidate);
+        }
+        let is_own = matches!(self.kind, Supported | Unelected { .. });
+        (is_own || self.kind.begins_try()).then_some(self.member)
     }
 
     /// Returns true if an only voter elects itself, which takes no messages.

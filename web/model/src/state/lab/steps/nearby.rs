@@ -1,8 +1,8 @@
 //! The steps around the playhead, both recorded and foreseen.
 
-use super::{Rank, Step, StepKind, Steps, Turn, Zoom};
+use super::{Rank, Step, StepKind, Steps, Zoom};
 use crate::state::lab::memory;
-use engine::sim::timeline::Timeline;
+use engine::{base::MachineId, sim::timeline::Timeline};
 
 /// Of an action with more steps, only those around the playhead matter to a picture.
 const NEARBY_STEPS: usize = 100;
@@ -39,20 +39,26 @@ impl<'a> NearbySteps<'a> {
         told.skip_while(move |step| self.has_begun(step))
     }
 
-    /// Returns the step whose turns the playhead is in, and that turn. A step that's joined to an
-    /// earlier one only gets them where an entry is replaced, and where your request is applied.
-    pub fn turn(self) -> Option<(&'a Step, Turn)> {
-        let here = self.steps.at(self.timeline.cursor());
-        let is_yours = here.iter().any(|step| matches!(step.kind, StepKind::Applied { .. }));
-        let joined = here.iter().filter(|step| {
-            matches!(step.kind, StepKind::Dropped { .. })
-                || is_yours && matches!(step.kind, StepKind::Compacted { .. })
-        });
-        [self.current()].into_iter().chain(joined).find_map(|step| {
-            let passed_us = self.timeline.now().us().checked_sub(step.at.us())?;
-            let turn = step.turns.get(usize::try_from(passed_us).ok()?)?;
-            Some((step, *turn))
-        })
+    /// Returns the members whose tries to get elected belong to the current step: its own contender
+    /// and any rivals. One that has failed stays until the next step.
+    pub fn contenders(self) -> Vec<MachineId> {
+        let current = self.current();
+        if !current.kind.is_unrest() && current.rank != Rank::Action {
+            return Vec::new();
+        }
+
+        let mut contenders = Vec::new();
+        for step in self.of_action().iter().take_while(|it| self.has_begun(it)) {
+            if step.kind.begins_try() {
+                contenders.push(step.member);
+            } else if matches!(step.kind, StepKind::Unelected { .. })
+                && step.moment < current.moment
+            {
+                contenders.retain(|it| *it != step.member);
+            }
+        }
+        contenders.extend(current.contender());
+        contenders
     }
 
     /// Returns true if the very next moment has turns.

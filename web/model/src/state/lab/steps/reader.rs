@@ -29,7 +29,7 @@ use engine::{
 
 /// Within this time, the same thing at another member is the same step.
 const TOGETHER: Time = Time::from_ms(150);
-/// A pre-vote is decided by then, so a later one is another attempt.
+/// A round of votes is decided by then, so a later one is no rival of it.
 const ROUND_TRIP: Time = Time::from_ms(60);
 
 /// What has happened in one moment, and at which member.
@@ -43,6 +43,10 @@ pub(super) struct StepReader {
     watches: WatchReader,
     /// The last step of each kind at each member, as far as another would repeat it. Oldest first.
     recent: Vec<Step>,
+    /// The last told step about a contender. The next ones follow that member until its verdict.
+    followed: Option<Step>,
+    /// The moment of the last election that was won.
+    elected: MomentId,
     last_index: Index,
     revision: i64,
 }
@@ -82,9 +86,9 @@ impl StepReader {
         if let Some(violation) = violation.filter(|it| it.moment == id) {
             found.push((NOWHERE, StepKind::Violated(violation.property)));
         }
-        let refusal = rounds.read(id, moment);
+        let of_rounds = rounds.read(id, moment);
         self.consensus.read(moment, rounds, timeline.scenario().timings.heartbeat, &mut found);
-        found.extend(refusal);
+        found.extend(of_rounds);
         self.read_storage(moment, &mut found);
         self.watches.read(id, moment, &mut found);
         self.request.read(id, moment, &mut found);
@@ -117,7 +121,7 @@ impl StepReader {
                     None if self.is_turn_of_commit(&step) => step.rank = Rank::Joined,
                     None => {}
                 }
-                self.remember(&step);
+                self.remember(&step, is_action);
             }
             if step.is_told(Zoom::Cluster) {
                 taken_until = Some(step.at + Time(step.turns.len().max(1) as u64));
@@ -145,9 +149,7 @@ impl StepReader {
             .recent
             .iter()
             .rposition(|it| it.member == step.member && it.kind.is_like(&step.kind));
-        let window = if step.kind == PreVote { ROUND_TRIP } else { TOGETHER };
-        let is_together = last.is_some_and(|it| step.at.since(it.at) <= window);
-        let main_if = |is_news| Some(if is_news { Rank::Main } else { Rank::Joined });
+        let is_together = last.is_some_and(|it| step.at.since(it.at) <= TOGETHER);
 
         match step.kind {
             Elected { .. } | Answered { .. } | Failed { client: TERMINAL } => Some(Rank::Main),
@@ -175,38 +177,68 @@ impl StepReader {
             SegmentCut | Victim | Failed { .. } | Violated(_) => main_if(last.is_none()),
             Deposed { .. } | Reconfigured { .. } | LeaseRevoked { .. } => main_if(!is_together),
             _ if step.kind.is_landmark() => main_if(!is_together),
-            // a timer that runs out too early leads nowhere, so that whole attempt is one step
-            Refused { candidate, vote }
-                if vote.reason == Reason::VoteLease
-                    && own.is_none()
-                    && self.tells_attempt_of(candidate, step, rounds) =>
-            {
-                Some(Rank::Joined)
-            }
             // after a new refusal, as in a split vote, the next try may go another way
             PreVote | Candidate { .. }
                 if own.is_none_or(|at| {
                     self.recent[at..].iter().any(|it| matches!(it.kind, Refused { .. }))
                 }) =>
             {
-                main_if(!is_together)
+                // a member that has got as far as the real vote takes over from one that hasn't
+                main_if(if step.kind == PreVote {
+                    self.rival(step).is_none()
+                } else {
+                    !is_together
+                })
             }
+            Supported | Unelected { .. } => self.rank_in_try(step, rounds),
+            Refused { .. } if own.is_none() && last.is_none() => self.rank_in_try(step, rounds),
             _ if own.is_some() => None,
             Follows { .. } | Mismatch { .. } | CaughtUp { .. } => main_if(!is_together),
             _ => main_if(last.is_none()),
         }
     }
 
-    /// Returns true if a candidate's timer has begun a pre-vote just before a step, and that was told.
-    fn tells_attempt_of(&self, candidate: MachineId, step: &Step, rounds: &RoundLog) -> bool {
-        let round = rounds.newest(step.moment).find(|it| it.candidate == candidate);
-        let is_told =
-            |it: &Step| it.kind == StepKind::PreVote && step.at.since(it.at) <= ROUND_TRIP;
-        round.is_some_and(|it| it.origin == Origin::Timer) && self.recent.iter().any(is_told)
+    /// Ranks what becomes of a try, so that the steps follow one contender at a time.
+    fn rank_in_try(&self, step: &Step, rounds: &RoundLog) -> Option<Rank> {
+        let contender = step.contender()?;
+        let round = rounds.newest(step.moment).find(|it| it.candidate == contender)?;
+        let is_open = |it: &Step| !matches!(it.kind, StepKind::Unelected { .. });
+        // a try that only repeats an earlier one has no step
+        let has_step =
+            self.recent.iter().any(|it| it.moment == round.moment && it.kind.begins_try());
+        let is_followed = has_step
+            && self
+                .followed
+                .as_ref()
+                .is_some_and(|it| it.contender() == Some(contender) && is_open(it));
+
+        if let StepKind::Refused { vote, .. } = step.kind {
+            // a timer that runs out too early only needs its verdict
+            let is_early = vote.reason == Reason::VoteLease && round.origin == Origin::Timer;
+            let is_beside = has_step || round.moment <= self.elected || self.rival(step).is_some();
+            main_if(if is_followed { !is_early } else { !is_beside })
+        } else if !has_step {
+            None
+        } else if let StepKind::Unelected { .. } = step.kind {
+            main_if(is_followed)
+        } else {
+            (!is_followed && !self.rival(step).is_some_and(is_open)).then_some(Rank::Main)
+        }
     }
 
-    fn remember(&mut self, step: &Step) {
+    /// Returns the step about another contender that was told just before.
+    fn rival(&self, step: &Step) -> Option<&Step> {
+        let followed = self.followed.as_ref();
+        followed
+            .filter(|it| it.contender() != step.contender() && step.at.since(it.at) <= ROUND_TRIP)
+    }
+
+    fn remember(&mut self, step: &Step, is_action: bool) {
+        if step.contender().is_some() && (is_action || step.rank == Rank::Main) {
+            self.followed = Some(step.clone());
+        }
         if let StepKind::Elected { .. } = step.kind {
+            (self.followed, self.elected) = (None, step.moment);
             // the new leader's heartbeats are lost at the same cut
             self.recent.retain(|it| it.kind == StepKind::HeartbeatLost);
         }
@@ -259,6 +291,10 @@ impl StepReader {
             }
         }
     }
+}
+
+fn main_if(is_news: bool) -> Option<Rank> {
+    Some(if is_news { Rank::Main } else { Rank::Joined })
 }
 
 /// Returns the turns of a step. If it has any, it also shows in turn what else happens at its member

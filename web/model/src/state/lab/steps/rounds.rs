@@ -3,7 +3,8 @@
 
 #![expect(clippy::wildcard_enum_match_arm, reason = "it picks its answers out of all decisions")]
 
-use super::StepKind;
+use super::{StepKind, reader::Findings};
+use crate::state::lab::survey::is_quorum;
 use engine::base::{SmallMap, SmallSet};
 use engine::{
     base::{Index, MachineId, NONE, Name, NodeId, Term},
@@ -11,6 +12,7 @@ use engine::{
         raft::{
             self, EntryId, MessageType,
             trace::{Append, Ballot, Election, Log, Membership, Role, Transfer},
+            tracker::quorum::Joint,
         },
         server::{self, trace::Snapshot},
     },
@@ -34,6 +36,9 @@ pub struct Round {
     pub origin: Origin,
     /// The leader that it has heard from before it had won.
     pub outrun: Option<(MomentId, MachineId)>,
+    /// The members whose request or answer was lost.
+    unreached: Vec<MachineId>,
+    has_failed: bool,
 }
 
 /// What has made a member begin a round.
@@ -159,6 +164,8 @@ pub struct RoundLog {
     declined: Vec<(MomentId, MachineId, Declined)>,
     /// The machine on which each member has last run.
     machines: SmallMap<NodeId, MachineId>,
+    /// The voters by each member's own configuration.
+    voters: SmallMap<MachineId, Joint>,
 }
 
 /// How many of the newest rounds may still get an answer, or be shown.
@@ -204,6 +211,7 @@ impl RoundLog {
         RoundLog {
             rounds: self.rounds[self.rounds.len().saturating_sub(RECENT_ROUNDS)..].to_vec(),
             machines: self.machines.clone(),
+            voters: self.voters.clone(),
             ..RoundLog::default()
         }
     }
@@ -212,9 +220,9 @@ impl RoundLog {
         &self.probes[..self.probes.partition_point(|it| it.moment <= up_to)]
     }
 
-    /// Returns the step of a voter that refuses in this moment.
-    pub(super) fn read(&mut self, id: MomentId, moment: &Moment) -> Option<(MachineId, StepKind)> {
-        let (mut conflict, mut refusal) = (None, None);
+    /// Returns the step of a voter that decides in this moment, after that of a try that fails in it.
+    pub(super) fn read(&mut self, id: MomentId, moment: &Moment) -> Findings {
+        let (mut conflict, mut answer) = (None, None);
         let mut origin = Origin::Command;
         for trace in &moment.traces {
             let member = trace.member;
@@ -242,8 +250,9 @@ impl RoundLog {
                         round.outrun.get_or_insert((id, leader));
                     }
                 }
-                raft::Trace::Membership(Membership::SwitchedConfig { id, .. }) => {
+                raft::Trace::Membership(Membership::SwitchedConfig { id, ref config }) => {
                     self.machines.insert(id, member);
+                    self.voters.insert(member, config.voters.clone());
                 }
                 raft::Trace::Election(Election::ElectionTimeout { .. }) => origin = Origin::Timer,
                 raft::Trace::Transfer(Transfer::TimeoutNowReceived { from, .. }) => {
@@ -263,11 +272,66 @@ impl RoundLog {
                 }
                 _ => {
                     self.read_candidate(id, member, origin, decision);
-                    refusal = refusal.or(self.read_voter(id, moment, member, decision));
+                    answer = answer.or(self.read_voter(id, moment, member, decision));
                 }
             }
         }
-        refusal
+
+        let candidate = match answer {
+            Some((_, StepKind::Refused { candidate, .. })) => Some(candidate),
+            _ => self.read_loss(moment),
+        };
+        candidate.and_then(|it| self.verdict(it)).into_iter().chain(answer).collect()
+    }
+
+    /// Notes that a request for a vote or its answer is lost, and returns the candidate.
+    fn read_loss(&mut self, moment: &Moment) -> Option<MachineId> {
+        use MessageType::{PreVote, PreVoteResp, Vote, VoteResp};
+        let Event::Lost {
+            from: Peer::Member(from),
+            to: Peer::Member(to),
+            kind: PacketKind::Raft(kind @ (PreVote | PreVoteResp | Vote | VoteResp)),
+            ..
+        } = moment.event
+        else {
+            return None;
+        };
+        let is_request = matches!(kind, PreVote | Vote);
+        let (candidate, voter) = if is_request { (from, to) } else { (to, from) };
+
+        // a slow message may belong to an earlier round
+        let round = self.rounds_of(candidate).next()?;
+        let is_its = round.is_pre_vote == matches!(kind, PreVote | PreVoteResp)
+            && round.moment <= moment.cause
+            && (is_request || round.votes.iter().any(|it| it.voter == voter));
+        round.unreached.extend(is_its.then_some(voter));
+        is_its.then_some(candidate)
+    }
+
+    /// Returns the step of a member's newest round, if that has just lost its chance of a majority.
+    fn verdict(&mut self, candidate: MachineId) -> Option<(MachineId, StepKind)> {
+        let round = self.rounds.iter_mut().rfind(|it| it.candidate == candidate)?;
+        let voters = self.voters.get(&candidate)?;
+        let refusals = || round.votes.iter().filter(|it| it.reason.decision() != Decision::Yes);
+        let can_win_without = |is_out: &dyn Fn(&MachineId) -> bool| {
+            is_quorum(voters, |voter| {
+                round.counted.iter().any(|it| it.1 == voter)
+                    || !self.machines.get(&voter).is_some_and(is_out)
+            })
+        };
+        let is_unreached = |voter: &MachineId| round.unreached.contains(voter);
+        if round.has_failed
+            || can_win_without(&|voter| {
+                is_unreached(voter) || refusals().any(|it| it.voter == *voter)
+            })
+        {
+            return None;
+        }
+
+        let refusal =
+            if can_win_without(&is_unreached) { refusals().next_back().copied() } else { None };
+        round.has_failed = true;
+        Some((candidate, StepKind::Unelected { refusal }))
     }
 
     fn add_probe(&mut self, probe: Probe) {
@@ -296,6 +360,8 @@ impl RoundLog {
             counted: Vec::new(),
             origin,
             outrun: None,
+            unreached: Vec::new(),
+            has_failed: false,
         };
         let mut decline = |why| {
             if origin == Origin::Command {
@@ -333,7 +399,7 @@ impl RoundLog {
         }
     }
 
-    /// Adds a voter's decision to its round, and returns its step if it's no yes.
+    /// Adds a voter's decision to its round, and returns the step of a refusal or a majority.
     fn read_voter(
         &mut self,
         id: MomentId,
@@ -386,8 +452,18 @@ impl RoundLog {
                 let last = (reason == of_logs).then_some(ballot.last);
                 let vote = Vote { moment: id, voter, reason, last, term: ballot.term, backs };
                 round.votes.push(vote);
-                (reason.decision() != Decision::Yes)
-                    .then_some((voter, StepKind::Refused { candidate, vote }))
+                if reason.decision() != Decision::Yes {
+                    return Some((voter, StepKind::Refused { candidate, vote }));
+                }
+                let is_for = |machine: &MachineId| {
+                    let mut yeses =
+                        round.votes.iter().filter(|it| it.reason.decision() == Decision::Yes);
+                    *machine == candidate || yeses.any(|it| it.voter == *machine)
+                };
+                let has_majority = is_quorum(self.voters.get(&candidate)?, |voter| {
+                    self.machines.get(&voter).is_some_and(is_for)
+                });
+                (has_majority && !round.has_failed).then_some((candidate, StepKind::Supported))
             }
             _ => None,
         }

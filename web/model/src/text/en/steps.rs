@@ -157,7 +157,7 @@ words! {
             "Several members can try at the same time. It only counts an answer that reaches it."];
         unelected(member: MachineId, reason: &str): [
             "{member} fails", "{member} gets no majority. {reason}",
-            "If it hears from no leader, it tries again when its election timer runs out."];
+            "A voter that hears from no leader tries again after each election timeout."];
         unreached: "It reaches too few voters.";
         too_early(voter: MachineId): "{voter} still counts on the leader.";
         too_old(voter: MachineId): "{voter}’s log is newer.";

@@ -133,14 +133,17 @@ impl Words {
         headline
     }
 
-    #[expect(clippy::wildcard_enum_match_arm, reason = "the voter's remark has the rarer reasons")]
+    /// Returns the second sentence of a verdict. A rarer reason is only in the voter's remark.
     fn why_unelected(self, refusal: Option<Vote>) -> String {
         let Some(vote) = refusal else { return self.steps.unreached.into() };
-        match vote.reason {
-            Reason::VoteLease if !vote.backs_itself() => self.steps.too_early(vote.voter),
-            Reason::Longer | Reason::HigherLastTerm => self.steps.too_old(vote.voter),
-            Reason::HasVoted => self.steps.too_late(vote.voter),
-            _ => self.steps.unsupported(vote.voter),
+        if vote.reason == Reason::VoteLease && !vote.backs_itself() {
+            self.steps.too_early(vote.voter)
+        } else if matches!(vote.reason, Reason::Longer | Reason::HigherLastTerm) {
+            self.steps.too_old(vote.voter)
+        } else if vote.reason == Reason::HasVoted {
+            self.steps.too_late(vote.voter)
+        } else {
+            self.steps.unsupported(vote.voter)
         }
     }
 

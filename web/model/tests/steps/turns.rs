@@ -13,7 +13,7 @@ use model::{
         },
     },
     state::{
-        lab::steps::{Turn, Zoom},
+        lab::steps::{StepKind, Turn, Zoom},
         msg::{LessonMsg, Msg},
     },
     text::Words,
@@ -125,7 +125,7 @@ fn each_member_strikes_its_entry_out_before_it_replaces_it() {
         tab.script("partition n4 n1 | n2 n3 n5; request c2 put pet fox --endpoints=n4; run 6s");
         tab.script("put pet owl --endpoints=n2; run 300ms");
         let look = |rows: &Rows, row: &Row| {
-            let own = rows.reveal.as_ref().filter(|it| it.step.member == row.member.id);
+            let own = rows.reveal.as_ref().filter(|it| it.is_about(row.member.id));
             format!("{:?} {} {}", own.and_then(Reveal::struck), committed(row), value(row))
         };
         let seen = looks(&mut tab, "heal", member, look);
@@ -150,6 +150,42 @@ fn the_reason_for_a_read_and_for_a_lost_entry_stays_at_the_end() {
         tab.script("run 6s");
         assert_eq!(last_remark(&mut tab, "heal"), Some("the lost entry wasn’t committed".into()));
     }
+}
+
+#[test]
+fn members_that_get_the_leaders_entries_together_strike_their_own_out_together() {
+    let mut together = 0;
+    for seed in 1..=8 {
+        let mut tab = cluster(seed);
+        let leader = tab.state.lab.timeline().world().leader().expect("a leader");
+        let follower = MachineId(leader.0 % 5 + 1);
+        let others = (1..=5).map(MachineId).filter(|it| ![leader, follower].contains(it));
+        let others = String::from_iter(others.map(|it| format!(" {it}")));
+        tab.script(&format!("partition {leader} {follower} |{others}"));
+        tab.script(&format!("request c2 put pet fox --endpoints={leader}; run 6s"));
+        tab.type_line("heal");
+
+        let mut struck_ms = [0.0; 2];
+        for _ in 0..750 {
+            if let Some(reveal) = rows(&tab, leader).reveal.filter(|it| it.struck().is_some()) {
+                struck_ms[usize::from(reveal.is_about(leader) && reveal.is_about(follower))] +=
+                    LOOK_MS;
+            }
+            tab.wait(LOOK_MS);
+        }
+        let steps = tab.state.lab.nearby_steps().of_action().iter();
+        let times = Vec::from_iter(
+            steps.filter(|it| matches!(it.kind, StepKind::Dropped { .. })).map(|it| it.at),
+        );
+        if times[1].since(times[0]).us() <= 10_000 {
+            assert!(
+                struck_ms[0] == 0.0 && struck_ms[1] >= MIN_SEEN_MS,
+                "seed {seed}: {struck_ms:?}"
+            );
+            together += 1;
+        }
+    }
+    assert!(together > 2);
 }
 
 #[test]

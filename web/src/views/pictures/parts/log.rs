@@ -91,8 +91,7 @@ impl Painter<'_> {
             }
             scene.add(snapshot);
         }
-        let struck =
-            rows.reveal.as_ref().filter(|it| it.step.member == member).and_then(Reveal::struck);
+        let struck = rows.reveal.as_ref().filter(|it| it.is_about(member)).and_then(Reveal::struck);
         for cell in kept {
             let rect = self.in_column(scale.piece(cell.piece, line));
             let element = self.cell(rows, row, cell, rect);

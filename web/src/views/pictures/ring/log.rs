@@ -187,7 +187,7 @@ impl Drawing<'_> {
         let names_key = columns.names_all_keys || columns.holds_keys && self.is_labelled(seat);
         let painter =
             Painter { theme: if names_key { self.theme } else { columns.theme }, ..self.painter };
-        let reveal = self.rows.reveal.as_ref().filter(|it| it.step.member == member);
+        let reveal = self.rows.reveal.as_ref().filter(|it| it.is_about(member));
         let struck = reveal.and_then(|it| it.struck());
         let mut rest = card.log;
         for (cell, rect) in self.placed_cells(card, log) {
@@ -323,7 +323,7 @@ impl Drawing<'_> {
             .rows
             .reveal
             .as_ref()
-            .is_some_and(|it| it.step.member == seat.member && it.struck().is_some());
+            .is_some_and(|it| it.is_about(seat.member) && it.struck().is_some());
         let (Some(dropped), false) = (&row.dropped, is_in_log) else { return };
         let Some(label) = dropped.labels.first() else { return };
 

@@ -284,6 +284,8 @@ fn half_hops(step: &Step) -> Option<[u64; 2]> {
     Some(match step.kind {
         HeartbeatLost
         | Silence { .. }
+        | Supported
+        | Unelected { .. }
         | Flushed { .. }
         | PagesCopied
         | MetaSwitched { .. }

@@ -58,7 +58,7 @@ impl<'a> Contents<'a> {
         let all = frame.members.iter().map(|view| {
             let mut member = read(view, timeline.world(), timeline.cursor());
             member.script = script.filter(|_| is_open(view));
-            member.reveal = reveal.filter(|it| it.step.member == view.id);
+            member.reveal = reveal.filter(|it| it.is_about(view.id));
             if member.script.is_some() || member.reveal.is_some() {
                 let moment = member.reveal.map_or(timeline.cursor(), |it| it.step.moment);
                 member.before = before.map(|it| Box::new(read(view, it, moment - 1)));

@@ -196,7 +196,7 @@ impl Request {
         if matches!(&self.progress, Progress::Returning(trip, _) if trip.sent >= reveal.began) {
             self.keep_answer();
         }
-        if reveal.pending.contains(&Facet::Revision) && self.member == reveal.step.member {
+        if reveal.pending.contains(&Facet::Revision) && reveal.is_about(self.member) {
             (self.written, self.read) = (None, None);
         }
     }

@@ -40,8 +40,7 @@ impl Hold<'_> {
     }
 
     fn takes(&self, step: &Step) -> bool {
-        !matches!(step.kind, StepKind::Dropped { .. })
-            && (&step.kind, &step.turns) == (&self.step.kind, &self.step.turns)
+        (&step.kind, &step.turns) == (&self.step.kind, &self.step.turns)
             && step.at.since(self.step.at) <= SPREAD
     }
 }

@@ -26,6 +26,8 @@ use std::ops::Range;
 /// No entry is wider, however long its value.
 const MAX_ENTRY_WIDTH: Em = Em(6.6);
 const FOLD_WIDTH: Em = Em(1.5);
+/// An earlier entry that has no room for its words, with its gap.
+const SLIVER_WIDTH: Em = Em(0.85);
 /// With more members, only those that name the indexes also name the keys.
 const FEW_MEMBERS: usize = 5;
 
@@ -100,7 +102,8 @@ impl LogColumns {
         // in a crowd, each card would repeat too much
         let tiles = if members > FEW_MEMBERS { 2 } else { 3 };
         let room = room.min(tiles * (tile.width() + theme.gap) + theme.px(FOLD_WIDTH) + theme.gap);
-        let sides = sheets.iter().map(|it| on_sheet(rows, it, &widths, room)).collect();
+        let sliver = small.px(SLIVER_WIDTH);
+        let sides = sheets.iter().map(|it| on_sheet(rows, it, &widths, room, sliver)).collect();
         let names_all_keys =
             holds_keys && members <= FEW_MEMBERS && keys.len().max(rows.keys.len()) > 1;
         LogColumns { theme, tile, sides, holds_keys, names_all_keys }
@@ -112,7 +115,7 @@ impl LogColumns {
     }
 }
 
-fn on_sheet(rows: &Rows, sheet: &SheetFrame, widths: &[i32], room: i32) -> SideColumns {
+fn on_sheet(rows: &Rows, sheet: &SheetFrame, widths: &[i32], room: i32, sliver: i32) -> SideColumns {
     let logs = sheet.members.iter().filter_map(|id| rows.row(*id)?.log.as_ref().ok());
     let last = logs.map(|log| log.last as i64).max().unwrap_or(0);
     let own = &rows.indexes[..rows.indexes.partition_point(|column| column.from <= last)];
@@ -123,9 +126,14 @@ fn on_sheet(rows: &Rows, sheet: &SheetFrame, widths: &[i32], room: i32) -> SideC
 
     // once a log scrolls, its card keeps one size, whichever entries come
     let is_scrolling = !is_stranded && (shown.start > 1 || shown.start == 0 && own.len() > 1);
-    let width = if is_scrolling { room } else { widths[shown.clone()].iter().sum() };
-    let widths =
-        widths.iter().enumerate().map(|(at, it)| if shown.contains(&at) { *it } else { 0 });
+    let used = widths[shown.clone()].iter().sum();
+    let width = if is_scrolling { room } else { used };
+
+    // earlier entries fill what is left of the card
+    let slivers = shown.start.saturating_sub(((width - used) / sliver) as usize)..shown.start;
+    let widths = widths.iter().enumerate().map(|(at, width)| {
+        if shown.contains(&at) { *width } else { sliver * i32::from(slivers.contains(&at)) }
+    });
     SideColumns { widths: widths.collect(), width }
 }
 
@@ -162,6 +170,10 @@ impl Drawing<'_> {
         (widths[cell.piece.column] > 0).then_some(place)
     }
 
+    fn is_sliver(&self, place: Rect) -> bool {
+        place.width() <= self.theme.px(SLIVER_WIDTH)
+    }
+
     /// Returns the cells that a card has room for, with their places.
     fn placed_cells<'a>(&self, card: &CardFrame, log: &'a Log) -> Vec<(&'a Cell, Rect)> {
         let ends = log.cells.chunk_by(|one, next| one.piece.column == next.piece.column);
@@ -193,6 +205,9 @@ impl Drawing<'_> {
         for (cell, rect) in self.placed_cells(card, log) {
             rest.left = rect.right;
             let mut element = match &cell.entry {
+                Some(entry) if self.is_sliver(rect) => {
+                    painter.cell_with(self.rows, row, (entry, cell.safety), Vec::new(), rect)
+                }
                 Some(entry) => {
                     let lines = painter.entry_lines(entry, names_key, rect.width());
                     let lines = bold_last(lines, &painter.theme, rect);
@@ -257,7 +272,8 @@ impl Drawing<'_> {
             scene.elements.extend(label.map(|it| it.hue(hue)));
         };
 
-        let entries = self.placed_cells(card, log).into_iter().filter(|(it, _)| it.entry.is_some());
+        let entries = self.placed_cells(card, log).into_iter();
+        let entries = entries.filter(|(it, rect)| it.entry.is_some() && !self.is_sliver(*rect));
         for (position, (cell, rect)) in entries.enumerate() {
             let index = cell.piece.to;
             let is_conflict = self.rows.agreement.conflict() == Some(index as Index);

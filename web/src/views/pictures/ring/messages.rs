@@ -26,7 +26,7 @@ const CROWD: usize = 6;
 /// How far a held message gets, from 0 to 1.
 const HELD_AT: f64 = 0.2;
 /// Words leave out this part of a link at the end that asks, where those on its other links would cover them.
-const CROWDED_END: f64 = 0.32;
+const CROWDED_END: f64 = 0.24;
 /// The diameter of a message that carries a face.
 const PARCEL: Em = Em(3.2);
 /// How much of its way has to be clear of labels for a wording.

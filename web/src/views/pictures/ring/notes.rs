@@ -121,7 +121,11 @@ impl Drawing<'_> {
                 };
                 self.tally(scene, space, seat, boxed);
             }
-            if let Some(request) = later {
+            // your card has the answer too, so it's not worth lying on a link
+            let size = REQUEST_SIZES[1];
+            let size = Rect::from_size(self.theme.px(size.0), self.theme.px(size.1));
+            let is_clear = space.dock.is_some() || space.has_clear_place(seat, size);
+            if let Some(request) = later.filter(|it| is_clear || !it.has_ended()) {
                 self.request(scene, space, seat, request);
             }
         }

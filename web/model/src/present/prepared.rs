@@ -24,7 +24,13 @@ pub enum Label {
 
 impl PreparedCommand {
     pub fn on_cluster(action: ClusterAction, command: Command) -> PreparedCommand {
-        PreparedCommand { label: Label::Cluster(action), msg: Msg::Run(command) }
+        // it's an action for each member, and Undo takes those of a gesture back together
+        let msg = if matches!(command, Command::Member { .. }) {
+            Msg::Gesture(GestureMsg::Run(vec![command]))
+        } else {
+            Msg::Run(command)
+        };
+        PreparedCommand { label: Label::Cluster(action), msg }
     }
 
     pub fn in_close_up(kind: OfferKind, gesture: GestureMsg) -> PreparedCommand {
@@ -33,6 +39,11 @@ impl PreparedCommand {
 
     /// Returns its command, if it's a single one that's known before the click.
     pub fn command(&self) -> Option<&Command> {
+        if let Msg::Gesture(GestureMsg::Run(commands)) = &self.msg
+            && let [command] = &commands[..]
+        {
+            return Some(command);
+        }
         if let Msg::Run(command) = &self.msg { Some(command) } else { None }
     }
 }

@@ -1,6 +1,10 @@
 //! The two alternatives to the prompt's command: one for a machine, and one for the network.
 
-use super::{cluster::frame::Frame, menus::ClusterAction, prepared::PreparedCommand};
+use super::{
+    cluster::frame::Frame,
+    menus::{ClusterAction, end_slowness, toggle_loss, toggle_power},
+    prepared::PreparedCommand,
+};
 use crate::stable_sort::Order;
 use engine::{base::MachineId, lab::script::Command, sim::Action};
 
@@ -19,16 +23,27 @@ pub fn alternatives(frame: &Frame) -> Vec<PreparedCommand> {
         (None, Some(member)) => Some((ClusterAction::CrashLeader, Action::Crash { member })),
         (None, None) => None,
     };
-    let machine = machine.map(|(what, action)| (what, Command::Act(action)));
-    let network = match leader {
-        _ if frame.is_split() => Some((ClusterAction::Heal, Command::Act(Action::Heal))),
-        Some(leader) if members.len() > 2 => {
-            Some((ClusterAction::Partition, partition(leader, &members, &learners)))
-        }
-        _ => None,
+    let machine = if frame.is_without_power() {
+        toggle_power(frame)
+    } else {
+        machine.map(|(what, action)| PreparedCommand::on_cluster(what, Command::Act(action)))
     };
-    let both = machine.into_iter().chain(network);
-    both.map(|(what, command)| PreparedCommand::on_cluster(what, command)).collect()
+
+    let network = if frame.is_split() {
+        Some(PreparedCommand::on_cluster(ClusterAction::Heal, Command::Act(Action::Heal)))
+    } else if frame.links.iter().any(|link| link.is_lossy) {
+        Some(toggle_loss(frame))
+    } else if let Some(repair) = end_slowness(frame) {
+        Some(repair)
+    } else if let Some(leader) = leader
+        && members.len() > 2
+    {
+        let cut = partition(leader, &members, &learners);
+        Some(PreparedCommand::on_cluster(ClusterAction::Partition, cut))
+    } else {
+        None
+    };
+    machine.into_iter().chain(network).collect()
 }
 
 /// Cuts the network in two, with the leader in the smaller part.

@@ -241,6 +241,8 @@ pub enum Ring {
     Link(Peer, Peer),
     Wire(Peer, Peer),
     Tear(Peer, Peer),
+    /// The word for a link that's slow or lossy.
+    Quality(Peer, Peer),
     /// The number of messages that aren't drawn.
     Pile(Peer, Peer),
     /// A message. Unlike one between the rows, it passes above the cards.
@@ -276,7 +278,7 @@ impl Ring {
             CardName | Hole(_) | Client(_) | ClientLink(_) | Trouble(_) | MoreTags => {
                 Layer::Elements
             }
-            Tear(..) | Pile(..) | Packet(_) => Layer::Losses,
+            Tear(..) | Quality(..) | Pile(..) | Packet(_) => Layer::Losses,
         }
     }
 }

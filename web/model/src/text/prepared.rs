@@ -29,6 +29,12 @@ impl Words {
             ClusterAction::CrashFollower => page.fault_crash_follower.into(),
             ClusterAction::CrashLeader => page.fault_crash.into(),
             ClusterAction::PauseLeader => page.fault_pause.into(),
+            ClusterAction::SlowLink => page.fault_slow.into(),
+            ClusterAction::EndSlowness => page.fault_fast.into(),
+            ClusterAction::StartLoss => page.fault_loss.into(),
+            ClusterAction::EndLoss => page.fault_no_loss.into(),
+            ClusterAction::PowerOff => page.fault_power_off.into(),
+            ClusterAction::PowerOn => page.fault_power_on.into(),
             ClusterAction::Restart(member) => self.headline.try_restart(member),
             ClusterAction::Heal => page.fault_heal.into(),
         }

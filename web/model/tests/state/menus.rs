@@ -5,7 +5,7 @@ use engine::{base::MachineId, lab::script::Command};
 use model::{
     present::{
         cluster::frame,
-        menus::{ClusterAction, additions, faults},
+        menus::{ClusterAction, additions, faults, toggle_slowness},
         prepared::Label,
         suggest::alternatives,
     },
@@ -92,22 +92,22 @@ fn every_entry_works_whatever_state_the_members_are_in() {
     // of three, n1 leads. The number says how many commands are on offer
     for (members, lines, count) in [
         (1, "run 1s".to_string(), 5),
-        (3, "run 1s".into(), 16),
-        (3, "crash n3".into(), 11),
-        (3, "pause n3".into(), 11),
-        (3, "pause n1".into(), 9),
-        (3, "crash n2; crash n3; run 3s".into(), 2),
-        (3, "crash all".into(), 1),
-        (3, "isolate n3; run 6s".into(), 11),
-        (3, "run 6s; crash n3; run 1s; restart n3; run 200ms".into(), 16),
-        (3, format!("run 6s; {ADD}; run 200ms"), 16),
-        (3, format!("run 6s; {ADD} --learner; run 200ms"), 16),
-        (3, format!("run 6s; {ADD} --learner; start n4; run 200ms"), 17),
-        (3, format!("run 6s; {ADD} --learner; start n4; run 1s; crash n4"), 16),
-        (3, "run 6s; member remove <n3>; run 3s".into(), 13),
-        (3, "user add root:a; user grant-role root root; auth enable".into(), 9),
-        (5, "crash n5; run 6s".into(), 19),
-        (5, "partition n1 n2 | n3 n4 n5; run 6s".into(), 13),
+        (3, "run 1s".into(), 19),
+        (3, "crash n3".into(), 14),
+        (3, "pause n3".into(), 14),
+        (3, "pause n1".into(), 12),
+        (3, "crash n2; crash n3; run 3s".into(), 3),
+        (3, "crash all".into(), 3),
+        (3, "isolate n3; run 6s".into(), 14),
+        (3, "run 6s; crash n3; run 1s; restart n3; run 200ms".into(), 19),
+        (3, format!("run 6s; {ADD}; run 200ms"), 19),
+        (3, format!("run 6s; {ADD} --learner; run 200ms"), 19),
+        (3, format!("run 6s; {ADD} --learner; start n4; run 200ms"), 20),
+        (3, format!("run 6s; {ADD} --learner; start n4; run 1s; crash n4"), 19),
+        (3, "run 6s; member remove <n3>; run 3s".into(), 16),
+        (3, "user add root:a; user grant-role root root; auth enable".into(), 12),
+        (5, "crash n5; run 6s".into(), 22),
+        (5, "partition n1 n2 | n3 n4 n5; run 6s".into(), 16),
     ] {
         let mut tab = Tab::open("");
         tab.script(&format!(
@@ -129,4 +129,71 @@ fn every_entry_works_whatever_state_the_members_are_in() {
             assert!(!has_failed && lab.owed().is_empty(), "{lines}: {command}");
         }
     }
+}
+
+/// Takes the suggestion that repairs something.
+fn repair(tab: &mut Tab, entry: ClusterAction) {
+    let mut all = alternatives(&frame(tab.state.lab.timeline())).into_iter();
+    tab.send(all.find(|it| it.label == Label::Cluster(entry)).expect("it's suggested").msg);
+}
+
+fn running(tab: &Tab) -> usize {
+    tab.state.lab.timeline().world().machines().filter(|it| it.is_up()).count()
+}
+
+fn slow_links(tab: &Tab) -> Vec<String> {
+    let links = frame(tab.state.lab.timeline()).links.into_iter();
+    links.filter(|it| it.is_slow).map(|it| format!("{} {}", it.a, it.b)).collect()
+}
+
+#[test]
+fn one_entry_cuts_the_power_and_a_suggestion_brings_it_back_with_the_key() {
+    let mut tab = Tab::led();
+    tab.script("put pet cat");
+    choose(&mut tab, ClusterAction::PowerOff);
+    assert_eq!(running(&tab), 0);
+    tab.send(Msg::Gesture(GestureMsg::Undo));
+    assert_eq!(running(&tab), 3);
+
+    choose(&mut tab, ClusterAction::PowerOff);
+    repair(&mut tab, ClusterAction::PowerOn);
+    assert_eq!(running(&tab), 3);
+    tab.script("run until leader");
+    assert_eq!(tab.script("get pet --print-value-only").trim(), "cat");
+}
+
+#[test]
+fn a_slow_link_keeps_the_leader_is_shared_and_has_three_ways_back() {
+    let mut tab = Tab::led();
+    let leader = |tab: &Tab| frame(tab.state.lab.timeline()).leader().map(|it| (it.id, it.term));
+    let before = leader(&tab);
+    choose(&mut tab, ClusterAction::SlowLink);
+    tab.script("run 5s");
+    assert_eq!((slow_links(&tab), leader(&tab)), (vec!["n1 n3".into()], before));
+    let link = tab.share();
+    assert_eq!(slow_links(&Tab::open(&link)), ["n1 n3"]);
+
+    repair(&mut tab, ClusterAction::EndSlowness);
+    assert_eq!(slow_links(&tab), [""; 0]);
+
+    choose(&mut tab, ClusterAction::SlowLink);
+    let own = toggle_slowness(&frame(tab.state.lab.timeline()), MachineId(3), MachineId(1));
+    tab.send(Msg::Run(own.expect("the link's own button")));
+    assert_eq!(slow_links(&tab), [""; 0]);
+
+    choose(&mut tab, ClusterAction::SlowLink);
+    tab.send(Msg::Gesture(GestureMsg::Undo));
+    assert_eq!(slow_links(&tab), [""; 0]);
+}
+
+#[test]
+fn loss_marks_all_links_until_it_is_stopped() {
+    let mut tab = Tab::led();
+    let lossy = |tab: &Tab| {
+        frame(tab.state.lab.timeline()).links.iter().filter(|link| link.is_lossy).count()
+    };
+    choose(&mut tab, ClusterAction::StartLoss);
+    assert_eq!(lossy(&tab), 3);
+    repair(&mut tab, ClusterAction::EndLoss);
+    assert_eq!(lossy(&tab), 0);
 }

@@ -116,7 +116,7 @@ fn only_members_of_the_running_cluster_are_offered_a_restart() {
     tab.script("crash n3");
     assert_eq!(offered(&tab), Label::Cluster(ClusterAction::Restart(MachineId(3))));
     tab.script("crash all");
-    assert_eq!(offered(&tab), Label::Cluster(ClusterAction::Restart(MachineId(1))));
+    assert_eq!(offered(&tab), Label::Cluster(ClusterAction::PowerOn));
 
     tab.script(&format!("{RESTORE} --data-dir=new"));
     brings_the_key_back(&mut tab, &[1]);

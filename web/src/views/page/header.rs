@@ -40,6 +40,7 @@ pub struct HeaderProps {
     pub size: usize,
     pub additions: Vec<PreparedCommand>,
     pub faults: Vec<PreparedCommand>,
+    /// The members that are down, unless `faults` brings all of them back.
     pub down: Vec<MachineId>,
     /// The picture shows a story's cluster, so commands about its members have to go there.
     pub is_story: bool,
@@ -146,7 +147,12 @@ fn command(props: &HeaderProps, label: impl Into<String>, command: Command) -> I
 
 fn entries(props: &HeaderProps, entries: &[PreparedCommand]) -> Vec<Item> {
     let item = |entry: &PreparedCommand| {
-        Some(command(props, props.words.prepared(entry.label), entry.command()?.clone()))
+        let (label, only) = (props.words.prepared(entry.label), entry.command()?);
+        Some(if matches!(entry.msg, Msg::Gesture(_)) {
+            Item::new(&props.on, label, entry.msg.clone()).hint(only.to_string())
+        } else {
+            command(props, label, only.clone())
+        })
     };
     entries.iter().filter_map(item).collect()
 }

@@ -36,7 +36,6 @@ use crate::{
 };
 use model::{
     present::{
-        cluster::frame::MemberView,
         menus::{additions, faults},
         pictures::parts::Omitted,
     },
@@ -173,7 +172,7 @@ fn transport(view: &View, on: &Callback<Msg>) -> Html {
 
 fn header(view: &View, on: &Callback<Msg>) -> Html {
     let frame = &view.frame;
-    let down = frame.members.iter().filter(|view| MemberView::is_down(view));
+    let down = frame.members.iter().filter(|view| view.is_down() && !frame.is_without_power());
     let size = frame.ids(false).len() + frame.ids(true).len();
     let is_story = view.mode.plot.is_some() && view.mode.handles.is_some();
     html! {

@@ -19,6 +19,8 @@ pub struct Frame {
     pub members: Vec<MemberView>,
     /// A link for each pair of members, and the cut or held links between clients and members.
     pub links: Vec<LinkView>,
+    /// The shortest and the longest time that a packet takes on a link that has no latency of its own.
+    pub latency: (Time, Time),
     pub packets: Vec<PacketView>,
     /// Directions with more packets than are drawn: the sender, the receiver, and how many more there are.
     pub piles: Vec<(Peer, Peer, usize)>,
@@ -77,6 +79,12 @@ impl Frame {
     /// Returns true if any link is cut, even in one direction only.
     pub fn is_split(&self) -> bool {
         self.links.iter().any(|link| link.cut_ab || link.cut_ba)
+    }
+
+    /// Returns true if there are several members, and all of them are down.
+    pub fn is_without_power(&self) -> bool {
+        self.members.iter().all(|member| member.role == Role::Crashed)
+            && self.members.iter().filter(|member| member.is_down()).count() > 1
     }
 
     /// Returns true if a member is cut off from all others.
@@ -191,6 +199,10 @@ pub struct LinkView {
     /// Nothing passes from `b` to `a`.
     pub cut_ba: bool,
     pub held: bool,
+    /// Every packet takes longer here than on a usual link.
+    pub is_slow: bool,
+    /// Some packets are lost by chance. That's so on all links between members, or on none.
+    pub is_lossy: bool,
 }
 
 /// One message on its way.

@@ -10,7 +10,7 @@ pub mod tally;
 use super::pictures::handles::sides::Sides;
 use crate::present::pictures::lanes::message as recorded;
 use crate::stable_sort::Order;
-use crate::state::lab::survey::{is_majority, recent_acts};
+use crate::state::lab::survey::{is_majority, is_slow, recent_acts};
 use engine::{
     base::{MachineId, Name, Time},
     etcd::{
@@ -53,6 +53,7 @@ pub fn frame(timeline: &Timeline) -> Frame {
         request: members::newest_request(timeline),
         next: world.next_machine(),
         links: links(world, network),
+        latency: network.latency,
         packets,
         piles,
         lost: lost(timeline),
@@ -128,7 +129,13 @@ fn links(world: &World, network: &Network) -> Vec<LinkView> {
     let view = |a: Peer, b: Peer| {
         let (cut_ab, cut_ba) = (network.is_cut(a, b), network.is_cut(b, a));
         let held = network.is_held(a, b) || network.is_held(b, a);
-        LinkView { a, b, cut_ab, cut_ba, held }
+        let (is_slow, is_lossy) = match (a, b) {
+            (Peer::Member(a), Peer::Member(b)) => {
+                (is_slow(world, a, b), network.loss_per_mille > 0)
+            }
+            _ => (false, false),
+        };
+        LinkView { a, b, cut_ab, cut_ba, held, is_slow, is_lossy }
     };
     let here = world.machines().filter(|machine| {
         machine.is_up() || members::standing(world, machine) != Standing::Removed

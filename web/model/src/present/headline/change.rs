@@ -6,7 +6,7 @@ use super::{
 };
 use crate::stable_sort::Order;
 use crate::state::lab::steps::StepKind;
-use crate::state::lab::survey::{is_isolated, is_open};
+use crate::state::lab::survey::{is_isolated, is_open, is_slow, recent_acts};
 use engine::{
     base::MachineId,
     sim::{
@@ -36,6 +36,8 @@ pub enum Detail {
 pub enum ChangeKind {
     Crashed,
     LeaderCrashed,
+    /// Several members have crashed at once, and none is left.
+    PowerOff,
     Stopped,
     LeaderStopping,
     Paused,
@@ -66,6 +68,8 @@ pub enum ChangeKind {
     Unreliable,
     Reliable,
     Latency,
+    LinkSlow,
+    LinkUsual,
     ClientLatency,
     BadCertificate,
     GoodCertificate,
@@ -180,6 +184,10 @@ pub(super) fn change(situation: &Situation, act: &Act) -> Option<Change> {
         peers.order();
     }
 
+    if let Some((of_link, ends)) = link_speed(situation.world, &act.action) {
+        return Some(Change { kind: of_link, peers: ends.map(Peer::Member).into(), detail: None });
+    }
+
     if let [from, to] = peers[..] {
         let world = situation.world;
         let is_cut_off = |end: &Peer| matches!(*end, Peer::Client(id) if is_isolated(world, id));
@@ -209,6 +217,25 @@ pub(super) fn change(situation: &Situation, act: &Act) -> Option<Change> {
     Some(Change { kind, peers, detail })
 }
 
+/// Returns the change and the link's ends, if an action has made one link slow or given it the usual latency.
+fn link_speed(world: &World, action: &Action) -> Option<(ChangeKind, [MachineId; 2])> {
+    let Action::ZoneLatency { zones, min, max } = action else { return None };
+    let [one, other] = &zones[..] else { return None };
+    let (&[a], &[b]) = (&one[..], &other[..]) else { return None };
+    if is_slow(world, a, b) {
+        Some((ChangeKind::LinkSlow, [a, b]))
+    } else {
+        ((*min, *max) == world.network().latency).then_some((ChangeKind::LinkUsual, [a, b]))
+    }
+}
+
+/// Returns true if a crash has left no member running, and came right after another one.
+fn is_power_cut(situation: &Situation, crash: &Act) -> bool {
+    let before = recent_acts(situation.lab.timeline()).find(|act| act.moment < crash.moment);
+    before.is_some_and(|act| act.at == crash.at && matches!(act.action, Action::Crash { .. }))
+        && situation.world.machines().all(|machine| !machine.is_up())
+}
+
 /// Returns true if a process has ended because it's a learner that was told to continue alone.
 pub(super) fn has_ended_as_learner(world: &World, machine: &Machine) -> bool {
     machine.died.as_ref().is_some_and(|error| error.contains("removed all voters"))
@@ -233,6 +260,7 @@ fn kind(situation: &Situation, act: &Act) -> Option<ChangeKind> {
             return None;
         }
 
+        Action::Crash { .. } if is_power_cut(situation, act) => PowerOff,
         Action::Crash { .. } | Action::Tear { .. } if has_led => LeaderCrashed,
         Action::Crash { .. } | Action::Tear { .. } => Crashed,
         Action::Shutdown { member } if is_up(member) && has_led => LeaderStopping,

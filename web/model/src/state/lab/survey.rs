@@ -197,3 +197,9 @@ pub fn new_client(world: &World) -> ClientId {
 /// Every picture asks, so older actions and revisions aren't looked at.
 const RECENT_ACTS: usize = 50;
 const RECENT_REVISIONS: usize = 200;
+
+/// Returns true if every packet between two members takes longer than on a usual link.
+pub fn is_slow(world: &World, a: MachineId, b: MachineId) -> bool {
+    let network = world.network();
+    network.latency_between(a, b).0 > network.latency.1
+}

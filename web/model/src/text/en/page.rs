@@ -28,6 +28,12 @@ words! {
         fault_crash_follower: "Crash a follower";
         fault_pause: "Freeze the leader";
         fault_crash: "Crash the leader";
+        fault_slow: "Slow down a link";
+        fault_fast: "Make all links fast again";
+        fault_loss: "Make all links lossy";
+        fault_no_loss: "Stop losing messages";
+        fault_power_off: "Cut the power everywhere";
+        fault_power_on: "Bring the power back";
         fault_restart: "Restart what’s down";
         fault_heal: "Reconnect the network";
         checks_hold(n: usize): { 1 => "{n} safety rule holds", _ => "{n} safety rules hold" };

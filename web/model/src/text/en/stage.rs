@@ -38,6 +38,7 @@ words! {
         with_alarm(member: &str, alarm: &str): "{member}, {alarm} alarm";
         link_is_cut(from: &str, to: &str): "link between {from} and {to}, cut";
         link_is_held(from: &str, to: &str): "link between {from} and {to}, held";
+        link_is(from: &str, to: &str, state: &str): "link between {from} and {to}, {state}";
         more(n: usize): "{n} more";
         more_hint(n: usize): {
             1 => "{n} more message on this link",
@@ -46,6 +47,9 @@ words! {
         cut_state: "cut";
         cut_one_way(from: &str, to: &str): "cut {from} → {to}; TCP soon fails both ways";
         held_state: "held";
+        slow_state: "slow";
+        lossy_state: "lossy";
+        slow_and_lossy_state: "slow, lossy";
         client(id: u64): { 1 => "c{id} · you", _ => "c{id}" };
         asks(request: &str): "{request} …";
         /// The member that a client asked last, and the text for a client that hasn't asked any yet.
@@ -91,6 +95,11 @@ words! {
         cut: "Cut";
         cut_direction(from: &str, to: &str): "Cut {from} → {to}";
         cut_directions: "Cut one direction";
+        slow_down: "Slow it down";
+        speed_up: "Make it fast again";
+        link_speeds: "Change a link’s speed";
+        slow_down_to(member: MachineId): "Slow down the link to {member}";
+        speed_up_to(member: MachineId): "Make the link to {member} fast again";
         mend: "Reconnect";
         hold: "Hold packets";
         release: "Release";

@@ -92,6 +92,19 @@ fn change(timeline: &Timeline, act: &Act, Change { kind, peers, .. }: &Change) -
         LeaderCrashed => {
             ensure!(!member()?.is_up() && leads(&timeline.world_at(act.moment - 1), member()?.id))
         }
+        PowerOff => ensure!(world.machines().all(|it| !it.is_up())),
+        LinkSlow | LinkUsual => {
+            let [Peer::Member(a), Peer::Member(b)] = link()? else {
+                return Err("it names a client".into());
+            };
+            for latency in [network.latency_between(a, b), network.latency_between(b, a)] {
+                ensure!(if *kind == LinkSlow {
+                    latency.0 > network.latency.1
+                } else {
+                    latency == network.latency
+                });
+            }
+        }
         NotStarted | LearnerNotStarted => ensure!(member()?.died.is_some()),
         Restarted => ensure!(
             member()?.is_up() && has_decided(timeline, act.moment, member()?.id, "Restarted")

@@ -6,14 +6,15 @@ use crate::{
     views::pictures::parts::{content::answer_text, member::state_word},
 };
 use engine::{
-    base::Time,
+    base::{MachineId, Time},
     etcd::server::ClusterState,
     lab::script::{Command, LinkAction},
     sim::{Action, Peer},
 };
 use model::{
     present::{
-        cluster::frame::{Frame, MemberView, PacketView, Role, Standing},
+        cluster::frame::{Frame, LinkView, MemberView, PacketView, Role, Standing},
+        menus::{toggle_loss, toggle_slowness},
         pictures::handles::sides,
     },
     state::{
@@ -180,15 +181,44 @@ fn of_link(words: Words, frame: &Frame, a: Peer, b: Peer) -> Option<Offer> {
         (true, false, _) => words.stage.cut_one_way(&from, &to),
         (false, true, _) => words.stage.cut_one_way(&to, &from),
         (false, false, true) => words.stage.held_state.to_string(),
-        (false, false, false) => String::new(),
+        (false, false, false) => link_quality(words, link).unwrap_or_default().into(),
     };
     let mut actions = link_actions(words, frame, link.a, link.b);
+    if let (Peer::Member(a), Peer::Member(b)) = (link.a, link.b) {
+        let label = if link.is_slow { words.stage.speed_up } else { words.stage.slow_down };
+        actions.extend(toggle_slowness(frame, a, b).map(|it| ActionButton::new(label, it)));
+        let loss = toggle_loss(frame);
+        let label = words.prepared(loss.label);
+        actions.extend(loss.command().map(|it| ActionButton::new(&label, it.clone())));
+    }
     actions.extend(
         [(link.a, link.b), (link.b, link.a)]
             .into_iter()
             .filter_map(|(from, to)| cut_direction(words, frame, from, to)),
     );
     Some(Offer { title: format!("{from} – {to}"), id: String::new(), detail: state, actions })
+}
+
+/// Returns the word for a link that works badly.
+pub fn link_quality(words: Words, link: &LinkView) -> Option<&'static str> {
+    match (link.is_slow, link.is_lossy) {
+        (true, true) => Some(words.stage.slow_and_lossy_state),
+        (true, false) => Some(words.stage.slow_state),
+        (false, true) => Some(words.stage.lossy_state),
+        (false, false) => None,
+    }
+}
+
+/// Returns the line of a member's menu that makes its link to another one slow, or fast again.
+pub fn link_speed(
+    words: Words,
+    frame: &Frame,
+    from: MachineId,
+    to: MachineId,
+) -> Option<ActionButton> {
+    let is_slow = frame.link(Peer::Member(from), Peer::Member(to))?.is_slow;
+    let label = if is_slow { words.stage.speed_up_to(to) } else { words.stage.slow_down_to(to) };
+    Some(ActionButton::new(&label, toggle_slowness(frame, from, to)?))
 }
 
 /// Returns the button that cuts one direction of a link, while that works.

@@ -1,6 +1,6 @@
 //! A member's menu, which is the same in every view. A close-up adds the ways to another member and to its stories.
 
-use super::actions::{ActionButton, cut_direction, offer};
+use super::actions::{ActionButton, cut_direction, link_speed, offer};
 use crate::ui::{
     icon,
     menu::{Group, Item},
@@ -38,6 +38,7 @@ pub fn menu(words: Words, state: &State, frame: &Frame, on: &Callback<Msg>) -> O
     };
     let (rare, usual): (Vec<_>, Vec<_>) = offer.actions.into_iter().partition(|it| it.is_rare);
     let others = frame.members.iter().filter(|it| it.id != member.id && it.has_seat());
+    let speeds = others.clone().filter_map(|it| link_speed(words, frame, member.id, it.id));
     let cuts = others
         .filter_map(|it| cut_direction(words, frame, Peer::Member(member.id), Peer::Member(it.id)));
 
@@ -48,6 +49,10 @@ pub fn menu(words: Words, state: &State, frame: &Frame, on: &Callback<Msg>) -> O
         Group::folded(
             words.stage.cut_directions,
             cuts.map(|it| item(it).hint(String::new())).collect(),
+        ),
+        Group::folded(
+            words.stage.link_speeds,
+            speeds.map(|it| item(it).hint(String::new())).collect(),
         ),
     ];
     if let Some(part) = state.ui.level.part() {

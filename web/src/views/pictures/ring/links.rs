@@ -5,6 +5,7 @@ use super::{
     seating::{Seat, TEAR_WIDTH},
     space::FreeSpace,
 };
+use crate::views::pictures::menus::actions::link_quality;
 use engine::sim::Peer;
 use model::{
     present::cluster::{
@@ -12,14 +13,17 @@ use model::{
         message::Class,
     },
     scene::{
-        Control, CubicBezier, Element, ElementKind, Hue, PointF, Polyline, Rect, Ring, Scene,
-        Shape, Style,
+        Anchor, Control, CubicBezier, Element, ElementKind, Hue, PointF, Polyline, Rect, Ring,
+        Scene, Shape, Style, Text, Tone,
     },
     state::lab::Selection,
 };
 
 /// Where a link has the mark of its cut. In the middle, the diagonals' marks would cover each other.
 const CUT_AT: f64 = 0.44;
+/// The places that are tried for a link's word: how far along the link, and how many lines beside it.
+const QUALITY_AT: [f64; 3] = [0.5, 0.35, 0.65];
+const QUALITY_OFFSETS: [f64; 6] = [1.0, -1.0, 1.7, -1.7, 2.6, -2.6];
 
 impl Drawing<'_> {
     /// Returns the point on a circle's rim that faces another point.
@@ -86,8 +90,42 @@ impl Drawing<'_> {
             }
             if is_cut && one.sheet == other.sheet {
                 self.cut(scene, link, if link.cut_ab { [one, other] } else { [other, one] });
+            } else if !is_cut && is_drawn {
+                self.quality(scene, link, [one, other]);
             }
         }
+    }
+
+    /// Writes beside a link that it's slow or lossy, where that covers no other words.
+    fn quality(&self, scene: &mut Scene, link: &LinkView, ends: [&Seat; 2]) {
+        let Some(word) = link_quality(self.painter.words, link) else { return };
+        // all links lose packets alike, so only those in steady use say it
+        let leads =
+            |seat: &&Seat| self.frame.member(seat.member).is_some_and(|it| it.role == Role::Leader);
+        if !link.is_slow && !ends.iter().any(leads) {
+            return;
+        }
+
+        let (line, text) = (self.line(ends[0], ends[1]), Text::words(word).tone(Tone::Alarm));
+        let id = Ring::Quality(link.a, link.b).shared();
+        let label_at = |center: PointF| {
+            self.theme.label(id.clone(), &text, center.square(0.0), Anchor::Middle)
+        };
+        let is_free = |label: &Element| {
+            // a word that made way for messages would jump with each one
+            let mut fixed = scene.elements.iter().filter(|it| {
+                !it.captions.is_empty() && !matches!(it.id.kind, ElementKind::Ring(Ring::Packet(_)))
+            });
+            !label.rect.expand(self.theme.gap).intersects_segment(line.start(), line.end())
+                && !fixed.any(|it| it.rect.intersects(label.rect))
+        };
+
+        let step = f64::from(self.theme.line_height);
+        let places = QUALITY_OFFSETS.into_iter().flat_map(|offset| {
+            QUALITY_AT.map(|share| line.at(share).beside(line.end(), offset * step))
+        });
+        let label = places.map(label_at).find(is_free);
+        scene.elements.extend(label);
     }
 
     /// Returns a member and its leader, while that confirms the read index which the member has asked for.
@@ -134,6 +172,8 @@ impl Drawing<'_> {
             Control::Button(text.link_is_cut(&link.a.to_string(), &link.b.to_string()))
         } else if link.held {
             Control::Button(text.link_is_held(&link.a.to_string(), &link.b.to_string()))
+        } else if link.is_slow {
+            Control::Button(text.link_is(&link.a.to_string(), &link.b.to_string(), text.slow_state))
         } else {
             Control::Pointer
         }
@@ -150,6 +190,8 @@ impl Drawing<'_> {
             Some((Style::Broken, Hue::Alarm))
         } else if link.held {
             Some((Style::Broken, Hue::Ink))
+        } else if link.is_slow {
+            Some((Style::Link, Hue::Alarm))
         } else if let Some(term) = speakers.map(|view| view.term).max() {
             let is_unanswered = views.clone().any(|view| view.role == Role::Crashed);
             Some((if is_unanswered { Style::Hollow } else { Style::Link }, Hue::Term(term)))

@@ -8,6 +8,7 @@ words! {
         title(ChangeKind; who: &str, other: &str): {
             Crashed => "{who} has crashed.",
             LeaderCrashed => "{who}, the leader, has crashed.",
+            PowerOff => "The power is off everywhere.",
             Stopped => "{who} was asked to stop.",
             LeaderStopping => "{who}, the leader, was asked to stop.",
             Paused => "{who} is frozen.",
@@ -35,6 +36,8 @@ words! {
             Unreliable => "The network is unreliable now.",
             Reliable => "That network fault is off.",
             Latency => "The latency has changed.",
+            LinkSlow => "The link between {who} and {other} is slow.",
+            LinkUsual => "The link between {who} and {other} has its usual speed.",
             ClientLatency => "{who}’s latency has changed.",
             BadCertificate => "{who} has no valid certificate now.",
             GoodCertificate => "{who}’s certificate is valid.",
@@ -63,6 +66,7 @@ words! {
         reason(ChangeKind; other: &str): {
             Crashed => "Its disk keeps what was synced, and everything in its memory is gone.",
             LeaderCrashed => "Its disk keeps what was synced, and everything in its memory is gone.",
+            PowerOff => "Each disk keeps what was synced, and everything in memory is gone.",
             Stopped => "Unlike a crash, a clean stop gives it time to finish its writes to disk.",
             LeaderStopping => "In a clean stop, a leader first looks for a voter to hand over to.",
             Paused => "Its connections stay open, but it doesn’t answer and its timers don’t fire.",
@@ -96,6 +100,8 @@ words! {
             Latency =>
                 "That’s how long a message takes. A follower’s confirmation takes two: there \
                     and back.",
+            LinkSlow => "Messages take longer in both directions. A commit only waits for the fastest majority.",
+            LinkUsual => "Messages that are already on their way aren’t any faster.",
             ClientLatency => "It applies to this client’s requests and answers.",
             BadCertificate =>
                 "Certificates are checked in the TLS handshake, when a connection opens.",

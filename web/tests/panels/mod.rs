@@ -53,7 +53,7 @@ fn terminals(terminals: TerminalsProps) -> String {
         advised: None,
         draft: Default::default(),
         shows_answers: true,
-        keeps_answers: true,
+        is_unfolded: false,
         composer: None,
     })
 }

@@ -151,7 +151,8 @@ async fn a_race_from_the_composer_opens_both_transactions() -> Answer {
     let (_site, browser) = led(3, 7).await?;
     run(&browser, "put pet cat; run 200ms").await?;
     member(&browser, 1).await?;
-    browser.point_and_click(".verbs button", "txn").await?;
+    browser.point_and_click("[data-picker=verb]", "").await?;
+    browser.point_and_click(".popover button", "txn").await?;
     browser.point_and_click("[data-picker=options]", "").await?;
     browser.point_and_click(".popover button", "two clients race").await?;
     browser.point_and_click(".client-card button", "Run").await?;

@@ -32,6 +32,10 @@ impl Visitor {
         self.tap(".composer button", text).await
     }
 
+    async fn open_options(&mut self) -> Answer {
+        self.tap(".verbs [aria-pressed=true]", "").await
+    }
+
     /// Drags a thing to another, or moves it there with these keys.
     async fn drag(&mut self, from: &str, to: &str, keys: &[&str]) -> Answer {
         self.gestures += 1;
@@ -56,10 +60,9 @@ impl Visitor {
         let circle = format!("{member}/Member");
         match self.hand {
             Hand::Mouse => self.drag(PLUG, &circle, &[]).await?,
-            Hand::Finger => self.pick(&thing(&circle), "Send requests here").await?,
-            Hand::Keys => self.pick("[data-picker=member]", member).await?,
+            Hand::Finger | Hand::Keys => self.pick(&thing(&circle), "Send requests here").await?,
         }
-        self.browser.sees("[data-picker=member]", member).await
+        self.browser.sees(&format!(".prompt input[placeholder$='--endpoints={member}']"), "").await
     }
 
     /// Presses Run, and waits for the engine to record a command that begins like this.
@@ -87,6 +90,7 @@ impl Visitor {
         self.send("put pet cat").await?;
         self.has_revisions("22222").await?;
         self.tap(".views button:nth-child(2)", "").await?;
+        self.open_options().await?;
         self.pick("[data-picker=key]", "new key").await?;
         self.send("put toy dog").await?;
         self.has_revisions("33333").await?;
@@ -126,12 +130,14 @@ impl Visitor {
         self.choose("get").await?;
         self.send("get toy --endpoints=n4").await?;
         self.gets("toy\nhen").await?;
+        self.open_options().await?;
         self.choose("serializable").await?;
         self.send("get toy --consistency=s --endpoints=n4").await?;
         self.gets("toy\nhen").await?;
         self.plug_into("n2").await?;
         self.send("get toy --consistency=s --endpoints=n2").await?;
         self.gets("toy\nowl").await?;
+        self.open_options().await?;
         self.choose("serializable").await?;
         self.send("get toy --endpoints=n2").await?;
         self.browser.sees(".say h1", "Your read has no answer").await?;
@@ -153,10 +159,10 @@ impl Visitor {
         has_run(&self.browser, "c2: watch toy --rev=5").await?;
         self.browser.sees(".terminal .output", "PUT\ntoy\nowl\nPUT\ntoy\nhen").await?;
         self.browser.sees("[data-row=n2] [data-thing*=Watcher]", "c2").await?;
-        self.choose("lease").await?;
+        self.pick("[data-picker=verb]", "lease").await?;
+        self.pick("[data-picker=key]", "new key").await?;
         self.send("lease grant 30").await?;
         self.browser.sees(".prompt input[placeholder*='--lease']", "").await?;
-        self.pick("[data-picker=key]", "new key").await?;
         self.send("put pal eel --lease=").await?;
         self.has_revisions("77777").await?;
         self.browser.sees("[data-row=n5] [data-thing*=Clock]", "").await?;

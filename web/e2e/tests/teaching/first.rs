@@ -83,12 +83,14 @@ async fn at_double_zoom_the_headline_stays_in_sight_after_run() -> Answer {
 
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn a_laptop_keeps_earlier_answers_and_a_phone_folds_its_menus_and_composer() -> Answer {
+async fn the_card_has_only_the_last_answer_and_a_phone_folds_its_menus_and_composer() -> Answer {
     let (_site, browser) = opened(Viewport::LAPTOP).await?;
     for line in ["put pet cat", "get pet"] {
         run(&browser, line).await?;
     }
-    browser.assert_in_sight(".client-card .stdout", "OK").await?;
+    browser.assert_in_sight(".client-card .stdout", "cat").await?;
+    let others = "document.querySelectorAll('.client-card :is(.stdout, .operands)').length - 1";
+    assert_eq!(browser.eval(others).await?, 0);
 
     browser.viewport(Viewport::PHONE).await?;
     let run_button = browser.middle_of(".prompt .run", "").await?;

@@ -51,7 +51,7 @@ async fn drags_hit_their_target_on_a_projector_in_webkitgtk() -> Answer {
         drag("Grip(Plug)", &format!("{member}/Member")).await?;
         browser
             .until(&format!(
-                "document.querySelector('[data-picker=member]').textContent === '{member}'"
+                "document.querySelector('.prompt input').placeholder.endsWith('--endpoints={member}')"
             ))
             .await?;
     }

@@ -79,11 +79,27 @@ async fn a_member_has_the_same_menu_in_every_view_and_a_double_click_opens_it() 
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn the_lines_of_an_open_picker_stay_in_place() -> Answer {
     let (_site, browser) = laptop().await?;
+    browser.tap(Hand::Mouse, ".verbs button", "get").await?;
     browser.tap(Hand::Mouse, "[data-picker=key]", "").await?;
     let before = browser.middle_of(".popover button", "pet").await?;
     run(&browser, "put apple 1").await?;
     assert_eq!(browser.middle_of(".popover button", "pet").await?, before);
     Ok(())
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn keys_open_the_options_of_a_verb_and_choose_a_member() -> Answer {
+    let (_site, browser) = laptop().await?;
+    for (control, text) in
+        [(".verbs button", "del"), ("[data-picker=member]", ""), (".popover button", "n2")]
+    {
+        browser.tap(Hand::Keys, control, text).await?;
+    }
+    browser.sees("[data-picker=member]", "n2").await?;
+    browser.tap(Hand::Keys, ".prompt .run", "").await?;
+    browser.sees(".client-card .command", "del pet --endpoints=n2").await?;
+    browser.until("!document.querySelector('.operands')").await
 }
 
 /// WebKit reports places without `zoom`, and a `:has()` above the stage restyles the page at each
@@ -118,6 +134,55 @@ async fn a_value_an_error_and_a_long_answer_are_in_sight() -> Answer {
             run(&browser, "run 300ms").await?;
             browser.sees(".client-card .output", answer).await?;
             assert_eq!(browser.faults(LEAST).await?, [""; 0], "{line}, {viewport:?}");
+        }
+    }
+    Ok(())
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn the_last_command_stays_above_a_long_answer() -> Answer {
+    let (_site, browser) = laptop().await?;
+    run(&browser, &"put pet fox; ".repeat(8)).await?;
+    for viewport in [Viewport::LAPTOP, Viewport::PHONE] {
+        browser.viewport(viewport).await?;
+        type_line(&browser, "watch pet --rev=2").await?;
+        run(&browser, "run 1s").await?;
+        type_line(&browser, "get pet -w fields").await?;
+        browser.point_and_click(".pending .answer", "").await?;
+        browser.sees(".client-card .stdout", "ModRevision").await?;
+        browser.act("document.querySelector('.client-card .lines').scrollBy(0, 1000)").await?;
+        browser.assert_in_sight(".client-card .said", "get pet -w fields").await?;
+    }
+    Ok(())
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn why_has_the_whole_column_until_you_type() -> Answer {
+    let (_site, browser) = laptop().await?;
+    browser.point_and_click(".say .link", "why?").await?;
+    browser.sees(".why-place .panel-body", "").await?;
+    let height =
+        |selector| format!("document.querySelector('{selector}').getBoundingClientRect().height");
+    browser.until(&format!("{} > .95 * {}", height(".why-place"), height(".column"))).await?;
+    browser.press("/").await?;
+    browser.assert_in_sight(".prompt input", "").await
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn a_phone_gives_half_its_height_to_the_picture() -> Answer {
+    let (_site, browser) = led(5, 7).await?;
+    browser.viewport(Viewport { width: 390, height: 664, mobile: true }).await?;
+    let has_room = "document.querySelector('.middle').offsetHeight >= innerHeight / 2
+        && (it => it.scrollHeight <= it.clientHeight)(document.querySelector('main'))";
+    for (control, text) in [(".prompt .run", ""), (".try", "Cut"), (".experiment", "Write at")] {
+        browser.point_and_click(control, text).await?;
+        browser.until(has_room).await?;
+        if text != "Cut" {
+            run(&browser, "run 300ms").await?;
+            browser.until(has_room).await?;
         }
     }
     Ok(())

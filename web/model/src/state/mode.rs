@@ -77,6 +77,8 @@ pub struct CardMode {
     /// False while they would give a result away.
     pub has_answers: bool,
     pub has_composer: bool,
+    /// A lesson may ask for any request, so its composer has all verbs and their options in sight.
+    pub is_complete: bool,
 }
 
 impl PageMode<'_> {
@@ -153,6 +155,14 @@ impl State {
         }
     }
 
+    /// Returns true if the column offers the ways to begin. If you've acted twice, you came to play, and *Learn* has them too.
+    pub fn offers_ways_to_begin(&self) -> bool {
+        matches!(self.guide, Guide::Visitor)
+            && !self.is_embedded
+            && !self.lab.is_live()
+            && self.lab.timeline().acts_in_all() < 2
+    }
+
     fn handles(&self) -> Option<HandleVisibility> {
         let is_fresh = self.ui.level == Level::Cluster && !self.lab.has_actions();
         match &self.guide {
@@ -201,6 +211,7 @@ impl State {
             is_quoting: is_playing_example || is_story && !has_ended,
             has_answers: ui.has_typed || !is_result_hidden,
             has_composer: (wants_composer || is_composed) && may_compose && ui.why.is_none(),
+            is_complete: guide.lesson().is_some(),
         }
     }
 }

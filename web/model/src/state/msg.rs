@@ -192,6 +192,9 @@ pub enum GestureMsg {
     Compose(Composer),
     /// The same, but a text that was typed stays.
     Adjust(Composer),
+    /// Put this request into the prompt, and open the options of its verb.
+    ChooseVerb(Composer),
+    ShowOptions(bool),
     /// Send this request at once.
     Send(Composer),
     /// Explain a thing, or close the explanation.

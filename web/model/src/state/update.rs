@@ -227,6 +227,8 @@ impl State {
         let has_editor = self.has_editor();
         let is_example = self.guide.is_example();
         let is_taken = self.guide.detour().is_some();
+        let card = self.mode().card;
+        let has_options = self.ui.shows_options && card.has_composer && !card.is_complete;
         let ui = &mut self.ui;
         let is_story = self.guide.story_session().is_some();
         if ui.dialog.is_some() {
@@ -250,6 +252,9 @@ impl State {
         } else if self.lab.composer.revision(self.lab.timeline().world()).is_some() {
             self.lab.composer.verb = None;
             self.lab.composer.revision = None;
+            ui.shows_options = false;
+        } else if has_options {
+            ui.shows_options = false;
         } else if ui.why.is_some() {
             ui.why = None;
         } else if matches!(ui.level, Level::Rows | Level::Terms | Level::Member)

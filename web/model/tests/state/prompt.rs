@@ -8,7 +8,7 @@ use model::state::{
 
 impl Tab {
     fn click_verb(&mut self, verb: Verb) {
-        self.send(Msg::Gesture(GestureMsg::Compose(self.state.lab.composer.with_verb(verb))));
+        self.send(Msg::Gesture(GestureMsg::ChooseVerb(self.state.lab.composer.with_verb(verb))));
     }
 
     /// Returns the newest command of the terminal.
@@ -94,4 +94,31 @@ fn a_failed_transaction_is_tried_again_with_the_value_that_a_task_asks_for() {
         let command = tab.click_run();
         assert!(command.contains("put /registry/pods/default/web node-a"), "{command}");
     }
+}
+
+#[test]
+fn the_options_of_a_verb_are_open_from_its_choice_until_run_or_escape() {
+    let mut tab = with_a_key();
+    assert!(!tab.state.ui.shows_options);
+    tab.click_verb(Verb::Get);
+    assert!(tab.state.ui.shows_options);
+    tab.click_run();
+    assert!(!tab.state.ui.shows_options);
+
+    tab.click_verb(Verb::Delete);
+    tab.send(Msg::Escape);
+    assert!(!tab.state.ui.shows_options);
+    assert_eq!(tab.click_run(), "del a");
+}
+
+#[test]
+fn the_ways_to_begin_leave_after_two_actions_and_undo_does_not_bring_them_back() {
+    let mut tab = Tab::led();
+    for is_offered in [true, false] {
+        tab.click_run();
+        tab.wait(30_000.0);
+        assert_eq!(tab.state.offers_ways_to_begin(), is_offered);
+    }
+    tab.send(Msg::Gesture(GestureMsg::Undo));
+    assert!(!tab.state.offers_ways_to_begin());
 }

@@ -1,7 +1,7 @@
 //! The classes by which the styles arrange the page. They come from the state, because with `:has()`
 //! above the stage, each new element in a picture would have the whole page styled again.
 
-use super::{rules, view::View};
+use super::{composer, rules, view::View};
 use model::state::{
     State,
     lesson::session::{LessonSession, Phase},
@@ -28,7 +28,9 @@ pub(super) fn of_page(view: &View) -> Classes {
         ("terminal-open", ui.shows_terminal()),
         ("why-open", ui.why.is_some()),
         ("composing", mode.card.has_composer),
+        ("choosing", mode.card.has_composer && composer::is_choosing(view)),
         ("comparing", view.twin.is_some() && ui.level == Level::Cluster),
+        ("free-play", mode.is_free_play()),
         ("learning", ui.learn.is_some()),
         ("in-example", mode.narrator == Narrator::Example),
         ("quoting", mode.card.is_quoting),

@@ -1,4 +1,4 @@
-//! The column beside the stage: the words, the client's card, and what belongs below that.
+//! The column beside the stage: the words, the client's card, what belongs below that, and what to try next.
 
 use super::{classes, composer, example, next, rehearsal, say, slots::LevelParts, view::View};
 use crate::{
@@ -37,27 +37,38 @@ pub(super) fn column(
                 aria-label={words.terminal.card}>{ card }</section>
             if classes::is_presented(state) { { clock_buttons(view, on) } }
             { below(view, level, on) }
+            if has_suggestions(view, level) { { next::suggestions(view, on) } }
+            if state.offers_ways_to_begin() { { next::doors(view, on) } }
             if let Some(open) = &view.example { { example::way_on(view, open, on) } }
         </div>
     }
 }
 
-/// The headline, and what to try next.
+/// The headline, and the choices that it asks for.
 fn headline(view: &View, level: &LevelParts, on: &Callback<Msg>) -> Html {
-    let has_suggestions =
-        view.mode.invites_play() && !matches!(view.ui.level, Level::Tool(_) | Level::Programs);
     html! {
         <>
             { say::headline(view, level, on) }
             if let Some(leader) = view.state.lab.clock.held_leader(view.state.lab.timeline()) {
                 { next::after_cut(view, leader, on) }
-            } else if has_suggestions && !level.offers.is_empty() {
+            } else if invites_play(view) && !level.offers.is_empty() {
                 { next::offers(view, &level.offers, on) }
-            } else if has_suggestions && !classes::is_first_screen(view) && view.figure_7().is_none() {
-                { next::suggestions(view, on) }
             }
         </>
     }
+}
+
+fn invites_play(view: &View) -> bool {
+    view.mode.invites_play() && !matches!(view.ui.level, Level::Tool(_) | Level::Programs)
+}
+
+/// Returns true if the column ends with things to try. It doesn't while the headline has choices of its own.
+fn has_suggestions(view: &View, level: &LevelParts) -> bool {
+    let lab = &view.state.lab;
+    let has_choices = lab.clock.held_leader(lab.timeline()).is_some()
+        || !level.offers.is_empty()
+        || view.figure_7().is_some();
+    invites_play(view) && !view.mode.has_text() && !has_choices && !classes::is_first_screen(view)
 }
 
 fn below(view: &View, level: &LevelParts, on: &Callback<Msg>) -> Html {
@@ -85,7 +96,6 @@ fn below(view: &View, level: &LevelParts, on: &Callback<Msg>) -> Html {
             { level.column.clone() }
             if let Some(versions) = &view.rehearsal { { rehearsal::record(words, versions, on) } }
             if let Some(note) = note { <p class="card-note">{ note }</p> }
-            if has_tips && !state.lab.is_live() { { next::doors(view, on) } }
         </div>
     }
 }

@@ -1,4 +1,4 @@
-//! The part of the client's card that puts a request together: verb, key, member and one option.
+//! The part of the client's card that puts a request together: a line of verbs, and once you've chosen one, its key, member and options.
 
 use super::{operands::Operands, view::View};
 use crate::ui::{
@@ -36,13 +36,14 @@ pub(super) fn note(view: &View) -> Option<&'static str> {
     let chosen = &view.state.lab.composer;
     Some(match view.state.verb() {
         _ if needs_login(world) => text.login_note,
-        Verb::Get if chosen.is_serializable => text.serializable_note,
-        Verb::Get if chosen.verb.is_some() => text.linearizable_note,
         Verb::Put | Verb::Delete if leader(world).is_none() => text.leaderless_note,
-        Verb::Watch => text.watch_note,
-        Verb::Txn if matches!(chosen.condition, Condition::Unchanged(_)) => text.unchanged_note,
         Verb::Lease if chosen.lease.is_some() => return None,
         Verb::Lease if unused_lease(world).is_some() => text.attach_note,
+        _ if !is_choosing(view) => return None,
+        Verb::Get if chosen.is_serializable => text.serializable_note,
+        Verb::Get if chosen.verb.is_some() => text.linearizable_note,
+        Verb::Watch => text.watch_note,
+        Verb::Txn if matches!(chosen.condition, Condition::Unchanged(_)) => text.unchanged_note,
         Verb::Lease => text.grant_note,
         Verb::Compact if Preview::new(world, chosen).is_some_and(|it| it.is_too_old()) => {
             return None;
@@ -52,6 +53,11 @@ pub(super) fn note(view: &View) -> Option<&'static str> {
     })
 }
 
+/// Returns true from a choice in the card or in the picture until its command runs.
+pub(super) fn is_choosing(view: &View) -> bool {
+    view.ui.shows_options || view.ui.draft.is_composed()
+}
+
 pub(super) fn composer(view: &View, on: &Callback<Msg>) -> Html {
     let View { words, state, .. } = *view;
     let timeline = state.lab.timeline();
@@ -59,8 +65,14 @@ pub(super) fn composer(view: &View, on: &Callback<Msg>) -> Html {
     let composer = &state.lab.composer;
     let members = view.frame.members.iter().filter(|it| it.standing == Standing::Member);
 
+    let is_complete = view.mode.card.is_complete;
+    let preview =
+        if is_complete || is_choosing(view) { Preview::new(world, composer) } else { None };
+
     let props = ChoicesProps {
         words,
+        has_all_verbs: is_complete,
+        has_options: is_complete || view.ui.shows_options,
         chosen: Composer {
             verb: Some(state.verb()),
             key: Some(composer.key(timeline)),
@@ -72,7 +84,7 @@ pub(super) fn composer(view: &View, on: &Callback<Msg>) -> Html {
         members: members.map(|it| it.id).collect(),
         endpoint: state.endpoint(),
         operands: Operands::read(&state.lab),
-        preview: Preview::new(world, composer).map(|preview| removed(words, &preview)),
+        preview: preview.map(|preview| removed(words, &preview)),
         on: on.clone(),
     };
     html! { <Choices ..props /> }
@@ -92,6 +104,8 @@ fn asked(state: &State) -> Vec<(Bytes, Bytes)> {
 #[derive(Properties, PartialEq)]
 struct ChoicesProps {
     words: Words,
+    has_all_verbs: bool,
+    has_options: bool,
     chosen: Composer,
     keys: Vec<Bytes>,
     asked: Vec<(Bytes, Bytes)>,
@@ -106,24 +120,14 @@ struct ChoicesProps {
 
 #[component]
 fn Choices(props: &ChoicesProps) -> Html {
-    let ChoicesProps { words, chosen, asked, preview, operands, on, .. } = props;
+    let ChoicesProps { words, chosen, preview, operands, on, .. } = props;
     let text = &words.play;
-    let verbs = Verb::ALL.map(|verb| {
-        let request = match asked.first() {
-            Some(wanted) if matches!(verb, Verb::Put | Verb::Txn) => write(chosen, verb, wanted),
-            _ => chosen.with_verb(verb),
-        };
-        html! {
-            <button aria-pressed={(chosen.verb == Some(verb)).to_string()}
-                onclick={send(on, compose(request))}>{ text.verb(verb) }</button>
-        }
-    });
     translatable(html! {
         <div class="composer" role="group" aria-label={text.composer}>
-            <div class="verbs">{ for verbs }</div>
+            { verbs(props) }
             if let Some(preview) = preview {
                 <p class="preview" role="status">{ preview }</p>
-            } else {
+            } else if props.has_options {
                 <div class="operands">
                     if chosen.verb != Some(Verb::Lease) || chosen.lease.is_none() { { key_picker(props) } }
                     <span>{ text.at }</span>{ member_picker(props) }{ operands.controls(*words, chosen, on) }
@@ -131,6 +135,41 @@ fn Choices(props: &ChoicesProps) -> Html {
             }
         </div>
     })
+}
+
+/// The usual verbs, and a list with the rare ones.
+fn verbs(props: &ChoicesProps) -> Html {
+    let ChoicesProps { words, has_all_verbs, has_options, chosen, asked, on, .. } = props;
+    let text = &words.play;
+    let is_chosen = |verb| chosen.verb == Some(verb);
+    let choose = |verb| {
+        Msg::Gesture(GestureMsg::ChooseVerb(match asked.first() {
+            Some(wanted) if matches!(verb, Verb::Put | Verb::Txn) => write(chosen, verb, wanted),
+            // opening the options again mustn't reset them
+            _ if is_chosen(verb) && !has_options => chosen.clone(),
+            _ => chosen.with_verb(verb),
+        }))
+    };
+
+    let rare: &[Verb] = if *has_all_verbs { &[] } else { &[Verb::Txn, Verb::Lease] };
+    let buttons = Verb::ALL.into_iter().filter(|verb| !rare.contains(verb)).map(|verb| {
+        html! {
+            <button aria-pressed={is_chosen(verb).to_string()} onclick={send(on, choose(verb))}>{ text.verb(verb) }</button>
+        }
+    });
+    let items = rare
+        .iter()
+        .map(|&verb| Item::new(on, text.verb(verb), choose(verb)).chosen(is_chosen(verb)));
+    let chosen_rare = chosen.verb.filter(|verb| rare.contains(verb));
+    html! {
+        <div class={classes!("verbs", chosen_rare.map(|_| "rare"))}>
+            { for buttons }
+            if !rare.is_empty() {
+                <Picker name="verb" label={text.more_verbs} value={chosen_rare.map_or("…", |verb| text.verb(verb)).to_string()}
+                    groups={vec![Group::new(items.collect())]} />
+            }
+        </div>
+    }
 }
 
 fn compose(request: Composer) -> Msg {

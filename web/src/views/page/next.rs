@@ -13,7 +13,6 @@ use model::{
     present::{
         experiment,
         headline::Report,
-        menus::ClusterAction,
         prepared::{Label, PreparedCommand},
         restore::start_from_backup,
         suggest,
@@ -32,10 +31,9 @@ use yew::prelude::*;
 pub(super) fn suggestions(view: &View, on: &Callback<Msg>) -> Html {
     let shortcut = after_restore(view, on).or_else(|| shortcut(view, on));
 
-    let (repairs, faults): (Vec<_>, Vec<_>) =
-        suggest::alternatives(&view.frame).into_iter().partition(|it| {
-            matches!(it.label, Label::Cluster(ClusterAction::Restart(_) | ClusterAction::Heal))
-        });
+    let (repairs, faults): (Vec<_>, Vec<_>) = suggest::alternatives(&view.frame)
+        .into_iter()
+        .partition(|it| matches!(it.label, Label::Cluster(action) if action.is_repair()));
     let request = match view.frame.request {
         Some((moment, member)) if view.ui.level == Level::Cluster && repairs.is_empty() => {
             Some(link(
@@ -58,11 +56,12 @@ pub(super) fn suggestions(view: &View, on: &Callback<Msg>) -> Html {
         .take(LINES - links.len())
         .collect::<Vec<_>>();
     // a machine comes before the network
-    others.order_by_key(|it| {
-        matches!(it.label, Label::Cluster(ClusterAction::Partition | ClusterAction::Heal))
-    });
-    links.extend(others.into_iter().map(|it| prepared(view, "try", it, on)));
-    html! { <div class="suggestions">{ for links }</div> }
+    others.order_by_key(|it| matches!(it.label, Label::Cluster(action) if action.is_on_network()));
+    links.extend(others.into_iter().map(|it| {
+        let is_repair = matches!(it.label, Label::Cluster(action) if action.is_repair());
+        prepared(view, if is_repair { "try repair" } else { "try" }, it, on)
+    }));
+    html! { <div class="suggestions next">{ for links }</div> }
 }
 
 const LINES: usize = 2;

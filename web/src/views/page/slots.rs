@@ -44,7 +44,6 @@ use model::{
         ui::{
             level::{Level, Part, Tab, Tool},
             options::Options,
-            panes::Width,
         },
     },
 };
@@ -169,12 +168,6 @@ impl Slots {
         let View { words, state, ui, mode, .. } = *view;
         let CardMode { has_composer, has_answers, is_quoting, .. } = mode.card;
         let advised = if has_composer { None } else { advised };
-        let keeps_answers = has_composer
-            && mode.is_free_play()
-            && ui.width == Width::Wide
-            && !ui.presenting
-            && ui.level != Level::Lanes
-            && ui.level.part().is_none();
         let card = CardProps {
             terminals: self.terminals(view),
             suggestion: state.suggestion(advised.clone()),
@@ -182,7 +175,7 @@ impl Slots {
             advised,
             draft: ui.draft.clone(),
             shows_answers: has_answers,
-            keeps_answers,
+            is_unfolded: ui.shows_options,
             composer: has_composer.then(|| composer::composer(view, &self.on)),
         };
         if !view.has_large_card() {

@@ -1,13 +1,13 @@
-//! What is in the client's card: the first terminal's prompt, the composer, and the newest answers.
+//! What is in the client's card: the first terminal's prompt, the composer, and your last command with its answer.
 
 use super::{TerminalsProps, line::has_table, log, prompt::Prompt};
 use crate::{
     browser::{self, dom},
-    ui::{icon, send, set, translatable, use_element},
+    ui::{icon, send, translatable, use_element},
 };
 use model::state::{
-    lab::terminal::scrollback::{Block, FIRST, Line},
-    msg::Msg,
+    lab::terminal::scrollback::FIRST,
+    msg::{GestureMsg, Msg},
     ui::draft::Draft,
 };
 use std::rc::Rc;
@@ -26,8 +26,8 @@ pub struct CardProps {
     pub draft: Draft,
     /// False while they belong to a story or a lesson, whose result they would give away.
     pub shows_answers: bool,
-    /// The card has room to grow, so earlier answers stay.
-    pub keeps_answers: bool,
+    /// In a small window, the composer only takes its room if you ask for it.
+    pub is_unfolded: bool,
     pub composer: Option<Html>,
 }
 
@@ -47,22 +47,10 @@ pub fn Card(props: &CardProps) -> Html {
     let TerminalsProps { words, back, on, .. } = &props.terminals;
     let running = props.terminals.running(FIRST);
     let current = if props.shows_answers { back.current(&running) } else { Vec::new() };
-    let lines_of = |blocks: &[Block]| -> Vec<&Rc<Line>> {
-        blocks
-            .iter()
-            .flat_map(|block| back.lines_of(FIRST).filter(|line| line.block == *block))
-            .collect()
-    };
-    let lines = lines_of(&current);
-    let shown = if props.keeps_answers {
-        lines_of(&back.with_earlier_requests(current))
-    } else {
-        lines.clone()
-    };
-
-    // in a small window, the composer only takes its room if you ask for it
-    let is_unfolded = use_state(|| false);
-    let toggle = set(&is_unfolded, !*is_unfolded);
+    let lines = Vec::from_iter(
+        current.iter().flat_map(|block| back.lines_of(FIRST).filter(|line| line.block == *block)),
+    );
+    let toggle = send(on, Msg::Gesture(GestureMsg::ShowOptions(!props.is_unfolded)));
 
     let needs_room = props.shows_answers && back.batch().len() > 1
         || lines.iter().any(|line| has_table(&line.text));
@@ -85,39 +73,37 @@ pub fn Card(props: &CardProps) -> Html {
     });
 
     translatable(html! {
-            <>
-                            { props.prompt() }
-    if let Some(composer) = props.composer.clone() {
-                    <button class="quiet icon unfold" aria-label={words.play.compose} title={words.play.compose}
-                        aria-expanded={is_unfolded.to_string()} onclick={toggle}>{ icon::chevron() }</button>
-                    { composer }
+        <>
+            { props.prompt() }
+            if let Some(composer) = props.composer.clone() {
+                <button class="quiet icon unfold" aria-label={words.play.compose} title={words.play.compose}
+                    aria-expanded={props.is_unfolded.to_string()} onclick={toggle}>{ icon::chevron() }</button>
+                { composer }
+            }
+            <div class={classes!("lines", lines.is_empty().then_some("unused"))} ref={answers} role="log"
+                aria-label={words.terminal.log} tabindex={(!lines.is_empty()).then_some("0")}>
+                if props.shows_answers { { log::lines(&props.terminals, FIRST, &lines) } }
+                if needs_room && running.is_empty() {
+                    <div class="line see-all">
+                        <button onclick={send(on, Msg::ToggleTerminal)}>{ words.terminal.see_all }</button>
+                    </div>
                 }
-                <div class={classes!("lines", lines.is_empty().then_some("unused"))} ref={answers} role="log"
-                    aria-label={words.terminal.log} tabindex={(!lines.is_empty()).then_some("0")}>
-                    if props.shows_answers { { log::lines(&props.terminals, FIRST, &shown) } }
-                    if needs_room && running.is_empty() {
-                        <div class="line see-all">
-                            <button onclick={send(on, Msg::ToggleTerminal)}>{ words.terminal.see_all }</button>
-                        </div>
-                    }
-                </div>
-            </>
-        })
+            </div>
+        </>
+    })
 }
 
-/// Scrolls to the newest answer. Its command stays in sight if that leaves most of the room to it,
-/// and doesn't cut the link below an error.
+/// Scrolls to the newest answer. The last command is pinned to the edge, unless it would take most of the room.
 fn show_answer(answers: &Element) {
-    log::show_newest(answers, log::COMMAND);
-    let at_command = answers.scroll_top();
-    log::show_newest(answers, ANSWER);
-    let ends_in_link =
-        answers.query_selector(".output:last-child .exit").is_ok_and(|it| it.is_some());
-    if !ends_in_link
-        && (0..answers.client_height() / 4).contains(&(answers.scroll_top() - at_command))
-    {
-        answers.set_scroll_top(at_command);
-    }
+    let height = log::last(answers, log::COMMAND).map_or(0, |command| command.client_height());
+    // both heights are rounded
+    let is_pinned = 2 * (height - 1) <= answers.client_height();
+    let _ = answers.toggle_attribute_with_force("data-pinned", is_pinned);
+
+    // a command that has printed nothing is below the answer
+    let newest = log::last(answers, &format!("{ANSWER}, {}", log::COMMAND));
+    let is_above = newest != log::last(answers, log::COMMAND);
+    log::show_newest(answers, ANSWER, if is_pinned && is_above { height } else { 0 });
 }
 
 /// The places at which an answer begins. A long one is read from there.

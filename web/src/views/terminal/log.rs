@@ -81,14 +81,19 @@ pub(super) fn lines(props: &TerminalsProps, terminal: TerminalId, lines: &[&Rc<L
 
 pub(super) const COMMAND: &str = ".command, .echo";
 
-/// Scrolls to the end, but not past the beginning of the last element that matches a selector.
-pub(super) fn show_newest(log: &Element, selector: &str) {
+/// Returns the last element that matches a selector.
+pub(super) fn last(log: &Element, selector: &str) -> Option<Element> {
+    let all = log.query_selector_all(selector).ok()?;
+    all.item(all.length().checked_sub(1)?).map(JsCast::unchecked_into)
+}
+
+/// Scrolls to the end, but not so far that the last element that matches a selector begins within the top margin.
+pub(super) fn show_newest(log: &Element, selector: &str, margin_px: i32) {
     log.set_scroll_top(log.scroll_height());
-    let matches = log.query_selector_all(selector).ok();
-    let Some(last) = matches.and_then(|all| all.item(all.length().checked_sub(1)?)) else { return };
+    let Some(last) = last(log, selector) else { return };
 
     let top = |element: &Element| element.get_bounding_client_rect().top();
-    log.scroll_by_with_x_and_y(0.0, (top(last.unchecked_ref()) - top(log)).min(0.0));
+    log.scroll_by_with_x_and_y(0.0, (top(&last) - top(log) - f64::from(margin_px)).min(0.0));
 }
 
 /// A command that is still running.

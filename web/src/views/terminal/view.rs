@@ -51,7 +51,7 @@ fn Terminal(TerminalProps { number, card }: &TerminalProps) -> Html {
     let lines: Vec<&Rc<Line>> = props.back.lines_of(number).collect();
     let running = props.running(number);
     let log = use_element((lines.last().map(|line| line.id), running.len()), |log, _| {
-        log::show_newest(&log, log::COMMAND);
+        log::show_newest(&log, log::COMMAND, 0);
     });
     let name = if number == FIRST { text.name.into() } else { text.numbered(number + 1) };
     translatable(html! {

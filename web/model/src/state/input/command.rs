@@ -63,6 +63,7 @@ impl State {
             self.answer_if_guided();
         }
         self.ui.has_typed = true;
+        self.ui.shows_options = false;
     }
 
     /// A lesson's text stops the clock, which mustn't keep an answer from you.

@@ -40,6 +40,11 @@ impl State {
                 self.ui.draft.compose(self.composed());
             }
             GestureMsg::Adjust(composer) => self.compose(composer),
+            GestureMsg::ChooseVerb(composer) => {
+                self.handle_gesture(GestureMsg::Compose(composer));
+                self.ui.shows_options = true;
+            }
+            GestureMsg::ShowOptions(is_shown) => self.ui.shows_options = is_shown,
             GestureMsg::Send(composer) => {
                 self.compose(composer);
                 self.run_line(FIRST, &self.composed());

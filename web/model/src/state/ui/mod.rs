@@ -44,6 +44,8 @@ pub struct UiState {
     pub draft: draft::Draft,
     /// An earlier cluster of this visit had a write, so the composer is no longer new.
     pub knows_composer: bool,
+    /// The card has the options of its verb, from the choice of that verb until a command runs.
+    pub shows_options: bool,
     /// The member whose menu is open.
     pub member_menu: Option<MachineId>,
     pub pointed: Option<pointed::Pointed>,
@@ -102,6 +104,7 @@ impl UiState {
         self.is_chosen = false;
         self.why = None;
         self.has_typed = false;
+        self.shows_options = false;
     }
 
     /// Shows what the visitor has chosen.

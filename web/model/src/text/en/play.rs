@@ -24,6 +24,7 @@ words! {
             Lease => "lease",
             Compact => "compact",
         };
+        more_verbs: "More requests";
         key: "Key";
         new_key: "A new key";
         member: "Member";

@@ -292,41 +292,6 @@ impl Scrollback {
         blocks
     }
 
-    /// Adds the first terminal's last requests to these blocks, as far as all have room
-    /// together. Those between them always come along, or the card would have a gap.
-    pub fn with_earlier_requests(&self, mut blocks: Vec<Block>) -> Vec<Block> {
-        /// The card's size, in lines and in letters.
-        const HEIGHT: usize = 6;
-        const WIDTH: usize = 34;
-        const MAX_ADDED: usize = 12;
-
-        let height = |block: &Block| -> usize {
-            let lines = self.lines_of(FIRST).filter(|line| line.block == *block);
-            lines
-                .flat_map(|line| line.text.lines().take(HEIGHT + 1))
-                .map(|it| it.len().div_ceil(WIDTH))
-                .sum()
-        };
-
-        let requests =
-            self.lines_of_cluster().rev().filter(|line| line.has_path).map(|line| line.block);
-        let mut used: usize = blocks.iter().take(HEIGHT).map(height).sum();
-
-        let oldest = blocks.iter().map(|block| block.line).min();
-        for block in requests.filter(|it| it.terminal == FIRST).take(MAX_ADDED) {
-            if blocks.contains(&block) {
-                continue;
-            }
-            used += height(&block);
-            if used > HEIGHT && Some(block.line) < oldest {
-                break;
-            }
-            let later = blocks.iter().position(|it| it.line > block.line);
-            blocks.insert(later.unwrap_or(0), block);
-        }
-        blocks
-    }
-
     /// Returns the blocks that the client's card shows: those of the batch, the last one with an
     /// answer, those that are `running`, the newest one, and then any answer that has come since.
     pub fn current(&self, running: &[Block]) -> Vec<Block> {

@@ -5,6 +5,7 @@ use engine::{base::MachineId, lab::script::Command};
 use model::{
     present::{
         cluster::frame,
+        headline::claim,
         menus::{ClusterAction, additions, faults, toggle_slowness},
         prepared::Label,
         suggest::alternatives,
@@ -13,6 +14,7 @@ use model::{
         lab::{Lab, terminal::scrollback::LineKind},
         msg::{GestureMsg, Msg},
     },
+    text::Words,
 };
 
 const ADD: &str = "member add n4 --peer-urls=http://127.0.0.1:23804";
@@ -137,6 +139,11 @@ fn repair(tab: &mut Tab, entry: ClusterAction) {
     tab.send(all.find(|it| it.label == Label::Cluster(entry)).expect("it's suggested").msg);
 }
 
+fn title(tab: &Tab) -> String {
+    let lab = &tab.state.lab;
+    Words::EN.claim(&claim(lab, &frame(lab.timeline()), &Default::default(), 0)).title
+}
+
 fn running(tab: &Tab) -> usize {
     tab.state.lab.timeline().world().machines().filter(|it| it.is_up()).count()
 }
@@ -152,6 +159,8 @@ fn one_entry_cuts_the_power_and_a_suggestion_brings_it_back_with_the_key() {
     tab.script("put pet cat");
     choose(&mut tab, ClusterAction::PowerOff);
     assert_eq!(running(&tab), 0);
+    tab.wait(10_000.0);
+    assert_eq!(title(&tab), "The power is off everywhere.");
     tab.send(Msg::Gesture(GestureMsg::Undo));
     assert_eq!(running(&tab), 3);
 
@@ -168,6 +177,7 @@ fn a_slow_link_keeps_the_leader_is_shared_and_has_three_ways_back() {
     let leader = |tab: &Tab| frame(tab.state.lab.timeline()).leader().map(|it| (it.id, it.term));
     let before = leader(&tab);
     choose(&mut tab, ClusterAction::SlowLink);
+    assert_eq!(title(&tab), "The link between n1 and n3 is slow.");
     tab.script("run 5s");
     assert_eq!((slow_links(&tab), leader(&tab)), (vec!["n1 n3".into()], before));
     let link = tab.share();

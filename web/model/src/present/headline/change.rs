@@ -184,6 +184,9 @@ pub(super) fn change(situation: &Situation, act: &Act) -> Option<Change> {
         peers.order();
     }
 
+    if is_power_cut(situation, act) {
+        kind = ChangeKind::PowerOff;
+    }
     if let Some((of_link, ends)) = link_speed(situation.world, &act.action) {
         return Some(Change { kind: of_link, peers: ends.map(Peer::Member).into(), detail: None });
     }
@@ -229,10 +232,12 @@ fn link_speed(world: &World, action: &Action) -> Option<(ChangeKind, [MachineId;
     }
 }
 
-/// Returns true if a crash has left no member running, and came right after another one.
-fn is_power_cut(situation: &Situation, crash: &Act) -> bool {
-    let before = recent_acts(situation.lab.timeline()).find(|act| act.moment < crash.moment);
-    before.is_some_and(|act| act.at == crash.at && matches!(act.action, Action::Crash { .. }))
+/// Returns true if an action is the last of several crashes at one instant, which have left no member running.
+fn is_power_cut(situation: &Situation, last: &Act) -> bool {
+    let is_crash = |act: &Act| act.at == last.at && matches!(act.action, Action::Crash { .. });
+    let before = recent_acts(situation.lab.timeline()).find(|act| act.moment < last.moment);
+    is_crash(last)
+        && before.is_some_and(is_crash)
         && situation.world.machines().all(|machine| !machine.is_up())
 }
 
@@ -260,7 +265,6 @@ fn kind(situation: &Situation, act: &Act) -> Option<ChangeKind> {
             return None;
         }
 
-        Action::Crash { .. } if is_power_cut(situation, act) => PowerOff,
         Action::Crash { .. } | Action::Tear { .. } if has_led => LeaderCrashed,
         Action::Crash { .. } | Action::Tear { .. } => Crashed,
         Action::Shutdown { member } if is_up(member) && has_led => LeaderStopping,

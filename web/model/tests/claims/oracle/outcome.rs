@@ -95,7 +95,7 @@ fn change(timeline: &Timeline, act: &Act, Change { kind, peers, .. }: &Change) -
         PowerOff => ensure!(world.machines().all(|it| !it.is_up())),
         LinkSlow | LinkUsual => {
             let [Peer::Member(a), Peer::Member(b)] = link()? else {
-                return Err("it names a client".into());
+                return Err("it names a client");
             };
             for latency in [network.latency_between(a, b), network.latency_between(b, a)] {
                 ensure!(if *kind == LinkSlow {

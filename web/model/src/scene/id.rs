@@ -248,6 +248,8 @@ pub enum Ring {
     Link(Peer, Peer),
     Wire(Peer, Peer),
     Tear(Peer, Peer),
+    /// The word for a link that's slow or lossy.
+    Quality(Peer, Peer),
     /// The number of messages that aren't drawn.
     Pile(Peer, Peer),
     /// A message. Unlike one between the rows, it passes above the cards.
@@ -283,7 +285,7 @@ impl Ring {
             Drum | DrumName | Dropped | You | Client(_) | ClientLink(_) | Trouble(_) | MoreTags => {
                 Layer::Elements
             }
-            Tear(..) | Pile(..) | Packet(_) => Layer::Losses,
+            Tear(..) | Quality(..) | Pile(..) | Packet(_) => Layer::Losses,
         }
     }
 }

@@ -111,7 +111,7 @@ words! {
         arrives_in(time: Span): "arrives in {time}";
         table_members: "Members";
         table_messages: "Messages in flight";
-        table_links: "Links that are cut or held";
+        table_links: "Links with a fault";
         no_messages: "None right now.";
         no_links: "None. All members can reach each other.";
         columns_member: ["Member", "Role", "Term", "Vote", "Leader", "Commit", "Applied", "Last"];

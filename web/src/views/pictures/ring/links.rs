@@ -90,7 +90,14 @@ impl Drawing<'_> {
             }
             if is_cut && one.sheet == other.sheet {
                 self.cut(scene, link, if link.cut_ab { [one, other] } else { [other, one] });
-            } else if !is_cut && is_drawn {
+            }
+        }
+    }
+
+    pub(super) fn qualities(&self, scene: &mut Scene) {
+        for link in self.frame.links.iter().filter(|it| !it.cut_ab && !it.cut_ba) {
+            let ends = self.ends(link.a, link.b);
+            if let Some((one, other)) = ends.filter(|(one, other)| one.sheet == other.sheet) {
                 self.quality(scene, link, [one, other]);
             }
         }
@@ -112,10 +119,7 @@ impl Drawing<'_> {
             self.theme.label(id.clone(), &text, center.square(0.0), Anchor::Middle)
         };
         let is_free = |label: &Element| {
-            // a word that made way for messages would jump with each one
-            let mut fixed = scene.elements.iter().filter(|it| {
-                !it.captions.is_empty() && !matches!(it.id.kind, ElementKind::Ring(Ring::Packet(_)))
-            });
+            let mut fixed = scene.elements.iter().filter(|it| !it.captions.is_empty());
             !label.rect.expand(self.theme.gap).intersects_segment(line.start(), line.end())
                 && !fixed.any(|it| it.rect.intersects(label.rect))
         };
@@ -185,6 +189,9 @@ impl Drawing<'_> {
         let speakers = views
             .clone()
             .filter(|it| matches!(it.role, Role::Leader | Role::Candidate | Role::PreCandidate));
+        // with no line between them, the cut would seem to part the members of a side too
+        let sheets = &self.layout.sheets;
+        let is_quiet_side = sheets.len() > 1 && sheets[ends[0].sheet].hub.is_none();
 
         if link.cut_ab && link.cut_ba {
             Some((Style::Broken, Hue::Alarm))
@@ -197,6 +204,7 @@ impl Drawing<'_> {
             Some((if is_unanswered { Style::Hollow } else { Style::Link }, Hue::Term(term)))
         } else if link.cut_ab
             || link.cut_ba
+            || is_quiet_side
             || self.options.is_miniature
             || self.packets_on(link).next().is_some()
         {

@@ -115,7 +115,13 @@ impl LogColumns {
     }
 }
 
-fn on_sheet(rows: &Rows, sheet: &SheetFrame, widths: &[i32], room: i32, sliver: i32) -> SideColumns {
+fn on_sheet(
+    rows: &Rows,
+    sheet: &SheetFrame,
+    widths: &[i32],
+    room: i32,
+    sliver: i32,
+) -> SideColumns {
     let logs = sheet.members.iter().filter_map(|id| rows.row(*id)?.log.as_ref().ok());
     let last = logs.map(|log| log.last as i64).max().unwrap_or(0);
     let own = &rows.indexes[..rows.indexes.partition_point(|column| column.from <= last)];

@@ -123,6 +123,7 @@ pub fn scene(
     drawing.tags(&mut scene, &mut space, handles.as_deref());
     drawing.remarks(&mut scene, &mut space);
     drawing.pending_caption(&mut scene, &mut space);
+    drawing.qualities(&mut scene);
     if let Some(handles) = handles {
         drawing.handles(&mut scene, handles, &stores);
     }

@@ -6,7 +6,7 @@ use crate::{
         table::{Column, plain, table},
     },
     views::pictures::{
-        menus::actions::offer,
+        menus::actions::{link_quality, offer},
         parts::member::{state_word, stored},
     },
 };
@@ -44,11 +44,13 @@ pub fn tables(words: Words, frame: &Frame, rows: &Rows, on: &Callback<Msg>) -> H
         }
     });
     let packets = packets.chain(piles);
-    let links = frame.links.iter().filter(|link| link.cut_ab || link.cut_ba || link.held);
+    let links = frame.links.iter().filter_map(|link| {
+        let cut = (link.cut_ab || link.cut_ba).then_some(stage.cut_state);
+        let held = link.held.then_some(stage.held_state);
+        Some((link, cut.or(held).or_else(|| link_quality(words, link))?))
+    });
     let links: Vec<Html> = links
-        .map(|link| {
-            let cut = link.cut_ab || link.cut_ba;
-            let state = if cut { stage.cut_state } else { stage.held_state };
+        .map(|(link, state)| {
             let selection = Selection::Link(link.a, link.b);
             html! {
                 <tr>

@@ -3,7 +3,9 @@
 use super::{Drawing, seating::Outward, space::FreeSpace};
 use crate::views::pictures::parts::store::{StoreFrames, StoreLabels};
 use engine::base::MachineId;
-use model::scene::{Element, Point, PointF, Polyline, Ring, Scene, Style};
+use model::scene::{Element, Em, Point, PointF, Polyline, Ring, Scene, Style};
+
+const NOTE_OVERHANG: Em = Em(3.5);
 
 impl<'a> Drawing<'a> {
     pub(super) fn stores(&self, scene: &mut Scene, space: &mut FreeSpace) -> Vec<StoreFrames<'a>> {
@@ -33,17 +35,25 @@ impl<'a> Drawing<'a> {
             .seats
             .iter()
             .filter(|it| it.outward == seat.outward && it.center.y > seat.center.y);
-        let lower = lower.map(|it| layout.extent(it).expand(theme.margin));
-        let start = card.drum.center_bottom();
+        // their notes may be wider than they are
+        let clearance = if seat.outward == Outward::Right { NOTE_OVERHANG } else { Em(0.0) };
+        let lower = lower.map(|it| layout.extent(it).expand(theme.margin + theme.px(clearance)));
+        let below = card.drum.center_bottom();
         let lane = match seat.outward {
-            Outward::Left => lower.map(|it| it.left).fold(start.x, i32::min),
-            Outward::Right => lower.map(|it| it.right).fold(start.x, i32::max),
+            Outward::Left => lower.map(|it| it.left).fold(below.x, i32::min),
+            Outward::Right => lower.map(|it| it.right).fold(below.x, i32::max),
         };
-        let lane = lane.clamp(theme.stroke, self.hints.stage.right - theme.stroke);
+        let lane = lane.clamp(theme.stroke, self.hints.stage.right - theme.padding);
 
+        // on the left, your cable ends beside the drum
+        let (start, turn) = if seat.outward == Outward::Right && lane > card.rect.right {
+            let y = card.drum.center_y();
+            (Point { x: card.drum.right, y }, y)
+        } else {
+            (below, (card.rect.bottom + theme.padding).min(store.card.top))
+        };
         let edge = store.card.shrink_x(theme.line_height);
         let end = Point { x: lane.clamp(edge.left, edge.right), y: store.card.top };
-        let turn = (card.rect.bottom + theme.padding).min(end.y);
         let last_turn = (end.y - theme.padding).max(turn);
         let mut corners = vec![
             start,

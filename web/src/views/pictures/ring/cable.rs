@@ -13,6 +13,8 @@ use model::{
 
 /// The room in which a cable bends from its lane to its socket.
 const BEND_WIDTH: Em = Em(5.0);
+/// The strip at the left of a whole ring in whose middle the cable runs, so that its messages have room.
+pub(super) const CABLE_STRIP: Em = Em(4.0);
 
 impl Drawing<'_> {
     /// Draws the cable to the plug, and one to the member that has your request, if that's another.
@@ -89,7 +91,17 @@ impl Drawing<'_> {
             return Polyline(corners.map(PointF::from).into());
         }
 
-        let elbow_x = if prompt.x < 0 { prompt.x / 2 } else { prompt.x + theme.padding };
+        // it stays above the stores, and below the verdicts of a cut
+        let is_cut = self.layout.sheets.len() > 1;
+        let top = if is_cut { theme.button_height + theme.gap } else { 0 };
+        let bottom = self.layout.stores.first().map_or(self.hints.stage.bottom, |it| it.top);
+        let elbow_x = if prompt.x >= 0 {
+            prompt.x + theme.padding
+        } else if is_cut || prompt.y >= bottom || !self.measures.is_wide {
+            prompt.x / 2
+        } else {
+            theme.px(CABLE_STRIP) / 2
+        };
         let bend_x = (socket.x - theme.px(BEND_WIDTH)).max(elbow_x);
         let others = self.layout.seats.iter().filter(|other| other.member != seat.member);
         let obstacles =
@@ -107,9 +119,6 @@ impl Drawing<'_> {
             Polyline(corners.into_iter().map(PointF::from).collect())
         };
 
-        // it stays above the stores, and below the verdicts of a cut
-        let top = if self.layout.sheets.len() > 1 { theme.button_height + theme.gap } else { 0 };
-        let bottom = self.layout.stores.first().map_or(self.hints.stage.bottom, |it| it.top);
         let edges = obstacles.iter().flat_map(|rect| [rect.top - 1, rect.bottom + 1]);
         let mut lanes =
             Vec::from_iter(edges.chain([socket.y]).filter(|y| (top..bottom).contains(y)));

@@ -1,6 +1,7 @@
 //! The sizes of the ring, and where its cards and its large stores are.
 
 use super::{
+    cable::CABLE_STRIP,
     log::{LogColumns, entry_sizes},
     seating::{self, Outward, Seat, SheetFrame, TEAR_WIDTH},
 };
@@ -173,7 +174,7 @@ impl Layout {
         for sheet in &mut sheets {
             sheet.hub = last_elected(rows, &sheet.members);
         }
-        let seats = seats(&sheets, measures, theme);
+        let seats = seats(&sheets, hints, measures);
         let radius = radius(&seats, measures, has_cards, theme);
         let outer_radius = with_rim(radius, theme);
 
@@ -262,11 +263,16 @@ fn last_elected(rows: &Rows, members: &[MachineId]) -> Option<MachineId> {
     rows.outlook.leaders.iter().copied().find(|leader| members.contains(leader))
 }
 
-fn seats(sheets: &[SheetFrame], measures: &Measures, theme: &Theme) -> Vec<Seat> {
+fn seats(sheets: &[SheetFrame], hints: &LayoutHints, measures: &Measures) -> Vec<Seat> {
+    let theme = &hints.theme;
     let reach = measures.reach + theme.padding;
     if let [whole] = sheets {
         let margin = if measures.is_wide { theme.px(TOP_MARGIN) } else { 2 * measures.radius };
-        return seating::around(whole, reach, margin, theme);
+        let mut frame = whole.rect;
+        if measures.is_wide && hints.prompt.is_some() {
+            frame.take_left(theme.px(CABLE_STRIP));
+        }
+        return seating::around(&whole.members, frame, reach, margin, theme);
     }
     let arcs = sheets.iter().enumerate().map(|(at, it)| seating::along_arc(at, it, reach, theme));
     arcs.flatten().collect()

@@ -77,7 +77,7 @@ impl LogColumns {
             let key = lines
                 .next()
                 .filter(|_| entry.label.purpose != Purpose::NewLeader)
-                .map_or(0, |it| small.width(&it) + theme.gap);
+                .map_or(0, |it| small.width(&it) + theme.padding + theme.gap);
             tile.width().max(action).max(key).min(most).max(theme.line_height) + theme.gap
         };
 
@@ -268,7 +268,12 @@ impl Drawing<'_> {
     pub(super) fn indexes(&self, scene: &mut Scene, space: &mut FreeSpace, row: &Row, seat: &Seat) {
         let (theme, text, member) = (&self.theme, &self.painter.words.ring, row.member.id);
         let (Some(card), Ok(log)) = (self.layout.cards.get(&member), &row.log) else { return };
-        let line = card.rect.above(theme.line_height + theme.gap).with_height(theme.line_height);
+        let height = theme.line_height + theme.gap;
+        let [above, below] = [card.body.above(height), card.body.below(height)]
+            .map(|it| it.with_height(theme.line_height));
+        let is_crossed = space.is_on_link(above) && space.is_free(below);
+        let is_inside = self.layout.sheets[seat.sheet].rect.contains_rect(below);
+        let line = if is_crossed && is_inside && !space.is_on_link(below) { below } else { above };
         let mut write = |id: Id, wordings: Vec<Text>, below: Rect, hue| {
             let labels = wordings
                 .iter()
@@ -278,12 +283,14 @@ impl Drawing<'_> {
             scene.elements.extend(label.map(|it| it.hue(hue)));
         };
 
+        let side = &self.layout.sheets[seat.sheet].members;
+        let is_asked = self.rows.request.as_ref().is_none_or(|it| side.contains(&it.member));
         let entries = self.placed_cells(card, log).into_iter();
         let entries = entries.filter(|(it, rect)| it.entry.is_some() && !self.is_sliver(*rect));
         for (position, (cell, rect)) in entries.enumerate() {
             let index = cell.piece.to;
             let is_conflict = self.rows.agreement.conflict() == Some(index as Index);
-            let is_focus = self.rows.focus.index == Some(index as Index);
+            let is_focus = self.rows.focus.index == Some(index as Index) && is_asked;
             let tone = if is_conflict || is_focus { Tone::Hue } else { Tone::Muted };
             let number = if self.rows.omitted.indexes {
                 Text::default()

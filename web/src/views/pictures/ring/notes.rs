@@ -31,7 +31,7 @@ const TALLY_SIZES: [(Em, Em); 7] = [
     (Em(10.0), Em(1.8)),
     (Em(5.5), Em(1.4)),
 ];
-const WORDED_TALLY_SIZES: usize = 2;
+const WORDED_TALLY_SIZES: usize = 4;
 const REQUEST_SIZES: [(Em, Em); 4] =
     [(Em(21.0), Em(2.3)), (Em(15.0), Em(3.1)), (Em(11.0), Em(3.1)), (Em(9.0), Em(1.9))];
 
@@ -172,9 +172,12 @@ impl Drawing<'_> {
             Topic::StillLeader => request
                 .and_then(|it| it.flag)
                 .map(|it| Text::words(words.rows.read_index(it.index))),
-            Topic::OnDisk | Topic::Confirmed => {
-                request.map(|it| self.painter.label_word(&it.label, self.theme.px(MAX_WORDS_WIDTH)))
-            }
+            // a value such as “Failed” would be read together with “on disk”
+            Topic::OnDisk | Topic::Confirmed => request.map(|it| {
+                let word = self.painter.label_word(&it.label, self.theme.px(MAX_WORDS_WIDTH));
+                let index = it.index.filter(|_| !word.is_pictorial() && !self.rows.omitted.indexes);
+                index.map_or(word, |index| Text::words(words.lanes.entry(index)))
+            }),
         };
         title.unwrap_or_default().bold().tone(Tone::Hue)
     }

@@ -107,9 +107,14 @@ pub(super) fn sheets(rows: &Rows, stage: Rect, theme: &Theme) -> Vec<SheetFrame>
 
 /// Seats members clockwise, with a gap on the left for the cable.
 /// `reach` is the room that each needs from its middle outwards, and `max_margin` that above and below.
-pub(super) fn around(sheet: &SheetFrame, reach: i32, max_margin: i32, theme: &Theme) -> Vec<Seat> {
-    let frame = sheet.rect;
-    let directions = directions(sheet.members.len());
+pub(super) fn around(
+    members: &[MachineId],
+    frame: Rect,
+    reach: i32,
+    max_margin: i32,
+    theme: &Theme,
+) -> Vec<Seat> {
+    let directions = directions(members.len());
     let on_the_left = directions.iter().filter(|it| outward(**it) == Outward::Left).count();
     let tallest = on_the_left.max(directions.len() - on_the_left) as i32;
     let extent = |of: fn(&PointF) -> f64| directions.iter().map(of).fold(0.0, f64::max);
@@ -129,8 +134,7 @@ pub(super) fn around(sheet: &SheetFrame, reach: i32, max_margin: i32, theme: &Th
     let centers = directions
         .iter()
         .map(|it| PointF::from(ellipse.center()).offset(radius_x * it.x, radius_y * it.y).round());
-    let mut seats: Vec<Seat> = sheet
-        .members
+    let mut seats: Vec<Seat> = members
         .iter()
         .zip(centers)
         .zip(&directions)

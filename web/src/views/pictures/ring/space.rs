@@ -71,6 +71,11 @@ impl<'a> FreeSpace<'a> {
         !self.taken.iter().any(|taken| taken.intersects(rect))
     }
 
+    /// Returns true if a line that is drawn crosses this place.
+    pub fn is_on_link(&self, rect: Rect) -> bool {
+        self.busy_lines.iter().any(|(from, to)| rect.intersects_segment(*from, *to))
+    }
+
     pub fn reserve(&mut self, rect: Rect) {
         self.taken.push(rect);
     }

@@ -313,8 +313,7 @@ pub enum StorePart {
     Watcher(WatcherId),
     Reader,
     Stem(Option<WatcherId>),
-    /// The small generation before its explanation.
-    Legend,
+    Footnote,
 }
 
 impl StorePart {
@@ -328,7 +327,7 @@ impl StorePart {
             Card | Behind(_) => Layer::Ground,
             Wall | Stem(_) => Layer::Ways,
             Icon | Name | Others | WallName | Removed(_) | Note(_) | Track(_) | Watcher(_)
-            | Reader | Legend => Layer::Elements,
+            | Reader | Footnote => Layer::Elements,
             Level(_) => Layer::Badges,
         }
     }

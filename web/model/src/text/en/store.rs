@@ -12,8 +12,8 @@ words! {
         show(member: MachineId): "Show {member}’s store";
         revision: ["revision", "rev"];
         changes(count: usize): { 1 => "{count} change", _ => "{count} changes" };
-        more_keys(count: usize): { 1 => "+{count} key", _ => "+{count} keys" };
-        countless_keys: "+ many keys";
+        more_keys(count: usize): { 1 => "({count} more key)", _ => "({count} more keys)" };
+        countless_keys: "(many more keys)";
         compacted: ["removed by the compaction", "compacted"];
         read_at(revision: i64): "read at revision {revision}";
         your_watcher: "your watcher";

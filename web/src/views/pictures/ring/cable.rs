@@ -4,6 +4,7 @@
 use super::{Drawing, seating::Seat, space::FreeSpace};
 use engine::{base::MachineId, lab::script::TERMINAL, sim::Peer};
 use model::{
+    present::pictures::rows::Row,
     scene::{
         Element, ElementKind, Em, Glyph, HandleId, Hue, Point, PointF, Polyline, Rect, Ring, Scene,
         Shape, Style, Text, Tone,
@@ -14,7 +15,7 @@ use model::{
 /// The room in which a cable bends from its lane to its socket.
 const BEND_WIDTH: Em = Em(5.0);
 /// The strip at the left of a whole ring in whose middle the cable runs, so that its messages have room.
-pub(super) const CABLE_STRIP: Em = Em(4.0);
+pub(super) const CABLE_STRIP: Em = Em(6.0);
 
 impl Drawing<'_> {
     /// Draws the cable to the plug, and one to the member that has your request, if that's another.
@@ -26,6 +27,8 @@ impl Drawing<'_> {
         let yours = self.rows.requests().find(|it| it.client == TERMINAL).map(|it| it.member);
         // a watch has no note, but its messages take the cable too
         let yours = yours.or(self.rows.narration.asked()).or_else(|| self.addressee());
+        let watched = |row: &&Row| row.watchers.cursors.iter().any(|it| it.client == TERMINAL);
+        let yours = yours.or_else(|| Some(self.rows.rows.iter().find(watched)?.member.id));
         let asked = yours.filter(|member| Some(*member) != self.hints.endpoint);
 
         for (id, member) in
@@ -111,7 +114,7 @@ impl Drawing<'_> {
                 prompt,
                 Point { x: elbow_x, ..prompt },
                 Point { x: elbow_x, y },
-                Point { x: bend_x, y },
+                if y == socket.y { socket } else { Point { x: bend_x, y } },
                 socket,
             ];
             let mut corners = Vec::from(corners);

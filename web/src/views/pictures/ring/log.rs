@@ -26,8 +26,6 @@ use std::ops::Range;
 /// No entry is wider, however long its value.
 const MAX_ENTRY_WIDTH: Em = Em(6.6);
 const FOLD_WIDTH: Em = Em(1.5);
-/// An earlier entry that has no room for its words, with its gap.
-const SLIVER_WIDTH: Em = Em(0.85);
 /// With more members, only those that name the indexes also name the keys.
 const FEW_MEMBERS: usize = 5;
 
@@ -43,9 +41,9 @@ pub(super) struct LogColumns {
     /// The smallest entry.
     pub tile: Rect,
     sides: Vec<SideColumns>,
-    /// An entry is high enough for its key, and all cards name that.
-    holds_keys: bool,
-    names_all_keys: bool,
+    /// The picture has several keys, and an entry is high enough to name its own.
+    names_keys: bool,
+    is_crowd: bool,
 }
 
 /// The columns on one side of the network.
@@ -54,6 +52,8 @@ struct SideColumns {
     widths: Vec<i32>,
     /// The room that a card keeps for them.
     width: i32,
+    /// The part of that before the first column, which stands for the earlier entries.
+    spare: i32,
 }
 
 impl LogColumns {
@@ -65,19 +65,21 @@ impl LogColumns {
         sheets: &[SheetFrame],
     ) -> LogColumns {
         let members: usize = sheets.iter().map(|sheet| sheet.members.len()).sum();
-        let holds_keys = tile.height() >= painter.theme.tile_height;
-        let theme = if holds_keys { painter.theme.heading() } else { painter.theme };
+        let is_high = tile.height() >= painter.theme.tile_height;
+        let theme = if is_high { painter.theme.heading() } else { painter.theme };
+        let cells = || rows.rows.iter().flat_map(|row| &row.log).flat_map(|log| &log.cells);
+        let logged = cells().flat_map(|cell| &cell.entry).flat_map(|entry| &entry.label.key);
+        let mut keys = logged.chain(&rows.keys);
+        let names_keys = is_high && keys.next().is_some_and(|first| keys.any(|it| it != first));
+
         let (small, painter) = (painter.theme, Painter { theme, ..*painter });
         let most = theme.px(MAX_ENTRY_WIDTH).min(room);
         let width_of = |entry: &Entry| {
-            let lines = painter.entry_lines(entry, holds_keys, most - theme.padding);
+            let names_key = names_keys && entry.label.key.is_some();
+            let lines = painter.entry_lines(entry, names_key, most - theme.padding);
             let mut lines = lines.into_iter().rev();
             let action = lines.next().map_or(0, |it| theme.width(&it.bold()) + theme.padding);
-            // a term's first entry comes unannounced, so it has to fit into the usual room
-            let key = lines
-                .next()
-                .filter(|_| entry.label.purpose != Purpose::NewLeader)
-                .map_or(0, |it| small.width(&it) + theme.padding + theme.gap);
+            let key = lines.next().map_or(0, |it| small.width(&it) + theme.padding + theme.gap);
             tile.width().max(action).max(key).min(most).max(theme.line_height) + theme.gap
         };
 
@@ -90,23 +92,18 @@ impl LogColumns {
             *width = if column.is_fold() { theme.px(FOLD_WIDTH) + theme.gap } else { tile.width() };
         }
 
-        let (mut measured, mut keys) = (SmallSet::default(), SmallSet::default());
-        let cells = rows.rows.iter().flat_map(|row| &row.log).flat_map(|log| &log.cells);
-        for cell in cells.filter(|cell| measured.insert((cell.piece.to, cell.term))) {
+        let mut measured = SmallSet::default();
+        for cell in cells().filter(|cell| measured.insert((cell.piece.to, cell.term))) {
             let Some(entry) = &cell.entry else { continue };
             let width = &mut widths[cell.piece.column];
             *width = width_of(entry).max(*width);
-            keys.extend(&entry.label.key);
         }
 
         // in a crowd, each card would repeat too much
         let tiles = if members > FEW_MEMBERS { 2 } else { 3 };
         let room = room.min(tiles * (tile.width() + theme.gap) + theme.px(FOLD_WIDTH) + theme.gap);
-        let sliver = small.px(SLIVER_WIDTH);
-        let sides = sheets.iter().map(|it| on_sheet(rows, it, &widths, room, sliver)).collect();
-        let names_all_keys =
-            holds_keys && members <= FEW_MEMBERS && keys.len().max(rows.keys.len()) > 1;
-        LogColumns { theme, tile, sides, holds_keys, names_all_keys }
+        let sides = sheets.iter().map(|it| on_sheet(rows, it, &widths, room)).collect();
+        LogColumns { theme, tile, sides, names_keys, is_crowd: members > FEW_MEMBERS }
     }
 
     /// Returns the width of a log on a sheet. An empty one has room for one entry.
@@ -115,13 +112,7 @@ impl LogColumns {
     }
 }
 
-fn on_sheet(
-    rows: &Rows,
-    sheet: &SheetFrame,
-    widths: &[i32],
-    room: i32,
-    sliver: i32,
-) -> SideColumns {
+fn on_sheet(rows: &Rows, sheet: &SheetFrame, widths: &[i32], room: i32) -> SideColumns {
     let logs = sheet.members.iter().filter_map(|id| rows.row(*id)?.log.as_ref().ok());
     let last = logs.map(|log| log.last as i64).max().unwrap_or(0);
     let own = &rows.indexes[..rows.indexes.partition_point(|column| column.from <= last)];
@@ -134,13 +125,9 @@ fn on_sheet(
     let is_scrolling = !is_stranded && (shown.start > 1 || shown.start == 0 && own.len() > 1);
     let used = widths[shown.clone()].iter().sum();
     let width = if is_scrolling { room } else { used };
-
-    // earlier entries fill what is left of the card
-    let slivers = shown.start.saturating_sub(((width - used) / sliver) as usize)..shown.start;
-    let widths = widths.iter().enumerate().map(|(at, width)| {
-        if shown.contains(&at) { *width } else { sliver * i32::from(slivers.contains(&at)) }
-    });
-    SideColumns { widths: widths.collect(), width }
+    let widths =
+        widths.iter().enumerate().map(|(at, it)| if shown.contains(&at) { *it } else { 0 });
+    SideColumns { widths: widths.collect(), width, spare: width - used }
 }
 
 /// Returns the neighbouring columns that fit, around the one that matters most: where the logs differ, your request's, or the newest.
@@ -167,17 +154,13 @@ fn shown_columns(rows: &Rows, columns: &[Column], widths: &[i32], room: i32) -> 
 impl Drawing<'_> {
     /// Returns the place of a cell on a card, if its column is shown.
     fn entry_place(&self, card: &CardFrame, cell: &Cell) -> Option<Rect> {
-        let widths = &self.layout.columns.sides[card.sheet].widths;
-        let edges = Scale::edges(card.log.left, widths.iter().copied());
+        let SideColumns { widths, spare, .. } = &self.layout.columns.sides[card.sheet];
+        let edges = Scale::edges(card.log.left + spare, widths.iter().copied());
         let scale =
             Scale::new(&self.rows.indexes, widths.len().max(1), card.log).with_edges(&edges);
         // a fold is too narrow to be divided, so it shows how safe its last entry is
         let place = self.painter.in_column(scale.column(cell.piece.column, card.log));
         (widths[cell.piece.column] > 0).then_some(place)
-    }
-
-    fn is_sliver(&self, place: Rect) -> bool {
-        place.width() <= self.theme.px(SLIVER_WIDTH)
     }
 
     /// Returns the cells that a card has room for, with their places.
@@ -202,26 +185,22 @@ impl Drawing<'_> {
             }
         };
 
-        let names_key = columns.names_all_keys || columns.holds_keys && self.is_labelled(seat);
-        let painter =
-            Painter { theme: if names_key { self.theme } else { columns.theme }, ..self.painter };
+        let names_keys = columns.names_keys && (!columns.is_crowd || self.is_labelled(seat));
         let reveal = self.rows.reveal.as_ref().filter(|it| it.is_about(member));
         let struck = reveal.and_then(|it| it.struck());
         let mut rest = card.log;
         for (cell, rect) in self.placed_cells(card, log) {
             rest.left = rect.right;
             let mut element = match &cell.entry {
-                Some(entry) if self.is_sliver(rect) => {
-                    painter.cell_with(self.rows, row, (entry, cell.safety), Vec::new(), rect)
-                }
                 Some(entry) => {
+                    let names_key = names_keys && entry.label.key.is_some();
+                    let theme = if names_key { self.theme } else { columns.theme };
+                    let painter = Painter { theme, ..self.painter };
                     let lines = painter.entry_lines(entry, names_key, rect.width());
-                    let lines = bold_last(lines, &painter.theme, rect);
+                    let lines = bold_last(lines, &theme, rect);
                     painter.cell_with(self.rows, row, (entry, cell.safety), lines, rect)
                 }
-                None => {
-                    painter.fold_with(row, cell, vec![Text::literal("…").tone(Tone::Muted)], rect)
-                }
+                None => self.painter.fold_with(row, cell, vec![ellipsis()], rect),
             };
             // the rows open an index on a click. Here, the handles explain the entry
             element.control = Control::None;
@@ -231,9 +210,16 @@ impl Drawing<'_> {
                 element.origin =
                     if element.hue.is_yours() { Origin::Within(start) } else { Origin::InPlace };
             }
+            // the same outline on every card would drown the rest
+            if let Hue::Yours(term) = element.hue
+                && !self.is_labelled(seat)
+                && !self.rows.stores.iter().any(|it| it.member == member)
+            {
+                element.hue = Hue::Term(term);
+            }
             if struck.is_some_and(|first| cell.piece.from >= first as i64) {
                 element.hue = Hue::Alarm;
-                scene.add(painter.strike(member, cell.piece.from as usize, rect));
+                scene.add(self.painter.strike(member, cell.piece.from as usize, rect));
             }
             scene.add(element);
         }
@@ -243,10 +229,16 @@ impl Drawing<'_> {
             let wordings = [self.painter.words.rows.behind(log.behind), format!("−{}", log.behind)];
             let wordings = wordings.map(|it| Text::words(it).tone(Tone::Alarm));
             self.log_note(scene, ElementKind::Missing.of(member), wordings, rest);
-        } else if rest == card.log && log.last > log.setup_end {
-            // its entries are all out of sight, which must not look like having none
-            let wordings = [Text::literal("…").tone(Tone::Muted), Text::default()];
-            self.log_note(scene, ElementKind::Blank(Axis::Index).of(member), wordings, rest);
+        }
+
+        // entries that are out of sight must not look like having none
+        let is_empty = rest == card.log;
+        let earlier = Rect { right: card.log.left + columns.sides[card.sheet].spare, ..card.log };
+        if log.last > log.setup_end && !(is_empty && log.behind > 1) {
+            let frame = if is_empty { card.log } else { earlier };
+            let text = self.theme.fit([ellipsis()], frame.width());
+            let id = ElementKind::Blank(Axis::Index).of(member);
+            scene.add(self.theme.label(id, &text, frame, Anchor::Middle));
         }
     }
 
@@ -255,13 +247,13 @@ impl Drawing<'_> {
         scene.add(self.theme.label(id, &text, frame, Anchor::Middle));
     }
 
-    /// Returns true for the one member of its side that names the indexes: a leader, or else the first with a log.
+    /// Returns true for the one member of its side that names the indexes: its leader once the action is over, or else the first.
     pub(super) fn is_labelled(&self, seat: &Seat) -> bool {
-        let members = self.layout.sheets[seat.sheet].members.iter();
-        let rows = members.filter_map(|id| self.rows.row(*id)).filter(|row| row.log.is_ok());
-        let rank =
-            |row: &&Row| (!row.member.runs(), Some(row.member.id) != row.member.lead.machine);
-        rows.min_by_key(rank).is_some_and(|row| row.member.id == seat.member)
+        let sheet = &self.layout.sheets[seat.sheet];
+        let rows = sheet.members.iter().filter_map(|id| self.rows.row(*id));
+        let rank = |row: &&Row| (!row.member.runs(), Some(row.member.id) != sheet.hub);
+        let first = rows.filter(|row| row.log.is_ok()).min_by_key(rank);
+        first.is_some_and(|row| row.member.id == seat.member)
     }
 
     /// Writes the indexes above a card's entries, and “store” above its drum.
@@ -271,7 +263,7 @@ impl Drawing<'_> {
         let height = theme.line_height + theme.gap;
         let [above, below] = [card.body.above(height), card.body.below(height)]
             .map(|it| it.with_height(theme.line_height));
-        let is_crossed = space.is_on_link(above) && space.is_free(below);
+        let is_crossed = (space.is_on_link(above) || !space.is_free(above)) && space.is_free(below);
         let is_inside = self.layout.sheets[seat.sheet].rect.contains_rect(below);
         let line = if is_crossed && is_inside && !space.is_on_link(below) { below } else { above };
         let mut write = |id: Id, wordings: Vec<Text>, below: Rect, hue| {
@@ -283,13 +275,14 @@ impl Drawing<'_> {
             scene.elements.extend(label.map(|it| it.hue(hue)));
         };
 
+        // during a cut, no member knows that the logs differ
+        let conflict = self.rows.agreement.conflict().filter(|_| self.layout.sheets.len() == 1);
         let side = &self.layout.sheets[seat.sheet].members;
         let is_asked = self.rows.request.as_ref().is_none_or(|it| side.contains(&it.member));
-        let entries = self.placed_cells(card, log).into_iter();
-        let entries = entries.filter(|(it, rect)| it.entry.is_some() && !self.is_sliver(*rect));
+        let entries = self.placed_cells(card, log).into_iter().filter(|(it, _)| it.entry.is_some());
         for (position, (cell, rect)) in entries.enumerate() {
             let index = cell.piece.to;
-            let is_conflict = self.rows.agreement.conflict() == Some(index as Index);
+            let is_conflict = conflict == Some(index as Index);
             let is_focus = self.rows.focus.index == Some(index as Index) && is_asked;
             let tone = if is_conflict || is_focus { Tone::Hue } else { Tone::Muted };
             let number = if self.rows.omitted.indexes {
@@ -391,4 +384,8 @@ fn bold_last(mut lines: Vec<Text>, theme: &Theme, rect: Rect) -> Vec<Text> {
         *last = theme.fit([last.clone().bold(), last.clone()], rect.width().max(theme.width(last)));
     }
     lines
+}
+
+fn ellipsis() -> Text {
+    Text::literal("…").tone(Tone::Muted)
 }

@@ -125,12 +125,17 @@ impl Drawing<'_> {
         for (row, seat) in self.seated_rows().filter(|_| self.has_cards) {
             let view = &row.member;
             // a tally names its candidate's role and term
-            let is_counting = row.tally.as_ref().is_some_and(|it| {
-                matches!(view.role, Role::Candidate | Role::PreCandidate)
-                    && matches!(it.topic, Topic::Votes | Topic::PreVotes)
-            });
-            // where logs differ, the terms say why
-            if is_counting && self.rows.agreement.conflict().is_none() {
+            let topic = row.tally.as_ref().map(|it| it.topic);
+            let is_counting = match view.role {
+                Role::PreCandidate | Role::Candidate => {
+                    matches!(topic, Some(Topic::Votes | Topic::PreVotes))
+                }
+                Role::Leader => topic == Some(Topic::Votes),
+                Role::Follower | Role::Crashed => false,
+            };
+            // where logs differ, the terms say why, and a minor tally has no title
+            let is_titled = topic == Some(Topic::Votes) && self.layout.dock.is_none();
+            if is_counting && (is_titled || self.rows.agreement.conflict().is_none()) {
                 continue;
             }
 

@@ -9,6 +9,7 @@ use engine::{lab::script::TERMINAL, sim::Peer};
 use model::{
     present::{
         cluster::{frame::PacketView, message::Class},
+        pictures::parts::label::Purpose,
         pictures::ring::{Intent, Phrase, has_load, intents, is_distraction, is_heartbeat_news},
     },
     scene::{
@@ -57,6 +58,15 @@ impl Drawing<'_> {
             {
                 continue;
             }
+            // on a cable, a dot would be taken for a part of the message beside it
+            let is_beside = |(it, _): &(&PacketView, Intent)| it.to == packet.to;
+            if intent.is_none()
+                && matches!(packet.to, Peer::Client(_))
+                && worded.iter().any(is_beside)
+            {
+                continue;
+            }
+
             let pill = intent.and_then(|intent| self.pill(packet, intent, &way, &lane));
             let dot = || self.dot(packet, &way, &lane, !worded.is_empty());
             let Some((mut element, points)) = pill.or_else(dot) else { continue };
@@ -320,8 +330,12 @@ impl Drawing<'_> {
     ) -> Option<(Element, Vec<Point>)> {
         let theme = if self.measures.is_wide { self.theme.heading() } else { self.theme };
         let mut wordings = self.painter.intent_wordings(intent);
-        // the picture's only key goes without saying, and so does that a face is an event
-        if self.rows.keys.len() <= 1 && wordings.iter().any(Text::is_pictorial) {
+        // a client says what it wants. Otherwise, the picture's only key goes without saying
+        if let (Peer::Client(_), Intent::Request(label)) = (packet.from, intent) {
+            if label.purpose == Purpose::Put && wordings.iter().any(Text::is_pictorial) {
+                wordings.insert(0, Text::literal("put") + wordings[0].clone());
+            }
+        } else if self.rows.keys.len() <= 1 && wordings.iter().any(Text::is_pictorial) {
             wordings.retain(Text::is_pictorial);
         }
 

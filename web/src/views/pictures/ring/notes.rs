@@ -99,6 +99,9 @@ impl Drawing<'_> {
                     matches!(it.progress, Progress::Waiting(Wait::Other | Wait::Step(_)));
                 is_on_card(it) && is_plain && !it.is_doomed && !it.is_serializable
             });
+            // beside the tally of your request, an earlier one would compete with it
+            let is_crowded = is_second && row.tally.is_some() && !self.hints.is_guided;
+            here.take_if(|it| is_crowded && it.client != TERMINAL && it.is_waiting());
             let is_counted = |it: &Request| {
                 (it.is_waiting() || it.given_answer() == Some(&Answer::Ok)) && !is_on_card(it)
             };

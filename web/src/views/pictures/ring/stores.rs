@@ -9,10 +9,13 @@ const NOTE_OVERHANG: Em = Em(3.5);
 
 impl<'a> Drawing<'a> {
     pub(super) fn stores(&self, scene: &mut Scene, space: &mut FreeSpace) -> Vec<StoreFrames<'a>> {
-        let labels =
-            StoreLabels { omits_revisions: self.rows.omitted.revisions, ..StoreLabels::default() };
         let mut all = Vec::new();
         for (view, rect) in self.rows.stores.iter().zip(&self.layout.stores) {
+            let labels = StoreLabels {
+                omits_revisions: self.rows.omitted.revisions,
+                source: self.rows.narration.is_slow.then(|| Ring::Drum.of(view.member)),
+                ..StoreLabels::default()
+            };
             let frames = self.painter.store(scene, view, &labels, self.measures.store_size, *rect);
             if let Some(tether) = self.tether(view.member, &frames) {
                 space.avoid(&tether);

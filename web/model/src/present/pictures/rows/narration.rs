@@ -95,7 +95,7 @@ impl Narration {
             if let Motion::Wait(span) = lab.clock.playback.motion() { Some(span) } else { None };
         let nearby = lab.nearby_steps();
         let past = nearby.of_action().iter().take_while(|it| nearby.has_begun(it));
-        Narration {
+        let mut narration = Narration {
             is_slow: step.is_some() && wait.is_none(),
             is_counting: lab.clock.playback.motion() == Motion::Hold
                 && nearby.turn().is_some_and(|(_, turn)| turn == Turn::Tally),
@@ -104,6 +104,24 @@ impl Narration {
             past: past.cloned().collect(),
             contenders: nearby.contenders(),
             is_broken: !lab.timeline().violations().is_empty(),
+        };
+        let coming = nearby.of_action()[narration.past.len()..].iter().chain(nearby.foreseen());
+        narration.focus_on_verdict(coming);
+        narration
+    }
+
+    /// A verdict comes with all refusals of its try. They and its tally go once a rival begins, whose own would be mixed up with them.
+    fn focus_on_verdict<'a>(&mut self, coming: impl Iterator<Item = &'a Step>) {
+        let verdict = self.step.as_ref().filter(|it| matches!(it.kind, StepKind::Unelected { .. }));
+        let Some(verdict) = verdict else { return };
+        let is_refusal = |step: &Step| matches!(step.kind, StepKind::Refused { candidate, .. } if candidate == verdict.member);
+
+        if self.past.iter().any(|it| it.moment > verdict.moment && it.kind.begins_try()) {
+            self.past.retain(|it| !is_refusal(it));
+            self.contenders.retain(|it| *it != verdict.member);
+        } else {
+            let own = coming.take_while(|it| it.at.since(verdict.at) < ONE_TRY);
+            self.past.extend(own.filter(|it| is_refusal(it)).cloned());
         }
     }
 

@@ -38,6 +38,8 @@ pub struct Outlook {
     pub restarted: Option<MachineId>,
     /// The member whose log is repaired.
     pub repaired: Option<MachineId>,
+    /// The first member that compacts its store.
+    pub compacted: Option<MachineId>,
     /// The order of the rows from before a reconnection, or else empty.
     pub order: Vec<MachineId>,
     pub indexes: AxisOutlook,
@@ -93,6 +95,7 @@ impl Outlook {
             restarted: find(StepKind::is_recovery),
             repaired: find(|it| matches!(it, StepKind::Dropped { .. }))
                 .or(find(|it| matches!(it, StepKind::CaughtUp { .. }))),
+            compacted: find(|it| matches!(it, StepKind::Compacted { .. })),
             order: order_before_reconnecting(lab.timeline()),
             indexes: AxisOutlook::new(
                 &steps,

@@ -73,7 +73,7 @@ fn owners<'a>(rows: &'a Rows, source: &Source, pins: &Pins) -> Vec<(&'a Sheet, &
     let outlook = &rows.outlook;
     let chosen = [source.choice.store, pins.member, outlook.restarted].into_iter().flatten();
     let last_asked = source.frame.request.map(|(_, member)| member);
-    let asked = [outlook.asked, outlook.watched, outlook.repaired, last_asked];
+    let asked = [outlook.compacted, outlook.asked, outlook.watched, outlook.repaired, last_asked];
     let running = |row: &&Row| row.member.revision.is_some();
     let wanted = chosen.filter_map(seated);
     let wanted = wanted.chain(asked.into_iter().flatten().filter_map(seated).filter(running));

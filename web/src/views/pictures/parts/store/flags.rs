@@ -2,7 +2,7 @@
 
 use super::StoreDrawing;
 use crate::views::pictures::parts::watcher::last_segment;
-use engine::{etcd::mvcc::watcher::WatcherId, lab::script::TERMINAL};
+use engine::{base::Bytes, etcd::mvcc::watcher::WatcherId, lab::script::TERMINAL};
 use model::{
     present::pictures::{
         closeup::watch::Group,
@@ -75,12 +75,16 @@ impl StoreDrawing<'_> {
         let client = self.painter.client(cursor.client);
         let name = if is_yours { Text::words(words.store.your_watcher) } else { client.clone() };
         let dot = || Text::literal("·");
-        let group = Text::words(words.inside.group(cursor.group));
-        // “synced” alone would say that its client has everything
-        let state = if self.view.receivers.contains(&cursor.client) {
-            Text::words(words.store.sending)
+        // its client still waits for the events that are on their way, although it's synced
+        let is_its = |(key, _): &&(Bytes, i64)| is_watched(&cursor.watched, key);
+        let sent = self.view.lit.iter().filter(is_its).map(|(_, revision)| *revision).min();
+        let is_sending = self.view.receivers.contains(&cursor.client);
+        let revision = sent.filter(|_| is_sending).unwrap_or(cursor.next);
+        let (group, state) = if is_sending {
+            (Text::words(words.store.sending), Text::default())
         } else {
-            Text::words(words.store.waits_for(cursor.next))
+            let state = Text::words(words.store.waits_for(cursor.next));
+            (Text::words(words.inside.group(cursor.group)), dot() + state)
         };
 
         let lines = keys.histories.iter();
@@ -93,20 +97,21 @@ impl StoreDrawing<'_> {
             dot() + Text::literal(last_segment(&cursor.key))
         };
         let wordings = vec![
-            name.clone() + watched + dot() + group.clone() + dot() + state.clone(),
-            name.clone() + dot() + group.clone() + dot() + state,
+            name.clone() + watched + dot() + group.clone() + state.clone(),
+            name.clone() + dot() + group.clone() + state,
             name + dot() + group.clone(),
             client.clone() + group,
             client,
         ];
         let style = match cursor.group {
+            _ if is_sending => Style::Solid,
             Group::Synced => Style::Outlined,
             Group::Unsynced => Style::Dashed,
             Group::Victim => Style::Bold,
         };
         let hue = if is_yours || cursor.is_followed { Hue::You } else { Hue::Ink };
         let line = line.unwrap_or(keys.histories.len());
-        Flag { watcher: Some(cursor.id), revision: cursor.next, line, wordings, style, hue }
+        Flag { watcher: Some(cursor.id), revision, line, wordings, style, hue }
     }
 
     /// Adds a flag in the first wording for which there's room at its revision, and returns its position in the scene.
@@ -155,7 +160,7 @@ impl StoreDrawing<'_> {
         Some(scene.elements.len() - 1)
     }
 
-    /// Names the shaded revisions and the bands, where the flags leave room.
+    /// Names the shaded revisions, and adds the footnote, where the flags leave room.
     fn legends(
         &self,
         scene: &mut Scene,
@@ -179,7 +184,7 @@ impl StoreDrawing<'_> {
             rest.left = past.right + theme.margin;
         }
 
-        let mut rest = up_to_flags(rest);
+        let rest = up_to_flags(rest);
         if !overflow.is_empty() {
             self.write(
                 scene,
@@ -190,23 +195,7 @@ impl StoreDrawing<'_> {
             );
             return;
         }
-        let id = self.id(ElementKind::GenerationCaption);
-        if !self.labels.footnote.is_empty() {
-            self.write(scene, id, self.labels.footnote.iter().cloned(), rest, Anchor::Start);
-            return;
-        }
-        let sample = rest.take_left(2 * theme.line_height).with_height(theme.type_size);
-        rest.take_left(theme.padding);
-        let caption = Text::note(words.rows.generation);
-        let has_band = keys.histories.iter().any(|it| !it.generations.is_empty());
-        if has_band
-            && self.view.is_alone
-            && !self.labels.omits_revisions
-            && theme.width(&caption) <= rest.width()
-        {
-            let shape = Shape::Capsule { is_start_open: false, is_end_open: true };
-            scene.add(Element::new(self.part(StorePart::Legend), sample, shape, Style::Band));
-            self.write(scene, id, [caption], rest, Anchor::Start);
-        }
+        let footnote = self.labels.footnote.iter().cloned();
+        self.write(scene, self.part(StorePart::Footnote), footnote, rest, Anchor::Start);
     }
 }

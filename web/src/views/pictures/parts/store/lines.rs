@@ -12,8 +12,8 @@ use model::{
         },
     },
     scene::{
-        Anchor, Axis, Beat, Element, ElementKind, Exit, HandleId, Hue, Id, Rect, Scene, Shape,
-        StorePart, Style, Text, Tone,
+        Anchor, Axis, Beat, Element, ElementKind, Exit, HandleId, Hue, Id, Origin, Rect, Scene,
+        Shape, StorePart, Style, Text, Tone,
     },
 };
 
@@ -37,6 +37,20 @@ impl StoreDrawing<'_> {
             self.removed(scene, history, band);
             self.notes(scene, position, history, Rect { left: self.notes_x, ..line });
         }
+        self.name_generation(scene, keys);
+    }
+
+    /// Says after the first line what its band is, while the history is short enough to leave room.
+    fn name_generation(&self, scene: &mut Scene, keys: &Keys) {
+        let Some(history) = keys.histories.first() else { return };
+        let is_live = history.generations.last().is_some_and(|it| it.is_live);
+        let has_note = history.lease.is_some() || !self.labels.notes.is_empty();
+        if !is_live || has_note || !self.view.is_alone || self.labels.omits_revisions {
+            return;
+        }
+        let caption = Text::note("←") + Text::note(self.painter.words.rows.generation);
+        let frame = Rect { left: self.present_x + self.theme.margin, ..self.line(0) };
+        self.write(scene, self.id(ElementKind::GenerationCaption), [caption], frame, Anchor::Start);
     }
 
     fn key_name(&self, scene: &mut Scene, position: usize, history: &History, line: Rect) {
@@ -90,7 +104,10 @@ impl StoreDrawing<'_> {
                 ),
                 (Change::Folded(count), _) => self.fold(key, *piece, *count, column),
             };
-            let element = self.emphasized(element, history, *piece).beat(Beat::Store);
+            let mut element = self.emphasized(element, history, *piece).beat(Beat::Store);
+            if let Some(source) = &self.labels.source {
+                element.origin = Origin::Copy(source.clone());
+            }
             let classes =
                 format!("{} {}", element.classes, if next.is_none() { "present" } else { "" });
             scene.add(element.classes(classes.trim()));

@@ -75,6 +75,8 @@ pub struct StoreLabels {
     /// The wordings of a line at the bottom.
     pub footnote: Vec<Text>,
     pub omits_revisions: bool,
+    /// The element from which a new change arrives.
+    pub source: Option<Id>,
 }
 
 /// Where a store has its parts.

@@ -236,6 +236,8 @@ pub enum Ring {
     Drum,
     DrumName,
     Tether,
+    /// The line between the sides of a cut.
+    Rift,
     /// The copy of an entry that travels into the drum.
     Applied(Index),
     /// An entry that has left its log, and the line through it.
@@ -281,7 +283,7 @@ impl Ring {
         match self {
             Down | CableEnd | Strike => Layer::Badges,
             Card | Shadow | Halo | Rim | TimerTrack | Link(..) | Wire(..) | Tail(_) | Tether
-            | Applied(_) => Layer::Lines,
+            | Rift | Applied(_) => Layer::Lines,
             Drum | DrumName | Dropped | You | Client(_) | ClientLink(_) | Trouble(_) | MoreTags => {
                 Layer::Elements
             }

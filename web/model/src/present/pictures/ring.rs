@@ -27,7 +27,8 @@ use std::collections::BTreeMap;
 /// How many revisions, and how many rows of each, are searched for a watcher's last event.
 const SEARCHED_REVISIONS: usize = 16;
 const SEARCHED_ROWS: i64 = 128;
-const NAMED_EVENTS: usize = 3;
+/// The most events or entries that a message shows.
+const MAX_NAMED: usize = 3;
 
 /// What a message wants from its receiver, or tells it.
 #[derive(Clone, PartialEq, Debug)]
@@ -40,7 +41,8 @@ pub enum Intent {
         start: i64,
     },
     Events(Vec<Label>),
-    Entries(usize),
+    /// How many there are, and what they do if they are few.
+    Entries(usize, Vec<Label>),
     /// The empty entry with which a leader begins a term.
     NewTerm(Term),
     ReadIndex(Index),
@@ -132,7 +134,7 @@ fn of_client_packet(rows: &Rows, packet: &Packet) -> Option<Intent> {
         return Some(Intent::Request(Label::of_request(request)));
     }
     if let Body::Push { response: Response::Watch(response), .. } = &packet.body {
-        let last = &response.events[response.events.len().saturating_sub(NAMED_EVENTS)..];
+        let last = &response.events[response.events.len().saturating_sub(MAX_NAMED)..];
         let labels = last.iter().map(|it| {
             Label::of_put(&it.kv.key, (it.kind == EventKind::Put).then_some(&it.kv.value))
         });
@@ -192,7 +194,11 @@ fn of_raft_message(
             all if all.iter().all(|it| rows.is_internal(it.index)) => return None,
             [only] if only.data.is_empty() => return Some(Intent::NewTerm(only.term)),
             [only] => return Some(Intent::Request(Label::of_entry(&world.names(), only))),
-            all => return Some(Intent::Entries(all.len())),
+            all => {
+                let few = all.iter().filter(|_| all.len() <= MAX_NAMED);
+                let labels = few.map(|entry| Label::of_entry(&world.names(), entry));
+                return Some(Intent::Entries(all.len(), labels.collect()));
+            }
         },
         Class::AppendAnswer if message.reject => Phrase::Mismatch,
         Class::AppendAnswer

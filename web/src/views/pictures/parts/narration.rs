@@ -4,7 +4,8 @@ use super::Painter;
 use engine::base::Time;
 use model::{
     present::pictures::{
-        ring::Intent,
+        parts::{Label, label::Purpose},
+        ring::{Intent, Phrase},
         rows::{
             Row, Rows,
             narration::{Narration, Remark},
@@ -21,6 +22,8 @@ impl Painter<'_> {
     /// Returns the wordings of a message, the longest first.
     pub fn intent_wordings(&self, intent: &Intent) -> Vec<Text> {
         let words = self.words;
+        let word = |label: &Label| self.label_word(label, self.theme.px(EVENT_WIDTH));
+        let crown = || Text::glyph(Glyph::Crown, self.theme.glyph, words.rows.begins);
         match intent {
             Intent::Request(label) => self.label_wordings(label),
             Intent::Watch { start } => vec![
@@ -28,7 +31,6 @@ impl Painter<'_> {
                 Text::literal("watch"),
             ],
             Intent::Events(labels) => {
-                let word = |label| self.label_word(label, self.theme.px(EVENT_WIDTH));
                 let all = labels.iter().map(word).reduce(|earlier, next| {
                     if next.is_pictorial() {
                         earlier + next
@@ -44,14 +46,24 @@ impl Painter<'_> {
                 wordings.map(named).collect()
             }
             Intent::Answer(answer) => vec![self.answer(answer)],
-            Intent::Entries(count) => vec![Text::words(words.ring.entries(*count))],
+            Intent::Entries(count, labels) => {
+                let sign = |label: &Label| {
+                    if label.purpose == Purpose::NewLeader { crown() } else { word(label) }
+                };
+                let signs = labels.iter().map(sign).reduce(|earlier, next| earlier + next);
+                let number = Text::words(words.ring.entries(*count));
+                signs.filter(Text::is_pictorial).into_iter().chain([number]).collect()
+            }
             Intent::NewTerm(term) => {
-                let crown = Text::glyph(Glyph::Crown, self.theme.glyph, words.rows.begins);
                 let name = Text::words(words.inside.term(*term));
-                vec![crown + name.clone(), name]
+                vec![crown() + name.clone(), name]
             }
             Intent::ReadIndex(index) => {
                 vec![Text::words(words.rows.read_index(*index)), Text::literal(index)]
+            }
+            // on a short link, a question that isn't seen would get an answer from nowhere
+            Intent::Phrase(phrase @ (Phrase::PreVote | Phrase::Vote | Phrase::StillLeader)) => {
+                vec![Text::words(words.ring.phrase(*phrase)), Text::literal("?")]
             }
             Intent::Phrase(phrase) => vec![Text::words(words.ring.phrase(*phrase))],
         }

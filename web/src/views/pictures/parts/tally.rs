@@ -187,7 +187,11 @@ impl Painter<'_> {
         };
         let is_roomy = frame.height() > theme.request_height;
         let named = theme.chip_height + theme.stroke + if is_roomy { theme.gap } else { 0 };
-        let has_names = heading + named * needed + self.spaced(&outcome) <= frame.width()
+        // full sockets say that it's a majority, so a sign will do
+        let sign = (has_two_lines && boxed.tally.is_full()).then(|| Text::literal("✓"));
+        let shortest =
+            self.spaced(sign.as_ref().unwrap_or(&outcome)) + theme.gap * i32::from(sign.is_some());
+        let has_names = heading + named * needed + shortest <= frame.width()
             && frame.height() >= named + if has_two_lines { theme.line_height } else { 0 };
         let pitch =
             if has_names { named } else { (theme.dot + theme.stroke).min(frame.width() / needed) };
@@ -195,7 +199,7 @@ impl Painter<'_> {
         let mut rest = frame.width() - pitch * needed;
         let verb = boxed.request.map(|it| self.spaced(&Text::literal(verb(&it.label)).bold()));
         let reserved = if has_two_lines { 0 } else { verb.unwrap_or(0) };
-        let outcome = theme.fit([outcome], rest - reserved - theme.gap);
+        let outcome = theme.fit([outcome].into_iter().chain(sign), rest - reserved - theme.gap);
         rest = if has_two_lines { frame.width() } else { rest - self.spaced(&outcome) };
         let title = title(rest);
         // it goes without saying what a candidate counts

@@ -1,7 +1,11 @@
 //! The cable from your card or your figure to a member. It runs along the edge of the stage, and then straight
 //! across where no card or circle is in its way.
 
-use super::{Drawing, seating::Seat, space::FreeSpace};
+use super::{
+    Drawing,
+    seating::{Outward, Seat},
+    space::FreeSpace,
+};
 use engine::{base::MachineId, lab::script::TERMINAL, sim::Peer};
 use model::{
     present::pictures::rows::Row,
@@ -14,6 +18,8 @@ use model::{
 
 /// The room in which a cable bends from its lane to its socket.
 const BEND_WIDTH: Em = Em(5.0);
+/// Between a cable and the card that it passes, so that a message covers no entry.
+const MAX_CLEARANCE: Em = Em(2.0);
 /// The strip at the left of a whole ring in whose middle the cable runs, so that its messages have room.
 pub(super) const CABLE_STRIP: Em = Em(6.0);
 
@@ -24,11 +30,9 @@ impl Drawing<'_> {
         if self.origin().is_none() {
             return;
         }
-        let yours = self.rows.requests().find(|it| it.client == TERMINAL).map(|it| it.member);
         // a watch has no note, but its messages take the cable too
-        let yours = yours.or(self.rows.narration.asked()).or_else(|| self.addressee());
-        let watched = |row: &&Row| row.watchers.cursors.iter().any(|it| it.client == TERMINAL);
-        let yours = yours.or_else(|| Some(self.rows.rows.iter().find(watched)?.member.id));
+        let yours = self.requested().or(self.rows.narration.asked());
+        let yours = yours.or_else(|| self.addressee()).or_else(|| self.watched());
         let asked = yours.filter(|member| Some(*member) != self.hints.endpoint);
 
         for (id, member) in
@@ -73,13 +77,41 @@ impl Drawing<'_> {
         self.hints.prompt.or(figure)
     }
 
-    /// Returns where a cable meets a member: the left edge of its card or of its circle. A phone has no
-    /// room there, and its requests come from below.
+    /// Returns where a cable meets a member: at its circle, because a request doesn't go straight into the store.
+    /// Only a watch does. On a phone, requests come from below.
     pub(super) fn socket(&self, seat: &Seat) -> Point {
+        let towards = |x, y| self.rim(seat, PointF::from(seat.center).offset(x, y)).round();
         if self.hints.prompt.is_none() && self.layout.dock.is_some() {
-            return self.rim(seat, PointF::from(seat.center).offset(-1.0, 2.0)).round();
+            return towards(-1.0, 2.0);
         }
-        Point { x: self.layout.extent(seat).left, y: seat.center.y }
+        match self.bypass(seat) {
+            Some(y) => towards(0.0, f64::from(y - seat.center.y)),
+            None => Point { x: self.layout.extent(seat).left, y: seat.center.y },
+        }
+    }
+
+    /// Returns the height at which a cable passes a card that lies before its circle.
+    fn bypass(&self, seat: &Seat) -> Option<i32> {
+        let card = self.layout.cards.get(&seat.member)?.rect;
+        let is_watch = self.watched() == Some(seat.member) && self.requested().is_none();
+        if seat.outward == Outward::Right || is_watch {
+            return None;
+        }
+
+        let clearance = ((seat.pitch - card.height()) / 2).min(self.theme.px(MAX_CLEARANCE));
+        let top = self.layout.sheets[seat.sheet].rect.top;
+        let is_crowned = self.layout.sheets[seat.sheet].hub == Some(seat.member);
+        let is_above = !is_crowned && card.top - clearance > top;
+        Some(if is_above { card.top - clearance } else { card.bottom + clearance })
+    }
+
+    fn requested(&self) -> Option<MachineId> {
+        self.rows.requests().find(|it| it.client == TERMINAL).map(|it| it.member)
+    }
+
+    fn watched(&self) -> Option<MachineId> {
+        let has_yours = |row: &&Row| row.watchers.cursors.iter().any(|it| it.client == TERMINAL);
+        self.rows.rows.iter().find(has_yours).map(|row| row.member.id)
     }
 
     /// Returns the way of your requests.
@@ -105,6 +137,12 @@ impl Drawing<'_> {
         } else {
             theme.px(CABLE_STRIP) / 2
         };
+        if let Some(y) = self.bypass(seat) {
+            let turns = [(elbow_x, prompt.y), (elbow_x, y), (socket.x, y)];
+            let corners = [prompt].into_iter().chain(turns.map(|(x, y)| Point { x, y }));
+            return Polyline(corners.chain([socket]).map(PointF::from).collect());
+        }
+
         let bend_x = (socket.x - theme.px(BEND_WIDTH)).max(elbow_x);
         let others = self.layout.seats.iter().filter(|other| other.member != seat.member);
         let obstacles =

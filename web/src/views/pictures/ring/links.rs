@@ -186,9 +186,11 @@ impl Drawing<'_> {
     /// Returns how a link is drawn, or `None` if it's idle.
     fn look(&self, link: &LinkView, ends: [&Seat; 2]) -> Option<(Style, Hue)> {
         let views = ends.map(|seat| self.frame.member(seat.member)).into_iter().flatten();
-        let speakers = views
-            .clone()
-            .filter(|it| matches!(it.role, Role::Leader | Role::Candidate | Role::PreCandidate));
+        let speakers = views.clone().filter(|it| match it.role {
+            Role::Leader | Role::Candidate => true,
+            Role::PreCandidate => !self.rows.narration.is_bystander(it.id),
+            Role::Follower | Role::Crashed => false,
+        });
         // with no line between them, the cut would seem to part the members of a side too
         let sheets = &self.layout.sheets;
         let is_quiet_side = sheets.len() > 1 && sheets[ends[0].sheet].hub.is_none();
@@ -249,8 +251,10 @@ impl Drawing<'_> {
                 continue;
             }
 
-            // in a tear, heartbeats would crowd out your request
-            if is_cut && has_followed && !lost.is_followed {
+            // in a tear, heartbeats would crowd out your request, or draw the eye from an election
+            let step = self.rows.narration.step.as_ref().filter(|it| it.contender().is_some());
+            let is_aside = has_followed || step.is_some_and(|it| it.member != lost.from);
+            if is_cut && is_aside && !lost.is_followed {
                 continue;
             }
 

@@ -3,7 +3,7 @@
 use super::{
     Drawing,
     layout::CardFrame,
-    seating::{Seat, SheetFrame},
+    seating::{Outward, Seat, SheetFrame},
     space::FreeSpace,
 };
 use crate::views::pictures::parts::Painter;
@@ -26,8 +26,8 @@ use std::ops::Range;
 /// No entry is wider, however long its value.
 const MAX_ENTRY_WIDTH: Em = Em(6.6);
 const FOLD_WIDTH: Em = Em(1.5);
-/// With more members, only those that name the indexes also name the keys.
-const FEW_MEMBERS: usize = 5;
+/// With more members, one of them says what holds for all.
+pub(super) const FEW_MEMBERS: usize = 5;
 
 /// Returns the smallest entry and the drum beside a circle of this radius.
 pub(super) fn entry_sizes(radius: i32, theme: &Theme) -> (Rect, Rect) {
@@ -127,7 +127,9 @@ fn on_sheet(rows: &Rows, sheet: &SheetFrame, widths: &[i32], room: i32) -> SideC
     let width = if is_scrolling { room } else { used };
     let widths =
         widths.iter().enumerate().map(|(at, it)| if shown.contains(&at) { *it } else { 0 });
-    SideColumns { widths: widths.collect(), width, spare: width - used }
+    let starts_with_fold = rows.indexes.get(shown.start).is_some_and(Column::is_fold);
+    let spare = if starts_with_fold { 0 } else { width - used };
+    SideColumns { widths: widths.collect(), width, spare }
 }
 
 /// Returns the neighbouring columns that fit, around the one that matters most: where the logs differ, your request's, or the newest.
@@ -200,7 +202,12 @@ impl Drawing<'_> {
                     let lines = bold_last(lines, &theme, rect);
                     painter.cell_with(self.rows, row, (entry, cell.safety), lines, rect)
                 }
-                None => self.painter.fold_with(row, cell, vec![ellipsis()], rect),
+                None => {
+                    let fold = self.painter.fold_with(row, cell, vec![ellipsis()], rect);
+                    // grey would suggest that a compaction has removed them
+                    let is_past = cell.safety == Safety::Committed;
+                    Element { style: if is_past { Style::Clear } else { fold.style }, ..fold }
+                }
             };
             // the rows open an index on a click. Here, the handles explain the entry
             element.control = Control::None;
@@ -210,10 +217,9 @@ impl Drawing<'_> {
                 element.origin =
                     if element.hue.is_yours() { Origin::Within(start) } else { Origin::InPlace };
             }
-            // the same outline on every card would drown the rest
+            // blue dashes would hide the term, and in a crowd, the outlines would drown the rest
             if let Hue::Yours(term) = element.hue
-                && !self.is_labelled(seat)
-                && !self.rows.stores.iter().any(|it| it.member == member)
+                && (columns.is_crowd || cell.safety != Safety::Committed)
             {
                 element.hue = Hue::Term(term);
             }
@@ -236,7 +242,13 @@ impl Drawing<'_> {
         let earlier = Rect { right: card.log.left + columns.sides[card.sheet].spare, ..card.log };
         if log.last > log.setup_end && !(is_empty && log.behind > 1) {
             let frame = if is_empty { card.log } else { earlier };
-            let text = self.theme.fit([ellipsis()], frame.width());
+            // the numbers say that the log still has them, whatever the store has compacted
+            let is_whole = log.cells.iter().all(|it| it.safety != Safety::Cut);
+            let first = self.placed_cells(card, log).first().map(|(it, _)| it.piece.from);
+            let first =
+                first.filter(|_| is_whole && self.is_labelled(seat) && !self.rows.omitted.indexes);
+            let range = first.map(|it| Text::literal(format!("1–{}", it - 1)).tone(Tone::Muted));
+            let text = self.theme.fit(range.into_iter().chain([ellipsis()]), frame.width());
             let id = ElementKind::Blank(Axis::Index).of(member);
             scene.add(self.theme.label(id, &text, frame, Anchor::Middle));
         }
@@ -302,7 +314,10 @@ impl Drawing<'_> {
             };
             write(ElementKind::Number(Axis::Index, index).of(member), wordings, rect, hue);
         }
-        write(Ring::DrumName.of(member), vec![Text::note(text.store)], card.drum, Hue::Ink);
+        // on the left, “store” and “log” would be read as one phrase
+        if seat.outward == Outward::Right {
+            write(Ring::DrumName.of(member), vec![Text::note(text.store)], card.drum, Hue::Ink);
+        }
     }
 
     /// Says below one entry what its dashes mean, unless a tally says that already.
@@ -325,14 +340,19 @@ impl Drawing<'_> {
             };
             let Some((_, entry)) = cells.find(|(cell, _)| is_open(cell)) else { continue };
 
-            let line = card.rect.below(self.theme.line_height + self.theme.gap).with_x_of(entry);
-            let text = Text::note(self.painter.words.ring.on_disk_only);
-            let label = self.theme.label(
-                ElementKind::PendingCaption.of(seat.member),
-                &text,
-                line,
-                Anchor::Middle,
-            );
+            // it's wider than its entry, so it points at that
+            let (theme, words) = (&self.theme, Text::note(self.painter.words.ring.on_disk_only));
+            let line = card.rect.below(theme.line_height + theme.gap);
+            let (x, stage) = (entry.center_x(), self.hints.stage);
+            let (text, line, anchor) = if seat.outward == Outward::Left {
+                let line = Rect { left: stage.left, right: x + theme.gap, ..line };
+                (words + Text::note("↑"), line, Anchor::End)
+            } else {
+                let line = Rect { left: x - theme.gap, right: stage.right, ..line };
+                (Text::note("↑") + words, line, Anchor::Start)
+            };
+            let label =
+                theme.label(ElementKind::PendingCaption.of(seat.member), &text, line, anchor);
             if space.place_off_lines(seat, label.rect) {
                 return scene.add(label);
             }

@@ -377,12 +377,12 @@ impl Drawing<'_> {
         way: &Polyline,
         rect: Rect,
     ) -> Option<(Shape, Vec<Point>)> {
-        // a cable has corners, so no one direction would be right
+        // on a cable with corners, it points to where that ends
+        let heading = way.end().offset(-way.start().x, -way.start().y);
         if self.ends(packet.from, packet.to).is_none() {
-            return Some((Shape::Round, waypoints(way, 0.0, 0.0)));
+            return Some((Shape::Pill { heading: heading.round() }, waypoints(way, 0.0, 0.0)));
         }
 
-        let heading = way.end().offset(-way.start().x, -way.start().y);
         let origin = PointF::from(rect.center());
         let reach = origin.distance(rect.exit(origin, heading));
         let spare = way.length() - 2.0 * reach - Shape::PILL_ARROW;

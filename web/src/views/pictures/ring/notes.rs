@@ -2,6 +2,7 @@
 
 use super::{
     Drawing,
+    log::FEW_MEMBERS,
     messages::MAX_WORDS_WIDTH,
     seating::Seat,
     space::{FreeSpace, Prefer},
@@ -76,7 +77,8 @@ impl Drawing<'_> {
         let alike =
             self.rows.rows.iter().filter(|it| it.remark == Some(remark)).map(|it| it.member.id);
         let told = self.rows.narration.step.as_ref().map(|step| step.member);
-        alike.clone().count() <= MAX_EQUAL_REMARKS
+        remark.is_trouble() && self.layout.seats.len() <= FEW_MEMBERS
+            || alike.clone().count() <= MAX_EQUAL_REMARKS
             || alike.min_by_key(|id| Some(*id) != told) == Some(row.member.id)
     }
 

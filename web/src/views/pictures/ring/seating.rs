@@ -33,6 +33,8 @@ const PITCH_WITH_VERDICT: Em = Em(3.2);
 /// A column of this many members reaches this far up and down the unit circle.
 const CROWDED_COLUMN: usize = 4;
 const CROWDED_SPAN: f64 = 0.92;
+/// A longer column is a parabola, which is this steep.
+const POINTED: f64 = 0.92;
 
 /// The direction away from the network.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -186,7 +188,10 @@ fn directions(count: usize) -> Vec<PointF> {
         let bottom = (-column[0].y).max(if count >= CROWDED_COLUMN { CROWDED_SPAN } else { 0.0 });
         for (position, point) in column.into_iter().enumerate() {
             point.y = bottom * spread(position, count);
-            point.x = sign * (1.0 - point.y * point.y).max(0.0).sqrt();
+            // on a flat ellipse, a long column would be so straight that its links ran behind its members
+            let bulge =
+                1.0 - point.y * point.y * if count > CROWDED_COLUMN { POINTED } else { 1.0 };
+            point.x = sign * if count > CROWDED_COLUMN { bulge } else { bulge.max(0.0).sqrt() };
         }
     }
     points

@@ -1,11 +1,14 @@
-//! The ground of a network that is cut: a torn sheet for each side, with what that side can do.
+//! The ground of a network that is cut: a sheet for each side, with what that side can do, and the tear.
 
 use super::{
     Drawing,
     seating::{Outward, SheetFrame, TEAR_WIDTH},
     space::FreeSpace,
 };
-use model::scene::{Anchor, Element, ElementKind, Point, Rect, Scene, Shape, Style, Text, Tone};
+use model::scene::{
+    Anchor, Element, ElementKind, Hue, Point, PointF, Polyline, Rect, Ring, Scene, Shape, Style,
+    Text, Tone,
+};
 
 impl Drawing<'_> {
     pub(super) fn sheets(&self, scene: &mut Scene, space: &mut FreeSpace, has_handles: bool) {
@@ -26,26 +29,47 @@ impl Drawing<'_> {
             } else {
                 (Style::Network, Tone::Ink)
             };
-            let shape = Shape::Sheet { radius: self.theme.margin, is_torn: self.torn_edges(sheet) };
+            let shape = Shape::Box(self.theme.margin);
             scene.add(
                 Element::new(ElementKind::Sheet(sheet.number).shared(), sheet.rect, shape, style)
                     .classes("side"),
             );
             self.verdict(scene, space, sheet, tone);
         }
+
+        // separate clusters have sheets of their own, even if no link is cut
+        if self.frame.sides.groups.len() > 1 {
+            scene.add(self.tear());
+        }
     }
 
-    fn torn_edges(&self, sheet: &SheetFrame) -> [bool; 4] {
-        // separate clusters have sheets of their own, even if no link is cut
-        let is_cut = self.frame.sides.groups.len() > 1;
-        let stack = || self.layout.sheets.iter().filter(|other| other.half == sheet.half);
-        let has_neighbour = [
-            stack().any(|other| other.number < sheet.number),
-            sheet.half == Outward::Left,
-            stack().any(|other| other.number > sheet.number),
-            sheet.half == Outward::Right,
-        ];
-        has_neighbour.map(|it| it && is_cut)
+    /// Returns the jagged line between the sheets. It also parts their stores.
+    fn tear(&self) -> Element {
+        let (theme, stage, sheets) = (&self.theme, self.hints.stage, &self.layout.sheets);
+        let half = theme.px(TEAR_WIDTH) / 2;
+        let zigzag = |from: Point, to: Point| {
+            let (from, to) = (PointF::from(from), PointF::from(to));
+            let teeth = (from.distance(to) as i32 / theme.margin).max(1);
+            let corners = (0..teeth).map(|at| {
+                let aside = if at % 2 == 0 { theme.gap } else { -theme.gap };
+                from.lerp(to, f64::from(at) / f64::from(teeth)).beside(to, aside.into())
+            });
+            Polyline(corners.chain([to]).collect()).path()
+        };
+
+        let left = sheets.iter().filter(|it| it.half == Outward::Left).map(|it| it.rect.right);
+        let x = left.max().unwrap_or(stage.left) + half;
+        let lowest = sheets.iter().map(|it| it.rect.bottom).max().unwrap_or(stage.bottom);
+        let bottom = if let [store, _] = self.layout.stores[..] { store.bottom } else { lowest };
+        let mut path = zigzag(Point { x, y: stage.top }, Point { x, y: bottom });
+        for upper in sheets {
+            let mut lower = sheets.iter().filter(|it| it.half == upper.half);
+            let Some(lower) = lower.find(|it| it.number > upper.number) else { continue };
+            let y = upper.rect.bottom.midpoint(lower.rect.top);
+            let end = if upper.half == Outward::Left { upper.rect.left } else { upper.rect.right };
+            path += &zigzag(Point { x, y }, Point { x: end, y });
+        }
+        Element::path(Ring::Rift.shared(), path, Style::Line).hue(Hue::Alarm).classes("tear")
     }
 
     /// Writes whether a side is a majority, into a free corner of its sheet.

@@ -225,9 +225,11 @@ impl Drawing<'_> {
         let is_done = |client: &ClientView| {
             let is_running =
                 self.world.client(client.id).is_some_and(|it| it.commands().next().is_some());
+            let has_failed = matches!(client.last, Some(Answer::Refused(_)));
+            // an old failure has no part in the steps that are told
             !is_running
                 && client.waits.is_none()
-                && !matches!(client.last, Some(Answer::Refused(_)))
+                && (!has_failed || self.rows.narration.step.is_some())
         };
         let own = self.frame.clients.iter().filter(|client| client.endpoint == member);
         let mut clients: Vec<&ClientView> =

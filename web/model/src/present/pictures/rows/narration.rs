@@ -116,8 +116,12 @@ impl Narration {
         let Some(verdict) = verdict else { return };
         let is_refusal = |step: &Step| matches!(step.kind, StepKind::Refused { candidate, .. } if candidate == verdict.member);
 
-        if self.past.iter().any(|it| it.moment > verdict.moment && it.kind.begins_try()) {
-            self.past.retain(|it| !is_refusal(it));
+        let later = || self.past.iter().filter(|it| it.moment > verdict.moment);
+        if let Some(rival) = later().rfind(|it| it.kind.begins_try()) {
+            // a member's refusal is only a step the first time, so it also stands for the rival's
+            let is_verdict = |it: &Step| matches!(it.kind, StepKind::Unelected { .. });
+            let has_failed = later().any(|it| it.member == rival.member && is_verdict(it));
+            self.past.retain(|it| has_failed || !is_refusal(it));
             self.contenders.retain(|it| *it != verdict.member);
         } else {
             let own = coming.take_while(|it| it.at.since(verdict.at) < ONE_TRY);

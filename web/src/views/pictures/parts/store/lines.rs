@@ -45,7 +45,11 @@ impl StoreDrawing<'_> {
         let Some(history) = keys.histories.first() else { return };
         let is_live = history.generations.last().is_some_and(|it| it.is_live);
         let has_note = history.lease.is_some() || !self.labels.notes.is_empty();
-        if !is_live || has_note || !self.view.is_alone || self.labels.omits_revisions {
+        // the band would grow into it
+        let is_growing = self.view.column_count > self.view.columns.len()
+            || self.view.columns.last().is_some_and(|it| it.to > keys.revision);
+        if !is_live || is_growing || has_note || !self.view.is_alone || self.labels.omits_revisions
+        {
             return;
         }
         let caption = Text::note("←") + Text::note(self.painter.words.rows.generation);

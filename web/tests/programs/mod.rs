@@ -249,7 +249,8 @@ fn ten_clients_and_a_thousand_keys_are_folded_and_counted() {
         let hidden_keys = view.etcd.store.as_ref().expect("a store").hidden_keys;
         assert_eq!(view.etcd.keys.len() + hidden_keys, stored);
 
-        let counts = [format!("+{} more", view.hidden.len()), format!("+{} keys", hidden_keys)];
+        let counts =
+            [format!("+{} more", view.hidden.len()), format!("({} more keys)", hidden_keys)];
         assert_shows(&tab, room, &[&counts[0], &counts[1], "c2"]);
         let cards = scene.elements.iter().filter(|it| it.id.kind.layer() == Layer::Ground);
         assert!(cards.into_iter().all(|it| it.rect.width() >= 7 * TYPE_SIZE));

@@ -83,7 +83,7 @@ fn bands(scene: &Scene) -> Vec<(bool, bool)> {
 #[test]
 fn a_put_keeps_its_words_from_your_card_to_every_log() {
     let mut lab = after(3, "request c1 put pet cat --endpoints=n2");
-    assert_eq!(words_in_flight(&mut lab, 80), ["cat", "have it", "committed", "OK"]);
+    assert_eq!(words_in_flight(&mut lab, 80), ["put pet cat", "cat", "have it", "committed", "OK"]);
 }
 
 #[test]
@@ -320,7 +320,7 @@ fn a_message_keeps_flying_while_the_view_changes() {
 #[test]
 fn a_deleted_key_is_not_among_the_other_keys() {
     let scene = ring(&after(1, "put a 1; put b 1; del a; put c 1; put d 1; put e 1; run 100ms"));
-    shows(&scene, Some(1), &["+1 key"]);
+    shows(&scene, Some(1), &["(1 more key)"]);
 }
 
 #[test]

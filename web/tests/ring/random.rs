@@ -12,7 +12,7 @@ use engine::{
 };
 use model::{
     present::pictures::{ring::Phrase, rows::Rows},
-    scene::{Element, ElementKind, Inner, PointF, Rect, Ring, Scene, StorePart},
+    scene::{Element, ElementKind, Inner, PETS, PointF, Rect, Ring, Scene, StorePart},
     state::lab::{Lab, newest},
     text::Words,
 };
@@ -138,18 +138,36 @@ fn is_true_message(
     (flight.sent, flight.due) == (packet.sent, packet.due) && detour < tolerance && !has_crossed
 }
 
+/// Returns true if these are the words of one sign for each entry, in their order.
+fn shows_each(words: Words, said: &str, message: &Message) -> bool {
+    let signs = message.entries.iter().map(|entry| {
+        let has = |pet: &&str| entry.data.windows(pet.len()).any(|it| it == pet.as_bytes());
+        if entry.data.is_empty() {
+            words.rows.begins
+        } else {
+            PETS.into_iter().find(has).unwrap_or("del")
+        }
+    });
+    said == Vec::from_iter(signs).join(" ")
+}
+
 fn fits(words: Words, said: &str, message: &Message) -> bool {
     let says = |phrase| said == words.ring.phrase(phrase);
+    let asks = |phrase| says(phrase) || said == "?";
     let is_read = message.read_number().is_some();
     match (message.msg_type, message.reject) {
         _ if said.is_empty() => true,
-        (MessageType::PreVote, _) => says(Phrase::PreVote),
-        (MessageType::Vote, _) => says(Phrase::Vote),
+        (MessageType::PreVote, _) => asks(Phrase::PreVote),
+        (MessageType::Vote, _) => asks(Phrase::Vote),
         (MessageType::PreVoteResp | MessageType::VoteResp, is_no) => {
             says(if is_no { Phrase::No } else { Phrase::Yes })
         }
         (MessageType::Heartbeat, _) => {
-            says(if is_read { Phrase::StillLeader } else { Phrase::Heartbeat })
+            if is_read {
+                asks(Phrase::StillLeader)
+            } else {
+                says(Phrase::Heartbeat)
+            }
         }
         (MessageType::HeartbeatResp, _) => is_read && says(Phrase::Yes),
         (MessageType::ReadIndex, _) => says(Phrase::AskReadIndex),
@@ -160,7 +178,7 @@ fn fits(words: Words, said: &str, message: &Message) -> bool {
         (MessageType::App | MessageType::Prop, _) => match message.entries.len() {
             0 => says(Phrase::Committed),
             1 => !says(Phrase::Committed),
-            count => said == words.ring.entries(count),
+            count => said == words.ring.entries(count) || shows_each(words, said, message),
         },
         _ => false,
     }

@@ -5,12 +5,13 @@ use crate::rows::{after, count, shows};
 use engine::{
     base::{Bytes, MachineId, Rng, Sink, Time},
     etcd::{
-        mvcc::{KeyRange, KeyValue, RangeOptions, Store},
-        server::EtcdServer,
+        mvcc::{KeyRange, KeyValue, RangeOptions, Store, watcher::WatcherId},
+        server::{EtcdServer, Response},
     },
-    sim::{Scenario, World, timeline::Timeline},
+    sim::{Body, Peer, Scenario, World, timeline::Timeline},
 };
 use model::{
+    present::pictures::inside::watchers::{Cursor, is_watched},
     scene::{
         Axis, Element, ElementKind, HandleId, Hue, Point, Ring, Scene, Shape, StorePart, Style,
         TYPE_SIZE,
@@ -55,7 +56,7 @@ fn the_key_that_you_asked_about_comes_first() {
     lab.run_to_end("watch pet; run 100ms");
     let scene = ring(&lab);
     assert_eq!(key_names(&scene), ["pet", "c", "timeout"]);
-    assert!(scene.elements.iter().any(|it| text(it).ends_with("+2 keys")));
+    assert!(scene.elements.iter().any(|it| text(it).ends_with("(2 more keys)")));
 }
 
 #[test]
@@ -124,8 +125,8 @@ fn a_watcher_from_the_past_points_at_its_revision_and_lights_what_it_lacks() {
     }
     states.dedup();
     let expected = [
-        ("your watcher · unsynced · waits for 3", 2),
-        ("your watcher · synced · events on their way", 2),
+        ("your watcher · unsynced · needs 3", 2),
+        ("your watcher · events on their way", 2),
         ("your watcher · synced · waits for 5", 0),
     ];
     assert_eq!(states, expected.map(|(words, lit)| (words.to_string(), lit)));
@@ -228,6 +229,19 @@ impl Owner<'_> {
         }
     }
 
+    /// Returns the revision of the oldest event for a watcher that has left this member and not arrived.
+    fn first_sent(&self, id: WatcherId) -> Option<i64> {
+        let Cursor { client, watched, .. } = Cursor::new(self.server, id)?;
+        let ends = (Peer::Member(self.id), Peer::Client(client));
+        let events = self.world.packets().filter(|it| (it.from, it.to) == ends).filter_map(|it| {
+            let Body::Push { response: Response::Watch(response), .. } = &it.body else {
+                return None;
+            };
+            response.events.first().filter(|event| is_watched(&watched, &event.kv.key))
+        });
+        events.map(|event| event.kv.mod_revision).min()
+    }
+
     fn check_watchers(&self, seen: &mut Seen) {
         let all = self.server.watches().watchable();
         let mut flags = 0;
@@ -240,14 +254,20 @@ impl Owner<'_> {
             } else {
                 0
             });
-            assert_eq!(flag.style == Style::Outlined, is_synced);
-            assert_eq!(
-                text(flag).contains("unsynced"),
-                all.unsynced().contains(id) && text(flag).contains("synced")
-            );
-            assert!(
-                !text(flag).contains("waits") || text(flag).ends_with(&format!("waits for {next}"))
-            );
+            let sent = self.first_sent(id);
+            if flag.style == Style::Solid {
+                assert!(!text(flag).contains("synced"), "its client doesn't have everything yet");
+                seen.add("watcher with events on their way");
+            } else {
+                assert_eq!(flag.style == Style::Outlined, is_synced);
+                assert_eq!(
+                    text(flag).contains("unsynced"),
+                    all.unsynced().contains(id) && text(flag).contains("synced")
+                );
+                let has_number = ["waits for", "needs"].iter().any(|it| text(flag).contains(it));
+                assert!(!has_number || text(flag).ends_with(&format!(" {next}")));
+            }
+            let next = if flag.style == Style::Solid { sent.expect("an event") } else { next };
 
             let stem = self
                 .find(ElementKind::Store(StorePart::Stem(Some(id))))
@@ -430,5 +450,5 @@ fn the_store_agrees_with_its_member_in_random_runs_with_faults() {
             }
         }
     }
-    assert!(seen.0.len() == 15 && seen.0.values().all(|count| *count >= 5), "{seen:?}");
+    assert!(seen.0.len() == 16 && seen.0.values().all(|count| *count >= 5), "{seen:?}");
 }

@@ -60,7 +60,7 @@ fn a_failed_try_keeps_its_verdict_and_its_tally_for_two_seconds() {
             if headline(&tab) == format!("{loner} gets no majority. It reaches too few voters.") {
                 let row = rows(&tab, loner).row(loner).cloned().expect("its row");
                 let remark = row.remark.map(|it| Words::EN.ring.remark(it).to_string());
-                assert_eq!(remark.as_deref(), Some("no majority, so this try fails"));
+                assert_eq!(remark.as_deref(), Some("too few say yes, so this try fails"));
                 assert!(row.tally.is_some());
                 shown_ms += 100;
             }

@@ -18,6 +18,7 @@ words! {
         read_at(revision: i64): "read at revision {revision}";
         your_watcher: "your watcher";
         waits_for(revision: i64): "waits for {revision}";
+        needs(revision: i64): "needs {revision}";
         sending: "events on their way";
         more_watchers(count: usize): { 1 => "+{count} watcher", _ => "+{count} watchers" };
         lease: "lease";

@@ -50,9 +50,10 @@ impl Painter<'_> {
                 let sign = |label: &Label| {
                     if label.purpose == Purpose::NewLeader { crown() } else { word(label) }
                 };
-                let signs = labels.iter().map(sign).reduce(|earlier, next| earlier + next);
-                let number = Text::words(words.ring.entries(*count));
-                signs.filter(Text::is_pictorial).into_iter().chain([number]).collect()
+                let signs = labels.iter().map(sign);
+                let has_signs = signs.clone().all(|it| it.is_pictorial() && !it.is_empty());
+                let signs = signs.reduce(|earlier, next| earlier + next).filter(|_| has_signs);
+                signs.into_iter().chain([Text::words(words.ring.entries(*count))]).collect()
             }
             Intent::NewTerm(term) => {
                 let name = Text::words(words.inside.term(*term));

@@ -178,10 +178,12 @@ impl Drawing<'_> {
         worded
     }
 
-    /// Returns true for a request for a vote that can't arrive. Those that can have its words already.
+    /// Returns true for a message of an election that can't arrive. Those that can have its words already.
     fn is_in_vain(&self, packet: &PacketView) -> bool {
         let Peer::Member(to) = packet.to else { return false };
-        matches!(packet.class, Class::PreVote | Class::Vote)
+        let is_winners = packet.class == Class::Append && self.rows.outlook.has_election;
+        (matches!(packet.class, Class::PreVote | Class::Vote)
+            || is_winners && !self.is_followed(packet))
             && (self.world.network().is_cut(packet.from, packet.to)
                 || self.frame.member(to).is_some_and(|it| it.is_down()))
     }

@@ -8,7 +8,7 @@ use super::{
     space::{FreeSpace, Prefer},
 };
 use crate::views::pictures::parts::{Painter, TallyBox};
-use engine::lab::script::TERMINAL;
+use engine::{base::MachineId, lab::script::TERMINAL};
 use model::{
     present::{
         cluster::tally::{Tally, Topic},
@@ -32,7 +32,9 @@ const TALLY_SIZES: [(Em, Em); 7] = [
     (Em(10.0), Em(1.8)),
     (Em(5.5), Em(1.4)),
 ];
-const WORDED_TALLY_SIZES: usize = 4;
+/// So many of them have room for all words, and for those of a write.
+const WORDED_TALLY_SIZES: usize = 2;
+const WORDED_WRITE_SIZES: usize = 4;
 const REQUEST_SIZES: [(Em, Em); 4] =
     [(Em(21.0), Em(2.3)), (Em(15.0), Em(3.1)), (Em(11.0), Em(3.1)), (Em(9.0), Em(1.9))];
 
@@ -77,9 +79,12 @@ impl Drawing<'_> {
         let alike =
             self.rows.rows.iter().filter(|it| it.remark == Some(remark)).map(|it| it.member.id);
         let told = self.rows.narration.step.as_ref().map(|step| step.member);
+        let has_store = |id: &MachineId| {
+            remark.is_about_store() && self.rows.stores.iter().any(|it| it.member == *id)
+        };
         remark.is_trouble() && self.layout.seats.len() <= FEW_MEMBERS
             || alike.clone().count() <= MAX_EQUAL_REMARKS
-            || alike.min_by_key(|id| Some(*id) != told) == Some(row.member.id)
+            || alike.min_by_key(|id| (!has_store(id), Some(*id) != told)) == Some(row.member.id)
     }
 
     fn notes_at(&self, scene: &mut Scene, space: &mut FreeSpace, row: &Row, seat: &Seat) {
@@ -112,7 +117,7 @@ impl Drawing<'_> {
             // what your card says too can do with the room that a tally leaves
             let later = here.take_if(|it| is_on_card(it));
             if let Some(request) = here {
-                self.request(scene, space, seat, request);
+                self.request(scene, space, seat, request, false);
             }
 
             if let Some(tally) = tally {
@@ -126,12 +131,9 @@ impl Drawing<'_> {
                 };
                 self.tally(scene, space, seat, boxed);
             }
-            // your card has the answer too, so it's not worth lying on a link
-            let size = REQUEST_SIZES[1];
-            let size = Rect::from_size(self.theme.px(size.0), self.theme.px(size.1));
-            let is_clear = space.dock.is_some() || space.has_clear_place(seat, size);
-            if let Some(request) = later.filter(|it| is_clear || !it.has_ended()) {
-                self.request(scene, space, seat, request);
+            if let Some(request) = later {
+                // your card has the answer too, so it's not worth lying on a link
+                self.request(scene, space, seat, request, request.has_ended());
             }
         }
 
@@ -219,10 +221,15 @@ impl Drawing<'_> {
             frames.map(|frame| painter.tally(&mut Scene::default(), boxed, frame, Anchor::Start));
 
         // a tally gets smaller before it lies on a link, as long as it keeps its words
-        let clear = sizes
-            .clone()
-            .take(WORDED_TALLY_SIZES - skipped)
-            .find(|size| space.has_clear_place(seat, *size));
+        let worded = if is_minor {
+            TALLY_SIZES.len()
+        } else if is_long {
+            WORDED_TALLY_SIZES
+        } else {
+            WORDED_WRITE_SIZES
+        };
+        let clear =
+            sizes.clone().take(worded - skipped).find(|size| space.has_clear_place(seat, *size));
         let place = clear
             .into_iter()
             .chain(sizes.clone())
@@ -245,7 +252,14 @@ impl Drawing<'_> {
         })
     }
 
-    fn request(&self, scene: &mut Scene, space: &mut FreeSpace, seat: &Seat, request: &Request) {
+    fn request(
+        &self,
+        scene: &mut Scene,
+        space: &mut FreeSpace,
+        seat: &Seat,
+        request: &Request,
+        avoids_links: bool,
+    ) {
         let Some(request) = &self.hints.as_told(self.rows, request) else { return };
 
         // the dock is two lines high, and has to hold a tally too
@@ -253,6 +267,9 @@ impl Drawing<'_> {
             let frame = Rect::from_size(self.theme.px(width), self.theme.px(height));
             let mut note = self.painter.request(request, None, frame);
             let size = note.rect.shrink_x(-self.theme.gap);
+            if avoids_links && space.dock.is_none() && !space.has_clear_place(seat, size) {
+                continue;
+            }
             let bubble = self.bubble(space, request, size);
             if let Some(rect) = bubble.or_else(|| space.place_note(seat, size, false)) {
                 // captions count from the middle, but should stay on the left

@@ -38,6 +38,8 @@ pub struct Outlook {
     pub restarted: Option<MachineId>,
     /// The member whose log is repaired.
     pub repaired: Option<MachineId>,
+    /// The members that hear a leader again, each with the revision that it has until then.
+    pub returned: Vec<(MachineId, i64)>,
     /// The first member that compacts its store.
     pub compacted: Option<MachineId>,
     /// The order of the rows from before a reconnection, or else empty.
@@ -79,6 +81,7 @@ impl Outlook {
         let is_start = matches!(recorded[0].kind, StepKind::Started { .. });
         let won =
             steps.iter().copied().filter(is_election).filter(|it| !is_start && !it.is_only_voter);
+        let follows = steps.iter().filter(|it| matches!(it.kind, StepKind::Follows { .. }));
 
         Outlook {
             watched: find(|it| matches!(it, StepKind::Unsynced { .. })),
@@ -95,6 +98,7 @@ impl Outlook {
             restarted: find(StepKind::is_recovery),
             repaired: find(|it| matches!(it, StepKind::Dropped { .. }))
                 .or(find(|it| matches!(it, StepKind::CaughtUp { .. }))),
+            returned: follows.map(|step| (step.member, step.revision)).collect(),
             compacted: find(|it| matches!(it, StepKind::Compacted { .. })),
             order: order_before_reconnecting(lab.timeline()),
             indexes: AxisOutlook::new(

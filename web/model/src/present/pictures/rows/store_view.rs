@@ -46,8 +46,8 @@ pub struct StoreView {
     pub read_at: Option<i64>,
     pub watchers: Vec<Cursor>,
     pub watcher_count: usize,
-    /// The clients to which events are on their way.
-    pub receivers: Vec<ClientId>,
+    /// The first event of each response that is on its way: its client, its key and its revision.
+    pub sent: Vec<(ClientId, Bytes, i64)>,
     /// The leader whose clock the leases show.
     pub timekeeper: Option<MachineId>,
     /// The members that it speaks for, each with how its store differs.
@@ -116,7 +116,7 @@ impl StoreView {
             read_at: None,
             watchers: Vec::new(),
             watcher_count: 0,
-            receivers: Vec::new(),
+            sent: Vec::new(),
             timekeeper: None,
             others: Vec::new(),
             is_alone: true,
@@ -149,6 +149,7 @@ impl StoreView {
         view.find_removed(member);
         view.light_request(rows);
         view.light_events(rows, world);
+        view.light_repair(rows);
         let leader = row.member.lead.machine.and_then(|leader| world.machine(leader));
         view.time_leases(leader, rows.now);
         Some(view)
@@ -198,6 +199,18 @@ impl StoreView {
         self.lit.extend(meant.map(|history| (history.key.clone(), revision)));
     }
 
+    /// Lights the changes that a member has caught up with.
+    fn light_repair(&mut self, rows: &Rows) {
+        let returned = rows.outlook.returned.iter().find(|(member, _)| *member == self.member);
+        let (Some((_, before)), Ok(keys), None) = (returned, &self.keys, &rows.request) else {
+            return;
+        };
+        for history in &keys.histories {
+            let new = history.changes.iter().filter(|(piece, _)| piece.to > *before);
+            self.lit.extend(new.map(|(piece, _)| (history.key.clone(), piece.to)));
+        }
+    }
+
     /// Lights the changes that a watcher has yet to get, or that are on their way to its client.
     fn light_events(&mut self, rows: &Rows, world: &World) {
         let histories = self.keys.iter().flat_map(|keys| &keys.histories);
@@ -214,9 +227,9 @@ impl StoreView {
         let sent = world.packets().filter(|it| it.from == Peer::Member(self.member));
         for packet in sent.filter(|it| !rows.holds_back(it.sent)) {
             if let Body::Push { response: Response::Watch(response), .. } = &packet.body
-                && let (Peer::Client(client), false) = (packet.to, response.events.is_empty())
+                && let (Peer::Client(client), Some(first)) = (packet.to, response.events.first())
             {
-                self.receivers.push(client);
+                self.sent.push((client, first.kv.key.clone(), first.kv.mod_revision));
                 let newest = response.events.iter().rev().take(self.columns.len());
                 self.lit.extend(newest.map(|it| (it.kv.key.clone(), it.kv.mod_revision)));
             }

@@ -2,7 +2,7 @@
 
 use super::StoreDrawing;
 use crate::views::pictures::parts::watcher::last_segment;
-use engine::{base::Bytes, etcd::mvcc::watcher::WatcherId, lab::script::TERMINAL};
+use engine::{etcd::mvcc::watcher::WatcherId, lab::script::TERMINAL};
 use model::{
     present::pictures::{
         closeup::watch::Group,
@@ -76,16 +76,21 @@ impl StoreDrawing<'_> {
         let name = if is_yours { Text::words(words.store.your_watcher) } else { client.clone() };
         let dot = || Text::literal("·");
         // its client still waits for the events that are on their way, although it's synced
-        let is_its = |(key, _): &&(Bytes, i64)| is_watched(&cursor.watched, key);
-        let sent = self.view.lit.iter().filter(is_its).map(|(_, revision)| *revision).min();
-        let is_sending = self.view.receivers.contains(&cursor.client);
-        let revision = sent.filter(|_| is_sending).unwrap_or(cursor.next);
-        let (group, state) = if is_sending {
-            (Text::words(words.store.sending), Text::default())
-        } else {
-            let state = Text::words(words.store.waits_for(cursor.next));
-            (Text::words(words.inside.group(cursor.group)), dot() + state)
+        let sent = self.view.sent.iter();
+        let sent =
+            sent.filter(|(to, key, _)| *to == cursor.client && is_watched(&cursor.watched, key));
+        let sent = sent.map(|(_, _, revision)| *revision).min();
+        let group = Text::words(words.inside.group(cursor.group));
+        let (group, state) = match (sent, cursor.group) {
+            (Some(_), _) => (Text::words(words.store.sending), Text::default()),
+            (None, Group::Synced) => {
+                (group, dot() + Text::words(words.store.waits_for(cursor.next)))
+            }
+            (None, Group::Unsynced | Group::Victim) => {
+                (group, dot() + Text::words(words.store.needs(cursor.next)))
+            }
         };
+        let revision = sent.unwrap_or(cursor.next);
 
         let lines = keys.histories.iter();
         let line = lines.clone().position(|it| is_watched(&cursor.watched, &it.key));
@@ -104,7 +109,7 @@ impl StoreDrawing<'_> {
             client,
         ];
         let style = match cursor.group {
-            _ if is_sending => Style::Solid,
+            _ if sent.is_some() => Style::Solid,
             Group::Synced => Style::Outlined,
             Group::Unsynced => Style::Dashed,
             Group::Victim => Style::Bold,

@@ -123,6 +123,36 @@ fn under_a_load_the_store_keeps_its_first_key() {
 }
 
 #[test]
+fn a_log_whose_entries_are_all_out_of_sight_says_how_far_it_goes() {
+    let mut lab = after(5, "request c2 load 100/s put --for=60s; run 1s");
+    let mut checked = 0;
+    for _ in 0..20 {
+        lab.run_to_end("run 7ms");
+        let Picture { rows, scene, .. } = picture(Words::EN, lab.timeline(), LAPTOP);
+        for row in &rows.rows {
+            let (member, log) = (row.member.id, row.log.as_ref().unwrap());
+            let own = || scene.elements.iter().filter(|it| it.id.member == Some(member));
+            let has_entry = own().any(|it| it.classes.contains("entry"));
+            if !has_entry && log.behind <= 1 {
+                shows(&scene, Some(member.0), &[&format!("1–{}", log.last)]);
+                checked += 1;
+            }
+        }
+    }
+    assert!(checked > 0, "no follower was behind");
+}
+
+#[test]
+fn a_request_names_a_long_key_by_its_first_words() {
+    let key = "/registry/deployments/a-very-long-name-of-a-deployment-in-a-cluster";
+    let scene = ring(&after(3, &format!("put /a b; put {key} up; get {key}")));
+
+    let titles = scene.elements.iter().flat_map(Element::texts).filter(|it| it.starts_with("get"));
+    let titles = Vec::from_iter(titles);
+    assert!(matches!(titles[..], [it] if it.starts_with("get a-very")), "{titles:?}");
+}
+
+#[test]
 fn once_there_is_a_store_no_request_and_no_election_moves_a_circle() {
     let centers = |lab: &Lab| {
         let circles = ring(lab).elements.into_iter().filter(|it| it.id.kind == ElementKind::Member);

@@ -125,9 +125,9 @@ fn a_watcher_from_the_past_points_at_its_revision_and_lights_what_it_lacks() {
     }
     states.dedup();
     let expected = [
-        ("your watcher · unsynced · needs 3", 2),
-        ("your watcher · events on their way", 2),
-        ("your watcher · synced · waits for 5", 0),
+        ("your watcher (c1) · unsynced · needs 3", 2),
+        ("your watcher (c1) · events on their way", 2),
+        ("your watcher (c1) · synced · waits for 5", 0),
     ];
     assert_eq!(states, expected.map(|(words, lit)| (words.to_string(), lit)));
 }

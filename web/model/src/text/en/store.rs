@@ -1,7 +1,7 @@
 //! The words of a store that is drawn large.
 
 use crate::words;
-use engine::base::MachineId;
+use engine::{base::MachineId, sim::ClientId};
 
 words! {
     /// Where a text has a short form, the picture takes that if the long one doesn't fit.
@@ -16,7 +16,7 @@ words! {
         countless_keys: "(many more keys)";
         compacted: ["removed by the compaction", "compacted"];
         read_at(revision: i64): "read at revision {revision}";
-        your_watcher: "your watcher";
+        your_watcher(client: ClientId): "your watcher (c{client})";
         waits_for(revision: i64): "waits for {revision}";
         needs(revision: i64): "needs {revision}";
         sending: "events on their way";

@@ -67,11 +67,9 @@ impl Painter<'_> {
             titles.extend(
                 keys.first().zip(value).map(|(key, value)| format!("{verb} {key} {value}")),
             );
-            titles.extend(
-                keys.iter()
-                    .filter(|key| !key.contains('…'))
-                    .map(|key| format!("{verb} {key}{}", label.range_mark())),
-            );
+            let has_whole_words = |key: &&String| !key.trim_end_matches(" …").contains('…');
+            let keys = keys.iter().filter(has_whole_words);
+            titles.extend(keys.map(|key| format!("{verb} {key}{}", label.range_mark())));
         } else {
             titles.push(label.line());
         }

@@ -244,10 +244,12 @@ impl Drawing<'_> {
             let frame = if is_empty { card.log } else { earlier };
             // the numbers say that the log still has them, whatever the store has compacted
             let is_whole = log.cells.iter().all(|it| it.safety != Safety::Cut);
-            let first = self.placed_cells(card, log).first().map(|(it, _)| it.piece.from);
-            let first =
-                first.filter(|_| is_whole && self.is_labelled(seat) && !self.rows.omitted.indexes);
-            let range = first.map(|it| Text::literal(format!("1–{}", it - 1)).tone(Tone::Muted));
+            let last = match self.placed_cells(card, log).first() {
+                Some((first, _)) => self.is_labelled(seat).then_some(first.piece.from - 1),
+                None => Some(log.last as i64),
+            };
+            let last = last.filter(|_| is_whole && !self.rows.omitted.indexes);
+            let range = last.map(|it| Text::literal(format!("1–{it}")).tone(Tone::Muted));
             let text = self.theme.fit(range.into_iter().chain([ellipsis()]), frame.width());
             let id = ElementKind::Blank(Axis::Index).of(member);
             scene.add(self.theme.label(id, &text, frame, Anchor::Middle));

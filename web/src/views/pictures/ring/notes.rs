@@ -126,7 +126,6 @@ impl Drawing<'_> {
                     request: counted,
                     is_second,
                     title: Some(&title),
-                    style: Style::Clear,
                     ..TallyBox::new(tally, row.member.term)
                 };
                 self.tally(scene, space, seat, boxed);
@@ -236,7 +235,10 @@ impl Drawing<'_> {
             .find_map(|size| space.place_note(seat, size, self.has_one_note()));
         let place = place.or_else(|| space.place_inside(seat, sizes.next_back()?));
         if let Some(place) = place {
-            painter.tally(scene, TallyBox { is_stretched: true, ..boxed }, place, Anchor::Start);
+            // without a ground, a link would strike its words out
+            let style = if space.is_on_link(place) { Style::Soft } else { Style::Clear };
+            let boxed = TallyBox { is_stretched: true, style, ..boxed };
+            painter.tally(scene, boxed, place, Anchor::Start);
         }
     }
 

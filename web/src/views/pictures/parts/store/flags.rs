@@ -73,7 +73,8 @@ impl StoreDrawing<'_> {
     fn of_watcher(&self, keys: &Keys, cursor: &Cursor) -> Flag {
         let (words, is_yours) = (self.painter.words, cursor.client == TERMINAL);
         let client = self.painter.client(cursor.client);
-        let name = if is_yours { Text::words(words.store.your_watcher) } else { client.clone() };
+        let yours = Text::words(words.store.your_watcher(cursor.client));
+        let name = if is_yours { yours } else { client.clone() };
         let dot = || Text::literal("·");
         // its client still waits for the events that are on their way, although it's synced
         let sent = self.view.sent.iter();

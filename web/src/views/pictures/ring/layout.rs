@@ -48,8 +48,8 @@ const LONG_REVISION_WIDTH: Em = Em(8.5);
 const STORE_MARGINS: Em = Em(7.0);
 const MIN_REVISIONS: i32 = 3;
 const MAX_REVISIONS: i32 = 8;
-/// The fold of the earlier entries, and three more.
-const INDEXES: usize = 4;
+/// The fold of the earlier entries, three more, and a narrow one of etcd's own.
+const INDEXES: usize = 5;
 /// The strip at the left edge in which your figure stands.
 const FIGURE_WIDTH: Em = Em(4.0);
 

@@ -1,4 +1,4 @@
-//! The end of a log on a card. All cards show the same indexes, and one on each side names them.
+//! The end of a log on a card. The cards of one side show the same indexes, and one of them names them.
 
 use super::{
     Drawing,
@@ -85,11 +85,16 @@ impl LogColumns {
 
         // your request has its room before it has its entry
         let coming = rows.request.as_ref().filter(|it| it.index.is_none() && it.flag.is_none());
-        let coming = coming
-            .map_or(tile.width() + theme.gap, |it| width_of(&Entry::unlogged(it.label.clone())));
+        let narrow = theme.px(FOLD_WIDTH) + theme.gap;
+        let coming = match coming {
+            Some(request) => width_of(&Entry::unlogged(request.label.clone())),
+            // a member that starts announces itself with one of etcd's own entries
+            None if rows.outlook.restarted.is_some() => narrow,
+            None => tile.width() + theme.gap,
+        };
         let mut widths = vec![coming; rows.index_count.max(rows.indexes.len())];
         for (width, column) in widths.iter_mut().zip(&rows.indexes) {
-            *width = if column.is_fold() { theme.px(FOLD_WIDTH) + theme.gap } else { tile.width() };
+            *width = if column.is_fold() { narrow } else { tile.width() };
         }
 
         let mut measured = SmallSet::default();
@@ -101,7 +106,7 @@ impl LogColumns {
 
         // in a crowd, each card would repeat too much
         let tiles = if members > FEW_MEMBERS { 2 } else { 3 };
-        let room = room.min(tiles * (tile.width() + theme.gap) + theme.px(FOLD_WIDTH) + theme.gap);
+        let room = room.min(tiles * (tile.width() + theme.gap) + narrow);
         let sides = sheets.iter().map(|it| on_sheet(rows, it, &widths, room)).collect();
         LogColumns { theme, tile, sides, names_keys, is_crowd: members > FEW_MEMBERS }
     }

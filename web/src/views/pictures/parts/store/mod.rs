@@ -5,7 +5,7 @@
 //! revision    2    3    4  ┃  5     6     7
 //! pet        cat  dog   ×  ┃( fox        owl   >                 lines.rs
 //! timeout                  ┃     ( 10          >  lease: 7 s
-//!             compacted      ╰ your watcher · unsynced           flags.rs
+//!             compacted      ╰ your watcher (c1) · unsynced      flags.rs
 //! ```
 
 mod flags;

@@ -27,14 +27,20 @@ fn picture(words: Words, timeline: &Timeline, room: (i32, i32)) -> Picture {
 }
 
 /// On a narrow stage, your card isn't beside the picture.
-fn picture_of(
+fn picture_of(words: Words, timeline: &Timeline, room: (i32, i32), choice: &Choice) -> Picture {
+    let prompt = (room.0 > 600).then_some(Point { x: -24, y: room.1 / 2 });
+    picture_with(words, timeline, room, prompt, choice)
+}
+
+fn picture_with(
     words: Words,
     timeline: &Timeline,
     (width, height): (i32, i32),
+    prompt: Option<Point>,
     choice: &Choice,
 ) -> Picture {
     let hints = LayoutHints {
-        prompt: (width > 600).then_some(Point { x: -24, y: height / 2 }),
+        prompt,
         ..LayoutHints::new(Theme::estimated(), Rect::from_size(width, height), timeline.world())
     };
     let frame = frame(timeline);

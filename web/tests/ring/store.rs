@@ -1,6 +1,6 @@
 //! The large store is its member's: each revision, generation, watcher and lease, and what it says of the others.
 
-use super::{LAPTOP, picture, picture_of, ring, text};
+use super::{LAPTOP, picture, picture_of, picture_with, ring, text};
 use crate::rows::{after, count, shows};
 use engine::{
     base::{Bytes, MachineId, Rng, Sink, Time},
@@ -76,6 +76,23 @@ fn during_a_cut_your_side_and_the_largest_other_one_have_a_store() {
     let scene = ring(&after(9, &format!("{cut}; {asked}")));
     assert_eq!(owners(&scene), [1, 9]);
     assert!(corner(&scene, 1).starts_with("Old: n9 is at revision 3."), "{}", corner(&scene, 1));
+}
+
+#[test]
+fn the_tear_passes_between_the_stores_with_or_without_your_figure() {
+    let lab = after(5, "put pet cat; run 100ms; partition n1 n2 | n3 n4 n5; run 100ms");
+    for prompt in [Some(Point { x: -24, y: 200 }), None] {
+        let scene =
+            picture_with(Words::EN, lab.timeline(), LAPTOP, prompt, &Choice::default()).scene;
+
+        let [left, right] =
+            [0, 1].map(|it| scene.find(&ElementKind::Sheet(it).shared()).unwrap().rect);
+        let tear = left.center_x().midpoint(right.center_x());
+        let cards =
+            scene.elements.iter().filter(|it| it.id.kind == ElementKind::Store(StorePart::Card));
+        let is_clear = Vec::from_iter(cards.map(|it| it.rect.right < tear || tear < it.rect.left));
+        assert_eq!(is_clear, [true, true], "{prompt:?}");
+    }
 }
 
 #[test]

@@ -50,6 +50,8 @@ const MIN_REVISIONS: i32 = 3;
 const MAX_REVISIONS: i32 = 8;
 /// The fold of the earlier entries, three more, and a narrow one of etcd's own.
 const INDEXES: usize = 5;
+/// The gap between two stores takes at most this part of a narrow stage.
+const STAGE_PER_GAP: i32 = 40;
 /// The strip at the left edge in which your figure stands.
 const FIGURE_WIDTH: Em = Em(4.0);
 
@@ -252,9 +254,10 @@ fn store_frames(rows: &Rows, sheets: &[SheetFrame], shelf: Rect, theme: &Theme) 
     let [first, _] = &rows.stores[..] else { return vec![shelf; rows.stores.len()] };
     let is_right =
         |it: &SheetFrame| it.half == Outward::Right && it.members.contains(&first.member);
-    let half = (shelf.width() - theme.px(TEAR_WIDTH).min(shelf.width() / 40)) / 2;
+    let tear = seating::tear_x(sheets, theme);
+    let clearance = theme.px(TEAR_WIDTH).min(shelf.width() / STAGE_PER_GAP) / 2;
     let (left, right) =
-        (Rect { right: shelf.left + half, ..shelf }, Rect { left: shelf.right - half, ..shelf });
+        (Rect { right: tear - clearance, ..shelf }, Rect { left: tear + clearance, ..shelf });
     if sheets.iter().any(is_right) { vec![right, left] } else { vec![left, right] }
 }
 

@@ -114,8 +114,7 @@ impl Drawing<'_> {
         let peers = side
             .map(|row| &row.member)
             .filter(|it| it.term == view.term && it.role != Role::Crashed);
-        // a lesson may speak of any member's term
-        self.hints.is_guided
+        self.rows.names_each_term
             || peers.min_by_key(|it| it.role != Role::Leader).is_some_and(|it| it.id == view.id)
     }
 

@@ -107,6 +107,12 @@ pub(super) fn sheets(rows: &Rows, stage: Rect, theme: &Theme) -> Vec<SheetFrame>
     sheets
 }
 
+/// Returns where the tear runs between the two halves.
+pub(super) fn tear_x(sheets: &[SheetFrame], theme: &Theme) -> i32 {
+    let left = sheets.iter().filter(|it| it.half == Outward::Left).map(|it| it.rect.right);
+    left.max().unwrap_or(0) + theme.px(TEAR_WIDTH) / 2
+}
+
 /// Seats members clockwise, with a gap on the left for the cable.
 /// `reach` is the room that each needs from its middle outwards, and `max_margin` that above and below.
 pub(super) fn around(

@@ -2,7 +2,7 @@
 
 use super::{
     Drawing,
-    seating::{Outward, SheetFrame, TEAR_WIDTH},
+    seating::{Outward, SheetFrame, tear_x},
     space::FreeSpace,
 };
 use model::scene::{
@@ -46,7 +46,6 @@ impl Drawing<'_> {
     /// Returns the jagged line between the sheets. It also parts their stores.
     fn tear(&self) -> Element {
         let (theme, stage, sheets) = (&self.theme, self.hints.stage, &self.layout.sheets);
-        let half = theme.px(TEAR_WIDTH) / 2;
         let zigzag = |from: Point, to: Point| {
             let (from, to) = (PointF::from(from), PointF::from(to));
             let teeth = (from.distance(to) as i32 / theme.margin).max(1);
@@ -57,8 +56,7 @@ impl Drawing<'_> {
             Polyline(corners.chain([to]).collect()).path()
         };
 
-        let left = sheets.iter().filter(|it| it.half == Outward::Left).map(|it| it.rect.right);
-        let x = left.max().unwrap_or(stage.left) + half;
+        let x = tear_x(sheets, theme);
         let lowest = sheets.iter().map(|it| it.rect.bottom).max().unwrap_or(stage.bottom);
         let bottom = if let [store, _] = self.layout.stores[..] { store.bottom } else { lowest };
         let mut path = zigzag(Point { x, y: stage.top }, Point { x, y: bottom });
@@ -104,7 +102,7 @@ impl Drawing<'_> {
 
         let on_the_left = self.layout.sheets.iter().filter(|sheet| sheet.half == Outward::Left);
         on_the_left.filter_map(move |sheet| {
-            let x = sheet.rect.right + theme.px(TEAR_WIDTH) / 2;
+            let x = tear_x(&self.layout.sheets, theme);
             let lowest =
                 Rect::around(x, sheet.rect.bottom - height / 2 - theme.padding, width, height);
             let places =

@@ -97,6 +97,8 @@ pub struct Rows {
     pub narration: Narration,
     pub reveal: Option<Reveal>,
     pub omitted: Omitted,
+    /// A lesson points at a term, so each member needs its own label for that.
+    pub names_each_term: bool,
 }
 
 /// One member.
@@ -315,6 +317,7 @@ impl Rows {
             narration,
             reveal: reveal.clone(),
             omitted: source.omitted,
+            names_each_term: pins.has_terms,
             index_count,
             revision_count,
             indexes,

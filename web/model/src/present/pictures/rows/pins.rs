@@ -25,6 +25,8 @@ pub(super) struct Pins {
     pub keys: Vec<Bytes>,
     /// The member at which a lesson looks for a key or a revision.
     pub member: Option<MachineId>,
+    /// A lesson may light the term of any member.
+    pub has_terms: bool,
     /// The axes have room up to these.
     pub last_index: i64,
     pub last_revision: i64,
@@ -87,7 +89,7 @@ impl Pins {
             match figure {
                 Figure::Commit | Figure::Applied | Figure::Last => pins.indexes.push(*value as i64),
                 Figure::Revision => pins.revisions.push(*value as i64),
-                Figure::Term => {}
+                Figure::Term => pins.has_terms = true,
             }
         }
 
@@ -96,6 +98,7 @@ impl Pins {
                 continue;
             }
             let named = members.iter().filter(|member| at.is_none_or(|id| id == member.view.id));
+            pins.has_terms |= named.clone().any(|it| mentions(light, &it.view.term.to_string()));
             let revisions = pins.revisions.len();
             pins.add_newest(&Vec::from_iter(named), light);
             if pins.revisions.len() > revisions {

@@ -380,6 +380,16 @@ fn a_new_leaders_lease_is_shown_with_its_whole_ttl_and_a_second_more() {
 }
 
 #[test]
+fn a_members_name_lights_its_circle_and_no_sentence_about_the_stores() {
+    let tab = open("lesson=08-shouting.2");
+    let scene = scene(&tab.state).expect("the ring");
+    let stage = Stage { scene: &scene, world: tab.state.lab.timeline().world(), member: None };
+
+    let lit = Vec::from_iter(stage.labelled(None, "n4").into_iter().map(|it| it.id.clone()));
+    assert_eq!(lit, [ElementKind::Member.of(MachineId(4))]);
+}
+
+#[test]
 fn a_dropped_entry_leaves_a_trace() {
     for (address, entry) in [
         ("lesson=07-taken-back.2", "pet=dog"),

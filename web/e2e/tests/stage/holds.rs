@@ -6,10 +6,11 @@ use e2e::{
     lab::{led, run},
 };
 
-/// The values on the members' cards, from n1 on. Those on a card with anything red are in brackets.
-const SHOWN: &str = "[...document.querySelectorAll('.stage [data-member]')].map(member => {
-    const value = member.querySelector('[data-thing*=Value] text:last-of-type')?.textContent;
-    return member.querySelector('.in-alarm') ? `(${value})` : value;
+/// The newest value in each large store, from n1 on. That of a store which is called old is in brackets.
+const SHOWN: &str =
+    "[...document.querySelectorAll('.stage [data-member]:has(.present)')].map(member => {
+    const value = member.querySelector('.present text').textContent;
+    return member.querySelector('[data-thing*=Others] .in-alarm') ? `(${value})` : value;
 }).join(' | ')";
 
 async fn run_all(browser: &Browser, lines: &[&str]) -> Answer {
@@ -24,11 +25,11 @@ async fn run_all(browser: &Browser, lines: &[&str]) -> Answer {
 async fn a_partition_leaves_one_side_with_the_older_value() -> Answer {
     let (_site, browser) = led(3, 7).await?;
     browser.viewport(Viewport::DESKTOP).await?;
-    browser.until(&format!("{SHOWN} === ' |  | '")).await?;
+    browser.until(&format!("{SHOWN} === ''")).await?;
     assert_eq!(browser.eval("!document.querySelector('.see-inside')").await?, true);
     run_all(&browser, &["put color blue", "run 1s", "partition n1 | n2 n3", "run 5s"]).await?;
     run_all(&browser, &["put color red --endpoints=n2", "run 1s"]).await?;
-    let sides = "(blue) | red | red";
+    let sides = "(blue) | red";
     browser.until(&format!("{SHOWN} === '{sides}'")).await?;
     let spoken = "document.querySelector('[data-member=n1] .member').getAttribute('aria-label')";
     browser.until(&format!("{spoken}.includes('color is blue, an older value')")).await?;
@@ -40,10 +41,10 @@ async fn a_partition_leaves_one_side_with_the_older_value() -> Answer {
 
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn an_old_value_opens_its_menu_at_its_own_card_and_reads_its_own_key() -> Answer {
+async fn an_old_value_opens_its_menu_in_the_store_and_reads_its_own_key() -> Answer {
     let (_site, browser) = led(3, 7).await?;
     run_all(&browser, &["put pet cat", "put pet dog --endpoints=n2", "run 100ms"]).await?;
-    let old = "[data-member=n2] [data-thing*=ChangeCaption]";
+    let old = "[data-member=n2] [data-thing*=Change]";
     let [clicked, _] = browser.resting_place(old, "cat").await?;
     browser.point_and_click(old, "cat").await?;
     let [menu, _] = browser.middle_of(".popover", "get pet --rev=2").await?;

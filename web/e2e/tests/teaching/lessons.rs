@@ -72,6 +72,7 @@ async fn every_lesson_is_read_by_keyboard_alone() -> Answer {
                 "document.querySelector('.lesson small').innerText.startsWith('{steps} of')"
             );
             browser.until(&place).await?;
+            println!("{title}, step {steps}");
             browser.assert_focus(".lesson-text").await?;
             if there_is(&browser, ".play-trouble").await? {
                 let label =

@@ -172,6 +172,21 @@ async fn why_has_the_whole_column_until_you_type() -> Answer {
 
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn a_step_that_opens_why_keeps_its_text() -> Answer {
+    let (site, browser) = (Site::start(), Browser::start().await?);
+    for viewport in [Viewport::DESKTOP, Viewport::PHONE] {
+        browser.viewport(viewport).await?;
+        browser.open("about:blank").await?;
+        browser.open(&format!("{}#lesson=08-shouting.2", site.url)).await?;
+        browser.sees(".why-place .panel-body", "").await?;
+        browser.assert_in_sight(".lesson-text p", "The leader was healthy").await?;
+        browser.assert_in_sight(".lesson .forward", "").await?;
+    }
+    Ok(())
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn a_phone_gives_half_its_height_to_the_picture() -> Answer {
     let (_site, browser) = led(5, 7).await?;
     browser.viewport(Viewport { width: 390, height: 664, mobile: true }).await?;

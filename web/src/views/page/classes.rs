@@ -27,6 +27,8 @@ pub(super) fn of_page(view: &View) -> Classes {
         ("first-screen", is_first_screen(view)),
         ("terminal-open", ui.shows_terminal()),
         ("why-open", ui.why.is_some()),
+        // a lesson's step may open it, and then speaks of it
+        ("why-alone", ui.why.is_some() && session.is_none()),
         ("composing", mode.card.has_composer),
         ("choosing", mode.card.has_composer && composer::is_choosing(view)),
         ("comparing", view.twin.is_some() && ui.level == Level::Cluster),

@@ -161,9 +161,14 @@ pub struct Stage<'a> {
 impl<'a> Stage<'a> {
     /// Returns the elements with this label, at one member or at any.
     pub fn labelled(&self, member: Option<MachineId>, label: &str) -> Vec<&'a Element> {
-        // these only repeat what's beside them
+        // these only repeat what's beside them, or name members in passing
         let is_aside = |kind: &ElementKind| {
-            matches!(kind, ElementKind::ChangeCaption { .. } | ElementKind::Inner(Inner::Recipient))
+            matches!(
+                kind,
+                ElementKind::ChangeCaption { .. }
+                    | ElementKind::Inner(Inner::Recipient)
+                    | ElementKind::Store(StorePart::Others)
+            )
         };
         self.at(member, |element| says(element, label) && !is_aside(&element.id.kind))
     }

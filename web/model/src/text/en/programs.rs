@@ -69,6 +69,7 @@ words! {
         members(count: usize): { 1 => "{count} member", _ => "{count} members, all up" };
         leader(member: &str): "{member} leads";
         old_copy(member: MachineId): "{member}’s old copy";
+        state(facts: &str): "etcd: {facts}";
         no_majority: "no majority";
         down(members: &str): "{members} down";
         out_of_reach(members: &str): "{members} out of reach";

@@ -102,6 +102,12 @@ fn words(element: &Element) -> String {
     Vec::from_iter(element.texts()).join(" ")
 }
 
+/// Returns the words that the pointer gets for an element's glyphs. A client's name says enough.
+fn glyph_words(element: &Element) -> impl Iterator<Item = &str> {
+    let needs_word = |font| matches!(font, Font::Glyph(glyph, _) if glyph != Glyph::Person);
+    element.captions.iter().filter(move |it| needs_word(it.font)).map(|it| it.text.as_str())
+}
+
 /// Returns what's in an element's group. Its outline comes first.
 pub(super) fn contents(element: &Element, pose: Pose) -> Vec<Tag> {
     let mut tags = outline(element, pose);
@@ -133,9 +139,7 @@ pub(super) fn contents(element: &Element, pose: Pose) -> Vec<Tag> {
         tags.push(tag);
     }
 
-    // the pointer gets the word of each glyph
-    let glyphs = element.captions.iter().filter(|it| matches!(it.font, Font::Glyph(..)));
-    let hints = glyphs.map(|it| it.text.as_str()).chain([element.hint.as_str()]);
+    let hints = glyph_words(element).chain([element.hint.as_str()]);
     let hint = Vec::from_iter(hints.filter(|it| !it.is_empty())).join(" · ");
     if !hint.is_empty() {
         let gap =
@@ -242,7 +246,9 @@ fn part(kind: &ElementKind) -> Option<&'static str> {
 /// Returns a button's name. It contains the visible text, because that's what someone with voice control says.
 fn label(element: &Element) -> Option<String> {
     let name = element.control.name()?;
-    let visible = words(element);
+    let written = element.captions.iter().filter(|it| !matches!(it.font, Font::Glyph(..)));
+    let written = written.map(|it| it.text.as_str());
+    let visible = Vec::from_iter(written.chain(glyph_words(element))).join(" ");
     // only whole words count: "n2" doesn't say "2"
     let has_it = visible.is_empty()
         || format!(" {} ", name.replace([',', '，', ':', '：'], " "))

@@ -29,7 +29,7 @@ pub use menus::offers;
 use model::{
     present::pictures::{
         parts::short_names::{Drawn, ShortNames, WrittenAt},
-        programs::{ProgramId, ProgramsView, history::ClientHistory},
+        programs::{Capacity, ProgramId, ProgramsView, history::ClientHistory},
     },
     scene::{
         Anchor, Control, Element, ElementKind, Id, Layer, Rect, Scene, Shape, Style, Text, Theme,
@@ -67,10 +67,17 @@ impl ProgramsPicture {
         let stage = Rect::from_size(width, height).expand(-1);
         let notes = state.mode().file.map(|session| &*session.notes);
         let key = state.ui.options.choice.key.as_ref();
-        let view =
-            ProgramsView::new(&state.lab, history, notes, key, layout::capacity(theme, stage));
+        let mut plan = |capacity| {
+            let view = ProgramsView::new(&state.lab, history, notes, key, capacity);
+            (Layout::new(theme, stage, &view), view)
+        };
+        let capacity = layout::capacity(theme, stage);
+        let (mut layout, mut view) = plan(capacity);
+        // the store gives up a key before the picture scrolls
+        if layout.bottom > stage.bottom && view.etcd.keys.len() == capacity.keys {
+            (layout, view) = plan(Capacity { keys: capacity.keys - 1, ..capacity });
+        }
 
-        let layout = Layout::new(theme, stage, &view);
         let theme = layout.theme;
         let mut canvas = Canvas {
             painter: Painter { theme, words, names: &short_names(&view) },

@@ -73,7 +73,7 @@ impl<'a> Canvas<'a> {
 
         let tone = if is_well && etcd.old_copy_of.is_none() { Tone::Muted } else { Tone::Alarm };
         let joined = (1..=facts.len()).rev().map(|count| facts[..count].join(" · "));
-        let wordings = joined.flat_map(|it| [format!("etcd: {it}"), it]);
+        let wordings = joined.flat_map(|it| [text.state(&it), it]);
         wordings.map(|it| Text::words(it).tone(tone)).collect()
     }
 

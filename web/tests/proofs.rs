@@ -30,7 +30,7 @@ use model::{
         time_axis::{Milestone, TimeAxis},
         tools::inspect::Read,
     },
-    scene::{Scene, Style, Theme},
+    scene::{ElementKind, Scene, Style, Theme},
     state::{
         State,
         lab::steps::{Step, StepKind},

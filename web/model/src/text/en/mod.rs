@@ -14,25 +14,21 @@ mod history;
 mod inside;
 mod inspect;
 mod journal;
-mod lanes;
 mod learn;
 mod lesson;
 mod metrics;
 mod operands;
 mod page;
 mod pages;
+mod pictures;
 mod play;
 mod print;
-mod programs;
 mod raft;
-mod ring;
-mod rows;
 mod safety;
 mod signs;
 mod stage;
 mod steps;
 mod storage;
-mod store;
 mod terminal;
 mod time;
 mod users;
@@ -55,7 +51,7 @@ crate::groups! {
         signs: signs::SignsWords,
         stage: stage::StageWords,
         time: time::TimeWords,
-        lanes: lanes::LanesWords,
+        lanes: pictures::lanes::LanesWords,
         terminal: terminal::TerminalWords,
         inspect: inspect::InspectWords,
         answers: answers::AnswersWords,
@@ -68,9 +64,9 @@ crate::groups! {
         files: files::FilesWords,
         closeup: closeup::CloseUpWords,
         raft: raft::RaftWords,
-        ring: ring::RingWords,
-        rows: rows::RowsWords,
-        store: store::StoreWords,
+        ring: pictures::ring::RingWords,
+        rows: pictures::rows::RowsWords,
+        store: pictures::store::StoreWords,
         play: play::PlayWords,
         wal: wal::WalWords,
         pages: pages::PagesWords,
@@ -82,7 +78,7 @@ crate::groups! {
         metrics: metrics::MetricsWords,
         alerts: alerts::AlertsWords,
         users: users::UsersWords,
-        programs: programs::ProgramsWords,
+        programs: pictures::programs::ProgramsWords,
         versions: versions::VersionsWords,
         what_if: what_if::WhatIfWords,
         safety: safety::SafetyWords,

@@ -242,23 +242,33 @@ impl Drawing<'_> {
             self.log_note(scene, ElementKind::Missing.of(member), wordings, rest);
         }
 
-        // entries that are out of sight must not look like having none
-        let is_empty = rest == card.log;
-        let earlier = Rect { right: card.log.left + columns.sides[card.sheet].spare, ..card.log };
-        if log.last > log.setup_end && !(is_empty && log.behind > 1) {
-            let frame = if is_empty { card.log } else { earlier };
-            // the numbers say that the log still has them, whatever the store has compacted
-            let is_whole = log.cells.iter().all(|it| it.safety != Safety::Cut);
-            let last = match self.placed_cells(card, log).first() {
-                Some((first, _)) => self.is_labelled(seat).then_some(first.piece.from - 1),
-                None => Some(log.last as i64),
-            };
-            let last = last.filter(|_| is_whole && !self.rows.omitted.indexes);
-            let range = last.map(|it| Text::literal(format!("1–{it}")).tone(Tone::Muted));
-            let text = self.theme.fit(range.into_iter().chain([ellipsis()]), frame.width());
-            let id = ElementKind::Blank(Axis::Index).of(member);
-            scene.add(self.theme.label(id, &text, frame, Anchor::Middle));
+        // that note says enough for a log with nothing in sight
+        if rest != card.log || log.behind <= 1 {
+            self.earlier_entries(scene, log, seat, card);
         }
+    }
+
+    /// Stands in for the entries that are out of sight, so that the log doesn't seem to lack them.
+    fn earlier_entries(&self, scene: &mut Scene, log: &Log, seat: &Seat, card: &CardFrame) {
+        if log.last <= log.setup_end {
+            return;
+        }
+        let spare = self.layout.columns.sides[card.sheet].spare;
+        let (frame, last) = match self.placed_cells(card, log).first() {
+            Some((first, _)) => (
+                Rect { right: card.log.left + spare, ..card.log },
+                self.is_labelled(seat).then_some(first.piece.from - 1),
+            ),
+            None => (card.log, Some(log.last as i64)),
+        };
+
+        // the numbers say that the log still has them, whatever the store has compacted
+        let is_whole = log.cells.iter().all(|it| it.safety != Safety::Cut);
+        let last = last.filter(|_| is_whole && !self.rows.omitted.indexes);
+        let range = last.map(|it| Text::literal(format!("1–{it}")).tone(Tone::Muted));
+        let text = self.theme.fit(range.into_iter().chain([ellipsis()]), frame.width());
+        let id = ElementKind::Blank(Axis::Index).of(seat.member);
+        scene.add(self.theme.label(id, &text, frame, Anchor::Middle));
     }
 
     fn log_note(&self, scene: &mut Scene, id: Id, wordings: [Text; 2], frame: Rect) {

@@ -262,11 +262,7 @@ impl Rows {
             Contents::all(source, script.as_ref(), reveal.as_ref(), before.as_deref(), disks);
         let mut pins = Pins::find(source.lesson, &members, capacity.has_one_key);
 
-        let (mut request, second_request) = requests(source, script.as_ref(), &pins);
-        if let Some((request, reveal)) = request.as_mut().zip(reveal.as_ref()) {
-            request.hold_back(reveal);
-        }
-
+        let (request, second_request) = requests(source, script.as_ref(), reveal.as_ref(), &pins);
         let focus = focus(script.as_ref(), request.as_ref());
         let outlook = source.outlook();
         let narrated = source.lab.filter(|_| source.is_narrated());
@@ -295,10 +291,7 @@ impl Rows {
         };
         let rows: Vec<Row> = members.iter().map(row).collect();
 
-        let mut network = Network::read(timeline, frame, &rows, request.as_ref());
-        if let Some(script) = &script {
-            network.keep_to(script, timeline.now());
-        }
+        let network = Network::read(timeline, frame, &rows, request.as_ref(), script.as_ref());
         let open = members.iter().find(|it| Some(it.view.id) == opened.map(|it| it.member));
         let inside = open.map(|member| {
             let (now, compaction) = (timeline.now(), member.compaction(source));
@@ -455,6 +448,7 @@ impl Row {
 fn requests(
     source: &Source,
     script: Option<&Script>,
+    reveal: Option<&Reveal>,
     pins: &Pins,
 ) -> (Option<Request>, Option<Request>) {
     let timeline = source.timeline;
@@ -464,7 +458,7 @@ fn requests(
     // a lesson says itself what to look at
     let is_outdated = source.lesson.is_none()
         && source.lab.is_some_and(|it| it.nearby_steps().has_lease_expired());
-    let followed = Request::followed(timeline, source.followed)
+    let mut followed = Request::followed(timeline, source.followed)
         .filter(|request| !is_outdated || request.is_waiting())
         .filter(|request| !source.lesson.is_some_and(|it| pins.outshine(it, request)))
         // in a challenge, you haven't seen the requests that led to it
@@ -475,6 +469,10 @@ fn requests(
         });
     let second =
         if is_flood(timeline) { None } else { Request::second(timeline, followed.as_ref()) };
+
+    if let Some((request, reveal)) = followed.as_mut().zip(reveal) {
+        request.hold_back(reveal);
+    }
     (followed, second)
 }
 

@@ -78,6 +78,7 @@ impl Network {
         frame: &Frame,
         rows: &[Row],
         request: Option<&Request>,
+        script: Option<&Script>,
     ) -> Network {
         let (world, is_flood) = (timeline.world(), super::is_flood(timeline));
         let groups = groups(world, rows);
@@ -106,11 +107,15 @@ impl Network {
             }
         }
         let messages = if is_flood { Vec::new() } else { messages(world, frame, rows, request) };
-        Network { sheets, cuts, messages, lost }
+        let mut network = Network { sheets, cuts, messages, lost };
+        if let Some(script) = script {
+            network.keep_to(script, timeline.now());
+        }
+        network
     }
 
     /// Leaves out the messages that a story isn't about, and those that a later step sends.
-    pub(super) fn keep_to(&mut self, script: &Script, now: Time) {
+    fn keep_to(&mut self, script: &Script, now: Time) {
         self.lost.retain(|lost| lost.is_followed);
         self.messages.retain(|message| {
             let is_early = script.is_before_sending() && message.packet.sent == now;

@@ -182,7 +182,7 @@ impl StoreDrawing<'_> {
         Element { hue, style, ..element }
     }
 
-    /// Draws a pale trace of each change that a compaction has removed.
+    /// Draws a pale ghost of each change that a compaction has removed.
     fn removed(&self, scene: &mut Scene, history: &History, line: Rect) {
         let key = &history.key;
         for (revision, label) in
@@ -190,12 +190,12 @@ impl StoreDrawing<'_> {
         {
             let Some(column) = self.scale.around(*revision, line) else { continue };
             let id = self.part(StorePart::Removed(*revision));
-            let trace = match &label.value {
+            let ghost = match &label.value {
                 Some(value) => self.value(id, key, value, column, column),
                 None => self.tombstone(id, column),
             };
-            let classes = format!("{} removed", trace.classes);
-            scene.add(Element { aliases: Vec::new(), classes, ..trace });
+            let classes = format!("{} removed", ghost.classes);
+            scene.add(Element { aliases: Vec::new(), classes, ..ghost });
         }
     }
 

@@ -142,7 +142,7 @@ fn a_watcher_from_the_past_points_at_its_revision_and_lights_what_it_lacks() {
     }
     states.dedup();
     let expected = [
-        ("your watcher (c1) · unsynced · needs 3", 2),
+        ("your watcher (c1) · unsynced · needs revision 3", 2),
         ("your watcher (c1) · events on their way", 2),
         ("your watcher (c1) · synced · waits for 5", 0),
     ];

@@ -18,7 +18,7 @@ words! {
         read_at(revision: i64): "read at revision {revision}";
         your_watcher(client: ClientId): "your watcher (c{client})";
         waits_for(revision: i64): "waits for {revision}";
-        needs(revision: i64): "needs {revision}";
+        needs(revision: i64): "needs revision {revision}";
         sending: "events on their way";
         more_watchers(count: usize): { 1 => "+{count} watcher", _ => "+{count} watchers" };
         lease: "lease";

@@ -1,10 +1,6 @@
 //! The links that are in use or faulty, and the crosses where messages were lost.
 
-use super::{
-    Drawing,
-    seating::{Seat, TEAR_WIDTH},
-    space::FreeSpace,
-};
+use super::{Drawing, seating::Seat, space::FreeSpace};
 use crate::views::pictures::menus::actions::link_quality;
 use engine::sim::Peer;
 use model::{
@@ -49,8 +45,7 @@ impl Drawing<'_> {
         let end = if from.sheet == to.sheet {
             line.at(if from.member < to.member { CUT_AT } else { 1.0 - CUT_AT })
         } else {
-            let tear = self.layout.sheets[from.sheet].rect.expand(self.theme.px(TEAR_WIDTH) / 2);
-            tear.exit(from.center.into(), to.center.into())
+            self.layout.sheets[from.sheet].reach.exit(from.center.into(), to.center.into())
         };
         Polyline::straight(line.start(), end)
     }

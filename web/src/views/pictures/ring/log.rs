@@ -72,8 +72,13 @@ impl LogColumns {
         let mut keys = logged.chain(&rows.keys);
         let names_keys = is_high && keys.next().is_some_and(|first| keys.any(|it| it != first));
 
+        let narrow = theme.px(FOLD_WIDTH) + theme.gap;
+        // in a crowd, each card would repeat too much
+        let tiles = if members > FEW_MEMBERS { 2 } else { 3 };
+        let room = room.min(tiles * (tile.width() + theme.gap) + narrow);
+
         let (small, painter) = (painter.theme, Painter { theme, ..*painter });
-        let most = theme.px(MAX_ENTRY_WIDTH).min(room);
+        let most = theme.px(MAX_ENTRY_WIDTH).min(room - theme.gap);
         let width_of = |entry: &Entry| {
             let names_key = names_keys && entry.label.key.is_some();
             let lines = painter.entry_lines(entry, names_key, most - theme.padding);
@@ -85,7 +90,6 @@ impl LogColumns {
 
         // your request has its room before it has its entry
         let coming = rows.request.as_ref().filter(|it| it.index.is_none() && it.flag.is_none());
-        let narrow = theme.px(FOLD_WIDTH) + theme.gap;
         let coming = match coming {
             Some(request) => width_of(&Entry::unlogged(request.label.clone())),
             // a member that starts announces itself with one of etcd's own entries
@@ -104,9 +108,6 @@ impl LogColumns {
             *width = width_of(entry).max(*width);
         }
 
-        // in a crowd, each card would repeat too much
-        let tiles = if members > FEW_MEMBERS { 2 } else { 3 };
-        let room = room.min(tiles * (tile.width() + theme.gap) + narrow);
         let sides = sheets.iter().map(|it| on_sheet(rows, it, &widths, room)).collect();
         LogColumns { theme, tile, sides, names_keys, is_crowd: members > FEW_MEMBERS }
     }

@@ -59,6 +59,8 @@ pub(super) struct SheetFrame {
     pub number: usize,
     pub members: Vec<MachineId>,
     pub rect: Rect,
+    /// That, and the ground around it up to the tears.
+    pub reach: Rect,
     pub half: Outward,
     /// The member that most messages come from.
     pub hub: Option<MachineId>,
@@ -69,7 +71,7 @@ pub(super) fn sheets(rows: &Rows, stage: Rect, theme: &Theme) -> Vec<SheetFrame>
     let has_seat = |id: &MachineId| rows.row(*id).is_some_and(|row| row.member.has_seat());
     let all = rows.network.sheets.iter().enumerate().map(|(number, sheet)| {
         let members = sheet.members.iter().copied().filter(has_seat).collect();
-        SheetFrame { number, members, rect: stage, half: Outward::Right, hub: None }
+        SheetFrame { number, members, rect: stage, reach: stage, half: Outward::Right, hub: None }
     });
     let mut sheets: Vec<SheetFrame> = all.filter(|sheet| !sheet.members.is_empty()).collect();
     if sheets.len() < 2 {
@@ -89,20 +91,19 @@ pub(super) fn sheets(rows: &Rows, stage: Rect, theme: &Theme) -> Vec<SheetFrame>
     }
     sheets.order_by_key(|sheet| sheet.number);
 
+    let across = theme.px(TEAR_WIDTH);
+    let down = across.min(stage.height() / total as i32 / 2);
     let halves = [Outward::Left, Outward::Right].map(|half| {
         let own = sheets.iter().filter(|sheet| sheet.half == half);
         let leaves = own.map(|it| {
             Flex::leaf(it.number).height(theme.button_height).grow(it.members.len() as i32)
         });
-        Flex::column(leaves.collect())
-            .gap(theme.px(TEAR_WIDTH).min(stage.height() / total as i32 / 2))
-            .width(theme.tile_height)
-            .grow(1)
+        Flex::column(leaves.collect()).gap(down).width(theme.tile_height).grow(1)
     });
-    let frames =
-        Flex::row(halves.into()).gap(theme.px(TEAR_WIDTH)).place(stage.expand(-theme.stroke));
+    let frames = Flex::row(halves.into()).gap(across).place(stage.expand(-theme.stroke));
     for sheet in &mut sheets {
         sheet.rect = frames.of(sheet.number);
+        sheet.reach = sheet.rect.expand(down / 2).with_x_of(sheet.rect.expand(across / 2));
     }
     sheets
 }

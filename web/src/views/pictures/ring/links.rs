@@ -45,7 +45,7 @@ impl Drawing<'_> {
         let end = if from.sheet == to.sheet {
             line.at(if from.member < to.member { CUT_AT } else { 1.0 - CUT_AT })
         } else {
-            self.layout.sheets[from.sheet].reach.exit(from.center.into(), to.center.into())
+            self.layout.sheets[from.sheet].bounds.exit(from.center.into(), to.center.into())
         };
         Polyline::straight(line.start(), end)
     }

@@ -59,8 +59,8 @@ pub(super) struct SheetFrame {
     pub number: usize,
     pub members: Vec<MachineId>,
     pub rect: Rect,
-    /// That, and the ground around it up to the tears.
-    pub reach: Rect,
+    /// The sheet and the ground around it, up to the tears.
+    pub bounds: Rect,
     pub half: Outward,
     /// The member that most messages come from.
     pub hub: Option<MachineId>,
@@ -71,7 +71,7 @@ pub(super) fn sheets(rows: &Rows, stage: Rect, theme: &Theme) -> Vec<SheetFrame>
     let has_seat = |id: &MachineId| rows.row(*id).is_some_and(|row| row.member.has_seat());
     let all = rows.network.sheets.iter().enumerate().map(|(number, sheet)| {
         let members = sheet.members.iter().copied().filter(has_seat).collect();
-        SheetFrame { number, members, rect: stage, reach: stage, half: Outward::Right, hub: None }
+        SheetFrame { number, members, rect: stage, bounds: stage, half: Outward::Right, hub: None }
     });
     let mut sheets: Vec<SheetFrame> = all.filter(|sheet| !sheet.members.is_empty()).collect();
     if sheets.len() < 2 {
@@ -103,7 +103,7 @@ pub(super) fn sheets(rows: &Rows, stage: Rect, theme: &Theme) -> Vec<SheetFrame>
     let frames = Flex::row(halves.into()).gap(across).place(stage.expand(-theme.stroke));
     for sheet in &mut sheets {
         sheet.rect = frames.of(sheet.number);
-        sheet.reach = sheet.rect.expand(down / 2).with_x_of(sheet.rect.expand(across / 2));
+        sheet.bounds = sheet.rect.expand(down / 2).with_x_of(sheet.rect.expand(across / 2));
     }
     sheets
 }

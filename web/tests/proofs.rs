@@ -100,7 +100,12 @@ pub fn scene(state: &State) -> Option<Scene> {
         }
         Level::Tool(_) => return None,
     };
-    spotlight::add(words, &mut scene, state.guide.session()?, timeline.world());
+    spotlight::add(
+        words,
+        &mut scene,
+        &model::present::pictures::highlight::Highlight::of_step(state)?,
+        timeline.world(),
+    );
     Some(scene)
 }
 

@@ -201,7 +201,7 @@ fn save_run(state: &mut State) {
 }
 
 fn make_demo(words: Words, state: &mut State) -> Msg {
-    if state.mode().file.is_some_and(|file| file.deck.is_some()) {
+    if state.has_demo() {
         return Msg::Deck(DeckMsg::Edit);
     }
     match deck::of_run(state, words.deck.new_title, |claim| words.caption(claim)) {

@@ -29,7 +29,7 @@ pub(super) fn listen(state: &Rc<RefCell<State>>) -> [EventListener; 4] {
 
 /// Lets the browser print the whole of an open lesson instead of the page.
 fn add_handout(state: &State) {
-    if let Some(session) = state.mode().lesson.filter(|it| !it.is_looked_up())
+    if let Some(session) = state.lesson_session().filter(|it| !it.is_looked_up())
         && let Some(words) = language::known(state.language)
         && !state.is_embedded
         && dom::find("body > .slides").is_none()

@@ -129,7 +129,7 @@ fn key(event: &web_sys::KeyboardEvent, state: &State) -> Option<Msg> {
     if is_remote(event) {
         return state.remote(event.key() == "PageDown");
     }
-    let is_in_lesson = state.mode().lesson.is_some();
+    let is_in_lesson = state.mode().step.is_open;
     if is_typing(event) {
         dom::find(EMPTY_PROMPT)?;
         return match event.key().as_str() {

@@ -89,7 +89,7 @@ pub fn plain_sentence(text: &str) -> String {
 pub fn details(words: Words, state: &State, open: &StoryCursor, on: &Callback<Msg>) -> Html {
     let (lab, text, story) = (&state.lab, &words.story, &open.story);
     let emit = |msg: StoryMsg| send(on, Msg::Story(msg));
-    let is_in_lesson = state.mode().lesson.is_some();
+    let is_in_lesson = state.mode().step.is_open;
     let is_at_end = !open.has_more() && story.over;
     let step = story.steps[..open.done].last();
     html! {

@@ -103,6 +103,7 @@ impl Viewer {
             lesson: None,
             lab: Some(lab),
             omitted: hints.omitted,
+            section_start: None,
         };
         let Picture { rows, scene, .. } =
             Picture::draw(self.words, &source, &hints, &mut Disks::default(), None);

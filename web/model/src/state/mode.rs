@@ -12,17 +12,18 @@ use super::{
     story::{cursor::StoryCursor, stories::Plot},
     ui::level::Level,
 };
-use engine::sim::MomentId;
+use engine::{lab::lesson::notes::Notes, sim::MomentId};
 
 #[derive(Clone, Copy)]
 pub struct PageMode<'a> {
     pub narrator: Narrator,
-    /// The step whose text the column has.
-    pub lesson: Option<&'a LessonSession>,
-    /// The lesson that arranges the picture.
-    pub director: Option<&'a LessonSession>,
-    /// The step of a lesson or an example that the visitor is at, even while a story interrupts it.
-    pub file: Option<&'a LessonSession>,
+    /// The page scrolls through a lesson, and the stage is one of its figures.
+    pub is_article: bool,
+    /// The notes of the file that the visitor is in, even while a story interrupts it.
+    pub notes: Option<&'a Notes>,
+    /// What the visitor does here stays with the step, and doesn't join their earlier runs.
+    pub keeps_work: bool,
+    pub step: StepMode,
     pub demo: Option<&'a Deck>,
     /// The index of the demo's open slide.
     pub slide: Option<usize>,
@@ -43,6 +44,40 @@ pub struct PageMode<'a> {
     /// A rule that's broken up to this moment raises no alarm, because the text expects it.
     pub excused_until: MomentId,
     pub can_skip_waits: bool,
+}
+
+/// What a lesson's open step decides about the page. Without one, all of it is false.
+#[derive(Clone, Copy, Default)]
+pub struct StepMode {
+    /// It has a text beside the picture.
+    pub is_open: bool,
+    /// It arranges the picture. A demo's step doesn't, because it looks as its run did.
+    pub directs_picture: bool,
+    /// It also chooses what a close-up is about, until the reader acts.
+    pub chooses_subject: bool,
+    pub has_question: bool,
+    /// The question is open, so nothing may give its answer away.
+    pub hides_outcome: bool,
+    pub has_task: bool,
+    pub needs_prompt: bool,
+    /// It names the steps of a story that it shows, so the story has no buttons of its own.
+    pub leads_story: bool,
+}
+
+impl StepMode {
+    fn new(session: &LessonSession) -> StepMode {
+        let (step, directs_picture) = (session.step(), session.deck.is_none());
+        StepMode {
+            is_open: true,
+            directs_picture,
+            chooses_subject: directs_picture && !session.answers.has_acted,
+            has_question: directs_picture && step.predict.is_some(),
+            hides_outcome: session.is_undecided(),
+            has_task: step.goal.is_some(),
+            needs_prompt: session.needs_prompt(),
+            leads_story: step.tells_story(),
+        }
+    }
 }
 
 /// Whose words are at the top of the column.
@@ -103,7 +138,7 @@ impl PageMode<'_> {
 
     /// Returns true if the picture is laid out for a text or a story, and not for the visitor's requests.
     pub fn is_staged(&self) -> bool {
-        !self.is_on_detour && (self.story.is_some() || self.director.is_some())
+        !self.is_on_detour && (self.story.is_some() || self.step.directs_picture)
     }
 }
 
@@ -134,9 +169,10 @@ impl State {
         let handles = self.handles();
         PageMode {
             narrator,
-            lesson: guide.lesson(),
-            director: guide.director(),
-            file,
+            is_article: self.is_article(),
+            notes: file.map(|session| &*session.notes),
+            keeps_work: file.is_some_and(|session| !session.is_example()),
+            step: guide.lesson().map(StepMode::new).unwrap_or_default(),
             demo: guide.deck(),
             slide: guide.open_slide(),
             story: guide.story_cursor(),

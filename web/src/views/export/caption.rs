@@ -44,7 +44,9 @@ impl SlideCaption {
         let (title, detail) = story::sentences(words, state).unwrap_or_default();
         let of_story = SlideCaption::from_sentences(&title, &detail);
         let mode = state.mode();
-        let Some(session) = mode.file.filter(|_| mode.plot.is_none()) else { return of_story };
+        let Some(session) = state.file_session().filter(|_| mode.plot.is_none()) else {
+            return of_story;
+        };
 
         let story_title = session.story_cursor.is_some().then_some(of_story.title);
         let detail = question_or_task(session).or(story_title).unwrap_or_default();
@@ -116,7 +118,7 @@ impl FooterLine {
     /// Returns what a lesson's step quotes, or else the command that the picture is about.
     pub(super) fn all(words: Words, state: &State) -> Vec<FooterLine> {
         let (lab, mode) = (&state.lab, state.mode());
-        let session = mode.lesson.filter(|it| it.is_at_rest(lab));
+        let session = state.lesson_session().filter(|it| it.is_at_rest(lab));
         let quoted = session.map(|it| quotes::find(it, lab.timeline())).unwrap_or_default();
         let line = |source: String, quote: Quote| FooterLine {
             source: isolate_arguments(&source),

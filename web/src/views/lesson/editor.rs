@@ -43,7 +43,7 @@ struct EditorProps {
 }
 
 pub fn editor(words: Words, state: &State, on: &Callback<Msg>) -> Html {
-    let deck = state.mode().lesson.and_then(|lesson| lesson.deck.clone());
+    let deck = state.lesson_session().and_then(|lesson| lesson.deck.clone());
     let Some((deck, open)) = deck.zip(state.mode().slide) else { return Html::default() };
     let members = Vec::from_iter(state.lab.timeline().world().machines().map(|it| it.id));
     html! { <Editor {words} {deck} {open} {members} member={state.member()} {on} /> }

@@ -12,6 +12,6 @@ mod task;
 mod time_axis;
 
 pub use editor::editor;
-pub use panel::{panel, slide_frame};
+pub use panel::{classes, panel, slide_frame};
 pub use quotes::quotes;
 pub use time_axis::time_axis;

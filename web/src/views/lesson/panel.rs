@@ -55,7 +55,7 @@ struct PanelProps {
 
 /// The open lesson, if there is one.
 pub fn panel(words: Words, state: &State, on: &Callback<Msg>) -> Html {
-    let Some(session) = state.mode().lesson.cloned() else { return Html::default() };
+    let Some(session) = state.lesson_session().cloned() else { return Html::default() };
     let term = state.library.term.clone();
     let next = state.library.after(&session.lesson.name).map(|lesson| lesson.title.clone());
     let status = TaskStatus::new(state, &session);
@@ -67,6 +67,23 @@ pub fn panel(words: Words, state: &State, on: &Callback<Msg>) -> Html {
     let is_presented = state.ui.presenting && !state.is_embedded;
     let request = if session.deck.is_some() { Quote::of_slide(&state.lab) } else { None };
     html! { <Panel {words} {session} {term} {next} {status} {ladder} {narration} {is_playing} {is_presented} has_text={!(state.hides_notes && is_lecture)} {request} {on} /> }
+}
+
+/// Returns the page's classes that depend on how far the open step has got, and whether each is set.
+pub fn classes(state: &State) -> Vec<(&'static str, bool)> {
+    let Some(session) = state.lesson_session() else { return Vec::new() };
+    let phase = session.phase();
+    vec![
+        ("in-challenge", session.challenge.is_some()),
+        ("won", phase == Phase::Solved),
+        ("stepping", state.ui.presenting && session.is_stepwise() && phase == Phase::ShowingResult),
+        ("walking", session.walked().is_some()),
+        // a bet's answer shares the strip with a quote or an axis of time
+        (
+            "has-evidence",
+            phase != Phase::Guessing && (session.has_quotes() || session.has_time_axis()),
+        ),
+    ]
 }
 
 #[component]
@@ -208,7 +225,7 @@ fn title_class(title: &str) -> Option<&'static str> {
 
 /// The sentence and the strip around the picture in the editor, as the slide will have them.
 pub fn slide_frame(state: &State) -> Html {
-    let Some(session) = state.mode().lesson else { return Html::default() };
+    let Some(session) = state.lesson_session() else { return Html::default() };
     let title = &session.step().title;
     html! {
         <div class="slide-frame" aria-hidden="true">

@@ -11,7 +11,7 @@ use yew::prelude::*;
 
 /// Their place is there before the result, so that the picture keeps its size.
 pub fn quotes(words: Words, state: &State) -> Option<Html> {
-    let session = state.mode().lesson.filter(|it| it.has_quotes() && !state.ui.is_chosen)?;
+    let session = state.lesson_session().filter(|it| it.has_quotes() && !state.ui.is_chosen)?;
     let all = if session.is_at_rest(&state.lab) {
         find(session, state.lab.timeline())
     } else {

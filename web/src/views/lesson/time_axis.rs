@@ -12,7 +12,7 @@ use yew::prelude::*;
 
 /// Its place is there before the result, so that the picture keeps its size.
 pub fn time_axis(words: Words, state: &State) -> Option<Html> {
-    let session = state.mode().lesson.filter(|it| it.has_time_axis() && !state.ui.is_chosen)?;
+    let session = state.lesson_session().filter(|it| it.has_time_axis() && !state.ui.is_chosen)?;
     let plan = session.answers.plan.filter(|_| session.answers.detour.is_none());
     let right = session.step().predict.as_ref()?.choices.iter().find(|it| it.right)?;
     let Some(axis) = plan.and_then(|plan| TimeAxis::new(&state.lab, plan, &right.clause)) else {

@@ -2,9 +2,9 @@
 //! above the stage, each new element in a picture would have the whole page styled again.
 
 use super::{composer, rules, view::View};
+use crate::views::lesson;
 use model::state::{
     State,
-    lesson::session::{LessonSession, Phase},
     mode::Narrator,
     ui::{level::Level, panes::Width},
 };
@@ -12,7 +12,6 @@ use yew::prelude::*;
 
 pub(super) fn of_page(view: &View) -> Classes {
     let View { ui, mode, .. } = view;
-    let session = mode.lesson;
     let level = match ui.level {
         Level::Cluster => "at-cluster",
         Level::Rows | Level::Terms => "off-cluster at-rows",
@@ -28,7 +27,7 @@ pub(super) fn of_page(view: &View) -> Classes {
         ("terminal-open", ui.shows_terminal()),
         ("why-open", ui.why.is_some()),
         // a lesson's step may open it, and then speaks of it
-        ("why-alone", ui.why.is_some() && session.is_none()),
+        ("why-alone", ui.why.is_some() && !mode.step.is_open),
         ("composing", mode.card.has_composer),
         ("choosing", mode.card.has_composer && composer::is_choosing(view)),
         ("comparing", view.twin.is_some() && ui.level == Level::Cluster),
@@ -37,27 +36,19 @@ pub(super) fn of_page(view: &View) -> Classes {
         ("in-example", mode.narrator == Narrator::Example),
         ("quoting", mode.card.is_quoting),
         ("in-rehearsal", view.rehearsal.is_some()),
-        ("in-lesson", session.is_some()),
+        ("in-lesson", mode.step.is_open),
         ("editing", mode.narrator == Narrator::Editor),
         ("in-demo", mode.demo.is_some()),
         ("on-detour", mode.is_on_detour),
-        ("in-challenge", session.is_some_and(|it| it.challenge.is_some())),
-        ("won", session.is_some_and(|it| it.phase() == Phase::Solved)),
-        (
-            "stepping",
-            ui.presenting
-                && session.is_some_and(|it| it.is_stepwise() && it.phase() == Phase::ShowingResult),
-        ),
-        ("has-task", session.is_some_and(|it| it.step().goal.is_some())),
-        ("undecided", session.is_some_and(LessonSession::is_undecided)),
-        ("walking", session.is_some_and(|it| it.walked().is_some())),
+        ("has-task", mode.step.has_task),
+        ("undecided", mode.step.hides_outcome),
         ("without-card", !mode.card.is_shown),
         ("slide", is_slide(view)),
-        ("has-evidence", session.is_some_and(has_evidence)),
     ];
 
     let mut classes = classes!("page", level);
-    classes.extend(states.into_iter().filter(|(_, is_on)| *is_on).map(|(class, _)| class));
+    let states = states.into_iter().chain(lesson::classes(view.state));
+    classes.extend(states.filter(|(_, is_on)| *is_on).map(|(class, _)| class));
     classes
 }
 
@@ -87,17 +78,10 @@ fn is_slide(view: &View) -> bool {
     }
 
     let mode = view.mode;
-    match mode.lesson {
+    if mode.step.is_open {
         // a task has more lines than the strip
-        Some(session) => !session.needs_prompt(),
-        None => {
-            let has_steps = mode.plot.is_some() && mode.story.is_some_and(|it| !it.shows_why);
-            has_steps && matches!(ui.level, Level::Rows | Level::Terms | Level::Member)
-        }
+        return !mode.step.needs_prompt;
     }
-}
-
-/// Returns true if a bet's answer shares the strip with a quote or an axis of time.
-fn has_evidence(session: &LessonSession) -> bool {
-    session.phase() != Phase::Guessing && (session.has_quotes() || session.has_time_axis())
+    let has_steps = mode.plot.is_some() && mode.story.is_some_and(|it| !it.shows_why);
+    has_steps && matches!(ui.level, Level::Rows | Level::Terms | Level::Member)
 }

@@ -92,7 +92,7 @@ pub(super) fn composer(view: &View, on: &Callback<Msg>) -> Html {
 
 /// Returns the keys and values that the open task still asks for.
 fn asked(state: &State) -> Vec<(Bytes, Bytes)> {
-    let wanted = state.mode().lesson.into_iter().flat_map(|session| session.wanted_writes());
+    let wanted = state.wanted_writes().into_iter();
     let open = wanted.map(|(key, value)| (Bytes::from(key), Bytes::from(value)));
     let store = foremost(state.lab.timeline().world()).map(|server| server.store());
     let stored =

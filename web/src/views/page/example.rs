@@ -25,11 +25,10 @@ pub(super) fn name(
     on: &Callback<Msg>,
 ) -> Html {
     let text = &words.learn;
-    let name = match (&open.example, state.mode().file) {
+    let name = match (&open.example, open.own_title) {
         (None, _) => words.story.recorded,
-        // a teacher's own file isn't in the library
-        (_, Some(file)) if file.is_example() && !file.is_ours => &file.lesson.title,
-        (Some(example), _) => example_name(*words, &state.library, example),
+        (_, Some(title)) => title,
+        (Some(example), None) => example_name(*words, &state.library, example),
     };
     let is_title = open.own_words.is_some_and(|step| step.title == name);
     html! {

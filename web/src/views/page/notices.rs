@@ -55,11 +55,10 @@ pub(super) fn notice(view: &View, Notice { what, bad }: &Notice, on: &Callback<M
 /// Offers to restore the visitor's previous run, their work on the open step, or an edited demo.
 pub(super) fn before(view: &View, run: u32, on: &Callback<Msg>) -> Html {
     let page = &view.words.page;
-    let is_in_lesson = view.mode.file.is_some_and(|file| !file.is_example());
     let sentence = match view.runs.iter().find(|it| it.id == run).and_then(|it| it.demo.as_ref()) {
         Some(demo) if demo.is_other_version => view.words.deck.kept_version.into(),
         Some(demo) => view.words.deck.kept(&demo.title),
-        None if is_in_lesson => page.kept_work.into(),
+        None if view.mode.keeps_work => page.kept_work.into(),
         None => page.kept.into(),
     };
     html! {

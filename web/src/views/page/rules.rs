@@ -22,7 +22,7 @@ pub(super) fn has_line(view: &View) -> bool {
 
 fn has_usual_rules(view: &View) -> bool {
     // fencing is up to a program, and in a lesson's bet its name would give the answer away
-    let is_bet = view.mode.director.is_some_and(|session| session.step().predict.is_some());
+    let is_bet = view.mode.step.has_question;
     let mut off = view.frame.rules.off().filter(|rule| !(is_bet && *rule == Rule::LockFencing));
     off.next().is_none() && view.frame.reads == ReadMode::default()
 }

@@ -37,7 +37,7 @@ pub(super) fn of_stage(view: &View, subjects: Vec<Subject>, mut painter: FigureP
 
 fn caption(view: &View, painter: &mut FigurePainter) -> SlideCaption {
     let View { words, state, ui, .. } = *view;
-    if view.mode.lesson.is_some() && !view.mode.is_on_detour
+    if view.mode.step.is_open && !view.mode.is_on_detour
         || view.example.as_ref().is_some_and(|it| it.own_words.is_some())
     {
         return SlideCaption::of_step(words, state);

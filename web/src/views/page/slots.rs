@@ -143,7 +143,7 @@ impl Slots {
     /// Returns how many requests of real programs there are to list. A lesson shows its own in the terminal.
     pub fn request_count(&self, state: &State) -> usize {
         let (lab, mode) = (&state.lab, state.mode());
-        if mode.file.is_some() || mode.has_text() {
+        if mode.notes.is_some() || mode.has_text() {
             return 0;
         }
         self.requests.borrow_mut().of_lab(lab).count(lab.timeline())
@@ -259,7 +259,7 @@ impl Slots {
         parts.headline = story::headline(words, state, &self.on);
         // a lesson's own buttons lead through the story that it tells
         if let Some(open) = view.mode.story
-            && !view.mode.lesson.is_some_and(|it| it.step().tells_story())
+            && !view.mode.step.leads_story
         {
             parts.column = story::details(words, state, open, &self.on);
         }
@@ -313,7 +313,7 @@ impl Slots {
 
         parts.headline = html! { <h1>{ programs::answer(words, &picture.view) }</h1> };
         parts.about = words.programs.about.into();
-        if mode.invites_play() && mode.lesson.is_none_or(|it| it.step().goal.is_none()) {
+        if mode.invites_play() && !mode.step.has_task {
             parts.column =
                 programs::offers(words, state.lab.timeline().world(), &picture.view, &self.on);
         }

@@ -6,7 +6,10 @@ use crate::{
 };
 use engine::sim::MomentId;
 use model::{
-    present::{headline::Subject, pictures::rows::is_flood},
+    present::{
+        headline::Subject,
+        pictures::{highlight::Highlight, rows::is_flood},
+    },
     scene::{Element, ElementKind, Flight, Inner, Pace, Rect, Scene},
     state::{
         State,
@@ -151,8 +154,8 @@ impl Pacer {
         state: &State,
     ) -> Playing {
         let (State { lab, ui, .. }, mode) = (state, state.mode());
-        if let Some(session) = mode.lesson.filter(|it| it.is_at_rest(lab) && !ui.is_chosen) {
-            spotlight::add(words, &mut scene, session, lab.timeline().world());
+        if let Some(highlight) = Highlight::on_stage(state) {
+            spotlight::add(words, &mut scene, &highlight, lab.timeline().world());
         }
         spotlight::mark(words, &mut scene, &self.subjects, lab.timeline().world());
         // in the lanes, a message's place is its time

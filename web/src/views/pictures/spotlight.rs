@@ -12,26 +12,22 @@ use model::{
             Subject,
             watcher::{Watcher, WatcherState},
         },
-        pictures::{inside::watchers::Cursor, parts::label::mentions},
+        pictures::{highlight::Highlight, inside::watchers::Cursor, parts::label::mentions},
     },
     scene::{
         Anchor, Axis, Beat, Element, ElementKind, Font, HandleId, Hue, Id, Inner, Layer, Point,
         Ring, Scene, Shape, StorePart, Style, Tone,
     },
     stable_sort::Order,
-    state::lesson::session::LessonSession,
     text::Words,
 };
 
 /// Puts a glow around each of those elements.
-pub fn add(words: Words, scene: &mut Scene, session: &LessonSession, world: &World) {
-    let stage = Stage { scene, world, member: session.sight().member };
-    let mut lit = session.proven().map_or(Vec::new(), |clause| stage.about(clause));
+pub fn add(words: Words, scene: &mut Scene, highlight: &Highlight, world: &World) {
+    let stage = Stage { scene, world, member: highlight.member };
+    let mut lit = highlight.proven.map_or(Vec::new(), |clause| stage.about(clause));
     // without a word, an old entry that is lit would look new
-    let is_old = session.proven().is_some_and(|clause| {
-        matches!(clause, Clause::Figure { figure: Figure::Last, .. })
-            && session.step().expect.contains(clause)
-    });
+    let is_old = highlight.is_old_entry;
     // the bar of peers has no room for words, and a phone has its switch beside it
     let has_peers = scene.find(&ElementKind::Inner(Inner::Outline).shared()).is_some();
     let notes: Vec<Element> = lit
@@ -39,7 +35,7 @@ pub fn add(words: Words, scene: &mut Scene, session: &LessonSession, world: &Wor
         .filter(|entry| is_old && (!has_peers || entry.id.member == stage.member))
         .filter_map(|entry| note(scene, entry, words.rows.nothing_new))
         .collect();
-    for (member, label) in &session.picture().lights {
+    for (member, label) in highlight.labels {
         lit.extend(stage.labelled(*member, label));
     }
     lit.order_by_key(|element| &element.id);
@@ -47,7 +43,7 @@ pub fn add(words: Words, scene: &mut Scene, session: &LessonSession, world: &Wor
 
     // if the whole column of a conflict is lit, one outline says that better than one for each entry
     if let Some(column) = scene.find(&ElementKind::Conflict.shared())
-        && session.proven().is_none()
+        && highlight.proven.is_none()
     {
         let is_within = |it: &Element| {
             matches!(it.id.kind, ElementKind::Entry { .. })

@@ -45,7 +45,7 @@ impl Trail {
                 msg: Msg::Story(StoryMsg::Go(at)),
             });
             // in a lesson, a later step may be the answer to a bet
-            let shown = if state.mode().lesson.is_some() { open.done } else { usize::MAX };
+            let shown = if state.mode().step.is_open { open.done } else { usize::MAX };
             return Trail {
                 crumbs: crumbs.take(shown).collect(),
                 current: open.done.saturating_sub(1),
@@ -64,7 +64,7 @@ impl Trail {
         let mut steps = Vec::from_iter(past.filter(is_named).take(MAX_STEPS));
         steps.reverse();
         let done = steps.len();
-        if !state.mode().lesson.is_some_and(|session| session.is_undecided()) {
+        if !state.mode().step.hides_outcome {
             steps.extend(
                 lab.nearby_steps()
                     .later()

@@ -2,6 +2,7 @@
 
 pub mod closeup;
 pub mod handles;
+pub mod highlight;
 pub mod inside;
 pub mod lanes;
 pub mod parts;

@@ -15,6 +15,8 @@ use engine::lab::lesson::{Step, course::FIRST_LESSON};
 pub struct ExampleView<'a> {
     /// `None` for your own request.
     pub example: Option<Example>,
+    /// The title of a teacher's own file, which isn't in the library.
+    pub own_title: Option<&'a str>,
     /// The step whose title and paragraph stand in place of the headline.
     pub own_words: Option<&'a Step>,
     /// Why a story plays in another cluster than the visitor's.
@@ -73,7 +75,9 @@ impl State {
             None => self.after(example.as_ref()),
         };
         let stand_in = self.guide.story_session().and_then(|it| it.stand_in);
-        Some(ExampleView { example, own_words, stand_in, next, close })
+        let own_file = self.file_session().filter(|file| file.is_example() && !file.is_ours);
+        let own_title = own_file.map(|file| &*file.lesson.title);
+        Some(ExampleView { example, own_title, own_words, stand_in, next, close })
     }
 
     /// Returns what leads on within the example, until it has ended or the visitor has taken over.

@@ -29,6 +29,33 @@ use session::{LessonSession, Phase};
 use std::rc::Rc;
 
 impl State {
+    /// Returns the step whose text the page has. Only the views of lessons, challenges, demos and slides may ask.
+    pub fn lesson_session(&self) -> Option<&LessonSession> {
+        self.guide.lesson()
+    }
+
+    /// The same for any file, also for an example, and even while a story interrupts it.
+    pub fn file_session(&self) -> Option<&LessonSession> {
+        self.guide.below_story().session()
+    }
+
+    /// Returns true if the page scrolls through a whole lesson. A presentation and a frame show one step at a time.
+    pub fn is_article(&self) -> bool {
+        self.guide.session().is_some_and(LessonSession::is_section)
+            && !self.ui.presenting
+            && !self.is_embedded
+    }
+
+    /// Returns true if a demo is open, even behind a story.
+    pub fn has_demo(&self) -> bool {
+        self.guide.below_story().deck().is_some()
+    }
+
+    /// Returns the keys and values that the open task still asks for.
+    pub fn wanted_writes(&self) -> Vec<(&str, &str)> {
+        self.guide.lesson().map(LessonSession::wanted_writes).unwrap_or_default()
+    }
+
     /// Returns true if a task's clock is stopped until the reader acts.
     pub fn waits_for_reader(&self) -> bool {
         self.guide.session().is_some_and(|session| session.answers.waits) && !self.is_playing()

@@ -101,6 +101,8 @@ pub struct Answers {
     pub is_solved: bool,
     /// Only events after this moment count for the goal.
     pub since: MomentId,
+    /// The moment after which the step's own commands run. Earlier releases didn't store it.
+    pub began: Option<MomentId>,
     /// The moment at which the whole goal was reached.
     pub reached_at: Option<MomentId>,
     /// The step's story was put back to its start, for a presentation remote.
@@ -199,6 +201,11 @@ impl LessonSession {
 
     pub fn is_lecture(&self) -> bool {
         self.notes.kind == LessonKind::Lecture
+    }
+
+    /// Returns true if the step is a section of an article.
+    pub fn is_section(&self) -> bool {
+        self.notes.kind == LessonKind::Lesson && self.deck.is_none() && self.challenge.is_none()
     }
 
     /// Returns true if an example goes on after this step.
@@ -324,6 +331,8 @@ impl LessonSession {
         // a rule that an earlier scene broke isn't news
         lab.excused = began;
         self.answers.since = lab.timeline().cursor();
+        let has_own_scene = !self.step().lab.is_empty();
+        self.answers.began = Some(if has_own_scene { began } else { self.answers.since });
         self.open_story(lab);
     }
 

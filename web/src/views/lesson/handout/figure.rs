@@ -49,9 +49,13 @@ impl Figure {
     }
 
     pub fn html(&self, words: Words) -> String {
-        let Some(session) = self.state.mode().file else { return String::new() };
+        let Some(session) = self.state.file_session() else { return String::new() };
         let mut scene = self.scene(words);
-        spotlight::add(words, &mut scene, session, self.timeline().world());
+        if let Some(highlight) =
+            model::present::pictures::highlight::Highlight::of_step(&self.state)
+        {
+            spotlight::add(words, &mut scene, &highlight, self.timeline().world());
+        }
         scene.freeze();
         let mut html = markup(&scene, &session.step().title);
         for quote in quotes::find(session, self.timeline()) {

@@ -61,6 +61,8 @@ pub struct LayoutHints {
     pub subjects: &'static [CardId],
     /// A story or a lesson shows one moment at a time.
     pub is_guided: bool,
+    /// The stage is a figure in an article, which has no sheet, no card for you, and no tabs.
+    pub is_figure: bool,
     pub omitted: Omitted,
     pub has_long_keys: bool,
     pub has_long_values: bool,
@@ -89,6 +91,7 @@ impl LayoutHints {
             endpoint: None,
             subjects: &[],
             is_guided: false,
+            is_figure: false,
             omitted: Omitted::default(),
             has_long_keys: keys.iter().any(|(key, _)| key.len() > SHORT_BYTES),
             has_long_values: oldest_values.any(|row| row.kv.value.len() > SHORT_BYTES),

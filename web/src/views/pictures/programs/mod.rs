@@ -65,7 +65,7 @@ impl ProgramsPicture {
         (width, height): (i32, i32),
     ) -> ProgramsPicture {
         let stage = Rect::from_size(width, height).expand(-1);
-        let notes = state.mode().file.map(|session| &*session.notes);
+        let notes = state.mode().notes;
         let key = state.ui.options.choice.key.as_ref();
         let mut plan = |capacity| {
             let view = ProgramsView::new(&state.lab, history, notes, key, capacity);

@@ -69,7 +69,7 @@ pub fn stage(
     });
     let beliefs = view.shown().filter_map(|program| program.belief.as_ref());
     let places = beliefs.filter_map(|it| Some((it.example?, it.program.client, it.code)));
-    let is_undecided = state.mode().lesson.is_some_and(|session| session.is_undecided());
+    let is_undecided = state.mode().step.hides_outcome;
     let scrolls = scene.height > state.ui.stage.height as i32;
     let Playing { scene, pace, timing, .. } = pacer.show(words, scene, state);
     html! {

@@ -93,29 +93,24 @@ impl Picture {
         handles: Option<HandleBuilder>,
     ) -> Picture {
         let (State { lab, ui, .. }, mode) = (state, state.mode());
-        let (timeline, world) = (lab.timeline(), lab.timeline().world());
+        let world = lab.timeline().world();
         let key = ui.options.choice.key.clone().or(lab.composer.key.clone());
         let omitted = Omitted::on_stage(state);
         let source = Source {
-            omitted,
-            timeline,
-            frame,
             choice: &Choice { key, ..ui.options.choice },
             revision: lab.composer.revision(world),
-            followed: mode.followed(),
             opened: opened(state),
             compaction: Preview::new(world, &lab.composer)
                 .filter(|it| !it.is_too_old())
                 .map(|it| it.at),
-            lesson: mode.director,
-            lab: Some(lab),
+            ..Source::on_stage(state, frame)
         };
 
         let is_ring = matches!(ui.level, Level::Cluster | Level::Tool(_));
         let min_width = if is_ring { 0 } else { theme.px(MIN_WIDTH) };
         let stage = Rect::from_size((room.width as i32).max(min_width), room.height as i32);
         let subjects = match state.member() {
-            Some(member) if mode.director.is_some() => subjects_of_lesson(world, member),
+            Some(member) if mode.step.directs_picture => subjects_of_lesson(world, member),
             _ if lab.composer.verb == Some(Verb::Watch) => &[CardId::Watchers],
             _ => &[],
         };
@@ -127,7 +122,8 @@ impl Picture {
             subjects,
             // a “what if” doesn't rebuild a slide, or a picture with parts left out
             is_guided: mode.is_staged()
-                || mode.director.is_some() && (ui.presenting || !omitted.is_empty()),
+                || mode.step.directs_picture && (ui.presenting || !omitted.is_empty()),
+            is_figure: mode.is_article,
             omitted,
             ..LayoutHints::new(theme, stage, world)
         };
@@ -180,7 +176,7 @@ impl Picture {
         hints: &LayoutHints,
         disks: &mut Disks,
     ) -> Picture {
-        let exchange = source.lab.map(|lab| Exchange::new(lab, source.lesson)).unwrap_or_default();
+        let exchange = Exchange::of_source(source);
         let columns = terms::Columns::new(hints);
         let rows = Rows::read_terms(source, &exchange, columns.capacity, disks);
         let painter = Painter { theme: hints.theme, words, names: &rows.short_names() };

@@ -19,7 +19,7 @@ use model::{
             closeup::txn::request_at,
             handles::subject,
             parts::Disks,
-            rows::{Rows, log::Chosen, terms::Exchange},
+            rows::{Rows, Source, log::Chosen, terms::Exchange},
         },
     },
     scene::{Axis, ElementKind, Id, Inner, Ring},
@@ -59,7 +59,7 @@ pub fn stage(
     let open = rows.inside.as_ref().map(|inside| inside.member);
     let body = if *is_table {
         let tables = if ui.level == Level::Terms {
-            terms::table(words, &rows, &Exchange::new(lab, state.mode().lesson))
+            terms::table(words, &rows, &Exchange::of_source(&Source::on_stage(state, frame)))
         } else {
             tables(words, &rows, lab.timeline(), disks)
         };

@@ -20,7 +20,7 @@ pub struct Omitted {
 impl Omitted {
     /// Returns what the open step leaves out. A view that the reader has chosen shows everything.
     pub fn on_stage(state: &State) -> Omitted {
-        let session = state.mode().director.filter(|_| !state.ui.is_chosen);
+        let session = state.guide.director().filter(|_| !state.ui.is_chosen);
         session.map(|it| Omitted::new(it.without())).unwrap_or_default()
     }
 

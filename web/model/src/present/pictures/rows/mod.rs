@@ -36,6 +36,7 @@ use crate::{
         tally::{Tally, Topic},
     },
     state::{
+        State,
         lab::{
             Lab,
             steps::{StepKind, Turn},
@@ -161,9 +162,25 @@ pub struct Source<'a> {
     /// The timeline's lab, if the picture follows its steps.
     pub lab: Option<&'a Lab>,
     pub omitted: Omitted,
+    /// In an article's figure, whatever has ended by this moment belongs to an earlier section.
+    pub section_start: Option<MomentId>,
 }
 
 impl<'a> Source<'a> {
+    /// Returns the source of the picture on the stage, before anything is chosen or opened in it.
+    pub fn on_stage(state: &'a State, frame: &'a Frame) -> Source<'a> {
+        let lesson = state.guide.director();
+        let section = if state.is_article() { lesson } else { None };
+        Source {
+            followed: state.mode().followed(),
+            lesson,
+            lab: Some(&state.lab),
+            omitted: Omitted::on_stage(state),
+            section_start: section.and_then(|session| session.answers.began),
+            ..Source::new(state.lab.timeline(), frame)
+        }
+    }
+
     /// Returns the source of a picture in which nothing is chosen or opened.
     pub fn new(timeline: &'a Timeline, frame: &'a Frame) -> Source<'a> {
         Source {
@@ -177,6 +194,7 @@ impl<'a> Source<'a> {
             lesson: None,
             lab: None,
             omitted: Omitted::default(),
+            section_start: None,
         }
     }
 

@@ -61,6 +61,10 @@ pub struct Repair {
 }
 
 impl Exchange {
+    pub fn of_source(source: &Source) -> Exchange {
+        source.lab.map(|lab| Exchange::new(lab, source.lesson)).unwrap_or_default()
+    }
+
     pub fn new(lab: &Lab, lesson: Option<&LessonSession>) -> Exchange {
         let (world, cursor) = (lab.timeline().world(), lab.timeline().cursor());
         let acted = lab.steps().of_action(cursor)[0].moment;

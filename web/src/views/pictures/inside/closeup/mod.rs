@@ -79,7 +79,7 @@ impl CloseUp {
 
 /// Returns what a close-up is about. A lesson chooses its own subject, until its reader acts.
 pub fn focus(state: &State) -> Focus<'_> {
-    let is_directed = state.mode().director.is_some_and(|session| !session.answers.has_acted);
+    let is_directed = state.mode().step.chooses_subject;
     let focus = if is_directed { Focus::default() } else { Focus::new(&state.lab) };
     Focus { omits_details: Omitted::on_stage(state).details, ..focus }
 }

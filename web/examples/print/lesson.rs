@@ -1,4 +1,4 @@
-//! A lesson's handout as a page of the site, with links to its steps and with its programs.
+//! A lesson on paper as a page of the site, with links to its steps and with its programs.
 
 use crate::html::Edition;
 use engine::{
@@ -10,7 +10,11 @@ use engine::{
     sim::timeline::Timeline,
 };
 use model::{state::lesson::session::LessonSession, text::Words};
-use web::{ui::prose::escape, views::lesson::handout::Handout};
+use web::{
+    ui::prose::escape,
+    views::lesson::article::paper::{Paper, PaperProps},
+};
+use yew::{LocalServerRenderer, prelude::*};
 
 /// Returns the words with which a lesson begins. Its summary would give the answers away.
 pub fn description(lesson: &Lesson) -> String {
@@ -24,18 +28,23 @@ pub fn description(lesson: &Lesson) -> String {
 
 pub fn body(Edition { words, folder, .. }: Edition, session: &LessonSession) -> String {
     let lesson = &session.lesson;
-    let mode = if lesson.is_lecture() { "&amp;hall" } else { "" };
-    let link = |step: usize| {
-        format!("../../index.html#lesson={}.{}&amp;lang={folder}{mode}", lesson.name, step + 1)
-    };
-    let around_figure = |step: usize, figure: String| {
-        let code = if step == 0 { code(words, &play::at(lesson, 0)) } else { String::new() };
-        let (link, label) = (link(step), escape(words.print.live));
-        format!(
-            "<a class=\"figure\" href=\"{link}\">{figure}<span class=\"live\">{label}</span></a>{code}"
-        )
-    };
-    Handout { words, session, around_figure: &around_figure }.html()
+    let mode = if lesson.is_lecture() { "&hall" } else { "" };
+    let address = format!("../../index.html#lesson={}", lesson.name);
+    let rest = format!("&lang={folder}{mode}");
+    let programs = Html::from_html_unchecked(code(words, &play::at(lesson, 0)).into());
+    let below_figure = Callback::from(move |step: usize| {
+        html! {
+            <>
+                <p class="live"><a href={format!("{address}.{}{rest}", step + 1)}>{ words.print.live }</a></p>
+                if step == 0 { { programs.clone() } }
+            </>
+        }
+    });
+
+    let props = PaperProps { words, session: session.clone(), below_figure };
+    let renderer = LocalServerRenderer::<Paper>::with_props(props).hydratable(false);
+    let runtime = tokio::runtime::Builder::new_current_thread().build().expect("a runtime");
+    tokio::task::LocalSet::new().block_on(&runtime, renderer.render())
 }
 
 /// Returns the Go code of the programs that are running, without the names that tell which one is wrong.

@@ -17,6 +17,7 @@ use model::{
         lab::{Selection, steps::Step, terminal::scrollback::Scrollback},
         ui::{Dialog, Why, level::Level},
     },
+    text::Words,
 };
 use std::{cell::RefCell, rc::Rc};
 use yew::prelude::*;
@@ -96,6 +97,46 @@ impl RenderCache {
     pub(super) fn claim(&self, state: &State) -> Claim {
         headline::claim(&state.lab, &self.frame, &self.headline_cache, state.mode().excused_until)
     }
+
+    /// Returns the view of a state alone, without what the application knows besides.
+    pub(super) fn view<'a>(&'a self, words: Words, state: &'a State) -> View<'a> {
+        let (State { lab, ui, .. }, mode) = (state, state.mode());
+        let timeline = lab.timeline();
+        let is_current = |moment| moment > mode.excused_until && moment <= timeline.cursor();
+        let violations =
+            timeline.violations().iter().filter(|violation| is_current(violation.moment));
+        View {
+            words,
+            state,
+            ui,
+            mode,
+            example: state.example(),
+            spoken: self.spoken.as_ref(),
+            frame: self.frame.clone(),
+            selection: lab.selection,
+            playback: lab.clock.playback.shown_as(state.is_playing()),
+            violations: violations.cloned().collect(),
+            broken: lab.broken(),
+            offered: state.offered_run(),
+            runs: state.earlier_runs(),
+            full: timeline.is_out_of_room(),
+            branches: BranchesView::new(timeline, lab.session.twin.as_ref()),
+            twin: self.twin.clone(),
+            breakpoints: lab.session.breakpoints.clauses().map(ToString::to_string).collect(),
+            claim: self.claim(state),
+            fresh: !lab.has_actions(),
+
+            files: None,
+            link: None,
+            live: None,
+            has_new_run: false,
+            requests: 0,
+            outdated: None,
+            because: None,
+            has_real_messages: false,
+            rehearsal: None,
+        }
+    }
 }
 
 impl App {
@@ -126,6 +167,10 @@ impl App {
     pub(super) fn draw(&self, state: &State) -> Html {
         let view = self.view_of(state);
         self.drawn.page.replace(Some((self.drawn.at_ms, PageWords::of(&view))));
+        if view.mode.is_article {
+            return page::draw_article(&view, self.figures(&view), &self.on);
+        }
+
         let level = self.slots.level(&view);
         let advised = view.rehearsal.as_ref().map(|it| it.advice.command());
         let parts = self.slots.parts(&view, advised.or(level.command.clone()));
@@ -135,41 +180,18 @@ impl App {
 
     pub(super) fn view_of<'a>(&'a self, state: &'a State) -> View<'a> {
         let State { lab, ui, .. } = state;
-        let (drawn, mode) = (&self.drawn, state.mode());
-        let timeline = lab.timeline();
-        let is_current = |moment| moment > mode.excused_until && moment <= timeline.cursor();
-        let violations =
-            timeline.violations().iter().filter(|violation| is_current(violation.moment));
         let shows_qr = ui.dialog == Some(Dialog::Qr);
         View {
-            words: self.words,
-            state,
-            ui,
-            mode,
-            example: state.example(),
             files: self.files.as_deref(),
-            spoken: drawn.spoken.as_ref(),
-            frame: drawn.frame.clone(),
-            selection: lab.selection,
-            playback: lab.clock.playback.shown_as(state.is_playing()),
-            violations: violations.cloned().collect(),
-            broken: lab.broken(),
             link: shows_qr.then(|| state.shortest_link()).flatten().as_deref().map(device::address),
-            offered: state.offered_run(),
-            runs: state.earlier_runs(),
-            full: timeline.is_out_of_room(),
             live: self.live.as_ref().map(|link| lab.is_live().then(|| link.endpoints.clone())),
             has_new_run: self.live.as_ref().is_some_and(|link| link.has_new_run),
             requests: self.slots.request_count(state),
             outdated: loaded::is_outdated().then(|| state.is_fleeting()),
-            branches: BranchesView::new(timeline, lab.session.twin.as_ref()),
-            twin: drawn.twin.clone(),
-            breakpoints: lab.session.breakpoints.clauses().map(ToString::to_string).collect(),
-            claim: drawn.claim(state),
             because: self.because.as_ref().filter(|_| ui.why == Some(Why::Headline)),
             has_real_messages: (ui.notice.is_some() || shows_qr) && state.has_real_messages(),
-            fresh: !lab.has_actions(),
             rehearsal: self.slots.rehearsal(state),
+            ..self.drawn.view(self.words, state)
         }
     }
 }

@@ -175,6 +175,10 @@ impl App {
         if std::mem::replace(&mut self.is_presented, is_presented) != is_presented {
             dom::mark_root("data-present", is_presented.then_some(""));
         }
+        let is_reading = state.is_article() && state.ui.learn.is_none();
+        if std::mem::replace(&mut self.is_reading, is_reading) != is_reading {
+            dom::mark_root("data-article", is_reading.then_some(""));
+        }
     }
 
     fn post_place(&mut self, state: &State) {

@@ -191,7 +191,7 @@ async fn print(job: &mut Job, mut show: Slideshow, mut painter: FigurePainter) -
         pages += &Slide::of_step(&mut painter, &show.state).svg(&mut styles);
         job.report(show.steps.start as f64 / show.steps.end as f64).await?;
     }
-    super::window::print_instead("slides", &pages)?;
+    super::window::print_instead("slides")?.set_inner_html(&pages);
     Ok(dom::window().print()?)
 }
 

@@ -9,6 +9,7 @@ mod focus;
 mod gif_writer;
 mod live;
 mod notes;
+mod stills;
 mod window;
 
 use crate::{
@@ -31,7 +32,7 @@ use model::{
     state::{
         State,
         lab::{FRAME_MS, terminal::scrollback::FIRST},
-        msg::{LiveMsg, Msg},
+        msg::{ArticleMsg, LiveMsg, Msg},
         ui::level::Level,
         ui::notice::Notice,
     },
@@ -56,6 +57,9 @@ pub struct App {
     drawn: RenderCache,
     places: Places,
     slots: Slots,
+    stills: stills::Stills,
+    /// In CSS pixels.
+    window_width: i32,
     /// The files that were opened last.
     files: Option<Rc<Opened>>,
     /// The explanation of the headline that the visitor last asked about.
@@ -64,6 +68,8 @@ pub struct App {
     export: Option<export::ExportHandle>,
     /// The root element has the styles of presentation mode.
     is_presented: bool,
+    /// It has those of an article.
+    is_reading: bool,
     live: Option<live::Link>,
     notes: Option<notes::NotesWindow>,
     /// Wakes the page when the next event is due.
@@ -75,7 +81,8 @@ pub struct App {
     /// What the page around this one was last told.
     posted_place: LessonPlace,
     _listeners: Vec<EventListener>,
-    _observers: [Option<browser::SizeObserver>; 2],
+    /// The stage that is being measured. An article has none.
+    observed: Option<(web_sys::Node, [Option<browser::SizeObserver>; 2])>,
 }
 
 impl Component for App {
@@ -99,11 +106,14 @@ impl Component for App {
             drawn: RenderCache::default(),
             places: Places::default(),
             slots: Slots::new(&state, &on),
+            stills: stills::Stills::default(),
+            window_width: 0,
             files: None,
             because: None,
             workers: Workers::default(),
             export: None,
             is_presented: false,
+            is_reading: false,
             live: None,
             notes: None,
             timer: None,
@@ -114,11 +124,13 @@ impl Component for App {
                 .into_iter()
                 .chain(window::listen(&state))
                 .chain([dom::on_visibility(move || link.send_message(Msg::Refresh))])
+                .chain([window::on_resize(&on)])
                 .collect(),
-            _observers: [None, None],
+            observed: None,
             state,
             on,
         };
+        app.measure_window();
         app.find_live();
         Component::update(&mut app, ctx, Msg::Refresh);
 
@@ -153,6 +165,18 @@ impl Component for App {
             return false;
         }
 
+        // each message of a figure comes after this one
+        if matches!(msg, Msg::Article(ArticleMsg::Use(it)) if state.figure_in_use().is_none_or(|used| used == it))
+        {
+            return false;
+        }
+        if matches!(msg, Msg::MakeStill) {
+            return self.make_still(state);
+        }
+        if matches!(msg, Msg::ResizeWindow) && !(self.measure_window() && state.is_article()) {
+            return false;
+        }
+
         let mut is_wake = matches!(msg, Msg::Wake);
         if !is_wake {
             let focus = FocusMove::before(&msg, state);
@@ -174,6 +198,7 @@ impl Component for App {
         }
         self.words = language::known(state.language).unwrap_or(Words::EN);
         self.serve(state);
+        self.update_stills(state);
         self.drawn.update(state);
         let is_drawn = is_wake && next_ms.is_some_and(|ms| self.draw_only_picture(state, ms));
         !is_drawn
@@ -183,10 +208,15 @@ impl Component for App {
         self.drawn.page_rendered();
         if first {
             ctx.props().early_input.restore_focus();
-            self._observers = [
-                browser::watch_stage(&self.places.canvas, self.on.reform(Msg::Resize)),
-                browser::watch_stage(&self.places.stage, self.on.reform(Msg::ResizeStage)),
-            ];
+        }
+
+        let stage = self.places.stage.get();
+        if stage.as_ref() != self.observed.as_ref().map(|(node, _)| node) {
+            self.observed = stage.map(|node| {
+                let canvas = browser::watch_stage(&self.places.canvas, self.on.reform(Msg::Resize));
+                let whole = self.on.reform(Msg::ResizeStage);
+                (node, [canvas, browser::watch_stage(&self.places.stage, whole)])
+            });
         }
     }
 

@@ -1,13 +1,18 @@
 //! What has to be done within an event of the window. A message would come too late, because Yew may be waiting for a timer.
 
 use crate::{
-    browser::{dom, language},
-    views::lesson::handout::Handout,
+    browser::{dom, language, render},
+    views::lesson::article::paper::{Paper, PaperProps},
 };
 use gloo_events::EventListener;
-use model::state::State;
-use std::{cell::RefCell, rc::Rc};
+use model::state::{State, msg::Msg};
+use std::{
+    cell::{Cell, RefCell},
+    rc::Rc,
+};
 use wasm_bindgen::JsValue;
+use web_sys::Element;
+use yew::{AppHandle, Callback, Renderer};
 
 pub(super) fn listen(state: &Rc<RefCell<State>>) -> [EventListener; 4] {
     let listen = |name: &'static str, handle: fn(&mut State)| {
@@ -22,32 +27,44 @@ pub(super) fn listen(state: &Rc<RefCell<State>>) -> [EventListener; 4] {
         listen("pagehide", State::save),
         // a phone may drop a hidden page without notice
         listen("visibilitychange", State::save),
-        listen("beforeprint", |state| add_handout(state)),
+        listen("beforeprint", |state| add_lesson(state)),
         listen("afterprint", |_| remove_printed()),
     ]
 }
 
+pub(super) fn on_resize(on: &Callback<Msg>) -> EventListener {
+    let on = on.clone();
+    EventListener::new(&dom::window(), "resize", move |_| on.emit(Msg::ResizeWindow))
+}
+
+thread_local! {
+    static PRINTED_LESSON: Cell<Option<AppHandle<Paper>>> = const { Cell::new(None) };
+}
+
 /// Lets the browser print the whole of an open lesson instead of the page.
-fn add_handout(state: &State) {
-    if let Some(session) = state.lesson_session().filter(|it| !it.is_looked_up())
-        && let Some(words) = language::known(state.language)
-        && !state.is_embedded
+fn add_lesson(state: &State) {
+    if let Some(words) = language::known(state.language)
+        && let Some(props) = PaperProps::of_open_lesson(words, state)
         && dom::find("body > .slides").is_none()
+        && let Ok(sheet) = print_instead("printed handout")
     {
-        let handout = Handout { words, session, around_figure: &|_, figure| figure };
-        _ = print_instead("printed handout", &handout.html());
+        PRINTED_LESSON.set(Some(Renderer::<Paper>::with_root_and_props(sheet, props).render()));
+        render::finish_then(|| ());
     }
 }
 
-/// Puts this HTML in the page's place for the next print.
-pub(super) fn print_instead(class: &str, html: &str) -> Result<(), JsValue> {
+/// Returns an element that takes the page's place for the next print.
+pub(super) fn print_instead(class: &str) -> Result<Element, JsValue> {
     remove_printed();
     let sheet = dom::document().create_element("div")?;
     sheet.set_class_name(class);
-    sheet.set_inner_html(html);
-    dom::find("#app").ok_or(JsValue::NULL)?.before_with_node_1(&sheet)
+    dom::find("#app").ok_or(JsValue::NULL)?.before_with_node_1(&sheet)?;
+    Ok(sheet)
 }
 
 fn remove_printed() {
-    dom::all(".handout, body > .slides").iter().for_each(web_sys::Element::remove);
+    if let Some(lesson) = PRINTED_LESSON.take() {
+        lesson.destroy();
+    }
+    dom::all(".handout, body > .slides").iter().for_each(Element::remove);
 }

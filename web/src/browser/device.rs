@@ -103,6 +103,11 @@ pub fn entry() -> Entry {
 /// Reports Back, Forward and new addresses. In a frame, the page's links to itself replace the entry, because a new one would be in
 /// the host's history.
 pub(super) fn listen(on: &Callback<Msg>) -> [EventListener; 2] {
+    // An article finds its own place, and the browser would then scroll away from it.
+    if let Ok(history) = dom::window().history() {
+        let _ = history.set_scroll_restoration(web_sys::ScrollRestoration::Manual);
+    }
+
     let on = on.clone();
     let moved =
         EventListener::new(&dom::window(), "popstate", move |_| on.emit(Msg::Navigate(entry())));

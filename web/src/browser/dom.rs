@@ -108,6 +108,11 @@ pub fn find(selector: &str) -> Option<Element> {
     document().query_selector(selector).ok().flatten()
 }
 
+/// The same for what a menu belongs to. Each figure of an article may have such an element, and the one in use comes first.
+pub fn find_anchor(selector: &str) -> Option<Element> {
+    find(&format!(".in-use {selector}")).or_else(|| find(selector))
+}
+
 /// Returns all elements that match a selector.
 pub fn all(selector: &str) -> Vec<Element> {
     let Ok(found) = document().query_selector_all(selector) else { return Vec::new() };
@@ -129,6 +134,13 @@ const UNITS_PER_REM: f64 = 14.0;
 /// Returns the style of an element whose size is given in the units of a scene.
 pub fn scaled_size(width: impl Display, height: impl Display) -> String {
     format!("width: calc({width} * var(--px)); height: calc({height} * var(--px))")
+}
+
+/// Returns true if a part of an element is within the window's height.
+pub fn is_in_sight(element: &Element) -> bool {
+    let rect = element.get_bounding_client_rect();
+    let height = document().document_element().map_or(0, |root| root.client_height());
+    rect.bottom() > 0.0 && rect.top() < f64::from(height)
 }
 
 /// Scrolls as little as it takes to show an element, or its beginning if it's too high. Unlike

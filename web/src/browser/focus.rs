@@ -12,7 +12,7 @@ use web_sys::{Element, HtmlElement, HtmlInputElement, SvgElement};
 /// The prompt in the client's card.
 pub const PROMPT: &str = "#terminal input";
 /// The column's text.
-pub const TEXT: &str = ".say, .lesson-text";
+pub const TEXT: &str = ".say, .lesson-text, .in-use > h2";
 
 /// When a request is granted.
 #[derive(Clone, Copy)]
@@ -76,6 +76,8 @@ pub fn move_to_element(element: &Element) -> bool {
         if element.class_list().contains("lesson-text") && dom::find(":focus-visible").is_none() {
             options.set_focus_visible(false);
         }
+        // an article keeps its place
+        options.set_prevent_scroll(element.tag_name() == "H2");
         let _ = element.focus_with_options(&options);
     } else if let Some(element) = element.dyn_ref::<SvgElement>() {
         let _ = element.focus();

@@ -8,7 +8,7 @@ use model::state::{
     State,
     lab::Selection,
     learn::LearnMsg,
-    msg::{LessonMsg, Msg},
+    msg::{ArticleMsg, LessonMsg, Msg},
     ui::{Dialog, level::Level},
 };
 use std::{cell::RefCell, rc::Rc};
@@ -34,6 +34,9 @@ pub(super) fn listen(state: &Rc<RefCell<State>>, on: &Callback<Msg>) -> EventLis
         {
             focus::move_to(focus::TEXT);
         }
+        if state.borrow().is_article() && handle_in_article(event, &state, &on) {
+            return;
+        }
         let msg = key(event, &state.borrow());
         if let Some(msg) = msg {
             event.prevent_default();
@@ -49,6 +52,44 @@ pub(super) fn listen(state: &Rc<RefCell<State>>, on: &Callback<Msg>) -> EventLis
             pass_on(event);
         }
     })
+}
+
+/// Returns true if a key is used up or left to the browser. Any other is for the figure that's in sight.
+fn handle_in_article(
+    event: &web_sys::KeyboardEvent,
+    state: &RefCell<State>,
+    on: &Callback<Msg>,
+) -> bool {
+    let (key, section) = (event.key(), state.borrow().article.section);
+    if is_taken(event) || state.borrow().ui.learn.is_some() {
+        return false;
+    }
+    if key == "Tab" && !event.shift_key() {
+        if main_button(section).is_some_and(|button| focus::move_to(&button)) {
+            event.prevent_default();
+        }
+        return true;
+    }
+    if is_typing(event) {
+        return false;
+    }
+
+    let is_shortcut = key.chars().count() == 1 && key != " ";
+    if is_shortcut && !dom::find(".in-use .figure").is_some_and(|it| dom::is_in_sight(&it)) {
+        // the message would come too late for the rest of this key
+        state.borrow_mut().update(Msg::Article(ArticleMsg::Use(section)), dom::clock_ms());
+        on.emit(Msg::Refresh);
+    }
+    !is_shortcut && key != "Escape"
+}
+
+/// Returns the selector of a section's button, if Tab should go straight there. That's the case
+/// from its heading, and when the reader has scrolled away from the focus.
+fn main_button(section: usize) -> Option<String> {
+    let focused = dom::document().active_element()?;
+    let is_adrift = !dom::is_in_sight(&focused) || focused.matches(".section > h2") == Ok(true);
+    let controls = ".go, .choice-row > button:enabled, input:enabled";
+    is_adrift.then(|| format!(".section[data-section='{}'] :is({controls})", section + 1))
 }
 
 /// Keeps the keys of an input method from every other listener, while it's choosing characters.
@@ -129,7 +170,7 @@ fn key(event: &web_sys::KeyboardEvent, state: &State) -> Option<Msg> {
     if is_remote(event) {
         return state.remote(event.key() == "PageDown");
     }
-    let is_in_lesson = state.mode().step.is_open;
+    let is_in_lesson = state.mode().step.is_open && !state.is_article();
     if is_typing(event) {
         dom::find(EMPTY_PROMPT)?;
         return match event.key().as_str() {

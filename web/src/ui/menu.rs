@@ -195,7 +195,7 @@ pub(super) fn use_dismissal(
     let leave_for =
         use_callback(inputs, move |to: Option<web_sys::EventTarget>, (menu, opener)| {
             let Some(to) = to.and_then(|to| to.dyn_into::<Node>().ok()) else { return };
-            let mut inside = menu.cast::<Element>().into_iter().chain(dom::find(opener));
+            let mut inside = menu.cast::<Element>().into_iter().chain(dom::find_anchor(opener));
             if !inside.any(|element| element.contains(Some(&to))) {
                 dismiss.emit(());
             }

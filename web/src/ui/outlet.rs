@@ -47,6 +47,8 @@ impl Component for Outlet {
     }
 
     fn changed(&mut self, ctx: &Context<Outlet>, _: &OutletProps) -> bool {
+        // a figure gets the page's handle when it comes into use
+        ctx.props().handle.0.replace(Some(ctx.link().clone()));
         self.contents = ctx.props().contents.clone();
         true
     }

@@ -45,8 +45,8 @@ pub fn Popover(props: &PopoverProps) -> Html {
     let anchor = anchor.clone();
     let close = on_close.reform(move |()| {
         // after a click, Space must still play and pause
-        if dom::find(":focus-visible").is_some() {
-            focus::move_to(&anchor);
+        if let Some(anchor) = dom::find(":focus-visible").and(dom::find_anchor(&anchor)) {
+            focus::move_to_element(&anchor);
         }
     });
     translatable(html! {
@@ -62,7 +62,7 @@ pub fn Popover(props: &PopoverProps) -> Html {
 /// because the second half of a double click would otherwise choose a line.
 fn place(popover: &NodeRef, anchor: &str) {
     let Some(popover) = popover.cast::<Element>() else { return };
-    let Some((root, anchor)) = dom::find("html").zip(dom::find(anchor)) else { return };
+    let Some((root, anchor)) = dom::find("html").zip(dom::find_anchor(anchor)) else { return };
     let anchor = anchor.get_bounding_client_rect();
     let size = popover.get_bounding_client_rect();
     let max_left = f64::from(root.client_width()) - size.width() - GAP_PX;

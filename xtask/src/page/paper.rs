@@ -57,7 +57,7 @@ pub fn write_guide(folder: &Path, site: Option<&str>) -> Result<()> {
     }
 
     let mut style = String::new();
-    for name in ["tokens", "base", "levels/scene", "print"] {
+    for name in ["tokens", "base", "levels/scene", "lesson", "article", "print"] {
         style += &fs::read_to_string(sources.join(format!("styles/{name}.css")))?;
     }
     Ok(fs::write(folder.join("lessons.css"), style)?)

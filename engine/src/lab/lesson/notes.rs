@@ -95,6 +95,8 @@ pub struct Picture {
     pub button: Option<String>,
     /// What the picture leaves out, because the text hasn't introduced it.
     pub without: Vec<PicturePart>,
+    /// With `picture: here`, how many of the step's paragraphs stand above the figure. Only a step's first picture has it.
+    pub paragraphs_above: Option<usize>,
 }
 
 /// Something that a picture can leave out: a kind of number, a card inside a member, or details.

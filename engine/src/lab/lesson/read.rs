@@ -32,6 +32,8 @@
 //!
 //! `answers: a question | a log line` lists the questions and messages by which a search finds the lesson or the step.
 //!
+//! `picture: here` puts the step's later paragraphs below its figure.
+//!
 //! `demo: What it shows :: cluster 3; run until leader` puts a small cluster of its own into the text.
 //!
 //! `real life: a symptom :: the first command :: the fix :: https://etcd.io/docs/…` tells an operator what to do.
@@ -166,6 +168,10 @@ pub fn read_with_notes(name: &str, text: &str) -> Result<(Lesson, Notes), Mistak
             })?;
         if let Some(flags) = line.strip_prefix("demo step: ") {
             is_left_out |= flags == "left out";
+            continue;
+        }
+        if *line == "picture: here" {
+            pictures[0].paragraphs_above.get_or_insert(step.text.len());
             continue;
         }
         let read = pictures[usize::from(step.predict.is_some() || step.goal.is_some())].read(line);
@@ -405,8 +411,8 @@ const FIELDS: [&str; 14] = [
     "real life",
 ];
 
-const OTHER_FIELDS: [&str; 6] =
-    ["tick if", "story step", "demo step", "speaker note", "made of", "old address"];
+const OTHER_FIELDS: [&str; 7] =
+    ["picture", "tick if", "story step", "demo step", "speaker note", "made of", "old address"];
 
 pub(super) fn story_step(name: &str) -> Result<String, Wrong> {
     if !Kind::is_name(name) {

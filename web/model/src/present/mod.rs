@@ -6,6 +6,7 @@ pub mod cluster;
 pub mod deck;
 pub mod entry;
 pub mod experiment;
+pub mod figure;
 pub mod headline;
 pub mod menus;
 pub mod pictures;

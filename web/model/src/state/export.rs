@@ -69,6 +69,7 @@ impl State {
     pub fn at_end_of_step(session: LessonSession) -> State {
         let mut state = State::off_screen();
         state.open_step(session, None);
+        state.lab.clock.viewing = state.viewing();
         state.skip_excerpt();
         if let Guide::Lesson { session, .. } = &mut state.guide {
             session.walk_to_end(&mut state.lab);
@@ -76,14 +77,14 @@ impl State {
         state
     }
 
-    fn off_screen() -> State {
+    pub(super) fn off_screen() -> State {
         let mut state = State::new(Rc::new(NoDevice), Entry::default(), "en");
         // otherwise it would go on to open its empty address
         state.stop_arrival();
         state
     }
 
-    fn skip_excerpt(&mut self) {
+    pub(super) fn skip_excerpt(&mut self) {
         if let Some(clip) = self.guide.clip() {
             clip.skip(&mut self.lab);
         }

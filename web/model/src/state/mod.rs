@@ -26,7 +26,7 @@ use engine::{base::MachineId, etcd::server::Request, lab::script::TERMINAL};
 use guide::Guide;
 use lab::{Lab, Viewing, steps::Zoom, survey::recent_acts};
 use learn::library::Library;
-use lesson::autoplay::Autoplay;
+use lesson::{article::Article, autoplay::Autoplay};
 use std::rc::Rc;
 use storage::{
     device::{Device, Entry, Shelf},
@@ -48,6 +48,7 @@ pub struct State {
     pub lab: Lab,
     pub ui: UiState,
     pub library: Library,
+    pub article: Article,
     pub runs: Runs,
     /// The language's code, as in `<html lang>`.
     pub language: &'static str,
@@ -86,6 +87,7 @@ impl State {
             )),
             ui: UiState { terminal, ..UiState::default() },
             library: Library::default(),
+            article: Article::default(),
             runs: Runs::load(device.clone()),
             language,
             is_embedded: address::has(&fragment, address::EMBED),

@@ -112,7 +112,7 @@ pub struct CardMode {
     /// False while they would give a result away.
     pub has_answers: bool,
     pub has_composer: bool,
-    /// A lesson may ask for any request, so its composer has all verbs and their options in sight.
+    /// A lesson may ask for any request, so its composer has the options in sight.
     pub is_complete: bool,
 }
 
@@ -225,6 +225,11 @@ impl State {
         let wants_composer = match guide.lesson() {
             // a slide's strip only has room for the prompt
             Some(_) if ui.presenting => false,
+            // a task that takes only faults has the picture for that
+            Some(lesson) if self.is_article() => {
+                let is_exam = lesson.step().goal.as_ref().is_some_and(|it| it.solution.is_empty());
+                is_exam || !lesson.needed_verbs().is_empty()
+            }
             // the last step needs the room for its summary
             Some(lesson) => lesson.step().goal.is_some() || has_taken_over,
             None => {

@@ -51,6 +51,7 @@ pub enum Msg {
     ToAnswer(Block),
     Learn(LearnMsg),
     Lesson(LessonMsg),
+    Article(ArticleMsg),
     Deck(super::demo::DeckMsg),
     /// Move the playhead to a moment and explain it in the column.
     Explain(MomentId),
@@ -133,6 +134,10 @@ pub enum Msg {
     Resize(Room),
     /// The same for the whole stage.
     ResizeStage(Room),
+    /// The window has another size.
+    ResizeWindow,
+    /// It's time to work on the still of an article's figure.
+    MakeStill,
     /// A script has changed the lab.
     Refresh,
 
@@ -307,6 +312,23 @@ pub enum LessonMsg {
     /// Show or hide the step's text, in a frame. A presentation has a second window for it.
     Text,
     Leave,
+}
+
+/// What a reader does in an article. All but the first two are about the figure in use.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum ArticleMsg {
+    /// The reader is at this section now, counted from 0.
+    Scrolled(usize),
+    /// Give the stage to this section's figure.
+    Use(usize),
+    /// Play, pause, or play again.
+    Press,
+    /// Go to the slider's stop with this index.
+    Slide(usize),
+    /// Choose an answer or none, and see the result.
+    Guess(Option<usize>),
+    Reset,
+    TakeToPlay,
 }
 
 /// What the visitor does with a story.

@@ -56,6 +56,7 @@ impl State {
 
             Msg::Learn(msg) => self.change_learn(msg),
             Msg::Lesson(msg) => self.change_lesson(msg),
+            Msg::Article(msg) => self.change_article(msg),
             Msg::Deck(msg) => self.change_deck(msg),
             Msg::Story(msg) => self.change_story(msg),
             Msg::Follow(moment) => self.follow(moment),
@@ -113,7 +114,11 @@ impl State {
                 self.ui.pointed = None;
             }
             Msg::ToggleTerminal => self.toggle_terminal(),
-            Msg::Prompt => self.ui.terminal.uncover(),
+            Msg::Prompt => {
+                self.ui.terminal.uncover();
+                // a figure only has a prompt on request
+                self.ui.has_typed |= self.is_article();
+            }
             Msg::AsTable if self.ui.level == Level::Cluster => self.ui.as_table ^= true,
             Msg::AsTable => self.ui.options.tables ^= true,
             Msg::Lanes(msg) => self.change_lanes(msg),
@@ -123,7 +128,7 @@ impl State {
             Msg::Present if self.has_editor() && self.ui.presenting => {
                 self.change_deck(DeckMsg::Edit)
             }
-            Msg::Present => self.ui.presenting ^= true,
+            Msg::Present => self.toggle_presentation(),
             Msg::Dialog(dialog) => self.show_dialog(dialog),
             // a hidden ring keeps its size, so that it is there at once for the focus
             Msg::Resize(room) if room.width == 0 => {}
@@ -150,6 +155,8 @@ impl State {
             // these need the browser, so the application handles them
             Msg::Worker(_)
             | Msg::Live(_)
+            | Msg::ResizeWindow
+            | Msg::MakeStill
             | Msg::Language(_)
             | Msg::Keep(_)
             | Msg::Share
@@ -207,6 +214,14 @@ impl State {
         }
     }
 
+    /// An article's slides begin at the section that the reader is at.
+    fn toggle_presentation(&mut self) {
+        if let Some(section) = self.section_elsewhere() {
+            self.use_figure(section);
+        }
+        self.ui.presenting ^= true;
+    }
+
     fn show_dialog(&mut self, dialog: Option<Dialog>) {
         self.ui.dialog = dialog;
         if dialog == Some(Dialog::Runs) {
@@ -227,6 +242,7 @@ impl State {
         let has_editor = self.has_editor();
         let is_example = self.guide.is_example();
         let is_taken = self.guide.detour().is_some();
+        let is_article = self.is_article();
         let card = self.mode().card;
         let has_options = self.ui.shows_options && card.has_composer && !card.is_complete;
         let ui = &mut self.ui;
@@ -261,6 +277,10 @@ impl State {
             && ui.options.choice.at.is_some()
         {
             ui.options.choice.at = None;
+        } else if is_article && ui.is_chosen {
+            self.show_sight(None);
+        } else if is_article {
+            self.change_lesson(LessonMsg::Leave);
         } else if has_editor && self.guide.detour().is_some() {
             self.return_to_step();
         } else if has_editor && (ui.presenting || ui.is_chosen) {

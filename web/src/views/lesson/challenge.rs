@@ -1,6 +1,6 @@
 //! A task as a challenge: the ladder, one question, and the way to the next one.
 
-use super::pieces::{open, paragraph};
+use super::{pieces::open, prose::Prose};
 use crate::ui::{icon, send};
 use engine::lab::lesson::{Lesson, Paragraph};
 use model::{
@@ -53,7 +53,7 @@ impl Ladder {
             <>
                 <h2>{ &step.title }</h2>
                 if session.phase() != Phase::Solved && !session.answers.hint && session.earlier_task.is_none() {
-                    <div class="prose">{ for step.text.first().map(|pieces| paragraph(words, pieces, on)) }</div>
+                    <div class="prose">{ for step.text.first().map(|pieces| Prose::new(words, on).paragraph(pieces)) }</div>
                 }
             </>
         }

@@ -1,21 +1,41 @@
 //! Lights up the meaning of a term on the stage: a member, a message, or the part of a member that shows it.
 
 use crate::browser::dom;
-use model::state::ui::level::MapPart;
+use model::{scene::pet, state::ui::level::MapPart};
+use web_sys::{Element, Event};
+use yew::{Callback, TargetCast};
 
-/// Lights up everything with this name, and nothing else.
-pub(super) fn on(name: &str) {
-    off();
-    let Some(selector) = selector(name) else { return };
-    for element in dom::all(&selector) {
-        let _ = element.class_list().add_1(LIT);
-    }
+/// Returns a listener that lights up everything with this name, and nothing else. In an article, that's within its own section.
+pub(super) fn on<E: AsRef<Event> + TargetCast>(name: &str) -> Callback<E> {
+    let name = name.to_string();
+    Callback::from(move |event: E| {
+        clear();
+        let section = event.target_unchecked_into::<Element>().closest(".section").ok().flatten();
+        let is_near = |it: &Element| section.as_ref().is_none_or(|own| own.contains(Some(it)));
+        for element in find(&name).into_iter().filter(is_near) {
+            let _ = element.class_list().add_1(LIT);
+        }
+    })
 }
 
-pub(super) fn off() {
+pub(super) fn off<E>() -> Callback<E> {
+    Callback::from(|_| clear())
+}
+
+fn clear() {
     for element in dom::all(&format!(".{LIT}")) {
         let _ = element.class_list().remove_1(LIT);
     }
+}
+
+fn find(name: &str) -> Vec<Element> {
+    if pet(name.as_bytes()).is_none() {
+        return selector(name).map(|it| dom::all(&it)).unwrap_or_default();
+    }
+    // a face keeps its word in its element's title
+    let mut faces = dom::all(".scene g:has(> image)");
+    faces.retain(|it| it.text_content().is_some_and(|words| words.contains(name)));
+    faces
 }
 
 const LIT: &str = "lit";

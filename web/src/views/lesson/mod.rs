@@ -1,12 +1,14 @@
 //! The views of a lesson, a challenge and a demo.
 
+pub mod article;
 mod challenge;
 mod demo;
 mod editor;
-pub mod handout;
 mod light;
 mod panel;
 pub(super) mod pieces;
+pub(super) mod prose;
+mod question;
 pub(super) mod quotes;
 mod task;
 mod time_axis;

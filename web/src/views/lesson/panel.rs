@@ -1,10 +1,12 @@
-//! The lesson panel next to the stage. It shows one step with its text, question and goal. The buttons for other steps never
-//! move.
+//! One step at a time, next to the stage: a slide, a challenge, a frame's lesson or an entry of a reference. The buttons for
+//! other steps never move.
 
 use super::{
     challenge::Ladder,
     demo::Demo,
-    pieces::{advice, meaning, open, paper_address, paragraph, still},
+    pieces::{advice, meaning, open, real_life, still, title_class},
+    prose::Prose,
+    question::{self, question},
     task::{self, TaskStatus},
 };
 use crate::{
@@ -15,7 +17,7 @@ use crate::{
     ui::{icon, prose::in_order, send, translatable},
     views::story::sentence,
 };
-use engine::lab::lesson::{Lesson, Paragraph, Piece, Predict, RealLife, course::CHALLENGES};
+use engine::lab::lesson::{Lesson, course::CHALLENGES};
 use model::{
     present::quote::Quote,
     state::{
@@ -152,20 +154,12 @@ fn Panel(props: &PanelProps) -> Html {
 }
 
 /// The question while it's open, and then the right answer with its reason.
-fn spoken_bet(words: Words, session: &LessonSession) -> String {
-    let Some(bet) =
-        session.step().predict.as_ref().filter(|_| session.phase() != Phase::BeforeTrouble)
-    else {
-        return String::new();
-    };
-    let plain = |pieces: &Paragraph| String::from_iter(pieces.iter().map(Piece::text));
-    let came_true = session.answers.correct_choices.iter().flatten();
-    match bet.choices.iter().zip(came_true).find(|(_, is_true)| **is_true) {
-        Some((right, _)) => {
-            words.lesson.result(&format!("{} {}", plain(&right.text), plain(&right.after)))
-        }
-        None => plain(&bet.question),
+fn spoken_bet(words: Words, session: &LessonSession) -> Option<String> {
+    let predict = session.step().predict.as_ref()?;
+    if session.phase() == Phase::BeforeTrouble {
+        return None;
     }
+    question::spoken_result(words, session).or_else(|| Some(question::plain(&predict.question)))
 }
 
 fn step_text(
@@ -173,8 +167,12 @@ fn step_text(
 ) -> Html {
     let (step, notes) = (session.step(), &session.notes);
     let is_end = session.step == session.end();
-    let question =
+    let predict =
         if session.phase() == Phase::BeforeTrouble { None } else { step.predict.as_ref() };
+    let prose = &Prose::new(*words, on);
+    let guess = on.reform(|choice| Msg::Lesson(LessonMsg::Bet(choice)));
+    // the text below the figure may give the answer away
+    let text = if session.is_undecided() { session.paragraphs().0 } else { &step.text };
 
     html! {
         <>
@@ -183,18 +181,17 @@ fn step_text(
             { request.as_ref().map(request_line).unwrap_or_default() }
             if let Some(narration) = narration { <p class="walked" aria-live="polite">{ sentence(narration) }</p> }
             <div class="prose">
-                if *has_text { { for step.text.iter().map(|pieces| paragraph(*words, pieces, on)) } }
+                if *has_text { { prose.paragraphs(text) } }
             </div>
             // absent parts still take their place in the list, so that Yew keeps the others as they are
-            { step.demo.clone().map(|script| figure(*words, session, script, on)).unwrap_or_default() }
-            { question.map(|it| predict(*words, session, it, on)).unwrap_or_default() }
-            { step.goal.as_ref().map(|it| task::card(*words, session, it, &it.after, status, on)).unwrap_or_default() }
+            { step.demo.clone().map(|script| figure(session, script, prose)).unwrap_or_default() }
+            { predict.map(|it| question(session, it, prose, Some(&guess))).unwrap_or_default() }
+            { step.goal.as_ref().map(|it| task::card(session, it, &it.after, status, prose, Html::default(), on)).unwrap_or_default() }
             { step.advice.as_ref().map(|it| advice(*words, it)).unwrap_or_default() }
-            { step.real_life.as_ref().map(|it| real_life(*words, it, on)).unwrap_or_default() }
+            { step.real_life.as_ref().map(|it| real_life(prose, it)).unwrap_or_default() }
             if is_end && !notes.newest_release.is_empty() {
                 <p class="runs">{ words.lesson.runs(session.lesson.cluster.release.version) }{ " " }{ still(&notes.newest_release) }</p>
             }
-            if !session.is_looked_up() && *has_text { { small_print(*words, session) } }
         </>
     }
 }
@@ -206,7 +203,7 @@ fn challenge_text(
     html! {
         <>
             { ladder.question(*words, session, on) }
-            { session.step().goal.as_ref().map(|it| task::card(*words, session, it, ladder.moral(), status, on)) }
+            { session.step().goal.as_ref().map(|it| task::card(session, it, ladder.moral(), status, &Prose::new(*words, on), Html::default(), on)) }
             if session.phase() == Phase::Solved {
                 <p class="small-print">
                     <button class="link" onclick={open(&session.lesson, 0, on)}>{ words.lesson.to_lesson_of_task }</button>
@@ -214,13 +211,6 @@ fn challenge_text(
             }
         </>
     }
-}
-
-/// On a slide, a longer caption gets smaller type.
-const LONG_TITLE_BYTES: usize = 84;
-
-fn title_class(title: &str) -> Option<&'static str> {
-    (title.len() > LONG_TITLE_BYTES).then_some("long")
 }
 
 /// The sentence and the strip around the picture in the editor, as the slide will have them.
@@ -264,55 +254,14 @@ fn narration(words: Words, state: &State, session: &LessonSession) -> Option<Str
 }
 
 /// A cluster within the text, with its caption. It's folded, because the stage already has a picture.
-fn figure(
-    words: Words,
-    session: &LessonSession,
-    script: engine::lab::lesson::Demo,
-    on: &Callback<Msg>,
-) -> Html {
-    let lesson = session.lesson.clone();
-    let caption = paragraph(words, &script.caption, on);
+fn figure(session: &LessonSession, script: engine::lab::lesson::Demo, prose: &Prose) -> Html {
+    let (words, lesson) = (prose.words, session.lesson.clone());
+    let caption = prose.paragraph(&script.caption);
     html! {
         <details key={format!("{} {}", lesson.name, session.step)}>
             <summary>{ words.lesson.demo }</summary>
             <figure><Demo {words} {lesson} {script} /><figcaption>{ caption }</figcaption></figure>
         </details>
-    }
-}
-
-/// The box for operators.
-fn real_life(words: Words, it: &RealLife, on: &Callback<Msg>) -> Html {
-    let text = &words.lesson;
-    let part = |name: &'static str, pieces: &Paragraph| {
-        html! { <><dt>{ name }</dt><dd>{ paragraph(words, pieces, on) }</dd></> }
-    };
-    html! {
-        <section class="card-in real-life" aria-label={text.real_life}>
-            <h3>{ text.real_life }</h3>
-            <dl>
-                { part(text.symptom, &it.symptom) }
-                { part(text.first_command, &it.command) }
-                { part(text.fix, &it.fix) }
-            </dl>
-            <a href={it.link.clone()} target="_blank" rel="noopener noreferrer">{ text.read_on }</a>
-        </section>
-    }
-}
-
-/// The minutes that are left, the lesson's release, and its version on paper.
-fn small_print(words: Words, session: &LessonSession) -> Html {
-    let (text, all) = (&words.lesson, session.lesson.steps.len());
-    let left = (session.lesson.minutes * (all - session.step) as u64).div_ceil(all as u64);
-    html! {
-        <p class="small-print">
-            { text.left(left) }
-            { " · " }<span translate="no">{ "etcd " }{ session.lesson.cluster.release.version }</span>{ " · " }
-            if dom::has_handouts() && session.is_ours {
-                <a href={paper_address(words, &session.lesson.name)} target="_blank" rel="noopener">{ text.on_paper }</a>
-            } else {
-                <button class="link" onclick={|_| _ = dom::window().print()}>{ text.on_paper }</button>
-            }
-        </p>
     }
 }
 
@@ -413,42 +362,3 @@ fn reveal(selector: &str) {
 const RIGHT_ANSWER: &str = ".choice-row.true";
 /// What mustn't scroll away when the text gets less room.
 const KEPT_IN_SIGHT: &str = ".choice-row.true, .column:has(.own-action:not(.detour)) .goal";
-
-fn predict(words: Words, session: &LessonSession, predict: &Predict, on: &Callback<Msg>) -> Html {
-    let text = &words.lesson;
-    let choices = predict.choices.iter().enumerate().map(|(at, choice)| {
-        let bet = session.answers.bet == Some(at);
-        let came = session.answers.correct_choices.as_ref().map(|came| came.get(at) == Some(&true));
-        let class = classes!(
-            "choice-row",
-            bet.then_some("bet"),
-            match came {
-                None => None,
-                Some(true) => Some("true"),
-                Some(false) => Some("false"),
-            }
-        );
-        let onclick = send(on, Msg::Lesson(LessonMsg::Bet(at)));
-        // explain only the answers that came true and the one that the reader chose
-        let after = came.filter(|came| *came || bet).map(|_| paragraph(words, &choice.after, on));
-        html! {
-            <li {class} style={format!("--number: {}", at + 1)}>
-                <button aria-pressed={bet.to_string()} disabled={came.is_some() || session.phase() == Phase::ShowingResult} {onclick}>
-                    if came == Some(true) { <i>{ icon::tick() }</i> } else if bet && came.is_some() { <i>{ icon::cross() }</i> }
-                    { still(&choice.text) }
-                    if came == Some(true) { <small class="unseen">{ text.so }</small> }
-                    else if bet && came.is_some() { <small>{ text.bet }</small> }
-                </button>
-                { after }
-            </li>
-        }
-    });
-    let question = String::from_iter(predict.question.iter().map(Piece::text));
-    html! {
-        // the programs are called A and B
-        <section class={classes!("card-in", "predict", session.shows("programs").then_some("numbered"))} aria-label={text.predict}>
-            <h3 class={title_class(&question)}>{ still(&predict.question) }</h3>
-            <ul>{ for choices }</ul>
-        </section>
-    }
-}

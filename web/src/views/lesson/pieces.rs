@@ -1,22 +1,13 @@
-//! The pieces of a lesson's text. Some can be clicked, and some light up their meaning on the stage.
+//! The pieces that an article, a slide and *Learn* have in common.
 
-use super::light;
+use super::prose::Prose;
 use crate::{
     browser::language,
     ui::{icon, prose::code, send},
 };
-use engine::{
-    etcd::etcdctl::parse::value::node,
-    lab::{
-        lesson::{Advice, Lesson, Piece},
-        script::syntax::parse::parse_for_any,
-    },
-};
+use engine::lab::lesson::{Advice, Lesson, Paragraph, Piece, RealLife};
 use model::{
-    state::{
-        lab::{Selection, terminal::scrollback::FIRST},
-        msg::{LessonMsg, Msg},
-    },
+    state::msg::{LessonMsg, Msg},
     text::Words,
 };
 use std::rc::Rc;
@@ -33,55 +24,6 @@ pub fn still(pieces: &[Piece]) -> Html {
     html! { <span>{ for pieces }</span> }
 }
 
-pub fn paragraph(words: Words, pieces: &[Piece], on: &Callback<Msg>) -> Html {
-    html! { <p>{ for pieces.iter().map(|piece| self::piece(words, piece, on)) }</p> }
-}
-
-/// A piece of text. Terms light up on the stage, and commands can be run.
-fn piece(words: Words, piece: &Piece, on: &Callback<Msg>) -> Html {
-    match piece {
-        Piece::Plain(text) => text.clone().into(),
-        Piece::Strong(text) => html! { <strong>{ text.clone() }</strong> },
-        Piece::Code(text) => match parse_for_any(text) {
-            Ok(Some(_)) => {
-                let (title, msg) = (words.lesson.run, Msg::RunLine(FIRST, text.clone()));
-                html! {
-                    <a class="command" href="#" {title} onclick={inline(on, msg)}>{ code(text) }</a>
-                }
-            }
-            _ => code(text),
-        },
-        Piece::Term { text, of } => term(text, of, on),
-    }
-}
-
-/// A term. If the stage or a panel shows its meaning, it lights up there. A click opens the member or the glossary entry.
-fn term(text: &str, of: &str, on: &Callback<Msg>) -> Html {
-    let lit = of.to_string();
-    let onmouseenter = Callback::from(move |_: MouseEvent| light::on(&lit));
-    let lit = of.to_string();
-    let onfocus = Callback::from(move |_: FocusEvent| light::on(&lit));
-    let (onmouseleave, onblur) = (|_: MouseEvent| light::off(), |_: FocusEvent| light::off());
-    let (msg, class) = match node(of) {
-        Ok(member) => (Msg::Select(Selection::Member(member)), "member-term"),
-        Err(_) => (Msg::Lesson(LessonMsg::Term(Some(of.into()))), "word-term"),
-    };
-    // a term that is written like its key is the same in every language
-    let translate = (text == of).then_some("no");
-    html! {
-        <a class={classes!("term", class)} href="#" {translate} onclick={inline(on, msg)}
-            {onmouseenter} {onmouseleave} {onfocus} {onblur}>{ text.to_string() }</a>
-    }
-}
-
-/// Handles clicks within a sentence. They're links without a target, because a button would break the line.
-fn inline(on: &Callback<Msg>, msg: Msg) -> Callback<MouseEvent> {
-    on.reform(move |event: MouseEvent| {
-        event.prevent_default();
-        msg.clone()
-    })
-}
-
 /// Explains a term below the text in which it occurs.
 pub fn meaning(words: Words, lesson: &Rc<Lesson>, at: usize, on: &Callback<Msg>) -> Html {
     let (text, step) = (&words.lesson, &lesson.steps[at]);
@@ -89,7 +31,7 @@ pub fn meaning(words: Words, lesson: &Rc<Lesson>, at: usize, on: &Callback<Msg>)
         <aside class="meaning" role="status">
             { icon::button(text.close_term, icon::cross(), send(on, Msg::Lesson(LessonMsg::Term(None)))) }
             <h3>{ step.title.clone() }</h3>
-            { for step.text.iter().map(|pieces| paragraph(words, pieces, on)) }
+            { Prose::new(words, on).paragraphs(&step.text) }
             <button class="quiet" onclick={open(lesson, at, on)}>{ text.show_term }</button>
         </aside>
     }
@@ -114,4 +56,30 @@ pub fn open(lesson: &Rc<Lesson>, step: usize, on: &Callback<Msg>) -> Callback<Mo
 /// Returns the address of a page without scripts, which is in the same folder as this page.
 pub fn paper_address(words: Words, name: &str) -> String {
     format!("lessons/{}/{name}.html", language::short(words.code()))
+}
+
+/// The box for operators.
+pub(super) fn real_life(prose: &Prose, it: &RealLife) -> Html {
+    let text = &prose.words.lesson;
+    let part = |name: &'static str, pieces: &Paragraph| {
+        html! { <><dt>{ name }</dt><dd>{ prose.paragraph(pieces) }</dd></> }
+    };
+    html! {
+        <section class="card-in real-life">
+            <h3>{ text.real_life }</h3>
+            <dl>
+                { part(text.symptom, &it.symptom) }
+                { part(text.first_command, &it.command) }
+                { part(text.fix, &it.fix) }
+            </dl>
+            <a href={it.link.clone()} target="_blank" rel="noopener noreferrer">{ text.read_on }</a>
+        </section>
+    }
+}
+
+/// On a slide, a longer caption gets smaller type.
+const LONG_TITLE_BYTES: usize = 84;
+
+pub(super) fn title_class(title: &str) -> Option<&'static str> {
+    (title.len() > LONG_TITLE_BYTES).then_some("long")
 }

@@ -17,7 +17,11 @@ pub fn quotes(words: Words, state: &State) -> Option<Html> {
     } else {
         Vec::new()
     };
-    let cards = all.iter().map(|quote| {
+    Some(cards(words, &all))
+}
+
+pub(super) fn cards(words: Words, quotes: &[Quote]) -> Html {
+    let cards = quotes.iter().map(|quote| {
         html! {
             <p class={quote.is_error.then_some("error")}>
                 <small translate="no">{ in_order(&source(words, quote)) }</small>
@@ -25,7 +29,7 @@ pub fn quotes(words: Words, state: &State) -> Option<Html> {
             </p>
         }
     });
-    Some(html! { <div class="quotes">{ for cards }</div> })
+    html! { <div class="quotes">{ for cards }</div> }
 }
 
 pub fn find(session: &LessonSession, timeline: &Timeline) -> Vec<Quote> {

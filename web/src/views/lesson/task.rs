@@ -1,6 +1,6 @@
 //! The card of a task: its parts with their ticks, its help, and the win.
 
-use super::pieces::{paragraph, still};
+use super::prose::Prose;
 use crate::ui::{icon, send};
 use engine::{
     base::MachineId,
@@ -20,7 +20,7 @@ use model::{
 use yew::prelude::*;
 
 /// What the card shows besides the reader's answers.
-#[derive(Clone, PartialEq)]
+#[derive(Clone, Default, PartialEq)]
 pub(super) struct TaskStatus {
     /// One for each part of the goal.
     ticks: Vec<bool>,
@@ -49,15 +49,18 @@ impl TaskStatus {
     }
 }
 
+/// In an article, the card has the `prompt` too.
 pub(super) fn card(
-    words: Words,
     session: &LessonSession,
     goal: &Goal,
     moral: &[Paragraph],
     status: &TaskStatus,
+    prose: &Prose,
+    prompt: Html,
     on: &Callback<Msg>,
 ) -> Html {
-    let (text, answers) = (&words.lesson, &session.answers);
+    let (words, answers) = (prose.words, &session.answers);
+    let (text, heading) = (&words.lesson, prose.line(&goal.text));
     let marks = goal.marks.iter().enumerate().map(|(at, (_, pieces))| {
         let is_reached = status.ticks.get(at) == Some(&true);
         let is_lost = status.setback.as_ref().is_some_and(|setback| setback.part == at);
@@ -70,7 +73,7 @@ pub(super) fn card(
                 } else {
                     <i aria-hidden="true"></i>
                 }
-                { still(pieces) }
+                <span>{ prose.line(pieces) }</span>
             </li>
         }
     });
@@ -80,9 +83,10 @@ pub(super) fn card(
     let is_done = session.phase() == Phase::Solved && !(answers.is_solved && status.is_replaying);
 
     html! {
-        <section class={classes!("card-in", "goal", is_done.then_some("done"))} aria-label={text.goal}>
-            <h3>{ still(&goal.text) }</h3>
+        <section class={classes!("card-in", "goal", is_done.then_some("done"))} role="group" aria-label={text.goal}>
+            <h3>{ heading }</h3>
             <ul>{ for marks }</ul>
+            { prompt }
             if let Some(it) = &status.setback { { setback(words, it) } }
             <p role="status" class={status.moves.map(|_| "unseen")}>{ text.done(reached, goal.marks.len()) }</p>
             if let Some(moves) = status.moves { { win(words, moves, session.par(), status.best) } }
@@ -91,13 +95,13 @@ pub(super) fn card(
             if let Some(leader) = status.held_leader { <p class="waits" role="status">{ text.held(leader) }</p> }
             if session.earlier_task.is_some() { <p class="waits">{ text.earlier_task }</p> }
             if session.phase() == Phase::Solved {
-                { for moral.iter().map(|pieces| paragraph(words, pieces, on)) }
+                if is_done { { prose.paragraphs(moral) } }
                 <button onclick={emit(LessonMsg::Replay)}>{ if status.is_replaying { text.skip } else { text.replay } }</button>
                 <button title={text.answer_hint} onclick={send(on, Msg::Share)}>{ text.answer }</button>
             } else {
                 // a copy for an exam has neither hint nor solution
                 if answers.hint {
-                    <div class="hint">{ paragraph(words, &goal.hint, on) }</div>
+                    <div class="hint">{ prose.paragraph(&goal.hint) }</div>
                 } else if !goal.hint.is_empty() {
                     <button class="quiet" onclick={emit(LessonMsg::Hint)}>{ text.hint }</button>
                 }
@@ -105,6 +109,18 @@ pub(super) fn card(
                     <button class="quiet" onclick={emit(LessonMsg::Solve)}>{ text.solution }</button>
                 }
             }
+        </section>
+    }
+}
+
+pub(super) fn on_paper(goal: &Goal, prose: &Prose) -> Html {
+    let marks = goal.marks.iter().map(|(_, pieces)| {
+        html! { <li><i aria-hidden="true"></i><span>{ prose.line(pieces) }</span></li> }
+    });
+    html! {
+        <section class="card-in goal">
+            <h3>{ prose.words.print.task }{ ": " }{ prose.line(&goal.text) }</h3>
+            <ul>{ for marks }</ul>
         </section>
     }
 }

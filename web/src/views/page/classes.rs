@@ -12,6 +12,11 @@ use yew::prelude::*;
 
 pub(super) fn of_page(view: &View) -> Classes {
     let View { ui, mode, .. } = view;
+    // the figures differ, so none of them can arrange the page
+    if mode.is_article {
+        return classes!("page", if ui.learn.is_some() { "learning" } else { "reading" });
+    }
+
     let level = match ui.level {
         Level::Cluster => "at-cluster",
         Level::Rows | Level::Terms => "off-cluster at-rows",

@@ -16,11 +16,10 @@ use model::{
         },
     },
     state::{
-        State,
         lab::{
             clock::wait::leader,
             composer::{Composer, Condition, Verb, unused_lease},
-            survey::{foremost, needs_login},
+            survey::needs_login,
         },
         msg::{GestureMsg, Msg},
     },
@@ -71,7 +70,7 @@ pub(super) fn composer(view: &View, on: &Callback<Msg>) -> Html {
 
     let props = ChoicesProps {
         words,
-        has_all_verbs: is_complete,
+        usual_verbs: state.offered_verbs(),
         has_options: is_complete || view.ui.shows_options,
         chosen: Composer {
             verb: Some(state.verb()),
@@ -79,7 +78,7 @@ pub(super) fn composer(view: &View, on: &Callback<Msg>) -> Html {
             ..composer.clone()
         },
         keys: composer.keys(timeline),
-        asked: asked(state),
+        asked: state.wanted_writes(),
         new_key: composer.new_key(timeline),
         members: members.map(|it| it.id).collect(),
         endpoint: state.endpoint(),
@@ -90,21 +89,10 @@ pub(super) fn composer(view: &View, on: &Callback<Msg>) -> Html {
     html! { <Choices ..props /> }
 }
 
-/// Returns the keys and values that the open task still asks for.
-fn asked(state: &State) -> Vec<(Bytes, Bytes)> {
-    let wanted = state.wanted_writes().into_iter();
-    let open = wanted.map(|(key, value)| (Bytes::from(key), Bytes::from(value)));
-    let store = foremost(state.lab.timeline().world()).map(|server| server.store());
-    let stored =
-        |key: &Bytes| Some(store?.row(store?.key_index(key)?.modified())?.kv.value.clone());
-    // a value that only has to survive mustn't be written again
-    open.filter(|(key, value)| stored(key).as_ref() != Some(value)).collect()
-}
-
 #[derive(Properties, PartialEq)]
 struct ChoicesProps {
     words: Words,
-    has_all_verbs: bool,
+    usual_verbs: Vec<Verb>,
     has_options: bool,
     chosen: Composer,
     keys: Vec<Bytes>,
@@ -139,7 +127,7 @@ fn Choices(props: &ChoicesProps) -> Html {
 
 /// The usual verbs, and a list with the rare ones.
 fn verbs(props: &ChoicesProps) -> Html {
-    let ChoicesProps { words, has_all_verbs, has_options, chosen, asked, on, .. } = props;
+    let ChoicesProps { words, usual_verbs, has_options, chosen, asked, on, .. } = props;
     let text = &words.play;
     let is_chosen = |verb| chosen.verb == Some(verb);
     let choose = |verb| {
@@ -151,7 +139,7 @@ fn verbs(props: &ChoicesProps) -> Html {
         }))
     };
 
-    let rare: &[Verb] = if *has_all_verbs { &[] } else { &[Verb::Txn, Verb::Lease] };
+    let rare = Vec::from_iter(Verb::ALL.into_iter().filter(|verb| !usual_verbs.contains(verb)));
     let buttons = Verb::ALL.into_iter().filter(|verb| !rare.contains(verb)).map(|verb| {
         html! {
             <button aria-pressed={is_chosen(verb).to_string()} onclick={send(on, choose(verb))}>{ text.verb(verb) }</button>

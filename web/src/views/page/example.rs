@@ -5,7 +5,7 @@ use crate::{
     ui::{icon, send},
     views::{
         learn::example_name,
-        lesson::pieces::{meaning, paragraph},
+        lesson::{pieces::meaning, prose::Prose},
     },
 };
 use engine::lab::lesson::Step;
@@ -47,7 +47,7 @@ pub(super) fn own_words(View { words, state, .. }: &View, step: &Step, on: &Call
         <>
             <div class="own-words" aria-live="polite">
                 <h1>{ &step.title }</h1>
-                <div class="more">{ for step.text.iter().map(|pieces| paragraph(*words, pieces, on)) }</div>
+                <div class="more">{ Prose::new(*words, on).paragraphs(&step.text) }</div>
             </div>
             { state.library.term.as_ref().map(|(glossary, at)| meaning(*words, glossary, *at, on)) }
         </>

@@ -3,6 +3,7 @@
 use super::{
     more::{More, MoreProps},
     share::{Share, ShareProps},
+    view::View,
 };
 use crate::{
     browser::{dom, language},
@@ -11,6 +12,7 @@ use crate::{
         menu::{Group, Item, Menu},
         send, set, translatable,
     },
+    views::pictures::stage::shown_level,
 };
 use engine::{
     base::{MachineId, Release},
@@ -18,7 +20,7 @@ use engine::{
     sim::Action,
 };
 use model::{
-    present::{pictures::handles::sides, prepared::PreparedCommand, suggest::restarts},
+    present::{menus, pictures::handles::sides, prepared::PreparedCommand, suggest::restarts},
     state::{
         learn::LearnMsg,
         msg::{GestureMsg, LessonMsg, Msg},
@@ -49,41 +51,78 @@ pub struct HeaderProps {
     /// The runs that can be restored.
     pub runs: Vec<EarlierRun>,
     pub is_learning: bool,
+    /// Each figure has its own view and its own menus.
+    pub is_article: bool,
     pub level: Level,
     pub on: Callback<Msg>,
+}
+
+pub(super) fn props(view: &View, on: &Callback<Msg>) -> HeaderProps {
+    let frame = &view.frame;
+    let down = frame.members.iter().filter(|view| view.is_down() && !frame.is_without_power());
+    HeaderProps {
+        words: view.words,
+        size: frame.ids(false).len() + frame.ids(true).len(),
+        additions: menus::additions(frame),
+        faults: menus::faults(frame),
+        down: down.map(|member| member.id).collect(),
+        is_story: view.mode.plot.is_some() && view.mode.handles.is_some(),
+        share: ShareProps::new(view, on),
+        more: MoreProps::new(view, on),
+        runs: view.runs.clone(),
+        is_learning: view.ui.learn.is_some(),
+        is_article: view.mode.is_article,
+        level: shown_level(view.state),
+        on: on.clone(),
+    }
 }
 
 #[component]
 pub fn Header(props: &HeaderProps) -> Html {
     let HeaderProps { words, on, .. } = props;
     let page = &words.page;
+    let has_stage = !props.is_learning && !props.is_article;
     // a phone has one line, and shows the menus in a second one if you ask for them
     let shows_menus = use_state(|| false);
     let toggle_menus = set(&shows_menus, !*shows_menus);
     translatable(html! {
-            <header class={classes!("top", shows_menus.then_some("unfolded"))}>
-                            if !props.is_learning { <a class="skip" href="#terminal" onclick={on.reform(to_prompt)}>{ page.skip }</a> }
-                <div class="brand" translate="no">{ icon::logo() }<b>{ page.name }</b></div>
-                <button class="pill to-learn" aria-current={props.is_learning.then_some("page")}
-                    onclick={send(on, Msg::Learn(LearnMsg::Show(LearnPage::Topics)))}
-                    onpointerenter={send(on, Msg::Lesson(LessonMsg::Load))}>{ words.learn.name }</button>
-                if props.is_learning {
-                    <button class="pill to-play" onclick={send(on, Msg::Learn(LearnMsg::Play))}>{ words.learn.play }</button>
-                } else {
-                    <button class="pill unfold" aria-label={page.menus} title={page.menus} aria-expanded={shows_menus.to_string()}
-                        onclick={toggle_menus}>{ icon::menu() }</button>
-                    <div class="menus">
-                        <Menu name="cluster" label={page.cluster} groups={sizes(props)} />
-                        <Menu name="faults" label={page.faults} groups={vec![Group::new(faults(props))]} />
-                        <Menu name="tools" label={page.tools} groups={tools(props)} />
-                    </div>
-                    { views(props) }
-                    <Share ..props.share.clone() />
-                }
-    { languages(*words, on) }
-                <More ..props.more.clone() />
-            </header>
-        })
+        <header class={classes!("top", shows_menus.then_some("unfolded"))}>
+            if has_stage { <a class="skip" href="#terminal" onclick={on.reform(to_prompt)}>{ page.skip }</a> }
+            <div class="brand" translate="no">{ icon::logo() }<b>{ page.name }</b></div>
+            <button class="pill to-learn" aria-current={props.is_learning.then_some("page")}
+                onclick={send(on, Msg::Learn(LearnMsg::Show(LearnPage::Topics)))}
+                onpointerenter={send(on, Msg::Lesson(LessonMsg::Load))}>{ words.learn.name }</button>
+            if has_stage {
+                <button class="pill unfold" aria-label={page.menus} title={page.menus} aria-expanded={shows_menus.to_string()}
+                    onclick={toggle_menus}>{ icon::menu() }</button>
+                <div class="menus">
+                    <Menu name="cluster" label={page.cluster} groups={sizes(props)} />
+                    { faults_and_tools(props) }
+                </div>
+                { views(props) }
+            } else {
+                <button class="pill to-play" onclick={send(on, Msg::Learn(LearnMsg::Play))}>{ words.learn.play }</button>
+            }
+            if !props.is_learning { <Share ..props.share.clone() /> }
+            { languages(*words, on) }
+            <More ..props.more.clone() />
+        </header>
+    })
+}
+
+/// The menus of a figure in which the reader is asked to act.
+pub(super) fn figure_menus(view: &View, on: &Callback<Msg>) -> Html {
+    faults_and_tools(&props(view, on))
+}
+
+fn faults_and_tools(props: &HeaderProps) -> Html {
+    let page = &props.words.page;
+    html! {
+        <>
+            <Menu name="faults" label={page.faults} groups={vec![Group::new(faults(props))]} />
+            <Menu name="tools" label={page.tools} groups={tools(props)} />
+        </>
+    }
 }
 
 /// The button for the other language, labelled in that language.

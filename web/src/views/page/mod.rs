@@ -6,11 +6,13 @@ mod composer;
 mod dialogs;
 mod disks;
 mod example;
+mod figure;
 pub mod header;
 mod more;
 mod next;
 mod notices;
 mod operands;
+mod picture;
 mod pointed;
 mod rehearsal;
 mod rules;
@@ -21,25 +23,23 @@ pub(crate) mod slots;
 mod twin;
 pub mod view;
 
+pub use figure::figure;
+
 use crate::{
     browser::embed,
     ui::splitter::Splitter,
     views::{
         export,
         learn::Learn,
-        lesson,
-        page::{header::Header, more::MoreProps, share::ShareProps, slots::LevelParts, view::View},
-        pictures::menus,
+        lesson::{self, article::Figures},
+        page::{header::Header, slots::LevelParts, view::View},
         timeline::{self, Transport},
         tools::versions::ladder,
     },
 };
 use model::{
-    present::{
-        menus::{additions, faults},
-        pictures::parts::Omitted,
-    },
-    state::{lab::Selection, msg::Msg, story::cursor::StoryCursor, ui::level::Level},
+    present::pictures::parts::Omitted,
+    state::{msg::Msg, story::cursor::StoryCursor, ui::level::Level},
 };
 use yew::prelude::*;
 
@@ -66,33 +66,61 @@ pub fn draw(
 ) -> Html {
     let words = view.words;
     let column = column::column(view, parts.card, &level, on);
+    let main = html! {
+        // it stays in the page behind *Learn*, because its size is being watched
+        <main key="stage">
+            if view.ui.learn.is_none() {
+                <div class="above-stage">{ run_notices(view, on) }{ rules::line(view, on) }</div>
+            }
+            { column }
+            { stage(view, places, level.stage, on) }
+            <div class="under-stage">
+                { lesson::time_axis(words, view.state).unwrap_or_default() }
+                { lesson::quotes(words, view.state).unwrap_or_default() }
+                if let Some(branches) = &view.branches { { timeline::tree(words, branches, on) } }
+            </div>
+            <div class="panes">
+                <Splitter label={words.page.pane_height} of=".panes" property="--panes-height"
+                    least={PANES_MIN_PX} most={PANES_MAX_PX} />
+                { parts.terminal }
+            </div>
+            { transport(view, on) }
+        </main>
+    };
+    frame(view, main, on)
+}
+
+/// The page with a lesson as an article.
+pub fn draw_article(view: &View, figures: Figures, on: &Callback<Msg>) -> Html {
+    let View { words, state, .. } = *view;
+    if view.ui.learn.is_some() {
+        return frame(view, Html::default(), on);
+    }
+    let term = state.library.term.as_ref();
+    let main = html! {
+        <main key="article">
+            <div class="above-stage">{ run_notices(view, on) }</div>
+            { lesson::article::article(words, state, figures, on) }
+            { term.map(|(glossary, at)| lesson::pieces::meaning(words, glossary, *at, on)).unwrap_or_default() }
+        </main>
+    };
+    frame(view, main, on)
+}
+
+fn frame(view: &View, main: Html, on: &Callback<Msg>) -> Html {
+    let words = view.words;
+    // a figure's caption tells its own steps
+    let spoken = if view.mode.is_article { None } else { view.spoken };
     html! {
         <div class={classes::of_page(view)}>
-            { header(view, on) }
+            <Header ..header::props(view, on) />
             if let Some(page) = view.ui.learn {
                 <Learn {words} {page} library={view.state.library.clone()} notices={page_notices(view, on)} {on} />
             }
-            // it stays in the page behind *Learn*, because its size is being watched
-            <main>
-                if view.ui.learn.is_none() { { notices(view, on) } }
-                { column }
-                { stage(view, places, level.stage, on) }
-                <div class="under-stage">
-                    { lesson::time_axis(words, view.state).unwrap_or_default() }
-                    { lesson::quotes(words, view.state).unwrap_or_default() }
-                    if let Some(branches) = &view.branches { { timeline::tree(words, branches, on) } }
-                </div>
-                <div class="panes">
-                    <Splitter label={words.page.pane_height} of=".panes" property="--panes-height"
-                        least={PANES_MIN_PX} most={PANES_MAX_PX} />
-                    { parts.terminal }
-                </div>
-                { transport(view, on) }
-            </main>
+            <>{ main }</>
             if view.ui.dialog.is_some() { { dialogs::dialog(view, on) } }
-            <p class="unseen" role="status" aria-live="polite"
-                translate={view.spoken.and_then(timeline::step_translate)}>
-                { view.spoken.map(|step| words.step_headline(step)) }
+            <p class="unseen" role="status" aria-live="polite" translate={spoken.and_then(timeline::step_translate)}>
+                { spoken.map(|step| words.step_headline(step)) }
             </p>
         </div>
     }
@@ -111,47 +139,33 @@ fn page_notices(view: &View, on: &Callback<Msg>) -> Html {
     }
 }
 
-fn notices(view: &View, on: &Callback<Msg>) -> Html {
+fn run_notices(view: &View, on: &Callback<Msg>) -> Html {
     html! {
-        <div class="above-stage">
-            <div class="notices" aria-live="polite">
-                { page_notices(view, on) }
-                if let Some(percent) = view.ui.export_percent { { export::progress(view.words, percent, on) } }
-                if let Some(run) = view.offered { { notices::before(view, run, on) } }
-                if let Some(live) = &view.live { { notices::live(view, live.as_deref(), on) } } else { { notices::recorded(view, on) } }
-                if view.state.is_arriving() && view.state.library.is_loading() {
-                    <p class="loading-lessons">{ view.words.lesson.loading }</p>
-                }
-                if view.full { { notices::full(view, on) } }
-            </div>
-            { rules::line(view, on) }
+        <div class="notices" aria-live="polite">
+            { page_notices(view, on) }
+            if let Some(percent) = view.ui.export_percent { { export::progress(view.words, percent, on) } }
+            if let Some(run) = view.offered { { notices::before(view, run, on) } }
+            if let Some(live) = &view.live { { notices::live(view, live.as_deref(), on) } } else { { notices::recorded(view, on) } }
+            if view.state.is_arriving() && view.state.library.is_loading() {
+                <p class="loading-lessons">{ view.words.lesson.loading }</p>
+            }
+            if view.full { { notices::full(view, on) } }
         </div>
     }
 }
 
 /// The picture. The ring's frame stays in the page at every level, because its size is being watched.
 fn stage(view: &View, places: &Places, picture: Html, on: &Callback<Msg>) -> Html {
-    let words = view.words;
     let is_ring = view.ui.level == Level::Cluster;
-    let ring = if is_ring { picture.clone() } else { Html::default() };
-    let deselect = on.filter_reform(|event: MouseEvent| {
-        (!event.default_prevented()).then_some(Msg::Select(Selection::Nothing))
-    });
+    let (ring, other) =
+        if is_ring { (picture, Html::default()) } else { (Html::default(), picture) };
     html! {
         <div class="middle" ref={places.stage.clone()}>
-            <section class="stage" aria-label={words.stage.title}>
-                <div class="canvas" ref={places.canvas.clone()} onclick={move |event| _ = deselect.emit(event)}>{ ring }</div>
-                if is_ring { { menus::actions::bar(words, &view.frame, view.selection, on) } }
-            </section>
-            if is_ring {
-                if let Some(twin) = &view.twin { { twin::beside(words, twin, view.state, on) } }
-                if let Some(versions) = &view.rehearsal { { ladder(words, versions, on) } }
-            } else {
-                { picture }
-            }
+            { picture::ring(view, places.canvas.clone(), ring, on) }
+            if let Some(versions) = view.rehearsal.as_ref().filter(|_| is_ring) { { ladder(view.words, versions, on) } }
+            { other }
             if view.state.is_editing() && !matches!(view.ui.level, Level::Tool(_)) { { lesson::slide_frame(view.state) } }
-            if let Some(it) = view.ui.pointed { { pointed::card(view, it, on) } }
-            if let Some(menu) = menus::member::menu(words, view.state, &view.frame, on) { { menu } }
+            { picture::overlays(view, on) }
         </div>
     }
 }
@@ -167,19 +181,5 @@ fn transport(view: &View, on: &Callback<Msg>) -> Html {
             can_undo={view.can_undo()} ticks={timeline::ticks(landmarks, frame.head, ui.width)}
             shows_terminal={ui.shows_terminal()} width={ui.width} breakpoints={view.breakpoints.clone()}
             way_out={state.is_embedded.then(embed::way_out)} {on} />
-    }
-}
-
-fn header(view: &View, on: &Callback<Msg>) -> Html {
-    let frame = &view.frame;
-    let down = frame.members.iter().filter(|view| view.is_down() && !frame.is_without_power());
-    let size = frame.ids(false).len() + frame.ids(true).len();
-    let is_story = view.mode.plot.is_some() && view.mode.handles.is_some();
-    html! {
-        <Header words={view.words} {size} runs={view.runs.clone()}
-            additions={additions(frame)} faults={faults(frame)} {is_story}
-            down={down.map(|m| m.id).collect::<Vec<_>>()}
-            more={MoreProps::new(view, on)} level={crate::views::pictures::stage::shown_level(view.state)}
-            share={ShareProps::new(view, on)} is_learning={view.ui.learn.is_some()} {on} />
     }
 }

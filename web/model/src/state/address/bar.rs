@@ -45,6 +45,17 @@ impl AddressBar {
 impl State {
     /// Returns where the visitor is.
     pub fn place(&self) -> Place {
+        let place = self.place_on_stage();
+        match (self.section_elsewhere(), &place.venue) {
+            (Some(step), Venue::Lesson { name, .. }) => {
+                Place { venue: Venue::Lesson { name: name.clone(), step }, sight: None, ..place }
+            }
+            _ => place,
+        }
+    }
+
+    /// Returns the same, except that in an article it's the figure in use, wherever the reader has scrolled.
+    pub(super) fn place_on_stage(&self) -> Place {
         let venue = match self.guide.below_story() {
             Guide::Visitor | Guide::Story(_) => Venue::FreePlay,
             Guide::Lesson { session, .. } if let Some(step) = session.challenge => {
@@ -152,7 +163,7 @@ impl State {
             let venue = if self.is_editing() {
                 Venue::Lesson { name: OWN.into(), step: 0 }
             } else {
-                self.place().venue
+                self.place_on_stage().venue
             };
             let link = format!(
                 "{venue}{}{}",
@@ -163,7 +174,7 @@ impl State {
         }
         let mut link = link::of_run(self.lab.timeline())?;
         if let Some(session) = self.guide.lesson() {
-            let Place { venue, sight, .. } = self.place();
+            let Place { venue, sight, .. } = self.place_on_stage();
             link += &format!("{venue}.{}", session.answers.since);
             if let Some(moment) = session.answers.reached_at {
                 link += &format!(".{moment}");
@@ -188,7 +199,7 @@ impl State {
     /// Returns the shortest link for a room full of phones: to the open step, or else to this run. It
     /// has none of the speaker's notes.
     pub fn shortest_link(&self) -> Option<String> {
-        let venue = self.place().venue;
+        let venue = self.place_on_stage().venue;
         if let Some(deck) = self.guide.deck() {
             let text = address::own_lesson_parts(&deck.without_notes().to_lesson());
             let link = format!("{venue}{text}{}", self.bar.language_part(self.language));

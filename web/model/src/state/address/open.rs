@@ -344,7 +344,10 @@ impl State {
                 self.earlier_runs().first().filter(|_| last.offers_run).map(|run| run.id);
         }
         // from another site, the browser may have come back to an earlier entry
-        if place.to_string() != last.place {
+        let has_lost_step = last.step.is_none() && matches!(place.venue, Venue::Lesson { .. });
+        if place.to_string() != last.place
+            || has_lost_step && last.in_story.is_none() && last.story_detour.is_none()
+        {
             return self.enter(place);
         }
         self.go_to_venue(&place.venue, last.step);
@@ -408,7 +411,11 @@ impl State {
 
     fn go_to_venue(&mut self, venue: &Venue, before_reload: Option<Work>) {
         match venue {
-            _ if self.place().venue == *venue => {}
+            _ if self.place_on_stage().venue == *venue => {
+                if let Some(session) = self.guide.session().filter(|it| it.is_section()) {
+                    self.article.jump_to(session);
+                }
+            }
             Venue::FreePlay => self.go_home(),
             Venue::Rehearsal(setup) => self.open_rehearsal(*setup),
             Venue::Lesson { name, step } => match self.find_step(name, *step) {

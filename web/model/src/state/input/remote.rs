@@ -18,6 +18,10 @@ use crate::state::{
 impl State {
     /// Returns what a key of the remote does now. With `None`, a frame passes the key on to the slides around it.
     pub fn remote(&self, is_forward: bool) -> Option<Msg> {
+        // there, the keys scroll
+        if self.is_article() {
+            return None;
+        }
         // a teacher returns from a “what if” in an example too
         let has_way_back = !self.guide.is_example() || self.ui.presenting;
         if self.guide.detour().is_some() && has_way_back && !self.is_embedded {

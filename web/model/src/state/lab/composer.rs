@@ -72,6 +72,21 @@ pub enum Verb {
 impl Verb {
     pub const ALL: [Verb; 7] =
         [Verb::Put, Verb::Get, Verb::Delete, Verb::Txn, Verb::Watch, Verb::Lease, Verb::Compact];
+
+    /// Returns the verb that composes such a request, if there is one.
+    #[expect(clippy::wildcard_enum_match_arm, reason = "any other request has to be typed")]
+    pub fn of_request(request: &Request) -> Option<Verb> {
+        match request {
+            Request::Put(_) => Some(Verb::Put),
+            Request::Range(_) => Some(Verb::Get),
+            Request::DeleteRange(_) => Some(Verb::Delete),
+            Request::Txn(_) => Some(Verb::Txn),
+            Request::Watch(_) => Some(Verb::Watch),
+            Request::LeaseGrant(_) | Request::LeaseRevoke(_) => Some(Verb::Lease),
+            Request::Compact(_) => Some(Verb::Compact),
+            _ => None,
+        }
+    }
 }
 
 impl Composer {

@@ -21,6 +21,7 @@ impl State {
     /// Plays the open step, unless it waits for its button.
     pub(crate) fn play_clip(&mut self) {
         match self.guide.clip() {
+            _ if self.is_article() => self.hold_figure(),
             Some(clip)
                 if self.guide.session().is_some_and(|it| it.phase() == Phase::BeforeTrouble) =>
             {
@@ -82,6 +83,7 @@ impl State {
         (self.autoplay.loops || goes_on)
             && !self.autoplay.is_paused
             && !self.is_editing()
+            && !self.is_article()
             && self.guide.session().is_some_and(|session| !session.is_undecided())
             && self
                 .guide

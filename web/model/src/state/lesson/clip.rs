@@ -6,6 +6,7 @@ use crate::state::{
     ui::Sight,
 };
 use engine::{base::Time, lab::lesson::notes::Playback, sim::MomentId};
+use std::ops::RangeInclusive;
 
 /// A clip begins this long before its first step, and the one before it ends there. The message
 /// that leads to the step is then still to be seen.
@@ -20,11 +21,15 @@ pub struct Clip {
 }
 
 impl Clip {
-    /// Returns the clip of a scene that `began` at a moment, and ends at the playhead.
-    pub(super) fn new(lab: &Lab, began: MomentId, playback: Playback, sight: Sight) -> Clip {
-        let timeline = lab.timeline();
-        let moments = timeline.moments();
-        let end = (timeline.cursor(), timeline.now());
+    /// Returns the clip of a scene that `began` at a moment, and has this end.
+    pub(super) fn new(
+        lab: &Lab,
+        began: MomentId,
+        end: (MomentId, Time),
+        playback: Playback,
+        sight: Sight,
+    ) -> Clip {
+        let moments = lab.timeline().moments();
         let zoom = Zoom::new(sight.level, sight.member);
         let mut start = (began, moments[began as usize].at);
 
@@ -45,11 +50,18 @@ impl Clip {
         if !(self.start..self.end).contains(&position(lab)) {
             self.rewind(lab);
         }
+        lab.play_excerpt(self.excerpt(lab));
+    }
 
+    pub(super) fn span(self) -> RangeInclusive<(MomentId, Time)> {
+        self.start..=self.end
+    }
+
+    pub(super) fn excerpt(self, lab: &Lab) -> Excerpt {
         let steps = lab.steps().told_after(self.start.0, self.zoom);
         let cues = steps.take_while(|step| step.moment <= self.end.0).map(Cue::of).collect();
         let cues = fit_cues(cues, self.start.1, self.end.1);
-        lab.play_excerpt(Excerpt { cues, end: self.end.0, end_at: Some(self.end.1) });
+        Excerpt { cues, end: self.end.0, end_at: Some(self.end.1) }
     }
 
     pub fn rewind(self, lab: &mut Lab) {

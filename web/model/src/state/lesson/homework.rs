@@ -135,6 +135,11 @@ impl State {
     /// Keeps the work on the open step before its run leaves the stage: with the step, or else among
     /// the earlier runs.
     pub(crate) fn leave_work(&mut self) {
+        self.keep_work();
+        self.leave_figure();
+    }
+
+    fn keep_work(&mut self) {
         if self.guide.is_example() {
             if self.lab.is_worth_keeping() {
                 self.runs.put_aside(vec![(self.lab.timeline().clone(), self.lab.keeping)]);

@@ -1,8 +1,10 @@
 //! A reader's way through the lessons, from step to step and with the work that they've left at each.
 
+pub mod article;
 pub(super) mod autoplay;
 pub mod bet;
 pub mod clip;
+pub mod figure;
 mod homework;
 pub mod session;
 mod shot;
@@ -12,7 +14,7 @@ use super::{
     State,
     address::{Address, OWN, StoryStep, TWO_MINUTES, lesson_file::LessonFile},
     guide::Guide,
-    lab::Owner,
+    lab::{Owner, composer::Verb, survey::foremost},
     learn::library,
     msg::LessonMsg,
     storage::{
@@ -23,7 +25,11 @@ use super::{
     story::{cursor::StoryCursor, stories::Plot},
     ui::{learn::LearnPage, notice::Noticed},
 };
-use engine::{base::Time, lab::lesson::course::CHALLENGES, sim::timeline::Timeline};
+use engine::{
+    base::{Bytes, Time},
+    lab::lesson::course::CHALLENGES,
+    sim::timeline::Timeline,
+};
 use homework::Removal;
 use session::{LessonSession, Phase};
 use std::rc::Rc;
@@ -39,21 +45,31 @@ impl State {
         self.guide.below_story().session()
     }
 
-    /// Returns true if the page scrolls through a whole lesson. A presentation and a frame show one step at a time.
-    pub fn is_article(&self) -> bool {
-        self.guide.session().is_some_and(LessonSession::is_section)
-            && !self.ui.presenting
-            && !self.is_embedded
-    }
-
     /// Returns true if a demo is open, even behind a story.
     pub fn has_demo(&self) -> bool {
         self.guide.below_story().deck().is_some()
     }
 
     /// Returns the keys and values that the open task still asks for.
-    pub fn wanted_writes(&self) -> Vec<(&str, &str)> {
-        self.guide.lesson().map(LessonSession::wanted_writes).unwrap_or_default()
+    pub fn wanted_writes(&self) -> Vec<(Bytes, Bytes)> {
+        let wanted = self.guide.lesson().into_iter().flat_map(LessonSession::wanted_writes);
+        let open = wanted.map(|(key, value)| (Bytes::from(key), Bytes::from(value)));
+        let store = foremost(self.lab.timeline().world()).map(|server| server.store());
+        let stored =
+            |key: &Bytes| Some(store?.row(store?.key_index(key)?.modified())?.kv.value.clone());
+        // a value that only has to survive mustn't be written again
+        open.filter(|(key, value)| stored(key).as_ref() != Some(value)).collect()
+    }
+
+    /// Returns the verbs that the composer has in sight. The others are in a list.
+    pub fn offered_verbs(&self) -> Vec<Verb> {
+        let needed = self.guide.lesson().map(LessonSession::needed_verbs);
+        match needed {
+            Some(needed) if self.is_article() && !needed.is_empty() => needed,
+            // a lesson may ask for any request
+            Some(_) => Verb::ALL.into(),
+            None => vec![Verb::Put, Verb::Get, Verb::Delete, Verb::Watch, Verb::Compact],
+        }
     }
 
     /// Returns true if a task's clock is stopped until the reader acts.
@@ -247,6 +263,9 @@ impl State {
             open.skip_replay(&mut self.lab);
         }
 
+        let is_figure = self.shows_as_section(&session);
+        let left = if is_figure { self.article.take_figure(&session) } else { None };
+        let before_reload = before_reload.or(left);
         let before = self.enter_step(session);
         let stored = self.stored_work();
         let Guide::Lesson { session, .. } = &mut self.guide else { return };
@@ -259,7 +278,7 @@ impl State {
             .filter(|work| !plays || work.answers.has_acted || work.answers.plan.is_some());
         let resumed = kept.find(|work| work.resume(session, lab));
         if resumed.is_none() {
-            if before.is_some_and(|before| before.hands_over_to(session)) {
+            if !is_figure && before.is_some_and(|before| before.hands_over_to(session)) {
                 session.answers.since = lab.timeline().cursor();
                 lab.play();
             } else {
@@ -280,23 +299,27 @@ impl State {
             self.play_clip();
         }
         let has_button = self.guide.session().is_some_and(|it| it.picture().button.is_some());
-        if let Some(work) = before_reload
-            .filter(|it| self.guide.is_example() || has_button || it.answers.has_played)
-            && let Some(clip) = self.guide.clip()
-        {
-            if let Guide::Lesson { session, .. } = &mut self.guide {
-                session.answers.has_played = work.answers.has_played;
-            }
-            let playhead = work.bookmark.playhead;
-            // the clock may have run past the end of the step's commands
-            if playhead.moment > self.lab.timeline().head() {
-                self.lab.record_until(Time(playhead.time_us));
-            }
-            self.lab.return_to(playhead);
-            self.autoplay.is_paused = !playhead.playing && self.guide.is_example();
-            if playhead.playing {
-                clip.play(&mut self.lab);
-            }
+        let keeps_playhead = is_figure || has_button || self.guide.is_example();
+        if let Some(work) = before_reload.filter(|it| keeps_playhead || it.answers.has_played) {
+            self.resume_clip(&work);
+        }
+    }
+
+    /// Goes to where the open step's commands had played to.
+    fn resume_clip(&mut self, work: &Work) {
+        let Guide::Lesson { session, .. } = &mut self.guide else { return };
+        let Some(clip) = session.open_clip() else { return };
+        session.answers.has_played = work.answers.has_played;
+
+        let playhead = work.bookmark.playhead;
+        // the clock may have run past the end of the step's commands
+        if playhead.moment > self.lab.timeline().head() {
+            self.lab.record_until(Time(playhead.time_us));
+        }
+        self.lab.return_to(playhead);
+        self.autoplay.is_paused = !playhead.playing && session.is_example();
+        if playhead.playing {
+            clip.play(&mut self.lab);
         }
     }
 
@@ -354,13 +377,10 @@ impl State {
         if next.is_ours && next.lesson.name == TWO_MINUTES {
             self.library.progress.note_introduction(&*self.device);
         }
-        if next.is_ours && next.is_in_course() && next.challenge.is_none() {
-            if next.step < next.end() {
-                progress::reach(&*self.device, &next.lesson.name, next.step);
-            } else {
-                progress::finish(&*self.device, &next.lesson.name);
-            }
-            self.library.progress = progress::Progress::load(&*self.device);
+        self.note_progress(&next);
+        if next.is_section() {
+            self.article.jump_to(&next);
+            self.article.take_figure(&next);
         }
         let Guide::Lesson { session, .. } = &mut self.guide else {
             let home = self.leave_home();
@@ -386,6 +406,7 @@ impl State {
         **session = LessonSession { looked_up_from, ..session.at(session.step) };
         session.set_up(&mut self.lab);
         session.show(&mut self.ui);
+        self.article.take_figure(session);
         self.library.term = None;
         if !self.ui.presenting {
             self.retire_work(&name, Removal::Abandoned);
@@ -401,9 +422,9 @@ impl State {
 
         let before = session.answers.clone();
         self.start_step_again();
-        if !before.has_played
-            && self.guide.session().is_some_and(|it| it.phase() == Phase::BeforeTrouble)
-        {
+        let waits_for_button = self.is_article()
+            || self.guide.session().is_some_and(|it| it.phase() == Phase::BeforeTrouble);
+        if waits_for_button && (!before.has_played || self.guide.clip().is_none()) {
             self.play_clip();
         }
         if let Some(choice) = before.bet {
@@ -452,6 +473,7 @@ impl State {
             }
         }
         self.visit.work.clear();
+        self.article.forget_figures();
         self.runs.withdraw_offers(|_| true);
         self.library.progress = Default::default();
     }

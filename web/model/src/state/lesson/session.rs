@@ -15,7 +15,7 @@ use crate::state::{
 use engine::{
     lab::{
         lesson::{
-            Lesson, Step,
+            Lesson, Paragraph, Step,
             judge::Judge,
             notes::{LessonKind, Notes},
             play,
@@ -239,6 +239,13 @@ impl LessonSession {
         }
     }
 
+    /// Returns the step's paragraphs above its figure, and those below it.
+    pub fn paragraphs(&self) -> (&[Paragraph], &[Paragraph]) {
+        let text = &self.step().text;
+        let above = self.notes.pictures[self.step][0].paragraphs_above;
+        text.split_at(above.map_or(text.len(), |count| count.min(text.len())))
+    }
+
     pub fn is_last(&self) -> bool {
         self.step + 1 == self.lesson.steps.len()
     }
@@ -327,7 +334,8 @@ impl LessonSession {
         if is_recorded && !is_task {
             lab.recall();
         }
-        self.clip = self.playback().map(|playback| Clip::new(lab, began, playback, self.sight()));
+        let end = (lab.timeline().cursor(), lab.timeline().now());
+        self.clip = self.playback().map(|it| Clip::new(lab, began, end, it, self.sight()));
         // a rule that an earlier scene broke isn't news
         lab.excused = began;
         self.answers.since = lab.timeline().cursor();

@@ -44,7 +44,7 @@ impl LessonSession {
     }
 
     /// A task's cluster is the reader's at once, and a story has its own way to play.
-    pub(super) fn playback(&self) -> Option<Playback> {
+    pub fn playback(&self) -> Option<Playback> {
         let step = self.step();
         if step.goal.is_some() || step.tells_story() {
             None
@@ -105,6 +105,21 @@ impl LessonSession {
 
     pub(super) fn view(&self) -> Option<&(String, Option<MachineId>)> {
         self.picture().view.as_ref().or(self.step().show.as_ref())
+    }
+
+    /// Returns what the first picture and the result's show, as far as the file says.
+    pub fn views(&self) -> [Sight; 2] {
+        let step = &self.lesson.steps[self.step];
+        let view = |after: usize| {
+            let named = self.notes.pictures[self.step][after].view.as_ref().or(step.show.as_ref());
+            let level = match step.story_steps[after] {
+                Some(_) => Some(Level::Member),
+                None => named.and_then(|(name, _)| Level::named(name)),
+            };
+            Sight { level: level.unwrap_or_default(), member: named.and_then(|it| it.1) }
+        };
+        let has_result = step.predict.is_some() || step.goal.is_some();
+        [view(0), view(usize::from(has_result))]
     }
 
     /// Returns true if the step's view has this name.

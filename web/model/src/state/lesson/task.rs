@@ -1,7 +1,7 @@
 //! A lesson's task: its ticks, how many moves it took, its replay, and how earlier releases had it.
 
 use super::session::{LessonSession, Phase};
-use crate::state::lab::{Excerpt, Lab, clock::pace::Cue, steps::Rank};
+use crate::state::lab::{Excerpt, Lab, clock::pace::Cue, composer::Verb, steps::Rank};
 use engine::{
     base::Time,
     lab::{
@@ -98,6 +98,18 @@ impl LessonSession {
         let condition = self.judge.as_ref()?.failure_at(lab.shown_moment())?;
         let lost_write = condition.protected_write().map(|(key, value)| (key.into(), value.into()));
         Some(Setback { part: condition.part(), lost_write })
+    }
+
+    /// Returns the kinds of request in the task's solution, the first one first.
+    pub fn needed_verbs(&self) -> Vec<Verb> {
+        let lines = self.step().goal.iter().flat_map(|goal| &goal.solution);
+        let commands = lines.filter_map(|line| parse_for_any(line).ok()?);
+        let mut verbs = Vec::new();
+        for action in commands.flat_map(|command| command.actions()) {
+            let verb = action.request().and_then(Verb::of_request);
+            verbs.extend(verb.filter(|verb| !verbs.contains(verb)));
+        }
+        verbs
     }
 
     /// Returns the keys and values that the parts without a tick ask for.

@@ -222,8 +222,10 @@ impl State {
             } else {
                 self.ui.draft.text().into()
             },
+            // a reload opens the section that the reader has scrolled to
             step: guide
                 .session()
+                .filter(|_| self.section_elsewhere().is_none())
                 .and_then(|session| Work::new(&*self.device, session, lab, playhead)),
             looked_up_from: guide.session().and_then(|session| session.looked_up_from.clone()),
             in_story: (interrupted.is_some() && detour.is_none()).then_some(on_stage),

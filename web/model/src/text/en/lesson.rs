@@ -10,7 +10,19 @@ words! {
         lost: "The lessons didn’t load. Your network may be slow or down.";
         again: "Try again";
         place(step: usize, all: usize): "{step} of {all}";
-        left(minutes: u64): { 1 => "about {minutes} minute left", _ => "about {minutes} minutes left" };
+        minutes(minutes: u64): { 1 => "{minutes} minute", _ => "{minutes} minutes" };
+        present: "Present";
+        /// Below and above an article's figure.
+        play: "Play";
+        pause: "Pause";
+        steps_of_run: "The steps of this run";
+        reset: "Reset";
+        to_play: "Play with it";
+        own_command: "Type a command";
+        /// On the text that would give a question's answer away.
+        veiled: "Guess first, or show the answer";
+        show_answer: "Show the answer";
+        own_cluster: "Try it in a cluster of your own";
         back: "Back";
         next: "Next";
         finish: "Finish";

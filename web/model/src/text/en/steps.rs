@@ -13,6 +13,13 @@ words! {
         reconnected: "reconnected";
         in_log: "into the log";
 
+        /// The captions of an article's figure, where they differ from the headlines.
+        you_send(member: MachineId): "You send your request to {member}.";
+        you_get_answer: "You get your answer.";
+        you_get_error: "Your command ends with an error.";
+        added_to_log(member: MachineId): "{member} adds it to its log.";
+        applied_to_store(member: MachineId): "{member} applies it to its store.";
+
         started_alone(): ["start", "A new cluster of 1 member.", "It starts as a follower."];
         started(members: u64): [
             "start", "A new cluster of {members} members.",

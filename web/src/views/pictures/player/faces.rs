@@ -4,7 +4,7 @@
 const SYMBOLS: &str = include_str!("pets.svg");
 
 /// Returns a pet's face as a `data:` URL.
-pub(super) fn url(pet: &str) -> Option<String> {
+pub fn url(pet: &str) -> Option<String> {
     let start = format!("<symbol id='{pet}'");
     let drawing =
         SYMBOLS.lines().find_map(|it| it.strip_prefix(&start)?.strip_suffix("</symbol>"))?;

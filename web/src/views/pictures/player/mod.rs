@@ -13,6 +13,7 @@ mod tags;
 
 use crate::{browser::dom, ui::translatable};
 use engine::base::{MachineId, Time};
+pub use faces::url as face_url;
 use gloo_events::EventListener;
 use gloo_timers::callback::Timeout;
 use model::{

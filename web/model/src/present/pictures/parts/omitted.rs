@@ -24,7 +24,7 @@ impl Omitted {
         session.map(|it| Omitted::new(it.without())).unwrap_or_default()
     }
 
-    fn new(parts: &[PicturePart]) -> Omitted {
+    pub fn new(parts: &[PicturePart]) -> Omitted {
         let cards = [
             (PicturePart::Requests, CardId::Requests),
             (PicturePart::Log, CardId::Log),

@@ -1,0 +1,144 @@
+//! What an article knows of a figure before it plays, and the caption that tells its run.
+
+use super::pictures::parts::Omitted;
+use crate::state::{
+    State,
+    lab::steps::Step,
+    lesson::{
+        figure::{Control, FigureRun},
+        session::LessonSession,
+    },
+    ui::level::Level,
+};
+use engine::{
+    lab::{
+        lesson::notes::Playback,
+        script::{Command, syntax::parse::parse_for_any},
+    },
+    sim::Action,
+};
+
+/// What a figure's height follows from, besides the width.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct FigurePlan {
+    /// The first picture and the result's, each with what it leaves out.
+    pub views: [(Level, Omitted); 2],
+    /// The most members that the lesson's commands have made by the step's end.
+    pub members: usize,
+    /// The figure is the panel *Why*.
+    pub explains: bool,
+    /// The caption ends as what a client has printed or a member has logged.
+    pub has_quotes: bool,
+    pub has_time_axis: bool,
+    /// It has a button or a slider before the reader has done anything.
+    pub has_control: bool,
+}
+
+impl FigurePlan {
+    /// Returns the plan of each step of a lesson. No command runs.
+    pub fn of_lesson(any: &LessonSession) -> Vec<FigurePlan> {
+        let lesson = &any.lesson;
+        let mut members = lesson.cluster.members;
+        let plans = lesson.steps.iter().enumerate().map(|(at, step)| {
+            if lesson.apart {
+                members = lesson.cluster.members;
+            }
+            // the cluster of the step before is gone if the first line starts another
+            let mut most = 0;
+            for line in step.whole() {
+                members = members_after(members, line);
+                most = most.max(members);
+            }
+            FigurePlan::new(&any.at(at), most.max(members) as usize)
+        });
+        plans.collect()
+    }
+
+    fn new(session: &LessonSession, members: usize) -> FigurePlan {
+        let [first, result] = &session.notes.pictures[session.step];
+        let result_without = if result.without.is_empty() { first } else { result };
+        let [first_view, result_view] = session.views();
+        let has_quotes = !first.quotes.is_empty() || !result.quotes.is_empty();
+        FigurePlan {
+            views: [
+                (first_view.level, Omitted::new(&first.without)),
+                (result_view.level, Omitted::new(&result_without.without)),
+            ],
+            members,
+            explains: session.shows("why"),
+            // a task has its answers at the prompt
+            has_quotes: has_quotes && session.step().goal.is_none(),
+            has_time_axis: session.has_time_axis(),
+            has_control: session.figure_run().is_some()
+                || session.step().tells_story()
+                || session.shows("path"),
+        }
+    }
+}
+
+fn members_after(members: u64, line: &str) -> u64 {
+    let Ok(Some(command)) = parse_for_any(line) else { return members };
+    if let Command::Cluster(scenario) = &command {
+        return scenario.members;
+    }
+    if let Command::Act(Action::Start { member }) = command {
+        return members.max(member.0);
+    }
+    members
+}
+
+/// The line below a figure's picture.
+#[derive(Clone, PartialEq, Debug)]
+pub enum Caption<'a> {
+    Empty,
+    /// The commands that the button is going to play.
+    Commands(String),
+    Step(&'a Step),
+    /// The headline of the story's open step.
+    StoryStep,
+    /// The run is the reader's, so Play's headline tells it.
+    Headline,
+}
+
+impl<'a> Caption<'a> {
+    pub fn new(state: &'a State, control: &Control) -> Caption<'a> {
+        let (Some(session), lab) = (state.guide.session(), &state.lab) else {
+            return Caption::Empty;
+        };
+        if session.answers.has_acted {
+            return Caption::Headline;
+        }
+        let has_story = session.story_cursor.as_ref().is_some_and(|cursor| cursor.done > 0);
+        if has_story && state.ui.level == Level::Member {
+            return Caption::StoryStep;
+        }
+
+        // the steps before the slider's first stop are told by the text, or by an earlier section
+        let start = session.span(lab).map_or(lab.timeline().cursor(), |span| span.start().0);
+        let step = lab.nearby_steps().current();
+        let is_waiting = control.stop == 0 && !control.is_playing;
+        if step.moment > start && !is_waiting {
+            Caption::Step(step)
+        } else if control.run == Some(FigureRun::Commands) {
+            Caption::Commands(played_commands(session))
+        } else {
+            Caption::Empty
+        }
+    }
+}
+
+/// Returns the step's actions that its button plays, or else its waits.
+fn played_commands(session: &LessonSession) -> String {
+    let lines = Vec::from_iter(session.step().lab.iter().map(String::as_str));
+    let is_action =
+        |line: &&str| parse_for_any(line).is_ok_and(|it| it.is_some_and(|it| it.is_action()));
+    let actions = Vec::from_iter(lines.iter().copied().filter(is_action));
+
+    match actions.last() {
+        // a recorded line has its time in front, and nobody would type it
+        None if lines.iter().any(|line| line.starts_with('@')) => String::new(),
+        None => lines.join("; "),
+        Some(last) if session.playback() == Some(Playback::LastAction) => (*last).into(),
+        Some(_) => actions.join("; "),
+    }
+}

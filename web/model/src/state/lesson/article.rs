@@ -1,0 +1,184 @@
+//! A lesson as one page that scrolls. Each step is a section with a figure, and the open step is
+//! the figure in use. Every other figure can be made again from what the reader has left there.
+
+use super::session::LessonSession;
+use crate::state::{
+    State,
+    guide::Guide,
+    msg::{ArticleMsg, LessonMsg},
+    storage::{
+        progress::{self, Progress},
+        work::{self, Work},
+    },
+};
+use engine::lab::lesson::Lesson;
+use std::{collections::BTreeMap, rc::Rc};
+
+/// The reader's place in the lesson that was open last.
+#[derive(Default)]
+pub struct Article {
+    /// It tells one lesson from another, in any language.
+    identity: String,
+    /// The section that the reader has scrolled to, counted from 0.
+    pub section: usize,
+    /// How often a link or a button has chosen the section, so that the page has to scroll there.
+    pub jumps: u32,
+    /// The figures that were in use, as the reader left them.
+    left: BTreeMap<usize, Work>,
+}
+
+/// An article's text. Another lesson, a translation or a changed file is another one.
+#[derive(Clone)]
+pub struct Edition(Rc<Lesson>);
+
+impl PartialEq for Edition {
+    fn eq(&self, other: &Edition) -> bool {
+        Rc::ptr_eq(&self.0, &other.0)
+    }
+}
+
+impl Article {
+    pub(crate) fn jump_to(&mut self, session: &LessonSession) {
+        let identity = work::name(&session.at(0));
+        if identity != self.identity {
+            *self = Article { identity, jumps: self.jumps + 1, ..Article::default() };
+        } else if self.section != session.step {
+            self.jumps += 1;
+        }
+        self.section = session.step;
+    }
+
+    pub(super) fn take_figure(&mut self, session: &LessonSession) -> Option<Work> {
+        let is_same_lesson = work::name(&session.at(0)) == self.identity;
+        if is_same_lesson { self.left.remove(&session.step) } else { None }
+    }
+
+    pub(super) fn forget_figures(&mut self) {
+        self.left.clear();
+    }
+}
+
+impl State {
+    /// Returns true if the page scrolls through a whole lesson. A presentation and a frame show one step at a time.
+    pub fn is_article(&self) -> bool {
+        self.guide.session().is_some_and(|session| self.shows_as_section(session))
+    }
+
+    pub(super) fn shows_as_section(&self, session: &LessonSession) -> bool {
+        session.is_section() && !self.ui.presenting && !self.is_embedded
+    }
+
+    /// Returns the section whose figure has the stage.
+    pub fn figure_in_use(&self) -> Option<usize> {
+        if self.is_article() { self.guide.session().map(|session| session.step) } else { None }
+    }
+
+    pub fn article_edition(&self) -> Option<Edition> {
+        self.guide.session().map(|session| Edition(session.lesson.clone()))
+    }
+
+    /// Returns the section that the reader has scrolled to, if it isn't that of the figure in use.
+    pub(crate) fn section_elsewhere(&self) -> Option<usize> {
+        (self.figure_in_use()? != self.article.section).then_some(self.article.section)
+    }
+
+    pub(crate) fn change_article(&mut self, msg: ArticleMsg) {
+        let Some(open) = self.guide.session().filter(|_| self.is_article()) else { return };
+        let exists = |section: usize| section < open.lesson.steps.len();
+        match msg {
+            ArticleMsg::Scrolled(section) if exists(section) => {
+                let session = open.at(section);
+                self.article.section = section;
+                self.note_progress(&session);
+                self.write_address(false);
+            }
+            ArticleMsg::Use(section) if exists(section) => self.use_figure(section),
+            ArticleMsg::Scrolled(_) | ArticleMsg::Use(_) => {}
+            ArticleMsg::Press => self.press_figure(),
+            ArticleMsg::Slide(stop) => self.slide_figure(stop),
+            ArticleMsg::Guess(choice) => self.guess(choice),
+            ArticleMsg::Reset => self.reset_figure(),
+            ArticleMsg::TakeToPlay => self.take_figure_to_play(),
+        }
+    }
+
+    /// Gives the stage to a section's figure. The page stays where it is, and the history gets no entry.
+    pub(crate) fn use_figure(&mut self, section: usize) {
+        let Some(open) = self.guide.session().filter(|it| it.step != section) else { return };
+        let next = open.at(section);
+
+        // A result that's cut short would never get its marks.
+        if self.lab.clock.excerpt_end().is_some() {
+            self.skip_excerpt();
+        }
+        self.ui.draft.replace(String::new());
+        self.article.section = section;
+        self.open_step(next, None);
+        self.keep_up();
+        self.write_address(false);
+    }
+
+    /// Remembers the figure in use before it leaves the stage.
+    pub(super) fn leave_figure(&mut self) {
+        let Some(session) = self.guide.session().filter(|_| self.is_article()) else { return };
+        let mut playhead = self.lab.clock.playhead(self.lab.timeline());
+        playhead.playing = false;
+        if let Some(work) = Work::new(&*self.device, session, &self.lab, playhead) {
+            self.article.left.insert(session.step, work);
+        }
+    }
+
+    /// Returns a state of its own with a section's figure, just as it would open here.
+    pub fn still(&self, section: usize) -> Option<State> {
+        let session = self.guide.session()?.at(section);
+        let name = work::name(&session);
+        let stored =
+            self.visit.work.get(&name).cloned().or_else(|| Work::load(&*self.device, &name));
+
+        let mut still = State::off_screen();
+        still.visit.work.extend(stored.map(|work| (name, work)));
+        still.library.progress = self.library.progress.clone();
+        still.ui.width = self.ui.width;
+        still.open_step(session, self.article.left.get(&section).cloned());
+        still.keep_up();
+        still.lab.clock.viewing = still.viewing();
+        Some(still)
+    }
+
+    pub(super) fn note_progress(&mut self, session: &LessonSession) {
+        if !session.is_ours || !session.is_in_course() || session.challenge.is_some() {
+            return;
+        }
+        if session.step < session.end() {
+            progress::reach(&*self.device, &session.lesson.name, session.step);
+        } else {
+            progress::finish(&*self.device, &session.lesson.name);
+        }
+        self.library.progress = Progress::load(&*self.device);
+    }
+
+    /// Takes back one thing at a time: the view that the reader has chosen, their detour, and then the whole step.
+    fn reset_figure(&mut self) {
+        if self.guide.detour().is_some() {
+            self.return_to_step();
+        } else if self.ui.is_chosen {
+            return self.show_sight(None);
+        } else {
+            self.change_lesson(LessonMsg::Again);
+        }
+        self.ui.draft.replace(String::new());
+    }
+
+    /// Makes a copy of the figure's cluster the visitor's run. Their earlier run is kept.
+    fn take_figure_to_play(&mut self) {
+        let Guide::Lesson { .. } = self.guide else { return };
+        let (timeline, sight) = (self.lab.timeline().clone(), self.ui.sight());
+        let excused = self.mode().excused_until.min(timeline.cursor());
+
+        self.take_run(timeline, None);
+        self.lab.drop_future();
+        self.lab.excused = excused;
+        self.lab.play();
+        self.show_sight(Some(sight));
+    }
+}

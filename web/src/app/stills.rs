@@ -1,0 +1,107 @@
+//! The figures of the open article. One is in use, and drawn from the page's state. The others are
+//! stills, each drawn once from a state of its own when the reader comes near.
+
+use super::{App, draw::RenderCache};
+use crate::{
+    browser::dom,
+    views::{
+        lesson::article::{Figures, in_section, size},
+        page::{self, slots::Slots, view::View},
+    },
+};
+use gloo_timers::callback::Timeout;
+use model::state::{State, lesson::article::Edition, msg::Msg};
+use std::cell::RefCell;
+
+/// The sections that get a still, counted from the reader's, in this order. A high window shows several.
+const NEAR: [isize; 8] = [0, 1, -1, 2, 3, -2, 4, 5];
+
+#[derive(Default)]
+pub(super) struct Stills {
+    /// The lesson, its language and the width that they were made for.
+    made_for: Option<(Edition, &'static str, i32)>,
+    /// Drawing the page puts the figure in use here too, so it stays in sight until its still is ready.
+    figures: RefCell<Figures>,
+    /// Which stills show what the reader has left.
+    is_current: Vec<bool>,
+    /// The state of the next still. Replaying it and drawing it each get a task of their own.
+    prepared: Option<(usize, State)>,
+    next_task: Option<Timeout>,
+}
+
+impl App {
+    /// Keeps the figures in line with the state, and asks for a turn if a still is missing.
+    pub(super) fn update_stills(&mut self, state: &mut State) {
+        let stills = &mut self.stills;
+        let Some((in_use, edition)) = state.figure_in_use().zip(state.article_edition()) else {
+            // the reader's work may change while the article is closed
+            stills.is_current.fill(false);
+            (stills.prepared, stills.next_task) = (None, None);
+            return;
+        };
+
+        let width = size::width(self.window_width);
+        let made_for = Some((edition, self.words.code(), width));
+        if stills.made_for != made_for {
+            let figures = Figures::new(state, width);
+            let is_current = vec![false; figures.plans.len()];
+            *stills = Stills { made_for, figures: figures.into(), is_current, ..Stills::default() };
+        }
+        stills.is_current[in_use] = false;
+        stills.prepared.take_if(|(section, _)| *section == in_use);
+        size::fit_stage(state, &stills.figures.get_mut().plans[in_use], width);
+
+        if self.stills.next_task.is_none() && self.missing_still(state).is_some() {
+            self.stills.next_task = Some(self.after(0, Msg::MakeStill));
+        }
+    }
+
+    fn missing_still(&self, state: &State) -> Option<usize> {
+        let in_use = state.figure_in_use()?;
+        let near = NEAR.iter().filter_map(|by| state.article.section.checked_add_signed(*by));
+        near.filter(|section| *section != in_use)
+            .find(|section| self.stills.is_current.get(*section) == Some(&false))
+    }
+
+    /// Does the next half of the work on a still. Returns true if there's a new one to show.
+    pub(super) fn make_still(&mut self, state: &mut State) -> bool {
+        self.stills.next_task = None;
+        let prepared = self.stills.prepared.take();
+        let is_drawn = prepared.is_some();
+        if let Some((section, still)) = prepared {
+            self.draw_still(section, still);
+        } else if let Some(section) = self.missing_still(state) {
+            self.stills.prepared = state.still(section).map(|still| (section, still));
+            self.stills.next_task = Some(self.after(0, Msg::MakeStill));
+        }
+        self.update_stills(state);
+        is_drawn
+    }
+
+    fn draw_still(&mut self, section: usize, mut still: State) {
+        let figures = self.stills.figures.get_mut();
+        size::fit_stage(&mut still, &figures.plans[section], figures.width);
+
+        let on = in_section(section, &self.on);
+        let (slots, mut cache) = (Slots::new(&self.state, &on), RenderCache::default());
+        cache.update(&still);
+        let view = cache.view(self.words, &still);
+        figures.drawn[section] = page::figure(&view, &slots, false, &on);
+        self.stills.is_current[section] = true;
+    }
+
+    /// Returns all figures, with the one in use as it is now.
+    pub(super) fn figures(&self, view: &View) -> Figures {
+        let mut figures = self.stills.figures.borrow_mut();
+        if let Some(place) = view.state.figure_in_use().and_then(|it| figures.drawn.get_mut(it)) {
+            *place = page::figure(view, &self.slots, true, &self.on);
+        }
+        figures.clone()
+    }
+
+    /// Returns true if the window has another width than before.
+    pub(super) fn measure_window(&mut self) -> bool {
+        let width = dom::window().inner_width().ok().and_then(|it| it.as_f64()).unwrap_or(0.0);
+        std::mem::replace(&mut self.window_width, width as i32) != width as i32
+    }
+}

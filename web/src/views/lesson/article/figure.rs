@@ -1,0 +1,216 @@
+//! A section's figure: its picture, its caption, one button and one slider.
+
+use super::super::{prose::MemberLook, quotes, task::TaskStatus, time_axis};
+use crate::{
+    ui::{icon, prose::in_order, send},
+    views::story::{self, plain_sentence, sentence},
+};
+use model::{
+    present::{
+        cluster::frame::Frame,
+        figure::{Caption, FigurePlan},
+        pictures::parts::Omitted,
+    },
+    state::{
+        State,
+        lesson::{
+            figure::{Control, FigureRun},
+            session::LessonSession,
+        },
+        msg::{ArticleMsg, Msg},
+        ui::panes::Width,
+    },
+    text::Words,
+};
+use std::{ops::Deref, rc::Rc};
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+/// What the page draws for a figure, as it would for Play.
+#[derive(Default)]
+pub struct FigureParts {
+    pub picture: Html,
+    /// Play's sentence about the run.
+    pub headline: String,
+    /// The client's card, if the figure has one.
+    pub prompt: Html,
+    /// The rules that are off or broken.
+    pub alarms: Html,
+}
+
+/// A figure at one moment. It needs no state, so it stays as it is while another is in use.
+#[derive(Clone)]
+pub struct Figure(Rc<Snapshot>);
+
+pub struct Snapshot {
+    pub(super) session: LessonSession,
+    pub(super) parts: FigureParts,
+    pub(super) height: i32,
+    pub(super) members: Vec<MemberLook>,
+    pub(super) task: TaskStatus,
+    control: Control,
+    /// The caption, and whether it's a command.
+    caption: (String, bool),
+    quotes: Option<Html>,
+    time_axis: Option<Html>,
+    can_reset: bool,
+    is_narrow: bool,
+}
+
+impl PartialEq for Figure {
+    fn eq(&self, other: &Figure) -> bool {
+        Rc::ptr_eq(&self.0, &other.0)
+    }
+}
+
+impl Deref for Figure {
+    type Target = Snapshot;
+
+    fn deref(&self) -> &Snapshot {
+        &self.0
+    }
+}
+
+impl Figure {
+    /// Returns the figure of the open step.
+    pub fn new(words: Words, state: &State, frame: &Frame, parts: FigureParts) -> Option<Figure> {
+        let (session, control) = (state.file_session()?, state.figure_control()?);
+        let caption = match Caption::new(state, &control) {
+            Caption::Empty => (String::new(), false),
+            Caption::Commands(line) => (line, true),
+            Caption::Step(step) => (words.step_caption(step, Omitted::on_stage(state)), false),
+            Caption::StoryStep => (story::sentences(words, state)?.0, false),
+            Caption::Headline => (parts.headline.clone(), false),
+        };
+
+        let answers = &session.answers;
+        let is_touched = answers.has_acted || answers.detour.is_some() || answers.is_solved;
+        let is_quoted = session.is_at_rest(&state.lab) && !state.ui.is_chosen && !is_touched;
+        let found =
+            if is_quoted { quotes::find(session, state.lab.timeline()) } else { Vec::new() };
+        Some(Figure(Rc::new(Snapshot {
+            session: session.without_run(),
+            parts,
+            height: state.ui.stage.height as i32,
+            members: frame.members.iter().map(MemberLook::new).collect(),
+            task: TaskStatus::new(state, session),
+            control,
+            caption,
+            quotes: (!found.is_empty()).then(|| quotes::cards(words, &found)),
+            time_axis: time_axis(words, state),
+            can_reset: is_touched || answers.plan.is_some() || state.ui.is_chosen,
+            is_narrow: state.ui.width == Width::Narrow,
+        })))
+    }
+
+    fn caption(&self, has_room_for_quotes: bool) -> Html {
+        if let Some(quotes) = self.quotes.as_ref().filter(|_| has_room_for_quotes) {
+            return quotes.clone();
+        }
+        match &self.caption {
+            (line, true) if !line.is_empty() => {
+                html! { <code translate="no">{ in_order(line) }</code> }
+            }
+            (text, _) => html! { <span>{ sentence(text) }</span> },
+        }
+    }
+}
+
+/// A figure has its whole height before it's drawn, so the page never jumps.
+pub(super) fn on_screen(
+    words: Words,
+    plan: &FigurePlan,
+    session: &LessonSession,
+    figure: Option<&Figure>,
+    height: i32,
+    on: &Callback<Msg>,
+) -> Html {
+    let has_control = plan.has_control || figure.is_some_and(|it| it.control.run.is_some());
+    let class = classes!("figure", figure.is_some_and(|it| it.is_narrow).then_some("narrow"));
+    let quoting = plan.has_quotes.then_some("quoting");
+    let style = format!("--height: {height}");
+    let Some(figure) = figure else {
+        return html! {
+            <figure {class} {style} aria-busy="true">
+                <div class="middle" />
+                if plan.has_time_axis { <div class="elapsed" /> }
+                <figcaption class={quoting} />
+                if has_control { <div class="transport-row" /> }
+            </figure>
+        };
+    };
+
+    let text = &words.lesson;
+    html! {
+        <figure {class} {style}>
+            <div class="middle">{ figure.parts.picture.clone() }</div>
+            if plan.has_time_axis { { figure.time_axis.clone().unwrap_or_else(|| html! { <div class="elapsed" /> }) } }
+            <figcaption class={quoting} aria-live="polite">{ figure.caption(plan.has_quotes) }</figcaption>
+            if has_control {
+                <div class="transport-row">
+                    { button(words, session, &figure.control, on) }
+                    { slider(words, figure, on) }
+                </div>
+            }
+            <div class="figure-links">
+                if figure.can_reset {
+                    <button class="link reset" onclick={send(on, Msg::Article(ArticleMsg::Reset))}>{ text.reset }</button>
+                }
+                if !session.needs_prompt() {
+                    <button class="link shy" onclick={send(on, Msg::Prompt)}>{ text.own_command }</button>
+                }
+                <button class="link shy take" onclick={send(on, Msg::Article(ArticleMsg::TakeToPlay))}>{ text.to_play }</button>
+            </div>
+        </figure>
+    }
+}
+
+pub(super) fn on_paper(figure: &Figure) -> Html {
+    html! {
+        <figure class="figure">
+            { figure.parts.picture.clone() }
+            <figcaption>{ figure.caption(true) }</figcaption>
+        </figure>
+    }
+}
+
+/// The button keeps its label while it plays, so that the slider stays where it is.
+fn button(words: Words, session: &LessonSession, control: &Control, on: &Callback<Msg>) -> Html {
+    let text = &words.lesson;
+    let label = match control.run {
+        None => return Html::default(),
+        Some(FigureRun::Commands) => session.button_label().unwrap_or(text.play),
+        Some(FigureRun::Result) => text.see,
+        Some(FigureRun::Own) => text.play,
+    };
+    let icon = if control.is_playing {
+        icon::pause()
+    } else if control.is_over {
+        icon::again()
+    } else {
+        icon::play()
+    };
+
+    // in a task, the main button is Run
+    let is_quiet = control.is_over || control.run == Some(FigureRun::Own);
+    html! {
+        <button class={classes!("go", is_quiet.then_some("again"))} aria-pressed={control.is_playing.to_string()}
+            title={control.is_playing.then_some(text.pause)} onclick={send(on, Msg::Article(ArticleMsg::Press))}>
+            { icon }<span>{ label }</span>
+        </button>
+    }
+}
+
+fn slider(words: Words, figure: &Figure, on: &Callback<Msg>) -> Html {
+    let Control { stops, stop, .. } = &figure.control;
+    let last = stops.len().saturating_sub(1);
+    let oninput = on.reform(|event: InputEvent| {
+        let stop = event.target_unchecked_into::<HtmlInputElement>().value_as_number();
+        Msg::Article(ArticleMsg::Slide(stop as usize))
+    });
+    html! {
+        <input type="range" min="0" max={last.max(1).to_string()} value={stop.to_string()} disabled={last == 0} {oninput}
+            style={format!("--stop: {stop}; --stops: {}", last.max(1))}
+            aria-label={words.lesson.steps_of_run} aria-valuetext={plain_sentence(&figure.caption.0)} data-verbatim="aria-valuetext" />
+    }
+}

@@ -1,0 +1,176 @@
+//! The article on paper, and for readers without scripts. Each figure is its last picture, and the
+//! answers are at the end.
+
+use super::{
+    super::{pieces::still, prose::Prose},
+    Figure, FigureParts, figure, frame,
+    section::{Medium, Section},
+    size, summary,
+};
+use crate::{
+    ui::translatable,
+    views::{
+        figure::FigurePainter,
+        pictures::{
+            parts::LayoutHints, player::markup, ring::RingOptions, spotlight, stage::Picture,
+        },
+    },
+};
+use engine::{
+    lab::lesson::{Demo, Goal, Lesson, Predict, play},
+    sim::MomentId,
+};
+use model::{
+    present::{
+        cluster,
+        figure::FigurePlan,
+        pictures::{highlight::Highlight, parts::Disks, rows::Source},
+    },
+    scene::{Rect, Theme},
+    state::{
+        State,
+        lesson::session::LessonSession,
+        msg::{LessonMsg, Msg},
+    },
+    text::Words,
+};
+use yew::prelude::*;
+
+/// The window that the figures are drawn for.
+const WINDOW_WIDTH: i32 = 1366;
+/// A slide or an example isn't laid out as a figure, and needs the height of a stage.
+const STAGE_HEIGHT: i32 = 440;
+/// Once the pictures have taken this many moments, the rest of the steps get none.
+const MOMENTS_MAX: MomentId = 400_000;
+
+#[derive(Properties, PartialEq)]
+pub struct PaperProps {
+    pub words: Words,
+    /// Any step of the lesson.
+    pub session: LessonSession,
+    /// Returns more to put below the figure of a step.
+    pub below_figure: Callback<usize, Html>,
+}
+
+impl PaperProps {
+    /// Returns `None` where the browser should print the page as it is.
+    pub fn of_open_lesson(words: Words, state: &State) -> Option<PaperProps> {
+        let session = state.lesson_session()?.clone();
+        let is_whole = !session.is_looked_up() && !state.is_embedded;
+        let below_figure = Callback::from(|_| Html::default());
+        is_whole.then_some(PaperProps { words, session, below_figure })
+    }
+}
+
+#[component]
+pub fn Paper(PaperProps { words, session, below_figure }: &PaperProps) -> Html {
+    let (words, width) = (*words, size::width(WINDOW_WIDTH));
+    let (mut sections, mut answers) = (Vec::new(), Vec::new());
+    // terms and messages are there to look up, and there are too many for pictures
+    let mut room = if session.is_looked_up() { 0 } else { MOMENTS_MAX };
+
+    for (at, plan) in FigurePlan::of_lesson(session).into_iter().enumerate() {
+        let untouched = session.at(at);
+        let step = untouched.step();
+        let has_figure = room > 0 && step.real_life.is_none();
+        let mut state = has_figure.then(|| State::at_end_of_step(untouched.clone()));
+        let figure = state.as_mut().and_then(|state| draw(words, state, &plan, width));
+
+        if let Some(predict) = &step.predict {
+            let result = state.as_mut().and_then(|state| {
+                // the second one skips to the end
+                state.update(Msg::Lesson(LessonMsg::See), 0.0);
+                state.update(Msg::Lesson(LessonMsg::See), 0.0);
+                draw(words, state, &plan, width)
+            });
+            answers.push(answer(words, &untouched, predict, result));
+        }
+        let question = answers.len();
+        answers.extend(step.goal.as_ref().map(|goal| solution(words, goal)));
+
+        let demo = step.demo.as_ref().filter(|_| room > 0);
+        let demo = demo.map(|script| small_cluster(words, &session.lesson, script, &mut room));
+        room = room.saturating_sub(state.map_or(0, |it| it.lab.timeline().head()));
+        let below_figure = html! { <>{ below_figure.emit(at) }{ demo }</> };
+        let medium = Medium::Paper { question, task: answers.len(), below_figure };
+        sections.push(html! { <Section {words} {untouched} {plan} {figure} {width} {medium} on={Callback::noop()} /> });
+    }
+
+    let end = html! { <>{ numbered(words, answers) }{ summary(words, session) }</> };
+    translatable(frame(words, session, Html::default(), sections.into_iter().collect(), end))
+}
+
+/// Draws the open step. The ring stands in for a tool.
+fn draw(words: Words, state: &mut State, plan: &FigurePlan, width: i32) -> Option<Figure> {
+    let height = if state.is_article() { size::height(plan, None, width) } else { STAGE_HEIGHT };
+    let mut painter = FigurePainter::new(words, Theme::estimated());
+    let mut scene = painter
+        .scene(state, (width, height))
+        .unwrap_or_else(|| painter.members(state, (width, height)));
+    let timeline = state.lab.timeline();
+    spotlight::add(words, &mut scene, &Highlight::of_step(state)?, timeline.world());
+    scene.freeze();
+
+    // `markup` escapes every word, and a lesson may come from a stranger
+    let svg = markup(&scene, &state.file_session()?.step().title);
+    let parts =
+        FigureParts { picture: Html::from_html_unchecked(svg.into()), ..Default::default() };
+    Figure::new(words, state, &cluster::frame(timeline), parts)
+}
+
+fn small_cluster(words: Words, lesson: &Lesson, script: &Demo, room: &mut MomentId) -> Html {
+    let timeline = play::demo(lesson, script);
+    *room = room.saturating_sub(timeline.head());
+
+    let frame = cluster::frame(&timeline);
+    let stage = Rect::from_size(size::width(WINDOW_WIDTH), STAGE_HEIGHT);
+    let hints = LayoutHints::new(Theme::estimated(), stage, timeline.world());
+    let (source, options) = (Source::new(&timeline, &frame), RingOptions::default());
+    let ring = Picture::draw_ring(words, &source, &hints, options, &mut Disks::default(), None);
+    html! {
+        <figure class="figure">
+            { Html::from_html_unchecked(markup(&ring.scene, words.stage.title).into()) }
+            <figcaption>{ still(&script.caption) }</figcaption>
+        </figure>
+    }
+}
+
+fn answer(
+    words: Words,
+    session: &LessonSession,
+    predict: &Predict,
+    result: Option<Figure>,
+) -> Html {
+    let choices = predict.choices.iter().map(|choice| {
+        html! {
+            <li class={choice.right.then_some("right")}><b>{ still(&choice.text) }</b>{ " " }{ still(&choice.after) }</li>
+        }
+    });
+    html! {
+        <>
+            <ul class="letters">{ for choices }</ul>
+            { result.as_ref().map(figure::on_paper) }
+            { Prose::in_article(words, &[], None).paragraphs(session.paragraphs().1) }
+        </>
+    }
+}
+
+fn solution(words: Words, goal: &Goal) -> Html {
+    html! {
+        <>
+            <p>{ still(&goal.hint) }{ " " }{ words.print.way }</p>
+            <pre translate="no">{ goal.solution.join("\n") }</pre>
+            { Prose::in_article(words, &[], None).paragraphs(&goal.after) }
+        </>
+    }
+}
+
+fn numbered(words: Words, answers: Vec<Html>) -> Html {
+    if answers.is_empty() {
+        return Html::default();
+    }
+    let answers = answers.into_iter().zip(1..).map(|(answer, number)| {
+        html! { <section id={format!("a{number}")}><h3>{ words.print.question(number) }</h3>{ answer }</section> }
+    });
+    html! { <section class="answers"><h2>{ words.print.answers }</h2>{ for answers }</section> }
+}

@@ -1,0 +1,70 @@
+//! The size of a figure's picture. It follows from the lesson's file and the window's width, so nothing has to play for it.
+
+use model::{
+    present::{figure::FigurePlan, pictures::parts::Omitted},
+    scene::Theme,
+    state::ui::{Room, level::Level},
+};
+
+/// `static/styles/article.css` has these two as well.
+const MAX_WIDTH: i32 = 780;
+const MARGIN: i32 = 16;
+/// From here down, a figure is laid out for a phone.
+const NARROW_WIDTH: i32 = 560;
+
+/// With the header, its caption and its control, such a picture fits into the window of a small laptop, or of a phone.
+const MAX_HEIGHT: i32 = 450;
+const MAX_NARROW_HEIGHT: i32 = 430;
+/// The ring of a single member, or of up to three.
+const LONE_RING_HEIGHT: i32 = 280;
+const SMALL_RING_HEIGHT: i32 = 400;
+/// The logs alone: their axis, and each member.
+const TERMS_AXIS_HEIGHT: i32 = 110;
+const TERMS_ROW_HEIGHT: i32 = 60;
+
+/// Returns the width of the figures in a window.
+pub fn width(window_width: i32) -> i32 {
+    (window_width - 2 * MARGIN).clamp(0, MAX_WIDTH)
+}
+
+/// Returns the height that suits both of a figure's views, and the one that the reader has `chosen`.
+pub fn height(plan: &FigurePlan, chosen: Option<Level>, width: i32) -> i32 {
+    let most = if width < NARROW_WIDTH { MAX_NARROW_HEIGHT } else { MAX_HEIGHT };
+    if plan.explains {
+        return most;
+    }
+
+    let theme = &Theme::estimated();
+    let rows = |omitted| rows::figure_height(theme, plan.members, omitted, width);
+    let of_view = |(level, omitted): (Level, Omitted)| match level {
+        Level::Cluster if plan.members == 1 => LONE_RING_HEIGHT,
+        Level::Cluster if plan.members <= 3 && width >= NARROW_WIDTH => SMALL_RING_HEIGHT,
+        Level::Rows => rows(omitted),
+        Level::Terms => TERMS_AXIS_HEIGHT + TERMS_ROW_HEIGHT * plan.members as i32,
+        // a story is in the rows while it's between members
+        Level::Member => inside::figure_height(theme, omitted, width).max(rows(omitted)),
+        Level::Cluster | Level::Lanes | Level::Programs | Level::Part(_) | Level::Tool(_) => most,
+    };
+    let chosen = chosen.map(|level| (level, Omitted::default()));
+    plan.views.into_iter().chain(chosen).map(of_view).max().unwrap_or(most).min(most)
+}
+
+/// Gives a state's stage the size of its figure.
+pub fn fit_stage(state: &mut model::state::State, plan: &FigurePlan, width: i32) {
+    let chosen = state.ui.is_chosen.then_some(state.ui.level);
+    let room = Room::new(width as u32, height(plan, chosen, width) as u32);
+    (state.ui.stage, state.ui.room) = (room, room);
+}
+
+mod rows {
+    use super::*;
+    pub fn figure_height(_: &Theme, members: usize, _: Omitted, _: i32) -> i32 {
+        80 + 90 * members as i32
+    }
+}
+mod inside {
+    use super::*;
+    pub fn figure_height(_: &Theme, _: Omitted, _: i32) -> i32 {
+        450
+    }
+}

@@ -13,6 +13,7 @@
 //!   error. `static/styles/tokens.css` has every colour, once for light and dark.
 //! - **Nothing covers a control.** Notices are part of the page's flow.
 //! - **One grid**: header, words, stage and time. The stage shows one `Level`, and the terminal opens below it.
+//!   Only an article scrolls, and has a stage in each section.
 //! - **One unit.** Lengths are in `rem`, which grows with the window. `browser::dom::scale` gives a scene's unit in pixels.
 //! - **An element keeps its identity while it moves.** The rows or a close-up are a `scene::Scene`, a plain value. `scene::Transition` is the way
 //!   from one scene to the next, and `views::pictures::player` is the only code that draws it.

@@ -504,7 +504,7 @@ fn all_copies_of_a_write_light_up_but_not_its_rival_at_the_same_index() {
 fn a_detour_is_shared_and_page_down_returns_to_its_step() {
     for address in [
         "lesson=class.3&hall",
-        "lesson=01-three-machines.2",
+        "lesson=01-three-machines.2&hall",
         "story=partition.3&hall",
         "story=put.n2.4&hall",
     ] {
@@ -542,8 +542,9 @@ fn a_detour_is_shared_and_page_down_returns_to_its_step() {
 
 #[test]
 fn gestures_solve_a_task() {
+    // only an article prepares the write, because it has no other verb in sight
+    assert_eq!(Tab::open("lesson=01-three-machines.4&hall").state.composed(), "get pet");
     let mut tab = Tab::open("lesson=01-three-machines.4");
-    assert_eq!(tab.state.composed(), "get pet");
     tab.by_hand("restart n3");
     tab.skip();
     tab.hand(GestureMsg::Send(Composer {

@@ -8,6 +8,7 @@ mod render;
 #[path = "../model/tests/support/mod.rs"]
 pub mod support;
 
+mod article;
 mod challenges;
 mod closeups;
 mod editor;

@@ -1,7 +1,9 @@
 // Returns a sentence for each thing on the screen that a reader would see as broken: text on text, text that's cut, a picture that
 // needs scrolling, type that's smaller than `least` pixels, and an answer or a lesson's text that's hidden.
 least => {
-    const found = [], root = [...document.querySelectorAll('dialog[open]')].find(d => d.matches(':modal')) ?? document.body;
+    // An article scrolls, and one look is about the section of its figure in use.
+    const section = document.querySelector('.article .in-use');
+    const found = [], root = [...document.querySelectorAll('dialog[open]')].find(d => d.matches(':modal')) ?? section ?? document.body;
     const meet = (a, b) => ({
         left: Math.max(a.left, b.left), top: Math.max(a.top, b.top), right: Math.min(a.right, b.right), bottom: Math.min(a.bottom, b.bottom),
     });
@@ -73,6 +75,7 @@ least => {
         if (share < .9) found.push(`picture needs scrolling (${Math.round(share * 100)} % in sight): ${quote(name)}`);
     }
     if (document.documentElement.scrollWidth > innerWidth + 1) found.push('the page scrolls sideways');
+    if (section) return [...new Set(found)];
     if (innerHeight >= 600 && document.documentElement.scrollHeight > innerHeight + 1) found.push('the page scrolls');
 
     // An element's first or last line is in sight if nothing but a menu or a dialog lies on it.

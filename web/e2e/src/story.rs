@@ -71,7 +71,7 @@ pub async fn choose(browser: &Browser, says: &str) -> Answer {
 
 /// Types a command at the prompt.
 pub async fn type_line(browser: &Browser, line: &str) -> Answer {
-    let prompt = browser.driver.find(By::Css(".prompt input")).await?;
+    let prompt = browser.driver.find(By::Css("#terminal input")).await?;
     prompt.send_keys(line).await?;
     prompt.send_keys(Key::Enter + "").await?;
     browser.drawn().await

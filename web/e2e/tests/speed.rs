@@ -377,17 +377,107 @@ async fn figures_of_the_page_and_its_lessons() -> Answer {
     }
     for (name, lesson) in [("_loaded", "01-three-machines.1"), ("", "07-taken-back.3")] {
         let does = format!("location.hash = '#lesson={lesson}'");
-        let title = "document.querySelector('.lesson h2')?.textContent";
+        let title = "document.querySelector('.in-use h2')?.textContent";
         let before = browser.eval(title).await?;
         let took = browser.eval(&until(&does, &format!("({title} ?? null) !== {before}"))).await?;
         println!("lesson_switch{name}: {:.0} ms", took.as_f64().unwrap_or_default());
     }
-    browser.eval("document.querySelector('.lesson details').open = true").await?;
-    browser.until("!!document.querySelector('.demo')").await?;
+    browser.eval("document.querySelector('.demo').scrollIntoView()").await?;
+    browser.until("!!document.querySelector('.demo .member')").await?;
     println!("demo_main_thread: {:.3} s/s", browser.main_thread_load(SPAN).await?);
     browser.eval("document.querySelector('.demo').remove()").await?;
     println!("demo_main_thread_without: {:.3} s/s", browser.main_thread_load(SPAN).await?);
     Ok(())
+}
+
+/// The core course, in its order.
+const ARTICLES: [&str; 10] = [
+    "build-etcd",
+    "01-three-machines",
+    "07-taken-back",
+    "06-reading",
+    "05-compacted",
+    "15-watch",
+    "16-lease-ttl",
+    "20-the-batch",
+    "31-kubectl-apply",
+    "33-replace-a-member",
+];
+
+/// Scrolls to the end at about three screens a second, and returns the longest task meanwhile.
+const READ_THROUGH: &str = "async () => {
+    let longest = 0;
+    const tasks = new PerformanceObserver(list => list.getEntries().forEach(it => longest = Math.max(longest, it.duration)));
+    tasks.observe({ type: 'longtask' });
+    while (scrollY + innerHeight < document.documentElement.scrollHeight - 1) {
+        scrollBy(0, 100);
+        await new Promise(done => setTimeout(done, 50));
+    }
+    await new Promise(done => setTimeout(done, 1000));
+    tasks.disconnect();
+    return longest;
+}";
+
+/// Moves the slider to and fro, over its whole length in a second, and returns the frames in each second.
+const DRAG_SLIDER: &str = "async span => {
+    const slider = document.querySelector('.in-use [type=range]');
+    let frames = 0;
+    for (let now = performance.now(), end = now + span; now < end; now = await new Promise(requestAnimationFrame), frames++) {
+        const stop = Math.round(Math.abs(now % 2000 - 1000) / 1000 * slider.max);
+        if (stop != slider.value) slider.value = stop, slider.dispatchEvent(new Event('input', { bubbles: true }));
+    }
+    return 1000 * frames / span;
+}";
+
+/// Measures the articles of the core course, slowed, and reports the worst of each figure.
+#[tokio::test]
+#[ignore = "measures for some seconds: cargo xtask bench"]
+async fn figures_of_articles() -> Answer {
+    let (site, browser) = (Site::start(), Browser::start().await?);
+    browser.viewport(Viewport::LAPTOP).await?;
+    browser.prefers(Scheme::Light, false).await?;
+    browser.open(&format!("{}#learn", site.url)).await?;
+    browser.sees(".topic", "").await?;
+    tokio::time::sleep(SETTLED).await;
+    browser.slow_down(4).await?;
+
+    let (mut first_ms, mut task_ms, mut megabytes) = (0.0f64, 0.0f64, Vec::new());
+    for name in ARTICLES {
+        browser.act("location.hash = 'learn'").await?;
+        let open = format!("location.hash = 'lesson={name}'");
+        first_ms = first_ms.max(until_painted(&browser, &open, ".in-use .figure .scene g").await?);
+        let longest = browser.eval(&format!("({READ_THROUGH})()")).await?;
+        task_ms = task_ms.max(longest.as_f64().unwrap_or_default());
+        megabytes.push(memory_megabytes(&browser).await?);
+    }
+    println!("article_first_figure_slowed_4x: {first_ms:.0} ms");
+    println!("article_longest_task_slowed_4x: {task_ms:.0} ms");
+    println!("article_memory: {:.0} MB", megabytes[0]);
+    println!("article_memory_after_ten: {:.0} MB", megabytes[ARTICLES.len() - 1]);
+
+    for (view, address) in [("rows", "build-etcd.7"), ("member", "12-a-put.6")] {
+        browser.act(&format!("location.hash = 'lesson={address}'")).await?;
+        tokio::time::sleep(SETTLED).await;
+        let frames = browser.eval(&format!("({DRAG_SLIDER})({})", SPAN.as_millis())).await?;
+        println!("slider_{view}_frames_slowed_4x: {:.1} /s", frames.as_f64().unwrap_or_default());
+    }
+    Ok(())
+}
+
+/// Returns the script's heap and the WebAssembly's memory together, after a collection.
+async fn memory_megabytes(browser: &Browser) -> Answer<f64> {
+    browser.cdp("HeapProfiler.collectGarbage", json!({})).await?;
+    let prototype = json!({ "expression": "WebAssembly.Memory.prototype" });
+    let prototype = browser.cdp("Runtime.evaluate", prototype).await?;
+    let query = json!({ "prototypeObjectId": prototype["result"]["objectId"] });
+    let memories = browser.cdp("Runtime.queryObjects", query).await?;
+    let sum = "function () { return this.reduce((sum, it) => sum + it.buffer.byteLength, 0) }";
+    let call = json!({ "objectId": memories["objects"]["objectId"], "functionDeclaration": sum });
+    let wasm = browser.cdp("Runtime.callFunctionOn", call).await?["result"]["value"].as_f64();
+
+    let heap = browser.cdp("Runtime.getHeapUsage", json!({})).await?;
+    let heap = ["usedSize", "embedderHeapUsedSize"].map(|name| heap[name].as_f64().unwrap_or(0.0));
+    Ok((wasm.unwrap_or_default() + heap[0] + heap[1]) / 1e6)
 }
 
 /// Measures a first visit at 1.6 Mbit/s, with 150 ms for each answer.

@@ -81,6 +81,10 @@ impl App {
                 self.because = Some(Rc::new(because));
             }
             Msg::Prompt | Msg::CloseTerminal(_) => focus::request(focus::PROMPT, When::Always),
+            // it may open below the window
+            Msg::ToggleTerminal if state.is_article() => {
+                focus::request(focus::PROMPT, When::Always)
+            }
             // visitors open another terminal to type in it
             Msg::OpenTerminal => {
                 focus::request(".terminals .terminal:last-of-type input", When::Always);

@@ -8,7 +8,7 @@ use engine::base::MachineId;
 use model::state::{
     State,
     learn::LearnMsg,
-    msg::{GestureMsg, Msg},
+    msg::{ArticleMsg, GestureMsg, Msg},
     story::stories::Plot,
     ui::{learn::LearnPage, level::Level},
 };
@@ -20,7 +20,7 @@ pub(super) struct FocusMove {
     is_typing: bool,
     had_terminal: bool,
     learn: Option<LearnPage>,
-    /// A message that fills a field leaves the focus there.
+    /// Where the message itself leads, such as to the field that it fills.
     field: Option<&'static str>,
     level: Level,
     member: Option<MachineId>,
@@ -46,6 +46,9 @@ impl FocusMove {
         );
         let field = if let Msg::Learn(LearnMsg::Search(_)) = msg {
             Some(".learn .seek")
+        } else if matches!(msg, Msg::Article(ArticleMsg::Guess(_) | ArticleMsg::Reset)) {
+            // the button that was pressed is about to be closed or gone
+            dom::find(":focus-visible").map(|_| ".in-use :is(.go, .figure-links button)")
         } else {
             matches!(msg, Msg::Learn(LearnMsg::Prepare(_))).then_some(PROMPT)
         };
@@ -89,7 +92,9 @@ impl FocusMove {
             }
             Level::Cluster => {
                 let member = self.member.filter(|_| uses_keys)?;
-                return Some(format!(".middle [data-member={member}] .member"));
+                return Some(format!(
+                    ":is(.in-use .middle, main > .middle) [data-member={member}] .member"
+                ));
             }
             Level::Member | Level::Rows | Level::Terms
                 if uses_keys && plot.is_some() && plot != self.plot =>

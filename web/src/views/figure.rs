@@ -1,4 +1,4 @@
-//! The picture of any level without its controls, in any size: for a handout, a slide or a GIF.
+//! The picture of any level without its controls, in any size: for paper, a slide or a GIF.
 
 use crate::views::pictures::{inside::closeup, lanes, programs::ProgramsPicture, stage::Picture};
 use model::{

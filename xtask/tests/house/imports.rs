@@ -347,6 +347,22 @@ fn views_do_not_know_who_is_in_charge() {
     }
 }
 
+/// The views of lessons, challenges, demos and slides. Play gets decisions from `PageMode`.
+const SESSION_READERS: [&str; 3] =
+    ["web/src/views/lesson/", "web/src/views/export/", "web/src/app/notes.rs"];
+
+#[test]
+fn only_the_views_of_lessons_and_slides_read_a_lessons_session() {
+    // a view could also get one without naming its type
+    let ways = ["LessonSession", "lesson_session(", "file_session(", "source.lesson"];
+    for facts in sources("web/src/") {
+        let Source { name, text } = &facts.source;
+        let is_allowed = SESSION_READERS.iter().any(|allowed| name.starts_with(allowed));
+        let way = ways.iter().find(|way| text.contains(**way));
+        assert!(is_allowed || way.is_none(), "{name} has {way:?}: add a decision to `PageMode`");
+    }
+}
+
 /// The files of the page that may look into a trace. Pictures and headlines read steps and state, so
 /// each fact is worked out once. This list only shrinks.
 const TRACE_READERS: [&str; 15] = [

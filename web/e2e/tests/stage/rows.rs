@@ -141,7 +141,7 @@ async fn the_addresses_of_the_log_open_the_rows() -> Answer {
         browser.open("about:blank").await?;
         browser.open(&format!("{}#{address}", site.url)).await?;
         browser
-            .until(&format!("{READY} && !!document.querySelector('.at-rows [data-row=n2]')"))
+            .until(&format!("{READY} && !!document.querySelector('.rows-view [data-row=n2]')"))
             .await?;
     }
     browser.eval("location.hash = '#inside=n2'").await?;

@@ -91,7 +91,7 @@ async fn screen_readers_hear_of_elections_at_a_calm_pace() -> Answer {
 async fn a_screen_reader_hears_a_question_and_its_result_and_the_focus_reaches_the_answers()
 -> Answer {
     const SPOKEN: &str = "[role=status].spoken-bet";
-    let (_site, browser) = arrive(Viewport::LAPTOP, "#lesson=build-etcd.2").await?;
+    let (_site, browser) = arrive(Viewport::LAPTOP, "#lesson=build-etcd.2&embed").await?;
     browser.sees(".play-trouble", "").await?;
     assert_eq!(browser.eval(&format!("document.querySelector('{SPOKEN}').textContent")).await?, "");
     enter(&browser, ".play-trouble").await?;
@@ -104,5 +104,19 @@ async fn a_screen_reader_hears_a_question_and_its_result_and_the_focus_reaches_t
     browser.sees(SPOKEN, "What happened: ").await?;
     let right = browser.eval("document.querySelector('.choice-row.true span').textContent").await?;
     browser.sees(SPOKEN, right.as_str().unwrap_or_default()).await?;
-    browser.sees("[role=heading][aria-level='1']", "Build etcd").await
+    browser.assert_quiet().await
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn in_an_article_a_screen_reader_hears_the_run_and_the_result() -> Answer {
+    let (_site, browser) = arrive(Viewport::LAPTOP, "#lesson=build-etcd.2").await?;
+    browser.sees("h1", "Build etcd").await?;
+    browser.tab_to(".in-use .choice-row > button", "A note on disk").await?;
+    browser.press("Enter").await?;
+
+    browser.sees(".in-use figcaption[aria-live]", "n1").await?;
+    browser.sees(".in-use [role=status].spoken-bet", "What happened: A note on disk").await?;
+    // the choices are closed now, and the keyboard goes on from the figure
+    browser.assert_focus(".in-use .go").await
 }

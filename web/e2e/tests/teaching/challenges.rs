@@ -4,8 +4,8 @@ use e2e::{Viewport, browser::Answer, visitor::arrive};
 
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn the_question_comes_after_the_trouble_that_you_cause() -> Answer {
-    let (_site, browser) = arrive(Viewport::LAPTOP, "#lesson=build-etcd.2").await?;
+async fn in_a_frame_the_question_comes_after_the_trouble_that_you_cause() -> Answer {
+    let (_site, browser) = arrive(Viewport::LAPTOP, "#lesson=build-etcd.2&embed").await?;
     browser.sees(".play-trouble", "cut the power").await?;
     assert_eq!(browser.eval("!!document.querySelector('.predict')").await?, false);
 

@@ -186,7 +186,7 @@ async fn the_course_continues_where_you_stopped_and_a_search_opens_the_step() ->
     browser.eval("document.querySelector('.catalogue button').click()").await?;
     browser.until("location.hash === '#lesson=25-segments.4'").await?;
     browser.eval("location.hash = '#lesson=16-leases.3'").await?;
-    browser.until(&has_text(".lesson h2", "Xline")).await?;
+    browser.until(&has_text(".in-use > h2", "Xline")).await?;
     browser.assert_quiet().await
 }
 

@@ -32,13 +32,15 @@ async fn a_newcomer_takes_a_lesson_uses_the_sandbox_and_shares_a_link() -> Answe
     browser.point_and_click(".banner button", "").await?;
     browser.until("!!document.querySelector('.lesson')").await?;
     let has = |what: &str| format!("!!document.querySelector('{what}')");
-    while browser.eval(&has(".lesson .dot:last-child[aria-current]")).await? == false {
-        if browser.eval(&has(".predict")).await? == true {
-            browser.eval("document.querySelector('.choice-row button').click()").await?;
-            click(&browser, "See what happens").await?;
-            browser.until(&has(".choice-row.true")).await?;
+    let steps = browser.eval("document.querySelectorAll('.section').length").await?;
+    for number in 1..=steps.as_u64().unwrap_or_default() as usize {
+        let section = browser.scroll_to_section(number).await?;
+        browser.point_and_click(&format!("{section} figcaption"), "").await?;
+        if browser.eval(&has(".in-use .predict")).await? == true {
+            browser.point_and_click(".in-use .choice-row > button", "").await?;
+            browser.until(&has(".in-use .choice-row.true")).await?;
         }
-        if browser.eval(&has(".goal")).await? == true {
+        if browser.eval(&has(".in-use .goal")).await? == true {
             click(&browser, "Hint").await?;
             // as a reader does who has read the hint
             for line in ["restart n3", "run until leader", "run 1s", "put size 7"] {
@@ -46,11 +48,6 @@ async fn a_newcomer_takes_a_lesson_uses_the_sandbox_and_shares_a_link() -> Answe
             }
             browser.until(&has(".goal.done")).await?;
         }
-        let step = browser.eval("document.querySelector('.lesson h2').innerText").await?;
-        click(&browser, "Next").await?;
-        browser
-            .until(&format!("document.querySelector('.lesson h2').innerText !== {step}"))
-            .await?;
     }
     // all controls work in the sandbox
     browser.eval("window.lab.run('crash leader')").await?;
@@ -58,7 +55,7 @@ async fn a_newcomer_takes_a_lesson_uses_the_sandbox_and_shares_a_link() -> Answe
     browser.until("!window.lab.state().playing").await?;
     share(&browser).await?;
     browser.until("location.hash.includes('&lesson=')").await?;
-    let place = "[document.querySelector('.lesson h2')?.innerText, window.lab.digest()]";
+    let place = "[document.querySelector('.in-use > h2')?.innerText, window.lab.digest()]";
     let before = browser.eval(place).await?;
     let link = browser.eval("location.hash").await?;
     let elsewhere = Browser::start().await?;
@@ -243,18 +240,16 @@ fn a_printed_lesson_is_whole() {
         for lesson in written(language) {
             let file = format!("lessons/{language}/{}.html", lesson.name);
             let html = fs::read_to_string(e2e::dist().join(&file)).expect(&file);
-            let [steps, questions, answers] = ["<section>", "<div class=\"asked\"", "<section id="]
-                .map(|tag| html.matches(tag).count());
+            let [steps, questions, answers] =
+                ["data-section=", "<div class=\"asked\"", "<section id="]
+                    .map(|tag| html.matches(tag).count());
 
             assert_eq!(steps, lesson.steps, "{file}");
             assert!(questions >= 3, "{file}: {questions} questions");
             assert_eq!(questions, answers, "{file}");
 
             for step in 1..=lesson.steps {
-                let link = format!(
-                    "class=\"figure\" href=\"../../index.html#lesson={}.{step}&",
-                    lesson.name
-                );
+                let link = format!("href=\"../../index.html#lesson={}.{step}&", lesson.name);
                 assert!(html.contains(&link), "{file}: no link to step {step}");
             }
             let other = if language == "en" { "zh" } else { "en" };

@@ -265,7 +265,7 @@ async fn the_why_panel_begins_with_the_rule_and_neither_rewinds_nor_pauses() -> 
 async fn a_rule_that_a_lesson_breaks_has_no_tick() -> Answer {
     let (_site, browser) = led(3, 7).await?;
     browser.eval("location.hash = '#lesson=21-raft-in-2013.1'").await?;
-    browser.until("!!document.querySelector('.in-lesson')").await?;
+    browser.until("!!document.querySelector('.article')").await?;
     // a command that breaks a rule fails
     browser.eval("window.lab.run('campaign n3; run 200ms')").await?;
     let holding = "+document.querySelector('[data-item=checks]').textContent.match(/\\d+/)?.[0]";

@@ -35,7 +35,7 @@ async fn the_two_minutes_play_by_themselves_and_lead_to_the_first_lesson() -> An
     assert_eq!(places.len(), 1, "{places:?}");
 
     browser.point_and_click(FORWARD, "Start the first lesson").await?;
-    browser.sees(".lesson .where", "Build etcd").await?;
+    browser.sees(".article h1", "Build etcd").await?;
     browser.assert_quiet().await
 }
 
@@ -124,10 +124,10 @@ async fn no_page_of_learn_has_a_barrier_or_a_fault() -> Answer {
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn the_terminal_prints_nothing_twice_and_has_a_prompt_on_a_phone() -> Answer {
-    for (viewport, address) in [(Viewport::LAPTOP, ""), (Viewport::PHONE, "#lesson=build-etcd.11")]
+    for (viewport, address) in [(Viewport::LAPTOP, ""), (Viewport::PHONE, "#lesson=build-etcd.17")]
     {
         let (_site, browser) = arrive(viewport, address).await?;
-        browser.sees(".say, .lesson-text", "").await?;
+        browser.sees(".say, .in-use .work", "").await?;
         pane(&browser, "terminal").await?;
         browser.assert_in_sight(".terminals .prompt input", "").await?;
         type_line(&browser, "put twice no").await?;

@@ -5,7 +5,7 @@ use e2e::{
     browser::Answer,
     lab::{READY, led, run},
     level::{enter, learn, tap},
-    story::{click, reach},
+    story::{click, click_in},
     visitor::arrive,
 };
 use serde_json::json;
@@ -35,22 +35,7 @@ async fn lessons(browser: &Browser) -> Answer<Vec<(String, String)>> {
 }
 
 async fn there_is(browser: &Browser, what: &str) -> Answer<bool> {
-    Ok(browser.eval(&format!("!!document.querySelector('{what}')")).await? == true)
-}
-
-/// Presses Tab until the focus is on Skip, then Enter. A short solution may end by itself before that.
-async fn skip_to_solved(browser: &Browser) -> Answer {
-    for _ in 0..100 {
-        if there_is(browser, ".goal.done").await? {
-            return Ok(());
-        }
-        if browser.eval("document.activeElement.innerText === 'Skip'").await? == true {
-            browser.press("Enter").await?;
-            return browser.sees(".goal.done", "").await;
-        }
-        browser.press_without_waiting("Tab").await?;
-    }
-    panic!("the task isn't solved, and the Tab key doesn't reach Skip")
+    Ok(browser.eval(&format!("!!document.querySelector({})", json!(what))).await? == true)
 }
 
 /// Answers every question and reaches every goal. No step may have a barrier.
@@ -65,53 +50,33 @@ async fn every_lesson_is_read_by_keyboard_alone() -> Answer {
         enter(&browser, &format!(".links [data-page={topic}]")).await?;
         enter(&browser, button).await?;
         browser.until("!!document.querySelector('.lesson')").await?;
-        let mut steps = 0;
-        while there_is(&browser, ".lesson").await? {
-            steps += 1;
-            let place = format!(
-                "document.querySelector('.lesson small').innerText.startsWith('{steps} of')"
-            );
-            browser.until(&place).await?;
-            println!("{title}, step {steps}");
-            browser.assert_focus(".lesson-text").await?;
-            if there_is(&browser, ".play-trouble").await? {
-                let label =
-                    browser.eval("document.querySelector('.play-trouble').innerText").await?;
-                reach(&browser, label.as_str().unwrap_or_default(), "Tab").await?;
-                if browser.eval("document.activeElement.innerText === 'Skip'").await? == true {
-                    browser.press("Enter").await?;
-                }
-                browser.until("!document.querySelector('.play-trouble')").await?;
-            }
-            if there_is(&browser, ".predict").await? {
-                let answer = "document.querySelector('.choice-row button span').innerText";
-                let answer = browser.eval(answer).await?;
-                reach(&browser, answer.as_str().unwrap_or_default(), "Tab").await?;
-                reach(&browser, "See what happens", "Tab").await?;
-                // the same button skips the demonstration while it's running
-                if browser.eval("document.activeElement.innerText === 'Skip'").await? == true {
-                    browser.press("Enter").await?;
-                }
-                browser.until("document.querySelectorAll('.choice-row.true').length === 1").await?;
-                browser.until("!!document.querySelector('.choice-row.bet p')").await?;
-            }
-            if there_is(&browser, ".goal").await? {
-                reach(&browser, "Show me", "Tab").await?;
-                skip_to_solved(&browser).await?;
-            }
-
-            // axe takes longer than all the keys, and the steps are made of the same few parts
-            if (index + steps).is_multiple_of(sweep::size(6, 1)) {
-                browser.assert_no_barriers(&format!("{title}, step {steps}")).await?;
-            }
-
-            browser.press("PageDown").await?;
-            let turned = format!("!document.querySelector('.lesson') || !({place})");
-            browser.until(&turned).await?;
-        }
+        let steps = browser.eval("document.querySelectorAll('.section').length").await?;
+        let steps = steps.as_u64().unwrap_or_default() as usize;
         assert!(steps > 3, "{title} has {steps} steps");
-        e2e::lab::clear_terminal(&browser).await?;
-        // its end returns to its topic
+        for step in 1..=steps {
+            println!("{title}, step {step}");
+            let section = browser.scroll_to_section(step).await?;
+            if there_is(&browser, &format!("{section} .predict")).await? {
+                browser.tab_to(&format!("{section} .choice-row > button"), "").await?;
+                browser.press("Enter").await?;
+                browser.slide_to_end().await?;
+                browser.sees(&format!("{section} .choice-row.true p"), "").await?;
+                browser.sees(&format!("{section} .choice-row.bet p"), "").await?;
+            }
+            if there_is(&browser, &format!("{section} .goal")).await? {
+                browser.tab_to(&format!("{section} .goal button"), "Show me").await?;
+                browser.press("Enter").await?;
+                browser.slide_to_end().await?;
+                browser.sees(&format!("{section} .goal.done"), "").await?;
+            }
+        }
+
+        // axe takes longer than all the keys, and the lessons are made of the same few parts
+        if index.is_multiple_of(sweep::size(6, 1)) {
+            browser.assert_no_barriers(&title).await?;
+        }
+        browser.press("Escape").await?;
+        // Esc returns to its topic
         let mark = if button.contains("banner") { ".links [aria-current]" } else { button };
         browser.sees(&format!("{mark} .done"), "").await?;
     }
@@ -124,10 +89,9 @@ async fn every_lesson_is_read_by_keyboard_alone() -> Answer {
 async fn the_outcome_of_a_bet_plays_on_the_screen() -> Answer {
     let (site, browser) = (Site::start(), Browser::start().await?);
     // a step keeps its picture, and no lanes open by themselves
-    for (step, picture) in [
-        ("07-taken-back.2", ".at-rows"),
-        ("09-one-way.2", ".at-cluster:not(:has(.chart svg .line))"),
-    ] {
+    for (step, picture) in
+        [("07-taken-back.2", ".in-use .rows-view"), ("09-one-way.2", ".in-use .canvas .scene")]
+    {
         browser.open("about:blank").await?;
         browser.open(&format!("{}#lesson={step}", site.url)).await?;
         browser.until("!!document.querySelector('.predict')").await?;
@@ -135,8 +99,7 @@ async fn the_outcome_of_a_bet_plays_on_the_screen() -> Answer {
         let watch = "window.seen = new Set(), window.watching = setInterval(() => {
             if (!document.querySelector('.choice-row.true')) seen.add(window.lab.state().moment); }, 10), 0";
         browser.eval(watch).await?;
-        browser.eval("document.querySelector('.choice-row button').click()").await?;
-        click(&browser, "See what happens").await?;
+        browser.eval("document.querySelector('.in-use .choice-row button').click()").await?;
         browser.until(&format!("!!document.querySelector('{picture}')")).await?;
         browser.sees(".choice-row.true", "").await?;
         let seen = browser.eval("window.seen.size").await?;
@@ -145,14 +108,13 @@ async fn the_outcome_of_a_bet_plays_on_the_screen() -> Answer {
     browser.assert_quiet().await
 }
 
-/// The button to the next step stays in its place and visible in every window size, and so do the controls of the cluster.
+/// In a lecture, the button to the next step stays in its place and visible in every window size, and so do the controls of the cluster.
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn the_next_button_is_always_visible() -> Answer {
     for viewport in Viewport::ALL {
-        let (_site, browser) = led(5, 7).await?;
-        browser.viewport(viewport).await?;
-        open_main_lesson(&browser).await?;
+        let (_site, browser) = arrive(viewport, "#lesson=how-etcd-works").await?;
+        browser.sees(".lesson nav .forward", "").await?;
         let next = "Object.values(document.querySelector('.lesson nav .forward').getBoundingClientRect().toJSON()).map(Math.round)";
         let place = browser.eval(next).await?;
         let seen = |what: &str| {
@@ -173,7 +135,7 @@ async fn the_next_button_is_always_visible() -> Answer {
                     .shot(&format!("lesson-{step}-{}-{}", viewport.width, scheme.name()))
                     .await?;
             }
-            click(&browser, "Next").await?;
+            browser.act(&format!("location.hash = 'lesson=how-etcd-works.{}'", step + 1)).await?;
             browser
                 .until(&format!(
                     "document.querySelector('.lesson small').innerText.startsWith('{} of')",
@@ -186,27 +148,19 @@ async fn the_next_button_is_always_visible() -> Answer {
     Ok(())
 }
 
-/// On a low laptop, a bet and a hint are whole, whatever else the column has.
+/// On a phone, the choices push the picture out of sight, and a guess brings it back.
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn a_bet_and_a_hint_are_in_sight() -> Answer {
-    let (site, browser) = (Site::start(), Browser::start().await?);
-    browser.viewport(Viewport { width: 1280, height: 720, mobile: false }).await?;
-    for (step, card) in [("02-one-slow-disk.1", ".predict"), ("23-compare-then-write.4", ".hint")] {
-        browser.open(&format!("{}#lesson={step}", site.url)).await?;
-        if card == ".hint" {
-            click(&browser, "Hint").await?;
-        }
-        let is_whole = format!(
-            "(([card, text]) => !!card && card.top >= text.top && card.bottom <= text.bottom + 1)
-                (['{card}', '.lesson-text'].map(it => document.querySelector(it)?.getBoundingClientRect()))"
-        );
-        browser.until(&is_whole).await?;
-    }
-    Ok(())
+async fn the_figure_is_in_sight_while_its_result_plays() -> Answer {
+    let phone = Viewport { width: 390, height: 664, mobile: true };
+    let (_site, browser) = arrive(phone, "#lesson=05-compacted.2").await?;
+    browser.point_and_click(".in-use .choice-row:last-child > button", "").await?;
+    let is_whole = "(it => it.top >= 45 && it.bottom <= innerHeight)
+        (document.querySelector('.in-use .figure').getBoundingClientRect())";
+    browser.until(is_whole).await
 }
 
-/// Readers can break whatever they like and return to the step with one key. Their earlier work is kept.
+/// Readers can break whatever they like and return to the step with one click. Their earlier work is kept.
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn a_lesson_can_be_left_and_found_again() -> Answer {
@@ -221,10 +175,9 @@ async fn a_lesson_can_be_left_and_found_again() -> Answer {
     let before = browser.eval(down).await?;
     run(&browser, "crash n1").await?;
     assert_ne!(browser.eval(down).await?, before);
-    browser.press("Home").await?;
+    click(&browser, "Reset").await?;
     browser.until(&format!("{down} === {before}")).await?;
-    browser.eval("document.querySelector('.lesson header > button:last-child').click()").await?;
-    click(&browser, "Play").await?;
+    click_in(&browser, "header.top", "Play").await?;
     browser.until("window.lab.text().includes('put precious work')").await?;
     browser.assert_only_asks(&e2e::single_file()).await?;
     browser.assert_quiet().await
@@ -243,7 +196,7 @@ async fn a_reader_returns_to_their_work_after_looking_something_up() -> Answer {
     let done = browser.eval("window.lab.digest()").await?;
     click(&browser, "Hint").await?;
     browser.eval("document.querySelector('.goal').mine = true").await?;
-    browser.eval("document.querySelector('.lesson .word-term').click()").await?;
+    browser.eval("document.querySelector('.in-use .word-term').click()").await?;
     browser.until("!!document.querySelector('.meaning')").await?;
     assert_eq!(browser.eval("document.querySelector('.goal').mine").await?, true, "drawn anew");
     click(&browser, "Show me in a cluster").await?;
@@ -253,9 +206,10 @@ async fn a_reader_returns_to_their_work_after_looking_something_up() -> Answer {
     browser.eval("document.querySelector('.lesson nav .forward').click()").await?;
     browser.until("!!document.querySelector('.lesson .goal')").await?;
     assert_eq!(browser.eval("window.lab.digest()").await?, done);
-    let place = "[location.hash, document.querySelector('.lesson h2')?.innerText]";
+    let place = "[location.hash, document.elementFromPoint(innerWidth / 2, innerHeight / 3)
+        ?.closest('.section')?.querySelector('h2').innerText]";
     browser.until("location.hash === '#lesson=02-one-slow-disk.5&lang=zh'").await?;
-    browser.eval("document.querySelector('.lesson nav .forward').click()").await?;
+    browser.scroll_to_section(6).await?;
     browser.until("location.hash === '#lesson=02-one-slow-disk.6&lang=zh'").await?;
     let here = browser.eval(place).await?;
     browser.eval("{ delete window.lab; location.reload() }").await?;
@@ -264,7 +218,7 @@ async fn a_reader_returns_to_their_work_after_looking_something_up() -> Answer {
     browser.assert_quiet().await
 }
 
-/// If readers go to the next page while another language is loading, they continue there in the new language.
+/// If readers scroll on while another language is loading, they continue there in the new language.
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn the_next_step_opens_while_another_language_is_loading() -> Answer {
@@ -277,9 +231,10 @@ async fn the_next_step_opens_while_another_language_is_loading() -> Answer {
     browser.cdp("Network.emulateNetworkConditions", slow).await?;
     browser.point_and_click(".language", "").await?;
     browser.until("document.documentElement.lang === 'zh-Hans'").await?;
-    browser.eval("document.querySelector('.lesson nav .forward').click()").await?;
+    let section = browser.scroll_to_section(3).await?;
     browser.until("location.hash === '#lesson=07-taken-back.3&lang=zh'").await?;
     browser.until("/[一-龥]/.test(document.querySelector('.lesson h2').innerText)").await?;
+    browser.assert_in_sight(&format!("{section} > h2"), "").await?;
     browser.assert_quiet().await
 }
 
@@ -311,7 +266,7 @@ async fn the_address_is_written_once_per_step_and_not_while_time_runs() -> Answe
     let count = "{ window.writes = 0; navigation.addEventListener('navigate', () => writes++) }";
     browser.eval(count).await?;
     for step in [2, 3] {
-        browser.eval(&format!("document.querySelector('.dot:nth-child({step})').click()")).await?;
+        browser.scroll_to_section(step).await?;
         browser.until(&format!("location.hash.includes('07-taken-back.{step}')")).await?;
     }
     let moment = browser.eval("window.lab.state().moment").await?;
@@ -325,7 +280,7 @@ async fn the_address_is_written_once_per_step_and_not_while_time_runs() -> Answe
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn no_line_ends_with_the_hyphens_of_a_flag() -> Answer {
     let (site, browser) = (Site::start(), Browser::start().await?);
-    let flag = "[...document.querySelectorAll(':is(.lesson-text, .printed) p code')].find(it => it.textContent === '--prefix')";
+    let flag = "[...document.querySelectorAll('.article p code')].find(it => it.textContent === '--prefix')";
     let lines = format!(
         "Array.from({{ length: 200 }}, (_, more) => {{
             {flag}.closest('p').style.width = `${{200 + more}}px`;
@@ -344,6 +299,7 @@ async fn no_line_ends_with_the_hyphens_of_a_flag() -> Answer {
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn a_space_between_two_marked_words_is_kept() -> Answer {
     let (_site, browser) = arrive(Viewport::LAPTOP, "#lesson=19-one-ready.1").await?;
-    click(&browser, "Next").await?;
-    browser.until("document.querySelector('.lesson').innerText.includes('Write Entries and')").await
+    browser
+        .until("document.querySelector('.lesson')?.innerText.includes('Write Entries and')")
+        .await
 }

@@ -1,5 +1,6 @@
 //! *Learn*, the lessons and the lecture hall.
 
+mod article;
 mod barriers;
 mod challenges;
 mod class;

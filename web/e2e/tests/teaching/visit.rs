@@ -50,11 +50,10 @@ async fn a_first_visit_goes_inside_and_back_and_survives_the_browsers_buttons() 
     Ok(())
 }
 
-async fn bet(browser: &Browser, answer: &str) -> Answer {
-    browser.point_and_click(".lesson nav button", "Next").await?;
-    browser.point_and_click(".choice-row button", answer).await?;
-    browser.point_and_click(".see", "See what happens").await?;
-    browser.sees(".choice-row.bet.true", answer).await
+async fn bet(browser: &Browser, number: usize, answer: &str) -> Answer {
+    let section = browser.scroll_to_section(number).await?;
+    browser.point_and_click(&format!("{section} .choice-row > button"), answer).await?;
+    browser.sees(".in-use .choice-row.bet.true", answer).await
 }
 
 #[tokio::test]
@@ -65,10 +64,10 @@ async fn the_first_lesson_keeps_its_bets_and_its_task_and_leads_to_the_second() 
     browser.sees(".way-on", "Build etcd").await?;
     browser.point_and_click(".topic", "Writes").await?;
     browser.point_and_click(".banner button", "Start").await?;
-    bet(&browser, "Once n1 and n2").await?;
-    bet(&browser, "until you time out").await?;
-    browser.point_and_click(".lesson nav button", "Next").await?;
-    browser.sees(".goal:not(.done)", "").await?;
+    bet(&browser, 2, "Once n1 and n2").await?;
+    bet(&browser, 3, "until you time out").await?;
+    let task = browser.scroll_to_section(4).await?;
+    browser.point_and_click(&format!("{task} .goal:not(.done) .prompt input"), "").await?;
     type_line(&browser, "restart n3").await?;
     browser.driver.active_element().await?.send_keys("put size").await?;
     browser.reload().await?;
@@ -76,12 +75,9 @@ async fn the_first_lesson_keeps_its_bets_and_its_task_and_leads_to_the_second() 
     browser.sees(".goal li.done", "another machine").await?;
     type_line(&browser, " 7").await?;
     browser.sees(".goal.done", "").await?;
-    browser.driver.back().await?;
     browser.sees(".choice-row.bet.true", "until you time out").await?;
-    browser.point_and_click(".lesson nav button", "Next").await?;
+    bet(&browser, 5, "hands owl over").await?;
     browser.sees(".goal.done", "").await?;
-    bet(&browser, "hands owl over").await?;
-    browser.point_and_click(".lesson nav button", "Next").await?;
     browser.point_and_click(".next-lesson", "").await?;
     browser.until("location.hash === '#lesson=07-taken-back.1'").await?;
     browser.assert_quiet().await

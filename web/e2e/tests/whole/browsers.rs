@@ -8,7 +8,7 @@ use serde_json::json;
 async fn no_key_acts_while_an_input_method_is_composing() -> Answer {
     let (_site, browser) = arrive(Viewport::DESKTOP, "#lesson=01-three-machines.4").await?;
     browser.sees(".goal", "").await?;
-    browser.point_and_click(".prompt input", "").await?;
+    browser.point_and_click("#terminal input", "").await?;
     browser.cdp("Input.insertText", json!({ "text": "put" })).await?;
 
     let state = "[location.hash, document.activeElement.value]";

@@ -179,8 +179,7 @@ async fn a_step_that_opens_why_keeps_its_text() -> Answer {
         browser.open("about:blank").await?;
         browser.open(&format!("{}#lesson=08-shouting.2", site.url)).await?;
         browser.sees(".why-place .panel-body", "").await?;
-        browser.assert_in_sight(".lesson-text p", "The leader was healthy").await?;
-        browser.assert_in_sight(".lesson .forward", "").await?;
+        browser.assert_in_sight(".in-use > p", "The leader was healthy").await?;
     }
     Ok(())
 }

@@ -64,9 +64,9 @@ async fn clicks_and_keys_need_no_pause_on_a_slow_machine() -> Answer {
 async fn a_result_that_arrives_by_itself_leaves_the_focus_in_an_open_menu() -> Answer {
     let (_site, browser) = led(5, 7).await?;
     browser.act("location.hash = 'lesson=build-etcd.2'").await?;
-    browser.point_and_click(".play-trouble", "").await?;
+    browser.point_and_click(".in-use .choice-row > button", "").await?;
     browser.point_and_click("header.top .menu > summary", "").await?;
 
-    browser.sees(".predict", "").await?;
+    browser.sees(".choice-row.true", "").await?;
     browser.assert_focus(".menu[open] button").await
 }

@@ -152,7 +152,7 @@ async fn everything_that_872ccacf_stored_comes_back() -> Answer {
     browser.reload().await?;
     browser.point_and_click(".language", "English").await?;
     browser.sees("[lang=en] .lesson h2", "No leader").await?;
-    browser.point_and_click(".lesson header > button:last-child", "").await?;
+    browser.point_and_click("header.top .to-play", "").await?;
     browser.point_and_click(".terminal-open .notice.before button", "Bring it back").await?;
     opened(&browser, "your cluster").await?;
     assert_eq!(browser.eval("window.lab.run('get color').text").await?, "color\nteal");

@@ -89,7 +89,7 @@ async fn every_menu_path_in_the_docs_can_be_followed() -> Answer {
         if language == "zh" {
             browser.sees(".lesson h2", "旧值").await?;
         }
-        browser.point_and_click(".lesson header > button:last-child", "").await?;
+        browser.point_and_click("header.top .to-play", "").await?;
 
         for (file, _, text) in texts().iter().filter(|(_, of, _)| *of == language) {
             for path in paths(text).into_iter().filter(|path| followed.insert(path.clone())) {

@@ -117,22 +117,48 @@ impl Inspection {
 
                 let address = format!("lesson={}.{step}", lesson.name);
                 let is_there = format!(
-                    "document.querySelector('.lesson')?.ariaLabel === {}
-                        && !!document.querySelector('.dot:nth-child({step})[aria-current]')",
+                    "document.querySelector('.lesson')?.ariaLabel === {} && !!document.querySelector(
+                        '.dot:nth-child({step})[aria-current], .in-use[data-section=\"{step}\"]')",
                     Value::from(&*lesson.title)
                 );
                 self.go(&address, &is_there).await?;
                 self.look(&address).await?;
-                if self.play_and_skip(".play-trouble").await? {
-                    self.browser.until("!document.querySelector('.play-trouble')").await?;
-                    self.look(&format!("{address}-trouble")).await?;
-                }
-                if self.play_and_skip(".see").await? {
-                    self.browser.until("!!document.querySelector('.choice-row.true')").await?;
-                    self.look(&format!("{address}-result")).await?;
+                if self.is_hall {
+                    self.slide(&address).await?;
+                } else {
+                    self.figure(&address).await?;
                 }
             }
             clear_terminal(&self.browser).await?;
+        }
+        Ok(())
+    }
+
+    async fn slide(&mut self, address: &str) -> Answer {
+        if self.play_and_skip(".play-trouble").await? {
+            self.browser.until("!document.querySelector('.play-trouble')").await?;
+            self.look(&format!("{address}-trouble")).await?;
+        }
+        if self.play_and_skip(".see").await? {
+            self.browser.until("!!document.querySelector('.choice-row.true')").await?;
+            self.look(&format!("{address}-result")).await?;
+        }
+        Ok(())
+    }
+
+    async fn figure(&mut self, address: &str) -> Answer {
+        let has = |what: &str| format!("!!document.querySelector('.in-use {what}')");
+        if self.browser.eval(&has("figcaption > code")).await? == true {
+            self.browser.slide_to_end().await?;
+            self.look(&format!("{address}-trouble")).await?;
+        }
+        if self.browser.eval(&has(".predict")).await? == true {
+            self.browser
+                .act("document.querySelector('.in-use .choice-row button').click()")
+                .await?;
+            self.browser.slide_to_end().await?;
+            self.browser.until(&has(".choice-row.true")).await?;
+            self.look(&format!("{address}-result")).await?;
         }
         Ok(())
     }

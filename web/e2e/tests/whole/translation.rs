@@ -41,8 +41,8 @@ async fn go_on_until(browser: &Browser, is_over: &str, step: impl AsyncFn() -> A
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn lessons_and_examples_run_to_their_end() -> Answer {
     for (start, element, name) in [
-        ("#lesson=01-three-machines.1", ".lesson h2", "lesson="),
-        ("#lesson=12-a-put.1", ".lesson h2", "lesson="),
+        ("#lesson=01-three-machines.1&hall", ".lesson h2", "lesson="),
+        ("#lesson=12-a-put.1&hall", ".lesson h2", "lesson="),
         ("#story=put.n1.1", ".story", "story=put."),
     ] {
         let (_site, browser) = translated(start).await?;
@@ -51,6 +51,20 @@ async fn lessons_and_examples_run_to_their_end() -> Answer {
         go_on_until(&browser, &is_over, async || browser.press("PageDown").await).await?;
     }
     Ok(())
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn an_article_is_read_to_its_end() -> Answer {
+    let (_site, browser) = translated("#lesson=01-three-machines.1").await?;
+    for number in 1..=6 {
+        let section = browser.scroll_to_section(number).await?;
+        browser.point_and_click(&format!("{section} :is(.go, figcaption)"), "").await?;
+        browser.act("document.querySelector('.in-use .choice-row button')?.click()").await?;
+        browser.slide_to_end().await?;
+        assert_fresh(&browser).await?;
+    }
+    browser.assert_quiet().await
 }
 
 #[tokio::test]

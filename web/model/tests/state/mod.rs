@@ -1,5 +1,6 @@
 //! The page's state, used as a visitor does, in a browser that is only a few maps and a list.
 
+mod article;
 mod challenges;
 mod clicks;
 mod demos;

@@ -68,9 +68,8 @@ fn prompt(
                     <button class="link undo" onclick={send(on, Msg::Gesture(GestureMsg::Undo))}>{ words.play.undo }</button>
                 }
                 if let Some(wait) = view.wait() { { timeline::skip(words, wait, on) } }
-                if view.has_large_card() {
-                    { icon::button(words.page.close, icon::cross(), send(on, Msg::ToggleTerminal)) }
-                }
+                <button class="link to-terminal" id={is_in_use.then_some("switch-terminal")}
+                    aria-pressed={view.has_large_card().to_string()} onclick={send(on, Msg::ToggleTerminal)}>{ words.page.terminal }</button>
             </div>
         </div>
     }

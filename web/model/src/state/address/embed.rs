@@ -41,7 +41,8 @@ impl State {
         }
         let Some((name, number)) = self.old_address() else {
             let lesson = &session.lesson;
-            return Some((lesson.name.clone(), session.step + 1, lesson.steps.len()));
+            let step = self.section_elsewhere().unwrap_or(session.step);
+            return Some((lesson.name.clone(), step + 1, lesson.steps.len()));
         };
 
         // the steps of one old lesson may be in several of today's

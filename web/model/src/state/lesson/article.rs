@@ -59,13 +59,13 @@ impl Article {
 }
 
 impl State {
-    /// Returns true if the page scrolls through a whole lesson. A presentation and a frame show one step at a time.
+    /// Returns true if the page scrolls through a whole lesson. A presentation, a frame and `autoplay` show one step at a time.
     pub fn is_article(&self) -> bool {
         self.guide.session().is_some_and(|session| self.shows_as_section(session))
     }
 
     pub(super) fn shows_as_section(&self, session: &LessonSession) -> bool {
-        session.is_section() && !self.ui.presenting && !self.is_embedded
+        session.is_section() && !self.ui.presenting && !self.is_embedded && !self.autoplay.loops
     }
 
     /// Returns the section whose figure has the stage.

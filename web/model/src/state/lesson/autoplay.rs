@@ -83,7 +83,6 @@ impl State {
         (self.autoplay.loops || goes_on)
             && !self.autoplay.is_paused
             && !self.is_editing()
-            && !self.is_article()
             && self.guide.session().is_some_and(|session| !session.is_undecided())
             && self
                 .guide

@@ -398,6 +398,7 @@ fn a_step_that_is_written_by_hand_plays_and_stays_within_its_commands() {
         ## Two\nlab: crash leader; run 3s\npicture play: all\n";
     let mut tab = Tab::open("");
     tab.lesson(LessonMsg::File("mine.md".into(), text.into()));
+    tab.send(Msg::Present);
     let start = tab.state.lab.timeline().now();
     tab.turn_page(true);
     tab.wait(1000.0);

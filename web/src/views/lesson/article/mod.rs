@@ -95,7 +95,7 @@ fn Article(props: &ArticleProps) -> Html {
 fn frame(words: Words, session: &LessonSession, links: Html, sections: Html, end: Html) -> Html {
     let lesson = &session.lesson;
     html! {
-        <article class="article">
+        <article class="lesson article" aria-label={lesson.title.clone()}>
             <header>
                 <p class="over">
                     if !lesson.topic.is_empty() { { lesson.topic.clone() }{ " · " } }

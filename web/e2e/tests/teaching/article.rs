@@ -1,0 +1,138 @@
+//! A lesson as an article: scrolling, its figures, and the ways in and out.
+
+use e2e::{
+    Browser, Viewport,
+    browser::Answer,
+    course::long_lesson,
+    hand::{Hand, thing},
+    sight::LEAST,
+    visitor::arrive,
+};
+use serde_json::json;
+
+/// The smallest windows in which a figure has to be whole.
+const WINDOWS: [Viewport; 2] = [
+    Viewport { width: 1366, height: 657, mobile: false },
+    Viewport { width: 390, height: 664, mobile: true },
+];
+const HEADER_PX: u32 = 46;
+/// A section for each kind of figure.
+const SAMPLE: [&str; 10] = [
+    "build-etcd.2",
+    "build-etcd.7",
+    "build-etcd.10",
+    "build-etcd.15",
+    "06-reading.1",
+    "12-a-put.4",
+    "05-compacted.2",
+    "31-kubectl-apply.2",
+    "28-upgrades.2",
+    "09-one-way.2",
+];
+
+fn section(number: usize) -> String {
+    format!(".section[data-section='{number}']")
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn a_figure_fits_the_window_and_keeps_its_height() -> Answer {
+    let height = "document.querySelector('.in-use .figure').offsetHeight";
+    for window in WINDOWS {
+        let (site, browser) = arrive(window, "").await?;
+        for address in SAMPLE {
+            browser.open(&format!("{}#lesson={address}", site.url)).await?;
+            let number = address.rsplit('.').next().unwrap_or_default().parse()?;
+            browser.sees(&format!("{}.in-use .figure .middle > *", section(number)), "").await?;
+            let first = browser.eval(height).await?;
+            let room = u64::from(window.height - HEADER_PX);
+            assert!(first.as_u64() <= Some(room), "{address} at {window:?}: {first}");
+
+            browser.slide_to_end().await?;
+            assert_eq!(browser.eval(height).await?, first, "{address} at {window:?}");
+            browser.act("document.querySelector('.in-use .choice-row button')?.click()").await?;
+            browser.slide_to_end().await?;
+            assert_eq!(browser.eval(height).await?, first, "{address} at {window:?}, answered");
+            assert_eq!(browser.faults(LEAST).await?, [""; 0], "{address} at {window:?}");
+            let is_wide = "document.documentElement.scrollWidth > innerWidth";
+            assert_eq!(browser.eval(is_wide).await?, false, "{address} at {window:?}");
+        }
+        browser.assert_quiet().await?;
+    }
+    Ok(())
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn the_keys_scroll_and_the_address_follows_without_history() -> Answer {
+    let (_site, browser) = arrive(WINDOWS[0], "#lesson=build-etcd.3").await?;
+    browser.assert_in_sight(".in-use > h2", "The machine dies").await?;
+    browser.press("Tab").await?;
+    browser.assert_focus(".in-use .go").await?;
+
+    let unchanged = "[history.length, lab.digest(), lab.state().moment]";
+    let before = browser.eval(unchanged).await?;
+    for _ in 0..3 {
+        let top = browser.eval("scrollY").await?;
+        browser.press("PageDown").await?;
+        browser.until(&format!("scrollY > {top} + 400")).await?;
+    }
+    browser.scroll_to_section(7).await?;
+    browser.until("location.hash === '#lesson=build-etcd.7'").await?;
+    assert_eq!(browser.eval(unchanged).await?, before);
+
+    browser.press("Tab").await?;
+    browser.assert_focus(&format!("{} .go", section(7))).await?;
+    browser.press("Enter").await?;
+    browser.sees(&format!("{}.in-use .go[aria-pressed=true]", section(7)), "").await?;
+    browser.assert_no_barriers("an article").await?;
+    browser.assert_quiet().await
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn a_still_obeys_its_first_click_and_its_cluster_goes_to_play_and_back() -> Answer {
+    let (_site, browser) = arrive(WINDOWS[0], "#lesson=build-etcd.1").await?;
+    let down = "lab.state().members.filter(it => !it.alive).map(it => it.id)";
+    browser.scroll_to_section(7).await?;
+    browser.tap(Hand::Mouse, &format!("{} {}", section(7), thing("n2/Member")), "").await?;
+    browser.point_and_click(".popover button", "Crash").await?;
+    browser.sees(".in-use .reset", "").await?;
+    assert_eq!(browser.eval(down).await?, json!([2]));
+
+    browser.scroll_to_section(4).await?;
+    browser.point_and_click(&format!("{} .go", section(4)), "").await?;
+    browser.scroll_to_section(7).await?;
+    browser.sees(&format!("{}:not(.in-use) .reset", section(7)), "").await?;
+
+    browser.point_and_click(&format!("{} .take", section(7)), "").await?;
+    browser.sees(".free-play .scene", "").await?;
+    assert_eq!(browser.eval(down).await?, json!([2]));
+    browser.driver.back().await?;
+    browser.assert_in_sight(".in-use .reset", "").await?;
+    browser.point_and_click(".in-use .reset", "").await?;
+    assert_eq!(browser.eval(down).await?, json!([]));
+    browser.assert_quiet().await
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn a_lesson_of_200_steps_opens_and_scrolls() -> Answer {
+    let (_site, browser) = arrive(WINDOWS[0], "").await?;
+    let drop = format!(
+        "{{ const dataTransfer = new DataTransfer(); dataTransfer.items.add(new File([{}], 'long.md'));
+            dispatchEvent(new DragEvent('drop', {{ dataTransfer }})); }}",
+        json!(long_lesson(200))
+    );
+    browser.eval(&drop).await?;
+    browser.until("document.querySelectorAll('.section').length === 200").await?;
+    for number in [2, 100, 199] {
+        browser.scroll_to_section(number).await?;
+        browser.until(&format!("location.hash === '#lesson=own.{number}'")).await?;
+    }
+
+    // the text after a question is veiled until it's asked for
+    browser.point_and_click(&format!("{} .veiled > button", section(199)), "").await?;
+    browser.sees(&format!("{} .after:not(.veiled)", section(199)), "It was 199").await?;
+    browser.assert_quiet().await
+}

@@ -1,0 +1,262 @@
+//! A lesson as an article: the reader's place, the figure in use, and the others.
+
+use crate::support::tab::{EXAM, Tab};
+use model::{
+    present::figure::Caption,
+    state::{
+        State,
+        lab::composer::Verb,
+        lesson::{
+            figure::{Control, FigureRun, Stop},
+            session::Phase,
+        },
+        msg::{ArticleMsg, LessonMsg, Msg},
+        ui::level::Level,
+    },
+};
+
+fn send(tab: &mut Tab, msg: ArticleMsg) {
+    tab.send(Msg::Article(msg));
+}
+
+fn control(tab: &Tab) -> Control {
+    tab.state.figure_control().expect("a lesson is open")
+}
+
+fn slide_to_end(tab: &mut Tab) {
+    send(tab, ArticleMsg::Slide(control(tab).stops.len() - 1));
+}
+
+/// Describes a figure's run, its playhead and its answers.
+fn figure(state: &State) -> String {
+    let (timeline, session) = (state.lab.timeline(), state.guide.session().expect("a lesson"));
+    let answers = &session.answers;
+    format!(
+        "{:x} at {} {}, {:?} {:?} {:?} {:?}",
+        timeline.digest(),
+        timeline.cursor(),
+        timeline.now(),
+        answers.bet,
+        answers.correct_choices,
+        answers.reached,
+        state.figure_control()
+    )
+}
+
+#[test]
+fn only_a_lesson_outside_a_hall_and_a_frame_is_an_article() {
+    for (address, is_article) in [
+        ("lesson=build-etcd.3", true),
+        ("lesson=half-an-hour", true),
+        ("lesson=build-etcd.3&view=lanes", true),
+        ("lesson=build-etcd.3&hall", false),
+        ("lesson=build-etcd.3&embed", false),
+        ("lesson=build-etcd.3&autoplay", false),
+        ("lesson=how-etcd-works", false),
+        ("lesson=challenges.2", false),
+        ("lesson=partition", false),
+        ("lesson=glossary.4", false),
+    ] {
+        assert_eq!(Tab::open(address).state.is_article(), is_article, "{address}");
+    }
+
+    let mut tab = Tab::open("");
+    tab.lesson(LessonMsg::File("exam.md".into(), EXAM.into()));
+    assert!(tab.state.is_article());
+}
+
+#[test]
+fn scrolling_changes_only_the_address_and_the_place() {
+    let mut tab = Tab::open("lesson=07-taken-back.2");
+    let (before, jumps) = (figure(&tab.state), tab.state.article.jumps);
+    for section in [2, 3, 4] {
+        send(&mut tab, ArticleMsg::Scrolled(section));
+    }
+
+    assert_eq!(tab.address(), "lesson=07-taken-back.5");
+    assert_eq!(tab.window.past.borrow().len(), 1);
+    assert_eq!(tab.state.library.progress.step_in("07-taken-back"), Some(4));
+    assert_eq!((figure(&tab.state), tab.state.article.jumps), (before, jumps));
+
+    send(&mut tab, ArticleMsg::Scrolled(6));
+    assert!(tab.state.library.progress.has_read("07-taken-back"));
+}
+
+#[test]
+fn a_shared_link_is_to_the_figure_in_use_and_a_reload_to_the_place() {
+    let mut tab = Tab::open("lesson=07-taken-back.4");
+    tab.type_line("put mine 1");
+    send(&mut tab, ArticleMsg::Scrolled(0));
+    let link = tab.state.link_with_run().expect("a link");
+    assert!(link.contains("lesson=07-taken-back.4."), "{link}");
+
+    tab.reload();
+    assert_eq!(tab.state.figure_in_use(), Some(0));
+    send(&mut tab, ArticleMsg::Use(3));
+    assert!(tab.session().answers.has_acted);
+}
+
+#[test]
+fn a_figure_waits_for_its_button_which_pauses_and_plays_again() {
+    let mut tab = Tab::open("lesson=build-etcd.1");
+    tab.wait(5000.0);
+    let waiting = control(&tab);
+    assert!(!waiting.is_playing && waiting.stop == 0 && waiting.stops.len() > 3, "{waiting:?}");
+    assert_eq!(Caption::new(&tab.state, &waiting), Caption::Commands("put pet cat".into()));
+
+    send(&mut tab, ArticleMsg::Press);
+    tab.wait(2000.0);
+    send(&mut tab, ArticleMsg::Press);
+    let paused = control(&tab);
+    assert!(!paused.is_playing && !paused.is_over && paused.stop > 0, "{paused:?}");
+    assert!(matches!(Caption::new(&tab.state, &paused), Caption::Step(_)));
+
+    send(&mut tab, ArticleMsg::Press);
+    tab.wait(30_000.0);
+    assert!(control(&tab).is_over && control(&tab).stop + 1 == waiting.stops.len());
+    send(&mut tab, ArticleMsg::Press);
+    assert!(control(&tab).is_playing && control(&tab).stop == 0);
+}
+
+#[test]
+fn without_a_direction_to_play_only_a_question_or_a_task_has_a_button() {
+    let run = |address| control(&Tab::open(address)).run;
+    assert_eq!(run("lesson=build-etcd.10"), None);
+    assert_eq!(run("lesson=build-etcd.9"), Some(FigureRun::Result));
+    assert_eq!(run("lesson=build-etcd.8"), Some(FigureRun::Own));
+}
+
+#[test]
+fn an_early_guess_plays_the_commands_and_then_the_result() {
+    let mut tab = Tab::open("lesson=build-etcd.4");
+    let start = tab.state.lab.timeline().cursor();
+    send(&mut tab, ArticleMsg::Guess(Some(0)));
+    assert_eq!(tab.state.lab.timeline().cursor(), start);
+    assert_eq!(tab.session().phase(), Phase::ShowingResult);
+
+    // the guess is made
+    send(&mut tab, ArticleMsg::Guess(Some(1)));
+    tab.wait(60_000.0);
+    assert_eq!(tab.session().answers.bet, Some(0));
+    assert_eq!(tab.session().answers.correct_choices, Some(vec![false, true, false]));
+
+    send(&mut tab, ArticleMsg::Slide(0));
+    assert_eq!(tab.state.lab.timeline().cursor(), start);
+}
+
+#[test]
+fn a_story_has_the_same_slider_up_to_the_step_that_its_section_names() {
+    let mut tab = Tab::open("lesson=12-a-put.4");
+    let Control { stops, stop, run, .. } = control(&tab);
+    assert!(stop > 0 && stop + 1 == stops.len() && run.is_none(), "{stops:?}");
+    assert!(stops.iter().all(|stop| matches!(stop, Stop::Story(_))));
+
+    send(&mut tab, ArticleMsg::Slide(0));
+    assert_eq!(tab.state.guide.story_cursor().map(|it| it.done), Some(1));
+    assert_eq!(control(&tab).stops, stops);
+}
+
+#[test]
+fn each_figure_keeps_its_state_and_its_still_shows_that() {
+    let mut tab = Tab::open("lesson=build-etcd.1");
+    let mut left = Vec::new();
+    for section in [0, 3, 5, 6, 8] {
+        send(&mut tab, ArticleMsg::Use(section));
+        match section {
+            0 => send(&mut tab, ArticleMsg::Slide(2)),
+            3 | 8 => {
+                send(&mut tab, ArticleMsg::Guess(Some(0)));
+                slide_to_end(&mut tab);
+                send(&mut tab, ArticleMsg::Slide(1));
+            }
+            5 => _ = tab.script("restart n1; run 1s"),
+            _ => _ = tab.script("crash n2; run 100ms"),
+        }
+        tab.send(Msg::Pause);
+        left.push((section, figure(&tab.state)));
+    }
+
+    send(&mut tab, ArticleMsg::Use(1));
+    for (section, before) in left {
+        assert_eq!(figure(&tab.state.still(section).expect("a still")), before, "{section}");
+        send(&mut tab, ArticleMsg::Use(section));
+        assert_eq!(figure(&tab.state), before, "{section}");
+    }
+    assert_eq!(tab.window.past.borrow().len(), 1);
+}
+
+#[test]
+fn a_result_that_is_left_while_it_plays_gets_its_marks() {
+    let mut tab = Tab::open("lesson=build-etcd.9");
+    send(&mut tab, ArticleMsg::Guess(Some(1)));
+    send(&mut tab, ArticleMsg::Use(9));
+
+    for state in [&tab.state, &tab.beside("lesson=build-etcd.1").state] {
+        let still = state.still(8).expect("a still");
+        let answers = &still.guide.session().expect("a lesson").answers;
+        assert_eq!(answers.bet, Some(1));
+        assert_eq!(answers.correct_choices, Some(vec![false, true, false]));
+    }
+}
+
+#[test]
+fn reset_takes_back_a_detour_and_then_the_guess() {
+    let mut tab = Tab::open("lesson=build-etcd.9");
+    let untouched = figure(&tab.state);
+    send(&mut tab, ArticleMsg::Guess(Some(1)));
+    slide_to_end(&mut tab);
+    let guessed = figure(&tab.state);
+    tab.script("crash n1; run 1s");
+
+    send(&mut tab, ArticleMsg::Reset);
+    assert_eq!(figure(&tab.state), guessed);
+    send(&mut tab, ArticleMsg::Reset);
+    assert_eq!(figure(&tab.state), untouched);
+}
+
+#[test]
+fn a_figure_goes_to_play_which_keeps_the_earlier_run_and_back_returns() {
+    let mut tab = Tab::led();
+    tab.script("put precious work");
+    tab.visit("lesson=build-etcd.7");
+    slide_to_end(&mut tab);
+    let (before, jumps) = (figure(&tab.state), tab.state.article.jumps);
+    let actions = tab.state.lab.timeline().acts_in_all();
+
+    send(&mut tab, ArticleMsg::TakeToPlay);
+    assert!(tab.state.mode().is_free_play() && tab.state.ui.level == Level::Rows);
+    assert_eq!(tab.state.lab.timeline().acts_in_all(), actions);
+    assert_eq!(tab.earlier(), [1]);
+
+    tab.back();
+    assert_eq!((figure(&tab.state), tab.state.article.jumps), (before, jumps));
+}
+
+#[test]
+fn present_begins_at_the_readers_section_and_returns_to_its_slide() {
+    let mut tab = Tab::open("lesson=07-taken-back.1");
+    send(&mut tab, ArticleMsg::Scrolled(2));
+    tab.send(Msg::Present);
+    assert_eq!(tab.address(), "lesson=07-taken-back.3&hall");
+
+    tab.lesson(LessonMsg::On);
+    tab.send(Msg::Present);
+    assert_eq!((tab.state.figure_in_use(), tab.state.article.section), (Some(3), 3));
+}
+
+#[test]
+fn a_task_offers_the_verb_that_it_needs() {
+    let tab = Tab::open("lesson=build-etcd.6");
+    assert_eq!(tab.state.offered_verbs(), [Verb::Put]);
+    assert_eq!(tab.state.composed(), "put pet owl");
+}
+
+#[test]
+fn a_marker_puts_the_later_paragraphs_below_the_figure() {
+    let mut tab = Tab::open("");
+    let text = EXAM.replacen("then: run 6s", "then: run 6s\npicture: here\nOne.\nTwo.", 1);
+    tab.lesson(LessonMsg::File("exam.md".into(), text.into()));
+
+    let (above, below) = tab.session().paragraphs();
+    assert_eq!((above.len(), below.len()), (1, 2));
+}

@@ -1,0 +1,218 @@
+//! Lays out every section of every lesson as a figure, on a small laptop and on a phone.
+
+use crate::support::tab::{LESSONS, Tab};
+use engine::lab::lesson::{Piece, notes::LessonKind, play};
+use model::{
+    present::{
+        cluster,
+        figure::{Caption, FigurePlan},
+        pictures::{highlight::Highlight, parts::Disks},
+    },
+    scene::Theme,
+    state::{
+        State,
+        lesson::figure::FigureRun,
+        msg::{ArticleMsg, LessonMsg, Msg},
+        ui::level::Level,
+    },
+    text::Words,
+};
+use web::views::{
+    figure::FigurePainter,
+    lesson::article::size,
+    pictures::{inside::closeup, stage::Picture},
+};
+
+/// A window, and the heights that `static/styles/article.css` gives a caption with quotes there.
+struct Window {
+    width: i32,
+    height: i32,
+    quotes: i32,
+}
+
+const WINDOWS: [Window; 2] = [
+    Window { width: 1366, height: 657, quotes: 60 },
+    Window { width: 390, height: 664, quotes: 88 },
+];
+/// The other heights of that file. A browser checks their sum in a sample.
+const HEADER: i32 = 46;
+const CAPTION: i32 = 44;
+const TIME_AXIS: i32 = 61;
+const CONTROL: i32 = 48;
+
+/// Calls `check` with each section's figure as it opens, and fails with all that it has found.
+fn check_sections(check: impl Fn(&mut State, &FigurePlan) -> Result<(), String>) {
+    let names: Vec<String> = LESSONS.with(|all| {
+        let lessons =
+            all.lessons.iter().filter(|it| all.notes[&it.name].kind == LessonKind::Lesson);
+        lessons.map(|lesson| lesson.name.clone()).collect()
+    });
+
+    let (mut sections, mut faults) = (0, Vec::new());
+    for name in names {
+        let tab = Tab::open(&format!("lesson={name}"));
+        for (at, plan) in FigurePlan::of_lesson(tab.session()).iter().enumerate() {
+            let mut still = tab.state.still(at).expect("a still");
+            let fault = check(&mut still, plan).err();
+            faults.extend(fault.map(|fault| format!("{name}.{}: {fault}", at + 1)));
+            sections += 1;
+        }
+    }
+    assert!(sections > 230, "only {sections} sections");
+    assert!(faults.is_empty(), "{}", faults.join("\n"));
+}
+
+fn send(state: &mut State, msg: ArticleMsg) {
+    state.update(Msg::Article(msg), 0.0);
+    state.advance(0.0, || false);
+}
+
+/// Calls `check` at each stop of the figure's slider. A sample has its ends and every third stop.
+fn at_stops(
+    state: &mut State,
+    check: impl Fn(&mut State) -> Result<(), String>,
+) -> Result<(), String> {
+    check(state)?;
+    let count = state.figure_control().expect("a figure").stops.len();
+    for stop in (0..count).filter(|it| it % sweep::size(3, 1) == 0 || it + 1 == count) {
+        send(state, ArticleMsg::Slide(stop));
+        check(state).map_err(|fault| format!("stop {stop}: {fault}"))?;
+    }
+    Ok(())
+}
+
+/// Checks that the picture needs no more room than the figure had before anything played.
+fn check_size(state: &mut State, plan: &FigurePlan) -> Result<(), String> {
+    let members = state.lab.timeline().world().machines().count();
+    if members > plan.members {
+        return Err(format!("{members} members, and the plan has {}", plan.members));
+    }
+
+    for window in &WINDOWS {
+        let width = size::width(window.width);
+        size::fit_stage(state, plan, width);
+        let stage = state.ui.stage.size();
+        if stage != (width as u32, size::height(plan, None, width) as u32) {
+            return Err(format!("the stage has become {stage:?}"));
+        }
+
+        // these two have a line above their picture
+        let room = match state.ui.level {
+            Level::Part(_) | Level::Lanes => closeup::visible_room(stage).0,
+            _ => (stage.0 as i32, stage.1 as i32),
+        };
+        // a tool has no scene, and its lists scroll
+        let scene = FigurePainter::new(Words::EN, Theme::estimated()).scene(state, room);
+        if let Some(scene) = scene.filter(|it| it.width > room.0 || it.height > room.1) {
+            let (level, size) = (state.ui.level, (scene.width, scene.height));
+            return Err(format!("{level:?} needs {size:?}, and has {room:?}"));
+        }
+    }
+    Ok(())
+}
+
+#[test]
+fn every_figure_fits_the_window_with_its_control() {
+    check_sections(|_, plan| {
+        for window in &WINDOWS {
+            let picture = size::height(plan, None, size::width(window.width));
+            let caption = if plan.has_quotes { window.quotes } else { CAPTION };
+            let axis = if plan.has_time_axis { TIME_AXIS } else { 0 };
+            let needed = HEADER + picture + axis + caption + CONTROL;
+            if needed > window.height {
+                return Err(format!("it needs {needed} px of {}", window.height));
+            }
+        }
+        Ok(())
+    });
+}
+
+#[test]
+fn every_figure_keeps_its_height_from_start_to_end() {
+    check_sections(|state, plan| {
+        let check = |state: &mut State| {
+            let control = state.figure_control().expect("a figure");
+            if !plan.has_control && (control.run.is_some() || control.stops.len() > 1) {
+                return Err("its control has no room".into());
+            }
+            check_size(state, plan)
+        };
+        at_stops(state, check)?;
+
+        let step = state.guide.session().expect("a lesson").step().clone();
+        if step.predict.is_some() {
+            send(state, ArticleMsg::Guess(None));
+            at_stops(state, check).map_err(|fault| format!("the result, {fault}"))?;
+        }
+        if step.goal.is_some() {
+            state.update(Msg::Lesson(LessonMsg::Solve), 0.0);
+            at_stops(state, check).map_err(|fault| format!("the solution, {fault}"))?;
+        }
+        Ok(())
+    });
+}
+
+#[test]
+fn no_figure_opens_with_a_tag_or_a_tally_of_the_step_before() {
+    check_sections(|state, plan| {
+        // the lanes are about what has happened, and a story follows one request through several sections
+        let has_members = matches!(state.ui.level, Level::Cluster | Level::Rows | Level::Member);
+        if !has_members || state.guide.story_cursor().is_some() {
+            return Ok(());
+        }
+
+        size::fit_stage(state, plan, size::width(WINDOWS[0].width));
+        let frame = cluster::frame(state.lab.timeline());
+        let Picture { rows, scene, .. } =
+            Picture::new(Words::EN, Theme::estimated(), state, &frame, &mut Disks::default());
+        let began = state.guide.session().and_then(|it| it.answers.began).expect("its start");
+        let is_at_start = state.lab.timeline().cursor() == began;
+
+        if let Some(old) = rows.requests().find(|it| it.began <= began && !it.is_waiting()) {
+            let ended_here = !is_at_start;
+            if !ended_here {
+                return Err(format!("it has the answer to {}", old.label.line()));
+            }
+        }
+        let is_waiting = rows.requests().any(|it| it.is_waiting());
+        if is_at_start && !is_waiting && scene.elements.iter().any(|it| it.id.kind.is_tally()) {
+            return Err("it has a tally".into());
+        }
+        Ok(())
+    });
+}
+
+#[test]
+fn an_open_questions_figure_and_caption_give_nothing_away() {
+    check_sections(|state, _| {
+        let session = state.guide.session().expect("a lesson").clone();
+        let Some(predict) = &session.step().predict else { return Ok(()) };
+        let asked = play::at(&session.lesson, session.step);
+        let right = predict.choices.iter().find(|it| it.right).expect("a right answer");
+        let right = String::from_iter(right.text.iter().map(Piece::text));
+
+        // the button mustn't run on into the result
+        if session.figure_run() == Some(FigureRun::Commands) {
+            send(state, ArticleMsg::Press);
+            for second in 1..60 {
+                state.advance(f64::from(second) * 1000.0, || false);
+            }
+        }
+        at_stops(state, |state| {
+            let (timeline, control) = (state.lab.timeline(), state.figure_control().expect("one"));
+            let caption = match Caption::new(state, &control) {
+                Caption::Commands(line) => line,
+                Caption::Step(step) => Words::EN.step_headline(step),
+                Caption::Empty | Caption::StoryStep | Caption::Headline => String::new(),
+            };
+            let is_lit = Highlight::of_step(state).is_some_and(|it| it.proven.is_some());
+            let has_run_on = timeline.acts().len() > asked.acts().len()
+                || session.picture().until.is_none() && timeline.cursor() > asked.cursor();
+            let is_told = caption.contains(right.trim_end_matches('.'));
+            if !state.mode().step.hides_outcome || is_lit || has_run_on || is_told {
+                return Err(format!("lit {is_lit}, run on {has_run_on}, caption {caption:?}"));
+            }
+            Ok(())
+        })
+    });
+}

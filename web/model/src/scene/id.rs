@@ -265,6 +265,9 @@ pub enum Ring {
     Client(ClientId),
     ClientLink(ClientId),
     Trouble(usize),
+    /// In a figure, another client's wire, and what it has received.
+    ClientWire(ClientId),
+    Bubble(ClientId),
     /// The number of tags that have no room.
     MoreTags,
 }
@@ -283,10 +286,9 @@ impl Ring {
         match self {
             Down | CableEnd | Strike => Layer::Badges,
             Card | Shadow | Halo | Rim | TimerTrack | Link(..) | Wire(..) | Tail(_) | Tether
-            | Rift | Applied(_) => Layer::Lines,
-            Drum | DrumName | Dropped | You | Client(_) | ClientLink(_) | Trouble(_) | MoreTags => {
-                Layer::Elements
-            }
+            | Rift | Applied(_) | ClientWire(_) => Layer::Lines,
+            Drum | DrumName | Dropped | You | Client(_) | ClientLink(_) | Trouble(_) | MoreTags
+            | Bubble(_) => Layer::Elements,
             Tear(..) | Quality(..) | Pile(..) | Packet(_) => Layer::Losses,
         }
     }

@@ -81,6 +81,15 @@ impl Painter<'_> {
         if names_key { vec![above, below] } else { vec![below] }
     }
 
+    /// The same, with what the entry does in bold if that fits.
+    pub fn tile_lines(&self, entry: &Entry, names_key: bool, width: i32) -> Vec<Text> {
+        let (theme, mut lines) = (&self.theme, self.entry_lines(entry, names_key, width));
+        if let Some(last) = lines.last_mut() {
+            *last = theme.fit([last.clone().bold(), last.clone()], width.max(theme.width(last)));
+        }
+        lines
+    }
+
     pub fn holds_two_lines(&self, frame: Rect) -> bool {
         frame.height() >= 2 * self.theme.line_height
     }

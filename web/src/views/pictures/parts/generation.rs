@@ -46,7 +46,7 @@ pub struct KeyLine<'a> {
 }
 
 impl KeyLine<'_> {
-    fn id(&self, kind: ElementKind) -> Id {
+    pub fn id(&self, kind: ElementKind) -> Id {
         kind.of(self.row.member.id)
     }
 
@@ -55,7 +55,7 @@ impl KeyLine<'_> {
     }
 
     /// Returns red for a change that a compaction removes, and blue for the followed one.
-    fn hue(&self, piece: Piece) -> Hue {
+    pub fn hue(&self, piece: Piece) -> Hue {
         let followed = self.rows.followed_revision_at(self.row.member.id);
         let reads_other_key = self
             .rows
@@ -71,7 +71,7 @@ impl KeyLine<'_> {
         }
     }
 
-    fn clock_id(&self, lease: &Lease) -> Id {
+    pub fn clock_id(&self, lease: &Lease) -> Id {
         HandleId::Clock(lease.id, self.key.clone()).of(self.row.member.id)
     }
 

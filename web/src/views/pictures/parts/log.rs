@@ -19,8 +19,8 @@ use model::{
         },
     },
     scene::{
-        Anchor, Axis, Beat, Control, Element, ElementKind, Em, Exit, Hue, Inner, Layer, Origin,
-        Rect, Scale, Scene, Shape, Style, Text, Tone,
+        Anchor, Axis, Beat, Control, CubicBezier, Element, ElementKind, Em, Exit, Hue, Inner,
+        Layer, Origin, Point, Rect, Ring, Scale, Scene, Shape, Style, Text, Tone,
     },
 };
 
@@ -28,6 +28,7 @@ use model::{
 pub const FOLD_WIDTH: Em = Em(3.7);
 /// That of a run of etcd's own entries.
 pub const INTERNAL_WIDTH: Em = Em(2.2);
+const MAX_DROPPED_WIDTH: Em = Em(6.6);
 
 impl Painter<'_> {
     /// Draws the entries into a line. The mark of the applied ones lies in the padding below it.
@@ -228,6 +229,37 @@ impl Painter<'_> {
         Some(self.theme.label(id, &text, frame, Anchor::Start).beat(Beat::Apply))
     }
 
+    /// Draws the first entry that a member has dropped, struck out, if `place` finds room for its size.
+    pub fn dropped_entry(
+        &self,
+        scene: &mut Scene,
+        row: &Row,
+        side: i32,
+        place: impl FnOnce(&Scene, Rect) -> Option<Rect>,
+    ) {
+        let (theme, member) = (&self.theme, row.member.id);
+        let Some(dropped) = &row.dropped else { return };
+        let Some(label) = dropped.labels.first() else { return };
+
+        let more = (dropped.count > 1).then(|| Text::literal(format!("+{}", dropped.count - 1)));
+        let word = self.label_word(label, theme.px(MAX_DROPPED_WIDTH)).bold();
+        let name =
+            (Text::words(self.words.rows.dropped) + more.unwrap_or_default()).tone(Tone::Alarm);
+        let width = (theme.width(&word) + theme.padding).max(side);
+        let size = Rect::from_size(width + theme.gap + theme.width(&name), side);
+        let Some(mut line) = place(scene, size) else { return };
+
+        let rect = line.take_left(width);
+        let tile = theme.tile(Ring::Dropped.of(member), &[word], Style::Outlined, rect);
+        scene.add(tile.hue(Hue::Alarm).aliases(label.aliases()).aliases(["dropped".into()]));
+        let [low, high] =
+            [Point { x: rect.left, y: rect.bottom }, Point { x: rect.right, y: rect.top }];
+        let strike = CubicBezier::straight(low, high);
+        scene.add(Element::curve(Ring::Strike.of(member), strike, Style::Line).hue(Hue::Alarm));
+        let id = ElementKind::Second(Box::new(ElementKind::PendingCaption)).of(member);
+        scene.add(theme.label(id, &name, line, Anchor::End));
+    }
+
     /// Returns the frame of a box in a column, which leaves a gap to the next one.
     pub fn in_column(&self, column: Rect) -> Rect {
         column.shrink_x(self.theme.gap / 2)
@@ -306,7 +338,7 @@ impl Painter<'_> {
     }
 
     /// Returns the place of the committed entries that a member lacks.
-    fn hole(&self, rows: &Rows, row: &Row, log: &Log, rect: Rect) -> Element {
+    pub fn hole(&self, rows: &Rows, row: &Row, log: &Log, rect: Rect) -> Element {
         let text = &self.words.rows;
         let mut wordings = Vec::new();
         if rows

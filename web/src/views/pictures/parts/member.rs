@@ -39,6 +39,30 @@ impl Painter<'_> {
         scene.elements.extend(timer(&row.member, circle.expand(self.theme.stroke), Style::Line));
     }
 
+    /// Returns the shadow of a member's card, and the card.
+    pub fn raised_card(&self, member: MachineId, rect: Rect) -> [Element; 2] {
+        let theme = &self.theme;
+        let below =
+            Rect { top: rect.top + theme.gap, bottom: rect.bottom + theme.stroke / 2, ..rect };
+        [(Ring::Shadow, below, Style::Shadow), (Ring::Card, rect, Style::Raised)].map(
+            |(kind, place, style)| {
+                Element::new(kind.of(member), place, Shape::Box(rect.height() / 4), style)
+            },
+        )
+    }
+
+    /// Returns the words for an alarm, a slow disk, a wrong clock, and a release that differs.
+    pub fn troubles(&self, row: &Row) -> impl Iterator<Item = (Text, Hue)> {
+        let (text, view) = (&self.words.rows, &row.member);
+        let all = [
+            view.alarm.map(|alarm| (Text::literal(alarm.name()).bold(), Hue::Alarm)),
+            row.has_slow_disk.then(|| (Text::words(text.slow_disk), Hue::Alarm)),
+            row.has_wrong_clock.then(|| (Text::words(text.wrong_clock[0]), Hue::Alarm)),
+            view.release.map(|release| (Text::literal(release), Hue::Grey)),
+        ];
+        all.into_iter().flatten()
+    }
+
     /// Returns a member's [`body`] as the button that opens its menu.
     pub fn member_button(&self, row: &Row, circle: Rect) -> Element {
         let (view, text) = (&row.member, &self.words.rows);
@@ -56,8 +80,8 @@ impl Painter<'_> {
             .changes(Beat::Win)
     }
 
-    /// Pins the term or a crash's cross to a circle, and the crown above it, or beside it if `frame` is low.
-    pub fn member_badges(
+    /// Pins a crash's cross to a circle, or the crown above it. If `frame` is low, the crown is beside it.
+    pub fn crown_or_cross(
         &self,
         scene: &mut Scene,
         rows: &Rows,
@@ -97,7 +121,19 @@ impl Painter<'_> {
                     .hue(Hue::Alarm),
             );
         }
+    }
 
+    /// The same, and the term.
+    pub fn member_badges(
+        &self,
+        scene: &mut Scene,
+        rows: &Rows,
+        view: &MemberView,
+        circle: Rect,
+        frame: Rect,
+    ) {
+        self.crown_or_cross(scene, rows, view, circle, frame);
+        let (theme, hue) = (&self.theme, Hue::Term(view.term));
         if view.role != Role::Crashed && !rows.omitted.terms {
             let right = circle.left + theme.stroke;
             let term =

@@ -36,7 +36,7 @@ use model::{
             network::Sheet,
         },
     },
-    scene::{Glyph, Hue, Text, Theme},
+    scene::{Glyph, Hue, Point, PointF, Polyline, Text, Theme},
     text::Words,
 };
 pub use tally::TallyBox;
@@ -111,6 +111,17 @@ pub fn answer_or_face(words: Words, answer: &Answer) -> Text {
 /// Returns the wordings of a name that has no short form.
 fn whole_or_cut(name: &str) -> impl Iterator<Item = Text> {
     [name.to_string()].into_iter().chain(stumps(name)).map(Text::literal)
+}
+
+/// Returns the path of the jagged line between two sides of the network.
+pub fn tear(theme: &Theme, from: Point, to: Point) -> String {
+    let (from, to) = (PointF::from(from), PointF::from(to));
+    let teeth = (from.distance(to) as i32 / theme.margin).max(1);
+    let corners = (0..teeth).map(|at| {
+        let aside = if at % 2 == 0 { theme.gap } else { -theme.gap };
+        from.lerp(to, f64::from(at) / f64::from(teeth)).beside(to, aside.into())
+    });
+    Polyline(corners.chain([to]).collect()).path()
 }
 
 /// Blue is for what you follow.

@@ -45,7 +45,7 @@ impl Painter<'_> {
     }
 
     /// Gives the element of a request its colour, its beat and its button.
-    pub(super) fn with_state(&self, element: Element, request: &Request) -> Element {
+    pub fn with_state(&self, element: Element, request: &Request) -> Element {
         let answer = request.given_answer();
         let hue = if matches!(answer, Some(Answer::Failed { .. })) { Hue::Alarm } else { Hue::You };
         // an answer that you didn't see being asked still comes after its causes
@@ -119,7 +119,7 @@ impl Painter<'_> {
     }
 
     /// Says what a request waits for, if no tally shows that.
-    fn reason_to_wait(
+    pub fn reason_to_wait(
         &self,
         request: &Request,
         wait: &Wait,

@@ -20,19 +20,8 @@ use model::{
 impl Drawing<'_> {
     pub(super) fn card(&self, scene: &mut Scene, row: &Row, seat: &Seat) {
         let Some(card) = self.layout.cards.get(&seat.member) else { return };
-        let (theme, rect) = (&self.theme, card.rect);
-        let shape = Shape::Box(rect.height() / 4);
-        let ground = Element::new(Ring::Card.of(seat.member), rect, shape, Style::Raised)
-            .origin(Origin::Within(self.layout.disc(seat)));
-        let below =
-            Rect { top: rect.top + theme.gap, bottom: rect.bottom + theme.stroke / 2, ..rect };
-        scene.add(Element {
-            id: Ring::Shadow.of(seat.member),
-            rect: below,
-            style: Style::Shadow,
-            ..ground.clone()
-        });
-        scene.add(ground);
+        let ground = self.painter.raised_card(seat.member, card.rect);
+        scene.elements.extend(ground.map(|it| it.origin(Origin::Within(self.layout.disc(seat)))));
 
         if !self.rows.reveal.as_ref().is_some_and(|it| it.is_unread(seat.member, Facet::Log)) {
             self.log(scene, row, seat, card);

@@ -17,8 +17,8 @@ use model::{
         },
     },
     scene::{
-        Anchor, Axis, Control, CubicBezier, Element, ElementKind, Em, Hue, Id, Origin, Point, Rect,
-        Ring, Scale, Scene, Shape, Style, Text, Theme, Tone,
+        Anchor, Axis, Control, Element, ElementKind, Em, Hue, Id, Origin, Rect, Ring, Scale, Scene,
+        Style, Text, Theme, Tone,
     },
 };
 use std::ops::Range;
@@ -204,8 +204,7 @@ impl Drawing<'_> {
                     let names_key = names_keys && entry.label.key.is_some();
                     let theme = if names_key { self.theme } else { columns.theme };
                     let painter = Painter { theme, ..self.painter };
-                    let lines = painter.entry_lines(entry, names_key, rect.width());
-                    let lines = bold_last(lines, &theme, rect);
+                    let lines = painter.tile_lines(entry, names_key, rect.width());
                     painter.cell_with(self.rows, row, (entry, cell.safety), lines, rect)
                 }
                 None => {
@@ -384,44 +383,12 @@ impl Drawing<'_> {
             .reveal
             .as_ref()
             .is_some_and(|it| it.is_about(seat.member) && it.struck().is_some());
-        let (Some(dropped), false) = (&row.dropped, is_in_log) else { return };
-        let Some(label) = dropped.labels.first() else { return };
-
-        let theme = &self.theme;
-        let more = (dropped.count > 1).then(|| Text::literal(format!("+{}", dropped.count - 1)));
-        let word = self.painter.label_word(label, theme.px(MAX_ENTRY_WIDTH)).bold();
-        let name = (Text::words(self.painter.words.rows.dropped) + more.unwrap_or_default())
-            .tone(Tone::Alarm);
-        let side = self.layout.columns.tile.height().min(theme.button_height + theme.padding);
-        let width = (theme.width(&word) + theme.padding).max(side);
-        let size = Rect::from_size(width + theme.gap + theme.width(&name), side);
-        let Some(mut line) = space.place_remark(seat, size) else { return };
-
-        let rect = line.take_left(width);
-        let tile = theme.tile(Ring::Dropped.of(seat.member), &[word], Style::Outlined, rect);
-        scene.add(tile.hue(Hue::Alarm).aliases(label.aliases()));
-        let [low, high] =
-            [Point { x: rect.left, y: rect.bottom }, Point { x: rect.right, y: rect.top }];
-        let strike = Shape::Curve(CubicBezier::straight(low, high));
-        scene.add(
-            Element::new(Ring::Strike.of(seat.member), Rect::default(), strike, Style::Line)
-                .hue(Hue::Alarm),
-        );
-        scene.add(theme.label(
-            ElementKind::Second(Box::new(ElementKind::PendingCaption)).of(seat.member),
-            &name,
-            line,
-            Anchor::End,
-        ));
+        if !is_in_log {
+            let side = self.theme.button_height + self.theme.padding;
+            let side = side.min(self.layout.columns.tile.height());
+            self.painter.dropped_entry(scene, row, side, |_, size| space.place_remark(seat, size));
+        }
     }
-}
-
-/// Makes what an entry does bold, if that fits.
-fn bold_last(mut lines: Vec<Text>, theme: &Theme, rect: Rect) -> Vec<Text> {
-    if let Some(last) = lines.last_mut() {
-        *last = theme.fit([last.clone().bold(), last.clone()], rect.width().max(theme.width(last)));
-    }
-    lines
 }
 
 fn ellipsis() -> Text {

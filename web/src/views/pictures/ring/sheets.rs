@@ -5,9 +5,9 @@ use super::{
     seating::{Outward, SheetFrame, tear_x},
     space::FreeSpace,
 };
+use crate::views::pictures::parts::tear;
 use model::scene::{
-    Anchor, Element, ElementKind, Hue, Point, PointF, Polyline, Rect, Ring, Scene, Shape, Style,
-    Text, Tone,
+    Anchor, Element, ElementKind, Hue, Point, Rect, Ring, Scene, Shape, Style, Text, Tone,
 };
 
 impl Drawing<'_> {
@@ -46,26 +46,17 @@ impl Drawing<'_> {
     /// Returns the jagged line between the sheets. It also parts their stores.
     fn tear(&self) -> Element {
         let (theme, stage, sheets) = (&self.theme, self.hints.stage, &self.layout.sheets);
-        let zigzag = |from: Point, to: Point| {
-            let (from, to) = (PointF::from(from), PointF::from(to));
-            let teeth = (from.distance(to) as i32 / theme.margin).max(1);
-            let corners = (0..teeth).map(|at| {
-                let aside = if at % 2 == 0 { theme.gap } else { -theme.gap };
-                from.lerp(to, f64::from(at) / f64::from(teeth)).beside(to, aside.into())
-            });
-            Polyline(corners.chain([to]).collect()).path()
-        };
 
         let x = tear_x(sheets, theme);
         let lowest = sheets.iter().map(|it| it.rect.bottom).max().unwrap_or(stage.bottom);
         let bottom = if let [store, _] = self.layout.stores[..] { store.bottom } else { lowest };
-        let mut path = zigzag(Point { x, y: stage.top }, Point { x, y: bottom });
+        let mut path = tear(theme, Point { x, y: stage.top }, Point { x, y: bottom });
         for upper in sheets {
             let mut lower = sheets.iter().filter(|it| it.half == upper.half);
             let Some(lower) = lower.find(|it| it.number > upper.number) else { continue };
             let y = upper.rect.bottom.midpoint(lower.rect.top);
             let end = if upper.half == Outward::Left { upper.rect.left } else { upper.rect.right };
-            path += &zigzag(Point { x, y }, Point { x: end, y });
+            path += &tear(theme, Point { x, y }, Point { x: end, y });
         }
         Element::path(Ring::Rift.shared(), path, Style::Line).hue(Hue::Alarm).classes("tear")
     }

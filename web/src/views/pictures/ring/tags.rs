@@ -114,13 +114,7 @@ impl Drawing<'_> {
     /// faulty link to a client.
     fn troubles(&self, row: &Row) -> Vec<Element> {
         let (words, view) = (self.painter.words, &row.member);
-        let own = [
-            view.alarm.map(|alarm| (Text::literal(alarm.name()).bold(), Hue::Alarm)),
-            row.has_slow_disk.then(|| (Text::words(words.rows.slow_disk), Hue::Alarm)),
-            row.has_wrong_clock.then(|| (Text::words(words.rows.wrong_clock[0]), Hue::Alarm)),
-            view.release.map(|release| (Text::literal(release), Hue::Grey)),
-        ];
-        let own = own.into_iter().flatten().enumerate();
+        let own = self.painter.troubles(row).enumerate();
         let own = own.map(|(nth, (text, hue))| {
             self.tag(Ring::Trouble(nth).of(view.id), [text], Style::Tinted).hue(hue)
         });

@@ -50,7 +50,7 @@ impl Drawing<'_> {
     }
 
     /// Draws the flag, with its pole down to the member that has the read index.
-    fn flag(&self, scene: &mut Scene, flag: Flag, scale: Scale) {
+    pub(super) fn flag(&self, scene: &mut Scene, flag: Flag, scale: Scale) {
         let Some(column) = scale.around(flag.index as i64, self.layout.titles) else { return };
         let Some(row) = self.layout.row(flag.member) else { return };
         let left = column.right - self.theme.stroke / 2;

@@ -20,7 +20,7 @@ use model::{
         },
     },
     scene::{
-        Anchor, Beat, Control, CubicBezier, Element, ElementKind, Em, Flight, Hue, Layer,
+        Anchor, Beat, Control, CubicBezier, Element, ElementKind, Em, Flight, Glyph, Hue, Layer,
         MotionPath, Origin, Point, Rect, Ring, Scene, Shape, Style, Text, Tone,
     },
 };
@@ -128,8 +128,16 @@ impl Drawing<'_> {
 
     /// Returns the way through the gutter from one circle to another.
     pub(super) fn arc(&self, from: &RowFrames, to: &RowFrames) -> CubicBezier {
-        let [start, end] = [from, to].map(|row| row.circle.expand(self.theme.gap).right_center());
-        let bulge = (end.y - start.y).abs() / HEIGHT_PER_BULGE;
+        let circles = [from, to].map(|row| row.circle.expand(self.theme.gap));
+        let bulge = (to.circle.top - from.circle.top).abs() / HEIGHT_PER_BULGE;
+        // a figure has its cards right beside the circles, and its gutter on their other side
+        if self.hints.is_figure {
+            let [start, end] = circles.map(Rect::left_center);
+            let x = (start.x - self.theme.margin - bulge).max(self.columns.gutter.left);
+            return CubicBezier::via_x(start, x, end);
+        }
+
+        let [start, end] = circles.map(Rect::right_center);
         CubicBezier::via_x(
             start,
             (self.columns.gutter.left + bulge)
@@ -253,7 +261,7 @@ impl Drawing<'_> {
         ) || packet.class.is_answer() && running == 2;
         let way = route.to.y - route.from.y;
         let shown = if is_alone { way } else { 0 };
-        let top = if is_alone {
+        let top = if is_alone || self.hints.is_figure {
             route.from.y
         } else {
             self.layout
@@ -261,7 +269,12 @@ impl Drawing<'_> {
                 .map_or(0, |it| it.captions.unwrap_or(it.entries).center_y())
         };
         let gutter = self.columns.gutter;
-        let x = gutter.center_x().max(gutter.left + pill.rect.width() / 2 - self.theme.margin);
+        let half = pill.rect.width() / 2;
+        let x = if self.hints.is_figure {
+            (gutter.right - self.theme.padding - half).max(half)
+        } else {
+            gutter.center_x().max(gutter.left + half - self.theme.margin)
+        };
         if !is_alone {
             let dot = Element::new(
                 ElementKind::Message(packet.id).shared(),
@@ -342,12 +355,15 @@ impl Drawing<'_> {
         // it's the receiver's entry already, so it stays the same element when it lands
         let id = ElementKind::Entry { index: entry.index, term: entry.term }.of(message.to);
         let receiver = Text::literal(format!("→ {}", message.to));
-        let (text, style) = if self.rows.narration.is_slow {
+        let (text, style) = if self.rows.narration.is_slow || self.hints.is_figure {
             // in slow motion, an arrow in the gutter names the receiver, and there's time to read more
-            let term = (entry.label.purpose == Purpose::NewLeader)
-                .then(|| Text::words(self.painter.words.inside.term(entry.term)));
+            let term = Text::words(self.painter.words.inside.term(entry.term));
+            let crown =
+                Text::glyph(Glyph::Crown, self.theme.line_height, self.painter.words.rows.begins);
+            let term = (entry.label.purpose == Purpose::NewLeader).then_some([term, crown]);
             let wordings =
-                term.into_iter().chain(self.painter.label_wordings(&entry.label)).chain([receiver]);
+                term.into_iter().flatten().chain(self.painter.label_wordings(&entry.label));
+            let wordings = wordings.chain([receiver]);
             (
                 self.theme.fit(wordings.map(Text::bold), end.width() - self.theme.padding),
                 Style::Solid,

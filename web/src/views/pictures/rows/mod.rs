@@ -1,9 +1,10 @@
 //! All members side by side: a row for each, with its log and its store.
 //!
 //! `plan` chooses each row's level of detail, `layout` places the frames, and the rest draws into them.
-//! `terms` is a picture of its own, with the logs alone.
+//! `figure` is their small form in an article. `terms` is a picture of its own, with the logs alone.
 
 mod arrows;
+pub mod figure;
 mod gutter;
 mod handles;
 mod header;
@@ -20,6 +21,7 @@ use crate::views::pictures::{
     handles::HandleBuilder,
     parts::{LayoutHints, Painter},
 };
+pub use figure::figure_height;
 use layout::{Columns, Layout};
 use model::{
     present::pictures::rows::{Rows, Source},

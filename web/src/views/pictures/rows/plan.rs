@@ -121,7 +121,7 @@ fn uneven_detail(
     }
 }
 
-fn plan(rows: &Rows, detail: impl Fn(&Row, &Sheet) -> Detail) -> Plan {
+pub(super) fn plan(rows: &Rows, detail: impl Fn(&Row, &Sheet) -> Detail) -> Plan {
     let sheets = rows.network.sheets.iter().map(|sheet| {
         let mut members: Vec<&Row> = sheet.members.iter().filter_map(|id| rows.row(*id)).collect();
         // a story's follower comes last, so that the leader's voters are next to it

@@ -48,7 +48,7 @@ impl Drawing<'_> {
     }
 
     /// Returns the leftmost free place of a size in a line.
-    fn first_gap(&self, scene: &Scene, line: Rect, size: Rect) -> Option<Rect> {
+    pub(super) fn first_gap(&self, scene: &Scene, line: Rect, size: Rect) -> Option<Rect> {
         let line = Rect { right: self.columns.store.right, ..line.with_height(size.height()) };
         let taken = scene.elements.iter().filter(|it| {
             it.id.kind.layer() >= Layer::Frames && it.flight().is_none() && it.rect.intersects(line)

@@ -195,6 +195,8 @@ impl Picture {
         let opened = source.opened.filter(shows_cards);
         let hints = &hints.grown(|larger| match opened {
             Some(opened) => inside::layout::fits(larger, opened),
+            // a figure chooses its own type
+            None if hints.is_figure => false,
             None => rows::layout::fits(larger, source.frame.members.len()),
         });
 
@@ -207,6 +209,9 @@ impl Picture {
             let is_plain = hints.omitted.any_card();
             let form_factor = if is_plain { FormFactor::Wide } else { halves.form_factor };
             (inside::scene(painter, &rows, &halves, hints, handles.as_mut()), rows, form_factor)
+        } else if hints.is_figure {
+            let (rows, scene) = rows::figure::draw(words, source, hints, disks, handles.as_mut());
+            (scene, rows, FormFactor::Wide)
         } else {
             let columns = Columns::new(hints);
             let rows = Rows::read(source, columns.capacity, disks);

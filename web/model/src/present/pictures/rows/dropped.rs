@@ -1,7 +1,8 @@
 //! The entries that a member has just dropped, because its leader has others at those indexes.
 
+use super::Source;
 use crate::present::pictures::parts::{Disks, Label};
-use crate::state::lab::{Lab, steps::StepKind};
+use crate::state::lab::steps::StepKind;
 use engine::{
     base::{Index, MachineId},
     lab::insight::dropped::dropped,
@@ -19,9 +20,11 @@ pub struct Dropped {
 
 impl Dropped {
     /// Returns what a member has dropped since the last action.
-    pub(super) fn find(lab: &Lab, member: MachineId, disks: &mut Disks) -> Option<Dropped> {
+    pub(super) fn find(source: &Source, member: MachineId, disks: &mut Disks) -> Option<Dropped> {
+        let lab = source.lab?;
         let (timeline, cursor) = (lab.timeline(), lab.timeline().cursor());
         let steps = lab.nearby_steps().of_action().iter().rev();
+        let steps = steps.take_while(|it| Some(it.moment) > source.section_start);
         let mut recent = steps.filter(|it| it.member == member && it.moment <= cursor);
         let (moment, index) = recent.find_map(|step| {
             if let StepKind::Dropped { index } = step.kind {

@@ -69,6 +69,16 @@ impl InternalRuns {
     }
 }
 
+/// Returns the recent entries with which leaders have begun their terms, after the setup.
+pub(super) fn term_starts(members: &[Contents]) -> Vec<i64> {
+    let Some(log) = members.iter().map(Contents::log).max_by_key(|log| log.last()) else {
+        return Vec::new();
+    };
+    let recent = log.last().saturating_sub(SEARCHED).max(setup_end(members)) + 1..=log.last();
+    let starts = recent.filter(|index| log.entry(*index).is_some_and(|it| it.data.is_empty()));
+    starts.map(|index| index as i64).collect()
+}
+
 /// Returns the last of the entries with which a new cluster sets itself up. No client has asked for those.
 pub(super) fn setup_end(members: &[Contents]) -> Index {
     let Some(log) = members.iter().map(Contents::log).max_by_key(|log| log.last()) else {

@@ -4,6 +4,7 @@
 //! is looked at.
 
 pub mod answer;
+pub mod clients;
 mod contents;
 pub mod dropped;
 mod internal;
@@ -45,6 +46,7 @@ use crate::{
         ui::options::Choice,
     },
 };
+use clients::Client;
 pub(super) use contents::Contents;
 use dropped::Dropped;
 use engine::{
@@ -85,6 +87,8 @@ pub struct Rows {
     pub request: Option<Request>,
     /// The newest other request that is waiting.
     pub second_request: Option<Request>,
+    /// Only an article's figure has these.
+    pub clients: Vec<Client>,
     /// The entry, the revision and the keys that are followed.
     pub focus: Focus,
     /// What else the opened member has, and the story that plays there.
@@ -227,6 +231,13 @@ impl<'a> Source<'a> {
         }
     }
 
+    fn narration(&self) -> Narration {
+        match self.lab {
+            Some(lab) if self.is_narrated() => Narration::new(lab, self.section_start),
+            _ => Narration::default(),
+        }
+    }
+
     /// Returns true if the steps say what there is to see.
     fn is_narrated(&self) -> bool {
         let is_played = self
@@ -250,6 +261,18 @@ pub struct Opened<'a> {
 impl Rows {
     pub fn read(source: &Source, capacity: Capacity, disks: &mut Disks) -> Rows {
         Rows::read_with_stores(source, capacity, 0, disks)
+    }
+
+    /// Reads the rows of an article's figure, which has its clients, and a crown for each new term.
+    pub fn read_figure(source: &Source, capacity: Capacity, disks: &mut Disks) -> Rows {
+        let mut rows = Rows::read_with(source, capacity, 0, disks, |members, pins| {
+            pins.folds_internal = true;
+            if !source.omitted.terms {
+                pins.unfolded.extend(internal::term_starts(members));
+            }
+        });
+        rows.clients = clients::read(source, &rows.rows, &Vec::from_iter(rows.requests()));
+        rows
     }
 
     /// Also reads the large stores, each with so many keys.
@@ -283,8 +306,7 @@ impl Rows {
         let (request, second_request) = requests(source, script.as_ref(), reveal.as_ref(), &pins);
         let focus = focus(script.as_ref(), request.as_ref());
         let outlook = source.outlook();
-        let narrated = source.lab.filter(|_| source.is_narrated());
-        let narration = narrated.map(Narration::new).unwrap_or_default();
+        let narration = source.narration();
         pins.add_steps(&outlook, narration.step.as_ref(), script.is_some(), source.omitted);
         pins.revisions
             .extend(request.as_ref().and_then(|it| it.reads_at).filter(|_| store_keys > 0));
@@ -301,7 +323,7 @@ impl Rows {
         let row = |member: &Contents| {
             let log = Log::read(member, &members, &indexes, setup_end, source.omitted, &describe);
             let store = Keys::read(source, member, &members, read_keys, &revisions);
-            let dropped = source.lab.and_then(|lab| Dropped::find(lab, member.view.id, disks));
+            let dropped = Dropped::find(source, member.view.id, disks);
             Row {
                 dropped,
                 ..Row::new(source, member, log, store, request.as_ref(), &narration, &focus)
@@ -321,6 +343,7 @@ impl Rows {
 
         let mut read = Rows {
             stores: Vec::new(),
+            clients: Vec::new(),
             now: timeline.now(),
             chosen: log::chosen(&members, choice, timeline, agreement),
             network,
@@ -479,6 +502,7 @@ fn requests(
     let mut followed = Request::followed(timeline, source.followed)
         .filter(|request| !is_outdated || request.is_waiting())
         .filter(|request| !source.lesson.is_some_and(|it| pins.outshine(it, request)))
+        .filter(|request| !source.section_start.is_some_and(|start| request.had_ended_by(start)))
         // in a challenge, you haven't seen the requests that led to it
         .filter(|request| {
             !source

@@ -14,7 +14,10 @@ impl Rows {
         for key in &self.keys {
             drawn.add(key, None, WrittenAt::Unknown);
         }
-        for request in self.requests() {
+        for event in self.clients.iter().flat_map(|client| &client.events).flatten() {
+            drawn.add_label(event, WrittenAt::Unknown);
+        }
+        for request in self.requests().chain(self.clients.iter().flat_map(|it| &it.request)) {
             drawn.add_label(&request.label, WrittenAt::Unknown);
             if let Some(key) = &request.key {
                 drawn.add(key, request.found_value(), WrittenAt::Unknown);

@@ -13,7 +13,7 @@ use engine::{
     base::{MachineId, Time},
     etcd::raft::Role,
     lab::script::TERMINAL,
-    sim::World,
+    sim::{MomentId, World},
 };
 
 /// A shorter wait is over before its sign could be read.
@@ -89,8 +89,10 @@ pub enum Remark {
 }
 
 impl Narration {
-    pub fn new(lab: &Lab) -> Narration {
-        let step = lab.told_step().cloned();
+    /// Steps up to the `section_start` belong to an earlier section of an article, and leave no marks.
+    pub fn new(lab: &Lab, section_start: Option<MomentId>) -> Narration {
+        let is_own = |step: &Step| Some(step.moment) > section_start;
+        let step = lab.told_step().filter(|it| is_own(it)).cloned();
         let wait =
             if let Motion::Wait(span) = lab.clock.playback.motion() { Some(span) } else { None };
         let nearby = lab.nearby_steps();
@@ -106,6 +108,7 @@ impl Narration {
             is_broken: !lab.timeline().violations().is_empty(),
         };
         let coming = nearby.of_action()[narration.past.len()..].iter().chain(nearby.foreseen());
+        narration.past.retain(is_own);
         narration.focus_on_verdict(coming);
         narration
     }

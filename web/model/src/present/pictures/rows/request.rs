@@ -53,6 +53,8 @@ pub struct Request {
     /// Its entry will never commit, which its member can't know.
     pub is_doomed: bool,
     pub progress: Progress,
+    /// The moment at which its client has got the answer, or has given up.
+    pub ended: Option<MomentId>,
     /// Its entry, and the ID in it. Another entry may have the same index.
     pub index: Option<Index>,
     pub id: Option<u64>,
@@ -222,6 +224,7 @@ impl Request {
             has_arrived: false,
             is_doomed: false,
             progress: Progress::Waiting(Wait::Connection),
+            ended: None,
             index: None,
             id: None,
             written: None,
@@ -256,6 +259,10 @@ impl Request {
 
     pub fn has_ended(&self) -> bool {
         matches!(self.progress, Progress::Ended(_))
+    }
+
+    pub(super) fn had_ended_by(&self, moment: MomentId) -> bool {
+        self.ended.is_some_and(|ended| ended <= moment)
     }
 
     /// Returns true if this is the request's entry.
@@ -441,6 +448,11 @@ impl Request {
         let world = timeline.world();
         if let Some(outcome) = timeline.outcome(self.client, self.number) {
             self.progress = Progress::Ended(self.answer(world, request, outcome, path));
+            let is_end = |step: &&PathStep| {
+                matches!(step.what, StepKind::Replied { .. } | StepKind::GaveUp { .. })
+            };
+            let end = path.steps.iter().rfind(is_end).or(path.steps.last());
+            self.ended = Some(end.map_or(path.id, |step| step.moment));
             return;
         }
         let client = Peer::Client(self.client);

@@ -1,0 +1,112 @@
+//! The clients of an article's figure: you, and the others that act or watch in its section.
+
+use super::{Row, Source, request::Request};
+use crate::{
+    present::pictures::{handles::reply::endpoint, parts::Label},
+    stable_sort::Order,
+    state::{lab::survey::recent_acts, story::cursor::has_story},
+};
+use engine::{
+    base::MachineId,
+    etcd::server,
+    lab::script::TERMINAL,
+    sim::{
+        ClientId, MomentId,
+        timeline::{Act, Timeline},
+    },
+};
+
+/// A client keeps this many of the events that it has received.
+const KEPT_EVENTS: usize = 3;
+
+#[derive(Clone, PartialEq, Debug)]
+pub struct Client {
+    pub id: ClientId,
+    /// The member that it talks to, if it has talked to any.
+    pub member: Option<MachineId>,
+    pub is_paused: bool,
+    /// Its newest request, unless that belongs to an earlier section.
+    pub request: Option<Request>,
+    /// The last events of its watch, the oldest first. `None` if it doesn't watch.
+    pub events: Option<Vec<Label>>,
+}
+
+/// Returns the clients, you first. Those of the `drawn` requests show these, and no later ones.
+pub(super) fn read(source: &Source, rows: &[Row], drawn: &[&Request]) -> Vec<Client> {
+    let (timeline, Some(start)) = (source.timeline, source.section_start) else {
+        return Vec::new();
+    };
+    let acts = recent_acts(timeline).take_while(|act| act.moment > start);
+    let watchers =
+        || rows.iter().flat_map(|row| row.watchers.cursors.iter().map(move |it| (row, it)));
+
+    let mut ids = vec![TERMINAL];
+    ids.extend(drawn.iter().map(|request| request.client));
+    ids.extend(acts.filter_map(|act| act.action.client()));
+    ids.extend(watchers().map(|(_, cursor)| cursor.client));
+    ids.order();
+    ids.dedup();
+
+    let client = |id: ClientId| {
+        let own = recent_acts(timeline).filter(|act| act.action.client() == Some(id));
+        let last = own.clone().find(|act| act.action.request().is_some());
+        let request = match drawn.iter().find(|request| request.client == id) {
+            Some(request) => Some((*request).clone()),
+            // a story is about one request
+            None if source.opened.is_some() => None,
+            None => last.and_then(|act| request_since(timeline, act, start)),
+        };
+
+        let watched = watchers().find(|(_, it)| it.client == id).map(|(row, _)| row.member.id);
+        let view = source.frame.clients.iter().find(|view| view.id == id);
+        let is_busy = watched.is_some() || view.is_some_and(|view| view.waits.is_some());
+        let is_watch = |act: &&Act| matches!(act.action.request(), Some(server::Request::Watch(_)));
+        let watch = own.clone().find(is_watch).filter(|act| is_busy || act.moment > start);
+
+        let members = [
+            request.as_ref().map(|request| request.member),
+            watched,
+            view.filter(|_| is_busy).map(|view| view.endpoint),
+            last.filter(|act| act.moment > start).and_then(|act| endpoint(&act.action)),
+        ];
+        Client {
+            id,
+            member: members.into_iter().flatten().next(),
+            is_paused: view.is_some_and(|view| view.paused),
+            request,
+            events: watch.map(|act| events(timeline, act)),
+        }
+    };
+    ids.into_iter().map(client).collect()
+}
+
+fn request_since(timeline: &Timeline, act: &Act, start: MomentId) -> Option<Request> {
+    if !act.action.request().is_some_and(has_story) {
+        return None;
+    }
+    Request::followed(timeline, Some(act.moment))
+        .filter(|request| request.began == act.moment && !request.had_ended_by(start))
+}
+
+/// Returns the last events that a watch has printed. Only its output outlives a change of member.
+fn events(timeline: &Timeline, watch: &Act) -> Vec<Label> {
+    let request = timeline.moment(watch.moment).and_then(|it| it.event.request());
+    let printed = request.and_then(|(client, number)| {
+        let client = timeline.world().client(client)?;
+        let running = client.commands().find(|(own, _)| *own == number);
+        running.and_then(|(_, command)| command.printed()).or(client.printed(number))
+    });
+    let text = printed.map(|it| it.text()).unwrap_or_default();
+    let lines = Vec::from_iter(text.lines());
+    let events = lines.windows(3).rev().filter_map(|lines| {
+        let [key, value] = [lines[1], lines[2]].map(|line| line.as_bytes().into());
+        match lines[0] {
+            "PUT" => Some(Label::of_put(&key, Some(&value))),
+            "DELETE" => Some(Label::of_put(&key, None)),
+            _ => None,
+        }
+    });
+    let mut events = Vec::from_iter(events.take(KEPT_EVENTS));
+    events.reverse();
+    events
+}

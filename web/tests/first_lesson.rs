@@ -9,10 +9,10 @@ use model::{scene::Element, state::msg::LessonMsg};
 use std::collections::BTreeSet;
 
 /// Words that mean in a picture what they mean anywhere.
-const EVERYDAY: &str = "ago answered are asked behind by connecting differ down dropped earlier empties \
-    every expired falls few first from gone got granted hears here history lacks left lifts loaded lost \
+const EVERYDAY: &str = "add ago answered are asked behind by connecting differ down dropped earlier empties \
+    every expected expired falls few first from gone got granted hears here history lacks left lifts loaded lost \
     may me missed ms network never newest no not notified OK old on page pass passes ran real reconnect \
-    recorded removed retried started survives too wait waiting was way who win would written yes yet";
+    recorded removed retried started stepped survives too wait waiting was wasn way who win would written yes yet";
 const STEM_LETTERS: usize = 5;
 const FRAME_MS: f64 = 250.0;
 const MAX_FRAMES: usize = 200;
@@ -63,16 +63,15 @@ fn no_picture_has_a_word_before_the_text_does() {
         if let Some(goal) = &step.goal {
             introduce(&mut known, goal.marks.iter().map(|(_, text)| text).chain([&goal.text]));
         }
+        // the question stands right below its figure
+        introduce(&mut known, step.predict.iter().map(|it| &it.question));
         let mut words = new_words(&mut tab, &known);
         tab.lesson(LessonMsg::Cause);
         words.extend(new_words(&mut tab, &known));
 
         if let Some(predict) = &step.predict {
             let right = predict.choices.iter().filter(|it| it.right).map(|it| &it.after);
-            introduce(
-                &mut known,
-                predict.choices.iter().map(|it| &it.text).chain(right).chain([&predict.question]),
-            );
+            introduce(&mut known, predict.choices.iter().map(|it| &it.text).chain(right));
             tab.lesson(LessonMsg::See);
         } else if step.goal.is_some() {
             tab.lesson(LessonMsg::Solve);

@@ -1,6 +1,7 @@
 //! All members side by side: the scenes are whole, they agree with the engine, and they move from cause to effect.
 
 mod clusters;
+mod figure;
 mod labels;
 mod legible;
 mod motion;

@@ -9,7 +9,7 @@ use model::{
     present::{
         cluster::frame::Role,
         pictures::{
-            parts::Label,
+            parts::{Label, label::Purpose},
             rows::{
                 Piece, Row, Rows,
                 dropped::Dropped,
@@ -19,10 +19,11 @@ use model::{
         },
     },
     scene::{
-        Anchor, Axis, Beat, Control, CubicBezier, Element, ElementKind, Em, Exit, Hue, Inner,
-        Layer, Origin, Point, Rect, Ring, Scale, Scene, Shape, Style, Text, Tone,
+        Anchor, Axis, Beat, Control, CubicBezier, Element, ElementKind, Em, Exit, Glyph, Hue,
+        Inner, Layer, Origin, Point, Rect, Ring, Scale, Scene, Shape, Style, Text, Tone,
     },
 };
+use std::ops::Add;
 
 /// The width of the fold with which a log begins.
 pub const FOLD_WIDTH: Em = Em(3.7);
@@ -229,20 +230,28 @@ impl Painter<'_> {
         Some(self.theme.label(id, &text, frame, Anchor::Start).beat(Beat::Apply))
     }
 
-    /// Draws the first entry that a member has dropped, struck out, if `place` finds room for its size.
-    pub fn dropped_entry(
+    /// Draws the first few entries that a member has dropped in one tile of some height, struck out,
+    /// if `place` finds room for that and its word.
+    pub fn dropped_entries(
         &self,
         scene: &mut Scene,
         row: &Row,
-        side: i32,
+        (most, side): (usize, i32),
         place: impl FnOnce(&Scene, Rect) -> Option<Rect>,
     ) {
         let (theme, member) = (&self.theme, row.member.id);
         let Some(dropped) = &row.dropped else { return };
-        let Some(label) = dropped.labels.first() else { return };
+        let labels = &dropped.labels[..most.min(dropped.labels.len())];
+        let sign = |label: &Label| match label.purpose {
+            Purpose::NewLeader => Text::glyph(Glyph::Crown, theme.glyph, self.words.rows.begins),
+            Purpose::Put | Purpose::Request | Purpose::Setup => {
+                self.label_word(label, theme.px(MAX_DROPPED_WIDTH)).bold()
+            }
+        };
+        let Some(word) = labels.iter().map(sign).reduce(Text::add) else { return };
 
-        let more = (dropped.count > 1).then(|| Text::literal(format!("+{}", dropped.count - 1)));
-        let word = self.label_word(label, theme.px(MAX_DROPPED_WIDTH)).bold();
+        let others = dropped.count - labels.len();
+        let more = (others > 0).then(|| Text::literal(format!("+{others}")));
         let name =
             (Text::words(self.words.rows.dropped) + more.unwrap_or_default()).tone(Tone::Alarm);
         let width = (theme.width(&word) + theme.padding).max(side);
@@ -251,7 +260,8 @@ impl Painter<'_> {
 
         let rect = line.take_left(width);
         let tile = theme.tile(Ring::Dropped.of(member), &[word], Style::Outlined, rect);
-        scene.add(tile.hue(Hue::Alarm).aliases(label.aliases()).aliases(["dropped".into()]));
+        let aliases = labels.iter().flat_map(Label::aliases).chain(["dropped".into()]);
+        scene.add(tile.hue(Hue::Alarm).aliases(aliases));
         let [low, high] =
             [Point { x: rect.left, y: rect.bottom }, Point { x: rect.right, y: rect.top }];
         let strike = CubicBezier::straight(low, high);

@@ -386,7 +386,8 @@ impl Drawing<'_> {
         if !is_in_log {
             let side = self.theme.button_height + self.theme.padding;
             let side = side.min(self.layout.columns.tile.height());
-            self.painter.dropped_entry(scene, row, side, |_, size| space.place_remark(seat, size));
+            self.painter
+                .dropped_entries(scene, row, (1, side), |_, size| space.place_remark(seat, size));
         }
     }
 }

@@ -25,7 +25,9 @@ impl Drawing<'_> {
                     Style::Line,
                 ));
             }
-            if self.columns.shows(Half::Store) {
+            // in a figure, those handles only have room above revisions
+            let has_revisions = !self.rows.omitted.revisions && !self.rows.revisions.is_empty();
+            if self.columns.shows(Half::Store) && (has_revisions || !self.hints.is_figure) {
                 self.store_handles(scene, handles);
             }
         }
@@ -76,7 +78,8 @@ impl Drawing<'_> {
         if sides.side_of(below.member).is_some()
             && let Some(commands) = sides.cut(&Vec::from_iter(upper.map(|row| row.member)))
         {
-            let center = Point { x: self.columns.gutter.center_x(), y: below.whole.top };
+            let x = self.columns.gutter.center_x().max(self.theme.button_height / 2);
+            let center = Point { x, y: below.whole.top };
             let scissors = sign(id, center, self.theme.button_height, SCISSORS).classes("scissors");
             handles.button(
                 scene,

@@ -189,9 +189,12 @@ impl Drawing<'_> {
             .elements
             .iter()
             .any(|it| matches!(it.shape, Shape::Lost | Shape::None) && it.rect.intersects(rect));
-        if lost.is_followed
-            || !is_covering && (!self.hints.is_guided || self.rows.request.is_some())
-        {
+        let is_wanted = if self.hints.is_figure {
+            self.rows.narration.is_slow
+        } else {
+            !self.hints.is_guided || self.rows.request.is_some()
+        };
+        if lost.is_followed || !is_covering && is_wanted {
             let mark = Element::new(
                 ElementKind::Lost { from: lost.from, to: lost.to }.shared(),
                 rect,
@@ -261,8 +264,11 @@ impl Drawing<'_> {
         ) || packet.class.is_answer() && running == 2;
         let way = route.to.y - route.from.y;
         let shown = if is_alone { way } else { 0 };
-        let top = if is_alone || self.hints.is_figure {
+        let top = if is_alone {
             route.from.y
+        } else if self.hints.is_figure {
+            // on a client's wire, they would seem to be for that client
+            route.from.y + way.signum() * self.layout.rows[0].whole.height() / 2
         } else {
             self.layout
                 .row(message.from)
@@ -309,7 +315,8 @@ impl Drawing<'_> {
         }
 
         let id = ElementKind::Message(packet.id).shared();
-        let rect = Rect::square(route.point(HELD_AT), self.theme.line_height);
+        let rect =
+            Rect::square(route.point(HELD_AT), self.theme.line_height).clamp_x(self.hints.stage);
         let hue = packet.term.map_or(Hue::Grey, Hue::Term);
         let is_answer = matches!(
             packet.class,

@@ -53,6 +53,8 @@ impl Drawing<'_> {
         let taken = scene.elements.iter().filter(|it| {
             it.id.kind.layer() >= Layer::Frames && it.flight().is_none() && it.rect.intersects(line)
         });
+        // scissors only show under the pointer
+        let taken = taken.filter(|it| !it.classes.starts_with("scissors"));
         let mut taken = Vec::from_iter(taken.map(|it| it.rect.expand(self.theme.padding)));
         taken.order_by_key(|rect| rect.left);
 

@@ -1,6 +1,6 @@
 //! The clients of an article's figure: you, and the others that act or watch in its section.
 
-use super::{Row, Source, request::Request};
+use super::{Rows, Source, request::Request};
 use crate::{
     present::pictures::{handles::reply::endpoint, parts::Label},
     stable_sort::Order,
@@ -31,8 +31,9 @@ pub struct Client {
     pub events: Option<Vec<Label>>,
 }
 
-/// Returns the clients, you first. Those of the `drawn` requests show these, and no later ones.
-pub(super) fn read(source: &Source, rows: &[Row], drawn: &[&Request]) -> Vec<Client> {
+/// Returns the clients, you first.
+pub(super) fn read(source: &Source, read: &Rows) -> Vec<Client> {
+    let (rows, drawn) = (&read.rows, Vec::from_iter(read.requests()));
     let (timeline, Some(start)) = (source.timeline, source.section_start) else {
         return Vec::new();
     };
@@ -50,11 +51,13 @@ pub(super) fn read(source: &Source, rows: &[Row], drawn: &[&Request]) -> Vec<Cli
     let client = |id: ClientId| {
         let own = recent_acts(timeline).filter(|act| act.action.client() == Some(id));
         let last = own.clone().find(|act| act.action.request().is_some());
+        // a story is about one request
+        let newer_than = |moment| last.filter(|act| act.moment > moment && source.opened.is_none());
         let request = match drawn.iter().find(|request| request.client == id) {
-            Some(request) => Some((*request).clone()),
-            // a story is about one request
-            None if source.opened.is_some() => None,
-            None => last.and_then(|act| request_since(timeline, act, start)),
+            Some(request) if !request.has_ended() || newer_than(request.began).is_none() => {
+                Some((*request).clone())
+            }
+            _ => newer_than(0).and_then(|act| request_since(timeline, act, start)),
         };
 
         let watched = watchers().find(|(_, it)| it.client == id).map(|(row, _)| row.member.id);
@@ -68,10 +71,12 @@ pub(super) fn read(source: &Source, rows: &[Row], drawn: &[&Request]) -> Vec<Cli
             watched,
             view.filter(|_| is_busy).map(|view| view.endpoint),
             last.filter(|act| act.moment > start).and_then(|act| endpoint(&act.action)),
+            if id == TERMINAL { usual_endpoint(read) } else { None },
         ];
+        let has_row = |member: &MachineId| rows.iter().any(|row| row.member.id == *member);
         Client {
             id,
-            member: members.into_iter().flatten().next(),
+            member: members.into_iter().flatten().find(has_row),
             is_paused: view.is_some_and(|view| view.paused),
             request,
             events: watch.map(|act| events(timeline, act)),
@@ -80,12 +85,23 @@ pub(super) fn read(source: &Source, rows: &[Row], drawn: &[&Request]) -> Vec<Cli
     ids.into_iter().map(client).collect()
 }
 
+/// Returns where your wire is until you've asked: where the action's request will go, or else at the
+/// leader with which the action began. So it holds still through an election.
+fn usual_endpoint(Rows { rows, outlook, .. }: &Rows) -> Option<MachineId> {
+    let coming = outlook.endpoint.filter(|it| outlook.asked == Some(*it));
+    let leader = outlook.leaders.get(usize::from(outlook.has_election)).copied();
+    let mut members = coming.into_iter().chain(leader).chain(rows.iter().map(|row| row.member.id));
+    members.find(|member| rows.iter().any(|row| row.member.id == *member))
+}
+
+/// Returns the request of an action, unless it had ended by the `start`.
 fn request_since(timeline: &Timeline, act: &Act, start: MomentId) -> Option<Request> {
-    if !act.action.request().is_some_and(has_story) {
-        return None;
-    }
-    Request::followed(timeline, Some(act.moment))
-        .filter(|request| request.began == act.moment && !request.had_ended_by(start))
+    let followed = if act.action.request().is_some_and(has_story) {
+        Request::followed(timeline, Some(act.moment)).filter(|it| it.began == act.moment)
+    } else {
+        None
+    };
+    followed.or_else(|| Request::of_client(timeline, act)).filter(|it| !it.had_ended_by(start))
 }
 
 /// Returns the last events that a watch has printed. Only its output outlives a change of member.

@@ -7,9 +7,13 @@
 //!          [ … ] [cat] [dog]   [ … ]   [fox]
 //! ```
 
-use super::Contents;
+use super::{Contents, Source};
 use crate::present::pictures::parts::{Label, axis::Column, label::Purpose};
-use engine::base::{Index, Names};
+use crate::state::lab::survey::recent_acts;
+use engine::{
+    base::{Index, Names},
+    etcd::{raft::EntryType, server::Request},
+};
 use std::ops::RangeInclusive;
 
 /// Older entries are in the first fold anyway.
@@ -69,14 +73,32 @@ impl InternalRuns {
     }
 }
 
-/// Returns the recent entries with which leaders have begun their terms, after the setup.
-pub(super) fn term_starts(members: &[Contents]) -> Vec<i64> {
+/// Returns those of etcd's own recent entries that a figure draws as tiles: the starts of terms once
+/// its lesson has come to terms, and the changes of members if its section makes one.
+pub(super) fn told_in_figure(source: &Source, members: &[Contents]) -> Vec<i64> {
     let Some(log) = members.iter().map(Contents::log).max_by_key(|log| log.last()) else {
         return Vec::new();
     };
+    let acts = recent_acts(source.timeline).take_while(|it| Some(it.moment) > source.section_start);
+    let changes_members = acts.filter_map(|act| act.action.request()).any(|request| {
+        matches!(
+            request,
+            Request::MemberAdd(_) | Request::MemberRemove(_) | Request::MemberPromote(_)
+        )
+    });
+
     let recent = log.last().saturating_sub(SEARCHED).max(setup_end(members)) + 1..=log.last();
-    let starts = recent.filter(|index| log.entry(*index).is_some_and(|it| it.data.is_empty()));
-    starts.map(|index| index as i64).collect()
+    let (mut told, mut has_terms) = (Vec::new(), !source.omitted.terms);
+    for entry in recent.rev().filter_map(|index| log.entry(index)) {
+        let is_change = entry.entry_type != EntryType::Normal;
+        let is_term_start = !is_change && entry.data.is_empty();
+        if is_change && changes_members || is_term_start && has_terms {
+            told.push(entry.index as i64);
+        }
+        // the terms of a cluster with other members would crowd out the values
+        has_terms &= !is_change;
+    }
+    told
 }
 
 /// Returns the last of the entries with which a new cluster sets itself up. No client has asked for those.

@@ -267,11 +267,9 @@ impl Rows {
     pub fn read_figure(source: &Source, capacity: Capacity, disks: &mut Disks) -> Rows {
         let mut rows = Rows::read_with(source, capacity, 0, disks, |members, pins| {
             pins.folds_internal = true;
-            if !source.omitted.terms {
-                pins.unfolded.extend(internal::term_starts(members));
-            }
+            pins.unfolded.extend(internal::told_in_figure(source, members));
         });
-        rows.clients = clients::read(source, &rows.rows, &Vec::from_iter(rows.requests()));
+        rows.clients = clients::read(source, &rows);
         rows
     }
 

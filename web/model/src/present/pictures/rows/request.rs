@@ -31,7 +31,8 @@ use engine::{
     },
     sim::{
         Action, Body, ClientError, ClientId, Event, Loss, MomentId, Outcome, Packet, PacketId,
-        PacketKind, Peer, RequestId, World, timeline::Timeline,
+        PacketKind, Peer, RequestId, World,
+        timeline::{Act, Timeline},
     },
 };
 
@@ -189,6 +190,29 @@ impl Request {
         }
         if script.awaits_answer() {
             request.keep_answer();
+        }
+        Some(request)
+    }
+
+    /// Returns only what the client knows of a request that has no path, or that has reached no member.
+    pub(super) fn of_client(timeline: &Timeline, act: &Act) -> Option<Request> {
+        let asked = act.action.request().filter(|it| !matches!(it, server::Request::Watch(_)))?;
+        let (client, number) = timeline.moment(act.moment)?.event.request()?;
+        let own = timeline.world().client(client)?;
+        // the first answer to a longer program says little
+        if matches!(&act.action, Action::Call { call, .. } if call.task.is_some()) {
+            return None;
+        }
+
+        let member = first_endpoint(timeline, act.moment).or(own.last_member()).unwrap_or_default();
+        let mut request = Request { client, number, ..Request::new(act.moment, member, asked) };
+        match timeline.outcome(client, number) {
+            Some(outcome) => {
+                request.progress = Progress::Ended(Answer::new(asked, outcome));
+                request.ended = Some(act.moment);
+            }
+            None if own.requests.contains_key(&number) => {}
+            None => return None,
         }
         Some(request)
     }

@@ -19,8 +19,9 @@ use model::{
     stable_sort::Order,
 };
 
-/// The height of a client with its bubble above and its name below, and of one with all in a line.
-const TALL_HEIGHT: Em = Em(6.6);
+/// The heights of a client with its bubble above and its name below, and of one with all in a line.
+const TALL_HEIGHT: Em = Em(8.0);
+const MIN_TALL_HEIGHT: Em = Em(6.8);
 const LINE_HEIGHT: Em = Em(2.6);
 const MAX_ON_PHONE: usize = 3;
 
@@ -35,7 +36,8 @@ struct Place {
 
 impl Figure<'_> {
     pub(super) fn clients(&self, scene: &mut Scene, source: &Source) {
-        for (client, place) in self.places() {
+        // your wire lies on top
+        for (client, place) in self.places().into_iter().rev() {
             self.client(scene, client, &place);
             let Some(wire) = self.wire(client, &place) else { continue };
             let path = Polyline(wire.iter().map(|it| PointF::from(*it)).collect());
@@ -50,11 +52,11 @@ impl Figure<'_> {
         }
     }
 
-    /// Returns the row that a client talks to. Until you've asked, that's the leader's.
+    /// Returns where a client's wire ends. Between your requests, yours follows the plug.
     fn socket(&self, client: &Client) -> Option<Point> {
-        let usual = self.hints.endpoint.or(self.rows.outlook.endpoint);
-        let usual = usual.or(self.rows.outlook.leaders.first().copied());
-        let member = if client.id == TERMINAL { client.member.or(usual) } else { client.member };
+        let is_idle =
+            client.id == TERMINAL && client.request.as_ref().is_none_or(Request::has_ended);
+        let member = if is_idle { self.hints.endpoint.or(client.member) } else { client.member };
         Some(self.layout.row(member?)?.circle.expand(self.theme.gap).left_center())
     }
 
@@ -73,8 +75,9 @@ impl Figure<'_> {
             return placed.collect();
         }
 
-        let is_tall = clients.len() as i32 * base.px(TALL_HEIGHT) <= area.height();
-        let height = base.px(if is_tall { TALL_HEIGHT } else { LINE_HEIGHT });
+        let share = area.height() / clients.len().max(1) as i32;
+        let is_tall = share >= base.px(MIN_TALL_HEIGHT);
+        let height = if is_tall { share.min(base.px(TALL_HEIGHT)) } else { base.px(LINE_HEIGHT) };
         clients.truncate((area.height() / height) as usize);
         let wanted = |client: &Client| self.socket(client).map_or(area.bottom, |it| it.y);
         clients.order_by_key(|client| wanted(client));
@@ -98,11 +101,13 @@ impl Figure<'_> {
     fn tall(&self, mut frame: Rect) -> Place {
         let theme = &self.hints.theme;
         let bubble = frame.take_top(theme.button_height + theme.gap);
+        frame.take_bottom(theme.gap);
         let name = frame.take_bottom(theme.line_height);
         frame.take_top(theme.padding - theme.stroke);
-        let x = frame.left + theme.tile_height;
+        let x = frame.left + theme.request_height;
         let figure = Rect::square(Point { x, y: frame.center_y() }, frame.height());
-        let name = name.with_x_of(figure.expand(theme.line_height));
+        let name = name.with_x_of(figure.expand(theme.gap));
+        let bubble = bubble.shrink_x(theme.stroke);
         Place { figure, name, bubble, outlet: figure.right_center() }
     }
 
@@ -127,11 +132,17 @@ impl Figure<'_> {
         let (theme, words) = (&self.theme, self.painter.words);
         let kind = if client.id == TERMINAL { Ring::You } else { Ring::Client(client.id) };
         let rect = place.figure.union(place.name);
-        let figure = Text::glyph(Glyph::Person, place.figure.width(), words.ring.client);
+        let word = if client.id == TERMINAL { words.ring.you } else { words.ring.client };
+        let figure = Text::glyph(Glyph::Person, place.figure.width(), word);
         let mut element = Element::new(kind.shared(), rect, Shape::None, Style::Clear);
         element = theme.write(element, &figure.tone(Tone::Hue), place.figure, Anchor::Middle);
         element = theme.write(element, &self.name(client), place.name, Anchor::Middle);
-        scene.add(element.hue(hue(client)).classes("client"));
+        scene.add(
+            element
+                .hue(hue(client))
+                .classes("client")
+                .aliases([Peer::Client(client.id).to_string()]),
+        );
 
         let width = place.bubble.width() - 2 * theme.padding;
         let bubble = match &client.request {
@@ -157,6 +168,10 @@ impl Figure<'_> {
         let (painter, theme) = (&self.painter, &self.theme);
         let id = ElementKind::Request(request.began).shared();
         let Progress::Ended(answer) = &request.progress else {
+            // on its way, it's a message on the wire
+            if matches!(request.progress, Progress::Sent(_)) && self.rows.script.is_none() {
+                return None;
+            }
             let request = self.hints.as_told(self.rows, request)?;
             let text = theme
                 .fit(painter.label_wordings(&request.label).into_iter().map(Text::bold), width);
@@ -222,6 +237,9 @@ impl Figure<'_> {
         let mut corners = if self.sizes.is_phone {
             let (x, y) = (self.theme.stroke, self.sizes.clients.bottom - self.theme.stroke);
             vec![from, Point { y, ..from }, Point { x, y }, Point { x, ..to }, to]
+        } else if (from.y - to.y).abs() <= self.theme.gap {
+            // a step of a few pixels would look like a kink
+            vec![Point { y: to.y, ..from }, to]
         } else {
             let x = gutter.left + self.theme.gap;
             vec![from, Point { x, ..from }, Point { x, ..to }, to]

@@ -41,6 +41,8 @@ const PHONE_GUTTER_WIDTH: Em = Em(1.3);
 /// The store's part of a card, with and without its revisions.
 const HISTORY_PERCENT: i32 = 46;
 const PRESENT_PERCENT: i32 = 36;
+/// Folds take little room. Each axis begins with one, and a log may have more for etcd's own entries.
+const LOG_FOLDS: usize = 3;
 
 /// Returns the height of the stage that a figure of so many members asks for.
 pub fn figure_height(theme: &Theme, members: usize, omitted: Omitted, width: i32) -> i32 {
@@ -127,15 +129,14 @@ impl Sizes {
     }
 
     pub fn columns(&self) -> Columns {
-        // one more is the fold with which each axis begins
-        let count = |frame: Rect, width: i32| {
-            (1 + (frame.width() / width.max(1)) as usize).clamp(MIN_COLUMNS, MAX_COLUMNS)
+        let count = |frame: Rect, width: i32, folds: usize| {
+            ((frame.width() / width.max(1)) as usize + folds).clamp(MIN_COLUMNS, MAX_COLUMNS)
         };
         Columns {
             form_factor: FormFactor::Wide,
             capacity: Capacity {
-                indexes: count(self.log, self.tile + self.small.gap),
-                revisions: count(self.store, self.tile * 7 / 8),
+                indexes: count(self.log, self.tile + self.small.gap, LOG_FOLDS),
+                revisions: count(self.store, self.tile * 7 / 8, 1),
                 fold_step: 1,
                 has_one_key: false,
             },
@@ -171,9 +172,7 @@ impl Sizes {
                     captions: Some(entries.below(self.between)),
                 });
             }
-            // a tear also has the gap below the last card
-            let bottom = rest.top - (self.between - 2 * self.inset()) / 2;
-            layout.sheets.push(Rect { top, bottom, ..rest });
+            layout.sheets.push(Rect { top, bottom: rest.top, ..rest });
             rest.take_top(tear_height);
         }
         layout

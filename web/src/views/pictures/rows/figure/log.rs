@@ -56,6 +56,10 @@ fn lines(painter: &Painter, sizes: &Sizes, rows: &Rows, entry: &Entry, width: i3
         None => label.purpose != Purpose::NewLeader,
     };
     let is_high = sizes.tile >= 2 * painter.theme.line_height;
+    if is_explained && !is_high && !entry.is_refused {
+        let theme = &painter.theme;
+        return vec![theme.fit(painter.label_wordings(label), width - theme.gap)];
+    }
     painter.tile_lines(entry, is_high && (is_explained || entry.changed_nothing), width)
 }
 
@@ -123,7 +127,10 @@ impl Figure<'_> {
         let Some(end) = scale.around((log.last + log.behind) as i64, line) else { return };
         let rect = self.painter.in_column(Rect { left: scale.column(first, line).left, ..end });
         if rect.width() >= self.sizes.tile / 2 {
-            let hole = self.painter.hole(self.rows, row, log, rect);
+            let mut hole = self.painter.hole(self.rows, row, log, rect);
+            // a bare number would be a riddle
+            hole.captions
+                .retain(|caption| !caption.font.is_verbatim() && !self.rows.omitted.indexes);
             scene.add(hole.shape(Shape::Box(rect.height() / 5)).beat(Beat::Commit));
         }
     }

@@ -31,8 +31,8 @@ use model::{
         },
     },
     scene::{
-        Anchor, Axis, Control, CubicBezier, Element, ElementKind, Hue, Point, Rect, Ring, Scale,
-        Scene, Shape, Style, Text, Tone,
+        Anchor, Axis, Control, CubicBezier, Element, ElementKind, Hue, Layer, Point, Rect, Ring,
+        Scale, Scene, Style, Text, Tone,
     },
     text::Words,
 };
@@ -40,7 +40,9 @@ use std::ops::Deref;
 
 /// What's followed needs a column between two folds.
 const MIN_COLUMNS: usize = 3;
-const MAX_COLUMNS: usize = 7;
+const MAX_COLUMNS: usize = 8;
+/// A new cluster starts in term 1, and then elects its leader.
+const FIRST_LED_TERM: u64 = 2;
 
 struct Figure<'a> {
     drawing: Drawing<'a>,
@@ -91,15 +93,18 @@ pub fn draw(
 
 /// Reads the rows with the most columns that fit. How wide those are only shows once they're read.
 fn read(words: Words, source: &Source, hints: &LayoutHints, disks: &mut Disks) -> (Rows, Sizes) {
-    let most = Sizes::new(hints, source.frame.members.len()).columns().capacity;
-    let mut capacity = most;
+    let mut capacity = Sizes::new(hints, source.frame.members.len()).columns().capacity;
     loop {
         let rows = Rows::read_figure(source, capacity, disks);
         let sizes = Sizes::new(hints, rows.rows.len());
         let painter = Painter { theme: sizes.small, words, names: &rows.short_names() };
         let fewer = |count: usize, widths: Vec<i32>, frame: Rect| {
-            let fits = widths.iter().sum::<i32>() <= frame.width();
-            if fits { count } else { (count.min(widths.len()) - 1).max(MIN_COLUMNS) }
+            let excess = widths.iter().sum::<i32>() - frame.width();
+            if excess <= 0 {
+                return count;
+            }
+            let surplus = 1 + excess / (sizes.tile * 3 / 2).max(1);
+            count.min(widths.len()).saturating_sub(surplus as usize).max(MIN_COLUMNS)
         };
         let history = store::history_frame(&painter, &sizes, &rows);
         let next = Capacity {
@@ -147,6 +152,15 @@ impl Figure<'_> {
         // these take the room that is left
         self.notes(&mut scene);
         self.messages(&mut scene, source.timeline.world());
+
+        // before a lesson has come to terms, a second colour would be a riddle
+        if self.rows.omitted.terms {
+            for element in &mut scene.elements {
+                if let Hue::Term(term) | Hue::Yours(term) = &mut element.hue {
+                    *term = FIRST_LED_TERM;
+                }
+            }
+        }
         scene
     }
 
@@ -154,7 +168,12 @@ impl Figure<'_> {
         let (words, rows, theme) = (self.painter.words, self.rows, &self.theme);
         let Some(indexes) = self.indexes else { return };
         let by_index = if rows.omitted.indexes { "" } else { words.rows.by_index };
-        let by_revision = if rows.omitted.revisions { "" } else { words.rows.by_revision };
+        let compacted = rows.rows.iter().flat_map(|row| &row.store).map(|it| it.compacted).min();
+        let by_revision = &*match compacted {
+            _ if rows.omitted.revisions => String::new(),
+            Some(revision @ 1..) => words.inside.compacted_at(revision),
+            _ => words.rows.by_revision.into(),
+        };
         // the only key is named once
         let key =
             if let [key] = &rows.keys[..] { self.painter.key_wordings(key).next() } else { None };
@@ -166,7 +185,8 @@ impl Figure<'_> {
             let frame = scale.span(self.layout.titles).shrink_x(theme.stroke);
             let name = Text::note(name).bold();
             let keyed = name.clone() + key.map(|it| Text::note("·") + it).unwrap_or_default();
-            let title = theme.fit([keyed.clone() + Text::note(detail), keyed, name], frame.width());
+            let wordings = [keyed.clone() + Text::note(detail), keyed, name];
+            let title = theme.fit(wordings, frame.width());
             scene.add(theme.label(ElementKind::Title(axis).shared(), &title, frame, Anchor::Start));
             if !detail.is_empty() {
                 self.numbers(scene, axis, scale);
@@ -226,11 +246,16 @@ impl Figure<'_> {
 
     fn member(&self, scene: &mut Scene, row: &Row, frames: &RowFrames) {
         let card = self.sizes.card(frames);
-        if row.member.is_down() {
-            let shape = Shape::Box(card.height() / 4);
-            scene.add(Element::new(Ring::Card.of(frames.member), card, shape, Style::Disk));
-        } else {
-            scene.elements.extend(self.painter.raised_card(frames.member, card));
+        for (nth, mut ground) in
+            self.painter.raised_card(frames.member, card).into_iter().enumerate()
+        {
+            // unlike the ring's cards, it lies below the read index's pole
+            ground.id.kind = ElementKind::Detail { layer: Layer::Ground, name: "card".into(), nth };
+            if row.member.is_down() {
+                ground.style =
+                    if ground.style == Style::Shadow { Style::Clear } else { Style::Disk };
+            }
+            scene.add(ground);
         }
 
         let painter = Painter { theme: self.sizes.large, ..self.painter };

@@ -1,43 +1,47 @@
 //! The words that come and go at a member: its role, its term, its tally, and what a step says about
 //! it. Each takes the first free place at its card, and is left out if there's none.
 
-use super::Figure;
+use super::{Figure, store::key_lines};
 use crate::views::pictures::{
     parts::{Painter, TallyBox, member::label},
     rows::layout::RowFrames,
 };
 use model::{
     present::{
-        cluster::{
-            frame::{MemberView, Role},
-            tally::Topic,
-        },
+        cluster::{frame::Role, tally::Topic},
         pictures::rows::{
             Row,
+            narration::Remark,
             request::{Answer, Progress, Request},
         },
     },
     scene::{
-        Anchor, Beat, Element, ElementKind, Hue, Id, Point, Rect, Ring, Scene, Shape, Style, Text,
+        Anchor, Beat, Element, ElementKind, Em, Hue, Id, Point, Rect, Ring, Scene, Shape, Style,
+        Text,
     },
 };
+
+/// In less room, a tally would only be dots.
+const MIN_TALLY_WIDTH: Em = Em(9.0);
+const MAX_DROPPED: usize = 3;
 
 impl Figure<'_> {
     pub(super) fn notes(&self, scene: &mut Scene) {
         // in this order, the more important note gets its room first
         for (row, frames) in self.placed_rows() {
-            self.tally(scene, row, frames);
-            self.dropped(scene, row, frames);
-            self.standing(scene, &row.member, frames);
-        }
-        for (row, frames) in self.placed_rows() {
             let requests = self.rows.clients.iter().flat_map(|client| &client.request);
             for request in requests.filter(|it| it.member == frames.member) {
                 self.place(scene, frames, self.status(request));
             }
-            self.troubles(scene, row, frames);
-            if let Some(remark) = row.remark {
-                self.place(scene, frames, self.small().remark(self.rows, row, remark));
+            self.tally(scene, row, frames);
+            self.dropped(scene, row, frames);
+        }
+        for (row, frames) in self.placed_rows() {
+            self.standing(scene, row, frames);
+            // the member's role says that already
+            if let Some(remark) = row.remark.filter(|it| *it != Remark::Crashed) {
+                let remark = self.small().remark(self.rows, row, remark).shape(Shape::Round);
+                self.place(scene, frames, Element { style: Style::Soft, ..remark });
             }
             self.other_keys(scene, row, frames);
         }
@@ -48,27 +52,33 @@ impl Figure<'_> {
         Painter { theme: self.theme.with_type_size(self.theme.type_size - 1), ..self.painter }
     }
 
-    /// Returns the lines that a note may stand in: on the card after the log, and at the card's lower edge.
-    fn lines(&self, frames: &RowFrames) -> [Rect; 2] {
-        let (theme, log) = (self.small().theme, self.sizes.log);
-        let mut below = frames.entries.below(self.sizes.between);
-        below.take_top(theme.stroke);
-        let below = below.take_top(theme.chip_height);
-        [frames.entries.with_x_of(log), Rect { left: log.left, ..below }]
+    /// Returns the lines that a note of some height may stand in: on the card after the log, where
+    /// no entry of the action will come, and at the card's lower edge.
+    fn lines(&self, frames: &RowFrames, height: i32) -> [Rect; 2] {
+        let (theme, log) = (&self.theme, self.sizes.log);
+        let end = self.indexes.map_or(log.left, |it| it.column(self.rows.index_count, log).left);
+        let on_card = Rect { left: end + theme.gap, ..frames.entries.with_x_of(log) };
+        let below = frames.entries.below(theme.stroke).below(height);
+        // on the next card, it would seem to be about that member
+        let right = if height < self.sizes.between { self.sizes.store.right } else { log.left };
+        [on_card, Rect { left: log.left, right, ..below }]
+    }
+
+    /// Returns the first place for a size in these lines at which it covers nothing.
+    fn find_place(&self, scene: &Scene, lines: &[Rect], size: Rect) -> Option<Rect> {
+        lines.iter().find_map(|line| {
+            let rect = self.first_gap(scene, *line, size)?;
+            (rect.right <= line.right && self.hints.stage.contains_rect(rect)).then_some(rect)
+        })
     }
 
     fn place(&self, scene: &mut Scene, frames: &RowFrames, note: Element) {
-        let [on_card, below] = self.lines(frames);
-        // a note on the card would have to make room for the next entry
-        let last =
-            self.indexes.map_or(0, |it| it.column(self.rows.index_count.max(1) - 1, on_card).right);
-        let on_card = Rect { left: last.max(on_card.left) + self.theme.gap, ..on_card };
-        let mut places =
-            [on_card, below].into_iter().filter_map(|it| self.first_gap(scene, it, note.rect));
-        let is_inside = |rect: &Rect| self.hints.stage.contains_rect(*rect);
-        if let Some(rect) =
-            places.find(|it| is_inside(it) && (it.top >= below.top || it.right <= on_card.right))
-            && !note.captions.is_empty()
+        self.place_in(scene, &self.lines(frames, note.rect.height()), note);
+    }
+
+    fn place_in(&self, scene: &mut Scene, lines: &[Rect], note: Element) {
+        if !note.captions.is_empty()
+            && let Some(rect) = self.find_place(scene, lines, note.rect)
         {
             scene.add(Element { rect, ..note });
         }
@@ -93,22 +103,29 @@ impl Figure<'_> {
         };
         let painter = self.small();
         let boxed = TallyBox::new(tally, row.member.term);
-        let [on_card, below] = self.lines(frames);
         let height = painter.theme.chip_height + painter.theme.stroke;
-        for line in [below.with_height(height), on_card.with_height(height.min(on_card.height()))] {
+        let [on_card, below] = self.lines(frames, height);
+        // in a tear, a button may take the end of the line below
+        let shorter = Rect { right: self.sizes.log.right.min(below.right), ..below };
+        // on a phone, the words of messages need its start
+        let indent = if self.sizes.is_phone { self.sizes.tile } else { 0 };
+        let lines = [
+            Rect { left: below.left + indent, ..below },
+            shorter,
+            on_card.with_height(height.min(on_card.height())),
+        ];
+        for line in lines.into_iter().filter(|it| it.width() >= self.theme.px(MIN_TALLY_WIDTH)) {
             let size = painter.tally(&mut Scene::default(), boxed, line, Anchor::Start);
-            if let Some(rect) = self.first_gap(scene, line, size)
-                && self.hints.stage.contains_rect(rect)
-            {
+            if let Some(rect) = self.find_place(scene, &[line], size) {
                 painter.tally(scene, boxed, rect, Anchor::Start);
                 return;
             }
         }
     }
 
-    /// Writes a member's term and its role. A crown says the leader's, and a follower needs no word.
-    fn standing(&self, scene: &mut Scene, view: &MemberView, frames: &RowFrames) {
-        let (words, rows, theme) = (self.painter.words, self.rows, &self.theme);
+    /// Writes a member's term, role and troubles. A crown says the leader's role, and a follower needs no word.
+    fn standing(&self, scene: &mut Scene, row: &Row, frames: &RowFrames) {
+        let (words, rows, view) = (self.painter.words, self.rows, &row.member);
         let peers = self.placed_rows().filter(|(row, it)| {
             it.sheet == frames.sheet
                 && row.member.term == view.term
@@ -123,35 +140,35 @@ impl Figure<'_> {
         let is_crowned = view.role == Role::Leader && !view.paused;
         let role = label(words, view).filter(|_| !is_crowned).map(Text::words);
         let hue = if view.is_down() { Hue::Alarm } else { Hue::Term(view.term) };
-        let lane = Rect {
-            left: self.sizes.clients.right - theme.margin,
-            right: frames.circle.left - theme.gap,
-            ..frames.circle
-        };
-        for (kind, text, side) in [(ElementKind::Term, term, -1), (ElementKind::Role, role, 1)] {
-            let note = self.note(kind.of(view.id), text, hue).beat(Beat::Win);
-            // your wire passes between the two
-            let y = side * (note.rect.height() / 2 + theme.stroke);
-            let rect = lane
-                .align(note.rect.width(), note.rect.height(), Anchor::End)
-                .translate(Point { x: 0, y });
-            if !self.sizes.is_phone && !note.captions.is_empty() && self.is_free(scene, rect) {
-                scene.add(Element { rect, ..note });
-            } else {
-                self.place(scene, frames, note);
-            }
+        self.place_beside(scene, frames, self.note(ElementKind::Role.of(view.id), role, hue), 1);
+        self.place_beside(scene, frames, self.note(ElementKind::Term.of(view.id), term, hue), -1);
+        for (nth, (text, hue)) in self.painter.troubles(row).enumerate() {
+            self.place_beside(
+                scene,
+                frames,
+                self.note(Ring::Trouble(nth).of(view.id), [text], hue),
+                1,
+            );
         }
     }
 
-    fn is_free(&self, scene: &Scene, rect: Rect) -> bool {
-        self.first_gap(scene, rect, rect).is_some()
+    /// Prefers a place beside the circle: above its wire for a `side` of -1, and below that for 1.
+    fn place_beside(&self, scene: &mut Scene, frames: &RowFrames, note: Element, side: i32) {
+        let (theme, (width, height)) = (&self.theme, note.rect.size());
+        let right = frames.circle.left - theme.padding;
+        let y = frames.circle.center_y() + side * (height / 2 + theme.stroke);
+        let [on_card, below] = self.lines(frames, height);
+        let lines = [Rect::between(right - width, right, y, height), on_card, below];
+        let is_low = frames.whole.height() < 2 * (height + theme.gap);
+        self.place_in(scene, &lines[usize::from(is_low)..], note.beat(Beat::Win));
     }
 
     /// Returns why a request waits, or why it has failed. What its client can't know is left out.
     fn status(&self, request: &Request) -> Element {
         let id = ElementKind::Second(Box::new(ElementKind::Request(request.began))).shared();
+        let is_counting = request.tally.as_ref().is_some_and(|it| it.member == request.member);
         let (text, hue) = match &request.progress {
-            Progress::Waiting(wait) if request.has_arrived && request.tally.is_none() => {
+            Progress::Waiting(wait) if request.has_arrived && !is_counting => {
                 (self.painter.reason_to_wait(request, wait, self.rows.script.as_ref()), Hue::You)
             }
             Progress::Ended(Answer::Failed { is_timeout: false, reason, .. }) => {
@@ -168,34 +185,28 @@ impl Figure<'_> {
         self.note(id, text.map(Text::words), hue)
     }
 
-    fn troubles(&self, scene: &mut Scene, row: &Row, frames: &RowFrames) {
-        for (nth, (text, hue)) in self.painter.troubles(row).enumerate() {
-            self.place(scene, frames, self.note(Ring::Trouble(nth).of(frames.member), [text], hue));
-        }
-    }
-
-    /// Lays the first entry that a member has dropped at its card, struck out.
+    /// Lays the first entries that a member has dropped at its card, struck out.
     fn dropped(&self, scene: &mut Scene, row: &Row, frames: &RowFrames) {
         let reveal = self.rows.reveal.as_ref().filter(|it| it.is_about(frames.member));
         if reveal.is_some_and(|it| it.struck().is_some()) {
             return;
         }
-        let side = self.theme.button_height.min(self.sizes.tile);
-        self.painter.dropped_entry(scene, row, side, |scene, size| {
-            let [on_card, below] = self.lines(frames);
-            let below = Rect { bottom: below.top + side, ..below };
-            let mut places =
-                [below, on_card].into_iter().filter_map(|it| self.first_gap(scene, it, size));
-            places.find(|rect| self.hints.stage.contains_rect(*rect))
+        let side = self.theme.chip_height.min(self.sizes.tile);
+        let [on_card, below] = self.lines(frames, side);
+        let column =
+            row.dropped.as_ref().and_then(|it| self.indexes?.around(it.index as i64, below));
+        let below_column = Rect { left: column.unwrap_or(below).left, ..below };
+        let lines = [below_column, on_card, below];
+        self.painter.dropped_entries(scene, row, (MAX_DROPPED, side), |scene, size| {
+            self.find_place(scene, &lines, size)
         });
     }
 
     /// Counts the keys that have no line, once for all members.
     fn other_keys(&self, scene: &mut Scene, row: &Row, frames: &RowFrames) {
         let Ok(store) = &row.store else { return };
-        let has_line = |key| scene.find(&ElementKind::Value(key).of(frames.member)).is_some();
-        let drawn = store.histories.iter().filter(|it| it.modified > 0 && has_line(it.key.clone()));
-        let count = store.count.saturating_sub(drawn.count());
+        let lines = store.histories.iter().take(key_lines(&self.sizes, self.rows).0);
+        let count = store.count.saturating_sub(lines.filter(|it| it.modified > 0).count());
         let is_said = scene.elements.iter().any(|it| it.id.kind == ElementKind::MoreKeys);
         if count == 0 || is_said {
             return;
@@ -203,10 +214,8 @@ impl Figure<'_> {
 
         let text = Text::note(self.painter.words.rows.other_keys(count));
         let note = self.note(ElementKind::MoreKeys.of(frames.member), [text], Hue::Grey);
-        let line = Rect { left: self.sizes.store.left, ..self.lines(frames)[1] };
-        let line = line.translate(Point { x: 0, y: self.theme.gap });
-        if let Some(rect) = self.first_gap(scene, line, note.rect) {
-            scene.add(Element { rect, ..note });
-        }
+        let [_, below] = self.lines(frames, note.rect.height());
+        let line = below.with_x_of(self.sizes.store).translate(Point { x: 0, y: self.theme.gap });
+        self.place_in(scene, &[line], note);
     }
 }

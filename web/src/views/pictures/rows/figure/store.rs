@@ -29,7 +29,7 @@ use model::{
 const MAX_VALUE_WIDTH: Em = Em(6.0);
 
 /// Returns how many keys get a line, and the type that those have room for.
-fn key_lines(sizes: &Sizes, rows: &Rows) -> (usize, Theme) {
+pub(super) fn key_lines(sizes: &Sizes, rows: &Rows) -> (usize, Theme) {
     let smallest = sizes.small.with_type_size(0);
     let room = ((sizes.tile + sizes.between / 3) / (smallest.line_height + 1)).max(1);
     let count = rows.keys.len().min(room as usize);
@@ -180,8 +180,9 @@ fn history_line(painter: &Painter, scene: &mut Scene, line: &KeyLine) {
     let end = present(painter, scene, line, rest, newest);
 
     for generation in generations {
+        let last = place(generation.end).right;
         let right =
-            if generation.is_live { end } else { place(generation.end).right - theme.stroke };
+            if generation.is_live { end.max(last + theme.gap) } else { last - theme.stroke };
         let band = Rect { left: place(generation.start).left, right, ..line.frame };
         let id = ElementKind::Generation { key: line.key.clone(), created: generation.created };
         let shape = Shape::Capsule {
@@ -216,7 +217,7 @@ fn present(
     let small = theme.with_type_size(theme.type_size - theme.stroke);
     let old = Text::words(if history.is_old { text.old } else { "" }).bold().tone(Tone::Alarm);
     let clock = if history.lease.is_some() { theme.chip_height } else { 0 };
-    let mut room = Rect { right: frame.right - small.width(&old) - clock - theme.gap, ..frame };
+    let mut room = Rect { right: frame.right - small.width(&old) - clock - theme.padding, ..frame };
     if history.is_old || clock > 0 {
         room.right = room.right.max(frame.left + frame.height()).min(frame.right);
     }
@@ -256,12 +257,14 @@ fn sign(painter: &Painter, key: &Bytes, value: &Bytes, frame: Rect) -> Text {
     painter.theme.fit(wordings, frame.width())
 }
 
-/// Tints a change: blue if it's followed, and red if a compaction removes it. The newest comes from its entry.
+/// Marks a change: blue if it's followed, and red if a compaction removes it. The newest comes from its entry.
 fn highlight(painter: &Painter, scene: &mut Scene, line: &KeyLine, piece: Piece, frame: Rect) {
     let hue = line.hue(piece);
     if hue != Hue::Ink {
         let id = line.id(ElementKind::Version { key: line.key.clone(), revision: piece.to });
-        let tint = Element::new(id, painter.in_column(frame), Shape::Round, Style::Tinted);
+        let style = if hue == Hue::You { Style::Outlined } else { Style::Tinted };
+        let shape = Shape::Box(frame.height() / 4);
+        let tint = Element::new(id, frame.expand(-painter.theme.stroke / 2), shape, style);
         scene.add(tint.hue(hue).origin(origin_of_revision(line.row, piece.to)).beat(Beat::Apply));
     }
 }

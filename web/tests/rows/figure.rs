@@ -1,0 +1,243 @@
+//! The rows as an article's figure: they fit their stage, draw their clients, and leave out the section before.
+
+use super::{count, faults, random_fault_or_line, shows, texts};
+use crate::support::tab::{LESSONS, Tab};
+use engine::{
+    base::{MachineId, Rng},
+    sim::{MomentId, timeline::Timeline},
+};
+use model::{
+    present::{
+        cluster::frame,
+        pictures::{
+            parts::{Disks, Omitted},
+            rows::Source,
+        },
+    },
+    scene::{Element, ElementKind, Rect, Ring, Scene, Theme},
+    state::{
+        State,
+        lab::{Lab, newest},
+        msg::LessonMsg,
+        ui::{Room, level::Level},
+    },
+    text::Words,
+};
+use std::collections::BTreeSet;
+use web::views::pictures::{
+    handles::HandleBuilder,
+    parts::LayoutHints,
+    rows::figure_height,
+    stage::{Picture, shown_level},
+};
+
+const LAPTOP: i32 = 780;
+const PHONE: i32 = 358;
+
+fn height(members: usize, omitted: Omitted, width: i32) -> i32 {
+    figure_height(&Theme::estimated(), members, omitted, width)
+}
+
+fn plain() -> Omitted {
+    let mut omitted = Omitted::default();
+    (omitted.terms, omitted.indexes, omitted.revisions) = (true, true, true);
+    omitted
+}
+
+/// Draws a run as the figure of a section that begins at a moment.
+fn figure(words: Words, lab: &Lab, start: MomentId, omitted: Omitted, size: (i32, i32)) -> Scene {
+    let (timeline, stage) = (lab.timeline(), Rect::from_size(size.0, size.1));
+    let frame = frame(timeline);
+    let source = Source {
+        lab: Some(lab),
+        omitted,
+        section_start: Some(start),
+        ..Source::new(timeline, &frame)
+    };
+    let hints = LayoutHints {
+        is_figure: true,
+        is_guided: true,
+        omitted,
+        ..LayoutHints::new(Theme::estimated(), stage, timeline.world())
+    };
+    Picture::draw(words, &source, &hints, &mut Disks::default(), None).scene
+}
+
+/// Returns the figure of three members after the commands of an earlier section, and then its own.
+fn section(earlier: &str, own: &str) -> Scene {
+    let mut lab = super::after(3, earlier);
+    let start = lab.timeline().cursor();
+    lab.run_to_end(own);
+    figure(Words::EN, &lab, start, plain(), (LAPTOP, height(3, plain(), LAPTOP)))
+}
+
+fn misfits(scene: &Scene, size: (i32, i32)) -> Vec<String> {
+    let mut misfits = faults(scene);
+    if (scene.width, scene.height) != size {
+        misfits.push(format!("it's {} by {}", scene.width, scene.height));
+    }
+    let is_riddle = |text: &&str| {
+        *text == "…" || text.strip_prefix(['+', '−']).is_some_and(|it| it.parse::<u64>().is_ok())
+    };
+    let is_dropped = |it: &Element| matches!(it.id.kind, ElementKind::Second(_));
+    let texts = scene.elements.iter().filter(|it| !is_dropped(it)).flat_map(Element::texts);
+    misfits.extend(texts.filter(is_riddle).map(|text| format!("it says {text}")));
+    misfits
+}
+
+#[test]
+fn a_figure_is_about_as_high_as_its_members() {
+    assert_eq!([1, 3].map(|members| height(members, plain(), LAPTOP)), [125, 289]);
+    for members in 1..=9 {
+        assert!(height(members, Omitted::default(), LAPTOP) <= 440);
+        assert!(height(members, Omitted::default(), PHONE) <= 420);
+    }
+}
+
+#[test]
+fn a_figure_fits_its_stage_in_random_runs() {
+    let chinese = Words::chinese();
+    let mut found = BTreeSet::new();
+    for seed in 0..sweep::size(9, 36) {
+        let mut rng = Rng::stream(seed, "figure", 0);
+        let members = 1 + seed % 9;
+        let mut lab = Lab::paused(Timeline::new(newest(members, seed)));
+        lab.run_to_end("run until leader");
+        let start = lab.timeline().cursor();
+        for round in 0..40 {
+            if round % 2 == 0 {
+                lab.run_to_end(&random_fault_or_line(&mut rng, members));
+            }
+            lab.run_to_end(&format!("run {}ms", 1 + rng.below([80, 900][round % 2])));
+            let words = if rng.below(2) == 0 { Words::EN } else { chinese };
+            let omitted = if rng.below(2) == 0 { plain() } else { Omitted::default() };
+            for width in [LAPTOP, PHONE] {
+                // a reader may have added members, and another view may need more room
+                let asked = members.saturating_sub(rng.below(2)).max(1) as usize;
+                let size =
+                    (width, if rng.below(5) == 0 { 470 } else { height(asked, omitted, width) });
+                let wrong = misfits(&figure(words, &lab, start, omitted, size), size);
+                let place = format!("seed {seed}, round {round}, {size:?}");
+                found.extend(wrong.first().map(|fault| format!("{fault} ({place})")));
+            }
+        }
+    }
+    assert!(found.is_empty(), "{}: {:#?}", found.len(), found.iter().take(60).collect::<Vec<_>>());
+}
+
+/// Returns what's wrong with a section's figure at both widths, if it has the rows.
+fn misfits_of_section(state: &State) -> Vec<String> {
+    if !state.is_article() || shown_level(state) != Level::Rows {
+        return Vec::new();
+    }
+    let frame = frame(state.lab.timeline());
+    let misfits = [LAPTOP, PHONE].map(|width| {
+        let size = (width, height(frame.members.len(), Omitted::on_stage(state), width));
+        let (words, room) = (Words::EN, Room::new(size.0 as u32, size.1 as u32));
+        let (disks, handles) = (&mut Disks::default(), HandleBuilder::new(words, state, &frame));
+        let picture =
+            Picture::in_room(words, Theme::estimated(), state, &frame, disks, room, handles);
+        let mut misfits = misfits(&picture.scene, size);
+        if picture.scene.find(&Ring::You.shared()).is_none() {
+            misfits.push("you aren't drawn".into());
+        }
+        misfits.first().map(|fault| format!("{fault} at {width}"))
+    });
+    misfits.into_iter().flatten().collect()
+}
+
+#[test]
+fn the_figures_of_lessons_fit_their_stages_while_they_play() {
+    let mut found = BTreeSet::new();
+    for lesson in LESSONS.with(|course| course.lessons.clone()).iter().filter(|it| !it.apart) {
+        for number in 1..=lesson.steps.len() {
+            let address = format!("lesson={}.{number}", lesson.name);
+            let mut tab = Tab::open(&address);
+            for msg in [LessonMsg::Cause, LessonMsg::See] {
+                tab.lesson(msg);
+                for _ in 0..sweep::size(4, 12) {
+                    found.extend(
+                        misfits_of_section(&tab.state).iter().map(|it| format!("{address}: {it}")),
+                    );
+                    if !tab.state.is_playing() {
+                        break;
+                    }
+                    tab.wait(1700.0);
+                }
+            }
+        }
+    }
+    assert!(found.is_empty(), "{found:#?}");
+}
+
+#[test]
+fn a_higher_stage_centres_a_figure_and_does_not_stretch_it() {
+    let lab = super::after(3, "put pet cat; run 200ms");
+    let asked = height(3, plain(), LAPTOP);
+    let [low, high] = [asked, asked + 100].map(|height| {
+        let scene = figure(Words::EN, &lab, 0, plain(), (LAPTOP, height));
+        scene.find(&ElementKind::Member.of(MachineId(3))).expect("n3").rect
+    });
+    assert_eq!((high.size(), high.top), (low.size(), low.top + 50));
+}
+
+#[test]
+fn a_phone_shows_the_log_and_the_store_below_you() {
+    let lab = super::after(3, "put pet cat; run 200ms");
+    let scene = figure(Words::EN, &lab, 0, plain(), (PHONE, height(3, plain(), PHONE)));
+    let place = |id| scene.find(&id).expect("it's drawn").rect;
+    let entry = place(ElementKind::Entry { index: 9, term: 2 }.of(MachineId(1)));
+    let value = place(ElementKind::Value("pet".into()).of(MachineId(1)));
+    assert!(place(Ring::You.shared()).bottom < entry.top && entry.right < value.left);
+    assert_eq!(entry.width(), entry.height());
+}
+
+#[test]
+fn clients_keep_what_they_have_received() {
+    let scene = section(
+        "c2: watch pet --endpoints=n2; c4: get pet; run 100ms",
+        "put pet cat; run 200ms; crash n2; c3: put pet dog --endpoints=n1; get pet --endpoints=n3; run 200ms",
+    );
+    shows(&scene, None, &["you", "dog", "c3", "OK"]);
+    assert!(!texts(&scene, None).contains(&"c4"));
+
+    let scene =
+        section("c2: watch pet --endpoints=n2; run 100ms", "put pet cat; del pet; run 200ms");
+    let bubble = scene.elements.iter().find(|it| it.classes == "synced").expect("c2's bubble");
+    assert_eq!(Vec::from_iter(bubble.texts()), ["cat", "del"]);
+    assert!(scene.find(&Ring::ClientWire(2).shared()).is_some());
+}
+
+#[test]
+fn an_answer_is_drawn_even_if_no_member_has_taken_its_request() {
+    let scene = section("crash n1; crash n2; crash n3", "get pet --command-timeout=1s");
+    shows(&scene, None, &["timeout"]);
+}
+
+fn marks(scene: &Scene) -> usize {
+    count(scene, |it| {
+        use ElementKind::{Remark, Request, Tally};
+        matches!(it.id.kind, Request(_) | Tally(_) | Remark(_) | ElementKind::Ring(Ring::Dropped))
+    })
+}
+
+#[test]
+fn nothing_is_left_of_the_section_before() {
+    for lines in [
+        "put pet cat",
+        "pause n2; pause n3; put pet cat --endpoints=n1 --command-timeout=300ms",
+        "crash n1; run 4s",
+        "isolate n1; put pet bee --endpoints=n1 --command-timeout=300ms; run 4s; heal; run 2s",
+    ] {
+        assert!(marks(&section("run 1ms", lines)) > 0, "{lines}");
+        assert_eq!(marks(&section(lines, "run 1ms")), 0, "{lines}");
+    }
+}
+
+#[test]
+fn a_request_that_still_waits_is_drawn_in_the_next_section() {
+    let scene =
+        section("pause n2; pause n3; request c1 put pet cat --endpoints=n1; run 100ms", "run 1ms");
+    shows(&scene, Some(1), &["needs 1 more"]);
+    assert_eq!(count(&scene, |it| matches!(it.id.kind, ElementKind::Request(_))), 1);
+}

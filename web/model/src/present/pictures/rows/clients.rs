@@ -18,6 +18,8 @@ use engine::{
 
 /// A client keeps this many of the events that it has received.
 const KEPT_EVENTS: usize = 3;
+/// So many of a section's last actions are searched for their clients.
+const SEARCHED_ACTS: usize = 30;
 
 #[derive(Clone, PartialEq, Debug)]
 pub struct Client {
@@ -37,17 +39,20 @@ pub(super) fn read(source: &Source, read: &Rows) -> Vec<Client> {
     let (timeline, Some(start)) = (source.timeline, source.section_start) else {
         return Vec::new();
     };
-    let acts = recent_acts(timeline).take_while(|act| act.moment > start);
+    // a client that is about to act stands there already, so that no other has to make room
+    let acts = &timeline.acts()[timeline.acts().partition_point(|act| act.moment <= start)..];
+    let acts = || acts[acts.len().saturating_sub(SEARCHED_ACTS)..].iter();
     let watchers =
         || rows.iter().flat_map(|row| row.watchers.cursors.iter().map(move |it| (row, it)));
 
     let mut ids = vec![TERMINAL];
     ids.extend(drawn.iter().map(|request| request.client));
-    ids.extend(acts.filter_map(|act| act.action.client()));
+    ids.extend(acts().filter_map(|act| act.action.client()));
     ids.extend(watchers().map(|(_, cursor)| cursor.client));
     ids.order();
     ids.dedup();
 
+    let has_acted = acts().any(|act| act.moment <= timeline.cursor());
     let client = |id: ClientId| {
         let own = recent_acts(timeline).filter(|act| act.action.client() == Some(id));
         let last = own.clone().find(|act| act.action.request().is_some());
@@ -71,7 +76,10 @@ pub(super) fn read(source: &Source, read: &Rows) -> Vec<Client> {
             watched,
             view.filter(|_| is_busy).map(|view| view.endpoint),
             last.filter(|act| act.moment > start).and_then(|act| endpoint(&act.action)),
-            if id == TERMINAL { usual_endpoint(read) } else { None },
+            acts()
+                .filter(|act| act.action.client() == Some(id))
+                .find_map(|it| endpoint(&it.action)),
+            if id == TERMINAL { usual_endpoint(read, has_acted) } else { None },
         ];
         let has_row = |member: &MachineId| rows.iter().any(|row| row.member.id == *member);
         Client {
@@ -87,9 +95,9 @@ pub(super) fn read(source: &Source, read: &Rows) -> Vec<Client> {
 
 /// Returns where your wire is until you've asked: where the action's request will go, or else at the
 /// leader with which the action began. So it holds still through an election.
-fn usual_endpoint(Rows { rows, outlook, .. }: &Rows) -> Option<MachineId> {
-    let coming = outlook.endpoint.filter(|it| outlook.asked == Some(*it));
-    let leader = outlook.leaders.get(usize::from(outlook.has_election)).copied();
+fn usual_endpoint(Rows { rows, outlook, .. }: &Rows, has_acted: bool) -> Option<MachineId> {
+    let coming = outlook.endpoint.filter(|it| has_acted && outlook.asked == Some(*it));
+    let leader = outlook.leaders.get(usize::from(has_acted && outlook.has_election)).copied();
     let mut members = coming.into_iter().chain(leader).chain(rows.iter().map(|row| row.member.id));
     members.find(|member| rows.iter().any(|row| row.member.id == *member))
 }

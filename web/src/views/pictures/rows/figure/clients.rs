@@ -264,8 +264,15 @@ impl Figure<'_> {
                 painter.theme.fit(painter.intent_wordings(&intent), self.columns.log.width() / 2);
             let pill = painter.pill(Ring::Packet(id).shared(), text, Style::Solid);
 
-            let least = pill.rect.width() / 2;
-            let mut way = Vec::from_iter(wire.iter().map(|it| Point { x: it.x.max(least), ..*it }));
+            // it stays clear of the figure and the circle, as far as the stage lets it
+            let (half, end) = (pill.rect.width() / 2, wire[wire.len() - 1]);
+            let (least, most) = if self.sizes.is_phone {
+                (half, i32::MAX)
+            } else {
+                (wire[0].x + half, end.x - half)
+            };
+            let way = wire.iter().map(|it| Point { x: it.x.max(least).min(most), ..*it });
+            let mut way = Vec::from_iter(way);
             if packet.to == peer {
                 way.reverse();
             }

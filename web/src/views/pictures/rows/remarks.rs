@@ -48,11 +48,13 @@ impl Drawing<'_> {
     }
 
     /// Returns the leftmost free place of a size in a line.
-    fn first_gap(&self, scene: &Scene, line: Rect, size: Rect) -> Option<Rect> {
+    pub(super) fn first_gap(&self, scene: &Scene, line: Rect, size: Rect) -> Option<Rect> {
         let line = Rect { right: self.columns.store.right, ..line.with_height(size.height()) };
         let taken = scene.elements.iter().filter(|it| {
             it.id.kind.layer() >= Layer::Frames && it.flight().is_none() && it.rect.intersects(line)
         });
+        // scissors only show under the pointer
+        let taken = taken.filter(|it| !it.classes.starts_with("scissors"));
         let mut taken = Vec::from_iter(taken.map(|it| it.rect.expand(self.theme.padding)));
         taken.order_by_key(|rect| rect.left);
 

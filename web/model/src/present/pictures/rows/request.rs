@@ -31,7 +31,8 @@ use engine::{
     },
     sim::{
         Action, Body, ClientError, ClientId, Event, Loss, MomentId, Outcome, Packet, PacketId,
-        PacketKind, Peer, RequestId, World, timeline::Timeline,
+        PacketKind, Peer, RequestId, World,
+        timeline::{Act, Timeline},
     },
 };
 
@@ -53,6 +54,8 @@ pub struct Request {
     /// Its entry will never commit, which its member can't know.
     pub is_doomed: bool,
     pub progress: Progress,
+    /// The moment at which its client has got the answer, or has given up.
+    pub ended: Option<MomentId>,
     /// Its entry, and the ID in it. Another entry may have the same index.
     pub index: Option<Index>,
     pub id: Option<u64>,
@@ -191,6 +194,29 @@ impl Request {
         Some(request)
     }
 
+    /// Returns only what the client knows of a request that has no path, or that has reached no member.
+    pub(super) fn of_client(timeline: &Timeline, act: &Act) -> Option<Request> {
+        let asked = act.action.request().filter(|it| !matches!(it, server::Request::Watch(_)))?;
+        let (client, number) = timeline.moment(act.moment)?.event.request()?;
+        let own = timeline.world().client(client)?;
+        // the first answer to a longer program says little
+        if matches!(&act.action, Action::Call { call, .. } if call.task.is_some()) {
+            return None;
+        }
+
+        let member = first_endpoint(timeline, act.moment).or(own.last_member()).unwrap_or_default();
+        let mut request = Request { client, number, ..Request::new(act.moment, member, asked) };
+        match timeline.outcome(client, number) {
+            Some(outcome) => {
+                request.progress = Progress::Ended(Answer::new(asked, outcome));
+                request.ended = Some(act.moment);
+            }
+            None if own.requests.contains_key(&number) => {}
+            None => return None,
+        }
+        Some(request)
+    }
+
     /// Leaves out what a moment's later turns will show.
     pub(super) fn hold_back(&mut self, reveal: &Reveal) {
         if matches!(&self.progress, Progress::Returning(trip, _) if trip.sent >= reveal.began) {
@@ -222,6 +248,7 @@ impl Request {
             has_arrived: false,
             is_doomed: false,
             progress: Progress::Waiting(Wait::Connection),
+            ended: None,
             index: None,
             id: None,
             written: None,
@@ -256,6 +283,10 @@ impl Request {
 
     pub fn has_ended(&self) -> bool {
         matches!(self.progress, Progress::Ended(_))
+    }
+
+    pub(super) fn had_ended_by(&self, moment: MomentId) -> bool {
+        self.ended.is_some_and(|ended| ended <= moment)
     }
 
     /// Returns true if this is the request's entry.
@@ -441,6 +472,11 @@ impl Request {
         let world = timeline.world();
         if let Some(outcome) = timeline.outcome(self.client, self.number) {
             self.progress = Progress::Ended(self.answer(world, request, outcome, path));
+            let is_end = |step: &&PathStep| {
+                matches!(step.what, StepKind::Replied { .. } | StepKind::GaveUp { .. })
+            };
+            let end = path.steps.iter().rfind(is_end).or(path.steps.last());
+            self.ended = Some(end.map_or(path.id, |step| step.moment));
             return;
         }
         let client = Peer::Client(self.client);

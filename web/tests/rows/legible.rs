@@ -3,6 +3,7 @@
 use super::{ROOMS, Viewer, after, count, shows};
 use engine::{base::MachineId, sim::timeline::Timeline};
 use model::{
+    present::pictures::parts::staging::CardId,
     scene::{
         Axis, Element, ElementKind, HandleId, Id, Inner, Rect, Scene, Shape, Style, TYPE_SIZE,
     },
@@ -101,10 +102,19 @@ fn traffic_resizes_no_frame() {
     let viewers = ROOMS.map(|room| {
         [None, Some(MachineId(2))].map(|open| Viewer { room, open, ..Viewer::default() })
     });
-    let all =
-        |lab: &Lab| Vec::from_iter(viewers.as_flattened().iter().map(|it| frames(&it.look(lab).1)));
+    // the first watcher or lease opens its card, which takes room from the cards below it
+    let makes_room = |id: &Id| {
+        use CardId::{Batch, Keys, Leases, Watchers};
+        matches!(id.kind, ElementKind::Inner(Inner::Zone(Watchers | Leases | Keys | Batch)))
+    };
+    let all = |lab: &Lab| {
+        let all = viewers.as_flattened().iter().flat_map(|it| frames(&it.look(lab).1));
+        Vec::from_iter(all.filter(|(id, _)| !makes_room(id)))
+    };
+    let inside = |lab: &Lab| viewers.each_ref().map(|[_, opened]| frames(&opened.look(lab).1));
     let mut lab = after(5, "");
-    let empty = all(&lab);
+    let mut used = after(5, "c6: watch other --endpoints=n2; lease grant 1000; run 200ms");
+    let (empty, opened) = (all(&lab), inside(&used));
 
     for line in [
         "request c2 put /registry/pods/default/nginx Pending",
@@ -112,10 +122,12 @@ fn traffic_resizes_no_frame() {
         "c4: register /services/api 10.0.0.1:80",
         "request c5 load 200/s mix --keys=50 --for=200ms",
     ] {
-        assert!(lab.run_to_end(line).ok, "{line}");
+        assert!(lab.run_to_end(line).ok && used.run_to_end(line).ok, "{line}");
         for _ in 0..5 {
             lab.run_to_end("run 25ms");
             assert_eq!(all(&lab), empty, "{line}");
+            used.run_to_end("run 25ms");
+            assert_eq!(inside(&used), opened, "{line}");
         }
     }
 }

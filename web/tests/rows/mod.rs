@@ -1,6 +1,7 @@
 //! All members side by side: the scenes are whole, they agree with the engine, and they move from cause to effect.
 
 mod clusters;
+mod floor_plan;
 mod labels;
 mod legible;
 mod motion;
@@ -61,6 +62,7 @@ struct Viewer {
     choice: Choice,
     followed: Option<MomentId>,
     is_guided: bool,
+    is_figure: bool,
 }
 
 impl Default for Viewer {
@@ -73,6 +75,7 @@ impl Default for Viewer {
             choice: Choice::default(),
             followed: None,
             is_guided: false,
+            is_figure: false,
         }
     }
 }
@@ -87,7 +90,8 @@ impl Viewer {
         let opened = self.open.map(|member| Opened { member, story, prefers_cards: false });
         let stage = Rect::from_size(self.room.0, self.room.1);
         let hints = LayoutHints {
-            prompt: Some(Point { x: 0, y: 200 }),
+            prompt: (!self.is_figure).then_some(Point { x: 0, y: 200 }),
+            is_figure: self.is_figure,
             half: self.half,
             is_guided: self.is_guided || story.is_some(),
             ..LayoutHints::new(Theme::estimated(), stage, timeline.world())
@@ -258,6 +262,7 @@ fn the_rows_are_whole_and_true_in_random_runs() {
                     },
                     followed: None,
                     is_guided: false,
+                    is_figure: false,
                 };
                 let (rows, scene) = viewer.look(&lab);
                 let wrong =

@@ -15,7 +15,8 @@ use model::{
         rows::Rows,
     },
     scene::{
-        Clock, Element, ElementKind, Hue, Inner, Origin, Pace, Pose, Rect, Scene, Style, Transition,
+        Clock, Control, Element, ElementKind, Hue, Inner, Origin, Pace, Pose, Rect, Scene, Style,
+        Transition,
     },
     state::{
         lab::{Lab, newest},
@@ -27,7 +28,7 @@ use model::{
 use std::collections::BTreeSet;
 
 /// The room for the picture at 1440×900, 1366×657 and 1024×768, on a phone, and on a slide below a headline and below a bet.
-const ROOMS: [(i32, i32); 6] =
+pub(super) const ROOMS: [(i32, i32); 6] =
     [(1042, 736), (994, 558), (696, 604), (382, 432), (814, 410), (814, 330)];
 const N1: MachineId = MachineId(1);
 
@@ -55,7 +56,7 @@ fn texts(scene: &Scene, member: MachineId, card_id: CardId) -> Vec<&str> {
 }
 
 /// Returns the picture at each step of a story.
-fn pictures(lab: &mut Lab, story: &Story, viewer: &Viewer) -> Vec<(Rows, Scene)> {
+pub(super) fn pictures(lab: &mut Lab, story: &Story, viewer: &Viewer) -> Vec<(Rows, Scene)> {
     let steps = story.steps.iter().zip(1..).map(|(step, done)| {
         lab.seek(step.moment);
         viewer.look_at(lab, Some((story, done)))
@@ -105,7 +106,7 @@ fn story_faults(words: Words, lab: &mut Lab, story: &Story, room: (i32, i32)) ->
 }
 
 #[track_caller]
-fn assert_none(faults: impl IntoIterator<Item = String>) {
+pub(super) fn assert_none(faults: impl IntoIterator<Item = String>) {
     let all: BTreeSet<String> = faults.into_iter().collect();
     assert!(all.is_empty(), "{}: {all:#?}", all.len());
 }
@@ -182,7 +183,9 @@ fn in_every_room_the_subject_is_unfolded_and_each_part_says_what_it_holds() {
                     (lit.style != Style::Lit || lit.rect.height() < 38)
                         .then(|| format!("{name} is folded")),
                 );
-                for part in scene.elements.iter().filter(|element| element.rect.height() < 38) {
+                // a dark memory says once that all of it is gone
+                let is_folded = |it: &&Element| it.rect.height() < 38 && it.style != Style::Clear;
+                for part in scene.elements.iter().filter(is_folded) {
                     let ElementKind::Inner(Inner::Zone(card_id)) = part.id.kind else { continue };
                     let says_it = |it: &Element| {
                         matches!(
@@ -377,8 +380,12 @@ fn a_crash_empties_the_upper_half_and_the_disk_keeps_what_was_written() {
         CardId::Keys,
         CardId::Batch,
     ] {
-        assert_eq!(texts(&scene, N1, card_id)[..2], ["gone", Words::EN.inside.card_name(card_id)]);
+        assert!(texts(&scene, N1, card_id).iter().all(|it| *it == "memory is gone"), "{card_id:?}");
+        let card = scene.find(&Inner::Zone(card_id).of(N1)).expect("it leads to its close-up");
+        let name = format!("{}: gone", Words::EN.inside.card_name(card_id));
+        assert!(matches!(&card.control, Control::Button(it) if it.starts_with(&name)));
     }
+    shows(&scene, Some(1), &["memory is gone"]);
     for card_id in [CardId::Wal, CardId::Database] {
         let texts = texts(&scene, N1, card_id);
         let puts = texts.array_windows().filter(|[key, _]| *key == "a").map(|[_, value]| value);

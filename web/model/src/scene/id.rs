@@ -349,6 +349,13 @@ pub enum Inner {
     Zone(CardId),
     Name(CardId),
     Summary(CardId),
+    /// The outline of the part that a step is about.
+    Subject(CardId),
+    /// A part's name in etcd's source.
+    SourceName(CardId),
+    /// The word below your figure, and the bubble above it.
+    ClientName,
+    Answer,
     /// What an empty card is for, and a column in it that is still free.
     Hint(CardId),
     Vacant(CardId, usize),
@@ -431,13 +438,16 @@ impl Inner {
         use Inner::*;
         match self {
             Disk | Outline | Peers(_) | Zone(_) => Layer::Ground,
-            Link(_) | Tie(_) | Lane(_) | Vacant(..) => Layer::Lines,
+            Link(_) | Subject(_) | Tie(_) | Lane(_) | Vacant(..) => Layer::Lines,
             Segment(_) | Lease(_) => Layer::Frames,
             Pointer => Layer::Ways,
             MemoryName
             | DiskName
             | Name(_)
             | Summary(_)
+            | SourceName(_)
+            | ClientName
+            | Answer
             | Hint(_)
             | LinkName(_)
             | LimitName

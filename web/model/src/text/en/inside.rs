@@ -36,12 +36,7 @@ words! {
         };
         memory: "memory";
         disk: "disk";
-        memory_title: "Memory";
-        memory_note: "a power cut empties it";
-        disk_title: "Disk";
-        disk_note: "it survives";
-        wal_written: "written before every OK";
-        database_written: "saved ten times a second";
+        memory_gone: "memory is gone";
         not_saved: ["not saved", "yet"];
         newest_changes: "Newest changes";
         read_back: "read back from the WAL";

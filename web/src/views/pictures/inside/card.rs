@@ -19,7 +19,11 @@ impl Drawing<'_> {
     pub(super) fn machine(&self, scene: &mut Scene) {
         let theme = &self.theme;
         let (memory, disk) = (self.layout.memory, self.layout.disk);
-        let hue = if self.inside.is_running { Hue::Term(self.row.member.term) } else { Hue::Grey };
+        let (style, hue) = if self.inside.is_running {
+            (Style::Memory, Hue::Term(self.row.member.term))
+        } else {
+            (Style::Solid, Hue::Grey)
+        };
 
         // these belong to no member, so they stay when another one opens
         let ground = |inner, rect, style| {
@@ -30,28 +34,40 @@ impl Drawing<'_> {
                 style,
             )
         };
-        scene.add(ground(Inner::Outline, memory.union(disk), Style::Memory).hue(hue));
+        scene.add(ground(Inner::Outline, memory.union(disk), style).hue(hue).classes("memory"));
         scene.add(ground(Inner::Disk, disk, Style::Disk));
     }
 
-    /// Names the memory and the disk in the margin.
+    /// Names the memory and the disk.
     pub(super) fn side_names(&self, scene: &mut Scene) {
-        let (theme, text) = (&self.theme, &self.painter.words.inside);
-        let (mut memory, disk) = (self.layout.memory, self.layout.disk);
+        let (theme, text, layout) = (&self.theme, &self.painter.words.inside, self.layout);
+        let upright = |inner, name: &str, section: Rect| {
+            let name = Text::note(name);
+            let rect = section.with_x_of(layout.margin).with_height(theme.width(&name));
+            Element { is_vertical: true, ..theme.tile(self.id(inner), &[name], Style::Clear, rect) }
+        };
 
-        // on a slide, the member's circle is in the corner
-        if self.halves.is_cropped {
-            let circle_height = theme.tile_height - theme.gap;
-            memory.take_top(circle_height);
+        // without cards on the log's side, the memory has room for a heading
+        let mut line = layout.memory.expand(-theme.padding).take_top(theme.chip_pitch());
+        line.left = layout.margin.right + theme.gap;
+        let heading =
+            |name: Text| theme.label(self.id(Inner::MemoryName), &name, line, Anchor::Start);
+        let below_circle = Rect { top: self.circle().bottom + theme.gap, ..layout.memory };
+        if !self.inside.is_running {
+            scene.add(heading(Text::words(text.memory_gone).bold().tone(Tone::Inverse)));
+        } else if layout.needs.is_bare {
+            scene.add(heading(Text::note(text.memory)));
+        } else if theme.width(&Text::note(text.memory)) <= below_circle.height() {
+            scene.add(upright(Inner::MemoryName, text.memory, below_circle));
         }
-        for (inner, name, section) in
-            [(Inner::MemoryName, text.memory, memory), (Inner::DiskName, text.disk, disk)]
-        {
-            let rect =
-                section.with_x_of(self.halves.margin).with_height(theme.width(&Text::note(name)));
-            let name = theme.tile(self.id(inner), &[Text::note(name)], Style::Clear, rect);
-            scene.add(Element { is_vertical: true, ..name });
-        }
+
+        let name = Text::note(text.disk);
+        scene.add(if theme.width(&name) + theme.padding < layout.margin.width() {
+            let corner = layout.disk.with_x_of(layout.margin).take_bottom(theme.tile_height);
+            theme.label(self.id(Inner::DiskName), &name, corner, Anchor::Middle)
+        } else {
+            upright(Inner::DiskName, text.disk, layout.disk)
+        });
     }
 
     pub(super) fn card(&self, scene: &mut Scene, frames: &CardFrames) {
@@ -60,7 +76,10 @@ impl Drawing<'_> {
             .facts(scene, card_id)
             .unwrap_or_else(|blank| vec![self.painter.why_blank(blank).into()]);
 
-        let style = if self.halves.subjects.contains(&card_id) {
+        let is_dark = !self.inside.is_running && !card_id.is_on_disk();
+        let style = if is_dark || self.layout.needs.is_bare {
+            Style::Clear
+        } else if self.layout.subjects.contains(&card_id) {
             Style::Lit
         } else if frames.detail == Detail::Summary
             || self.cues.has_one_subject
@@ -82,14 +101,17 @@ impl Drawing<'_> {
             Shape::Box(theme.card_radius),
             style,
         );
+        let outline = Element { id: self.id(Inner::Subject(card_id)), ..ground.clone() };
         scene.add(ground.control(Control::Button(spoken)));
+        if style == Style::Lit && self.cues.has_one_subject && self.layout.subjects[0] == card_id {
+            scene.add(Element { style: Style::Line, ..outline }.hue(Hue::You));
+        }
 
-        self.title(
-            scene,
-            frames,
-            &facts,
-            if style == Style::Idle { Tone::Muted } else { Tone::Ink },
-        );
+        if !is_dark {
+            let tone =
+                if matches!(style, Style::Lit | Style::Card) { Tone::Ink } else { Tone::Muted };
+            self.title(scene, frames, &facts, tone);
+        }
     }
 
     fn title(&self, scene: &mut Scene, frames: &CardFrames, facts: &[String], tone: Tone) {
@@ -126,16 +148,17 @@ impl Drawing<'_> {
         } else {
             frames.title.right
         };
-        let long = name.clone() + Text::literal(name_in_etcd(card_id)).tone(Tone::Muted);
-        let name = if frames.detail > Detail::Summary
-            && !self.is_plain()
-            && theme.width(&long) <= right - frames.title.left
-        {
-            long
-        } else {
-            name
-        };
-        scene.add(theme.label(self.id(Inner::Name(card_id)), &name, frames.title, Anchor::Start));
+        let name = theme.label(self.id(Inner::Name(card_id)), &name, frames.title, Anchor::Start);
+        let rest = Rect { left: name.rect.right + theme.gap, right, ..frames.title };
+        scene.add(name);
+
+        // a lesson that leaves cards out hasn't come to etcd's source yet
+        let has_room = frames.detail > Detail::Summary && !self.layout.is_narrow;
+        if has_room && !self.hints.omitted.any_card() {
+            let (theme, id) = (&self.hints.theme, self.id(Inner::SourceName(card_id)));
+            let name = theme.fit([Text::literal(name_in_etcd(card_id))], rest.width());
+            scene.add(theme.label(id, &name.tone(Tone::Muted), rest, Anchor::Start));
+        }
     }
 
     fn name(&self, card_id: CardId) -> &'static str {
@@ -178,7 +201,7 @@ impl Drawing<'_> {
         let theme = &self.theme;
         let id = self.id(Inner::Summary(card_id));
         let decision =
-            if self.halves.subjects.first() == Some(&card_id) { self.decision() } else { None };
+            if self.layout.subjects.first() == Some(&card_id) { self.decision() } else { None };
         let decision = theme.fit(decision.map(Text::words), frame.width() - theme.padding);
         if !decision.is_empty() {
             return theme
@@ -236,6 +259,10 @@ impl Drawing<'_> {
 
     /// Says what an empty card is for.
     pub(super) fn purpose(&self, scene: &mut Scene, card_id: CardId, frame: Rect) {
+        // in a story, it would compete with the step
+        if self.layout.needs.is_bare || self.cues.has_one_subject {
+            return;
+        }
         let theme = &self.hints.theme;
         let text =
             theme.fit([Text::note(self.painter.words.inside.purpose(card_id))], frame.width());
@@ -251,7 +278,7 @@ impl Drawing<'_> {
         first: usize,
         line: Rect,
     ) {
-        if !self.cues.has_spare_room && first > 0 {
+        if !self.cues.has_spare_room && first > 0 || self.layout.needs.is_bare {
             return;
         }
         for position in first..scale.capacity {

@@ -31,12 +31,11 @@ impl Drawing<'_> {
             if let Some(card) =
                 self.layout.card(CardId::Keys).filter(|card| card.detail > Detail::Summary)
             {
-                let within = self.within(card);
                 self.painter.revision_handle(
                     scene,
                     handles,
                     self.rows,
-                    within.revision_scale(card.body),
+                    self.revision_scale(card.body),
                     card.title,
                     card.body.bottom,
                 );

@@ -1,40 +1,58 @@
-//! Places the cards: first the two halves, which depend on the subject, and then each card at the
-//! highest level of detail that fits. Their order never changes.
+//! The floor plan of a member. It depends on the whole story and never on one step, so no card moves
+//! while a request goes through. A card that's left out leaves the others on their sides.
+//!
+//! ```text
+//!             leader  ( peers                        )
+//!          ╭─────────────────────────────────────────╮
+//! you ── (n1)   Requests         Watchers   Leases   │
+//!          │    Raft log    →    Key index           │  memory
+//!          │                     Batch               │
+//!          ├─────────────────────────────────────────┤
+//!          │    WAL              Database            │  disk
+//!          ╰─────────────────────────────────────────╯
+//! ```
 
-use super::{database, key_index, leases, plain, raft, wal, watchers};
+use super::{database, key_index, leases, raft, wal, watchers};
 use crate::views::pictures::parts::{FOLD_WIDTH, FormFactor, LayoutHints};
-use engine::base::SmallMap;
-use engine::lab::insight::story::Kind;
-use model::stable_sort::Order;
+use engine::{lab::insight::story::Kind, sim::World};
 use model::{
     present::pictures::{
-        parts::staging::{CardId, staging},
-        rows::{Capacity, Opened, store::KEYS},
+        parts::{
+            Omitted,
+            staging::{CardId, staging},
+        },
+        rows::{Capacity, Opened},
     },
-    scene::{Em, Flex, Rect, Theme},
+    scene::{Em, Flex, Point, Rect, Theme},
     state::ui::options::Half,
 };
 
+/// The heights of a figure: with all cards, the same on a phone, without the requests, and bare.
+const FIGURE_HEIGHT: Em = Em(34.6);
+const NARROW_FIGURE_HEIGHT: Em = Em(33.0);
+const REDUCED_FIGURE_HEIGHT: Em = Em(26.0);
+const BARE_FIGURE_HEIGHT: Em = Em(17.0);
+/// Below this width, the member's circle stands above the cards, and the margins are thin.
+const NARROW_WIDTH: Em = Em(48.0);
+/// The type grows up to this size, as long as the stage keeps this width.
+const LARGE_TYPE: (i32, Em) = (16, Em(58.0));
+const LARGE_BARE_TYPE: (i32, Em) = (19, Em(46.0));
+/// The room for your figure and your answer.
+const CLIENT_WIDTH: Em = Em(6.0);
+const LONG_CLIENT_WIDTH: Em = Em(10.0);
 /// The gap between the halves, where entries are applied.
-const JUNCTION_WIDTH: Em = Em(5.0);
-/// The width of a card that has given way to its neighbour.
-const SUMMARY_WIDTH: Em = Em(10.5);
-/// How the halves share the width if both matter.
-const LOG_SHARE: i32 = 5;
-const STORE_SHARE: i32 = 6;
-/// A card that's alone in the memory is this much wider than each margin.
-const PLAIN_CARD_SHARE: i32 = 4;
-/// A slide, which is the stage in presentation mode, is lower than this.
-const LOW_STAGE: Em = Em(33.0);
-/// A narrower stage has no room for larger type.
-const ENLARGING_WIDTH: Em = Em(66.0);
-/// The least width of a revision in the database.
+const JUNCTION_WIDTH: Em = Em(4.4);
+/// The width of a half that the story never comes to.
+const SUMMARY_WIDTH: Em = Em(12.5);
+const NARROW_SUMMARY_WIDTH: Em = Em(6.4);
+/// The least width of a revision in the database, and of an entry that's only a face.
 const MIN_REVISION_WIDTH: Em = Em(4.9);
-/// A story may add a key to the one that it has.
-const MIN_KEY_LINES: usize = 2;
-/// These two share a line.
+const BARE_ENTRY_WIDTH: Em = Em(3.4);
+/// A narrower database has no room to spare for the names of keys.
+const MIN_ALIGNED_WIDTH: Em = Em(11.0);
+/// These two are empty most of the time.
 const PAIR: [CardId; 2] = [CardId::Watchers, CardId::Leases];
-/// The order in which cards get room when there's no subject.
+/// The order in which cards get room, after those that the story visits.
 const BY_RANK: [CardId; 8] = [
     CardId::Log,
     CardId::Keys,
@@ -45,179 +63,44 @@ const BY_RANK: [CardId; 8] = [
     CardId::Leases,
     CardId::Requests,
 ];
+/// The order in which they get more than the least. A card on the disk only adds a line of text.
+const BY_GAIN: [CardId; 8] = [
+    CardId::Watchers,
+    CardId::Leases,
+    CardId::Log,
+    CardId::Keys,
+    CardId::Requests,
+    CardId::Batch,
+    CardId::Database,
+    CardId::Wal,
+];
 
-/// What is decided before the member is read.
-pub struct Halves {
-    pub form_factor: FormFactor,
-    pub capacity: Capacity,
-    /// The cards that the picture is about, and the others that get room if there is any.
-    pub(super) subjects: &'static [CardId],
-    others: Vec<CardId>,
-    /// The half that only has summaries, so that the other one is wide.
-    pub(super) minor: Option<Half>,
-    is_story: bool,
-    is_low: bool,
-    /// A slide has no room for the minor half, or for cards that the step doesn't need.
-    pub(super) is_cropped: bool,
-    can_enlarge: bool,
-    /// That of the largest card. All cards take their columns from it, so that those line up.
-    pub(super) column_theme: Theme,
-    /// The WAL is drawn file by file.
-    pub(super) shows_segments: bool,
-    pub(super) reserves_victim_lane: bool,
-    /// Where the words "memory" and "disk" are.
-    pub(super) margin: Rect,
-    log: Option<Rect>,
-    store: Option<Rect>,
-}
-
-#[derive(Clone, Copy, PartialEq)]
-enum Slot {
-    Margin,
-    Half(Half),
-    Peers,
-    Memory,
-    Disk,
-    Card(CardId),
-}
-
-impl Halves {
-    pub fn new(hints: &LayoutHints, opened: Opened) -> Halves {
-        let (story, done) = opened.story.unzip();
-        let kinds: Vec<Kind> =
-            story.iter().flat_map(|it| &it.steps).map(|step| step.kind).collect();
-        let step = kinds[..done.unwrap_or(0)].last();
-        let usual = if hints.omitted.any_card() { &[] } else { hints.subjects };
-        let subjects = step.map_or(usual, |kind| staging(*kind).subjects);
-        let form_factor =
-            hints.form_factor(subjects.first().map_or(Half::Log, |card_id| card_id.half()));
-
-        let minor = if form_factor == FormFactor::Wide {
-            minor_half(&kinds, subjects, hints)
-        } else {
-            None
-        };
-        let others = BY_RANK.into_iter().filter(|card_id| is_wanted(*card_id, minor, &kinds));
-
-        let is_low = hints.stage.height() < hints.theme.px(LOW_STAGE);
-        let is_cropped = is_low && minor.is_some() && step.is_some();
-        let shown = if is_cropped { FormFactor::Narrow(subjects[0].half()) } else { form_factor };
-        let frames = halves_tree(shown, minor, &hints.theme).place(hints.stage);
-        let [log, store] = [Half::Log, Half::Store].map(|half| frames.get(Slot::Half(half)));
-        let can_enlarge = hints.is_guided
-            && !hints.omitted.any_card()
-            && !subjects.is_empty()
-            && hints.stage.width() >= hints.theme.px(ENLARGING_WIDTH);
-        let theme = if can_enlarge { hints.theme.enlarged() } else { hints.theme };
-        let log_width = log.unwrap_or(hints.stage).shrink_x(hints.theme.margin).width();
-        let store_body = store.unwrap_or(hints.stage).shrink_x(hints.theme.margin);
-        let rows_width = rows_frame(hints, &theme, store_body).width();
-        let capacity = Capacity {
-            indexes: hints.columns(&theme, log_width - theme.px(FOLD_WIDTH), hints.entry_width()),
-            revisions: hints.columns(
-                &theme,
-                rows_width - theme.px(MIN_REVISION_WIDTH),
-                MIN_REVISION_WIDTH,
-            ),
-            fold_step: hints.fold_step(),
-            has_one_key: false,
-        };
-
-        Halves {
-            form_factor,
-            capacity,
-            subjects,
-            others: others.collect(),
-            minor,
-            is_story: step.is_some(),
-            is_low,
-            is_cropped,
-            can_enlarge,
-            column_theme: theme,
-            shows_segments: story.is_some_and(|story| story.focus.segment.is_some()),
-            reserves_victim_lane: step.is_none() && !hints.is_guided
-                || kinds.contains(&Kind::Victim),
-            margin: frames.of(Slot::Margin),
-            log,
-            store,
-        }
-    }
-}
-
-/// Returns true for a card that gets more than its summary if there's room.
-fn is_wanted(card_id: CardId, minor: Option<Half>, story: &[Kind]) -> bool {
-    let is_visited = story.iter().any(|kind| staging(*kind).subjects.contains(&card_id));
-    match minor {
-        // a wide store is about its history
-        Some(Half::Log) => card_id == CardId::Database || card_id == CardId::Watchers && is_visited,
-        Some(Half::Store) => card_id == CardId::Wal,
-        None if story.is_empty() => true,
-        // a read may find its row in the batch
-        None if card_id == CardId::Batch && story.contains(&Kind::Fetch) => true,
-        // the summary of the requests has yours
-        None => {
-            matches!(card_id, CardId::Log | CardId::Keys)
-                || is_visited && card_id != CardId::Requests
-        }
-    }
-}
-
-/// Returns where the rows of the batch and the database are. They stand below their revisions in the
-/// key index, unless long keys leave too little room for that.
-pub(super) fn rows_frame(hints: &LayoutHints, theme: &Theme, body: Rect) -> Rect {
-    if hints.has_long_keys { body } else { hints.beside_keys(theme, body) }
-}
-
-/// Returns the half that the story has left behind, or never comes to.
-fn minor_half(story: &[Kind], subjects: &[CardId], hints: &LayoutHints) -> Option<Half> {
-    let has = |kinds: &[Kind]| story.iter().any(|kind| kinds.contains(kind));
-    let is_about_watchers =
-        hints.is_guided && story.is_empty() && subjects.contains(&CardId::Watchers);
-    // stories about the WAL's files, and those about a compaction or a watcher
-    let minor = if has(&[Kind::Filling, Kind::SnapshotDue]) {
-        Half::Store
-    } else if has(&[Kind::Line, Kind::Watching, Kind::Unsynced]) || is_about_watchers {
-        Half::Log
+/// Returns the height of the stage for an article's figure of this width.
+pub fn figure_height(theme: &Theme, omitted: Omitted, width: i32) -> i32 {
+    theme.px(if is_bare(omitted) {
+        BARE_FIGURE_HEIGHT
+    } else if omitted.card(CardId::Requests) {
+        REDUCED_FIGURE_HEIGHT
+    } else if width < theme.px(NARROW_WIDTH) {
+        NARROW_FIGURE_HEIGHT
     } else {
-        return None;
-    };
-    subjects.iter().all(|card_id| card_id.half() != minor).then_some(minor)
+        FIGURE_HEIGHT
+    })
 }
 
-fn halves_tree(form_factor: FormFactor, minor: Option<Half>, theme: &Theme) -> Flex<Slot> {
-    let half = |half, share| {
-        let leaf = Flex::leaf(Slot::Half(half));
-        if minor == Some(half) { leaf.width(theme.px(SUMMARY_WIDTH)) } else { leaf.grow(share) }
-    };
-    let mut boxes = vec![Flex::leaf(Slot::Margin).width(theme.button_height + theme.padding)];
-    match form_factor {
-        FormFactor::Wide => boxes.extend([
-            half(Half::Log, LOG_SHARE),
-            Flex::space().width(theme.px(JUNCTION_WIDTH)),
-            half(Half::Store, STORE_SHARE),
-        ]),
-        FormFactor::Narrow(only) => boxes.push(half(only, 1)),
-    }
-    boxes.push(Flex::space().width(theme.margin));
-    Flex::row(boxes)
+/// Returns true if so little is left that the contents lie on the memory and the disk, without cards.
+fn is_bare(omitted: Omitted) -> bool {
+    [CardId::Requests, CardId::Log, CardId::Batch].into_iter().all(|it| omitted.card(it))
 }
 
 /// A card's level of detail.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
-pub enum Detail {
+pub(super) enum Detail {
     /// Its name, and its state in a few words.
     Summary,
     /// The least in which its contents can be drawn.
     Compact,
     Usual,
-    /// The usual contents in larger type.
-    Enlarged,
-}
-
-impl Detail {
-    pub(super) fn theme(self, hints: &LayoutHints) -> Theme {
-        if self == Detail::Enlarged { hints.theme.enlarged() } else { hints.theme }
-    }
 }
 
 /// What a card's contents need at two levels of detail.
@@ -226,17 +109,311 @@ pub(super) struct Heights {
     pub usual: i32,
 }
 
-type Plan = SmallMap<CardId, Detail>;
+/// What the picture has to hold from its first step to its last.
+pub(super) struct Needs {
+    /// The cards that are drawn. Those in `visited` come first.
+    cards: Vec<CardId>,
+    /// The subjects of all steps, the main ones first.
+    pub visited: Vec<CardId>,
+    main_count: usize,
+    /// The cards that give their room to their neighbours, and keep a summary.
+    idle: Vec<CardId>,
+    pub is_bare: bool,
+    /// The WAL is drawn file by file.
+    pub shows_segments: bool,
+    pub has_victim_lane: bool,
+    /// The half that the story hardly comes to. It's narrow, and only its main subjects open.
+    pub minor: Option<Half>,
+}
 
-#[derive(PartialEq, Eq, Debug)]
+impl Needs {
+    fn new(hints: &LayoutHints, opened: Opened, world: &World) -> Needs {
+        let story = opened.story.map(|(story, _)| story);
+        let kinds = Vec::from_iter(story.iter().flat_map(|it| &it.steps).map(|step| step.kind));
+        let is_play = story.is_none() && !hints.is_guided && !hints.is_figure;
+        let is_kept = |card_id: &CardId| !hints.omitted.card(*card_id);
+
+        // a lesson's other subjects change with a crash, and that mustn't move the cards
+        let asked = hints.subjects.iter().filter(|it| story.is_none() && PAIR.contains(it));
+        let subjects = kinds.iter().map(|kind| staging(*kind).subjects);
+        let mut visited = Vec::new();
+        add_new(&mut visited, asked.chain(subjects.clone().map(|it| &it[0])), is_kept);
+        let main_count = visited.len();
+        add_new(&mut visited, subjects.flatten(), is_kept);
+
+        let server = world.machine(opened.member).and_then(|machine| machine.server.as_ref());
+        let mut idle = Vec::new();
+        if server.is_none_or(|it| it.watches().watchable().watchers().next().is_none()) {
+            idle.push(CardId::Watchers);
+        }
+        if server.is_none_or(|it| it.lessor().is_empty()) {
+            idle.push(CardId::Leases);
+        }
+        idle.retain(|card_id| !visited.contains(card_id));
+
+        // a lease that runs out during a story would move the cards, so only the story's own count
+        let has_place =
+            |it: &CardId| is_play || !PAIR.contains(it) || story.is_none() && !idle.contains(it);
+        let mut cards = visited.clone();
+        add_new(&mut cards, BY_RANK.iter(), |it| is_kept(it) && has_place(it));
+
+        if story.is_some() {
+            // a read may find its row in the batch
+            let is_read = |it: &CardId| *it == CardId::Batch && kinds.contains(&Kind::Fetch);
+            let passed = [CardId::Requests, CardId::Batch].into_iter();
+            idle.extend(passed.filter(|it| !visited.contains(it) && !is_read(it)));
+        }
+
+        let shows_segments = story.is_some_and(|story| story.focus.segment.is_some());
+        let is_directed = story.is_some() || !is_play && visited.contains(&CardId::Watchers);
+        let skips_log = is_directed && visited.iter().all(|it| it.half() == Half::Store);
+        Needs {
+            is_bare: is_bare(hints.omitted),
+            shows_segments,
+            has_victim_lane: is_play || kinds.contains(&Kind::Victim),
+            minor: if shows_segments { Some(Half::Store) } else { skips_log.then_some(Half::Log) },
+            cards,
+            visited,
+            main_count,
+            idle,
+        }
+    }
+
+    fn main_subjects(&self) -> &[CardId] {
+        &self.visited[..self.main_count]
+    }
+
+    /// Returns true for a card that shows its contents if there's room.
+    fn may_open(&self, card_id: CardId) -> bool {
+        // the pair keeps its room in reserve, so that the first watcher or lease moves no border
+        self.cards.contains(&card_id)
+            && (PAIR.contains(&card_id) || !self.idle.contains(&card_id))
+            && (self.minor != Some(card_id.half()) || self.main_subjects().contains(&card_id))
+    }
+}
+
+fn add_new<'a>(
+    list: &mut Vec<CardId>,
+    card_ids: impl Iterator<Item = &'a CardId>,
+    is_wanted: impl Fn(&CardId) -> bool,
+) {
+    for card_id in card_ids {
+        if is_wanted(card_id) && !list.contains(card_id) {
+            list.push(*card_id);
+        }
+    }
+}
+
+#[derive(Clone, Copy, PartialEq)]
+enum Slot {
+    Client,
+    Margin,
+    Half(Half),
+    Peers,
+    Memory,
+    Disk,
+    Card(CardId),
+}
+
+/// The size of the type, and how much each card shows.
+struct Plan<'a> {
+    needs: &'a Needs,
+    theme: Theme,
+    is_narrow: bool,
+    has_top_line: bool,
+    /// By `CardId`.
+    details: [Detail; BY_RANK.len()],
+}
+
+impl<'a> Plan<'a> {
+    /// Returns the most detailed plan that fits an area.
+    fn choose(needs: &'a Needs, hints: &LayoutHints, area: Rect) -> Plan<'a> {
+        let is_narrow = area.width() < hints.theme.px(NARROW_WIDTH);
+        let uniform = |theme, detail| {
+            let mut details = [Detail::Summary; BY_RANK.len()];
+            for card_id in BY_RANK.into_iter().filter(|it| needs.may_open(*it)) {
+                details[card_id as usize] = detail;
+            }
+            let has_top_line = is_narrow || !hints.omitted.any_card();
+            Plan { needs, theme, is_narrow, has_top_line, details }
+        };
+        let fits = |plan: &Plan| plan.sections().min_height() <= area.height();
+
+        // the files of the WAL need the width
+        let may_grow = hints.is_guided && !needs.shows_segments;
+        let (largest, width) = if needs.is_bare { LARGE_BARE_TYPE } else { LARGE_TYPE };
+        for size in (hints.theme.type_size + 1..=largest).rev() {
+            let plan = uniform(hints.theme.with_type_size(size), Detail::Usual);
+            if may_grow && plan.theme.px(width) <= area.width() && fits(&plan) {
+                return plan;
+            }
+        }
+
+        // the main subjects matter more than the peers, which matter more than the other cards
+        let mut plan = uniform(hints.theme, Detail::Summary);
+        let has_peers = std::mem::replace(&mut plan.has_top_line, is_narrow);
+        let files: &[CardId] = if needs.shows_segments { &[CardId::Wal] } else { &[] };
+        for (card_ids, detail) in [
+            (needs.main_subjects(), Detail::Compact),
+            (&needs.cards, Detail::Compact),
+            (files, Detail::Usual),
+            (&BY_GAIN, Detail::Usual),
+        ] {
+            for &card_id in card_ids.iter().filter(|it| needs.may_open(**it)) {
+                let before = plan.details[card_id as usize];
+                plan.details[card_id as usize] = detail.max(before);
+                if !fits(&plan) {
+                    plan.details[card_id as usize] = before;
+                }
+            }
+            plan.has_top_line = has_peers;
+            plan.has_top_line = is_narrow || has_peers && fits(&plan);
+        }
+        plan
+    }
+
+    fn title_height(&self) -> i32 {
+        self.theme.button_height + self.theme.gap + self.theme.stroke
+    }
+
+    /// Returns the room between a card's edge and its contents, at the sides and below.
+    fn inset(&self) -> Point {
+        let Theme { margin, padding, gap, .. } = self.theme;
+        match (self.needs.is_bare, self.is_narrow) {
+            (true, _) => Point { x: gap, y: gap },
+            (false, true) => Point { x: gap + self.theme.stroke, y: padding },
+            (false, false) => Point { x: margin, y: padding },
+        }
+    }
+
+    fn card(&self, card_id: CardId) -> Flex<Slot> {
+        let (theme, needs) = (&self.theme, self.needs);
+        let is_visited = needs.visited.contains(&card_id);
+        let Heights { compact, usual } = match card_id {
+            _ if needs.is_bare => Heights { compact: theme.tile_height, usual: theme.tile_height },
+            CardId::Requests => raft::requests_heights(theme),
+            CardId::Log => raft::log_heights(theme),
+            CardId::Wal => wal::heights(theme, needs.shows_segments),
+            CardId::Watchers => watchers::heights(theme, is_visited, needs.has_victim_lane),
+            CardId::Leases => leases::heights(theme, is_visited),
+            CardId::Keys => key_index::heights(theme),
+            CardId::Batch => database::batch_heights(theme),
+            CardId::Database => database::heights(theme),
+        };
+        let body = match self.details[card_id as usize] {
+            Detail::Summary => 0,
+            Detail::Compact => compact + self.inset().y,
+            Detail::Usual => usual + self.inset().y,
+        };
+
+        let share = match card_id {
+            CardId::Log => 4,
+            CardId::Requests | CardId::Wal | CardId::Database => 1,
+            _ if body == 0 => 0,
+            CardId::Keys => 4,
+            CardId::Batch => 1,
+            CardId::Watchers | CardId::Leases => i32::from(is_visited),
+        };
+        Flex::leaf(Slot::Card(card_id)).height(self.title_height() + body).grow(share)
+    }
+
+    /// Arranges the cards of one half, in the memory or on the disk.
+    fn column(&self, half: Half, section: Slot) -> Flex<Slot> {
+        let card_ids: &[CardId] = match (half, section == Slot::Disk) {
+            (Half::Log, false) => &[CardId::Requests, CardId::Log],
+            (Half::Log, true) => &[CardId::Wal],
+            (Half::Store, false) => {
+                &[CardId::Watchers, CardId::Leases, CardId::Keys, CardId::Batch]
+            }
+            (Half::Store, true) => &[CardId::Database],
+        };
+        let Needs { cards, visited, .. } = self.needs;
+        let mut boxes = Vec::from_iter(
+            card_ids.iter().filter(|it| cards.contains(it)).map(|card_id| self.card(*card_id)),
+        );
+
+        // as a subject, one of the pair needs the whole width, to line up with the revisions below it
+        let shares_line =
+            |it: &CardId| card_ids.contains(it) && cards.contains(it) && !visited.contains(it);
+        if PAIR.iter().all(shares_line) {
+            let pair = Flex::row(boxes.drain(..PAIR.len()).map(|it| it.grow(1)).collect());
+            boxes.insert(0, pair.gap(self.theme.margin));
+        }
+        // alone, the batch would be a high and empty card
+        if card_ids.contains(&CardId::Keys) && !cards.contains(&CardId::Keys) {
+            boxes.insert(0, Flex::space().grow(2));
+        }
+        Flex::column(boxes).gap(self.theme.margin)
+    }
+
+    /// Arranges the line of the peers, the memory and the disk.
+    fn sections(&self) -> Flex<Slot> {
+        let theme = &self.theme;
+        let section = |slot| {
+            let columns = [Half::Log, Half::Store].map(|half| self.column(half, slot).min_height());
+            Flex::leaf(slot).height(columns[0].max(columns[1]) + 2 * theme.padding)
+        };
+        let top_line = if self.has_top_line { theme.button_height + theme.padding } else { 0 };
+        Flex::column(vec![
+            Flex::leaf(Slot::Peers).height(top_line),
+            Flex::space().height(top_line.min(theme.stroke)),
+            section(Slot::Memory).grow(1),
+            section(Slot::Disk).grow(i32::from(self.needs.shows_segments)),
+        ])
+    }
+
+    /// Arranges you, the margin with the member's circle, and the halves.
+    fn strips(&self, hints: &LayoutHints, form_factor: FormFactor) -> Flex<Slot> {
+        let (theme, needs) = (&self.theme, self.needs);
+        let has_long_wire = hints.omitted.card(CardId::Requests);
+        let client = theme.px(if has_long_wire { LONG_CLIENT_WIDTH } else { CLIENT_WIDTH });
+        let radius = theme.tile_height / 2;
+        let (client, margin, junction, summary) = if self.is_narrow {
+            (0, theme.line_height + theme.stroke, theme.margin, NARROW_SUMMARY_WIDTH)
+        } else {
+            let client = radius + theme.gap + if hints.is_figure { client } else { 0 };
+            let margin = if needs.is_bare { theme.tile_height } else { radius + theme.padding };
+            (client, margin, theme.px(JUNCTION_WIDTH), SUMMARY_WIDTH)
+        };
+
+        let (log_share, store_share) = match needs.minor {
+            None => (4, 5),
+            Some(Half::Log) => (0, 1),
+            Some(Half::Store) => (4, i32::from(self.is_narrow)),
+        };
+        let half = |half, share| Flex::leaf(Slot::Half(half)).width(theme.px(summary)).grow(share);
+        let mut boxes =
+            vec![Flex::leaf(Slot::Client).width(client), Flex::leaf(Slot::Margin).width(margin)];
+        match form_factor {
+            FormFactor::Wide => boxes.extend([
+                half(Half::Log, log_share),
+                Flex::space().width(junction),
+                half(Half::Store, store_share),
+            ]),
+            FormFactor::Narrow(only) => boxes.push(half(only, 1)),
+        }
+        boxes.push(Flex::space().width(if self.is_narrow { theme.gap } else { theme.padding }));
+        Flex::row(boxes)
+    }
+}
+
 pub struct Layout {
+    pub theme: Theme,
+    pub form_factor: FormFactor,
+    pub capacity: Capacity,
+    pub(super) needs: Needs,
+    /// The cards that this step is about. They're lit, and nothing else here depends on them.
+    pub(super) subjects: &'static [CardId],
+    pub(super) is_narrow: bool,
+    /// The line above the memory. Without room or need for it, it has no height.
     pub(super) peers: Rect,
     pub(super) memory: Rect,
     pub(super) disk: Rect,
+    /// Where the words "memory" and "disk" are.
+    pub(super) margin: Rect,
     pub(super) cards: Vec<CardFrames>,
 }
 
-#[derive(PartialEq, Eq, Debug)]
 pub(super) struct CardFrames {
     pub card_id: CardId,
     pub detail: Detail,
@@ -246,23 +423,60 @@ pub(super) struct CardFrames {
 }
 
 impl Layout {
-    pub fn new(halves: &Halves, hints: &LayoutHints) -> Layout {
-        let theme = &hints.theme;
-        let plan = choose_plan(halves, hints);
-        let frames = tree(&plan, halves, hints).place(hints.stage);
+    pub fn new(hints: &LayoutHints, opened: Opened, world: &World) -> Layout {
+        let needs = Needs::new(hints, opened, world);
+        let step = opened.story.and_then(|(story, done)| story.steps[..done].last());
+        let usual = if hints.omitted.any_card() { &[] } else { hints.subjects };
+        let subjects = step.map_or(usual, |step| staging(step.kind).subjects);
+        let form_factor = if hints.is_figure || hints.omitted.any_card() {
+            FormFactor::Wide
+        } else {
+            hints.form_factor(subjects.first().map_or(Half::Log, |card_id| card_id.half()))
+        };
 
-        let cards = plan.iter().filter_map(|(&card_id, &detail)| {
-            let whole = frames.get(Slot::Card(card_id))?;
-            let mut body = whole.shrink_x(theme.margin);
-            let title = body.take_top(title_height(theme));
-            body.take_bottom(theme.padding.min(body.height()));
-            Some(CardFrames { card_id, detail, whole, title, body })
-        });
+        // a figure or a bare plan stands in the middle of a stage that's too high for it
+        let mut area = hints.stage;
+        if hints.is_figure {
+            area = area.at_most(i32::MAX, figure_height(&hints.theme, hints.omitted, area.width()));
+        }
+        let mut plan = Plan::choose(&needs, hints, area);
+        if needs.is_bare {
+            area = area.at_most(i32::MAX, plan.sections().min_height());
+        }
+        let strips = plan.strips(hints, form_factor).place(area);
+        let margin = strips.of(Slot::Margin);
+        let sections = plan.sections().place(Rect { left: margin.left, ..area });
+
+        for card_id in &needs.idle {
+            plan.details[*card_id as usize] = Detail::Summary;
+        }
+        let mut cards = Vec::new();
+        for half in [Half::Log, Half::Store] {
+            let Some(strip) = strips.get(Slot::Half(half)) else { continue };
+            for section in [Slot::Memory, Slot::Disk] {
+                let frame = sections.of(section).expand(-plan.theme.padding).with_x_of(strip);
+                let frames = plan.column(half, section).place(frame);
+                cards.extend(BY_RANK.into_iter().filter_map(|card_id| {
+                    Some(CardFrames::new(&plan, card_id, frames.get(Slot::Card(card_id))?))
+                }));
+            }
+        }
+
+        let Plan { theme, is_narrow, .. } = plan;
+        let [log, store] = [Half::Log, Half::Store]
+            .map(|half| strips.get(Slot::Half(half)).unwrap_or(area).shrink_x(plan.inset().x));
         Layout {
-            peers: frames.of(Slot::Peers),
-            memory: frames.of(Slot::Memory),
-            disk: frames.of(Slot::Disk),
-            cards: cards.collect(),
+            theme,
+            form_factor,
+            capacity: capacity(&plan, hints, log, store),
+            subjects,
+            is_narrow,
+            peers: sections.of(Slot::Peers),
+            memory: sections.of(Slot::Memory),
+            disk: sections.of(Slot::Disk),
+            margin,
+            cards,
+            needs,
         }
     }
 
@@ -272,211 +486,32 @@ impl Layout {
     }
 }
 
-/// Returns true if there's room for all cards that aren't left out, with their contents.
-pub fn fits(hints: &LayoutHints, opened: Opened) -> bool {
-    let plan = BY_RANK.map(|card_id| (card_id, Detail::Usual)).into();
-    tree(&plan, &Halves::new(hints, opened), hints).min_height() <= hints.stage.height()
-}
-
-/// Lets the cards grow level by level for as long as they fit, the subjects first.
-fn choose_plan(halves: &Halves, hints: &LayoutHints) -> Plan {
-    let mut plan: Plan = BY_RANK.map(|card_id| (card_id, Detail::Summary)).into();
-    // scrolling is better than a picture without its subject
-    plan.extend(halves.subjects.first().map(|card_id| (*card_id, Detail::Compact)));
-
-    // a lesson that leaves cards out is about all the others
-    let kept = if hints.omitted.any_card() { &BY_RANK[..] } else { &[] };
-    let rounds = [
-        (kept, Detail::Usual),
-        (halves.subjects, Detail::Compact),
-        (halves.subjects, Detail::Usual),
-        (&halves.others, Detail::Compact),
-        (if halves.can_enlarge { halves.subjects } else { &[] }, Detail::Enlarged),
-        (if halves.is_story { &[] } else { &halves.others }, Detail::Usual),
-        // without a minor half, a story comes from the log, and its half has the room
-        (
-            if halves.can_enlarge && halves.minor.is_none() { &[CardId::Log] } else { &[] },
-            Detail::Enlarged,
-        ),
-    ];
-    for (card_ids, detail) in rounds {
-        for &card_id in card_ids.iter().filter(|card_id| !gives_way(**card_id, halves)) {
-            let before = plan[&card_id];
-            plan.insert(card_id, detail.max(before));
-            if tree(&plan, halves, hints).min_height() > hints.stage.height() {
-                plan.insert(card_id, before);
-            }
-        }
-    }
-    plan
-}
-
-/// Returns true for one of the pair if the other is the subject.
-fn gives_way(card_id: CardId, halves: &Halves) -> bool {
-    let is_subject = |it: &CardId| halves.subjects.contains(it);
-    PAIR.contains(&card_id) && !is_subject(&card_id) && PAIR.iter().any(is_subject)
-}
-
-/// Arranges what's left if a lesson leaves cards out. Memory and disk each have a heading and one row.
-/// A card on the disk keeps its side, so that the other one can come in a later picture.
-fn plain_tree(plan: &Plan, halves: &Halves, hints: &LayoutHints) -> Flex<Slot> {
-    let theme = &hints.theme;
-    let card = |card_id| {
-        let height = title_height(theme) + body_height(card_id, plan[&card_id], halves, hints);
-        let leaf = if hints.omitted.card(card_id) {
-            Flex::space()
-        } else {
-            Flex::leaf(Slot::Card(card_id))
-        };
-        leaf.height(height)
-    };
-    let section = |slot, row: Flex<Slot>| {
-        let heading = Flex::space().height(title_height(theme));
-        let lines =
-            vec![heading, Flex::space().grow(1), row, Flex::space().height(theme.margin).grow(1)];
-        Flex::column(lines).named(slot).grow(1)
-    };
-    let between_margins = |cards: Vec<Flex<Slot>>, share| {
-        let margin = || Flex::space().grow(share);
-        Flex::row([margin()].into_iter().chain(cards).chain([margin()]).collect()).gap(theme.margin)
-    };
-
-    let mut in_memory = Vec::from_iter(
-        BY_RANK.into_iter().filter(|it| !it.is_on_disk() && !hints.omitted.card(*it)),
-    );
-    in_memory.order();
-    let margin_share = i32::from(in_memory.len() == 1 && halves.form_factor == FormFactor::Wide);
-    let in_memory = in_memory.into_iter().map(|it| card(it).grow(PLAIN_CARD_SHARE)).collect();
-    let on_disk = vec![card(CardId::Wal).grow(1), card(CardId::Database).grow(1)];
-    Flex::column(vec![
-        Flex::leaf(Slot::Peers).height(0),
-        section(Slot::Memory, between_margins(in_memory, margin_share)),
-        section(Slot::Disk, between_margins(on_disk, 0)),
-    ])
-}
-
-fn tree(plan: &Plan, halves: &Halves, hints: &LayoutHints) -> Flex<Slot> {
-    if hints.omitted.any_card() {
-        return plain_tree(plan, halves, hints);
-    }
-
-    let theme = &hints.theme;
-    // a card gets one share of the spare height for each reason that it has to grow
-    let share = |card_id: CardId| match plan[&card_id] {
-        // the cards of a half fill its height
-        Detail::Summary => i32::from(
-            halves.minor == Some(card_id.half())
-                || card_id == CardId::Log
-                || card_id == CardId::Requests
-                    && halves.minor.is_some()
-                    && plan[&CardId::Log] == Detail::Summary,
-        ),
-        Detail::Compact | Detail::Usual | Detail::Enlarged => {
-            let is_large = matches!(card_id, CardId::Log | CardId::Keys);
-            i32::from(is_large) + i32::from(halves.subjects.contains(&card_id))
-        }
-    };
-    let card = |card_id| {
-        let height = title_height(theme) + body_height(card_id, plan[&card_id], halves, hints);
-        Flex::leaf(Slot::Card(card_id)).height(height).grow(share(card_id))
-    };
-
-    let pair_has_subject = PAIR.iter().any(|card_id| halves.subjects.contains(card_id));
-    let watchers_and_leases =
-        pair_tree(card, halves, theme).gap(theme.margin).grow(i32::from(pair_has_subject));
-
-    let padding = if halves.is_low { theme.padding } else { theme.margin };
-    let section = |slot, log_cards, store_cards| {
-        let (mut boxes, mut right) = (Vec::new(), 0);
-        for (half, cards) in [(halves.log, log_cards), (halves.store, store_cards)] {
-            let Some(half) = half else { continue };
-            boxes.push(Flex::space().width(half.left - right));
-            boxes.push(Flex::column(cards).width(half.width()).gap(theme.line_height));
-            right = half.right;
-        }
-        Flex::row(boxes).named(slot).padding_y(padding)
-    };
-    let is_kept = |card_id: &CardId| {
-        !halves.is_cropped || halves.subjects.contains(card_id) || !pair_has_subject
-    };
-    // a story about files has no watchers and no leases to show
-    let has_pair = pair_has_subject || !halves.is_cropped && halves.minor != Some(Half::Store);
-    let mut store_cards = Vec::from_iter(has_pair.then_some(watchers_and_leases));
-    store_cards.extend([CardId::Keys, CardId::Batch].into_iter().filter(is_kept).map(card));
-    let memory =
-        section(Slot::Memory, vec![card(CardId::Requests), card(CardId::Log)], store_cards);
-    let disk =
-        section(Slot::Disk, vec![card(CardId::Wal).grow(1)], vec![card(CardId::Database).grow(1)]);
-    Flex::column(vec![
-        Flex::leaf(Slot::Peers).height(if halves.is_cropped {
-            0
-        } else {
-            theme.button_height + theme.padding
-        }),
-        Flex::space().height(padding - theme.gap),
-        memory.grow(if halves.minor == Some(Half::Store) {
-            0
-        } else {
-            share(CardId::Log).max(share(CardId::Keys))
-        }),
-        disk.grow(share(CardId::Wal).max(share(CardId::Database)).max(1)),
-    ])
-}
-
-/// Arranges the watchers and the leases.
-fn pair_tree(card: impl Fn(CardId) -> Flex<Slot>, halves: &Halves, theme: &Theme) -> Flex<Slot> {
-    if (halves.minor.is_some() || halves.form_factor != FormFactor::Wide)
-        && gives_way(CardId::Leases, halves)
-    {
-        // the lanes line up with the database below them
-        Flex::row(vec![card(CardId::Watchers).grow(1)])
-    } else {
-        let beside = |card_id| {
-            if gives_way(card_id, halves) {
-                card(card_id).width(theme.px(SUMMARY_WIDTH)).grow(0)
-            } else {
-                card(card_id).grow(1)
-            }
-        };
-        Flex::row(PAIR.map(beside).into())
+impl CardFrames {
+    fn new(plan: &Plan, card_id: CardId, whole: Rect) -> CardFrames {
+        let mut body = whole.shrink_x(plan.inset().x);
+        let title = body.take_top(plan.title_height());
+        body.take_bottom(plan.inset().y.min(body.height()));
+        CardFrames { card_id, detail: plan.details[card_id as usize], whole, title, body }
     }
 }
 
-fn title_height(theme: &Theme) -> i32 {
-    theme.button_height + theme.gap + theme.stroke
+/// Returns how many columns fit into the bodies of the log's cards and the store's.
+fn capacity(plan: &Plan, hints: &LayoutHints, log: Rect, store: Rect) -> Capacity {
+    let theme = &plan.theme;
+    let entry = if plan.needs.is_bare { BARE_ENTRY_WIDTH } else { hints.entry_width() };
+    let rows = rows_frame(hints, theme, store).width() - theme.px(MIN_REVISION_WIDTH);
+    Capacity {
+        indexes: hints.columns(theme, log.width() - theme.px(FOLD_WIDTH), entry),
+        revisions: hints.columns(theme, rows, MIN_REVISION_WIDTH),
+        fold_step: hints.fold_step(),
+        has_one_key: false,
+    }
 }
 
-/// Returns the height that a card needs below its title.
-fn body_height(card_id: CardId, detail: Detail, halves: &Halves, hints: &LayoutHints) -> i32 {
-    let theme = detail.theme(hints);
-    let is_subject = halves.subjects.contains(&card_id);
-    let Heights { compact, usual } = match card_id {
-        CardId::Keys | CardId::Wal | CardId::Database if hints.omitted.any_card() => {
-            plain::heights(&theme, card_id)
-        }
-        CardId::Requests => raft::requests_heights(&theme),
-        CardId::Log => raft::log_heights(&theme),
-        CardId::Wal => wal::heights(&theme, is_subject, halves.shows_segments),
-        CardId::Watchers => watchers::heights(&theme, is_subject, halves.reserves_victim_lane),
-        CardId::Leases => leases::heights(&theme, is_subject),
-        // a story knows its keys, and the visitor gets room for more
-        CardId::Keys if hints.is_guided => {
-            key_index::heights(&theme, hints.key_count.clamp(MIN_KEY_LINES, KEYS))
-        }
-        CardId::Keys => key_index::heights(&theme, KEYS),
-        CardId::Batch => database::batch_heights(&theme, is_subject),
-        CardId::Database => database::heights(&theme, hints.is_guided),
-    };
-    match detail {
-        // in a narrow half, these summaries don't fit beside their names
-        Detail::Summary
-            if halves.minor == Some(Half::Store)
-                && matches!(card_id, CardId::Keys | CardId::Batch) =>
-        {
-            theme.line_height + theme.padding
-        }
-        Detail::Summary => 0,
-        Detail::Compact => compact + hints.theme.padding,
-        Detail::Usual | Detail::Enlarged => usual + hints.theme.padding,
-    }
+/// Returns where the rows of the batch and the database are. They stand below their revisions in the
+/// key index, unless there's none, or too little room for that.
+pub(super) fn rows_frame(hints: &LayoutHints, theme: &Theme, body: Rect) -> Rect {
+    let has_index = !hints.omitted.card(CardId::Keys) && !hints.omitted.card(CardId::Batch);
+    let has_room = !hints.has_long_keys && body.width() >= theme.px(MIN_ALIGNED_WIDTH);
+    if has_index && has_room { hints.beside_keys(theme, body) } else { body }
 }

@@ -20,6 +20,10 @@ const STANDING: [Link; 7] =
 
 impl Drawing<'_> {
     pub(super) fn links(&self, scene: &mut Scene) {
+        // in a dark memory, the cards that they join are gone
+        if !self.inside.is_running {
+            return;
+        }
         let active = self.active_links();
         let is_idle = |link: &&Link| !active.contains(link);
         // the blue ones come last, so that they lie on top where arrows share their way
@@ -55,6 +59,8 @@ impl Drawing<'_> {
             } else {
                 Tone::Muted
             });
+            let room = self.store_edge().unwrap_or(0) - frame.left;
+            let name = self.theme.fit([name], room);
             let label =
                 self.theme.label(self.id(Inner::LinkName(link)), &name, frame, Anchor::Start);
             if !scene
@@ -81,14 +87,21 @@ impl Drawing<'_> {
 
     /// Returns where the client's cable ends.
     pub(super) fn socket(&self) -> Option<Point> {
-        let card = self.layout.card(CardId::Requests)?;
-        Some(Point { x: card.whole.left, y: card.whole.center_y() })
+        if !self.layout.is_narrow {
+            return Some(self.circle().expand(self.theme.gap).left_center());
+        }
+        Some(self.layout.card(CardId::Requests)?.whole.left_center())
+    }
+
+    /// Returns where the store's half begins.
+    fn store_edge(&self) -> Option<i32> {
+        Some(self.layout.card(CardId::Database)?.whole.left)
     }
 
     fn active_links(&self) -> Vec<Link> {
         if let Some(script) = &self.rows.script {
             // the way so far stays blue, as long as it's the way of one request
-            let steps = if self.rows.request.is_some() && self.halves.minor.is_none() {
+            let steps = if self.rows.request.is_some() && self.layout.needs.minor.is_none() {
                 script.past()
             } else {
                 &[script.step.kind]
@@ -144,14 +157,16 @@ impl Drawing<'_> {
         };
         // an arrow begins at the followed entry, unless it would cross newer ones
         let exit = card(CardId::Log).map(|log| match entry {
-            Some(entry) if log.right - entry.right < entry.width() => entry.right_center(),
+            Some(entry) if log.right - entry.right < theme.chip_height => entry.right_center(),
             _ => entry.unwrap_or(log).with_x_of(log).right_center(),
         });
         let elbow =
             |from: Point, x, to: Point| vec![from, Point { x, ..from }, Point { x, ..to }, to];
         // applied entries leave the log in one line, which forks shortly before the store
         let applied_to = |to: Point| {
-            Some(elbow(exit?, card(CardId::Keys)?.left - theme.line_height - theme.stroke, to))
+            let (exit, store) = (exit?, self.store_edge()?);
+            let junction = store - card(CardId::Log)?.right;
+            Some(elbow(exit, store - (junction * 2 / 3).min(theme.line_height), to))
         };
 
         match link {
@@ -170,15 +185,20 @@ impl Drawing<'_> {
             }
             Link::Write => applied_to(card(CardId::Batch)?.left_center()),
             Link::Notify => applied_to(card(CardId::Watchers)?.left_center()),
+            Link::Lease if self.layout.needs.visited.contains(&CardId::Leases) => {
+                applied_to(card(CardId::Leases)?.left_center())
+            }
+            // beside the watchers, it's reached from below
             Link::Lease => {
                 let leases = card(CardId::Leases)?;
-                let inset = theme.chip_height;
-                let end = Point { x: leases.left + inset, y: leases.bottom };
-                let mut corners = applied_to(Point { y: end.y + theme.dot, ..end })?;
+                let end = Point { x: leases.left + theme.chip_height, y: leases.bottom };
+                let mut corners = applied_to(Point { y: end.y + theme.padding, ..end })?;
                 corners.push(end);
                 Some(corners)
             }
-            Link::Send if self.row.member.role == Role::Leader && self.halves.minor.is_none() => {
+            Link::Send
+                if self.row.member.role == Role::Leader && self.layout.needs.minor.is_none() =>
+            {
                 self.course_to_peers(scene)
             }
             Link::Send => None,
@@ -198,8 +218,7 @@ impl Drawing<'_> {
         let bar = scene.find(&ElementKind::Inner(Inner::Peers(0)).shared())?.rect;
         let start = Point { x: log.whole.right, y: log.title.center_y() };
         let x = start.x + self.theme.line_height;
-        (bar.left..bar.right)
-            .contains(&x)
+        (!self.layout.is_narrow && (bar.left..bar.right).contains(&x))
             .then(|| vec![start, Point { x, ..start }, Point { x, y: bar.bottom }])
     }
 }

@@ -5,16 +5,17 @@
 //! each part's module measures and draws that part as a summary, a card and a close-up.
 
 mod card;
+mod client;
 pub mod closeup;
 mod database;
 mod handles;
 mod key_index;
-pub mod layout;
+mod layout;
 mod leases;
 mod links;
 mod peers;
-mod plain;
 pub mod raft;
+mod recovery;
 mod step;
 mod txn;
 mod wal;
@@ -24,12 +25,13 @@ use crate::views::pictures::{
     handles::HandleBuilder,
     parts::{LayoutHints, Painter},
 };
-use layout::{CardFrames, Detail, Halves, Layout};
+use layout::{CardFrames, Detail};
+pub use layout::{Layout, figure_height};
 use model::{
     present::pictures::{
-        inside::{Inside, cues::CardCues},
+        inside::{Inside, cues::CardCues, your_request},
         parts::staging::CardId,
-        rows::{Row, Rows},
+        rows::{Row, Rows, Source},
     },
     scene::{Id, Inner, Scene, Theme},
 };
@@ -43,21 +45,20 @@ struct Drawing<'a> {
     /// The opened member.
     row: &'a Row,
     inside: &'a Inside,
-    halves: &'a Halves,
     layout: &'a Layout,
     cues: CardCues,
 }
 
 pub fn scene(
     painter: Painter,
+    source: &Source,
     rows: &Rows,
-    halves: &Halves,
+    layout: &Layout,
     hints: &LayoutHints,
     handles: Option<&mut HandleBuilder>,
 ) -> Scene {
-    let layout = &Layout::new(halves, hints);
-    let mut scene =
-        Scene { width: hints.stage.width(), height: layout.disk.bottom, elements: Vec::new() };
+    let height = layout.disk.bottom.max(hints.stage.height());
+    let mut scene = Scene { width: hints.stage.width(), height, elements: Vec::new() };
     let Some(inside) = &rows.inside else { return scene };
     let Some(row) = rows.row(inside.member) else { return scene };
     let drawing = Drawing {
@@ -67,28 +68,24 @@ pub fn scene(
         rows,
         row,
         inside,
-        halves,
         layout,
         cues: CardCues::new(rows, row, hints.is_guided),
     };
 
     drawing.machine(&mut scene);
-    if drawing.is_plain() {
-        drawing.headings(&mut scene);
-    } else {
-        drawing.side_names(&mut scene);
-        drawing.peers(&mut scene);
-    }
+    drawing.side_names(&mut scene);
+    drawing.peers(&mut scene);
+    drawing.client(&mut scene, your_request(source, rows).as_ref());
     for frames in &layout.cards {
         if !drawing.is_gone(frames.card_id) {
-            drawing.within(frames).body(&mut scene, frames);
+            drawing.body(&mut scene, frames);
         }
         drawing.card(&mut scene, frames);
     }
     if hints.is_guided {
         drawing.ties(&mut scene);
     }
-    if drawing.is_plain() {
+    if layout.needs.is_bare {
         drawing.recovery_arrow(&mut scene);
     } else {
         drawing.links(&mut scene);
@@ -100,7 +97,7 @@ pub fn scene(
     scene
 }
 
-impl<'a> Drawing<'a> {
+impl Drawing<'_> {
     /// Draws a card's contents.
     fn body(&self, scene: &mut Scene, frames: &CardFrames) {
         let body = frames.body;
@@ -117,12 +114,6 @@ impl<'a> Drawing<'a> {
             CardId::Batch => self.batch(scene, body),
             CardId::Database => self.database(scene, body),
         }
-    }
-
-    /// Returns the drawing with the type size of a card.
-    fn within(&self, frames: &CardFrames) -> Drawing<'a> {
-        let theme = frames.detail.theme(self.hints);
-        Drawing { theme, painter: Painter { theme, ..self.painter }, ..*self }
     }
 
     /// Returns true for a card that a crash has emptied, and that no restart has filled yet.

@@ -1,4 +1,4 @@
-//! The line above the cards: the opened member, and a bar with the end of each other member's log.
+//! The line above the cards: the opened member's role, and a bar with the end of each other member's log.
 //! A partition is a gap in that bar.
 
 use super::Drawing;
@@ -16,8 +16,8 @@ use model::{
     stable_sort::Order,
 };
 
-/// The room for the opened member's circle, role and term.
-const OWN_WIDTH: Em = Em(14.0);
+/// The room for the opened member's role and term.
+const OWN_WIDTH: Em = Em(11.5);
 /// On a narrow stage, the switch between the halves lies at the end of the line.
 const SWITCH_WIDTH: Em = Em(8.0);
 /// With this much room beside its circle, a peer says that its squares are a log.
@@ -27,22 +27,29 @@ const PEER_COLUMNS: usize = 3;
 
 impl Drawing<'_> {
     pub(super) fn peers(&self, scene: &mut Scene) {
-        let theme = &self.theme;
-        if self.halves.is_cropped {
-            let mut margin = self.layout.memory.with_x_of(self.halves.margin);
-            let corner = margin.take_top(theme.tile_height + theme.gap).center();
-            return self.painter.member(
+        let (theme, circle, mut line) = (&self.theme, self.circle(), self.layout.peers);
+        self.painter.member(scene, self.row, circle);
+        if line.height() == 0 {
+            let frame =
+                Rect { top: self.layout.memory.top, ..circle.shrink_x(-theme.tile_height / 2) };
+            self.painter.member_badges(
                 scene,
-                self.row,
-                Rect::square(corner, theme.button_height + theme.stroke),
+                self.rows,
+                &self.row.member,
+                circle,
+                frame.clamp_x(self.hints.stage),
             );
         }
+        if self.hints.omitted.any_card() || line.height() == 0 {
+            return;
+        }
 
-        let mut line = self.layout.peers;
-        if self.halves.form_factor == FormFactor::Wide {
-            self.own(scene, line.take_left(theme.px(OWN_WIDTH)));
+        if self.layout.is_narrow {
+            line.left = circle.right + theme.padding;
         } else {
-            self.own(scene, line.take_left(line.height() + theme.gap));
+            self.own(scene, line.take_left(theme.px(OWN_WIDTH)));
+        }
+        if self.layout.form_factor != FormFactor::Wide {
             line.take_right(theme.px(SWITCH_WIDTH));
         }
 
@@ -83,9 +90,6 @@ impl Drawing<'_> {
 
     fn own(&self, scene: &mut Scene, mut frame: Rect) {
         let (theme, words, view) = (&self.theme, self.painter.words, &self.row.member);
-        self.painter.member(scene, self.row, frame.take_left(frame.height()).expand(-theme.stroke));
-        frame.take_left(theme.gap);
-
         let role = match view.alarm {
             Some(alarm) => Text::literal(alarm.name()).tone(Tone::Alarm),
             None => Text::words(state_word(words, view)),
@@ -109,7 +113,10 @@ impl Drawing<'_> {
         self.painter.member(
             scene,
             row,
-            Rect::square(place.center(), (theme.button_height + theme.stroke).min(place.width())),
+            Rect::square(
+                place.center(),
+                (theme.button_height + theme.stroke).min(place.width() - 2 * theme.stroke),
+            ),
         );
         frame.take_left(theme.gap);
 

@@ -7,7 +7,7 @@ mod view;
 
 use crate::views::pictures::{
     handles::HandleBuilder,
-    inside::{self, layout::Halves},
+    inside,
     parts::{FormFactor, LayoutHints, Painter},
     ring::{self, Measures, RingOptions},
     rows::{self, layout::Columns, terms},
@@ -192,22 +192,15 @@ impl Picture {
         disks: &mut Disks,
         mut handles: Option<HandleBuilder>,
     ) -> Picture {
-        let opened = source.opened.filter(shows_cards);
-        let hints = &hints.grown(|larger| match opened {
-            Some(opened) => inside::layout::fits(larger, opened),
-            None => rows::layout::fits(larger, source.frame.members.len()),
-        });
-
-        let theme = hints.theme;
-        let (scene, rows, form_factor) = if let Some(opened) = opened {
-            let halves = Halves::new(hints, opened);
-            let rows = Rows::read(source, halves.capacity, disks);
-            let painter = Painter { theme, words, names: &rows.short_names() };
-            // with cards left out, the rest fits on any stage
-            let is_plain = hints.omitted.any_card();
-            let form_factor = if is_plain { FormFactor::Wide } else { halves.form_factor };
-            (inside::scene(painter, &rows, &halves, hints, handles.as_mut()), rows, form_factor)
+        let (scene, rows, form_factor) = if let Some(opened) = source.opened.filter(shows_cards) {
+            let layout = inside::Layout::new(hints, opened, source.timeline.world());
+            let rows = Rows::read(source, layout.capacity, disks);
+            let painter = Painter { theme: layout.theme, words, names: &rows.short_names() };
+            let scene = inside::scene(painter, source, &rows, &layout, hints, handles.as_mut());
+            (scene, rows, layout.form_factor)
         } else {
+            let hints = &hints.grown(|it| rows::layout::fits(it, source.frame.members.len()));
+            let theme = hints.theme;
             let columns = Columns::new(hints);
             let rows = Rows::read(source, columns.capacity, disks);
             let painter = Painter { theme, words, names: &rows.short_names() };

@@ -6,12 +6,15 @@ pub mod leases;
 pub mod wal;
 pub mod watchers;
 
-use super::rows::{Blank, Contents, log::Entry};
-use crate::present::pictures::parts::{axis::Column, staging::Facet};
+use super::rows::{Blank, Contents, Rows, Source, log::Entry, request::Request};
+use crate::{
+    present::pictures::parts::{axis::Column, staging::Facet},
+    state::lab::survey::recent_acts,
+};
 use engine::{
     base::{Index, MachineId, Time},
     etcd::raft,
-    lab::insight::story::Focus,
+    lab::{insight::story::Focus, script::TERMINAL},
 };
 
 /// The opened member.
@@ -29,6 +32,20 @@ pub struct Inside {
     /// What goes to the followed client, or else to one that is behind.
     pub stream: Option<watchers::Stream>,
     pub leases: leases::Leases,
+}
+
+/// Returns your newest request. In a figure, its answer stays when a crash or a restart follows.
+pub fn your_request(source: &Source, rows: &Rows) -> Option<Request> {
+    let drawn = rows.requests().find(|request| request.client == TERMINAL);
+    if drawn.is_some() || rows.script.is_some() {
+        return drawn.cloned();
+    }
+    let start = source.section_start?;
+    let mut acts = recent_acts(source.timeline).take_while(|act| act.moment > start);
+    let act =
+        acts.find(|it| it.action.client() == Some(TERMINAL) && it.action.request().is_some())?;
+    Request::followed(source.timeline, Some(act.moment))
+        .filter(|request| request.began == act.moment && request.has_ended())
 }
 
 /// Reads the opened member into the columns of the rows.

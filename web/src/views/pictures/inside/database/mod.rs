@@ -23,14 +23,13 @@ use model::{
     text::measure::count,
 };
 
-pub(super) fn batch_heights(theme: &Theme, is_subject: bool) -> Heights {
-    let line = theme.chip_pitch();
-    Heights { compact: line, usual: if is_subject { theme.tile_height } else { line } }
+pub(super) fn batch_heights(theme: &Theme) -> Heights {
+    Heights { compact: theme.chip_pitch(), usual: theme.tile_height }
 }
 
-pub(super) fn heights(theme: &Theme, has_footer: bool) -> Heights {
+pub(super) fn heights(theme: &Theme) -> Heights {
     let compact = theme.tile_height;
-    Heights { compact, usual: compact + if has_footer { theme.chip_pitch() } else { 0 } }
+    Heights { compact, usual: compact + theme.chip_pitch() }
 }
 
 impl Drawing<'_> {
@@ -66,12 +65,12 @@ impl Drawing<'_> {
     pub(super) fn database(&self, scene: &mut Scene, body: Rect) {
         let theme = &self.theme;
         let Ok(backend) = &self.inside.backend else { return };
-        let (line, footer) = self.tiles_and_footer(body, theme.tile_height, theme.tile_height);
+        let (line, footer) = self.tiles_and_footer(body);
         for tile in &backend.file {
             scene.add(self.tile(CardId::Database, tile, line));
         }
         if self.has_newest_changes() {
-            return self.unsaved_rows(scene, backend, line, footer);
+            return self.unsaved_rows(scene, backend, line);
         }
         self.line_name(
             scene,
@@ -97,25 +96,27 @@ impl Drawing<'_> {
     }
 
     /// Without the batch, the database keeps a place for the rows that wait there.
-    fn unsaved_rows(&self, scene: &mut Scene, backend: &Backend, line: Rect, footer: Option<Rect>) {
+    fn unsaved_rows(&self, scene: &mut Scene, backend: &Backend, line: Rect) {
         for tile in &backend.batch {
             let rect = self.painter.in_column(self.row_scale(line).piece(tile.piece, line));
-            let lines = self.painter.words.inside.not_saved.iter();
-            let words =
-                Vec::from_iter(lines.map(|it| self.theme.fit([Text::note(*it)], rect.width())));
+            let mut words = Vec::from_iter(
+                self.painter.words.inside.not_saved.iter().map(|it| Text::note(*it)),
+            );
+            if words.iter().any(|line| self.hints.theme.width(line) > rect.width()) {
+                words.clear();
+            }
             let id = self.id(Inner::Vacant(CardId::Database, tile.piece.column));
-            scene.add(self.theme.tile(id, &words, Style::Hollow, rect));
-        }
-        if let Some(footer) = footer {
-            self.when_written(scene, CardId::Database, footer);
+            scene.add(self.hints.theme.tile(id, &words, Style::Hollow, rect));
         }
     }
 
-    fn row_scale(&self, body: Rect) -> Scale<'_> {
-        if self.is_plain() {
-            return self.revisions_in(body);
-        }
-        self.revisions_in(rows_frame(self.hints, &self.halves.column_theme, body))
+    pub(super) fn row_scale(&self, body: Rect) -> Scale<'_> {
+        self.revisions_in(rows_frame(self.hints, &self.theme, body))
+    }
+
+    /// Returns false if a tile only needs its value, so that a face can fill it.
+    pub(super) fn names_keys(&self) -> bool {
+        !self.layout.needs.is_bare || self.rows.keys.len() > 1
     }
 
     fn tile(&self, card_id: CardId, tile: &Tile, line: Rect) -> Element {
@@ -171,6 +172,11 @@ impl Drawing<'_> {
 
         let mut lines = match (&tile.rows[..], tile.count) {
             (_, Some(0)) => vec![revision, theme.fit([Text::note(text.gone)], width)],
+            ([(_, label)], _) if !self.names_keys() => {
+                vec![
+                    painter.label_word(label, width).with_glyph_size(rect.height() - theme.padding),
+                ]
+            }
             ([(_, label)], _) if self.rows.omitted.revisions => {
                 painter.label_lines(label, width).into()
             }

@@ -18,9 +18,12 @@ use model::{
     },
 };
 
-pub(super) fn heights(theme: &Theme, keys: usize) -> Heights {
+/// A higher card has more.
+const USUAL_KEY_LINES: i32 = 2;
+
+pub(super) fn heights(theme: &Theme) -> Heights {
     let (axis, line) = (theme.axis_height(), theme.chip_pitch());
-    Heights { compact: axis + line, usual: axis + keys as i32 * line + theme.line_height }
+    Heights { compact: axis + line, usual: axis + USUAL_KEY_LINES * line + theme.line_height }
 }
 
 impl Drawing<'_> {
@@ -113,18 +116,16 @@ impl Drawing<'_> {
     }
 
     pub(super) fn revision_scale(&self, body: Rect) -> Scale<'_> {
-        self.revisions_in(self.hints.beside_keys(&self.halves.column_theme, body))
+        self.revisions_in(self.hints.beside_keys(&self.theme, body))
     }
 
     pub(super) fn revisions_in(&self, frame: Rect) -> Scale<'_> {
         // synced watchers wait for the revision after the last one
         let next = usize::from(!self.cues.has_spare_room && self.row.watchers.count() > 0);
         let columns = &self.rows.revisions;
-        Scale::new(
-            columns,
-            self.hints.reserved(columns.len() + next, self.halves.capacity.revisions),
-            frame,
-        )
+        let most = self.layout.capacity.revisions;
+        let used = if self.layout.needs.is_bare { most } else { columns.len() + next };
+        Scale::new(columns, self.hints.reserved(used.max(columns.len()), most), frame)
     }
 
     /// Draws the outlines of generations that are still to come.

@@ -17,9 +17,9 @@ use model::{
     },
 };
 
-pub(super) fn heights(theme: &Theme, is_subject: bool) -> Heights {
+pub(super) fn heights(theme: &Theme, is_visited: bool) -> Heights {
     let line = theme.chip_pitch();
-    Heights { compact: line, usual: if is_subject { 2 * line } else { line } }
+    Heights { compact: line, usual: if is_visited { 2 * line } else { line } }
 }
 
 impl Drawing<'_> {

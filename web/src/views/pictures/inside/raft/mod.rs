@@ -25,12 +25,17 @@ use model::{
 const FOLD_AND_ENTRY: usize = 2;
 
 pub(super) fn requests_heights(theme: &Theme) -> Heights {
-    Heights { compact: theme.chip_pitch(), usual: theme.request_height + theme.padding }
+    Heights { compact: theme.chip_pitch(), usual: theme.tile_height }
 }
 
 pub(super) fn log_heights(theme: &Theme) -> Heights {
     let compact = theme.axis_height() + theme.tile_height + theme.padding;
-    Heights { compact, usual: theme.request_height + compact + theme.chip_pitch() }
+    Heights { compact, usual: tally_heights(theme)[0] + compact + theme.line_height }
+}
+
+/// Returns the room for a tally of two lines, and for one of a single line.
+fn tally_heights(theme: &Theme) -> [i32; 2] {
+    [theme.tile_height + theme.gap, theme.button_height].map(|height| height + theme.padding)
 }
 
 impl Drawing<'_> {
@@ -89,21 +94,21 @@ impl Drawing<'_> {
         let scale = self.index_scale(body);
         let axis = theme.axis_height();
         let least = log_heights(theme).compact;
-        let tally_heights =
-            [theme.request_height + theme.padding, theme.button_height + theme.padding];
         // a story only needs the tally while its entry is on its way
         let is_wanted = !self.cues.has_one_subject
-            || !self.halves.shows_segments
-                && self.halves.subjects.iter().all(|it| it.half() == Half::Log);
-        let tally_height = tally_heights
+            || self.layout.subjects.iter().all(|it| it.half() == Half::Log);
+        let tally_height = tally_heights(theme)
             .into_iter()
-            .find(|it| is_wanted && least + it <= body.height())
+            .find(|it| !self.layout.needs.shows_segments && least + it <= body.height())
             .unwrap_or(0);
 
         let mut block =
             body.with_height(body.height().min(least + tally_height + theme.line_height));
         if tally_height > 0 {
-            self.above_log(scene, scale, block.take_top(tally_height - theme.padding));
+            let line = block.take_top(tally_height - theme.padding);
+            if is_wanted {
+                self.above_log(scene, scale, line);
+            }
             block.take_top(theme.padding);
         }
         painter.axis(scene, self.rows, Axis::Index, scale, block.take_top(axis));
@@ -123,20 +128,21 @@ impl Drawing<'_> {
         }
     }
 
-    /// The log and the WAL have the same columns, whatever their type sizes are.
+    /// The log and the WAL have the same columns.
     pub(super) fn index_scale(&self, body: Rect) -> Scale<'_> {
-        let (used, most) = (self.rows.indexes.len(), self.halves.capacity.indexes);
+        let (used, most) = (self.rows.indexes.len(), self.layout.capacity.indexes);
         // a story's entry stands at the end, where the arrow to the store begins
-        let capacity = if self.cues.has_one_subject {
+        let capacity = if self.layout.needs.is_bare {
+            most.max(used)
+        } else if self.cues.has_one_subject {
             used.max(FOLD_AND_ENTRY)
         } else {
             self.hints.reserved(used, most)
         };
-        let fold_width =
-            if capacity < most { body.width() } else { self.halves.column_theme.px(FOLD_WIDTH) };
+        let fold_width = if capacity < most { body.width() } else { self.theme.px(FOLD_WIDTH) };
         Scale::new(&self.rows.indexes, capacity, body)
             .with_fold_width(fold_width)
-            .with_internal_width(self.halves.column_theme.px(INTERNAL_WIDTH), self.hints.is_guided)
+            .with_internal_width(self.theme.px(INTERNAL_WIDTH), self.hints.is_guided)
     }
 
     fn above_log(&self, scene: &mut Scene, scale: Scale, line: Rect) {

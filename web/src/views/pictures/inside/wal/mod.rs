@@ -23,13 +23,13 @@ use model::{
     },
 };
 
-pub(super) fn heights(theme: &Theme, is_subject: bool, shows_segments: bool) -> Heights {
+pub(super) fn heights(theme: &Theme, shows_segments: bool) -> Heights {
     let (line, tile) = (theme.chip_pitch(), theme.tile_height);
     if shows_segments {
         let frame = segments::segment_frame_height(theme);
         return Heights { compact: frame + theme.line_height, usual: frame + tile + line };
     }
-    Heights { compact: line, usual: line + if is_subject { tile } else { line } }
+    Heights { compact: line, usual: line + tile }
 }
 
 impl Drawing<'_> {
@@ -44,16 +44,11 @@ impl Drawing<'_> {
 
     pub(super) fn wal(&self, scene: &mut Scene, body: Rect) {
         let Ok(wal) = &self.inside.wal else { return };
-        if self.halves.shows_segments {
+        if self.layout.needs.shows_segments {
             return self.segments(scene, wal, body);
         }
 
-        // the log above says it all, unless it's gone or the WAL is the subject
-        let is_subject = self.halves.subjects.contains(&CardId::Wal)
-            || !self.inside.is_running
-            || self.is_plain();
-        let height = if is_subject { self.theme.tile_height } else { self.theme.button_height };
-        let (line, footer) = self.tiles_and_footer(body, self.theme.chip_height, height);
+        let (line, footer) = self.tiles_and_footer(body);
         let scale = self.index_scale(body);
         for (piece, entry) in &wal.records {
             let rect = self.painter.in_column(scale.piece(*piece, line));
@@ -66,13 +61,11 @@ impl Drawing<'_> {
         self.vacant_columns(scene, CardId::Wal, scale, used, line);
 
         let (Some(mut footer), Some(newest)) = (footer, wal.segments.last()) else { return };
-        if self.is_plain() {
-            return self.when_written(scene, CardId::Wal, footer);
-        }
         if self.cues.wal.shows_snapshot {
             return self.snapshot(scene, footer);
         }
-        if self.cues.has_one_subject && !is_subject {
+        let is_subject = self.layout.subjects.contains(&CardId::Wal);
+        if self.cues.has_one_subject && !is_subject || self.hints.omitted.any_card() {
             return;
         }
         let text = &self.painter.words.inside;
@@ -96,22 +89,14 @@ impl Drawing<'_> {
         );
     }
 
-    /// Divides a body into a line of tiles with a height between two limits, and a line of text if
-    /// that fits too.
-    pub(super) fn tiles_and_footer(
-        &self,
-        body: Rect,
-        min_height: i32,
-        max_height: i32,
-    ) -> (Rect, Option<Rect>) {
-        let footer = self.theme.chip_pitch();
-        if body.height() < min_height + footer {
-            return (body.with_height(body.height().min(max_height)), None);
+    /// Divides a body into a line of tiles, and a line of text if that fits too.
+    pub(super) fn tiles_and_footer(&self, body: Rect) -> (Rect, Option<Rect>) {
+        let (tile, footer) = (self.theme.tile_height, self.theme.chip_pitch());
+        if body.height() < tile + footer {
+            return (body.with_height(body.height().min(tile)), None);
         }
-        let mut block = body.with_height(body.height().min(max_height + footer));
-        let footer = block.take_bottom(self.theme.chip_height);
-        block.take_bottom(self.theme.gap);
-        (block, Some(footer))
+        let mut block = body.with_height(tile + footer);
+        (block.take_top(tile), Some(block.take_bottom(self.theme.chip_height)))
     }
 
     fn record(&self, wal: &Wal, entry: &Entry, rect: Rect) -> Element {
@@ -131,8 +116,10 @@ impl Drawing<'_> {
         let is_followed =
             entry.is_followed || self.rows.read_back(self.inside.member) == Some(index);
         let entry = &Entry { is_followed, ..entry.clone() };
-        let record =
-            self.painter.entry(self.id(Inner::Record { index, term }), entry, safety, rect);
+        let names_key = self.painter.holds_two_lines(rect) && self.names_keys();
+        let lines = self.painter.entry_lines(entry, names_key, rect.width());
+        let id = self.id(Inner::Record { index, term });
+        let record = self.painter.entry_with(id, entry, safety, lines, rect);
         record
             .origin(Origin::Copy(ElementKind::Entry { index, term }.of(self.inside.member)))
             .beat(if is_leader { Beat::Send } else { Beat::Replace })

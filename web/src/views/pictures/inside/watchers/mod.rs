@@ -32,20 +32,20 @@ fn lanes(has_victims: bool) -> &'static [Group] {
     }
 }
 
-pub(super) fn heights(theme: &Theme, is_subject: bool, has_victims: bool) -> Heights {
+pub(super) fn heights(theme: &Theme, is_visited: bool, has_victims: bool) -> Heights {
     let line = theme.chip_pitch();
-    if !is_subject {
+    if !is_visited {
         return Heights { compact: line, usual: line };
     }
     // a line for the events, and one for each group
-    let compact = line + lanes(has_victims).len() as i32 * line;
-    Heights { compact, usual: theme.axis_height() + compact }
+    let lines = 1 + lanes(has_victims).len() as i32;
+    Heights { compact: lines * theme.chip_height, usual: theme.axis_height() + lines * line }
 }
 
 impl Drawing<'_> {
     pub(super) fn watchers(&self, scene: &mut Scene, body: Rect) {
         let theme = &self.theme;
-        if !self.halves.subjects.contains(&CardId::Watchers) {
+        if !self.layout.needs.visited.contains(&CardId::Watchers) {
             if self.row.watchers.count() == 0 {
                 self.purpose(scene, CardId::Watchers, body);
             }
@@ -53,11 +53,11 @@ impl Drawing<'_> {
         }
 
         let groups = lanes(
-            self.halves.reserves_victim_lane || self.row.watchers.count_of(Group::Victim) > 0,
+            self.layout.needs.has_victim_lane || self.row.watchers.count_of(Group::Victim) > 0,
         );
         let stream =
             self.inside.stream.as_ref().filter(|it| it.buffered > 0 || !it.events.is_empty());
-        let lines = groups.len() as i32 + i32::from(stream.is_some() || self.cues.has_spare_room);
+        let lines = groups.len() as i32 + 1;
         let scale = self.revision_scale(body);
         let axis_height = theme.axis_height();
         // an open key index has the axis already

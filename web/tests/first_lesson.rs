@@ -5,7 +5,10 @@ use crate::{
     support::tab::{Tab, lesson},
 };
 use engine::lab::lesson::{Paragraph, Piece, course::FIRST_LESSON};
-use model::{scene::Element, state::msg::LessonMsg};
+use model::{
+    scene::{Element, ElementKind, Inner},
+    state::msg::LessonMsg,
+};
 use std::collections::BTreeSet;
 
 /// Words that mean in a picture what they mean anywhere.
@@ -91,11 +94,7 @@ fn memory_only_has_the_changes_that_the_database_lacks() {
         tab.lesson(msg);
         for _ in 0..MAX_FRAMES {
             let scene = scene(&tab.state).expect("a picture");
-            let has = |text: &str| {
-                let mut elements = scene.elements.iter();
-                elements.find(|it| it.texts().any(|own| own == text)).map(|it| it.rect)
-            };
-            let disk = has("Disk").expect("the disk has a heading");
+            let disk = scene.find(&ElementKind::Inner(Inner::Disk).shared()).expect("a disk").rect;
             let in_memory = scene.elements.iter().filter(|it| it.rect.bottom <= disk.top);
             seen.extend(in_memory.flat_map(Element::texts).map(String::from));
             tab.wait(FRAME_MS);

@@ -68,19 +68,18 @@ impl Drawing<'_> {
 
         let Some(request) = request else { return };
         let has_card = self.layout.card(CardId::Requests).is_some();
-        let is_answered = request.has_ended() || self.cues.has_one_subject;
+        let is_answered = request.has_ended() || self.cues.has_one_subject || !has_card;
         if let Some(answer) = request.given_answer().filter(|_| is_answered) {
             scene.add(self.bubble(request, answer, you, has_card));
         } else if !has_card {
-            // without its card, it waits on the wire, or behind the circle of a narrow stage
+            // without its card, it waits above the wire, or behind the circle of a narrow stage
             let frame = if self.layout.is_narrow {
                 Rect { left: circle.right + theme.margin, ..self.layout.peers }
             } else {
                 Rect { left: you.left, right: circle.left, ..you.above(theme.tile_height) }
             };
             let frame = frame.with_height(theme.button_height);
-            let card = self.painter.request(request, self.rows.script.as_ref(), frame);
-            self.painter.deliver(scene, self.rows, request, card, self.hints.origin_of(request, 0));
+            scene.add(self.painter.request(request, self.rows.script.as_ref(), frame));
         }
     }
 

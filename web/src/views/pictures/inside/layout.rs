@@ -24,6 +24,7 @@ use model::{
         rows::{Capacity, Opened},
     },
     scene::{Em, Flex, Point, Rect, Theme},
+    stable_sort::Order,
     state::ui::options::Half,
 };
 
@@ -38,7 +39,7 @@ const NARROW_WIDTH: Em = Em(48.0);
 const LARGE_TYPE: (i32, Em) = (16, Em(58.0));
 const LARGE_BARE_TYPE: (i32, Em) = (19, Em(46.0));
 /// The room for your figure and your answer.
-const CLIENT_WIDTH: Em = Em(6.0);
+const CLIENT_WIDTH: Em = Em(6.3);
 const LONG_CLIENT_WIDTH: Em = Em(10.0);
 /// The gap between the halves, where entries are applied.
 const JUNCTION_WIDTH: Em = Em(4.4);
@@ -138,6 +139,8 @@ impl Needs {
         let subjects = kinds.iter().map(|kind| staging(*kind).subjects);
         let mut visited = Vec::new();
         add_new(&mut visited, asked.chain(subjects.clone().map(|it| &it[0])), is_kept);
+        // your request is in sight even in a summary
+        visited.order_by_key(|card_id| *card_id == CardId::Requests);
         let main_count = visited.len();
         add_new(&mut visited, subjects.flatten(), is_kept);
 
@@ -371,7 +374,8 @@ impl<'a> Plan<'a> {
         let (client, margin, junction, summary) = if self.is_narrow {
             (0, theme.line_height + theme.stroke, theme.margin, NARROW_SUMMARY_WIDTH)
         } else {
-            let client = radius + theme.gap + if hints.is_figure { client } else { 0 };
+            // without you, only the plug lies before the circle
+            let client = radius + if hints.is_figure { client } else { theme.line_height };
             let margin = if needs.is_bare { theme.tile_height } else { radius + theme.padding };
             (client, margin, theme.px(JUNCTION_WIDTH), SUMMARY_WIDTH)
         };

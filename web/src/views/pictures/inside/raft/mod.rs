@@ -142,7 +142,10 @@ impl Drawing<'_> {
         let fold_width = if capacity < most { body.width() } else { self.theme.px(FOLD_WIDTH) };
         Scale::new(&self.rows.indexes, capacity, body)
             .with_fold_width(fold_width)
-            .with_internal_width(self.theme.px(INTERNAL_WIDTH), self.hints.is_guided)
+            .with_internal_width(
+                self.theme.px(INTERNAL_WIDTH),
+                self.hints.is_guided && !self.layout.needs.is_bare,
+            )
     }
 
     fn above_log(&self, scene: &mut Scene, scale: Scale, line: Rect) {

@@ -2,6 +2,7 @@
 
 mod clusters;
 mod figure;
+mod floor_plan;
 mod labels;
 mod legible;
 mod motion;
@@ -62,6 +63,7 @@ struct Viewer {
     choice: Choice,
     followed: Option<MomentId>,
     is_guided: bool,
+    is_figure: bool,
 }
 
 impl Default for Viewer {
@@ -74,6 +76,7 @@ impl Default for Viewer {
             choice: Choice::default(),
             followed: None,
             is_guided: false,
+            is_figure: false,
         }
     }
 }
@@ -88,7 +91,8 @@ impl Viewer {
         let opened = self.open.map(|member| Opened { member, story, prefers_cards: false });
         let stage = Rect::from_size(self.room.0, self.room.1);
         let hints = LayoutHints {
-            prompt: Some(Point { x: 0, y: 200 }),
+            prompt: (!self.is_figure).then_some(Point { x: 0, y: 200 }),
+            is_figure: self.is_figure,
             half: self.half,
             is_guided: self.is_guided || story.is_some(),
             ..LayoutHints::new(Theme::estimated(), stage, timeline.world())
@@ -259,6 +263,7 @@ fn the_rows_are_whole_and_true_in_random_runs() {
                     },
                     followed: None,
                     is_guided: false,
+                    is_figure: false,
                 };
                 let (rows, scene) = viewer.look(&lab);
                 let wrong =

@@ -215,6 +215,8 @@ impl State {
             session.lesson = translated.lesson;
             session.notes = translated.notes;
             session.earlier_tasks = translated.earlier_tasks;
+            // its sections have other heights
+            self.article.jumps += 1;
         }
     }
 

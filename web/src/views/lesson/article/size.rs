@@ -1,9 +1,13 @@
 //! The size of a figure's picture. It follows from the lesson's file and the window's width, so nothing has to play for it.
 
+use crate::views::pictures::{inside, rows};
 use model::{
     present::{figure::FigurePlan, pictures::parts::Omitted},
     scene::Theme,
-    state::ui::{Room, level::Level},
+    state::{
+        State,
+        ui::{Room, level::Level},
+    },
 };
 
 /// `static/styles/article.css` has these two as well.
@@ -50,21 +54,8 @@ pub fn height(plan: &FigurePlan, chosen: Option<Level>, width: i32) -> i32 {
 }
 
 /// Gives a state's stage the size of its figure.
-pub fn fit_stage(state: &mut model::state::State, plan: &FigurePlan, width: i32) {
+pub fn fit_stage(state: &mut State, plan: &FigurePlan, width: i32) {
     let chosen = state.ui.is_chosen.then_some(state.ui.level);
     let room = Room::new(width as u32, height(plan, chosen, width) as u32);
     (state.ui.stage, state.ui.room) = (room, room);
-}
-
-mod rows {
-    use super::*;
-    pub fn figure_height(_: &Theme, members: usize, _: Omitted, _: i32) -> i32 {
-        80 + 90 * members as i32
-    }
-}
-mod inside {
-    use super::*;
-    pub fn figure_height(_: &Theme, _: Omitted, _: i32) -> i32 {
-        450
-    }
 }

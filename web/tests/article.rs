@@ -203,7 +203,7 @@ fn an_open_questions_figure_and_caption_give_nothing_away() {
             let caption = match Caption::new(state, &control) {
                 Caption::Commands(line) => line,
                 Caption::Step(step) => Words::EN.step_headline(step),
-                Caption::Empty | Caption::StoryStep | Caption::Headline => String::new(),
+                Caption::Empty | Caption::Stopped | Caption::StoryStep | Caption::Headline => String::new(),
             };
             let is_lit = Highlight::of_step(state).is_some_and(|it| it.proven.is_some());
             let has_run_on = timeline.acts().len() > asked.acts().len()

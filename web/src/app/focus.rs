@@ -48,7 +48,7 @@ impl FocusMove {
             Some(".learn .seek")
         } else if matches!(msg, Msg::Article(ArticleMsg::Guess(_) | ArticleMsg::Reset)) {
             // the button that was pressed is about to be closed or gone
-            dom::find(":focus-visible").map(|_| ".in-use :is(.go, .figure-links button)")
+            dom::find("button:focus-visible").map(|_| ".in-use :is(.go, .figure-links button)")
         } else {
             matches!(msg, Msg::Learn(LearnMsg::Prepare(_))).then_some(PROMPT)
         };

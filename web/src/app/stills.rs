@@ -22,6 +22,7 @@ pub(super) struct Stills {
     made_for: Option<(Edition, &'static str, i32)>,
     /// Drawing the page puts the figure in use here too, so it stays in sight until its still is ready.
     figures: RefCell<Figures>,
+    in_use: Option<usize>,
     /// Which stills show what the reader has left.
     is_current: Vec<bool>,
     /// The state of the next still. Replaying it and drawing it each get a task of their own.
@@ -33,6 +34,9 @@ impl App {
     /// Keeps the figures in line with the state, and asks for a turn if a still is missing.
     pub(super) fn update_stills(&mut self, state: &mut State) {
         let stills = &mut self.stills;
+        if std::mem::replace(&mut stills.in_use, state.figure_in_use()) != stills.in_use {
+            self.slots.forget_picture();
+        }
         let Some((in_use, edition)) = state.figure_in_use().zip(state.article_edition()) else {
             // the reader's work may change while the article is closed
             stills.is_current.fill(false);
@@ -45,7 +49,9 @@ impl App {
         if stills.made_for != made_for {
             let figures = Figures::new(state, width);
             let is_current = vec![false; figures.plans.len()];
-            *stills = Stills { made_for, figures: figures.into(), is_current, ..Stills::default() };
+            let (figures, in_use) = (figures.into(), stills.in_use);
+            *stills = Stills { made_for, figures, in_use, is_current, ..Stills::default() };
+            self.slots.forget_picture();
         }
         stills.is_current[in_use] = false;
         stills.prepared.take_if(|(section, _)| *section == in_use);

@@ -6,7 +6,7 @@ use crate::state::{
     lab::steps::Step,
     lesson::{
         figure::{Control, FigureRun},
-        session::LessonSession,
+        session::{LessonSession, Phase},
     },
     ui::level::Level,
 };
@@ -96,6 +96,8 @@ pub enum Caption<'a> {
     Step(&'a Step),
     /// The headline of the story's open step.
     StoryStep,
+    /// A task's clock waits for the reader.
+    Stopped,
     /// The run is the reader's, so Play's headline tells it.
     Headline,
 }
@@ -107,6 +109,9 @@ impl<'a> Caption<'a> {
         };
         if session.answers.has_acted {
             return Caption::Headline;
+        }
+        if state.waits_for_reader() && session.phase() == Phase::AtTask && control.stops.is_empty() {
+            return Caption::Stopped;
         }
         let has_story = session.story_cursor.as_ref().is_some_and(|cursor| cursor.done > 0);
         if has_story && state.ui.level == Level::Member {

@@ -221,6 +221,11 @@ impl Slots {
         self.picture.replace(self.members(view));
     }
 
+    /// Lets the next picture appear at once, because it doesn't take the last one's place.
+    pub fn forget_picture(&self) {
+        self.pacer.take();
+    }
+
     /// Returns the picture on the stage with its headline.
     pub fn slide(&self, view: &View, painter: FigurePainter) -> Slide {
         slide::of_stage(view, self.pacer.borrow().subjects.clone(), painter)

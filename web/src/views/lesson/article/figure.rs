@@ -77,6 +77,7 @@ impl Figure {
         let (session, control) = (state.file_session()?, state.figure_control()?);
         let caption = match Caption::new(state, &control) {
             Caption::Empty => (String::new(), false),
+            Caption::Stopped => (words.lesson.stopped.into(), false),
             Caption::Commands(line) => (line, true),
             Caption::Step(step) => (words.step_caption(step, Omitted::on_stage(state)), false),
             Caption::StoryStep => (story::sentences(words, state)?.0, false),
@@ -169,7 +170,7 @@ pub(super) fn on_paper(figure: &Figure) -> Html {
     html! {
         <figure class="figure">
             { figure.parts.picture.clone() }
-            <figcaption>{ figure.caption(true) }</figcaption>
+            if figure.control.run != Some(FigureRun::Own) { <figcaption>{ figure.caption(true) }</figcaption> }
         </figure>
     }
 }

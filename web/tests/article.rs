@@ -4,9 +4,9 @@ use crate::support::tab::{LESSONS, Tab};
 use engine::lab::lesson::{Piece, notes::LessonKind, play};
 use model::{
     present::{
-        cluster,
+        cluster::{self, frame::Role},
         figure::{Caption, FigurePlan},
-        pictures::{highlight::Highlight, parts::Disks},
+        pictures::{highlight::Highlight, parts::Disks, rows::request::Request},
     },
     scene::Theme,
     state::{
@@ -19,7 +19,7 @@ use model::{
 };
 use web::views::{
     figure::FigurePainter,
-    lesson::article::size,
+    lesson::article::{caption_text, size},
     pictures::{inside::closeup, stage::Picture},
 };
 
@@ -39,6 +39,7 @@ const HEADER: i32 = 46;
 const CAPTION: i32 = 44;
 const TIME_AXIS: i32 = 61;
 const CONTROL: i32 = 48;
+const STACKED_CONTROL: i32 = 90;
 
 /// Calls `check` with each section's figure as it opens, and fails with all that it has found.
 fn check_sections(check: impl Fn(&mut State, &FigurePlan) -> Result<(), String>) {
@@ -118,7 +119,9 @@ fn every_figure_fits_the_window_with_its_control() {
             let picture = size::height(plan, None, size::width(window.width));
             let caption = if plan.has_quotes { window.quotes } else { CAPTION };
             let axis = if plan.has_time_axis { TIME_AXIS } else { 0 };
-            let needed = HEADER + picture + axis + caption + CONTROL;
+            let is_stacked = size::stacks_control(plan, size::width(window.width));
+            let control = if is_stacked { STACKED_CONTROL } else { CONTROL };
+            let needed = HEADER + picture + axis + caption + control;
             if needed > window.height {
                 return Err(format!("it needs {needed} px of {}", window.height));
             }
@@ -166,16 +169,24 @@ fn no_figure_opens_with_a_tag_or_a_tally_of_the_step_before() {
         let Picture { rows, scene, .. } =
             Picture::new(Words::EN, Theme::estimated(), state, &frame, &mut Disks::default());
         let began = state.guide.session().and_then(|it| it.answers.began).expect("its start");
-        let is_at_start = state.lab.timeline().cursor() == began;
-
-        if let Some(old) = rows.requests().find(|it| it.began <= began && !it.is_waiting()) {
-            let ended_here = !is_at_start;
-            if !ended_here {
-                return Err(format!("it has the answer to {}", old.label.line()));
-            }
+        let before = state.lab.timeline().world_at(began);
+        let was_waiting = |request: &Request| {
+            before
+                .client(request.client)
+                .is_some_and(|it| it.requests.contains_key(&request.number))
+        };
+        if let Some(old) = rows.requests().find(|it| it.began <= began && !was_waiting(it)) {
+            return Err(format!("it has the answer to {}", old.label.line()));
         }
-        let is_waiting = rows.requests().any(|it| it.is_waiting());
-        if is_at_start && !is_waiting && scene.elements.iter().any(|it| it.id.kind.is_tally()) {
+
+        // a request or an election that goes on is still being counted
+        let is_counting = rows.requests().any(Request::is_waiting)
+            || frame
+                .members
+                .iter()
+                .any(|it| matches!(it.role, Role::Candidate | Role::PreCandidate));
+        let has_tally = scene.elements.iter().any(|it| it.id.kind.is_tally());
+        if has_tally && !is_counting && state.lab.timeline().cursor() == began {
             return Err("it has a tally".into());
         }
         Ok(())
@@ -200,11 +211,7 @@ fn an_open_questions_figure_and_caption_give_nothing_away() {
         }
         at_stops(state, |state| {
             let (timeline, control) = (state.lab.timeline(), state.figure_control().expect("one"));
-            let caption = match Caption::new(state, &control) {
-                Caption::Commands(line) => line,
-                Caption::Step(step) => Words::EN.step_headline(step),
-                Caption::Empty | Caption::Stopped | Caption::StoryStep | Caption::Headline => String::new(),
-            };
+            let caption = caption_text(Words::EN, state, Caption::new(state, &control), "");
             let is_lit = Highlight::of_step(state).is_some_and(|it| it.proven.is_some());
             let has_run_on = timeline.acts().len() > asked.acts().len()
                 || session.picture().until.is_none() && timeline.cursor() > asked.cursor();

@@ -3,7 +3,7 @@
 use super::pictures::parts::Omitted;
 use crate::state::{
     State,
-    lab::steps::Step,
+    lab::steps::{Step, StepKind},
     lesson::{
         figure::{Control, FigureRun},
         session::{LessonSession, Phase},
@@ -11,9 +11,10 @@ use crate::state::{
     ui::level::Level,
 };
 use engine::{
+    base::MachineId,
     lab::{
         lesson::notes::Playback,
-        script::{Command, syntax::parse::parse_for_any},
+        script::{Command, TERMINAL, syntax::parse::parse_for_any},
     },
     sim::Action,
 };
@@ -32,6 +33,8 @@ pub struct FigurePlan {
     pub has_time_axis: bool,
     /// It has a button or a slider before the reader has done anything.
     pub has_control: bool,
+    /// The file names the button.
+    pub has_label: bool,
 }
 
 impl FigurePlan {
@@ -72,6 +75,7 @@ impl FigurePlan {
             has_control: session.figure_run().is_some()
                 || session.step().tells_story()
                 || session.shows("path"),
+            has_label: session.button_label().is_some(),
         }
     }
 }
@@ -94,6 +98,13 @@ pub enum Caption<'a> {
     /// The commands that the button is going to play.
     Commands(String),
     Step(&'a Step),
+    /// Your own request, because the figure draws you and has no name for you.
+    YouSend(MachineId),
+    YouGetAnswer,
+    YouGetError,
+    /// A write's steps in a picture without indexes, and in one without revisions.
+    Appended(MachineId),
+    Applied(MachineId),
     /// The headline of the story's open step.
     StoryStep,
     /// A task's clock waits for the reader.
@@ -110,7 +121,8 @@ impl<'a> Caption<'a> {
         if session.answers.has_acted {
             return Caption::Headline;
         }
-        if state.waits_for_reader() && session.phase() == Phase::AtTask && control.stops.is_empty() {
+        if state.waits_for_reader() && session.phase() == Phase::AtTask && control.stops.is_empty()
+        {
             return Caption::Stopped;
         }
         let has_story = session.story_cursor.as_ref().is_some_and(|cursor| cursor.done > 0);
@@ -123,11 +135,31 @@ impl<'a> Caption<'a> {
         let step = lab.nearby_steps().current();
         let is_waiting = control.stop == 0 && !control.is_playing;
         if step.moment > start && !is_waiting {
-            Caption::Step(step)
+            Caption::of_step(step, Omitted::on_stage(state))
         } else if control.run == Some(FigureRun::Commands) {
             Caption::Commands(played_commands(session))
         } else {
             Caption::Empty
+        }
+    }
+
+    fn of_step(step: &'a Step, omitted: Omitted) -> Caption<'a> {
+        let (kind, client) = (&step.kind, TERMINAL);
+        if *kind == (StepKind::Sent { client }) {
+            Caption::YouSend(step.member)
+        } else if *kind == (StepKind::Answered { client }) {
+            Caption::YouGetAnswer
+        } else if *kind == (StepKind::Failed { client }) {
+            Caption::YouGetError
+        } else if omitted.indexes && matches!(kind, StepKind::Appended { .. }) {
+            Caption::Appended(step.member)
+        } else if omitted.revisions
+            && matches!(kind, StepKind::Applied { .. })
+            && kind.revision().is_some()
+        {
+            Caption::Applied(step.member)
+        } else {
+            Caption::Step(step)
         }
     }
 }

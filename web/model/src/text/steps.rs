@@ -3,19 +3,14 @@
 use super::Words;
 use crate::{
     present::{
-        bidi::isolate_arguments,
-        headline::change::ChangeKind,
-        pictures::{parts::Omitted, rows::store::FIRST_CHANGE},
+        bidi::isolate_arguments, headline::change::ChangeKind, pictures::rows::store::FIRST_CHANGE,
     },
     state::lab::steps::{
         Discard, Rank, Step, StepKind,
         rounds::{Reason, Vote},
     },
 };
-use engine::{
-    base::MachineId,
-    lab::script::{TERMINAL, syntax::token::pieces},
-};
+use engine::{base::MachineId, lab::script::syntax::token::pieces};
 
 impl Words {
     /// Returns a step's title for the trail, its headline, and the longer sentence for a pause.
@@ -136,22 +131,6 @@ impl Words {
     pub fn step_headline(self, step: &Step) -> String {
         let [_, headline, _] = self.of_step(step);
         headline
-    }
-
-    /// Returns the same for an article's figure, which draws you, and may leave out indexes and revisions.
-    pub fn step_caption(self, step: &Step, omitted: Omitted) -> String {
-        let (text, member) = (&self.steps, step.member);
-        #[expect(clippy::wildcard_enum_match_arm, reason = "the headline suits any other step")]
-        match step.kind {
-            StepKind::Sent { client: TERMINAL } => text.you_send(member),
-            StepKind::Answered { client: TERMINAL } => text.you_get_answer.into(),
-            StepKind::Failed { client: TERMINAL } => text.you_get_error.into(),
-            StepKind::Appended { .. } if omitted.indexes => text.added_to_log(member),
-            StepKind::Applied { .. } if omitted.revisions && step.kind.revision().is_some() => {
-                text.applied_to_store(member)
-            }
-            _ => self.step_headline(step),
-        }
     }
 
     /// Returns the second sentence of a verdict. A rarer reason is only in the voter's remark.

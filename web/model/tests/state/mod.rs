@@ -1,12 +1,10 @@
 //! The page's state, used as a visitor does, in a browser that is only a few maps and a list.
 
-mod article;
 mod challenges;
 mod clicks;
 mod demos;
 mod embed;
 mod examples;
-mod first_lesson;
 mod goals;
 mod history;
 mod homework;

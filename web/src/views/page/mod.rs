@@ -11,7 +11,6 @@ pub mod header;
 mod more;
 mod next;
 mod notices;
-mod operands;
 mod picture;
 mod pointed;
 mod rehearsal;

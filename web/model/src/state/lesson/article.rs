@@ -159,7 +159,10 @@ impl State {
 
     /// Takes back one thing at a time: the view that the reader has chosen, their detour, and then the whole step.
     fn reset_figure(&mut self) {
-        if self.guide.detour().is_some() {
+        // a script acts without a detour
+        let has_acted_aside =
+            self.guide.session().is_some_and(|it| it.answers.has_acted && !it.needs_prompt());
+        if self.guide.detour().is_some() || has_acted_aside {
             self.return_to_step();
         } else if self.ui.is_chosen {
             return self.show_sight(None);

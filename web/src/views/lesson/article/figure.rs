@@ -1,6 +1,9 @@
 //! A section's figure: its picture, its caption, one button and one slider.
 
-use super::super::{prose::MemberLook, quotes, task::TaskStatus, time_axis};
+use super::{
+    super::{prose::MemberLook, quotes, task::TaskStatus, time_axis},
+    size,
+};
 use crate::{
     ui::{icon, prose::in_order, send},
     views::story::{self, plain_sentence, sentence},
@@ -9,7 +12,6 @@ use model::{
     present::{
         cluster::frame::Frame,
         figure::{Caption, FigurePlan},
-        pictures::parts::Omitted,
     },
     state::{
         State,
@@ -18,7 +20,6 @@ use model::{
             session::LessonSession,
         },
         msg::{ArticleMsg, Msg},
-        ui::panes::Width,
     },
     text::Words,
 };
@@ -54,7 +55,6 @@ pub struct Snapshot {
     quotes: Option<Html>,
     time_axis: Option<Html>,
     can_reset: bool,
-    is_narrow: bool,
 }
 
 impl PartialEq for Figure {
@@ -75,14 +75,9 @@ impl Figure {
     /// Returns the figure of the open step.
     pub fn new(words: Words, state: &State, frame: &Frame, parts: FigureParts) -> Option<Figure> {
         let (session, control) = (state.file_session()?, state.figure_control()?);
-        let caption = match Caption::new(state, &control) {
-            Caption::Empty => (String::new(), false),
-            Caption::Stopped => (words.lesson.stopped.into(), false),
-            Caption::Commands(line) => (line, true),
-            Caption::Step(step) => (words.step_caption(step, Omitted::on_stage(state)), false),
-            Caption::StoryStep => (story::sentences(words, state)?.0, false),
-            Caption::Headline => (parts.headline.clone(), false),
-        };
+        let caption = Caption::new(state, &control);
+        let is_command = matches!(caption, Caption::Commands(_));
+        let caption = (caption_text(words, state, caption, &parts.headline), is_command);
 
         let answers = &session.answers;
         let is_touched = answers.has_acted || answers.detour.is_some() || answers.is_solved;
@@ -100,7 +95,6 @@ impl Figure {
             quotes: (!found.is_empty()).then(|| quotes::cards(words, &found)),
             time_axis: time_axis(words, state),
             can_reset: is_touched || answers.plan.is_some() || state.ui.is_chosen,
-            is_narrow: state.ui.width == Width::Narrow,
         })))
     }
 
@@ -117,17 +111,39 @@ impl Figure {
     }
 }
 
+pub fn caption_text(words: Words, state: &State, caption: Caption, headline: &str) -> String {
+    let text = &words.steps;
+    match caption {
+        Caption::Empty => String::new(),
+        Caption::Commands(line) => line,
+        Caption::Step(step) => words.step_headline(step),
+        Caption::YouSend(member) => text.you_send(member),
+        Caption::YouGetAnswer => text.you_get_answer.into(),
+        Caption::YouGetError => text.you_get_error.into(),
+        Caption::Appended(member) => text.added_to_log(member),
+        Caption::Applied(member) => text.applied_to_store(member),
+        Caption::StoryStep => story::sentences(words, state).unwrap_or_default().0,
+        Caption::Stopped => words.lesson.stopped.into(),
+        Caption::Headline => headline.into(),
+    }
+}
+
 /// A figure has its whole height before it's drawn, so the page never jumps.
 pub(super) fn on_screen(
     words: Words,
     plan: &FigurePlan,
     session: &LessonSession,
     figure: Option<&Figure>,
-    height: i32,
+    width: i32,
     on: &Callback<Msg>,
 ) -> Html {
+    let height = figure.map_or_else(|| size::height(plan, None, width), |it| it.height);
     let has_control = plan.has_control || figure.is_some_and(|it| it.control.run.is_some());
-    let class = classes!("figure", figure.is_some_and(|it| it.is_narrow).then_some("narrow"));
+    let class = classes!(
+        "figure",
+        size::is_narrow(width).then_some("narrow"),
+        size::stacks_control(plan, width).then_some("stacked")
+    );
     let quoting = plan.has_quotes.then_some("quoting");
     let style = format!("--height: {height}");
     let Some(figure) = figure else {

@@ -7,7 +7,7 @@ mod scroll;
 mod section;
 pub mod size;
 
-pub use figure::{Figure, FigureParts};
+pub use figure::{Figure, FigureParts, caption_text};
 pub use section::in_section;
 
 use super::pieces::{paper_address, still};

@@ -9,7 +9,6 @@ use super::{
         task,
     },
     figure::{self, Figure},
-    size,
 };
 use crate::ui::{send, translatable};
 use model::{
@@ -98,7 +97,6 @@ pub(super) fn Section(props: &SectionProps) -> Html {
 fn live(props: &SectionProps, session: &LessonSession, prose: &Prose, on: &Callback<Msg>) -> Html {
     let SectionProps { words, plan, figure, width, .. } = props;
     let step = session.step();
-    let height = figure.as_ref().map_or_else(|| size::height(plan, None, *width), |it| it.height);
 
     // On a phone, the choices may have pushed the picture out of sight.
     let guess = on.reform(|choice| {
@@ -140,7 +138,7 @@ fn live(props: &SectionProps, session: &LessonSession, prose: &Prose, on: &Callb
     html! {
         <>
             <div class="cluster" {onclick}>
-                { figure::on_screen(*words, plan, session, figure.as_ref(), height, on) }
+                { figure::on_screen(*words, plan, session, figure.as_ref(), *width, on) }
                 { question.unwrap_or_default() }
                 { work }
                 { figure.as_ref().map(|it| it.parts.alarms.clone()).unwrap_or_default() }

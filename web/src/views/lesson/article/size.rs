@@ -19,6 +19,7 @@ const NARROW_WIDTH: i32 = 560;
 /// With the header, its caption and its control, such a picture fits into the window of a small laptop, or of a phone.
 const MAX_HEIGHT: i32 = 450;
 const MAX_NARROW_HEIGHT: i32 = 430;
+const MAX_STACKED_HEIGHT: i32 = 380;
 /// The ring of a single member, or of up to three.
 const LONE_RING_HEIGHT: i32 = 280;
 const SMALL_RING_HEIGHT: i32 = 400;
@@ -31,9 +32,18 @@ pub fn width(window_width: i32) -> i32 {
     (window_width - 2 * MARGIN).clamp(0, MAX_WIDTH)
 }
 
+pub fn is_narrow(width: i32) -> bool {
+    width < NARROW_WIDTH
+}
+
+/// Returns true if the slider gets a line of its own. Beside a long label, a phone leaves it little room.
+pub fn stacks_control(plan: &FigurePlan, width: i32) -> bool {
+    is_narrow(width) && plan.has_label && height(plan, None, width) <= MAX_STACKED_HEIGHT
+}
+
 /// Returns the height that suits both of a figure's views, and the one that the reader has `chosen`.
 pub fn height(plan: &FigurePlan, chosen: Option<Level>, width: i32) -> i32 {
-    let most = if width < NARROW_WIDTH { MAX_NARROW_HEIGHT } else { MAX_HEIGHT };
+    let most = if is_narrow(width) { MAX_NARROW_HEIGHT } else { MAX_HEIGHT };
     if plan.explains {
         return most;
     }
@@ -42,7 +52,7 @@ pub fn height(plan: &FigurePlan, chosen: Option<Level>, width: i32) -> i32 {
     let rows = |omitted| rows::figure_height(theme, plan.members, omitted, width);
     let of_view = |(level, omitted): (Level, Omitted)| match level {
         Level::Cluster if plan.members == 1 => LONE_RING_HEIGHT,
-        Level::Cluster if plan.members <= 3 && width >= NARROW_WIDTH => SMALL_RING_HEIGHT,
+        Level::Cluster if plan.members <= 3 && !is_narrow(width) => SMALL_RING_HEIGHT,
         Level::Rows => rows(omitted),
         Level::Terms => TERMS_AXIS_HEIGHT + TERMS_ROW_HEIGHT * plan.members as i32,
         // a story is in the rows while it's between members

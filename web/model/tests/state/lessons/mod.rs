@@ -1,5 +1,8 @@
 //! Work in a lesson is kept, and a teacher's own lesson arrives whole or says why not.
 
+mod article;
+mod first;
+
 use crate::support::tab::{EXAM, Tab, lesson};
 use engine::lab::lesson::{
     Piece,
@@ -162,7 +165,7 @@ fn a_link_that_is_cut_anywhere_in_its_lesson_says_so() {
     open_exam(&mut teacher, EXAM);
     let link = teacher.share();
     let first = link.find("own.2").expect("the lesson's place") + "own.2".len();
-    let of_earlier_release = include_str!("own-lesson-link-cut.txt");
+    let of_earlier_release = include_str!("../own-lesson-link-cut.txt");
     for cut in (first..link.len()).map(|end| &link[..end]).chain([of_earlier_release]) {
         let tab = Tab::open(cut);
         assert_eq!(tab.notice(), Some(Noticed::Torn(Torn::Cut)), "{cut}");

@@ -1,6 +1,8 @@
 //! The part of the client's card that puts a request together: a line of verbs, and once you've chosen one, its key, member and options.
 
-use super::{operands::Operands, view::View};
+mod operands;
+
+use super::view::View;
 use crate::ui::{
     menu::{Group, Item},
     popover::Picker,
@@ -25,6 +27,7 @@ use model::{
     },
     text::{Words, measure::tail},
 };
+use operands::Operands;
 use yew::prelude::*;
 
 /// Returns the sentence below the card, if the request in it needs one.

@@ -11,7 +11,7 @@ use model::{
     scene::Theme,
     state::{
         State,
-        lesson::figure::FigureRun,
+        lesson::{figure::FigureRun, session::Phase},
         msg::{ArticleMsg, LessonMsg, Msg},
         ui::level::Level,
     },
@@ -31,7 +31,7 @@ struct Window {
 }
 
 const WINDOWS: [Window; 2] = [
-    Window { width: 1366, height: 657, quotes: 60 },
+    Window { width: 1366, height: 657, quotes: 72 },
     Window { width: 390, height: 664, quotes: 88 },
 ];
 /// The other heights of that file. A browser checks their sum in a sample.
@@ -221,5 +221,20 @@ fn an_open_questions_figure_and_caption_give_nothing_away() {
             }
             Ok(())
         })
+    });
+}
+
+#[test]
+fn the_request_that_a_task_prepares_never_solves_it_alone() {
+    check_sections(|state, _| {
+        if !state.mode().step.has_task {
+            return Ok(());
+        }
+        let line = state.composed();
+        state.update(Msg::Submit { advised: None }, 0.0);
+        state.run_script("run 2s");
+        state.advance(0.0, || false);
+        let is_solved = state.guide.session().is_some_and(|it| it.phase() == Phase::Solved);
+        if is_solved { Err(format!("`{line}` solves it")) } else { Ok(()) }
     });
 }

@@ -41,7 +41,7 @@ pub fn long_lesson(steps: usize) -> String {
              - answer failed :: An error. :: Nothing is broken.\nthen: get key\npicture: here\nIt was {step}.\n"
         )
     });
-    head.to_string() + &String::from_iter(steps)
+    format!("{head}{}", String::from_iter(steps))
 }
 
 impl Browser {

@@ -18,8 +18,8 @@ const NEAR: [isize; 8] = [0, 1, -1, 2, 3, -2, 4, 5];
 
 #[derive(Default)]
 pub(super) struct Stills {
-    /// The lesson, its language and the width that they were made for.
-    made_for: Option<(Edition, &'static str, i32)>,
+    /// The lesson and the language that they were made for.
+    made_for: Option<(Edition, &'static str)>,
     /// Drawing the page puts the figure in use here too, so it stays in sight until its still is ready.
     figures: RefCell<Figures>,
     in_use: Option<usize>,
@@ -45,13 +45,17 @@ impl App {
         };
 
         let width = size::width(self.window_width);
-        let made_for = Some((edition, self.words.code(), width));
+        let made_for = Some((edition, self.words.code()));
         if stills.made_for != made_for {
             let figures = Figures::new(state, width);
             let is_current = vec![false; figures.plans.len()];
             let (figures, in_use) = (figures.into(), stills.in_use);
             *stills = Stills { made_for, figures, in_use, is_current, ..Stills::default() };
             self.slots.forget_picture();
+        }
+        // until they're made again, the stills keep the reader's answers in their sections
+        if std::mem::replace(&mut stills.figures.get_mut().width, width) != width {
+            stills.is_current.fill(false);
         }
         stills.is_current[in_use] = false;
         stills.prepared.take_if(|(section, _)| *section == in_use);

@@ -19,6 +19,8 @@ pub struct PageMode<'a> {
     pub narrator: Narrator,
     /// The page scrolls through a lesson, and the stage is one of its figures.
     pub is_article: bool,
+    /// There, whatever has ended by this moment belongs to an earlier section.
+    pub section_start: Option<MomentId>,
     /// The notes of the file that the visitor is in, even while a story interrupts it.
     pub notes: Option<&'a Notes>,
     /// What the visitor does here stays with the step, and doesn't join their earlier runs.
@@ -170,6 +172,7 @@ impl State {
         PageMode {
             narrator,
             is_article: self.is_article(),
+            section_start: file.filter(|_| self.is_article()).and_then(|it| it.answers.began),
             notes: file.map(|session| &*session.notes),
             keeps_work: file.is_some_and(|session| !session.is_example()),
             step: guide.lesson().map(StepMode::new).unwrap_or_default(),
@@ -227,8 +230,8 @@ impl State {
             Some(_) if ui.presenting => false,
             // a task that takes only faults has the picture for that
             Some(lesson) if self.is_article() => {
-                let is_exam = lesson.step().goal.as_ref().is_some_and(|it| it.solution.is_empty());
-                is_exam || !lesson.needed_verbs().is_empty()
+                let has_solution = lesson.step().goal.iter().any(|it| !it.solution.is_empty());
+                lesson.needs_prompt() && (!has_solution || !lesson.needed_verbs().is_empty())
             }
             // the last step needs the room for its summary
             Some(lesson) => lesson.step().goal.is_some() || has_taken_over,

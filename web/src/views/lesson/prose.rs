@@ -12,7 +12,10 @@ use engine::{
     },
 };
 use model::{
-    present::cluster::frame::{MemberView, Role},
+    present::{
+        cluster::frame::{MemberView, Role},
+        pictures::parts::Omitted,
+    },
     scene::{pet, term_class},
     state::{
         lab::{Selection, terminal::scrollback::FIRST},
@@ -31,13 +34,14 @@ pub(super) struct MemberLook {
 }
 
 impl MemberLook {
-    pub fn new(view: &MemberView) -> MemberLook {
+    pub fn new(view: &MemberView, omitted: Omitted) -> MemberLook {
+        let term = if omitted.terms { Omitted::ANY_TERM } else { view.term };
         let role = match view.role {
             Role::Leader => Some("leads"),
             Role::Crashed => Some("down"),
             Role::Follower | Role::Candidate | Role::PreCandidate => None,
         };
-        MemberLook { member: view.id, term: term_class(view.term), role }
+        MemberLook { member: view.id, term: term_class(term), role }
     }
 }
 
@@ -108,7 +112,9 @@ impl<'a> Prose<'a> {
         let look = self.members?.iter().find(|look| look.member == member);
         let class = classes!("member-name", look.map(|it| it.term), look.and_then(|it| it.role));
         Some(html! {
-            <span {class} translate="no" onmouseenter={light::on(word)} onmouseleave={light::off()}>{ word }</span>
+            <span class="member-word" translate="no" onmouseenter={light::on(word)} onmouseleave={light::off()}>
+                <span {class}>{ word }</span>
+            </span>
         })
     }
 

@@ -19,7 +19,9 @@ pub fn figure(view: &View, slots: &Slots, is_in_use: bool, on: &Callback<Msg>) -
     let View { words, state, ui, .. } = *view;
     let level = slots.level(view);
     let has_prompt = view.mode.card.is_shown || view.has_large_card();
-    let prompt = has_prompt.then(|| prompt(view, slots, level.command, is_in_use, on));
+    // the ways to start a program
+    let offers = if ui.level == Level::Programs { level.column } else { Html::default() };
+    let prompt = has_prompt.then(|| prompt(view, slots, level.command, offers, is_in_use, on));
     let picture = html! {
         <>
             if ui.level == Level::Cluster {
@@ -50,6 +52,7 @@ fn prompt(
     view: &View,
     slots: &Slots,
     advised: Option<String>,
+    offers: Html,
     is_in_use: bool,
     on: &Callback<Msg>,
 ) -> Html {
@@ -62,6 +65,7 @@ fn prompt(
             } else {
                 <div class="panes">{ parts.terminal }</div>
             }
+            { offers }
             <div class="row work-links">
                 if view.mode.step.needs_prompt { { header::figure_menus(view, on) } }
                 if view.can_undo() {

@@ -12,6 +12,7 @@ use model::{
     present::{
         cluster::frame::Frame,
         figure::{Caption, FigurePlan},
+        pictures::parts::Omitted,
     },
     state::{
         State,
@@ -79,7 +80,7 @@ impl Figure {
         let is_command = matches!(caption, Caption::Commands(_));
         let caption = (caption_text(words, state, caption, &parts.headline), is_command);
 
-        let answers = &session.answers;
+        let (answers, omitted) = (&session.answers, Omitted::on_stage(state));
         let is_touched = answers.has_acted || answers.detour.is_some() || answers.is_solved;
         let is_quoted = session.is_at_rest(&state.lab) && !state.ui.is_chosen && !is_touched;
         let found =
@@ -88,7 +89,7 @@ impl Figure {
             session: session.without_run(),
             parts,
             height: state.ui.stage.height as i32,
-            members: frame.members.iter().map(MemberLook::new).collect(),
+            members: frame.members.iter().map(|it| MemberLook::new(it, omitted)).collect(),
             task: TaskStatus::new(state, session),
             control,
             caption,

@@ -76,7 +76,9 @@ impl<'a> Canvas<'a> {
         if program.is_cut_off {
             return None;
         }
-        if let Some(traffic) = program.news() {
+        if let Some(traffic) = program.news()
+            && (Some(traffic.at) > self.section_start || traffic.open_request().is_some())
+        {
             let has_failed = traffic.kind == TrafficKind::Compacted
                 || matches!(traffic.answer(), Some(Answer::Failed { .. } | Answer::Failure));
             let hue = if has_failed || program.is_wrong() && traffic.is_put() {

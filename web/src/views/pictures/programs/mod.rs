@@ -65,7 +65,8 @@ impl ProgramsPicture {
         (width, height): (i32, i32),
     ) -> ProgramsPicture {
         let stage = Rect::from_size(width, height).expand(-1);
-        let notes = state.mode().notes;
+        let (mode, timeline) = (state.mode(), state.lab.timeline());
+        let notes = mode.notes;
         let key = state.ui.options.choice.key.as_ref();
         let mut plan = |capacity| {
             let view = ProgramsView::new(&state.lab, history, notes, key, capacity);
@@ -85,7 +86,8 @@ impl ProgramsPicture {
             words: &words,
             view: &view,
             layout: &layout,
-            now: state.lab.timeline().now(),
+            now: timeline.now(),
+            section_start: mode.section_start.and_then(|it| Some(timeline.moment(it)?.at)),
             scene: Scene { width, height: height.max(layout.bottom + 1), elements: Vec::new() },
             targets: SmallMap::default(),
         };
@@ -120,6 +122,8 @@ struct Canvas<'a> {
     view: &'a ProgramsView,
     layout: &'a Layout,
     now: Time,
+    /// In a figure, what has arrived by then belongs to an earlier section.
+    section_start: Option<Time>,
     scene: Scene,
     targets: SmallMap<Id, Target>,
 }

@@ -12,10 +12,7 @@ use crate::views::pictures::{
     ring::{self, Measures, RingOptions},
     rows::{self, layout::Columns, terms},
 };
-use engine::{
-    base::{MachineId, Term},
-    sim::World,
-};
+use engine::{base::MachineId, sim::World};
 use model::{
     present::{
         cluster::frame::Frame,
@@ -48,9 +45,6 @@ pub use view::stage;
 const MIN_WIDTH: Em = Em(26.0);
 /// A smaller ring is cut off.
 const MIN_RING_SIZE: Em = Em(10.0);
-
-/// A new cluster starts in term 1, and then elects its leader.
-const FIRST_LED_TERM: Term = 2;
 
 pub struct Picture {
     pub rows: Rows,
@@ -227,7 +221,7 @@ fn use_first_hue(scene: &mut Scene) {
     for element in &mut scene.elements {
         let is_entry = element.takes.is_some() || matches!(element.origin, Origin::Copy(_));
         if matches!(element.hue, Hue::Term(_)) && !is_entry {
-            element.hue = Hue::Term(FIRST_LED_TERM);
+            element.hue = Hue::Term(Omitted::ANY_TERM);
         }
     }
 }

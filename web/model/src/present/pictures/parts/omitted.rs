@@ -2,7 +2,7 @@
 
 use super::staging::CardId;
 use crate::state::{State, lab::steps::StepKind};
-use engine::lab::lesson::notes::PicturePart;
+use engine::{base::Term, lab::lesson::notes::PicturePart};
 
 #[derive(Clone, Copy, Default, PartialEq, Eq, Debug)]
 pub struct Omitted {
@@ -18,6 +18,10 @@ pub struct Omitted {
 }
 
 impl Omitted {
+    /// The term whose colour stands for all, where terms are left out. A new cluster starts in
+    /// term 1, and then elects its leader.
+    pub const ANY_TERM: Term = 2;
+
     /// Returns what the open step leaves out. A view that the reader has chosen shows everything.
     pub fn on_stage(state: &State) -> Omitted {
         let session = state.guide.director().filter(|_| !state.ui.is_chosen);

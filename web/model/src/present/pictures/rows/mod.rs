@@ -173,14 +173,13 @@ pub struct Source<'a> {
 impl<'a> Source<'a> {
     /// Returns the source of the picture on the stage, before anything is chosen or opened in it.
     pub fn on_stage(state: &'a State, frame: &'a Frame) -> Source<'a> {
-        let lesson = state.guide.director();
-        let section = if state.is_article() { lesson } else { None };
+        let mode = state.mode();
         Source {
-            followed: state.mode().followed(),
-            lesson,
+            followed: mode.followed(),
+            lesson: state.guide.director(),
             lab: Some(&state.lab),
             omitted: Omitted::on_stage(state),
-            section_start: section.and_then(|session| session.answers.began),
+            section_start: mode.section_start,
             ..Source::new(state.lab.timeline(), frame)
         }
     }
@@ -567,7 +566,9 @@ fn tally_at(
     let won = |is_pre_vote| {
         let cursor = source.timeline.cursor();
         let round = source.lab?.steps().rounds.of_term(member, raft.term, is_pre_vote, cursor)?;
-        Tally::of_round(world, round, cursor).filter(Tally::is_full)
+        let full_at = |moment| Tally::of_round(world, round, moment).filter(Tally::is_full);
+        // an earlier section has told that election
+        if source.section_start.and_then(full_at).is_some() { None } else { full_at(cursor) }
     };
 
     // Raft forgets a round at once, so you'd never see a full tally

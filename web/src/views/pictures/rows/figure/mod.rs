@@ -41,8 +41,6 @@ use std::ops::Deref;
 /// What's followed needs a column between two folds.
 const MIN_COLUMNS: usize = 3;
 const MAX_COLUMNS: usize = 8;
-/// A new cluster starts in term 1, and then elects its leader.
-const FIRST_LED_TERM: u64 = 2;
 
 struct Figure<'a> {
     drawing: Drawing<'a>,
@@ -157,7 +155,7 @@ impl Figure<'_> {
         if self.rows.omitted.terms {
             for element in &mut scene.elements {
                 if let Hue::Term(term) | Hue::Yours(term) = &mut element.hue {
-                    *term = FIRST_LED_TERM;
+                    *term = Omitted::ANY_TERM;
                 }
             }
         }

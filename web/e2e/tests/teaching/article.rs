@@ -1,7 +1,7 @@
 //! A lesson as an article: scrolling, its figures, and the ways in and out.
 
 use e2e::{
-    Browser, Viewport,
+    Viewport,
     browser::Answer,
     course::long_lesson,
     hand::{Hand, thing},
@@ -42,7 +42,7 @@ async fn a_figure_fits_the_window_and_keeps_its_height() -> Answer {
         let (site, browser) = arrive(window, "").await?;
         for address in SAMPLE {
             browser.open(&format!("{}#lesson={address}", site.url)).await?;
-            let number = address.rsplit('.').next().unwrap_or_default().parse()?;
+            let number = address.rsplit('.').next().and_then(|it| it.parse().ok()).expect("a step");
             browser.sees(&format!("{}.in-use .figure .middle > *", section(number)), "").await?;
             let first = browser.eval(height).await?;
             let room = u64::from(window.height - HEADER_PX);

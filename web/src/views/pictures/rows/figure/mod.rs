@@ -26,7 +26,7 @@ use model::{
     present::{
         cluster::frame::Role,
         pictures::{
-            parts::Disks,
+            parts::{Disks, Omitted},
             rows::{Capacity, Row, Rows, Source},
         },
     },

@@ -1,6 +1,6 @@
 //! Commands and names within sentences.
 
-use model::present::bidi::{isolate_arguments, leftward_spans};
+use model::present::bidi::leftward_spans;
 use yew::prelude::*;
 
 /// Shows the parts of a sentence between backticks as code. `plain` shows the rest.
@@ -41,7 +41,7 @@ fn with_tied_flags(text: &str) -> Html {
 }
 
 /// Splits a flag after its first letter. That much has to be tied together, because browsers break lines after any hyphen.
-pub fn split_flag(word: &str) -> Option<(&str, &str)> {
+fn split_flag(word: &str) -> Option<(&str, &str)> {
     let hyphens = word.bytes().take_while(|byte| *byte == b'-').count();
     word.split_at_checked(hyphens + 1).filter(|_| hyphens > 0)
 }
@@ -49,18 +49,6 @@ pub fn split_flag(word: &str) -> Option<(&str, &str)> {
 /// Escapes text for HTML.
 pub fn escape(text: &str) -> String {
     text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace('"', "&quot;")
-}
-
-/// Returns the HTML of a command or a name within a sentence.
-pub fn inline_code(text: &str) -> String {
-    let text = isolate_arguments(text);
-    let words = text.split_inclusive(' ').map(|word| match split_flag(word) {
-        Some((start, rest)) => {
-            format!("<span class=\"tied\">{}</span>{}", escape(start), escape(rest))
-        }
-        None => escape(word),
-    });
-    format!("<code>{}</code>", words.collect::<String>())
 }
 
 #[cfg(test)]

@@ -1,7 +1,7 @@
 //! A lesson as an article: scrolling, its figures, and the ways in and out.
 
 use e2e::{
-    Viewport,
+    Scheme, Viewport,
     browser::Answer,
     course::long_lesson,
     hand::{Hand, thing},
@@ -40,6 +40,8 @@ async fn a_figure_fits_the_window_and_keeps_its_height() -> Answer {
     let height = "document.querySelector('.in-use .figure').offsetHeight";
     for window in WINDOWS {
         let (site, browser) = arrive(window, "").await?;
+        // a message on its way may cover a label
+        browser.prefers(Scheme::Light, true).await?;
         for address in SAMPLE {
             browser.open(&format!("{}#lesson={address}", site.url)).await?;
             let number = address.rsplit('.').next().and_then(|it| it.parse().ok()).expect("a step");

@@ -36,6 +36,7 @@ async fn a_newcomer_takes_a_lesson_uses_the_sandbox_and_shares_a_link() -> Answe
     for number in 1..=steps.as_u64().unwrap_or_default() as usize {
         let section = browser.scroll_to_section(number).await?;
         browser.point_and_click(&format!("{section} figcaption"), "").await?;
+        browser.until(&has(&format!(".in-use[data-section=\"{number}\"]"))).await?;
         if browser.eval(&has(".in-use .predict")).await? == true {
             browser.point_and_click(".in-use .choice-row > button", "").await?;
             browser.until(&has(".in-use .choice-row.true")).await?;

@@ -101,7 +101,7 @@ async fn the_outcome_of_a_bet_plays_on_the_screen() -> Answer {
         browser.eval(watch).await?;
         browser.eval("document.querySelector('.in-use .choice-row button').click()").await?;
         browser.until(&format!("!!document.querySelector('{picture}')")).await?;
-        browser.sees(".choice-row.true", "").await?;
+        browser.sees(".choice-row.true > *", "").await?;
         let seen = browser.eval("window.seen.size").await?;
         assert!(seen.as_u64() >= Some(10), "{step}: {seen} moments");
     }

@@ -53,7 +53,7 @@ async fn a_first_visit_goes_inside_and_back_and_survives_the_browsers_buttons() 
 async fn bet(browser: &Browser, number: usize, answer: &str) -> Answer {
     let section = browser.scroll_to_section(number).await?;
     browser.point_and_click(&format!("{section} .choice-row > button"), answer).await?;
-    browser.sees(".in-use .choice-row.bet.true", answer).await
+    browser.sees(".in-use .choice-row.bet.true > *", answer).await
 }
 
 #[tokio::test]
@@ -75,7 +75,7 @@ async fn the_first_lesson_keeps_its_bets_and_its_task_and_leads_to_the_second() 
     browser.sees(".goal li.done", "another machine").await?;
     type_line(&browser, " 7").await?;
     browser.sees(".goal.done", "").await?;
-    browser.sees(".choice-row.bet.true", "until you time out").await?;
+    browser.sees(".choice-row.bet.true > *", "until you time out").await?;
     bet(&browser, 5, "hands owl over").await?;
     browser.sees(".goal.done", "").await?;
     browser.point_and_click(".next-lesson", "").await?;

@@ -67,6 +67,6 @@ async fn a_result_that_arrives_by_itself_leaves_the_focus_in_an_open_menu() -> A
     browser.point_and_click(".in-use .choice-row > button", "").await?;
     browser.point_and_click("header.top .menu > summary", "").await?;
 
-    browser.sees(".choice-row.true", "").await?;
+    browser.sees(".choice-row.true > *", "").await?;
     browser.assert_focus(".menu[open] button").await
 }

@@ -269,8 +269,8 @@ async fn everything_that_288e8e1d_stored_comes_back() -> Answer {
     assert_edited_demo(&browser).await?;
 
     browser.eval("location.hash = 'lesson=32-etcd-is-down.3'").await?;
-    browser.sees(".choice-row.bet", "").await?;
-    browser.sees(".choice-row.true", "An error, after a long wait.").await?;
+    browser.sees(".choice-row.bet > *", "").await?;
+    browser.sees(".choice-row.true > *", "An error, after a long wait.").await?;
     browser.eval("location.hash = 'lesson=32-etcd-is-down.4'").await?;
     browser.sees(".goal.done .win", "1 move").await?;
 

@@ -72,6 +72,8 @@ impl Inspection {
 
     /// Goes to an address, and waits until an expression is true.
     async fn go(&self, address: &str, is_there: &str) -> Answer {
+        // another size of the window may have scrolled an article to this very address
+        self.browser.eval("history.replaceState(null, '', '#')").await?;
         self.browser.act(&format!("location.hash = '{address}&{}'", self.rest)).await?;
         self.browser.until(is_there).await?;
         self.browser.eval("window.lab.pause()").await.map(drop)

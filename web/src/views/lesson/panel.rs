@@ -40,8 +40,6 @@ struct PanelProps {
     session: LessonSession,
     /// The term that is explained below the text.
     term: Option<(Rc<Lesson>, usize)>,
-    /// The title of the next lesson.
-    next: Option<String>,
     status: TaskStatus,
     /// The step is open as a challenge.
     ladder: Option<Ladder>,
@@ -59,7 +57,6 @@ struct PanelProps {
 pub fn panel(words: Words, state: &State, on: &Callback<Msg>) -> Html {
     let Some(session) = state.lesson_session().cloned() else { return Html::default() };
     let term = state.library.term.clone();
-    let next = state.library.after(&session.lesson.name).map(|lesson| lesson.title.clone());
     let status = TaskStatus::new(state, &session);
     let challenge = state.library.named(CHALLENGES).zip(session.challenge);
     let ladder = challenge.map(|(all, open)| Ladder::new(all, &state.library.progress, open));
@@ -68,7 +65,7 @@ pub fn panel(words: Words, state: &State, on: &Callback<Msg>) -> Html {
     let is_lecture = session.is_lecture();
     let is_presented = state.ui.presenting && !state.is_embedded;
     let request = if session.deck.is_some() { Quote::of_slide(&state.lab) } else { None };
-    html! { <Panel {words} {session} {term} {next} {status} {ladder} {narration} {is_playing} {is_presented} has_text={!(state.hides_notes && is_lecture)} {request} {on} /> }
+    html! { <Panel {words} {session} {term} {status} {ladder} {narration} {is_playing} {is_presented} has_text={!(state.hides_notes && is_lecture)} {request} {on} /> }
 }
 
 /// Returns the page's classes that depend on how far the open step has got, and whether each is set.
@@ -266,9 +263,7 @@ fn figure(session: &LessonSession, script: engine::lab::lesson::Demo, prose: &Pr
 }
 
 /// The buttons: back, one for each step, and next.
-fn ways_on(
-    PanelProps { words, session, next, is_presented, is_playing, on, .. }: &PanelProps,
-) -> Html {
+fn ways_on(PanelProps { words, session, is_presented, is_playing, on, .. }: &PanelProps) -> Html {
     let text = &words.lesson;
     let emit = |msg: LessonMsg| send(on, Msg::Lesson(msg));
     let dots = session.lesson.steps.iter().enumerate().map(|(at, step)| {
@@ -280,8 +275,6 @@ fn ways_on(
         }
     });
     let is_last = session.step + 1 == session.lesson.steps.len();
-    let is_end = is_last || session.step == session.end();
-    let next_lesson = if is_end { next.as_deref() } else { None };
     let forward = if is_last && session.deck.is_some() {
         LessonMsg::Leave
     } else if session.answers.bet.is_some() && session.is_undecided() {
@@ -290,8 +283,7 @@ fn ways_on(
     } else {
         LessonMsg::On
     };
-    let is_main = matches!(session.phase(), Phase::AtTask | Phase::Solved | Phase::Reading)
-        && next_lesson.is_none();
+    let is_main = matches!(session.phase(), Phase::AtTask | Phase::Solved | Phase::Reading);
     html! {
         <nav class="turn">
             <button disabled={session.step == 0 && !session.can_walk(false)} onclick={emit(LessonMsg::Back)}>{ text.back }</button>
@@ -302,10 +294,8 @@ fn ways_on(
                 <button class={classes!("see", (session.phase() != Phase::ShowingResult).then_some("primary"))} onclick={emit(LessonMsg::See)}>
                     { if session.phase() != Phase::ShowingResult { text.see } else if *is_presented && session.is_stepwise() { text.next } else { text.skip } }
                 </button>
-            } else if let Some(title) = next_lesson {
-                <button class="next-lesson primary" title={title.to_string()} onclick={emit(LessonMsg::Next)}>{ text.next_lesson }</button>
             } else if is_last && session.is_ours && !is_presented && !embed::is_on() {
-                <button class="next-lesson" onclick={send(on, Msg::Learn(LearnMsg::Show(LearnPage::Topics)))}>{ words.learn.all_topics }</button>
+                <button class="all-topics" onclick={send(on, Msg::Learn(LearnMsg::Show(LearnPage::Topics)))}>{ words.learn.all_topics }</button>
             }
             <button class="link to-text" aria-expanded={session.shows_text.to_string()} onclick={emit(LessonMsg::Text)}>
                 { if *is_presented { words.deck.notes } else { text.text } }

@@ -32,7 +32,6 @@ words! {
         /// In a lecture hall and in a frame, on the button that shows the step’s paragraphs.
         text: "Text";
         demo: "Try it in a small cluster";
-        predict: "What do you expect?";
         see: "See what happens";
         skip: "Skip";
         /// In an exercise, before the reader does anything.

@@ -28,8 +28,7 @@ pub(super) struct Place {
 #[derive(Clone, Copy)]
 struct Position {
     place: Place,
-    /// From the top of the page, and from the top of the section.
-    scrolled_px: f64,
+    /// From the top of the section.
     offset_px: f64,
 }
 
@@ -73,26 +72,30 @@ fn go_to(place: Place) {
     };
 
     dom::window().scroll_to_with_x_and_y(0.0, target);
-    LAST.set(Some(Position { place, scrolled_px: scrolled_px(), offset_px: scrolled_px() - top }));
+    LAST.set(Some(Position { place, offset_px: scrolled_px() - top }));
 }
 
-/// Returns the section that the reader is at, unless the page itself has just scrolled.
+/// Returns the section that the reader is at, if it's the reader who has scrolled.
 fn follow(place: Place) -> Option<usize> {
-    let scrolled_px = scrolled_px();
-    if LAST.get().is_some_and(|last| last.scrolled_px == scrolled_px) {
+    // A shorter lesson moves the window before its jump is made.
+    let last = LAST.get().filter(|last| last.place.jumps == place.jumps)?;
+    let top = |section: &Element| section.get_bounding_client_rect().top();
+    let sections = dom::all(SECTIONS);
+
+    // The text stands where it stood after a jump, and when the browser makes up for a change above it.
+    let moved_px = sections.get(last.place.section).map(|it| top(it) + last.offset_px);
+    if moved_px.is_some_and(|it| it.abs() < 1.0) {
         return None;
     }
 
     let root = dom::document().document_element()?;
     let height = f64::from(root.client_height());
-    let is_at_end = scrolled_px + height >= f64::from(root.scroll_height()) - 1.0;
+    let is_at_end = scrolled_px() + height >= f64::from(root.scroll_height()) - 1.0;
     let line = if is_at_end { height } else { height * READING_LINE };
-    let top = |section: &Element| section.get_bounding_client_rect().top();
-    let sections = dom::all(SECTIONS);
     let section = sections.partition_point(|it| top(it) <= line).saturating_sub(1);
 
     let offset_px = -top(sections.get(section)?);
-    LAST.set(Some(Position { place: Place { section, ..place }, scrolled_px, offset_px }));
+    LAST.set(Some(Position { place: Place { section, ..place }, offset_px }));
     Some(section)
 }
 

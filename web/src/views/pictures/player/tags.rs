@@ -1,4 +1,4 @@
-//! An element as SVG tags. The player puts them into the page, a symbol hands them to Yew, and a handout or a slide has them as text.
+//! An element as SVG tags. The player puts them into the page, a symbol hands them to Yew, and paper or a slide has them as text.
 
 use super::{
     faces,

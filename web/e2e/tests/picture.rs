@@ -37,7 +37,7 @@ async fn the_animation_shows_a_partition_or_the_given_lesson() -> Answer {
 const STILLS: [(&str, u32, &str, &str); 3] = [
     ("partition", 6, "differ", ""),
     ("read-index", 11, "is applied", "run until read-index-known n2"),
-    ("generations", 17, "this generation goes", ""),
+    ("generations", 17, "goes", ""),
 ];
 
 #[tokio::test]

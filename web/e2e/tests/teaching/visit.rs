@@ -72,6 +72,7 @@ async fn the_first_lesson_keeps_its_bets_and_its_task_and_leads_to_the_second() 
     browser.driver.active_element().await?.send_keys("put size").await?;
     browser.reload().await?;
     browser.sees(ANSWER, "n3: restarting").await?;
+    browser.point_and_click(".in-use .go", "Play").await?;
     browser.sees(".goal li.done", "another machine").await?;
     type_line(&browser, " 7").await?;
     browser.sees(".goal.done", "").await?;

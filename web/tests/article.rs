@@ -23,20 +23,19 @@ use web::views::{
     pictures::{inside::closeup, stage::Picture},
 };
 
-/// A window, and the heights that `static/styles/article.css` gives a caption with quotes there.
+/// A window, and the heights that `static/styles/article.css` gives a caption there: with no quote, with one, and with several.
 struct Window {
     width: i32,
     height: i32,
-    quotes: i32,
+    captions: [i32; 3],
 }
 
 const WINDOWS: [Window; 2] = [
-    Window { width: 1366, height: 657, quotes: 72 },
-    Window { width: 390, height: 664, quotes: 88 },
+    Window { width: 1366, height: 657, captions: [44, 72, 72] },
+    Window { width: 390, height: 664, captions: [44, 88, 132] },
 ];
 /// The other heights of that file. A browser checks their sum in a sample.
 const HEADER: i32 = 46;
-const CAPTION: i32 = 44;
 const TIME_AXIS: i32 = 61;
 const CONTROL: i32 = 48;
 const STACKED_CONTROL: i32 = 90;
@@ -117,7 +116,7 @@ fn every_figure_fits_the_window_with_its_control() {
     check_sections(|_, plan| {
         for window in &WINDOWS {
             let picture = size::height(plan, None, size::width(window.width));
-            let caption = if plan.has_quotes { window.quotes } else { CAPTION };
+            let caption = window.captions[plan.quotes.min(2)];
             let axis = if plan.has_time_axis { TIME_AXIS } else { 0 };
             let is_stacked = size::stacks_control(plan, size::width(window.width));
             let control = if is_stacked { STACKED_CONTROL } else { CONTROL };

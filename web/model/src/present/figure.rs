@@ -28,8 +28,8 @@ pub struct FigurePlan {
     pub members: usize,
     /// The figure is the panel *Why*.
     pub explains: bool,
-    /// The caption ends as what a client has printed or a member has logged.
-    pub has_quotes: bool,
+    /// The most answers and log lines that the caption quotes at once, when a run has ended.
+    pub quotes: usize,
     pub has_time_axis: bool,
     /// It has a button or a slider before the reader has done anything.
     pub has_control: bool,
@@ -61,7 +61,7 @@ impl FigurePlan {
         let [first, result] = &session.notes.pictures[session.step];
         let result_without = if result.without.is_empty() { first } else { result };
         let [first_view, result_view] = session.views();
-        let has_quotes = !first.quotes.is_empty() || !result.quotes.is_empty();
+        let quotes = first.quotes.len().max(result.quotes.len());
         FigurePlan {
             views: [
                 (first_view.level, Omitted::new(&first.without)),
@@ -70,7 +70,7 @@ impl FigurePlan {
             members,
             explains: session.shows("why"),
             // a task has its answers at the prompt
-            has_quotes: has_quotes && session.step().goal.is_none(),
+            quotes: if session.step().goal.is_none() { quotes } else { 0 },
             has_time_axis: session.has_time_axis(),
             has_control: session.figure_run().is_some()
                 || session.step().tells_story()

@@ -145,7 +145,8 @@ pub(super) fn on_screen(
         size::is_narrow(width).then_some("narrow"),
         size::stacks_control(plan, width).then_some("stacked")
     );
-    let quoting = plan.has_quotes.then_some("quoting");
+    let quoting =
+        classes!((plan.quotes > 0).then_some("quoting"), (plan.quotes > 1).then_some("several"));
     let style = format!("--height: {height}");
     let Some(figure) = figure else {
         return html! {
@@ -163,7 +164,7 @@ pub(super) fn on_screen(
         <figure {class} {style}>
             <div class="middle">{ figure.parts.picture.clone() }</div>
             if plan.has_time_axis { { figure.time_axis.clone().unwrap_or_else(|| html! { <div class="elapsed" /> }) } }
-            <figcaption class={quoting} aria-live="polite">{ figure.caption(plan.has_quotes) }</figcaption>
+            <figcaption class={quoting} aria-live="polite">{ figure.caption(plan.quotes > 0) }</figcaption>
             if has_control {
                 <div class="transport-row">
                     { button(words, session, &figure.control, on) }

@@ -58,7 +58,7 @@ pub fn Card(props: &CardProps) -> Html {
     let newest = lines.last().map(|line| Rc::clone(line));
     let answers = use_element((newest, running.len()), |answers, (newest, _)| {
         show_answer(&answers);
-        if newest.is_some() {
+        if newest.is_some() && !is_reader_elsewhere(&answers) {
             dom::reveal(&answers);
         }
     });
@@ -109,3 +109,10 @@ fn show_answer(answers: &Element) {
 /// The places at which an answer begins. A long one is read from there.
 const ANSWER: &str =
     ":is(.command, .echo):not(.running) + :is(.output, .error, .found), .stderr, .pending";
+
+/// Returns true in an article whose reader has left this card. Its answers mustn't pull them back.
+fn is_reader_elsewhere(answers: &web_sys::Element) -> bool {
+    let closest = |selector| answers.closest(selector).ok().flatten();
+    closest(".article").is_some()
+        && !closest(".in-use .work").is_some_and(|it| dom::is_in_sight(&it))
+}

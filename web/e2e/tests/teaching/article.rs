@@ -6,6 +6,7 @@ use e2e::{
     course::long_lesson,
     hand::{Hand, thing},
     sight::LEAST,
+    story::type_line,
     visitor::arrive,
 };
 use serde_json::json;
@@ -136,5 +137,21 @@ async fn a_lesson_of_200_steps_opens_and_scrolls() -> Answer {
     // the text after a question is veiled until it's asked for
     browser.point_and_click(&format!("{} .veiled > button", section(199)), "").await?;
     browser.sees(&format!("{} .after:not(.veiled)", section(199)), "It was 199").await?;
+    browser.assert_quiet().await
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn neither_a_late_answer_nor_the_headers_focus_scrolls_the_page() -> Answer {
+    let (_site, browser) = arrive(WINDOWS[0], "#lesson=01-three-machines.6").await?;
+    browser.point_and_click(".in-use .prompt input", "").await?;
+    type_line(&browser, "put late 1").await?;
+    browser.scroll_to_section(2).await?;
+    let before = browser.eval("scrollY").await?;
+
+    browser.sees(".in-use .client-card .lines", "OK").await?;
+    browser.act("document.querySelector('header.top summary').focus()").await?;
+
+    assert_eq!(browser.eval("scrollY").await?, before);
     browser.assert_quiet().await
 }

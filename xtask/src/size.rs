@@ -10,7 +10,7 @@ use std::{
 };
 
 /// A larger download isn't published, in bytes after gzip.
-const LIMIT: usize = 3_100_000;
+const LIMIT: usize = 3_000_000;
 /// The ends of the names of the files that a visitor needs until the first put is shown inside a member.
 /// `web/e2e/tests/whole/page.rs` checks that the page needs no others.
 const COUNTED: [&str; 4] = ["index.html", "_bg.wasm", ".js", ".css"];
@@ -87,9 +87,9 @@ mod tests {
     }
 
     #[test]
-    fn a_download_above_the_limit_fails() {
-        assert!(check_limit(3_100_000).is_ok());
-        let error = check_limit(3_100_001).unwrap_err().to_string();
-        assert!(error.starts_with("the download is 3100001 bytes"), "{error}");
+    fn a_download_above_three_megabytes_fails() {
+        assert!(check_limit(3_000_000).is_ok());
+        let error = check_limit(3_000_001).unwrap_err().to_string();
+        assert!(error.starts_with("the download is 3000001 bytes"), "{error}");
     }
 }

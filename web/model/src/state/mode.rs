@@ -19,6 +19,8 @@ pub struct PageMode<'a> {
     pub narrator: Narrator,
     /// The page scrolls through a lesson, and the stage is one of its figures.
     pub is_article: bool,
+    /// The stage is one of a lesson's figures, in its article or on a slide.
+    pub is_figure: bool,
     /// There, whatever has ended by this moment belongs to an earlier section.
     pub section_start: Option<MomentId>,
     /// The notes of the file that the visitor is in, even while a story interrupts it.
@@ -172,7 +174,8 @@ impl State {
         PageMode {
             narrator,
             is_article: self.is_article(),
-            section_start: file.filter(|_| self.is_article()).and_then(|it| it.answers.began),
+            is_figure: self.is_figure(),
+            section_start: file.filter(|_| self.is_figure()).and_then(|it| it.answers.began),
             notes: file.map(|session| &*session.notes),
             keeps_work: file.is_some_and(|session| !session.is_example()),
             step: guide.lesson().map(StepMode::new).unwrap_or_default(),

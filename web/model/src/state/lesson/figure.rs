@@ -146,6 +146,12 @@ impl LessonSession {
 }
 
 impl State {
+    /// Returns true if the stage is one of a lesson's figures. Any other view on a slide is Play's.
+    pub(crate) fn is_figure(&self) -> bool {
+        let is_slide = self.ui.presenting && self.guide.director().is_some();
+        self.is_article() || is_slide && !self.ui.is_chosen
+    }
+
     pub fn figure_control(&self) -> Option<Control> {
         let (session, lab) = (self.guide.session()?, &self.lab);
         let run = session.figure_run();
@@ -174,7 +180,7 @@ impl State {
 
     /// Returns what the figure in use leaves untold. The reader's own run omits nothing.
     pub(crate) fn muted_steps(&self) -> Muted {
-        let session = self.guide.session().filter(|it| self.is_article() && !it.is_taken_over());
+        let session = self.guide.session().filter(|it| self.is_figure() && !it.is_taken_over());
         let Some(session) = session.filter(|_| !self.ui.is_chosen) else { return Muted::default() };
 
         let without = &session.pictures()[0].without;

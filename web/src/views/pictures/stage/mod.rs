@@ -118,8 +118,9 @@ impl Picture {
             subjects,
             // a “what if” doesn't rebuild a slide, or a picture with parts left out
             is_guided: mode.is_staged()
-                || mode.step.directs_picture && (ui.presenting || !omitted.is_empty()),
-            is_figure: mode.is_article,
+                || mode.is_figure && ui.presenting
+                || mode.step.directs_picture && !omitted.is_empty(),
+            is_figure: mode.is_figure,
             omitted,
             ..LayoutHints::new(theme, stage, world)
         };

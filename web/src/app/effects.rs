@@ -8,7 +8,7 @@ use crate::{
         focus::{self, When},
         language, panic,
     },
-    views::{files, learn, page},
+    views::{files, learn},
 };
 use model::{
     present::{deck, tools::because::Because},
@@ -175,7 +175,7 @@ impl App {
     }
 
     fn present(&mut self, state: &State) {
-        let is_presented = page::classes::is_presented(state);
+        let is_presented = state.is_slide();
         if std::mem::replace(&mut self.is_presented, is_presented) != is_presented {
             dom::mark_root("data-present", is_presented.then_some(""));
         }

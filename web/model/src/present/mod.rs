@@ -9,6 +9,7 @@ pub mod entry;
 pub mod experiment;
 pub mod figure;
 pub mod headline;
+pub mod last_command;
 pub mod menus;
 pub mod pictures;
 pub mod prepared;

@@ -188,6 +188,7 @@ impl State {
         if matches!(self.guide, Guide::Visitor) && self.arrival.is_none() {
             self.library.opened_from = None;
         }
+        self.follow_detour();
         self.open_new_txn();
         self.lab.forget_ended_lease();
         self.keep_lanes_up();

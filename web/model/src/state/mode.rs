@@ -10,7 +10,7 @@ use super::{
     },
     lesson::session::{LessonSession, Phase},
     story::{cursor::StoryCursor, stories::Plot},
-    ui::level::Level,
+    ui::{level::Level, panes::Width},
 };
 use engine::{lab::lesson::notes::Notes, sim::MomentId};
 
@@ -19,6 +19,8 @@ pub struct PageMode<'a> {
     pub narrator: Narrator,
     /// The page scrolls through a lesson, and the stage is one of its figures.
     pub is_article: bool,
+    /// The page is one sentence, a picture and a strip, for a projector.
+    pub is_slide: bool,
     /// The stage is one of a lesson's figures, in its article or on a slide.
     pub is_figure: bool,
     /// There, whatever has ended by this moment belongs to an earlier section.
@@ -174,6 +176,7 @@ impl State {
         PageMode {
             narrator,
             is_article: self.is_article(),
+            is_slide: self.is_slide(),
             is_figure: self.is_figure(),
             section_start: file.filter(|_| self.is_figure()).and_then(|it| it.answers.began),
             notes: file.map(|session| &*session.notes),
@@ -197,10 +200,17 @@ impl State {
         }
     }
 
+    /// Returns true if the page is laid out as a slide. A phone and a frame stay as they are.
+    pub fn is_slide(&self) -> bool {
+        let ui = &self.ui;
+        ui.presenting && ui.learn.is_none() && ui.width == Width::Wide && !self.is_embedded
+    }
+
     /// Returns true if the column offers the ways to begin. If you've acted twice, you came to play, and *Learn* has them too.
     pub fn offers_ways_to_begin(&self) -> bool {
         matches!(self.guide, Guide::Visitor)
             && !self.is_embedded
+            && !self.is_slide()
             && !self.lab.is_live()
             && self.lab.timeline().acts_in_all() < 2
     }
@@ -229,7 +239,8 @@ impl State {
 
         let has_picture = !matches!(ui.level, Level::Tool(_));
         let wants_composer = match guide.lesson() {
-            // a slide's strip only has room for the prompt
+            // there, it only appears under the pointer
+            _ if self.is_slide() => has_picture,
             Some(_) if ui.presenting => false,
             // a task that takes only faults has the picture for that
             Some(lesson) if self.is_article() => {

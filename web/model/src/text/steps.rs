@@ -10,12 +10,37 @@ use crate::{
         rounds::{Reason, Vote},
     },
 };
-use engine::{base::MachineId, lab::script::syntax::token::pieces};
+use engine::{
+    base::MachineId,
+    lab::script::{TERMINAL, syntax::token::pieces},
+};
 
 impl Words {
     /// Returns a step's title for the trail, its headline, and the longer sentence for a pause.
-    #[expect(clippy::too_many_lines, reason = "one table is easier to read than two halves")]
     pub fn of_step(self, step: &Step) -> [String; 3] {
+        let [title, headline, reason] = self.of_any_client(step);
+        [title, self.of_your_watcher(step).unwrap_or(headline), reason]
+    }
+
+    /// Returns the headline of a step of your own watcher, because the picture calls you “you”.
+    #[expect(clippy::wildcard_enum_match_arm, reason = "only these steps name a watcher’s client")]
+    fn of_your_watcher(self, step: &Step) -> Option<String> {
+        use StepKind::*;
+
+        let (text, member) = (&self.steps, step.member);
+        Some(match step.kind {
+            Watching { client: TERMINAL, .. } => text.watching_for_you(member),
+            Unsynced { client: TERMINAL, .. } => text.yours_unsynced.into(),
+            Notified { client: TERMINAL, has_caught_up: true } => text.sends_you_missed(member),
+            Notified { client: TERMINAL, has_caught_up: false } => text.yours_notified(member),
+            Received { client: TERMINAL } => text.you_received.into(),
+            WatcherCancelled { client: TERMINAL, .. } => text.yours_cancelled.into(),
+            _ => return None,
+        })
+    }
+
+    #[expect(clippy::too_many_lines, reason = "one table is easier to read than two halves")]
+    fn of_any_client(self, step: &Step) -> [String; 3] {
         use StepKind::*;
 
         let (text, member, is_alone) = (&self.steps, step.member, step.is_only_voter);

@@ -302,7 +302,7 @@ fn surprises_are_explained() {
         ("c2: watch a; pause c2; put a 1", "c2 isn’t reading, but its watcher is still synced."),
         (
             "watch a --endpoints=n2; put b 1; put b 2; compaction 3; crash n2; restart n2; run 12s",
-            "c1’s watcher was cancelled.",
+            "Your watcher was cancelled.",
         ),
         ("put a 1; del a; put a 2", "Revision 4 creates `a` again, in a new generation."),
         ("put a 1; del a", "A tombstone at revision 3 ends its generation."),

@@ -259,8 +259,8 @@ fn a_cancelled_watch_is_not_taken_for_a_newer_one() {
     let compacted = format!("{START}; put a 1; put a 2; compaction 3");
     for (watches, expected) in [
         ("watch a --rev=1; watch a --rev=3", "An earlier watcher of c1 was cancelled."),
-        ("watch a --rev=3; watch a --rev=1", "c1’s watcher was cancelled."),
-        ("watch a --rev=1; c2: watch a --rev=3", "c1’s watcher was cancelled."),
+        ("watch a --rev=3; watch a --rev=1", "Your watcher was cancelled."),
+        ("watch a --rev=1; c2: watch a --rev=3", "Your watcher was cancelled."),
     ] {
         says(&format!("{compacted}; {watches}; run 300ms"), expected);
     }

@@ -44,7 +44,7 @@ struct PanelProps {
     status: TaskStatus,
     /// The step is open as a challenge.
     ladder: Option<Ladder>,
-    /// The sentence of the step that a remote has gone to.
+    /// The sentence of the step that a remote has gone to, or a slide's answer.
     narration: Option<String>,
     is_playing: bool,
     is_presented: bool,
@@ -73,11 +73,13 @@ pub fn panel(words: Words, state: &State, on: &Callback<Msg>) -> Html {
 pub fn classes(state: &State) -> Vec<(&'static str, bool)> {
     let Some(session) = state.lesson_session() else { return Vec::new() };
     let phase = session.phase();
+    let is_revealed = state.is_slide() && session.right_choice().is_some();
     vec![
         ("in-challenge", session.challenge.is_some()),
         ("won", phase == Phase::Solved),
-        ("stepping", state.ui.presenting && session.is_stepwise() && phase == Phase::ShowingResult),
-        ("walking", session.walked().is_some()),
+        ("narrated", is_stepping(state, session) || session.walked().is_some() || is_revealed),
+        ("revealed", is_revealed),
+        ("recap", state.is_slide() && session.is_recap()),
         // a bet's answer shares the strip with a quote or an axis of time
         (
             "has-evidence",
@@ -183,7 +185,7 @@ fn step_text(
                 </div>
             }
             { request.as_ref().map(request_line).unwrap_or_default() }
-            if let Some(narration) = narration { <p class="walked" aria-live="polite">{ sentence(narration) }</p> }
+            if let Some(narration) = narration { <p class={classes!("walked", title_class(narration))} aria-live="polite">{ sentence(narration) }</p> }
             <div class="prose">
                 if *has_text { { prose.paragraphs(text) } }
             </div>
@@ -248,9 +250,17 @@ fn learned(words: Words, session: &LessonSession) -> Html {
     }
 }
 
-/// Returns the headline of the story or the result that a remote leads through.
+/// Returns true while a remote leads through a result.
+fn is_stepping(state: &State, session: &LessonSession) -> bool {
+    state.ui.presenting && session.is_stepwise() && session.phase() == Phase::ShowingResult
+}
+
+/// Returns what stands in for a slide's title: its answer, or the step that a remote has gone to.
 fn narration(words: Words, state: &State, session: &LessonSession) -> Option<String> {
-    if state.ui.presenting && session.is_stepwise() && session.phase() == Phase::ShowingResult {
+    if let Some(right) = session.right_choice().filter(|_| state.is_slide()) {
+        return Some(question::plain(&right.text));
+    }
+    if is_stepping(state, session) {
         return Some(words.step_headline(state.lab.nearby_steps().current()));
     }
     let step = session.story_cursor.as_ref()?.story.steps.get(session.walked()?)?;

@@ -58,9 +58,7 @@ pub(super) fn question(
 
 /// Returns the right answer with its reason for screen readers, once the reader has seen it.
 pub(super) fn spoken_result(words: Words, session: &LessonSession) -> Option<String> {
-    let choices = session.step().predict.as_ref()?.choices.iter();
-    let mut marked = choices.zip(session.answers.correct_choices.as_ref()?);
-    let (right, _) = marked.find(|(_, is_true)| **is_true)?;
+    let right = session.right_choice()?;
     Some(words.lesson.result(&format!("{} {}", plain(&right.text), plain(&right.after))))
 }
 

@@ -1,10 +1,9 @@
 //! The classes by which the styles arrange the page. They come from the state, because with `:has()`
 //! above the stage, each new element in a picture would have the whole page styled again.
 
-use super::{composer, rules, view::View};
+use super::{composer, view::View};
 use crate::views::lesson;
 use model::state::{
-    State,
     mode::Narrator,
     ui::{level::Level, panes::Width},
 };
@@ -48,7 +47,7 @@ pub(super) fn of_page(view: &View) -> Classes {
         ("has-task", mode.step.has_task),
         ("undecided", mode.step.hides_outcome),
         ("without-card", !mode.card.is_shown),
-        ("slide", is_slide(view)),
+        ("slide", mode.is_slide),
     ];
 
     let mut classes = classes!("page", level);
@@ -57,36 +56,7 @@ pub(super) fn of_page(view: &View) -> Classes {
     classes
 }
 
-/// Returns true if the page is laid out as a slide. A phone and a frame stay as they are.
-pub fn is_presented(state: &State) -> bool {
-    state.ui.presenting
-        && state.ui.learn.is_none()
-        && state.ui.width == Width::Wide
-        && !state.is_embedded
-}
-
 pub(super) fn is_first_screen(view: &View) -> bool {
     let is_alone = view.mode.is_free_play() && view.twin.is_none();
     view.fresh && is_alone && view.ui.level == Level::Cluster && !view.mode.card.has_composer
-}
-
-/// Returns true if the page has a slide's three places: the sentence, the picture and the strip.
-fn is_slide(view: &View) -> bool {
-    let State { ui, library, .. } = view.state;
-    let needs_column = ui.why.is_some()
-        || rules::has_line(view)
-        || library.term.is_some()
-        || ui.terminal.is_open
-        || matches!(ui.level, Level::Tool(_));
-    if !is_presented(view.state) || needs_column {
-        return false;
-    }
-
-    let mode = view.mode;
-    if mode.step.is_open {
-        // a task has more lines than the strip
-        return !mode.step.needs_prompt;
-    }
-    let has_steps = mode.plot.is_some() && mode.story.is_some_and(|it| !it.shows_why);
-    has_steps && matches!(ui.level, Level::Rows | Level::Terms | Level::Member)
 }

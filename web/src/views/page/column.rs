@@ -3,7 +3,7 @@
 use super::{classes, composer, example, next, rehearsal, say, slots::LevelParts, view::View};
 use crate::{
     ui::{icon, send},
-    views::{lesson, timeline},
+    views::lesson,
 };
 use model::state::{
     mode::Narrator,
@@ -28,15 +28,21 @@ pub(super) fn column(
             view.rehearsal.iter().map(|it| rehearsal::headline(words, it)).collect()
         }
     };
+    // a slide has the rest behind its headline
+    let (behind_headline, below_card) =
+        if mode.is_slide && !mode.step.is_open && view.ui.why.is_none() {
+            (below(view, level, on), Html::default())
+        } else {
+            (Html::default(), below(view, level, on))
+        };
     html! {
         <div class="column">
-            <div class="words">{ text }{ next::candidates(view, on) }</div>
+            <div class="words">{ text }{ next::candidates(view, on) }{ behind_headline }</div>
             if (mode.is_on_detour || mode.tells_action) && !state.is_embedded { { aside(view, on) } }
             // it stays in the page, because its size is being watched
             <section class="client-card terminal" id={card.is_some().then_some("terminal")} hidden={card.is_none()}
                 aria-label={words.terminal.card}>{ card }</section>
-            if classes::is_presented(state) { { clock_buttons(view, on) } }
-            { below(view, level, on) }
+            { below_card }
             if has_suggestions(view, level) { { next::suggestions(view, on) } }
             if state.offers_ways_to_begin() { { next::doors(view, on) } }
             if let Some(open) = &view.example { { example::way_on(view, open, on) } }
@@ -68,7 +74,8 @@ fn has_suggestions(view: &View, level: &LevelParts) -> bool {
     let has_choices = lab.clock.held_leader(lab.timeline()).is_some()
         || !level.offers.is_empty()
         || view.figure_7().is_some();
-    invites_play(view) && !view.mode.has_text() && !has_choices && !classes::is_first_screen(view)
+    let has_room = !view.mode.has_text() && !view.mode.is_slide && !classes::is_first_screen(view);
+    invites_play(view) && has_room && !has_choices
 }
 
 fn below(view: &View, level: &LevelParts, on: &Callback<Msg>) -> Html {
@@ -84,7 +91,7 @@ fn below(view: &View, level: &LevelParts, on: &Callback<Msg>) -> Html {
 
     let is_card_full =
         state.lab.owed().len() > 1 || state.lab.terminals.scrollback.current(&[]).len() > 2;
-    let has_tips = mode.is_free_play() && !state.is_embedded;
+    let has_tips = mode.is_free_play() && !state.is_embedded && !mode.is_slide;
     let note = if has_tips && !is_card_full && mode.card.has_composer {
         composer::note(view)
     } else {
@@ -122,17 +129,5 @@ fn aside(view: &View, on: &Callback<Msg>) -> Html {
                 </button>
             }
         </section>
-    }
-}
-
-/// Skip and Undo, for a presentation, which hides the bar that has them.
-fn clock_buttons(view: &View, on: &Callback<Msg>) -> Html {
-    html! {
-        <p class="row clock-buttons">
-            if view.can_undo() {
-                <button class="link undo" onclick={send(on, Msg::Gesture(GestureMsg::Undo))}>{ view.words.play.undo }</button>
-            }
-            if let Some(wait) = view.wait() { { timeline::skip(view.words, wait, on) } }
-        </p>
     }
 }

@@ -15,11 +15,6 @@ use model::{
 };
 use yew::prelude::*;
 
-/// Returns true if [`line()`] has something to say.
-pub(super) fn has_line(view: &View) -> bool {
-    !has_usual_rules(view) || !view.violations.is_empty()
-}
-
 fn has_usual_rules(view: &View) -> bool {
     // fencing is up to a program, and in a lesson's bet its name would give the answer away
     let is_bet = view.mode.step.has_question;

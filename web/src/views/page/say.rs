@@ -101,7 +101,7 @@ pub(super) fn in_brief(view: &View, on: &Callback<Msg>) -> Html {
                 if view.ui.presenting && view.mode.is_on_detour { <em>{ view.words.play.what_if }</em>{ " " } }
                 { sentence(&title) }
             </b>
-            if !is_passing(view) { { " " }{ sentence(&reason) } }
+            if !is_passing(view) && !view.mode.is_slide { { " " }{ sentence(&reason) } }
             if !view.ui.presenting { { " " }{ way_on(view, &title, on) } }
         </p>
     }

@@ -179,6 +179,7 @@ impl Slots {
             draft: ui.draft.clone(),
             shows_answers: has_answers,
             is_unfolded: ui.shows_options,
+            is_on_slide: mode.is_slide,
             composer: has_composer.then(|| composer::composer(view, &self.on)),
         };
         if !view.has_large_card() {

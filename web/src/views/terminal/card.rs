@@ -1,6 +1,6 @@
 //! What is in the client's card: the first terminal's prompt, the composer, and your last command with its answer.
 
-use super::{TerminalsProps, line::has_table, log, prompt::Prompt};
+use super::{TerminalsProps, last_command, line::has_table, log, prompt::Prompt};
 use crate::{
     browser::{self, dom},
     ui::{icon, send, translatable, use_element},
@@ -28,6 +28,8 @@ pub struct CardProps {
     pub shows_answers: bool,
     /// In a small window, the composer only takes its room if you ask for it.
     pub is_unfolded: bool,
+    /// A slide only shows the last command, in one line, until you type or point at it.
+    pub is_on_slide: bool,
     pub composer: Option<Html>,
 }
 
@@ -74,6 +76,7 @@ pub fn Card(props: &CardProps) -> Html {
 
     translatable(html! {
         <>
+            if props.is_on_slide { { last_command::line(props, &current) } }
             { props.prompt() }
             if let Some(composer) = props.composer.clone() {
                 <button class="quiet icon unfold" aria-label={words.play.compose} title={words.play.compose}

@@ -6,6 +6,7 @@
 
 mod card;
 pub mod edit;
+mod last_command;
 mod line;
 mod log;
 mod prompt;

@@ -186,11 +186,11 @@ impl State {
         }
     }
 
-    /// Returns the member for a line's requests that name none. The plug counts for all of them, and
-    /// the open member only for a single one that has a story.
+    /// Returns the member for a line's requests that name none. The plug and a slide's member count
+    /// for all of them, and the open member only for a single one that has a story.
     fn default_endpoint(&self, terminal: TerminalId, line: &str) -> Option<MachineId> {
         let member = self.endpoint()?;
-        if self.lab.plug().is_some() {
+        if self.lab.plug().is_some() || self.slide_member().is_some() {
             return Some(member);
         }
 

@@ -134,15 +134,15 @@ impl State {
         lab.clock.playback.resumes = resumes;
     }
 
-    /// Returns the member that your requests go to: the one with the plug, or else the open one. Lessons count on
-    /// the usual endpoints.
+    /// Returns the member that your requests go to: the one with the plug, or else a slide's, or else the open one.
+    /// Articles count on the usual endpoints.
     pub fn endpoint(&self) -> Option<MachineId> {
         let world = self.lab.timeline().world();
         let is_inside =
             matches!(self.ui.level, Level::Member | Level::Part(_)) && !self.guide.has_text();
         let open =
             self.member().filter(|id| is_inside && world.machine(*id).is_some_and(|it| it.is_up()));
-        self.lab.plug().or(open)
+        self.lab.plug().or_else(|| self.slide_member()).or(open)
     }
 
     /// Returns the command that Run sends if nothing is typed. During a look at your own request, that's for your run.

@@ -4,6 +4,7 @@ pub mod article;
 pub(super) mod autoplay;
 pub mod bet;
 pub mod clip;
+mod detour;
 pub mod figure;
 mod homework;
 mod knob;

@@ -16,7 +16,7 @@ use crate::state::{
 use engine::{
     lab::{
         lesson::{
-            Lesson, Paragraph, Step,
+            Choice, Lesson, Paragraph, Step,
             judge::Judge,
             notes::{LessonKind, Notes},
             play,
@@ -234,16 +234,28 @@ impl LessonSession {
             && (!self.is_ours || self.step == self.end() && !self.is_lecture())
     }
 
-    /// Returns the right answer's clause, once the reader has seen it come true.
+    /// Returns true if the lesson's summary is all that the step has to show.
+    pub fn is_recap(&self) -> bool {
+        let step = self.step();
+        let is_plain = step.predict.is_none() && step.goal.is_none() && !step.tells_story();
+        (self.step, self.side) == (self.end(), 0)
+            && !self.notes.learned.is_empty()
+            && is_plain
+            && self.knob().is_none()
+            && !self.plays()
+            && !self.is_taken_over()
+    }
+
+    /// Returns the right answer, once the reader has seen it come true.
+    pub fn right_choice(&self) -> Option<&Choice> {
+        let choices = self.step().predict.as_ref()?.choices.iter();
+        let mut marked = choices.zip(self.answers.correct_choices.as_ref()?);
+        marked.find(|(_, is_correct)| **is_correct).map(|(choice, _)| choice)
+    }
+
+    /// Returns that answer's clause.
     pub fn proven(&self) -> Option<&Clause> {
-        let mut choices = self
-            .step()
-            .predict
-            .as_ref()?
-            .choices
-            .iter()
-            .zip(self.answers.correct_choices.as_ref()?);
-        choices.find(|(_, is_correct)| **is_correct).map(|(choice, _)| &choice.clause)
+        self.right_choice().map(|choice| &choice.clause)
     }
 
     pub fn step(&self) -> &Step {

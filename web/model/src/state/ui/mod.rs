@@ -41,6 +41,8 @@ pub struct UiState {
     pub has_acted_here: bool,
     /// The recording and the moment of the last transaction that has opened its close-up.
     pub opened_txn: Option<(u32, MomentId)>,
+    /// The recording, and its number of actions, when a slide's picture last followed a “what if”.
+    pub(crate) followed_action: Option<(u32, usize)>,
     pub draft: draft::Draft,
     /// An earlier cluster of this visit had a write, so the composer is no longer new.
     pub knows_composer: bool,

@@ -304,6 +304,13 @@ words! {
             "cancelled", "c{client}’s watcher was cancelled.",
             "It needed the history before revision {revision}, which a compaction has removed. \
              Its client has to read the keys again."];
+        /// Those headlines for your own watcher.
+        watching_for_you(member: MachineId): "{member} has a watcher for you.";
+        yours_unsynced: "Your watcher starts in the past.";
+        sends_you_missed(member: MachineId): "{member} sends you what you’ve missed.";
+        yours_notified(member: MachineId): "{member} tells your watcher of a change.";
+        you_received: "The changes reach you.";
+        yours_cancelled: "Your watcher was cancelled.";
         watch_lost(member: MachineId, client: ClientId): [
             "watch breaks", "c{client}’s watch has lost its connection to {member}.",
             "Its client remembers how far it has come. It tries again, and waits longer after \

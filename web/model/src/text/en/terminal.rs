@@ -18,6 +18,8 @@ words! {
         log: "Commands and answers";
         input: "Command";
         placeholder: "etcdctl command, or help";
+        /// In a slide's line, until there's a command.
+        on_slide: "Type a command, or point here.";
         run: "Run";
         candidates: "Completions";
         welcome:

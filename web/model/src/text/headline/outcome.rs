@@ -24,6 +24,7 @@ use crate::{
 use engine::{
     base::MachineId,
     etcd::{mvcc::watcher::QUEUE_MAX, server::RpcError},
+    lab::script::TERMINAL,
     lab::{insight::fate::Fate, script::commands::path},
     sim::ClientError,
 };
@@ -518,7 +519,13 @@ impl Speaker<'_> {
             WatcherState::Cancelled { compact_revision, is_earlier } => {
                 let told = of_step(self.words.steps.watcher_cancelled(client, compact_revision));
                 say(
-                    if is_earlier { text.earlier_watcher_cancelled(client) } else { told.title },
+                    if is_earlier {
+                        text.earlier_watcher_cancelled(client)
+                    } else if client == TERMINAL {
+                        self.words.steps.yours_cancelled.into()
+                    } else {
+                        told.title
+                    },
                     told.reason,
                 )
             }

@@ -3,6 +3,7 @@
 mod article;
 mod first;
 mod knobs;
+mod slides;
 
 use crate::support::tab::{EXAM, Tab, lesson};
 use engine::lab::lesson::{

@@ -44,6 +44,12 @@ impl<'a> HandleBuilder<'a> {
     pub fn new(words: Words, state: &'a State, frame: &'a Frame) -> Option<HandleBuilder<'a>> {
         let (composer, mode) = (&state.lab.composer, state.mode());
         let chosen = state.ui.pointed.map(|pointed| pointed.subject);
+        // a class shouldn't see them until the teacher points there
+        let visibility = if mode.is_slide {
+            mode.handles.and(Some(HandleVisibility::OnHover))
+        } else {
+            mode.handles
+        };
         Some(HandleBuilder {
             words,
             timeline: state.lab.timeline(),
@@ -51,7 +57,7 @@ impl<'a> HandleBuilder<'a> {
             composer,
             endpoint: state.endpoint(),
             since: mode.scene_set_at,
-            visibility: mode.handles?,
+            visibility: visibility?,
             gestures: Gestures { chosen, composer: composer.clone(), ..Gestures::default() },
         })
     }

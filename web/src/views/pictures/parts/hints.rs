@@ -63,6 +63,8 @@ pub struct LayoutHints {
     pub is_guided: bool,
     /// The stage is a figure in an article, which has no sheet, no card for you, and no tabs.
     pub is_figure: bool,
+    /// The stage is seen from the back of a room.
+    pub is_slide: bool,
     pub omitted: Omitted,
     pub has_long_keys: bool,
     pub has_long_values: bool,
@@ -92,6 +94,7 @@ impl LayoutHints {
             subjects: &[],
             is_guided: false,
             is_figure: false,
+            is_slide: false,
             omitted: Omitted::default(),
             has_long_keys: keys.iter().any(|(key, _)| key.len() > SHORT_BYTES),
             has_long_values: oldest_values.any(|row| row.kv.value.len() > SHORT_BYTES),

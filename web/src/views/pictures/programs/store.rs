@@ -42,6 +42,7 @@ impl<'a> Canvas<'a> {
         let has_object = etcd.keys.iter().any(|it| it.key.starts_with(b"/registry/"));
         let footnotes = text.resource_version.iter().filter(|_| has_object);
         let labels = StoreLabels {
+            is_terse: false,
             source: None,
             corner: self.corner(etcd),
             names: etcd.keys.iter().map(|it| self.key_names(it)).collect(),

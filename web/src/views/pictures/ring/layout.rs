@@ -35,11 +35,15 @@ const NARROW_REACH_PERCENT: i32 = 33;
 const MAX_REACH: Em = Em(23.0);
 /// A store gives up a key before a member has less height than this.
 const MIN_PITCH: Em = Em(5.2);
+/// On a slide, the history has to be read from the back, so the members move closer.
+const MIN_SLIDE_PITCH: Em = Em(4.6);
 /// With less, the store goes altogether.
 const CROWDED_PITCH: Em = Em(2.1);
 const MIN_RING_HEIGHT: Em = Em(9.0);
 const MAX_STORE_KEYS: usize = 3;
 const WIDE_RADIUS: Em = Em(1.95);
+/// Beside this circle, an entry is just high enough to name its key.
+const SLIDE_RADIUS: Em = Em(1.75);
 const NARROW_RADIUS: Em = Em(1.4);
 const MIN_RADIUS: Em = Em(0.8);
 /// How much larger a circle is without its card.
@@ -58,6 +62,8 @@ const INDEXES: usize = 5;
 const STAGE_PER_GAP: i32 = 40;
 /// The strip at the left edge in which your figure stands.
 const FIGURE_WIDTH: Em = Em(4.0);
+/// On a slide, your cable is long enough for a class to see what travels on it.
+const SLIDE_CABLE_WIDTH: Em = Em(4.5);
 
 /// What follows from the stage and the network, before the members are read.
 #[derive(Clone, Copy)]
@@ -91,7 +97,7 @@ impl Measures {
             frame.members.len() / 2 + 1
         };
         let height = stage.height() - dock_height;
-        let (store_size, store_keys) = store_plan(theme, stage.width(), height, tallest as i32);
+        let (store_size, store_keys) = store_plan(hints, height, tallest as i32);
 
         let theme_of_store = store_size.theme;
         let width = stage.width() / if is_cut { 2 } else { 1 } - theme_of_store.px(STORE_MARGINS);
@@ -104,6 +110,11 @@ impl Measures {
         let is_triangle = hints.is_figure
             && !is_miniature
             && is_triangle(hints.omitted, hints.omitted.shown_members(members));
+        let radius = match (is_wide, hints.is_slide && !hints.is_figure) {
+            (true, true) => SLIDE_RADIUS,
+            (true, false) => WIDE_RADIUS,
+            (false, _) => NARROW_RADIUS,
+        };
         // there may be a hidden column between any two entries
         let indexes = if is_triangle || hints.omitted.housekeeping { 2 * INDEXES } else { INDEXES };
         Measures {
@@ -114,21 +125,22 @@ impl Measures {
             is_wide,
             dock_height,
             reach: (stage.width() * reach_percent / 100).min(theme.px(MAX_REACH)),
-            radius: theme.px(if is_wide { WIDE_RADIUS } else { NARROW_RADIUS }),
+            radius: theme.px(radius),
         }
     }
 }
 
 /// Returns the most generous store that leaves a column of members its height, and its number of keys.
-fn store_plan(theme: &Theme, width: i32, height: i32, members: i32) -> (StoreSize, usize) {
+fn store_plan(hints: &LayoutHints, height: i32, members: i32) -> (StoreSize, usize) {
+    let theme = &hints.theme;
     let (roomy, tight) =
         (StoreSize::roomy(theme.with_type_size(LARGE_TYPE_SIZE)), StoreSize::tight(*theme));
     let leaves = |size: StoreSize, keys| height - size.height(keys) - theme.margin;
     let ring = |pitch| (members * theme.px(pitch)).max(theme.px(MIN_RING_HEIGHT));
 
-    let most_keys =
-        |size| (2..=MAX_STORE_KEYS).rfind(|keys| leaves(size, *keys) >= ring(MIN_PITCH));
-    if width >= theme.px(LARGE_STAGE)
+    let pitch = if hints.is_slide { MIN_SLIDE_PITCH } else { MIN_PITCH };
+    let most_keys = |size| (2..=MAX_STORE_KEYS).rfind(|keys| leaves(size, *keys) >= ring(pitch));
+    if (hints.is_slide || hints.stage.width() >= theme.px(LARGE_STAGE))
         && let Some(keys) = most_keys(roomy)
     {
         return (roomy, keys);
@@ -185,6 +197,10 @@ impl Layout {
             Some(dock) => dock.take_left(theme.button_height + theme.gap),
             None => stage.take_left(theme.px(FIGURE_WIDTH)).with_height(theme.request_height),
         });
+
+        if you.is_some() && hints.is_slide && rows.network.sheets.len() < 2 {
+            stage.take_left(theme.px(SLIDE_CABLE_WIDTH));
+        }
 
         let mut sheets = seating::sheets(rows, stage, theme);
         for sheet in &mut sheets {

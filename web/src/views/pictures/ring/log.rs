@@ -309,7 +309,9 @@ impl Drawing<'_> {
                 .map(|it| theme.label(id.clone(), it, line.with_x_of(below), Anchor::Middle));
             let label =
                 labels.into_iter().find(|it| space.place_at(seat, it.rect.shrink_x(-theme.stroke)));
+            let is_placed = label.is_some();
             scene.elements.extend(label.map(|it| it.hue(hue)));
+            is_placed
         };
 
         // during a cut, no member knows that the logs differ
@@ -317,6 +319,7 @@ impl Drawing<'_> {
         let side = &self.layout.sheets[seat.sheet].members;
         let is_asked = self.rows.request.as_ref().is_none_or(|it| side.contains(&it.member));
         let entries = self.placed_cells(card, log).into_iter().filter(|(it, _)| it.entry.is_some());
+        let mut has_room = true;
         for (position, (cell, rect)) in entries.enumerate() {
             let index = cell.piece.to;
             let is_conflict = conflict == Some(index as Index);
@@ -337,10 +340,11 @@ impl Drawing<'_> {
             } else {
                 Hue::You
             };
-            write(ElementKind::Number(Axis::Index, index).of(member), wordings, rect, hue);
+            let id = ElementKind::Number(Axis::Index, index).of(member);
+            has_room &= write(id, wordings, rect, hue) || position > 0;
         }
-        // on the left, “store” and “log” would be read as one phrase
-        if seat.outward == Outward::Right && !self.rows.omitted.store {
+        // on the left, “store” and “log” would be read as one phrase, and alone it would seem to name the card
+        if has_room && seat.outward == Outward::Right && !self.rows.omitted.store {
             write(Ring::DrumName.of(member), vec![Text::note(text.store)], card.drum, Hue::Ink);
         }
     }

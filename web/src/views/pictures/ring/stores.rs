@@ -13,6 +13,7 @@ impl<'a> Drawing<'a> {
         for (view, rect) in self.rows.stores.iter().zip(&self.layout.stores) {
             let labels = StoreLabels {
                 omits_revisions: self.rows.omitted.revisions,
+                is_terse: self.hints.is_slide,
                 source: self.rows.narration.is_slow.then(|| Ring::Drum.of(view.member)),
                 ..StoreLabels::default()
             };

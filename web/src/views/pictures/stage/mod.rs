@@ -121,6 +121,7 @@ impl Picture {
                 || mode.is_figure && ui.presenting
                 || mode.step.directs_picture && !omitted.is_empty(),
             is_figure: mode.is_figure,
+            is_slide: mode.is_slide,
             omitted,
             ..LayoutHints::new(theme, stage, world)
         };

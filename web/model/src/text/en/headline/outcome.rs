@@ -332,7 +332,7 @@ words! {
         opened: "This only worked on a file.";
         opened_more(path: &str): "The command opened `{path}` itself, without asking any member.";
 
-        synced(client: ClientId): "c{client}’s watcher is synced.";
+        synced(client: ClientId): { 1 => "Your watcher is synced.", _ => "c{client}’s watcher is synced." };
         synced_more(member: MachineId):
             "It’s among the watchers that {member} notifies when it applies a change.";
         no_past_more(start: i64, oldest: i64):
@@ -352,7 +352,7 @@ words! {
                 only at revision {revision}.";
         frozen_more(member: MachineId, revision: i64):
             "{member} is frozen, and its store is only at revision {revision}.";
-        unsynced(client: ClientId): "c{client}’s watcher is unsynced.";
+        unsynced(client: ClientId): { 1 => "Your watcher has to catch up.", _ => "c{client}’s watcher is unsynced." };
         unsynced_more(next: i64, revision: i64):
             "It needs revision {next} next, and the store is at {revision}. It waits for a \
                 loop that reads the history, set to every 100 ms.";

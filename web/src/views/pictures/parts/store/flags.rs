@@ -103,14 +103,18 @@ impl StoreDrawing<'_> {
         } else {
             dot() + Text::literal(last_segment(&cursor.key))
         };
-        let wordings = vec![
-            name.clone() + watched + dot() + group.clone() + state.clone(),
-            name.clone() + dot() + group.clone() + state,
+        let mut wordings = Vec::new();
+        // its stem shows the key and the revision, if the store has that key
+        if !(self.labels.is_terse && is_obvious) {
+            wordings.push(name.clone() + watched + dot() + group.clone() + state.clone());
+            wordings.push(name.clone() + dot() + group.clone() + state);
+        }
+        wordings.extend([
             name + dot() + group.clone(),
             client.clone() + group,
             client,
             Text::literal(Peer::Client(cursor.client)).bold(),
-        ];
+        ]);
         let style = match cursor.group {
             _ if sent.is_some() => Style::Solid,
             Group::Synced => Style::Outlined,

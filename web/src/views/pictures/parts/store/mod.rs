@@ -78,6 +78,8 @@ pub struct StoreLabels {
     /// The wordings of a line at the bottom.
     pub footnote: Vec<Text>,
     pub omits_revisions: bool,
+    /// A watcher's flag only has its owner and its group, for readers at the back of a room.
+    pub is_terse: bool,
     /// The element from which a new change arrives.
     pub source: Option<Id>,
 }

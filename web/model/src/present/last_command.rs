@@ -1,0 +1,108 @@
+//! What you've typed last and what it has printed, for the one line that a slide has.
+
+use super::{bidi::isolate, entry::short};
+use crate::state::lab::terminal::scrollback::{Block, LineKind, Scrollback};
+use engine::{base::Text, etcd::etcdctl::Stream, sim::MomentId};
+
+/// In characters. Both fit into two lines of a slide.
+const COMMAND_MAX: usize = 60;
+const ANSWER_MAX: usize = 100;
+
+#[derive(Default)]
+pub struct LastCommand {
+    pub command: String,
+    pub printed: Vec<Text>,
+    pub is_error: bool,
+    pub is_running: bool,
+    /// The answer leads to lessons.
+    pub has_links: bool,
+}
+
+impl LastCommand {
+    /// Returns the last of the `current` blocks, with what it had printed at the `playhead`.
+    pub fn new(
+        scrollback: &Scrollback,
+        current: &[Block],
+        running: &[Block],
+        playhead: Option<MomentId>,
+    ) -> Option<LastCommand> {
+        let lines = |block: Block| {
+            let all = scrollback.lines_of(block.terminal).filter(move |it| it.block == block);
+            all.filter(move |it| {
+                !it.dropped && it.moment.zip(playhead).is_none_or(|(at, now)| at <= now)
+            })
+        };
+
+        let block = awaited_block(scrollback, *current.last()?, running);
+        let mut last = LastCommand {
+            command: short(&lines(block).next()?.text, COMMAND_MAX),
+            is_running: running.contains(&block),
+            ..LastCommand::default()
+        };
+        // what the lab says about a fault is for the card, because the headline tells it better
+        let is_action = lines(block).next()?.moment.is_some();
+        for line in lines(block).skip(1).filter(|it| !is_action || it.kind != LineKind::Output) {
+            last.add(&line.kind, &line.text);
+        }
+        Some(last)
+    }
+
+    fn add(&mut self, kind: &LineKind, text: &Text) {
+        match kind {
+            LineKind::Output => self.printed.push(text.clone()),
+            LineKind::Error => (self.printed, self.is_error) = (vec![text.clone()], true),
+            LineKind::Printed { parts, exit } => {
+                self.is_error |= *exit != 0;
+                let stream = if self.is_error { Stream::Err } else { Stream::Out };
+                let wanted = parts.iter().filter(|(of, _)| *of == stream);
+                let texts = wanted.map(|(_, text)| text.clone());
+                // an error replaces what came before it
+                if self.is_error {
+                    self.printed.clear();
+                }
+                self.printed.extend(texts);
+            }
+            LineKind::KubernetesLessons | LineKind::Found(_) => self.has_links = true,
+            LineKind::Command { .. }
+            | LineKind::Echo
+            | LineKind::Stale { .. }
+            | LineKind::Hint(_)
+            | LineKind::Instead => {}
+        }
+    }
+
+    /// Joins what was printed, once it's translated. A command that keeps running shows its newest lines.
+    pub fn in_one_line(&self, printed: &[String]) -> String {
+        let mut lines = Vec::from_iter(printed.iter().flat_map(|it| it.lines()).map(str::trim));
+        lines.retain(|line| !line.is_empty());
+        if self.is_error {
+            // warnings come before it, and the usage after it
+            let error = lines.iter().find(|it| it.starts_with("Error")).or(lines.first());
+            return short(error.unwrap_or(&""), ANSWER_MAX);
+        }
+
+        let mut length = 0;
+        let fitting = lines.iter().rev().take_while(|line| {
+            length += line.chars().count() + 1;
+            length <= ANSWER_MAX
+        });
+        let skipped =
+            if self.is_running { lines.len().saturating_sub(fitting.count().max(1)) } else { 0 };
+        let shown =
+            lines[skipped..].iter().take(ANSWER_MAX).map(|line| isolate(short(line, ANSWER_MAX)));
+        let text = short(&Vec::from_iter(shown).join(" "), ANSWER_MAX);
+        if skipped > 0 { format!("… {text}") } else { text }
+    }
+}
+
+/// Returns the block for whose outcome a `run` has let time pass. Any other block is its own.
+fn awaited_block(scrollback: &Scrollback, newest: Block, running: &[Block]) -> Block {
+    let lines = || scrollback.lines_of_cluster().filter(|it| it.block.terminal == newest.terminal);
+    let commands = lines().filter(|it| it.id == it.block.line && it.id <= newest.line);
+    let Some(earlier) = commands.rev().find(|it| !it.text.starts_with("run ")) else {
+        return newest;
+    };
+    let mut answers = lines().filter(|it| it.block == earlier.block && it.id > earlier.id);
+    let is_answered = answers.any(|it| it.kind != LineKind::Output || earlier.moment.is_none());
+    if is_answered && !running.contains(&earlier.block) { newest } else { earlier.block }
+}

@@ -88,7 +88,7 @@ least => {
     const visible = selector => [...document.querySelectorAll(selector)].filter(shown);
     const answer = visible('.client-card :is(.stdout, .stderr, .output > pre, .error > pre)').at(-1);
     if (answer && !isInSight(answer, 0)) found.push(`hidden answer: ${quote(answer.textContent)}`);
-    for (const e of visible('.choice-row.true > button'))
+    for (const e of visible('.choice-row.true > button, .revealed .walked'))
         if (!isInSight(e, 0) || !isInSight(e, -1)) found.push(`hidden right answer: ${quote(e.textContent)}`);
     const scrolled = visible('html, main, .column, .lesson-text').map(e => [e, e.scrollTop]);
     for (const e of visible('.prose > p')) {

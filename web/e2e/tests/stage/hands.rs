@@ -328,7 +328,7 @@ async fn a_line_across_the_ring_in_the_hall_is_a_detour() -> Answer {
     browser.hold(Hand::Mouse, &way).await?;
     browser.let_go(Hand::Mouse, way[1]).await?;
     has_run(&browser, "partition").await?;
-    for control in [".detour button", ".prompt .run"] {
+    for control in [".detour button", ".client-card p.request"] {
         browser.assert_in_sight(control, "").await?;
     }
     browser.press("PageDown").await?;

@@ -127,3 +127,32 @@ async fn a_remote_control_works_after_a_command_and_one_key_shows_the_text() -> 
     assert_eq!(browser.eval(mode).await?, Value::from(off.to_vec()));
     browser.assert_quiet().await
 }
+
+/// The controls that a class can see.
+const CONTROLS: &str = "[...document.querySelectorAll('#app :is(button, summary, select)')].filter(it =>
+    it.checkVisibility({ opacityProperty: true, visibilityProperty: true }) && it.getBoundingClientRect().width > 0).length";
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn free_play_is_a_slide_whose_verbs_appear_under_the_pointer() -> Answer {
+    let (_site, browser) = opened("hall").await?;
+    run(&browser, "run until leader").await?;
+    let picture = "JSON.stringify(document.querySelector('.middle').getBoundingClientRect())";
+    let before = browser.eval(picture).await?;
+
+    browser.type_text("put pet ca").await?;
+    browser.assert_in_sight(".prompt input", "").await?;
+    browser.type_text("t").await?;
+    browser.press("Enter").await?;
+    browser.sees("p.request", "put pet cat → OK").await?;
+    browser.assert_in_sight("p.request samp", "OK").await?;
+    assert_eq!(browser.eval(CONTROLS).await?, 0);
+    assert_eq!(browser.faults(HALL.1).await?, [""; 0]);
+
+    browser.point_and_click(".client-card p.request code", "").await?;
+    browser.point_and_click(".verbs button", "del").await?;
+    browser.point_and_click(".prompt .run", "").await?;
+    browser.sees("p.request", "del pet → 1").await?;
+    assert_eq!(browser.eval(picture).await?, before);
+    browser.assert_quiet().await
+}

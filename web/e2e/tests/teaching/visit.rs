@@ -102,8 +102,14 @@ async fn a_typed_command_shows_its_echo_and_its_answer_or_error_everywhere() -> 
         browser.press("/").await?;
         for (line, answer) in [("crsh n1", "unknown command"), ("put a 1", "OK")] {
             type_line(&browser, line).await?;
-            browser.assert_in_sight(".terminal .line pre", answer).await?;
-            browser.assert_in_sight(".terminal .command", line).await?;
+            let is_slide = address.ends_with("hall");
+            let [answers, commands] = if is_slide {
+                ["p.request samp", "p.request code"]
+            } else {
+                [".line pre", ".command"]
+            };
+            browser.assert_in_sight(&format!(".terminal {answers}"), answer).await?;
+            browser.assert_in_sight(&format!(".terminal {commands}"), line).await?;
         }
         if address.contains("class") {
             browser.press("Home").await?;

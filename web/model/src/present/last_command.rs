@@ -1,8 +1,13 @@
 //! What you've typed last and what it has printed, for the one line that a slide has.
 
 use super::{bidi::isolate, entry::short};
-use crate::state::lab::terminal::scrollback::{Block, LineKind, Scrollback};
-use engine::{base::Text, etcd::etcdctl::Stream, sim::MomentId};
+use crate::state::lab::terminal::scrollback::{Block, Line, LineKind, Scrollback};
+use engine::{
+    base::Text,
+    etcd::etcdctl::Stream,
+    lab::script::{Command, syntax::parse::parse_for_any},
+    sim::MomentId,
+};
 
 /// In characters. Both fit into two lines of a slide.
 const COMMAND_MAX: usize = 60;
@@ -34,14 +39,13 @@ impl LastCommand {
         };
 
         let block = awaited_block(scrollback, *current.last()?, running);
+        let command = lines(block).next()?;
         let mut last = LastCommand {
-            command: short(&lines(block).next()?.text, COMMAND_MAX),
+            command: short(&command.text, COMMAND_MAX),
             is_running: running.contains(&block),
             ..LastCommand::default()
         };
-        // what the lab says about a fault is for the card, because the headline tells it better
-        let is_action = lines(block).next()?.moment.is_some();
-        for line in lines(block).skip(1).filter(|it| !is_action || it.kind != LineKind::Output) {
+        for line in lines(block).filter(|it| is_answer(it, command)) {
             last.add(&line.kind, &line.text);
         }
         Some(last)
@@ -99,10 +103,23 @@ impl LastCommand {
 fn awaited_block(scrollback: &Scrollback, newest: Block, running: &[Block]) -> Block {
     let lines = || scrollback.lines_of_cluster().filter(|it| it.block.terminal == newest.terminal);
     let commands = lines().filter(|it| it.id == it.block.line && it.id <= newest.line);
-    let Some(earlier) = commands.rev().find(|it| !it.text.starts_with("run ")) else {
-        return newest;
-    };
-    let mut answers = lines().filter(|it| it.block == earlier.block && it.id > earlier.id);
-    let is_answered = answers.any(|it| it.kind != LineKind::Output || earlier.moment.is_none());
+    let is_wait =
+        |line: &Line| matches!(parsed(line), Some(Command::Run(_) | Command::RunUntil { .. }));
+    let Some(earlier) = commands.rev().find(|it| !is_wait(it)) else { return newest };
+
+    let is_answered = lines().any(|it| it.block == earlier.block && is_answer(it, earlier));
     if is_answered && !running.contains(&earlier.block) { newest } else { earlier.block }
+}
+
+/// Returns false for the command itself, and for the lab's remark on a fault, which the headline tells better.
+fn is_answer(line: &Line, command: &Line) -> bool {
+    let is_fault = |command: Command| {
+        command.is_action() && command.actions().iter().all(|it| it.request().is_none())
+    };
+    line.id != command.id
+        && !(line.kind == LineKind::Output && parsed(command).is_some_and(is_fault))
+}
+
+fn parsed(command: &Line) -> Option<Command> {
+    parse_for_any(&command.text).ok()?
 }

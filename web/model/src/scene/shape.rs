@@ -281,7 +281,8 @@ const INNER_TIP: f64 = 4.5;
 const NEAR_END: f64 = 0.95;
 /// The width of a cross, as a part of its circle's.
 const CROSS_IN_CIRCLE: f64 = 0.375;
-const POINT_HALF_WIDTH: f64 = 6.5;
+/// With three equal sides, a point would seem to go any of three ways.
+const POINT_HALF_WIDTH: f64 = 4.0;
 /// Half the height of a drum's lid, as a part of its radius.
 const DRUM_LID: f64 = 0.38;
 const CONNECTOR_RADIUS: f64 = 8.0;

@@ -135,7 +135,7 @@ fn the_line_has_the_last_command_and_its_answer() {
             "get pet --rev=9 → Error: etcdserver: mvcc: required revision is a future revision",
         ),
         ("watch pet --rev=2", "watch pet --rev=2 → PUT pet cat"),
-        ("expect leader", "expect leader → so it is"),
+        ("expect leader", "expect leader → leader: so it is"),
         ("crash n2", "crash n2 → "),
         ("run 1s", "crash n2 → "),
     ] {

@@ -22,6 +22,8 @@ const BEND_WIDTH: Em = Em(5.0);
 const MAX_CLEARANCE: Em = Em(2.0);
 /// The strip at the left of a whole ring in whose middle the cable runs, so that its messages have room.
 pub(super) const CABLE_STRIP: Em = Em(6.0);
+/// On a slide, it bends this far from you, so that a message covers neither you nor a card.
+const SLIDE_ELBOW: Em = Em(2.5);
 
 impl Drawing<'_> {
     /// Draws the cable to the plug, and one to the member that has your request, if that's another.
@@ -130,7 +132,9 @@ impl Drawing<'_> {
         let is_cut = self.layout.sheets.len() > 1;
         let top = if is_cut { theme.button_height + theme.gap } else { 0 };
         let bottom = self.layout.stores.first().map_or(self.hints.stage.bottom, |it| it.top);
-        let elbow_x = if prompt.x >= 0 {
+        let elbow_x = if self.hints.is_slide && !is_cut {
+            prompt.x + theme.px(SLIDE_ELBOW)
+        } else if prompt.x >= 0 {
             prompt.x + theme.padding
         } else if is_cut || prompt.y >= bottom || !self.measures.is_wide {
             prompt.x / 2

@@ -63,7 +63,7 @@ const STAGE_PER_GAP: i32 = 40;
 /// The strip at the left edge in which your figure stands.
 const FIGURE_WIDTH: Em = Em(4.0);
 /// On a slide, your cable is long enough for a class to see what travels on it.
-const SLIDE_CABLE_WIDTH: Em = Em(4.5);
+const SLIDE_CABLE_WIDTH: Em = Em(6.0);
 
 /// What follows from the stage and the network, before the members are read.
 #[derive(Clone, Copy)]
@@ -195,6 +195,12 @@ impl Layout {
         let has_you = has_cards && hints.omitted.shows_client(TERMINAL);
         let you = (has_you && hints.prompt.is_none()).then(|| match &mut dock {
             Some(dock) => dock.take_left(theme.button_height + theme.gap),
+            None if hints.is_slide => {
+                let mut strip = stage.take_left(theme.px(FIGURE_WIDTH));
+                strip
+                    .take_bottom(theme.request_height + 2 * theme.margin)
+                    .with_height(theme.request_height)
+            }
             None => stage.take_left(theme.px(FIGURE_WIDTH)).with_height(theme.request_height),
         });
 

@@ -59,6 +59,13 @@ impl Drawing<'_> {
             let Some(remark) = row.remark.filter(|it| self.is_spokesman(row, *it)) else {
                 continue;
             };
+            // on a slide, the headline and the watcher's flag are enough
+            let is_of_watch =
+                matches!(remark, Remark::StartsInPast | Remark::SendsHistory | Remark::Delivered);
+            if is_of_watch && self.hints.is_slide && !self.rows.stores.is_empty() {
+                continue;
+            }
+
             let chip = self.painter.remark(self.rows, row, remark);
             let place = space.place_remark(seat, chip.rect);
             scene.elements.extend(place.map(|rect| Element { rect, ..chip }));
@@ -98,9 +105,9 @@ impl Drawing<'_> {
             let mut here = request
                 .filter(|it| it.member == seat.member && !matches!(it.progress, Progress::Sent(_)));
             // your card has your command, so a note that only repeats it goes
-            let is_on_card = |it: &Request| {
-                it.client == TERMINAL && self.hints.prompt.is_some() && !self.hints.is_guided
-            };
+            let has_card = self.hints.prompt.is_some() || self.hints.is_slide;
+            let is_on_card =
+                |it: &Request| it.client == TERMINAL && has_card && !self.hints.is_guided;
             here.take_if(|it| {
                 let is_plain =
                     matches!(it.progress, Progress::Waiting(Wait::Other | Wait::Step(_)));

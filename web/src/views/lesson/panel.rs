@@ -77,7 +77,7 @@ pub fn classes(state: &State) -> Vec<(&'static str, bool)> {
     vec![
         ("in-challenge", session.challenge.is_some()),
         ("won", phase == Phase::Solved),
-        ("narrated", is_stepping(state, session) || session.walked().is_some() || is_revealed),
+        ("subtitled", is_stepping(state, session) || session.walked().is_some() || is_revealed),
         ("revealed", is_revealed),
         ("recap", state.is_slide() && session.is_recap()),
         // a bet's answer shares the strip with a quote or an axis of time

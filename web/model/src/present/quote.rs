@@ -6,6 +6,7 @@ use super::{
 };
 use crate::state::lab::decisions::command::{ended_commands, ended_requests};
 use crate::state::lab::{Lab, survey::recent_acts};
+use crate::state::{State, demo::deck::Slide};
 use engine::{
     base::MachineId,
     etcd::{
@@ -68,8 +69,29 @@ impl Quote {
     }
 
     /// Returns the command that a demo's slide is about.
-    pub fn of_slide(lab: &Lab) -> Option<Quote> {
-        if lab.nearby_steps().has_lease_expired() { None } else { Quote::newest(lab, None) }
+    pub fn of_slide(state: &State) -> Option<Quote> {
+        let lab = &state.lab;
+        let wait = state.played_slide().and_then(|slide| Quote::of_wait(lab.timeline(), slide));
+        if wait.is_some() || lab.nearby_steps().has_lease_expired() {
+            wait
+        } else {
+            Quote::newest(lab, None)
+        }
+    }
+
+    /// Returns the `run` of a slide that is a wait, until a command ends in it.
+    fn of_wait(timeline: &Timeline, slide: &Slide) -> Option<Quote> {
+        let start = slide.end()?.1.since(slide.wait?);
+        let first = timeline.moments().partition_point(|moment| moment.at <= start) as MomentId;
+        if last_ended(timeline, first).is_some() {
+            return None;
+        }
+        Some(Quote {
+            speaker: Peer::Client(TERMINAL),
+            command: slide.wait_command(),
+            text: String::new(),
+            is_error: false,
+        })
     }
 
     fn of_client(timeline: &Timeline, client: ClientId, part: &str) -> Option<Quote> {

@@ -130,7 +130,7 @@ impl FooterLine {
         }
 
         let newest = if mode.demo.is_some() {
-            Quote::of_slide(lab)
+            Quote::of_slide(state)
         } else {
             Quote::newest(lab, mode.followed())
         };

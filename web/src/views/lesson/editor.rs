@@ -81,7 +81,7 @@ fn Editor(props: &EditorProps) -> Html {
                     { icon::button(text.close, icon::cross(), send(on, Msg::Lesson(LessonMsg::Leave))) }
                 </header>
                 { field(Field::Title, &deck.title, props) }
-                <p class="ticks">{ if deck.is_empty() { text.empty } else { text.ticks } }</p>
+                <p class="ticks">{ hint(*words, deck) }</p>
                 <ol class="slide-list" tabindex="-1">if !deck.is_empty() { { for rows } }</ol>
             </div>
             <nav class="turn">
@@ -89,6 +89,15 @@ fn Editor(props: &EditorProps) -> Html {
             </nav>
         </section>
     })
+}
+
+/// Says what to do next.
+fn hint(words: Words, deck: &Deck) -> &'static str {
+    match deck.slides.iter().flat_map(Slide::commands).last() {
+        _ if deck.is_empty() => words.deck.empty,
+        Some(command) if command.starts_with("lease grant") => words.deck.attach,
+        _ => words.deck.ticks,
+    }
 }
 
 /// The button that lists the steps which lead up to a slide.
@@ -138,7 +147,7 @@ fn row(props: &EditorProps, group: RangeInclusive<usize>, fold: Option<Fold>) ->
         words: *words,
         at,
         caption: slide.caption.clone(),
-        command: command.map(|command| short(command, COMMAND_MAX)),
+        command: slide.wait_command().or(command.map(|command| short(command, COMMAND_MAX))),
         is_shown: slide.is_shown,
         is_only_slide: deck.shown().eq([at]),
         is_folded: slide.is_folded,

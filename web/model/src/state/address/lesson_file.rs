@@ -5,7 +5,7 @@
 //! it has none. But the page prints each command in one way only, and that tells nearly as much.
 
 use crate::state::{
-    demo::deck::{ANNOUNCES_END, Deck, LAST_LINES, Line, RULE, is_blank, title_of},
+    demo::deck::{ANNOUNCES_END, Deck, LAST_LINES, Line, RULE, WAIT, is_blank, title_of},
     ui::notice::Flaw,
 };
 use engine::{
@@ -250,7 +250,10 @@ fn is_unfinished(step: &[(usize, &str)]) -> bool {
     let is_part = |whole: &&str| whole.starts_with(last);
     let is_torn = Line::parse(last).is_none();
     let is_start_of_line = last.starts_with("show: ")
-        || ["## ", "speaker note: ", "lab: @", "show: "].iter().chain(&LAST_LINES).any(is_part);
+        || ["## ", "speaker note: ", "lab: @", WAIT, "show: "]
+            .iter()
+            .chain(&LAST_LINES)
+            .any(is_part);
     if is_torn && !is_start_of_line || before.iter().any(|(_, it)| Line::parse(it).is_none()) {
         return false;
     }

@@ -10,6 +10,8 @@
 //! picture play: last action
 //! ```
 //!
+//! A wait has the line `demo step: wait 7000000`, and plays that many microseconds up to its end.
+//!
 //! A saved file also has an end line, which its head announces, so that a cut is noticed. Files of
 //! earlier releases have neither, and a link has its length instead.
 
@@ -32,6 +34,8 @@ pub const CAPTION_MAX: usize = 200;
 /// The line above and below the head.
 pub const RULE: &str = "---";
 pub const ANNOUNCES_END: &str = "last line: demo step: end";
+/// How the line of a wait begins.
+pub const WAIT: &str = "demo step: wait ";
 /// The lines that may follow a slide's view.
 pub const LAST_LINES: [&str; 4] = [PLAYS, FOLDED, LEFT_OUT, END];
 
@@ -39,6 +43,9 @@ const END: &str = "demo step: end";
 const PLAYS: &str = "picture play: last action";
 const LEFT_OUT: &str = "demo step: left out";
 const FOLDED: &str = "demo step: folded";
+
+/// A moment, and a time before the next one.
+pub type Position = (MomentId, Time);
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Deck {
@@ -57,6 +64,8 @@ pub struct Slide {
     pub is_shown: bool,
     /// It leads up to the next slide, so the editor lists it under that one.
     pub is_folded: bool,
+    /// The time up to its end that it plays, if it's about a wait and not about an action.
+    pub wait: Option<Time>,
     /// Its timed actions, and then its last moment.
     pub script: Vec<String>,
 }
@@ -68,6 +77,7 @@ pub enum Line<'a> {
     Note(&'a str),
     Timed(&'a str),
     Show(Sight),
+    Wait(Time),
     Plays,
     Folded,
     LeftOut,
@@ -78,6 +88,9 @@ impl Line<'_> {
     pub fn parse(line: &str) -> Option<Line<'_>> {
         if let Some(caption) = line.strip_prefix("## ") {
             return Some(Line::Caption(caption));
+        }
+        if let Some(micros) = line.strip_prefix(WAIT) {
+            return Some(Line::Wait(Time(micros.parse().ok()?)));
         }
         match (line, line.split_once(": ")?) {
             (PLAYS, _) => Some(Line::Plays),
@@ -152,6 +165,11 @@ impl Deck {
         self.shown().filter(|at| *at < slide).count().min(self.shown().count() - 1)
     }
 
+    /// Returns the time that a step of the lesson plays, if its slide is a wait.
+    pub fn wait_of(&self, step: usize) -> Option<Time> {
+        self.slides[self.shown().nth(step)?].wait
+    }
+
     fn cluster(&self) -> Option<&String> {
         self.head.iter().find(|line| line.starts_with("cluster"))
     }
@@ -162,7 +180,14 @@ impl Deck {
 
     /// Returns true while it only has the cluster's own start.
     pub fn is_empty(&self) -> bool {
-        self.actions().next().is_none()
+        self.actions().next().is_none() && self.slides.iter().all(|slide| slide.wait.is_none())
+    }
+
+    /// Returns the demo without the slides that are left out at its end.
+    pub fn up_to_last_shown(&self) -> Deck {
+        let mut deck = self.clone();
+        deck.slides.truncate(self.shown().last().map_or(0, |last| last + 1));
+        deck
     }
 
     /// Returns the demo as a class may see it.
@@ -228,15 +253,21 @@ impl Deck {
         // the two may have other steps, because a member's view has finer ones
         let (mut slides, dropped): (Vec<_>, Vec<_>) =
             earlier.slides.into_iter().partition(is_shared);
-        let (kept, last_kept) = (slides.len(), slides.last().and_then(Slide::last_moment));
-        for mut slide in self.slides.iter().filter(|it| it.last_moment() > last_kept).cloned() {
-            slide.script.retain(|line| position_of(line).map(|(moment, _)| moment) > last_kept);
+        let (kept, kept_end) = (slides.len(), slides.last().and_then(Slide::end));
+        let is_later = |slide: &&Slide| match slide.wait {
+            // time also passes without moments
+            Some(_) => slide.end() > kept_end,
+            None => slide.last_moment() > kept_end.map(|(moment, _)| moment),
+        };
+        for mut slide in self.slides.iter().filter(is_later).cloned() {
+            slide.script.retain(|line| position_of(line) > kept_end);
             slides.push(slide);
         }
 
         // a new action may only have cut a slide short
         if let (Some(new), Some(old)) = (slides.get_mut(kept), dropped.first())
             && is_shared(new)
+            && new.wait == old.wait
             && new.actions().eq(old.actions())
         {
             *new = Slide { script: new.script.clone(), ..old.clone() };
@@ -270,6 +301,7 @@ impl Slide {
                 Line::Note(note) => notes.push(note),
                 Line::Timed(timed) => slide.script.push(timed.into()),
                 Line::Show(sight) => slide.sight = sight,
+                Line::Wait(span) => slide.wait = Some(span),
                 Line::Plays => plays = true,
                 Line::Folded => slide.is_folded = true,
                 Line::LeftOut => slide.is_shown = false,
@@ -287,16 +319,30 @@ impl Slide {
         self.script.iter().filter_map(|line| line.splitn(3, ' ').nth(2))
     }
 
+    /// Returns the command that lets the time of its wait pass.
+    pub fn wait_command(&self) -> Option<String> {
+        self.wait.map(|span| format!("run {}s", seconds(span)))
+    }
+
     pub fn last_moment(&self) -> Option<MomentId> {
         self.end().map(|(moment, _)| moment)
     }
 
-    fn end(&self) -> Option<(MomentId, Time)> {
+    pub fn end(&self) -> Option<Position> {
         position_of(self.script.last()?)
     }
 }
 
-fn position_of(timed_line: &str) -> Option<(MomentId, Time)> {
+/// Returns a span in seconds, such as `7` or `2.8`. It's rounded up to a tenth, as in the chart of leases.
+pub fn seconds(span: Time) -> String {
+    const TENTH_US: u64 = 100_000;
+    match span.us().div_ceil(TENTH_US) {
+        tenths if tenths.is_multiple_of(10) => (tenths / 10).to_string(),
+        tenths => format!("{}.{}", tenths / 10, tenths % 10),
+    }
+}
+
+fn position_of(timed_line: &str) -> Option<Position> {
     let mut words = timed_line.strip_prefix('@')?.split(' ');
     Some((words.next()?.parse().ok()?, Time(words.next()?.parse().ok()?)))
 }
@@ -330,6 +376,9 @@ impl Display for Slide {
         }
         for line in &self.script {
             writeln!(f, "lab: {line}")?;
+        }
+        if let Some(span) = self.wait {
+            writeln!(f, "{WAIT}{}", span.us())?;
         }
 
         let member = self.sight.member.map(|id| format!(" {id}")).unwrap_or_default();

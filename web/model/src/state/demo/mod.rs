@@ -7,16 +7,16 @@ use super::{
     State,
     address::OWN,
     guide::Guide,
+    lab::composer::{Verb, unused_lease},
     lesson::session::LessonSession,
     storage::visit::OwnLesson,
     ui::{Sight, UiState, level::Level, notice::Noticed},
 };
-use deck::{CAPTION_MAX, Deck};
+use deck::{CAPTION_MAX, Deck, Position, Slide};
 use engine::lab::lesson::{
     Lesson,
     read::{BYTES_MAX, read},
 };
-use engine::sim::MomentId;
 use std::rc::Rc;
 
 /// A slide is named by its index in the deck. Without one, a message is about the open slide.
@@ -35,6 +35,14 @@ pub enum DeckMsg {
     Notes(String),
     /// Give every slide the view of the open one.
     SameView,
+}
+
+/// What has happened after a demo's last slide.
+#[derive(Clone, Copy)]
+pub enum Addition {
+    Steps,
+    /// Only time has passed since the slide's end, which is here.
+    Wait(Position),
 }
 
 impl State {
@@ -90,22 +98,43 @@ impl State {
         self.is_editing() && self.guide.session().is_some_and(LessonSession::is_last)
     }
 
-    /// Returns the moment at which the last slide ends, if a command has led to more steps.
-    pub fn end_of_extended_demo(&self) -> Option<MomentId> {
+    /// Returns the open slide, until a “what if” takes its place.
+    pub fn played_slide(&self) -> Option<&Slide> {
+        self.guide.session()?.open_clip()?;
+        self.guide.deck()?.slides.get(self.guide.open_slide()?)
+    }
+
+    /// Returns what a command after the last slide has led to, if that's worth a slide.
+    pub fn demo_addition(&self) -> Option<Addition> {
         let session = self.guide.session().filter(|it| it.answers.has_acted)?;
-        let since = session.answers.since;
+        if !self.is_at_end_of_demo() || self.lab.is_computing() {
+            return None;
+        }
+
+        let (since, timeline) = (session.answers.since, self.lab.timeline());
+        let end = self.guide.deck()?.slides.get(self.guide.open_slide()?)?.end()?;
+        let has_action = timeline.acts().last().is_some_and(|act| act.moment > since);
+        let is_same_cluster = *timeline.scenario() == session.lesson.cluster;
+        if !has_action && is_same_cluster && timeline.now() > end.1 && !self.is_playing() {
+            return Some(Addition::Wait(end));
+        }
+
         let mut steps = self.lab.nearby_steps().earlier().take_while(|step| step.moment > since);
-        let has_more = self.is_at_end_of_demo() && steps.any(|step| !step.kind.is_unrest());
-        (has_more && !self.lab.is_computing()).then_some(since)
+        steps.any(|step| !step.kind.is_unrest()).then_some(Addition::Steps)
     }
 
     /// Adds the slides of a longer run to the open demo, and plays the last one.
     fn extend_deck(&mut self, mut longer: Deck) {
         let Some(open) = self.guide.deck() else { return };
-        longer.continue_from(open.clone());
+        longer.continue_from(open.up_to_last_shown());
         let last = longer.slides.len() - 1;
         self.edit(|deck, _| *deck = longer);
         self.go_to_slide(last);
+
+        // the prompt suggests a put with a new lease, so that its ID needn't be copied
+        if let Some(lease) = unused_lease(self.lab.timeline().world()) {
+            (self.lab.composer.verb, self.lab.composer.lease) = (Some(Verb::Put), Some(lease));
+        }
     }
 
     fn go_to_slide(&mut self, slide: usize) {

@@ -11,8 +11,9 @@ words! {
         close: "Back to your run";
         new_title: "My demo";
         title: "Title of the demo";
-        ticks: "Each ticked step is a slide. Click one to reword it, and Enter goes on to the next. After the last, a command or a fault adds one, and “run 5s” lets time pass. In class, click a member for a “what if”. Esc leads back here.";
+        ticks: "Each ticked step is a slide. Click one to reword it, and Enter goes on to the next. After the last, a command, a fault or a wait such as “run 5s” adds one. In class, click a member for a “what if”. Esc leads back here.";
         empty: "This demo is empty. Click its title to rename it. Run a command or choose a fault, and it becomes the first slide.";
+        attach: "To attach a key to the lease, type a put with --lease= and press Tab for the ID. Then “run 5s” shows the lease running down.";
         steps(count: usize): { 1 => "{count} step", _ => "{count} steps" };
         caption: "Caption";
         notes: "Notes";
@@ -45,5 +46,10 @@ words! {
         last: "This is the last step.";
         put(key: &str, revision: i64): "A put of {key} becomes revision {revision}.";
         elected(leader: MachineId): "{leader} wins the election.";
+        time_passes(span: &str): "The cluster runs for {span} s.";
+        lease: "the lease";
+        next_lease: "the next lease to expire";
+        lease_left(span: &str, lease: &str, left: &str): "After {span} s, {lease} has {left} s left.";
+        lease_ran_out(span: &str, lease: &str): "After {span} s, {lease} has no time left.";
     }
 }

@@ -4,11 +4,13 @@ mod outcome;
 
 use super::{Words, names};
 use crate::present::{
+    deck::{Subject, Waited},
     entry::short,
     headline::{
         Claim, CutLink, Headline, Loner, Report, SplitVote, change::ChangeKind, request::Asked,
     },
 };
+use crate::state::demo::deck::seconds;
 use engine::{
     base::MachineId,
     sim::{MomentId, Peer, check::Property},
@@ -86,9 +88,13 @@ impl Words {
         }
     }
 
-    /// Returns a claim's headline as plain text, for a slide. That's already there while the way
+    /// Returns a slide's caption as plain text. That's already there while the way
     /// to it plays, so it mustn't call a write safe or a candidate the leader.
-    pub fn caption(self, claim: &Claim) -> String {
+    pub fn caption(self, subject: Subject) -> String {
+        let claim = match subject {
+            Subject::Step(claim) => claim,
+            Subject::Wait(waited) => return self.wait_caption(waited),
+        };
         if let Some((key, revision)) = claim.answered_put() {
             return self.deck.put(key, revision);
         }
@@ -100,6 +106,17 @@ impl Words {
         let title = self.claim(claim).title;
         let parts = title.split('`').enumerate();
         parts.map(|(at, it)| if at % 2 == 0 { it.replace('\'', "’") } else { it.into() }).collect()
+    }
+
+    fn wait_caption(self, waited: Waited) -> String {
+        let span = seconds(waited.span);
+        let Some(left) = waited.lease_left else { return self.deck.time_passes(&span) };
+        let lease = if waited.has_several_leases { self.deck.next_lease } else { self.deck.lease };
+        if left.us() == 0 {
+            self.deck.lease_ran_out(&span, lease)
+        } else {
+            self.deck.lease_left(&span, lease, &seconds(left))
+        }
     }
 
     /// Labels the way into the request that began at a moment. “It” is what the headline is about.

@@ -1,21 +1,14 @@
 //! A demo is made in its editor, one action after the other, and a class gets it without the notes.
 
-use super::PLAYED_MS;
+use super::{PLAYED_MS, captions, line};
 use crate::support::tab::Tab;
 use engine::base::MachineId;
-use model::{
-    present::quote::Quote,
-    state::{
-        demo::DeckMsg,
-        lab::steps::{Step, StepKind},
-        msg::Msg,
-        ui::level::{Level, Part},
-    },
+use model::state::{
+    demo::DeckMsg,
+    lab::steps::{Step, StepKind},
+    msg::Msg,
+    ui::level::{Level, Part},
 };
-
-fn captions(tab: &Tab) -> Vec<&str> {
-    Vec::from_iter(tab.session().lesson.steps.iter().map(|step| step.title.as_str()))
-}
 
 #[test]
 fn each_action_after_the_last_slide_adds_one_and_keeps_the_edits() {
@@ -87,7 +80,7 @@ fn the_qr_code_has_no_notes() {
 }
 
 #[test]
-fn a_lease_that_runs_out_gets_a_slide_without_the_answer_before_it() {
+fn a_lease_that_runs_out_gets_a_slide_with_the_wait_and_not_the_answer_before_it() {
     let mut tab = Tab::led();
     tab.make_demo();
     for line in ["lease grant 5", "get pet", "run 7s"] {
@@ -95,7 +88,7 @@ fn a_lease_that_runs_out_gets_a_slide_without_the_answer_before_it() {
         tab.wait(PLAYED_MS);
     }
     assert!(captions(&tab)[2..] == ["A lease has expired."], "{:?}", captions(&tab));
-    assert_eq!(Quote::of_slide(&tab.state.lab), None);
+    assert_eq!(line(&tab.state), "run 7s");
 }
 
 #[test]

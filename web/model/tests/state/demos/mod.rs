@@ -2,7 +2,9 @@
 
 mod adding;
 mod files;
+mod released;
 mod versions;
+mod waits;
 
 use crate::support::{
     random_run::visitors_line,
@@ -24,6 +26,7 @@ use engine::{
 use model::{
     present::{deck, quote::Quote},
     state::{
+        State,
         demo::{DeckMsg, deck::Deck},
         msg::{GestureMsg, LessonMsg, Msg},
         storage::device::NotStored,
@@ -66,6 +69,16 @@ impl Tab {
     fn turn_page(&mut self, is_forward: bool) {
         self.send(self.state.remote(is_forward).expect("the remote does something"));
     }
+}
+
+fn captions(tab: &Tab) -> Vec<&str> {
+    Vec::from_iter(tab.session().lesson.steps.iter().map(|step| step.title.as_str()))
+}
+
+/// Returns the command and the answer below a slide's picture.
+fn line(state: &State) -> String {
+    let quote = Quote::of_slide(state).expect("a line");
+    format!("{} {}", quote.command.unwrap_or_default(), quote.text).trim_end().into()
 }
 
 fn random_run(number: u64) -> Tab {
@@ -135,10 +148,8 @@ fn each_step_of_a_random_demo_has_the_cluster_of_its_run() {
 #[test]
 fn each_action_is_one_slide_and_the_clusters_start_is_none() {
     let tab = Tab::with_demo();
-    let captions =
-        Vec::from_iter(tab.session().lesson.steps.iter().map(|step| step.title.as_str()));
     assert_eq!(
-        captions,
+        captions(&tab),
         ["A put of pet becomes revision 2.", "n3 wins the election.", "n3 returned dog."]
     );
 }

@@ -1,5 +1,9 @@
 //! Turns a run into a demo: a slide for each step, with its headline as the caption. The steps of one
-//! action are folded into its last.
+//! action are folded into its last, and a long pause before the next action gets a slide too.
+
+mod wait;
+
+pub use wait::Waited;
 
 use super::{
     cluster,
@@ -8,8 +12,8 @@ use super::{
 use crate::state::{
     State,
     demo::{
-        DeckMsg,
-        deck::{Deck, Slide},
+        Addition, DeckMsg,
+        deck::{Deck, Position, Slide},
     },
     lab::{
         Lab,
@@ -36,51 +40,124 @@ const READY: Time = Time::from_ms(300);
 /// No slide's text is shorter, which tells early that a run has too many steps for a file.
 const SLIDE_BYTES_MIN: usize = 60;
 
+/// What a caption is about.
+#[derive(Clone, Copy)]
+pub enum Subject<'a> {
+    Step(&'a Claim),
+    Wait(Waited),
+}
+
 /// Returns the demo of the run on the stage, in the view that it has now. Its last action runs to its
-/// outcome first. `caption` puts a claim into words.
+/// outcome first. `caption` puts a slide's subject into words.
 ///
 /// # Errors
 /// The run began with the visitor's own files, or a lesson has no room for it.
 pub fn of_run(
     state: &mut State,
     title: &str,
-    caption: impl Fn(&Claim) -> String,
+    caption: impl Fn(Subject) -> String,
 ) -> Result<Deck, Noticed> {
     if state.lab.timeline().has_files() {
         return Err(Noticed::DemoHasFiles);
     }
+    // the way to the outcome isn't a wait of the teacher's
+    let waited_until = (state.lab.timeline().now(), state.lab.timeline().end());
     if !state.lab.timeline().in_the_past() {
         state.lab.run_to_outcome();
     }
 
     let run = state.lab.timeline();
-    let steps = told_steps(&state.lab);
-    if steps.len() > BYTES_MAX / SLIDE_BYTES_MIN || steps.iter().any(|it| it.moment >= MOMENTS_MAX)
-    {
+    let steps = told_steps(&state.lab)?;
+    let mut lab = copy_of(&state.lab);
+    let slides = slides_of(state, &steps, &mut lab, &caption);
+    let mut slides = wait::offer(&mut lab, &steps, slides, waited_until, &caption);
+
+    // what was undone is still in the recording
+    let undone = run.acts().iter().map(|act| act.moment).find(|moment| *moment > run.cursor());
+    let is_done = |slide: &Slide| undone.is_none_or(|undone| slide.last_moment() < Some(undone));
+    for slide in &mut slides {
+        slide.is_shown &= is_done(slide);
+    }
+    // a lesson needs a step, even if all actions were undone
+    if !slides.iter().any(|slide| slide.is_shown) {
+        let start = slides.iter().rposition(is_done);
+        slides[start.unwrap_or(0)].is_shown = true;
+    }
+
+    let cluster = Command::Cluster(run.scenario().clone()).to_string().replacen(' ', ": ", 1);
+    Ok(Deck { title: title.into(), head: vec!["minutes: 5".into(), cluster], slides })
+}
+
+/// Returns the open demo with one more slide, which plays the time from `start` to the playhead.
+/// The steps in that time are folded into it.
+fn with_wait(
+    state: &State,
+    mut deck: Deck,
+    start: Position,
+    caption: &dyn Fn(Subject) -> String,
+) -> Result<Deck, Noticed> {
+    let run = state.lab.timeline();
+    if run.is_full() {
         return Err(Noticed::DemoTooLong);
     }
 
-    // the last step's messages may still be on their way
+    let end = (run.cursor(), run.now());
+    let mut steps = told_steps(&state.lab)?;
+    steps.retain(|step| step.moment > start.0 && step.moment <= end.0);
+    let mut lab = copy_of(&state.lab);
+    let mut wait = wait::slide(&mut lab, start.1, end, sight_of(state), caption);
+    wait.is_shown = true;
+
+    for mut slide in slides_of(state, &steps, &mut lab, caption) {
+        // an expiry or an election says more than the time that has passed
+        if slide.is_shown {
+            wait.caption.clone_from(&slide.caption);
+        }
+        if slide.end() < Some(end) {
+            // all actions are in earlier slides
+            slide.script.drain(..slide.script.len() - 1);
+            deck.slides.push(Slide { is_shown: false, is_folded: true, ..slide });
+        }
+    }
+    deck.slides.push(wait);
+    Ok(deck)
+}
+
+/// Returns a lab whose run goes on a little, because the last step's messages may still be on their way.
+fn copy_of(original: &Lab) -> Lab {
+    let run = original.timeline();
     let mut timeline = run.clone();
     timeline.end_feed();
     timeline.seek(run.head());
     timeline.advance(run.end() + NEAR);
     let mut lab = Lab::paused(timeline);
-    lab.clock.viewing = state.lab.clock.viewing;
+    lab.clock.viewing = original.clock.viewing;
+    lab
+}
 
+/// Returns the view of a new slide.
+fn sight_of(state: &State) -> Sight {
     let level =
         if matches!(state.ui.level, Level::Tool(_)) { state.ui.overview } else { state.ui.level };
     // a slide that's added in the editor opens the member that it's about, unless you've chosen one
     let member = if state.is_editing() { state.ui.member } else { state.member() };
-    let sight = Sight { level, member: member.filter(|_| level.has_member()) };
-    // what was undone is still in the recording
-    let undone = run.acts().iter().map(|act| act.moment).find(|moment| *moment > run.cursor());
+    Sight { level, member: member.filter(|_| level.has_member()) }
+}
+
+/// Returns a slide for each step. Those that are an outcome are ticked.
+fn slides_of(
+    state: &State,
+    steps: &[&Step],
+    lab: &mut Lab,
+    caption: &dyn Fn(Subject) -> String,
+) -> Vec<Slide> {
+    let (run, sight) = (state.lab.timeline(), sight_of(state));
     let cache = HeadlineCache::default();
     let mut acts = run.acts().iter().peekable();
     let mut slides: Vec<Slide> = Vec::new();
 
     for (at, step) in steps.iter().enumerate() {
-        let (end, end_at) = end_of(step, &lab);
+        let (end, end_at) = end_of(step, lab);
         let mut script = Vec::new();
         while let Some(act) = acts.next_if(|act| act.moment <= end) {
             script.push(format!("@{} {} {}", act.moment, act.at.us(), print::action(&act.action)));
@@ -91,50 +168,50 @@ pub fn of_run(
         lab.point_at_step();
         // a broken rule is only news in the step that breaks it
         let claim = headline::claim(
-            &lab,
+            lab,
             &cluster::frame(lab.timeline()),
             &cache,
             step.moment.saturating_sub(1),
         );
 
         // the cluster's own start only leads up to the first action
-        let is_folded = at + 1 < steps.len() && (is_start(step, &lab) || !is_outcome(&steps[at..]));
-        let is_shown = !is_folded && undone.is_none_or(|undone| step.moment < undone);
+        let is_folded = at + 1 < steps.len() && (is_start(step, lab) || !is_outcome(&steps[at..]));
 
         // what follows an expiry only carries it out, so its slide keeps that caption
         let first = steps[..=at].iter().rposition(|it| begins_slide(it)).unwrap_or(at);
         let is_expiry = matches!(steps[first].kind, StepKind::LeaseExpired { .. });
         let earlier = slides.get(first).filter(|_| is_expiry && !is_folded);
         slides.push(Slide {
-            caption: earlier.map_or_else(|| caption(&claim), |it| it.caption.clone()),
-            notes: String::new(),
+            caption: earlier
+                .map_or_else(|| caption(Subject::Step(&claim)), |it| it.caption.clone()),
             sight,
-            is_shown,
+            is_shown: !is_folded,
             is_folded,
             script,
+            ..Slide::default()
         });
     }
-
-    // a lesson needs a step, even if all actions were undone
-    if !slides.iter().any(|slide| slide.is_shown) {
-        let start = steps.iter().rposition(|step| undone.is_none_or(|undone| step.moment < undone));
-        slides[start.unwrap_or(0)].is_shown = true;
-    }
-
-    let cluster = Command::Cluster(run.scenario().clone()).to_string().replacen(' ', ": ", 1);
-    Ok(Deck { title: title.into(), head: vec!["minutes: 5".into(), cluster], slides })
+    slides
 }
 
 /// Returns the message that adds to the open demo what has happened after its last slide.
-pub fn extension(state: &mut State, caption: impl Fn(&Claim) -> String) -> Option<Msg> {
-    let since = state.end_of_extended_demo()?;
-    // that leaves time to write at a leader that is cut off
-    let newest = state.lab.timeline().acts().last();
-    if newest.is_some_and(|act| act.moment > since && act.action.request().is_none()) {
-        state.lab.hold_after_cut();
-    }
+pub fn extension(state: &mut State, caption: impl Fn(Subject) -> String) -> Option<Msg> {
+    let longer = match state.demo_addition()? {
+        Addition::Wait(start) => {
+            with_wait(state, state.guide.deck()?.up_to_last_shown(), start, &caption)
+        }
+        Addition::Steps => {
+            // that leaves time to write at a leader that is cut off
+            let newest = state.lab.timeline().acts().last();
+            let since = state.guide.session()?.answers.since;
+            if newest.is_some_and(|act| act.moment > since && act.action.request().is_none()) {
+                state.lab.hold_after_cut();
+            }
+            of_run(state, "", caption)
+        }
+    };
 
-    Some(match of_run(state, "", caption) {
+    Some(match longer {
         Ok(deck) => Msg::Deck(DeckMsg::Extended(Rc::new(deck))),
         Err(why) => {
             state.ui.warn(why);
@@ -162,7 +239,7 @@ impl Claim {
 }
 
 /// Of several steps at one moment, the headline tells the last.
-fn told_steps(lab: &Lab) -> Vec<&Step> {
+fn told_steps(lab: &Lab) -> Result<Vec<&Step>, Noticed> {
     let mut steps =
         Vec::from_iter(lab.steps().told_up_to(lab.timeline().head(), lab.clock.viewing.zoom));
     // the slide of a restart plays the whole recovery
@@ -174,7 +251,10 @@ fn told_steps(lab: &Lab) -> Vec<&Step> {
     while steps.last().is_some_and(|step| step.kind.is_unrest()) {
         steps.pop();
     }
-    steps
+
+    let is_too_long = steps.len() > BYTES_MAX / SLIDE_BYTES_MIN
+        || steps.iter().any(|it| it.moment >= MOMENTS_MAX);
+    if is_too_long { Err(Noticed::DemoTooLong) } else { Ok(steps) }
 }
 
 fn is_start(step: &Step, lab: &Lab) -> bool {
@@ -193,7 +273,7 @@ fn is_outcome(steps: &[&Step]) -> bool {
 }
 
 /// Returns the moment and the time at which a step's slide rests.
-fn end_of(step: &Step, lab: &Lab) -> (MomentId, Time) {
+fn end_of(step: &Step, lab: &Lab) -> Position {
     let mut later = lab.steps().told_after(step.moment, lab.clock.viewing.zoom);
     let next = later.find(|it| !it.kind.is_recovery());
     let is_wait = matches!(step.kind, StepKind::Silence { .. } | StepKind::Started { .. });
@@ -204,6 +284,11 @@ fn end_of(step: &Step, lab: &Lab) -> (MomentId, Time) {
         _ => step.at + AFTERMATH,
     };
 
-    let after = lab.timeline().moments().partition_point(|moment| moment.at <= at) as MomentId;
-    (next.map_or(after, |next| after.min(next.moment)) - 1, at)
+    let (last, _) = position_at(lab, at);
+    (next.map_or(last, |next| last.min(next.moment - 1)), at)
+}
+
+/// Returns the position at a time, after all moments up to then.
+fn position_at(lab: &Lab, at: Time) -> Position {
+    (lab.timeline().moments().partition_point(|moment| moment.at <= at) as MomentId - 1, at)
 }

@@ -1,0 +1,185 @@
+//! A wait is a slide, in which a class sees a lease run down.
+
+use super::{PLAYED_MS, captions, line};
+use crate::support::tab::Tab;
+use engine::base::Time;
+use model::state::{
+    State,
+    demo::{DeckMsg, deck::Slide},
+    export::{ExportScope, Slideshow},
+    lab::composer::unused_lease,
+    msg::{LessonMsg, Msg},
+    ui::level::{Level, Part},
+};
+
+const SEVEN_SECONDS: Time = Time::from_ms(7000);
+
+fn typed(lines: &[&str]) -> Tab {
+    let mut tab = Tab::led();
+    tab.make_demo();
+    for line in lines {
+        tab.type_line(line);
+    }
+    tab
+}
+
+/// A lease of ten seconds, a put with it as the prompt suggests, and a wait of seven.
+fn with_lease() -> Tab {
+    let mut tab = typed(&["lease grant 10"]);
+    let lease = unused_lease(tab.state.lab.timeline().world()).expect("a lease");
+    let put = tab.state.composed();
+    assert_eq!(put, format!("put pet cat --lease={lease:x}"));
+    tab.type_line(&put);
+    tab.type_line("run 7s");
+    tab
+}
+
+/// Returns what the lease has left by the leader's clock, in seconds as the chart rounds them.
+fn seconds_left(state: &State) -> f64 {
+    let timeline = state.lab.timeline();
+    let world = timeline.world();
+    let leader = world.leader().and_then(|id| world.machine(id)).expect("a leader");
+    let expiry = leader.server.as_ref().and_then(|it| it.lessor().leases()[0].expiry);
+    let left = expiry.expect("a countdown").since(leader.clock(timeline.now()));
+    left.us().div_ceil(100_000) as f64 / 10.0
+}
+
+/// Returns the command and the tick of each wait.
+fn waits(tab: &Tab) -> Vec<(String, bool)> {
+    let describe = |slide: &Slide| Some((slide.wait_command()?, slide.is_shown));
+    tab.deck().slides.iter().filter_map(describe).collect()
+}
+
+#[test]
+fn a_typed_wait_is_a_slide_that_says_what_the_lease_has_left() {
+    let tab = with_lease();
+    let left = seconds_left(&tab.state);
+    assert!((2.5..3.0).contains(&left), "{left}");
+    assert_eq!(captions(&tab)[2..], [format!("After 7 s, the lease has {left} s left.")]);
+    assert_eq!((&*line(&tab.state), tab.state.ui.level), ("run 7s", Level::Part(Part::Leases)));
+}
+
+#[test]
+fn a_class_sees_the_lease_run_down_from_a_link_or_a_file() {
+    let mut tab = with_lease();
+    tab.type_line("crash leader");
+    let mut from_file = Tab::open("");
+    from_file.lesson(LessonMsg::File("demo.md".into(), tab.deck().to_string().into()));
+    let from_link = Tab::open(&tab.share());
+    tab.reload();
+
+    for mut class in [from_file, from_link] {
+        assert_eq!((class.deck(), class.notice()), (tab.deck(), None));
+        class.edit(DeckMsg::Present);
+        class.lesson(LessonMsg::Go(2));
+        let start = class.state.lab.timeline().now();
+        let mut seen = Vec::new();
+        for _ in 0..20 {
+            seen.push(seconds_left(&class.state).ceil() as i64);
+            assert_eq!(line(&class.state), "run 7s");
+            class.wait(250.0);
+        }
+        seen.dedup();
+        assert_eq!(seen, [10, 9, 8, 7, 6, 5, 4, 3]);
+        assert_eq!(class.state.lab.timeline().now().since(start), SEVEN_SECONDS);
+
+        class.type_line("get pet");
+        class.wait(PLAYED_MS);
+        assert_eq!(line(&class.state), "get pet pet cat", "a what-if has its own line");
+    }
+}
+
+#[test]
+fn an_export_plays_the_wait() {
+    let tab = with_lease();
+    let mut show = Slideshow::new(&tab.state, ExportScope::OpenStep).expect("a slide");
+    assert!(show.open_next_step());
+    let start = show.state.lab.timeline().now();
+    show.finish_step();
+    assert_eq!(show.state.lab.timeline().now().since(start), SEVEN_SECONDS);
+    assert_eq!(line(&show.state), "run 7s");
+}
+
+#[test]
+fn each_typed_wait_is_one_slide_whatever_happens_in_it() {
+    let all_down = ["crash n1", "crash n2", "crash n3"];
+    for before in [&[][..], &["put pet dog"], &["isolate n1"], &all_down[..2], &all_down] {
+        let mut tab = typed(before);
+        for wait in ["run 2s", "run 0.5s", "run 2s"] {
+            let (count, start) = (captions(&tab).len(), tab.state.lab.timeline().now());
+            tab.type_line(wait);
+            assert_eq!((captions(&tab).len(), &*line(&tab.state)), (count + 1, wait), "{before:?}");
+            assert!(tab.state.lab.timeline().now() > start);
+        }
+
+        let deck = tab.deck();
+        tab.type_line("isolate n2");
+        assert!(tab.deck().slides.starts_with(&deck.slides), "{before:?}");
+        assert_eq!((waits(&tab).len(), tab.notice()), (3, None), "{before:?}");
+    }
+}
+
+#[test]
+fn a_caption_names_only_the_leases_that_there_are() {
+    assert_eq!(captions(&typed(&["put pet dog", "run 2s"]))[1], "The cluster runs for 2 s.");
+    let tab = typed(&["lease grant 60", "lease grant 10", "run 2s"]);
+    assert_eq!(captions(&tab)[2], "After 2 s, the next lease to expire has 8 s left.");
+}
+
+#[test]
+fn a_request_that_ends_in_a_wait_keeps_its_answer() {
+    let tab = typed(&["isolate n1", "request c2 put pet dog --endpoints=n1", "run 9s"]);
+    let line = line(&tab.state);
+    assert!(line.contains("put pet dog") && line.contains("Error"), "{line}");
+}
+
+#[test]
+fn the_waits_of_a_run_are_offered_and_ticked_while_a_lease_runs_down() {
+    let mut tab = Tab::led();
+    tab.script("run 2s; put pet dog; run 2s; lease grant 10; run 300ms; get pet; run 7s");
+    tab.make_demo();
+    assert_eq!(waits(&tab), [("run 2s".into(), false), ("run 7s".into(), true)]);
+
+    let first = tab.deck().slides.iter().position(|it| it.wait.is_some()).expect("a wait");
+    tab.edit(DeckMsg::Toggle(first));
+    assert_eq!(captions(&tab)[1], "The cluster runs for 2 s.");
+}
+
+#[test]
+fn a_playhead_in_a_wait_ends_a_slide_there() {
+    let mut tab = Tab::led();
+    tab.script("lease grant 10; run 7s");
+    let timeline = tab.state.lab.timeline();
+    let playhead = timeline.now().since(Time::from_ms(4000));
+    tab.script(&format!("seek {playhead}"));
+    tab.make_demo();
+    assert_eq!(waits(&tab), [("run 3s".into(), true), ("run 4s".into(), true)]);
+}
+
+#[test]
+fn a_wait_that_is_typed_while_the_last_slide_plays_begins_at_its_end() {
+    let mut tab = with_lease();
+    tab.lesson(LessonMsg::Again);
+    tab.wait(500.0);
+    tab.type_line("run 1s");
+    assert_eq!(waits(&tab), [("run 7s".into(), true), ("run 1s".into(), true)]);
+}
+
+#[test]
+fn a_wait_replaces_one_that_was_left_out_at_the_end() {
+    let mut tab = typed(&["put pet dog", "run 9s"]);
+    tab.edit(DeckMsg::Toggle(tab.deck().slides.len() - 1));
+    tab.type_line("run 2s");
+    assert_eq!(waits(&tab), [("run 2s".into(), true)]);
+}
+
+#[test]
+fn a_wait_at_an_earlier_slide_or_in_class_is_a_detour() {
+    for msg in [DeckMsg::Open(0), DeckMsg::Present] {
+        let mut tab = with_lease();
+        let deck = tab.deck();
+        tab.send(Msg::Deck(msg));
+        tab.type_line("run 2s");
+        assert_eq!(tab.deck(), deck);
+    }
+}

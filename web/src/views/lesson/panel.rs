@@ -65,7 +65,7 @@ pub fn panel(words: Words, state: &State, on: &Callback<Msg>) -> Html {
     let is_playing = session.phase() == Phase::BeforeTrouble && state.is_playing();
     let is_lecture = session.is_lecture();
     let is_presented = state.ui.presenting && !state.is_embedded;
-    let request = if session.deck.is_some() { Quote::of_slide(&state.lab) } else { None };
+    let request = if session.deck.is_some() { Quote::of_slide(state) } else { None };
     html! { <Panel {words} {session} {term} {status} {ladder} {narration} {is_playing} {is_presented} has_text={!(state.hides_notes && is_lecture)} {request} {on} /> }
 }
 
@@ -224,7 +224,7 @@ pub fn slide_frame(state: &State) -> Html {
     html! {
         <div class="slide-frame" aria-hidden="true">
             <b class={title_class(title)}>{ title.clone() }</b>
-            { Quote::of_slide(&state.lab).as_ref().map(request_line) }
+            { Quote::of_slide(state).as_ref().map(request_line) }
         </div>
     }
 }

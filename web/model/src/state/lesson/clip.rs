@@ -45,6 +45,13 @@ impl Clip {
         Clip { start, end, zoom }
     }
 
+    /// Returns the clip that plays this much time up to the same end.
+    pub(super) fn of_last(self, span: Time, lab: &Lab) -> Clip {
+        let at = self.end.1.since(span);
+        let after = lab.timeline().moments().partition_point(|moment| moment.at <= at) as MomentId;
+        Clip { start: (after.saturating_sub(1).min(self.end.0), at), ..self }
+    }
+
     /// Plays the rest of it, or else all of it again.
     pub fn play(self, lab: &mut Lab) {
         if !(self.start..self.end).contains(&position(lab)) {

@@ -361,6 +361,9 @@ impl LessonSession {
         }
         let end = (lab.timeline().cursor(), lab.timeline().now());
         self.clip = self.playback().map(|it| Clip::new(lab, began, end, it, self.sight()));
+        if let Some(span) = self.deck.as_ref().and_then(|deck| deck.wait_of(self.step)) {
+            self.clip = self.clip.map(|clip| clip.of_last(span, lab));
+        }
         // a rule that an earlier scene broke isn't news
         lab.excused = began;
         self.answers.since = lab.timeline().cursor();

@@ -64,6 +64,9 @@ async fn a_build_without_handouts_prints_a_lesson_itself_and_links_to_none() -> 
 
     learn(&browser, "teachers").await?;
     browser.sees(".learn .catalogue", "").await?;
+    browser.eval("addEventListener('beforeprint', () => { window.paper = document.querySelector('.handout h1').textContent; })").await?;
+    browser.point_and_click(".learn .catalogue button", "Notes for the lecture").await?;
+    browser.until("window.paper?.length > 0").await?;
     let links = "[...document.querySelectorAll('a[href^=lessons]')].map(link => link.pathname)";
     assert_eq!(browser.eval(links).await?, serde_json::json!(["/lessons/en/teachers.html"]));
     browser.assert_quiet().await

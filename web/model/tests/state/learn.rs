@@ -4,7 +4,7 @@ use crate::support::tab::{LESSONS, Tab, two_minutes};
 use engine::lab::{
     insight::story::Story,
     lesson::{
-        course::{CHALLENGES, COURSE, FIRST_LESSON},
+        course::{CHALLENGES, COURSE, FIRST_LESSON, LECTURE},
         notes::LessonKind,
     },
 };
@@ -277,4 +277,16 @@ fn a_look_at_another_lesson_does_not_replace_the_first() {
     let mut tab = Tab::open("lesson=16-lease-ttl.1");
     tab.send(Msg::Learn(LearnMsg::Show(LearnPage::Topics)));
     assert_eq!(tab.state.library.next_to_read().unwrap().0.name, FIRST_LESSON);
+}
+
+#[test]
+fn the_page_for_teachers_prints_the_notes_for_the_lecture() {
+    let printed = |tab: &Tab| tab.state.printed_lesson().map(|it| it.lesson.name.clone());
+    assert_eq!(printed(&Tab::open("learn=teachers")).as_deref(), Some(LECTURE));
+    assert_eq!(printed(&Tab::open("learn=glossary")), None);
+
+    let mut tab = Tab::open(&format!("lesson={FIRST_LESSON}"));
+    assert_eq!(printed(&tab).as_deref(), Some(FIRST_LESSON));
+    tab.send(Msg::Learn(LearnMsg::Show(LearnPage::Teachers)));
+    assert_eq!(printed(&tab).as_deref(), Some(LECTURE));
 }

@@ -47,8 +47,8 @@ pub(super) fn reference(LearnProps { words, library, on, .. }: &LearnProps, name
 pub(super) fn teachers(LearnProps { words, on, .. }: &LearnProps) -> Html {
     let text = &words.learn;
     let card = |title: &'static str, about: &'static str| html! { <><b>{ title }</b><small>{ about }</small></> };
+    let notes = card(text.lecture_notes, text.lecture_notes_about);
     let papers = [
-        (LECTURE, text.lecture_notes, text.lecture_notes_about, dom::has_handouts()),
         ("teachers", text.handbook, text.handbook_about, dom::has_folder()),
         ("index", text.on_paper, text.on_paper_about, dom::has_handouts()),
     ];
@@ -66,6 +66,13 @@ pub(super) fn teachers(LearnProps { words, on, .. }: &LearnProps) -> Html {
         <ul class="catalogue">
             <li><a href={lecture}>{ card(text.lecture, text.lecture_about) }</a></li>
             <li><button onclick={make_demo}>{ card(words.deck.make, text.demo_about) }</button></li>
+            <li>
+                if dom::has_handouts() {
+                    <a href={paper_address(*words, LECTURE)} target="_blank" rel="noopener">{ notes }</a>
+                } else {
+                    <button onclick={|_| _ = dom::window().print()}>{ notes }</button>
+                }
+            </li>
             { for papers }
         </ul>
     }

@@ -30,7 +30,7 @@ use super::{
 };
 use engine::{
     base::{Bytes, Time},
-    lab::lesson::course::CHALLENGES,
+    lab::lesson::course::{CHALLENGES, LECTURE},
     sim::timeline::Timeline,
 };
 use homework::Removal;
@@ -46,6 +46,14 @@ impl State {
     /// The same for any file, also for an example, and even while a story interrupts it.
     pub fn file_session(&self) -> Option<&LessonSession> {
         self.guide.below_story().session()
+    }
+
+    /// Returns the lesson that the browser prints. *For teachers* prints the notes for the lecture.
+    pub fn printed_lesson(&self) -> Option<LessonSession> {
+        if self.ui.learn == Some(LearnPage::Teachers) {
+            return self.library.open(self.library.named(LECTURE)?.clone(), 0);
+        }
+        self.lesson_session().cloned()
     }
 
     /// Returns true if a demo is open, even behind a story.

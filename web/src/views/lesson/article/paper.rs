@@ -59,7 +59,7 @@ pub struct PaperProps {
 impl PaperProps {
     /// Returns `None` where the browser should print the page as it is.
     pub fn of_open_lesson(words: Words, state: &State) -> Option<PaperProps> {
-        let session = state.lesson_session()?.clone();
+        let session = state.printed_lesson()?;
         let is_whole = !session.is_looked_up() && !state.is_embedded;
         let below_figure = Callback::from(|_| Html::default());
         is_whole.then_some(PaperProps { words, session, below_figure })

@@ -166,7 +166,9 @@ impl State {
             self.lab.pause();
             clip.skip(&mut self.lab);
         }
-        let mut starts_clock = std::mem::take(&mut self.lab.clock.playback.resumes);
+        // a wait only becomes a slide once the clock has stopped
+        let mut starts_clock =
+            std::mem::take(&mut self.lab.clock.playback.resumes) && !self.is_at_end_of_demo();
         if let Guide::Lesson { session, .. } = &mut self.guide {
             // the clock of an exercise starts with the reader's first action
             starts_clock |= std::mem::take(&mut session.answers.waits);

@@ -157,12 +157,15 @@ fn a_playhead_in_a_wait_ends_a_slide_there() {
 }
 
 #[test]
-fn a_wait_that_is_typed_while_the_last_slide_plays_begins_at_its_end() {
-    let mut tab = with_lease();
-    tab.lesson(LessonMsg::Again);
-    tab.wait(500.0);
-    tab.type_line("run 1s");
-    assert_eq!(waits(&tab), [("run 7s".into(), true), ("run 1s".into(), true)]);
+fn a_wait_begins_at_the_end_of_the_last_slide_whatever_the_clock_does() {
+    for was_stopped_by_page in [false, true] {
+        let mut tab = with_lease();
+        tab.lesson(LessonMsg::Again);
+        tab.wait(500.0);
+        tab.state.lab.clock.playback.resumes = was_stopped_by_page;
+        tab.type_line("run 1s");
+        assert_eq!(waits(&tab), [("run 7s".into(), true), ("run 1s".into(), true)]);
+    }
 }
 
 #[test]

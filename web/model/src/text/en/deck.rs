@@ -46,6 +46,7 @@ words! {
         last: "This is the last step.";
         put(key: &str, revision: i64): "A put of {key} becomes revision {revision}.";
         elected(leader: MachineId): "{leader} wins the election.";
+        expires: "A lease expires.";
         time_passes(span: &str): "The cluster runs for {span} s.";
         lease: "the lease";
         next_lease: "the next lease to expire";

@@ -10,7 +10,7 @@ use crate::present::{
         Claim, CutLink, Headline, Loner, Report, SplitVote, change::ChangeKind, request::Asked,
     },
 };
-use crate::state::demo::deck::seconds;
+use crate::state::{demo::deck::seconds, lab::steps::StepKind};
 use engine::{
     base::MachineId,
     sim::{MomentId, Peer, check::Property},
@@ -100,6 +100,9 @@ impl Words {
         }
         if let Some(leader) = claim.elected_leader() {
             return self.deck.elected(leader);
+        }
+        if claim.step.as_ref().is_some_and(|it| matches!(it.kind, StepKind::LeaseExpired { .. })) {
+            return self.deck.expires.into();
         }
 
         // keys and values are between backticks, and keep their apostrophes

@@ -87,7 +87,7 @@ fn a_lease_that_runs_out_gets_a_slide_with_the_wait_and_not_the_answer_before_it
         tab.type_line(line);
         tab.wait(PLAYED_MS);
     }
-    assert!(captions(&tab)[2..] == ["A lease has expired."], "{:?}", captions(&tab));
+    assert!(captions(&tab)[2..] == ["A lease expires."], "{:?}", captions(&tab));
     assert_eq!(line(&tab.state), "run 7s");
 }
 

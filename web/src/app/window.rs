@@ -23,11 +23,12 @@ pub(super) fn listen(state: &Rc<RefCell<State>>) -> [EventListener; 4] {
             }
         })
     };
+    let printed = state.clone();
     [
         listen("pagehide", State::save),
         // a phone may drop a hidden page without notice
         listen("visibilitychange", State::save),
-        listen("beforeprint", |state| add_lesson(state)),
+        EventListener::new(&dom::window(), "beforeprint", move |_| add_lesson(&printed)),
         listen("afterprint", |_| remove_printed()),
     ]
 }
@@ -42,14 +43,18 @@ thread_local! {
 }
 
 /// Lets the browser print the whole of an open lesson instead of the page.
-fn add_lesson(state: &State) {
-    if let Some(words) = language::known(state.language)
-        && let Some(props) = PaperProps::of_open_lesson(words, state)
+fn add_lesson(state: &RefCell<State>) {
+    let props = state
+        .try_borrow_mut()
+        .ok()
+        .and_then(|state| PaperProps::of_open_lesson(language::known(state.language)?, &state));
+    if let Some(props) = props
         && dom::find("body > .slides").is_none()
         && let Ok(sheet) = print_instead("printed handout")
     {
         PRINTED_LESSON.set(Some(Renderer::<Paper>::with_root_and_props(sheet, props).render()));
-        render::finish_then(|| ());
+        // if a button has asked for it, the browser prints before that script ends
+        render::finish();
     }
 }
 

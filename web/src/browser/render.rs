@@ -25,7 +25,8 @@ pub fn finish_then(then: fn()) {
     });
 }
 
-fn finish() {
+/// Does that work at once. Yew mustn't be running, and the page's state mustn't be borrowed.
+pub fn finish() {
     // The first poll does the work. The rest of this future would only wait for Yew's timer.
     let _ = pin!(yew::scheduler::flush()).poll(&mut Context::from_waker(Waker::noop()));
 }

@@ -48,27 +48,41 @@ async fn every_link_to_our_own_site_leads_somewhere() -> Answer {
     Ok(())
 }
 
-#[tokio::test]
-#[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn a_build_without_handouts_prints_a_lesson_itself_and_links_to_none() -> Answer {
-    let local = changed("without-handouts", |name, bytes| match name {
+fn without_handouts(folder: &str) -> Answer<Site> {
+    let local = changed(folder, |name, bytes| match name {
         "index.html" => String::from_utf8_lossy(&bytes).replace("\"handouts\"", "\"gone\"").into(),
         _ => bytes,
     })?;
-    let (site, browser) = (Site::at_root(local), Browser::start().await?);
+    Ok(Site::at_root(local))
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn a_build_without_handouts_prints_a_lesson_itself_and_links_to_none() -> Answer {
+    let (site, browser) = (without_handouts("without-handouts")?, Browser::start().await?);
     browser.open(&format!("{}#lesson=01-three-machines.6", site.url)).await?;
 
-    browser.eval("addEventListener('beforeprint', () => window.isPrinted = true)").await?;
+    browser.eval("addEventListener('beforeprint', () => { window.paper = document.querySelector('.handout h1')?.textContent; })").await?;
     click(&browser, "Print version").await?;
-    browser.until("window.isPrinted === true").await?;
+    browser.until("window.paper === document.querySelector('#app article h1').textContent").await?;
 
     learn(&browser, "teachers").await?;
     browser.sees(".learn .catalogue", "").await?;
-    browser.eval("addEventListener('beforeprint', () => { window.paper = document.querySelector('.handout h1').textContent; })").await?;
-    browser.point_and_click(".learn .catalogue button", "Notes for the lecture").await?;
-    browser.until("window.paper?.length > 0").await?;
     let links = "[...document.querySelectorAll('a[href^=lessons]')].map(link => link.pathname)";
     assert_eq!(browser.eval(links).await?, serde_json::json!(["/lessons/en/teachers.html"]));
+    browser.assert_quiet().await
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn a_build_without_handouts_prints_the_notes_for_the_lecture_itself() -> Answer {
+    let (site, browser) = (without_handouts("without-notes")?, Browser::start().await?);
+    browser.open(&format!("{}#learn=teachers", site.url)).await?;
+    browser.sees(".learn .catalogue", "Notes for the lecture").await?;
+
+    browser.eval("addEventListener('beforeprint', () => { window.paper = document.querySelectorAll('.handout h2').length; })").await?;
+    browser.point_and_click(".learn .catalogue button", "Notes for the lecture").await?;
+    browser.until("window.paper >= 33").await?;
     browser.assert_quiet().await
 }
 

@@ -143,7 +143,7 @@ fn a_demo_typed_at_any_pace_has_each_caption_with_its_command() {
             ("becomes revision 3", &[3]),
             ("becomes revision 4", &[4]),
             ("tells your watcher", &[3, 4]),
-            ("reach c1", &[3, 4]),
+            ("reach you", &[3, 4]),
         ] {
             assert_eq!(commands_with(words), expected, "{words}, {pause_ms} ms: {captions:#?}");
         }

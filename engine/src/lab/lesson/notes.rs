@@ -19,6 +19,8 @@ use crate::{
 #[non_exhaustive]
 pub struct Notes {
     pub kind: LessonKind,
+    /// An example shows its own headings while it plays, and no others. Its head says `narrated: yes`.
+    pub is_narrated: bool,
     /// The paragraphs between the title and the first step.
     pub intro: Vec<Paragraph>,
     /// What the reader should remember.

@@ -524,6 +524,8 @@ fn summary(head: &[&str]) -> Result<Notes, Mistake> {
     };
     let newest_release = paragraphs("newest release")?.concat();
     let kind = LessonKind::parse(find_field(head, "kind").map_or("", |(_, word)| word));
+    let is_narrated = kind == LessonKind::Example
+        && find_field(head, "narrated").is_some_and(|(_, value)| value == "yes");
     let (intro, learned) = (paragraphs("intro")?, paragraphs("learned")?);
 
     let clients = match find_field(head, "picture clients") {
@@ -539,6 +541,7 @@ fn summary(head: &[&str]) -> Result<Notes, Mistake> {
     let first_colored_term = number(head, "picture first term")?;
     Ok(Notes {
         kind,
+        is_narrated,
         intro,
         learned,
         newest_release,

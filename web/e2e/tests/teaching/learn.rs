@@ -12,14 +12,17 @@ use std::collections::BTreeSet;
 
 const FORWARD: &str = ".example-turn .forward";
 
-/// What each step of the two minutes ends on: its title, an element of the picture, and a text in that.
-const TWO_MINUTES: [(&str, &str, &str); 6] = [
-    ("Your write is revision 2", ".at-cluster .stage", "cat"),
-    ("A delete erases nothing", ".at-rows .scene", "no key"),
-    ("A new generation begins at 4", ".at-member .scene", "dog"),
-    ("A follower checks", ".at-rows .scene", "read index"),
-    ("The larger side", ".scene[aria-label^=\"The logs differ from index\"]", "too few"),
-    ("All five agree", ".scene[aria-label^=\"All logs end with the same entry\"]", "term 3"),
+/// Each sentence of the two minutes, and a text in the picture that it ends on.
+const TWO_MINUTES: [(&str, &str); 9] = [
+    ("Kubernetes keeps its state", "leader"),
+    ("A write gets its OK", "OK"),
+    ("A delete ends", "del pet"),
+    ("Write the key again", "put pet dog"),
+    ("A follower checks", "answered"),
+    ("The network splits", "too few"),
+    ("The other three", "will never commit"),
+    ("Once the network is repaired", "hears the leader"),
+    ("The old leader drops fox", "dropped"),
 ];
 
 #[tokio::test]
@@ -41,21 +44,22 @@ async fn the_two_minutes_play_by_themselves_and_lead_to_the_first_lesson() -> An
 
 /// Goes through the two minutes with the keys, and stops the clock to look at each picture.
 async fn turn_two_minutes(browser: &Browser) -> Answer {
-    for (at, (title, picture, text)) in TWO_MINUTES.into_iter().enumerate() {
+    for (at, (title, text)) in TWO_MINUTES.into_iter().enumerate() {
+        // the first picture stands still, and the others take a second press to their end
         if at > 0 {
             browser.press("PageDown").await?;
+            browser.sees(".own-words h1", title).await?;
+            browser.press("PageDown").await?;
         }
-        browser.sees(FORWARD, "Skip").await?;
-        browser.press("PageDown").await?;
         browser.sees(".own-words h1", title).await?;
-        browser.sees(picture, text).await?;
+        browser.sees(".at-cluster .stage", text).await?;
     }
     Ok(())
 }
 
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn the_two_minutes_end_at_six_pictures_at_every_size_and_your_run_waits() -> Answer {
+async fn the_two_minutes_end_at_nine_pictures_at_every_size_and_your_run_waits() -> Answer {
     for viewport in Viewport::ALL {
         let (_site, browser) = led(5, 7).await?;
         browser.viewport(viewport).await?;

@@ -234,8 +234,10 @@ impl Inspection {
                     "location.hash.includes('{address}') && !!document.querySelector('.example-turn')"
                 );
                 self.go(&address, &is_there).await?;
-                // the first press skips to the step's end
-                self.browser.press("PageDown").await?;
+                // the first press skips to the step's end, unless its picture stands still
+                if address != "lesson=two-minutes.1" {
+                    self.browser.press("PageDown").await?;
+                }
                 self.look(&address).await?;
             }
         }

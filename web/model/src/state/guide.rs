@@ -100,7 +100,13 @@ impl Guide {
 
     /// Returns the lesson that arranges the picture. A demo looks as its run did.
     pub fn director(&self) -> Option<&LessonSession> {
-        self.lesson().filter(|session| session.deck.is_none())
+        let session = self.lesson().or(self.narration());
+        session.filter(|session| session.deck.is_none())
+    }
+
+    /// Returns the example that is telling its own story.
+    pub fn narration(&self) -> Option<&LessonSession> {
+        self.session().filter(|session| session.is_narrating())
     }
 
     /// Returns the open demo.

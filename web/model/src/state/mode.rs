@@ -211,6 +211,7 @@ impl State {
             _ if self.is_embedded || self.lab.session.twin.is_some() => None,
             guide if guide.detour().is_some() => Some(HandleVisibility::Shown),
             Guide::Rehearsal { .. } => None,
+            Guide::Lesson { session, .. } if session.is_narrating() => None,
             Guide::Lesson { session, .. } if session.needs_prompt() => {
                 Some(HandleVisibility::Shown)
             }
@@ -251,7 +252,7 @@ impl State {
             || guide.is_example() && !has_taken_over
             || guide.director().is_some_and(|it| !it.answers.has_acted);
         CardMode {
-            is_shown: guide.lesson().is_none_or(LessonSession::needs_prompt)
+            is_shown: guide.lesson().or(guide.narration()).is_none_or(LessonSession::needs_prompt)
                 || ui.has_typed
                 || has_taken_over
                 || self.is_at_end_of_demo(),

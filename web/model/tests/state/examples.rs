@@ -228,7 +228,7 @@ fn released_work_on_an_example_joins_the_earlier_clusters() {
         assert_eq!((copies(&first), has_stored_work(&first)), (1, false), "{visit}");
 
         let mut tab = first.beside("lesson=two-minutes.1");
-        assert_eq!(play_through(&mut tab), "lesson=two-minutes.6");
+        assert_eq!(play_through(&mut tab), "lesson=two-minutes.6&figure=2");
         bring_back_only_run(&mut tab);
         tab.script("put more 1");
         assert_eq!(copies(&tab.beside("")), 1, "{visit}");
@@ -241,7 +241,7 @@ fn released_work_stays_where_it_is_while_the_storage_is_full() {
     window.profile.is_only_lasting_refused.set(true);
     window.profile.refusal.set(Some(NotStored::Full));
     let mut tab = Tab::open_in(window, "lesson=two-minutes.1");
-    assert_eq!(play_through(&mut tab), "lesson=two-minutes.6");
+    assert_eq!(play_through(&mut tab), "lesson=two-minutes.6&figure=2");
     tab.lesson(LessonMsg::Forget);
     assert!(has_stored_work(&tab) && !tab.state.is_fleeting());
     bring_back_only_run(&mut tab.beside(""));

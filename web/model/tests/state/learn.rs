@@ -120,8 +120,8 @@ fn an_example_about_a_moment_stops_there_with_its_paragraph() {
 fn the_two_minutes_take_about_that_long_and_lead_to_the_first_lesson() {
     let mut tab = Tab::open("");
     tab.send(two_minutes());
-    assert!((90..150).contains(&watch(&mut tab)));
-    assert_eq!(tab.address(), "lesson=two-minutes.6");
+    assert!((90..=120).contains(&watch(&mut tab)));
+    assert_eq!(tab.address(), "lesson=two-minutes.6&figure=2");
 
     tab.send(next(&tab).msg());
     assert_eq!(tab.session().lesson.name, FIRST_LESSON);

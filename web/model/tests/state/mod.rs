@@ -12,6 +12,7 @@ mod kept_answers;
 mod learn;
 mod lessons;
 mod menus;
+mod narrated;
 mod plug;
 mod programs;
 mod prompt;

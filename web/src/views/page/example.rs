@@ -14,6 +14,7 @@ use model::state::{
         LearnMsg,
         example::{ExampleView, NextUp},
     },
+    lesson::session::LessonSession,
     msg::{LessonMsg, Msg},
     story::stories::StandIn,
 };
@@ -69,13 +70,16 @@ pub(super) fn cluster_note(view: &View, open: &ExampleView) -> Html {
 }
 
 /// The button to the next step, and at the end to what comes next.
-pub(super) fn way_on(
-    View { words, state, .. }: &View,
-    open: &ExampleView,
-    on: &Callback<Msg>,
-) -> Html {
+pub(super) fn way_on(view: &View, open: &ExampleView, on: &Callback<Msg>) -> Html {
+    let View { words, state, .. } = view;
     let text = &words.learn;
-    let label = match &open.next {
+    // you already have a narrated step's words, so the button doesn't stop at its end
+    let next = if state.guide.narration().is_some_and(LessonSession::has_next_scene) {
+        NextUp::Step(Msg::Lesson(LessonMsg::On).into())
+    } else {
+        open.next.clone()
+    };
+    let label = match &next {
         NextUp::Step(msg) if **msg == Msg::Lesson(LessonMsg::Skip) => words.lesson.skip.into(),
         NextUp::Step(_) => words.story.next.into(),
         // a frame has nothing else to show
@@ -88,7 +92,31 @@ pub(super) fn way_on(
     let is_main = !state.is_playing() && !state.mode().invites_play();
     html! {
         <p class="turn example-turn">
-            <button class={classes!("forward", is_main.then_some("primary"))} onclick={send(on, open.next.clone().msg())}>{ label }</button>
+            if let Some(session) = state.guide.narration() { { narration_buttons(view, session, on) } }
+            <button class={classes!("forward", is_main.then_some("primary"))} onclick={send(on, next.msg())}>{ label }</button>
         </p>
+    }
+}
+
+/// A narrated example has no time bar, so this row has its progress, Back and Pause. At the end, its cluster is yours.
+fn narration_buttons(view: &View, session: &LessonSession, on: &Callback<Msg>) -> Html {
+    let View { words, state, .. } = view;
+    let open = session.figure_index();
+    let bars = (0..session.figures().count())
+        .map(|index| html! { <i class={classes!((index <= open).then_some("reached"))} /> });
+    let has_ended = view.example.as_ref().is_some_and(|it| !matches!(it.next, NextUp::Step(_)));
+    let (name, sign) = if state.is_playing() {
+        (words.time.pause, icon::pause())
+    } else {
+        (words.time.play, icon::play())
+    };
+    html! {
+        <>
+            <span class="sentences" aria-hidden="true">{ for bars }</span>
+            <button disabled={open == 0} onclick={send(on, Msg::Lesson(LessonMsg::Back))}>{ words.lesson.back }</button>
+            <button class="pause" aria-label={(!has_ended).then_some(name)} hidden={has_ended && state.is_embedded} onclick={send(on, Msg::Toggle)}>
+                if has_ended { { words.lesson.to_play } } else { { sign } }
+            </button>
+        </>
     }
 }

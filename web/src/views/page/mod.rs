@@ -108,8 +108,9 @@ pub fn draw_article(view: &View, figures: Figures, on: &Callback<Msg>) -> Html {
 
 fn frame(view: &View, main: Html, on: &Callback<Msg>) -> Html {
     let words = view.words;
-    // a figure's caption tells its own steps
-    let spoken = if view.mode.is_article { None } else { view.spoken };
+    // a figure's caption tells its own steps, and a narrated example has its sentences
+    let has_own_words = view.mode.is_article || view.state.guide.narration().is_some();
+    let spoken = if has_own_words { None } else { view.spoken };
     html! {
         <div class={classes::of_page(view)}>
             <Header ..header::props(view, on) />

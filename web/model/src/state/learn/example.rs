@@ -69,7 +69,8 @@ impl State {
 
         let has_played = self.guide.clip().is_some_and(|clip| clip.is_over(&self.lab));
         let step = self.guide.session().map(|session| session.step());
-        let own_words = step.filter(|step| has_played && !step.text.is_empty());
+        let is_narrated = self.guide.narration().is_some();
+        let own_words = step.filter(|step| is_narrated || has_played && !step.text.is_empty());
         let next = match self.next_step_of_example() {
             Some(msg) => NextUp::Step(msg.into()),
             None => self.after(example.as_ref()),

@@ -4,16 +4,21 @@ use super::session::{LessonSession, Phase};
 use crate::state::{State, lab::clock::pace::reading_ms, msg::LessonMsg};
 use engine::lab::lesson::Piece;
 
+/// A narrated step's last picture stays at least this long, even if its sentence has been read.
+const MIN_REST_MS: f64 = 3000.0;
+
 pub(crate) struct Autoplay {
     pub loops: bool,
     pub is_paused: bool,
+    /// The step's recording, and when it began to play by the real clock.
+    started: Option<(u32, f64)>,
     /// Once the step has played: its recording, and when the next step is due by the real clock.
     due: Option<(u32, f64)>,
 }
 
 impl Autoplay {
     pub fn new(loops: bool) -> Autoplay {
-        Autoplay { loops, is_paused: false, due: None }
+        Autoplay { loops, is_paused: false, started: None, due: None }
     }
 }
 
@@ -92,20 +97,34 @@ impl State {
 
     /// Opens the next step if it's due. Returns the milliseconds until there's more to do.
     pub(crate) fn continue_autoplay(&mut self, now_ms: f64) -> Option<f64> {
-        if !self.is_autoplaying() || self.lab.clock.playback.playing {
+        if !self.is_autoplaying() {
+            return None;
+        }
+        let record_id = self.lab.record_id;
+        let started_ms = keep_first(&mut self.autoplay.started, record_id, now_ms);
+        if self.lab.clock.playback.playing {
             return None;
         }
 
         let session = self.guide.session()?;
-        let due = &mut self.autoplay.due;
-        due.take_if(|(record_id, _)| *record_id != self.lab.record_id);
-        let (_, due_ms) =
-            *due.get_or_insert((self.lab.record_id, now_ms + reading_ms(&words_to_read(session))));
+        let needed_ms = reading_ms(&words_to_read(session));
+        let read_ms = if session.is_narrating() {
+            (started_ms + needed_ms).max(now_ms + MIN_REST_MS)
+        } else {
+            now_ms + needed_ms
+        };
+        let due_ms = keep_first(&mut self.autoplay.due, record_id, read_ms);
         if due_ms <= now_ms {
             self.open_step(session.next_figure().unwrap_or_else(|| session.at(0)), None);
         }
         Some((due_ms - now_ms).max(0.0))
     }
+}
+
+/// Returns the first time that was noted for a recording, which may be this one.
+fn keep_first(noted: &mut Option<(u32, f64)>, record_id: u32, time_ms: f64) -> f64 {
+    noted.take_if(|(id, _)| *id != record_id);
+    noted.get_or_insert((record_id, time_ms)).1
 }
 
 /// A demo's paragraphs are the teacher's notes, and an example's are on the screen.

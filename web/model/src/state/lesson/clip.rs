@@ -45,6 +45,11 @@ impl Clip {
         Clip { start, end, zoom }
     }
 
+    /// Returns a clip that has only this one's last picture.
+    pub(super) fn still(self) -> Clip {
+        Clip { start: self.end, ..self }
+    }
+
     /// Plays the rest of it, or else all of it again.
     pub fn play(self, lab: &mut Lab) {
         if !(self.start..self.end).contains(&position(lab)) {

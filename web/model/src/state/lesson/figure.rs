@@ -149,7 +149,8 @@ impl State {
     /// Returns true if the stage is one of a lesson's figures. Any other view on a slide is Play's.
     pub(crate) fn is_figure(&self) -> bool {
         let is_slide = self.ui.presenting && self.guide.director().is_some();
-        self.is_article() || is_slide && !self.ui.is_chosen
+        let is_narrated = self.guide.narration().is_some();
+        self.is_article() || (is_slide || is_narrated) && !self.ui.is_chosen
     }
 
     pub fn figure_control(&self) -> Option<Control> {

@@ -7,6 +7,7 @@ pub mod clip;
 pub mod figure;
 mod homework;
 mod knob;
+mod narrated;
 pub mod session;
 mod shot;
 mod side;

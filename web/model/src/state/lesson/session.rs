@@ -345,22 +345,27 @@ impl LessonSession {
         // another step's commands may give this one's answer away
         lab.terminals.clear();
         let (mut timeline, began) = self.run_position().unwrap_or_else(|| self.scene());
+        let last_sentence_end = self.end_of_last_sentence(&mut timeline, began);
+        let start = last_sentence_end.unwrap_or(began);
         if let Some(clause) = &self.picture().until {
-            seek_first(&mut timeline, clause, began);
+            seek_first(&mut timeline, clause, start);
         }
         // a task's terminal is for the reader's own commands
         let is_recorded =
             self.is_example() || self.step().lab.iter().any(|line| line.starts_with('@'));
         let is_task = self.step().goal.is_some();
         let own_lines = self.position().map_or(&self.step().lab, |position| &position.lab);
-        let has_own_scene = !own_lines.is_empty();
+        let has_own_scene = !own_lines.is_empty() || last_sentence_end.is_some();
         let echo = if is_task || is_recorded { &[][..] } else { own_lines };
         lab.turn_to(timeline.with_room(MOMENTS_MAX), echo, self.is_free());
         if is_recorded && !is_task {
             lab.recall();
         }
         let end = (lab.timeline().cursor(), lab.timeline().now());
-        self.clip = self.playback().map(|it| Clip::new(lab, began, end, it, self.sight()));
+        self.clip = self.playback().map(|it| Clip::new(lab, start, end, it, self.sight()));
+        if self.is_still_sentence() {
+            self.clip = self.clip.map(Clip::still);
+        }
         // a rule that an earlier scene broke isn't news
         lab.excused = began;
         self.answers.since = lab.timeline().cursor();

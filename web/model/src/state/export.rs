@@ -124,6 +124,9 @@ impl Slideshow {
             let steps = if lesson.is_example() && lesson.lesson.apart {
                 // The file's other steps are other examples.
                 lesson.step..lesson.step + 1
+            } else if lesson.is_narrating() {
+                // Each of its sentences is a slide.
+                steps_of(lesson.figure_index(), lesson.figures().count())
             } else {
                 steps_of(lesson.step, lesson.lesson.steps.len())
             };
@@ -161,7 +164,8 @@ impl Slideshow {
     pub fn open_next_step(&mut self) -> bool {
         let Some(step) = self.steps.next() else { return false };
         if let Some(lesson) = &self.lesson {
-            self.state.open_step(lesson.at(step), None);
+            let sentence = if lesson.is_narrating() { lesson.figure(step) } else { None };
+            self.state.open_step(sentence.unwrap_or_else(|| lesson.at(step)), None);
             self.presses_left = MAX_PRESSES;
         } else {
             self.state.change_story(StoryMsg::Go(step));

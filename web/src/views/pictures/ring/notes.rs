@@ -59,6 +59,9 @@ impl Drawing<'_> {
             let Some(remark) = row.remark.filter(|it| self.is_spokesman(row, *it)) else {
                 continue;
             };
+            if matches!(remark, Remark::UpToDate | Remark::Behind) && self.hides_read_index() {
+                continue;
+            }
             let chip = self.painter.remark(self.rows, row, remark);
             let place = space.place_remark(seat, chip.rect);
             scene.elements.extend(place.map(|rect| Element { rect, ..chip }));
@@ -138,11 +141,16 @@ impl Drawing<'_> {
 
         // at the leader, the tally names the read index
         let flag = self.rows.request.as_ref().filter(|it| it.is_waiting()).and_then(|it| it.flag);
-        if let Some(flag) = flag.filter(|it| it.member == seat.member && row.tally.is_none()) {
+        let has_flag = row.tally.is_none() && !self.hides_read_index();
+        if let Some(flag) = flag.filter(|it| it.member == seat.member && has_flag) {
             let chip = self.painter.flag(flag, self.hints.stage);
             let rect = space.place(seat, chip.rect, Prefer::Above);
             scene.elements.extend(rect.map(|rect| Element { rect, ..chip }));
         }
+    }
+
+    fn hides_read_index(&self) -> bool {
+        self.rows.omitted.indexes && !self.measures.is_triangle
     }
 
     /// Returns true if one tally is all that a dock has to hold.
@@ -170,11 +178,13 @@ impl Drawing<'_> {
                 } else {
                     Text::default()
                 };
-                return name
-                    + self.role(&row.member)
-                    + Text::literal("·")
-                    + self.term(&row.member).tone(Tone::Ink);
+                let title = name + self.role(&row.member);
+                if self.rows.omitted.terms {
+                    return title;
+                }
+                return title + Text::literal("·") + self.term(&row.member).tone(Tone::Ink);
             }
+            Topic::StillLeader if self.hides_read_index() => None,
             Topic::StillLeader => request
                 .and_then(|it| it.flag)
                 .map(|it| Text::words(words.rows.read_index(it.index))),
@@ -262,7 +272,13 @@ impl Drawing<'_> {
         request: &Request,
         avoids_links: bool,
     ) {
-        let Some(request) = &self.hints.as_told(self.rows, request) else { return };
+        let Some(mut request) = self.hints.as_told(self.rows, request) else { return };
+        if self.hides_read_index()
+            && let Progress::Waiting(Wait::ReadIndex(_) | Wait::Apply(_)) = request.progress
+        {
+            request.progress = Progress::Waiting(Wait::Other);
+        }
+        let request = &request;
 
         // the dock is two lines high, and has to hold a tally too
         for (width, height) in REQUEST_SIZES.into_iter().skip(usize::from(space.dock.is_some())) {

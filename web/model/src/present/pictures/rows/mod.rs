@@ -271,7 +271,7 @@ impl<'a> Source<'a> {
             .lesson
             .is_some_and(|it| matches!(it.phase(), Phase::BeforeTrouble | Phase::ShowingResult))
             && self.opened.is_none_or(|it| it.story.is_none());
-        is_played || !self.is_scripted()
+        is_played || !self.is_scripted() || self.lesson.is_some_and(|it| it.is_narrating())
     }
 }
 

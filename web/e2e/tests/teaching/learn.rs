@@ -20,8 +20,8 @@ const TWO_MINUTES: [(&str, &str); 9] = [
     ("Write the key again", "put pet dog"),
     ("A follower checks", "answered"),
     ("The network splits", "too few"),
-    ("The other three", "will never commit"),
-    ("Once the network is repaired", "hears the leader"),
+    ("The other three", "a majority"),
+    ("Once the network is repaired", "put pet fox"),
     ("The old leader drops fox", "dropped"),
 ];
 

@@ -82,8 +82,11 @@ fn the_write_at_the_cut_off_leader_stays_there_and_is_dropped_without_an_ok() {
     for (address, clauses) in [
         ("5", &["role n1 leader", "last = 16 on n1 n2", "last = 15 on n3 n4 n5"][..]),
         ("5&figure=2", &["leader", "last = 16 on n1 n2", "commit = 15 on n1 n2"]),
-        ("6", &["whole", "role n1 follower", "commit = 16 on n1 n2", "key pet = dog at n1"]),
-        ("6&figure=2", &["answered", "answer failed", "key pet = dog"]),
+        ("6", &["whole", "leader n5", "term = 3 on n1 n2", "commit = 15 on n1 n2"]),
+        (
+            "6&figure=2",
+            &["answered", "answer failed", "commit = 16 on n1 n2", "key pet = dog at n1"],
+        ),
     ] {
         let mut tab = Tab::open(&format!("lesson=two-minutes.{address}"));
         tab.lesson(LessonMsg::Skip);

@@ -28,6 +28,8 @@ pub struct PageMode<'a> {
     /// What the visitor does here stays with the step, and doesn't join their earlier runs.
     pub keeps_work: bool,
     pub step: StepMode,
+    /// An example is telling its own story, so the page has nothing else to say.
+    pub narration: Option<NarrationMode>,
     pub demo: Option<&'a Deck>,
     /// The index of the demo's open slide.
     pub slide: Option<usize>,
@@ -80,6 +82,25 @@ impl StepMode {
             has_task: step.goal.is_some(),
             needs_prompt: session.needs_prompt(),
             leads_story: step.tells_story(),
+        }
+    }
+}
+
+/// How far a narrated example has got.
+#[derive(Clone, Copy)]
+pub struct NarrationMode {
+    /// The index of the sentence on the screen.
+    pub sentence: usize,
+    pub sentence_count: usize,
+    pub has_next: bool,
+}
+
+impl NarrationMode {
+    fn new(session: &LessonSession) -> NarrationMode {
+        NarrationMode {
+            sentence: session.figure_index(),
+            sentence_count: session.figures().count(),
+            has_next: session.has_next_scene(),
         }
     }
 }
@@ -179,6 +200,7 @@ impl State {
             notes: file.map(|session| &*session.notes),
             keeps_work: file.is_some_and(|session| !session.is_example()),
             step: guide.lesson().map(StepMode::new).unwrap_or_default(),
+            narration: guide.narration().map(NarrationMode::new),
             demo: guide.deck(),
             slide: guide.open_slide(),
             story: guide.story_cursor(),

@@ -39,7 +39,7 @@ pub(super) fn of_page(view: &View) -> Classes {
         ("free-play", mode.is_free_play()),
         ("learning", ui.learn.is_some()),
         ("in-example", mode.narrator == Narrator::Example),
-        ("narrated", view.state.guide.narration().is_some()),
+        ("narrated", mode.narration.is_some()),
         ("quoting", mode.card.is_quoting),
         ("in-rehearsal", view.rehearsal.is_some()),
         ("in-lesson", mode.step.is_open),

@@ -14,7 +14,7 @@ use model::state::{
         LearnMsg,
         example::{ExampleView, NextUp},
     },
-    lesson::session::LessonSession,
+    mode::NarrationMode,
     msg::{LessonMsg, Msg},
     story::stories::StandIn,
 };
@@ -74,7 +74,7 @@ pub(super) fn way_on(view: &View, open: &ExampleView, on: &Callback<Msg>) -> Htm
     let View { words, state, .. } = view;
     let text = &words.learn;
     // you already have a narrated step's words, so the button doesn't stop at its end
-    let next = if state.guide.narration().is_some_and(LessonSession::has_next_scene) {
+    let next = if view.mode.narration.is_some_and(|it| it.has_next) {
         NextUp::Step(Msg::Lesson(LessonMsg::On).into())
     } else {
         open.next.clone()
@@ -92,17 +92,17 @@ pub(super) fn way_on(view: &View, open: &ExampleView, on: &Callback<Msg>) -> Htm
     let is_main = !state.is_playing() && !state.mode().invites_play();
     html! {
         <p class="turn example-turn">
-            if let Some(session) = state.guide.narration() { { narration_buttons(view, session, on) } }
+            if let Some(narration) = view.mode.narration { { narration_buttons(view, narration, on) } }
             <button class={classes!("forward", is_main.then_some("primary"))} onclick={send(on, next.msg())}>{ label }</button>
         </p>
     }
 }
 
 /// A narrated example has no time bar, so this row has its progress, Back and Pause. At the end, its cluster is yours.
-fn narration_buttons(view: &View, session: &LessonSession, on: &Callback<Msg>) -> Html {
+fn narration_buttons(view: &View, narration: NarrationMode, on: &Callback<Msg>) -> Html {
     let View { words, state, .. } = view;
-    let open = session.figure_index();
-    let bars = (0..session.figures().count())
+    let open = narration.sentence;
+    let bars = (0..narration.sentence_count)
         .map(|index| html! { <i class={classes!((index <= open).then_some("reached"))} /> });
     let has_ended = view.example.as_ref().is_some_and(|it| !matches!(it.next, NextUp::Step(_)));
     let (name, sign) = if state.is_playing() {

@@ -109,7 +109,7 @@ pub fn draw_article(view: &View, figures: Figures, on: &Callback<Msg>) -> Html {
 fn frame(view: &View, main: Html, on: &Callback<Msg>) -> Html {
     let words = view.words;
     // a figure's caption tells its own steps, and a narrated example has its sentences
-    let has_own_words = view.mode.is_article || view.state.guide.narration().is_some();
+    let has_own_words = view.mode.is_article || view.mode.narration.is_some();
     let spoken = if has_own_words { None } else { view.spoken };
     html! {
         <div class={classes::of_page(view)}>

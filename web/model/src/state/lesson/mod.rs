@@ -8,6 +8,7 @@ mod detour;
 pub mod figure;
 mod homework;
 mod knob;
+mod narrated;
 pub mod session;
 mod shot;
 mod side;

@@ -28,10 +28,7 @@ pub(super) fn listen(state: &Rc<RefCell<State>>, on: &Callback<Msg>) -> EventLis
         if leaves_prompt && focus::move_to(focus::TEXT) {
             return;
         }
-        // the hall shows its menus for as long as they have the focus
-        if is_remote(event)
-            && dom::find("[data-present] :is(header.top, .transport) :focus").is_some()
-        {
+        if is_remote(event) && dom::find(COVERS_SLIDE).is_some() {
             focus::move_to(focus::TEXT);
         }
         if state.borrow().is_article() && handle_in_article(event, &state, &on) {
@@ -53,6 +50,10 @@ pub(super) fn listen(state: &Rc<RefCell<State>>, on: &Callback<Msg>) -> EventLis
         }
     })
 }
+
+/// A slide shows its menus, and the prompt in place of its answers, for as long as they have the focus.
+const COVERS_SLIDE: &str = "[data-present] :is(header.top, .transport, \
+    :is(.in-lesson, .in-example) .client-card) :focus";
 
 /// Returns true if a key is used up or left to the browser. Any other is for the figure that's in sight.
 fn handle_in_article(

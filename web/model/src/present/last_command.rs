@@ -24,10 +24,30 @@ pub struct LastCommand {
 }
 
 impl LastCommand {
-    /// Returns the last of the `current` blocks, with what it had printed at the `playhead`.
-    pub fn new(
+    /// Returns your newest command, and after it an earlier one that has been answered since.
+    /// `current` are the blocks that the card has.
+    pub fn all(
         scrollback: &Scrollback,
         current: &[Block],
+        running: &[Block],
+        playhead: Option<MomentId>,
+    ) -> Vec<LastCommand> {
+        let newest = current.iter().max_by_key(|block| block.line);
+        let newest = newest.map(|block| awaited_block(scrollback, *block, running));
+        let mut blocks = Vec::from_iter(newest);
+        let late = current.last().filter(|it| current.iter().any(|other| other.line > it.line));
+        blocks.extend(late);
+        blocks.dedup();
+        blocks
+            .into_iter()
+            .filter_map(|it| LastCommand::new(scrollback, it, running, playhead))
+            .collect()
+    }
+
+    /// Returns a block with what it had printed at the `playhead`.
+    fn new(
+        scrollback: &Scrollback,
+        block: Block,
         running: &[Block],
         playhead: Option<MomentId>,
     ) -> Option<LastCommand> {
@@ -38,8 +58,8 @@ impl LastCommand {
             })
         };
 
-        let block = awaited_block(scrollback, *current.last()?, running);
-        let command = lines(block).next()?;
+        // the lab's own remarks look like comments
+        let command = lines(block).next().filter(|it| !it.text.starts_with('#'))?;
         let mut last = LastCommand {
             command: short(&command.text, COMMAND_MAX),
             is_running: running.contains(&block),
@@ -107,7 +127,8 @@ fn awaited_block(scrollback: &Scrollback, newest: Block, running: &[Block]) -> B
         |line: &Line| matches!(parsed(line), Some(Command::Run(_) | Command::RunUntil { .. }));
     let Some(earlier) = commands.rev().find(|it| !is_wait(it)) else { return newest };
 
-    let is_answered = lines().any(|it| it.block == earlier.block && is_answer(it, earlier));
+    let is_answered = lines()
+        .any(|it| it.block == earlier.block && it.id < newest.line && is_answer(it, earlier));
     if is_answered && !running.contains(&earlier.block) { newest } else { earlier.block }
 }
 

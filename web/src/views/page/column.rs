@@ -3,7 +3,7 @@
 use super::{classes, composer, example, next, rehearsal, say, slots::LevelParts, view::View};
 use crate::{
     ui::{icon, send},
-    views::lesson,
+    views::{lesson, timeline},
 };
 use model::state::{
     mode::Narrator,
@@ -43,6 +43,10 @@ pub(super) fn column(
             <section class="client-card terminal" id={card.is_some().then_some("terminal")} hidden={card.is_none()}
                 aria-label={words.terminal.card}>{ card }</section>
             { below_card }
+            // a slide hides the bar that has this button, and a timeout takes minutes at its speed
+            if let Some(wait) = view.wait().filter(|_| mode.is_slide && !mode.has_text()) {
+                <p class="skip-wait">{ timeline::skip(words, wait, on) }</p>
+            }
             if has_suggestions(view, level) { { next::suggestions(view, on) } }
             if state.offers_ways_to_begin() { { next::doors(view, on) } }
             if let Some(open) = &view.example { { example::way_on(view, open, on) } }

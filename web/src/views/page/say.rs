@@ -120,6 +120,9 @@ fn claim(view: &View, level: &LevelParts, on: &Callback<Msg>) -> Html {
     } else {
         reason
     };
+    // a slide has the reason behind its headline, but a class must hear why something went wrong
+    let has_gist = view.mode.is_slide && view.claim.is_trouble() && !reason.is_empty();
+    let gist = has_gist.then(|| sentence(first_sentence(&reason)));
     let (title, reason) = (sentence(&title), sentence(&reason));
     let own = html! { <>{ level.headline.clone() }if !level.about.is_empty() { <p class="more">{ &level.about }</p> }</> };
 
@@ -128,6 +131,7 @@ fn claim(view: &View, level: &LevelParts, on: &Callback<Msg>) -> Html {
             <>
                 if is_first_screen(view) { <p class="welcome"><b>{ text.welcome }</b>{ " " }{ text.place }</p> }
                 <h1>{ title }</h1>
+                if let Some(gist) = gist { <p class="gist" aria-hidden="true">{ gist }</p> }
                 <p class="more">{ reason }{ " " }{ links }</p>
             </>
         },
@@ -137,6 +141,13 @@ fn claim(view: &View, level: &LevelParts, on: &Callback<Msg>) -> Html {
         Share::Line => html! { <>{ own }<p class="more">{ title }{ " " }{ links }</p></> },
         Share::Nothing => own,
     }
+}
+
+/// A full stop within a key or a value ends no sentence.
+fn first_sentence(text: &str) -> &str {
+    let ends = text.match_indices(". ").chain(text.match_indices('。'));
+    let mut sentences = ends.map(|(at, mark)| &text[..at + mark.trim_end().len()]);
+    sentences.find(|it| it.matches('`').count().is_multiple_of(2)).unwrap_or(text)
 }
 
 /// Links to the reason for the sentence `title`, and from the past to the present.

@@ -76,7 +76,7 @@ pub fn Card(props: &CardProps) -> Html {
 
     translatable(html! {
         <>
-            if props.is_on_slide { { last_command::line(props, &current) } }
+            if props.is_on_slide { { last_command::lines(props, &current) } }
             { props.prompt() }
             if let Some(composer) = props.composer.clone() {
                 <button class="quiet icon unfold" aria-label={words.play.compose} title={words.play.compose}

@@ -32,10 +32,12 @@ fn line(tab: &Tab) -> String {
     let running =
         Vec::from_iter(lab.owed().iter().map(|it| it.block).filter(|it| it.terminal == FIRST));
     let scrollback = &lab.terminals.scrollback;
-    let last = LastCommand::new(scrollback, &scrollback.current(&running), &running, None)
-        .expect("there's a command");
-    let printed = Vec::from_iter(last.printed.iter().map(ToString::to_string));
-    format!("{} → {}", last.command, last.in_one_line(&printed))
+    let all = LastCommand::all(scrollback, &scrollback.current(&running), &running, None);
+    let lines = all.iter().map(|last| {
+        let printed = Vec::from_iter(last.printed.iter().map(ToString::to_string));
+        format!("{} → {}", last.command, last.in_one_line(&printed))
+    });
+    Vec::from_iter(lines).join("\n")
 }
 
 #[test]
@@ -155,4 +157,15 @@ fn a_long_watch_shows_its_newest_events() {
     tab.wait(PLAYED_MS);
     let line = line(&tab);
     assert!(line.contains("→ … ") && line.ends_with("PUT pet 29 PUT pet 30"), "{line}");
+}
+
+#[test]
+fn a_late_answer_does_not_take_the_place_of_the_repair_that_led_to_it() {
+    let mut tab = Tab::led();
+    tab.script("put pet cat; run 200ms; isolate n2");
+    for command in ["get pet --endpoints=n2", "heal"] {
+        tab.type_line(command);
+    }
+    tab.wait(PLAYED_MS);
+    assert_eq!(line(&tab), "heal → \nget pet --endpoints=n2 → pet cat");
 }

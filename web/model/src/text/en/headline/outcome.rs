@@ -364,7 +364,7 @@ words! {
             "Its buffer was full, so {member} set it aside instead of making writes wait.";
         earlier_watcher_cancelled(client: ClientId): "An earlier watcher of c{client} was cancelled.";
         /// Beside the member in the picture.
-        watcher_cancelled_note(client: ClientId): "c{client} cancelled";
+        watcher_cancelled_note(client: ClientId): { 1 => "watcher cancelled", _ => "c{client} cancelled" };
 
         campaigns(member: MachineId): "{member} has started an election.";
         ignored(member: MachineId): "{member}’s election was ignored.";

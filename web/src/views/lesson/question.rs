@@ -5,7 +5,7 @@ use super::{
     prose::Prose,
 };
 use crate::ui::{icon, send};
-use engine::lab::lesson::{Paragraph, Piece, Predict};
+use engine::lab::lesson::{Paragraph, Piece, Predict, course::LECTURE};
 use model::{
     state::lesson::session::{LessonSession, Phase},
     text::Words,
@@ -27,6 +27,8 @@ pub(super) fn question(
     } else {
         session.answers.correct_choices.as_ref()
     };
+    // letters would clash with the programs' names, but in the lecture, choice A is about program A
+    let is_numbered = session.shows("programs") && session.lesson.name != LECTURE;
     let choices = predict.choices.iter().enumerate().map(|(at, choice)| {
         let is_guess = session.answers.bet == Some(at);
         let came_true = marks.map(|it| it.get(at) == Some(&true));
@@ -49,7 +51,7 @@ pub(super) fn question(
     });
     html! {
         // the programs are called A and B
-        <section class={classes!("card-in", "predict", session.shows("programs").then_some("numbered"))}>
+        <section class={classes!("card-in", "predict", is_numbered.then_some("numbered"))}>
             <h3 class={title_class(&plain(&predict.question))}>{ heading }</h3>
             <ul>{ for choices }</ul>
         </section>

@@ -380,7 +380,12 @@ impl<'a> Plan<'a> {
             Some(Half::Log) => (0, 1),
             Some(Half::Store) => (4, i32::from(self.is_narrow)),
         };
-        let half = |half, share| Flex::leaf(Slot::Half(half)).width(theme.px(summary)).grow(share);
+        // on a slide, a half without cards leaves its room to the other one
+        let half = |half, share| {
+            let is_empty = hints.is_slide && needs.cards.iter().all(|it| it.half() != half);
+            let strip = Flex::leaf(Slot::Half(half));
+            if is_empty { strip } else { strip.width(theme.px(summary)).grow(share) }
+        };
         let mut boxes =
             vec![Flex::leaf(Slot::Client).width(client), Flex::leaf(Slot::Margin).width(margin)];
         match form_factor {
@@ -435,7 +440,7 @@ impl Layout {
 
         // a figure or a bare plan stands in the middle of a stage that's too high for it
         let mut area = hints.stage;
-        if hints.is_figure {
+        if hints.is_figure && !hints.is_slide {
             area = area.at_most(i32::MAX, figure_height(&hints.theme, hints.omitted, area.width()));
         }
         let mut plan = Plan::choose(&needs, hints, area);

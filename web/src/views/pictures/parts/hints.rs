@@ -37,6 +37,9 @@ const MAX_TYPE_SIZE: i32 = 19;
 /// It keeps this much width, or more if it has numbers above its columns.
 const PLAIN_WIDTH: Em = Em(49.0);
 const NUMBERED_WIDTH: Em = Em(56.0);
+/// On a slide, a figure's type grows up to this size. In less width, it would be laid out for a phone.
+const MAX_SLIDE_TYPE_SIZE: i32 = 16;
+const MIN_SLIDE_WIDTH: Em = Em(50.0);
 /// How many columns fold at once while the visitor plays.
 const FOLD_STEP: usize = 2;
 
@@ -63,6 +66,8 @@ pub struct LayoutHints {
     pub is_guided: bool,
     /// The stage is a figure in an article, which has no sheet, no card for you, and no tabs.
     pub is_figure: bool,
+    /// That figure is on a slide, so it grows until it fills the stage.
+    pub is_slide: bool,
     pub omitted: Omitted,
     pub has_long_keys: bool,
     pub has_long_values: bool,
@@ -92,6 +97,7 @@ impl LayoutHints {
             subjects: &[],
             is_guided: false,
             is_figure: false,
+            is_slide: false,
             omitted: Omitted::default(),
             has_long_keys: keys.iter().any(|(key, _)| key.len() > SHORT_BYTES),
             has_long_values: oldest_values.any(|row| row.kv.value.len() > SHORT_BYTES),
@@ -111,6 +117,16 @@ impl LayoutHints {
         let mut larger =
             sizes.map(|size| LayoutHints { theme: self.theme.with_type_size(size), ..*self });
         larger.find(|it| it.theme.px(width) <= it.stage.width() && fits(it)).unwrap_or(*self)
+    }
+
+    /// Returns the hints with the largest type in which a slide has room for a figure of this `height`.
+    pub fn filling_slide(&self, height: impl Fn(&Theme) -> i32) -> LayoutHints {
+        let largest = if self.is_slide { MAX_SLIDE_TYPE_SIZE } else { self.theme.type_size };
+        let sizes = (self.theme.type_size + 1..=largest).rev();
+        let theme = sizes.map(|size| self.theme.with_type_size(size)).find(|theme| {
+            theme.px(MIN_SLIDE_WIDTH) <= self.stage.width() && height(theme) <= self.stage.height()
+        });
+        LayoutHints { theme: theme.unwrap_or(self.theme), ..*self }
     }
 
     pub fn has_grown(&self) -> bool {

@@ -121,13 +121,14 @@ impl Picture {
                 || mode.is_figure && ui.presenting
                 || mode.step.directs_picture && !omitted.is_empty(),
             is_figure: mode.is_figure,
+            is_slide: mode.is_figure && ui.presenting,
             omitted,
             ..LayoutHints::new(theme, stage, world)
         };
 
         let disks = disks.of_record(lab.record_id);
         let mut picture = if let (Level::Cluster, Some(lone)) = (ui.level, omitted.lone_store) {
-            let (rows, scene) = store::figure::draw(words, &theme, &source, lone, stage, disks);
+            let (rows, scene) = store::figure::draw(words, &source, &hints, lone, disks);
             Picture::of_store(rows, scene, handles)
         } else if let Some(diagram) = omitted.diagram {
             Picture::draw_diagram(diagram, words, &source, &hints, disks, handles)
@@ -157,8 +158,12 @@ impl Picture {
         mut handles: Option<HandleBuilder>,
     ) -> Picture {
         let least = hints.theme.px(MIN_RING_SIZE);
-        let hints =
-            &LayoutHints { stage: hints.stage.union(Rect::from_size(least, least)), ..*hints };
+        let mut hints =
+            LayoutHints { stage: hints.stage.union(Rect::from_size(least, least)), ..*hints };
+        if ring::is_triangle(hints.omitted, source.frame.members.len()) {
+            hints = hints.filling_slide(|theme| ring::triangle_height(theme, hints.stage.width()));
+        }
+        let hints = &hints;
         // only the rows can choose an index
         let source = &Source { choice: &Choice { at: None, ..source.choice.clone() }, ..*source };
 

@@ -67,11 +67,15 @@ pub fn draw(
     disks: &mut Disks,
     handles: Option<&mut HandleBuilder>,
 ) -> (Rows, Scene) {
+    let (omitted, width) = (hints.omitted, hints.stage.width());
     if let Some(opened) = source.opened.filter(|it| it.story.is_none()) {
+        let hints = &hints.filling_slide(|theme| machine_height(theme, omitted, width));
         return machine::draw(words, source, opened.member, hints, disks, handles);
     }
+
+    let members = omitted.shown_members(source.frame.members.len());
+    let mut hints = hints.filling_slide(|theme| figure_height(theme, members, omitted, width));
     // in a member's story, it's only the card of the log that is left out
-    let mut hints = *hints;
     hints.omitted.log &= source.opened.is_none();
     let hints = &hints;
 

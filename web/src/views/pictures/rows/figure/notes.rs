@@ -106,7 +106,8 @@ impl Figure<'_> {
             return;
         };
         let is_election = matches!(tally.topic, Topic::PreVotes | Topic::Votes);
-        if self.rows.omitted.details && is_election {
+        let omitted = self.rows.omitted;
+        if omitted.details && is_election || self.hints.is_slide && omitted.log {
             return;
         }
 

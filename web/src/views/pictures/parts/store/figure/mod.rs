@@ -11,7 +11,7 @@
 mod clients;
 
 use super::{StoreDrawing, StoreLabels, StoreSize};
-use crate::views::pictures::parts::Painter;
+use crate::views::pictures::parts::{LayoutHints, Painter};
 use model::{
     present::pictures::{
         closeup::watch::Group,
@@ -32,8 +32,9 @@ use model::{
 };
 use std::ops::Deref;
 
-/// The type follows the stage's width, from a phone to a slide.
+/// The type follows the stage's width. On a slide, it's larger.
 const WIDTH_IN_LETTERS: i32 = 48;
+const SLIDE_WIDTH_IN_LETTERS: i32 = 37;
 const MIN_TYPE_SIZE: i32 = 14;
 const MAX_TYPE_SIZE: i32 = 26;
 const PHONE_WIDTH: i32 = 560;
@@ -67,8 +68,13 @@ impl<'a> Deref for Figure<'a> {
 }
 
 impl StoreSize {
-    /// Returns the largest size in which a figure fits its stage.
-    fn of_figure(base: &Theme, lone: LoneStore, width: i32, height: i32) -> StoreSize {
+    /// Returns the largest size in which a figure fits a stage that is so many `letters` wide.
+    fn of_figure(
+        base: &Theme,
+        lone: LoneStore,
+        (width, height): (i32, i32),
+        letters: i32,
+    ) -> StoreSize {
         let sized = |type_size| {
             let mut theme = base.with_type_size(type_size);
             (theme.chip_height, theme.glyph) = (theme.px(PILL_HEIGHT), theme.button_height);
@@ -76,7 +82,7 @@ impl StoreSize {
             let (header, footer) = (theme.line_height, theme.px(FOOTER_HEIGHT));
             StoreSize { theme, header, line, footer, is_figure: true }
         };
-        let largest = (width / WIDTH_IN_LETTERS).clamp(MIN_TYPE_SIZE, MAX_TYPE_SIZE);
+        let largest = (width / letters).clamp(MIN_TYPE_SIZE, MAX_TYPE_SIZE);
         let mut sizes = (TYPE_SIZE..=largest).rev().map(sized);
         sizes.find(|it| it.figure_height(lone) <= height).unwrap_or(sized(TYPE_SIZE))
     }
@@ -90,18 +96,18 @@ impl StoreSize {
 
 /// Returns the height of the stage that the figure asks for.
 pub fn height(theme: &Theme, lone: LoneStore, width: i32) -> i32 {
-    StoreSize::of_figure(theme, lone, width, i32::MAX).figure_height(lone)
+    StoreSize::of_figure(theme, lone, (width, i32::MAX), WIDTH_IN_LETTERS).figure_height(lone)
 }
 
 /// Reads the store, and draws it in the middle of the stage.
 pub fn draw(
     words: Words,
-    base: &Theme,
     source: &Source,
+    hints: &LayoutHints,
     lone: LoneStore,
-    stage: Rect,
     disks: &mut Disks,
 ) -> (Rows, Scene) {
+    let stage = hints.stage;
     let is_phone = stage.width() < PHONE_WIDTH;
     let [of_pets, of_words] = if is_phone { PHONE_COLUMNS } else { COLUMNS };
     let (mut rows, mut figure) = StoreFigure::read(source, of_pets, disks);
@@ -111,7 +117,8 @@ pub fn draw(
     let mut scene = Scene { width: stage.width(), height: stage.height(), elements: Vec::new() };
     let Some(view) = rows.stores.first() else { return (rows, scene) };
 
-    let size = StoreSize::of_figure(base, lone, stage.width(), stage.height());
+    let letters = if hints.is_slide { SLIDE_WIDTH_IN_LETTERS } else { WIDTH_IN_LETTERS };
+    let size = StoreSize::of_figure(&hints.theme, lone, stage.size(), letters);
     let (theme, names) = (size.theme, rows.short_names());
     let painter = Painter { theme, words, names: &names };
     let labels = StoreLabels { omits_revisions: rows.omitted.revisions, ..StoreLabels::default() };

@@ -4,7 +4,11 @@ use super::{
     Canvas, Target, id, program_name,
     wordings::{cut, seconds, statement},
 };
-use engine::{base::Time, etcd::etcdctl::example::Example, lab::script::TERMINAL};
+use engine::{
+    base::Time,
+    etcd::etcdctl::example::{Example, Side},
+    lab::script::TERMINAL,
+};
 use model::{
     present::pictures::programs::{Card, ProgramView, code},
     scene::{Anchor, Element, Font, Hue, Layer, Rect, Shape, Style, Text, Tone},
@@ -187,10 +191,9 @@ impl<'a> Canvas<'a> {
         }
     }
 
-    /// Draws the lines in which a version differs from the other one, or else the small line.
-    fn code(&mut self, card: &Card, name: &str, card_width: i32, frame: Rect, is_on_red: bool) {
-        let (theme, program) = (self.theme, &card.programs[0]);
-        let example = program.belief.as_ref().and_then(|belief| belief.example);
+    /// Returns the wordings of each line in which a version differs from the other one, or else of the small line.
+    fn code_lines(&self, card: &Card, example: Option<Example>, card_width: i32) -> Vec<Vec<Text>> {
+        let program = &card.programs[0];
         let mut lines: Vec<Vec<Text>> = Vec::new();
         for line in self.layout.code_lines(card, card_width) {
             // SVG would drop ordinary spaces at the start
@@ -204,9 +207,33 @@ impl<'a> Canvas<'a> {
                 None => self.small_line(program),
             });
         }
+        lines
+    }
+
+    /// Returns the same in plain words.
+    fn plain_lines(&self, example: Example, width: i32) -> Vec<Vec<Text>> {
+        let text = &self.words.programs;
+        let (wrong, right) = text.behaviour(example.recipe);
+        let sentence = match example.side {
+            Side::Caller => text.caller,
+            _ if example.is_wrong() => wrong,
+            _ => right,
+        };
+        let lines = self.theme.wrap_in(Font::Word, sentence, width).into_iter();
+        lines.map(|line| cut(&line).map(Text::words).collect()).collect()
+    }
+
+    /// Draws the box below a card's belief.
+    fn code(&mut self, card: &Card, name: &str, card_width: i32, frame: Rect, is_on_red: bool) {
+        let (theme, program) = (self.theme, &card.programs[0]);
         if program.command.is_empty() {
             return;
         }
+        let example = program.belief.as_ref().and_then(|belief| belief.example);
+        let lines = match example.filter(|_| self.view.omitted.details) {
+            Some(example) => self.plain_lines(example, frame.width()),
+            None => self.code_lines(card, example, card_width),
+        };
 
         let height = self.layout.code_height(lines.len());
         let bottom = if card.version.is_some() { frame.bottom } else { frame.top + height };

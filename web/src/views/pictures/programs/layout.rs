@@ -2,8 +2,11 @@
 
 use crate::views::pictures::parts::store::StoreSize;
 use model::{
-    present::pictures::programs::{Capacity, Card, ProgramsView, code},
-    scene::{Em, Flex, Font, Rect, Theme},
+    present::pictures::{
+        parts::Omitted,
+        programs::{Capacity, Card, ProgramsView, code},
+    },
+    scene::{Em, Flex, Font, Rect, TYPE_SIZE, Theme},
 };
 
 /// A narrower stage has smaller boxes.
@@ -13,6 +16,9 @@ const MIN_NARROW_WIDTH: Em = Em(7.6);
 const MAX_CARD_WIDTH: Em = Em(36.0);
 /// The longest of a version's few lines fits into this.
 const VERSION_WIDTH: Em = Em(27.0);
+/// What it does in plain words fits into this, on so many lines.
+const PLAIN_VERSION_WIDTH: Em = Em(18.5);
+const PLAIN_LINES: usize = 2;
 /// In a narrower column, a belief needs two lines, and copies stand above each other.
 const BELIEF_WIDTH: Em = Em(13.0);
 /// The room of a revision, with its share of the keys' names and notes.
@@ -23,20 +29,22 @@ const MIN_WAY: Em = Em(3.4);
 const MAX_WAY: Em = Em(7.0);
 /// If each card can have this much, the type is larger.
 const SPARSE_WIDTH: Em = Em(18.0);
-const LARGER_TYPE_SIZES: [i32; 2] = [15, 14];
+const MAX_TYPE_SIZE: i32 = 15;
+const MAX_PLAIN_TYPE_SIZE: i32 = 18;
 
 pub(super) fn is_wide(theme: Theme, stage: Rect) -> bool {
     stage.width() >= theme.px(WIDE_STAGE)
 }
 
-pub(super) fn capacity(theme: Theme, stage: Rect) -> Capacity {
+pub(super) fn capacity(theme: Theme, stage: Rect, omitted: Omitted) -> Capacity {
+    let version = if omitted.details { PLAIN_VERSION_WIDTH } else { VERSION_WIDTH };
     let card = if is_wide(theme, stage) { MIN_CARD_WIDTH } else { MIN_NARROW_WIDTH };
     // the last card needs no gap
     let width = stage.width() + theme.padding;
     Capacity {
         width,
         card_width: theme.px(card) + theme.padding,
-        version_width: (theme.px(VERSION_WIDTH) + theme.padding).min(width / 2),
+        version_width: (theme.px(version) + theme.padding).min(width / 2),
         keys: STORE_KEYS,
         revisions: (stage.width() / theme.px(REVISION_WIDTH)).max(MIN_REVISIONS) as usize,
     }
@@ -45,6 +53,7 @@ pub(super) fn capacity(theme: Theme, stage: Rect) -> Capacity {
 pub(super) struct Layout {
     pub theme: Theme,
     pub is_wide: bool,
+    omitted: Omitted,
     /// The themes of a title, and of a belief or a value.
     pub title: Theme,
     pub large: Theme,
@@ -81,33 +90,36 @@ impl Layout {
     pub fn new(theme: Theme, stage: Rect, view: &ProgramsView) -> Layout {
         let is_wide = is_wide(theme, stage);
         let placed = |theme, is_roomy, has_chart| {
-            let mut layout = Layout::measures(theme, is_wide, is_roomy);
+            let mut layout = Layout::measures(theme, view.omitted, is_wide, is_roomy);
             layout.place(stage, view, has_chart);
             layout
         };
 
         let has_room = |larger: &Theme| {
-            let version = capacity(*larger, stage).version_width;
+            let version = capacity(*larger, stage, view.omitted).version_width;
             let width = |card: &Card| {
                 if card.version.is_some() { version } else { larger.px(SPARSE_WIDTH) }
             };
             is_wide && view.cards.iter().map(width).sum::<i32>() <= stage.width()
         };
-        let larger =
-            LARGER_TYPE_SIZES.map(|size| theme.with_type_size(size)).into_iter().filter(has_room);
+        let is_plain = view.omitted.details;
+        let largest = if is_plain { MAX_PLAIN_TYPE_SIZE } else { MAX_TYPE_SIZE };
+        let sizes = (TYPE_SIZE + 1..=largest).rev();
+        let larger = sizes.map(|size| theme.with_type_size(size)).filter(has_room);
         let plans = [(theme, true, true), (theme, false, true), (theme, true, false)];
-        let plans = larger.map(|theme| (theme, true, true)).chain(plans);
+        let plans = larger.map(|theme| (theme, !is_plain, true)).chain(plans);
         let mut layouts =
             plans.map(|(theme, is_roomy, has_chart)| placed(theme, is_roomy, has_chart));
         layouts.find(|it| it.bottom <= stage.bottom).unwrap_or_else(|| placed(theme, false, false))
     }
 
-    fn measures(theme: Theme, is_wide: bool, is_roomy: bool) -> Layout {
+    fn measures(theme: Theme, omitted: Omitted, is_wide: bool, is_roomy: bool) -> Layout {
         let is_roomy = is_roomy && is_wide;
         let px = |roomy, tight| theme.px(Em(if is_roomy { roomy } else { tight }));
         Layout {
             theme,
             is_wide,
+            omitted,
             title: theme.with_type_size(px(1.2, 1.1)),
             large: theme.with_type_size(px(1.55, 1.3)),
             inset: px(1.2, 0.6),
@@ -154,8 +166,7 @@ impl Layout {
                 parts.push(Flex::leaf(Part::Band).height(self.title_height + self.padding));
                 parts.push(Flex::space().height(way - theme.margin));
             }
-            parts
-                .push(Flex::leaf(Part::Store).height(self.store_size.height(view.etcd.keys.len())));
+            parts.push(Flex::leaf(Part::Store).height(self.store_height(view)));
             if let Some(height) = chart {
                 parts.push(Flex::space().height(self.padding));
                 parts.push(Flex::leaf(Part::Chart).height(height));
@@ -178,8 +189,16 @@ impl Layout {
         (self.store, self.chart) = (frames.of(Part::Store), frames.get(Part::Chart));
     }
 
+    fn store_height(&self, view: &ProgramsView) -> i32 {
+        if self.omitted.store {
+            self.title_height + 2 * self.padding
+        } else {
+            self.store_size.height(view.etcd.keys.len())
+        }
+    }
+
     fn columns(&self, stage: Rect, cards: &[Card]) -> Vec<Rect> {
-        let capacity = capacity(self.theme, stage);
+        let capacity = capacity(self.theme, stage, self.omitted);
         let least = |card| capacity.width_of(card) - self.theme.padding;
         let gaps = (cards.len() as i32 - 1).max(1);
         let spare = stage.width() - cards.iter().map(least).sum::<i32>();
@@ -193,7 +212,9 @@ impl Layout {
     }
 
     fn card_height(&self, card: &Card, width: i32) -> i32 {
-        let code = self.code_height(self.code_lines(card, width).len());
+        let lines =
+            if self.omitted.details { PLAIN_LINES } else { self.code_lines(card, width).len() };
+        let code = self.code_height(lines);
         self.title_height + self.beliefs_height(card, width) + code + 2 * self.padding
     }
 
@@ -208,6 +229,9 @@ impl Layout {
         let large = self.large.line_height + self.padding;
         if self.is_stacked(card, width) {
             copies * (2 * line + self.theme.padding)
+        } else if copies > 1 && self.omitted.details {
+            // in the larger type, a belief may need two lines
+            3 * line + self.theme.padding
         } else if copies > 1 {
             line + large + self.theme.gap
         } else if card.version.is_some() && self.is_wide {

@@ -28,7 +28,10 @@ use layout::Layout;
 pub use menus::offers;
 use model::{
     present::pictures::{
-        parts::short_names::{Drawn, ShortNames, WrittenAt},
+        parts::{
+            Omitted,
+            short_names::{Drawn, ShortNames, WrittenAt},
+        },
         programs::{Capacity, ProgramId, ProgramsView, history::ClientHistory},
     },
     scene::{
@@ -66,13 +69,13 @@ impl ProgramsPicture {
     ) -> ProgramsPicture {
         let stage = Rect::from_size(width, height).expand(-1);
         let (mode, timeline) = (state.mode(), state.lab.timeline());
-        let notes = mode.notes;
+        let (notes, omitted) = (mode.notes, Omitted::on_stage(state));
         let key = state.ui.options.choice.key.as_ref();
         let mut plan = |capacity| {
-            let view = ProgramsView::new(&state.lab, history, notes, key, capacity);
+            let view = ProgramsView::new(&state.lab, history, notes, key, omitted, capacity);
             (Layout::new(theme, stage, &view), view)
         };
-        let capacity = layout::capacity(theme, stage);
+        let capacity = layout::capacity(theme, stage, omitted);
         let (mut layout, mut view) = plan(capacity);
         // the store gives up a key before the picture scrolls
         if layout.bottom > stage.bottom && view.etcd.keys.len() == capacity.keys {

@@ -28,13 +28,18 @@ pub(super) fn health(words: Words, health: &Health) -> Vec<String> {
 }
 
 impl<'a> Canvas<'a> {
-    /// Draws the store, and returns its frames unless no member is running.
+    /// Draws the store, and returns its frames unless it's left out or no member is running.
     pub(super) fn store(&mut self) -> Option<StoreFrames<'a>> {
         let (etcd, text, rect) = (&self.view.etcd, &self.words.programs, self.layout.store);
         let style = if etcd.health.has_majority { Style::Card } else { Style::Stranded };
-        let Some(store) = &etcd.store else {
+        let Some(store) = etcd.store.as_ref().filter(|_| !self.view.omitted.store) else {
             self.button(self.sheet("store", rect, style), text.open_ring, Target::Ring);
-            self.label(self.theme, "no member", [Text::note(text.no_member)], rect, Anchor::Middle);
+            let state = if etcd.store.is_some() {
+                self.corner(etcd)
+            } else {
+                vec![Text::note(text.no_member)]
+            };
+            self.label(self.theme, "no member", state, rect, Anchor::Middle);
             return None;
         };
 
@@ -47,7 +52,7 @@ impl<'a> Canvas<'a> {
             names: etcd.keys.iter().map(|it| self.key_names(it)).collect(),
             notes: etcd.keys.iter().map(|it| self.key_note(it)).collect(),
             footnote: footnotes.map(|it| Text::note(*it)).collect(),
-            omits_revisions: false,
+            omits_revisions: self.view.omitted.revisions,
         };
         let frames =
             self.painter.store(&mut self.scene, store, &labels, self.layout.store_size, rect);

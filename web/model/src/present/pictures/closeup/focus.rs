@@ -54,6 +54,8 @@ pub struct Focus<'a> {
     pub wait: Option<Time>,
     /// A lesson leaves out the small sheets, and the bytes of the WAL.
     pub omits_details: bool,
+    /// It leaves out the revisions too, so the database only has its trees, without their numbers.
+    pub omits_numbers: bool,
     /// The keys that a lesson lists. Of the leases, only one that has such a key is drawn.
     pub only_keys: Option<&'a [String]>,
 }

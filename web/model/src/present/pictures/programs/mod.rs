@@ -11,7 +11,7 @@ pub mod traffic;
 
 pub use program::{ProgramId, ProgramView, Stream, Transit};
 
-use crate::{stable_sort::Order, state::lab::Lab};
+use crate::{present::pictures::parts::Omitted, stable_sort::Order, state::lab::Lab};
 use belief::{Belief, is_passive};
 use chart::BeliefChart;
 use engine::{
@@ -38,6 +38,8 @@ pub struct ProgramsView {
     pub band: Option<(String, String)>,
     pub etcd: Etcd,
     pub chart: Option<BeliefChart>,
+    /// Without details there's no chart, and the cards have plain words in place of their code.
+    pub omitted: Omitted,
 }
 
 #[derive(Clone, PartialEq, Debug)]
@@ -76,12 +78,18 @@ impl ProgramsView {
         history: &mut ClientHistory,
         notes: Option<&Notes>,
         key: Option<&Bytes>,
+        omitted: Omitted,
         capacity: Capacity,
     ) -> ProgramsView {
         history.update(lab.timeline());
         let beliefs = Belief::all(lab.timeline().world());
         let names = notes.map_or(&[][..], |notes| &notes.clients);
-        let (cards, hidden) = deal(programs(lab, history, &beliefs, names), notes, capacity);
+        let mut programs = programs(lab, history, &beliefs, names);
+        // a list that names none of them doesn't count
+        if programs.iter().any(|it| omitted.shows_client(it.id.client)) {
+            programs.retain(|it| omitted.shows_client(it.id.client));
+        }
+        let (cards, hidden) = deal(programs, notes, capacity);
 
         let shown = || cards.iter().flat_map(|card| &card.programs);
         let of_beliefs = shown().filter_map(|it| it.belief.as_ref()).flat_map(|belief| {
@@ -93,10 +101,12 @@ impl ProgramsView {
         let wanted = Vec::from_iter(key.into_iter().chain(of_beliefs).chain(of_news));
         ProgramsView {
             etcd: Etcd::new(lab, history, &beliefs, &wanted, capacity),
-            chart: BeliefChart::new(lab, history, &Vec::from_iter(shown().map(|it| it.id))),
+            chart: BeliefChart::new(lab, history, &Vec::from_iter(shown().map(|it| it.id)))
+                .filter(|_| !omitted.details),
             band: notes.and_then(|notes| notes.band.clone()),
             cards,
             hidden,
+            omitted,
         }
     }
 

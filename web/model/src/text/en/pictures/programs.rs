@@ -122,6 +122,16 @@ words! {
             Queue => ("wrong: it only deletes", "right: it claims the job"),
             Transfer => ("wrong: it doesn’t compare", "right: it compares and retries"),
         };
+        /// What the wrong version does and what the right one does, without saying which is which.
+        behaviour(Recipe): {
+            Discovery => ("It registers once, and keeps renewing that lease.", "It registers again whenever its lease is lost."),
+            Cache => ("If its watch ends, it watches again from where it stopped.", "If its watch ends, it reads all its keys again."),
+            Election => ("Once it’s elected, it keeps leading until it’s shut down.", "It stops leading when it can’t renew its lease."),
+            Lock => ("Once it has the lock, it writes.", "It only writes if etcd still has its lock."),
+            Queue => ("It deletes a job, and does it.", "It only does a job if its own delete came first."),
+            Transfer => ("It reads both keys, and then writes them.", "It only writes if neither key has changed."),
+        };
+        caller: "It calls the services that it finds.";
         fault(Recipe): {
             Discovery => "Cut c2 off for 8 s",
             Cache => "Cut c2 off, and compact",

@@ -82,7 +82,8 @@ pub fn focus(state: &State) -> Focus<'_> {
     let is_directed = state.mode().step.chooses_subject;
     let focus = if is_directed { Focus::default() } else { Focus::new(&state.lab) };
     let only_keys = Omitted::keys_on_stage(state);
-    Focus { omits_details: Omitted::on_stage(state).details, only_keys, ..focus }
+    let Omitted { details, revisions, .. } = Omitted::on_stage(state);
+    Focus { omits_details: details, omits_numbers: details && revisions, only_keys, ..focus }
 }
 
 impl<'a> Source<'a> {

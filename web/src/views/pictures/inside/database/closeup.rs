@@ -92,14 +92,19 @@ pub fn draw(source: &Source) -> CloseUp {
         let [memory, _, disk] =
             out.stage.bands([(out.title_height(), 0), (theme.padding, 0), (0, 1)]);
         batch(&mut out, db, waiting, memory);
-        let body = out.ground("main", disk);
-        let [_, trees, pages] =
-            body.bands([(theme.gap, 0), (0, 7), (theme.tile_height + theme.line_height, 1)]);
-        Trees::new(&out, db, trees).draw(&mut out);
-        let element =
-            out.shape(Layer::Lines, "divider", pages.above(1), Shape::Box(0), Style::Tinted);
-        out.add(element.hue(Hue::Grey));
-        file::draw(&mut out, db, quota, pages);
+        let mut body = out.ground("main", disk);
+        if source.focus.omits_numbers {
+            body.take_top(theme.gap);
+            Trees::new(&out, db, body).draw(&mut out);
+        } else {
+            let [_, trees, pages] =
+                body.bands([(theme.gap, 0), (0, 7), (theme.tile_height + theme.line_height, 1)]);
+            Trees::new(&out, db, trees).draw(&mut out);
+            let element =
+                out.shape(Layer::Lines, "divider", pages.above(1), Shape::Box(0), Style::Tinted);
+            out.add(element.hue(Hue::Grey));
+            file::draw(&mut out, db, quota, pages);
+        }
     }
 
     let answer = match (db.state, quota) {
@@ -142,7 +147,11 @@ fn row(out: &CloseUpBuilder, tree: u64, row: &Row, style: Style, cell: Rect) -> 
         Some(label) => out.painter.label_wordings(label),
         None => vec![Text::literal(row.value.as_deref().unwrap_or("×"))],
     };
-    let name = Text::literal(&row.name).tone(Tone::Muted);
+    let name = if out.source.focus.omits_numbers && row.label.is_some() {
+        Text::default()
+    } else {
+        Text::literal(&row.name).tone(Tone::Muted)
+    };
     let wordings =
         contents.into_iter().map(|it| name.clone() + it).chain([name.clone(), Text::literal("…")]);
     // two long names can be cut to the same text, but a revision is unique
@@ -297,11 +306,12 @@ impl<'a> Trees<'a> {
             (db.txid, self.new, text.new_tree),
         ] {
             let (meta, cell) = (db.metas.iter().find(|it| it.txid == txid), line.with_x_of(column));
-            let name = out.fit(
-                [format!("meta, txid {txid}"), format!("txid {txid}")]
-                    .map(|it| Text::literal(it).bold()),
-                cell,
-            );
+            let name = if out.source.focus.omits_numbers {
+                Text::words(words.pages.kinds(PageKind::Meta)).bold()
+            } else {
+                let names = [format!("meta, txid {txid}"), format!("txid {txid}")];
+                out.fit(names.map(|it| Text::literal(it).bold()), cell)
+            };
             let (style, tone) = match meta.map(|it| it.state) {
                 Some(MetaState::Counts) if txid == db.txid => (Style::Outlined, Tone::Hue),
                 Some(MetaState::Counts) => (Style::Band, Tone::Ink),

@@ -111,6 +111,24 @@ fn the_button_pauses_and_the_slider_goes_back() {
 }
 
 #[test]
+fn a_slide_waits_for_its_button_and_a_second_press_skips_to_the_end() {
+    let mut tab = open("", PUT, WITH_BUTTON);
+    tab.send(Msg::Present);
+    tab.lesson(LessonMsg::Again);
+    tab.wait(10_000.0);
+    assert_eq!(tab.session().trouble(), Some("Go"));
+    assert!(lit(&scene(&tab.state)).is_empty());
+
+    tab.send(tab.state.remote(true).expect("the button"));
+    tab.wait(3000.0);
+    assert_eq!(lit(&scene(&tab.state)), MODULES[..3]);
+
+    tab.send(tab.state.remote(true).expect("the button"));
+    assert_eq!(lit(&scene(&tab.state)), MODULES);
+    assert_eq!(tab.state.remote(true), Some(Msg::Lesson(LessonMsg::On)));
+}
+
+#[test]
 fn paper_has_the_last_step() {
     let tab = open("", PUT, WITH_BUTTON);
     assert_eq!(lit(&scene(&State::at_end_of_step(tab.session().at(0)))), MODULES);

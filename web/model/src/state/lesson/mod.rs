@@ -102,6 +102,7 @@ impl State {
             LessonMsg::File(name, bytes) => self.open_file(name, LessonFile::from_bytes(&bytes)),
             LessonMsg::Go(step) => self.turn(|_| Some(step)),
             LessonMsg::Posted(step) => self.open_posted_step(step),
+            LessonMsg::Cause if self.cause_tour() => {}
             LessonMsg::Cause => self.cause_trouble(),
             LessonMsg::Skip => {
                 if let Some(clip) = self.guide.clip() {
@@ -474,6 +475,12 @@ impl State {
             || self.guide.session().is_some_and(|it| it.phase() == Phase::BeforeTrouble);
         if waits_for_button && (!before.has_played || self.guide.clip().is_none()) {
             self.play_clip();
+        }
+        if before.has_played
+            && !self.is_article()
+            && let Guide::Lesson { session, .. } = &mut self.guide
+        {
+            session.finish_tour(&mut self.lab);
         }
         self.turn_knob(before.position);
         if let Some(choice) = before.bet {

@@ -364,9 +364,18 @@ impl LessonSession {
         // a rule that an earlier scene broke isn't news
         lab.excused = began;
         self.answers.since = lab.timeline().cursor();
-        self.answers.began = Some(if has_own_scene { began } else { self.answers.since });
+        self.answers.began =
+            Some(if has_own_scene { self.news_start(lab, began) } else { self.answers.since });
         self.open_story(lab);
         self.begin_tour(lab, TourDue::AfterStep);
+    }
+
+    /// Returns the moment after which the picture has the answers of a scene that `began` at a moment. A lecture's question only
+    /// has that of the last action, because an earlier OK would look like its result.
+    fn news_start(&self, lab: &Lab, began: MomentId) -> MomentId {
+        let last_action = lab.timeline().acts().last().map_or(0, |act| act.moment);
+        let is_question = self.is_lecture() && self.step().predict.is_some() && !self.plays();
+        if is_question { began.max(last_action.saturating_sub(1)) } else { began }
     }
 
     /// Goes to the step of a story that the lesson names, before the bet or after it.
@@ -501,6 +510,7 @@ impl LessonSession {
             self.answers.has_played = true;
             lab.point_at_step();
         }
+        self.answers.has_played |= self.has_toured();
         self.mark_bet(lab, ui);
         if !self.is_off_task() {
             self.mark_goal(lab);

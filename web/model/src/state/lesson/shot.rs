@@ -76,7 +76,7 @@ impl LessonSession {
 
     /// Returns the label of the button with which the reader causes the step's trouble, until that has played.
     pub fn trouble(&self) -> Option<&str> {
-        if self.answers.has_played || self.open_clip().is_none() {
+        if self.answers.has_played || self.open_clip().is_none() && !self.opens_with_tour() {
             None
         } else {
             self.picture().button.as_deref()

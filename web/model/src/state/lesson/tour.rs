@@ -30,6 +30,17 @@ impl LessonSession {
         self.has_tour() && (self.is_after() || self.pictures()[0].playback.is_some())
     }
 
+    /// Returns true if the first picture plays a tour, and has the stage.
+    pub(super) fn opens_with_tour(&self) -> bool {
+        self.plays_tour() && !self.is_after() && self.tour_range().is_some()
+    }
+
+    /// Returns true if that tour has reached its end.
+    pub(super) fn has_toured(&self) -> bool {
+        let place = self.tour_range().zip(self.story_cursor.as_ref());
+        self.opens_with_tour() && place.is_some_and(|(range, cursor)| cursor.done >= *range.end())
+    }
+
     /// Returns the index of the first step of the open story that has this name.
     pub(super) fn story_index(&self, name: Option<&String>) -> Option<usize> {
         let steps = &self.story_cursor.as_ref()?.story.steps;
@@ -49,11 +60,11 @@ impl LessonSession {
         Some(self.first_story_step().map_or(0, |first| end.min(first + 1))..=end)
     }
 
-    /// Goes to the tour's start and plays it. Returns false if the picture has none to play.
+    /// Goes to the tour's start and plays it, unless it waits for its button. Returns false if the picture has none to play.
     pub(super) fn begin_tour(&mut self, lab: &mut Lab, due: TourDue) -> bool {
         let Some(range) = self.tour_range().filter(|_| self.plays_tour()) else { return false };
         self.go_in_tour(*range.start(), lab);
-        self.tour_due = Some(due);
+        self.tour_due = self.trouble().is_none().then_some(due);
         true
     }
 
@@ -80,6 +91,19 @@ impl LessonSession {
 impl State {
     pub(crate) fn is_touring(&self) -> bool {
         self.guide.session().is_some_and(|session| session.tour_due.is_some())
+    }
+
+    /// Handles the button of a tour. A second press skips to its end. Returns false if there's no such tour.
+    pub(super) fn cause_tour(&mut self) -> bool {
+        let Guide::Lesson { session, .. } = &mut self.guide else { return false };
+        if !session.opens_with_tour() {
+            return false;
+        }
+        match session.tour_due {
+            Some(_) => session.finish_tour(&mut self.lab),
+            None => session.tour_due = Some(TourDue::Now),
+        }
+        true
     }
 
     /// Goes to the tour's next step if that's due. Returns the milliseconds until the one after it.

@@ -20,6 +20,7 @@ mod hands;
 mod headline;
 mod incident;
 mod lanes;
+mod lecture;
 mod modules;
 mod motion;
 mod panels;

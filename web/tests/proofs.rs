@@ -304,7 +304,9 @@ fn every_bet_ends_with_its_subject_lit() {
                 tab.lesson(LessonMsg::Cause);
                 tab.wait(2.0 * LONGEST_MS);
             }
-            let is_bet = step.predict.is_some() && !NEW_LEADERS_LEASE.contains(&&*address);
+            let is_about_time =
+                NEW_LEADERS_LEASE.contains(&&*address) || address == UNRENEWED_LEASE;
+            let is_bet = step.predict.is_some() && !is_about_time;
             let found = check_directions(&tab.state)
                 .and_then(|()| is_bet.then(|| proof(&mut tab)).transpose());
             if step.goal.is_some() {
@@ -363,6 +365,8 @@ fn the_axis_of_time_names_the_decision_that_proves_the_answer() {
 
 /// No clause names a lease's time, so these have a test of their own.
 const NEW_LEADERS_LEASE: [&str; 2] = ["lesson=16-lease-ttl.1", "lesson=how-etcd-works.28"];
+/// The same goes for this one, whose test is in `lecture.rs`.
+const UNRENEWED_LEASE: &str = "lesson=how-etcd-works.27";
 
 #[test]
 fn a_new_leaders_lease_is_shown_with_its_whole_ttl_and_a_second_more() {

@@ -35,8 +35,8 @@ async fn the_animation_shows_a_partition_or_the_given_lesson() -> Answer {
 
 /// The still pictures: a file's name, a slide of the lecture, a text in its scene, and commands that lead on from its start.
 const STILLS: [(&str, u32, &str, &str); 3] = [
-    ("partition", 6, "differ", ""),
-    ("read-index", 11, "is applied", "run until read-index-known n2"),
+    ("partition", 6, "by index", ""),
+    ("read-index", 11, "read index 10", "run until read-index-known n2"),
     ("generations", 17, "goes", ""),
 ];
 

@@ -7,7 +7,7 @@ use engine::{
     lab::{
         lesson::{
             Lesson, Step,
-            course::{CHALLENGES, EARLIER_TASKS, FIRST_LESSON},
+            course::{CHALLENGES, EARLIER_TASKS, FIRST_LESSON, LECTURE},
             play,
             read::read,
         },
@@ -49,7 +49,8 @@ fn tasks(release: &str) -> Vec<ReleasedTask> {
 
 fn steps(release: &str, is_wanted: fn(&Step) -> bool) -> Vec<ReleasedTask> {
     let files = release.split("=== ").filter_map(|file| file.split_once('\n'));
-    let is_ours = |name: &str| name == FIRST_LESSON || name.starts_with(char::is_numeric);
+    let is_ours =
+        |name: &str| [FIRST_LESSON, LECTURE].contains(&name) || name.starts_with(char::is_numeric);
     let mut tasks = Vec::new();
     for (name, text) in files.filter(|(name, _)| is_ours(name)) {
         let lesson = Rc::new(read(name.trim_end_matches(".md"), text).expect(name));
@@ -88,7 +89,8 @@ impl ReleasedTask {
     fn checksum(&self) -> u64 {
         let step = &self.lesson.steps[self.step];
         let mut lines = vec![Command::Cluster(self.lesson.cluster.clone()).to_string()];
-        lines.extend(self.lesson.steps[..self.step].iter().flat_map(Step::whole).cloned());
+        let earlier = if self.lesson.apart { &[] } else { &self.lesson.steps[..self.step] };
+        lines.extend(earlier.iter().flat_map(Step::whole).cloned());
         lines.extend(step.lab.iter().cloned());
         if let Some(question) = &step.predict {
             lines.extend(question.then.iter().cloned());

@@ -11,7 +11,7 @@ use engine::lab::lesson::{
 };
 use model::state::{
     address::link::to_fragment,
-    lesson::session::Phase,
+    lesson::session::{LessonSession, Phase},
     msg::{LessonMsg, Msg},
     storage::device::NotStored,
     ui::notice::{Noticed, Torn},
@@ -204,18 +204,21 @@ fn reaching_the_end_counts_as_read_and_a_new_tab_can_continue_an_unfinished_less
 fn a_remote_goes_through_the_lecture_and_all_the_way_back() {
     let mut tab = Tab::open("lesson=lecture&hall");
     let mut press_all = |is_forward| {
-        let mut places = vec![(tab.session().step, tab.session().walked())];
+        let place = |it: &LessonSession| (it.step, it.side, it.position_index(), it.walked());
+        let mut places = vec![place(tab.session())];
         while let Some(msg) = tab.state.remote(is_forward) {
             tab.send(msg);
-            places.push((tab.session().step, tab.session().walked()));
+            places.push(place(tab.session()));
             assert!(places.len() < 200, "it's stuck at {:?}", places.last());
         }
         places.dedup();
         places
     };
     let forward = press_all(true);
-    assert_eq!(forward.last(), Some(&(lesson(LECTURE).steps.len() - 1, None)));
-    assert!(forward.iter().filter(|(_, walked)| walked.is_some()).count() > 30, "{forward:?}");
+    assert_eq!(forward.last(), Some(&(lesson(LECTURE).steps.len() - 1, 5, None, None)));
+    let positions = forward.iter().filter(|(_, _, position, _)| position.is_some());
+    let beats = forward.iter().filter(|(.., walked)| walked.is_some());
+    assert_eq!((positions.count(), beats.count()), (21, 14), "{forward:?}");
     assert_eq!(press_all(false), Vec::from_iter(forward.into_iter().rev()));
 }
 

@@ -1,0 +1,123 @@
+//! The lecture's slides, as a remote turns them: each picture fits, and has what its sentence names.
+
+use crate::{rows::faults, support::tab::Tab};
+use engine::lab::lesson::course::LECTURE;
+use model::{
+    scene::{ElementKind, Scene, Theme},
+    state::{lesson::session::Phase, msg::LessonMsg},
+    text::Words,
+};
+use web::views::figure::FigurePainter;
+
+const SLIDE: (i32, i32) = (860, 376);
+/// Every slide has come to rest by then.
+const PLAYED_MS: f64 = 30_000.0;
+
+fn open(slide: usize) -> Tab {
+    Tab::open(&format!("lesson={LECTURE}.{slide}&hall"))
+}
+
+fn scene(words: Words, tab: &Tab) -> Scene {
+    FigurePainter::new(words, Theme::estimated()).scene(&tab.state, SLIDE).expect("a picture")
+}
+
+fn text(tab: &Tab) -> String {
+    Vec::from_iter(scene(Words::EN, tab).elements.iter().flat_map(|it| it.texts())).join(" ")
+}
+
+/// Returns the words in a slide's first picture, and in its last one.
+fn first_and_last(slide: usize) -> [String; 2] {
+    let mut tab = open(slide);
+    let first = text(&tab);
+    match tab.session().phase() {
+        Phase::BeforeTrouble => tab.lesson(LessonMsg::Cause),
+        Phase::Guessing => tab.lesson(LessonMsg::See),
+        _ => {
+            while tab.session().can_walk(true) {
+                tab.lesson(LessonMsg::On);
+            }
+        }
+    }
+    tab.wait(PLAYED_MS);
+    [first, text(&tab)]
+}
+
+#[test]
+fn every_picture_fits_its_slide_in_both_languages() {
+    let (mut tab, chinese) = (open(1), Words::chinese());
+    let mut found = Vec::new();
+    loop {
+        tab.wait(PLAYED_MS);
+        for words in [Words::EN, chinese] {
+            let (scene, address) = (scene(words, &tab), tab.session().address());
+            assert_eq!((scene.width, scene.height), SLIDE, "{address}");
+            found.extend(faults(&scene).iter().map(|fault| format!("{address}: {fault}")));
+        }
+        let Some(msg) = tab.state.remote(true) else { break };
+        tab.send(msg);
+    }
+    assert!(tab.session().is_last() && found.is_empty(), "{found:#?}");
+}
+
+#[test]
+fn only_the_last_picture_has_the_evidence() {
+    for (slide, evidence) in [
+        (2, "OK"),
+        (3, "timeout"),
+        (4, "a majority"),
+        (6, "dropped"),
+        (13, "needs 1 more"),
+        (14, "read at revision 3"),
+        (19, "copied"),
+        (20, "segment 1"),
+        (21, "trimmed up to 16"),
+        (23, "synced"),
+        (25, "refused"),
+        (27, "dog"),
+        (28, "11.0 s left"),
+        (30, "its lease ran out"),
+        (31, "config/pet = owl"),
+        (32, "I’ve stopped"),
+    ] {
+        let [first, last] = first_and_last(slide);
+        assert!(!first.contains(evidence) && last.contains(evidence), "{slide}: {first} | {last}");
+    }
+}
+
+#[test]
+fn a_put_leaves_the_lease_with_the_time_that_it_had() {
+    assert!(first_and_last(27).iter().all(|text| text.contains("lease: 4 s")));
+}
+
+#[test]
+fn the_trees_of_the_database_have_no_revisions_or_transactions() {
+    for text in first_and_last(19) {
+        assert!(text.contains("cat") && !text.contains("26") && !text.contains("txid"), "{text}");
+    }
+}
+
+#[test]
+fn the_programs_say_how_they_differ_without_their_code() {
+    for (slide, a, b) in [
+        (29, "registers once", "registers again"),
+        (30, "registers once", "registers again"),
+        (31, "reads all its keys", "watches again"),
+        (32, "keeps leading", "stops leading"),
+    ] {
+        for text in first_and_last(slide) {
+            assert!(text.find(a).zip(text.find(b)).is_some_and(|(a, b)| a < b), "{text}");
+            assert!(!["ctx", ":=", "…"].iter().any(|code| text.contains(code)), "{text}");
+        }
+    }
+}
+
+#[test]
+fn three_members_are_larger_on_a_slide_than_in_an_article() {
+    let height = |tab: &Tab| {
+        let scene = scene(Words::EN, tab);
+        let circle = scene.elements.iter().find(|it| it.id.kind == ElementKind::Member);
+        circle.expect("a member").rect.height()
+    };
+    let article = Tab::open("lesson=01-three-machines.2");
+    assert!(height(&open(2)) > height(&article) * 6 / 5);
+}

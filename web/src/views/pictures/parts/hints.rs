@@ -66,7 +66,7 @@ pub struct LayoutHints {
     pub is_guided: bool,
     /// The stage is a figure in an article, which has no sheet, no card for you, and no tabs.
     pub is_figure: bool,
-    /// That figure is on a slide, so it grows until it fills the stage.
+    /// The stage is seen from the back of a room.
     pub is_slide: bool,
     pub omitted: Omitted,
     pub has_long_keys: bool,
@@ -121,7 +121,8 @@ impl LayoutHints {
 
     /// Returns the hints with the largest type in which a slide has room for a figure of this `height`.
     pub fn filling_slide(&self, height: impl Fn(&Theme) -> i32) -> LayoutHints {
-        let largest = if self.is_slide { MAX_SLIDE_TYPE_SIZE } else { self.theme.type_size };
+        let grows = self.is_slide && self.is_figure;
+        let largest = if grows { MAX_SLIDE_TYPE_SIZE } else { self.theme.type_size };
         let sizes = (self.theme.type_size + 1..=largest).rev();
         let theme = sizes.map(|size| self.theme.with_type_size(size)).find(|theme| {
             theme.px(MIN_SLIDE_WIDTH) <= self.stage.width() && height(theme) <= self.stage.height()

@@ -47,6 +47,7 @@ use yew::Callback;
 
 fn terminals(terminals: TerminalsProps) -> String {
     render::<Terminals>(CardProps {
+        is_on_slide: false,
         terminals,
         suggestion: None,
         quoted: None,

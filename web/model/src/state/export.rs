@@ -103,7 +103,7 @@ impl State {
 pub struct Slideshow {
     pub state: State,
     pub now_ms: f64,
-    /// The steps that haven't been opened yet.
+    /// The steps that haven't been opened yet. In a lesson, each side figure counts as one.
     pub steps: Range<usize>,
     /// `None` for a story.
     lesson: Option<LessonSession>,
@@ -121,11 +121,12 @@ impl Slideshow {
         };
         let Some(StorySession { plot, cursor: open, .. }) = visitor.exported_story() else {
             let lesson = visitor.guide.exported_step()?;
+            let open = lesson.figure_index();
             let steps = if lesson.is_example() && lesson.lesson.apart {
                 // The file's other steps are other examples.
-                lesson.step..lesson.step + 1
+                open..open + 1
             } else {
-                steps_of(lesson.step, lesson.lesson.steps.len())
+                steps_of(open, lesson.figures().count())
             };
             return Some(Slideshow {
                 state,
@@ -160,8 +161,8 @@ impl Slideshow {
     /// Returns false after the last step.
     pub fn open_next_step(&mut self) -> bool {
         let Some(step) = self.steps.next() else { return false };
-        if let Some(lesson) = &self.lesson {
-            self.state.open_step(lesson.at(step), None);
+        if let Some(figure) = self.lesson.as_ref().and_then(|lesson| lesson.figure(step)) {
+            self.state.open_step(figure, None);
             self.presses_left = MAX_PRESSES;
         } else {
             self.state.change_story(StoryMsg::Go(step));
@@ -170,10 +171,11 @@ impl Slideshow {
         true
     }
 
-    /// Goes on within the step: through its story, to its bet's result, or to its solution. Returns false at its end.
+    /// Goes on within the step: through its story or its knob, to its bet's result, or to its solution. Returns false at its end.
     pub fn continue_step(&mut self) -> bool {
         let Some(msg) = self.state.remote(true) else { return false };
-        let stays = self.state.guide.session().is_some_and(|session| session.can_walk(true))
+        let has_more = |it: &LessonSession| it.can_walk(true) || it.position_beside(true).is_some();
+        let stays = self.state.guide.session().is_some_and(has_more)
             || matches!(
                 msg,
                 Msg::Lesson(LessonMsg::Cause | LessonMsg::See | LessonMsg::Solve)

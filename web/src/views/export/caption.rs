@@ -49,8 +49,8 @@ impl SlideCaption {
         };
 
         let story_title = session.story_cursor.is_some().then_some(of_story.title);
-        let detail = question_or_task(session).or(story_title).unwrap_or_default();
-        SlideCaption { title: session.step().title.clone(), detail }
+        let detail = question_or_task(session).or(knob_sentence(session)).or(story_title);
+        SlideCaption { title: session.title().into(), detail: detail.unwrap_or_default() }
     }
 
     /// Writes the caption in the largest type that fits.
@@ -92,10 +92,18 @@ impl SlideCaption {
     }
 }
 
+fn plain(pieces: &[Piece]) -> String {
+    pieces.iter().map(Piece::text).collect()
+}
+
+/// Returns what the lesson says about the knob's position.
+fn knob_sentence(session: &LessonSession) -> Option<String> {
+    Some(plain(&session.position()?.sentence.as_ref()?.text))
+}
+
 /// Returns a bet's question, with its answer once that has been seen, or else the task.
 fn question_or_task(session: &LessonSession) -> Option<String> {
     let step = session.step();
-    let plain = |pieces: &[Piece]| pieces.iter().map(Piece::text).collect::<String>();
     match &step.predict {
         Some(bet) if session.is_undecided() => Some(plain(&bet.question)),
         Some(bet) if !session.answers.is_solved => {

@@ -183,6 +183,12 @@ impl<'a> Stage<'a> {
             Clause::Happened { name, member } if name == "alarm-raised" => {
                 self.labelled(*member, "NOSPACE")
             }
+            // a cancelled watcher has left the store, so the history that it asked for stands for it
+            Clause::Happened { name, member: Some(member) }
+                if name == "watcher-compacted" && circle(Some(*member)).is_empty() =>
+            {
+                self.at(Some(*member), |element| element.id.kind == ElementKind::Compacted)
+            }
             // a store and the close-up of the watchers have no circles
             Clause::Happened { member, .. } if member.is_some() && circle(*member).is_empty() => {
                 self.at(*member, |element| {

@@ -92,19 +92,7 @@ pub fn draw(source: &Source) -> CloseUp {
         let [memory, _, disk] =
             out.stage.bands([(out.title_height(), 0), (theme.padding, 0), (0, 1)]);
         batch(&mut out, db, waiting, memory);
-        let mut body = out.ground("main", disk);
-        if source.focus.omits_numbers {
-            body.take_top(theme.gap);
-            Trees::new(&out, db, body).draw(&mut out);
-        } else {
-            let [_, trees, pages] =
-                body.bands([(theme.gap, 0), (0, 7), (theme.tile_height + theme.line_height, 1)]);
-            Trees::new(&out, db, trees).draw(&mut out);
-            let element =
-                out.shape(Layer::Lines, "divider", pages.above(1), Shape::Box(0), Style::Tinted);
-            out.add(element.hue(Hue::Grey));
-            file::draw(&mut out, db, quota, pages);
-        }
+        on_disk(&mut out, db, quota, disk);
     }
 
     let answer = match (db.state, quota) {
@@ -127,6 +115,22 @@ pub fn draw(source: &Source) -> CloseUp {
     out.finish(answer, more)
 }
 
+/// Draws the trees, and the file below them.
+fn on_disk(out: &mut CloseUpBuilder, db: &Database, quota: Option<u64>, sheet: Rect) {
+    let (theme, mut body) = (out.theme, out.ground("main", sheet));
+    if out.source.focus.omits_numbers {
+        body.take_top(theme.gap);
+        return Trees::new(out, db, body).draw(out);
+    }
+
+    let [_, trees, pages] =
+        body.bands([(theme.gap, 0), (0, 7), (theme.tile_height + theme.line_height, 1)]);
+    Trees::new(out, db, trees).draw(out);
+    let element = out.shape(Layer::Lines, "divider", pages.above(1), Shape::Box(0), Style::Tinted);
+    out.add(element.hue(Hue::Grey));
+    file::draw(out, db, quota, pages);
+}
+
 /// Says what would be left after a crash now.
 pub(super) fn after_a_crash(words: Words, state: CrashState) -> String {
     let text = &words.pages;
@@ -147,11 +151,9 @@ fn row(out: &CloseUpBuilder, tree: u64, row: &Row, style: Style, cell: Rect) -> 
         Some(label) => out.painter.label_wordings(label),
         None => vec![Text::literal(row.value.as_deref().unwrap_or("×"))],
     };
-    let name = if out.source.focus.omits_numbers && row.label.is_some() {
-        Text::default()
-    } else {
-        Text::literal(&row.name).tone(Tone::Muted)
-    };
+    let is_unnamed = out.source.focus.omits_numbers && row.label.is_some();
+    let name =
+        if is_unnamed { Text::default() } else { Text::literal(&row.name).tone(Tone::Muted) };
     let wordings =
         contents.into_iter().map(|it| name.clone() + it).chain([name.clone(), Text::literal("…")]);
     // two long names can be cut to the same text, but a revision is unique
@@ -162,7 +164,8 @@ fn row(out: &CloseUpBuilder, tree: u64, row: &Row, style: Style, cell: Rect) -> 
         style,
         cell.shrink_x(out.theme.stroke),
     );
-    tile.aliases(row.label.iter().flat_map(Label::aliases))
+    let aliases = row.label.iter().flat_map(Label::aliases);
+    tile.aliases(aliases.chain(is_unnamed.then(|| row.name.clone())))
 }
 
 /// Names a page by its revisions, which end where those of the next one begin.

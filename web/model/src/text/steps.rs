@@ -11,36 +11,14 @@ use crate::{
     },
 };
 use engine::{
-    base::MachineId,
+    base::{ClientId, MachineId},
     lab::script::{TERMINAL, syntax::token::pieces},
 };
 
 impl Words {
     /// Returns a step's title for the trail, its headline, and the longer sentence for a pause.
-    pub fn of_step(self, step: &Step) -> [String; 3] {
-        let [title, headline, reason] = self.of_any_client(step);
-        [title, self.of_your_watcher(step).unwrap_or(headline), reason]
-    }
-
-    /// Returns the headline of a step of your own watcher, because the picture calls you “you”.
-    #[expect(clippy::wildcard_enum_match_arm, reason = "only these steps name a watcher’s client")]
-    fn of_your_watcher(self, step: &Step) -> Option<String> {
-        use StepKind::*;
-
-        let (text, member) = (&self.steps, step.member);
-        Some(match step.kind {
-            Watching { client: TERMINAL, .. } => text.watching_for_you(member),
-            Unsynced { client: TERMINAL, .. } => text.yours_unsynced.into(),
-            Notified { client: TERMINAL, has_caught_up: true } => text.sends_you_missed(member),
-            Notified { client: TERMINAL, has_caught_up: false } => text.yours_notified(member),
-            Received { client: TERMINAL } => text.you_received.into(),
-            WatcherCancelled { client: TERMINAL, .. } => text.yours_cancelled.into(),
-            _ => return None,
-        })
-    }
-
     #[expect(clippy::too_many_lines, reason = "one table is easier to read than two halves")]
-    fn of_any_client(self, step: &Step) -> [String; 3] {
+    pub fn of_step(self, step: &Step) -> [String; 3] {
         use StepKind::*;
 
         let (text, member, is_alone) = (&self.steps, step.member, step.is_only_voter);
@@ -116,15 +94,25 @@ impl Words {
             CaughtUp { index, by_snapshot: true } => text.installed(member, index),
 
             Watching { client, start, revision } if start > revision + 1 => {
-                text.watching_later(member, client, start)
+                let told = text.watching_later(member, client, start);
+                to_you(client, told, text.watching_for_you(member))
             }
-            Watching { client, .. } => text.watching(member, client),
-            Unsynced { client, start } => text.unsynced(client, start),
-            Notified { client, has_caught_up: true } => text.sends_missed(member, client),
-            Notified { client, has_caught_up: false } => text.notified(member, client),
-            Received { client } => text.received(member, client),
+            Watching { client, .. } => {
+                to_you(client, text.watching(member, client), text.watching_for_you(member))
+            }
+            Unsynced { client, start } => {
+                to_you(client, text.unsynced(client, start), text.yours_unsynced)
+            }
+            Notified { client, has_caught_up: true } => {
+                to_you(client, text.sends_missed(member, client), text.sends_you_missed(member))
+            }
+            Notified { client, has_caught_up: false } => {
+                to_you(client, text.notified(member, client), text.yours_notified(member))
+            }
+            Received { client } => to_you(client, text.received(member, client), text.you_received),
             WatcherCancelled { client, compact_revision } => {
-                text.watcher_cancelled(client, compact_revision)
+                let told = text.watcher_cancelled(client, compact_revision);
+                to_you(client, told, text.yours_cancelled)
             }
             WatchLost { client } => text.watch_lost(member, client),
             WatchResumed { client, start } => text.watch_resumed(member, client, start),
@@ -188,6 +176,14 @@ impl Words {
             }
         }
     }
+}
+
+/// Gives a step of your own client another headline, because the picture calls that client “you”.
+fn to_you(client: ClientId, mut words: [String; 3], headline: impl Into<String>) -> [String; 3] {
+    if client == TERMINAL {
+        words[1] = headline.into();
+    }
+    words
 }
 
 /// Returns the first word of a command that isn't a variable or about its client.

@@ -34,7 +34,7 @@ use model::{
     state::{
         State,
         lab::{Selection, composer::Verb},
-        mode::HandleVisibility,
+        mode::{HandleVisibility, Narrator},
         ui::{Room, level::Level, options::Choice},
     },
     text::Words,
@@ -121,7 +121,7 @@ impl Picture {
                 || mode.is_figure && ui.presenting
                 || mode.step.directs_picture && !omitted.is_empty(),
             is_figure: mode.is_figure,
-            is_slide: mode.is_slide,
+            is_slide: mode.is_slide || mode.narrator == Narrator::Editor,
             omitted,
             ..LayoutHints::new(theme, stage, world)
         };

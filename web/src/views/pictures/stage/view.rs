@@ -74,7 +74,7 @@ pub fn stage(
             open.map_or_else(|| summary(words, rows.agreement), |member| words.inside.name(member));
         html! {
             <div class={classes!("drawn", (scene.height > ui.stage.height as i32 || scene.width > ui.stage.width as i32).then_some("scrolls"))}>
-                // in a presentation the column narrows as the rows open, so the player for the new size unrolls the ring
+                // a new width brings a new player, which unrolls the ring at that size
                 <Player key={ui.stage.width} {scene} {name} {pace} opening={pacer.circles()} {timing} member_attribute="data-row"
                     open={on.reform(|member| Msg::Select(Selection::Member(member)))}
                     choose={choose(&rows, &ui.options, on)} gestures={Rc::new(gestures)} on_gesture={on.reform(Msg::Gesture)} />

@@ -23,7 +23,7 @@ use model::{
     },
     scene::{
         Anchor, CubicBezier, Element, Em, Hue, Inner, Layer, Point, PointF, Polyline, Rect, Shape,
-        Style, Text, Tone,
+        Style, Text, Theme, Tone,
     },
     state::ui::options::Choice,
     text::{Words, measure::count},
@@ -288,6 +288,13 @@ impl Plot<'_> {
         }
     }
 
+    /// Returns the point at which words can end below a falling line, close to its last sample.
+    fn below_line(&self, end: Sample, theme: &Theme) -> Point {
+        let rise = self.top.us() * theme.line_height as u64 / self.frame.height().max(1) as u64;
+        let lowest = self.frame.bottom - theme.line_height / 2;
+        Point { x: self.x(end.at.since(Time(rise))), y: self.point(end).y.min(lowest) }
+    }
+
     /// Returns a stretch from the chart's start on.
     fn visible(&self, stretch: &Stretch) -> Vec<Point> {
         let (before, within) =
@@ -339,7 +346,7 @@ impl Plot<'_> {
                     let left = if end.left == Time(0) { time } else { text.left(&time) };
                     let words = Text::words(left).bold().tone(Tone::Hue);
                     let name = format!("before {id} {at}");
-                    self.annotate(out, name, words, above(above(from)), Anchor::End);
+                    self.annotate(out, name, words, self.below_line(*end, &theme), Anchor::End);
                 }
             }
 

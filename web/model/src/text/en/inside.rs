@@ -50,6 +50,7 @@ words! {
         snapshot_at(index: u64): "snapshot at {index}";
         trimmed_up_to(index: i64): "trimmed up to {index}";
         to_all: "to all";
+        sending_to(members: &str): "sending it to {members} →";
         unseen(client: u64): "c{client} is behind by these revisions";
         segments(first: i64, last: i64): "segments {first}–{last}";
         buffer_name: "buffer";

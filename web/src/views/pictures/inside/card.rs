@@ -179,7 +179,8 @@ impl Drawing<'_> {
             CardId::Leases => self.inside.leases.count <= 1,
             CardId::Wal | CardId::Database => self.rows.omitted.indexes,
             CardId::Keys => self.rows.omitted.revisions,
-            CardId::Batch => false,
+            // the arrow would cross the words
+            CardId::Batch => self.points_at_row(),
         };
         if shows_all { &[] } else { facts }
     }
@@ -200,9 +201,8 @@ impl Drawing<'_> {
     fn summary(&self, card_id: CardId, facts: &[String], frame: Rect, anchor: Anchor) -> Element {
         let theme = &self.theme;
         let id = self.id(Inner::Summary(card_id));
-        let decision =
-            if self.layout.subjects.first() == Some(&card_id) { self.decision() } else { None };
-        let decision = theme.fit(decision.map(Text::words), frame.width() - theme.padding);
+        let decision = self.decision(card_id).map(Text::words);
+        let decision = theme.fit(decision, frame.width() - theme.padding);
         if !decision.is_empty() {
             return theme
                 .chip(id, decision, Style::Solid, frame, anchor)

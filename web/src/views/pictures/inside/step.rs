@@ -9,7 +9,7 @@ use model::{
         Anchor, Axis, Beat, CubicBezier, Element, ElementKind, Hue, Id, Inner, Origin, Point, Rect,
         Scene, Shape, Style, Text, Tone,
     },
-    text::size,
+    text::{names, size},
 };
 
 impl Drawing<'_> {
@@ -32,7 +32,7 @@ impl Drawing<'_> {
             |it| matches!(it.id.kind, ElementKind::Change { revision: own, .. } if own == revision),
         );
         let row = scene.find(&self.id(Inner::Row(revision)));
-        if matches!(kind, Kind::Put | Kind::Deleted | Kind::Fetch | Kind::Reapplied)
+        if self.points_at_row()
             && let Some((change, row)) = change.zip(row)
         {
             let target = row.rect.expand(self.theme.stroke);
@@ -61,11 +61,24 @@ impl Drawing<'_> {
         }
     }
 
+    /// Returns true if the step has an arrow from a change down to its row.
+    pub(super) fn points_at_row(&self) -> bool {
+        let kind = self.rows.staged_step();
+        matches!(kind, Some(Kind::Put | Kind::Deleted | Kind::Fetch | Kind::Reapplied))
+    }
+
     /// Returns what a step finds or decides, if no card's contents show that.
     #[expect(clippy::wildcard_enum_match_arm, reason = "any other step changes what a card holds")]
-    pub(super) fn decision(&self) -> Option<String> {
+    pub(super) fn decision(&self, card_id: CardId) -> Option<String> {
         let words = self.painter.words;
         let script = self.rows.script.as_ref()?;
+        if script.step.kind == Kind::Ready && card_id == CardId::Log {
+            return self.unseen_sending();
+        }
+        if self.layout.subjects.first() != Some(&card_id) {
+            return None;
+        }
+
         Some(match script.step.kind {
             Kind::Compared => words.title(&script.step).replace('`', ""),
             Kind::SnapshotDue => words.inside.due(script.focus.index?),
@@ -78,6 +91,15 @@ impl Drawing<'_> {
             Kind::Resumes => words.inside.reading(script.focus.watcher?),
             _ => return None,
         })
+    }
+
+    /// Says where entries are going, if the picture has no peers to show that.
+    fn unseen_sending(&self) -> Option<String> {
+        let words = self.painter.words;
+        let own = self.rows.network.messages.iter().filter(|it| it.from == self.inside.member);
+        let receivers = Vec::from_iter(own.filter(|it| !it.entries.is_empty()).map(|it| it.to));
+        let is_unseen = self.hints.omitted.any_card() && !receivers.is_empty();
+        is_unseen.then(|| words.inside.sending_to(&names(words, &receivers)))
     }
 
     /// Frames what is being read. The rows that a watcher still has to read get a bracket and a word.

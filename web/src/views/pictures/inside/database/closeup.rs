@@ -44,6 +44,8 @@ struct Trees<'a> {
     whole: Rect,
     old: Rect,
     new: Rect,
+    /// A lesson asks what will become of the tree. It stands alone on the left, where it will stay.
+    awaits_copy: bool,
     /// When the new tree appears. Without an old one to come from, that is at once.
     beat: Beat,
 }
@@ -255,11 +257,16 @@ impl<'a> Trees<'a> {
         };
         let mut middle = whole.shrink_x(side);
         let width = theme.px(PAGE_WIDTH).min(middle.width() * 3 / 8);
+        let (left, right) = (middle.take_left(width), middle.take_right(width));
+        let awaits_copy = out.source.focus.omits_numbers
+            && matches!(db.state, CrashState::Behind { .. })
+            && db.levels.len() <= 2;
         Trees {
             db,
             whole,
-            old: middle.take_left(width),
-            new: middle.take_right(width),
+            old: left,
+            new: if awaits_copy { left } else { right },
+            awaits_copy,
             beat: if db.levels[0].replaces.is_some() { Beat::Store } else { Beat::Room },
         }
     }
@@ -304,10 +311,11 @@ impl<'a> Trees<'a> {
     /// Draws the two meta pages, and the pointer at the one that counts.
     fn metas(&self, out: &mut CloseUpBuilder, titles: Rect, line: Rect) {
         let (words, text, db) = (out.words, &out.words.closeup, self.db);
-        for (txid, column, title) in [
+        let trees = [
             (db.txid.saturating_sub(1), self.old, text.old_tree),
             (db.txid, self.new, text.new_tree),
-        ] {
+        ];
+        for (txid, column, title) in trees.into_iter().skip(usize::from(self.awaits_copy)) {
             let (meta, cell) = (db.metas.iter().find(|it| it.txid == txid), line.with_x_of(column));
             let name = if out.source.focus.omits_numbers {
                 Text::words(words.pages.kinds(PageKind::Meta)).bold()
@@ -414,7 +422,7 @@ impl<'a> Trees<'a> {
                 .map(|it| it.emphasis(tone));
             out.add(out.tile(old_name, &lines, style, old));
             self.edge(out, format!("{at}"), above.with_x_of(old), old);
-        } else if self.is_in_old_tree(at, level.page) {
+        } else if !self.awaits_copy && self.is_in_old_tree(at, level.page) {
             self.edge(out, format!("{at}"), above.with_x_of(old), new);
         }
 
@@ -525,6 +533,13 @@ impl<'a> Trees<'a> {
                 .row(count - 1 - from_bottom, count)
                 .with_height(block.height() / count as i32 - theme.stroke)
         };
+
+        if self.awaits_copy {
+            if let Some(newest) = leaf.rows.last() {
+                out.add(row(out, db.txid, newest, Style::Band, cell(left, 0)));
+            }
+            return;
+        }
 
         // both sides begin with the same row, or the first one would look lost
         let old_leaf = leaf

@@ -123,8 +123,9 @@ impl Drawing<'_> {
             && !packet.held
             && self.rows.narration.repeats_round(packet.sent);
         let mut messages = self.rows.network.messages.iter();
-        let has_entries = messages.any(|it| it.packet.id == packet.id && !it.entries.is_empty());
-        let is_left_out = self.rows.omitted.details && !self.is_followed(packet) && !has_entries;
+        let has_data = packet.class == Class::Snapshot
+            || messages.any(|it| it.packet.id == packet.id && !it.entries.is_empty());
+        let is_left_out = self.rows.omitted.details && !self.is_followed(packet) && !has_data;
         (!packet.is_dial || packet.held || is_on_cable)
             && !is_left_out
             && !is_repeated

@@ -46,6 +46,8 @@ pub struct StoreFigure {
     pub versions: Vec<(i64, i64)>,
     /// The revision that the section's last watch has asked for, if it has named one.
     pub watched_from: Option<i64>,
+    /// A revision that a client has asked for, and that doesn't exist yet.
+    pub unwritten: Option<i64>,
     /// The clients whose last watch has ended because its revisions are compacted.
     pub refused: Vec<ClientId>,
     pub renewers: Vec<ClientId>,
@@ -76,9 +78,13 @@ impl StoreFigure {
 
         let is_drawn =
             |act: &&Act| rows.clients.iter().any(|it| act.action.client() == Some(it.id));
-        let mut so_far = acts.iter().filter(|act| act.moment <= timeline.cursor()).filter(is_drawn);
-        let watch = so_far.rfind(|act| matches!(act.action.request(), Some(Request::Watch(_))));
-        figure.watched_from = watch.and_then(asked_revision);
+        let so_far = acts.iter().filter(|act| act.moment <= timeline.cursor()).filter(is_drawn);
+        let is_watch = |act: &&Act| matches!(act.action.request(), Some(Request::Watch(_)));
+        figure.watched_from = so_far.clone().rfind(is_watch).and_then(asked_revision);
+
+        let newest = rows.stores.iter().flat_map(|it| &it.keys).map(|it| it.revision).next();
+        let asked = so_far.filter_map(asked_revision).next_back();
+        figure.unwritten = asked.filter(|it| newest.is_some_and(|newest| *it > newest));
         (rows, figure)
     }
 
@@ -102,10 +108,11 @@ impl StoreFigure {
 
         let newest = store.map_or(0, Store::revision);
         let recorded = source.lab.iter().flat_map(|lab| lab.steps().all().iter().rev().take(9));
-        let last = recorded.map(|step| step.revision).fold(newest, i64::max);
+        let asked = acts.iter().filter_map(asked_revision);
+        // a revision that doesn't exist yet gets an empty column, where its request can point
+        let last = recorded.map(|step| step.revision).chain(asked.clone()).fold(newest, i64::max);
         let last = last.min(newest + MAX_COMING);
-        let wanted =
-            Vec::from_iter([last].into_iter().chain(acts.iter().filter_map(asked_revision)));
+        let wanted = Vec::from_iter([last].into_iter().chain(asked));
         // what an earlier section has compacted only matters if a client asks for it
         let is_about_past = wanted.len() > 1 || acts.iter().any(|act| is_compaction(&act));
         let folded = if is_about_past { 0 } else { compacted - 1 };

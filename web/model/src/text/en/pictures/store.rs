@@ -9,6 +9,7 @@ words! {
         title(member: MachineId): "{member}’s store";
         in_file: "as in its file";
         unloaded: "not loaded yet";
+        not_yet: "not yet";
         show(member: MachineId): "Show {member}’s store";
         revision: ["revision", "rev"];
         changes(count: usize): { 1 => "{count} change", _ => "{count} changes" };

@@ -26,7 +26,7 @@ use model::{
     },
     scene::{
         Anchor, Beat, Element, ElementKind, Em, Hue, Id, Layer, Point, Rect, Scale, Scene, Shape,
-        StorePart, Style, TYPE_SIZE, Text, Theme,
+        StorePart, Style, TYPE_SIZE, Text, Theme, Tone,
     },
     text::Words,
 };
@@ -182,6 +182,7 @@ impl Figure<'_> {
         };
 
         self.axis(scene, keys, axis);
+        self.unwritten_column(scene, keys, axis);
         self.wall(scene, keys);
         for (position, history) in keys.histories.iter().enumerate() {
             let line = self.line(position);
@@ -208,6 +209,32 @@ impl Figure<'_> {
         if is_free(label.rect, &taken) {
             scene.add(label);
         }
+    }
+
+    /// Draws the place of a revision that a client has asked for too early.
+    fn unwritten_column(&self, scene: &mut Scene, keys: &Keys, axis: Rect) {
+        let Some(revision) = self.figure.unwritten else { return };
+        let position = self.view.columns.len() + (revision - keys.revision - 1) as usize;
+        if position >= self.view.column_count || self.labels.omits_revisions {
+            return;
+        }
+
+        let id = |nth| self.detail(Layer::Elements, "unwritten".into(), nth);
+        let number = Text::literal(revision.to_string()).bold().tone(Tone::Muted);
+        scene.add(self.theme.label(
+            id(0),
+            &number,
+            self.scale.column(position, axis),
+            Anchor::Middle,
+        ));
+
+        // the capsule's tail reaches into the first free column
+        let column = self.scale.column(position, self.body);
+        let left = column.left.max(self.present_x + self.theme.gap);
+        let place = Rect { left, right: column.right.max(self.body.right), ..column };
+        let words = self.theme.fit([Text::note(self.painter.words.store.not_yet)], place.width());
+        let place = place.with_height(place.height() - 2 * self.theme.gap);
+        scene.add(self.theme.tile(id(1), &[words], Style::Hollow, place));
     }
 
     /// Returns the line of the words right below the keys.

@@ -120,6 +120,38 @@ fn the_programs_say_how_they_differ_without_their_code() {
 }
 
 #[test]
+fn a_leader_without_drawn_peers_says_where_its_entry_goes() {
+    let mut tab = open(7);
+    let mut sending = Vec::new();
+    while tab.session().can_walk(true) {
+        tab.lesson(LessonMsg::On);
+        sending.push(text(&tab).contains("sending it to n2 and n3"));
+    }
+    assert_eq!(sending[..3], [false, true, false]);
+}
+
+#[test]
+fn a_revision_that_is_asked_for_too_early_has_an_empty_column() {
+    for (slide, revision) in [(14, 5), (25, 6)] {
+        let at =
+            |knob| text(&Tab::open(&format!("lesson={LECTURE}.{slide}&hall&figure=2&knob={knob}")));
+        assert!(at(4).contains(&format!("{revision} not yet")), "{}", at(4));
+        assert!(!at(3).contains("not yet"), "{}", at(3));
+    }
+}
+
+#[test]
+fn a_snapshot_is_seen_on_its_way_in_a_picture_without_details() {
+    let mut tab = open(22);
+    tab.lesson(LessonMsg::See);
+    let is_seen = (0..200).any(|_| {
+        tab.wait(50.0);
+        scene(Words::EN, &tab).elements.iter().any(|it| it.classes.contains("MsgSnap"))
+    });
+    assert!(is_seen);
+}
+
+#[test]
 fn an_export_has_the_side_figures_and_turns_their_knobs() {
     let tab = Tab::open(&format!("lesson={LECTURE}.3&figure=2"));
     let all = Slideshow::new(&tab.state, ExportScope::AllSteps).expect("a lesson");

@@ -85,7 +85,8 @@ fn a_class_sees_the_lease_run_down_from_a_link_or_a_file() {
 
         class.type_line("get pet");
         class.wait(PLAYED_MS);
-        assert_eq!(line(&class.state), "get pet pet cat", "a what-if has its own line");
+        let what_if = "get pet --endpoints=n1 pet cat";
+        assert_eq!(line(&class.state), what_if, "a what-if has its own line");
     }
 }
 

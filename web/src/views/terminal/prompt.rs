@@ -5,7 +5,10 @@ use super::{
     edit::{Completion, Edit},
     line::with_whole_flags,
 };
-use crate::{browser::focus, ui::translatable};
+use crate::{
+    browser::{dom, focus},
+    ui::translatable,
+};
 use model::{
     state::{
         lab::terminal::scrollback::{Awaited, Block, Scrollback, TerminalId},
@@ -184,7 +187,11 @@ fn run(editor: &Editor) -> Html {
     }
 
     let editor = editor.clone();
-    let onclick = Callback::from(move |_| editor.submit());
+    let onclick = Callback::from(move |_| {
+        // On a slide, the card under the pointer would cover what the command does.
+        dom::mark_root("data-pointing", None);
+        editor.submit();
+    });
     html! { <button class="run" {onclick}>{ props.words.terminal.run }</button> }
 }
 

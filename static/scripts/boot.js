@@ -31,7 +31,7 @@
       arrived += value.length;
       const percent = Math.min(100, Math.floor((100 * arrived) / total));
       document.querySelector('#boot progress')?.setAttribute('value', String(percent));
-      document.getElementById('boot')?.style.setProperty('--arrived', `${percent}%`);
+      document.getElementById('app')?.style.setProperty('--arrived', `${percent}%`);
       document.querySelectorAll('#boot .percent').forEach((it) => it.replaceChildren(`${percent}%`));
     }
     return arrived === total;

@@ -37,15 +37,19 @@
     }
   }
 
+  /** Returns the language that the program will speak. */
+  function language() {
+    const linked = new URLSearchParams(location.hash.slice(1)).get('lang');
+    const wishes = [linked, stored('language'), ...navigator.languages.map((code) => code.split('-')[0])];
+    return wishes.find((code) => code === 'en' || code === 'zh') ?? 'en';
+  }
+
   /** Returns the saved screen that the program would begin with, if there's one. */
   function savedScreen() {
-    const link = /^(?:#lang=(en|zh))?$/.exec(location.hash);
+    const isHome = /^(#lang=(en|zh))?$/.test(location.hash);
     // an entry with a state is a visit that goes on
-    if (!link || history.state !== null || document.querySelector('meta[name=live]')) return null;
-
-    const wishes = [link[1], stored('language'), ...navigator.languages.map((code) => code.split('-')[0])];
-    const language = wishes.find((code) => code === 'en' || code === 'zh') ?? 'en';
-    return document.querySelector(`#boot .page:lang(${language})`);
+    if (!isHome || history.state !== null || document.querySelector('meta[name=live]')) return null;
+    return document.querySelector(`#boot .page:lang(${language()})`);
   }
 
   /**
@@ -61,6 +65,9 @@
   }
 
   function show() {
+    // saved-article.js needs it too
+    document.getElementById('boot')?.setAttribute('data-language', language());
+
     const [previous, screen] = [document.querySelector('#boot .page.shown'), savedScreen()];
     const focused = controls(previous).findIndex((it) => it.matches(':focus-visible'));
     document.querySelectorAll('#boot .shown').forEach((it) => it.classList.toggle('shown', it === screen));
@@ -139,8 +146,8 @@
     if (!prompt || !(target instanceof Element)) return;
     if (target.closest('.run')) submit(prompt);
 
-    const language = target.closest('.language')?.getAttribute('lang');
-    if (language) store('language', language.slice(0, 2));
+    const chosen = target.closest('.language')?.getAttribute('lang');
+    if (chosen) store('language', chosen.slice(0, 2));
   }
 
   /**
@@ -190,6 +197,8 @@
     show();
 
     new MutationObserver((_, observer) => {
+      // a saved article comes and goes beside it
+      if (document.getElementById('boot')) return;
       observer.disconnect();
       waiting.abort();
       requestAnimationFrame(glide);

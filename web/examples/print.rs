@@ -8,6 +8,8 @@ mod html;
 mod index;
 #[path = "print/lesson.rs"]
 mod lesson;
+#[path = "print/saved.rs"]
+mod saved;
 
 use engine::lab::lesson::{
     course::{CLASS, SHORT_COURSE},
@@ -18,7 +20,7 @@ use model::{
     state::{learn::library::Course, lesson::session::LessonSession, ui::learn::TopicId},
     text::Words,
 };
-use std::{fs, path::Path, process::ExitCode};
+use std::{fs, path::Path, process::ExitCode, rc::Rc};
 
 fn main() -> ExitCode {
     let mut arguments = std::env::args().skip(1);
@@ -44,8 +46,13 @@ fn all(target: &Path, site: Option<&str>) -> Result<usize, String> {
     for ((folder, ..), words) in LANGUAGES.into_iter().zip([Words::EN, Words::chinese()]) {
         let edition = Edition { words, folder, site };
         let place = target.join(folder);
-        fs::create_dir_all(&place).map_err(|error| format!("{}: {error}", place.display()))?;
-        for (page, old_names) in pages(edition, &course(&sources.join(folder))?) {
+        let course = Rc::new(course(&sources.join(folder))?);
+        for session in sessions(&course).filter(LessonSession::is_section) {
+            for (name, html) in saved::files(edition, &course, &session) {
+                write(&target.join("saved").join(name), &html)?;
+            }
+        }
+        for (page, old_names) in pages(edition, &course) {
             let html = edition.html(&page);
             for name in old_names.iter().chain([&page.name]) {
                 write(&place.join(format!("{name}.html")), &html)?;
@@ -61,11 +68,17 @@ fn all(target: &Path, site: Option<&str>) -> Result<usize, String> {
     Ok(listed.len())
 }
 
+/// Returns the first step of each lesson that gets a page.
+fn sessions(course: &Course) -> impl Iterator<Item = LessonSession> {
+    let lessons = course.lessons.iter().filter(|it| !it.is_list());
+    lessons.map(|it| LessonSession::new(it.clone(), course.notes[&it.name].clone(), 0, true))
+}
+
 /// Returns each page with its earlier names, at which it stays too.
 fn pages(edition: Edition, course: &Course) -> Vec<(Page, Vec<String>)> {
     let mut pages = vec![(index::page(edition.words, course), Vec::new())];
-    for one in course.lessons.iter().filter(|it| !it.is_list()) {
-        let session = LessonSession::new(one.clone(), course.notes[&one.name].clone(), 0, true);
+    for session in sessions(course) {
+        let one = &session.lesson;
         let topic = course.topics.iter().find(|it| it.lessons.iter().any(|it| it.name == one.name));
         let page = Page {
             name: one.name.clone(),
@@ -119,5 +132,7 @@ fn course(folder: &Path) -> Result<Course, String> {
 }
 
 fn write(path: &Path, text: &str) -> Result<(), String> {
-    fs::write(path, text).map_err(|error| format!("{}: {error}", path.display()))
+    let has_folder = path.parent().map_or(Ok(()), fs::create_dir_all);
+    let written = has_folder.and_then(|()| fs::write(path, text));
+    written.map_err(|error| format!("{}: {error}", path.display()))
 }

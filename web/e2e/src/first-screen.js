@@ -15,7 +15,7 @@
   }
 
   link('.to-learn', `lessons/${own}/index.html`);
-  link('.door.primary', `lessons/${own}/build-etcd.html`);
+  link('.door.primary', '#lesson=build-etcd');
   link('.two-minutes', `lessons/${own}/two-minutes.html`);
   link('.language', `#lang=${other}`);
   const run = page.querySelector('.run');

@@ -2,6 +2,7 @@
 
 use model::text::Words;
 use web::ui::prose::escape;
+use yew::{BaseComponent, LocalServerRenderer};
 
 /// The folder of each language, its code, and its own name.
 pub const LANGUAGES: [(&str, &str, &str); 2] = [("en", "en", "English"), ("zh", "zh-Hans", "中文")];
@@ -26,6 +27,13 @@ pub struct Page {
     /// Otherwise, search engines are asked to leave it out.
     pub is_listed: bool,
     pub body: String,
+}
+
+/// Returns a component's markup.
+pub fn render<Root: BaseComponent>(props: Root::Properties) -> String {
+    let renderer = LocalServerRenderer::<Root>::with_props(props).hydratable(false);
+    let runtime = tokio::runtime::Builder::new_current_thread().build().expect("a runtime");
+    tokio::task::LocalSet::new().block_on(&runtime, renderer.render())
 }
 
 impl Edition<'_> {

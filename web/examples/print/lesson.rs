@@ -1,6 +1,6 @@
 //! A lesson on paper as a page of the site, with links to its steps and with its programs.
 
-use crate::html::Edition;
+use crate::html::{Edition, render};
 use engine::{
     etcd::etcdctl::example::{Example, Side},
     lab::{
@@ -14,7 +14,7 @@ use web::{
     ui::prose::escape,
     views::lesson::article::paper::{Paper, PaperProps},
 };
-use yew::{LocalServerRenderer, prelude::*};
+use yew::prelude::*;
 
 /// Returns the words with which a lesson begins. Its summary would give the answers away.
 pub fn description(lesson: &Lesson) -> String {
@@ -32,19 +32,17 @@ pub fn body(Edition { words, folder, .. }: Edition, session: &LessonSession) -> 
     let address = format!("../../index.html#lesson={}", lesson.name);
     let rest = format!("&lang={folder}{mode}");
     let programs = Html::from_html_unchecked(code(words, &play::at(lesson, 0)).into());
-    let below_figure = Callback::from(move |step: usize| {
+    let below_figure = Callback::from(move |(step, side): (usize, usize)| {
+        let figure = if side > 0 { format!("&figure={}", side + 1) } else { String::new() };
         html! {
             <>
-                <p class="live"><a href={format!("{address}.{}{rest}", step + 1)}>{ words.print.live }</a></p>
-                if step == 0 { { programs.clone() } }
+                <p class="live"><a href={format!("{address}.{}{figure}{rest}", step + 1)}>{ words.print.live }</a></p>
+                if (step, side) == (0, 0) { { programs.clone() } }
             </>
         }
     });
 
-    let props = PaperProps { words, session: session.clone(), below_figure };
-    let renderer = LocalServerRenderer::<Paper>::with_props(props).hydratable(false);
-    let runtime = tokio::runtime::Builder::new_current_thread().build().expect("a runtime");
-    tokio::task::LocalSet::new().block_on(&runtime, renderer.render())
+    render::<Paper>(PaperProps { words, session: session.clone(), below_figure })
 }
 
 /// Returns the Go code of the programs that are running, without the names that tell which one is wrong.

@@ -9,13 +9,14 @@ mod focus;
 mod gif_writer;
 mod live;
 mod notes;
+pub mod saved;
 mod stills;
 mod window;
 
 use crate::{
     browser::{
         self, device, dom, embed::LessonPlace, first_screen::EarlyInput, focus::When, js, language,
-        shell_module, workers::Workers,
+        saved_article::EarlyReading, shell_module, workers::Workers,
     },
     ui::translatable,
     views::{
@@ -32,6 +33,7 @@ use model::{
     state::{
         State,
         lab::{FRAME_MS, terminal::scrollback::FIRST},
+        learn::library::Course,
         msg::{ArticleMsg, LiveMsg, Msg},
         ui::level::Level,
         ui::notice::Notice,
@@ -39,6 +41,7 @@ use model::{
     text::Words,
 };
 use std::{cell::RefCell, rc::Rc};
+use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 /// The page's initial properties.
@@ -46,6 +49,9 @@ use yew::prelude::*;
 pub struct AppProps {
     pub words: Words,
     pub early_input: EarlyInput,
+    pub early_reading: Option<EarlyReading>,
+    /// The lessons, if a saved article needs them for the first picture.
+    pub course: Option<Rc<Course>>,
 }
 
 /// The page.
@@ -90,9 +96,12 @@ impl Component for App {
     type Properties = AppProps;
 
     fn create(ctx: &Context<App>) -> App {
-        let AppProps { words, ref early_input } = *ctx.props();
+        let AppProps { words, ref early_input, ref early_reading, ref course } = *ctx.props();
         let mut state = State::new(Rc::new(device::Browser), device::entry(), words.code());
         state.lab.terminals.load_shell_with(shell_module::load);
+        if let Some(course) = course {
+            state.begin_with_lessons(course.clone());
+        }
         state.ui.theme = browser::stored_theme();
         state.ui.width = browser::width();
         browser::speak(words);
@@ -134,6 +143,9 @@ impl Component for App {
         app.find_live();
         Component::update(&mut app, ctx, Msg::Refresh);
 
+        if let Some(reading) = early_reading {
+            app.make_stills_now(reading.in_sight.clone());
+        }
         if let Some(lines) = &early_input.submitted {
             Component::update(&mut app, ctx, Msg::Type(FIRST, lines.clone()));
         }
@@ -208,6 +220,13 @@ impl Component for App {
         self.drawn.page_rendered();
         if first {
             ctx.props().early_input.restore_focus();
+            if let Some(reading) = ctx.props().early_reading.clone() {
+                // its click has to wait until Yew has finished
+                spawn_local(async move {
+                    browser::render::finish();
+                    reading.resume();
+                });
+            }
         }
 
         let stage = self.places.stage.get();

@@ -5,6 +5,9 @@ use std::{cell::Cell, fmt::Display, rc::Rc};
 use wasm_bindgen::{JsCast, JsValue, prelude::Closure};
 use web_sys::{Document, Element, HtmlElement, Storage, Window};
 
+/// False while the build draws the saved articles. What a view asks about its browser then gets the usual answer.
+pub const HAS_WINDOW: bool = cfg!(target_arch = "wasm32");
+
 pub fn window() -> Window {
     web_sys::window().expect("the page runs in a window")
 }
@@ -15,7 +18,7 @@ pub fn document() -> Document {
 
 /// Returns true if the files that ship with the page are next to it. The single file may be alone.
 pub fn has_folder() -> bool {
-    cfg!(target_arch = "wasm32") && find("script[data-wasm]").is_some()
+    HAS_WINDOW && find("script[data-wasm]").is_some()
 }
 
 /// Returns true if the printed lessons are next to the page. Only a release build draws them.
@@ -25,7 +28,7 @@ pub fn has_handouts() -> bool {
 
 /// Returns the milliseconds since the page was opened.
 pub fn clock_ms() -> f64 {
-    window().performance().map_or(0.0, |performance| performance.now())
+    if HAS_WINDOW { window().performance().map_or(0.0, |it| it.now()) } else { 0.0 }
 }
 
 /// Calls back when the page is hidden or shown again.
@@ -66,7 +69,7 @@ pub fn put(parent: &Element, child: Element) {
 
 /// Returns true if a media query matches, such as `(prefers-reduced-motion: reduce)`.
 pub fn media(query: &str) -> bool {
-    window().match_media(query).ok().flatten().is_some_and(|list| list.matches())
+    HAS_WINDOW && window().match_media(query).ok().flatten().is_some_and(|list| list.matches())
 }
 
 /// The browser's storage for this page. It may be unavailable in private windows and in frames.

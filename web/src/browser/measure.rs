@@ -23,7 +23,7 @@ struct Measurer {
 }
 
 pub fn theme() -> Theme {
-    Theme::new(text_width)
+    if dom::HAS_WINDOW { Theme::new(text_width) } else { Theme::estimated() }
 }
 
 /// Looks whether the page has another typeface. That makes the browser compute its styles, which is

@@ -15,6 +15,7 @@ pub(crate) mod loaded;
 pub mod measure;
 pub mod panic;
 pub mod render;
+pub mod saved_article;
 pub(crate) mod shell_module;
 mod size;
 pub mod workers;

@@ -41,6 +41,7 @@ pub fn run() -> Result<()> {
     if build.has_handouts() {
         // without this, as in the single file, the page prints lessons itself instead of linking to them
         add_meta(&folder, "handouts", "lessons/")?;
+        add_meta(&folder, "articles", &paper::saved_articles(&folder.join("lessons"))?.join(" "))?;
     }
     if let Some(site) = site {
         add_to_head(&folder, &site::preview(&site, ""))?;

@@ -1,6 +1,6 @@
 //! The pages without scripts, in `lessons/`: the guide for teachers, and a handout of each lesson.
 
-use super::site::preview;
+use super::{files, site::preview};
 use crate::step::{example, root, run};
 use anyhow::{Context, Result};
 use fs_err as fs;
@@ -43,6 +43,16 @@ pub fn write_handouts(folder: &Path, site: Option<&str>) -> Result<()> {
         }
     }
     Ok(())
+}
+
+/// Returns the names of the lessons that the page can show before its program has arrived.
+pub fn saved_articles(folder: &Path) -> Result<Vec<String>> {
+    let names = files::names(&folder.join("saved"))?;
+    Ok(names
+        .iter()
+        .filter_map(|name| name.strip_suffix(".en.wide.html"))
+        .map(String::from)
+        .collect())
 }
 
 /// Writes the guide for teachers with its template, and the stylesheet of all pages.

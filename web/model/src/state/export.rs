@@ -3,6 +3,7 @@
 use super::{
     State,
     guide::{Guide, Interrupted, StorySession},
+    learn::library::Course,
     lesson::session::LessonSession,
     msg::{LessonMsg, Msg, StoryMsg},
     storage::device::{Device, Entry, NotStored, Shelf},
@@ -74,6 +75,15 @@ impl State {
         if let Guide::Lesson { session, .. } = &mut state.guide {
             session.walk_to_end(&mut state.lab);
         }
+        state
+    }
+
+    /// Returns a state of its own with a lesson, as a link opens it for a new reader.
+    pub fn at_start_of_article(course: Rc<Course>, name: &str, language: &'static str) -> State {
+        let entry = Entry { fragment: format!("lesson={name}"), visit: None };
+        let mut state = State::new(Rc::new(NoDevice), entry, language);
+        state.begin_with_lessons(course);
+        state.advance(0.0, || false);
         state
     }
 

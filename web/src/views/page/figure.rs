@@ -16,7 +16,16 @@ use yew::prelude::*;
 
 /// Draws the figure of the step that a view's state has open.
 pub fn figure(view: &View, slots: &Slots, is_in_use: bool, on: &Callback<Msg>) -> Option<Figure> {
-    let View { words, state, ui, .. } = *view;
+    Figure::new(view.words, view.state, &view.frame, figure_parts(view, slots, is_in_use, on))
+}
+
+pub fn figure_parts(
+    view: &View,
+    slots: &Slots,
+    is_in_use: bool,
+    on: &Callback<Msg>,
+) -> FigureParts {
+    let View { words, ui, .. } = *view;
     let level = slots.level(view);
     let has_prompt = view.mode.card.is_shown || view.has_large_card();
     // the ways to start a program
@@ -39,13 +48,12 @@ pub fn figure(view: &View, slots: &Slots, is_in_use: bool, on: &Callback<Msg>) -
         </>
     };
 
-    let parts = FigureParts {
+    FigureParts {
         picture,
         headline: say::sentences(view).title,
         prompt: prompt.unwrap_or_default(),
         alarms: rules::line(view, on),
-    };
-    Figure::new(words, state, &view.frame, parts)
+    }
 }
 
 fn prompt(

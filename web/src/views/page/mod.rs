@@ -22,7 +22,7 @@ pub(crate) mod slots;
 mod twin;
 pub mod view;
 
-pub use figure::figure;
+pub use figure::{figure, figure_parts};
 
 use crate::{
     browser::embed,

@@ -215,6 +215,13 @@ impl State {
         }
     }
 
+    /// Takes the lessons before the page has asked for them.
+    pub fn begin_with_lessons(&mut self, course: Rc<library::Course>) {
+        self.library.load();
+        self.library.take_request();
+        self.receive_lessons(Some(course));
+    }
+
     fn receive_lessons(&mut self, all: Option<Rc<library::Course>>) {
         self.library.receive(all);
         if self.library.is_lost() && self.arrival.is_some() {

@@ -12,7 +12,7 @@ pub use section::in_figure;
 
 use super::pieces::{paper_address, still};
 use crate::{
-    browser::{dom, embed},
+    browser::dom,
     ui::{send, translatable},
 };
 use model::{
@@ -115,7 +115,8 @@ fn frame(words: Words, session: &LessonSession, links: Html, sections: Html, end
 
 fn to_paper(words: Words, session: &LessonSession) -> Html {
     let label = words.lesson.on_paper;
-    if dom::has_handouts() && session.is_ours {
+    // a build that saves the articles has the handouts too
+    if (dom::has_handouts() || !dom::HAS_WINDOW) && session.is_ours {
         let href = paper_address(words, &session.lesson.name);
         html! { <a {href} target="_blank" rel="noopener">{ label }</a> }
     } else {
@@ -147,7 +148,7 @@ fn ways_on(ArticleProps { words, session, next, on, .. }: &ArticleProps) -> Html
                 <button class="next-lesson primary" onclick={send(on, Msg::Lesson(LessonMsg::Next))}>
                     <small>{ text.next_lesson }</small>{ " " }{ title.clone() }
                 </button>
-            } else if session.is_ours && !embed::is_on() {
+            } else if session.is_ours {
                 <button class="primary" onclick={send(on, Msg::Learn(LearnMsg::Show(LearnPage::Topics)))}>{ words.learn.all_topics }</button>
             }
             <button class="to-play" onclick={send(on, Msg::Learn(LearnMsg::Play))}>

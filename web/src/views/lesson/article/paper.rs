@@ -52,8 +52,8 @@ pub struct PaperProps {
     pub words: Words,
     /// Any step of the lesson.
     pub session: LessonSession,
-    /// Returns more to put below the figure of a step.
-    pub below_figure: Callback<usize, Html>,
+    /// Returns more to put below a figure, given its step and its side.
+    pub below_figure: Callback<(usize, usize), Html>,
 }
 
 impl PaperProps {
@@ -78,7 +78,7 @@ pub fn Paper(PaperProps { words, session, below_figure }: &PaperProps) -> Html {
         let step = untouched.step();
         let has_figure = room > 0 && step.real_life.is_none();
         let mut state = has_figure.then(|| State::at_end_of_step(untouched.clone()));
-        let figure = state.as_mut().and_then(|state| draw(words, state, &plan, width));
+        let figure = state.as_ref().and_then(|state| draw(words, state, &plan, width));
 
         let outcomes =
             state.as_mut().map(|state| other_outcomes(words, state, &plan, width, &mut room));
@@ -98,7 +98,7 @@ pub fn Paper(PaperProps { words, session, below_figure }: &PaperProps) -> Html {
         let demo = step.demo.as_ref().filter(|_| room > 0);
         let demo = demo.map(|script| small_cluster(words, &session.lesson, script, &mut room));
         room = room.saturating_sub(state.map_or(0, |it| it.lab.timeline().head()));
-        let more = (untouched.side == 0).then(|| below_figure.emit(untouched.step));
+        let more = below_figure.emit((untouched.step, untouched.side));
         let below_figure = html! { <>{ outcomes }{ more }{ demo }</> };
         let medium = Medium::Paper { question, task: answers.len(), below_figure };
         sections.push(html! { <Section {words} {untouched} {plan} {figure} {width} {medium} on={Callback::noop()} /> });
@@ -140,13 +140,17 @@ fn other_outcomes(
     outcomes.into_iter().collect()
 }
 
-/// Draws the open step. The ring stands in for a tool.
-fn draw(words: Words, state: &mut State, plan: &FigurePlan, width: i32) -> Option<Figure> {
+fn draw(words: Words, state: &State, plan: &FigurePlan, width: i32) -> Option<Figure> {
     let height = if state.is_article() { size::height(plan, None, width) } else { STAGE_HEIGHT };
+    let picture = picture(words, state, (width, height))?;
+    let parts = FigureParts { picture, ..FigureParts::default() };
+    Figure::new(words, state, &cluster::frame(state.lab.timeline()), parts)
+}
+
+/// Draws the open step as SVG that needs no script. The ring stands in for a tool.
+pub fn picture(words: Words, state: &State, size: (i32, i32)) -> Option<Html> {
     let mut painter = FigurePainter::new(words, Theme::estimated());
-    let mut scene = painter
-        .scene(state, (width, height))
-        .unwrap_or_else(|| painter.members(state, (width, height)));
+    let mut scene = painter.scene(state, size).unwrap_or_else(|| painter.members(state, size));
     let timeline = state.lab.timeline();
     spotlight::add(words, &mut scene, &Highlight::of_step(state)?, timeline.world());
     let omitted = Omitted::on_stage(state);
@@ -154,10 +158,7 @@ fn draw(words: Words, state: &mut State, plan: &FigurePlan, width: i32) -> Optio
     scene.freeze();
 
     // `markup` escapes every word, and a lesson may come from a stranger
-    let svg = markup(&scene, state.file_session()?.title());
-    let parts =
-        FigureParts { picture: Html::from_html_unchecked(svg.into()), ..Default::default() };
-    Figure::new(words, state, &cluster::frame(timeline), parts)
+    Some(Html::from_html_unchecked(markup(&scene, state.file_session()?.title()).into()))
 }
 
 fn small_cluster(words: Words, lesson: &Lesson, script: &Demo, room: &mut MomentId) -> Html {

@@ -28,13 +28,14 @@ pub(super) fn listen(state: &Rc<RefCell<State>>, on: &Callback<Msg>) -> EventLis
         if leaves_prompt && focus::move_to(focus::TEXT) {
             return;
         }
-        if is_remote(event) && dom::find(COVERS_SLIDE).is_some() {
-            focus::move_to(focus::TEXT);
-        }
         if state.borrow().is_article() && handle_in_article(event, &state, &on) {
             return;
         }
         let msg = key(event, &state.borrow());
+        // only now, because the key's meaning depends on the focus
+        if is_remote(event) && dom::find(COVERS_SLIDE).is_some() {
+            focus::move_to(focus::TEXT);
+        }
         if let Some(msg) = msg {
             event.prevent_default();
             on.emit(msg);

@@ -113,6 +113,9 @@ async fn a_remote_control_works_after_a_command_and_one_key_shows_the_text() -> 
     type_line(&browser, "get pet").await?;
     assert!(is_visible(&browser, ".prompt:focus-within").await?);
     browser.sees(".detour button", "PageDown").await?;
+    let covers_news =
+        "document.querySelector('.lesson-text').checkVisibility({ opacityProperty: true })";
+    assert_eq!(browser.eval(covers_news).await?, false);
     browser.press("PageDown").await?;
     browser.until("!document.querySelector('.detour')").await?;
     browser.press("PageDown").await?;

@@ -171,6 +171,8 @@ impl Slots {
         let View { words, state, ui, mode, .. } = *view;
         let CardMode { has_composer, has_answers, is_quoting, .. } = mode.card;
         let advised = if has_composer { None } else { advised };
+        // a “what if” asks for a command of your own
+        let is_quoting = is_quoting && !(mode.is_slide && mode.is_on_detour);
         let card = CardProps {
             terminals: self.terminals(view),
             suggestion: state.suggestion(advised.clone()),
@@ -406,7 +408,7 @@ fn completion(lab: &Lab, line: &str) -> Completion {
         etcdctl: world.etcdctl_release(),
     };
     let complete::Completion { start, mut candidates } = complete::complete(line, &names);
-    if line[..start].ends_with("--lease=") {
+    if takes_lease(&line[..start]) {
         let servers = world.machines().filter_map(|machine| machine.server.as_ref());
         let leases = servers.flat_map(|server| server.lessor().leases());
         let ids = SmallSet::from_iter(leases.map(|lease| format!("{:016x}", lease.id)));
@@ -415,5 +417,31 @@ fn completion(lab: &Lab, line: &str) -> Completion {
     Completion { replaces: start..line.len(), candidates }
 }
 
+/// Returns true if a lease's ID comes after this text.
+fn takes_lease(before: &str) -> bool {
+    let command = before.rsplit(';').next().unwrap_or_default();
+    let mut words = command.split_whitespace().filter(|word| !word.starts_with('-')).rev();
+    let is_argument = matches!(
+        (words.next(), words.next()),
+        (Some("keep-alive" | "revoke" | "timetolive"), Some("lease"))
+    );
+    before.ends_with("--lease=") || is_argument && before.ends_with(' ')
+}
+
 /// The room beside the time axis, as in `static/styles/tools/panels.css`.
 const AXIS_MARGIN: i32 = 34;
+
+#[cfg(test)]
+mod tests {
+    use super::takes_lease;
+
+    #[test]
+    fn an_id_is_offered_wherever_a_command_takes_a_lease() {
+        for before in ["put a 1 --lease=", "lease keep-alive --once ", "c2: lease revoke "] {
+            assert!(takes_lease(before), "{before}");
+        }
+        for before in ["lease grant ", "lease revoke 7b ", "lease revoke --endpoints=", "revoke "] {
+            assert!(!takes_lease(before), "{before}");
+        }
+    }
+}

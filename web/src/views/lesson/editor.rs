@@ -96,6 +96,7 @@ fn hint(words: Words, deck: &Deck) -> &'static str {
     match deck.slides.iter().flat_map(Slide::commands).last() {
         _ if deck.is_empty() => words.deck.empty,
         Some(command) if command.starts_with("lease grant") => words.deck.attach,
+        Some(command) if command.contains("--lease=") => words.deck.renew,
         _ => words.deck.ticks,
     }
 }

@@ -279,5 +279,10 @@ fn tools(props: &HeaderProps) -> Vec<Group> {
             Item::new(on, *label, Msg::Rehearse(Some(setup))).named("rehearse")
         }),
     );
-    vec![Group::new(for_learners), Group::titled(words.page.for_operators, for_operators)]
+    let for_teachers = if props.is_article { None } else { props.share.to_demo() };
+    vec![
+        Group::new(for_learners),
+        Group::titled(words.learn.teachers, Vec::from_iter(for_teachers)),
+        Group::titled(words.page.for_operators, for_operators),
+    ]
 }

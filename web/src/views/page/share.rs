@@ -40,6 +40,13 @@ impl ShareProps {
             on: on.clone(),
         }
     }
+
+    /// Returns the way into the editor, unless you're there. Teachers look for it in *Tools* too.
+    pub(super) fn to_demo(&self) -> Option<Item> {
+        let deck = &self.words.deck;
+        let label = if self.is_demo { deck.edit_demo } else { deck.make };
+        (!self.is_editing).then(|| Item::new(&self.on, label, Msg::MakeDemo).named("demo"))
+    }
 }
 
 #[component]
@@ -48,13 +55,7 @@ pub(super) fn Share(props: &ShareProps) -> Html {
     let (page, deck) = (&words.page, &words.deck);
     let export = |label: &str, msg, name: &str| Item::new(on, label, Msg::Export(msg)).named(name);
 
-    let mut demo = Vec::new();
-    if !props.is_editing {
-        demo.push(
-            Item::new(on, if *is_demo { deck.edit_demo } else { deck.make }, Msg::MakeDemo)
-                .named("demo"),
-        );
-    }
+    let demo = Vec::from_iter(props.to_demo());
 
     let mut links = vec![
         Item::new(on, page.copy_link, Msg::Share).named("link"),

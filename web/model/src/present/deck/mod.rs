@@ -174,11 +174,15 @@ fn slides_of(
             step.moment.saturating_sub(1),
         );
 
+        let first = steps[..=at].iter().rposition(|it| begins_slide(it)).unwrap_or(at);
+        // an election while a request waits isn't a part of that request
+        let interrupts = matches!(step.kind, StepKind::Elected { .. })
+            && matches!(steps[first].kind, StepKind::Request(_));
         // the cluster's own start only leads up to the first action
-        let is_folded = at + 1 < steps.len() && (is_start(step, lab) || !is_outcome(&steps[at..]));
+        let is_folded = at + 1 < steps.len()
+            && (is_start(step, lab) || !interrupts && !is_outcome(&steps[at..]));
 
         // what follows an expiry only carries it out, so its slide keeps that caption
-        let first = steps[..=at].iter().rposition(|it| begins_slide(it)).unwrap_or(at);
         let is_expiry = matches!(steps[first].kind, StepKind::LeaseExpired { .. });
         let earlier = slides.get(first).filter(|_| is_expiry && !is_folded);
         slides.push(Slide {

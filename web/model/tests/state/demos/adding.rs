@@ -3,11 +3,14 @@
 use super::{PLAYED_MS, captions, line};
 use crate::support::tab::Tab;
 use engine::base::MachineId;
-use model::state::{
-    demo::DeckMsg,
-    lab::steps::{Step, StepKind},
-    msg::Msg,
-    ui::level::{Level, Part},
+use model::{
+    state::{
+        demo::DeckMsg,
+        lab::steps::{Step, StepKind},
+        msg::Msg,
+        ui::level::{Level, Part},
+    },
+    text::Words,
 };
 
 #[test]
@@ -111,4 +114,21 @@ fn a_mistake_after_the_last_slide_is_no_detour() {
     tab.make_demo();
     tab.type_line("crsh n1");
     assert!(!tab.state.mode().is_on_detour && tab.deck().is_empty());
+}
+
+#[test]
+fn an_election_while_a_write_waits_is_a_slide_of_its_own() {
+    let mut tab = Tab::led();
+    tab.make_demo();
+    for line in ["isolate n1", "put pet cat --endpoints=n1"] {
+        tab.type_line(line);
+    }
+    let deck = tab.deck();
+    let shown = Vec::from_iter(deck.slides.iter().filter(|it| it.is_shown));
+    let is_election =
+        |caption: &str| [2, 3].iter().any(|id| caption == Words::EN.deck.elected(MachineId(*id)));
+    assert_eq!(
+        Vec::from_iter(shown.iter().map(|it| is_election(&it.caption))),
+        [false, true, false]
+    );
 }

@@ -1,4 +1,5 @@
-//! The docs name only what exists: paths, links, tasks, and the page's buttons and menus.
+//! The docs name only what exists: paths, links, tasks, and the page's buttons and menus. The
+//! paths in the headers of modules are checked too.
 
 use std::{
     collections::BTreeSet,
@@ -37,6 +38,23 @@ const ELSEWHERE: &[&str] = &[
     // a media type and a command
     "application/wasm",
     "./etcdctl",
+];
+
+/// Beginnings of the Go packages that headers name as their models.
+const GO_PACKAGES: &[&str] = &[
+    "client/",
+    "contrib/",
+    "encoding/json",
+    "etcdctl/ctlv3",
+    "etcdserver/",
+    "google/",
+    "lease/leasehttp",
+    "net/url",
+    "olekukonko/",
+    "pkg/",
+    "server/",
+    "spf13/",
+    "tools/benchmark",
 ];
 
 /// Every file and folder of the repository, each as `/engine/src/lib.rs` or `/engine/src`.
@@ -125,6 +143,24 @@ fn missing_paths(text: &str) -> Vec<String> {
     code.into_iter().filter(|word| is_path(word) && !exists(word)).collect()
 }
 
+/// Returns the `//!` comment at the top of a Rust file, as Markdown.
+fn header(source: &str) -> String {
+    let lines = source.lines().map_while(|line| line.strip_prefix("//!"));
+    lines.map(|line| format!("{}\n", line.trim_start())).collect()
+}
+
+/// Returns the missing paths in a module's header, which may also name files and packages of etcd.
+fn missing_header_paths(source: &str) -> Vec<String> {
+    let is_of_etcd = |path: &str| {
+        // our own folders end with a slash, and our files have an ending
+        let may_be_package = !path.ends_with('/') && !path.contains('.');
+        path.ends_with(".go")
+            || path.ends_with(".proto")
+            || may_be_package && GO_PACKAGES.iter().any(|start| path.starts_with(start))
+    };
+    missing_paths(&header(source)).into_iter().filter(|path| !is_of_etcd(path)).collect()
+}
+
 /// Returns the links of the doc at `path` whose file or heading doesn't exist.
 fn broken_links(path: &str, text: &str) -> Vec<String> {
     let leads_somewhere = |link: &str| {
@@ -186,6 +222,21 @@ fn every_path_in_the_docs_exists() {
 }
 
 #[test]
+fn every_path_in_the_header_of_a_module_exists() {
+    let is_module = |path: &&String| path.contains("/src/") && path.ends_with(".rs");
+    let modules = Vec::from_iter(TREE.iter().filter(is_module));
+    assert!(modules.iter().any(|path| *path == "/engine/src/lib.rs"), "no module was found");
+
+    let mut report = String::new();
+    for path in modules {
+        for name in missing_header_paths(&read(path)) {
+            report += &format!("{}: {name}\n", &path[1..]);
+        }
+    }
+    assert!(report.is_empty(), "\n{report}Correct these paths, or add a package to GO_PACKAGES.");
+}
+
+#[test]
 fn every_link_in_the_docs_leads_to_a_file_and_a_heading() {
     assert_nothing_missing("Correct these links.", broken_links);
 }
@@ -224,4 +275,11 @@ fn wrong_paths_links_and_labels_are_found() {
     assert_eq!(named_labels(text), ["More", "Open…", "More", "Gone"]);
     let labels = page_labels("en");
     assert!(labels.contains("Open…") && !labels.contains("Gone"));
+}
+
+#[test]
+fn a_wrong_path_in_a_header_is_found() {
+    let source = "//! After `server/lease` and `mvcc/gone.go`.\n//!\n//! ```\n//! `in/a/block`\n\
+        //! ```\n//! See `raft/mod.rs`, `server/gone.rs` and `server/gone/`.\n\n/// `no/header`\n";
+    assert_eq!(missing_header_paths(source), ["server/gone.rs", "server/gone/"]);
 }

@@ -1,5 +1,5 @@
 //! Commands that were typed or pasted together. As in a shell, each one starts when the previous
-//! one is over. `lab/order.rs` says what a new line does with the line before.
+//! one is over. `state/lab/terminal/order.rs` says what a new line does with the line before.
 
 mod input;
 mod password;

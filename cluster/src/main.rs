@@ -1,7 +1,24 @@
-//! `etcdscope-cluster`: the engine at the speed of real time, with etcd's API on loopback, and the page that follows it.
+//! `etcdscope-cluster`: the engine at the speed of real time, with etcd's API on loopback, and the
+//! page that follows it.
 //!
-//! One thread runs the world ([`live`]), and another one the sockets ([`net`]). Every message of a real program becomes an action
-//! with a time, so the page can repeat the run, and its recording is an ordinary saved run.
+//! One thread runs the world ([`live`]), and another one the sockets ([`net`]). Every message of a
+//! real program becomes an action with a time, so the page can repeat the run, and its recording is
+//! an ordinary saved run.
+//!
+//! # How a real program's request travels
+//!
+//! 1. `cluster/src/net/grpc.rs` takes the message as bytes, and `etcd/server/api/grpc.rs` in the
+//!    engine decodes it.
+//! 2. `cluster/src/live/calls.rs` makes it an action at the present time. A simulated client relays
+//!    it without any retry (`etcd/clientv3/relay.rs`), and what arrives at that client goes back to
+//!    the program. If the program stops reading, another action holds the stream back
+//!    (`cluster/src/live/streams.rs`).
+//! 3. The page asks for the new actions (`web/src/app/live.rs`), and repeats them on its own
+//!    timeline (`sim/timeline/feed.rs`). The engine is deterministic, so the page sees the same
+//!    moments.
+//! 4. `web/model/src/present/requests/` reads the requests and their outcomes from that timeline.
+//!
+//! `cluster/src/net/services/` has the services Lock, Election and Health.
 
 mod live;
 mod net;

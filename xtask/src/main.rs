@@ -1,4 +1,8 @@
-//! `cargo xtask …`: every task of this project, on any machine that has cargo. Each task first installs the tools it needs.
+//! `cargo xtask …`: every task of this project, on any machine that has cargo. Each task first
+//! installs the tools it needs.
+//!
+//! Beside this crate, `xtask/tools/` builds wasm-bindgen, `xtask/sweep/` chooses the size of the
+//! tests, `xtask/js/` has the checks from npm, and `xtask/robustness/` drives etcd's own checker.
 
 mod api;
 mod bench;

@@ -1,5 +1,11 @@
-//! `cargo xtask mutants`: plants small bugs in the engine, one at a time, and reports which of them the tests catch.
-//! cargo-mutants makes the bugs and runs the tests. This file draws the sample and counts.
+//! `cargo xtask mutants`: plants small bugs in the engine, one at a time, and reports which of them
+//! the tests catch. cargo-mutants makes the bugs and runs the tests. This file draws the sample and
+//! counts.
+//!
+//! `.cargo/mutants.toml` says where bugs are planted. `--in-diff HEAD~1` plants them only in your
+//! changes, and `--in etcd/raft` only in that folder of `engine/src`. If no test catches one, write
+//! a test, unless the bug changes nothing that matters, such as a length that only saves memory. CI
+//! doesn't run this task.
 
 use crate::{
     setup,

@@ -1,4 +1,9 @@
-//! `cargo xtask soak`: runs thousands of seeded simulations with faults, and checks every rule at every moment.
+//! `cargo xtask soak`: runs thousands of seeded simulations with faults, and checks every rule at
+//! every moment.
+//!
+//! A run that fails prints a text that the page opens. With `--wipes`, members lose their disks
+//! too, and if a rule then breaks, the error must name the lost disk. `--rule pre-vote=off` finds
+//! the smallest run that breaks a promise without that rule.
 
 use crate::step::{cargo, run};
 use anyhow::Result;

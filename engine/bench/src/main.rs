@@ -1,8 +1,12 @@
-//! Prints the figures of `docs/performance.md`, one on each line: `name: value unit`.
+//! Prints the measurements of `docs/performance.md`, one on each line: `name: value unit`.
 //!
-//! `cargo xtask bench` runs this program twice, natively and as WebAssembly under Node.js. A word after
-//! it picks the figures whose name contains it. A new figure is a file in `figures/` and a line in
-//! [`FIGURES`].
+//! `cargo xtask bench` runs this program twice, natively and as WebAssembly under Node.js. A word
+//! after it picks the measurements whose name contains it.
+//!
+//! # Adding a benchmark
+//!
+//! Add a file to `figures/` and a line to [`FIGURES`]. It may run natively, in WebAssembly, or
+//! both.
 
 mod figures;
 mod host;

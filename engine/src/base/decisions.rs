@@ -1,11 +1,18 @@
-//! Enums of decisions, and the names of decisions. `run until` waits for such a name, and the page files its rules under them.
+//! Enums of decisions, and the names of decisions. `run until` waits for such a name, and the page
+//! files its rules under them.
 //!
-//! `decisions!` wraps the declaration of an enum without changing it. It adds the names of the variants, so there's no list of
-//! them to maintain.
+//! `decisions!` wraps the declaration of an enum without changing it. It adds the names of the
+//! variants, so there's no list of them to maintain.
 //!
-//! Decisions are nested by the part that made them and by their subject: `What::Server` holds a `server::Trace::Raft`, which
-//! holds a `raft::trace::Election`. They go into a [`Sink`](super::Sink), which only creates them if they're wanted. They aren't
-//! part of the state.
+//! Decisions are nested by the part that made them and by their subject: `What::Server` holds a
+//! `server::Trace::Raft`, which holds a `raft::trace::Election`. They go into a
+//! [`Sink`](super::Sink), which only creates them if they're wanted. They aren't part of the state.
+//!
+//! # Adding a decision
+//!
+//! Add a variant and its sentence to the enum of its subject, in `etcd/server/trace/` or
+//! `etcd/raft/trace.rs`. The compiler then asks for its compared values in
+//! `web/model/src/explain/`. Write its rule in `web/model/src/text/en/rules.txt`.
 
 /// Declares an enum of decisions, in one of two forms.
 ///

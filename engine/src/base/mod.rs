@@ -1,15 +1,16 @@
 //! The plain values that every other folder uses.
 //!
-//! `types` has the units. `wire` is protobuf's encoding, `message` declares messages, and `json` reads and writes a little JSON.
-//! `quote` and `base64` write bytes as text, and `pasted` reads text that other programs have changed. `url` checks addresses, and
-//! `date` writes virtual time as in logs. `text` holds what the lab says, in a form that the page can translate.
-//! A `verdict` on real files says what it rests on.
+//! `types` has the units. `encoding` has protobuf, a little JSON and base64. `quote` writes bytes
+//! as text, and `pasted` reads text that other programs have changed. `url` checks addresses, and
+//! `date` writes virtual time as in logs. `text` holds what the lab says, in a form that the page
+//! can translate. A `verdict` is a conclusion about real files, with its evidence.
 //!
-//! `sum` has the checksums, `sha1` and `sha256` the hashes, `rng` the labelled random streams, and `digest` the fingerprint of a
-//! whole world. `disk` has the operations on a disk, as data, and `release` what differs between releases of etcd.
+//! `hash` has the checksums and hashes, `rng` the labelled random streams, and `digest` the
+//! fingerprint of a whole world. `disk` has the operations on a disk, as data, and `release` what
+//! differs between releases of etcd.
 //!
-//! `shared_vec` and `cow_tree` are a list and an ordered map whose clones share what they have in common. `small` has a map
-//! and a set for a few entries. `decisions` gives the enums of decisions their names, and a
+//! `collections` has a list and an ordered map whose clones share what they have in common, and a
+//! map and a set for a few entries. `decisions` gives the enums of decisions their names, and a
 //! `sink` collects the decisions.
 
 /// Like `matches!`, but returns values from the pattern: `pick!(event, Event::Tick { member } => member)`. Use it to look for one

@@ -1,11 +1,21 @@
 //! What the lab says, as a value that the page can show in any language.
 //!
-//! `text!("{} leads in term {}", member, term)` keeps the phrase and its values apart. A [`Text`] reads as English wherever a
-//! `&str` is expected. Another language looks up the phrase, never the finished sentence, so keys and values that a visitor typed
-//! are never translated. What etcd and etcdctl print is a plain string, and becomes a text that's the same in every language.
+//! `text!("{} leads in term {}", member, term)` keeps the phrase and its values apart. A [`Text`]
+//! reads as English wherever a `&str` is expected. Another language looks up the phrase, never the
+//! finished sentence, so keys and values that a visitor typed are never translated. What etcd and
+//! etcdctl print is a plain string, and becomes a text that's the same in every language.
 //!
 //! In `{} {entry|entries}`, the value before the braces chooses the singular or the plural. In
 //! `{} of {} {1:is|are} running`, the first value does.
+//!
+//! The English is in the code that uses it, and not in a table. A sentence beside its condition is
+//! easier to keep true, and a new feature touches one file less. As with gettext, the English
+//! phrase is the key of its translation. The page never parses a sentence.
+//!
+//! # Adding a sentence of the engine
+//!
+//! Write it with `text!` where it's used. A test then asks for its Chinese in
+//! `web/model/src/text/zh/phrases.txt`.
 
 use super::{MachineId, Name, Peer, Time};
 use std::hash::{Hash, Hasher};

@@ -1,9 +1,10 @@
 //! The world around all processes: network, disks, clocks, clients, and the queue of due events.
 //!
-//! A distributed system is hard to observe because everything happens at once, somewhere else. Not here: one queue holds
-//! everything that's due, and one event happens after the other. Each step is a [`Moment`] that knows which moment made it
-//! possible, so causes form a tree back to an outsider's action. Latencies, losses and timeouts are drawn from labelled random
-//! streams of one seed. The same [`Scenario`] and [`Action`]s always give the same [`World`].
+//! A distributed system is hard to observe because everything happens at once, somewhere else. Not
+//! here: one queue holds everything that's due, and one event happens after the other. Each event
+//! is a [`Moment`] that knows which moment made it possible, so causes form a tree back to an
+//! action from outside. Latencies, losses and timeouts are drawn from labelled random streams of
+//! one seed. The same [`Scenario`] and [`Action`]s always give the same [`World`].
 
 pub mod action;
 pub mod check;

@@ -1,11 +1,27 @@
 //! The tools of the tests in `tests/`, which run the whole page in real browsers.
 //!
-//! [`Site`] serves `dist/` on this machine as a strict web server would. [`Browser`] is a new tab of a Chromium, driven
-//! through its WebDriver, that records every request and every message in the console. `tests/whole/engines.rs` starts Firefox and
-//! WebKitGTK instead.
+//! [`Site`] serves `dist/` on this machine as a strict web server would. [`Browser`] is a new tab
+//! of a Chromium, driven through its WebDriver, that records every request and every message in the
+//! console. `tests/whole/engines.rs` starts Firefox and WebKitGTK instead.
 //!
-//! `cargo xtask test page` builds `dist/` and runs these tests. They're marked `#[ignore]` because a plain `cargo test` can't
-//! know whether the build is there and up to date.
+//! `cargo xtask test page` builds `dist/` and runs these tests. They're marked `#[ignore]` because
+//! a plain `cargo test` can't know whether the build is there and up to date.
+//!
+//! # Adding a browser test
+//!
+//! A check of state or wording needs no browser: use `Tab` in `web/model/tests/support/tab.rs`.
+//!
+//! - Begin with `Site::start()` and `Browser::start()`. `web/e2e/src/browser.rs` lists what a
+//!   browser can do.
+//! - `press`, `click` and `run` return when the page has drawn its state, and `act` does that for
+//!   your own script.
+//! - For the clock or a download, wait with `until` for a state that lasts. Never wait for a time
+//!   or a number of frames. If you need a leader, type `run until leader`.
+//! - Call `fast_forward` unless the test is about the speed of playback.
+//! - Without `--full`, CI only runs the tests in `web/e2e/tests/core.txt`.
+//!
+//! `SHOTS=1 cargo xtask test page` saves screenshots in `target/shots/`: the page in three sizes,
+//! light and dark, and every screen that `web/e2e/tests/whole/screens.rs` looks at.
 
 pub mod browser;
 pub mod changed;

@@ -1,6 +1,10 @@
 //! The page without a browser: its state, its words, and the values that its views draw.
 //!
-//! The crate `web` has the views, and lists the rules that hold for both crates.
+//! `state` is all that the page knows. From that, `present` computes what to show, and `explain`
+//! the rule behind each decision. `text` has the words, and `scene` the types that a picture is
+//! made of.
+//!
+//! The crate `web` has the views. `web/src/lib.rs` lists the rules that hold for both crates.
 
 // a new variant must make the compiler ask what it means
 #![cfg_attr(not(test), warn(clippy::wildcard_enum_match_arm))]

@@ -1,9 +1,17 @@
-//! A small shell for pasted runbooks: variables, loops, pipes, filters, and wrappers such as `kubectl exec`. It follows bash and
-//! GNU's tools. `docs/shell.md` lists what it has and what it leaves out.
+//! A small shell for pasted runbooks: variables, loops, pipes, filters, and wrappers such as
+//! `kubectl exec`. It follows bash and GNU's tools. `docs/shell.md` lists what it has and what it
+//! leaves out.
 //!
-//! The shell knows nothing of the engine. It stops whenever it needs a command of the lab, and its host runs that command and
-//! resumes it with the answer. So the page can let time pass in between, and a saved run has only the expanded commands.
-//! It also stops after each slice of work, so that the page stays fluid.
+//! The shell knows nothing of the engine. It stops whenever it needs a command of the lab, and its
+//! host runs that command and resumes it with the answer. So the page can let time pass in between,
+//! and a saved run has only the expanded commands. It also stops after each slice of work, so that
+//! the page stays fluid.
+//!
+//! In the page, the shell is a WebAssembly module of its own, which is loaded when a line needs it
+//! (`wanted.rs`). `messages.rs` has what the two send each other: a line to run, and its output and
+//! exit code. The shell also compiles one file of the engine,
+//! `engine/src/base/pasted/lookalike.rs`, so that both refuse the same long dashes and full-width
+//! punctuation.
 
 #[macro_use]
 mod text;

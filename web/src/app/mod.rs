@@ -1,5 +1,9 @@
-//! The application: the one component with state. It hands each [`Msg`] to the [`State`], does what needs a browser, and draws.
-//! Between two moments it does nothing: the browser moves the messages, and a timer wakes it when the next event is due.
+//! The application: the one component with state. It hands each [`Msg`] to the [`State`], does what
+//! needs a browser, and draws. Between two moments it does nothing: the browser moves the messages,
+//! and a timer wakes it when the next event is due.
+//!
+//! While the clock runs, most moments only redraw the picture. The page around it follows when its
+//! headline or an answer changes, and otherwise a few times a second (`app/draw.rs`).
 
 mod draw;
 mod effects;

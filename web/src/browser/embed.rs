@@ -1,8 +1,10 @@
-//! The page within another page. `#embed` in its address leaves only headline, cluster, prompt and time, and in a lesson the
-//! current step's title, its bet or its task, its picture, and the buttons to continue.
+//! The page within another page. `#embed` in its address leaves only headline, cluster, prompt and
+//! time, and in a lesson the current step's title, its question or its task, its picture, and the
+//! buttons to continue.
 //!
-//! The outer page sends `{ etcdscope: { step: 3 } }`, `{ etcdscope: { seek: 120 } }` or `{ etcdscope: { play: true } }`.
-//! It receives the reader's place: `{ etcdscope: { lesson, step, steps, moment, last } }`.
+//! The outer page sends `{ etcdscope: { step: 3 } }`, `{ etcdscope: { seek: 120 } }` or
+//! `{ etcdscope: { play: true } }`. It receives the reader's place:
+//! `{ etcdscope: { lesson, step, steps, moment, last } }`.
 
 use crate::browser::{device, dom};
 use gloo_events::EventListener;

@@ -1,5 +1,7 @@
-//! Connects the page to the browser: keys, pasted and dropped files, the theme, the language, the address and
-//! the clipboard.
+//! Connects the page to the browser: keys, pasted and dropped files, the theme, the language, the
+//! address and the clipboard.
+//!
+//! `js` has the scripting interface `window.lab`.
 
 pub(crate) mod canvas;
 pub mod device;

@@ -5,6 +5,9 @@
 //!
 //! Recordings, saved links, regression seeds and negative controls aren't sweeps. Each of their
 //! cases is there for a reason of its own, so don't sample them.
+//!
+//! Choose the sample with `sweep::size` or `sweep::rotate`. Every lesson step, view, size and
+//! language must still occur in it.
 
 use std::env;
 

@@ -1,6 +1,47 @@
-//! Releases of etcd, and what differs between them. Each member and each etcdctl holds the release that it runs.
+//! Releases of etcd, and what differs between them. Each member and each etcdctl holds the release
+//! that it runs.
 //!
-//! A difference is a method of [`Release`], declared with the release that brought it or ended it. There's one file for each subject.
+//! A difference is a method of [`Release`], declared with the release that brought it or ended it.
+//! There's one file for each subject.
+//!
+//! # Adding a difference between releases
+//!
+//! Add a line such as `has_v2_store: before V3_7_4` to a `differences!` table in this folder. Where
+//! the behaviour is, call that method on the member's or the client's `release`.
+//!
+//! Three lists have files of their own: the server's flags in `sim/process/flag_names.rs`,
+//! etcdctl's commands and flags in `etcd/etcdctl/commands/changes.rs`, and the source files of log
+//! lines in `lab/insight/journal/moved.rs`.
+//!
+//! # Adding a release of etcd
+//!
+//! A new release gets a place beside the others. Don't replace one, because links and lessons name
+//! it.
+//!
+//! 1. **Record it.** Build it with `engine/recorder/build-etcd`, and record its requests and
+//!    command lines as `engine/recorder/README.md` says. Put the results into
+//!    `engine/tests/recorded/versions/`, named like those of 3.7.4, and list them in
+//!    `engine/tests/recorded/files.txt`.
+//! 2. **Declare it** here: a static, its place in `Release::ALL`, and `Release::NEWEST` if the page
+//!    should open with it. Export it from `base/mod.rs`. It now behaves like the release before it.
+//! 3. **Replay the recordings.** Add its folder to `SUITES` in `engine/tests/conformance/main.rs`,
+//!    and run `cargo test --test conformance`. Each failure is a difference. Read etcd's changelog
+//!    and the diff of its source too, because recordings don't show what happens on disk or after a
+//!    crash.
+//! 4. **Add each difference**, as above.
+//! 5. **Link its source.** Add it to `VERSIONS` in `xtask/src/sources.rs`, and run
+//!    `cargo xtask sources`. If a cited function has moved, say where in
+//!    `web/model/src/explain/moved.txt`.
+//! 6. **Try the real server.** Add it to `VERSIONS` in `xtask/src/releases.rs`, and to the versions
+//!    in `engine/tests/interop/releases.rs` and `engine/tests/interop/advice.rs`. Then run
+//!    `cargo xtask releases` and `cargo xtask programs`.
+//! 7. **Update the words.** `git grep -F 3.7.4` finds the help and the docs that list the releases,
+//!    and `lab/script/syntax/scenario.rs` has the completions of `--version`. If the release fixes
+//!    a fault that you can show here, add it to `docs/fixes.md`. Finish with `cargo xtask test`.
+//!
+//! A version such as `3.7` stands for its newest patch. Links and saved runs use that short name
+//! too, so a new patch changes the release in which they open. If that changes a result, the page
+//! tells the visitor, and the tests of released links and lessons tell you.
 
 /// Declares differences. One that's there `since` a release is in all later ones too, and one `before` a release is in all earlier ones.
 macro_rules! differences {

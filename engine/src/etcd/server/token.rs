@@ -1,5 +1,10 @@
-//! Tokens for the timers and disk writes that a process has started. Each token has a number and a purpose, so that one `match`
-//! finds the next step when the timer or write ends: [`EtcdServer::timer`](super::EtcdServer) and `disk_done`.
+//! Tokens for the timers and disk writes that a process has started. Each token has a number and a
+//! purpose, so that one `match` finds the next step when the timer or write ends:
+//! [`EtcdServer::timer`](super::EtcdServer) and `disk_done`.
+//!
+//! # Adding a timer or a disk write
+//!
+//! Add its purpose here. The compiler then shows the `match` that has to handle it.
 
 use super::HashCheck;
 use crate::etcd::mvcc::watcher::StreamId;

@@ -1,9 +1,23 @@
-//! The watch service, after `etcdserver/api/v3rpc/watch.go`: one stream carries many watchers to one client.
+//! The watch service, after `etcdserver/api/v3rpc/watch.go`: one stream carries many watchers to
+//! one client.
 //!
-//! Responses wait in the stream's queue until the client has room for them. HTTP/2 allows only a limited number of bytes in
-//! flight ([`WINDOW`]), and the client reports when it has read them. The store keeps track of the watchers and of the events
-//! that each has received ([`Watchable`]). This file adds the response headers, and the previous values of the keys if the client
-//! asked for them.
+//! Responses wait in the stream's queue until the client has room for them. HTTP/2 allows only a
+//! limited number of bytes in flight ([`WINDOW`]), and the client reports when it has read them.
+//! The store keeps track of the watchers and of the events that each has received ([`Watchable`]).
+//! This file adds the response headers, and the previous values of the keys if the client asked for
+//! them.
+//!
+//! # How an event travels
+//!
+//! 1. `apply_entry` has written a new revision, and calls `notify` in this file.
+//! 2. `etcd/mvcc/watchable.rs` finds the watchers of the key. A synced watcher gets the event at
+//!    once. An unsynced one is still reading the past, and a loop catches it up. If a client
+//!    doesn't keep up, its watcher becomes a victim and is retried.
+//! 3. This file packs the events into responses, as many as the client's window allows.
+//! 4. `sim/clients/streams.rs` numbers them, so they arrive in order, as with TCP, even if a link
+//!    was cut in between. `etcd/clientv3/stream.rs` receives them.
+//! 5. `etcd/etcdctl/program/watch.rs` prints them. If the stream breaks, the client continues at
+//!    another endpoint, from the next revision.
 
 use super::{
     Cx, MAX_MESSAGE_BYTES, ReplyTo, Response, ResponseHeader, RpcError, Timer, TimerToken,

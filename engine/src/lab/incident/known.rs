@@ -1,13 +1,20 @@
-//! Finds a message in the table of known messages, `static/lessons/en/messages.md`. The log reader, the journal and the search all
-//! use it. An entry begins with `## `, and has a line for each group of wordings:
+//! Finds a message in the table of known messages, `static/lessons/en/messages.md`. The log reader,
+//! the journal and the search all use it. An entry begins with `## `, and has a line for each group
+//! of wordings:
 //!
 //! ```text
 //! etcd says: slow fdatasync | sync duration of :: slow-disk :: SlowSync
 //! ```
 //!
-//! Only whole words count, without case and punctuation. `&` joins parts that must all be there, and `^` and `$` stand for the start
-//! and the end of a message. The [kind](super::kind) and the name of the rule that explains the line may be left out.
-//! A word after the kind, as in `warning minor`, gives the whole entry an `Impact`.
+//! Only whole words count, without case and punctuation. `&` joins parts that must all be there,
+//! and `^` and `$` stand for the start and the end of a message. The [kind](super::kind) and the
+//! name of the rule that explains the line may be left out. A word after the kind, as in
+//! `warning minor`, gives the whole entry an `Impact`.
+//!
+//! # Adding a known message
+//!
+//! Add an entry to that table, and to `static/lessons/zh/messages.md`. No code changes. Give each
+//! cause its own entry, and add it at the end, because links name the entries by number.
 
 use super::{
     form::{Record, records},

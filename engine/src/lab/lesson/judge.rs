@@ -1,8 +1,8 @@
 //! Judges a task. The judge looks at every moment of a run, so its verdict doesn't depend on how
 //! fast the run is played, or on when the page looks.
 //!
-//! A part of a goal has its tick while its clause and all of its [`Condition`]s are met. The goal
-//! is reached at the first moment at which every part has its tick.
+//! A part of a goal has its checkmark while its clause and all of its [`Condition`]s are met. The
+//! goal is reached at the first moment at which every part has its checkmark.
 
 use super::Goal;
 use crate::{

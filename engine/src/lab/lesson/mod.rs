@@ -1,8 +1,10 @@
 //! A lesson: text beside a real cluster, which decides what is right.
 //!
-//! A lesson is a file ([`read`]) with a head and steps. Each step has commands that run when the reader reaches it, a text, and
-//! perhaps a question whose answers are [clauses](Clause), or a goal made of them. [`play`] goes to a step, and finds statements
-//! in a lesson that aren't true.
+//! A lesson is a file ([`read`]) with a header and steps. Each step has commands that run when the
+//! reader reaches it, a text, and perhaps a question whose answers are [clauses](Clause), or a goal
+//! made of them. [`play`] goes to a step, and finds statements in a lesson that aren't true.
+//!
+//! `static/teachers/en.md` has the format, and `docs/course.md` says how to add or change a lesson.
 
 mod body;
 mod check;

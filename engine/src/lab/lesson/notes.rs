@@ -1,6 +1,6 @@
-//! What a lesson's file has beside its [`Lesson`]: its kind, the summary, the directions for its pictures,
-//! its knobs and side figures, and the conditions of its ticks. None of it changes the cluster that a later step begins with.
-//! `static/teachers/en.md` describes each line.
+//! What a lesson's file has beside its [`Lesson`]: its kind, the summary, the directions for its
+//! pictures, its knobs and side figures, and the conditions of its checkmarks. None of it changes
+//! the cluster that a later step begins with. `static/teachers/en.md` describes each line.
 
 use super::{
     Lesson, Paragraph, Step,

@@ -1,14 +1,15 @@
-//! The command language. You type it in the terminal, goldens and lessons are written in it, share texts consist of
+//! The command language. You type it in the terminal, tests, lessons and share links are written in
 //! it, and every click on the page shows the line that does the same.
 //!
-//! The language works in two directions. [`syntax::parse`](syntax::parse::parse) turns a line into a [`Command`]. It points at every
-//! mistake and says what to write instead. `Display` turns a command, or the action of a click, back into the line
-//! that does the same. Because both directions agree, you learn the commands by clicking, and a history of actions is
-//! a text that you can read and change.
+//! The language works in two directions. [`syntax::parse`](syntax::parse::parse) turns a line into
+//! a [`Command`]. It points at every mistake and says what to write instead. `Display` turns a
+//! command, or the action of a click, back into the line that does the same. Because both
+//! directions agree, you learn the commands by clicking, and a history of actions is a text that
+//! you can read and change.
 //!
-//! Half of the language comes from etcdctl: `put`, `get`, `member add` and their flags are parsed by
-//! [`crate::etcd::etcdctl`]. The other half is what you could do by hand to a real cluster in a rack: pull a cable (`cut`),
-//! pull a plug (`crash`), and wait (`run`).
+//! Half of the language comes from etcdctl: `put`, `get`, `member add` and their flags are parsed
+//! by [`crate::etcd::etcdctl`]. The other half is what you could do by hand to a real cluster in a
+//! rack: pull a cable (`cut`), pull a plug (`crash`), and wait (`run`).
 
 mod breakpoints;
 pub mod clause;

@@ -1,4 +1,12 @@
-//! Everything that an outsider can do to the cluster. A world's history is its scenario and its list of actions.
+//! Everything that you can do to the cluster from outside. A world's history is its scenario and
+//! its list of actions.
+//!
+//! # Adding a fault
+//!
+//! 1. Add a variant of `Action` here, and carry it out in `sim/action/act.rs`.
+//! 2. Add its command to `lab/script/verbs.rs`.
+//! 3. Give it a headline in `web/model/src/present/headline/change.rs`, and a test case in
+//!    `web/tests/headline/actions.txt`.
 
 pub mod act;
 pub(crate) mod check;

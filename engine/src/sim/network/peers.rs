@@ -1,5 +1,7 @@
-//! The members' connections to each other: where a message goes, what a process knows about its peers, and the reasons that are
-//! recorded when a connection opens or breaks.
+//! The members' connections to each other: where a message goes, what a process knows about its
+//! peers, and the reasons that are recorded when a connection opens or breaks.
+//!
+//! Only this file tells a server which of its connections are open.
 
 use super::connections::Change;
 use crate::{

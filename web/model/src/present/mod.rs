@@ -1,4 +1,8 @@
-//! What the page shows, as plain values made from a world.
+//! What the page shows, as plain values made from a world. Here, "present" is the verb.
+//!
+//! `cluster` makes a `Frame`, which is the cluster at one moment. `headline` chooses the sentence
+//! above the picture, and `pictures` and `tools` have the values of those views. `deck` makes a
+//! demo's slides from a run, and `search` ranks the course for a question.
 
 pub mod bidi;
 pub mod branches;

@@ -1,4 +1,5 @@
-//! The axis of time below a bet's result: what happened when, counted from the question.
+//! The time axis below the picture that answers a question: what happened when, counted from the
+//! question.
 
 use crate::{
     explain::rule::Rule,

@@ -1,4 +1,4 @@
-//! Places the frames of a picture with flexbox. `taffy` does the work.
+//! Places the boxes of a picture with flexbox. `taffy` does the work.
 
 use super::{Point, Rect};
 use taffy::{

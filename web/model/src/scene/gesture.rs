@@ -1,5 +1,5 @@
-//! What a hand can do in a scene, as plain data. A drag is always judged by the newest scene, so one whose element or target has gone
-//! does nothing.
+//! What a mouse, a finger or a key can do in a scene, as plain data. A drag is always judged by the
+//! newest scene, so one whose element or target has gone does nothing.
 
 use super::{
     Caption, Control, CubicBezier, Element, ElementKind, Font, HandleId, Hue, Id, Point, Rect,

@@ -1,4 +1,8 @@
-//! Identities. An element with the same one in two scenes is the same element, and moves from its old place to its new one.
+//! Identities. An element with the same one in two scenes is the same element, and moves from its
+//! old place to its new one.
+//!
+//! An identity is printed as its element's `data-thing` attribute, which selectors and browser
+//! tests look for. So don't rename a variant.
 
 use crate::{
     present::{

@@ -1,5 +1,5 @@
-//! A picture as a value: elements with identities, places and styles. [`Transition`] is the way from one scene to the next, and
-//! `views::player` shows it.
+//! A picture as a value: elements with identities, places and styles. [`Transition`] is the way
+//! from one scene to the next, and `web/src/views/pictures/player/` shows it.
 
 mod actor;
 mod curve;

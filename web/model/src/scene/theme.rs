@@ -1,4 +1,4 @@
-//! The measures of the pictures. Each is a multiple of the type size.
+//! The measures of the pictures. Each is a multiple of the font size.
 
 use super::Font;
 

@@ -1,6 +1,19 @@
 //! Who's in charge of the stage, and what you return to.
 //!
-//! Every guide but the visitor has a run of its own. The visitor's run waits inside the guide, where no command reaches it.
+//! A `Guide` is the visitor, a lesson file, a story, or the rehearsal of an upgrade. Every guide
+//! but the visitor has a run of its own. Meanwhile the visitor's run waits inside the guide, where
+//! no command reaches it. `state/handover.rs` swaps the two.
+//!
+//! Views never ask the guide. They read `PageMode` in `state/mode.rs`, which says what's shown and
+//! what's allowed.
+//!
+//! - Lessons, challenges, demos and most examples are lesson files.
+//! - Outside a task, a gesture begins a **detour**: you play with the step's cluster until you
+//!   return. On a slide, that's a "what if" (`state/lesson/detour.rs`).
+//! - A lesson's step stores the reader's work. An example's doesn't: its run joins the visitor's
+//!   earlier runs, as a story's does (`state/storage/examples.rs`).
+//! - A narrated example has its own sentences in place of the headlines, and is drawn as a lesson's
+//!   figure (`state/lesson/narrated.rs`).
 
 use super::{
     demo::deck::Deck,

@@ -1,7 +1,24 @@
 //! The page's state and its messages. It's plain Rust, so tests run it without a browser.
 //!
-//! [`State::update`] takes a message, and [`State::advance`] lets real time pass. The application calls the second after every
-//! message, so no message can start the clock and forget its timer.
+//! [`State::update`] takes a message, and [`State::advance`] lets real time pass. The application
+//! calls the second after every message, so no message can start the clock and forget its timer.
+//!
+//! The page's URL follows from the state.
+//!
+//! | folder | what |
+//! | --- | --- |
+//! | `state/ui/` | what the visitor has opened and chosen |
+//! | `state/lab/` | one run: a `Lab` with its `Clock`, `Steps` and `Terminals` |
+//! | `state/story/` | the examples inside a member, and the `StoryCursor` that goes through one |
+//! | `state/demo/` | a demo's `Deck`. Each edit rewrites its file, so you see what a link plays |
+//! | `state/lesson/` | the open step of a lesson file: its `LessonSession`, `Phase` and task |
+//! | `state/address/` | the `AddressBar`, links, and the repair of damaged runs and demos |
+//! | `state/storage/` | what the browser stores |
+//! | `state/learn/` | the `Library` of lessons, and its topics |
+//! | `state/input/` | the prompt, gestures and a presentation remote |
+//!
+//! `state/guide.rs` says whose run is on the stage. Down to `state/storage/`, a folder only imports
+//! those above it in the table, but a file with an `impl State` may use them all.
 
 pub mod address;
 pub mod demo;

@@ -1,5 +1,11 @@
-//! Pictures that leave the page. A [`Slide`] is a scene with its caption, and becomes an SVG, a PNG or a printed page. A [`Film`]
-//! is a slide for each frame of a GIF.
+//! Pictures that leave the page. A [`Slide`] is a scene with its caption, and becomes an SVG, a PNG
+//! or a printed page. A [`Film`] is a slide for each frame of a GIF.
+//!
+//! `views/figure.rs` draws any view without its controls, and this module adds the caption. The SVG
+//! has no classes, because `views/pictures/player/styles.rs` asks the browser what each one means.
+//!
+//! For a GIF or for printed slides, `web/model/src/state/export.rs` plays the lesson or the story
+//! in a second `State`, by a clock of its own. `app/export.rs` then paints and encodes the frames.
 
 mod caption;
 mod film;

@@ -1,4 +1,5 @@
-//! *Learn*: the first lesson, the search and the topics. It has the page's frame, with its words in the column.
+//! *Learn*: the first lesson, the search and the topics. It uses the page's grid, with its text in
+//! the column.
 
 mod lists;
 mod results;

@@ -1,4 +1,5 @@
-//! The editor of a demo: its steps with their ticks, and the open one's caption, notes and view.
+//! The editor of a demo: its steps with their checkboxes, and the open one's caption, notes and
+//! view.
 
 use crate::{
     browser::{

@@ -1,5 +1,5 @@
-//! One step at a time, next to the stage: a slide, a challenge, a frame's lesson or an entry of a reference. The buttons for
-//! other steps never move.
+//! One step at a time, next to the stage: a slide, a challenge, a lesson in an iframe or an entry
+//! of a reference. The buttons for other steps never move.
 
 use super::{
     challenge::Ladder,

@@ -1,4 +1,4 @@
-//! The card of a task: its parts with their ticks, its help, and the win.
+//! The card of a task: its parts with their checkmarks, its help, and the win.
 
 use super::prose::Prose;
 use crate::ui::{icon, send};

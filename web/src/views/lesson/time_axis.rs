@@ -1,4 +1,4 @@
-//! The axis of time below the picture of a bet's result.
+//! The time axis below the picture that answers a question.
 
 use super::pieces::still;
 use crate::views::timeline::step_translate;

@@ -1,4 +1,28 @@
-//! The page as a whole: header, the column of words with the prompt, the stage, and time.
+//! The page as a whole: the header, the column with the text and the prompt, the stage with the
+//! picture, and the timeline.
+//!
+//! # Layout
+//!
+//! `static/styles/frame/grid.css` places these four, by the classes from `views/page/classes.rs`.
+//! The stage shows one `Level`, and the terminal opens below it. Only a lesson's article scrolls,
+//! and has a stage in each section.
+//!
+//! Lengths are in `rem`, which grows with the window. In a scene, one `rem` is 14 units, and the
+//! smallest font is 13. `browser::dom::scale` gives a unit in pixels.
+//!
+//! # Presentation mode
+//!
+//! Whatever is presented becomes a slide: a lesson's step, an example, or free play. Only a narrow
+//! window, an iframe and *Learn* keep their usual layout (`State::is_slide`).
+//!
+//! - `static/styles/hall.css` scales the slide to the window. It has a sentence, a picture, and a
+//!   strip for a command or a question's answers. `static/styles/slide.css` adds the rules for a
+//!   lesson's step.
+//! - `web/model/src/present/last_command.rs` shortens the last command and its output for the
+//!   strip.
+//! - `web/model/src/state/lesson/detour.rs` handles a "what if" on a lesson's slide.
+//! - `views/export/slide.rs` repeats the measures of a lesson's slide, so an exported file gets the
+//!   same scene.
 
 pub(crate) mod classes;
 mod column;

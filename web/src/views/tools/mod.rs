@@ -1,7 +1,15 @@
 //! The panels: the tools, and why things happened.
 //!
-//! This file lists the panels. Each panel has a file of its own, with its answer in one line and its picture. A panel is drawn from
-//! a value and reports only where the visitor wants to go. The values of larger panels are in `present`.
+//! This file lists the panels. Each panel has a file of its own, with its answer in one line and
+//! its picture. A panel is drawn from a value and reports only where the visitor wants to go. The
+//! values of larger panels are in `present`.
+//!
+//! # Adding a tool
+//!
+//! 1. Add it to `Tool` and `Tool::MENU` in `web/model/src/state/ui/level.rs`, and name it for
+//!    lessons in `MORE_VIEWS` of `engine/src/lab/lesson/read.rs`.
+//! 2. List it here, and draw it in a new file of this folder.
+//! 3. Declare its words in `web/model/src/text/en/`.
 
 mod alerts;
 mod ask;

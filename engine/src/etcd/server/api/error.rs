@@ -1,4 +1,12 @@
 //! Errors that are sent to the client, in the wording of `api/v3rpc/rpctypes/error.go`.
+//!
+//! # Adding an error of etcd
+//!
+//! 1. Add its row here.
+//! 2. Name its place in etcd's source in `web/model/src/explain/server/refusal.rs`.
+//! 3. Write the page's sentence in `web/model/src/text/en/headline/refusal.rs`, and add a test case
+//!    to `web/tests/headline/errors.txt`.
+//! 4. Add its wording to the table of known messages: see `lab/incident/known.rs`.
 
 use super::validate::MAX_MESSAGE_BYTES;
 use crate::base::decisions;

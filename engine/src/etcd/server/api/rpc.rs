@@ -1,8 +1,15 @@
-//! All requests that etcd accepts. Each has one row: its messages, its `Service`, `Who` may send it, its names, whether
-//! clients repeat it, and its field in a log entry.
+//! All requests that etcd accepts. Each has one row: its messages, its `Service`, `Who` may send
+//! it, its names, whether clients repeat it, and its field in a log entry.
 //!
-//! To add a request, write its messages in [`messages`](super::messages), and add a row here. Requests that go through the log
-//! are applied in [`apply`](crate::etcd::server::apply). All others are answered by the member that receives them: `EtcdServer::dispatch`.
+//! Requests that go through the log are applied in [`apply`](crate::etcd::server::apply). All
+//! others are answered by the member that receives them: `EtcdServer::dispatch`.
+//!
+//! # Adding a request
+//!
+//! 1. Declare its messages in [`messages`](super::messages), and add its row here.
+//! 2. Write what it does in `etcd/server/apply/`, or in `etcd/server/v3_server.rs` if it skips the
+//!    log.
+//! 3. Add its command to `etcd/etcdctl/commands/`.
 
 use super::messages::*;
 use crate::{

@@ -1,13 +1,22 @@
-//! The chain that every committed request passes on its way to the store, after `newApplierV3` in `etcdserver/apply.go` of 3.5.
+//! The chain that every committed request passes on its way to the store, after `newApplierV3` in
+//! `etcdserver/apply.go` of 3.5.
 //!
-//! Etcd's appliers wrap each other. From the outside in, they are the alarms (`applierV3Corrupt`, `applierV3Capped`), users
-//! (`authApplierV3`), the quota (`quotaApplierV3`), and the backend ([`crate::etcd::server::apply`]). A link may refuse the request, change it,
-//! or look at the result: the quota lets a write pass, and only then reports that there's no space. Reads that don't go through
-//! the log ask the backend directly, as in etcd.
+//! Etcd's appliers wrap each other. From the outside in, they are the alarms (`applierV3Corrupt`,
+//! `applierV3Capped`), users (`authApplierV3`), the quota (`quotaApplierV3`), and the backend
+//! ([`crate::etcd::server::apply`]). A link may refuse the request, change it, or look at the
+//! result: the quota lets a write pass, and only then reports that there's no space. Reads that
+//! don't go through the log ask the backend directly, as in etcd.
 //!
-//! An alarm's link is always in that place after a restart (`restoreAlarms`). But a running 3.5.16 that raises an alarm puts the link
-//! directly around the backend, so users and the quota are skipped until the alarm is disarmed.
-//! That's a fault: during an alarm, any client may delete any key, and a member that has restarted disagrees.
+//! An alarm's link is always in that place after a restart (`restoreAlarms`). But a running 3.5.16
+//! that raises an alarm puts the link directly around the backend, so users and the quota are
+//! skipped until the alarm is disarmed. That's a fault: during an alarm, any client may delete any
+//! key, and a member that has restarted disagrees.
+//!
+//! # Adding a check before applying
+//!
+//! Write a function in this file, and give it a place in `CHAIN`. If it may refuse a request, as
+//! the quota does, add a `Gate`, and the name that the command `path` prints for it in
+//! `lab/insight/path/step.rs`.
 
 use super::{
     Applier,

@@ -1,4 +1,9 @@
 //! The steps of a path: what happened, and the values that were compared.
+//!
+//! # Adding a step of a path
+//!
+//! Declare it here, and add the code that finds it to this folder. A story shows it as a detail of
+//! one of its own steps.
 
 use crate::{
     base::{

@@ -1,10 +1,12 @@
-//! Tells what happens inside one member, in steps that a beginner can follow: a write, a read, a watcher, a lease, a segment, a
-//! snapshot or a crash.
+//! Tells what happens inside one member, in steps that a beginner can follow: a write, a read, a
+//! watcher, a lease, a segment, a snapshot or a crash.
 //!
-//! A step is about one place in the member, and has a headline and a sentence or two. The page draws it on the member's map, and
-//! `path` prints it. The single messages and checks that [`super::path`] finds are the details of the steps.
+//! A step is about one place in the member, and has a headline and a sentence or two. The page
+//! draws it inside the member, and `path` prints it. The single messages and checks that
+//! [`super::path`] finds are the details of the steps.
 //!
-//! Like a path, a story is worked out from the recorded moments, and is named by the moment at which it begins.
+//! Like a path, a story is worked out from the recorded moments, and is named by the moment at
+//! which it begins.
 
 #![expect(clippy::wildcard_enum_match_arm, reason = "a story picks its steps out of all events")]
 

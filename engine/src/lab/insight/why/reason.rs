@@ -1,4 +1,8 @@
 //! Reasons why something hasn't happened, each with its sentence.
+//!
+//! # Adding an answer of `why`
+//!
+//! Add the reason here, and the code that finds it to this folder.
 
 use super::voters::{Half, counted};
 use crate::{

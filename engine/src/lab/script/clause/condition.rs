@@ -1,4 +1,5 @@
-//! A `tick if:` line, which narrows one tick of a goal. It puts predicates in order:
+//! A `tick if:` line, which adds a condition to one checkmark of a task. It puts predicates in
+//! order:
 //!
 //! ```text
 //! tick if: applied size = 7 at n2 then key size gone at n2 unless applied size gone at n2

@@ -1,5 +1,10 @@
-//! Clauses are statements about a world that are true or false. `expect` and the lessons check them, and visitors bet
-//! on them. All of them use this one small language, its parser and its evaluation.
+//! Clauses are statements about a world that are true or false. The command `expect`, a lesson's
+//! tasks and the answers to its questions all use this one small language.
+//!
+//! # Adding a clause
+//!
+//! Declare and parse it here, and evaluate it in `lab/script/clause/holds.rs`. Document it in
+//! `static/teachers/en.md` and `static/teachers/zh.md`.
 
 pub mod condition;
 pub mod goal;

@@ -1,4 +1,11 @@
-//! What a condition can say about one moment: any clause, or one of the predicates that clauses lack.
+//! What a condition can say about one moment: any clause, or one of the predicates that clauses
+//! lack.
+//!
+//! # Adding a predicate for `tick if:`
+//!
+//! Add it here, and to `lab/insight/key_events.rs` if it's about keys. Test it in
+//! `engine/tests/lab/goals.rs`, and document it in `static/teachers/en.md` and
+//! `static/teachers/zh.md`.
 
 use super::{Clause, goal::leader};
 use crate::{

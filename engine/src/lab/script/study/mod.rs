@@ -1,10 +1,16 @@
 //! Studies: questions that take many runs to answer, such as `odds`, `decided` and `soak`.
 //!
-//! A study hands out its work in small batches, as text. A [`Worker`] answers each one with text, in this thread or in another one.
-//! The result doesn't depend on which worker answers a batch, or when.
+//! A study hands out its work in small batches, as text. A [`Worker`] answers each one with text,
+//! in this thread or in another one. The result doesn't depend on which worker answers a batch, or
+//! when.
 //!
-//! Each run is an ordinary one: your actions up to a moment, `reseed`, and then your later actions at their recorded times. So you can
-//! open any of them as a branch.
+//! Each run is an ordinary one: your actions up to a moment, `reseed`, and then your later actions
+//! at their recorded times. So you can open any of them as a branch.
+//!
+//! # Adding a question about many runs
+//!
+//! Add the study here, its syntax to `lab/script/syntax/what_if.rs`, and its result to
+//! `web/model/src/present/tools/odds.rs`.
 
 pub mod soak;
 pub(crate) mod twin;

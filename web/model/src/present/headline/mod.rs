@@ -1,15 +1,24 @@
 //! The sentence above the picture. It tells the first of these that there is:
 //!
 //! 1. the step that is being played, or that you've gone to,
-//! 2. what became of your last action ([`Outcome`]), until something else happens or it's no longer news,
+//! 2. what became of your last action ([`Outcome`]), until something else happens or it's no longer
+//!    news,
 //! 3. what has happened by itself since then (`event.rs`),
 //! 4. what's unusual about the cluster, or else who leads it (`cluster.rs`).
 //!
-//! Each sentence is a claim about the engine, and `tests/claims` checks it. Where the page can't be sure, it chooses one that
-//! says less. The words are in `text/headline`.
+//! Each sentence is a claim about the engine, and `tests/claims` checks it. Where the page can't be
+//! sure, it chooses one that says less. The words are in `text/headline`.
 //!
-//! A sentence reports what has happened, and why. A second fault can make almost any forecast false,
-//! so the only ones say what can't happen, and `tests/claims/forecasts.rs` plays those out.
+//! A sentence reports what has happened, and why. A second fault can make almost any forecast
+//! false, so the only ones say what can't happen, and `tests/claims/forecasts.rs` plays those out.
+//!
+//! # Adding a headline
+//!
+//! 1. Add a `Report` for the outcome of an action, or else a `Headline`.
+//! 2. The compiler asks for its words in `text/headline/`, for what it marks in the picture in
+//!    `present/headline/subject.rs`, and for its reason in `present/tools/because.rs`.
+//! 3. Add its check to `web/model/tests/claims/oracle/`. A forecast also has to be played out in
+//!    `web/model/tests/claims/forecasts.rs`.
 
 pub mod answer;
 pub mod campaign;

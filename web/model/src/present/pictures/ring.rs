@@ -1,4 +1,10 @@
-//! What the ring needs besides the [`Rows`]: the purpose of each message, and each watcher's last event.
+//! What the ring needs besides the [`Rows`]: the purpose of each message, and each watcher's last
+//! event.
+//!
+//! # Adding words to a message of the ring
+//!
+//! Add its `Intent` here, its words to `text/en/pictures/ring.rs`, and its check to
+//! `web/tests/ring/random.rs`.
 
 use super::{
     inside::watchers::{Cursor, is_watched},

@@ -1,7 +1,7 @@
-//! A frame's messages: when they take effect, and the lesson's name and step numbers in them.
+//! An iframe's messages: when they take effect, and the lesson's name and step numbers in them.
 //!
-//! Slides that were written for an earlier release have its names and numbers in their scripts. So a
-//! frame that was opened with an old name takes and reports those.
+//! Slides that were written for an earlier release have its names and numbers in their scripts. So
+//! an iframe that was opened with an old name takes and reports those.
 
 use crate::state::{
     State,

@@ -1,5 +1,5 @@
-//! The part of the page's address behind `#`. It names a [`Place`]. A shared link also carries a run, and may carry a lesson.
-//! `docs/embedding.md` lists its parts.
+//! The part of the page's URL after `#`. It names a [`Place`]. A shared link also carries a run,
+//! and may carry a lesson. `docs/embedding.md` lists its parts.
 
 pub(super) mod bar;
 mod embed;

@@ -1,9 +1,10 @@
-//! The lab: the part of the page's state that belongs to the cluster. It holds the timeline, the playback, the selection and the
-//! terminals' text. The visitor's run has one, and so has an example, a lesson or a rehearsal.
+//! A `Lab` is the part of the page's state that belongs to the cluster. It holds the timeline, the
+//! playback, the selection and the terminals' text. The visitor's run has one, and so has an
+//! example, a lesson or a rehearsal.
 //!
-//! Everything that a visitor does to the cluster, typed or clicked, is a line of the command language. There is one way in
-//! ([`Lab::run`]), so everything can be echoed, shared and replayed. A click carries the command itself, and the terminal echoes
-//! the command's own text.
+//! Everything that a visitor does to the cluster, typed or clicked, is a line of the command
+//! language. There is one way in ([`Lab::run`]), so everything can be echoed, shared and replayed.
+//! A click carries the command itself, and the terminal echoes the command's own text.
 
 pub mod clock;
 pub mod composer;

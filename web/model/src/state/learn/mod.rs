@@ -1,4 +1,4 @@
-//! *Learn*: the way to it, from there to an example, and back.
+//! The state of *Learn*: opening it, opening an example from there, and going back.
 
 pub mod example;
 pub mod library;

@@ -1,5 +1,28 @@
-//! A lesson as one page that scrolls. Each step is a section with one figure or more, and
-//! the open one is in use. Every other figure can be made again from what the reader has left there.
+//! A lesson as one page that scrolls. Each step is a section with one figure or more, and the open
+//! one is in use. Every other figure can be made again from what the reader has left there.
+//!
+//! - **The figure in use** is the open step of the page's `State`. `state/lesson/figure.rs` has its
+//!   button and its slider.
+//! - **The others are stills.** `web/src/app/stills.rs` makes those near the reader, each from a
+//!   second `State` that it drops afterwards. A still has the same markup as the figure in use, and
+//!   each of its messages first makes it that figure. So its first click or drag counts.
+//! - **A figure that the reader has left** is kept as `Work`, like a stored step, and is replayed
+//!   from that.
+//! - **A step may have more figures**, called side figures, which the engine keeps in `Notes`. A
+//!   `LessonSession` is about one figure (`state/lesson/side.rs`), so a side figure has all that a
+//!   step has.
+//! - **A knob** lets the reader vary a figure. It builds its cluster once, and runs each position
+//!   on a copy (`state/lesson/knob.rs`).
+//! - **A figure's height** follows from its `FigurePlan` and the width, before anything plays. The
+//!   picture leaves out what doesn't fit. `web/src/views/pictures/rows/figure/` draws the rows with
+//!   their clients, and `Source::section_start` hides what ended in an earlier section.
+//! - **A figure only tells what it draws.** `Omitted` has what its file leaves out of the picture,
+//!   `Muted` the steps that go with that, and `present/caption.rs` the words for the rest.
+//! - **Some pictures are only figures.** A `Diagram` has no menu entry and no link. It shows Raft's
+//!   roles, the member list with its majority, or the modules of etcd's source.
+//! - **The modules play a story by the real clock** (`state/lesson/tour.rs`), because several of
+//!   its steps share a moment. `present/pictures/modules/` turns each step into a route through the
+//!   member.
 
 use super::session::LessonSession;
 use crate::state::{

@@ -1,4 +1,5 @@
-//! How a bet's result plays: which moment decides it, where it stops, and which steps get their time.
+//! How the answer to a lesson's question plays: which moment decides it, where it stops, and which
+//! steps are slowed down. The code calls such a question a bet.
 
 use crate::state::lab::{
     Excerpt, Lab,

@@ -1,4 +1,5 @@
-//! A “what if” on a slide: where its requests go, and the picture that shows what follows.
+//! A “what if” on a slide. Its requests go to the member that the slide is about. If the slide's
+//! picture can't show the action, the stage changes to the ring.
 
 use super::session::LessonSession;
 use crate::state::{

@@ -1,5 +1,6 @@
-//! The open step of a lesson: the reader's answers, the result of the bet, and the parts of the goal that are reached. The
-//! lessons' content, and whether it's true, is up to [`engine::lab::lesson`].
+//! The open step of a lesson: the reader's answers, the result of its question, and the parts of
+//! the goal that are reached. The lessons' content, and whether it's true, is up to
+//! [`engine::lab::lesson`].
 
 use super::{
     bet::{Plan, play_next_step},

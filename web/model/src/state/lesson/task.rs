@@ -1,4 +1,5 @@
-//! A lesson's task: its ticks, how many moves it took, its replay, and how earlier releases had it.
+//! A lesson's task: its checkmarks, how many moves it took, its replay, and how earlier releases
+//! had it.
 
 use super::session::{LessonSession, Phase};
 use crate::state::lab::{Excerpt, Lab, clock::pace::Cue, composer::Verb, steps::Rank};

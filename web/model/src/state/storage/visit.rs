@@ -1,5 +1,6 @@
-//! What a tab remembers of a visit, so that Back and a reload return to the same run, moment and view. A visit begins when the page is
-//! opened, and its entries in the browser's history carry its ID. So two frames in one tab don't get in each other's way.
+//! What a tab remembers of a visit, so that Back and a reload return to the same run, moment and
+//! view. A visit begins when the page is opened, and its entries in the browser's history carry its
+//! ID. So two iframes in one tab don't get in each other's way.
 
 use super::{
     demos::RefusedDemo,

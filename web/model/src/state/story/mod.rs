@@ -1,4 +1,4 @@
-//! A story takes the stage, plays, and gives it back.
+//! Opens a story, plays it, and returns to what it has interrupted.
 
 pub mod cursor;
 mod recipes;

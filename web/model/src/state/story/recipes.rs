@@ -1,4 +1,9 @@
 //! The commands that make each story happen.
+//!
+//! # Adding an example inside a member
+//!
+//! Write its commands here, its row in `state/story/stories.rs`, and its name in
+//! `text/en/inside.rs`. List it under a topic in `static/lessons/en/course.md`.
 
 use super::stories::{key, value};
 use crate::state::lab::{Lab, survey::new_client};

@@ -1,4 +1,14 @@
-//! The handles that the ring and the rows share. Each is an element in the scene, and an entry in its [`Gestures`] that says what it does.
+//! The handles that the ring and the rows share. Each is an element in the scene, and an entry in
+//! its [`Gestures`] that says what it does.
+//!
+//! # How a gesture becomes a command
+//!
+//! 1. This module adds handles to a scene, and notes in `Gestures` what each tap, key and drop
+//!    would send.
+//! 2. `views/pictures/player/pointer.rs` looks the pointer up in that table, and draws a drag by
+//!    itself.
+//! 3. `web/model/src/state/input/gesture.rs` runs the command. Or it changes the `Composer`, which
+//!    builds a command from clicks and shows it at the prompt.
 
 mod subjects;
 

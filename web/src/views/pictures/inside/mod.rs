@@ -1,8 +1,24 @@
 //! One member as cards, joined by the way that data takes: memory above disk, and the log's half to
 //! the left of the store's.
 //!
-//! `layout` chooses each card's level of detail and places it, `card` draws what all cards have, and
-//! each part's module measures and draws that part as a summary, a card and a close-up.
+//! `layout` chooses each card's level of detail and places it, `card` draws what all cards have,
+//! and each part's module measures and draws that part as a summary, a card and a close-up.
+//!
+//! A step of a story only highlights its subject, and moves no card. Stories and lessons reach a
+//! part's module only through `CardCues` and `Focus`.
+//!
+//! # Adding a card inside a member
+//!
+//! 1. Add its `CardId` and the close-up that it opens to
+//!    `web/model/src/present/pictures/parts/staging.rs`. A story only unfolds the card if
+//!    `stagings!` names it for a step.
+//! 2. Compute its values in `web/model/src/present/pictures/inside/`.
+//! 3. Place it in `BY_RANK`, `BY_GAIN` and `Plan::column` in `views/pictures/inside/layout.rs`. The
+//!    compiler asks for its height, its contents, its summary and its words.
+//! 4. Add its identities to `Inner` in `web/model/src/scene/id.rs`, its keys to
+//!    `web/model/src/present/pictures/rows/names.rs`, and its arrows to
+//!    `views/pictures/inside/links.rs`.
+//! 5. Test it in `web/tests/rows/opened.rs`.
 
 mod card;
 mod client;

@@ -1,5 +1,6 @@
-//! What looks the same wherever it is: an entry, a member, a generation, a store, a request, a tally, a
-//! watcher and a lease. Each is drawn by one function of [`Painter`], into a frame that it's given.
+//! What looks the same wherever it is: an entry, a member, a generation, a store, a request, a
+//! tally, a watcher and a lease. Each is drawn by one function of [`Painter`], into a rectangle
+//! that it's given.
 
 mod axis;
 mod client;

@@ -1,8 +1,8 @@
 //! Shows a [`Scene`] as SVG, and plays the way to the next one.
 //!
-//! Yew draws the frame, and the player writes the elements into it. Yew lets the browser paint in the middle of its work, which would
-//! show new elements beside old ones that haven't moved yet. The player starts each movement once, and the
-//! browser draws its frames.
+//! Yew draws the container, and the player writes the elements into it. Yew lets the browser paint
+//! in the middle of its work, which would show new elements beside old ones that haven't moved yet.
+//! The player starts each movement once, and the browser draws its frames.
 
 mod animation;
 mod faces;

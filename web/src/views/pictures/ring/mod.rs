@@ -8,8 +8,9 @@
 //!  [ n1’s store                              ]
 //! ```
 //!
-//! `seating` places the sheets and the circles, and `layout` the cards and the stores. Notes and tags
-//! come and go, so `space` finds room for them beside those. The other files draw.
+//! `seating` places the circles and the sheet behind each side of a partition, and `layout` the
+//! cards and the stores. Notes and tags come and go, so `space` finds room for them beside those.
+//! The other files draw.
 
 mod cable;
 mod card;

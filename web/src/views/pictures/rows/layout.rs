@@ -1,5 +1,5 @@
 //! Places the rows: first the columns, which only depend on the width, and then each row at the
-//! highest level of detail that fits. `docs/layout.svg` shows the names of the frames.
+//! highest level of detail that fits. `docs/layout.svg` shows the names of the boxes.
 
 use super::plan::{Detail, Plan, choose_plan};
 use crate::views::pictures::parts::{FOLD_WIDTH, FormFactor, INTERNAL_WIDTH, LayoutHints};

@@ -1,7 +1,15 @@
 //! All members side by side: a row for each, with its log and its store.
 //!
-//! `plan` chooses each row's level of detail, `layout` places the frames, and the rest draws into them.
-//! `figure` is their small form in an article. `terms` is a picture of its own, with the logs alone.
+//! `plan` chooses each row's level of detail, `layout` places the boxes, and the rest draws into
+//! them. `figure` is their small form in an article. `terms` is a picture of its own, with the logs
+//! alone.
+//!
+//! # Adding an element to the rows
+//!
+//! 1. Give it an identity in `web/model/src/scene/id.rs`, and a value in
+//!    `web/model/src/present/pictures/rows/`.
+//! 2. Draw it in `views/pictures/parts/`, and place it in this folder.
+//! 3. Check it against the engine in `web/tests/rows/truth.rs`.
 
 mod arrows;
 pub mod figure;

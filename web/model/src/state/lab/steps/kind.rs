@@ -1,4 +1,9 @@
 //! What can happen in a step. “It” is the step's member.
+//!
+//! # Adding a step of a run
+//!
+//! Add its `StepKind` here, and the code that finds it to this folder. The compiler asks for its
+//! words in `text/steps.rs`, and for its check in `web/model/tests/steps/truth.rs`.
 
 use super::rounds::Vote;
 use crate::state::ui::level::Part;

@@ -6,7 +6,43 @@
 //! ```
 //!
 //! A step begins at the decision that makes its sentence true, and lasts until the next one. The
-//! pace, the headline, the trail, the layout and the guides all go by this one list.
+//! speed of playback, the headline, the timeline's list of steps, the layout, examples and a
+//! lesson's questions all go by this one list. Each moment's decisions are read once, and the same
+//! event at several members is one step. A member's story has finer steps, which
+//! `engine/src/lab/insight/story/` finds on demand.
+//!
+//! # Where each fact is worked out
+//!
+//! | fact | where |
+//! | --- | --- |
+//! | what has happened | `Steps` |
+//! | a step's words, which the headline also uses once it's over | `text/en/steps.rs` |
+//! | who has voted, why not, and when an election has failed | `RoundLog` in `rounds.rs` |
+//! | what became of a write | the engine's `Path::fate`. If that's open, `Path::doubt` says why |
+//! | any other past decision | `state/lab/decisions/` |
+//!
+//! `xtask/tests/house/imports.rs` lists the few files that may look into a trace.
+//!
+//! # How steps play
+//!
+//! - `state/lab/clock/plan.rs` chooses the steps to slow down for, and `state/lab/clock/pace.rs`
+//!   sets the clock's speed.
+//! - One moment can contain a majority, a commit and a new value. The clock then pauses for each
+//!   `Turn`, and `present/pictures/rows/turn.rs` draws what's still to come as it was before the
+//!   moment. A restart's steps share one moment in the same way.
+//! - Followers that do the same thing share one pause, a `Hold` (`hold.rs`). A message is drawn to
+//!   travel before or after it, up to 12 ms off its true time, so that it doesn't stop midway.
+//! - In an election, the steps follow one candidate until it wins or loses, or until a rival gets
+//!   to the real vote. A rival's steps get no time of their own, so only the picture shows them.
+//! - `present/pictures/rows/outlook.rs` reads all steps of an action, so that its picture is laid
+//!   out only once.
+//!
+//! # The forecast
+//!
+//! The speed and the layout also depend on steps that haven't happened yet. Those come from a copy
+//! of the world that runs ahead until it's at rest, for six seconds at most. The forecast is
+//! dropped at each action, and no headline depends on it. `state/lab/terminal/order.rs` uses such a
+//! copy to decide if your last request can finish before the next is sent.
 
 mod consensus;
 mod hold;

@@ -1,5 +1,13 @@
-//! What all close-ups share. Each is one main picture of a part, with small sheets below it, and its
-//! part's module draws it.
+//! What all close-ups share. Each is one main picture of a part, with small sheets below it, and
+//! its part's module draws it.
+//!
+//! # Adding a close-up
+//!
+//! 1. Name it in `web/model/src/state/ui/level.rs`, and for lessons in `MORE_VIEWS` of
+//!    `engine/src/lab/lesson/read.rs`.
+//! 2. Write its one-line answer and its picture in its part's module in `views/pictures/inside/`.
+//! 3. Add its buttons to `web/model/src/present/pictures/closeup/offers.rs`, and its tests to
+//!    `web/tests/closeups/`.
 
 mod builder;
 mod view;

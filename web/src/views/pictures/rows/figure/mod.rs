@@ -7,7 +7,8 @@
 //!              (n2)[ [cat] [dog] ┆fox┆     dog ]
 //! ```
 //!
-//! It has frames of the same names as the rows in Play, and shares their messages and handles.
+//! Its boxes have the same names as those of the rows in free play, and it shares their messages
+//! and handles.
 
 mod clients;
 mod layout;

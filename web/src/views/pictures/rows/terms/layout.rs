@@ -1,4 +1,4 @@
-//! The frames of the logs alone. All rows are equally high, and keep the order of their names.
+//! The layout of the logs alone. All rows are equally high, and keep the order of their names.
 
 use crate::views::pictures::parts::{FormFactor, LayoutHints};
 use engine::base::MachineId;

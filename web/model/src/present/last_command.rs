@@ -114,7 +114,16 @@ impl LastCommand {
             if self.is_running { lines.len().saturating_sub(fitting.count().max(1)) } else { 0 };
         let shown =
             lines[skipped..].iter().take(ANSWER_MAX).map(|line| isolate(short(line, ANSWER_MAX)));
-        let text = short(&Vec::from_iter(shown).join(" "), ANSWER_MAX);
+        let mut text = String::new();
+        for line in shown {
+            // each event of a watch has several lines
+            let begins_event = ["PUT", "DELETE"].contains(&line.as_str());
+            if !text.is_empty() {
+                text += if begins_event { ", " } else { " " };
+            }
+            text += &line;
+        }
+        let text = short(&text, ANSWER_MAX);
         if skipped > 0 { format!("… {text}") } else { text }
     }
 }

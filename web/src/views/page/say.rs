@@ -5,13 +5,14 @@ use crate::{
     ui::send,
     views::{page::view::View, story::sentence},
 };
+use engine::sim::Action;
 use model::{
     present::{
-        headline::{Headline, Report},
+        headline::{Headline, Report, change::ChangeKind},
         pictures::ring::has_load,
     },
     state::{
-        lab::clock::pace::Motion,
+        lab::{clock::pace::Motion, survey::recent_acts},
         msg::Msg,
         ui::level::{Level, Tool},
     },
@@ -111,7 +112,10 @@ pub(super) fn in_brief(view: &View, on: &Callback<Msg>) -> Html {
 fn claim(view: &View, level: &LevelParts, on: &Callback<Msg>) -> Html {
     let text = &view.words.headline;
     let links = way_on(view, &view.words.claim(&view.claim).title, on);
-    let Sentences { title, reason } = sentences(view);
+    let Sentences { mut title, reason } = sentences(view);
+    if is_answer_after_repair(view) {
+        title = format!("{} {title}", view.words.change.title(ChangeKind::Healed, "", ""));
+    }
     let lab = &view.state.lab;
     let reason = if lab.clock.held_leader(lab.timeline()).is_some() {
         view.words.play.held.into()
@@ -141,6 +145,14 @@ fn claim(view: &View, level: &LevelParts, on: &Callback<Msg>) -> Html {
         Share::Line => html! { <>{ own }<p class="more">{ title }{ " " }{ links }</p></> },
         Share::Nothing => own,
     }
+}
+
+/// Returns true if a slide tells the answer to a request that has outlasted a partition. Nothing else there tells of the repair.
+fn is_answer_after_repair(View { state, mode, claim, .. }: &View) -> bool {
+    let is_answer =
+        claim.outcome.as_ref().is_some_and(|it| matches!(it.report, Report::Answered(_)));
+    let last_action = recent_acts(state.lab.timeline()).next().map(|act| &act.action);
+    mode.is_slide && claim.step.is_none() && is_answer && matches!(last_action, Some(Action::Heal))
 }
 
 /// A full stop within a key or a value ends no sentence.

@@ -494,7 +494,7 @@ impl Speaker<'_> {
                 say(text.synced(client), text.synced_more(member))
             }
             WatcherState::Synced { start: Some(start) } => {
-                say(text.synced(client), text.caught_up_more(member, start))
+                say(text.caught_up(client, start), text.caught_up_more(member))
             }
             WatcherState::Early { start } => {
                 say(text.synced(client), text.early_more(member, start))

@@ -156,7 +156,7 @@ fn a_long_watch_shows_its_newest_events() {
     tab.type_line("watch pet --rev=2");
     tab.wait(PLAYED_MS);
     let line = line(&tab);
-    assert!(line.contains("→ … ") && line.ends_with("PUT pet 29 PUT pet 30"), "{line}");
+    assert!(line.contains("→ … ") && line.ends_with("PUT pet 29, PUT pet 30"), "{line}");
 }
 
 #[test]

@@ -338,8 +338,12 @@ words! {
         no_past_more(start: i64, oldest: i64):
             "It begins at revision {start}, because `--rev=0`, the default, means “from now \
                 on”. To ask for older changes, use `--rev={oldest}`.";
-        caught_up_more(member: MachineId, start: i64):
-            "It started at revision {start}, and has come as far as {member}’s own store.";
+        caught_up(client: ClientId, start: i64): {
+            1 => "Your watcher has caught up, from revision {start} on.",
+            _ => "c{client}’s watcher has caught up, from revision {start} on.",
+        };
+        caught_up_more(member: MachineId):
+            "It has come as far as {member}’s own store, so it’s synced.";
         early_more(member: MachineId, start: i64):
             "It starts at revision {start}, which {member}’s store hasn’t reached.";
         unread(client: ClientId): "c{client} isn’t reading, but its watcher is still synced.";

@@ -1,5 +1,6 @@
 //! `cargo run --example print -- FOLDER [SITE]`: every lesson as a page without script, with pictures of what the cluster did.
-//! A release build puts them beside the page. `xtask/src/page/paper.rs` adds their stylesheet and their previews.
+//! A release build puts them beside the page. `xtask/src/page/paper.rs` adds their stylesheet and paints their previews.
+//! `saved/` gets the articles that the page shows while its program loads.
 //! With the site's address, there's also a sitemap, beside the folder.
 
 #[path = "print/html.rs"]
@@ -17,7 +18,7 @@ use engine::lab::lesson::{
 };
 use html::{Edition, LANGUAGES, Page};
 use model::{
-    state::{learn::library::Course, lesson::session::LessonSession, ui::learn::TopicId},
+    state::{learn::library::Course, lesson::session::LessonSession},
     text::Words,
 };
 use std::{fs, path::Path, process::ExitCode, rc::Rc};
@@ -57,6 +58,10 @@ fn all(target: &Path, site: Option<&str>) -> Result<usize, String> {
             for name in old_names.iter().chain([&page.name]) {
                 write(&place.join(format!("{name}.html")), &html)?;
             }
+            if let Some(preview) = &page.preview {
+                let name = format!("{}.html", edition.preview_name(&page));
+                write(&target.join("previews").join(name), preview)?;
+            }
             listed.extend(page.is_listed.then(|| edition.address(folder, &page.name)));
         }
         listed.push(edition.address(folder, "teachers"));
@@ -79,12 +84,11 @@ fn pages(edition: Edition, course: &Course) -> Vec<(Page, Vec<String>)> {
     let mut pages = vec![(index::page(edition.words, course), Vec::new())];
     for session in sessions(course) {
         let one = &session.lesson;
-        let topic = course.topics.iter().find(|it| it.lessons.iter().any(|it| it.name == one.name));
         let page = Page {
             name: one.name.clone(),
             title: one.title.clone(),
             description: lesson::description(one),
-            preview: preview(topic.map(|topic| topic.id)),
+            preview: edition.site.and_then(|_| lesson::preview(edition.words, &session)),
             // the lecture's notes have the answers for a class, and the other two repeat lessons
             is_listed: !one.is_lecture() && ![SHORT_COURSE, CLASS].contains(&&*one.name),
             body: lesson::body(edition, &session),
@@ -95,18 +99,6 @@ fn pages(edition: Edition, course: &Course) -> Vec<(Page, Vec<String>)> {
         pages.push((page, old.map(String::from).collect()));
     }
     pages
-}
-
-/// Returns the picture from `docs/` that a link to a topic's lesson shows.
-fn preview(topic: Option<TopicId>) -> &'static str {
-    match topic {
-        Some(TopicId::Elections) => "partition",
-        Some(TopicId::Reads) => "read-index",
-        Some(TopicId::Revisions | TopicId::Watches) => "generations",
-        Some(TopicId::Disk) => "wal",
-        Some(TopicId::Writes | TopicId::Leases | TopicId::Kubernetes | TopicId::Operations)
-        | None => "ring",
-    }
 }
 
 fn sitemap(site: &str, pages: &[String]) -> String {

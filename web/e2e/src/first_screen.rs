@@ -41,6 +41,16 @@ impl Browser {
         Ok(browser)
     }
 
+    /// Holds the program back in each new page, until its script calls `go()`.
+    pub async fn hold_program(&self) -> Answer {
+        let source =
+            "{ const real = fetch; window.fetch = (...all) => String(all[0]).endsWith('_bg.wasm')
+            ? new Promise(done => window.go = () => done(real(...all))) : real(...all); }";
+        self.cdp("Page.addScriptToEvaluateOnNewDocument", json!({ "source": source }))
+            .await
+            .map(drop)
+    }
+
     /// Opens the page as a new visit in a window.
     pub async fn visit(&self, site: &Site, window: Viewport) -> Answer {
         self.open("about:blank").await?;

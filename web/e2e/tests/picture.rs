@@ -88,3 +88,14 @@ async fn the_first_screen_is_saved_in_both_languages() -> Answer {
     }
     Ok(fs::write(first_screen::file(), pages.join("\n"))?)
 }
+
+#[tokio::test]
+#[ignore = "writes docs/article.png: cargo xtask picture"]
+async fn the_readme_has_a_picture_of_an_article() -> Answer {
+    let (_site, browser) = studio().await?;
+    browser.viewport(Viewport::LAPTOP).await?;
+    browser.eval("location.hash = '#lesson=build-etcd.2'").await?;
+    browser.sees(".in-use .scene", "WAL").await?;
+    browser.drawn().await?;
+    Ok(fs::write(e2e::root().join("docs/article.png"), browser.driver.screenshot_as_png().await?)?)
+}

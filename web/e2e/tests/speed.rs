@@ -534,7 +534,7 @@ async fn figures_of_a_slow_network() -> Answer {
             "document.querySelector('.shown.scene, #app > .page .member')?.checkVisibility()",
         ),
         ("ready", "", "window.lab"),
-        ("figure", "lessons/en/build-etcd.html", "document.querySelector('figure svg')"),
+        ("figure", "#lesson=build-etcd", "document.querySelector('.article figure svg')"),
     ] {
         // a page gets no frame before it can paint
         let source = format!(

@@ -22,8 +22,8 @@ pub struct Page {
     pub title: String,
     /// The text that search engines and previews show.
     pub description: String,
-    /// The name of a picture in `lessons/previews/`.
-    pub preview: &'static str,
+    /// A page with only one of its figures, from which its preview is painted.
+    pub preview: Option<String>,
     /// Otherwise, search engines are asked to leave it out.
     pub is_listed: bool,
     pub body: String,
@@ -40,6 +40,15 @@ impl Edition<'_> {
     /// Returns a page's address. Without the site's, it's relative to any other page.
     pub fn address(self, folder: &str, name: &str) -> String {
         format!("{}lessons/{folder}/{name}.html", self.site.unwrap_or("../../"))
+    }
+
+    /// Returns the name of a page's picture in `lessons/previews/`, without `.png`.
+    pub fn preview_name(self, page: &Page) -> String {
+        if page.preview.is_some() {
+            format!("{}-{}", page.name, self.folder)
+        } else {
+            "ring".into()
+        }
     }
 
     pub fn html(self, page: &Page) -> String {
@@ -63,7 +72,8 @@ impl Edition<'_> {
 
         // a preview needs its picture's whole address
         if let Some(site) = self.site {
-            let picture = escape(&format!("{site}lessons/previews/{}.png", page.preview));
+            let picture =
+                escape(&format!("{site}lessons/previews/{}.png", self.preview_name(page)));
             lines.push(format!("<meta property=\"og:url\" content=\"{own}\">"));
             lines.push(format!("<meta property=\"og:image\" content=\"{picture}\">"));
             lines.push("<meta name=\"twitter:card\" content=\"summary_large_image\">".into());

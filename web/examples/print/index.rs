@@ -40,7 +40,7 @@ pub fn page(words: Words, course: &Course) -> Page {
         name: "index".into(),
         title: text.index.into(),
         description: text.about.into(),
-        preview: crate::preview(None),
+        preview: None,
         is_listed: true,
         body,
     }

@@ -9,12 +9,18 @@ use engine::{
     },
     sim::timeline::Timeline,
 };
-use model::{state::lesson::session::LessonSession, text::Words};
+use model::{
+    state::{State, lesson::session::LessonSession},
+    text::Words,
+};
 use web::{
     ui::prose::escape,
-    views::lesson::article::paper::{Paper, PaperProps},
+    views::lesson::article::paper::{self, Paper, PaperProps},
 };
 use yew::prelude::*;
+
+/// In the units of a scene.
+const PREVIEW_SIZE: (i32, i32) = (780, 400);
 
 /// Returns the words with which a lesson begins. Its summary would give the answers away.
 pub fn description(lesson: &Lesson) -> String {
@@ -43,6 +49,18 @@ pub fn body(Edition { words, folder, .. }: Edition, session: &LessonSession) -> 
     });
 
     render::<Paper>(PaperProps { words, session: session.clone(), below_figure })
+}
+
+/// Returns a page with the figure of a lesson's first question, which gives no answer away, or else with its first figure.
+pub fn preview(words: Words, session: &LessonSession) -> Option<String> {
+    let asked = session.figures().find(|it| it.step().predict.is_some());
+    let state = State::at_end_of_step(asked.unwrap_or_else(|| session.clone()));
+    Some(format!(
+        "<!DOCTYPE html><html lang=\"{}\" data-theme=\"light\"><meta charset=\"utf-8\">\
+         <link rel=\"stylesheet\" href=\"../lessons.css\"><body class=\"preview\">{}",
+        words.code(),
+        paper::picture(words, &state, PREVIEW_SIZE)?,
+    ))
 }
 
 /// Returns the Go code of the programs that are running, without the names that tell which one is wrong.

@@ -46,7 +46,8 @@ pub fn SavedArticle(props: &SavedArticleProps) -> Html {
 
 fn figure(words: Words, mut still: State, plan: &FigurePlan, width: i32) -> Option<Figure> {
     size::fit_stage(&mut still, plan, width);
-    let picture = paper::picture(words, &still, (width, still.ui.stage.height as i32))?;
+    let svg = paper::picture(words, &still, (width, still.ui.stage.height as i32))?;
+    let picture = Html::from_html_unchecked(svg.into());
 
     let (still, on) = (Rc::new(RefCell::new(still)), Callback::noop());
     let (slots, mut cache) = (Slots::new(&still, &on), RenderCache::default());

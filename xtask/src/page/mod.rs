@@ -5,6 +5,7 @@ pub mod hook;
 mod offline;
 mod paper;
 mod policy;
+mod previews;
 pub mod single;
 mod site;
 mod style;

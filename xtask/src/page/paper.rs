@@ -1,6 +1,6 @@
 //! The pages without scripts, in `lessons/`: the guide for teachers, and a handout of each lesson.
 
-use super::{files, site::preview};
+use super::{files, previews, site::preview};
 use crate::step::{example, root, run};
 use anyhow::{Context, Result};
 use fs_err as fs;
@@ -30,17 +30,11 @@ const GUIDES: [Guide; 2] = [
     },
 ];
 
-/// The pictures in `docs/` from which `web/examples/print.rs` chooses a link's preview.
-const PREVIEWS: [&str; 5] = ["generations", "partition", "read-index", "ring", "wal"];
-
-/// Draws the handouts. That needs a native build of the engine and the views, which takes minutes.
+/// Draws the handouts and the saved articles. That needs a native build of the engine and the views, which takes minutes.
 pub fn write_handouts(folder: &Path, site: Option<&str>) -> Result<()> {
     run("draw the lessons for paper", example("print")?.arg(folder).args(site))?;
     if site.is_some() {
-        fs::create_dir_all(folder.join("previews"))?;
-        for name in PREVIEWS.map(|name| format!("{name}.png")) {
-            fs::copy(root().join("docs").join(&name), folder.join("previews").join(name))?;
-        }
+        previews::paint(&folder.join("previews"))?;
     }
     Ok(())
 }

@@ -2,9 +2,10 @@
 
 use super::{apt, published};
 use crate::step::succeeds;
-use anyhow::{Result, bail, ensure};
+use anyhow::{Context, Result, bail, ensure};
 use std::{
     env,
+    ffi::OsString,
     path::{Path, PathBuf},
     process::Command,
 };
@@ -38,6 +39,22 @@ pub fn headless_shell() -> Option<&'static str> {
     let shell = "/usr/lib/chromium/chromium-headless-shell";
     let is_chosen = ["CHROME", "CHROMEDRIVER"].iter().any(|name| env::var_os(name).is_some());
     (!is_chosen && Path::new(shell).is_file()).then_some(shell)
+}
+
+/// Returns a Chrome or Chromium that takes screenshots from its command line. It installs one if there's none.
+pub fn screenshot_program() -> Result<OsString> {
+    let find = || {
+        let usual = headless_shell().into_iter().chain(["chromium", "google-chrome"]);
+        let mut programs = env::var_os("CHROME").into_iter().chain(usual.map(OsString::from));
+        programs.find(|program| succeeds(Command::new(program).arg("--version")))
+    };
+    if find().is_none() {
+        apt::install("Chromium", &["chromium-headless-shell"])?;
+    }
+    if cfg!(target_os = "linux") {
+        typefaces()?;
+    }
+    find().context("the previews need Chrome or Chromium: set CHROME=/path/to/chrome")
 }
 
 /// Installs the typefaces in which the tests check that each text fits.

@@ -14,10 +14,6 @@ use std::fs;
 const HAS_RING: &str =
     "[...document.querySelectorAll('.scene [data-member]')].some(it => it.checkVisibility())";
 
-/// Holds the program back until `go()`.
-const GATE: &str = "{ const real = fetch;
-    window.fetch = (...all) => new Promise(done => window.go = () => done((window.fetch = real)(...all))); }";
-
 /// The words and the boxes of all that stays in its place.
 const LOOKS: &str = "[...document.querySelectorAll(`header.top > :not(.skip), .welcome, .say h1, .say .more, .prompt, .run, .door, .canvas,
         .is-network, [data-member] > :first-child`)]
@@ -29,10 +25,6 @@ const LOOKS: &str = "[...document.querySelectorAll(`header.top > :not(.skip), .w
 /// What a ring consists of. Where its labels are depends on this machine's typeface.
 const PARTS: &str = "html => [...new DOMParser().parseFromString(html, 'text/html').querySelectorAll('g > g')].map(it =>
     [it.classList.value, it.textContent, it.querySelector('path') && it.getAttribute('transform'), it.querySelector('path')?.outerHTML])";
-
-async fn hold_program(browser: &Browser) -> Answer {
-    browser.cdp("Page.addScriptToEvaluateOnNewDocument", json!({ "source": GATE })).await.map(drop)
-}
 
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
@@ -67,7 +59,7 @@ async fn nothing_jumps_when_the_program_takes_over() -> Answer {
     ];
     for (window, language) in windows.into_iter().zip(["en", "zh", "zh", "en"]) {
         let browser = Browser::start_frozen(language).await?;
-        hold_program(&browser).await?;
+        browser.hold_program().await?;
         browser.visit(&site, window).await?;
         browser.until("!!window.go").await?;
 
@@ -112,19 +104,19 @@ async fn the_ring_needs_at_most_100_kb_and_run_shows_the_progress() -> Answer {
 
     browser.assert_no_barriers("the saved first screen").await?;
     browser.point_and_click(".door", "first lesson").await?;
-    browser.until("location.pathname.endsWith('/course/lessons/en/build-etcd.html')").await?;
-    browser.until("!!document.querySelector('figure svg')").await
+    browser.until("location.hash === '#lesson=build-etcd'").await?;
+    browser.until("!!document.querySelector('.saved figure svg')").await
 }
 
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn an_address_that_opens_something_else_shows_no_ring() -> Answer {
     let (site, browser) = (Site::start(), Browser::start().await?);
-    hold_program(&browser).await?;
+    browser.hold_program().await?;
     for (fragment, has_ring) in [
         ("", true),
         ("#lang=zh", true),
-        ("#lesson=01-three-machines.2", false),
+        ("#lesson=two-minutes.2", false),
         ("#view=rows&lang=zh", false),
         ("#embed", false),
         ("#s=torn", false),
@@ -160,7 +152,7 @@ async fn the_saved_screen_has_the_language_and_the_theme_that_you_chose() -> Ans
     let choose = "Object.assign(localStorage, { 'etcdscope-language': 'zh', 'etcdscope-theme': 'dark' }), true";
     browser.eval(choose).await?;
 
-    hold_program(&browser).await?;
+    browser.hold_program().await?;
     browser.visit(&site, Viewport::LAPTOP).await?;
     browser.until("!!window.go").await?;
     let saved: Value = browser.eval(CHOICES).await?;
@@ -180,7 +172,7 @@ const PROMPT_TEXT: &str =
 async fn open_saved_screen() -> Answer<(Site, Browser)> {
     let (site, browser) = (Site::start(), Browser::start().await?);
     browser.fast_forward().await?;
-    hold_program(&browser).await?;
+    browser.hold_program().await?;
     browser.visit(&site, Viewport::LAPTOP).await?;
     browser.until("!!window.go").await?;
     Ok((site, browser))

@@ -112,7 +112,13 @@ fn each_page_of_the_sitemap_has_a_description_a_preview_and_its_other_language()
         assert_eq!(value("\"og:type\" content=\""), Some("website"), "{page}");
 
         let picture = value(&format!("\"og:image\" content=\"{SITE}lessons/previews/"));
-        assert!(picture.is_some_and(|it| e2e::root().join("docs").join(it).is_file()), "{page}");
+        let source = picture.expect("a preview").replace(".png", ".html");
+        if !page.ends_with("index.html") {
+            let figure = fs::read_to_string(folder.join("lessons/previews").join(source))?;
+            // the picture is named after its step
+            let title = figure.split("aria-label=\"").nth(1).and_then(|it| it.split('"').next());
+            assert!(title.is_some_and(|it| html.contains(it)), "{page} lacks {title:?}");
+        }
         for language in ["en", "zh-Hans"] {
             let other = value(&format!("hreflang=\"{language}\" href=\"{SITE}"));
             assert!(other.is_some_and(|it| pages.contains(&it)), "{page} in {language}");

@@ -15,6 +15,7 @@ mod loading;
 mod menu_paths;
 mod monkey;
 mod page;
+mod saved_article;
 mod screens;
 mod sound;
 mod translation;

@@ -142,13 +142,13 @@ fn other_outcomes(
 
 fn draw(words: Words, state: &State, plan: &FigurePlan, width: i32) -> Option<Figure> {
     let height = if state.is_article() { size::height(plan, None, width) } else { STAGE_HEIGHT };
-    let picture = picture(words, state, (width, height))?;
+    let picture = Html::from_html_unchecked(picture(words, state, (width, height))?.into());
     let parts = FigureParts { picture, ..FigureParts::default() };
     Figure::new(words, state, &cluster::frame(state.lab.timeline()), parts)
 }
 
 /// Draws the open step as SVG that needs no script. The ring stands in for a tool.
-pub fn picture(words: Words, state: &State, size: (i32, i32)) -> Option<Html> {
+pub fn picture(words: Words, state: &State, size: (i32, i32)) -> Option<String> {
     let mut painter = FigurePainter::new(words, Theme::estimated());
     let mut scene = painter.scene(state, size).unwrap_or_else(|| painter.members(state, size));
     let timeline = state.lab.timeline();
@@ -158,7 +158,7 @@ pub fn picture(words: Words, state: &State, size: (i32, i32)) -> Option<Html> {
     scene.freeze();
 
     // `markup` escapes every word, and a lesson may come from a stranger
-    Some(Html::from_html_unchecked(markup(&scene, state.file_session()?.title()).into()))
+    Some(markup(&scene, state.file_session()?.title()))
 }
 
 fn small_cluster(words: Words, lesson: &Lesson, script: &Demo, room: &mut MomentId) -> Html {

@@ -82,7 +82,9 @@ least => {
     const isInSight = (e, at) => {
         range.selectNodeContents(e);
         const r = [...range.getClientRects()].filter(area).at(at);
-        const top = r && document.elementFromPoint(r.left + 2, at == 0 ? r.top + 6 : r.bottom - 6);
+        // the box of a large line reaches beyond its letters
+        const inset = r && Math.max(6, r.height / 4);
+        const top = r && document.elementFromPoint(r.left + 2, at == 0 ? r.top + inset : r.bottom - inset);
         return !r || e.contains(top) || !!top?.closest('.list, dialog');
     };
     const visible = selector => [...document.querySelectorAll(selector)].filter(shown);

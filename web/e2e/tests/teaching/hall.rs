@@ -34,7 +34,7 @@ async fn press(browser: &Browser, key: &str) -> Answer<(usize, String, u64, u64)
 async fn is_visible(browser: &Browser, selector: &str) -> Answer<bool> {
     let seen = format!(
         "(it => !!it && (({{ x, y, width, height }}) => [y + 4, y + height - 4].every(y =>
-            it.contains(document.elementFromPoint(x + width / 2, y))))(it.getBoundingClientRect()))
+            it.contains(document.elementsFromPoint(x + width / 2, y).find(top => top.checkVisibility({{ opacityProperty: true }})))))(it.getBoundingClientRect()))
         (document.querySelector('{selector}'))"
     );
     Ok(browser.eval(&seen).await? == true)

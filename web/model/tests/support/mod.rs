@@ -3,6 +3,7 @@
 pub mod cluster;
 pub mod random_run;
 pub mod tab;
+pub mod words;
 
 use std::path::Path;
 

@@ -1,0 +1,42 @@
+//! Lets a test name a phrase of the page instead of repeating it, so that rewording breaks no test.
+//!
+//! `EN.outcome.stale(N1)` is a sentence with its values. The field `EN.outcome.stale` still has its
+//! gaps, and [`has_phrase`] accepts any text in them.
+
+use engine::base::MachineId;
+use model::text::Words;
+
+pub const EN: Words = Words::EN;
+
+pub const N1: MachineId = MachineId(1);
+pub const N2: MachineId = MachineId(2);
+pub const N3: MachineId = MachineId(3);
+pub const N4: MachineId = MachineId(4);
+pub const N5: MachineId = MachineId(5);
+
+/// An argument that leaves its gap open.
+pub const ANY: &str = "{any}";
+
+/// Returns true if the text contains the phrase, with anything in the gaps that are still open.
+pub fn has_phrase(text: &str, phrase: &str) -> bool {
+    let mut fixed_parts = phrase.split(['{', '}']).step_by(2);
+    fixed_parts.try_fold(text, |rest, part| Some(rest.split_once(part)?.1)).is_some()
+}
+
+/// Fills one gap of a phrase, and leaves the others open.
+#[track_caller]
+pub fn fill_gap(phrase: &str, gap: &str, value: impl ToString) -> String {
+    let gap = format!("{{{gap}}}");
+    // After a gap is renamed, any value would pass.
+    assert!(phrase.contains(&gap), "`{phrase}` has no gap {gap}");
+    phrase.replace(&gap, &value.to_string())
+}
+
+#[test]
+fn a_phrase_is_only_found_with_all_its_words_and_the_given_values() {
+    let phrase = fill_gap("{member} has entry {index}.", "index", 9);
+    assert!(has_phrase("Now n1 has entry 9. Good.", &phrase));
+    assert!(!has_phrase("n1 has entry 19.", &phrase));
+    assert!(!has_phrase("n1 lacks entry 9.", &phrase));
+    assert!(!has_phrase("second, first", "first{gap}second"));
+}

@@ -2,7 +2,9 @@
 //! and each forecast is played out on a copy of the run.
 
 use super::{claim, judge, three};
+use crate::support::words::{EN, has_phrase};
 use model::{
+    present::headline::request::Asked,
     state::lab::{Lab, survey::servers, terminal::scrollback::FIRST},
     text::Words,
 };
@@ -42,20 +44,29 @@ const WRITES: [&str; 6] = [
     "del k --endpoints=n1",
 ];
 
-const WRITTEN: [&str; 3] = ["is safe", "went through after all", "and made revision"];
-const NEVER_WRITTEN: [&str; 8] = [
-    "write is lost",
-    "write was dropped",
-    "changed nothing",
-    "made no revision",
-    "refused",
-    "No log has it",
-    "never committed",
-    "a different entry",
-];
+fn written() -> [&'static str; 3] {
+    [EN.outcome.written, EN.outcome.after_all, EN.outcome.made_revision]
+}
+
+/// Each literal stands for all sentences with those words.
+fn never_written() -> [&'static str; 8] {
+    let text = &EN.outcome;
+    [
+        text.lost(Asked::Write),
+        text.unwritten,
+        text.never_logged,
+        text.doomed,
+        "write was dropped",
+        "made no revision",
+        "refused",
+        "never committed",
+    ]
+}
+
 /// The oracle plays these out.
-const OF_CLUSTER: [&str; 3] =
-    ["can’t write", "it can’t commit a new write", "without a majority it can’t commit"];
+fn of_cluster() -> [&'static str; 3] {
+    ["can’t write", EN.headline.stranded_more, EN.headline.two_leaders_more]
+}
 
 fn repair(lab: &mut Lab) {
     for command in ["resume all", "restart all", "fsync n1 5ms", "fsync n2 5ms", "heal"] {
@@ -89,13 +100,14 @@ impl Checker {
         }
 
         let mut says = |phrases: &[&'static str]| {
-            let found: Vec<&str> = phrases.iter().copied().filter(|it| said.contains(it)).collect();
+            let found: Vec<&str> =
+                phrases.iter().copied().filter(|it| has_phrase(&said, it)).collect();
             self.seen.extend(&found);
             !found.is_empty()
         };
-        says(&OF_CLUSTER);
-        let is_false = says(&WRITTEN) && !is_written_in_the_end(lab)
-            || says(&NEVER_WRITTEN) && is_written_in_the_end(lab);
+        says(&of_cluster());
+        let is_false = says(&written()) && !is_written_in_the_end(lab)
+            || says(&never_written()) && is_written_in_the_end(lab);
         let verdict = judge(lab.timeline(), &claim);
         if is_false || verdict.is_err() {
             self.wrong.push(format!("{said} {verdict:?}"));
@@ -140,7 +152,7 @@ fn outcomes_and_forecasts_hold_under_two_faults_at_once() {
     checker.look(&lab, "a long wait");
 
     assert!(checker.wrong.is_empty(), "{}", checker.wrong.join("\n"));
-    let all = WRITTEN.iter().chain(&NEVER_WRITTEN).chain(&OF_CLUSTER);
-    let missing: Vec<_> = all.filter(|it| !checker.seen.contains(*it)).collect();
+    let all = written().into_iter().chain(never_written()).chain(of_cluster());
+    let missing: Vec<_> = all.filter(|it| !checker.seen.contains(it)).collect();
     assert!(missing.is_empty(), "no headline says {missing:?}");
 }

@@ -5,7 +5,10 @@ mod forecasts;
 mod oracle;
 mod sentences;
 
-use crate::support::random_run::{at_moments_of_recovery, at_moments_of_run, runs};
+use crate::support::{
+    random_run::{at_moments_of_recovery, at_moments_of_run, runs},
+    words::{ANY, EN, N1, N2, N3, N4, N5, fill_gap, has_phrase},
+};
 use engine::{
     base::MachineId,
     sim::{Scenario, check::Property, timeline::Timeline},
@@ -18,7 +21,7 @@ use model::{
             answer::{Answer, Freshness},
             change::{Change, ChangeKind},
             obstacle::Obstacle,
-            request::Waiting,
+            request::{Asked, Waiting},
         },
         tools::because::{Because, Principle},
     },
@@ -246,10 +249,8 @@ fn a_majority_can_write_only_once_it_has_a_leader() {
 fn a_dropped_entry_that_was_yours_is_named() {
     let lines =
         "isolate n4; put color red --endpoints=n4; heal; run until conflict-found; run 300ms";
-    assert!(
-        said_after(lines)
-            .starts_with("Your write was dropped. `put color red` was never committed")
-    );
+    let reason = EN.headline.dropped_yours_more("put color red", N4);
+    assert!(said_after(lines).starts_with(&[EN.headline.dropped_yours, &reason].join(" ")));
 }
 
 #[test]
@@ -257,68 +258,63 @@ fn a_read_is_old_only_if_there_was_a_newer_revision_when_you_asked() {
     let read = "get a --consistency=s --endpoints=n1";
     assert_eq!(
         said_after(&format!("isolate n1; put a 1 --endpoints=n4; {read}")),
-        "n1 answered from an old copy. Its store was at revision 1. When you asked, the newest was 2."
+        [EN.outcome.stale(N1), EN.outcome.stale_more(1, 2)].join(" ")
     );
     let said = said_after(&format!("request c2 put a 1; {read}; run 200ms"));
-    assert!(said.starts_with("n1 found no key. It answered from its own store"), "{said}");
+    let expected = [EN.outcome.found(0, N1), EN.outcome.read_serializable(1)].join(" ");
+    assert!(said.starts_with(&expected), "{said}");
 }
 
 #[test]
 fn surprises_are_explained() {
+    let (headline, outcome, steps) = (&EN.headline, &EN.outcome, &EN.steps);
+    let one_way = EN.change.title(ChangeKind::CutOneWay, "n4", "n1");
+    let read_past = outcome.read_past(2, 5);
     let lease = "lease grant 10; run 4s";
     let two_lives = "put a 1; del a; put a 2; put a 3";
     for (lines, expected) in [
         (
             "campaign n2; run 300ms",
-            "n2’s election was ignored. n3 ignores n2, because it still counts on the leader.",
+            &[outcome.ignored(N2).as_str(), &steps.trusts_leader(N3, N2)[1]][..],
         ),
-        ("crash n4; run 50ms; campaign n1; campaign n5; run 200ms", "n5’s election was ignored."),
-        (
-            "member add n6 --peer-urls=http://127.0.0.1:23806",
-            "needs five voters connected for five seconds",
-        ),
-        (
-            "cut n4 -> n1; run 9s",
-            "Nothing gets from n4 to n1. n1 doesn’t hear n4, so it misses new writes and asks for votes",
-        ),
+        ("crash n4; run 50ms; campaign n1; campaign n5; run 200ms", &[&outcome.ignored(N5)]),
+        ("member add n6 --peer-urls=http://127.0.0.1:23806", &[&EN.refusal.unhealthy("five", ANY)]),
+        ("cut n4 -> n1; run 9s", &[&one_way, &headline.ignored_behind_link(N1, N4)]),
         (
             "cut n1 n4; run 4s; put a 2 --endpoints=n4; get a --endpoints=n1",
-            "timed out. The request needs the leader, but the link between n1 and n4",
+            &[outcome.timed_out(Asked::Read), &outcome.cut_off(N1, N4)],
         ),
-        ("isolate n4; run until became-leader; run 300ms", "Two members think that they lead."),
+        ("isolate n4; run until became-leader; run 300ms", &[headline.two_leaders]),
         (
             "crash n4; request c1 put a 1 --endpoints=n1; run 100ms",
-            "Your write is lost. n1 still follows n4, which is down.",
+            &[outcome.lost(Asked::Write), &outcome.leader_down(N1, N4)],
         ),
-        (
-            &format!("{lease}; crash n1; crash n2; crash n3; run 15s"),
-            "Without a leader, no member times the leases.",
-        ),
+        (&format!("{lease}; crash n1; crash n2; crash n3; run 15s"), &[headline.uncounted_lease]),
         (
             &format!("{lease}; crash n4; run 3s"),
-            "and the lease starts again. Only the old leader knew",
+            &[steps.leases_restarted[1], headline.lease_restarted_more],
         ),
-        (&format!("{lease}; run 9s"), "A lease has expired."),
-        ("c2: watch a; pause c2; put a 1", "c2 isn’t reading, but its watcher is still synced."),
+        (&format!("{lease}; run 9s"), &[steps.lease_expired[1]]),
+        ("c2: watch a; pause c2; put a 1", &[&outcome.unread(2)]),
         (
             "watch a --endpoints=n2; put b 1; put b 2; compaction 3; crash n2; restart n2; run 12s",
-            "Your watcher was cancelled.",
+            &[steps.yours_cancelled],
         ),
-        ("put a 1; del a; put a 2", "Revision 4 creates `a` again, in a new generation."),
-        ("put a 1; del a", "A tombstone at revision 3 ends its generation."),
+        ("put a 1; del a; put a 2", &[&outcome.recreated("a", 4)]),
+        ("put a 1; del a", &[&outcome.tombstone(3)]),
         (
             &format!("{two_lives}; compaction 5"),
-            "3 old changes are gone. That removed one whole generation.",
+            &[&outcome.changes_gone(3), &outcome.generations_gone(1)],
         ),
-        (&format!("{two_lives}; get a --rev=2"), "returned `1`. That’s how it was at revision 2."),
         (
-            &format!("{two_lives}; compaction 5; get a --rev=2"),
-            "You asked for revision 2, but a compaction",
+            &format!("{two_lives}; get a --rev=2"),
+            &[&fill_gap(outcome.returned, "value", 1), &read_past],
         ),
-        ("crash n1; crash n1", "That command didn’t run. n1 is already down"),
+        (&format!("{two_lives}; compaction 5; get a --rev=2"), &[&EN.refusal.compacted(2, 5)]),
+        ("crash n1; crash n1", &[EN.change.impossible, "n1 is already down"]),
     ] {
         let said = said_after(lines);
-        assert!(said.contains(expected), "{lines}: {said}");
+        assert!(has_phrase(&said, &expected.join(" ")), "{lines}: {said}");
     }
 }
 

@@ -1,10 +1,21 @@
 //! States in which the obvious sentence would be false.
 
 use super::{said, three, true_claim};
-use engine::base::MachineId;
+use crate::support::words::{ANY, EN, N1, N2, N3, N4, fill_gap, has_phrase};
+use engine::{
+    base::{MachineId, Name},
+    etcd::server::RpcError,
+};
 use model::{
     explain::rule::Rule,
-    present::tools::because::Because,
+    present::{
+        headline::{
+            answer::Plain,
+            change::ChangeKind,
+            request::{Asked, ProgramState},
+        },
+        tools::because::Because,
+    },
     state::lab::{
         Lab,
         clock::wait::{Wait, leader},
@@ -30,39 +41,39 @@ fn after(lines: &str) -> Lab {
 #[track_caller]
 fn says(lines: &str, expected: &str) {
     let said = said(&after(lines));
-    assert!(said.contains(expected), "{said}");
+    assert!(has_phrase(&said, expected), "no `{expected}` in: {said}");
 }
 
 #[test]
 fn a_write_without_an_answer_is_told_by_what_it_did() {
     says(
         "cut n1 -> n2; put a 1 --endpoints=n2",
-        "went through after all. It was applied as entry 9, and made revision 2.",
+        &[EN.outcome.after_all, &EN.outcome.made_revision(9, 2)].join(" "),
     );
     says(
         "put a 1; cut n1 -> n2; only-if mod a = 9 then put a 3 --endpoints=n2",
-        "Your write changed nothing.",
+        EN.outcome.unwritten,
     );
     says(
         "cut n1 -> n2; only-if mod a = 9 then put a 3 else put b 1 --endpoints=n2",
-        "Your transaction took its second branch.",
+        EN.outcome.else_after_all,
     );
     says(
         "cut n1 -> n2; put a 1 --lease=7b --endpoints=n2",
-        "refused when that was applied. There’s no such lease.",
+        &[EN.outcome.refused_entry, &EN.refusal.reason(&RpcError::LeaseNotFound)].join(" "),
     );
-    says("cut n1 -> n2; del a --endpoints=n2", "Your write changed nothing.");
-    says("put a 1; cut n1 -> n2; del a --endpoints=n2", "went through after all");
+    says("cut n1 -> n2; del a --endpoints=n2", EN.outcome.unwritten);
+    says("put a 1; cut n1 -> n2; del a --endpoints=n2", EN.outcome.after_all);
 }
 
 #[test]
 fn a_transaction_that_only_its_own_member_refused_has_happened() {
     let txn = r"txn --endpoints=n2 <<<$'\nput a 1\nget a --rev=99\n\n\n'";
     let old = format!("cluster 3 --seed=7 --version=3.5; run until leader; run 6s; {txn}");
-    says(&old, "went through after all");
+    says(&old, EN.outcome.after_all);
     assert_eq!(after(&old).run_to_end("get a --endpoints=n1").to_string(), "a\n1");
 
-    says(txn, "n2 refused your write.");
+    says(txn, &EN.outcome.refused(Asked::Write, "n2"));
     assert_eq!(after(txn).run_to_end("get a --endpoints=n1").to_string(), "");
 }
 
@@ -70,26 +81,29 @@ fn a_transaction_that_only_its_own_member_refused_has_happened() {
 fn a_failed_read_at_the_leader_is_not_the_last_word_on_a_transaction() {
     let start = "cluster 3 --seed=7 --version=3.5; run until leader; run 6s";
     let txn = r"txn --endpoints=n1 <<<$'\nput b 2\nget a --rev=99\n\n\n'";
-    says(&format!("{start}; {txn}"), "may still write");
+    says(&format!("{start}; {txn}"), EN.outcome.others_may_write);
 
     let mut lab = after(&format!(
         "{start}; put a 0; latency 300ms 300ms; request c1 {txn}; run 500ms; cut n1 -> c1; \
          hold n1 -> n2; hold n1 -> n3; pause n2; pause n3; run 8s"
     ));
     let said = said(&lab);
-    assert!(said.contains("may still write") && !said.contains("changed nothing"), "{said}");
+    assert!(
+        said.contains(EN.outcome.others_may_write) && !said.contains(EN.outcome.unwritten),
+        "{said}"
+    );
     lab.run_to_end("heal; resume n2; resume n3; run 8s");
     assert!(servers(lab.timeline().world()).any(|server| server.store().revision() == 3));
 }
 
 #[test]
 fn a_duplicated_write_is_told_with_both_entries() {
-    says("duplicate 100%; put a 1 --endpoints=n2; run 1s", "entries 9 and 10 were both applied");
+    says("duplicate 100%; put a 1 --endpoints=n2; run 1s", &EN.outcome.duplicated(9, 10));
     says(
         "cluster 3 --seed=7; run until leader; run 6s; reseed 1; duplicate 100%; reorder 100%; \
          cut n1 -> n2; request c2 put a 1 --endpoints=n2; request c1 del a --endpoints=n2; \
          run 5100ms",
-        "went through after all",
+        EN.outcome.after_all,
     );
 }
 
@@ -98,7 +112,7 @@ fn a_write_that_a_new_cluster_has_discarded_is_not_safe() {
     says(
         "isolate n3; hold n1 -> c1; request c1 put a 1 --endpoints=n1; run 200ms; crash all; \
          restart n3 --force-new-cluster; c2: put b 2; heal; run 100ms",
-        "Your write got its OK. That’s your earlier",
+        &[EN.outcome.confirmed, EN.outcome.earlier].join(" "),
     );
 }
 
@@ -107,13 +121,13 @@ fn a_read_is_not_confirmed_by_a_later_setting() {
     says(
         "put a 1; run 1s; reads lease; slow c1 300ms; request c1 get a --endpoints=n1; run 400ms; \
          reads read-index; run 1s",
-        "n1 returned `1`. The store was at revision 2.",
+        &[EN.outcome.returned(N1, "1"), EN.outcome.read_unchecked(2)].join(" "),
     );
 }
 
 #[test]
 fn a_command_that_the_shell_refuses_ends_the_headline_before_it() {
-    says("put a 1; ptu a $HOME", "That command didn’t run.");
+    says("put a 1; ptu a $HOME", EN.change.impossible);
 }
 
 #[test]
@@ -121,7 +135,7 @@ fn a_refused_retry_says_nothing_about_the_first_try() {
     says(
         "lease grant 60; cut n1 -> n2; request c1 lease revoke LEASE --endpoints=n2; run 200ms; \
          crash n2; restart n2; heal; run 3s",
-        "An earlier try may have worked.",
+        EN.outcome.earlier_try,
     );
 }
 
@@ -130,22 +144,22 @@ fn a_dropped_write_is_not_taken_for_its_retry() {
     let first = format!("{START}; isolate n1; put a 1 --endpoints=n1");
     says(
         &format!("{first}; put a 1 --endpoints=n2; heal; run 1s"),
-        "Your earlier write was dropped. That try of `put a 1` was never committed",
+        &[EN.headline.dropped_earlier, &EN.headline.dropped_earlier_more("put a 1", N1)].join(" "),
     );
-    says(&format!("{first}; get a --endpoints=n2; heal; run 1s"), "Your write was dropped.");
+    says(&format!("{first}; get a --endpoints=n2; heal; run 1s"), EN.headline.dropped_yours);
 }
 
 #[test]
 fn a_blocked_change_of_members_may_have_happened() {
     says(
         "cut n1 -> n2; member add n4 --learner --peer-urls=http://127.0.0.1:23804 --endpoints=n2",
-        "That doesn’t tell it what the cluster has done.",
+        EN.outcome.deadline_more,
     );
 }
 
 #[test]
 fn a_leader_that_has_become_a_learner_keeps_its_majority() {
-    says("propose-conf-change n1 l1; run 1s; put a 1; run 6s", "Your write is safe.");
+    says("propose-conf-change n1 l1; run 1s; put a 1; run 6s", EN.outcome.written);
 }
 
 #[test]
@@ -153,11 +167,11 @@ fn a_voter_without_a_machine_is_counted() {
     let added = format!("{START}; propose-conf-change n1 v4 v5; run 1s");
     says(
         &format!("{added}; crash n3; run 200ms"),
-        "two of five voters are running. It takes three",
+        &[EN.headline.too_few("two", "five"), EN.headline.too_few_more("three")].join(" "),
     );
     says(
         &format!("{START}; crash n3; propose-conf-change n1 v4 v5; run 10s"),
-        "and of the new ones (n1, n2, n3, n4 and n5)",
+        &EN.headline.joint_more(ANY, "n1, n2, n3, n4 and n5"),
     );
 }
 
@@ -172,37 +186,37 @@ fn a_removed_member_is_not_counted_as_a_candidate() {
 
 #[test]
 fn a_write_that_arrives_after_its_timeout_is_not_lost() {
-    says("slow c1 300ms; put a 1 --command-timeout=700ms; run 2s", "went through after all");
+    says("slow c1 300ms; put a 1 --command-timeout=700ms; run 2s", EN.outcome.after_all);
     says(
         "hold c1 -> n2; request c1 put a 1 --endpoints=n2; run 9s; heal; run 1s",
-        "went through after all",
+        EN.outcome.after_all,
     );
 }
 
 #[test]
 fn a_write_has_happened_even_if_its_answer_cannot_be_printed() {
-    says("put a 1 -w table", "Your write is safe.");
+    says("put a 1 -w table", EN.outcome.written);
 }
 
 #[test]
 fn a_login_does_not_decide_the_outcome_of_the_write_behind_it() {
-    says("put a 1 --user=ann:secret", "Your write is safe.");
+    says("put a 1 --user=ann:secret", EN.outcome.written);
     says(
         "fsync n1 700ms; put a 1 --user=ann:secret --endpoints=n2 --command-timeout=500ms; run 2s",
-        "went through after all",
+        EN.outcome.after_all,
     );
     says(
         "user add root:secret; user grant-role root root; user add ann:secret; auth enable; \
          put a 1 --user=ann:wrong",
-        "the password is wrong",
+        &EN.refusal.reason(&RpcError::AuthFailed),
     );
 }
 
 #[test]
 fn a_command_that_did_not_run_ends_the_headline_before_it() {
-    says("put pet cat; put pet", "That command didn’t run. `put pet` has a mistake");
-    says("put pet cat; put pet; run 20s", "n1 is the leader.");
-    says("crash n3; run 1s; crash n3; undo; put a 1", "Your write is safe.");
+    says("put pet cat; put pet", &[EN.change.impossible, "`put pet` has a mistake"].join(" "));
+    says("put pet cat; put pet; run 20s", &EN.headline.leads(N1));
+    says("crash n3; run 1s; crash n3; undo; put a 1", EN.outcome.written);
 }
 
 #[test]
@@ -216,17 +230,20 @@ fn a_learner_that_cannot_continue_alone_is_told_why() {
     for (version, stop) in [("3.5.16", "crash all"), ("3.7", "crash all"), ("3.7", "crash n4")] {
         let start =
             format!("cluster 3 --version={version}; run 8s; {learner}; put a 1; run 1s; {stop}");
-        says(&format!("{start}; restart n4 --force-new-cluster; run 200ms"), "learner has no vote");
+        says(
+            &format!("{start}; restart n4 --force-new-cluster; run 200ms"),
+            &EN.change.reason(ChangeKind::LearnerNotStarted, ANY),
+        );
     }
 }
 
 #[test]
 fn a_start_with_a_name_is_told_as_that_start() {
     let add = "run 6s; member add spare --peer-urls=http://127.0.0.1:23804";
-    says(&format!("{add}; start n4 --name=spare"), "n4 has started.");
+    says(&format!("{add}; start n4 --name=spare"), &EN.change.title(ChangeKind::Joined, "n4", ""));
     says(
         "crash all; restart n1 --name=a --force-new-cluster",
-        "n1 has started as a cluster of one.",
+        &EN.change.title(ChangeKind::StartedAlone, "n1", ""),
     );
 }
 
@@ -234,101 +251,104 @@ fn a_start_with_a_name_is_told_as_that_start() {
 fn a_watcher_is_only_as_far_as_its_member() {
     says(
         "cut n1 n2; put a 1 --endpoints=n1; c2: watch a --rev=2 --endpoints=n2; run 300ms",
-        "n2 doesn’t hear the leader, and its store is only at revision 1.",
+        &EN.outcome.stranded_more(N2, 1),
     );
     says(
         "isolate n2; put a 1 --endpoints=n1; put a 2 --endpoints=n1; c2: watch a --rev=3 \
          --endpoints=n2",
-        "n2 doesn’t hear the leader",
+        &EN.outcome.stranded_more(N2, 1),
     );
     says(
         "c2: watch a --endpoints=n2; pause n2; put a 1 --endpoints=n1; pause c2; resume c2",
-        "n2 is frozen",
+        &EN.outcome.frozen_more(N2, 1),
     );
 }
 
 #[test]
 fn a_watch_says_where_it_begins() {
-    says("put a 1; put a 2; run 500ms; watch a --rev=0; run 300ms", "It begins at revision 4,");
-    says("put a 1; put a 2; compaction 3; run 500ms; watch a; run 300ms", "use `--rev=3`");
-    says("watch a --rev=-1; run 300ms", "A watch can’t begin at a negative revision.");
+    says(
+        "put a 1; put a 2; run 500ms; watch a --rev=0; run 300ms",
+        &fill_gap(EN.outcome.no_past_more, "start", 4),
+    );
+    says(
+        "put a 1; put a 2; compaction 3; run 500ms; watch a; run 300ms",
+        &EN.outcome.no_past_more(4, 3),
+    );
+    says("watch a --rev=-1; run 300ms", EN.outcome.program_more(ProgramState::WatchNegative));
 }
 
 #[test]
 fn a_cancelled_watch_is_not_taken_for_a_newer_one() {
     let compacted = format!("{START}; put a 1; put a 2; compaction 3");
+    let earlier = EN.outcome.earlier_watcher_cancelled(1);
     for (watches, expected) in [
-        ("watch a --rev=1; watch a --rev=3", "An earlier watcher of c1 was cancelled."),
-        ("watch a --rev=3; watch a --rev=1", "Your watcher was cancelled."),
-        ("watch a --rev=1; c2: watch a --rev=3", "Your watcher was cancelled."),
+        ("watch a --rev=1; watch a --rev=3", earlier.as_str()),
+        ("watch a --rev=3; watch a --rev=1", EN.steps.yours_cancelled),
+        ("watch a --rev=1; c2: watch a --rev=3", EN.steps.yours_cancelled),
     ] {
         says(&format!("{compacted}; {watches}; run 300ms"), expected);
     }
     says(
         "put a 1; put a 2; compaction 3; run 1s; hold n2 -> c1; watch a --rev=1 --endpoints=n2; \
          run 300ms; watch a --rev=3 --endpoints=n1; run 300ms; heal; run 20s",
-        "An earlier watcher of c1 was cancelled.",
+        &earlier,
     );
 }
 
 #[test]
 fn a_change_of_leader_is_told_as_it_happened() {
-    says("rule pre-vote off; campaign n2; run 350ms", "n2’s election has deposed n1.");
-    says("shutdown n1; run 300ms", "n1 has handed over to");
-    says("move-leader bdae9bbc11dd390d --endpoints=n1", "The leadership hasn’t moved.");
+    says("rule pre-vote off; campaign n2; run 350ms", &EN.outcome.deposes(N2, N1));
+    says("shutdown n1; run 300ms", &fill_gap(EN.headline.handed_over, "from", N1));
+    says("move-leader bdae9bbc11dd390d --endpoints=n1", EN.outcome.plain(Plain::LeaderStayed).0);
 }
 
 #[test]
 fn a_lost_election_is_told_with_its_votes() {
     let down = "cluster 5 --seed=7 --pre-vote=false --vote-lease=false; run until leader; run 1s; \
         crash n4; run 50ms";
+    let text = &EN.headline;
     let far = format!("{down}; latency n1 n3 | n2 n5 60ms 60ms; campaign n1");
     says(
         &format!("{far}; campaign n2; run 200ms"),
-        "n1 and n2 have 2 votes each. n4 is down. So no candidate can get 3 votes in term 3.",
+        &[text.have_votes(2, "n1 and n2"), text.one_down("n4"), text.split_vote_more(3, 3)]
+            .join(" "),
     );
     says(
         &format!("{far}; campaign n2; campaign n5; run 200ms"),
-        "n1 has 2 votes. n2 and n5 only have their own votes. n4 is down.",
+        &[text.has_votes(2, "n1"), text.have_votes(1, "n2 and n5"), text.one_down("n4")].join(" "),
     );
     says(
         &format!(
             "{down}; cut n1 n2; cut n2 n3; campaign n1; run until vote-cast; run 15ms; \
             mend n2 n3; hold n1 -> n3; hold n1 -> n5; campaign n2; run 100ms"
         ),
-        "n3 refuses n2, because it has voted for n1.",
+        &EN.steps.voted_for(N3, N2, Name { machine: Some(N1), ..Name::default() })[1],
     );
 }
 
 #[test]
 fn the_only_voter_asks_no_one() {
     let lone = "cluster 1 --seed=7; run until leader; run 1s";
-    says(&format!("{lone}; get a"), "It’s the only voter, so the answer was up to date.");
-    says("cluster 1 --seed=7; run until became-candidate", "n1 is electing itself.");
-    says(&format!("{lone}; run 9s"), "n1 is the leader. It’s a majority by itself");
+    says(&format!("{lone}; get a"), EN.outcome.read_alone);
+    says("cluster 1 --seed=7; run until became-candidate", &EN.headline.elects_itself(N1));
+    says(&format!("{lone}; run 9s"), &[&EN.headline.leads(N1), EN.headline.alone_more].join(" "));
 }
 
 #[test]
 fn the_first_of_the_dropped_entries_is_named() {
     for puts in [1, 3] {
         let puts = "request c2 put a 1 --endpoints=n1; ".repeat(puts);
-        says(
-            &format!("isolate n1; {puts}run 9s; heal; run 1s"),
-            "n1 replaces its entry 9 with the leader’s.",
-        );
+        says(&format!("isolate n1; {puts}run 9s; heal; run 1s"), &EN.steps.dropped(N1, 9)[1]);
     }
 }
 
 #[test]
 fn input_that_only_looks_special_is_told_so() {
-    let (same, now) = ("The value is the same, but revision 3 stores all of it", "means “now”");
+    let (same, now) = (&EN.outcome.same_value("a", 3, 2), EN.outcome.revision_zero);
     says("put a 1; put a 1", same);
     says("put a 1; put a --ignore-value", same);
-    says(
-        "put a 1; put a 2",
-        "Revision 3 gives `a` a new value. Counted from its creation, that’s version 2.",
-    );
-    says("put a 1; del a; put a 1", "in a new generation");
+    says("put a 1; put a 2", &EN.outcome.updated("a", 3, 2));
+    says("put a 1; del a; put a 1", &EN.outcome.recreated("a", 4));
 
     for flag in ["--rev 0", "--rev=0", "--rev=-1"] {
         says(&format!("put a 1; get a {flag}"), now);
@@ -340,19 +360,24 @@ fn input_that_only_looks_special_is_told_so() {
 
 #[test]
 fn a_lease_has_only_expired_once_it_is_revoked() {
-    says("lease grant 3; run 2500ms; crash n2; crash n3; run 1200ms", "Only one of three voters");
-    says("lease grant 3; run 4s", "A lease has expired.");
+    says(
+        "lease grant 3; run 2500ms; crash n2; crash n3; run 1200ms",
+        &EN.headline.one_runs("three"),
+    );
+    says("lease grant 3; run 4s", &EN.steps.lease_expired(N1)[1]);
 }
 
 #[test]
 fn a_link_is_told_with_all_its_faults() {
-    says("isolate c1", "c1 is cut off.");
-    says("isolate c1; run 6s", "c1 is cut off.");
-    says("hold n1 -> n2; mend n1 n2", "Still nothing gets from n1 to n2.");
-    says("cut n1 n2; mend n1 -> n2", "Still nothing gets from n2 to n1.");
-    says("hold n1 -> n2; cut n1 n2; release n1 -> n2", "Still nothing gets from n1 to n2.");
-    says("cut n1 n2; mend n1 n2", "open in both directions");
-    says("loss 100%; run 9s", "No voter reaches a majority.");
+    let cut_off = EN.change.title(ChangeKind::ClientIsolated, "c1", "");
+    let still_blocked = |from, to| EN.change.title(ChangeKind::StillBlocked, from, to);
+    says("isolate c1", &cut_off);
+    says("isolate c1; run 6s", &cut_off);
+    says("hold n1 -> n2; mend n1 n2", &still_blocked("n1", "n2"));
+    says("cut n1 n2; mend n1 -> n2", &still_blocked("n2", "n1"));
+    says("hold n1 -> n2; cut n1 n2; release n1 -> n2", &still_blocked("n1", "n2"));
+    says("cut n1 n2; mend n1 n2", &EN.change.reason(ChangeKind::Mended, ""));
+    says("loss 100%; run 9s", EN.headline.no_majority);
 }
 
 #[test]
@@ -361,36 +386,39 @@ fn a_joint_configuration_names_both_majorities() {
         "cluster 5 --seed=7; run until leader; run 6s; crash n1; crash n2; \
          propose-conf-change n4 r3 r5; run 300ms; put a 1 --endpoints=n4 \
          --command-timeout=300ms",
-        "and of the new ones (n1, n2 and n4)",
+        &EN.headline.joint_more(ANY, "n1, n2 and n4"),
     );
     says(
         "cluster 5 --seed=7; run until leader; run 6s; crash n1; crash n2; \
          propose-conf-change n4 r3 r5; run 300ms; run 10s; campaign n4",
-        "reaches too few voters to win. A decision needs two majorities",
+        &[&EN.outcome.unheard(N4), EN.headline.joint_more].join(" "),
     );
 }
 
 #[test]
 fn a_request_that_reached_no_member_says_why() {
-    says("get a --endpoints=localhost:4001", "No member serves that endpoint.");
-    says("cert c1 missing; put a 1", "c1 has no valid certificate");
-    says("crash n3; endpoint health", "no answer from n3. n3 isn’t running.");
+    says("get a --endpoints=localhost:4001", EN.outcome.no_listener);
+    says("cert c1 missing; put a 1", &EN.outcome.bad_certificate("c1"));
+    says("crash n3; endpoint health", &[EN.outcome.failed_at(N3), EN.outcome.down(N3)].join(" "));
 }
 
 #[test]
 fn an_answer_is_told_with_its_surprise() {
-    says("put a 1; get a --min-mod-rev=9", "matched your filters");
-    says("put a 1; put ab 1; get a --prefix --limit=1", "returned 1 of 2 keys");
+    says("put a 1; get a --min-mod-rev=9", EN.outcome.none_matched);
+    says(
+        "put a 1; put ab 1; get a --prefix --limit=1",
+        &fill_gap(&fill_gap(EN.outcome.returned_some, "returned", 1), "count", 2),
+    );
     says(
         "put score 8; only-if value score \"<\" 12 then put score 12",
-        "was false: its value is \"8\". Values are compared as bytes",
+        &[&EN.outcome.mismatch(ANY, "its value is \"8\""), EN.outcome.as_bytes].join(" "),
     );
-    says("lease grant 600; put a 1 --lease=LEASE; put a 2", "the key has left the one that it had");
-    says("downgrade enable 3.6; downgrade cancel", "cancel the downgrade");
+    says("lease grant 600; put a 1 --lease=LEASE; put a 2", EN.outcome.left_lease);
+    says("downgrade enable 3.6; downgrade cancel", EN.outcome.plain(Plain::DowngradeCancelled).0);
     says(
         "user add root:secret; user grant-role root root; user add ann:secret; auth enable; \
          user list --user=ann:secret",
-        "needs the root role",
+        &EN.refusal.reason(&RpcError::PermissionDenied),
     );
 }
 
@@ -410,7 +438,7 @@ fn a_write_over_the_quota_is_only_called_refused_if_it_was_not_written() {
         assert_eq!(said.contains("refused"), !is_written, "{said}");
         outcomes.push(said);
     }
-    assert!(outcomes.iter().any(|it| it.contains("only then reported")), "{outcomes:#?}");
+    assert!(outcomes.iter().any(|it| it.contains(EN.outcome.over_quota)), "{outcomes:#?}");
 }
 
 #[test]
@@ -420,19 +448,17 @@ fn the_late_error_of_an_earlier_write_gets_its_own_headline() {
     lab.type_line(FIRST, "put a 1 --endpoints=n2");
     lab.type_line(FIRST, "put b 2 --endpoints=n1");
     lab.run_to_end("run 1s");
-    assert!(said(&lab).starts_with("Your write is safe."));
+    assert!(said(&lab).starts_with(EN.outcome.written));
 
     lab.run_to_end("run 4100ms");
-    assert!(
-        said(&lab)
-            .starts_with("From earlier: Your write has timed out. That’s your earlier `put a 1`.")
-    );
+    let title = EN.outcome.earlier_title(EN.outcome.timed_out(Asked::Write));
+    assert!(said(&lab).starts_with(&[title, EN.outcome.earlier("put a 1")].join(" ")));
 }
 
 #[test]
 fn a_leader_whose_links_are_held_has_no_majority_anywhere_on_the_page() {
     let lab = after("hold n1 -> n2; hold n3 -> n1");
-    assert!(said(&lab).contains("n1 has lost its majority."));
+    assert!(said(&lab).contains(&EN.headline.stranded(N1)));
     assert!(leader(lab.timeline().world()).is_none());
     assert_eq!(Wait::of(lab.timeline()), Some(Wait::Election));
 }
@@ -463,7 +489,7 @@ fn why_and_path_name_the_disk_that_holds_up_a_read() {
 #[test]
 fn the_way_inside_only_says_it_below_the_headline_of_that_request() {
     for (lines, label) in
-        [("put a 1", "See it inside n1"), ("put a 1; heal", "See your last request inside n1")]
+        [("put a 1", EN.stage.see_inside(N1)), ("put a 1; heal", EN.stage.see_last_inside(N1))]
     {
         let lab = after(lines);
         let began = lab
@@ -481,8 +507,10 @@ fn the_way_inside_only_says_it_below_the_headline_of_that_request() {
 fn a_leader_that_was_replaced_only_thinks_that_it_leads() {
     let lab = after("pause n1; run 3s; resume n1; run 100ms");
     let titles = Vec::from_iter(lab.steps().all().iter().map(|it| Words::EN.step_headline(it)));
-    let ignoring = titles.iter().find(|title| title.starts_with("n1 ignores"));
-    assert_eq!(ignoring.expect("it does"), "n1 ignores n2, because it thinks that it still leads.");
+    let ([_, thinks, _], [_, trusts, _]) =
+        (EN.steps.still_leads(N1, N2), EN.steps.trusts_leader(N1, N2));
+    let ignoring = titles.into_iter().find(|title| *title == thinks || *title == trusts);
+    assert_eq!(ignoring, Some(thinks));
 }
 
 #[test]
@@ -490,6 +518,6 @@ fn the_voters_are_not_counted_by_the_list_of_a_removed_member() {
     says(
         "isolate n3; run 6s; member remove 3760a4ec3b84f7fa --endpoints=n1; run 1s; \
          crash n1; crash n2; run 3s",
-        "No voting member is running.",
+        EN.headline.none_runs,
     );
 }

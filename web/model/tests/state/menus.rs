@@ -1,11 +1,11 @@
 //! A menu offers only what can work.
 
-use crate::support::tab::Tab;
+use crate::support::{tab::Tab, words::EN};
 use engine::{base::MachineId, lab::script::Command};
 use model::{
     present::{
         cluster::frame,
-        headline::claim,
+        headline::{change::ChangeKind, claim},
         menus::{ClusterAction, additions, faults, toggle_slowness},
         prepared::Label,
         suggest::alternatives,
@@ -160,7 +160,7 @@ fn one_entry_cuts_the_power_and_a_suggestion_brings_it_back_with_the_key() {
     choose(&mut tab, ClusterAction::PowerOff);
     assert_eq!(running(&tab), 0);
     tab.wait(10_000.0);
-    assert_eq!(title(&tab), "The power is off everywhere.");
+    assert_eq!(title(&tab), EN.change.title(ChangeKind::PowerOff, "", ""));
     tab.send(Msg::Gesture(GestureMsg::Undo));
     assert_eq!(running(&tab), 3);
 
@@ -177,7 +177,7 @@ fn a_slow_link_keeps_the_leader_is_shared_and_has_three_ways_back() {
     let leader = |tab: &Tab| frame(tab.state.lab.timeline()).leader().map(|it| (it.id, it.term));
     let before = leader(&tab);
     choose(&mut tab, ClusterAction::SlowLink);
-    assert_eq!(title(&tab), "The link between n1 and n3 is slow.");
+    assert_eq!(title(&tab), EN.change.title(ChangeKind::LinkSlow, "n1", "n3"));
     tab.script("run 5s");
     assert_eq!((slow_links(&tab), leader(&tab)), (vec!["n1 n3".into()], before));
     let link = tab.share();

@@ -1,6 +1,9 @@
 //! A new request first lets the last one finish, if its answer is in sight.
 
-use crate::support::tab::Tab;
+use crate::support::{
+    tab::Tab,
+    words::{ANY, EN, has_phrase},
+};
 use engine::{
     base::{MachineId, Time},
     lab::script::{self, syntax::print},
@@ -134,16 +137,16 @@ fn a_demo_typed_at_any_pace_has_each_caption_with_its_command() {
             captions[commands].push(slide.caption.as_str());
         }
         let commands_with = |words: &str| -> Vec<usize> {
-            let has_words = |at: &usize| captions[*at].iter().any(|it| it.contains(words));
+            let has_words = |at: &usize| captions[*at].iter().any(|it| has_phrase(it, words));
             (0..captions.len()).filter(has_words).collect()
         };
         for (words, expected) in [
-            ("becomes revision 2", &[1][..]),
-            ("has a watcher", &[2]),
-            ("becomes revision 3", &[3]),
-            ("becomes revision 4", &[4]),
-            ("tells your watcher", &[3, 4]),
-            ("reach you", &[3, 4]),
+            (EN.deck.put(ANY, 2).as_str(), &[1][..]),
+            (EN.steps.watching_for_you, &[2]),
+            (&EN.deck.put(ANY, 3), &[3]),
+            (&EN.deck.put(ANY, 4), &[4]),
+            (EN.steps.yours_notified, &[3, 4]),
+            (EN.steps.you_received, &[3, 4]),
         ] {
             assert_eq!(commands_with(words), expected, "{words}, {pause_ms} ms: {captions:#?}");
         }

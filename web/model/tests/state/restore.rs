@@ -1,6 +1,6 @@
 //! A restore says that it only wrote a directory, and its suggestion brings the keys back.
 
-use crate::support::tab::Tab;
+use crate::support::{tab::Tab, words::EN};
 use engine::base::MachineId;
 use model::{
     present::{
@@ -68,10 +68,8 @@ fn a_restore_says_that_no_member_uses_its_directory() {
         tab.wait(3000.0);
 
         let said = headline(&tab, Words::EN);
-        assert!(
-            said.starts_with("This only wrote a directory. No member uses `/var/lib/new` yet."),
-            "{said}"
-        );
+        let expected = [EN.outcome.restored, &EN.outcome.restored_more("/var/lib/new")].join(" ");
+        assert!(said.starts_with(&expected), "{said}");
         assert!(headline(&tab, Words::chinese()).contains("还没有成员使用 `/var/lib/new`"));
     }
 }
@@ -87,7 +85,7 @@ fn other_commands_on_files_say_that_no_member_was_asked() {
         ("migrate --data-dir=new --target-version=3.6", "new/member/snap/db"),
     ] {
         tab.script(&format!("etcdutl {command}"));
-        let expected = format!("This only worked on a file. The command opened `{file}` itself");
+        let expected = [EN.outcome.opened, &EN.outcome.opened_more(file)].join(" ");
         assert!(headline(&tab, Words::EN).starts_with(&expected), "{}", headline(&tab, Words::EN));
     }
 }

@@ -4,8 +4,10 @@ use super::{
     pace::{cluster, headline},
     turns::rows,
 };
+use crate::support::words::EN;
 use engine::{base::MachineId, etcd::raft::Role};
 use model::{
+    present::pictures::rows::narration::Remark,
     state::{
         lab::steps::{StepKind, Zoom},
         msg::Msg,
@@ -57,10 +59,10 @@ fn a_failed_try_keeps_its_verdict_and_its_tally_for_two_seconds() {
         let mut shown_ms = 0;
         for _ in 0..200 {
             tab.wait(100.0);
-            if headline(&tab) == format!("{loner} gets no majority. It reaches too few voters.") {
+            if headline(&tab) == EN.steps.unelected(loner, EN.steps.unreached)[1] {
                 let row = rows(&tab, loner).row(loner).cloned().expect("its row");
                 let remark = row.remark.map(|it| Words::EN.ring.remark(it).to_string());
-                assert_eq!(remark.as_deref(), Some("too few say yes, so this try fails"));
+                assert_eq!(remark.as_deref(), Some(EN.ring.remark(Remark::Unelected)));
                 assert!(row.tally.is_some());
                 shown_ms += 100;
             }

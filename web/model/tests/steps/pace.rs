@@ -1,12 +1,18 @@
 //! Auto speed, ‹ and ›, by the made-up clock of a tab.
 
-use crate::support::tab::Tab;
+use crate::support::{
+    tab::Tab,
+    words::{EN, N1, N4, fill_gap, has_phrase},
+};
 use engine::{
     base::{MachineId, Time},
     lab::script,
 };
 use model::{
-    present::{cluster::frame, headline::claim},
+    present::{
+        cluster::frame,
+        headline::{claim, request::Asked},
+    },
     state::{
         lab::{
             clock::{
@@ -134,14 +140,20 @@ fn a_restart_and_a_watch_spend_little_time_on_still_pictures() {
     for seed in 1..=6 {
         let mut tab = cluster(seed);
         tab.type_line("watch pet --rev=2 --endpoints=n1");
-        time_until(&mut tab, |tab| headline(tab).contains("starts in the past"));
-        assert!(time_until(&mut tab, |tab| !headline(tab).contains("in the past")) < 1800.0);
+        let is_in_past = |tab: &Tab| {
+            let title = headline(tab);
+            title == EN.steps.yours_unsynced || has_phrase(&title, EN.steps.unsynced[1])
+        };
+        time_until(&mut tab, is_in_past);
+        assert!(time_until(&mut tab, |tab| !is_in_past(tab)) < 1800.0);
 
         let mut tab = cluster(seed);
         tab.script("crash n1; run 5s; put pet dog");
         tab.type_line("restart n1");
-        time_until(&mut tab, |tab| headline(tab).contains("its database"));
-        assert!(time_until(&mut tab, |tab| headline(tab).contains("WAL")) < 1800.0);
+        time_until(&mut tab, |tab| has_phrase(&headline(tab), EN.steps.database_loaded[1]));
+        assert!(
+            time_until(&mut tab, |tab| has_phrase(&headline(tab), EN.steps.wal_read[1])) < 1800.0
+        );
     }
 }
 
@@ -213,7 +225,7 @@ fn time_holds_after_the_leader_is_cut_off_by_hand() {
     tab.send(click("partition n4 n1 | n2 n3 n5"));
     tab.wait(600_000.0);
     assert_eq!(tab.state.lab.clock.held_leader(tab.state.lab.timeline()), Some(MachineId(4)));
-    assert_eq!(headline(&tab), "n4’s heartbeats are lost at the cut.");
+    assert_eq!(headline(&tab), EN.steps.heartbeat_lost(N4)[1]);
 
     tab.type_line("put pet fox --endpoints=n4");
     time_until(&mut tab, is_elected);
@@ -238,12 +250,12 @@ fn the_arrows_go_by_steps_in_a_shared_run_too_and_record_nothing_ahead() {
     assert_eq!(
         headlines,
         [
-            "Your read is on its way.",
-            "n1 asks the leader for the read index.",
-            "n4 checks that it still leads.",
-            "A majority says yes. The read index is 13.",
-            "n1 has applied entry 13, so it reads.",
-            "n1 returned `cat`.",
+            EN.outcome.on_its_way(Asked::Read),
+            &EN.steps.asks_read_index(N1)[1],
+            &EN.steps.confirming(N4, 13)[1],
+            &EN.steps.confirmed(N4, 13)[1],
+            &EN.steps.served(N1, 13)[1],
+            &EN.outcome.returned(N1, "cat"),
         ]
     );
 
@@ -261,7 +273,7 @@ fn inside_a_member_a_put_has_finer_steps() {
     let mut tab = cluster(7);
     tab.click_member(4);
     tab.type_line("put pet dog");
-    for expected in ["n4 has entry 14 on disk.", "n4 writes its batch to the database."] {
+    for [_, expected, _] in [EN.steps.synced(N4, 14), EN.steps.flushed(N4, 14)] {
         time_until(&mut tab, |tab| headline(tab) == expected);
     }
 }
@@ -271,12 +283,14 @@ fn a_watch_says_that_it_broke_and_its_retry_can_be_skipped_to() {
     let mut tab = cluster(7);
     tab.script("c2: watch pet --endpoints=n1; run 200ms");
     tab.type_line("crash n1");
-    time_until(&mut tab, |tab| headline(tab) == "c2’s watch has lost its connection to n1.");
+    time_until(&mut tab, |tab| headline(tab) == EN.steps.watch_lost(N1, 2)[1]);
 
     tab.script("run 30s; restart n1; run 500ms");
     assert_eq!(Wait::of(tab.state.lab.timeline()), Some(Wait::Reconnection));
     tab.send(Msg::Gesture(GestureMsg::Skip(Wait::Reconnection)));
-    assert!(time_until(&mut tab, |tab| headline(tab).contains("has resumed")) < 2000.0);
+    assert!(
+        time_until(&mut tab, |tab| has_phrase(&headline(tab), EN.steps.watch_resumed[1])) < 2000.0
+    );
 }
 
 #[test]
@@ -328,9 +342,9 @@ fn a_restart_just_before_another_event_gets_all_its_steps() {
 
     tab.type_line("restart n1");
     tab.wait(2500.0);
-    assert_eq!(headline(&tab), "n1 loads its keys from its database.");
+    assert_eq!(headline(&tab), fill_gap(EN.steps.database_loaded[1], "member", N1));
     tab.wait(2000.0);
-    assert_eq!(headline(&tab), "n1 reads its log from the WAL.");
+    assert_eq!(headline(&tab), fill_gap(EN.steps.wal_read[1], "member", N1));
     tab.wait(20_000.0);
     assert!(tab.state.lab.timeline().now().since(due) > Time::from_ms(100));
 }

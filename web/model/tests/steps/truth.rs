@@ -1,6 +1,9 @@
 //! Steps are read from decisions. This checks each one against the members' states instead.
 
-use crate::support::random_run::{at_moments_of_run, runs};
+use crate::support::{
+    random_run::{at_moments_of_run, runs},
+    words::{EN, N1, N2, N4, fill_gap, has_phrase},
+};
 use engine::{
     base::{ClientId, Index, MachineId, Term, Time},
     etcd::{
@@ -532,24 +535,25 @@ fn a_step_is_told_as_it_is_for_its_member() {
     for (lines, expected, false_ones) in [
         (
             lone,
-            &["n1 votes for itself in term 3.", "its own copy of entry 5 is enough"][..],
+            &[&EN.steps.candidate_alone(N1, 3)[1], &EN.steps.committed_alone(N1, 5)[2]][..],
             &["the others", "ollowers learn", "its followers", "asks for votes"][..],
         ),
         (
             "campaign n2; run 500ms",
-            &[
-                "n4 ignores n2, because it thinks that it still leads.",
-                "n1 ignores n2, because it still counts",
-            ],
-            &["n4 ignores n2, because it still counts"],
+            &[&EN.steps.still_leads(N4, N2)[1], &EN.steps.trusts_leader(N1, N2)[1]],
+            &[&EN.steps.trusts_leader(N4, N2)[1]],
         ),
-        ("c2: watch a --rev=9; run 300ms", &["gets no change before revision 9"], &["each change"]),
+        (
+            "c2: watch a --rev=9; run 300ms",
+            &[&fill_gap(EN.steps.watching_later[2], "start", 9)],
+            &["each change"],
+        ),
     ] {
         let lab = scripted_run(lines);
         let words = lab.steps().all().iter().map(|step| Words::EN.of_step(step));
         let told =
             String::from_iter(words.map(|[_, headline, text]| format!("{headline} {text}\n")));
-        assert!(expected.iter().all(|it| told.contains(it)), "{told}");
+        assert!(expected.iter().all(|it| has_phrase(&told, it)), "{told}");
         assert!(!false_ones.iter().any(|it| told.contains(it)), "{told}");
     }
 }

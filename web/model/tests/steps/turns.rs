@@ -1,12 +1,15 @@
 //! Cause, then effect: what the picture shows at a deciding moment, and for how long.
 
 use super::pace::{cluster, headline};
-use crate::support::tab::Tab;
+use crate::support::{
+    tab::Tab,
+    words::{EN, N1, N4, fill_gap},
+};
 use engine::base::MachineId;
 use model::{
     present::{
         cluster::frame,
-        headline::claim,
+        headline::{change::ChangeKind, claim},
         pictures::{
             parts::Disks,
             rows::{Capacity, Opened, Row, Rows, Source, narration::Remark, turn::Reveal},
@@ -144,11 +147,14 @@ fn the_reason_for_a_read_and_for_a_lost_entry_stays_at_the_end() {
             Some(Words::EN.ring.remark(rows(tab, leader).row(leader)?.remark?).to_string())
         };
         let read = format!("get pet --endpoints={leader}");
-        assert_eq!(last_remark(&mut tab, &read), Some("so it reads".to_string()));
+        assert_eq!(
+            last_remark(&mut tab, &read),
+            Some(EN.ring.remark(Remark::UpToDate).to_string())
+        );
 
         tab.script(&format!("isolate {leader}; request c2 put pet fox --endpoints={leader}"));
         tab.script("run 6s");
-        assert_eq!(last_remark(&mut tab, "heal"), Some("the lost entry wasn’t committed".into()));
+        assert_eq!(last_remark(&mut tab, "heal"), Some(EN.ring.remark(Remark::Uncommitted).into()));
     }
 }
 
@@ -230,11 +236,11 @@ fn a_restart_loads_the_database_reads_the_wal_applies_the_rest_and_rejoins() {
     assert_eq!(
         told,
         [
-            "n1 has restarted from its disk.",
-            "n1 loads its keys from its database.",
-            "n1 reads its log from the WAL.",
-            "n1 hears from n4, the leader.",
-            "n1 applies what its database lacks.",
+            EN.change.title(ChangeKind::Restarted, "n1", ""),
+            fill_gap(EN.steps.database_loaded[1], "member", N1),
+            fill_gap(EN.steps.wal_read[1], "member", N1),
+            EN.steps.follows(N1, N4)[1].clone(),
+            fill_gap(EN.steps.reapplied[1], "member", N1),
         ]
     );
     for expected in told.iter().rev().skip(1) {
@@ -270,7 +276,7 @@ fn in_a_challenge_a_put_during_a_handover_gets_its_reason() {
             let said = Words::EN.claim(&claim(lab, &frame(lab.timeline()), &Default::default(), 0));
             assert!(tab.state.mode().tells_action);
             assert!(
-                said.reason.contains("n1 drops it, because it’s handing over"),
+                said.reason.contains(&EN.steps.discarded_in_handover(N1)[1]),
                 "{wait_ms}: {said:?}"
             );
             dropped += 1;

@@ -1,7 +1,10 @@
 //! A demo is made in its editor, one action after the other, and a class gets it without the notes.
 
 use super::{PLAYED_MS, captions, line};
-use crate::support::tab::Tab;
+use crate::support::{
+    tab::Tab,
+    words::{EN, has_phrase},
+};
 use engine::base::MachineId;
 use model::state::{
     demo::DeckMsg,
@@ -26,7 +29,7 @@ fn each_action_after_the_last_slide_adds_one_and_keeps_the_edits() {
 
         let [first, second, third] = captions(&tab)[..] else { panic!("{:?}", captions(&tab)) };
         assert_eq!(first, "Mine");
-        assert!(second.ends_with("wins the election.") && third.ends_with("returned dog."));
+        assert!(has_phrase(second, EN.deck.elected) && third.ends_with("returned dog."));
         assert!(tab.state.is_editing() && tab.state.guide.detour().is_none());
     }
 }
@@ -45,7 +48,7 @@ fn a_request_that_is_still_on_its_way_gets_its_answer() {
     let mut tab = Tab::led();
     tab.type_line("put pet dog");
     tab.make_demo();
-    assert_eq!(captions(&tab), ["A put of pet becomes revision 2."]);
+    assert_eq!(captions(&tab), [EN.deck.put("pet", 2)]);
 }
 
 #[test]
@@ -87,7 +90,7 @@ fn a_lease_that_runs_out_gets_a_slide_with_the_wait_and_not_the_answer_before_it
         tab.type_line(line);
         tab.wait(PLAYED_MS);
     }
-    assert!(captions(&tab)[2..] == ["A lease expires."], "{:?}", captions(&tab));
+    assert!(captions(&tab)[2..] == [EN.deck.expires], "{:?}", captions(&tab));
     assert_eq!(line(&tab.state), "run 7s");
 }
 

@@ -9,6 +9,7 @@ mod waits;
 use crate::support::{
     random_run::visitors_line,
     tab::{EXAM, Tab, lesson},
+    words::{EN, N3},
 };
 use engine::{
     base::{MachineId, Rng},
@@ -150,7 +151,7 @@ fn each_action_is_one_slide_and_the_clusters_start_is_none() {
     let tab = Tab::with_demo();
     assert_eq!(
         captions(&tab),
-        ["A put of pet becomes revision 2.", "n3 wins the election.", "n3 returned dog."]
+        [EN.deck.put("pet", 2).as_str(), &EN.deck.elected(N3), "n3 returned dog."]
     );
 }
 
@@ -229,10 +230,7 @@ fn a_caption_has_its_key_and_its_value_as_they_are() {
     tab.script(r#"put 'k`ls`' 1; run 1s; put "it's" "l'eau"; run 1s; get "it's"; run 1s"#);
     tab.make_demo();
     let captions = Vec::from_iter(tab.session().lesson.steps.iter().map(|it| it.title.as_str()));
-    assert_eq!(
-        captions[..2],
-        ["A put of k`ls` becomes revision 2.", "A put of it's becomes revision 3."]
-    );
+    assert_eq!(captions[..2], [EN.deck.put("k`ls`", 2), EN.deck.put("it's", 3)]);
     assert!(captions[2].ends_with("returned l'eau."), "{captions:?}");
 }
 

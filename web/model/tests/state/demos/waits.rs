@@ -1,7 +1,7 @@
 //! A wait is a slide, in which a class sees a lease run down.
 
 use super::{PLAYED_MS, captions, line};
-use crate::support::tab::Tab;
+use crate::support::{tab::Tab, words::EN};
 use engine::base::Time;
 use model::state::{
     State,
@@ -55,7 +55,7 @@ fn a_typed_wait_is_a_slide_that_says_what_the_lease_has_left() {
     let tab = with_lease();
     let left = seconds_left(&tab.state);
     assert!((2.5..3.0).contains(&left), "{left}");
-    assert_eq!(captions(&tab)[2..], [format!("After 7 s, the lease has {left} s left.")]);
+    assert_eq!(captions(&tab)[2..], [EN.deck.lease_left("7", EN.deck.lease, &left.to_string())]);
     assert_eq!((&*line(&tab.state), tab.state.ui.level), ("run 7s", Level::Part(Part::Leases)));
 }
 
@@ -122,9 +122,9 @@ fn each_typed_wait_is_one_slide_whatever_happens_in_it() {
 
 #[test]
 fn a_caption_names_only_the_leases_that_there_are() {
-    assert_eq!(captions(&typed(&["put pet dog", "run 2s"]))[1], "The cluster runs for 2 s.");
+    assert_eq!(captions(&typed(&["put pet dog", "run 2s"]))[1], EN.deck.time_passes("2"));
     let tab = typed(&["lease grant 60", "lease grant 10", "run 2s"]);
-    assert_eq!(captions(&tab)[2], "After 2 s, the next lease to expire has 8 s left.");
+    assert_eq!(captions(&tab)[2], EN.deck.lease_left("2", EN.deck.next_lease, "8"));
 }
 
 #[test]
@@ -143,7 +143,7 @@ fn the_waits_of_a_run_are_offered_and_ticked_while_a_lease_runs_down() {
 
     let first = tab.deck().slides.iter().position(|it| it.wait.is_some()).expect("a wait");
     tab.edit(DeckMsg::Toggle(first));
-    assert_eq!(captions(&tab)[1], "The cluster runs for 2 s.");
+    assert_eq!(captions(&tab)[1], EN.deck.time_passes("2"));
 }
 
 #[test]

@@ -1,9 +1,10 @@
 //! The answers of the close-ups as claims about the engine, checked in the random runs of `claims/mod.rs`.
 
 use super::source;
-use crate::{
-    support::cluster::{led, run_to_end},
-    support::random_run::{at_moments_of_run, runs},
+use crate::support::{
+    cluster::{led, run_to_end},
+    random_run::{at_moments_of_run, runs},
+    words::{EN, fill_gap, has_phrase},
 };
 use engine::{
     base::{MachineId, Sink},
@@ -24,34 +25,40 @@ use model::{
         ui::{level::Part, options::Choice},
     },
 };
+use std::collections::{BTreeMap, BTreeSet};
 
-/// Returns the numbers in a sentence, and the sentence with `#` in their places.
-fn numbers(sentence: &str) -> (String, Vec<u64>) {
-    let parts = sentence.split(|sign: char| !sign.is_ascii_digit());
-    let numbers: Vec<u64> = parts.filter_map(|part| part.parse().ok()).collect();
-    let mut form: Vec<char> =
-        sentence.chars().map(|it| if it.is_ascii_digit() { '#' } else { it }).collect();
-    form.dedup_by(|one, other| (*one, *other) == ('#', '#'));
-    (form.into_iter().collect(), numbers)
+/// Returns what fills each gap, if the sentence is this phrase.
+fn gaps<'a>(sentence: &'a str, phrase: &'a str) -> Option<BTreeMap<&'a str, &'a str>> {
+    let mut parts = phrase.split(['{', '}']).peekable();
+    let mut rest = sentence.strip_prefix(parts.next()?)?;
+    let mut gaps = BTreeMap::new();
+    while let (Some(name), Some(fixed)) = (parts.next(), parts.next()) {
+        let is_last = parts.peek().is_none();
+        let (value, after) =
+            if is_last { (rest.strip_suffix(fixed)?, "") } else { rest.split_once(fixed)? };
+        gaps.insert(name, value);
+        rest = after;
+    }
+    rest.is_empty().then_some(gaps)
 }
 
 /// Returns true if the engine agrees with an answer. It's asked in other ways than the close-ups ask it.
 pub fn is_true(timeline: &Timeline, machine: &Machine, answer: &str) -> bool {
-    let ((form, numbers), server) = (numbers(answer), machine.server.as_ref());
-    let is_me = |number: &u64| *number == machine.id.0;
-    let Some(server) = server else {
-        return match (form.as_str(), &numbers[..]) {
-            ("n# isn’t running.", [me]) => is_me(me),
-            ("n# is down, but its WAL is still there.", [me]) => {
-                is_me(me) && !dump(machine).is_empty()
-            }
-            ("n# has no WAL.", _) => {
-                machine.disk.paths(engine::etcd::wal::DIR).all(|it| !it.ends_with(".wal"))
-            }
-            _ => is_true_of_disk(timeline, machine, answer),
-        };
+    let Some(server) = &machine.server else {
+        let has_wal = machine.disk.paths(engine::etcd::wal::DIR).any(|it| it.ends_with(".wal"));
+        return answer == EN.story.down(machine.id)
+            || answer == EN.closeup.wal_stays(machine.id) && !dump(machine).is_empty()
+            || answer == EN.closeup.no_wal(machine.id) && !has_wal
+            || is_true_of_disk(timeline, machine, answer);
     };
+    let is_about_commit = EN.closeup.copied_pages.iter().any(|it| has_phrase(answer, it));
+    if is_about_commit {
+        let pages = last_commit(timeline, machine);
+        return pages.is_some_and(|pages| answer == EN.closeup.copied_pages(pages as usize));
+    }
     is_true_of_server(timeline, (machine, server), answer)
+        || is_true_of_keys(server.store(), answer)
+        || is_true_of_disk(timeline, machine, answer)
 }
 
 fn is_true_of_server(
@@ -59,10 +66,7 @@ fn is_true_of_server(
     (machine, server): (&Machine, &engine::etcd::server::EtcdServer),
     answer: &str,
 ) -> bool {
-    let (form, numbers) = numbers(answer);
-    let is_me = |number: &u64| *number == machine.id.0;
-    let (raft, watchable) = (&server.raft().raft, server.watches().watchable());
-    let (watchers, victims) = (watchable.watchers().count(), watchable.victims().len());
+    let (text, me, term) = (&EN.closeup, machine.id, server.term());
     let clock = machine.clock(timeline.now());
     let left = server
         .lessor()
@@ -71,61 +75,46 @@ fn is_true_of_server(
         .filter_map(|it| it.expiry)
         .map(|it| it.since(clock).us())
         .min();
+    if let Some(gaps) = gaps(answer, text.next_ends) {
+        return left.is_some_and(|left| is_about(gaps["left"], left));
+    }
+
+    let (raft, watchable) = (&server.raft().raft, server.watches().watchable());
+    let (watchers, unstable) = (watchable.watchers().count(), raft.raft_log.unstable.entries.len());
     let role = format!("{:?}", raft.role);
     let is_alone = raft.tracker.config.voters.ids().len() == 1;
-    match (form.as_str(), &numbers[..]) {
-        ("n# is the leader of term #.", [me, term]) => {
-            is_me(me) && server.is_leader() && *term == server.term()
-        }
-        ("n# follows n#, in term #.", [me, leader, term]) => {
-            let known = server.leader().and_then(|id| timeline.world().name(id).machine);
-            is_me(me)
-                && role == "Follower"
-                && known == Some(MachineId(*leader))
-                && *term == server.term()
-        }
-        ("n# knows no leader.", [me]) => is_me(me) && server.leader().is_none(),
-        ("n# is electing itself.", _) => role.ends_with("Candidate") && is_alone,
-        ("n# asks whether it could win.", _) => role == "PreCandidate" && !is_alone,
-        ("n# asks for votes in term #.", [_, term]) => {
-            role == "Candidate" && !is_alone && *term == server.term()
-        }
-        ("A crash now wouldn’t lose an entry.", _) => raft.raft_log.unstable.entries.is_empty(),
-        ("A crash now could lose # entry." | "A crash now could lose # entries.", [n]) => {
-            raft.raft_log.unstable.entries.len() as u64 == *n
-        }
-        ("n# has no watchers.", _) => watchers == 0,
-        ("# watcher, and it’s synced." | "All # watchers are synced.", [n]) => {
-            watchable.synced().len() as u64 == *n && watchers as u64 == *n
-        }
-        ("# watcher is catching up." | "# watchers are catching up.", [n]) => {
-            watchable.unsynced().len() as u64 == *n
-        }
-        ("# watcher is a victim." | "# watchers are victims.", [n]) => victims as u64 == *n,
-        ("n# has no leases.", _) => server.lessor().is_empty(),
-        ("A lease has expired, but isn’t revoked yet.", _) => left == Some(0),
-        ("Without a keepalive, the next lease ends in #.# s.", [seconds, tenths]) => left
-            .is_some_and(|left| left.abs_diff(seconds * 1_000_000 + tenths * 100_000) <= 100_000),
-        ("Without a keepalive, the next lease ends in # s.", [seconds]) => {
-            left.is_some_and(|left| left.abs_diff(seconds * 1_000_000) <= 1_000_000)
-        }
-        ("n# has # lease, but no countdown." | "n# has # leases, but no countdown.", [_, n]) => {
-            left.is_none() && server.lessor().len() as u64 == *n
-        }
-        ("# change isn’t in the file yet." | "# changes aren’t in the file yet.", [n]) => {
-            server.store().backend().batch().count() as u64 == *n
-        }
-        ("Transaction # is being written.", [txid]) => {
-            server.commits().current().is_some_and(|it| it.written.txid == *txid)
-        }
-        ("The last commit wrote # new page." | "The last commit wrote # new pages.", [n]) => {
-            last_commit(timeline, machine) == Some(*n)
-        }
-        _ if form.contains("evision #") => {
-            is_true_of_keys(server.store(), answer, numbers[0] as i64)
-        }
-        _ => is_true_of_disk(timeline, machine, answer),
-    }
+    let leader = server.leader().map(|id| timeline.world().name(id));
+    let commit = server.commits().current();
+    let true_answers = [
+        server.is_leader().then(|| text.leads(me, term)),
+        leader
+            .filter(|it| role == "Follower" && it.machine.is_some())
+            .map(|leader| text.follows(me, leader, term)),
+        leader.is_none().then(|| text.no_leader(me)),
+        (role.ends_with("Candidate") && is_alone).then(|| EN.headline.elects_itself(me)),
+        (role == "PreCandidate" && !is_alone).then(|| text.asks_first(me)),
+        (role == "Candidate" && !is_alone).then(|| text.asks(me, term)),
+        (unstable == 0).then(|| text.nothing_to_lose.into()),
+        Some(text.could_lose(unstable as u64)),
+        (watchers == 0).then(|| text.no_watchers(me)),
+        (watchable.synced().len() == watchers).then(|| text.synced(watchers)),
+        Some(text.unsynced(watchable.unsynced().len())),
+        Some(text.victims(watchable.victims().len())),
+        server.lessor().is_empty().then(|| text.no_leases(me)),
+        (left == Some(0)).then(|| text.expired.into()),
+        left.is_none().then(|| text.has_leases(server.lessor().len(), me)),
+        Some(text.not_in_file(server.store().backend().batch().count())),
+        commit.map(|it| text.writing(it.written.txid)),
+    ];
+    true_answers.iter().flatten().any(|it| it == answer)
+}
+
+/// Returns true if a time such as `5.8 s` or `30 s` is off by at most one in its last digit.
+fn is_about(shown: &str, time_us: u64) -> bool {
+    let Some(seconds) = shown.strip_suffix(" s") else { return false };
+    let unit_us = if seconds.contains('.') { 100_000 } else { 1_000_000 };
+    let units = seconds.replace('.', "").parse::<u64>();
+    units.is_ok_and(|units| time_us.abs_diff(units * unit_us) <= unit_us)
 }
 
 /// Returns how many pages a member's last commit has written.
@@ -152,33 +141,41 @@ pub fn names(name: &str, bytes: &[u8]) -> bool {
 }
 
 /// Sends the range request that the sentence stands for.
-fn is_true_of_keys(store: &engine::etcd::mvcc::Store, answer: &str, revision: i64) -> bool {
-    let options = RangeOptions { limit: 0, revision, count: false };
-    let Ok(found) = store.read().range(KeyRange::new(&[0], &[0]), options, &mut Sink::off()) else {
-        return answer.ends_with("can’t be read any more.");
+fn is_true_of_keys(store: &engine::etcd::mvcc::Store, answer: &str) -> bool {
+    let text = &EN.closeup;
+    let phrases = [text.too_old, text.no_keys, text.was_not, text.was_empty, text.was];
+    let Some((phrase, gaps)) = phrases.into_iter().find_map(|it| Some((it, gaps(answer, it)?)))
+    else {
+        return false;
     };
 
-    match answer.split_once(", ").map_or("", |it| it.1) {
-        _ if answer.starts_with("There are no keys") => found.kvs.is_empty(),
-        rest if let Some(key) = rest.strip_suffix(" didn’t exist.") => store
-            .key_indices()
-            .any(|(it, _)| names(key, it) && found.kvs.iter().all(|kv| kv.key != *it)),
-        rest if let Some(key) = rest.strip_suffix(" had an empty value.") => {
-            found.kvs.iter().any(|kv| names(key, &kv.key) && kv.value.is_empty())
-        }
-        rest => rest.trim_end_matches('.').split_once(" was ").is_some_and(|(key, value)| {
-            found.kvs.iter().any(|kv| names(key, &kv.key) && names(value, &kv.value))
-        }),
+    let revision = gaps["revision"].parse().expect("a revision");
+    let options = RangeOptions { limit: 0, revision, count: false };
+    let Ok(found) = store.read().range(KeyRange::new(&[0], &[0]), options, &mut Sink::off()) else {
+        return phrase == text.too_old;
+    };
+
+    let is_key = |key: &[u8]| names(gaps["key"], key);
+    if phrase == text.no_keys {
+        found.kvs.is_empty()
+    } else if phrase == text.was_not {
+        store.key_indices().any(|(it, _)| is_key(it) && found.kvs.iter().all(|kv| kv.key != *it))
+    } else if phrase == text.was_empty {
+        found.kvs.iter().any(|kv| is_key(&kv.key) && kv.value.is_empty())
+    } else {
+        phrase == text.was
+            && found.kvs.iter().any(|kv| is_key(&kv.key) && names(gaps["value"], &kv.value))
     }
 }
 
 fn is_true_of_disk(timeline: &Timeline, machine: &Machine, answer: &str) -> bool {
     let (disk, size) = (&machine.disk, model::text::size);
-    if answer.ends_with("is damaged.") {
+    if let Some(gaps) = gaps(answer, EN.closeup.damaged) {
         let path = disk.paths(engine::etcd::wal::DIR).filter(|it| it.ends_with(".wal")).last();
         let records =
             path.map(|path| engine::etcd::wal::inspect(&disk.read(path))).unwrap_or_default();
-        return records.get(numbers(answer).1[0] as usize).is_some_and(|it| it.decoded.is_err());
+        let number: usize = gaps["record"].parse().expect("a number");
+        return records.get(number).is_some_and(|it| it.decoded.is_err());
     }
     let file = || {
         engine::etcd::backend::Backend::open(&disk.read(engine::etcd::snap::DB))
@@ -188,14 +185,14 @@ fn is_true_of_disk(timeline: &Timeline, machine: &Machine, answer: &str) -> bool
     let Some((all, used)) =
         machine.server.as_ref().map(|it| it.store().backend().sizes()).or_else(file)
     else {
-        return answer == "There’s no intact database on this disk.";
+        return answer == EN.pages.none;
     };
     let is_over = timeline.world().scenario().upkeep.quota.bytes().is_some_and(|quota| all > quota);
-    answer == format!("{} of the file’s {} are in use.", size(used), size(all))
-        || is_over && answer == format!("The file has grown to {}, more than its quota.", size(all))
+    answer == EN.closeup.in_use(&size(used), &size(all))
+        || is_over && answer == EN.closeup.over_quota(&size(all))
 }
 
-/// Checks every close-up's answer for one member, and returns the forms of the answers.
+/// Checks every close-up's answer for one member, and returns the answers.
 pub fn check_answers(timeline: &Timeline, machine: &Machine, read_at: i64) -> Vec<String> {
     // those of transactions have no numbers to check, and `txn.rs` compares them with the responses
     let steps = Steps::new(timeline);
@@ -212,21 +209,21 @@ pub fn check_answers(timeline: &Timeline, machine: &Machine, read_at: i64) -> Ve
             machine.id,
             timeline.cursor()
         );
-        numbers(&answer).0
+        answer
     });
     answers.collect()
 }
 
 #[test]
 fn no_answer_is_false_in_random_runs_with_faults() {
-    let mut forms = std::collections::BTreeSet::new();
+    let mut answers = BTreeSet::new();
     for number in 0..runs() {
         let mut rng = engine::base::Rng::stream(number, "answers", 0);
         at_moments_of_run(number, |lab| {
             let (timeline, world) = (lab.timeline(), lab.timeline().world());
             let machine = world.machine(MachineId(1 + rng.below(world.members())));
             if let Some(machine) = machine.filter(|_| rng.chance(200)) {
-                forms.extend(check_answers(timeline, machine, rng.below(8) as i64));
+                answers.extend(check_answers(timeline, machine, rng.below(8) as i64));
             }
         });
     }
@@ -237,15 +234,38 @@ fn no_answer_is_false_in_random_runs_with_faults() {
     lab.type_line(FIRST, "c2: watch a --rev=2 --endpoints=n1");
     lab.run_to_end("run until watcher-created");
     let machine = lab.timeline().world().machine(MachineId(1)).expect("the first member");
-    forms.extend(check_answers(lab.timeline(), machine, 0));
+    answers.extend(check_answers(lab.timeline(), machine, 0));
 
     // the others have tests of their own, in `mod.rs`
-    let kinds = "is the leader|follows|knows no leader|could win|asks for votes|wouldn’t lose|\
-        could lose|still there|in the file yet|being written|are in use|was v|didn’t exist|can’t be read|no keys|no watchers|synced|\
-        catching up|no leases|ends in|has expired|no countdown|isn’t running";
-    let missing: Vec<_> =
-        kinds.split('|').filter(|kind| !forms.iter().any(|form| form.contains(kind))).collect();
-    assert!(missing.is_empty(), "no {missing:?} in {forms:?}");
+    let (text, was) = (&EN.closeup, fill_gap(EN.closeup.was, "value", "v{number}"));
+    let phrases = [
+        text.leads,
+        text.follows,
+        text.no_leader,
+        text.asks_first,
+        text.asks,
+        text.nothing_to_lose,
+        text.wal_stays,
+        text.writing,
+        text.in_use,
+        &was,
+        text.was_not,
+        text.too_old,
+        text.no_keys,
+        text.no_watchers,
+        text.no_leases,
+        text.next_ends,
+        text.expired,
+        EN.story.down,
+    ];
+    let is_seen = |phrase: &&str| answers.iter().any(|answer| has_phrase(answer, phrase));
+    for phrase in phrases {
+        assert!(is_seen(&phrase), "no `{phrase}` in {answers:?}");
+    }
+    for plurals in [text.could_lose, text.not_in_file, text.synced, text.unsynced, text.has_leases]
+    {
+        assert!(plurals.iter().any(is_seen), "none of {plurals:?} in {answers:?}");
+    }
 }
 
 #[test]
@@ -257,7 +277,7 @@ fn a_full_file_and_a_victim_are_reported() {
     run_to_end(&mut timeline, &lines);
     let answers =
         check_answers(&timeline, timeline.world().machine(leader).expect("the leader"), 2);
-    assert!(answers.contains(&"# watcher is a victim.".into()), "{answers:?}");
+    assert!(answers.contains(&EN.closeup.victims(1)), "{answers:?}");
 
     let mut scenario = Scenario::new(1, 7);
     scenario.upkeep.quota = engine::etcd::server::Quota(100_000);
@@ -268,7 +288,7 @@ fn a_full_file_and_a_victim_are_reported() {
     );
     let answers =
         check_answers(&timeline, timeline.world().machine(leader).expect("the leader"), 2);
-    assert!(answers.iter().any(|it| it.ends_with("more than its quota.")), "{answers:?}");
+    assert!(answers.iter().any(|it| has_phrase(it, EN.closeup.over_quota)), "{answers:?}");
 }
 
 #[test]
@@ -281,11 +301,7 @@ fn false_answers_are_caught() {
     );
     let machine = timeline.world().machine(leader).expect("the leader");
     check_answers(&timeline, machine, 2);
-    for lie in [
-        "All logs end with the same entry.",
-        "At revision 2, color was red.",
-        "A crash now could lose 1 entry.",
-    ] {
+    for lie in [EN.rows.logs_equal, &EN.closeup.was(2, "color", "red"), &EN.closeup.could_lose(1)] {
         assert!(!is_true(&timeline, machine, lie), "{lie}");
     }
 }

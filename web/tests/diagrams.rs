@@ -2,7 +2,10 @@
 
 use crate::{
     rows::{after, faults, random_fault_or_line},
-    support::random_run::{at_moments_of_recovery, at_moments_of_run, runs},
+    support::{
+        random_run::{at_moments_of_recovery, at_moments_of_run, runs},
+        words::EN,
+    },
 };
 use engine::{
     base::{MachineId, NodeId, Rng},
@@ -235,7 +238,7 @@ fn a_replaced_member_leaves_and_its_successor_gets_the_newest_write() {
     };
     assert_eq!(run("member remove <n2> --endpoints=n1; run 6s"), ["n1 dog", "n3 dog"]);
     let add = "member add n4 --learner --peer-urls=http://127.0.0.1:23804 --endpoints=n1; run 1s";
-    assert_eq!(run(add), ["n1 dog", "n3 dog", "n4 not started"]);
+    assert_eq!(run(add), ["n1 dog", "n3 dog", &format!("n4 {}", EN.stage.awaited)]);
     assert_eq!(run("start n4; run 2s; crash n3"), ["n1 dog", "n3 dog", "n4 dog"]);
     let promote = "restart n3; run 6s; member promote <n4> --endpoints=n1; run 1s; crash n3";
     assert_eq!(run(promote), ["n1 dog", "n4 dog", "n3 dog"]);

@@ -2,7 +2,7 @@
 
 use crate::{
     render::{has, render},
-    support::tab::Tab,
+    support::{tab::Tab, words::EN},
 };
 use model::{
     present::{cluster::frame, deck, pictures::parts::Disks},
@@ -42,7 +42,7 @@ fn the_editor_lists_each_slide_and_cuts_no_text() {
         [count("type=\"checkbox\""), count("class=\"slide-card\""), count("class=\"fold\"")],
         [6, 1, 5]
     );
-    has(&html, &["A put of city becomes revision 3.", "crash n1", "6 steps"]);
+    has(&html, &[&EN.deck.put("city", 3), "crash n1", &EN.deck.steps(6)]);
     assert_eq!(count("maxlength"), 0);
 }
 

@@ -1,8 +1,8 @@
 //! What an article's figures say about the saved index, the quota, changes of members, and named clients.
 
-use crate::support::tab::Tab;
+use crate::support::{tab::Tab, words::EN};
 use model::{
-    present::figure::FigurePlan,
+    present::{figure::FigurePlan, pictures::closeup::pages::PageUse},
     scene::{Axis, Element, ElementKind, Inner, Rect, Scene, Style, Theme},
     state::msg::{ArticleMsg, LessonMsg, Msg},
     text::Words,
@@ -54,7 +54,7 @@ fn detail(scene: &Scene, wanted: &str) -> Rect {
 }
 
 fn has_saved(scene: &Scene, index: u64) -> bool {
-    let ends = [format!("up to index {index}"), format!("≤ {index}")];
+    let ends = [EN.inside.up_to_index(index), format!("≤ {index}")];
     let mut chips = scene.elements.iter().filter(|it| it.style == Style::Solid);
     chips.any(|it| ends.iter().any(|end| line(it).ends_with(end)))
 }
@@ -120,7 +120,12 @@ fn a_compaction_empties_the_file_and_only_a_defragmentation_shrinks_it() {
         assert_eq!(detail(&scenes[2], "Free").right, file[2].right);
 
         let words = lines(&scenes[2]).join("\n");
-        for word in ["quota 100.0 KiB", "NOSPACE", "puts are refused", "but part of the file"] {
+        for word in [
+            "quota 100.0 KiB",
+            "NOSPACE",
+            EN.closeup.beyond_quota,
+            EN.closeup.page_use_long(PageUse::Free),
+        ] {
             assert!(words.contains(word), "{words}");
         }
         let usual = end("cluster: 1 --seed=7", "get pet", FILE, width);

@@ -2,7 +2,10 @@
 
 use crate::{
     render::{has, preview, render},
-    support::cluster::{led, run},
+    support::{
+        cluster::{led, run},
+        words::EN,
+    },
 };
 use engine::{
     base::MachineId,
@@ -80,7 +83,7 @@ fn the_journal_is_filtered_and_a_line_shows_its_rule() {
     let (_, journal) = filtered.split_once("class=\"merged\"").expect("a journal");
     assert_eq!(journal.matches("<li>").count(), 2);
     ui(&mut opened).text = "no such words".into();
-    has(&html(&opened), &["No line matches."]);
+    has(&html(&opened), &[EN.files.no_line]);
 }
 
 #[test]
@@ -88,8 +91,7 @@ fn several_data_directories_begin_with_the_one_to_restore_from() {
     let (opened, leader) = killed(true);
     let html = html(&opened);
     preview("data-directories", &html);
-    let parts =
-        ["Restore from n", "etcd starts from these files", "What now?", "Authentication is off"];
+    let parts = ["Restore from n", EN.files.starts, EN.files.what_now, "Authentication is off"];
     has(&html, &parts);
     assert!(parts.map(|part| html.find(part)).is_sorted());
     assert!(

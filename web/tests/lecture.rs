@@ -1,6 +1,12 @@
 //! The lecture's slides, as a remote turns them: each picture fits, and has what its sentence names.
 
-use crate::{rows::faults, support::tab::Tab};
+use crate::{
+    rows::faults,
+    support::{
+        tab::Tab,
+        words::{EN, has_phrase},
+    },
+};
 use engine::lab::lesson::course::LECTURE;
 use model::{
     scene::{ElementKind, Scene, Theme},
@@ -74,21 +80,24 @@ fn only_the_last_picture_has_the_evidence() {
         (3, "timeout"),
         (4, "a majority"),
         (6, "dropped"),
-        (13, "needs 1 more"),
-        (14, "read at revision 3"),
+        (13, &EN.rows.needs_more(1)),
+        (14, &EN.store.read_at(3)),
         (19, "copied"),
-        (20, "segment 1"),
-        (21, "trimmed up to 16"),
+        (20, &EN.inside.segment(1)),
+        (21, &EN.inside.trimmed_up_to(16)),
         (23, "synced"),
         (25, "refused"),
         (27, "dog"),
-        (28, "11.0 s left"),
-        (30, "its lease ran out"),
+        (28, &EN.closeup.left("11.0 s")),
+        (30, EN.programs.expired_at),
         (31, "config/pet = owl"),
         (32, "I've stopped"),
     ] {
         let [first, last] = first_and_last(slide);
-        assert!(!first.contains(evidence) && last.contains(evidence), "{slide}: {first} | {last}");
+        assert!(
+            !has_phrase(&first, evidence) && has_phrase(&last, evidence),
+            "{slide}: {first} | {last}"
+        );
     }
 }
 
@@ -125,7 +134,7 @@ fn a_leader_without_drawn_peers_says_where_its_entry_goes() {
     let mut sending = Vec::new();
     while tab.session().can_walk(true) {
         tab.lesson(LessonMsg::On);
-        sending.push(text(&tab).contains("sending it to n2 and n3"));
+        sending.push(text(&tab).contains(&EN.inside.sending_to("n2 and n3")));
     }
     assert_eq!(sending[..3], [false, true, false]);
 }
@@ -135,8 +144,8 @@ fn a_revision_that_is_asked_for_too_early_has_an_empty_column() {
     for (slide, revision) in [(14, 5), (25, 6)] {
         let at =
             |knob| text(&Tab::open(&format!("lesson={LECTURE}.{slide}&hall&figure=2&knob={knob}")));
-        assert!(at(4).contains(&format!("{revision} not yet")), "{}", at(4));
-        assert!(!at(3).contains("not yet"), "{}", at(3));
+        assert!(at(4).contains(&format!("{revision} {}", EN.store.not_yet)), "{}", at(4));
+        assert!(!at(3).contains(EN.store.not_yet), "{}", at(3));
     }
 }
 

@@ -2,7 +2,10 @@
 
 use crate::{
     render::inspector,
-    support::tab::{LESSONS, Tab, lesson},
+    support::{
+        tab::{LESSONS, Tab, lesson},
+        words::{EN, N1},
+    },
 };
 use engine::lab::lesson::{Lesson, notes::LessonKind};
 use engine::{
@@ -33,7 +36,7 @@ use model::{
     scene::{ElementKind, Scene, Style, Theme},
     state::{
         State,
-        lab::steps::{Step, StepKind},
+        lab::steps::{Step, StepKind, rounds::Reason},
         lesson::session::Phase,
         msg::{LessonMsg, Msg},
         ui::{Room, level::Level},
@@ -225,7 +228,7 @@ fn tool_shows(state: &State, clause: &Clause) -> bool {
     let texts = html.split('<').filter_map(|part| Some(part.split_once('>')?.1));
     let text = texts.flat_map(str::split_whitespace).collect::<Vec<_>>().join(" ");
     let text = quotes(state).fold(text, |text, quote| text + " " + &quote.text);
-    IN_TOOLS.iter().any(|(known, words)| *known == clause.to_string() && text.contains(words))
+    in_tools().iter().any(|(known, words)| *known == clause.to_string() && text.contains(words))
 }
 
 /// Returns true if the picture of programs is open, and a card or its cable shows what a clause says.
@@ -246,29 +249,35 @@ fn card_shows(state: &State, clause: &Clause) -> bool {
     }
 
     let text = Vec::from_iter(scene.elements.iter().flat_map(|it| it.texts())).join(" ");
-    ON_CARDS.iter().any(|(known, words)| *known == clause.to_string() && text.contains(words))
+    on_cards().iter().any(|(known, words)| *known == clause.to_string() && text.contains(words))
 }
 
 /// A card turns red and isn't lit, so these are the words that prove a clause there.
-const ON_CARDS: [(&str, &str); 8] = [
-    ("key order gone", "refused"),
-    ("prints no-node at c4", "heard web = no-node"),
-    ("prints FAILURE at c2", "its comparison failed"),
-    ("prints running at c2", "read running"),
-    ("prints db at c2", "heard db = no-node"),
-    ("prints node-a at c3", "heard db = node-a"),
-    ("prints Error at c4", "timed out"),
-    ("happened watcher-compacted", "its watch was cancelled"),
-];
+fn on_cards() -> [(&'static str, String); 8] {
+    let text = &EN.programs;
+    [
+        ("key order gone", text.not_written.into()),
+        ("prints no-node at c4", text.heard("web", "no-node")),
+        ("prints FAILURE at c2", text.refused.into()),
+        ("prints running at c2", text.read("running")),
+        ("prints db at c2", text.heard("db", "no-node")),
+        ("prints node-a at c3", text.heard("db", "node-a")),
+        ("prints Error at c4", text.timed_out.into()),
+        ("happened watcher-compacted", text.watch_ended.into()),
+    ]
+}
 
 /// A tool has no element to light, so these are the words that prove a clause, in it or below it.
-const IN_TOOLS: [(&str, &str); 5] = [
-    ("key order gone", "FAILURE"),
-    ("role n3 down", "doesn’t start: the cluster is newer n3"),
-    ("runs n1 3.5", "n1 wouldn’t start: too many learners"),
-    ("happened row-rewritten n1", "learners in its database: n3 n1"),
-    ("happened row-corrected n1", "Forcibly apply"),
-];
+fn in_tools() -> [(&'static str, String); 5] {
+    let text = &EN.versions;
+    [
+        ("key order gone", "FAILURE".into()),
+        ("role n3 down", text.doesnt_start("the cluster is newer") + " n3"),
+        ("runs n1 3.5", text.wouldnt_start(N1, "too many learners")),
+        ("happened row-rewritten n1", text.wrong_rows("n3") + " n1"),
+        ("happened row-corrected n1", "Forcibly apply".into()),
+    ]
+}
 
 fn quotes(state: &State) -> impl Iterator<Item = Quote> {
     let quotes = state.guide.session().expect("a lesson").picture().quotes.iter();
@@ -430,10 +439,10 @@ fn a_dropped_entry_leaves_a_trace() {
 fn a_result_is_drawn_with_its_reason() {
     for (address, label) in [
         ("lesson=05-compacted.4", "version 1"),
-        ("lesson=15-watch.1", "watch from 2"),
-        ("lesson=10-figure-8.2", "a lower last term"),
-        ("lesson=11-one-bit.2", "not read"),
-        ("lesson=11-one-bit.3", "fatal error"),
+        ("lesson=15-watch.1", &EN.programs.watch_from(2)),
+        ("lesson=10-figure-8.2", EN.rows.reason(Reason::LongerButLower)),
+        ("lesson=11-one-bit.2", EN.closeup.unread),
+        ("lesson=11-one-bit.3", EN.stage.fatal_error),
         ("lesson=12-a-put.9", "permission denied"),
         ("lesson=14-no-space.3", "database space exceeded"),
         ("lesson=16-lease-ttl.5", "clock"),
@@ -501,6 +510,6 @@ fn a_trimmed_log_is_not_said_to_end_at_its_snapshot() {
     tab.lesson(LessonMsg::Back);
     let scene = scene(&tab.state).expect("a picture");
     let texts = Vec::from_iter(scene.elements.iter().flat_map(|it| it.texts()));
-    let says = |words| texts.iter().any(|text| text.contains(words));
-    assert!(says("trimmed up to 16") && says("snapshot at 21"), "{texts:?}");
+    let says = |words: &str| texts.iter().any(|text| text.contains(words));
+    assert!(says(&EN.inside.trimmed_up_to(16)) && says(&EN.inside.snapshot_at(21)), "{texts:?}");
 }

@@ -1,6 +1,6 @@
 //! The store as a lesson's whole picture: what it draws of watchers, compactions and leases.
 
-use crate::support::tab::Tab;
+use crate::support::{tab::Tab, words::EN};
 use model::{
     present::figure::FigurePlan,
     scene::{Axis, Element, ElementKind, Scene, StorePart, Theme},
@@ -90,7 +90,7 @@ fn a_compaction_leaves_ghosts_and_moves_no_column() {
         assert_eq!(words(&late, is_ghost), "cat dog fox owl ×");
         assert_eq!(words(&late, is_change), "elk");
         assert_eq!(numbers(&early), numbers(&late));
-        assert!(says(&late, "first generation"));
+        assert!(says(&late, EN.store.generations[0]));
     }
 }
 
@@ -113,8 +113,8 @@ fn a_client_keeps_the_events_of_all_its_watches() {
 #[test]
 fn requests_for_a_compacted_revision_show_their_errors() {
     let scene = end("compaction 4; get pet --rev=3; c2: watch pet --rev=2; run 300ms", "");
-    assert!(says(&scene, "read at revision 3"));
-    assert!(says(&scene, "watch refused: compacted"));
+    assert!(says(&scene, &EN.store.read_at(3)));
+    assert!(says(&scene, EN.store.refused[0]));
     assert!(words(&scene, |it| matches!(it, ElementKind::Request(_))).ends_with("compacted"));
 }
 
@@ -130,8 +130,8 @@ fn a_lease_runs_out_once_its_client_is_paused() {
         "c4: lease grant 5; c4: put pet yak --lease={id}; c4: lease keep-alive {id}; run 6s"
     );
     let alive = end(&kept, "");
-    assert!(says(&alive, "keeps the lease alive"));
-    assert!(says(&alive, "lease: 4 s") || says(&alive, "lease: 5 s"));
+    assert!(says(&alive, EN.store.renews[0]));
+    assert!(says(&alive, &EN.store.lease_short(4)) || says(&alive, &EN.store.lease_short(5)));
 
     let expired = end(&format!("{kept}; pause c4; run 7s"), "");
     assert!(says(&expired, "paused"));

@@ -8,11 +8,15 @@ mod txn;
 
 use crate::{
     rows::{faults, random_line},
-    support::cluster::{led, run_to_end},
+    support::{
+        cluster::{led, run_to_end},
+        words::{EN, N2, has_phrase},
+    },
 };
 use answers::check_answers;
 use engine::{
     base::{MachineId, Rng},
+    etcd::raft::ProgressState,
     lab::script::commands::dump::dump,
     sim::{Scenario, timeline::Timeline},
 };
@@ -22,6 +26,7 @@ use model::{
         pages::{CrashState, Database, MetaState},
         wal::{FieldValue, RecordKind, Segment, SegmentView},
         wal_index::WalIndex,
+        watch::Group,
     },
     scene::{Hue, Shape, Style, Theme},
     state::{
@@ -178,17 +183,24 @@ fn the_key_index_reads_the_past_and_follows_a_compaction() {
         sheet(timeline, leader, Part::KeyIndex, &Choice { at: Some(at), ..Choice::default() })
     };
     let then = at(&timeline, 3);
-    assert_eq!(then.answer, "At revision 3, color was blue.");
+    assert_eq!(then.answer, EN.closeup.was(3, "color", "blue"));
     assert_eq!(then.command.as_deref(), Some("get color --rev=3"));
     shows(&then, &["create_revision 2 · mod_revision 2 · version 1"]);
     shows(
         &then,
-        &["version 1", "version 2", "generation from 2 to 5", "generation", "red", "gold"],
+        &[
+            "version 1",
+            "version 2",
+            &EN.closeup.generation_ended(2, 5),
+            "generation",
+            "red",
+            "gold",
+        ],
     );
     assert_eq!(generations(&then), 2);
-    assert_eq!(at(&timeline, 5).answer, "At revision 5, color didn’t exist.");
+    assert_eq!(at(&timeline, 5).answer, EN.closeup.was_not(5, "color"));
     run_to_end(&mut timeline, "compaction 6; run 300ms");
-    assert_eq!(at(&timeline, 3).answer, "Revision 3 can’t be read any more.");
+    assert_eq!(at(&timeline, 3).answer, EN.closeup.too_old(3));
     assert_eq!(generations(&at(&timeline, 6)), 1);
 }
 
@@ -196,10 +208,7 @@ fn the_key_index_reads_the_past_and_follows_a_compaction() {
 fn an_empty_value_is_named() {
     let (mut timeline, leader) = led(Scenario::new(1, 7));
     run_to_end(&mut timeline, "put color ''; run 200ms");
-    assert_eq!(
-        newest(&timeline, leader, Part::KeyIndex).answer,
-        "At revision 2, color had an empty value."
-    );
+    assert_eq!(newest(&timeline, leader, Part::KeyIndex).answer, EN.closeup.was_empty(2, "color"));
 }
 
 #[test]
@@ -224,15 +233,18 @@ fn a_ready_of_a_follower_writes_before_it_sends() {
     let (mut timeline, leader) = led(Scenario::new(3, 7));
     run_to_end(&mut timeline, "put color blue; run 200ms");
     for (member, order) in [
-        (leader, ["Send", "Write, fsync"]),
-        (MachineId(leader.0 % 3 + 1), ["Write, fsync", "Send"]),
+        (leader, [EN.closeup.send, EN.closeup.write]),
+        (MachineId(leader.0 % 3 + 1), [EN.closeup.write, EN.closeup.send]),
     ] {
         let sheet = newest(&timeline, member, Part::Raft);
         let jobs: Vec<&str> = texts(&sheet).into_iter().filter(|it| order.contains(it)).collect();
         assert_eq!(jobs, order);
-        shows(&sheet, &["entry 9", "committed up to 9"]);
+        shows(&sheet, &["entry 9", &EN.closeup.committed_up_to(9)]);
     }
-    shows(&newest(&timeline, leader, Part::Raft), &["match 9", "· next 10", "replicating"]);
+    shows(
+        &newest(&timeline, leader, Part::Raft),
+        &["match 9", "· next 10", EN.closeup.sending_now(ProgressState::Replicate)],
+    );
 }
 
 #[test]
@@ -267,7 +279,7 @@ fn the_wal_has_every_byte_and_each_entry_its_requests_id() {
     assert!(seen.iter().all(|seen| *seen > 3), "{seen:?}");
     shows(
         &newest(&timeline, leader, Part::Wal),
-        &["crc", "metadata", "hard state", "entry 13", "length", "safe on disk"],
+        &["crc", "metadata", "hard state", "entry 13", "length", EN.closeup.safe_on_disk],
     );
     assert!(details(&timeline, leader, Part::Wal).contains(r#"put:<key:"color" value:"yellow" >"#));
 }
@@ -278,7 +290,7 @@ fn the_wal_shows_a_damaged_record_and_says_when_an_entry_comes_back() {
     run_to_end(&mut timeline, "put color blue; crash all; restart all; run 3s");
     let told = details(&timeline, leader, Part::Wal);
     assert!(
-        told.contains("applied as soon as a leader says") || told.contains("are applied again"),
+        has_phrase(&told, EN.wal.start_database) || has_phrase(&told, EN.wal.start_again),
         "{told}"
     );
     run_to_end(&mut timeline, &format!("crash {leader}; flip {leader} wal 300"));
@@ -319,7 +331,7 @@ fn the_copied_pages_are_those_that_the_commit_writes() {
         shows(&sheet(&timeline, leader, Part::Database, choice), &[&format!("page {page}")]);
     }
     run_to_end(&mut timeline, &format!("crash {leader}"));
-    assert!(details(&timeline, leader, Part::Database).contains("The process is down"));
+    assert!(has_phrase(&details(&timeline, leader, Part::Database), EN.pages.down));
 }
 
 #[test]
@@ -357,11 +369,11 @@ fn a_watcher_from_the_past_catches_up_and_joins_the_interval_tree() {
         &mut timeline,
         &format!("put a 1; put a 2; put b 1; watch a {at}; c2: watch b d --rev=2 {at}"),
     );
-    assert_eq!(newest(&timeline, leader, Part::Watchers).answer, "1 watcher is catching up.");
+    assert_eq!(newest(&timeline, leader, Part::Watchers).answer, EN.closeup.unsynced(1));
     assert!(details(&timeline, leader, Part::Watchers).contains("[b, d) | unsynced | 2 |"));
     run_to_end(&mut timeline, "run 300ms");
     let sheet = newest(&timeline, leader, Part::Watchers);
-    assert_eq!(sheet.answer, "All 2 watchers are synced.");
+    assert_eq!(sheet.answer, EN.closeup.synced(2));
     shows(&sheet, &["a", "→ c1", "[b, d)", "→ c2"]);
     let expanded = Choice { is_expanded: true, ..Choice::default() };
     shows(&self::sheet(&timeline, leader, Part::Watchers, &expanded), &["max d"]);
@@ -378,8 +390,13 @@ fn only_the_leader_knows_how_long_a_lease_lives() {
     run_to_end(&mut timeline, "lease grant 30; lock job; run 200ms");
     for id in MachineId::first(3) {
         let sheet = newest(&timeline, id, Part::Leases);
-        assert_eq!(sheet.answer.contains("ends in"), id == leader, "{}", sheet.answer);
-        assert_eq!(texts(&sheet).contains(&"Only the leader has it."), id != leader, "the heap");
+        assert_eq!(
+            has_phrase(&sheet.answer, EN.closeup.next_ends),
+            id == leader,
+            "{}",
+            sheet.answer
+        );
+        assert_eq!(texts(&sheet).contains(&EN.closeup.no_heap), id != leader, "the heap");
         assert_eq!(
             sheet
                 .scene
@@ -405,8 +422,8 @@ fn after(flags: &str, lines: &str, member: u64, part: Part) -> CloseUp {
 fn a_synced_watcher_is_only_as_far_as_its_member() {
     let lines = "c2: watch a --endpoints=n2; run 200ms; isolate n2; put a 1 --endpoints=n1";
     let sheet = after("", lines, 2, Part::Watchers);
-    shows(&sheet, &["No key has changed at n2 yet."]);
-    assert!(sheet.more.contains("once this member has applied it"), "{}", sheet.more);
+    shows(&sheet, &[&EN.closeup.no_changes(N2)]);
+    assert!(sheet.more.contains(EN.watch.group_hint(Group::Synced)), "{}", sheet.more);
 }
 
 #[test]
@@ -421,9 +438,9 @@ fn a_lease_that_had_run_out_has_no_time_left() {
 fn the_leases_say_what_a_new_leader_would_give_them() {
     let checkpoints = "--experimental-enable-lease-checkpoint";
     for (flags, lines, expected) in [
-        ("", "lease grant 600", "its full time again"),
-        ("", "rule lease-full-ttl off; lease grant 600", "from its grant"),
-        (checkpoints, "lease grant 600; run 320s", "from its last checkpoint"),
+        ("", "lease grant 600", EN.leases.from_ttl),
+        ("", "rule lease-full-ttl off; lease grant 600", EN.leases.from_grant),
+        (checkpoints, "lease grant 600; run 320s", EN.leases.from_checkpoint),
     ] {
         let more = after(flags, lines, 1, Part::Leases).more;
         assert!(more.contains(expected), "{lines}: {more}");

@@ -1,7 +1,13 @@
 //! What a few clicks in a close-up show, in a new cluster.
 
 use super::{following, generations, shows, texts};
-use crate::{rows::faults, support::tab::Tab};
+use crate::{
+    rows::faults,
+    support::{
+        tab::Tab,
+        words::{EN, fill_gap, has_phrase},
+    },
+};
 use model::{
     present::{
         pictures::closeup::{
@@ -68,7 +74,7 @@ impl Visitor {
             let picture = self.picture();
             assert_eq!(faults(&picture.scene), [""; 0]);
             if wanted.iter().all(|text| {
-                texts(&picture).iter().any(|it| it.contains(text) && !it.starts_with("$ "))
+                texts(&picture).iter().any(|it| has_phrase(it, text) && !it.starts_with("$ "))
             }) {
                 return;
             }
@@ -80,20 +86,23 @@ impl Visitor {
 #[test]
 fn an_entry_is_committed_without_the_slowest_follower() {
     let mut visitor = Visitor::open(Part::Raft);
-    visitor.click(SlowFollower, &["committed up to 13", "4 of 5", "slow disk", "sent"]);
+    visitor.click(
+        SlowFollower,
+        &[&EN.closeup.committed_up_to(13), "4 of 5", EN.rows.slow_disk, "sent"],
+    );
     visitor.click(FastFollower, &["5 of 5"]);
-    visitor.click(HandOver, &["Election timer", "term 3"]);
+    visitor.click(HandOver, &[EN.closeup.election_timer, "term 3"]);
     visitor.tab.wait(15_000.0);
-    visitor.click(TakeOver, &["How far each log matches"]);
+    visitor.click(TakeOver, &[EN.closeup.matching]);
 }
 
 #[test]
 fn a_segment_fills_and_a_restart_finds_a_damaged_record() {
     let mut visitor = Visitor::open(Part::Wal);
-    visitor.click(FlipBit, &["damaged", "is down"]);
-    visitor.click(Restart, &["can’t run"]);
-    visitor.click(FlipBack, &["safe on disk"]);
-    visitor.click(Restart, &["has read them back, up to entry 12"]);
+    visitor.click(FlipBit, &["damaged", EN.closeup.is_down]);
+    visitor.click(Restart, &[EN.closeup.fatal]);
+    visitor.click(FlipBack, &[EN.closeup.safe_on_disk]);
+    visitor.click(Restart, &[&fill_gap(EN.closeup.replayed, "last", 12)]);
 
     Visitor::open(Part::Wal).click(FillSegment, &["segment 1"]);
 }
@@ -101,11 +110,11 @@ fn a_segment_fills_and_a_restart_finds_a_damaged_record() {
 #[test]
 fn a_generation_is_compacted_away() {
     let mut visitor = Visitor::open(Part::KeyIndex);
-    visitor.click(Write, &["generation since 2"]);
-    visitor.click(Delete, &["generation from 2 to 3"]);
-    visitor.click(Recreate, &["generation since 4"]);
+    visitor.click(Write, &[&EN.closeup.generation_open(2)]);
+    visitor.click(Delete, &[&EN.closeup.generation_ended(2, 3)]);
+    visitor.click(Recreate, &[&EN.closeup.generation_open(4)]);
     assert_eq!(generations(&visitor.picture()), 2);
-    visitor.click(Compact, &["compacted at 4", "gone"]);
+    visitor.click(Compact, &[&EN.inside.compacted_at(4), "gone"]);
     assert_eq!(generations(&visitor.picture()), 1);
 }
 
@@ -121,16 +130,16 @@ fn only_a_defragmentation_shrinks_the_file() {
     };
     let filled = size_after(FillPages, "rev ");
     assert!(size_after(Compact, "free") >= filled);
-    assert!(size_after(Defragment, "given back") < filled);
+    assert!(size_after(Defragment, EN.closeup.given_back) < filled);
 }
 
 #[test]
 fn a_watcher_catches_up_and_then_becomes_a_victim() {
     let mut visitor = Visitor::open(Part::Watchers);
-    visitor.click(Write, &["How pet finds"]);
-    visitor.click(WatchPast, &["has to read the history from 2 on"]);
-    visitor.sees(&["has caught up", "✓"]);
-    visitor.click(StopReading, &["not reading"]);
+    visitor.click(Write, &[&EN.closeup.finds_watchers("pet")]);
+    visitor.click(WatchPast, &[&EN.closeup.reads_from(2)]);
+    visitor.sees(&[EN.closeup.caught_up, "✓"]);
+    visitor.click(StopReading, &[EN.closeup.not_reading]);
     visitor.click(FillQueue, &["held", "full"]);
     visitor.click(ReadAgain, &["empty"]);
 }
@@ -140,9 +149,9 @@ fn a_lease_is_kept_alive_and_then_ends() {
     let mut visitor = Visitor::open(Part::Leases);
     visitor.click(Grant, &["lease A", "granted"]);
     visitor.click(Attach, &["toy"]);
-    visitor.click(LetTimePass, &["5.8 s left"]);
+    visitor.click(LetTimePass, &[&EN.closeup.left("5.8 s")]);
     visitor.click(KeepAlive, &["keepalive"]);
-    visitor.click(SkipToEnd, &["revoked", "key deleted"]);
+    visitor.click(SkipToEnd, &["revoked", &EN.closeup.keys_deleted(1)]);
 }
 
 #[test]
@@ -152,7 +161,7 @@ fn the_key_index_follows_your_read_once_it_is_served() {
     visitor.tab.type_line("get pet --rev=3");
     assert!(!texts(&visitor.picture()).iter().any(|it| it.contains("mod_revision")));
     visitor.sees(&["mod_revision 2"]);
-    assert_eq!(visitor.picture().answer, "At revision 3, pet was cat.");
+    assert_eq!(visitor.picture().answer, EN.closeup.was(3, "pet", "cat"));
 }
 
 #[test]
@@ -192,5 +201,5 @@ fn the_buttons_stay_with_the_chosen_lease() {
     let at = unused_lease(visitor.tab.state.lab.timeline().world());
     visitor.tab.hand(GestureMsg::Choose(Part::Leases, Choice { at, ..Choice::default() }));
     visitor.click(Attach, &["toy"]);
-    visitor.click(Revoke, &["revoked", "key deleted"]);
+    visitor.click(Revoke, &["revoked", &EN.closeup.keys_deleted(1)]);
 }

@@ -2,13 +2,16 @@
 //! window, pending reads, a leader transfer.
 
 use super::printed;
-use crate::render::has;
+use crate::{
+    render::has,
+    support::words::{EN, N1, N2, has_phrase},
+};
 use engine::{
-    base::{Bytes, MachineId, Names, NodeId, Rng, encoding::message::decode},
+    base::{Bytes, MachineId, Name, Names, NodeId, Rng, encoding::message::decode},
     etcd::raft::{
         ConfChangeSingle, ConfChangeTransition, ConfChangeType, ConfChangeV2, ConfState, Config,
-        EntryType, HardState, MemoryStorage, Message, MessageType, RawNode, Snapshot,
-        SnapshotMetadata,
+        EntryType, HardState, MemoryStorage, Message, MessageType, ProgressState, RawNode,
+        Snapshot, SnapshotMetadata,
     },
 };
 use model::text::Words;
@@ -125,15 +128,14 @@ fn joint(cut: &[NodeId], transition: ConfChangeTransition) -> Group {
 fn a_joint_configuration_shows_both_halves_with_their_quorums() {
     let mut group = joint(&[], ConfChangeTransition::JointExplicit);
     let page = group.view(1);
-    has(
-        &page,
-        &["incoming voters, quorum 2 of 3, agreed up to 12: n1, n2, n4", "learners next: n3"],
-    );
+    let (text, quorum) = (&EN.raft, EN.raft.quorum_agreed(2, 3, 12));
     has(
         &page,
         &[
-            "outgoing voters, quorum 2 of 3, agreed up to 12: n1, n2, n3",
-            "until an empty change is proposed",
+            &text.listed(&format!("{}, {quorum}", text.voters_incoming), "n1, n2, n4"),
+            &text.listed(text.learners_next, "n3"),
+            &text.listed(&format!("{}, {quorum}", text.voters_outgoing), "n1, n2, n3"),
+            text.joint_stays,
         ],
     );
 
@@ -141,13 +143,14 @@ fn a_joint_configuration_shows_both_halves_with_their_quorums() {
     group.node(1).propose_conf_change_v2(&leave).unwrap();
     group.settle();
     let page = group.view(1);
-    assert!(page.contains("learners: n3") && !page.contains("incoming voters"), "{page}");
+    has(&page, &[&text.listed(text.learners, "n3")]);
+    assert!(!page.contains(text.voters_incoming), "{page}");
 }
 
 #[test]
 fn a_joint_configuration_that_is_left_by_itself_says_so() {
     let group = joint(&[], ConfChangeTransition::JointImplicit);
-    assert!(!group.view(1).contains("outgoing"), "it has already left");
+    assert!(!group.view(1).contains(EN.raft.voters_outgoing), "it has already left");
     // a member that hasn't received the end of the change still counts both halves
     let conf_state = ConfState {
         voters: vec![1, 2, 4],
@@ -157,8 +160,8 @@ fn a_joint_configuration_that_is_left_by_itself_says_so() {
     };
     let group = Group::new(4, conf_state, |config| config.pre_vote = true);
     let page = group.view(2);
-    has(&page, &["The leader leaves the joint configuration automatically"]);
-    assert!(!page.contains("agreed up to"), "a follower does not know what others have");
+    has(&page, &[EN.raft.joint_leaves]);
+    assert!(!has_phrase(&page, EN.raft.quorum_agreed), "a follower does not know what others have");
 }
 
 #[test]
@@ -180,9 +183,9 @@ fn votes_are_counted_in_each_half() {
         has(
             &group.view(1),
             &[
-                if pre { "Pre-votes" } else { "Votes" },
-                "incoming voters, 2 must say yes. So far: n1, n4\n",
-                "outgoing voters, 2 must say yes. So far: n1\n",
+                if pre { EN.closeup.pre_votes } else { EN.closeup.votes },
+                &(EN.raft.answered(EN.raft.voters_incoming, "n1, n4", 2) + "\n"),
+                &(EN.raft.answered(EN.raft.voters_outgoing, "n1", 2) + "\n"),
             ],
         );
     }
@@ -219,11 +222,10 @@ fn progress_says_why_nothing_is_sent() {
         group.settle();
     }
     let page = group.view(1);
-    has(
-        &page,
-        &["n2 | Replicate | 15 | 19 | 3/3 | waits because the window is full", "learners: n4"],
-    );
-    has(&page, &["n3 | Snapshot", &format!("waits for the snapshot at {applied}")]);
+    let is_full = EN.raft.paused(ProgressState::Replicate, 0);
+    has(&page, &[&format!("n2 | Replicate | 15 | 19 | 3/3 | {is_full}")]);
+    has(&page, &[&EN.raft.listed(EN.raft.learners, "n4")]);
+    has(&page, &["n3 | Snapshot", &EN.raft.paused(ProgressState::Snapshot, applied)]);
 }
 
 #[test]
@@ -237,15 +239,19 @@ fn reads_show_who_has_answered_and_which_are_held() {
         Message { msg_type, to: 1, from, entries, ..Message::default() }
     };
     group.node(1).step(read(2, b"\x0a\x01")).unwrap();
-    has(&group.view(1), &["A read of n2 is held"]);
+    let name = |machine| Name { machine: Some(machine), ..Name::default() };
+    has(&group.view(1), &[&EN.raft.read_held(name(N2))]);
 
     group.no_appends = false;
     group.node(1).tick();
     group.settle();
-    assert!(!group.view(1).contains("is held"));
+    assert!(!has_phrase(&group.view(1), EN.raft.read_held));
     group.cut = vec![2, 3];
     group.node(1).read_index(Bytes::from(*b"\xff\x02")).unwrap();
-    has(&group.view(1), &["Read 2 of n1 at index 11", "2 must say yes. So far: n1\n"]);
+    has(
+        &group.view(1),
+        &[&EN.raft.read(2, name(N1), 11), &(EN.raft.answered(EN.raft.voters, "n1", 2) + "\n")],
+    );
 }
 
 #[test]

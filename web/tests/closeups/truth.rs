@@ -2,7 +2,10 @@
 //! other ways than the close-ups ask it.
 
 use super::following;
-use crate::support::random_run::{at_moments_of_run, runs};
+use crate::support::{
+    random_run::{at_moments_of_run, runs},
+    words::EN,
+};
 use engine::{
     base::{MachineId, Rng, Sink},
     etcd::{
@@ -20,7 +23,9 @@ use engine::{
 };
 use model::{
     present::pictures::{
-        closeup::lease_chart::LeaseChart, inside::watchers::is_watched, parts::Label,
+        closeup::{lease_chart::LeaseChart, pages::PageUse},
+        inside::watchers::is_watched,
+        parts::Label,
     },
     scene::{Element, ElementKind, Inner, Shape, Style},
     state::{lab::Lab, ui::level::Part},
@@ -315,7 +320,7 @@ fn the_pages_that_a_compaction_has_freed_are_drawn_as_they_are_counted() {
     lab.run_to_end("run until leader; load 100/s put --keys=1 --size=2000 --for=200ms; run 1s");
     lab.run_to_end("compaction 20; run 500ms");
     let close_up = following(&lab, MachineId(1), Part::Database);
-    super::shows(&close_up, &["freed, but still counted as in use"]);
+    super::shows(&close_up, &[EN.closeup.page_use_long(PageUse::Replaced)]);
 
     let machine = lab.timeline().world().machine(MachineId(1)).unwrap();
     let mut checks = Checks::default();

@@ -1,7 +1,13 @@
 //! Transactions: the composer's three, and what the close-up says about any other.
 
 use super::{following, offers::Visitor, shows, texts};
-use crate::{rows::faults, support::tab::Tab};
+use crate::{
+    rows::faults,
+    support::{
+        tab::Tab,
+        words::{EN, fill_gap},
+    },
+};
 use engine::base::{MachineId, Rng};
 use model::{
     present::pictures::closeup::offers::OfferKind,
@@ -33,17 +39,20 @@ fn each_condition_holds_only_once_for_any_key() {
 #[test]
 fn of_two_that_race_one_writes_and_the_other_changes_nothing() {
     let mut visitor = Visitor::open(Part::Txn);
-    visitor.click(OfferKind::Race, &["Entry 13", "Entry 14", "not applied yet"]);
+    visitor.click(
+        OfferKind::Race,
+        &[&EN.closeup.entry(13), &EN.closeup.entry(14), EN.closeup.not_applied],
+    );
     let picture = visitor.picture();
     assert!(!texts(&picture).contains(&"SUCCESS"), "both are in the log before one is applied");
     visitor.sees(&[
         "SUCCESS",
         "FAILURE",
-        "the store has no such key",
-        "it was created at revision 2",
-        "no change",
+        EN.closeup.found_nothing,
+        &EN.closeup.found_create(2),
+        EN.rows.no_change,
     ]);
-    visitor.click(OfferKind::RaceAgain, &["it was created at revision 4"]);
+    visitor.click(OfferKind::RaceAgain, &[&EN.closeup.found_create(4)]);
 }
 
 #[test]
@@ -85,16 +94,20 @@ fn what_is_found_is_what_the_store_had_before_the_entry() {
         let fields = tab.script(&format!("get {key} -w fields"));
         let field = |name| fields.lines().find_map(|it| it.strip_prefix(&format!("\"{name}\" : ")));
         let found = match (target, field("Value"), field("Version")) {
-            ("value", Some(value), _) => format!("its value is “{}”", value.trim_matches('"')),
-            (_, _, Some(version)) => format!("its version is {version}"),
-            _ => "the store has no such key".into(),
+            ("value", Some(value), _) => EN.closeup.found_value(value.trim_matches('"')),
+            (_, _, Some(version)) => fill_gap(EN.closeup.found_version, "version", version),
+            _ => EN.closeup.found_nothing.into(),
         };
         let response = tab.script(&line);
         let close_up = following(&tab.state.lab, MachineId(1), Part::Txn);
         shows(&close_up, &[&found, response.lines().next().unwrap()]);
-        assert_eq!(close_up.answer.contains("“then”"), response.starts_with("SUCCESS"), "{line}");
+        assert_eq!(
+            close_up.answer == EN.closeup.took_then,
+            response.starts_with("SUCCESS"),
+            "{line}"
+        );
         assert_eq!(faults(&close_up.scene), [""; 0]);
-        answers.insert((close_up.answer.clone(), texts(&close_up).contains(&"Only reads")));
+        answers.insert((close_up.answer.clone(), texts(&close_up).contains(&EN.closeup.no_entry)));
     }
     assert_eq!(answers.len(), 4, "both branches, with and without an entry: {answers:?}");
 }
@@ -104,7 +117,10 @@ fn a_comparison_after_a_false_one_is_not_evaluated() {
     let mut tab =
         Tab::playing("put a 1; only-if mod a = 2 and value a = 5 and version a = 1 then del a");
     let picture = |tab: &Tab| following(&tab.state.lab, MachineId(2), Part::Txn);
-    shows(&picture(&tab), &["it last changed at revision 2", "its value is “1”", "not evaluated"]);
+    shows(
+        &picture(&tab),
+        &[&EN.closeup.found_mod(2), &EN.closeup.found_value("1"), EN.closeup.found_skipped],
+    );
     tab.script("put a 2; compaction 3; run 200ms");
-    shows(&picture(&tab), &["that revision is compacted", "its value is “1”"]);
+    shows(&picture(&tab), &[EN.closeup.found_compacted, &EN.closeup.found_value("1")]);
 }

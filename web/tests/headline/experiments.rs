@@ -1,7 +1,10 @@
 //! Follows the headline's suggestions through classic experiments, and finds each outcome in the engine and in the scene.
 
 use super::true_claim;
-use crate::support::tab::Tab;
+use crate::support::{
+    tab::Tab,
+    words::{EN, fill_gap, has_phrase},
+};
 use engine::{
     base::MachineId,
     etcd::{raft::Role, server::EtcdServer},
@@ -9,7 +12,10 @@ use engine::{
     sim::{Action, Peer, World},
 };
 use model::{
-    present::cluster::frame,
+    present::{
+        cluster::frame,
+        headline::{change::ChangeKind, request::Asked},
+    },
     scene::{ElementKind, Inner, Scene, Style},
     state::{
         lab::{
@@ -71,7 +77,7 @@ impl Visitor {
         let shortcut = true_claim(lab, &self.context).shortcut(lab);
         let shortcut =
             shortcut.unwrap_or_else(|| panic!("{}: nothing offers {label}", self.context));
-        assert!(Words::EN.shortcut(shortcut).contains(label), "{}: {shortcut:?}", self.context);
+        assert_eq!(Words::EN.shortcut(shortcut), label, "{}", self.context);
         self.clicks += 1;
         self.tab.hand(GestureMsg::Shortcut(shortcut));
     }
@@ -83,7 +89,7 @@ impl Visitor {
         for _ in 0..150 {
             let claim = true_claim(&self.tab.state.lab, &self.context);
             let sentences = Words::EN.claim(&claim);
-            if format!("{} {}", sentences.title, sentences.reason).contains(words) {
+            if has_phrase(&format!("{} {}", sentences.title, sentences.reason), words) {
                 let mut scene = self.tab.picture().scene;
                 spotlight::mark(Words::EN, &mut scene, &claim.subjects(), self.world());
                 let is_marked = scene.elements.iter().any(|it| it.style == Style::Glow);
@@ -149,7 +155,7 @@ fn a_vote_is_split() {
         visitor.prepare(&format!(
             "crash {leader}; run 50ms; {campaigns} run until vote-rejected --limit=1s"
         ));
-        let scene = visitor.reads("The vote is split.");
+        let scene = visitor.reads(EN.headline.split_vote);
         let candidates =
             servers(visitor.world()).filter(|it| it.raft().raft.role == Role::Candidate).count();
         assert!(candidates > 1 && visitor.world().leader().is_none());
@@ -160,8 +166,8 @@ fn a_vote_is_split() {
 
         visitor.tab.send(Msg::Play);
         visitor.tab.wait(1000.0);
-        visitor.reads("The vote is split.");
-        visitor.click("next try");
+        visitor.reads(EN.headline.split_vote);
+        visitor.click(EN.headline.next_election);
         assert!(visitor.world().leader().is_none());
         visitor.reads("new leader");
     });
@@ -173,23 +179,23 @@ fn a_follower_that_lags_returns_an_old_value_and_then_waits_at_its_read_index() 
         let follower = visitor.follower();
         let leader = visitor.leader();
         visitor.prepare(&format!("run 100ms; cut {leader} -> {follower}; put pet dog --endpoints={leader}; get pet --consistency=s --endpoints={follower}"));
-        let scene = visitor.reads(&format!("{follower} answered from an old copy."));
+        let scene = visitor.reads(&EN.outcome.stale(follower));
         assert!(
             visitor.server(follower).store().revision()
                 < visitor.server(visitor.leader()).store().revision()
         );
         assert!(has_text(&scene, "old"));
 
-        visitor.click("Reconnect");
-        let scene = visitor.reads(&format!("Your read is waiting for {follower} to catch up."));
+        visitor.click(&EN.headline.read_behind(follower));
+        let scene = visitor.reads(&EN.outcome.catches_up(follower));
         let [(index, _)] = visitor.server(follower).reads().confirmed() else {
             panic!("no read waits")
         };
         assert!(*index > visitor.server(follower).applied());
         assert!(count(&scene, |kind| *kind == ElementKind::Flag) == 1);
 
-        visitor.click("catch up");
-        visitor.reads("So it caught up before it answered.");
+        visitor.click(EN.headline.catch_up);
+        visitor.reads(EN.outcome.read_caught_up);
     });
 }
 
@@ -205,7 +211,8 @@ fn a_link_is_cut_in_the_direction_that_you_choose() {
             visitor.clicks += 1;
             visitor.choose(button.expect("the link works").msg);
 
-            let scene = visitor.reads(&format!("Nothing gets from {from} to {to}."));
+            let title = EN.change.title(ChangeKind::CutOneWay, &from.to_string(), &to.to_string());
+            let scene = visitor.reads(&title);
             let cuts: Vec<_> = visitor.world().network().cuts().collect();
             assert_eq!(cuts, [(Peer::Member(from), Peer::Member(to))]);
             assert!(scene.find(&ElementKind::Cut { from, to }.shared()).is_some());
@@ -227,17 +234,17 @@ fn a_watcher_is_unsynced_and_then_a_victim() {
         let watch = Composer::default().at_revision(Verb::Watch, 2).at_member(Some(leader));
         visitor.choose(Msg::Gesture(GestureMsg::Send(watch)));
         visitor.prepare(&format!("run until watcher-created {leader} --limit=1s"));
-        assert!(has_watcher(&visitor.reads("c2’s watcher is unsynced."), "unsynced"));
+        assert!(has_watcher(&visitor.reads(&EN.outcome.unsynced(2)), "unsynced"));
         assert_eq!(groups(visitor), [0, 1, 0]);
 
-        visitor.click("catch up");
-        visitor.reads("c2’s watcher is synced.");
-        visitor.click("Stop c2");
-        assert!(has_watcher(&visitor.reads("c2 isn’t reading"), "synced"));
+        visitor.click(EN.headline.catch_up);
+        visitor.reads(&EN.outcome.synced(2));
+        visitor.click(&EN.headline.stop_reading(2));
+        assert!(has_watcher(&visitor.reads(&EN.outcome.unread(2)), "synced"));
 
-        visitor.click("buffer is full");
+        visitor.click(&EN.headline.fill_buffer(2));
         assert!(has_watcher(
-            &visitor.reads("c2’s watcher is a victim. Its buffer was full"),
+            &visitor.reads(&[EN.outcome.victim(2), EN.outcome.victim_more(leader)].join(" ")),
             "victim"
         ));
         assert_eq!(groups(visitor), [0, 0, 1]);
@@ -250,13 +257,13 @@ fn a_lease_starts_again_at_the_next_leader() {
         let granted = visitor.tab.script("lease grant 30");
         let lease = granted.split(' ').nth(1).expect("its ID");
         visitor.tab.script(&format!("put lamp on --lease={lease}; run 20s"));
-        assert!(has_text(&visitor.reads("It tied the key to a lease."), "10 s"));
-        visitor.click("Crash the leader");
-        visitor.reads("Without a leader, no member times the leases.");
+        assert!(has_text(&visitor.reads(EN.outcome.leased), "10 s"));
+        visitor.click(EN.headline.crash_counter);
+        visitor.reads(EN.headline.uncounted_lease);
 
         visitor.clicks += 1;
         visitor.tab.skip();
-        let scene = visitor.reads("the lease starts again");
+        let scene = visitor.reads(EN.steps.leases_restarted[1]);
         let (machine, now) =
             (visitor.world().machine(visitor.leader()).expect("it leads"), visitor.world().now());
         let lease = visitor.server(machine.id).lessor().leases()[0];
@@ -271,11 +278,11 @@ fn a_segment_ends() {
         let leader = visitor.leader();
         visitor.tab.click_member(leader.0);
         visitor.choose(Msg::Gesture(GestureMsg::Shortcut(Shortcut::FillSegment(leader))));
-        visitor.reads("A WAL segment is full.");
+        visitor.reads(&EN.steps.segment_cut(leader)[1]);
         visitor.tab.wait(2000.0);
-        let scene = visitor.reads("A WAL segment is full.");
+        let scene = visitor.reads(&EN.steps.segment_cut(leader)[1]);
         assert_eq!(visitor.server(visitor.leader()).wal().segments().len(), 2);
-        assert!(has_text(&scene, "segment 1"));
+        assert!(has_text(&scene, &EN.inside.segment(1)));
     });
 }
 
@@ -304,9 +311,9 @@ fn one_click_gets_past_the_vote_lease() {
     in_each_cluster(|visitor| {
         let follower = visitor.follower();
         visitor.tab.type_line(&format!("campaign {follower}"));
-        visitor.reads("election was ignored");
-        visitor.click("Switch off the vote lease");
-        visitor.reads(&format!("{follower} is the new leader."));
+        visitor.reads(&EN.outcome.ignored(follower));
+        visitor.click(EN.headline.without_lease);
+        visitor.reads(&EN.steps.elected(follower)[1]);
         assert_eq!(visitor.leader(), follower);
     });
 }
@@ -316,9 +323,9 @@ fn one_click_gets_past_the_five_seconds() {
     in_each_cluster(|visitor| {
         let next = MachineId(visitor.world().members() + 1);
         visitor.tab.type_line(&Command::add_member(next, false).to_string());
-        visitor.reads("connected for five seconds");
-        visitor.click("Skip five seconds");
-        visitor.reads("The member is added.");
+        visitor.reads(EN.refusal.unhealthy);
+        visitor.click(EN.headline.skip_health_interval);
+        visitor.reads(EN.outcome.added);
         assert!(visitor.world().awaited().is_some_and(|(machine, _)| machine == next));
     });
 }
@@ -329,9 +336,9 @@ fn a_follower_that_is_cut_off_says_why_its_term_stays() {
         let member = visitor.follower();
         let term = visitor.server(member).term();
         visitor.choose(Msg::Run(Command::Act(Action::Isolate { member })));
-        visitor.click("election timer runs out");
+        visitor.click(&EN.headline.next_timeout(member));
 
-        visitor.reads(&format!("it’s only a trial, so its term stays at {term}."));
+        visitor.reads(&EN.headline.asks_in_vain(term));
         assert_eq!(visitor.server(member).term(), term);
     });
 }
@@ -345,13 +352,14 @@ fn a_watch_whose_member_crashes_resumes_where_the_headline_said() {
             let watch = format!("c2: watch pet --endpoints={member}");
             visitor.tab.script(&format!("run 300ms; {watch}; run 300ms; {events} run 300ms"));
             visitor.choose(Msg::Run(Command::Act(Action::Crash { member })));
-            visitor.reads(&format!("noted revision {start} as the point to resume from"));
+            visitor.reads(&EN.outcome.unconnected_more(start));
 
             visitor.tab.type_line("put pet dog");
             visitor.tab.wait(5000.0);
             visitor.choose(Msg::Run(Command::Act(Action::Restart { member })));
-            visitor.reads(&format!("c2’s watch has resumed at {member}."));
-            visitor.reads(&format!("asked for all changes from revision {start} on"));
+            let [_, title, reason] = EN.steps.watch_resumed(member, 2, start);
+            visitor.reads(&title);
+            visitor.reads(&reason);
         });
     }
 }
@@ -376,7 +384,7 @@ fn a_follower_behind_a_cut_link_says_why_it_gets_no_votes() {
         let (leader, follower) = (visitor.leader(), visitor.follower());
         visitor.tab.script(&format!("cut {leader} {follower}; run 3s"));
 
-        visitor.reads(&format!("members that still hear {leader} to ignore that"));
+        visitor.reads(&EN.headline.ignored_behind_link(follower, leader));
         assert!(visitor.has_decided("VoteIgnored") && visitor.leader() == leader);
     });
 }
@@ -394,8 +402,8 @@ fn a_leader_that_is_deposed_by_a_returning_member_says_whose_term_did_it() {
         let term = visitor.server(member).term();
         visitor.tab.send(Msg::Play);
 
-        visitor.reads(&format!("{leader} was deposed although it had a majority."));
-        visitor.reads(&format!("{member} sent it a message with a higher term, {term}."));
+        visitor.reads(&EN.headline.deposed(leader));
+        visitor.reads(&EN.headline.deposed_more(member, term));
     }
 }
 
@@ -406,9 +414,9 @@ fn a_write_that_commits_after_its_timeout_is_announced() {
         visitor.tab.script(&format!(
             "run 300ms; isolate {leader}; put pet dog --endpoints={leader} --command-timeout=200ms"
         ));
-        visitor.reads("Your write has timed out.");
+        visitor.reads(EN.outcome.timed_out(Asked::Write));
         visitor.choose(Msg::Run(Command::Act(Action::Heal)));
-        visitor.reads("Your write went through after all.");
+        visitor.reads(EN.outcome.after_all);
     });
 }
 
@@ -420,10 +428,10 @@ fn a_write_does_not_wait_for_one_slow_follower() {
         visitor.tab.type_line(&format!("put pet dog --endpoints={leader}"));
         for _ in 0..40 {
             let claim = true_claim(&visitor.tab.state.lab, &visitor.context);
-            assert!(!Words::EN.claim(&claim).reason.contains("disk is slow"), "{claim:?}");
+            assert!(!has_phrase(&EN.claim(&claim).reason, EN.outcome.slow_disk), "{claim:?}");
             visitor.tab.wait(100.0);
         }
-        visitor.reads("Your write is safe.");
+        visitor.reads(EN.outcome.written);
     });
 }
 
@@ -434,5 +442,5 @@ fn a_candidate_whose_term_is_over_is_no_longer_said_to_be_asking() {
         "isolate n7; campaign n3; run 200ms; campaign n3; run 200ms; heal; campaign n7; run 200ms",
     );
     let reason = Words::EN.claim(&true_claim(&tab.state.lab, "campaign n7")).reason;
-    assert!(reason.contains("already in term 10"), "{reason}");
+    assert!(has_phrase(&reason, &fill_gap(EN.steps.later_term[1], "term", 10)), "{reason}");
 }

@@ -1,6 +1,7 @@
 //! `lock` and `elect` say which key is in their way, and what they choose among.
 
 use super::true_claim;
+use crate::support::words::{EN, has_phrase};
 use engine::sim::Scenario;
 use model::{state::lab::Lab, text::Words};
 
@@ -15,12 +16,12 @@ fn headline_after(lines: &str) -> String {
 fn a_waiting_lock_names_the_key_that_blocks_it() {
     assert_eq!(
         headline_after("run until leader; run 1s; put jobs/7 x; lock jobs; run 500ms"),
-        "c1 is waiting for `jobs/7` to go. That key is older than its own. It has no lease, so it \
-         stays until it’s deleted."
+        [&EN.outcome.waits_for_key(1, "jobs/7"), EN.outcome.plain_blocker].join(" ")
     );
     let behind =
         headline_after("run until leader; run 1s; c2: lock a; run 300ms; lock a; run 500ms");
-    assert!(behind.contains("waiting for `a/") && behind.ends_with("its lease ends."), "{behind}");
+    assert!(has_phrase(&behind, &EN.outcome.waits_for_key(1, "a/{lease}")), "{behind}");
+    assert!(behind.ends_with(EN.outcome.leased_blocker), "{behind}");
 }
 
 #[test]
@@ -28,7 +29,7 @@ fn elect_says_that_it_chooses_among_clients_even_before_etcd_has_a_leader() {
     for start in ["run until leader; run 1s; elect boss n2; run 500ms", "elect boss n2; run 2500ms"]
     {
         let headline = headline_after(start);
-        assert!(headline.starts_with("c1 won the clients’ election."), "{headline}");
+        assert!(headline.starts_with(&EN.outcome.was_elected(1)), "{headline}");
         assert!(headline.contains("`move-leader`"), "{headline}");
     }
 }

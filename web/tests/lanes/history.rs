@@ -1,6 +1,7 @@
 //! A key's history as lanes.
 
 use super::{DESKTOP, PHONE, after, assert_legible, texts};
+use crate::support::words::EN;
 use model::{present::tools::history::HistoryCache, scene::Theme, text::Words};
 use web::views::pictures::lanes::history;
 
@@ -13,7 +14,7 @@ fn a_stale_read_stands_after_the_write_that_it_misses() {
     for size in [DESKTOP, PHONE] {
         let scene = history::scene(Words::EN, Theme::estimated(), &view, size);
         assert_legible(&scene, "stale");
-        for words in ["you", "c2", "put owl", "begins later, but gets dog"] {
+        for words in ["you", "c2", "put owl", &EN.lanes.stale("dog")] {
             assert!(texts(&scene).contains(&words), "{words}: {:?}", texts(&scene));
         }
     }

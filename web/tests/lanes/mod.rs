@@ -4,9 +4,13 @@ mod history;
 mod random;
 mod spans;
 
-use crate::support::tab::Tab;
+use crate::support::{
+    tab::Tab,
+    words::{EN, has_phrase},
+};
 use engine::{
     base::{MachineId, Time},
+    lab::insight::spans::MemberState,
     sim::{Loss, Peer},
 };
 use model::{
@@ -19,6 +23,7 @@ use model::{
                 message::{End, Gist},
             },
             ring::Phrase,
+            rows::narration::Remark,
         },
     },
     scene::{Element, Rect, Scene, Theme},
@@ -64,7 +69,7 @@ fn assert_says(tab: &Tab, wanted: &[&str]) {
     let scene = draw(Words::EN, &view(tab), DESKTOP);
     let texts = texts(&scene);
     for words in wanted {
-        assert!(texts.iter().any(|it| it.contains(words)), "{words}: {texts:?}");
+        assert!(texts.iter().any(|it| has_phrase(it, words)), "{words}: {texts:?}");
     }
 }
 
@@ -97,17 +102,17 @@ fn a_read_has_four_numbered_hops_and_names_each_wait() {
         &[
             "get pet",
             "owl",
-            "waits for the read index",
-            "waits for a majority",
-            "waits for entry 16",
+            EN.lanes.for_read_index,
+            EN.lanes.for_majority,
+            &EN.lanes.for_entry(16),
         ],
     );
 
     let scene = draw(Words::EN, &view(&tab), DESKTOP);
     // n1 and n2 make the majority, and lie on either side of the leader
-    let hops = Vec::from_iter(
-        "how far must I be?|1|still leader?|2|2|yes|3|yes|3|read index 16|4".split('|'),
-    );
+    let (ask, yes) = (EN.ring.phrase(Phrase::StillLeader), EN.ring.phrase(Phrase::Yes));
+    let index = EN.rows.read_index(16);
+    let hops = [EN.lanes.how_far, "1", ask, "2", "2", yes, "3", yes, "3", &index, "4"];
     assert!(texts(&scene).windows(hops.len()).any(|it| it == hops), "{:?}", texts(&scene));
 }
 
@@ -117,7 +122,15 @@ fn a_read_is_compared_with_the_other_kind_in_one_picture() {
     let (_, compare) = lanes::compare_reads(Words::EN, &tab.state.lab).expect("it was a read");
     tab.send(compare);
     tab.script("run 1s");
-    assert_says(&tab, &["linearizable", "serializable", "asks no other member", "still leader?"]);
+    assert_says(
+        &tab,
+        &[
+            EN.lanes.linearizable,
+            EN.lanes.serializable,
+            EN.ring.remark(Remark::Unchecked),
+            EN.ring.phrase(Phrase::StillLeader),
+        ],
+    );
     assert!(lanes::compare_reads(Words::EN, &tab.state.lab).is_none());
 }
 
@@ -125,7 +138,15 @@ fn a_read_is_compared_with_the_other_kind_in_one_picture() {
 fn three_ways_to_read_share_one_picture() {
     let reads = "get pet --endpoints=n1 --consistency=s; get pet --endpoints=n1; reads log; get pet --endpoints=n1";
     let tab = after(reads);
-    assert_says(&tab, &["asks no other member", "read index", "through the log", "forwards the"]);
+    assert_says(
+        &tab,
+        &[
+            EN.ring.remark(Remark::Unchecked),
+            EN.rows.read_index,
+            EN.lanes.through_log,
+            EN.lanes.proposal,
+        ],
+    );
     assert_eq!(view(&tab).requests.len(), 3);
 
     // a read that's served like the one before it gets a picture of its own
@@ -136,7 +157,7 @@ fn three_ways_to_read_share_one_picture() {
 #[test]
 fn a_put_at_a_slow_leader_waits_for_that_disk() {
     let tab = after("fsync n4 200ms; put pet owl --endpoints=n4");
-    assert_says(&tab, &["waits for its own disk: the fsync takes 200 ms", "have it"]);
+    assert_says(&tab, &[&EN.lanes.for_disk("200 ms"), EN.ring.phrase(Phrase::Stored)]);
 
     let tab = after("fsync n2 200ms; put pet owl --endpoints=n4");
     assert!(view(&tab).bars.iter().all(|it| it.activity != Activity::Wait(Wait::Disk)));
@@ -149,18 +170,18 @@ fn a_repair_is_shown_with_its_fault_and_quiet_time_is_folded() {
         &tab,
         &[
             "put pet fox",
-            "the network is cut",
-            "gets 2 votes",
-            "steps down",
-            "fox is replaced",
-            "s skipped",
+            EN.lanes.cut,
+            &EN.lanes.votes(2),
+            EN.lanes.steps_down,
+            &EN.lanes.replaced("fox"),
+            &EN.lanes.passes("{time}s"),
         ],
     );
     assert_eq!(view(&tab).lanes[1..3], [4, 1].map(|id| Peer::Member(MachineId(id))));
 
     assert_says(
         &after("crash n4; run 3s; restart n4; run 1s"),
-        &["isn’t running", "gets 2 votes", "entry 16"],
+        &[EN.lanes.down, &EN.lanes.votes(2), &EN.lanes.entry(16)],
     );
 }
 
@@ -221,7 +242,7 @@ fn under_a_load_only_one_request_is_drawn() {
     let load = "cluster 9 --seed=7; run until leader; run 1s; request c2 load 500/s put --for=10s; run 1050ms";
     for lines in [load, &format!("{load}; put pet owl")] {
         let tab = after(lines);
-        assert_says(&tab, &["entr", "have it", "majority"]);
+        assert_says(&tab, &["entr", EN.ring.phrase(Phrase::Stored), "majority"]);
         assert!(view(&tab).messages.len() < 30, "{lines}");
         assert_legible(&draw(Words::EN, &view(&tab), PHONE), lines);
     }
@@ -259,10 +280,10 @@ fn the_tables_have_messages_waits_faults_and_roles() {
     for cell in [
         "MsgVote",
         "put pet fox",
-        "waits until a majority has entry 16",
+        &EN.lanes.for_copies(16),
         "partition n4 n1",
         "\"learner\"",
-        "pre-candidate",
+        EN.lanes.state(MemberState::PreCandidate),
     ] {
         assert!(tables.contains(cell), "{cell}: {tables}");
     }
@@ -304,27 +325,27 @@ fn the_answer_of_a_later_term_is_no_yes() {
 #[test]
 fn a_failover_shows_each_step_as_it_happens() {
     let mut tab = after("crash n4; run 100ms");
-    assert_says(&tab, &["isn’t running"]);
+    assert_says(&tab, &[EN.lanes.down]);
     tab.script("run until vote-ignored");
-    assert_says(&tab, &["its timer ran out", "ignores it"]);
+    assert_says(&tab, &[EN.ring.remark(Remark::AsksFirst), EN.ring.remark(Remark::TrustsLeader)]);
 
     // a third vote is still on its way
     tab.script("run until became-leader");
-    assert_says(&tab, &["gets 2 votes"]);
+    assert_says(&tab, &[&EN.lanes.votes(2)]);
 }
 
 #[test]
 fn a_leader_that_ignores_a_candidate_doesnt_expect_a_leader() {
     let tab = after("isolate n2; mend n2 n4; campaign n2; run 100ms");
-    assert_says(&tab, &["ignores it: it still leads"]);
+    assert_says(&tab, &[EN.ring.remark(Remark::StillLeads)]);
 }
 
 #[test]
 fn a_stream_is_only_open_until_its_command_ends() {
-    assert_says(&after("watch pet; run 300ms"), &["its stream is open"]);
+    assert_says(&after("watch pet; run 300ms"), &[EN.lanes.stream]);
 
     let mut tab = after("lease grant 60");
     let lease = unused_lease(tab.state.lab.timeline().world()).expect("the lease");
     tab.script(&format!("lease keep-alive --once {lease:x}; run 1s"));
-    assert_says(&tab, &["its stream ends after"]);
+    assert_says(&tab, &[EN.lanes.stream_ended]);
 }

@@ -3,7 +3,10 @@
 
 use crate::{
     render::{has, inspector, preview},
-    support::cluster::led,
+    support::{
+        cluster::led,
+        words::{EN, has_phrase},
+    },
 };
 use engine::{
     base::{MachineId, Rng, Time},
@@ -56,7 +59,7 @@ fn the_suggested_commands_make_a_rule_fire() {
     let (mut timeline, _) = led(Scenario::new(3, 7));
     let lines = ["fsync n1 400ms 800ms", "load 20/s put --for=15s"];
     let html = panel(&timeline);
-    has(&html, &["Slow WAL", "a second here counts as a minute", lines[0], lines[1]]);
+    has(&html, &["Slow WAL", EN.alerts.scaled, lines[0], lines[1]]);
     preview("alerts-quiet", &html);
     lines.iter().for_each(|line| _ = run_line(&mut timeline, line));
     let html = panel(&timeline);
@@ -81,7 +84,7 @@ fn an_alarm_is_in_the_panel_the_headline_and_the_picture() {
     let before = timeline.cursor();
     run_line(&mut timeline, "load 20/s put --size=4000 --for=20s");
     let html = panel(&timeline);
-    has(&html, &["NOSPACE", "The alarm is raised for n", "alarm disarm", "go to the moment"]);
+    has(&html, &["NOSPACE", &EN.alerts.raised("n"), "alarm disarm", EN.alerts.go_to]);
     preview("alerts-full", &html);
     let full = frame(&timeline);
     assert_eq!(
@@ -126,8 +129,8 @@ fn numbers(text: &str) -> Vec<u64> {
 /// Each of these returns the kind of the answer, and whether it's true.
 fn history_claim(timeline: &mut Timeline, says: &str) -> (&'static str, bool) {
     let (kind, printed) = match says {
-        _ if says.starts_with("not linearizable") => ("no order", "not linearizable"),
-        _ if says.ends_with("it’s linearizable") => ("an order", "linearizable;"),
+        _ if has_phrase(says, EN.history.no_order) => ("no order", "not linearizable"),
+        _ if says == EN.history.ordered => ("an order", "linearizable;"),
         _ if says.contains("too much") => ("too much", "too many"),
         _ => ("no keys", "there are no operations"),
     };
@@ -150,7 +153,7 @@ fn journal_claim(timeline: &Timeline, machine: &Machine, says: &str) -> (&'stati
     let Some((_, quoted)) = says.split_once('“') else {
         return (
             "no warning",
-            worst.is_none() && machine.is_up() != says.contains("isn’t running"),
+            worst.is_none() && machine.is_up() != has_phrase(says, EN.answers.not_running),
         );
     };
     let quoted = quoted.trim_end_matches(['”', '…']);
@@ -167,15 +170,17 @@ fn metrics_claim(timeline: &Timeline, machine: &Machine, says: &str) -> (&'stati
     if fires || says.contains("firing") {
         return ("firing", fires && says.contains("firing") && alarms(timeline.world()).is_empty());
     }
-    if !machine.is_up() || says.contains("isn’t running") {
-        return ("down", !machine.is_up() && says.contains("isn’t running"));
+    if !machine.is_up() || has_phrase(says, EN.answers.not_running) {
+        return ("down", !machine.is_up() && has_phrase(says, EN.answers.not_running));
     }
     // the last sample, and the one a second before it
     let samples = timeline.samples();
     let last = samples.partition_point(|it| it.at <= timeline.now()) - 1;
     let [before, after] = [last.saturating_sub(5), last].map(|at| &samples[at]);
     let [then, now] = [before, after].map(|it| *it.members.get(&machine.id).expect("measured"));
-    let Some(gauges) = now.gauges else { return ("restarted", says.contains("just started")) };
+    let Some(gauges) = now.gauges else {
+        return ("restarted", has_phrase(says, EN.metrics.restarted));
+    };
     let (number, behind) = (
         numbers(says).get(1).copied().unwrap_or(0),
         gauges.committed.saturating_sub(gauges.applied),
@@ -188,7 +193,7 @@ fn metrics_claim(timeline: &Timeline, machine: &Machine, says: &str) -> (&'stati
     match says {
         _ if says.contains("watcher") => ("watchers", gauges.slow_watchers as u64 == number),
         _ if says.contains("applied") => ("behind", behind == number),
-        _ if says.contains("slow commits") => ("slow", ms == number),
+        _ if has_phrase(says, EN.metrics.slow) => ("slow", ms == number),
         _ => ("calm", gauges.slow_watchers == 0 && behind < 10 && ms < 150 && rate == number),
     }
 }

@@ -1,6 +1,9 @@
 //! The Journal panel of a real run: the lines of a slow disk, by member, level and text, in both forms.
 
-use crate::render::{inspector, preview};
+use crate::{
+    render::{inspector, preview},
+    support::words::EN,
+};
 use engine::{
     base::MachineId,
     lab::{
@@ -107,7 +110,7 @@ fn the_journal_can_be_searched_and_each_line_is_a_button() {
     assert_eq!(whole.lines().count(), 1);
     assert!(whole.starts_with("{\"level\":\"warn\",\"ts\":\"2025-01-01T00:00:"), "{whole}");
     let none = JournalOptions { text: "no such text".into(), ..Default::default() };
-    assert!(show(&timeline, none, "journal-none").contains("No matching line so far."));
+    assert!(show(&timeline, none, "journal-none").contains(&EN.journal.none(0)));
 }
 
 #[test]
@@ -165,7 +168,7 @@ fn the_why_panel_shows_log_lines_with_their_level_and_quotes_refusals() {
     of(&mut timeline, "SlowSync");
     in_order(&shown(&timeline), &["The disk is slow", "1000ms", "<b>warn</b> slow fdatasync"]);
     of(&mut timeline, "Applied");
-    in_order(&shown(&timeline), &["<b>debug</b> Applying entry", "not in a production log"]);
+    in_order(&shown(&timeline), &["<b>debug</b> Applying entry", EN.why.quiet]);
     run_line(&mut timeline, "member add n4 --peer-urls=http://127.0.0.1:23804");
     of(&mut timeline, "Refused");
     let html = shown(&timeline);

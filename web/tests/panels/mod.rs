@@ -8,7 +8,10 @@ mod live;
 mod metrics;
 mod users;
 
-use crate::render::{has, inspector, preview, render};
+use crate::{
+    render::{has, inspector, preview, render},
+    support::words::EN,
+};
 use engine::{
     base::{MachineId, Name, Time},
     etcd::{
@@ -71,7 +74,7 @@ fn the_why_panel_shows_the_rule_its_values_the_log_line_and_causes() {
             "etcd-io/raft raft.go · Step</a>",
             "href=\"https://github.com/etcd-io/raft/blob/v3.7.0/raft.go#L",
             "rel=\"noreferrer\"",
-            "n4 receives MsgVote from n2.",
+            &EN.events.deliver("n4", "MsgVote", "n2"),
             "6.420311 s · moment 1284",
             "Command: campaign n2",
             "&gt;",
@@ -83,7 +86,7 @@ fn the_why_panel_shows_the_rule_its_values_the_log_line_and_causes() {
 #[test]
 fn the_panel_of_a_member_that_is_down_shows_what_is_left_of_it() {
     let html = inspector(Tab::Tool(Tool::Users), Panel::Down, Options::default());
-    assert!(html.contains("This member isn’t running"));
+    assert!(html.contains(EN.inspect.down));
 }
 
 #[test]
@@ -127,7 +130,7 @@ fn the_terminal_tells_commands_clicks_answers_and_mistakes_apart() {
         complete: Callback::from(|_| Default::default()),
         on: Callback::noop(),
     };
-    let html = terminals(props);
+    let (html, client_log) = (terminals(props), EN.terminal.client_log);
     has(
         &html,
         &[
@@ -135,13 +138,13 @@ fn the_terminal_tells_commands_clicks_answers_and_mistakes_apart() {
             "line echo",
             "line error",
             "<mark class=\"mistake\">gte</mark> greeting",
-            "<details class=\"client-log\"><summary translate=\"yes\">the client’s log",
+            &format!(r#"<details class="client-log"><summary translate="yes">{client_log}"#),
             "<div class=\"stdout\"><pre>[]</pre></div><div class=\"stderr\"><pre>Error: no</pre></div><div class=\"exit\">exit 4</div>",
-            "n1 answered from its own store",
-            "waiting for n2, but the clock",
-            "waiting for a connection, but the clock",
-            "gives up in 4.2 s (84.0 s at this speed)",
-            "run to the answer",
+            &EN.terminal.stale(MachineId(1), 2, 3),
+            &EN.terminal.waiting_paused(MachineId(2)),
+            EN.terminal.connecting_paused,
+            &EN.terminal.gives_up_at("4.2 s", "84.0 s"),
+            EN.terminal.to_the_answer,
             "cancel",
         ],
     );

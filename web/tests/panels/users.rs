@@ -2,7 +2,10 @@
 
 use crate::{
     render::{has, inspector, preview},
-    support::cluster::{led, run_to_end},
+    support::{
+        cluster::{led, run_to_end},
+        words::EN,
+    },
 };
 use engine::{
     base::MachineId,
@@ -36,7 +39,7 @@ fn the_suggested_commands_turn_authentication_on() {
     }
     let (view, html) = panel(&mut timeline, leader);
     assert!(view.is_enabled && !html.contains("auth enable"), "{html}");
-    has(&html, &["alice", "/app/…", "read, write"]);
+    has(&html, &["alice", "/app/…", EN.users.read_write]);
 }
 
 #[test]
@@ -62,6 +65,6 @@ fn ranges_and_keys_are_in_the_order_of_storage() {
         ("z", no, read),
     ];
     assert_eq!(rows, expected);
-    has(&html, &["Permissions don’t count until authentication is on"]);
+    has(&html, &[EN.users.not_enforced]);
     preview("users", &html);
 }

@@ -2,7 +2,10 @@
 
 mod truth;
 
-use crate::support::tab::{Tab, lesson};
+use crate::support::{
+    tab::{Tab, lesson},
+    words::{ANY, EN, N3, fill_gap, has_phrase},
+};
 use engine::base::Time;
 use model::{
     present::pictures::programs::{
@@ -58,11 +61,16 @@ fn lines(tab: &Tab) -> Vec<String> {
     lines.collect()
 }
 
+/// Returns the line of a client's key in the queue of a lock.
+fn queued(prefix: &str, client: u64, note: &str) -> String {
+    format!("{prefix} {}: {note}", EN.programs.key_of(client))
+}
+
 #[track_caller]
 fn assert_shows(tab: &Tab, room: (i32, i32), wanted: &[&str]) {
     let texts = texts(&picture(&tab.state, room).scene);
     for text in wanted {
-        assert!(texts.iter().any(|it| it.contains(text)), "{text:?} isn't in {texts:#?}");
+        assert!(texts.iter().any(|it| has_phrase(it, text)), "{text:?} isn't in {texts:#?}");
     }
 }
 
@@ -101,13 +109,16 @@ fn flaws(scene: &Scene) -> Vec<String> {
 fn a_frozen_holder_turns_red_when_its_lease_ends() {
     let work = "work job --ttl=3 --takes=1s";
     let mut tab = after(&format!("{work}; run 300ms; c2: {work}; run 300ms; pause c1; run 1s"));
-    assert_shows(&tab, LAPTOP, &["frozen"]);
-    assert_eq!(lines(&tab), ["job/ c1’s key: holds the lock", "job/ c2’s key: waits"]);
+    assert_shows(&tab, LAPTOP, &[EN.programs.frozen]);
+    assert_eq!(
+        lines(&tab),
+        [queued("job/", 1, EN.programs.holds[0]), queued("job/", 2, EN.programs.waits)]
+    );
     assert!(view(&tab).shown().all(|program| !program.is_wrong()));
 
     tab.script("run 2500ms");
-    assert_shows(&tab, LAPTOP, &["wrong for", "c1 is frozen"]);
-    assert!(lines(&tab)[0].starts_with("job/ c1’s key: its lease ran out at"));
+    assert_shows(&tab, LAPTOP, &[EN.programs.wrong_for, "c1 is frozen"]);
+    assert!(has_phrase(&lines(&tab)[0], &queued("job/", 1, EN.programs.expired_at)));
     let view = view(&tab);
     let beliefs =
         view.shown().map(|it| (it.belief.as_ref().unwrap().sentence.to_string(), it.is_wrong()));
@@ -143,7 +154,10 @@ fn a_key_that_you_put_under_a_lock_holds_it() {
     let tab = after("put jobs/7 x; c2: lock jobs; run 1s");
     let first = view(&tab).etcd.keys.swap_remove(0);
     assert_eq!((&*first.key, first.place.unwrap().is_first), (&b"jobs/7"[..], true));
-    assert_eq!(lines(&tab), ["jobs/7: holds the lock", "jobs/ c2’s key: waits"]);
+    assert_eq!(
+        lines(&tab),
+        [format!("jobs/7: {}", EN.programs.holds[0]), queued("jobs/", 2, EN.programs.waits)]
+    );
 }
 
 #[test]
@@ -151,9 +165,16 @@ fn two_versions_stand_side_by_side_in_every_room() {
     let tab = after("c2: program election a; c2: program election b; run 1s; isolate c2; run 9s");
     for room in ROOMS {
         let scene = picture(&tab.state, room).scene;
-        let title = |name| scene.elements.iter().find(|it| it.texts().eq([name])).expect(name).rect;
-        assert_eq!(title("Program A").top, title("Program B").top);
-        assert_shows(&tab, room, &["s.Done()", "I'm the leader.", "I've stopped.", "cut off"]);
+        let title = |letter| {
+            let name = EN.programs.program(letter);
+            scene.elements.iter().find(|it| it.texts().eq([&name])).expect(&name).rect
+        };
+        assert_eq!(title("A").top, title("B").top);
+        assert_shows(
+            &tab,
+            room,
+            &["s.Done()", "I'm the leader.", "I've stopped.", EN.programs.cut_off],
+        );
         assert_eq!(flaws(&scene), [""; 0]);
     }
 }
@@ -161,15 +182,26 @@ fn two_versions_stand_side_by_side_in_every_room() {
 #[test]
 fn a_plain_client_says_what_it_did_or_heard_last() {
     let mut tab = after("c2: watch pet; run 100ms");
+    let text = &EN.programs;
     for (line, shown) in [
         (
             "only-if mod pet = 0 then put pet cat",
-            ["created pet", "missing? yes", "heard pet = cat"],
+            [
+                text.created("pet").as_str(),
+                &[text.is_missing, text.yes].join(" "),
+                &text.heard("pet", "cat"),
+            ],
         ),
-        ("only-if mod pet = 9 then put pet dog", ["its comparison failed", "still 9? no", "cat"]),
-        ("get pet", ["read cat", "get pet", "revision"]),
-        ("del pet", ["got its answer", "heard that pet is gone", "pet deleted"]),
-        ("crash n1; crash n2; put pet owl", ["timed out", "no majority", "n1 and n2 down"]),
+        (
+            "only-if mod pet = 9 then put pet dog",
+            [text.refused, &[&text.still(9), text.no].join(" "), "cat"],
+        ),
+        ("get pet", [&text.read("cat"), "get pet", "revision"]),
+        ("del pet", [text.answered, &text.heard_delete("pet"), &text.is_deleted("pet")]),
+        (
+            "crash n1; crash n2; put pet owl",
+            [text.timed_out, text.no_majority, &text.down("n1 and n2")],
+        ),
     ] {
         tab.script(&format!("{line}; run 50ms"));
         assert_shows(&tab, LAPTOP, &shown);
@@ -221,7 +253,15 @@ fn every_line_of_the_menus_does_what_it_says() {
         tab.type_line(&work.line(new_client(tab.state.lab.timeline().world())));
     }
     tab.script("run 2500ms");
-    assert_shows(&tab, LAPTOP, &["of 600 sent", "heard", "work job"]);
+    assert_shows(
+        &tab,
+        LAPTOP,
+        &[
+            &fill_gap(EN.programs.sent, "all", 600),
+            EN.programs.heard(ANY, "").trim_end(),
+            "work job",
+        ],
+    );
 
     let program = |tab: &Tab| view(tab).shown().find(|it| it.id.client == 2).cloned().unwrap();
     for is_hindered in [true, false] {
@@ -249,8 +289,7 @@ fn ten_clients_and_a_thousand_keys_are_folded_and_counted() {
         let hidden_keys = view.etcd.store.as_ref().expect("a store").hidden_keys;
         assert_eq!(view.etcd.keys.len() + hidden_keys, stored);
 
-        let counts =
-            [format!("+{} more", view.hidden.len()), format!("({} more keys)", hidden_keys)];
+        let counts = [EN.programs.more_clients(view.hidden.len()), EN.store.more_keys(hidden_keys)];
         assert_shows(&tab, room, &[&counts[0], &counts[1], "c2"]);
         let cards = scene.elements.iter().filter(|it| it.id.kind.layer() == Layer::Ground);
         assert!(cards.into_iter().all(|it| it.rect.width() >= 7 * TYPE_SIZE));
@@ -260,24 +299,25 @@ fn ten_clients_and_a_thousand_keys_are_folded_and_counted() {
 #[test]
 fn a_watch_is_labelled_with_the_revision_at_which_it_begins() {
     let mut tab = after("put a 1; put a 2; c2: watch a; c3: watch b --rev=2; run 300ms");
-    assert_shows(&tab, LAPTOP, &["watch from 4", "watch from 2"]);
+    assert_shows(&tab, LAPTOP, &[&EN.programs.watch_from(4), &EN.programs.watch_from(2)]);
 
     // an event only moves the revision at which its client would resume
     tab.script("put a 3; run 1s; put c 1; run 1s");
-    assert_shows(&tab, LAPTOP, &["watch from 4", "watch from 2"]);
+    assert_shows(&tab, LAPTOP, &[&EN.programs.watch_from(4), &EN.programs.watch_from(2)]);
 }
 
 #[test]
 fn a_store_that_lacks_a_committed_write_is_called_an_old_copy() {
     let mut tab =
         after("put pet cat; run 300ms; isolate n3; put pet dog --endpoints=n1; run 300ms");
-    let is_old =
-        |tab: &Tab| texts(&picture(&tab.state, LAPTOP).scene).join(" ").contains("old copy");
+    let is_old = |tab: &Tab| {
+        has_phrase(&texts(&picture(&tab.state, LAPTOP).scene).join(" "), EN.programs.old_copy)
+    };
     assert!(!is_old(&tab));
 
     tab.script("crash n1; crash n2; run 2s");
     for room in ROOMS {
-        assert_shows(&tab, room, &["n3’s old copy"]);
+        assert_shows(&tab, room, &[&EN.programs.old_copy(N3)]);
     }
     tab.script("heal; restart n1; run 5s");
     assert!(!is_old(&tab));
@@ -286,7 +326,10 @@ fn a_store_that_lacks_a_committed_write_is_called_an_old_copy() {
 #[test]
 fn a_lock_below_the_name_of_another_has_its_own_holder() {
     let tab = after("c2: lock job; run 500ms; c4: lock job/sub; run 500ms");
-    assert_eq!(lines(&tab), ["job/ c2’s key: holds the lock", "job/sub/ c4’s key: holds the lock"]);
+    assert_eq!(
+        lines(&tab),
+        [queued("job/", 2, EN.programs.holds[0]), queued("job/sub/", 4, EN.programs.holds[0])]
+    );
 }
 
 #[test]

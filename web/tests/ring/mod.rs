@@ -3,12 +3,15 @@
 mod random;
 mod store;
 
-use crate::rows::{after, count, shows, texts};
+use crate::{
+    rows::{after, count, shows, texts},
+    support::words::EN,
+};
 use engine::{base::MachineId, sim::timeline::Timeline};
 use model::{
     present::{
-        cluster::frame,
-        pictures::{handles::reply::replies, parts::Disks, rows::Source},
+        cluster::{frame, tally::Topic},
+        pictures::{handles::reply::replies, parts::Disks, ring::Phrase, rows::Source},
     },
     scene::{
         Axis, Clock, Element, ElementKind, Gauge, Hue, Inner, Pace, Point, Pose, Rect, Ring, Scene,
@@ -89,13 +92,24 @@ fn bands(scene: &Scene) -> Vec<(bool, bool)> {
 #[test]
 fn a_put_keeps_its_words_from_your_card_to_every_log() {
     let mut lab = after(3, "request c1 put pet cat --endpoints=n2");
-    assert_eq!(words_in_flight(&mut lab, 80), ["put pet cat", "cat", "have it", "committed", "OK"]);
+    assert_eq!(
+        words_in_flight(&mut lab, 80),
+        [
+            "put pet cat",
+            "cat",
+            EN.ring.phrase(Phrase::Stored),
+            EN.ring.phrase(Phrase::Committed),
+            "OK"
+        ]
+    );
 }
 
 #[test]
 fn every_message_of_a_read_says_what_it_wants() {
     let mut lab = after(3, "put pet cat; run 300ms; request c1 get pet --endpoints=n2");
-    let words = ["get pet", "read index?", "still leader?", "yes", "read index 9", "cat"];
+    let [ask, check, yes] =
+        [Phrase::AskReadIndex, Phrase::StillLeader, Phrase::Yes].map(|it| EN.ring.phrase(it));
+    let words = ["get pet", ask, check, yes, &EN.rows.read_index(9), "cat"];
     assert_eq!(words_in_flight(&mut lab, 80), words);
 }
 
@@ -104,7 +118,8 @@ fn the_first_screen_has_one_candidate_and_no_cards() {
     let mut lab = crate::support::tab::Tab::open("").state.lab;
     assert_eq!(
         words_in_flight(&mut lab, 250),
-        ["would you vote?", "yes", "vote for me?", "heartbeat"]
+        [Phrase::PreVote, Phrase::Yes, Phrase::Vote, Phrase::Heartbeat]
+            .map(|it| EN.ring.phrase(it))
     );
     assert_eq!(count(&ring(&lab), |it| it.id.kind == ElementKind::Ring(Ring::Card)), 0);
 
@@ -187,8 +202,8 @@ fn a_delete_ends_the_band_and_a_compaction_trims_it() {
 fn a_read_of_the_past_marks_its_revision_however_old() {
     let puts: String = (0..20).map(|n| format!("put pet {n}; put other {n}; ")).collect();
     let scene = ring(&after(3, &format!("put pet cat; {puts}get pet --rev=2 --endpoints=n1")));
-    shows(&scene, None, &["cat", "as of revision 2"]);
-    shows(&scene, Some(1), &["read at revision 2"]);
+    shows(&scene, None, &["cat", &EN.rows.at_revision(2)]);
+    shows(&scene, Some(1), &[&EN.store.read_at(2)]);
     let version = scene.find(&ElementKind::Change { key: "pet".into(), revision: 2 }.of(N1));
     assert_eq!(version.map(|it| it.hue), Some(Hue::You));
     assert!(scene.find(&ElementKind::Number(Axis::Revision, 2).of(N1)).is_some());
@@ -224,8 +239,12 @@ fn a_lease_runs_down_at_the_leader() {
 fn a_read_in_the_minority_shows_its_tally_and_its_lost_heartbeats() {
     let lines = "put pet cat; run 300ms; partition n1 n2 | n3 n4 n5; request c1 get pet --endpoints=n1; run 150ms";
     let scene = ring(&after(5, lines));
-    shows(&scene, None, &["2 of 5: too few", "3 of 5: a majority"]);
-    shows(&scene, Some(1), &["still leader?", "needs 1 more"]);
+    shows(
+        &scene,
+        None,
+        &[&EN.rows.verdict(2, 5, EN.rows.sides[0]), &EN.rows.verdict(3, 5, EN.rows.sides[1])],
+    );
+    shows(&scene, Some(1), &[EN.rows.topic(Topic::StillLeader), &EN.rows.needs_more(1)]);
     assert_eq!(count(&scene, |it| matches!(it.id.kind, ElementKind::Lost { from: N1, .. })), 3);
 }
 
@@ -240,7 +259,7 @@ fn all_cards_show_the_same_indexes_and_a_cut_off_one_is_old() {
         [1, 2, 3].map(|member| [9, 10, 11].map(|index| has(member, index))),
         [[true; 3], [true; 3], [true, false, false]]
     );
-    shows(&scene, Some(3), &["Old: n1 is at revision 4."]);
+    shows(&scene, Some(3), &[&EN.store.old(N1, 4)]);
     assert!(!texts(&scene, Some(1)).concat().to_lowercase().contains("old"));
 }
 
@@ -356,7 +375,7 @@ fn a_message_keeps_flying_while_the_view_changes() {
 #[test]
 fn a_deleted_key_is_not_among_the_other_keys() {
     let scene = ring(&after(1, "put a 1; put b 1; del a; put c 1; put d 1; put e 1; run 100ms"));
-    shows(&scene, Some(1), &["(1 more key)"]);
+    shows(&scene, Some(1), &[&EN.store.more_keys(1)]);
 }
 
 #[test]
@@ -399,8 +418,8 @@ fn a_leader_that_steps_down_forgets_its_round_for_a_read() {
     let has = |lab: &Lab, word: &str| {
         ring(lab).elements.iter().flat_map(Element::texts).any(|text| text.contains(word))
     };
-    assert!(has(&lab, "still leader?") && has(&lab, "read index"));
+    assert!(has(&lab, EN.rows.topic(Topic::StillLeader)) && has(&lab, "read index"));
 
     lab.run_to_end("run until role n1 follower; run 200ms");
-    assert!(!has(&lab, "still leader?") && !has(&lab, "read index"));
+    assert!(!has(&lab, EN.rows.topic(Topic::StillLeader)) && !has(&lab, "read index"));
 }

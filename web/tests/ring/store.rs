@@ -1,7 +1,10 @@
 //! The large store is its member's: each revision, generation, watcher and lease, and what it says of the others.
 
 use super::{LAPTOP, picture, picture_of, picture_with, ring, text};
-use crate::rows::{after, count, shows};
+use crate::{
+    rows::{after, count, shows},
+    support::words::{EN, N1},
+};
 use engine::{
     base::{Bytes, MachineId, Rng, Sink, Time},
     etcd::{
@@ -11,7 +14,10 @@ use engine::{
     sim::{Body, Peer, Scenario, World, timeline::Timeline},
 };
 use model::{
-    present::pictures::inside::watchers::{Cursor, is_watched},
+    present::pictures::{
+        closeup::watch::Group,
+        inside::watchers::{Cursor, is_watched},
+    },
     scene::{
         Axis, Element, ElementKind, HandleId, Hue, Point, Ring, Scene, Shape, StorePart, Style,
         TYPE_SIZE,
@@ -56,7 +62,7 @@ fn the_key_that_you_asked_about_comes_first() {
     lab.run_to_end("watch pet; run 100ms");
     let scene = ring(&lab);
     assert_eq!(key_names(&scene), ["pet", "c", "timeout"]);
-    assert!(scene.elements.iter().any(|it| text(it).ends_with("(2 more keys)")));
+    assert!(scene.elements.iter().any(|it| text(it).ends_with(&EN.store.more_keys(2))));
 }
 
 #[test]
@@ -75,7 +81,7 @@ fn during_a_cut_your_side_and_the_largest_other_one_have_a_store() {
     let asked = "put pet dog --endpoints=n4; run 100ms; get pet --consistency=s --endpoints=n1";
     let scene = ring(&after(9, &format!("{cut}; {asked}")));
     assert_eq!(owners(&scene), [1, 9]);
-    assert!(corner(&scene, 1).starts_with("Old: n9 is at revision 3."), "{}", corner(&scene, 1));
+    assert!(corner(&scene, 1).starts_with(&EN.store.old(MachineId(9), 3)), "{}", corner(&scene, 1));
 }
 
 #[test]
@@ -99,7 +105,7 @@ fn the_tear_passes_between_the_stores_with_or_without_your_figure() {
 fn the_corner_and_the_drum_name_a_member_that_is_behind() {
     let lab = after(3, "put a 1; run 100ms; cut n1 -> n3; put a 2 --endpoints=n1; run 50ms");
     let scene = ring(&lab);
-    assert_eq!(corner(&scene, 1), "Still at revision 2: n3.");
+    assert_eq!(corner(&scene, 1), EN.store.behind("n3", 2));
     let number = |member| scene.find(&Ring::Drum.of(MachineId(member))).map(text);
     assert_eq!([2, 3].map(number), [Some(String::new()), Some("2".into())]);
 }
@@ -141,12 +147,13 @@ fn a_watcher_from_the_past_points_at_its_revision_and_lights_what_it_lacks() {
         lab.forward();
     }
     states.dedup();
+    let (yours, group) = (EN.store.your_watcher(1), |group| EN.inside.group(group));
     let expected = [
-        ("your watcher (c1) · unsynced · needs revision 3", 2),
-        ("your watcher (c1) · events on their way", 2),
-        ("your watcher (c1) · synced · waits for 5", 0),
+        ([&yours, group(Group::Unsynced), &EN.store.needs(3)].join(" · "), 2),
+        ([&yours, EN.store.sending].join(" · "), 2),
+        ([&yours, group(Group::Synced), &EN.store.waits_for(5)].join(" · "), 0),
     ];
-    assert_eq!(states, expected.map(|(words, lit)| (words.to_string(), lit)));
+    assert_eq!(states, expected);
 }
 
 #[test]
@@ -155,7 +162,7 @@ fn a_followers_key_shows_the_leaders_time() {
         3,
         "c2: lock job --ttl=30; run 200ms; pause c2; run 5s; get --prefix job --endpoints=n2",
     );
-    shows(&ring(&lab), Some(2), &["lease: 25 s left at n1"]);
+    shows(&ring(&lab), Some(2), &[&EN.store.lease_left(25, N1)]);
 }
 
 /// Returns a key as a client would get it at a revision.

@@ -1,7 +1,10 @@
 //! After a restore or `--force-new-cluster`, each cluster has its own leader, majority, "behind" and "old".
 
 use super::{Viewer, faults, truth};
-use crate::support::random_run::{at_moments_of_recovery, runs};
+use crate::support::{
+    random_run::{at_moments_of_recovery, runs},
+    words::EN,
+};
 use engine::{
     base::MachineId,
     etcd::server::EtcdServer,
@@ -20,15 +23,19 @@ const FORCE: &str = "isolate n1; crash n1; restart n1 --force-new-cluster; run 4
 
 #[test]
 fn each_cluster_is_described_by_itself() {
-    let both = ["cluster 1 · 1 of 1: a majority", "cluster 2 · 2 of 3: a majority"];
-    let separate = "There are two separate clusters now.";
+    let heading = |number, running, voters| {
+        let verdict = EN.rows.verdict(running, voters, EN.rows.sides[1]);
+        format!("{} · {verdict}", EN.rows.cluster(number))
+    };
+    let both: [&str; 2] = [&heading(1, 1, 1), &heading(2, 2, 3)];
+    let separate: &str = &EN.headline.clusters("two");
     for (lines, title, headings) in [
         (format!("{SAVE}; crash n1; {RESTORE}"), separate, both),
         (format!("{FORCE}; put a Y --endpoints=n3"), separate, both),
         (
             format!("{SAVE}; run 1s; crash all; {RESTORE}"),
-            "Your write is safe.",
-            [both[0], "cluster 2"],
+            EN.outcome.written,
+            [both[0], &EN.rows.cluster(2)],
         ),
     ] {
         let mut lab = Lab::paused(Timeline::new(newest(3, 1)));
@@ -46,7 +53,7 @@ fn each_cluster_is_described_by_itself() {
         let captions = scene.elements.iter().flat_map(|element| &element.captions);
         let texts: Vec<&str> = captions.map(|caption| &*caption.text).collect();
         assert!(headings.iter().all(|heading| texts.contains(heading)), "{lines}: {texts:?}");
-        for word in ["behind", "old", "removed", "too few"] {
+        for word in ["behind", "old", "removed", EN.rows.sides[0]] {
             assert!(!texts.iter().any(|text| text.contains(word)), "{lines}: {texts:?}");
         }
     }

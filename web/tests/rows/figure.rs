@@ -1,7 +1,10 @@
 //! The rows as an article's figure: they fit their stage, draw their clients, and leave out the section before.
 
 use super::{count, faults, random_fault_or_line, shows, texts};
-use crate::support::tab::{LESSONS, Tab};
+use crate::support::{
+    tab::{LESSONS, Tab},
+    words::EN,
+};
 use engine::{
     base::{MachineId, Rng},
     sim::{MomentId, timeline::Timeline},
@@ -238,6 +241,6 @@ fn nothing_is_left_of_the_section_before() {
 fn a_request_that_still_waits_is_drawn_in_the_next_section() {
     let scene =
         section("pause n2; pause n3; request c1 put pet cat --endpoints=n1; run 100ms", "run 1ms");
-    shows(&scene, Some(1), &["needs 1 more"]);
+    shows(&scene, Some(1), &[&EN.rows.needs_more(1)]);
     assert_eq!(count(&scene, |it| matches!(it.id.kind, ElementKind::Request(_))), 1);
 }

@@ -5,6 +5,7 @@ use super::{
     opened::{ROOMS, assert_none, pictures},
     random_line, shows,
 };
+use crate::support::words::EN;
 use engine::base::{MachineId, Rng};
 use model::{
     present::{
@@ -175,7 +176,7 @@ fn a_figure_fits_whatever_the_reader_adds() {
 fn the_bare_plan_goes_dark_in_a_crash_and_stands_in_the_middle_of_a_higher_stage() {
     let [(_, crashed), (_, restarted)] = &figures("build-etcd.md")[..2] else { unreachable!() };
     let scene = draw(Words::EN, crashed, 780, 0);
-    shows(&scene, Some(1), &["memory is gone", "cat"]);
+    shows(&scene, Some(1), &[EN.inside.memory_gone, "cat"]);
     shows(&scene, None, &["OK"]);
     let outline = ElementKind::Inner(Inner::Outline).shared();
     let card = scene.find(&outline).expect("the member");

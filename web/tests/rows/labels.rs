@@ -1,6 +1,7 @@
 //! The short texts for answers, entries, watchers and messages say what really happened.
 
 use super::Viewer;
+use crate::support::words::EN;
 use engine::{base::MachineId, sim::timeline::Timeline};
 use model::{
     present::{
@@ -30,7 +31,7 @@ fn an_answer_counts_its_keys_and_is_only_old_if_one_of_them_has_changed() {
         ("a", ("1", false)),
         ("a --count-only -w fields", ("1 key", false)),
         ("a --keys-only", ("1 key", false)),
-        ("c", ("no key", false)),
+        ("c", (EN.rows.no_key, false)),
         ("b --prefix", ("3", false)),
         ("a --prefix", ("2 keys", true)),
         ("ab", ("2", true)),
@@ -72,7 +73,7 @@ fn a_dropped_message_leaves_a_mark_and_has_not_arrived() {
 
     let frame = frame(lab.timeline());
     let bar = offer(Words::EN, &frame, Selection::Packet(packet)).expect("it's selected");
-    assert_eq!((frame.lost.len(), &*bar.detail), (1, "You dropped it, so it never arrives."));
+    assert_eq!((frame.lost.len(), &*bar.detail), (1, EN.stage.dropped));
 }
 
 #[test]

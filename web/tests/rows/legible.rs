@@ -1,6 +1,7 @@
 //! The pictures can be read: labels fit and differ, what's folded is counted, and frames stand still.
 
 use super::{ROOMS, Viewer, after, count, shows};
+use crate::support::words::EN;
 use engine::{base::MachineId, sim::timeline::Timeline};
 use model::{
     present::pictures::parts::staging::CardId,
@@ -149,7 +150,7 @@ fn columns_fold_several_at_a_time() {
 fn each_of_two_waiting_requests_has_its_tally() {
     let (_, scene) = Viewer::default().look(&after(5, TWO_WAITING));
     shows(&scene, None, &["put pet fox", "c2: get pet"]);
-    assert_eq!(count(&scene, |element| text(element).ends_with("needs 1 more")), 2);
+    assert_eq!(count(&scene, |element| text(element).ends_with(&EN.rows.needs_more(1))), 2);
 }
 
 #[test]

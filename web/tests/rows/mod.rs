@@ -12,7 +12,7 @@ mod plain;
 mod terms;
 pub mod truth;
 
-use crate::closeups::printed;
+use crate::{closeups::printed, support::words::EN};
 use engine::{
     base::{MachineId, Rng},
     lab::{
@@ -23,7 +23,7 @@ use engine::{
 };
 use model::{
     present::{
-        cluster::frame,
+        cluster::{frame, tally::Topic},
         pictures::{
             parts::Disks,
             rows::{Opened, Rows, Source},
@@ -295,8 +295,21 @@ fn one_screen_shows_why_a_read_in_the_minority_waits() {
         request c1 get pet --endpoints=n1; run 150ms";
     let (_, scene) = Viewer::default().look(&after(5, lines));
     assert_eq!(scene.height, ROOMS[0].1);
-    shows(&scene, None, &["2 of 5: too few", "3 of 5: a majority", "read index 15?", "get pet"]);
-    shows(&scene, Some(1), &["still leader?", "needs 1 more", "cat", "del"]);
+    shows(
+        &scene,
+        None,
+        &[
+            &EN.rows.verdict(2, 5, EN.rows.sides[0]),
+            &EN.rows.verdict(3, 5, EN.rows.sides[1]),
+            &EN.rows.read_index_open(15),
+            "get pet",
+        ],
+    );
+    shows(
+        &scene,
+        Some(1),
+        &[EN.rows.topic(Topic::StillLeader), &EN.rows.needs_more(1), "cat", "del"],
+    );
     for member in 1..=5 {
         shows(&scene, Some(member), &["pet", "cat", "dog"]);
     }
@@ -324,13 +337,14 @@ fn a_read_waits_at_its_flag_until_the_follower_has_applied_that_far() {
     }
     statuses.dedup();
     let last = &statuses[statuses.len() - 4..];
+    let (index, asked) = (EN.rows.read_index(10), EN.rows.asked_for_index(MachineId(1)));
     assert_eq!(
         last,
         [
-            "read index 10?, asked n1 for the read index",
-            "read index 10, asked n1 for the read index",
-            "read index 10, waits until 10 is applied",
-            "read index 10, owl"
+            format!("{}, {asked}", EN.rows.read_index_open(10)),
+            format!("{index}, {asked}"),
+            format!("{index}, {}", EN.rows.waits_to_apply(10)),
+            format!("{index}, owl")
         ],
         "{statuses:#?}"
     );
@@ -355,8 +369,8 @@ fn a_follower_fills_its_entry_only_when_it_learns_of_the_commit() {
 fn a_write_that_times_out_may_still_commit() {
     let lines = "rule check-quorum off; pause n2; pause n3; put pet fox --endpoints=n1";
     let (_, scene) = Viewer::default().look(&after(3, lines));
-    shows(&scene, None, &["timeout", "may still commit"]);
-    shows(&scene, Some(1), &["on disk", "needs 1 more"]);
+    shows(&scene, None, &[EN.rows.timed_out, EN.rows.may_commit]);
+    shows(&scene, Some(1), &[EN.rows.topic(Topic::OnDisk), &EN.rows.needs_more(1)]);
 }
 
 #[test]
@@ -393,7 +407,7 @@ fn the_setup_is_folded_until_you_choose_one_of_its_entries() {
 fn logs_that_differ_show_both_entries_also_of_a_member_that_is_down() {
     let lab = after(3, "isolate n1; request c1 put lost 1 --endpoints=n1; run 4s; crash n1");
     let (rows, scene) = Viewer::default().look(&lab);
-    assert_eq!(summary(Words::EN, rows.agreement), "The logs differ from index 9 on.");
+    assert_eq!(summary(Words::EN, rows.agreement), EN.rows.logs_differ(9));
     shows(&scene, Some(1), &["lost", "down"]);
     shows(&scene, Some(2), &["term 3"]);
     let table = printed(&tables(Words::EN, &rows, lab.timeline(), &mut Disks::default()));
@@ -409,7 +423,7 @@ fn the_write_that_a_new_cluster_has_lost_is_still_in_the_old_members_logs() {
         play::run(&mut timeline, line);
     }
     let (rows, scene) = Viewer::default().look(&Lab::paused(timeline));
-    assert_eq!(summary(Words::EN, rows.agreement), "The logs differ from index 11 on.");
+    assert_eq!(summary(Words::EN, rows.agreement), EN.rows.logs_differ(11));
     let all: Vec<_> = (1..=9).flat_map(|member| texts(&scene, Some(member))).collect();
     assert!(
         all.contains(&"dog")
@@ -423,7 +437,7 @@ fn the_write_that_a_new_cluster_has_lost_is_still_in_the_old_members_logs() {
 fn a_write_that_will_never_commit_has_no_tally() {
     let lab = after(3, "isolate n1; put a 1 --endpoints=n1");
     let (rows, scene) = Viewer::default().look(&lab);
-    shows(&scene, None, &["will never commit"]);
+    shows(&scene, None, &[EN.rows.will_not_commit]);
     assert_eq!(rows.request.expect("it's followed").tally, None);
 }
 

@@ -1,13 +1,13 @@
 //! The way from one scene to the next, in every story.
 
 use super::{ROOMS, Viewer, after, faults, shows, truth::lies};
-use crate::support::tab::lesson;
+use crate::support::{tab::lesson, words::EN};
 use engine::{
     base::MachineId,
     lab::{insight::story::Story, lesson::play},
 };
 use model::{
-    present::cluster::tally::Topic,
+    present::{cluster::tally::Topic, pictures::rows::narration::Remark},
     scene::{Actor, Clock, ElementKind, Hue, Id, Origin, Pace, Pose, Scene, Shape, Transition},
     state::{
         lab::Lab,
@@ -166,17 +166,17 @@ fn the_examples_in_the_rows_play_in_every_room_and_both_languages() {
 #[test]
 fn each_step_of_the_partition_ends_on_the_picture_that_proves_it() {
     let scenes = scenes_of_example("partition", &Viewer::default());
-    let leader = Some(NEW_LEADER.0);
+    let (leader, text) = (Some(NEW_LEADER.0), &EN.rows);
     let proofs: [(Option<u64>, &[&str]); 11] = [
-        (Some(1), &["cat", "del", "dog", "a generation: one life of a key"]),
-        (None, &["2 of 5: too few", "3 of 5: a majority"]),
-        (Some(1), &["fox", "needs 3 more"]),
-        (Some(1), &["on disk", "needs 1 more"]),
-        (leader, &["votes", "a majority ✓"]),
-        (leader, &["term 3", "begins"]),
-        (None, &["timeout", "will never commit"]),
-        (leader, &["owl", "needs 3 more"]),
-        (leader, &["owl", "a majority ✓"]),
+        (Some(1), &["cat", "del", "dog", text.generation]),
+        (None, &[&text.verdict(2, 5, text.sides[0]), &text.verdict(3, 5, text.sides[1])]),
+        (Some(1), &["fox", &text.needs_more(3)]),
+        (Some(1), &[text.topic(Topic::OnDisk), &text.needs_more(1)]),
+        (leader, &[text.topic(Topic::Votes), text.majority]),
+        (leader, &["term 3", text.begins]),
+        (None, &[text.timed_out, text.will_not_commit]),
+        (leader, &["owl", &text.needs_more(3)]),
+        (leader, &["owl", text.majority]),
         (Some(2), &["fox", "old"]),
         (Some(2), &["owl"]),
     ];
@@ -189,16 +189,16 @@ fn each_step_of_the_partition_ends_on_the_picture_that_proves_it() {
 #[test]
 fn each_step_of_the_minority_read_ends_on_the_picture_that_proves_it() {
     let scenes = scenes_of_example("minority-read", &Viewer::default());
-    let leader = Some(NEW_LEADER.0);
+    let (leader, text) = (Some(NEW_LEADER.0), &EN.rows);
     let proofs: [(Option<u64>, &[&str]); 8] = [
-        (None, &["read index 15?", "get pet"]),
-        (Some(1), &["still leader?", "needs 1 more"]),
-        (leader, &["votes", "a majority ✓"]),
-        (Some(1), &["no majority, so it stepped down", "old"]),
-        (None, &["timeout"]),
-        (None, &["dog", "serializable, and old"]),
-        (leader, &["still leader?", "needs 2 more"]),
-        (leader, &["still leader?", "a majority ✓"]),
+        (None, &[&text.read_index_open(15), "get pet"]),
+        (Some(1), &[text.topic(Topic::StillLeader), &text.needs_more(1)]),
+        (leader, &[text.topic(Topic::Votes), text.majority]),
+        (Some(1), &[EN.ring.remark(Remark::NoMajority), "old"]),
+        (None, &[text.timed_out]),
+        (None, &["dog", text.old_serializable]),
+        (leader, &[text.topic(Topic::StillLeader), &text.needs_more(2)]),
+        (leader, &[text.topic(Topic::StillLeader), text.majority]),
     ];
     assert_eq!(scenes.len(), 2 + proofs.len());
     for (scene, (member, texts)) in scenes[2..].iter().zip(proofs) {
@@ -241,7 +241,7 @@ fn the_votes_come_first_then_the_count_and_the_crown_and_then_the_winners_entry(
     assert!(lands <= crowned && crowned < appears(ElementKind::Entry { index: 16, term: 3 }));
     let count = |real_ms| {
         let look = find(ElementKind::Tally(Topic::Votes)).look(Clock { real_ms, virtual_us: None });
-        look.captions.iter().any(|caption| caption.text == "a majority ✓")
+        look.captions.iter().any(|caption| caption.text == EN.rows.majority)
     };
     assert!(!count(lands - 2.0 * FRAME_MS) && count(crowned));
 }
@@ -250,7 +250,8 @@ fn the_votes_come_first_then_the_count_and_the_crown_and_then_the_winners_entry(
 fn the_fate_of_one_request_never_stands_below_the_next() {
     let (transition, _) = to_step(8);
     let mut actors = transition.actors.iter();
-    let is_fate = |it: &&Actor| it.element.captions.iter().any(|it| it.text == "will never commit");
+    let is_fate =
+        |it: &&Actor| it.element.captions.iter().any(|it| it.text == EN.rows.will_not_commit);
     let fate = actors.find(is_fate).expect("it leaves with its request");
     let last = fate.pose(Clock { real_ms: transition.end_ms(), virtual_us: None });
     assert_eq!(last, Pose { opacity: 0.0, ..Pose::of(fate.element.rect) });

@@ -4,6 +4,7 @@ use super::{
     Viewer, after, count, faults, legible::flaws, motion::check_step, random_line, shows,
     truth::lies,
 };
+use crate::support::words::EN;
 use engine::{
     base::{MachineId, Release, Rng},
     lab::insight::story::{Kind, Story},
@@ -278,10 +279,8 @@ fn a_watcher_from_the_past_gets_its_events_before_it_changes_its_lane() {
     });
     let mut seen: Vec<_> = seen.collect();
     seen.dedup();
-    assert_eq!(
-        seen,
-        [("waits for 2", Some(1), 0), ("waits for 2", Some(1), 2), ("waits for 5", Some(0), 2)]
-    );
+    let [second, fifth] = [2, 5].map(|revision| EN.inside.next(revision));
+    assert_eq!(seen, [(&*second, Some(1), 0), (&second, Some(1), 2), (&fifth, Some(0), 2)]);
 }
 
 #[test]
@@ -300,7 +299,7 @@ fn pages_are_in_use_as_in_etcds_own_status() {
     let server =
         lab.timeline().world().machine(N1).and_then(|it| it.server.as_ref()).expect("it runs");
     assert_eq!(server.store().backend().sizes(), (20 << 10, 16 << 10));
-    shows(&inside(N1).look(&lab).1, Some(1), &["4 pages in use, 1 free"]);
+    shows(&inside(N1).look(&lab).1, Some(1), &[&EN.inside.pages_used(4, 1)]);
 }
 
 #[test]
@@ -380,12 +379,15 @@ fn a_crash_empties_the_upper_half_and_the_disk_keeps_what_was_written() {
         CardId::Keys,
         CardId::Batch,
     ] {
-        assert!(texts(&scene, N1, card_id).iter().all(|it| *it == "memory is gone"), "{card_id:?}");
+        assert!(
+            texts(&scene, N1, card_id).iter().all(|it| *it == EN.inside.memory_gone),
+            "{card_id:?}"
+        );
         let card = scene.find(&Inner::Zone(card_id).of(N1)).expect("it leads to its close-up");
         let name = format!("{}: gone", Words::EN.inside.card_name(card_id));
         assert!(matches!(&card.control, Control::Button(it) if it.starts_with(&name)));
     }
-    shows(&scene, Some(1), &["memory is gone"]);
+    shows(&scene, Some(1), &[EN.inside.memory_gone]);
     for card_id in [CardId::Wal, CardId::Database] {
         let texts = texts(&scene, N1, card_id);
         let puts = texts.array_windows().filter(|[key, _]| *key == "a").map(|[_, value]| value);
@@ -463,9 +465,9 @@ fn an_opened_member_is_whole_and_true_in_random_runs() {
 #[test]
 fn what_a_step_decides_is_drawn_in_its_part() {
     for (story_id, kind, card_id, text) in [
-        (StoryId::Purge, Kind::SnapshotDue, CardId::Wal, "snapshot due at entry 61"),
-        (StoryId::Victim, Kind::Victim, CardId::Watchers, "kept event"),
-        (StoryId::Victim, Kind::Resumes, CardId::Watchers, "c2 reads again"),
+        (StoryId::Purge, Kind::SnapshotDue, CardId::Wal, EN.inside.due(61).as_str()),
+        (StoryId::Victim, Kind::Victim, CardId::Watchers, EN.inside.kept_event),
+        (StoryId::Victim, Kind::Resumes, CardId::Watchers, &EN.inside.reading(2)),
     ] {
         let (member, steps) = play(story_id);
         let (_, scene) = steps.iter().find(|step| step.0 == kind).expect("the step");
@@ -478,7 +480,7 @@ fn what_a_step_decides_is_drawn_in_its_part() {
 
     let (member, steps) = play(StoryId::Transfer);
     let (_, scene) = steps.iter().find(|step| step.0 == Kind::Needed).expect("the step");
-    shows(scene, Some(member.0), &["needs 10: cut at the leader"]);
+    shows(scene, Some(member.0), &[&EN.inside.wanted(10)]);
 }
 
 #[test]

@@ -1,7 +1,10 @@
 //! The logs alone: every answer is the engine's, and Figure 7 is the paper's.
 
 use super::{ROOMS, after, count, faults, legible, random_fault_or_line, shows, texts};
-use crate::{closeups::printed, support::tab::Tab};
+use crate::{
+    closeups::printed,
+    support::{tab::Tab, words::EN},
+};
 use engine::{
     base::{MachineId, NONE, Rng},
     etcd::raft::{
@@ -105,13 +108,18 @@ fn the_picture_and_the_table_say_why_a_candidate_lost() {
     choose(&mut tab, 6);
     tab.wait(60_000.0);
     let Picture { rows, scene, .. } = draw(&tab.state.lab, Words::EN, ROOMS[0]);
-    shows(&scene, Some(1), &["no", "its last term is higher: 7 > 5"]);
-    shows(&scene, Some(3), &["yes", "same last term, and shorter"]);
-    shows(&scene, Some(6), &["lost", "it can’t get the 4 votes it needs"]);
+    shows(
+        &scene,
+        Some(1),
+        &["no", &EN.rows.with_terms(EN.rows.reason(Reason::HigherLastTerm), 7, '>', 5)],
+    );
+    shows(&scene, Some(3), &["yes", EN.rows.reason(Reason::Shorter)]);
+    shows(&scene, Some(6), &["lost", &EN.rows.out_of_reach(4)]);
 
     let table = printed(&table(Words::EN, &rows, &Exchange::new(&tab.state.lab, None)));
+    let reason = EN.rows.reason(Reason::LongerButLower);
     assert!(
-        table.contains("n7 | … 2 2 2 3 3 3 4 4 4 4 4 | 27 | yes · longer, but a lower last term"),
+        table.contains(&format!("n7 | … 2 2 2 3 3 3 4 4 4 4 4 | 27 | yes · {reason}")),
         "{table}"
     );
 }
@@ -147,7 +155,10 @@ fn a_probe_goes_back_before_the_entries_come_and_no_column_moves() {
     shows(
         &scene(&tab.state.lab),
         Some(7),
-        &["26 differed → 19 matches", "replaced its own entries from 20 on"],
+        &[
+            &[EN.rows.probe_differs(26), EN.rows.probe_matches(19)].join(" → "),
+            &EN.rows.replaced_from(20),
+        ],
     );
 }
 
@@ -157,7 +168,7 @@ fn a_candidate_whose_term_is_over_has_lost() {
     tab.script(
         "isolate n7; campaign n3; run 200ms; campaign n3; run 200ms; heal; campaign n7; run 200ms",
     );
-    shows(&scene(&tab.state.lab), Some(1), &["ignored", "it’s already in a later term"]);
+    shows(&scene(&tab.state.lab), Some(1), &["ignored", EN.rows.reason(Reason::LaterTerm)]);
     shows(&scene(&tab.state.lab), Some(7), &["lost"]);
 }
 

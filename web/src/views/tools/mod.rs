@@ -229,25 +229,18 @@ mod tests {
 
     #[test]
     fn each_panel_has_an_answer() {
+        let (alerts, users) = (&Words::EN.alerts, &Words::EN.users);
         for (lines, tab, text) in [
-            ("put a 1", Tab::Tool(Tool::Alerts), "no alert has fired"),
-            ("crash n1; run 5s", Tab::Tool(Tool::Alerts), "an alert may fire soon: n1 is down"),
-            ("crash n1; run 12s", Tab::Tool(Tool::Alerts), "an alert is firing: n1 is down"),
+            ("put a 1", Tab::Tool(Tool::Alerts), alerts.no_alerts),
+            ("crash n1; run 5s", Tab::Tool(Tool::Alerts), &alerts.alert_pending("n1 is down")),
+            ("crash n1; run 12s", Tab::Tool(Tool::Alerts), &alerts.alert_firing("n1 is down")),
             (
                 "crash n1; run 12s; restart n1; run 5s",
                 Tab::Tool(Tool::Alerts),
-                "quiet now, but earlier: n1 is down",
+                &alerts.alert_over("n1 is down"),
             ),
-            (
-                "run 1s",
-                Tab::Tool(Tool::Users),
-                "authentication is off, so any client may do anything",
-            ),
-            (
-                "user add root:a; auth enable; run 1s",
-                Tab::Tool(Tool::Users),
-                "authentication is on, so only users with a role can use keys",
-            ),
+            ("run 1s", Tab::Tool(Tool::Users), users.auth_off),
+            ("user add root:a; auth enable; run 1s", Tab::Tool(Tool::Users), users.auth_on),
         ] {
             assert_eq!(after(lines, tab), text);
         }

@@ -42,7 +42,8 @@ fn the_editor_lists_each_slide_and_cuts_no_text() {
         [count("type=\"checkbox\""), count("class=\"slide-card\""), count("class=\"fold\"")],
         [6, 1, 5]
     );
-    has(&html, &[&EN.deck.put("city", 3), "crash n1", &EN.deck.steps(6)]);
+    // The caption comes from the saved file, not from today's words.
+    has(&html, &["A put of city becomes revision 3.", "crash n1", &EN.deck.steps(6)]);
     assert_eq!(count("maxlength"), 0);
 }
 

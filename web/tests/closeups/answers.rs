@@ -4,7 +4,7 @@ use super::source;
 use crate::support::{
     cluster::{led, run_to_end},
     random_run::{at_moments_of_run, runs},
-    words::{EN, fill_gap, has_phrase},
+    words::{EN, fill_gap, gaps, has_phrase},
 };
 use engine::{
     base::{MachineId, Sink},
@@ -25,22 +25,7 @@ use model::{
         ui::{level::Part, options::Choice},
     },
 };
-use std::collections::{BTreeMap, BTreeSet};
-
-/// Returns what fills each gap, if the sentence is this phrase.
-fn gaps<'a>(sentence: &'a str, phrase: &'a str) -> Option<BTreeMap<&'a str, &'a str>> {
-    let mut parts = phrase.split(['{', '}']).peekable();
-    let mut rest = sentence.strip_prefix(parts.next()?)?;
-    let mut gaps = BTreeMap::new();
-    while let (Some(name), Some(fixed)) = (parts.next(), parts.next()) {
-        let is_last = parts.peek().is_none();
-        let (value, after) =
-            if is_last { (rest.strip_suffix(fixed)?, "") } else { rest.split_once(fixed)? };
-        gaps.insert(name, value);
-        rest = after;
-    }
-    rest.is_empty().then_some(gaps)
-}
+use std::collections::BTreeSet;
 
 /// Returns true if the engine agrees with an answer. It's asked in other ways than the close-ups ask it.
 pub fn is_true(timeline: &Timeline, machine: &Machine, answer: &str) -> bool {

@@ -3,7 +3,7 @@
 use super::{LAPTOP, picture, picture_of, picture_with, ring, text};
 use crate::{
     rows::{after, count, shows},
-    support::words::{EN, N1},
+    support::words::{EN, N1, gaps, has_phrase},
 };
 use engine::{
     base::{Bytes, MachineId, Rng, Sink, Time},
@@ -344,37 +344,38 @@ impl Owner<'_> {
 
         for sentence in corner(self.scene, self.id.0).split_inclusive('.').map(str::trim) {
             let all = numbers(sentence);
-            let is_at = |ids: &[i64], revision| {
-                ids.iter().all(|id| store_of(*id).map(Store::revision) == Some(revision))
-            };
-            let (kind, is_true) = match sentence.split(' ').next().unwrap_or_default() {
-                "The" => (
+            let is = |phrase: &str| gaps(sentence, phrase).is_some();
+            let (ids, revision) = members_and_revision(sentence);
+            let is_at =
+                || ids.iter().all(|id| store_of(*id).map(Store::revision) == Some(revision));
+            let compacted = || ids.iter().map(|id| store_of(*id).map(Store::compact_revision));
+            let (kind, is_true) = if EN.store.all_equal.iter().copied().any(is) {
+                (
                     "all equal",
                     others().all(is_equal) && all.iter().all(|it| *it == others().count() as i64),
-                ),
-                "Same" => ("equal", all.iter().copied().all(is_equal)),
-                "Still" => ("behind", all[0] < own.revision() && is_at(&all[1..], all[0])),
-                "Already" => ("ahead", all[0] > own.revision() && is_at(&all[1..], all[0])),
-                "Old:" => ("old", all[1] > own.revision() && is_at(&all[..1], all[1])),
-                "Not" if sentence.contains("running") => {
-                    ("down", all.iter().all(|id| store_of(*id).is_none()))
-                }
-                "Not" => rare(
+                )
+            } else if is(EN.store.equal) {
+                ("equal", all.iter().copied().all(is_equal))
+            } else if is(EN.store.behind) {
+                ("behind", revision < own.revision() && is_at())
+            } else if is(EN.store.ahead) {
+                ("ahead", revision > own.revision() && is_at())
+            } else if is(EN.store.old) {
+                ("old", revision > own.revision() && is_at())
+            } else if is(EN.store.not_running) {
+                ("down", all.iter().all(|id| store_of(*id).is_none()))
+            } else if is(EN.store.not_compacted) {
+                rare(
                     all.iter().all(|id| store_of(*id).is_some_and(|it| it.compact_revision() <= 0)),
-                ),
-                "Compacted" => rare(
-                    all[1..]
-                        .iter()
-                        .all(|id| store_of(*id).map(Store::compact_revision) == Some(all[0])),
-                ),
-                "old" => {
-                    rare(others().filter_map(store_of).any(|it| it.revision() > own.revision()))
-                }
-                _ => {
-                    rare(all.last().is_some_and(|it| {
-                        *it <= others().filter(|id| !is_equal(*id)).count() as i64
-                    }))
-                }
+                )
+            } else if is(EN.store.compacted_at) {
+                rare(compacted().all(|it| it == Some(revision)))
+            } else if sentence.starts_with(EN.rows.old) {
+                rare(others().filter_map(store_of).any(|it| it.revision() > own.revision()))
+            } else {
+                let differing = others().filter(|id| !is_equal(*id)).count() as i64;
+                let is_count = EN.store.differ.iter().any(|it| has_phrase(sentence, it));
+                rare(is_count && all.last().is_some_and(|it| *it <= differing))
             };
             assert!(is_true, "{sentence}");
             seen.add(kind);
@@ -402,6 +403,16 @@ impl Owner<'_> {
 /// Returns the verdict on a sentence that is too rare to be counted by its own kind.
 fn rare(is_true: bool) -> (&'static str, bool) {
     ("other sentence", is_true)
+}
+
+/// Returns the members and the revision that a sentence about other stores names.
+fn members_and_revision(sentence: &str) -> (Vec<i64>, i64) {
+    let phrases = [EN.store.behind, EN.store.ahead, EN.store.compacted_at, EN.store.old];
+    let Some(gaps) = phrases.into_iter().find_map(|it| gaps(sentence, it)) else {
+        return (Vec::new(), 0);
+    };
+    let members = gaps.get("members").unwrap_or_else(|| &gaps["member"]);
+    (numbers(members), numbers(gaps["revision"])[0])
 }
 
 fn numbers(text: &str) -> Vec<i64> {

@@ -56,7 +56,7 @@ fn never_written() -> [&'static str; 8] {
         text.unwritten,
         text.never_logged,
         text.doomed,
-        "write was dropped",
+        EN.headline.dropped_yours,
         "made no revision",
         "refused",
         "never committed",

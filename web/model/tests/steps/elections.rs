@@ -80,7 +80,7 @@ fn a_split_vote_is_told_as_one_and_not_as_the_crash_before_it() {
         for _ in 0..20 {
             tab.send(Msg::Forward);
             assert!(!headline(&tab).contains("crashed"), "seed {seed}");
-            splits += usize::from(headline(&tab).contains("split"));
+            splits += usize::from(headline(&tab) == EN.headline.split_vote);
         }
     }
     assert!(splits > 0);

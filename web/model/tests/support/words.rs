@@ -5,6 +5,7 @@
 
 use engine::base::MachineId;
 use model::text::Words;
+use std::collections::BTreeMap;
 
 pub const EN: Words = Words::EN;
 
@@ -23,6 +24,21 @@ pub fn has_phrase(text: &str, phrase: &str) -> bool {
     fixed_parts.try_fold(text, |rest, part| Some(rest.split_once(part)?.1)).is_some()
 }
 
+/// Returns what fills each gap, if the sentence is this phrase.
+pub fn gaps<'a>(sentence: &'a str, phrase: &'a str) -> Option<BTreeMap<&'a str, &'a str>> {
+    let mut parts = phrase.split(['{', '}']).peekable();
+    let mut rest = sentence.strip_prefix(parts.next()?)?;
+    let mut gaps = BTreeMap::new();
+    while let (Some(name), Some(fixed)) = (parts.next(), parts.next()) {
+        let is_last = parts.peek().is_none();
+        let (value, after) =
+            if is_last { (rest.strip_suffix(fixed)?, "") } else { rest.split_once(fixed)? };
+        gaps.insert(name, value);
+        rest = after;
+    }
+    rest.is_empty().then_some(gaps)
+}
+
 /// Fills one gap of a phrase, and leaves the others open.
 #[track_caller]
 pub fn fill_gap(phrase: &str, gap: &str, value: impl ToString) -> String {
@@ -39,4 +55,11 @@ fn a_phrase_is_only_found_with_all_its_words_and_the_given_values() {
     assert!(!has_phrase("n1 has entry 19.", &phrase));
     assert!(!has_phrase("n1 lacks entry 9.", &phrase));
     assert!(!has_phrase("second, first", "first{gap}second"));
+}
+
+#[test]
+fn gaps_are_only_read_from_the_whole_phrase() {
+    let phrase = "{key} was {value}.";
+    assert_eq!(gaps("a was 1.5.", phrase), Some([("key", "a"), ("value", "1.5")].into()));
+    assert_eq!(gaps("a was 1. Or 2", phrase), None);
 }

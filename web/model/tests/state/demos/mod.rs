@@ -169,7 +169,8 @@ fn a_write_isnt_shown_with_the_answer_to_the_one_before() {
 
     tab.make_demo();
     let steps = &tab.session().lesson.steps;
-    let answer = steps.iter().find(|step| step.title.contains("revision 2")).expect("cat's answer");
+    let answer =
+        steps.iter().find(|step| step.title == EN.deck.put("pet", 2)).expect("cat's answer");
     assert!(!answer.lab.iter().any(|line| line.contains("dog")), "{answer:?}");
 }
 

@@ -1,7 +1,10 @@
 //! The large store is its member's: each revision, generation, watcher and lease, and what it says of the others.
 
 use super::{LAPTOP, picture, picture_of, picture_with, ring, text};
-use crate::rows::{after, count, shows};
+use crate::{
+    rows::{after, count, shows},
+    support::words::{EN, N1, gaps, has_phrase},
+};
 use engine::{
     base::{Bytes, MachineId, Rng, Sink, Time},
     etcd::{
@@ -11,7 +14,10 @@ use engine::{
     sim::{Body, Peer, Scenario, World, timeline::Timeline},
 };
 use model::{
-    present::pictures::inside::watchers::{Cursor, is_watched},
+    present::pictures::{
+        closeup::watch::Group,
+        inside::watchers::{Cursor, is_watched},
+    },
     scene::{
         Axis, Element, ElementKind, HandleId, Hue, Point, Ring, Scene, Shape, StorePart, Style,
         TYPE_SIZE,
@@ -56,7 +62,7 @@ fn the_key_that_you_asked_about_comes_first() {
     lab.run_to_end("watch pet; run 100ms");
     let scene = ring(&lab);
     assert_eq!(key_names(&scene), ["pet", "c", "timeout"]);
-    assert!(scene.elements.iter().any(|it| text(it).ends_with("(2 more keys)")));
+    assert!(scene.elements.iter().any(|it| text(it).ends_with(&EN.store.more_keys(2))));
 }
 
 #[test]
@@ -75,7 +81,7 @@ fn during_a_cut_your_side_and_the_largest_other_one_have_a_store() {
     let asked = "put pet dog --endpoints=n4; run 100ms; get pet --consistency=s --endpoints=n1";
     let scene = ring(&after(9, &format!("{cut}; {asked}")));
     assert_eq!(owners(&scene), [1, 9]);
-    assert!(corner(&scene, 1).starts_with("Old: n9 is at revision 3."), "{}", corner(&scene, 1));
+    assert!(corner(&scene, 1).starts_with(&EN.store.old(MachineId(9), 3)), "{}", corner(&scene, 1));
 }
 
 #[test]
@@ -99,7 +105,7 @@ fn the_tear_passes_between_the_stores_with_or_without_your_figure() {
 fn the_corner_and_the_drum_name_a_member_that_is_behind() {
     let lab = after(3, "put a 1; run 100ms; cut n1 -> n3; put a 2 --endpoints=n1; run 50ms");
     let scene = ring(&lab);
-    assert_eq!(corner(&scene, 1), "Still at revision 2: n3.");
+    assert_eq!(corner(&scene, 1), EN.store.behind("n3", 2));
     let number = |member| scene.find(&Ring::Drum.of(MachineId(member))).map(text);
     assert_eq!([2, 3].map(number), [Some(String::new()), Some("2".into())]);
 }
@@ -141,12 +147,13 @@ fn a_watcher_from_the_past_points_at_its_revision_and_lights_what_it_lacks() {
         lab.forward();
     }
     states.dedup();
+    let (yours, group) = (EN.store.your_watcher(1), |group| EN.inside.group(group));
     let expected = [
-        ("your watcher (c1) · unsynced · needs revision 3", 2),
-        ("your watcher (c1) · events on their way", 2),
-        ("your watcher (c1) · synced · waits for 5", 0),
+        ([&yours, group(Group::Unsynced), &EN.store.needs(3)].join(" · "), 2),
+        ([&yours, EN.store.sending].join(" · "), 2),
+        ([&yours, group(Group::Synced), &EN.store.waits_for(5)].join(" · "), 0),
     ];
-    assert_eq!(states, expected.map(|(words, lit)| (words.to_string(), lit)));
+    assert_eq!(states, expected);
 }
 
 #[test]
@@ -155,7 +162,7 @@ fn a_followers_key_shows_the_leaders_time() {
         3,
         "c2: lock job --ttl=30; run 200ms; pause c2; run 5s; get --prefix job --endpoints=n2",
     );
-    shows(&ring(&lab), Some(2), &["lease: 25 s left at n1"]);
+    shows(&ring(&lab), Some(2), &[&EN.store.lease_left(25, N1)]);
 }
 
 /// Returns a key as a client would get it at a revision.
@@ -337,37 +344,38 @@ impl Owner<'_> {
 
         for sentence in corner(self.scene, self.id.0).split_inclusive('.').map(str::trim) {
             let all = numbers(sentence);
-            let is_at = |ids: &[i64], revision| {
-                ids.iter().all(|id| store_of(*id).map(Store::revision) == Some(revision))
-            };
-            let (kind, is_true) = match sentence.split(' ').next().unwrap_or_default() {
-                "The" => (
+            let is = |phrase: &str| gaps(sentence, phrase).is_some();
+            let (ids, revision) = members_and_revision(sentence);
+            let is_at =
+                || ids.iter().all(|id| store_of(*id).map(Store::revision) == Some(revision));
+            let compacted = || ids.iter().map(|id| store_of(*id).map(Store::compact_revision));
+            let (kind, is_true) = if EN.store.all_equal.iter().copied().any(is) {
+                (
                     "all equal",
                     others().all(is_equal) && all.iter().all(|it| *it == others().count() as i64),
-                ),
-                "Same" => ("equal", all.iter().copied().all(is_equal)),
-                "Still" => ("behind", all[0] < own.revision() && is_at(&all[1..], all[0])),
-                "Already" => ("ahead", all[0] > own.revision() && is_at(&all[1..], all[0])),
-                "Old:" => ("old", all[1] > own.revision() && is_at(&all[..1], all[1])),
-                "Not" if sentence.contains("running") => {
-                    ("down", all.iter().all(|id| store_of(*id).is_none()))
-                }
-                "Not" => rare(
+                )
+            } else if is(EN.store.equal) {
+                ("equal", all.iter().copied().all(is_equal))
+            } else if is(EN.store.behind) {
+                ("behind", revision < own.revision() && is_at())
+            } else if is(EN.store.ahead) {
+                ("ahead", revision > own.revision() && is_at())
+            } else if is(EN.store.old) {
+                ("old", revision > own.revision() && is_at())
+            } else if is(EN.store.not_running) {
+                ("down", all.iter().all(|id| store_of(*id).is_none()))
+            } else if is(EN.store.not_compacted) {
+                rare(
                     all.iter().all(|id| store_of(*id).is_some_and(|it| it.compact_revision() <= 0)),
-                ),
-                "Compacted" => rare(
-                    all[1..]
-                        .iter()
-                        .all(|id| store_of(*id).map(Store::compact_revision) == Some(all[0])),
-                ),
-                "old" => {
-                    rare(others().filter_map(store_of).any(|it| it.revision() > own.revision()))
-                }
-                _ => {
-                    rare(all.last().is_some_and(|it| {
-                        *it <= others().filter(|id| !is_equal(*id)).count() as i64
-                    }))
-                }
+                )
+            } else if is(EN.store.compacted_at) {
+                rare(compacted().all(|it| it == Some(revision)))
+            } else if sentence.starts_with(EN.rows.old) {
+                rare(others().filter_map(store_of).any(|it| it.revision() > own.revision()))
+            } else {
+                let differing = others().filter(|id| !is_equal(*id)).count() as i64;
+                let is_count = EN.store.differ.iter().any(|it| has_phrase(sentence, it));
+                rare(is_count && all.last().is_some_and(|it| *it <= differing))
             };
             assert!(is_true, "{sentence}");
             seen.add(kind);
@@ -395,6 +403,16 @@ impl Owner<'_> {
 /// Returns the verdict on a sentence that is too rare to be counted by its own kind.
 fn rare(is_true: bool) -> (&'static str, bool) {
     ("other sentence", is_true)
+}
+
+/// Returns the members and the revision that a sentence about other stores names.
+fn members_and_revision(sentence: &str) -> (Vec<i64>, i64) {
+    let phrases = [EN.store.behind, EN.store.ahead, EN.store.compacted_at, EN.store.old];
+    let Some(gaps) = phrases.into_iter().find_map(|it| gaps(sentence, it)) else {
+        return (Vec::new(), 0);
+    };
+    let members = gaps.get("members").unwrap_or_else(|| &gaps["member"]);
+    (numbers(members), numbers(gaps["revision"])[0])
 }
 
 fn numbers(text: &str) -> Vec<i64> {

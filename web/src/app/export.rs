@@ -192,7 +192,13 @@ async fn print(job: &mut Job, mut show: Slideshow, mut painter: FigurePainter) -
         job.report(show.steps.start as f64 / show.steps.end as f64).await?;
     }
     super::window::print_instead("slides")?.set_inner_html(&pages);
-    Ok(dom::window().print()?)
+
+    // the PDF gets its name and its title from the document
+    let (document, usual) = (dom::document(), dom::document().title());
+    document.set_title(show.state.file_session().map_or(&usual, |it| &it.lesson.title));
+    let printed = dom::window().print();
+    document.set_title(&usual);
+    Ok(printed?)
 }
 
 async fn save_png(name: &str, svg: &str) -> Result<(), JsValue> {

@@ -238,7 +238,7 @@ fn a_watcher_is_unsynced_and_then_a_victim() {
         assert_eq!(groups(visitor), [0, 1, 0]);
 
         visitor.click(EN.headline.catch_up);
-        visitor.reads(&EN.outcome.synced(2));
+        visitor.reads(&EN.outcome.caught_up(2, 2));
         visitor.click(&EN.headline.stop_reading(2));
         assert!(has_watcher(&visitor.reads(&EN.outcome.unread(2)), "synced"));
 

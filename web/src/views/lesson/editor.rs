@@ -284,10 +284,11 @@ fn field(
             area.select();
         }
     };
-    let next = deck.shown().find(|slide| slide > open).filter(|_| field == Field::Caption);
+    let next = deck.shown().find(|slide| slide > open).filter(|_| field != Field::Title);
     let (rest, on) = (if deck.is_empty() { focus::PROMPT } else { ".slide-list" }, on.clone());
     let onkeydown = move |event: KeyboardEvent| {
-        let is_enter = event.key() == "Enter" && is_one_line && !event.is_composing();
+        let breaks_line = !is_one_line && event.shift_key();
+        let is_enter = event.key() == "Enter" && !breaks_line && !event.is_composing();
         if let Some(next) = next.filter(|_| is_enter) {
             event.prevent_default();
             on.emit(Msg::Deck(DeckMsg::Open(next)));

@@ -45,6 +45,7 @@ pub(super) fn of_page(view: &View) -> Classes {
         ("editing", mode.narrator == Narrator::Editor),
         ("in-demo", mode.demo.is_some()),
         ("on-detour", mode.is_on_detour),
+        ("awaits-command", mode.is_slide && mode.is_on_detour && !mode.tells_action),
         ("has-task", mode.step.has_task),
         ("undecided", mode.step.hides_outcome),
         ("without-card", !mode.card.is_shown),

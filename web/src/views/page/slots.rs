@@ -171,8 +171,6 @@ impl Slots {
         let View { words, state, ui, mode, .. } = *view;
         let CardMode { has_composer, has_answers, is_quoting, .. } = mode.card;
         let advised = if has_composer { None } else { advised };
-        // a “what if” asks for a command of your own
-        let is_quoting = is_quoting && !(mode.is_slide && mode.is_on_detour);
         let card = CardProps {
             terminals: self.terminals(view),
             suggestion: state.suggestion(advised.clone()),

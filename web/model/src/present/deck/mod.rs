@@ -175,9 +175,8 @@ fn slides_of(
         );
 
         let first = steps[..=at].iter().rposition(|it| begins_slide(it)).unwrap_or(at);
-        // an election while a request waits isn't a part of that request
-        let interrupts = matches!(step.kind, StepKind::Elected { .. })
-            && matches!(steps[first].kind, StepKind::Request(_));
+        let interrupts =
+            matches!(steps[first].kind, StepKind::Request(_)) && is_at_election(&steps[at..]);
         // the cluster's own start only leads up to the first action
         let is_folded = at + 1 < steps.len()
             && (is_start(step, lab) || !interrupts && !is_outcome(&steps[at..]));
@@ -274,6 +273,14 @@ fn begins_slide(step: &Step) -> bool {
 fn is_outcome(steps: &[&Step]) -> bool {
     let mut later = steps[1..].iter().take_while(|step| !begins_slide(step));
     !steps[0].kind.is_unrest() && later.all(|step| step.kind.is_unrest())
+}
+
+/// Returns true if the first of these steps wins an election, or is the last before one begins.
+/// While a request waits, both get a slide: how far it has come, and who takes over.
+fn is_at_election(steps: &[&Step]) -> bool {
+    let is_win = |step: &Step| matches!(step.kind, StepKind::Elected { .. });
+    let next = steps[1..].iter().find(|step| !step.kind.is_unrest());
+    is_win(steps[0]) || !steps[0].kind.is_unrest() && next.is_some_and(|step| is_win(step))
 }
 
 /// Returns the moment and the time at which a step's slide rests.

@@ -59,6 +59,11 @@ pub(super) fn is_program(action: &Action) -> bool {
     matches!(action, Action::Call { call, .. } if call.task.is_some())
 }
 
+fn renews_once(action: &Action) -> bool {
+    let task = if let Action::Call { call, .. } = action { call.task.as_ref() } else { None };
+    matches!(task, Some(Task::KeepAlive { once: true, .. }))
+}
+
 fn is_per_endpoint(action: &Action) -> bool {
     matches!(action, Action::Call { call, .. } if matches!(call.how, SendTo::Each { .. }))
 }
@@ -87,6 +92,8 @@ pub struct Program {
 pub enum ProgramState {
     Running,
     Renewing,
+    /// `lease keep-alive --once` has succeeded.
+    Renewed,
     Loading,
     LoadEnded,
     LoadFailed,
@@ -279,6 +286,7 @@ impl Situation<'_> {
             {
                 Report::Answered(answer::new(self, &record, member, response))
             }
+            _ if code == Some(0) && renews_once(&act.action) => program(ProgramState::Renewed),
             _ if code == Some(0) => {
                 Offline::of(&act.action).map_or(program(ProgramState::Finished), Report::Offline)
             }

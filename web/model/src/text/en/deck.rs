@@ -18,7 +18,7 @@ words! {
         steps(count: usize): { 1 => "{count} step", _ => "{count} steps" };
         caption: "Caption";
         notes: "Notes";
-        notes_hint: "Notes: what you’ll say";
+        notes_hint: "Notes: what you’ll say (Shift+Enter for a new line)";
         view: "View";
         member: "Member";
         same_view: "Use this view for all";

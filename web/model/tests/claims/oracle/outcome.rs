@@ -396,10 +396,21 @@ impl<'a> Sent<'a> {
             self.is_over()
                 == matches!(
                     state,
-                    LoadEnded | LoadFailed | Finished | Exited | WatchRefused | WatchNegative
+                    LoadEnded
+                        | LoadFailed
+                        | Renewed
+                        | Finished
+                        | Exited
+                        | WatchRefused
+                        | WatchNegative
                 )
         );
-        let code = self.world.client(client).and_then(|it| it.printed(self.id)).map(|it| it.code);
+        let printed = self.world.client(client).and_then(|it| it.printed(self.id));
+        let code = printed.map(|it| it.code);
+        ensure!(
+            state != Renewed
+                || printed.is_some_and(|it| it.stdout().contains("keepalived with TTL"))
+        );
         ensure!(state != Finished || code == Some(0));
         ensure!(state != Exited || code != Some(0));
         Ok(())

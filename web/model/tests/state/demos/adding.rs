@@ -132,6 +132,6 @@ fn an_election_while_a_write_waits_is_a_slide_of_its_own() {
         |caption: &str| [2, 3].iter().any(|id| caption == Words::EN.deck.elected(MachineId(*id)));
     assert_eq!(
         Vec::from_iter(shown.iter().map(|it| is_election(&it.caption))),
-        [false, true, false]
+        [false, false, true, false]
     );
 }

@@ -128,7 +128,8 @@ impl Drawing<'_> {
         for (row, seat) in self.seated_rows().filter(|_| self.has_cards) {
             let view = &row.member;
             // a tally names its candidate's role and term
-            let topic = row.tally.as_ref().map(|it| it.topic);
+            let tally = row.tally.as_ref().filter(|it| !self.omits_votes(row, it));
+            let topic = tally.map(|it| it.topic);
             let is_counting = match view.role {
                 Role::PreCandidate | Role::Candidate => {
                     matches!(topic, Some(Topic::Votes | Topic::PreVotes))

@@ -11,7 +11,10 @@ use crate::views::pictures::parts::{Painter, TallyBox};
 use engine::{base::MachineId, lab::script::TERMINAL};
 use model::{
     present::{
-        cluster::tally::{Tally, Topic},
+        cluster::{
+            frame::Role,
+            tally::{Tally, Topic},
+        },
         pictures::rows::{
             Row,
             narration::Remark,
@@ -130,7 +133,7 @@ impl Drawing<'_> {
                 self.request(scene, space, seat, request, false);
             }
 
-            if let Some(tally) = tally {
+            if let Some(tally) = tally.filter(|it| !self.omits_votes(row, it)) {
                 let title = self.tally_title(row, tally, request);
                 let boxed = TallyBox {
                     request: counted,
@@ -154,6 +157,12 @@ impl Drawing<'_> {
             let rect = space.place(seat, chip.rect, Prefer::Above);
             scene.elements.extend(rect.map(|rect| Element { rect, ..chip }));
         }
+    }
+
+    /// Returns true for a winner's votes on one side of a slide. Only their dots would fit there, without its role and term.
+    pub(super) fn omits_votes(&self, row: &Row, tally: &Tally) -> bool {
+        let has_won = tally.topic == Topic::Votes && row.member.role == Role::Leader;
+        has_won && self.hints.is_slide && self.has_cards && self.layout.sheets.len() > 1
     }
 
     fn hides_read_index(&self) -> bool {

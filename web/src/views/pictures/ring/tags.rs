@@ -141,8 +141,11 @@ impl Drawing<'_> {
         } else {
             None
         };
-        let event =
-            event.map(|label| self.painter.label_word(&label, self.tag_frame().width() / 2));
+        let event = event.map(|label| match label.bottom {
+            Some(_) => self.painter.label_word(&label, self.tag_frame().width() / 2),
+            // a cross would read as a failure here
+            None => Text::literal("DELETE"),
+        });
         let state = match event.filter(|word| !word.is_empty()) {
             Some(word) => Text::words(words.ring.got) + word.bold(),
             None => Text::words(words.inside.group(cursor.group)),

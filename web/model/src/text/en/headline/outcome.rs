@@ -297,6 +297,7 @@ words! {
         program(ProgramState; client: ClientId): {
             Running => "c{client}’s program is running.",
             Renewing => "c{client} is running a keepalive.",
+            Renewed => "A keepalive has renewed the lease.",
             Loading => "c{client} is generating load.",
             LoadEnded => "c{client}’s load is over.",
             LoadFailed => "c{client}’s load is over.",
@@ -310,6 +311,7 @@ words! {
             Renewing =>
                 "A third of the TTL after each renewal, it’s time to ask the leader for the \
                     next.",
+            Renewed => "The leader has reset its own timer. Followers don’t time leases.",
             Loading => "It sends requests on schedule and doesn’t wait for earlier answers.",
             LoadEnded => "Every request got its answer.",
             LoadFailed => "Requests have failed. The terminal or `jobs` counts them by their error.",

@@ -29,6 +29,8 @@ use model::{
     text::{Words, measure::count},
 };
 
+/// The room for the words at a lease's end.
+const REVOKED_WIDTH: Em = Em(7.0);
 const SMALL_SHEETS_HEIGHT: Em = Em(7.2);
 const NAMES_WIDTH: Em = Em(14.0);
 const MAX_LANES: usize = 3;
@@ -383,7 +385,11 @@ impl Plot<'_> {
         if let Some(at) = line.revoked {
             let end = self.point(Sample { at, left: Time(0) });
             out.add(cross(out, id, end).hue(Hue::Alarm));
-            let (below, words) = (beside(end), Text::words(text.revoked).bold().tone(Tone::Alarm));
+            // the line of the present would push the words onto the lease's own line
+            let now_x = self.x(self.now);
+            let x = if now_x - end.x < theme.px(REVOKED_WIDTH) { now_x } else { end.x };
+            let below = beside(Point { x, ..end });
+            let words = Text::words(text.revoked).bold().tone(Tone::Alarm);
             let point = Point { y: below.y - theme.line_height, ..below };
             self.annotate(out, format!("revoked {id}"), words, point, Anchor::Start);
             return self.annotate(

@@ -142,7 +142,8 @@ async fn the_keyboard_reaches_every_level_and_comes_back() -> Answer {
     for (at, tool) in TOOL_MENU.map(|halves| halves[0]).iter().enumerate() {
         enter(&browser, "summary[title=Tools]").await?;
         browser.assert_focus(".menu[open] li button").await?;
-        for _ in 0..at {
+        // *Make a demo* comes after the three tools for learners
+        for _ in 0..at + usize::from(at >= 3) {
             browser.press("ArrowDown").await?;
         }
         browser.press("Enter").await?;

@@ -195,7 +195,7 @@ async fn print(job: &mut Job, mut show: Slideshow, mut painter: FigurePainter) -
 
     // the PDF gets its name and its title from the document
     let (document, usual) = (dom::document(), dom::document().title());
-    document.set_title(show.state.file_session().map_or(&usual, |it| &it.lesson.title));
+    document.set_title(show.title().unwrap_or(&usual));
     let printed = dom::window().print();
     document.set_title(&usual);
     Ok(printed?)

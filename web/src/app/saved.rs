@@ -5,9 +5,12 @@
 //! pictures differ: they're plain SVG, laid out for one width.
 
 use super::draw::RenderCache;
-use crate::views::{
-    lesson::article::{Figure, FigureParts, Figures, paper, size},
-    page::{self, slots::Slots},
+use crate::{
+    ui::translatable,
+    views::{
+        lesson::article::{Figure, FigureParts, Figures, paper, size},
+        page::{self, slots::Slots},
+    },
 };
 use model::{
     present::figure::FigurePlan,
@@ -41,7 +44,7 @@ pub fn SavedArticle(props: &SavedArticleProps) -> Html {
 
     let mut cache = RenderCache::default();
     cache.update(&state);
-    page::draw_article(&cache.view(*words, &state), figures, &Callback::noop())
+    translatable(page::draw_article(&cache.view(*words, &state), figures, &Callback::noop()))
 }
 
 fn figure(words: Words, mut still: State, plan: &FigurePlan, width: i32) -> Option<Figure> {

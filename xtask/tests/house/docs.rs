@@ -22,6 +22,7 @@ const ELSEWHERE: &[&str] = &[
     "dist/",
     "target/",
     "licenses.txt",
+    "lessons/saved/",
     "lessons/en/07-taken-back.html",
     "lessons/zh/07-taken-back.html",
     // what etcd writes

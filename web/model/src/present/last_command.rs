@@ -1,7 +1,10 @@
 //! What you've typed last and what it has printed, for the one line that a slide has.
 
 use super::{bidi::isolate, entry::short};
-use crate::state::lab::terminal::scrollback::{Block, Line, LineKind, Scrollback};
+use crate::state::lab::{
+    is_help,
+    terminal::scrollback::{Block, Line, LineKind, Scrollback},
+};
 use engine::{
     base::Text,
     etcd::etcdctl::Stream,
@@ -21,6 +24,7 @@ pub struct LastCommand {
     pub is_running: bool,
     /// The answer leads to lessons.
     pub has_links: bool,
+    pub is_help: bool,
 }
 
 impl LastCommand {
@@ -63,6 +67,7 @@ impl LastCommand {
         let mut last = LastCommand {
             command: short(&command.text, COMMAND_MAX),
             is_running: running.contains(&block),
+            is_help: is_help(&command.text),
             ..LastCommand::default()
         };
         for line in lines(block).filter(|it| is_answer(it, command)) {
@@ -107,7 +112,7 @@ impl LastCommand {
 
         let mut length = 0;
         let fitting = lines.iter().rev().take_while(|line| {
-            length += line.chars().count() + 1;
+            length += line.chars().count() + separator(line).len();
             length <= ANSWER_MAX
         });
         let skipped =
@@ -116,16 +121,19 @@ impl LastCommand {
             lines[skipped..].iter().take(ANSWER_MAX).map(|line| isolate(short(line, ANSWER_MAX)));
         let mut text = String::new();
         for line in shown {
-            // each event of a watch has several lines
-            let begins_event = ["PUT", "DELETE"].contains(&line.as_str());
             if !text.is_empty() {
-                text += if begins_event { ", " } else { " " };
+                text += separator(&line);
             }
             text += &line;
         }
         let text = short(&text, ANSWER_MAX);
         if skipped > 0 { format!("… {text}") } else { text }
     }
+}
+
+/// Returns what comes before a line. Each event of a watch has several lines, and begins with its kind.
+fn separator(line: &str) -> &'static str {
+    if ["PUT", "DELETE"].contains(&line) { ", " } else { " " }
 }
 
 /// Returns the block for whose outcome a `run` has let time pass. Any other block is its own.

@@ -164,6 +164,11 @@ impl Slideshow {
         Some(Slideshow { state, now_ms: 0.0, steps, lesson: None, presses_left: 0 })
     }
 
+    /// Returns the title of the lesson or the demo. A story has none.
+    pub fn title(&self) -> Option<&str> {
+        self.state.guide.session().map(|session| &*session.lesson.title)
+    }
+
     pub fn is_story(&self) -> bool {
         self.lesson.is_none()
     }

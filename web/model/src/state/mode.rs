@@ -187,10 +187,10 @@ impl State {
             guide.session().is_some_and(|it| it.answers.has_acted && it.phase() != Phase::Solved);
         // before that, a sentence about the run could give a bet or a solution away
         let last_action = recent_acts(self.lab.timeline()).next().map(|act| act.moment);
-        // a picture may rest before its step's end, and an action there begins a branch
-        let has_branched = has_taken_over && self.lab.timeline().branch() > 0;
+        // a picture may rest before its step's end, or still be playing
+        let is_what_if = has_taken_over && self.lab.has_more_than_given();
         let is_own_action =
-            has_branched || guide.lesson().is_some_and(|it| last_action > Some(it.answers.since));
+            is_what_if || guide.lesson().is_some_and(|it| last_action > Some(it.answers.since));
         let has_acted = guide.lesson().is_some_and(|it| it.answers.has_acted) && is_own_action;
         let adds_slide = self.is_at_end_of_demo();
         let handles = self.handles();

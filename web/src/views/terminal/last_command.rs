@@ -31,6 +31,7 @@ fn line(props: &CardProps, last: &LastCommand) -> Html {
     let printed = Vec::from_iter(last.printed.iter().map(|text| words.engine(text)));
     // a table can't be read in one line, and a transaction says what to type next
     let needs_card = last.has_links
+        || last.is_help
         || printed.iter().any(|text| has_table(text))
         || props.terminals.awaited(FIRST).is_some();
     let answer = last.in_one_line(&printed);

@@ -50,8 +50,9 @@ impl State {
 
     /// Runs a line as commands. An open transaction stays open.
     pub(crate) fn run_line(&mut self, terminal: TerminalId, line: &str) {
-        if lab::is_help(line) {
-            self.ui.terminal.show(); // the list is too long for the room below the prompt
+        // The list is too long for the room below the prompt. A slide opens its card until the next command.
+        if lab::is_help(line) && !self.is_slide() {
+            self.ui.terminal.show();
         }
         if self.lab.is_question(line) || only_looks(self.lab.commands_in(terminal, line)) {
             self.hold().type_line(terminal, line);

@@ -205,11 +205,15 @@ impl Lab {
         self.replaced
     }
 
+    /// Returns true if the visitor has added an action to a run that a lesson or an example gave them.
+    pub(crate) fn has_more_than_given(&self) -> bool {
+        self.keeping.owner != Owner::Guide && self.timeline.acts_in_all() > self.keeping.given
+    }
+
     /// Returns true if the visitor has done something in this run. A live cluster's program has its own recording.
     pub fn is_worth_keeping(&self) -> bool {
         let has_work = match self.keeping.owner {
-            Owner::Guide => false,
-            Owner::Reader | Owner::Guest => self.timeline.acts_in_all() > self.keeping.given,
+            Owner::Guide | Owner::Reader | Owner::Guest => self.has_more_than_given(),
             Owner::Visitor => self.has_actions() || self.timeline.has_files(),
         };
         has_work && !self.is_live()

@@ -4,10 +4,7 @@
 use super::session::LessonSession;
 use crate::state::{
     State,
-    lab::{
-        Owner,
-        survey::{reaches, recent_acts, runs},
-    },
+    lab::survey::{reaches, recent_acts, runs},
     ui::{
         Sight,
         level::{Level, Part},
@@ -82,8 +79,7 @@ impl State {
 
     /// Changes to Play's ring if the slide's picture can't show what the teacher has just done.
     pub(crate) fn follow_detour(&mut self) {
-        let (timeline, keeping) = (self.lab.timeline(), self.lab.keeping);
-        let has_acted = keeping.owner != Owner::Guide && timeline.acts_in_all() > keeping.given;
+        let (timeline, has_acted) = (self.lab.timeline(), self.lab.has_more_than_given());
         if !self.ui.presenting || self.guide.detour().is_none() || !has_acted {
             return;
         }

@@ -11,7 +11,7 @@ words! {
         close: "Back to your run";
         new_title: "My demo";
         title: "Title of the demo";
-        ticks: "Each checked step is a slide. Click one to reword it, and Enter goes on to the next. After the last, a command, a fault or a wait such as “run 5s” adds one. In class, click a member for a “what if”. Esc leads back here.";
+        ticks: "Each checked step is a slide. Click one to reword it, and Enter goes on to the next. After the last, a command, a fault or a wait such as “run 5s” adds one. In class, click a member for a “what if”. Esc leads back here. Share has the link, the PDF and the GIF.";
         empty: "This demo is empty. Click its title to rename it. Run a command or choose a fault, and it becomes the first slide.";
         attach: "To attach a key to the lease, type a put with --lease= and press Tab for the ID. Then “run 5s” shows the lease running down.";
         renew: "“run 5s” shows the lease running down. To renew it, type “lease keep-alive --once” and a space, and press Tab for the ID.";

@@ -5,12 +5,12 @@ use crate::support::{
     tab::Tab,
     words::{EN, has_phrase},
 };
-use engine::base::MachineId;
+use engine::{base::MachineId, lab::script::Command, sim::Action};
 use model::{
     state::{
         demo::DeckMsg,
         lab::steps::{Step, StepKind},
-        msg::Msg,
+        msg::{GestureMsg, LessonMsg, Msg},
         ui::level::{Level, Part},
     },
     text::Words,
@@ -108,7 +108,31 @@ fn time_waits_for_a_write_at_a_leader_that_was_cut_off() {
     let steps = tab.state.lab.steps().all();
     let is_appended = |step: &Step| matches!(step.kind, StepKind::Appended { .. });
     assert!(steps.iter().any(|step| is_appended(step) && step.member == MachineId(1)));
-    assert_eq!(captions(&tab).len(), 2);
+    // the cut, the write in n1's log, the election and the timeout
+    assert_eq!(captions(&tab).len(), 4);
+}
+
+#[test]
+fn a_what_if_is_told_while_its_slide_is_still_playing() {
+    let mut tab = Tab::led();
+    tab.make_demo();
+    for line in ["isolate n1", "put pet dog --endpoints=n1", "heal"] {
+        tab.type_line(line);
+    }
+    tab.edit(DeckMsg::Present);
+    for slide in 0..captions(&tab).len() {
+        for waited_ms in [0.0, 1500.0, PLAYED_MS] {
+            tab.lesson(LessonMsg::Go(slide));
+            tab.wait(waited_ms);
+            let crash = Command::Act(Action::Crash { member: MachineId(2) });
+            tab.send(Msg::Gesture(GestureMsg::Run(vec![crash])));
+            for _ in 0..3 {
+                assert!(tab.state.mode().tells_action, "slide {slide} after {waited_ms} ms");
+                tab.wait(5000.0);
+            }
+            tab.turn_page(true);
+        }
+    }
 }
 
 #[test]

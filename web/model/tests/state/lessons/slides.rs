@@ -169,3 +169,10 @@ fn a_late_answer_does_not_take_the_place_of_the_repair_that_led_to_it() {
     tab.wait(PLAYED_MS);
     assert_eq!(line(&tab), "heal → \nget pet --endpoints=n2 → pet cat");
 }
+
+#[test]
+fn help_on_a_slide_leaves_the_picture_its_room() {
+    let mut tab = Tab::open("hall");
+    tab.type_line("help");
+    assert!(!tab.state.ui.shows_terminal());
+}

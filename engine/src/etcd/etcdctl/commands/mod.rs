@@ -1,5 +1,15 @@
 //! The commands of etcdctl and etcdutl. Parsing, completion and usage all read the tables behind this module and no others. The
 //! command in a line is found as in cobra (`spf13/cobra`, `Command.Find`).
+//!
+//! # Adding a command of etcdctl
+//!
+//! 1. Add its row to `command_table.rs`, or change its `later` row. A `plain` row needs no parser.
+//! 2. Turn its words into a request in `etcd/etcdctl/parse/call/mod.rs`. A command that keeps
+//!    running gets a `Task` in `etcd/etcdctl/parse/task.rs`, and a file in `etcd/etcdctl/program/`.
+//! 3. Print its response in `etcd/etcdctl/print/`, and write its help in
+//!    `lab/script/help/etcdctl.rs`.
+//! 4. Record what a real etcdctl prints (`engine/recorder/README.md`), and update the missing
+//!    commands in `docs/real.md`.
 
 pub mod changes;
 pub(crate) mod cobra;

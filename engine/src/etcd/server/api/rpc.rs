@@ -9,7 +9,7 @@
 //! 1. Declare its messages in [`messages`](super::messages), and add its row here.
 //! 2. Write what it does in `etcd/server/apply/`, or in `etcd/server/v3_server.rs` if it skips the
 //!    log.
-//! 3. Add its command to `etcd/etcdctl/commands/`.
+//! 3. Add its command, as `etcd/etcdctl/commands/mod.rs` describes.
 
 use super::messages::*;
 use crate::{

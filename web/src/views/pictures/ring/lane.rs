@@ -1,8 +1,9 @@
 //! Keeps a message clear of the labels: it only travels the longest part of its way on which it covers none.
+//! This has nothing to do with the *Lanes* view.
 
 use model::scene::{Element, Point, PointF, Polyline, Rect, Scene};
 
-/// A way is flown as this many equal pieces.
+/// A message's path is cut into this many equal pieces, and each is checked for labels.
 const PIECES: u32 = 16;
 
 /// The places of a scene's texts.

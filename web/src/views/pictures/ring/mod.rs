@@ -11,6 +11,10 @@
 //! `seating` places the circles and the sheet behind each side of a partition, and `layout` the
 //! cards and the stores. Notes and tags come and go, so `space` finds room for them beside those.
 //! The other files draw.
+//!
+//! The *drum* is the icon of a member's store (▣), a *sheet* is the ground behind one side of a
+//! partition, and the *tear* is the zigzag between two sheets. Your *cable* ends in a *plug* at the
+//! member that gets your requests.
 
 mod cable;
 mod card;

@@ -3,6 +3,8 @@
 (() => {
   /** Without a new byte for this long, the page offers to try again. */
   const PATIENCE_MS = 10_000;
+  /** The program's download waits at most this long for a saved article. */
+  const ARTICLE_FIRST_MS = 2000;
 
   /** @param {string} name */
   const meta = (name) => document.querySelector(`meta[name='${name}']`)?.getAttribute('content');
@@ -79,6 +81,10 @@
     const hasScripts = typeof wasm_bindgen === 'function' && 'showBroken' in window;
     if (!address || !hasScripts || !(await hasStyle())) return show('lost');
     await holdKeptFiles().catch(console.info);
+    // on a slow connection, the program would take the saved article's bandwidth. A kept program needs none
+    if (!navigator.serviceWorker?.controller) {
+      await Promise.race([window.articleArrived, new Promise((resolve) => setTimeout(resolve, ARTICLE_FIRST_MS))]);
+    }
     const answer = await patiently(fetch(address)).catch(() => null);
     if (!answer?.ok) return show('lost');
     const isWhole = arrives(answer.clone()).catch(() => false);

@@ -11,5 +11,7 @@ declare const DEPLOYMENT: { id: string; files: { address: string; integrity: str
 interface Window {
   /** For web/src/browser/loaded.rs, by address. */
   keptFiles?: Record<string, Uint8Array>;
+  /** Resolves once saved-article.js has shown an article, or knows that there's none. */
+  articleArrived?: Promise<void>;
   showBroken(said: string): void;
 }

@@ -99,5 +99,5 @@
     show();
   }));
   addEventListener('resize', whileLoading(() => (saved() ? fitFigures() : show())));
-  show();
+  window.articleArrived = show();
 })();

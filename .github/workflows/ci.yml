@@ -34,7 +34,7 @@ jobs:
       - uses: ./.github/actions/prepare
       - uses: actions/setup-go@v6
         with:
-          go-version: stable
+          go-version: '1.27'
           cache-dependency-path: static/programs/go.sum
       - run: .ci/run lint
 

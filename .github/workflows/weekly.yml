@@ -26,7 +26,7 @@ jobs:
       - uses: ./.github/actions/prepare
       - uses: actions/setup-go@v6
         with:
-          go-version: stable
+          go-version: '1.27'
           cache: false
       # Firefox refuses a home that belongs to another user
       - run: HOME=/root cargo xtask ${{ matrix.task }}

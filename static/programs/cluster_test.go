@@ -208,8 +208,7 @@ func freeAddress(t testing.TB) string {
 func together(run func(copy int)) {
 	var group sync.WaitGroup
 	for copy := range 2 {
-		group.Add(1)
-		go func() { defer group.Done(); run(copy) }()
+		group.Go(func() { run(copy) })
 	}
 	group.Wait()
 }

@@ -80,8 +80,7 @@ func retry(ctx context.Context, calls ...func() error) error {
 
 // isUnavailable reports whether a request may succeed at another member, or a little later.
 func isUnavailable(err error) bool {
-	var refusal rpctypes.EtcdError
-	if errors.As(err, &refusal) {
+	if refusal, ok := errors.AsType[rpctypes.EtcdError](err); ok {
 		return refusal.Code() == codes.Unavailable
 	}
 	return status.Code(err) == codes.Unavailable || errors.Is(err, context.DeadlineExceeded)

@@ -23,8 +23,7 @@ const recovery = 15 * time.Second
 func pair[F any](t *testing.T, wrong, right F, fails func(context.Context, *cluster, F) bool) {
 	for name, version := range map[string]F{"wrong": wrong, "right": right} {
 		t.Run(name, func(t *testing.T) {
-			ctx, cancel := context.WithCancel(context.Background())
-			defer cancel()
+			ctx := t.Context()
 			if got := fails(ctx, startCluster(t), version); got != (name == "wrong") {
 				t.Fatalf("failed: %v", got)
 			}

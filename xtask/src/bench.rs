@@ -14,7 +14,7 @@ pub fn figures(words: &[String]) -> Result<()> {
     native.args(["run", "--locked", "--release", "--package", "bench", "--"]).args(words);
     let mut figures = printed("figures, native", &mut native)?;
 
-    setup::node::install()?;
+    setup::node::require()?;
     let script = node_program(&Tools::ready(false)?)?;
     let mut node = Command::new("node");
     node.arg(script).args(words).current_dir(root());

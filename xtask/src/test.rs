@@ -232,7 +232,7 @@ fn beside_etcd() -> Result<Vec<Command>> {
 /// Runs the same scenarios in WebAssembly. Only the engine is compiled, because the whole page takes minutes.
 fn wasm() -> Result<Command> {
     setup::wasm_target()?;
-    node::install()?;
+    node::require()?;
     let mut tests = cargo_test(&["--package=engine", "--target", WASM, "--test=wasm"]);
     // there are only five short scenarios, and optimising the engine takes longer than running them
     tests.args(["--config", "profile.dev.package.engine.opt-level=0", "--"]);

@@ -1,5 +1,5 @@
 name: Prepare
-description: Installs the Rust of rust-toolchain.toml, and restores compiled libraries and tools.
+description: Installs the Rust of rust-toolchain.toml and Node.js, and restores compiled libraries and tools.
 
 runs:
   using: composite
@@ -12,6 +12,9 @@ runs:
         apt-get update
     - shell: bash
       run: rustup toolchain install
+    - uses: actions/setup-node@v6
+      with:
+        node-version: 26
     - uses: Swatinem/rust-cache@v2
     - uses: actions/cache@v5
       with:

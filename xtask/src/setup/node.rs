@@ -1,23 +1,29 @@
 //! Node.js, and the packages of `xtask/js`.
 
-use super::apt;
 use crate::step::{root, run, succeeds};
-use anyhow::Result;
+use anyhow::{Result, ensure};
 use fs_err as fs;
 use std::{path::PathBuf, process::Command};
 
 const NPM: &str = if cfg!(windows) { "npm.cmd" } else { "npm" };
 
-pub fn install() -> Result<()> {
-    if ["node", NPM].iter().all(|tool| succeeds(Command::new(tool).arg("--version"))) {
-        return Ok(());
-    }
-    apt::install("Node.js and npm", &["nodejs", "npm"])
+/// `xtask/js/package.json` asks for the same.
+const MAJOR_VERSION: u32 = 26;
+
+/// Checks for Node.js and npm. Debian 12's are too old, so they aren't installed from there.
+pub fn require() -> Result<()> {
+    let is_new_enough = format!("process.exit(+(parseInt(process.versions.node) < {MAJOR_VERSION}))");
+    ensure!(
+        succeeds(Command::new("node").args(["--eval", &is_new_enough]))
+            && succeeds(Command::new(NPM).arg("--version")),
+        "this needs Node.js {MAJOR_VERSION} or later on PATH, with npm: https://nodejs.org/en/download"
+    );
+    Ok(())
 }
 
 /// Returns a command of npm that runs no script of a package.
 pub fn npm(verb: &str) -> Result<Command> {
-    install()?;
+    require()?;
     let mut npm = Command::new(NPM);
     npm.args([verb, "--ignore-scripts", "--no-audit", "--no-fund"]);
     Ok(npm)

@@ -24,7 +24,7 @@ const MUTANTS: &str = "27.1.0";
 /// The version of cargo-about, which only `cargo xtask licenses` needs.
 const ABOUT: &str = "0.9.3";
 /// The version of cargo-semver-checks, which only `cargo xtask api` needs.
-const SEMVER_CHECKS: &str = "0.51.0";
+const SEMVER_CHECKS: &str = "0.52.0";
 /// The target for which the page is compiled.
 pub const WASM: &str = "wasm32-unknown-unknown";
 
@@ -97,12 +97,12 @@ pub fn bash() -> Result<()> {
     if succeeds(Command::new("jq").arg("--version")) { Ok(()) } else { apt::install("jq", &["jq"]) }
 }
 
-/// Checks for Go. Debian 12's is too old to fetch the toolchain that etcd's client asks for, so it isn't installed from there.
+/// Checks for Go. Debian 12's is too old, so it isn't installed from there.
 pub fn go() -> Result<()> {
     let has_go = succeeds(Command::new("go").arg("version"));
     ensure!(
         has_go,
-        "the course's programs need Go 1.21 or later on PATH: https://go.dev/doc/install"
+        "the course's programs need Go 1.27 or later on PATH: https://go.dev/doc/install"
     );
     Ok(())
 }

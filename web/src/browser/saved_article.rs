@@ -1,7 +1,7 @@
 //! Takes over from the saved article: the reader keeps their line, and a button that they've pressed
 //! does its work. `static/scripts/saved-article.js` is in charge until then.
 
-use super::dom;
+use super::{dom, focus};
 use std::ops::Range;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
@@ -64,7 +64,7 @@ impl EarlyReading {
         dom::window().scroll_by_with_x_and_y(0.0, moved_px);
 
         if let Some(control) = self.focused.as_ref().and_then(Control::element) {
-            _ = control.focus();
+            focus::move_to_element(&control);
         }
         if let Some(control) = self.pressed.as_ref().and_then(Control::element) {
             control.click();

@@ -12,7 +12,8 @@ const MAJOR_VERSION: u32 = 26;
 
 /// Checks for Node.js and npm. Debian 12's are too old, so they aren't installed from there.
 pub fn require() -> Result<()> {
-    let is_new_enough = format!("process.exit(+(parseInt(process.versions.node) < {MAJOR_VERSION}))");
+    let is_new_enough =
+        format!("process.exit(+(parseInt(process.versions.node) < {MAJOR_VERSION}))");
     ensure!(
         succeeds(Command::new("node").args(["--eval", &is_new_enough]))
             && succeeds(Command::new(NPM).arg("--version")),

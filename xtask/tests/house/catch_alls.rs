@@ -83,11 +83,12 @@ fn alternatives(at: Beside) -> Vec<Beside> {
     }
 }
 
-/// Removes `&`, parentheses and `name @`.
+/// Removes `&`, parentheses, a guard and `name @`.
 fn plain(pattern: &Pat) -> &Pat {
     match pattern {
         Pat::Reference(inner) => plain(&inner.pat),
         Pat::Paren(inner) => plain(&inner.pat),
+        Pat::Guard(inner) => plain(&inner.pat),
         Pat::Ident(name) => name.subpat.as_ref().map_or(pattern, |(_, inner)| plain(inner)),
         other => other,
     }
@@ -177,7 +178,8 @@ impl<'a> Visit<'a> for CatchAlls {
 
     fn visit_expr_match(&mut self, table: &'a syn::ExprMatch) {
         // a wild arm with a guard doesn't take every value, but the names in other guarded arms count
-        let wild_with_guard = |arm: &&syn::Arm| arm.guard.is_some() && is_wild(&arm.pat);
+        let wild_with_guard =
+            |arm: &&syn::Arm| matches!(&arm.pat, Pat::Guard(it) if is_wild(&it.pat));
         let arms = table.arms.iter().filter(|arm| !wild_with_guard(arm));
         let patterns: Vec<Beside> = arms
             .flat_map(|arm| alternatives(Beside { pattern: &arm.pat, beside: vec![] }))

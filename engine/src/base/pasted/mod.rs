@@ -7,7 +7,7 @@ use lookalike::{flag_dashes, is_dash, is_invisible, is_special_space, narrow};
 /// Decodes UTF-8, UTF-16 (Notepad's "Unicode"), or else Windows-1252, which older programs write.
 pub fn decode(bytes: &[u8]) -> String {
     let units = |bytes: &[u8], from: fn([u8; 2]) -> u16| -> String {
-        let units: Vec<u16> = bytes.chunks_exact(2).map(|pair| from([pair[0], pair[1]])).collect();
+        let units: Vec<u16> = bytes.as_chunks().0.iter().map(|pair| from(*pair)).collect();
         String::from_utf16_lossy(&units)
     };
     match bytes {

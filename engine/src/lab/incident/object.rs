@@ -58,7 +58,7 @@ pub(super) fn members(mut text: &str) -> impl Iterator<Item = (&str, Value<'_>)>
             text = text.trim_start_matches(|sign: char| sign == skipped || sign.is_whitespace());
             let value = Value::at(text);
             text = text[value.text.len()..].trim_start();
-            Some((value, text.starts_with(':'))).filter(|_| !value.text.is_empty())
+            (!value.text.is_empty()).then_some((value, text.starts_with(':')))
         };
         match next(',')? {
             (name, true) => Some((name.inner(), next(':')?.0)),

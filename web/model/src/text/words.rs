@@ -153,7 +153,7 @@ impl Texts for &'static [(&'static str, &'static str)] {
     }
 
     fn set(&mut self, texts: Vec<&'static str>) {
-        *self = Vec::leak(texts.chunks_exact(2).map(|pair| (pair[0], pair[1])).collect());
+        *self = Vec::leak(texts.as_chunks().0.iter().map(|&[one, other]| (one, other)).collect());
     }
 }
 

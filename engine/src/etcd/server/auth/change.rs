@@ -40,7 +40,10 @@ impl Applier<'_> {
             Request::AuthDisable(_) => self.disable(),
             Request::Authenticate(login) => self.authenticate(login)?,
             Request::AuthStatus(_) => {
-                respond!(self, AuthStatus(AuthStatusResponse, enabled: enabled, auth_revision: auth_revision))
+                respond!(
+                    self,
+                    AuthStatus(AuthStatusResponse, enabled: enabled, auth_revision: auth_revision)
+                )
             }
             Request::AuthUserAdd(add) => self.add_user(add)?,
             Request::AuthUserDelete(delete) => self.delete_user(&delete.name)?,

@@ -158,5 +158,5 @@ impl Request {
 /// Returns sixteen letters for a token or a salt. They follow from a request ID, so they differ each time and aren't secret.
 fn random_letters(cx: &mut Cx<'_>) -> [u8; 16] {
     let mut rng = Rng::stream(cx.next_id(), "auth", 0);
-    std::array::from_fn(|_| [b'a', b'A'][rng.below(2) as usize] + rng.below(26) as u8)
+    std::array::from_fn(|_| b"aA"[rng.below(2) as usize] + rng.below(26) as u8)
 }

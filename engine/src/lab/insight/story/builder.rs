@@ -228,7 +228,7 @@ pub(super) fn short(bytes: &[u8]) -> String {
         _ => start.escape_ascii().to_string(),
     };
     match text.char_indices().nth(SHORT) {
-        Some((end, _)) => format!("`{}…`", &text[..end].replace('`', "'")),
+        Some((end, _)) => format!("`{}…`", text[..end].replace('`', "'")),
         None if text.is_empty() => "`\"\"`".into(),
         None => format!("`{}`", text.replace('`', "'")),
     }

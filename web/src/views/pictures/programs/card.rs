@@ -216,8 +216,8 @@ impl<'a> Canvas<'a> {
         let (wrong, right) = text.behaviour(example.recipe);
         let sentence = match example.side {
             Side::Caller => text.caller,
-            _ if example.is_wrong() => wrong,
-            _ => right,
+            Side::A | Side::B if example.is_wrong() => wrong,
+            Side::A | Side::B => right,
         };
         let lines = self.theme.wrap_in(Font::Word, sentence, width).into_iter();
         lines.map(|line| cut(&line).map(Text::words).collect()).collect()

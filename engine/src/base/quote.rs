@@ -1,5 +1,7 @@
 //! Byte strings as text: Go's `%q`, as in etcd's log lines and errors, and etcdctl's `--hex`.
 
+use unicode_properties::{GeneralCategoryGroup, UnicodeGeneralCategory};
+
 /// Returns the bytes as text, with U+FFFD in place of invalid UTF-8.
 pub fn lossy(bytes: &[u8]) -> String {
     String::from_utf8_lossy(bytes).into_owned()
@@ -37,10 +39,14 @@ fn go_char(c: char, out: &mut String) {
     }
 }
 
-/// Returns true if a character can be shown. The test puts a letter before it, because a combining mark can only be shown after
-/// another character.
+/// Returns true for what Go's `strconv.IsPrint` accepts, except for the quotes and the backslash.
 pub fn printable(c: char) -> bool {
-    format!("a{c}").escape_debug().count() == 2
+    // Rust's own escaping won't do, because it differs from Go's and changes between releases.
+    let is_invisible = matches!(
+        c.general_category_group(),
+        GeneralCategoryGroup::Separator | GeneralCategoryGroup::Other
+    );
+    c == ' ' || !is_invisible && !matches!(c, '"' | '\'' | '\\')
 }
 
 /// Reads a number that was written with `%016x`, as in the names of etcd's files.

@@ -219,13 +219,15 @@ fn the_released_lecture_and_short_course_have_their_steps_in_the_same_places() {
     let steps = |lesson: &Lesson| {
         Vec::from_iter(lesson.steps.iter().map(|step| (step.made_of.clone(), task(step))))
     };
-    // slide 4 has another seed, with which the first pre-vote succeeds
-    for (name, reseeded) in [(LECTURE, &[4][..]), (SHORT_COURSE, &[])] {
+    // Slide 4 has another seed, with which the first pre-vote succeeds. On slide 29, the services
+    // register before their caller starts.
+    let added_to_lecture = [(4, 0, "cluster 3 --seed=4"), (29, 4, "run 1s")];
+    for (name, added) in [(LECTURE, &added_to_lecture[..]), (SHORT_COURSE, &[])] {
         let mut files = include_str!("../kept_lessons/adf0f144.md").split("=== ");
         let text = files.find_map(|file| file.strip_prefix(name)?.strip_prefix('\n')).expect(name);
         let mut today = steps(named(&all, name));
-        for number in reseeded {
-            assert_eq!(today[number - 1].1.remove(0), "cluster 3 --seed=4");
+        for (number, position, command) in added {
+            assert_eq!(today[number - 1].1.remove(*position), *command);
         }
         assert_eq!(today, steps(&read(name, &with_pets(text)).expect(name)), "{name}");
     }

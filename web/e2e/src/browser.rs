@@ -89,8 +89,17 @@ impl Browser {
         &self.downloads
     }
 
-    /// Opens an address.
+    /// Opens an address. A saved article looks like the running one, so this waits until the program has replaced it.
     pub async fn open(&self, url: &str) -> Answer {
+        self.open_without_waiting(url).await?;
+        if url.contains("#lesson=") {
+            self.eval("Promise.resolve(window.articleArrived).then(() => true)").await?;
+            self.until("!document.querySelector('#app > .saved')").await?;
+        }
+        Ok(())
+    }
+
+    pub async fn open_without_waiting(&self, url: &str) -> Answer {
         self.driver.goto(url).await
     }
 

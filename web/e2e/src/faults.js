@@ -83,7 +83,7 @@ least => {
         range.selectNodeContents(e);
         const r = [...range.getClientRects()].filter(area).at(at);
         // the box of a large line reaches beyond its letters
-        const inset = r && Math.max(6, r.height / 4);
+        const inset = Math.max(6, parseFloat(getComputedStyle(e).fontSize) / 3);
         const top = r && document.elementFromPoint(r.left + 2, at == 0 ? r.top + inset : r.bottom - inset);
         return !r || e.contains(top) || !!top?.closest('.list, dialog');
     };

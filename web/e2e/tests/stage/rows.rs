@@ -95,7 +95,7 @@ async fn a_step_plays_to_its_end_and_then_the_page_does_no_work() -> Answer {
     let (_site, browser) =
         arrive_in_real_time(Viewport::DESKTOP, "#story=partition.10&hall").await?;
     browser.sees("[data-row=n2]", "fox").await?;
-    browser.sees(".example-turn .forward", "Next step").await?;
+    browser.sees(".say h1", "whole again").await?;
     browser.press("PageDown").await?;
     browser.sees("[data-thing^='n2/Entry']", "owl").await?;
     let shows_fox = "[...document.querySelectorAll('[data-thing*=Entry]')].some(it => it.textContent.includes('fox'))";

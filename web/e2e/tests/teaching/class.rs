@@ -52,7 +52,7 @@ async fn a_remote_control_steps_through_the_lecture_and_shows_every_result() -> 
     let steps = browser.eval("document.querySelectorAll('.dot').length").await?;
     let steps: usize = serde_json::from_value(steps)?;
     let place = "[[...document.querySelectorAll('.dot')].findIndex(it => it.ariaCurrent) + 1,
-        !!document.querySelector('.see'), !!document.querySelector('.choice-row.true')]";
+        !!document.querySelector('.lesson:has(.predict) .see'), !!document.querySelector('.choice-row.true')]";
     let (mut seen, mut bets, mut results) = (vec![], vec![], vec![]);
     let mut moved = Vec::new();
     let first_picture = browser.eval(PICTURE).await?;
@@ -74,7 +74,9 @@ async fn a_remote_control_steps_through_the_lecture_and_shows_every_result() -> 
     assert_eq!(seen, (1..=steps).collect::<Vec<_>>());
     assert_eq!(moved, [0; 0], "the picture keeps its rectangle");
     assert!(bets == results && bets.len() > 15, "{bets:?} and {results:?}");
-    browser.sees(".learned", "majority").await?;
+    // the recap comes before its five pictures, and after the last question
+    browser.press("PageUp").await?;
+    browser.sees(".recap .learned", "majority").await?;
     browser.press("PageUp").await?;
     browser.sees(".see", "").await?;
     browser.assert_quiet().await

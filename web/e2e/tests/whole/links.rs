@@ -50,7 +50,10 @@ async fn every_link_to_our_own_site_leads_somewhere() -> Answer {
 
 fn without_handouts(folder: &str) -> Answer<Site> {
     let local = changed(folder, |name, bytes| match name {
-        "index.html" => String::from_utf8_lossy(&bytes).replace("\"handouts\"", "\"gone\"").into(),
+        "index.html" => {
+            let html = String::from_utf8_lossy(&bytes).replace("\"handouts\"", "\"gone\"");
+            html.replace("\"articles\"", "\"gone\"").into()
+        }
         _ => bytes,
     })?;
     Ok(Site::at_root(local))

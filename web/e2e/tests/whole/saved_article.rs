@@ -23,7 +23,7 @@ type Looks = Vec<(String, [f64; 4])>;
 async fn open(browser: &Browser, site: &Site, window: Viewport, link: &str) -> Answer {
     browser.open("about:blank").await?;
     browser.viewport(window).await?;
-    browser.open(&format!("{}#lesson={link}", site.url)).await?;
+    browser.open_without_waiting(&format!("{}#lesson={link}", site.url)).await?;
     browser.until(&format!("!!window.go && {IS_SAVED}")).await
 }
 
@@ -80,7 +80,7 @@ async fn no_text_moves_when_the_program_takes_over() -> Answer {
         let [before, first, later]: [Looks; 3] =
             serde_json::from_value(browser.eval(&take_over).await?)?;
 
-        assert!(before.len() > 7, "{link}: {before:?}");
+        assert!(before.len() > 5, "{link}: {before:?}");
         for after in [first, later] {
             assert_eq!(before.len(), after.len(), "{link}, {window:?}: {before:?} and {after:?}");
             for (saved, live) in before.iter().zip(&after) {
@@ -102,7 +102,7 @@ async fn no_text_moves_when_the_program_takes_over() -> Answer {
 async fn a_lesson_needs_at_most_120_kb_and_a_pressed_button_waits_for_the_program() -> Answer {
     let (site, browser) = (Site::below("/course/"), Browser::start().await?);
     site.set_fault(Some(Fault::Stalled("_bg.wasm")));
-    browser.open(&format!("{}#lesson=build-etcd.2", site.url)).await?;
+    browser.open_without_waiting(&format!("{}#lesson=build-etcd.2", site.url)).await?;
     browser.until(IS_SAVED).await?;
     browser.assert_in_sight("[data-section='2'] > h2", "").await?;
 

@@ -28,7 +28,7 @@ const DOWN_WIDTH: Em = Em(3.6);
 const COLUMN_HEIGHT: Em = Em(29.2);
 const MAX_COLUMN_WIDTH: Em = Em(34.0);
 const STEP_HEIGHT: Em = Em(2.1);
-const NAME_WIDTH: Em = Em(7.6);
+const NAME_WIDTH: Em = Em(8.2);
 const RETURN_WIDTH: Em = Em(1.8);
 const LEGEND_WIDTH: Em = Em(6.8);
 

@@ -32,7 +32,8 @@ async fn a_newcomer_takes_a_lesson_uses_the_sandbox_and_shares_a_link() -> Answe
     browser.point_and_click(".banner button", "").await?;
     browser.until("!!document.querySelector('.lesson')").await?;
     let has = |what: &str| format!("!!document.querySelector('{what}')");
-    let steps = browser.eval("document.querySelectorAll('.section').length").await?;
+    let steps =
+        browser.eval("document.querySelectorAll('.section:not(.side-figure)').length").await?;
     for number in 1..=steps.as_u64().unwrap_or_default() as usize {
         let section = browser.scroll_to_section(number).await?;
         browser.point_and_click(&format!("{section} figcaption"), "").await?;

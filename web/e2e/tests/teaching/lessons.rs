@@ -50,7 +50,8 @@ async fn every_lesson_is_read_by_keyboard_alone() -> Answer {
         enter(&browser, &format!(".links [data-page={topic}]")).await?;
         enter(&browser, button).await?;
         browser.until("!!document.querySelector('.lesson')").await?;
-        let steps = browser.eval("document.querySelectorAll('.section').length").await?;
+        let steps =
+            browser.eval("document.querySelectorAll('.section:not(.side-figure)').length").await?;
         let steps = steps.as_u64().unwrap_or_default() as usize;
         assert!(steps > 3, "{title} has {steps} steps");
         for step in 1..=steps {

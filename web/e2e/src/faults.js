@@ -35,12 +35,15 @@ least => {
     // So does a title that stays while its text scrolls.
     const layer = once(e => {
         if (!e || e == root) return;
+        // the text behind a question is blurred, and its button lies on it on purpose
+        if (e.matches('.veiled > div')) return e;
         const style = getComputedStyle(e);
         const floats = /absolute|fixed/.test(style.position) && style.boxShadow != 'none' || style.position == 'sticky';
         return floats && style.backgroundColor != 'rgba(0, 0, 0, 0)' ? e : layer(e.parentElement);
     });
     // A key, a value or a command can be of any length, so it may end in an ellipsis.
     const isShortened = e => e.closest('[translate=no]') && [e, e.parentElement].some(it => getComputedStyle(it).textOverflow == 'ellipsis');
+    const isClamped = e => e.closest('[translate=no]') && getComputedStyle(e).webkitLineClamp != 'none';
 
     const texts = [], range = document.createRange(), walker = document.createTreeWalker(root, NodeFilter.SHOW_TEXT);
     while (walker.nextNode()) {
@@ -54,7 +57,7 @@ least => {
         for (const r of range.getClientRects()) {
             if (area(meet(r, all)) < 4) continue;
             const kept = meet(r, fixed), slack = high(r) * .22;
-            if ((wide(r) - wide(kept) > 3 && !isShortened(e)) || high(kept) < .7 * high(r)) found.push(`cut: ${quote(node.data)}`);
+            if ((wide(r) - wide(kept) > 3 && !isShortened(e)) || (high(kept) < .7 * high(r) && !isClamped(e))) found.push(`cut: ${quote(node.data)}`);
             if (size < least - .3) found.push(`small (${size.toFixed(0)} px): ${quote(node.data)}`);
             texts.push({ node, layer: layer(e), ink: meet({ left: r.left, right: r.right, top: r.top + slack, bottom: r.bottom - slack }, all) });
         }

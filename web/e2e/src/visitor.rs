@@ -110,8 +110,7 @@ impl Browser {
     pub async fn assert_no_freeze(&self) -> Answer {
         let position = "(it => [it.time_us, it.moment, document.querySelector('.story')?.dataset.step].join())(window.lab.state())";
         let before = self.eval(position).await?;
-        let is_paused =
-            "!!document.querySelector('.transport .steps') && !window.lab.state().playing";
+        let is_paused = "!!document.querySelector('.transport .steps, .page.reading') && !window.lab.state().playing";
         // your run waits while you look at Learn
         let is_hidden = "!!document.querySelector('.page.learning')";
         self.until(&format!("{is_paused} || {is_hidden} || {position} !== {before}")).await

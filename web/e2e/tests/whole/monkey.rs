@@ -58,9 +58,11 @@ async fn random_use_never_breaks_the_page() -> Answer {
             panic!("seed {seed}, step {}: {broken}\n{}\n{run}", done.len(), last());
         }
         browser.assert_no_freeze().await?;
-        let level =
-            browser.eval("document.querySelector('.page').className.match(/at-\\w+/)[0]").await?;
-        seen.insert(level.to_string());
+        let level = browser
+            .eval("document.querySelector('.page').className.match(/at-\\w+/)?.[0] ?? null")
+            .await?;
+        // an article has no level of its own
+        seen.extend(level.as_str().map(String::from));
     }
     println!(
         "monkey: {} steps with seed {seed}, drags: {}",

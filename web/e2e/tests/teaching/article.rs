@@ -76,9 +76,10 @@ async fn the_keys_scroll_and_the_address_follows_without_history() -> Answer {
     let unchanged = "[history.length, lab.digest(), lab.state().moment]";
     let before = browser.eval(unchanged).await?;
     for _ in 0..3 {
-        let top = browser.eval("scrollY").await?;
+        // Chromium drops a key that comes in the last frame of a smooth scroll
+        let top = browser.eval("(onscrollend = () => window.restsAt = scrollY, scrollY)").await?;
         browser.press("PageDown").await?;
-        browser.until(&format!("scrollY > {top} + 400")).await?;
+        browser.until(&format!("window.restsAt > {top} + 400")).await?;
     }
     browser.scroll_to_section(7).await?;
     browser.until("location.hash === '#lesson=build-etcd.7'").await?;

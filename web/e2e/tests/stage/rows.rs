@@ -100,7 +100,7 @@ async fn a_step_plays_to_its_end_and_then_the_page_does_no_work() -> Answer {
     browser.sees("[data-thing^='n2/Entry']", "owl").await?;
     let shows_fox = "[...document.querySelectorAll('[data-thing*=Entry]')].some(it => it.textContent.includes('fox'))";
     browser.until(&format!("!{shows_fox}")).await?;
-    browser.sees(".scene", "dropped").await?;
+    browser.sees(".scene", "the lost entry").await?;
     browser.until(e2e::work::IS_IDLE).await?;
     // going back snaps
     browser.press("PageUp").await?;

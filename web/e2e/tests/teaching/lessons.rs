@@ -84,7 +84,7 @@ async fn every_lesson_is_read_by_keyboard_alone() -> Answer {
     browser.assert_quiet().await
 }
 
-/// After a bet, the cluster shows what happens. The answers are marked only after that.
+/// After a guess, an article marks the answers at once, and the cluster shows what happens.
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn the_outcome_of_a_bet_plays_on_the_screen() -> Answer {
@@ -96,15 +96,14 @@ async fn the_outcome_of_a_bet_plays_on_the_screen() -> Answer {
         browser.open("about:blank").await?;
         browser.open(&format!("{}#lesson={step}", site.url)).await?;
         browser.until("!!document.querySelector('.predict')").await?;
-        // records all moments that are shown before an answer is marked
+        // records all moments that are shown once an answer is marked
         let watch = "window.seen = new Set(), window.watching = setInterval(() => {
-            if (!document.querySelector('.choice-row.true')) seen.add(window.lab.state().moment); }, 10), 0";
+            if (document.querySelector('.choice-row.true')) seen.add(window.lab.state().moment); }, 10), 0";
         browser.eval(watch).await?;
         browser.eval("document.querySelector('.in-use .choice-row button').click()").await?;
         browser.until(&format!("!!document.querySelector('{picture}')")).await?;
         browser.sees(".choice-row.true > *", "").await?;
-        let seen = browser.eval("window.seen.size").await?;
-        assert!(seen.as_u64() >= Some(10), "{step}: {seen} moments");
+        browser.until("window.seen.size >= 10").await?;
     }
     browser.assert_quiet().await
 }

@@ -76,6 +76,21 @@ fn check_roles(words: Words, world: &World, scene: &Scene, place: &str) {
     }
 }
 
+/// Returns the voter of each circle. Those without a machine are drawn in the order of their IDs.
+fn drawn_voters(world: &World, circles: &[&Element], voters: &[NodeId]) -> Vec<NodeId> {
+    let mut rest = voters.to_vec();
+    let take = |circle: &&Element| {
+        let own = rest.iter().position(|id| world.machine_of(*id) == circle.id.member);
+        rest.remove(own.unwrap_or(rest.len() - 1))
+    };
+    circles.iter().map(take).collect()
+}
+
+fn subsets(ids: &[NodeId]) -> impl Iterator<Item = Vec<NodeId>> {
+    (0..1usize << ids.len())
+        .map(|bits| (0..ids.len()).filter(|nth| bits >> nth & 1 == 1).map(|nth| ids[nth]).collect())
+}
+
 fn check_members(words: Words, world: &World, scene: &Scene, place: &str) {
     let leader = world.leader().and_then(|id| world.machine(id)?.server.as_ref());
     let applied = leader.map(|it| &it.raft().raft.tracker.config);
@@ -103,10 +118,15 @@ fn check_members(words: Words, world: &World, scene: &Scene, place: &str) {
         let result = config.voters.vote_result(|id| Some(ids.contains(&id)));
         result == VoteResult::Won
     };
-    let majority = (1..=voters.len()).find(|it| is_quorum(&voters.ids()[..*it])).expect(place);
+    let (drawn, is_joint) = (drawn_voters(world, left, voters.ids()), config.voters.is_joint());
+    let majority = (1..=voters.len()).find(|it| is_quorum(&drawn[..*it])).expect(place);
     let spare = voters.len() - majority;
     let expected = [
-        words.ring.a_majority(majority),
+        if is_joint {
+            words.ring.two_majorities(majority)
+        } else {
+            words.ring.a_majority(majority)
+        },
         if spare > 0 { words.ring.to_spare(spare) } else { String::new() },
         if learners.is_empty() { "" } else { words.stage.learner }.into(),
     ];
@@ -124,8 +144,14 @@ fn check_members(words: Words, world: &World, scene: &Scene, place: &str) {
         world.machine_ids().any(|one| world.machine_ids().any(|other| is_cut(one, other)));
     if !has_cut && world.running_clusters().len() <= 1 {
         let running = Vec::from_iter(left.iter().map(|it| it.id.member.is_some_and(is_running)));
-        assert!(running.is_sorted_by(|one, next| one >= next), "{place}");
-        let missing = majority.saturating_sub(running.iter().filter(|it| **it).count());
+        let groups = if is_joint { running.split_at(majority) } else { (&running[..], &[][..]) };
+        for group in [groups.0, groups.1] {
+            assert!(group.is_sorted_by(|one, next| one >= next), "{place}");
+        }
+
+        let is_absent = |id: &&NodeId| drawn.iter().zip(&running).any(|it| it == (id, &false));
+        let quorums = subsets(&drawn).filter(|ids| is_quorum(ids));
+        let missing = quorums.map(|ids| ids.iter().filter(is_absent).count()).min().expect(place);
         let expected = if missing > 0 { words.ring.missing(missing) } else { String::new() };
         assert_eq!(text(part(scene, Layer::Elements, "missing", 0)), expected, "{place}");
     }
@@ -242,4 +268,20 @@ fn a_replaced_member_leaves_and_its_successor_gets_the_newest_write() {
     assert_eq!(run("start n4; run 2s; crash n3"), ["n1 dog", "n3 dog", "n4 dog"]);
     let promote = "restart n3; run 6s; member promote <n4> --endpoints=n1; run 1s; crash n3";
     assert_eq!(run(promote), ["n1 dog", "n4 dog", "n3 dog"]);
+}
+
+#[test]
+fn a_joint_configuration_needs_a_majority_of_each_half() {
+    // The new voters are n1 and n5, so three of the five aren't enough without n5.
+    let change = "propose-conf-change n1 r2 r3 r4 --transition=explicit";
+    let mut lab = after(5, &format!("run 6s; {change}; run 1s"));
+    let labels = |lab: &Lab| {
+        let scene = draw(Diagram::Members, Words::EN, lab, WIDTHS[0]);
+        ["bracket", "missing"].map(|name| text(part(&scene, Layer::Elements, name, 0)))
+    };
+    assert_eq!(columns(&lab), ["n1", "n2", "n5", "n3", "n4"]);
+    assert_eq!(labels(&lab), [EN.ring.two_majorities(3), String::new()]);
+
+    lab.run_to_end("crash n5; run 100ms");
+    assert_eq!(labels(&lab), [EN.ring.two_majorities(3), EN.ring.missing(1)]);
 }

@@ -10,11 +10,14 @@ use super::{
 use crate::{
     present::cluster::frame::{Frame, MemberView, Standing},
     stable_sort::Order,
-    state::lab::survey::quorum_size,
+    state::lab::survey::{is_quorum, quorum_size},
 };
 use engine::{
     base::{MachineId, NOWHERE, NodeId},
-    etcd::{mvcc::Revision, raft::tracker::GroupConfig},
+    etcd::{
+        mvcc::Revision,
+        raft::tracker::{GroupConfig, quorum::Joint},
+    },
     sim::{World, timeline::Timeline},
 };
 
@@ -23,9 +26,13 @@ const SEARCHED_ENTRIES: usize = 50;
 
 #[derive(Clone, PartialEq, Debug)]
 pub struct MemberList {
-    /// The voters that are present, then the other voters, then the learners.
+    /// A majority, then the other voters, then the learners. In each, those that are present come first.
     pub members: Vec<ListedMember>,
     pub voters: usize,
+    /// So many of the first members can decide together.
+    pub majority: usize,
+    /// The configuration is joint, so a decision needs a majority of both the old and the new voters.
+    pub is_joint: bool,
 }
 
 #[derive(Clone, PartialEq, Debug)]
@@ -68,16 +75,22 @@ impl MemberList {
             member.is_present &= main_side.is_none_or(|it| it.members.contains(&member.view.id));
         }
         members.order_by_key(|it| (it.view.learner, !it.is_present, it.view.id));
-        MemberList { voters: members.iter().filter(|it| !it.view.learner).count(), members }
-    }
 
-    pub fn majority(&self) -> usize {
-        quorum_size(self.voters).min(self.voters)
+        // In a joint configuration, it matters which voters agree, and not only how many.
+        let voters = members.iter().filter(|it| !it.view.learner).count();
+        let joint = configuration(world).map(|it| &it.voters).filter(|it| it.is_joint());
+        let mut majority = quorum_size(voters).min(voters);
+        if let Some(joint) = joint {
+            let quorum = smallest_quorum(joint, &members[..voters]);
+            members.order_by_key(|it| !quorum.contains(&it.view.member));
+            majority = quorum.len();
+        }
+        MemberList { members, voters, majority, is_joint: joint.is_some() }
     }
 
     /// Returns how many more voters a majority would need.
     pub fn missing(&self) -> usize {
-        self.members[..self.majority()].iter().filter(|it| !it.is_present).count()
+        self.members[..self.majority].iter().filter(|it| !it.is_present).count()
     }
 }
 
@@ -97,6 +110,22 @@ fn listed(world: &World, frame: &Frame) -> Vec<(NodeId, bool)> {
     let voters = config.voters.ids();
     let learners = config.learners.ids().iter().map(|id| (*id, true));
     voters.ids().iter().map(|id| (*id, false)).chain(learners).collect()
+}
+
+/// Returns voters that are just enough for both halves, with as few absent ones as possible.
+fn smallest_quorum(joint: &Joint, voters: &[ListedMember]) -> Vec<NodeId> {
+    // a voter in both halves counts twice, so it's given up later
+    let is_in_both = |id| joint.incoming.contains(id) && joint.outgoing.contains(id);
+    let mut preferred = Vec::from_iter(voters);
+    preferred.order_by_key(|it| (!it.is_present, !is_in_both(it.view.member)));
+
+    let mut quorum = Vec::from_iter(preferred.iter().map(|it| it.view.member));
+    for nth in (0..quorum.len()).rev() {
+        if is_quorum(joint, |id| id != quorum[nth] && quorum.contains(&id)) {
+            quorum.remove(nth);
+        }
+    }
+    quorum
 }
 
 /// Returns the last write in a member's log. After a snapshot or a restore, only its store has that.

@@ -212,10 +212,12 @@ impl Figure<'_> {
 
     fn brackets(&self, scene: &mut Scene) {
         let (theme, text, list) = (&self.painter.theme, &self.painter.words.ring, &self.list);
-        let (majority, missing) = (list.majority(), list.missing());
+        let (majority, missing) = (list.majority, list.missing());
+        let enough =
+            if list.is_joint { text.two_majorities(majority) } else { text.a_majority(majority) };
         let hue = if missing > 0 { Hue::Alarm } else { Hue::You };
         let groups = [
-            (0..majority, text.a_majority(majority), hue),
+            (0..majority, enough, hue),
             (majority..list.voters, text.to_spare(list.voters - majority), Hue::Grey),
             (list.voters..self.columns.len(), self.painter.words.stage.learner.into(), Hue::Grey),
         ];

@@ -31,6 +31,7 @@ words! {
         cut_off: "cut off";
         /// The brackets below the member list.
         a_majority(count: usize): "a majority: {count}";
+        two_majorities(count: usize): "two majorities: {count}";
         to_spare(count: usize): "to spare: {count}";
         missing(count: usize): "{count} missing";
 

@@ -10,6 +10,14 @@
 //!    `lab/script/help/etcdctl.rs`.
 //! 4. Record what a real etcdctl prints (`engine/recorder/README.md`), and update the missing
 //!    commands in `docs/real.md`.
+//!
+//! # Adding a flag of etcdctl
+//!
+//! 1. Add it to its command's flags in `command_table.rs`, and to `changes.rs` if only some
+//!    releases have it.
+//! 2. Read it where the command is parsed, such as `etcd/etcdctl/parse/kv.rs` for `get`.
+//! 3. If it sets a field of the request, write it back in `etcd/etcdctl/parse/line.rs`.
+//! 4. Add it to the command's help, and record it, as above.
 
 pub mod changes;
 pub(crate) mod cobra;

@@ -17,6 +17,7 @@
 //!   your own script.
 //! - For the clock or a download, wait with `until` for a state that lasts. Never wait for a time
 //!   or a number of frames. If you need a leader, type `run until leader`.
+//! - Name the page's phrases, as in `EN.page.help`, instead of repeating them: see [`words`].
 //! - Call `fast_forward` unless the test is about the speed of playback.
 //! - Without `--full`, CI only runs the tests in `web/e2e/tests/core.txt`.
 //!
@@ -42,6 +43,7 @@ pub mod sight;
 pub mod site;
 pub mod story;
 pub mod visitor;
+pub mod words;
 pub mod work;
 
 pub use browser::{Browser, Scheme, Viewport};

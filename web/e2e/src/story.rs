@@ -5,6 +5,7 @@ use crate::{
     browser::Answer,
     lab::run,
     level::{last_step, up},
+    words::EN,
 };
 use thirtyfour::{By, Key};
 
@@ -92,17 +93,17 @@ pub async fn lost_write(browser: &Browser, picture: &str) -> Answer {
     cluster(browser).await?;
     type_line(browser, "put color blue").await?;
     run(browser, "run 1s").await?;
-    choose(browser, "Crash the leader").await?;
+    choose(browser, EN.page.fault_crash).await?;
     type_line(browser, "put color blue").await?;
     run(browser, "run 100ms").await?;
-    click_in(browser, ".terminal", "See it inside").await?;
+    click_in(browser, ".terminal", EN.terminal.path).await?;
     fate(browser, "You may send it again").await?;
     browser.shot(&format!("story-lost-{picture}")).await?;
     // after the client has given up, the link and the explanation are still there
     up(browser).await?;
     run(browser, "run 6s").await?;
     pane(browser, "terminal").await?;
-    click(browser, "What became of it?").await?;
+    click(browser, EN.terminal.became).await?;
     fate(browser, "It will never be written").await?;
     // so the write can be repeated
     up(browser).await?;

@@ -6,6 +6,7 @@ use e2e::{
     export::{drop_lesson, save},
     first_screen::{self, LANGUAGES, WINDOWS},
     lab::lead,
+    words::EN,
 };
 use std::{env, fs};
 
@@ -33,18 +34,16 @@ async fn the_animation_shows_a_partition_or_the_given_lesson() -> Answer {
     Ok(fs::write(e2e::root().join("docs/put.gif"), save(&browser, "gif-of-all").await?)?)
 }
 
-/// The still pictures: a file's name, a slide of the lecture, a text in its scene, and commands that lead on from its start.
-const STILLS: [(&str, u32, &str, &str); 3] = [
-    ("partition", 6, "by index", ""),
-    ("read-index", 11, "read index 10", "run until read-index-known n2"),
-    ("generations", 17, "goes", ""),
-];
-
 #[tokio::test]
 #[ignore = "writes pictures in docs/: cargo xtask picture"]
 async fn three_slides_show_a_partition_a_read_index_and_generations() -> Answer {
     let (_site, browser) = studio().await?;
-    for (name, slide, text, commands) in STILLS {
+    // a file's name, a slide of the lecture, a text in its scene, and commands that lead on from its start
+    for (name, slide, text, commands) in [
+        ("partition", 6, EN.rows.by_index, ""),
+        ("read-index", 11, &EN.rows.read_index(10), "run until read-index-known n2"),
+        ("generations", 17, "goes", ""),
+    ] {
         browser.eval(&format!("location.hash = '#lesson=how-etcd-works.{slide}&hall'")).await?;
         browser
             .until(&format!("!!document.querySelector('.dot:nth-child({slide})[aria-current]')"))

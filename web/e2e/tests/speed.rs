@@ -4,6 +4,7 @@ use e2e::{
     Browser, Scheme, Site, Viewport,
     browser::Answer,
     lab::{lead, run},
+    words::EN,
 };
 use serde_json::json;
 use std::time::Duration;
@@ -73,8 +74,7 @@ async fn play_steady_puts(site: &Site, address: &str) -> Answer<Browser> {
     Ok(browser)
 }
 
-/// The buttons that open the views, and what is typed in each of them.
-const VIEWS: [&str; 4] = ["Rows", "Lanes", "Inside", "Ring"];
+/// What is typed in the views.
 const COMMANDS: [&str; 3] = ["put pet dog", "get pet", "del pet"];
 const INPUT_ROUNDS: usize = 3;
 
@@ -83,6 +83,7 @@ const INPUT_ROUNDS: usize = 3;
 #[ignore = "measures for some seconds: cargo xtask bench"]
 async fn figures_of_input() -> Answer {
     let site = Site::start();
+    let buttons = [EN.rows.name, EN.lanes.show, EN.rows.inside, EN.rows.ring].repeat(INPUT_ROUNDS);
     for (times, suffix) in [(1, ""), (4, "_slowed_4x")] {
         let browser = Browser::start().await?;
         browser.prefers(Scheme::Light, false).await?;
@@ -92,7 +93,7 @@ async fn figures_of_input() -> Answer {
         browser.slow_down(times).await?;
 
         let (mut views, mut runs, mut letters, mut commands) = (vec![], vec![], vec![], vec![]);
-        for (view, command) in VIEWS.repeat(INPUT_ROUNDS).into_iter().zip(COMMANDS.iter().cycle()) {
+        for (view, command) in buttons.iter().zip(COMMANDS.iter().cycle()) {
             views.push(click_ms(&browser, ".views button", view).await?);
             browser.sees(".views [aria-pressed=true]", view).await?;
             runs.push(click_ms(&browser, ".prompt .run", "").await?);
@@ -309,7 +310,7 @@ async fn figures_of_the_odds() -> Answer {
     // the page has more to do if something moves
     run(&browser, &format!("run 3s; {}", steady_puts())).await?;
     e2e::story::type_line(&browser, "odds 10000 --for=60s leader n1").await?;
-    browser.point_and_click(".views button", "Ring").await?;
+    browser.point_and_click(".views button", EN.rows.ring).await?;
     browser.eval("window.lab.play()").await?;
     println!("odds_frames: {:.1} /s", browser.frames_a_second(SETTLED).await?);
     Ok(())

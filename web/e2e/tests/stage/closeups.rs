@@ -5,7 +5,9 @@ use e2e::{
     browser::Answer,
     lab::{led, run},
     level::{PARTS, member, show, tap},
+    words::{EN, fixed_part},
 };
+use model::present::pictures::closeup::offers::OfferKind;
 use serde_json::json;
 
 async fn until_text(browser: &Browser, selector: &str, text: &str) -> Answer {
@@ -24,7 +26,7 @@ async fn the_read_at_slider_moves_by_drag_and_arrows_and_sends_no_request() -> A
     let (_site, browser) = led(3, 7).await?;
     run(&browser, "put color blue; put color red; del color; put color gold; run 200ms").await?;
     show(&browser, "key-index").await?;
-    until_text(&browser, ".say h1", "At revision 5, color was gold.").await?;
+    until_text(&browser, ".say h1", &EN.closeup.was(5, "color", "gold")).await?;
     let moment = browser.eval("window.lab.state().moment").await?;
     for (kind, at) in
         [("mousePressed", 5), ("mouseMoved", 4), ("mouseMoved", 3), ("mouseReleased", 3)]
@@ -36,13 +38,13 @@ async fn the_read_at_slider_moves_by_drag_and_arrows_and_sends_no_request() -> A
             json!({ "type": kind, "x": place[0], "y": place[1], "button": "left", "buttons": 1 });
         browser.cdp("Input.dispatchMouseEvent", event).await?;
     }
-    until_text(&browser, ".say h1", "At revision 3, color was red.").await?;
+    until_text(&browser, ".say h1", &EN.closeup.was(3, "color", "red")).await?;
     browser
         .until("document.querySelector('.prompt input').placeholder.includes('get color --rev=3')")
         .await?;
     browser.eval(&format!("{}.focus()", revision(3))).await?;
     browser.press("ArrowRight").await?;
-    until_text(&browser, ".say h1", "At revision 4, color didn’t exist.").await?;
+    until_text(&browser, ".say h1", &EN.closeup.was_not(4, "color")).await?;
     assert_eq!(browser.eval("window.lab.state().moment").await?, moment);
     browser.assert_quiet().await
 }
@@ -72,11 +74,11 @@ async fn a_click_opens_a_record_and_a_bucket() -> Answer {
     let (_site, browser) = led(3, 7).await?;
     run(&browser, "put color blue; run 300ms").await?;
     show(&browser, "wal").await?;
-    tap(&browser, ".part-picture [aria-label$='Record 1']").await?;
+    tap(&browser, &format!(".part-picture [aria-label$='{}']", EN.closeup.record(1))).await?;
     until_text(&browser, ".part-picture", "cluster_id").await?;
 
     show(&browser, "database").await?;
-    tap(&browser, ".part-picture [aria-label^='all buckets']").await?;
+    tap(&browser, &format!(".part-picture [aria-label^='{}']", EN.closeup.all_buckets)).await?;
     tap(&browser, ".part-picture [aria-label='lease']").await?;
     until_text(&browser, ".part-picture", "0 rows").await?;
     browser.assert_quiet().await
@@ -87,13 +89,13 @@ async fn a_click_opens_a_record_and_a_bucket() -> Answer {
 async fn a_leader_that_is_cut_off_asks_for_pre_votes() -> Answer {
     let (_site, browser) = led(5, 44).await?;
     show(&browser, "raft").await?;
-    until_text(&browser, ".say h1", "is the leader").await?;
+    until_text(&browser, ".say h1", fixed_part(EN.closeup.leads)).await?;
     let leader =
         browser.eval("window.lab.state().members.find(m => m.role === 'leader').id").await?;
     browser.press(&leader.to_string()).await?;
     run(&browser, "isolate leader; run 6s").await?;
-    until_text(&browser, ".say h1", "asks whether it could win").await?;
-    until_text(&browser, ".part-picture", "1 granted, 3 needed").await?;
+    until_text(&browser, ".say h1", fixed_part(EN.closeup.asks_first)).await?;
+    until_text(&browser, ".part-picture", EN.raft.tally(1, 3).trim_end_matches('.')).await?;
     browser.assert_quiet().await
 }
 
@@ -135,9 +137,9 @@ async fn a_crash_leaves_the_close_up_open_and_a_restart_finds_a_flipped_bit() ->
     browser.fast_forward().await?;
     show(&browser, "wal").await?;
     for (button, text) in [
-        ("Cut the power", "is down"),
-        ("Flip a bit", "one bit flipped"),
-        ("Restart it", "crc mismatch"),
+        (EN.closeup.offer(OfferKind::PowerCut), fixed_part(EN.closeup.is_down)),
+        (EN.closeup.offer(OfferKind::FlipBit), EN.closeup.flipped),
+        (EN.closeup.offer(OfferKind::Restart), "crc mismatch"),
     ] {
         browser.point_and_click(".offers button", button).await?;
         until_text(&browser, ".part-picture", text).await?;
@@ -154,10 +156,10 @@ async fn a_race_from_the_composer_opens_both_transactions() -> Answer {
     browser.point_and_click("[data-picker=verb]", "").await?;
     browser.point_and_click(".popover button", "txn").await?;
     browser.point_and_click("[data-picker=options]", "").await?;
-    browser.point_and_click(".popover button", "two clients race").await?;
-    browser.point_and_click(".client-card button", "Run").await?;
+    browser.point_and_click(".popover button", EN.play.race).await?;
+    browser.point_and_click(".client-card button", EN.terminal.run).await?;
     run(&browser, "run 200ms").await?;
-    for text in ["SUCCESS", "FAILURE", "it last changed at revision 3"] {
+    for text in ["SUCCESS", "FAILURE", &EN.closeup.found_mod(3)] {
         until_text(&browser, ".part-picture", text).await?;
     }
     browser.assert_no_barriers("two transactions").await?;

@@ -7,7 +7,9 @@ use e2e::{
     lab::{READY, led, run},
     sight::{HALL, LEAST},
     visitor::arrive,
+    words::EN,
 };
+use model::{present::headline::request::Asked, state::ui::options::Half};
 use serde_json::json;
 use std::time::Duration;
 
@@ -60,7 +62,7 @@ impl Visitor {
         let circle = format!("{member}/Member");
         match self.hand {
             Hand::Mouse => self.drag(PLUG, &circle, &[]).await?,
-            Hand::Finger | Hand::Keys => self.pick(&thing(&circle), "Send requests here").await?,
+            Hand::Finger | Hand::Keys => self.pick(&thing(&circle), EN.play.send_here).await?,
         }
         self.browser.sees(&format!(".prompt input[placeholder$='--endpoints={member}']"), "").await
     }
@@ -91,7 +93,7 @@ impl Visitor {
         self.has_revisions("22222").await?;
         self.tap(".views button:nth-child(2)", "").await?;
         self.open_options().await?;
-        self.pick("[data-picker=key]", "new key").await?;
+        self.pick("[data-picker=key]", EN.play.new_key).await?;
         self.send("put toy dog").await?;
         self.has_revisions("33333").await?;
         self.choose("del").await?;
@@ -107,7 +109,7 @@ impl Visitor {
 
     async fn write_and_read_on_both_sides(&mut self) -> Answer {
         if self.hand == Hand::Finger {
-            self.pick(&thing("n3/Member"), "Cut off").await?;
+            self.pick(&thing("n3/Member"), EN.stage.isolate).await?;
             has_run(&self.browser, "isolate n3").await?;
             self.drag("n2/Member", "n3/Member", &[]).await?;
         } else {
@@ -116,7 +118,7 @@ impl Visitor {
             self.drag("n1/Member", "n5/Member", &["ArrowDown"]).await?;
         }
         has_run(&self.browser, "partition n1 n4 n5 | n2 n3").await?;
-        self.browser.sees(".say .more", "Time holds").await?;
+        self.browser.sees(".say .more", EN.play.held).await?;
         self.plug_into("n3").await?;
         self.send("put toy fox --endpoints=n3").await?;
 
@@ -140,33 +142,33 @@ impl Visitor {
         self.open_options().await?;
         self.choose("serializable").await?;
         self.send("get toy --endpoints=n2").await?;
-        self.browser.sees(".say h1", "Your read has no answer").await?;
+        self.browser.sees(".say h1", EN.outcome.no_answer(Asked::Read)).await?;
         self.browser.until("!!document.querySelector('.to-timeout')?.checkVisibility({ visibilityProperty: true })").await?;
         self.tap(".skip-wait", "timeout").await?;
         self.browser
             .sees("[data-thing^=Request], [data-row=n2] [data-thing*=Reply]", "timeout")
             .await?;
-        self.tap(&thing("Grip(Seam(3))"), "Reconnect").await?;
+        self.tap(&thing("Grip(Seam(3))"), EN.stage.mend).await?;
         has_run(&self.browser, "heal").await?;
         self.has_revisions("66666").await
     }
 
     async fn watch_lease_and_compact(&mut self) -> Answer {
         if self.hand == Hand::Finger {
-            self.tap(".halves button", "Store").await?;
+            self.tap(".halves button", EN.rows.half(Half::Store)).await?;
         }
-        self.pick(&thing("Number(Revision, 5)"), "Watch from here").await?;
+        self.pick(&thing("Number(Revision, 5)"), EN.play.watch_from_here).await?;
         has_run(&self.browser, "c2: watch toy --rev=5").await?;
         self.browser.sees(".terminal .output", "PUT\ntoy\nowl\nPUT\ntoy\nhen").await?;
         self.browser.sees("[data-row=n2] [data-thing*=Watcher]", "c2").await?;
         self.pick("[data-picker=verb]", "lease").await?;
-        self.pick("[data-picker=key]", "new key").await?;
+        self.pick("[data-picker=key]", EN.play.new_key).await?;
         self.send("lease grant 30").await?;
         self.browser.sees(".prompt input[placeholder*='--lease']", "").await?;
         self.send("put pal eel --lease=").await?;
         self.has_revisions("77777").await?;
         self.browser.sees("[data-row=n5] [data-thing*=Clock]", "").await?;
-        self.pick(&thing("Number(Revision, 7)"), "Compact").await?;
+        self.pick(&thing("Number(Revision, 7)"), EN.play.compact_to_here).await?;
         self.drag("Grip(Revision(Compact))", "Number(Revision, 6)", &["ArrowLeft"]).await?;
         self.browser.sees(".composer", "3 changes: toy=dog, del toy, toy=owl").await?;
         self.send("compaction 6").await?;
@@ -287,7 +289,7 @@ async fn a_drag_that_is_cancelled_or_loses_its_target_does_nothing() -> Answer {
     browser.press("s").await?;
     let place = async |id: &str| browser.resting_place(&thing(id), "").await;
     browser.tap(Hand::Mouse, &thing("Number(Revision, 2)"), "").await?;
-    browser.tap(Hand::Mouse, ".popover button", "Compact").await?;
+    browser.tap(Hand::Mouse, ".popover button", EN.play.compact_to_here).await?;
     let way = [place("Grip(Revision(Compact))").await?, place("Number(Revision, 3)").await?];
     browser.hold(Hand::Mouse, &way).await?;
     browser.sees(".composer .preview", "pet=cat").await?;
@@ -343,16 +345,17 @@ async fn a_line_across_the_ring_in_the_hall_is_a_detour() -> Answer {
 async fn an_empty_part_fills_itself_and_its_program_can_be_stopped() -> Answer {
     let (_site, browser) = led(3, 7).await?;
     browser.press("2").await?;
+    let labelled = |label| format!("[aria-label*='{label}']");
     for (selector, text, command) in [
-        ("[aria-label*='Write a key']", "", "put pet cat --endpoints=n2"),
-        ("[aria-label*='Add a watcher']", "", "c2: watch pet --endpoints=n2"),
+        (labelled(EN.play.add_key).as_str(), "", "put pet cat --endpoints=n2"),
+        (&labelled(EN.play.add_watcher), "", "c2: watch pet --endpoints=n2"),
         ("[data-thing^='n2/Watcher']", "c2", ""),
-        (".pointed button", "Stop reading", "pause c2"),
-        (".pointed button", "Read again", "resume c2"),
-        ("[aria-label*='Grant a lease']", "", "lease grant"),
+        (".pointed button", EN.play.stop_reading, "pause c2"),
+        (".pointed button", EN.play.read_on, "resume c2"),
+        (&labelled(EN.play.add_lease), "", "lease grant"),
         ("[data-thing^='n2/Lease(']", "", ""),
-        (".pointed button", "Keep it alive", "c3: lease keep-alive"),
-        (".pointed button", "Stop renewing", "pause c3"),
+        (".pointed button", EN.play.renew, "c3: lease keep-alive"),
+        (".pointed button", EN.play.stop_renewing, "pause c3"),
     ] {
         browser.tap(Hand::Mouse, selector, text).await?;
         has_run(&browser, command).await?;

@@ -4,6 +4,7 @@ use e2e::{
     Browser, Viewport,
     browser::Answer,
     lab::{led, run},
+    words::EN,
 };
 
 /// The newest value in each large store, from n1 on. That of a store which is called old is in brackets.
@@ -32,8 +33,9 @@ async fn a_partition_leaves_one_side_with_the_older_value() -> Answer {
     let sides = "(blue) | red";
     browser.until(&format!("{SHOWN} === '{sides}'")).await?;
     let spoken = "document.querySelector('[data-member=n1] .member').getAttribute('aria-label')";
-    browser.until(&format!("{spoken}.includes('color is blue, an older value')")).await?;
-    browser.sees(".client-card .follow", "See it inside").await?;
+    let older = EN.stage.holds_older("color", "blue");
+    browser.until(&format!("{spoken}.includes({older:?})")).await?;
+    browser.sees(".client-card .follow", EN.terminal.path).await?;
     browser.viewport(Viewport::PHONE).await?;
     browser.until(&format!("{SHOWN} === '{sides}'")).await?;
     browser.assert_quiet().await

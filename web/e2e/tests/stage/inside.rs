@@ -5,6 +5,7 @@ use e2e::{
     browser::Answer,
     lab::{led, run},
     level::{go_to_step, last_step, show, tap},
+    words::EN,
 };
 use serde_json::Value;
 use thirtyfour::By;
@@ -48,9 +49,7 @@ async fn segments_can_be_inspected_and_power_can_fail_before_a_sync() -> Answer 
     // only the newest segment has records that aren't on the disk yet
     tap(&browser, ".part-picture [role=button]").await?;
     browser.until("!document.querySelector('.part-picture .is-dashed')").await?;
-    let item = "[...document.querySelectorAll('.menu li button')]\
-                .find(b => b.textContent.includes('Disks and power'))";
-    browser.eval(&format!("{item}.click()")).await?;
+    e2e::story::choose(&browser, EN.page.disks).await?;
     browser.until("document.querySelectorAll('.rule-list button').length > 20").await?;
     browser.shots("disks").await?;
     let point = "[...document.querySelectorAll('.rule-list button')]\
@@ -76,7 +75,7 @@ async fn a_client_gets_work_and_the_metrics_show_it() -> Answer {
         .await?;
     // a stopped client sends nothing more
     browser.point_and_click(".programs [aria-label*=c2]", "").await?;
-    browser.point_and_click(".popover button", "Pause").await?;
+    browser.point_and_click(".popover button", EN.stage.pause).await?;
     browser.until("document.querySelector('.programs').textContent.includes('frozen')").await?;
     browser.shots("clients").await?;
     run(&browser, "run 3s").await?;

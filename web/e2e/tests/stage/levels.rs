@@ -7,7 +7,9 @@ use e2e::{
     level::{
         PARTS, TOOL_MENU, TOOLS, enter, go_to_step, member, open_story, share, show, tap, up, why,
     },
+    words::EN,
 };
+use model::state::ui::level::{Part, Tool};
 use serde_json::{Value, json};
 use std::{cell::Cell, fs};
 
@@ -17,8 +19,11 @@ const PLACE: &str = "(find => [
     find('header :is(.switch [aria-pressed=true], h2:not(.switch))')?.textContent,
 ])(it => document.querySelector(`.middle ${it}`)).filter(Boolean).join(' ')";
 
-const PART_NAMES: [&str; PARTS.len()] =
-    ["Raft", "WAL", "Database", "Key index", "Watchers", "Leases"];
+fn part_names() -> [&'static str; PARTS.len()] {
+    let parts =
+        [Part::Raft, Part::Wal, Part::Database, Part::KeyIndex, Part::Watchers, Part::Leases];
+    parts.map(|part| EN.inspect.part(part))
+}
 
 async fn is_at(browser: &Browser, level: &str, place: &str) -> Answer {
     let there = format!("!!document.querySelector('.page.at-{level}') && {PLACE} === '{place}'");
@@ -37,7 +42,7 @@ async fn an_address_opens_a_member_a_close_up_or_a_tool() -> Answer {
     let (site, browser) = (Site::start(), Browser::start().await?);
     load(&browser, &site, "#inside=n2").await?;
     is_at(&browser, "member", "n2").await?;
-    for (part, name) in PARTS.iter().zip(PART_NAMES) {
+    for (part, name) in PARTS.iter().zip(part_names()) {
         browser.eval("location.hash = '#inside=n2'").await?;
         browser
             .until(&format!("!!document.querySelector('[data-open] [data-part={part}]')"))
@@ -48,7 +53,7 @@ async fn an_address_opens_a_member_a_close_up_or_a_tool() -> Answer {
     load(&browser, &site, "#inside=n2.wal").await?;
     is_at(&browser, "part", "n2 WAL").await?;
     load(&browser, &site, "#tool=odds").await?;
-    is_at(&browser, "tool", "Odds").await?;
+    is_at(&browser, "tool", EN.inspect.tool(Tool::Odds)).await?;
     browser.assert_quiet().await
 }
 
@@ -125,7 +130,7 @@ async fn the_keyboard_reaches_every_level_and_comes_back() -> Answer {
     enter(&browser, "[data-member=n2] .member").await?;
     browser.assert_focus("[data-item=inside]").await?;
     browser.press("Enter").await?;
-    for (part, name) in PARTS.iter().zip(PART_NAMES) {
+    for (part, name) in PARTS.iter().zip(part_names()) {
         is_at(&browser, "member", "n2").await?;
         enter(&browser, &format!("[data-open] [data-part={part}]")).await?;
         is_at(&browser, "part", &format!("n2 {name}")).await?;
@@ -288,7 +293,7 @@ async fn with_forced_colours_every_level_can_be_read() -> Answer {
 async fn each_half_of_a_tool_has_an_address_and_opens_at_its_top() -> Answer {
     let (_site, browser) = led(3, 7).await?;
     browser.point_and_click("summary[title=Tools]", "").await?;
-    browser.sees("[data-item=programs] small", "What clients do").await?;
+    browser.sees("[data-item=programs] small", EN.programs.purpose).await?;
     let body = "document.querySelector('.middle .panel-body')";
     for (half, says) in [("metrics", "reports"), ("alerts", "No alert")] {
         browser.eval(&format!("location.hash = '#tool={half}'")).await?;

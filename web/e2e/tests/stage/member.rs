@@ -6,6 +6,7 @@ use e2e::{
     lab::{READY, led, run},
     level::{go_to_step, open_story, share, up},
     story::{click, type_line},
+    words::EN,
 };
 use serde_json::Value;
 
@@ -110,17 +111,17 @@ async fn your_first_write_opens_inside_and_time_goes_on_afterwards() -> Answer {
     browser.eval("window.lab.play()").await?;
     press(&browser, ".see-inside").await?;
     browser.until(&format!("{STEP} === 1 && !window.lab.state().playing")).await?;
-    click(&browser, "Close the example").await?;
+    click(&browser, EN.learn.close_example).await?;
     browser.until("window.lab.state().playing && !document.querySelector('.story')").await?;
 
     browser.sees(".at-cluster", "").await?;
 
     // the prompt talks to the member that is open
-    browser.point_and_click(".views button", "Inside").await?;
+    browser.point_and_click(".views button", EN.rows.inside).await?;
     let open = browser.eval("document.querySelector('[data-open]').dataset.open").await?;
     type_line(&browser, "get color").await?;
     browser.sees(".at-member:not(.in-example) .terminal .output", "blue").await?;
-    browser.point_and_click(".terminal button", "See it inside").await?;
+    browser.point_and_click(".terminal button", EN.terminal.path).await?;
     let asks = format!("You ask {}", open.as_str().unwrap_or_default());
     go_to_step(&browser, 1).await?;
     browser
@@ -138,11 +139,9 @@ async fn a_story_with_its_own_cluster_says_so_and_gives_yours_back() -> Answer {
     let state = format!("[window.lab.digest(), window.lab.text(), {kept}]");
     let before = browser.eval(&state).await?;
     open_story(&browser, "purge").await?;
-    browser
-        .until("document.querySelector('.below .own')?.textContent.includes('tiny segments')")
-        .await?;
+    browser.sees(".below .own", EN.story.tiny_segments).await?;
     assert_eq!(browser.eval(kept).await?, before[2]);
-    click(&browser, "Close the example").await?;
+    click(&browser, EN.learn.close_example).await?;
     browser.until("window.lab.state().members.length === 5").await?;
     assert_eq!(browser.eval(&state).await?, before);
     Ok(())

@@ -2,7 +2,7 @@
 
 use e2e::lab::{led, run};
 use e2e::level::{act, share, tap, why};
-use e2e::{Browser, Viewport, browser::Answer};
+use e2e::{Browser, Viewport, browser::Answer, words::EN};
 use serde_json::Value;
 
 async fn click(browser: &Browser, selector: &str) -> Answer {
@@ -134,7 +134,7 @@ async fn a_read_at_a_leader_that_is_cut_off_waits_and_says_why() -> Answer {
     assert_eq!(answer.matches("cut off").count(), 4, "{answer}");
     no_barriers(&browser, "read-waits").await?;
     tap(&browser, ".why-place > button").await?;
-    e2e::story::click_in(&browser, ".terminal", "See it inside").await?;
+    e2e::story::click_in(&browser, ".terminal", EN.terminal.path).await?;
     // each step jumps to its moment and lights its place on the map
     browser.point_and_click(".trail span", "Heartbeats").await?;
     browser
@@ -156,7 +156,7 @@ async fn a_read_at_a_leader_that_is_cut_off_waits_and_says_why() -> Answer {
 async fn a_rule_that_is_off_is_named_and_its_violation_is_shown() -> Answer {
     let (site, browser) = led(3, 54).await?;
     run(&browser, "run 1s").await?;
-    menu(&browser, "Safety rules").await?;
+    menu(&browser, EN.safety.menu).await?;
     click(&browser, ".rule-list [title='rule check-quorum off']").await?;
     browser.until("!!document.querySelector('.rule-list [aria-checked=false]')").await?;
     no_barriers(&browser, "rules").await?;

@@ -5,6 +5,7 @@ use e2e::{
     browser::Answer,
     lab::{lead, led, run},
     story::choose,
+    words::EN,
     work::IS_IDLE,
 };
 
@@ -29,7 +30,7 @@ async fn resizing_the_stage_keeps_its_packets_and_a_table_has_none() -> Answer {
     browser.viewport(Viewport::TABLET).await?;
     browser.until(&format!("{PLACES} !== {before}")).await?;
     assert_eq!(browser.eval(KEPT).await?, true);
-    choose(&browser, "Show as a table").await?;
+    choose(&browser, EN.stage.as_table).await?;
     browser.until("!document.querySelector('.packet')").await
 }
 
@@ -70,7 +71,7 @@ async fn follow_the_clock(engine: Engine) -> Answer {
     browser.eval("window.lab.play()").await?;
     let flight = "packets[0].parentNode.getAnimations()[0]";
     let slower = 20;
-    choose(&browser, &format!("{slower}× slower")).await?;
+    choose(&browser, &EN.time.slower(slower)).await?;
     browser.until(&format!("{flight}?.effect.getTiming().duration >= 20000 * {slower}")).await?;
     let ends = format!("[0, 1000 * {slower}].map(ms => ({flight}.currentTime += ms, {PLACE}))");
     let [from, to]: [[f64; 2]; 2] = serde_json::from_value(browser.eval(&ends).await?)?;

@@ -8,6 +8,11 @@ use e2e::{
     sight::{DRAWN, LEAST},
     story::choose,
     visitor::{arrive, arrive_in_real_time},
+    words::{EN, fixed_part},
+};
+use model::{
+    present::{headline::change::ChangeKind, pictures::rows::narration::Remark},
+    state::{story::stories::StoryId, ui::level::Part},
 };
 use serde_json::json;
 
@@ -46,7 +51,7 @@ async fn one_screen_shows_both_sides_and_a_read_that_lacks_its_majority() -> Ans
     assert_eq!(browser.eval("document.documentElement.scrollHeight").await?, 720);
     // the ring counts too
     browser.press("s").await?;
-    browser.sees(".at-cluster .stage [data-tally]", "needs 1 more").await?;
+    browser.sees(".at-cluster .stage [data-tally]", &EN.rows.needs_more(1)).await?;
     browser.assert_quiet().await
 }
 
@@ -54,18 +59,18 @@ async fn one_screen_shows_both_sides_and_a_read_that_lacks_its_majority() -> Ans
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn the_header_leads_to_each_view() -> Answer {
     let (_site, browser) = arrive(Viewport::DESKTOP, "").await?;
-    browser.sees(".say h1", "elected a leader").await?;
+    browser.sees(".say h1", fixed_part(EN.headline.first_leader)).await?;
     browser.point_and_click(".prompt .run", "").await?;
-    browser.point_and_click(".views button", "Rows").await?;
+    browser.point_and_click(".views button", EN.rows.name).await?;
     browser.sees("[data-thing^='n5/Value']", "cat").await?;
     assert_eq!(browser.eval("location.hash").await?, "#view=rows");
     browser.assert_no_freeze().await?;
     // a member leads back to where you came from
     browser.point_and_click("[data-row=n2] [role=button]", "n2").await?;
-    browser.point_and_click(".popover button", "Look inside").await?;
-    browser.sees(".views [aria-pressed=true]", "Inside").await?;
+    browser.point_and_click(".popover button", EN.play.look_inside).await?;
+    browser.sees(".views [aria-pressed=true]", EN.rows.inside).await?;
     browser.press("Escape").await?;
-    browser.point_and_click(".at-rows .views button", "Ring").await?;
+    browser.point_and_click(".at-rows .views button", EN.rows.ring).await?;
     browser.sees(".at-cluster .member", "n2").await?;
     browser.assert_quiet().await
 }
@@ -95,12 +100,12 @@ async fn a_step_plays_to_its_end_and_then_the_page_does_no_work() -> Answer {
     let (_site, browser) =
         arrive_in_real_time(Viewport::DESKTOP, "#story=partition.10&hall").await?;
     browser.sees("[data-row=n2]", "fox").await?;
-    browser.sees(".say h1", "whole again").await?;
+    browser.sees(".say h1", &EN.change.title(ChangeKind::Healed, "", "")).await?;
     browser.press("PageDown").await?;
     browser.sees("[data-thing^='n2/Entry']", "owl").await?;
     let shows_fox = "[...document.querySelectorAll('[data-thing*=Entry]')].some(it => it.textContent.includes('fox'))";
     browser.until(&format!("!{shows_fox}")).await?;
-    browser.sees(".scene", "the lost entry").await?;
+    browser.sees(".scene", EN.ring.remark(Remark::Uncommitted)).await?;
     browser.until(e2e::work::IS_IDLE).await?;
     // going back snaps
     browser.press("PageUp").await?;
@@ -117,7 +122,7 @@ async fn the_keyboard_reaches_any_index_and_the_table() -> Answer {
     browser.eval("document.querySelector('.chosen-entry input').select()").await?;
     browser.eval("document.querySelector('.chosen-entry input').focus()").await?;
     browser.press("6").await?;
-    browser.sees(".chosen-entry", "a new leader’s first entry").await?;
+    browser.sees(".chosen-entry", EN.raft.no_op).await?;
     browser.sees("[data-row=n3]", "term 2").await?;
     for viewport in [Viewport::PHONE, Viewport::DESKTOP] {
         browser.viewport(viewport).await?;
@@ -157,7 +162,7 @@ async fn the_saved_picture_is_valid_xml_whatever_the_values_are() -> Answer {
     let catch = "void (window.made = [], URL.createObjectURL = (create => blob => {
         window.made.push(blob); return create.call(URL, blob); })(URL.createObjectURL))";
     browser.eval(catch).await?;
-    choose(&browser, "Save the picture as SVG").await?;
+    choose(&browser, &EN.page.save_picture("SVG")).await?;
     browser.until("window.made.length === 1").await?;
     let parts =
         "window.made[0].text().then(text => new DOMParser().parseFromString(text, 'image/svg+xml'))
@@ -175,7 +180,7 @@ async fn an_entry_in_flight_can_be_chosen_and_dropped() -> Answer {
     let copy = "[data-thing='n5/Entry { index: 16, term: 2 }']";
     tap(&browser, copy).await?;
     browser.sees(".rows-view .actions", "n5").await?;
-    browser.point_and_click(".rows-view .actions button", "Drop").await?;
+    browser.point_and_click(".rows-view .actions button", EN.stage.drop).await?;
     browser.until(&format!("!document.querySelector(\"{copy}\")")).await?;
     browser.assert_quiet().await
 }
@@ -185,11 +190,11 @@ async fn an_entry_in_flight_can_be_chosen_and_dropped() -> Answer {
 async fn a_card_offers_its_stories() -> Answer {
     let (_site, browser) = arrive(Viewport::DESKTOP, "#inside=n2").await?;
     tap(&browser, "[data-open] [data-part=leases]").await?;
-    browser.sees(".close-up [aria-pressed=true]", "Leases").await?;
+    browser.sees(".close-up [aria-pressed=true]", EN.inspect.part(Part::Leases)).await?;
     browser.drawn().await?;
     browser.point_and_click(".member-menu", "").await?;
-    browser.point_and_click(".popover summary", "See it in an example").await?;
-    browser.point_and_click(".popover button", "A lease expires").await?;
+    browser.point_and_click(".popover summary", EN.story.of_card).await?;
+    browser.point_and_click(".popover button", EN.story.of_member(StoryId::Expiry)).await?;
     browser.sees(".in-example [data-part=leases] .is-lit", "").await?;
     browser.assert_quiet().await
 }

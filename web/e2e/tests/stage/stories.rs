@@ -6,6 +6,7 @@ use e2e::{
     lab::{led, run},
     level::{act, enter, member, up},
     story::{FATE, choose, click, cluster, fate, lost_write, pane, reach, type_line},
+    words::{EN, fixed_part},
 };
 use serde_json::json;
 use thirtyfour::{By, Key};
@@ -42,7 +43,7 @@ async fn a_write_after_a_leader_crash_is_explained_by_keyboard() -> Answer {
     }
     run(&browser, "run 300ms").await?;
     browser.until("!!document.querySelector('.terminal .pending')").await?;
-    reach(&browser, "See it inside", "Tab").await?;
+    reach(&browser, EN.terminal.path, "Tab").await?;
     browser.until("!!document.querySelector('.story')").await?;
     // the end of the timeline is the end of the story
     enter(&browser, ".scrubber input").await?;
@@ -111,7 +112,7 @@ async fn a_disruption_without_pre_vote_is_explained_by_keyboard() -> Answer {
     let isolate = format!("isolate n{other}");
     let lines = ["run 1s", "rule pre-vote off", &isolate, "run 5s", "heal", "run 5s"];
     typed(&browser, &lines).await?;
-    reach(&browser, "See the proof", "Shift+Tab").await?;
+    reach(&browser, EN.safety.proof, "Shift+Tab").await?;
     let proof = "document.querySelector('.check-list .bad')?.innerText";
     browser.until(&format!("{proof}?.includes('deposed n{leader}')")).await?;
     browser.assert_quiet().await
@@ -131,7 +132,7 @@ async fn the_page_explains_a_write_that_was_lost_when_the_network_healed() -> An
         cluster(&browser).await?;
         type_line(&browser, "put color blue").await?;
         run(&browser, "run 1s").await?;
-        click(&browser, "Cut the network in two").await?;
+        click(&browser, EN.page.fault_partition).await?;
         pane(&browser, "terminal").await?;
         type_line(&browser, &format!("put color red --endpoints=n{leader}")).await?;
         run(&browser, "run 8s").await?;
@@ -144,14 +145,17 @@ async fn the_page_explains_a_write_that_was_lost_when_the_network_healed() -> An
         type_line(&browser, &format!("put color blue --endpoints=n{other}")).await?;
         run(&browser, "run 1s").await?;
         cluster(&browser).await?;
-        click(&browser, "Reconnect the network").await?;
+        click(&browser, EN.page.fault_heal).await?;
         run(&browser, "run 2s").await?;
         // the timeline marks the lost write, and the terminal has a link to the explanation
-        let mark = "[...document.querySelectorAll('.mark')].some(it => it.title.includes('replaces its entry'))";
-        browser.until(mark).await?;
+        let mark = format!(
+            "[...document.querySelectorAll('.mark')].some(it => it.title.includes({:?}))",
+            fixed_part(EN.steps.dropped[1])
+        );
+        browser.until(&mark).await?;
         pane(&browser, "terminal").await?;
-        click(&browser, "What became of it?").await?;
-        fate(&browser, "no log has it").await?;
+        click(&browser, EN.terminal.became).await?;
+        fate(&browser, fixed_part(EN.outcome.replaced)).await?;
         browser.shot(&format!("story-healed-{}", viewport.width)).await?;
         browser.assert_quiet().await?;
     }
@@ -224,8 +228,8 @@ async fn a_click_keeps_the_focus_and_a_double_click_counts_once() -> Answer {
 async fn a_new_cluster_keeps_the_old_one_and_idle_time_can_be_skipped() -> Answer {
     let (_site, browser) = led(5, 7).await?;
     run(&browser, "put precious work").await?;
-    choose(&browser, "Crash the leader").await?;
-    click(&browser, "Skip to the election").await?;
+    choose(&browser, EN.page.fault_crash).await?;
+    click(&browser, EN.play.to_election).await?;
     let leads = "window.lab.state().members.some(member => member.role === 'leader')";
     browser.until(leads).await?;
     type_line(&browser, "cluster 3").await?;
@@ -244,7 +248,7 @@ async fn a_request_that_never_arrives_is_not_drawn_in_the_member() -> Answer {
     run(&browser, "put b 1 --endpoints=n3; isolate c1").await?;
     member(&browser, 2).await?;
     type_line(&browser, "put a 1").await?;
-    click(&browser, "See it inside").await?;
+    click(&browser, EN.terminal.path).await?;
     browser.sees(".story", "").await?;
     let shown = "['[data-open=n2] [data-row=n2] .member text', '[data-open] [data-thing^=Request]', '.trail .current']
         .map(it => document.querySelector(it)?.textContent)";

@@ -4,7 +4,9 @@ use e2e::{
     browser::Answer,
     lab::{led, run},
     level::learn,
+    words::EN,
 };
+use model::state::{lab::steps::rounds::Reason, ui::options::Half};
 
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
@@ -18,16 +20,18 @@ async fn in_figure_7_one_candidate_loses_and_another_repairs_the_logs() -> Answe
 
     browser.point_and_click(".candidates button", "n7").await?;
     browser.sees("[data-thing^='n7/'][data-thing*=verdict]", "lost").await?;
-    browser.sees("[data-thing^='n3/'][data-thing*=reason]", "its last term is higher").await?;
+    browser
+        .sees("[data-thing^='n3/'][data-thing*=reason]", EN.rows.reason(Reason::HigherLastTerm))
+        .await?;
 
     browser.point_and_click(".candidates button", "n1").await?;
     run(&browser, "run 500ms").await?;
-    browser.sees("[data-thing^='n7/'][data-thing*=reason]", "19 matches").await?;
+    browser.sees("[data-thing^='n7/'][data-thing*=reason]", &EN.rows.probe_matches(19)).await?;
     browser.assert_no_barriers("in the logs alone").await?;
 
-    browser.point_and_click(".logs-switch", "With stores").await?;
-    browser.sees("[data-thing='Title(Revision)']", "Store").await?;
-    browser.point_and_click(".logs-switch", "Logs alone").await?;
+    browser.point_and_click(".logs-switch", EN.rows.with_stores).await?;
+    browser.sees("[data-thing='Title(Revision)']", EN.rows.half(Half::Store)).await?;
+    browser.point_and_click(".logs-switch", EN.rows.logs_alone).await?;
     browser.sees("[data-thing='Title(Index)']", "term").await?;
     browser.assert_quiet().await
 }

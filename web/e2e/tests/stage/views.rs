@@ -3,7 +3,7 @@
 use e2e::lab::{led, run};
 use e2e::level::{self, act, why};
 use e2e::story::choose;
-use e2e::{Browser, Scheme, browser::Answer};
+use e2e::{Browser, Scheme, browser::Answer, words::EN};
 use serde_json::Value;
 
 async fn click(browser: &Browser, selector: &str) -> Answer {
@@ -112,7 +112,9 @@ async fn members_are_reached_and_chosen_by_the_keyboard() -> Answer {
     }
     assert!(reached, "n1 is not on the way of the Tab key");
     browser.press("Enter").await?;
-    browser.until("document.activeElement.innerText === 'Look inside'").await?;
+    browser
+        .until(&format!("document.activeElement.innerText === {:?}", EN.play.look_inside))
+        .await?;
     browser.press("Enter").await?;
     browser.sees("[data-open=n1]", "").await?;
     browser.assert_focus(".say").await?;
@@ -135,7 +137,7 @@ async fn without_motion_packets_stand_and_the_table_lists_them() -> Answer {
     // on a busy machine, those packets have arrived before the clock stops
     browser.act("window.lab.pause()").await?;
     browser.until("(!!document.querySelector('.packet[class*=Msg]') || (window.lab.run('run 5ms'), window.lab.drawn()))").await?;
-    choose(&browser, "Show as a table").await?;
+    choose(&browser, EN.stage.as_table).await?;
     browser.until("!!document.querySelector('.as-table table')").await?;
     let listed = text(&browser, ".as-table").await?;
     assert!(listed.contains("Msg") && listed.contains("cut"), "{listed}");
@@ -158,14 +160,14 @@ async fn a_client_is_a_tag_with_its_last_answer_and_its_actions() -> Answer {
 
     browser.point_and_click(".client[aria-label*='deadline exceeded']", "c2").await?;
     browser.sees(".actions", "deadline exceeded").await?;
-    browser.assert_in_sight(".actions button", "Pause").await
+    browser.assert_in_sight(".actions button", EN.stage.pause).await
 }
 
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn the_page_says_which_etcd_it_is_and_what_tcp_would_do() -> Answer {
     let (_site, browser) = led(3, 43).await?;
-    choose(&browser, "Keys and help").await?;
+    choose(&browser, EN.page.help).await?;
     browser.until("!!document.querySelector('dialog[open]')").await?;
     let help = text(&browser, ".dialog-body").await?;
     for part in ["3.5.16, 3.5.36", "only its own flags", "etcd-io/raft 3.7", "With TCP"] {

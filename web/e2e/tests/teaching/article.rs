@@ -8,6 +8,7 @@ use e2e::{
     sight::LEAST,
     story::type_line,
     visitor::arrive,
+    words::EN,
 };
 use serde_json::json;
 
@@ -100,7 +101,7 @@ async fn a_still_obeys_its_first_click_and_its_cluster_goes_to_play_and_back() -
     let down = "lab.state().members.filter(it => !it.alive).map(it => it.id)";
     browser.scroll_to_section(7).await?;
     browser.tap(Hand::Mouse, &format!("{} {}", section(7), thing("n2/Member")), "").await?;
-    browser.point_and_click(".popover button", "Crash").await?;
+    browser.point_and_click(".popover button", EN.stage.crash).await?;
     browser.sees(".in-use .reset", "").await?;
     assert_eq!(browser.eval(down).await?, json!([2]));
 

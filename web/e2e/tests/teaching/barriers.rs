@@ -7,6 +7,7 @@ use e2e::{
     level::enter,
     story::{choose, pane},
     visitor::arrive,
+    words::{EN, fixed_part},
 };
 
 #[tokio::test]
@@ -15,7 +16,7 @@ async fn the_symbols_have_no_accessibility_barrier() -> Answer {
     let (_site, browser) = led(5, 7).await?;
     for viewport in Viewport::ALL {
         browser.viewport(viewport).await?;
-        choose(&browser, "What the symbols mean").await?;
+        choose(&browser, EN.page.signs).await?;
         browser.until("document.querySelectorAll('.signs li').length > 30").await?;
         browser.assert_no_barriers(&format!("signs at {viewport:?}")).await?;
         for scheme in Scheme::ALL {
@@ -39,7 +40,13 @@ async fn dialogs_and_fallback_screens_have_no_accessibility_barrier() -> Answer 
             "void [...document.querySelectorAll('header.top button, header.top summary, .rules-off button')].find(it => (it.textContent + it.title).includes('{what}')).click()"
         )
     };
-    for what in ["Keys and help", "rules hold", "All rules", "Disks and power", "Open…"] {
+    for what in [
+        EN.page.help,
+        fixed_part(EN.page.checks_hold[1]),
+        EN.safety.all,
+        EN.page.disks,
+        EN.page.open,
+    ] {
         browser.eval(&press(what)).await?;
         browser.until("!!document.querySelector('dialog[open]')").await?;
         browser.assert_no_barriers(what).await?;
@@ -51,7 +58,7 @@ async fn dialogs_and_fallback_screens_have_no_accessibility_barrier() -> Answer 
         browser.eval("document.querySelector('.terminals .whole').click()").await?;
         browser.assert_no_barriers("the terminal").await?;
     }
-    choose(&browser, "Show as a table").await?;
+    choose(&browser, EN.stage.as_table).await?;
     browser.assert_no_barriers("the cluster as a table").await?;
     browser.assert_quiet().await
 }
@@ -78,8 +85,11 @@ async fn screen_readers_hear_of_elections_at_a_calm_pace() -> Answer {
     let storm = "window.heard = [], void setInterval(() =>
         ['restart all', 'run 1s', 'crash leader', 'run until leader'].forEach(window.lab.run), 250)";
     browser.eval(storm).await?;
+    let elected = fixed_part(EN.steps.elected[1]);
     browser
-        .until("window.heard.filter(([, text]) => text.includes('is the new leader')).length >= 4")
+        .until(&format!(
+            "window.heard.filter(([, text]) => text.includes({elected:?})).length >= 4"
+        ))
         .await?;
     let soon = "window.heard.filter(([at], n) => n && at - window.heard[n - 1][0] < 900).length";
     assert_eq!(browser.eval(soon).await?, 0, "{}", browser.eval("window.heard").await?);
@@ -101,7 +111,7 @@ async fn a_screen_reader_hears_a_question_and_its_result_and_the_focus_reaches_t
     browser.press("Enter").await?;
     enter(&browser, ".see").await?;
 
-    browser.sees(SPOKEN, "What happened: ").await?;
+    browser.sees(SPOKEN, fixed_part(EN.lesson.result)).await?;
     let right = browser.eval("document.querySelector('.choice-row.true span').textContent").await?;
     browser.sees(SPOKEN, right.as_str().unwrap_or_default()).await?;
     browser.assert_quiet().await
@@ -116,7 +126,9 @@ async fn in_an_article_a_screen_reader_hears_the_run_and_the_result() -> Answer 
     browser.press("Enter").await?;
 
     browser.sees(".in-use figcaption[aria-live]", "n1").await?;
-    browser.sees(".in-use [role=status].spoken-bet", "What happened: Dog, from the log").await?;
+    browser
+        .sees(".in-use [role=status].spoken-bet", &EN.lesson.result("Dog, from the log"))
+        .await?;
     // the choices are closed now, and the keyboard goes on from the figure
     browser.assert_focus(".in-use .go").await
 }

@@ -1,6 +1,6 @@
 //! The first lesson and the challenges, with a pointer.
 
-use e2e::{Viewport, browser::Answer, visitor::arrive};
+use e2e::{Viewport, browser::Answer, visitor::arrive, words::EN};
 
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
@@ -11,7 +11,7 @@ async fn in_a_frame_the_question_comes_after_the_trouble_that_you_cause() -> Ans
 
     browser.point_and_click(".play-trouble", "").await?;
     browser.point_and_click(".choice-row button", "Dog, from the log").await?;
-    browser.point_and_click(".see", "See what happens").await?;
+    browser.point_and_click(".see", EN.lesson.see).await?;
     browser.sees(".choice-row.bet.true", "on the disk too").await?;
     browser.assert_no_barriers("the first lesson").await?;
     browser.assert_quiet().await
@@ -24,12 +24,12 @@ async fn each_challenge_has_its_goals_its_hint_and_the_prompt_in_sight() -> Answ
     for number in 1..=12 {
         browser.point_and_click(&format!(".rungs button:nth-child({number})"), "").await?;
         for (part, text) in
-            [(".lesson h2", "?"), (".goal button", "Hint"), (".client-card input", "")]
+            [(".lesson h2", "?"), (".goal button", EN.lesson.hint), (".client-card input", "")]
         {
             browser.assert_in_sight(part, text).await?;
         }
 
-        browser.point_and_click(".goal button", "Hint").await?;
+        browser.point_and_click(".goal button", EN.lesson.hint).await?;
         for part in [".goal li", ".goal .hint"] {
             browser.assert_in_sight(part, "").await?;
         }

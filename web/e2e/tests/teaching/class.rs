@@ -7,7 +7,9 @@ use e2e::{
     level::{learn, share, show},
     sight::HALL,
     story::{click, type_line},
+    words::{EN, fixed_part},
 };
+use engine::etcd::etcdctl::example::Recipe;
 use serde_json::Value;
 
 /// The rectangle of a slide's picture.
@@ -47,7 +49,7 @@ async fn a_remote_control_steps_through_the_lecture_and_shows_every_result() -> 
     browser.prefers(Scheme::Light, true).await?;
     browser.open(&site.url).await?;
     learn(&browser, "teachers").await?;
-    browser.point_and_click(".learn a", "Give the lecture").await?;
+    browser.point_and_click(".learn a", EN.learn.lecture).await?;
     browser.until(&has("[data-present] .lesson")).await?;
     let steps = browser.eval("document.querySelectorAll('.dot').length").await?;
     let steps: usize = serde_json::from_value(steps)?;
@@ -96,7 +98,7 @@ async fn a_what_if_leaves_the_picture_of_a_slide_in_its_place() -> Answer {
 
         browser.press("/").await?;
         type_line(&browser, "get pet --endpoints=n2 --consistency=s").await?;
-        browser.sees(".news", "What if").await?;
+        browser.sees(".news", EN.play.what_if).await?;
         assert_eq!(browser.eval(PICTURE).await?, picture, "step {step}");
         assert_eq!(browser.faults(HALL.1).await?, [""; 0], "step {step}");
     }
@@ -110,7 +112,7 @@ async fn copied(browser: &Browser, button: &str) -> Answer<String> {
             "{ window.link = ''; navigator.clipboard.writeText = async text => { link = text; }; }",
         )
         .await?;
-    if button == "Share" {
+    if button == EN.page.share {
         share(browser).await?
     } else {
         click(browser, button).await?
@@ -136,8 +138,13 @@ async fn homework_on_a_teachers_own_lesson_comes_back_with_its_ticks() -> Answer
     teacher.until(&has(".goal")).await?;
     teacher.eval("addEventListener('beforeprint', () => { window.paper = document.querySelector('.handout').textContent; })").await?;
     teacher.cdp("Page.printToPDF", serde_json::json!({})).await?;
-    teacher.until("paper.includes('One way') && !document.querySelector('.handout')").await?;
-    let homework = copied(&teacher, "Share").await?;
+    teacher
+        .until(&format!(
+            "paper.includes({:?}) && !document.querySelector('.handout')",
+            EN.print.way
+        ))
+        .await?;
+    let homework = copied(&teacher, EN.page.share).await?;
     for is_shown in [false, true] {
         let student = opened(&site, &homework).await?;
         student
@@ -148,19 +155,19 @@ async fn homework_on_a_teachers_own_lesson_comes_back_with_its_ticks() -> Answer
             ))
             .await?;
         if is_shown {
-            click(&student, "Show me").await?;
+            click(&student, EN.lesson.solution).await?;
         } else {
             run(&student, "crash n2; restart n2; isolate n2; put size 7 --endpoints=n1; run 200ms")
                 .await?;
         }
         student.until(&has(".goal.done")).await?;
-        let answer = copied(&student, "Copy my answer").await?;
+        let answer = copied(&student, EN.lesson.answer).await?;
         teacher.open("about:blank").await?;
         teacher.open(&format!("{}{answer}", site.url)).await?;
         teacher
             .until(&format!("{} && {}", has_text(".lesson header", "Homework"), has(".goal.done")))
             .await?;
-        assert_eq!(teacher.eval(&has_text(".goal", "Solved with “Show me”")).await?, is_shown);
+        assert_eq!(teacher.eval(&has_text(".goal", EN.lesson.was_shown)).await?, is_shown);
         student.assert_quiet().await?;
     }
     teacher.assert_quiet().await
@@ -174,13 +181,13 @@ async fn the_course_continues_where_you_stopped_and_a_search_opens_the_step() ->
     browser.until(&has(".lesson")).await?;
     browser.open("about:blank").await?;
     browser.open(&site.url).await?;
-    browser.sees(".door", "Continue your lesson").await?;
-    click(&browser, "Learn").await?;
+    browser.sees(".door", EN.learn.continue_lesson).await?;
+    click(&browser, EN.learn.name).await?;
     browser.until(&has_text(".way-on", "step 3 of 5")).await?;
     browser.assert_no_barriers("the course").await?;
-    browser.point_and_click(".way-on button", "Continue").await?;
+    browser.point_and_click(".way-on button", EN.learn.go_on).await?;
     browser.until("location.hash === '#lesson=04-deleted.3'").await?;
-    click(&browser, "Learn").await?;
+    click(&browser, EN.learn.name).await?;
     browser.press("/").await?;
     browser.assert_focus(".learn .seek").await?;
     browser.driver.active_element().await?.send_keys("when is a WAL segment deleted").await?;
@@ -198,16 +205,18 @@ async fn two_buttons_show_a_programs_mistake_in_your_own_cluster() -> Answer {
     let (_site, browser) = led(3, 7).await?;
     show(&browser, "programs").await?;
     browser.point_and_click("[data-picker=program]", "").await?;
-    browser.point_and_click(".popover button", "Discovery").await?;
-    browser.until(&has_text(".programs", "Program B")).await?;
-    browser.point_and_click(".programs [aria-label$='See the whole Go code']", "").await?;
+    browser.point_and_click(".popover button", EN.programs.recipe(Recipe::Discovery)).await?;
+    browser.until(&has_text(".programs", &EN.programs.program("B"))).await?;
+    browser
+        .point_and_click(&format!(".programs [aria-label$='{}']", EN.programs.whole_code), "")
+        .await?;
     browser.until("document.querySelectorAll('.go-code .here').length === 2").await?;
     browser.sees(".go-code .here", "for range alive").await?;
     browser.assert_no_barriers("the Go code").await?;
     browser.press("Escape").await?;
-    click(&browser, "Cut c2 off for 8 s").await?;
-    browser.until(&has_text(".say h1", "What c2 believes isn’t true")).await?;
-    browser.until(&has_text(".programs", "its lease ran out")).await?;
+    click(&browser, EN.programs.fault(Recipe::Discovery)).await?;
+    browser.until(&has_text(".say h1", &EN.programs.mistaken(2))).await?;
+    browser.until(&has_text(".programs", fixed_part(EN.programs.expired_at))).await?;
     browser.assert_no_barriers("programs").await?;
     browser.assert_quiet().await
 }

@@ -8,6 +8,7 @@ use e2e::{
     level::{PARTS, TOOLS, learn, member, share, show, why},
     sight::{LEAST, faults},
     story::{choose, click},
+    words::EN,
 };
 use serde_json::{Value, json};
 use std::fs;
@@ -43,7 +44,7 @@ async fn a_newcomer_takes_a_lesson_uses_the_sandbox_and_shares_a_link() -> Answe
             browser.until(&has(".in-use .choice-row.true")).await?;
         }
         if browser.eval(&has(".in-use .goal")).await? == true {
-            click(&browser, "Hint").await?;
+            click(&browser, EN.lesson.hint).await?;
             // as a reader does who has read the hint
             for line in ["restart n3", "run until leader", "run 1s", "put size 7"] {
                 browser.eval(&format!("window.lab.run({})", Value::from(line))).await?;
@@ -152,7 +153,7 @@ async fn an_embedded_lesson_of_your_own_has_its_picture_and_its_bet() -> Answer 
     );
     browser.eval(&drop).await?;
     browser.until("!!document.querySelector('.predict')").await?;
-    choose(&browser, "Copy embed code").await?;
+    choose(&browser, EN.page.embed).await?;
     browser.until("!!window.frame").await?;
     let link = "new DOMParser().parseFromString(frame, 'text/html').querySelector('iframe').src";
     let link = browser.eval(link).await?;
@@ -219,7 +220,7 @@ async fn no_english_is_left_in_the_chinese_page() -> Answer {
     // and back to English on the same page
     browser.point_and_click(".language", "").await?;
     browser.until("document.documentElement.lang === 'en'").await?;
-    browser.until("document.body.innerText.includes('Learn')").await?;
+    browser.until(&format!("document.body.innerText.includes({:?})", EN.learn.name)).await?;
     browser.assert_quiet().await
 }
 

@@ -5,6 +5,7 @@ use e2e::{
     browser::Answer,
     lab::{READY, led, run},
     visitor::arrive,
+    words::{EN, fixed_part},
 };
 
 const CAPTION: &str = "<b>lab: `crash n1`</b> & 两个领导者";
@@ -16,8 +17,8 @@ async fn in_editor() -> Answer<(Site, Browser)> {
     let (site, browser) = led(3, 7).await?;
     run(&browser, "put pet dog; run 300ms; crash leader; run 3s").await?;
     browser.point_and_click("[data-menu=share] > summary", "").await?;
-    browser.point_and_click(".list button", "Make a demo").await?;
-    browser.sees(".slide-list", "wins the election").await?;
+    browser.point_and_click(".list button", EN.deck.make).await?;
+    browser.sees(".slide-list", fixed_part(EN.deck.elected)).await?;
     Ok((site, browser))
 }
 
@@ -31,16 +32,16 @@ async fn retype(browser: &Browser, text: &str) -> Answer {
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn an_edited_demo_outlasts_a_reload_and_its_caption_stays_text() -> Answer {
     let (site, browser) = in_editor().await?;
-    browser.point_and_click(".slide-list .caption", "wins the election").await?;
+    browser.point_and_click(".slide-list .caption", fixed_part(EN.deck.elected)).await?;
     browser.assert_focus(".slide-caption textarea").await?;
     retype(&browser, CAPTION).await?;
-    browser.point_and_click(".views button", "Lanes").await?;
+    browser.point_and_click(".views button", EN.lanes.show).await?;
     browser.point_and_click(".slide-list input:checked", "").await?;
     browser.assert_no_barriers("the editor").await?;
 
     browser.reload().await?;
     browser.point_and_click("[data-menu=share] summary", "").await?;
-    browser.point_and_click("[data-menu=share] button", "Copy a link").await?;
+    browser.point_and_click("[data-menu=share] button", EN.page.copy_link).await?;
     browser.until("location.hash.includes('own=')").await?;
     let link = browser.eval("location.hash").await?;
 
@@ -55,7 +56,7 @@ async fn an_edited_demo_outlasts_a_reload_and_its_caption_stays_text() -> Answer
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn enter_goes_on_to_the_next_caption() -> Answer {
     let (_site, browser) = in_editor().await?;
-    browser.point_and_click(".slide-list .caption", "wins the election").await?;
+    browser.point_and_click(".slide-list .caption", fixed_part(EN.deck.elected)).await?;
     browser.point_and_click(".slide-list .caption", "put pet dog").await?;
     retype(&browser, "First\n").await?;
     browser.sees(".slide-list .caption", "First").await?;
@@ -66,7 +67,7 @@ async fn enter_goes_on_to_the_next_caption() -> Answer {
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn the_third_click_presents_and_escape_returns_to_the_editor() -> Answer {
     let (_site, browser) = in_editor().await?;
-    browser.point_and_click(".editor button", "Present").await?;
+    browser.point_and_click(".editor button", EN.deck.present).await?;
     browser.sees("[data-present] .slide h2", "A put of pet").await?;
 
     for key in ["PageDown", "PageUp"] {
@@ -74,7 +75,7 @@ async fn the_third_click_presents_and_escape_returns_to_the_editor() -> Answer {
     }
     browser.assert_in_sight(".slide .request", "put pet dog → OK").await?;
     browser.press("Escape").await?;
-    browser.sees(".slide-list", "wins the election").await?;
+    browser.sees(".slide-list", fixed_part(EN.deck.elected)).await?;
     browser.assert_quiet().await
 }
 
@@ -127,7 +128,7 @@ async fn a_command_with_right_to_left_keys_keeps_its_order() -> Answer {
     e2e::lab::run(&browser, "run 1s").await?;
     assert_in_order(".lines .said").await?;
 
-    e2e::story::choose(&browser, "Make a demo").await?;
+    e2e::story::choose(&browser, EN.deck.make).await?;
     assert_in_order(".slide-list code").await?;
     browser.point_and_click(".slide-list .caption", "שלום").await?;
     assert_in_order(".request code").await

@@ -8,6 +8,7 @@ use e2e::{
     level::tap,
     scratch::Scratch,
     visitor::arrive,
+    words::EN,
 };
 use serde_json::{Value, json};
 use std::{fs, process::Command};
@@ -46,7 +47,7 @@ async fn the_single_file_saves_gifs_with_captions_and_motion() -> Answer {
 async fn a_long_gif_is_refused_and_another_can_be_cancelled() -> Answer {
     let (_site, browser) = arrive(Viewport::DESKTOP, "#lesson=how-etcd-works.2").await?;
     tap(&browser, "[data-item=gif-of-all]").await?;
-    browser.sees(".notice.bad", "one step at a time").await?;
+    browser.sees(".notice.bad", EN.export.too_long).await?;
 
     // each frame now waits for the test, so the GIF can't be finished before the click
     let hold_frames = "void (window.held = [],
@@ -56,12 +57,12 @@ async fn a_long_gif_is_refused_and_another_can_be_cancelled() -> Answer {
     browser
         .until("window.held.length === 1 && !!document.querySelector('.exporting progress')")
         .await?;
-    browser.point_and_click(".exporting button", "Cancel").await?;
+    browser.point_and_click(".exporting button", EN.export.cancel).await?;
     browser.until("!document.querySelector('.exporting')").await?;
     browser.act("window.held[0]()").await?;
 
     tap(&browser, "[data-item=gif-of-all]").await?;
-    browser.sees(".notice.bad", "one step at a time").await?;
+    browser.sees(".notice.bad", EN.export.too_long).await?;
     assert_eq!(browser.eval("window.held.length").await?, 1);
     browser.assert_quiet().await
 }
@@ -119,7 +120,7 @@ async fn each_view_looks_the_same_in_librsvg() -> Answer {
         browser.eval(&format!("location.hash = '{address}'")).await?;
         browser.sees(&format!("{frame} .scene"), "").await?;
         let svg = save(&browser, "svg").await?;
-        for unwanted in ["var(", "color-mix", "class=", "Reconnect", "›"] {
+        for unwanted in ["var(", "color-mix", "class=", EN.stage.mend, "›"] {
             assert!(!String::from_utf8_lossy(&svg).contains(unwanted), "#{address} has {unwanted}");
         }
 

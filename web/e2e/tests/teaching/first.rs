@@ -6,6 +6,7 @@ use e2e::{
     lab::{READY, led, run},
     level::share,
     story::{choose, pane, type_line},
+    words::{EN, fixed_part},
 };
 use serde_json::{Value, json};
 
@@ -76,7 +77,7 @@ async fn at_double_zoom_the_headline_stays_in_sight_after_run() -> Answer {
     let (_site, browser) = opened(Viewport { width: 683, height: 328, mobile: false }).await?;
     browser.point_and_click(".prompt .run", "").await?;
     browser.assert_in_sight(".client-card .stdout", "OK").await?;
-    browser.assert_in_sight(".say h1", "Your write is safe.").await?;
+    browser.assert_in_sight(".say h1", EN.outcome.written).await?;
     assert_eq!(browser.eval("document.querySelector('.column').scrollTop").await?, 0);
     Ok(())
 }
@@ -113,7 +114,8 @@ async fn one_click_writes_a_key_and_the_next_reads_it() -> Answer {
     let run_it = "document.querySelector('.prompt .run').click()";
     browser.eval(run_it).await?;
     run(&browser, "run 1s").await?;
-    browser.until("document.querySelector('.say h1').innerText === 'Your write is safe.'").await?;
+    let written = EN.outcome.written;
+    browser.until(&format!("document.querySelector('.say h1').innerText === {written:?}")).await?;
     browser.until("document.querySelector('.prompt input').placeholder === 'get pet'").await?;
     type_line(&browser, "").await?;
     browser.eval("window.lab.play()").await?;
@@ -121,9 +123,7 @@ async fn one_click_writes_a_key_and_the_next_reads_it() -> Answer {
     // the reason for the headline is one click away
     run(&browser, "crash leader").await?;
     run(&browser, "run until leader").await?;
-    browser
-        .until("document.querySelector('.say h1').innerText.includes('is the new leader')")
-        .await?;
+    browser.sees(".say h1", fixed_part(EN.steps.elected[1])).await?;
     browser.eval("[...document.querySelectorAll('.say button')].find(it => it.innerText === 'why?').click()").await?;
     browser
         .until("document.querySelector('.panel-body').innerText.includes('Became leader')")
@@ -138,7 +138,7 @@ async fn open_panes_are_remembered_and_shared() -> Answer {
     let (site, browser) = led(3, 7).await?;
     run(&browser, "put a 1").await?;
     pane(&browser, "terminal").await?;
-    browser.point_and_click(".views button", "Lanes").await?;
+    browser.point_and_click(".views button", EN.lanes.show).await?;
     let open =
         "[...document.querySelectorAll('.switches [aria-pressed=true]')].map(it => it.id).join()";
     let terminal = "switch-terminal";
@@ -202,9 +202,7 @@ async fn no_dialog_menu_or_notice_covers_a_control() -> Answer {
             look(&format!("menu {menu}"), ".menu[open] .list").await?;
             browser.eval(&open(false)).await?;
         }
-        for dialog in
-            ["Keys and help", "What the symbols mean", "Disks and power", "Safety rules", "Open…"]
-        {
+        for dialog in [EN.page.help, EN.page.signs, EN.page.disks, EN.safety.menu, EN.page.open] {
             choose(&browser, dialog).await?;
             browser.until("!!document.querySelector('dialog[open]')").await?;
             look(dialog, "dialog[open]").await?;

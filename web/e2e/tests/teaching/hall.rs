@@ -7,7 +7,9 @@ use e2e::{
     lab::{READY, run},
     sight::HALL,
     story::{choose, type_line},
+    words::EN,
 };
+use model::state::story::stories::StoryId;
 use serde_json::Value;
 
 /// The lesson's step, the story's name, and the story's step and length.
@@ -80,7 +82,7 @@ async fn a_remote_control_steps_through_the_examples_and_back() -> Answer {
     let (_site, browser) = opened("hall").await?;
     run(&browser, "run until leader").await?;
     browser.press("PageDown").await?;
-    for name in ["A put at the leader", "A put through a follower"] {
+    for name in [EN.story.of_member(StoryId::Put), EN.story.of_member(StoryId::PutAtFollower)] {
         browser.until(&format!("{PLACE}[1] === '{name}' && {PLACE}[2] === 1")).await?;
         let steps = browser.eval(&format!("{PLACE}[3]")).await?.as_u64().unwrap_or(0);
         assert!(steps > 5, "{name}");
@@ -92,7 +94,7 @@ async fn a_remote_control_steps_through_the_examples_and_back() -> Answer {
         }
     }
     browser.sees(".in-example:not(:has(.story))", "").await?;
-    assert_eq!(press(&browser, "PageUp").await?.1, "A put through a follower");
+    assert_eq!(press(&browser, "PageUp").await?.1, EN.story.of_member(StoryId::PutAtFollower));
     browser.assert_quiet().await
 }
 
@@ -101,7 +103,7 @@ async fn a_remote_control_steps_through_the_examples_and_back() -> Answer {
 async fn a_remote_control_works_after_a_command_and_one_key_shows_the_text() -> Answer {
     let (_site, browser) = opened("lesson=01-three-machines.2").await?;
     browser.until("!!document.querySelector('.predict')").await?;
-    choose(&browser, "Presentation mode").await?;
+    choose(&browser, EN.page.present).await?;
     browser.until("location.hash === '#lesson=01-three-machines.2&hall'").await?;
     // if the browser refuses a second window, the notes open in this one
     browser.eval("void (window.open = () => null)").await?;
@@ -124,7 +126,7 @@ async fn a_remote_control_works_after_a_command_and_one_key_shows_the_text() -> 
     assert_eq!(press(&browser, "PageUp").await?.0, 2);
     assert!(is_visible(&browser, ".see").await?);
     assert_eq!(press(&browser, "PageUp").await?.0, 1);
-    choose(&browser, "Presentation mode").await?;
+    choose(&browser, EN.page.present).await?;
     let mode = "[location.hash, parseInt(getComputedStyle(document.body).fontSize) < 28]";
     let off = [Value::from("#lesson=01-three-machines.1"), Value::from(true)];
     assert_eq!(browser.eval(mode).await?, Value::from(off.to_vec()));

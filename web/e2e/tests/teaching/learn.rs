@@ -7,44 +7,47 @@ use e2e::{
     level::{enter, learn, tap},
     story::{pane, type_line},
     visitor::arrive,
+    words::EN,
 };
 use std::collections::BTreeSet;
 
 const FORWARD: &str = ".example-turn .forward";
 
-/// Each sentence of the two minutes, and a text in the picture that it ends on.
-const TWO_MINUTES: [(&str, &str); 9] = [
-    ("Kubernetes keeps its state", "leader"),
-    ("A write gets its OK", "OK"),
-    ("A delete ends", "del pet"),
-    ("Write the key again", "put pet dog"),
-    ("A follower checks", "answered"),
-    ("The network splits", "too few"),
-    ("The other three", "a majority"),
-    ("Once the network is repaired", "put pet fox"),
-    ("The old leader drops fox", "dropped"),
-];
+/// Returns each sentence of the two minutes, and a text in the picture that it ends on.
+fn two_minutes() -> [(&'static str, &'static str); 9] {
+    [
+        ("Kubernetes keeps its state", "leader"),
+        ("A write gets its OK", "OK"),
+        ("A delete ends", "del pet"),
+        ("Write the key again", "put pet dog"),
+        ("A follower checks", "answered"),
+        ("The network splits", EN.rows.sides[0]),
+        ("The other three", EN.rows.sides[1]),
+        ("Once the network is repaired", "put pet fox"),
+        ("The old leader drops fox", "dropped"),
+    ]
+}
 
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn the_two_minutes_play_by_themselves_and_lead_to_the_first_lesson() -> Answer {
     let (_site, browser) = arrive(Viewport::LAPTOP, "").await?;
-    browser.point_and_click(".door", "etcd in two minutes").await?;
+    browser.point_and_click(".door", EN.learn.two_minutes).await?;
     let mut places = BTreeSet::new();
-    for (title, ..) in TWO_MINUTES {
+    for (title, ..) in two_minutes() {
         browser.sees(".own-words h1", title).await?;
         places.insert(browser.middle_of(FORWARD, "").await?);
     }
     assert_eq!(places.len(), 1, "{places:?}");
 
-    browser.point_and_click(FORWARD, "Start the first lesson").await?;
+    browser.point_and_click(FORWARD, EN.learn.first_lesson).await?;
     browser.sees(".article h1", "Build etcd").await?;
     browser.assert_quiet().await
 }
 
 /// Goes through the two minutes with the keys, and stops the clock to look at each picture.
 async fn turn_two_minutes(browser: &Browser) -> Answer {
-    for (at, (title, text)) in TWO_MINUTES.into_iter().enumerate() {
+    for (at, (title, text)) in two_minutes().into_iter().enumerate() {
         // the first picture stands still, and the others take a second press to their end
         if at > 0 {
             browser.press("PageDown").await?;
@@ -149,7 +152,7 @@ async fn the_terminal_prints_nothing_twice_and_has_a_prompt_on_a_phone() -> Answ
 async fn the_menus_are_short_and_a_compacted_read_takes_only_the_mouse() -> Answer {
     let (_site, browser) = led(3, 7).await?;
     run(&browser, "put pet cat; put size 7; put pet dog; compact 4; run 300ms").await?;
-    browser.point_and_click(".views button", "Rows").await?;
+    browser.point_and_click(".views button", EN.rows.name).await?;
     let entries = |menu| {
         format!(
             "document.querySelectorAll('[data-menu={menu}] :is(div.group button, .group > summary)').length"

@@ -7,6 +7,7 @@ use e2e::{
     level::{enter, learn, tap},
     story::{click, click_in},
     visitor::arrive,
+    words::EN,
 };
 use serde_json::json;
 
@@ -65,7 +66,7 @@ async fn every_lesson_is_read_by_keyboard_alone() -> Answer {
                 browser.sees(&format!("{section} .choice-row.bet p"), "").await?;
             }
             if there_is(&browser, &format!("{section} .goal")).await? {
-                browser.tab_to(&format!("{section} .goal button"), "Show me").await?;
+                browser.tab_to(&format!("{section} .goal button"), EN.lesson.solution).await?;
                 browser.press("Enter").await?;
                 browser.slide_to_end().await?;
                 browser.sees(&format!("{section} .goal.done"), "").await?;
@@ -175,9 +176,9 @@ async fn a_lesson_can_be_left_and_found_again() -> Answer {
     let before = browser.eval(down).await?;
     run(&browser, "crash n1").await?;
     assert_ne!(browser.eval(down).await?, before);
-    click(&browser, "Reset").await?;
+    click(&browser, EN.lesson.reset).await?;
     browser.until(&format!("{down} === {before}")).await?;
-    click_in(&browser, "header.top", "Play").await?;
+    click_in(&browser, "header.top", EN.learn.play).await?;
     browser.until("window.lab.text().includes('put precious work')").await?;
     browser.assert_only_asks(&e2e::single_file()).await?;
     browser.assert_quiet().await
@@ -194,12 +195,12 @@ async fn a_reader_returns_to_their_work_after_looking_something_up() -> Answer {
     browser.eval("window.lab.pause()").await?;
     run(&browser, "put mine 1 --endpoints=n1").await?;
     let done = browser.eval("window.lab.digest()").await?;
-    click(&browser, "Hint").await?;
+    click(&browser, EN.lesson.hint).await?;
     browser.eval("document.querySelector('.goal').mine = true").await?;
     browser.eval("document.querySelector('.in-use .word-term').click()").await?;
     browser.until("!!document.querySelector('.meaning')").await?;
     assert_eq!(browser.eval("document.querySelector('.goal').mine").await?, true, "drawn anew");
-    click(&browser, "Show me in a cluster").await?;
+    click(&browser, EN.lesson.show_term).await?;
     browser.until("!document.querySelector('.lesson .goal')").await?;
     browser.point_and_click(".language", "").await?;
     browser.until("document.documentElement.lang === 'zh-Hans'").await?;
@@ -248,7 +249,7 @@ async fn lessons_that_fail_to_load_are_requested_again() -> Answer {
     browser.cdp("Network.enable", json!({})).await?;
     browser.cdp("Network.setBypassServiceWorker", json!({ "bypass": true })).await?;
     browser.cdp("Network.setBlockedURLs", json!({ "urls": ["*/lessons-*"] })).await?;
-    click(&browser, "Learn").await?;
+    click(&browser, EN.learn.name).await?;
     browser.until("!!document.querySelector('.learn [role=alert]')").await?;
     browser.cdp("Network.setBlockedURLs", json!({ "urls": [] })).await?;
     browser.eval("document.querySelector('.learn [role=alert] button').click()").await?;

@@ -1,6 +1,13 @@
 //! A newcomer's first minutes, with a running clock. No step is skipped, and nothing but the pointer and the keys changes the page.
 
-use e2e::{Browser, Viewport, browser::Answer, sight::HALL, story::type_line, visitor::arrive};
+use e2e::{
+    Browser, Viewport,
+    browser::Answer,
+    sight::HALL,
+    story::type_line,
+    visitor::arrive,
+    words::{EN, fixed_part},
+};
 
 const ANSWER: &str = ".terminal .line.output";
 
@@ -17,13 +24,13 @@ async fn a_first_visit_goes_inside_and_back_and_survives_the_browsers_buttons() 
     for viewport in [Viewport::LAPTOP, Viewport::PHONE] {
         let (_site, browser) = arrive(viewport, "").await?;
         let run_button = browser.middle_of(".prompt .run", "").await?;
-        browser.sees(".say h1", "elected a leader").await?;
+        browser.sees(".say h1", fixed_part(EN.headline.first_leader)).await?;
         browser.point_and_click(".prompt .run", "").await?;
         browser.sees(ANSWER, "OK").await?;
         browser.point_and_click(".see-inside", "").await?;
         browser.sees(".at-member [data-open] [data-part=wal]", "").await?;
-        browser.point_and_click(".example-turn button", "Next step").await?;
-        browser.point_and_click(".views button", "Ring").await?;
+        browser.point_and_click(".example-turn button", EN.story.next).await?;
+        browser.point_and_click(".views button", EN.rows.ring).await?;
         assert_time_passes(&browser).await?;
         assert_eq!(browser.middle_of(".prompt .run", "").await?, run_button, "{viewport:?}");
 
@@ -63,7 +70,7 @@ async fn the_first_lesson_keeps_its_bets_and_its_task_and_leads_to_the_second() 
     browser.point_and_click(".to-learn", "").await?;
     browser.sees(".way-on", "Build etcd").await?;
     browser.point_and_click(".topic", "Writes").await?;
-    browser.point_and_click(".banner button", "Start").await?;
+    browser.point_and_click(".banner button", EN.learn.start).await?;
     bet(&browser, 2, "Once n1 and n2").await?;
     bet(&browser, 3, "until you time out").await?;
     let task = browser.scroll_to_section(4).await?;
@@ -72,7 +79,7 @@ async fn the_first_lesson_keeps_its_bets_and_its_task_and_leads_to_the_second() 
     browser.driver.active_element().await?.send_keys("put size").await?;
     browser.reload().await?;
     browser.sees(ANSWER, "n3: restarting").await?;
-    browser.point_and_click(".in-use .go", "Play").await?;
+    browser.point_and_click(".in-use .go", EN.lesson.play).await?;
     browser.sees(".goal li.done", "another machine").await?;
     type_line(&browser, " 7").await?;
     browser.sees(".goal.done", "").await?;
@@ -144,7 +151,7 @@ async fn at_double_zoom_no_explanation_is_hidden() -> Answer {
 async fn an_answer_shows_although_you_did_something_else_while_it_was_owed() -> Answer {
     for viewport in [Viewport::LAPTOP, Viewport::PHONE] {
         let (_site, browser) = arrive(viewport, "").await?;
-        browser.sees(".say h1", "elected a leader").await?;
+        browser.sees(".say h1", fixed_part(EN.headline.first_leader)).await?;
         for line in ["isolate n1", "get pet --endpoints=n1", "crash n2", "run 6s"] {
             type_line(&browser, line).await?;
         }

@@ -7,6 +7,7 @@ use e2e::{
     level::share,
     level::show,
     scratch::Scratch,
+    words::{EN, fixed_part},
 };
 use serde_json::Value;
 use std::{
@@ -117,7 +118,7 @@ async fn a_real_etcd_starts_from_an_exported_disk_and_the_page_opens_the_result(
     browser.until("!!document.querySelector('.files .report')").await?;
     let report = browser.eval("document.querySelector('.files .report').innerText").await?;
     let report = report.as_str().unwrap_or_default();
-    for part in ["n1.etcd", "color", "etcd starts from these files", ".wal", "cluster version"] {
+    for part in ["n1.etcd", "color", fixed_part(EN.files.starts), ".wal", "cluster version"] {
         assert!(report.contains(part), "{part} is missing:\n{report}");
     }
     browser.shots("files").await?;
@@ -169,8 +170,10 @@ const REFUSED: &str = "document.querySelector('.files [role=alert]')?.innerText"
 
 /// Opens the dialog in which files are opened.
 async fn open_dialog(browser: &Browser) -> Answer {
-    let item = "[...document.querySelectorAll('header.top button')]
-        .find(item => item.textContent.includes('Open…'))";
+    let item = format!(
+        "[...document.querySelectorAll('header.top button')].find(item => item.textContent.includes({:?}))",
+        EN.page.open
+    );
     browser.until(&format!("!!{item}")).await?;
     browser.eval(&format!("{item}.click()")).await?;
     browser.until("!!document.querySelector('.files')").await
@@ -192,9 +195,7 @@ async fn a_member_starts_from_files_and_all_start_from_a_saved_snapshot() -> Ans
     browser.shots("files-begun").await?;
     // changes to someone's files aren't part of any link
     share(&browser).await?;
-    browser
-        .until("document.querySelector('.notice').innerText.includes('began with files')")
-        .await?;
+    browser.sees(".notice", EN.page.has_files).await?;
 
     for line in [
         "cluster 3 --seed=7",

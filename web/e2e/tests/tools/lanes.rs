@@ -6,7 +6,9 @@ use e2e::{
     hand::Hand,
     lab::{led, run},
     level::tap,
+    words::{EN, fixed_part},
 };
+use model::present::pictures::rows::narration::Remark;
 
 const MOMENT: &str = "window.lab.state().moment";
 const ARROWS: &str = "document.querySelectorAll('.lanes .arrow').length";
@@ -14,7 +16,7 @@ const ARROWS: &str = "document.querySelectorAll('.lanes .arrow').length";
 async fn after(line: &str) -> Answer<(Site, Browser)> {
     let (site, browser) = led(5, 7).await?;
     run(&browser, &format!("run 1s; {line}")).await?;
-    browser.point_and_click(".views button", "Lanes").await?;
+    browser.point_and_click(".views button", EN.lanes.show).await?;
     browser.until(&format!("{ARROWS} > 4")).await?;
     Ok((site, browser))
 }
@@ -31,14 +33,16 @@ async fn a_click_on_an_arrow_goes_to_its_moment_and_shows_its_fields() -> Answer
     let at = serde_json::from_value(browser.eval(&format!("{centre}({second})")).await?)?;
     browser.hold(Hand::Mouse, &[at]).await?;
     browser.let_go(Hand::Mouse, at).await?;
-    for words in ["MsgApp n4", "Entries: [pet=cat]", "arrived at", "Append accepted"] {
+    for words in
+        ["MsgApp n4", "Entries: [pet=cat]", fixed_part(EN.lanes.arrived), "Append accepted"]
+    {
         browser.sees(".lanes-card", words).await?;
     }
     browser.until(&format!("{MOMENT} < {head} && {ARROWS} === {arrows}")).await?;
     browser.assert_no_barriers("a message").await?;
 
     let sent = browser.eval(MOMENT).await?;
-    browser.point_and_click(".lanes-card button", "arrived at").await?;
+    browser.point_and_click(".lanes-card button", fixed_part(EN.lanes.arrived)).await?;
     browser.until(&format!("{MOMENT} > {sent}")).await?;
     browser.sees(".lanes-card", "Entries: [pet=cat]").await?;
     browser.assert_quiet().await
@@ -72,17 +76,17 @@ async fn the_keyboard_goes_from_message_to_message_and_zooms() -> Answer {
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn a_read_is_compared_and_the_title_leads_to_other_actions() -> Answer {
     let (_site, browser) = after("put pet cat; get pet --endpoints=n1").await?;
-    browser.point_and_click(".suggestions button", "Compare with a serializable read").await?;
+    browser.point_and_click(".suggestions button", EN.lanes.compare_serializable).await?;
     run(&browser, "run 200ms").await?;
-    browser.sees(".lanes .scene", "asks no other member").await?;
+    browser.sees(".lanes .scene", EN.ring.remark(Remark::Unchecked)).await?;
 
-    for (action, words) in [("put pet cat", "fsync"), ("The first election", "votes")] {
+    for (action, words) in [("put pet cat", "fsync"), (EN.lanes.start, "votes")] {
         browser.point_and_click("[data-menu=episode] summary", "").await?;
         browser.point_and_click("[data-menu=episode] button", action).await?;
         browser.sees(".lanes .scene", words).await?;
     }
     let arrows = browser.eval(ARROWS).await?;
-    browser.point_and_click(".lanes label", "other messages").await?;
+    browser.point_and_click(".lanes label", EN.lanes.others).await?;
     browser.until(&format!("{ARROWS} > {arrows}")).await?;
     browser.assert_quiet().await
 }

@@ -4,6 +4,7 @@ use e2e::{
     browser::{Answer, Browser},
     lab::{led, run},
     root,
+    words::EN,
 };
 use serde_json::{Value, json};
 use std::{fs, path::PathBuf};
@@ -34,7 +35,12 @@ async fn an_archive_with_several_items_offers_a_choice() -> Answer {
     let names = browser.eval(&format!("{texts}.map(it => it.textContent)")).await?;
     assert_eq!(names, json!(["Class/run.etcdscope", "Class/lesson.md"]));
     browser.eval(&format!("{texts}[0].click()")).await?;
-    browser.until("!document.querySelector('dialog') && document.body.innerText.includes('Opened Class/run.etcdscope')").await?;
+    let opened = EN.page.loaded("Class/run.etcdscope");
+    browser
+        .until(&format!(
+            "!document.querySelector('dialog') && document.body.innerText.includes({opened:?})"
+        ))
+        .await?;
     browser.assert_quiet().await
 }
 

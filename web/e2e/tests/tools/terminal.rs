@@ -5,6 +5,7 @@ use e2e::{
     browser::Answer,
     lab::led,
     story::{pane, type_line},
+    words::EN,
 };
 use thirtyfour::{By, Key, TypingData};
 
@@ -92,7 +93,7 @@ async fn a_question_gets_an_answer_in_its_language_and_no_error() -> Answer {
         assert_eq!(browser.eval(&format!("{last}.querySelectorAll('button').length")).await?, 3);
     }
     type_line(&browser, "who's the king of Spain?").await?;
-    browser.until("document.querySelector('.rows > .found:last-child')?.innerText.startsWith('I don’t know')").await?;
+    browser.sees(".rows > .found:last-child", EN.terminal.no_answer).await?;
     browser.assert_quiet().await
 }
 

@@ -5,7 +5,9 @@ use e2e::{
     browser::Answer,
     lab::led,
     story::{choose, click},
+    words::{EN, fixed_part},
 };
+use engine::base::MachineId;
 use serde_json::json;
 use thirtyfour::By;
 
@@ -39,19 +41,19 @@ async fn follow(browser: &Browser, until: &str) -> Answer {
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn a_cluster_goes_up_to_3_7_and_one_step_back_while_it_takes_writes() -> Answer {
     let (_site, browser) = led(3, 7).await?;
-    rehearse(&browser, "Rehearse one with kubeadm").await?;
+    rehearse(&browser, EN.page.rehearse_setups[1]).await?;
     browser.eval("window.lab.pause()").await?;
     run(&browser, "request c2 load 5/s put --for=200s").await?;
-    follow(&browser, "n1 can’t go yet").await?;
+    follow(&browser, &EN.versions.blocked(MachineId(1))).await?;
     browser
         .until("document.querySelector('.step.blocked').textContent.includes('too many learners')")
         .await?;
     assert_eq!(browser.driver.find_all(By::Css(".trouble .wrong")).await?.len(), 2);
     browser.assert_no_barriers("rehearsal").await?;
     browser.shots("rehearsal").await?;
-    follow(&browser, "All members run 3.7.4").await?;
+    follow(&browser, &EN.versions.done("3.7.4")).await?;
     assert!(run(&browser, "downgrade enable 3.6").await?.contains("Downgrade enable success"));
-    follow(&browser, "Replace").await?;
+    follow(&browser, fixed_part(EN.versions.next)).await?;
     browser
         .until("document.querySelector('.cluster-version').textContent.includes('downgrade')")
         .await?;
@@ -87,15 +89,15 @@ fn slowest_ms(load: &str) -> Option<f64> {
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn a_step_that_is_marked_in_red_fails_and_the_record_says_so() -> Answer {
     let (_site, browser) = led(3, 7).await?;
-    rehearse(&browser, "Rehearse one with kubeadm").await?;
-    follow(&browser, "n1 can’t go yet").await?;
+    rehearse(&browser, EN.page.rehearse_setups[1]).await?;
+    follow(&browser, &EN.versions.blocked(MachineId(1))).await?;
     browser.driver.find(By::Css(".step.blocked")).await?.click().await?;
-    browser.until(&format!("{TITLE} === 'n1 doesn’t start.'")).await?;
+    browser.until(&format!("{TITLE} === {:?}", EN.versions.refused(MachineId(1)))).await?;
     browser
         .until("document.querySelector('.record .bad').textContent.includes('refused to start')")
         .await?;
-    click(&browser, "End the rehearsal").await?;
-    click(&browser, "Bring it back").await?;
+    click(&browser, EN.versions.end).await?;
+    click(&browser, EN.page.bring_back).await?;
     browser
         .until(
             "document.querySelector('.stage [data-thing*=Trouble]').textContent.startsWith('3.')",

@@ -6,6 +6,7 @@ use e2e::{
     lab::{READY, led, run},
     level::{show, why},
     story::{click, type_line},
+    words::{EN, fixed_part},
 };
 use serde_json::json;
 use std::time::Duration;
@@ -32,7 +33,7 @@ const WRITE: &str = "request c2 put color red";
 async fn curve(browser: &Browser, flags: &str, story: &str, outcome: &str) -> Answer<Vec<u64>> {
     run(browser, &format!("cluster {flags} --seed=7 --client-latency=10ms..10ms; run until leader; run 1s; {story}")).await?;
     type_line(browser, &format!("decided {outcome}")).await?;
-    until_text(browser, ANSWER, "the odds jump from").await?;
+    until_text(browser, ANSWER, fixed_part(EN.what_if.decided)).await?;
     let path = browser.eval("document.querySelector('.curve path').getAttribute('d')").await?;
     let heights = path
         .as_str()
@@ -58,7 +59,7 @@ async fn a_write_is_safe_once_a_follower_has_it_and_the_jump_shows_a_run_that_lo
     browser.assert_no_barriers("the odds").await?;
     browser.shots("odds").await?;
     press(&browser, ".curve .jump").await?;
-    until_text(&browser, ".difference", "only happens in your run").await?;
+    until_text(&browser, ".difference", EN.what_if.only_in[0]).await?;
     until_text(&browser, ".difference", "n2: ").await?;
     assert_eq!(browser.eval("document.querySelectorAll('.twin .member').length").await?, 3);
     let fits = "[...document.querySelectorAll('.canvas')].every(it => Math.abs(it.clientWidth - it.firstChild.clientWidth) < 3)";
@@ -82,11 +83,11 @@ async fn acting_in_the_past_keeps_the_future_and_a_click_brings_it_back() -> Ans
     run(&browser, "run 1s").await?;
     press(&browser, ".branches summary").await?;
     press(&browser, ".branches .compare").await?;
-    until_text(&browser, ".difference", "only happens in your run").await?;
+    until_text(&browser, ".difference", EN.what_if.only_in[0]).await?;
     press(&browser, ".branch").await?;
     until_text(&browser, ".side.second", "2 crash n2").await?;
     assert_eq!(browser.eval("window.lab.digest()").await?, digest);
-    click(&browser, "End the comparison").await?;
+    click(&browser, EN.what_if.end_comparison).await?;
     browser.until("!document.querySelector('.twin')").await?;
     browser.assert_quiet().await
 }
@@ -97,7 +98,7 @@ async fn a_study_can_be_cancelled_and_a_bar_opens_one_of_its_runs() -> Answer {
     let (_site, browser) = led(5, 7).await?;
     type_line(&browser, "odds 10000 --for=1h leader").await?;
     until_text(&browser, ANSWER, "Trying other seeds").await?;
-    click(&browser, "Cancel").await?;
+    click(&browser, EN.what_if.cancel).await?;
     type_line(&browser, "odds 40 --do=\"crash leader\" until leader").await?;
     until_text(&browser, ANSWER, "Half of the runs take at most 1.").await?;
     until_text(&browser, "#terminal", "median").await?;
@@ -126,7 +127,7 @@ async fn the_single_file_has_workers_and_a_page_without_them_gets_the_same_answe
         browser.eval(&format!("window.lab.pause(); {workers}")).await?;
         run(&browser, "cluster 3 --seed=7; run until leader; crash n1").await?;
         type_line(&browser, "odds 30 --for=5s leader n2").await?;
-        until_text(&browser, ANSWER, "of the runs end that way").await?;
+        until_text(&browser, ANSWER, fixed_part(EN.what_if.share)).await?;
         assert_eq!(browser.eval("window.answers").await?, answers);
         results.push(browser.eval("document.querySelector('.bars').textContent").await?);
     }
@@ -149,11 +150,11 @@ async fn the_smallest_failure_opens_from_its_link_and_a_stale_read_has_no_order(
     .await?;
     run(&browser, "get a --endpoints=n3 --consistency=s").await?;
     show(&browser, "history").await?;
-    until_text(&browser, ".verdict", "Not linearizable").await?;
+    until_text(&browser, ".verdict", EN.what_if.not_linearizable).await?;
     browser.assert_no_barriers("a history").await?;
     run(&browser, "cluster 3; run until leader; load 20/s mix --keys=1 --clients=3 --for=1s")
         .await?;
-    until_text(&browser, ".verdict b", "Linearizable").await?;
+    until_text(&browser, ".verdict b", EN.what_if.linearizable).await?;
     assert_eq!(browser.eval("document.querySelectorAll('.history .instant').length").await?, 12);
     browser.shots("history").await?;
     browser.assert_quiet().await

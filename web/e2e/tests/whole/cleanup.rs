@@ -1,6 +1,6 @@
 //! A test leaves no file and no browser behind. A browser that goes on playing the page would slow down every later test and figure.
 
-use e2e::{Browser, Site, browser::Answer, lab::led, scratch::Scratch, story::choose};
+use e2e::{Browser, Site, browser::Answer, lab::led, scratch::Scratch, story::choose, words::EN};
 use serde_json::json;
 use std::{env, fs, os::unix::fs::PermissionsExt, process::Command, time::Duration};
 
@@ -61,7 +61,7 @@ async fn a_reused_browser_keeps_nothing_of_the_test_before() -> Answer {
 async fn a_download_ends_with_its_test() -> Answer {
     let (_site, browser) = led(3, 7).await?;
     let folder = browser.downloads().to_path_buf();
-    choose(&browser, "Save as a file").await?;
+    choose(&browser, EN.page.save).await?;
 
     for _ in 0..300 {
         let mut files = fs::read_dir(&folder)?.flatten();

@@ -7,6 +7,7 @@ use e2e::{
     lab::{led, run},
     sight::LEAST,
     story::type_line,
+    words::EN,
 };
 use serde_json::Value;
 use std::collections::BTreeSet;
@@ -191,7 +192,9 @@ async fn a_phone_gives_half_its_height_to_the_picture() -> Answer {
     browser.viewport(Viewport { width: 390, height: 664, mobile: true }).await?;
     let has_room = "document.querySelector('.middle').offsetHeight >= innerHeight / 2
         && (it => it.scrollHeight <= it.clientHeight)(document.querySelector('main'))";
-    for (control, text) in [(".prompt .run", ""), (".try", "Cut"), (".experiment", "Write at")] {
+    for (control, text) in
+        [(".prompt .run", ""), (".try", "Cut"), (".experiment", EN.play.write_at_cut_leader)]
+    {
         browser.point_and_click(control, text).await?;
         browser.until(has_room).await?;
         if text != "Cut" {

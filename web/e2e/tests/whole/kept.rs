@@ -9,6 +9,7 @@ use e2e::{
     level::tap,
     story::{choose, type_line},
     visitor::find,
+    words::{EN, fixed_part},
 };
 use serde_json::{Value, json};
 use std::{collections::BTreeSet, fs};
@@ -70,7 +71,7 @@ async fn the_page_asks_before_it_discards_work_on_your_own_files() -> Answer {
     let (_site, browser) = led(1, 7).await?;
     run(&browser, "put a 1").await?;
     assert_eq!(browser.eval(MAY_LEAVE).await?, true, "what can be brought back needs no question");
-    choose(&browser, "Open…").await?;
+    choose(&browser, EN.page.open).await?;
     browser.sees("dialog[open] button", "n1").await?;
     browser.eval("[...document.querySelectorAll('.dialog button')].find(it => /n1/.test(it.textContent)).click()").await?;
     let begin =
@@ -103,7 +104,7 @@ const ROWS: &str = "document.querySelectorAll('dialog[open] li')";
 
 /// Opens the list of all earlier runs, and returns its length.
 async fn list(browser: &Browser) -> Answer<u64> {
-    choose(browser, "All earlier clusters").await?;
+    choose(browser, EN.page.all_runs).await?;
     browser.until(&format!("{ROWS}.length > 0")).await?;
     Ok(browser.eval(&format!("{ROWS}.length")).await?.as_u64().unwrap_or(0))
 }
@@ -112,12 +113,14 @@ async fn list(browser: &Browser) -> Answer<u64> {
 async fn bring_back(browser: &Browser, at: u64) -> Answer {
     browser.eval(&format!("{ROWS}[{at}].querySelector('button').click()")).await?;
     browser.until("!document.querySelector('dialog[open]')").await?;
-    opened(browser, "your cluster").await
+    opened(browser, EN.page.the_last_run).await
 }
 
 async fn opened(browser: &Browser, what: &str) -> Answer {
     let notice = "document.querySelector('.notice:not(.before)')";
-    browser.until(&format!("{notice}?.innerText.includes('Opened {what}.') === true")).await?;
+    browser
+        .until(&format!("{notice}?.innerText.includes({:?}) === true", EN.page.loaded(what)))
+        .await?;
     browser.eval(&format!("{notice}?.querySelector('button').click()")).await.map(drop)
 }
 
@@ -153,8 +156,8 @@ async fn everything_that_872ccacf_stored_comes_back() -> Answer {
     browser.point_and_click(".language", "English").await?;
     browser.sees("[lang=en] .lesson h2", "No leader").await?;
     browser.point_and_click("header.top .to-play", "").await?;
-    browser.point_and_click(".terminal-open .notice.before button", "Bring it back").await?;
-    opened(&browser, "your cluster").await?;
+    browser.point_and_click(".terminal-open .notice.before button", EN.page.bring_back).await?;
+    opened(&browser, EN.page.the_last_run).await?;
     assert_eq!(browser.eval("window.lab.run('get color').text").await?, "color\nteal");
     assert_eq!(
         browser.eval("window.lab.run('branch 1'), window.lab.run('get color').text").await?,
@@ -189,8 +192,8 @@ async fn everything_that_fca0bebe_stored_comes_back() -> Answer {
     run(&browser, "run 1s; run 1s").await?;
     assert_eq!(browser.eval("window.lab.run('get second').text").await?, "second\n2");
 
-    browser.point_and_click(".notice.before button", "Bring it back").await?;
-    opened(&browser, "your cluster").await?;
+    browser.point_and_click(".notice.before button", EN.page.bring_back).await?;
+    opened(&browser, EN.page.the_last_run).await?;
     assert_eq!(browser.eval("window.lab.run('get color').text").await?, "color\ngold");
 
     browser.eval("location.hash = 'lesson=01-three-machines.4'").await?;
@@ -209,8 +212,8 @@ async fn everything_that_adf0f144_stored_comes_back() -> Answer {
     let values = "window.lab.run(`get '' --prefix --print-value-only`).text";
     assert_eq!(browser.eval(values).await?, "1\nfox\n2\n3");
 
-    browser.point_and_click(".notice.before button", "Bring it back").await?;
-    opened(&browser, "your cluster").await?;
+    browser.point_and_click(".notice.before button", EN.page.bring_back).await?;
+    opened(&browser, EN.page.the_last_run).await?;
     assert_eq!(browser.eval(values).await?, "owl");
 
     browser.eval("location.hash = 'lesson=07-taken-back.4'").await?;
@@ -244,9 +247,9 @@ async fn everything_that_640cb80e_stored_comes_back() -> Answer {
     lasting["sessionStorage"] = json!({});
     lasting["history"] = json!({ "state": null, "hash": "" });
     let (_site, browser) = reload_with(&lasting.to_string()).await?;
-    browser.point_and_click(".notice.before button", "Bring it back").await?;
-    opened(&browser, "your cluster").await?;
-    choose(&browser, "Make a demo").await?;
+    browser.point_and_click(".notice.before button", EN.page.bring_back).await?;
+    opened(&browser, EN.page.the_last_run).await?;
+    choose(&browser, EN.deck.make).await?;
     assert_edited_demo(&browser).await?;
     browser.point_and_click(".editor header button", "").await?;
     assert_eq!(browser.eval("window.lab.run('get pet').text").await?, "pet\ndog");
@@ -280,7 +283,7 @@ async fn everything_that_288e8e1d_stored_comes_back() -> Answer {
     assert_eq!(browser.eval("window.lab.text().includes('zebra')").await?, false);
     list(&browser).await?;
     let undated =
-        format!("[...{ROWS}].findIndex(it => it.textContent.includes('An earlier visit'))");
+        format!("[...{ROWS}].findIndex(it => it.textContent.includes({:?}))", EN.page.undated);
     bring_back(&browser, browser.eval(&undated).await?.as_u64().expect("it's listed")).await?;
     assert_eq!(browser.eval("window.lab.text().includes('put mine zebra')").await?, true);
     browser.assert_quiet().await
@@ -335,7 +338,7 @@ async fn a_browser_without_storage_gets_a_warning_and_a_question() -> Answer {
     reopen(&browser, &site).await?;
     assert_eq!(browser.eval(MAY_LEAVE).await?, true);
     run(&browser, "crash n1").await?;
-    warns(&browser, "store anything").await?;
+    warns(&browser, EN.page.no_storage).await?;
     run(&browser, "cluster 3").await?;
     assert_eq!(browser.eval(MAY_LEAVE).await?, false, "the earlier run would be gone");
     browser.assert_quiet().await
@@ -351,7 +354,7 @@ async fn a_full_browser_drops_no_run_until_the_visitor_removes_one() -> Answer {
         try { localStorage.setItem(`other${at}`, 'x'.repeat(size)) } catch { size >>= 1 }";
     browser.eval(fill).await?;
     run(&browser, "crash n1").await?;
-    warns(&browser, "no room").await?;
+    warns(&browser, EN.page.not_kept).await?;
     assert_eq!((browser.eval(MAY_LEAVE).await?, list(&browser).await?), (false.into(), 1));
     for (answer, left) in [(false, 1), (true, 0)] {
         let remove = format!(
@@ -379,14 +382,14 @@ async fn a_new_deployment_offers_a_reload_and_keeps_the_run() -> Answer {
         run(&browser, "run until leader; put a 1").await?;
         let before = work(&browser).await?;
         browser.eval(needs_it).await?;
-        warns(&browser, "new version").await?;
+        warns(&browser, fixed_part(EN.page.outdated)).await?;
         assert_eq!(browser.eval("document.body.textContent.includes('A new line')").await?, false);
         fs::write(folder.join(file), ours)?;
         let again = "history.replaceState(null, '', '#'), window.isOld = true, document.querySelector('.outdated button').click()";
         browser.eval(again).await?;
         browser.until(&format!("!window.isOld && {READY}")).await?;
         browser.eval("document.querySelector('.notice.before button').click()").await?;
-        opened(&browser, "your cluster").await?;
+        opened(&browser, EN.page.the_last_run).await?;
         assert_eq!(work(&browser).await?, before, "{file}");
     }
     Ok(())

@@ -8,6 +8,7 @@ use e2e::{
     level::learn,
     scratch::Scratch,
     story::{choose, click},
+    words::EN,
 };
 use serde_json::Value;
 use std::{collections::BTreeMap, env, fs, process::Command};
@@ -20,7 +21,7 @@ const COLLECT: &str =
 async fn every_link_to_our_own_site_leads_somewhere() -> Answer {
     let site = Site::below("/course/");
     let browser = Browser::start().await?;
-    for (language, help) in [("en", "Keys and help"), ("zh", "按键和帮助")] {
+    for (language, help) in [("en", EN.page.help), ("zh", "按键和帮助")] {
         browser.open("about:blank").await?;
         browser.open(&format!("{}#lesson=01-three-machines.6&lang={language}", site.url)).await?;
         browser
@@ -66,7 +67,7 @@ async fn a_build_without_handouts_prints_a_lesson_itself_and_links_to_none() -> 
     browser.open(&format!("{}#lesson=01-three-machines.6", site.url)).await?;
 
     browser.eval("addEventListener('beforeprint', () => { window.paper = document.querySelector('.handout h1')?.textContent; })").await?;
-    click(&browser, "Print version").await?;
+    click(&browser, EN.lesson.on_paper).await?;
     browser.until("window.paper === document.querySelector('#app article h1').textContent").await?;
 
     learn(&browser, "teachers").await?;
@@ -81,10 +82,10 @@ async fn a_build_without_handouts_prints_a_lesson_itself_and_links_to_none() -> 
 async fn a_build_without_handouts_prints_the_notes_for_the_lecture_itself() -> Answer {
     let (site, browser) = (without_handouts("without-notes")?, Browser::start().await?);
     browser.open(&format!("{}#learn=teachers", site.url)).await?;
-    browser.sees(".learn .catalogue", "Notes for the lecture").await?;
+    browser.sees(".learn .catalogue", EN.learn.lecture_notes).await?;
 
     browser.eval("addEventListener('beforeprint', () => { window.paper = document.querySelectorAll('.handout h2').length; })").await?;
-    browser.point_and_click(".learn .catalogue button", "Notes for the lecture").await?;
+    browser.point_and_click(".learn .catalogue button", EN.learn.lecture_notes).await?;
     browser.until("window.paper >= 33").await?;
     browser.assert_quiet().await
 }

@@ -7,6 +7,7 @@ use e2e::{
     level::{last_step, tap},
     scratch::Scratch,
     story::{choose, click, type_line},
+    words::{EN, fixed_part},
 };
 use serde_json::Value;
 use std::{
@@ -95,7 +96,7 @@ async fn the_program_alone_lists_ten_quick_requests_also_after_a_reload() -> Ans
         assert_eq!(live.etcdctl(&format!("get k{n}")), format!("k{n}\nv{n}\n"));
         expected.push(format!("put k{n} v{n},OK · revision {n},get k{n},v{n}"));
     }
-    says(&browser, ".show-requests", "Show 10 requests").await?;
+    says(&browser, ".show-requests", &EN.page.live_requests(10, "10")).await?;
     assert_eq!(
         browser.eval("document.querySelector('.terminal .output').checkVisibility()").await?,
         true
@@ -107,7 +108,7 @@ async fn the_program_alone_lists_ten_quick_requests_also_after_a_reload() -> Ans
     browser.until(&has_all).await?;
     browser.reload().await?;
     browser.until(&has_all).await?;
-    says(&browser, ".notice.live", "Your programs can connect").await?;
+    says(&browser, ".notice.live", fixed_part(EN.page.live)).await?;
     browser.assert_quiet().await
 }
 
@@ -121,9 +122,9 @@ async fn the_page_stays_live_after_an_aborted_question_and_notices_a_real_end() 
     browser.eval(abort_once).await?;
     browser.until("window.aborted === true").await?;
     assert_eq!(live.etcdctl("put a 1"), "OK\n");
-    says(&browser, ".show-requests", "Show 1 request").await?;
+    says(&browser, ".show-requests", &EN.page.live_requests(1, "1")).await?;
     drop(live);
-    says(&browser, "body", "no longer answers").await
+    says(&browser, "body", EN.page.live_gone).await
 }
 
 #[tokio::test]
@@ -133,7 +134,7 @@ async fn after_a_reset_the_page_joins_the_new_run_unless_it_shows_the_past() -> 
     let browser = Browser::start().await?;
     // an address with only a setting stays live
     browser.open(&format!("{}#lang=en", live.page)).await?;
-    says(&browser, ".notice.live", "Your programs can connect").await?;
+    says(&browser, ".notice.live", fixed_part(EN.page.live)).await?;
     let reset = "fetch('run', { method: 'POST', body: 'reset' }).then(answer => answer.ok)";
     let has_put = "window.lab.text().includes('put a 1')";
     for is_in_past in [false, true] {
@@ -147,9 +148,9 @@ async fn after_a_reset_the_page_joins_the_new_run_unless_it_shows_the_past() -> 
         }
         assert_eq!(browser.eval(reset).await?, true);
         if is_in_past {
-            says(&browser, ".notice.live", "the old one").await?;
+            says(&browser, ".notice.live", fixed_part(EN.page.live_old_run)).await?;
             assert_eq!(browser.eval(has_put).await?, true);
-            click(&browser, "Show the new run").await?;
+            click(&browser, EN.page.live_new_run).await?;
         }
         browser
             .until(&format!("!{has_put} && !!document.querySelector('.notice.live.present')"))
@@ -169,7 +170,7 @@ async fn a_real_put_is_followed_into_a_member_and_its_recording_opens_in_the_sta
         browser.eval("navigator.serviceWorker.getRegistrations().then(all => all.length)").await?,
         0
     );
-    show_requests(&browser, "Show 1 request").await?;
+    show_requests(&browser, &EN.page.live_requests(1, "1")).await?;
     says(&browser, ".request-row", "put color blue").await?;
     assert_eq!(browser.faults(e2e::sight::LEAST).await?, [""; 0]);
     browser.assert_no_barriers("beside a live cluster").await?;
@@ -199,28 +200,27 @@ async fn a_real_put_is_followed_into_a_member_and_its_recording_opens_in_the_sta
     );
     assert_eq!(browser.eval("!!document.querySelector('.notice.live')").await?, false);
     if browser.eval("!!document.querySelector('.show-requests')").await? == true {
-        show_requests(&browser, "Show 1 request").await?;
+        show_requests(&browser, &EN.page.live_requests(1, "1")).await?;
     }
     says(&browser, ".request-row", "put color blue").await?;
     tap(&browser, "[data-item=link]").await?;
-    says(&browser, ".notice", "passwords and tokens").await?;
+    says(&browser, ".notice", EN.page.shared_secrets).await?;
     // no file lands on this machine
     browser.eval("void (HTMLAnchorElement.prototype.click = () => {})").await?;
-    for (item, warning) in [
-        ("Save as a file", "This file has what your programs sent"),
-        ("Copy embed code", "This link has everything"),
-    ] {
+    for (item, warning) in
+        [(EN.page.save, EN.page.saved_secrets), (EN.page.embed, EN.page.shared_secrets)]
+    {
         choose(&browser, item).await?;
         says(&browser, ".notice", warning).await?;
     }
-    choose(&browser, "QR code").await?;
-    says(&browser, "dialog", "passwords and tokens").await?;
+    choose(&browser, EN.page.qr).await?;
+    says(&browser, "dialog", EN.page.shared_secrets).await?;
     browser.press("Escape").await?;
 
-    choose(&browser, "Make a demo").await?;
+    choose(&browser, EN.deck.make).await?;
     browser.point_and_click("[data-menu=share] summary", "").await?;
-    browser.point_and_click("[data-menu=share] button", "Save as a lesson file").await?;
-    says(&browser, ".notice", "This file has what your programs sent").await
+    browser.point_and_click("[data-menu=share] button", EN.deck.save).await?;
+    says(&browser, ".notice", EN.page.saved_secrets).await
 }
 
 #[tokio::test]
@@ -236,14 +236,14 @@ async fn a_fault_in_the_page_reaches_real_clients_and_one_on_a_copy_does_not() -
     browser.until(&is_alive(true)).await?;
     assert_eq!(live.etcdctl("get a"), "a\n1\n");
 
-    click(&browser, "Try things on a copy").await?;
+    click(&browser, EN.page.live_leave).await?;
     type_line(&browser, "crash n1").await?;
     browser.until(&is_alive(false)).await?;
     assert_eq!(live.etcdctl("get a"), "a\n1\n");
-    click(&browser, "Show the live cluster").await?;
+    click(&browser, EN.page.live_join).await?;
     browser.until(&is_alive(true)).await?;
     drop(live);
-    says(&browser, ".notice.bad", "no longer answers").await
+    says(&browser, ".notice.bad", EN.page.live_gone).await
 }
 
 #[tokio::test]
@@ -252,7 +252,7 @@ async fn the_page_says_when_the_recording_ends_and_the_cluster_keeps_serving() -
     let live = Live::start(&["--record=20000"]);
     let browser = live.open().await?;
     type_line(&browser, "load 1000/s put --for=5s").await?;
-    says(&browser, ".notice.bad", "The recording has reached its limit").await?;
+    says(&browser, ".notice.bad", EN.page.live_full).await?;
     assert_eq!(browser.eval("window.lab.state().head").await?, 20_000);
     assert_eq!(live.etcdctl("put a 1"), "OK\n");
     Ok(())

@@ -6,6 +6,7 @@ use e2e::{
     lab::{READY, run},
     scratch::Scratch,
     site::Fault,
+    words::EN,
 };
 use std::{fs, path::Path};
 
@@ -183,7 +184,9 @@ async fn the_page_says_so_while_it_waits_for_the_lessons() -> Answer {
         if address.is_empty() {
             browser.point_and_click(".door", "first lesson").await?;
         }
-        browser.until("document.body.innerText.includes('Loading the lessons')").await?;
+        browser
+            .until(&format!("document.body.innerText.includes({:?})", EN.lesson.loading))
+            .await?;
     }
 
     site.set_fault(None);

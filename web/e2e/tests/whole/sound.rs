@@ -6,6 +6,7 @@ use e2e::{
     lab::{led, open_link, run},
     level::{member, share, up},
     story::{choose, pane},
+    words::EN,
 };
 use serde_json::json;
 
@@ -145,7 +146,7 @@ async fn ten_thousand_packets_are_drawn_as_a_few_and_a_count() -> Answer {
     let more = "[...document.querySelectorAll('[data-thing^=Pile] text')].map(it => +it.firstChild.data).reduce((a, b) => a + b)";
     let more = browser.eval(more).await?;
     assert!(more.as_u64().is_some_and(|more| more > 1_000), "{more}");
-    choose(&browser, "Show as a table").await?;
+    choose(&browser, EN.stage.as_table).await?;
     browser.until("!!document.querySelector('.as-table')").await?;
     let rows = browser.eval("document.querySelectorAll('.as-table tr').length").await?;
     assert!(rows.as_u64().is_some_and(|rows| rows < 120), "{rows}");
@@ -167,12 +168,8 @@ async fn a_hostile_link_of_any_kind_leaves_the_page_usable() -> Answer {
     for text in texts {
         open_link(&browser, &site, &format!("etcdscope 3\n{text}\n")).await?;
         // the page opens the link, refuses it, or the visitor stops it
-        browser
-            .until(
-                "(() => { const stop = [...document.querySelectorAll('.notice button')].find(it => it.innerText === 'Stop here');
-                   stop?.click(); return !stop; })()",
-            )
-            .await?;
+        let stop = e2e::visitor::find(".notice button", EN.page.stop_opening);
+        browser.until(&format!("(stop => (stop?.click(), !stop))({stop})")).await?;
         run(&browser, "cluster 3 --seed=7").await?;
         run(&browser, "run until leader").await?;
         let drawn = browser.eval("document.querySelectorAll('.packet').length").await?;

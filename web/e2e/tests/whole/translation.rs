@@ -6,7 +6,9 @@ use e2e::{
     lab::run,
     level::{PARTS, TOOLS, show},
     visitor::arrive,
+    words::{EN, fixed_part},
 };
+use engine::base::MachineId;
 use serde_json::json;
 
 /// No lesson or example needs more presses.
@@ -83,9 +85,9 @@ async fn an_example_runs_to_its_end() -> Answer {
 async fn the_headline_the_close_ups_and_the_tools_follow_the_cluster() -> Answer {
     let (_site, browser) = translated("").await?;
     run(&browser, "run until leader; put a 1").await?;
-    browser.sees(".say h1 font", "Your write is safe").await?;
+    browser.sees(".say h1 font", fixed_part(EN.outcome.written)).await?;
     run(&browser, "crash n5").await?;
-    browser.sees(".try font", "Restart n5").await?;
+    browser.sees(".try font", &EN.headline.try_restart(MachineId(5))).await?;
 
     browser.eval("window.lab.pause()").await?;
     for name in PARTS.into_iter().chain(TOOLS) {

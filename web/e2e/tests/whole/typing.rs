@@ -5,6 +5,7 @@ use e2e::{
     browser::Answer,
     lab::{lead, led, run},
     visitor::arrive,
+    words::EN,
 };
 
 async fn prompt_text(browser: &Browser) -> Answer<serde_json::Value> {
@@ -32,12 +33,14 @@ async fn a_command_that_is_typed_without_a_focus_runs() -> Answer {
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn shortcuts_dialogs_and_remotes_keep_their_letters() -> Answer {
     let (_site, browser) = led(3, 7).await?;
-    for (key, view) in [("s", "Rows"), ("l", "Lanes"), ("l", "Ring"), ("i", "Inside")] {
+    for (key, view) in
+        [("s", EN.rows.name), ("l", EN.lanes.show), ("l", EN.rows.ring), ("i", EN.rows.inside)]
+    {
         browser.press(key).await?;
         browser.sees(".views [aria-pressed=true]", view).await?;
     }
     browser.type_text("?g").await?;
-    browser.sees("dialog[open]", "Keys").await?;
+    browser.sees("dialog[open]", EN.help.keys_title).await?;
     assert_eq!(prompt_text(&browser).await?, "");
 
     let (_site, browser) = arrive(Viewport::LAPTOP, "#lesson=build-etcd.2&hall").await?;

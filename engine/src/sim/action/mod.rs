@@ -6,15 +6,18 @@
 //! A new variant of `Action` breaks the released API: see "The released API" in `CONTRIBUTING.md`.
 //!
 //! 1. Add the variant here. Check it in `sim/action/check.rs`, and carry it out in
-//!    `sim/action/act.rs`.
+//!    `sim/action/act.rs`. A fault of the network goes into `Network::act` and `Network::heal`
+//!    instead. Also list that in `lab/insight/faults.rs`, and in `has_other_faults` of
+//!    `web/model/src/present/pictures/handles/sides.rs`.
 //! 2. Add its command to `lab/script/verbs.rs`. If an argument isn't a single word, also parse and
 //!    print it in `lab/script/syntax/`.
 //! 3. Give it a headline in `web/model/src/present/headline/change.rs`, and a test case in
 //!    `web/tests/headline/actions.txt`.
 //! 4. Add it to the random faults in `sim/nemesis/mod.rs`, and to the property tests in
 //!    `lab/script/tests/any.rs`. The compiler doesn't ask for these two.
-//! 5. Offer it to the mouse in `web/model/src/present/menus.rs`, or for a disk in
-//!    `web/src/views/page/disks.rs`. List it in `docs/commands.md`.
+//! 5. Offer it to the mouse in `web/model/src/present/menus.rs`, for one link in
+//!    `web/src/views/pictures/menus/actions.rs`, or for a disk in `web/src/views/page/disks.rs`.
+//!    List it in `docs/commands.md`.
 
 pub mod act;
 pub(crate) mod check;

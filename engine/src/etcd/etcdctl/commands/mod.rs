@@ -16,8 +16,13 @@
 //! 1. Add it to its command's flags in `command_table.rs`, and to `changes.rs` if only some
 //!    releases have it.
 //! 2. Read it where the command is parsed, such as `etcd/etcdctl/parse/kv.rs` for `get`.
-//! 3. If it sets a field of the request, write it back in `etcd/etcdctl/parse/line.rs`.
+//! 3. `etcd/etcdctl/parse/line.rs` turns a request back into a command. It needs a case for the
+//!    flag, unless that's a number or a switch with the name of its field.
 //! 4. Add it to the command's help, and record it, as above.
+//!
+//! A new field of a request breaks the released API: see "The released API" in `CONTRIBUTING.md`.
+//! If a flag changes the answer, search for a similar field, such as `keys_only`, to find the checks
+//! and the pictures that have to know it.
 
 pub mod changes;
 pub(crate) mod cobra;

@@ -32,7 +32,7 @@ use clap::{Args, CommandFactory, Parser, Subcommand};
 use page::Build;
 use std::{path::PathBuf, process::ExitCode};
 
-/// The tasks of etcdscope. Each installs the tools that it needs, except Go and Node.js.
+/// The tasks of etcdscope. They install their tools, except Go, Node.js, Python and conda.
 #[derive(Parser)]
 #[command(bin_name = "cargo xtask")]
 #[command(

@@ -10,9 +10,10 @@
 //!
 //! # Adding a decision
 //!
-//! Add a variant and its sentence to the enum of its subject, in `etcd/server/trace/` or
-//! `etcd/raft/trace.rs`. The compiler then asks for its compared values in
-//! `web/model/src/explain/`. Write its rule in `web/model/src/text/en/rules.txt`.
+//! Add a variant and its sentence to the enum of its subject, such as that in `etcd/raft/trace.rs`
+//! or one in `etcd/server/trace/`. The compiler then asks for its compared values in
+//! `web/model/src/explain/`. Write its rule in `web/model/src/text/en/rules.txt`. Cite etcd's
+//! function in `web/model/src/explain/sources.txt`, and run `cargo xtask sources`.
 
 /// Declares an enum of decisions, in one of two forms.
 ///

@@ -11,8 +11,8 @@
 //!
 //! A check of state or wording needs no browser: use `Tab` in `web/model/tests/support/tab.rs`.
 //!
-//! - Begin with `Site::start()` and `Browser::start()`. `web/e2e/src/browser.rs` lists what a
-//!   browser can do.
+//! - Begin with `Site::start()` and `Browser::start()`. `git grep 'pub async fn' web/e2e/src` lists
+//!   what a browser can do.
 //! - `press`, `click` and `run` return when the page has drawn its state, and `act` does that for
 //!   your own script.
 //! - For the clock or a download, wait with `until` for a state that lasts. Never wait for a time

@@ -23,7 +23,10 @@
 //!    `engine/tests/recorded/versions/`, named like those of 3.7.4, and list them in
 //!    `engine/tests/recorded/files.txt`.
 //! 2. **Declare it** here: a static, its place in `Release::ALL`, and `Release::NEWEST` if the page
-//!    should open with it. Export it from `base/mod.rs`. It now behaves like the release before it.
+//!    should open with it. Export it from `base/mod.rs`. It now behaves like the release before it,
+//!    except where the code compares with one release: check `has_old_gateway`, `compares_leases`,
+//!    and the feature gates in `sim/process/flags.rs`. A longer `Release::ALL` breaks the released
+//!    API: see `CONTRIBUTING.md`.
 //! 3. **Replay the recordings.** Add its folder to `SUITES` in `engine/tests/conformance/main.rs`,
 //!    and run `cargo test --test conformance`. Each failure is a difference. Read etcd's changelog
 //!    and the diff of its source too, because recordings don't show what happens on disk or after a

@@ -7,9 +7,11 @@
 //! # Adding a tool
 //!
 //! 1. Add it to `Tool` and `Tool::MENU` in `web/model/src/state/ui/level.rs`, and name it for
-//!    lessons in `MORE_VIEWS` of `engine/src/lab/lesson/read.rs`.
+//!    lessons in `MORE_VIEWS` of `engine/src/lab/lesson/read.rs`. In the first file,
+//!    `Tool::FOR_LEARNERS` and `Level::has_member` may need it too.
 //! 2. List it here, and draw it in a new file of this folder.
-//! 3. Declare its words in `web/model/src/text/en/`.
+//! 3. Declare its words in `web/model/src/text/en/`. `tools` and `purposes` in
+//!    `web/model/src/text/en/inspect.rs` have the order of the menu.
 
 mod alerts;
 mod ask;

@@ -14,7 +14,7 @@
 //! # Adding a flag of etcdctl
 //!
 //! 1. Add it to its command's flags in `command_table.rs`, and to `changes.rs` if only some
-//!    releases have it.
+//!    releases have it. A global flag goes into `GLOBAL`, and into `EFFECTIVE` if it has an effect.
 //! 2. Read it where the command is parsed, such as `etcd/etcdctl/parse/kv.rs` for `get`.
 //! 3. `etcd/etcdctl/parse/line.rs` turns a request back into a command. It needs a case for the
 //!    flag, unless that's a number or a switch with the name of its field.

@@ -3,8 +3,9 @@
 //!
 //! # Adding a clause
 //!
-//! Declare and parse it here, and evaluate it in `lab/script/clause/holds.rs`. Document it in
-//! `static/teachers/en.md` and `static/teachers/zh.md`.
+//! Declare and parse it here, and add its first word to `BEGINNINGS`. Evaluate it in
+//! `lab/script/clause/holds.rs`. Document it in `static/teachers/en.md` and
+//! `static/teachers/zh.md`.
 
 pub mod condition;
 pub mod goal;

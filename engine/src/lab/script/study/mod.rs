@@ -10,7 +10,8 @@
 //! # Adding a question about many runs
 //!
 //! Add the study here, its syntax to `lab/script/syntax/what_if.rs`, and its result to
-//! `web/model/src/present/tools/odds.rs`.
+//! `web/model/src/present/tools/odds.rs`. Then search for `"decided"`, which finds the lists of
+//! commands for the help, the completion and the shell.
 
 pub mod soak;
 pub(crate) mod twin;

@@ -3,7 +3,8 @@
 //! # Adding an example inside a member
 //!
 //! Write its commands here, its row in `state/story/stories.rs`, and its name in
-//! `text/en/inside.rs`. List it under a topic in `static/lessons/en/course.md`.
+//! `text/en/inside.rs`. List it under a topic in `static/lessons/en/course.md`. To offer it in a
+//! part's menu, add it to `web/src/views/pictures/menus/member.rs`.
 
 use super::stories::{key, value};
 use crate::state::lab::{Lab, survey::new_client};

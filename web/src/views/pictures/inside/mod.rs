@@ -18,7 +18,9 @@
 //! 4. Add its identities to `Inner` in `web/model/src/scene/id.rs`, its keys to
 //!    `web/model/src/present/pictures/rows/names.rs`, and its arrows to
 //!    `views/pictures/inside/links.rs`.
-//! 5. Test it in `web/tests/rows/opened.rs`.
+//! 5. Let a lesson leave it out, in `web/model/src/present/pictures/parts/omitted.rs`. The eight
+//!    bits of `Omitted::cards` are all in use.
+//! 6. Test it in `web/tests/rows/opened.rs`.
 
 mod card;
 mod client;

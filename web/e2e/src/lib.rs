@@ -37,7 +37,6 @@ pub mod keys;
 pub mod lab;
 pub mod level;
 mod pool;
-pub mod pseudo;
 pub mod scratch;
 pub mod sight;
 pub mod site;

@@ -1,4 +1,4 @@
-//! Every word on the page must be declared in `web/model/src/text`. The test opens the page in a [pseudo-language](e2e::pseudo) that
+//! Every word on the page must be declared in `web/model/src/text`. The test opens the page in a [pseudo-language](e2e::words::pseudo) that
 //! puts every declared text between `⟦` and `⟧`. A word outside of these brackets isn't declared, so it would stay English in
 //! every language.
 //!
@@ -12,7 +12,7 @@
 
 use e2e::lab::{READY, run};
 use e2e::level::{PARTS, TOOLS, member, open_story, show, up, why};
-use e2e::{Browser, Site, browser::Answer, pseudo};
+use e2e::{Browser, Site, browser::Answer, words::pseudo};
 use serde_json::Value;
 use std::collections::BTreeSet;
 

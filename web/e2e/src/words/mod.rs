@@ -1,5 +1,7 @@
 //! Lets a test name a phrase of the page instead of repeating it, so that rewording breaks no test.
 
+pub mod pseudo;
+
 use model::text::Words;
 
 pub const EN: Words = Words::EN;

@@ -155,7 +155,7 @@ async fn the_page_explains_a_write_that_was_lost_when_the_network_healed() -> An
         browser.until(&mark).await?;
         pane(&browser, "terminal").await?;
         click(&browser, EN.terminal.became).await?;
-        fate(&browser, fixed_part(EN.outcome.replaced)).await?;
+        fate(&browser, "no log has it").await?;
         browser.shot(&format!("story-healed-{}", viewport.width)).await?;
         browser.assert_quiet().await?;
     }

@@ -11,7 +11,7 @@ use std::{
 };
 
 /// The commit of the last release.
-const RELEASED: &str = "288e8e1d";
+const RELEASED: &str = "1891b249";
 
 pub fn check() -> Result<()> {
     let released = check_out().context("this needs the whole history: `git fetch --unshallow`")?;

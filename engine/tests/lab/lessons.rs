@@ -61,6 +61,7 @@ fn lessons_of_earlier_releases_open_without_a_warning() {
         include_str!("../kept_lessons/adf0f144.md"),
         include_str!("../kept_lessons/640cb80e.md"),
         include_str!("../kept_lessons/288e8e1d.md"),
+        include_str!("../kept_lessons/1891b249.md"),
     ];
     let files =
         kept.iter().flat_map(|all| all.split("=== ").filter_map(|file| file.split_once('\n')));
@@ -69,7 +70,7 @@ fn lessons_of_earlier_releases_open_without_a_warning() {
         (name, play::untrue_with_notes(&lesson, &notes))
     }));
     let warned: Vec<_> = found.iter().filter(|(_, untrue)| !untrue.is_empty()).collect();
-    assert!(found.len() == 220 && warned.is_empty(), "{} lessons: {warned:#?}", found.len());
+    assert!(found.len() == 266 && warned.is_empty(), "{} lessons: {warned:#?}", found.len());
 }
 
 #[test]

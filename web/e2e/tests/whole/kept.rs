@@ -289,6 +289,26 @@ async fn everything_that_288e8e1d_stored_comes_back() -> Answer {
     browser.assert_quiet().await
 }
 
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn everything_that_1891b249_stored_comes_back() -> Answer {
+    let (_site, browser) = reload_with(include_str!("../given/stored-by-1891b249.json")).await?;
+    assert_edited_demo(&browser).await?;
+
+    browser.eval("location.hash = 'lesson=32-etcd-is-down.3'").await?;
+    browser.sees(".choice-row.bet > *", "no such Pod").await?;
+    browser.eval("location.hash = 'lesson=07-taken-back.4'").await?;
+    browser.sees(".goal.done .win", "3 moves").await?;
+
+    // that release stored passwords as they were typed
+    list(&browser).await?;
+    let with_user = format!("[...{ROWS}].findIndex(it => it.textContent.includes('4 commands'))");
+    bring_back(&browser, browser.eval(&with_user).await?.as_u64().expect("it's listed")).await?;
+    let read = "window.lab.run('get color --user=root:Old1Secret').text";
+    assert_eq!(browser.eval(read).await?, "color\ngold");
+    browser.assert_quiet().await
+}
+
 /// Opens a released demo from its file and from its link. Its first slide has this caption.
 async fn open_demo(file: &str, link: &str, caption: &str) -> Answer {
     let (site, browser) = led(3, 7).await?;
@@ -318,6 +338,13 @@ async fn a_demo_of_640cb80e_opens_from_its_file_and_its_link() -> Answer {
 async fn a_demo_of_288e8e1d_opens_from_its_file_and_its_link() -> Answer {
     let file = include_str!("../given/demo-saved-by-288e8e1d.md");
     open_demo(file, include_str!("../given/demo-linked-by-288e8e1d.txt"), "A put of pet").await
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn a_demo_of_1891b249_opens_from_its_file_and_its_link() -> Answer {
+    let file = include_str!("../given/demo-saved-by-1891b249.md");
+    open_demo(file, include_str!("../given/demo-linked-by-1891b249.txt"), "A put of pet").await
 }
 
 async fn warns(browser: &Browser, says: &str) -> Answer {

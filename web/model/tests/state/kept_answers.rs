@@ -29,6 +29,7 @@ const OLDER: &str = include_str!("../../../../engine/tests/kept_lessons/fca0bebe
 const WITH_COLOURS: &str = include_str!("../../../../engine/tests/kept_lessons/adf0f144.md");
 const WITH_PETS: &str = include_str!("../../../../engine/tests/kept_lessons/640cb80e.md");
 const WITH_NARROWED_GOALS: &str = include_str!("../../../../engine/tests/kept_lessons/288e8e1d.md");
+const WITH_KNOBS: &str = include_str!("../../../../engine/tests/kept_lessons/1891b249.md");
 
 /// A task as a release had it.
 struct ReleasedTask {
@@ -125,20 +126,20 @@ impl ReleasedTask {
 
 #[test]
 fn a_link_to_any_task_that_was_solved_in_a_release_is_still_solved() {
-    let releases = [OLDEST, OLDER, WITH_COLOURS, WITH_PETS, WITH_NARROWED_GOALS];
+    let releases = [OLDEST, OLDER, WITH_COLOURS, WITH_PETS, WITH_NARROWED_GOALS, WITH_KNOBS];
     let all = Vec::from_iter(releases.into_iter().flat_map(tasks));
     for task in &all {
         let tab = Tab::open(&task.link(&task.answer(&task.solution())));
         assert_eq!(tab.session().phase(), Phase::Solved, "{}", task.address());
     }
-    assert_eq!(all.len(), 159);
+    assert_eq!(all.len(), 196);
 }
 
 /// If this fails, add the released goal to `earlier-goals.txt`, or the task to `earlier-tasks.md`.
 #[test]
 fn stored_work_on_any_released_task_opens_with_its_ticks() {
-    let all =
-        Vec::from_iter([WITH_COLOURS, WITH_PETS, WITH_NARROWED_GOALS].into_iter().flat_map(tasks));
+    let releases = [WITH_COLOURS, WITH_PETS, WITH_NARROWED_GOALS, WITH_KNOBS];
+    let all = Vec::from_iter(releases.into_iter().flat_map(tasks));
     for task in &all {
         let answer = task.answer(&task.solution());
         let tab = task.open_stored(&answer);
@@ -147,13 +148,14 @@ fn stored_work_on_any_released_task_opens_with_its_ticks() {
         assert_eq!(tab.state.lab.timeline().acts(), answer.run.acts(), "{}", task.address());
         assert_eq!(tab.session().answers.reached, vec![true; parts], "{}", task.address());
     }
-    assert_eq!(all.len(), 99);
+    assert_eq!(all.len(), 136);
 }
 
 /// If this fails, and the step still asks the same, add its line to `earlier-steps.txt`.
 #[test]
-fn a_stored_guess_at_any_step_of_the_last_release_is_still_there() {
-    let all = steps(WITH_NARROWED_GOALS, |step| step.predict.is_some() || step.goal.is_some());
+fn a_stored_guess_at_any_step_of_the_last_releases_is_still_there() {
+    let asking = |release| steps(release, |step| step.predict.is_some() || step.goal.is_some());
+    let all = Vec::from_iter([WITH_NARROWED_GOALS, WITH_KNOBS].into_iter().flat_map(asking));
     let mut lost = Vec::new();
     for released in &all {
         let address = format!("lesson={}", released.address());
@@ -178,7 +180,7 @@ fn a_stored_guess_at_any_step_of_the_last_release_is_still_there() {
             lost.push(format!("{} {:x}", released.address(), released.checksum()));
         }
     }
-    assert!(all.len() > 150 && lost.is_empty(), "of {}:\n{}", all.len(), lost.join("\n"));
+    assert!(all.len() > 300 && lost.is_empty(), "of {}:\n{}", all.len(), lost.join("\n"));
 }
 
 #[test]
@@ -252,10 +254,11 @@ fn copied_answers_to_tasks_and_challenges_open_as_solved() {
     let files = [
         include_str!("../saved_answers/640cb80e.json"),
         include_str!("../saved_answers/288e8e1d.json"),
+        include_str!("../saved_answers/1891b249.json"),
     ];
     let read = |file| serde_json::from_str::<Vec<Value>>(file).expect("a list of answers");
     let answers = files.map(read).concat();
-    assert_eq!(answers.len(), 9 + 49);
+    assert_eq!(answers.len(), 9 + 49 + 49);
 
     for answer in answers {
         let tab = Tab::open(answer["hash"].as_str().expect("a link"));

@@ -21,7 +21,16 @@ struct Released {
     last_line: &'static str,
 }
 
-const RELEASED: [Released; 2] = [
+const RELEASED: [Released; 3] = [
+    Released {
+        file: include_str!("../../../../e2e/tests/given/demo-saved-by-1891b249.md"),
+        link: include_str!("../../../../e2e/tests/given/demo-linked-by-1891b249.txt"),
+        slides: &[
+            ("A put of pet becomes revision 2.", Level::Cluster, 152, 1_773_495),
+            ("狗 is written first", Level::Lanes, 209, 2_910_787),
+        ],
+        last_line: "crash n1",
+    },
     Released {
         file: include_str!("../../../../e2e/tests/given/demo-saved-by-288e8e1d.md"),
         link: include_str!("../../../../e2e/tests/given/demo-linked-by-288e8e1d.txt"),

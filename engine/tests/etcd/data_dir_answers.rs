@@ -2,7 +2,10 @@
 
 use engine::{
     base::{MachineId, Outcome},
-    etcd::data_dir::{Comparison, Report},
+    etcd::{
+        data_dir::{Comparison, Files, Report},
+        snap,
+    },
     lab::script::{commands::report, run_line},
     sim::{Scenario, timeline::Timeline},
 };
@@ -126,4 +129,52 @@ fn data_that_differs_is_found_even_if_one_member_is_behind() {
     assert!(comparison.rows[0].differs);
     has(&comparison.upgrade.expect("a verdict"), &["No plan"]);
     assert_eq!(all[0].verdict(true).outcome(), Outcome::Problem);
+}
+
+/// Returns the report on n1 after these lines, with its files changed.
+fn damaged(lines: &str, damage: impl Fn(&mut Files)) -> Report {
+    let mut timeline = Timeline::new(Scenario::new(3, 7));
+    let output = run_line(&mut timeline, &format!("{lines}; run 3s; put a 1; put a 2; run 2s"));
+    assert!(output.ok, "{}", output.text);
+    let mut files = timeline.world().machine(MachineId(1)).expect("a machine").data_dir();
+    damage(&mut files);
+    Report::read(&files)
+}
+
+fn zero_database(files: &mut Files) {
+    files.get_mut(snap::DB).expect("a database").fill(0);
+}
+
+const REBUILD: &str = "`mv member/snap/db db.damaged`";
+
+#[test]
+fn a_damaged_database_is_rebuilt_from_a_whole_log() {
+    let cut = |files: &mut Files| files.get_mut(snap::DB).expect("a database").truncate(9000);
+    for report in [damaged("cluster 1", zero_database), damaged("cluster 3", cut)] {
+        assert_eq!(report.verdict(false).outcome(), Outcome::Problem);
+        has(&report.advice(), &[REBUILD]);
+        has(&compare(&[report.clone(), report]).verdict, &["n1 can rebuild its database"]);
+    }
+}
+
+#[test]
+fn a_database_is_not_rebuilt_from_a_log_that_lacks_something() {
+    let restored = "cluster 1; run 3s; put b 1; snapshot save b.db; crash n1; \
+        etcdutl snapshot restore b.db --data-dir=new; restart n1 --data-dir=new";
+    let without_snapshots = |files: &mut Files| {
+        zero_database(files);
+        files.retain(|path, _| !path.ends_with(".snap"));
+    };
+    let flipped_log = |files: &mut Files| {
+        zero_database(files);
+        files.iter_mut().find(|(path, _)| path.ends_with(".wal")).expect("a log").1[70] ^= 1;
+    };
+    for report in [
+        damaged("cluster 1 --snapshot-count=2", zero_database),
+        damaged(restored, zero_database),
+        damaged(restored, without_snapshots),
+        damaged("cluster 1", flipped_log),
+    ] {
+        assert!(!report.advice().contains(REBUILD), "{}", report.advice());
+    }
 }

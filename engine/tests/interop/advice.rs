@@ -223,7 +223,7 @@ fn three_commands_repair_a_full_database() {
     let mut real = Real::from(full, 1, false);
     let advice = real.report(0).advice();
     let revision =
-        advice.split("etcdctl compact ").nth(1).and_then(|it| it.split('`').next()).expect(&advice);
+        advice.split("etcdctl compact ").nth(1).and_then(|it| it.split(' ').next()).expect(&advice);
     real.start(0, "3.7.4", &["--quota-backend-bytes=400000"]);
     real.ask(0, "/v3/kv/compaction", &json!({"revision": revision, "physical": true}));
     real.ask(0, "/v3/maintenance/defragment", &json!({}));

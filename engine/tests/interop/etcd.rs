@@ -69,22 +69,28 @@ impl Etcd {
 
     /// Starts this binary on `<folder>/data`.
     pub fn start_program(program: &OsStr, folder: &Path, name: &str, flags: &[&str]) -> Etcd {
+        let mut etcd = Command::new(program);
+        etcd.args(["--name", name, "--data-dir"]).arg(folder.join("data"));
+        Etcd::spawn(etcd, folder, flags)
+    }
+
+    /// Starts a command for etcd on a free client port, with its log in `folder`.
+    pub fn spawn(mut etcd: Command, folder: &Path, flags: &[&str]) -> Etcd {
         let (port, log) = (free_port(), folder.join("etcd.log"));
         let output = fs::File::create(&log).unwrap_or_else(|e| panic!("{}: {e}", log.display()));
         let url = format!("http://127.0.0.1:{port}");
-        let mut etcd = Command::new(program);
         // Settings of another etcd, or a proxy, must not come in from outside.
         etcd.env_clear().env("PATH", env::var_os("PATH").unwrap_or_default());
         // On platforms other than amd64, 3.4 starts only with this variable.
         etcd.env("ETCD_UNSUPPORTED_ARCH", if cfg!(target_arch = "aarch64") { "arm64" } else { "" });
-        etcd.args(["--name", name, "--logger", "zap", "--data-dir"]).arg(folder.join("data"));
+        etcd.args(["--logger", "zap"]);
         etcd.args(["--listen-client-urls", &url, "--advertise-client-urls", &url]).args(flags);
         etcd.stdin(Stdio::null()).stdout(Stdio::null()).stderr(output);
         let child = etcd.spawn().unwrap_or_else(|error| {
             panic!(
                 "a real etcd is needed, and {} could not be started: {error}\n`cargo xtask test` \
                  fetches one; or `apt-get install etcd-server etcd-client`",
-                program.to_string_lossy()
+                etcd.get_program().to_string_lossy()
             )
         });
         Etcd { child, port, log }

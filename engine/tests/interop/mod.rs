@@ -20,6 +20,7 @@ mod logs;
 mod members;
 mod moments;
 mod older;
+mod recipes;
 mod releases;
 mod requests;
 mod saved;

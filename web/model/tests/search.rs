@@ -476,3 +476,11 @@ fn controls_commands_and_examples_are_found() {
         assert!(titles.contains(&title), "{question}: {titles:?}");
     }
 }
+
+#[test]
+fn the_glossary_says_what_raft_is() {
+    let index = index();
+    for (question, language) in [("what is raft", "en"), ("什么是 raft", "zh")] {
+        assert_eq!(places(&index, question, language)[0], "glossary:raft", "{question}");
+    }
+}

@@ -24,13 +24,16 @@ impl Report {
                     "The database `member/snap/db` isn't here. If the member has one, open it together with the log."
                 ),
             ),
-            (None, None, Some(Some(_))) => {
-                (Outcome::NothingFound, text!("Restore it with `etcdutl snapshot restore`."))
-            }
+            (None, None, Some(Some(_))) => (
+                Outcome::NothingFound,
+                text!(
+                    "Restore it with `etcdutl snapshot restore`. Give each member its own `--name` and `--initial-advertise-peer-urls`, and all of them the same `--initial-cluster`, or each becomes a cluster of its own."
+                ),
+            ),
             (None, None, Some(None)) => (
                 Outcome::CantTell,
                 text!(
-                    "Restore it with `etcdutl snapshot restore --skip-hash-check`. Writes that were only in the log will be missing."
+                    "Restore it with `etcdutl snapshot restore --skip-hash-check`. Writes that were only in the log will be missing. Give each member its own `--name` and `--initial-advertise-peer-urls`, and all of them the same `--initial-cluster`, or each becomes a cluster of its own."
                 ),
             ),
             (None, None, None) => (
@@ -64,7 +67,11 @@ impl Report {
         let replace = text!(
             "Check that the others are healthy, and keep a copy of this directory. Remove this member, add it again, and start it with an empty directory and `--initial-cluster-state=existing`."
         );
-        Some(if let Some(Start::Refused(_)) = self.start {
+        Some(if self.can_rebuild() {
+            text!(
+                "The database is damaged, but the log still has every entry from the first one. Stop etcd and keep a copy of this directory. In the directory, run `mv member/snap/db db.damaged`, then start etcd as usual. It rebuilds the database from the log."
+            )
+        } else if let Some(Start::Refused(_)) = self.start {
             text!(
                 "Don't repair the files by hand. If the other members are a majority, nothing is lost. {} Without a majority, restore from another member or from a backup.",
                 replace
@@ -87,7 +94,7 @@ impl Report {
             )
         } else if let Some(database) = database.filter(|_| has_alarm("NOSPACE")) {
             text!(
-                "etcd refuses writes. Check that no client needs old revisions, and save a backup. Run `etcdctl compact {}`, then `etcdctl defrag` on each member, then `etcdctl alarm disarm`. If that frees too little, delete keys or raise `--quota-backend-bytes`.",
+                "etcd refuses writes. Check that no client needs old revisions, and save a backup. Run `etcdctl compact {} --physical --command-timeout=10m`, and repeat `etcdctl endpoint status --cluster -w json` until no `dbSizeInUse` falls any more. Run `etcdctl defrag --endpoints=ONE --command-timeout=10m` for one member at a time, and stop if it times out. Then run `etcdctl alarm disarm`. If that frees too little, delete keys or raise `--quota-backend-bytes`.",
                 database.revision
             )
         } else {

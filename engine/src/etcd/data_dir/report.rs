@@ -29,7 +29,8 @@ pub struct Report {
     pub release: &'static Release,
     /// How the next minor version would start, if this one does.
     pub next_start: Option<NextStart>,
-    /// Raft's members after the last entry that the database has applied, and after the last committed one.
+    /// Raft's members after the last entry that the database has applied, and after the last committed one. If etcd refuses to
+    /// start, they're only known if the log is intact and has the whole history.
     pub members: Option<[Members; 2]>,
 }
 
@@ -48,7 +49,7 @@ impl Report {
         let is_whole = log.as_ref().is_some_and(|log| log.is_whole);
         let (start, members) = match is_whole.then(|| verdict::judge(files, database.as_ref())) {
             Some(Ok((start, members))) => (Some(start), Some(members)),
-            Some(Err(why)) => (Some(Start::Refused(why)), None),
+            Some(Err(why)) => (Some(Start::Refused(why)), verdict::members_from_log(files)),
             None => (None, None),
         };
         let starts = matches!(start, Some(Start::Whole | Start::Repaired { .. }));
@@ -74,6 +75,11 @@ impl Report {
     pub fn refusal_by_3_5(&self) -> Option<&'static str> {
         (self.version()? > V3_5_16.cluster_version)
             .then_some("invalid downgrade; server version is lower than determined cluster version")
+    }
+
+    /// Returns true if only the database keeps etcd from starting, and the log can rebuild it.
+    pub(super) fn can_rebuild(&self) -> bool {
+        matches!(self.start, Some(Start::Refused(_))) && self.members.is_some()
     }
 
     /// The number of committed log entries that the database hasn't applied yet. A start applies them.

@@ -101,6 +101,15 @@ pub(super) fn verdict(reports: &[Named<'_>], differs: &[bool], missing: Option<&
     let trusted: Vec<&Named<'_>> = those(false).filter(|(_, it)| is_usable(it)).collect();
     let (mut outcome, mut sentence) = match obstacle(reports) {
         Some(obstacle) => (Outcome::CantTell, obstacle),
+        None if trusted.is_empty()
+            && let Some((name, _)) = reports.iter().find(|(_, it)| it.can_rebuild()) =>
+        {
+            let advice = text!(
+                "No database here is safe to restore from, but {} can rebuild its database from its log. Try that before a backup.",
+                name
+            );
+            (Outcome::Problem, advice)
+        }
         None => choose(&trusted, missing),
     };
     let outliers = those(true).map(|(name, _)| *name).collect::<Vec<_>>().join(", ");

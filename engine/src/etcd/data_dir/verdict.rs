@@ -65,6 +65,16 @@ pub(super) fn judge(
     Ok((start, [applied, commit.max(applied)].map(members_at)))
 }
 
+/// Returns Raft's members if etcd would build a new database from the log alone. After a snapshot it can't: a restore writes one
+/// too, whose keys were never in the log, and 3.7 looks for the snapshot's database even if the `.snap` file is gone.
+pub(super) fn members_from_log(files: &Files) -> Option<[Members; 2]> {
+    let has_snapshot = wal::discover(files).ok()?.iter().any(|snapshot| snapshot.index > 0);
+    if has_snapshot {
+        return None;
+    }
+    judge(files, None).ok().map(|(_, members)| members)
+}
+
 /// Checks that the database has everything up to the snapshot. Without a snapshot, the log builds a new database.
 fn check_database(
     files: &Files,

@@ -97,3 +97,14 @@ fn a_cluster_without_a_version_says_that_the_release_has_changed() {
         assert_eq!(enter(&mut tab, line).trim(), line);
     }
 }
+
+#[test]
+fn a_leases_id_can_be_converted_as_the_lesson_says() {
+    let mut tab = start();
+    let granted = tab.script("lease grant 600");
+    tab.script(&format!("put pet cat --lease={}", granted.split(' ').nth(1).expect("an ID")));
+    let fields = tab.script("get pet -w fields");
+    let lease = fields.lines().find_map(|line| line.strip_prefix("\"Lease\" : ")).expect(&fields);
+    let shown = enter(&mut tab, &format!("lease timetolive $(printf %x {lease})"));
+    assert!(shown.contains("granted with TTL(600s)"), "{shown}");
+}

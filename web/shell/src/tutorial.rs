@@ -4,7 +4,7 @@
 
 use crate::password::{self, PastedPasswords};
 use crate::pasted::{Cleaned, Open, has_prompt};
-use crate::txn::{self, TxnInput};
+use crate::txn::{self, Leftovers, TxnInput};
 use crate::wanted;
 use std::ops::Range;
 
@@ -62,7 +62,7 @@ pub fn read(text: &str, is_verb: fn(&str) -> bool) -> Tutorial {
         }
         // as in bash, a command in a loop can't read the loop's own lines
         if !was_nested && !nesting.is_open() {
-            tutorial.take_input(start, &mut rest);
+            tutorial.take_input(start, &mut rest, is_verb);
         }
         let taken = &unread[..unread.len() - rest.len()];
         if taken.iter().any(|line| password::after_prompt(line).is_some()) {
@@ -126,7 +126,7 @@ fn reading_commands(outline: &str) -> Vec<Range<usize>> {
 
 impl Tutorial {
     /// Takes what the commands from `start` on read from the lines below them.
-    fn take_input(&mut self, start: usize, lines: &mut &[&str]) {
+    fn take_input(&mut self, start: usize, lines: &mut &[&str], is_verb: fn(&str) -> bool) {
         for span in reading_commands(&self.commands.outline[start..]) {
             let span = start + span.start..start + span.end;
             let command = self.commands.text.get(span.clone()).unwrap_or_default();
@@ -134,12 +134,32 @@ impl Tutorial {
             if count > 0 {
                 self.passwords.push(PastedPasswords::take(command, count, lines, self.has_prompts));
             }
-            if txn::is_txn(&self.commands.outline[span.clone()]) {
+            if txn::is_txn(&self.commands.outline[span.clone()], is_verb) {
                 let mut input = TxnInput::default();
                 input.paste(lines);
+                // below a prompt, such lines are skipped as output anyway
+                if !self.has_prompts {
+                    self.guard(span.end, &Leftovers::take(lines, is_verb));
+                }
                 return self.give_input(span.end, input);
             }
         }
+    }
+
+    /// Lets the leftovers run only if the `txn` that ends at `end` succeeds.
+    fn guard(&mut self, end: usize, leftovers: &Leftovers) {
+        let rest = self.commands.outline[end..].trim_end();
+        // behind another command, nothing tells how the transaction went
+        if rest.replace(">&", "").contains([';', '|', '&']) {
+            self.skipped += leftovers.count();
+        } else {
+            self.insert(end + rest.len(), &leftovers.guarded());
+        }
+    }
+
+    fn insert(&mut self, at: usize, text: &str) {
+        self.commands.text.insert_str(at, text);
+        self.commands.outline.insert_str(at, &" ".repeat(text.len()));
     }
 
     fn give_input(&mut self, at: usize, input: TxnInput) {
@@ -147,9 +167,7 @@ impl Tutorial {
             self.open_txn = Some(input);
             return;
         }
-        let redirection = input.here_string();
-        self.commands.text.insert_str(at, &redirection);
-        self.commands.outline.insert_str(at, &" ".repeat(redirection.len()));
+        self.insert(at, &input.here_string());
     }
 }
 

@@ -2,10 +2,12 @@
 //! parts, each ended by an empty line. The engine parses them.
 //!
 //! Tutorials print these lines between etcdctl's prompts, and add or drop empty lines freely. So if
-//! a paste has those prompts, they divide the parts.
+//! a paste has those prompts, they divide the parts. Otherwise an empty line too many leaves requests
+//! over. bash would refuse those, but here `del a` is a command, so it must only run if the
+//! transaction has.
 
-use crate::pasted::{clean_input, has_prompt};
-use crate::wanted::{assignment, operands};
+use crate::pasted::{Cleaned, Open, clean_input, has_prompt};
+use crate::wanted::{assignment, begins_with_program, operands};
 
 /// A part of a transaction.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
@@ -62,8 +64,18 @@ impl TxnInput {
         let has_labels = lines[..length].iter().any(|line| TxnPart::of_prompt(line).is_some());
         let has_line_end = lines.last().is_some_and(|line| line.ends_with('\n'));
 
+        let is_filler = |line: &&&str| line.trim().is_empty() || is_comment(line.trim());
+        let gap = lines[..length].iter().take_while(is_filler).count();
+        let mut own = &lines[..length];
+        // an empty line above the comparisons would turn them into requests, and shift the other parts
+        if self.part() == Some(TxnPart::Compares)
+            && own.get(gap).is_some_and(|it| is_comparison(it))
+        {
+            (own, *lines) = (&own[gap..], &lines[gap..]);
+        }
+
         let mut follows_gap = false;
-        for whole in &lines[..length] {
+        for whole in own {
             let Some(part) = self.part() else { return };
             let line = whole.trim().trim_start_matches('>').trim_start();
             let is_last_part = part == TxnPart::Failure;
@@ -76,7 +88,7 @@ impl TxnInput {
                 if !has_labels || is_last_part && has_request {
                     self.push("");
                 }
-            } else if !line.starts_with('#') && !line.starts_with("//") {
+            } else if !is_comment(line) {
                 if has_labels && is_last_part && follows_gap && !is_request(line) {
                     break;
                 }
@@ -138,8 +150,66 @@ fn is_request(line: &str) -> bool {
     matches!(line.split_whitespace().next(), Some("put" | "get" | "del"))
 }
 
-/// Returns true if a command's outline is a `txn`.
-pub(crate) fn is_txn(command: &str) -> bool {
+fn is_comparison(line: &str) -> bool {
+    let target = line.trim_start().split_once("(\"").map(|(target, _)| target);
+    target.is_some_and(|target| target.chars().all(|c| c.is_ascii_lowercase()))
+}
+
+fn is_comment(line: &str) -> bool {
+    line.starts_with('#') || line.starts_with("//")
+}
+
+/// The bare requests right below a complete transaction, which may have been meant as a part of it.
+#[derive(Clone, Default, Debug)]
+pub struct Leftovers(Vec<String>);
+
+impl Leftovers {
+    /// Takes them from the front of a paste, up to the next command of another kind.
+    pub fn take(lines: &mut &[&str], is_verb: fn(&str) -> bool) -> Leftovers {
+        let is_other = |line: &str| {
+            let has_verb = line.split_whitespace().take(2).any(is_verb);
+            is_command(line)
+                || is_result(line)
+                || begins_with_program(line)
+                || has_verb && !is_request(line)
+        };
+        let (mut open, mut length, mut is_in_request) = (Open::default(), 0, false);
+        for (at, line) in lines.iter().enumerate() {
+            if !open.continues() {
+                if is_comment(line.trim()) {
+                    continue;
+                }
+                if is_other(line) {
+                    break;
+                }
+                is_in_request = is_request(line);
+            }
+            Cleaned::default().add(line, &mut open);
+            if is_in_request {
+                length = at + 1;
+            }
+        }
+
+        let taken = lines.split_off(..length).unwrap_or_default();
+        Leftovers(taken.iter().map(|line| line.trim_end_matches(['\r', '\n']).into()).collect())
+    }
+
+    /// Returns how many of the lines have text.
+    pub fn count(&self) -> usize {
+        self.0.iter().filter(|line| !line.trim().is_empty() && !is_comment(line.trim())).count()
+    }
+
+    /// Returns the words that, behind a command, run these lines only if it succeeds.
+    pub fn guarded(&self) -> String {
+        if self.0.is_empty() {
+            return String::new();
+        }
+        format!(" && {{\n{}\n}}", self.0.join("\n").trim_start())
+    }
+}
+
+/// Returns true if a command's outline is a `txn`, even one that will be refused, because its lines are no commands either.
+pub(crate) fn is_txn(command: &str, is_verb: fn(&str) -> bool) -> bool {
     let words = command.split_whitespace();
     let words: Vec<&str> = words.skip_while(|word| assignment(word).is_some()).collect();
     let program = words.iter().position(|word| word.ends_with("etcdctl"));
@@ -148,6 +218,11 @@ pub(crate) fn is_txn(command: &str) -> bool {
     // a variable may hold the program or its flags, and `c2:` names a client
     let mut operands = operands(args);
     operands.retain(|word| !word.starts_with('$') && !word.ends_with(':'));
-    let is_alias = matches!(words[..], [_, "txn", "-i" | "--interactive"]);
-    (operands == ["txn"] || is_alias) && !args.contains(&"-h") && !args.contains(&"--help")
+    let is_meant = match operands[..] {
+        ["txn", ..] => true,
+        // the first word is an alias, a mistyped etcdctl, or the value of an unknown flag
+        [first, "txn"] => !is_verb(first) && !begins_with_program(first),
+        _ => false,
+    };
+    is_meant && !args.contains(&"-h") && !args.contains(&"--help")
 }

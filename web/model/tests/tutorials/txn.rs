@@ -159,3 +159,67 @@ fn other_lines_with_the_word_txn_read_nothing() {
         assert_eq!((is_open(&tab), store(&mut tab)), (false, "a 1".into()), "{line}");
     }
 }
+
+#[test]
+fn an_empty_line_above_the_comparisons_does_not_end_them() {
+    let body = "\n# comparisons\nvalue(\"gate\") = \"open\"\n\n# then\nput gate mine\n\n# else\ndel gate\n\n";
+    for texts in [&[&*format!("etcdctl txn --interactive\n{body}")][..], &["txn -i", body]] {
+        let mut tab = start();
+        tab.script("put gate open");
+        type_all(&mut tab, texts);
+        assert_eq!(actions(&tab).len(), 2, "{:?}", tab.terminal());
+        assert_eq!(store(&mut tab), "gate mine");
+    }
+}
+
+/// Each body has an empty line too many, so its last lines are left over.
+#[test]
+fn no_line_of_a_refused_transaction_runs_by_itself() {
+    let rest = "\n\nget a\n\n# else\ndel gate\npt b 2\n\nput c 3 # too\n";
+    // etcdctl refuses the first two, and the server the others
+    let parts =
+        ["mod(\"a\") = \"x\"\n\nput a 1", "\npt a 1", "\nput a 1\nput a 2", "\nget a --rev=99"];
+    let commands =
+        ["txn -i", "docker exec -i etcd2 etcdctl txn", "txn 2>&1 | cat", "txn; echo over"];
+    let mut pastes = Vec::new();
+    for (command, part) in commands.iter().flat_map(|it| parts.map(|part| (it, part))) {
+        pastes.push(vec![format!("{command}\n{part}{rest}")]);
+        pastes.push(vec![command.to_string(), format!("{part}{rest}")]);
+    }
+    for command in [
+        "txn --bogus",
+        "etcdctl txn now",
+        "etcdctl --endpoint n1 txn",
+        "etcdclt txn",
+        "docker run etcd etcdctl txn",
+    ] {
+        pastes.push(vec![format!("{command}\n\nput a 1{rest}")]);
+    }
+    pastes.push(vec!["txn --user=ann".into(), format!("secret\n{}{rest}", parts[2])]);
+
+    let harmful = pastes.iter().filter(|texts| {
+        let mut tab = start();
+        tab.script("put gate open");
+        for text in *texts {
+            enter(&mut tab, text);
+        }
+        is_open(&tab) || store(&mut tab) != "gate open"
+    });
+    let harmful = Vec::from_iter(harmful);
+    assert!(harmful.is_empty(), "{harmful:#?}");
+}
+
+#[test]
+fn commands_below_a_transaction_still_run() {
+    for (body, expected) in [
+        ("\nput a 1\n\n\nput b 2 # too\n\nput c 'x\ny'\netcdctl put d 4", "a 1 b 2 c x y d 4"),
+        ("\npt a 1\n\n\nput b 2\netcdctl put d 4", "d 4"),
+        ("\nput a 1\n\n\nfor key in b c; do\nput $key 2\ndone", "a 1 b 2 c 2"),
+    ] {
+        for texts in [&[&*format!("txn -i # one key\n{body}")][..], &["txn -i", body]] {
+            let mut tab = start();
+            type_all(&mut tab, texts);
+            assert_eq!(store(&mut tab), expected, "{:?}", tab.terminal());
+        }
+    }
+}

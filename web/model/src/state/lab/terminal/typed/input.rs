@@ -1,7 +1,11 @@
 //! Commands that read lines from their terminal: the parts of a `txn`, and passwords. Nothing is sent or recorded until
 //! all lines are there.
 
-use super::{Typed, TypedLine, password::PasswordDialog, txn::TxnDialog};
+use super::{
+    Typed, TypedLine,
+    password::PasswordDialog,
+    txn::{self, TxnDialog},
+};
 use crate::state::lab::{
     Lab,
     terminal::{
@@ -46,6 +50,23 @@ impl OpenInput {
             Dialog::Passwords(_) => Some(Awaited::Password),
         }
     }
+
+    /// Keeps the requests at the front of `rest` from running after a transaction that fails.
+    /// Returns how many of them can't run at all.
+    fn hold_leftovers(&mut self, rest: &mut String) -> usize {
+        match &mut self.dialog {
+            Dialog::Txn(dialog) => {
+                let leftovers = txn::take_leftovers(rest);
+                // the shell's own transaction is in a text that has already begun
+                let is_guarded = self.then.job.is_none() && dialog.guard(&leftovers);
+                if is_guarded { 0 } else { leftovers.count() }
+            }
+            Dialog::Passwords(_) => match &self.then.input {
+                Some(input) if input.part().is_none() => txn::take_leftovers(rest).count(),
+                Some(_) | None => 0,
+            },
+        }
+    }
 }
 
 pub(super) fn tokens(line: &str) -> impl DoubleEndedIterator<Item = Token> {
@@ -79,10 +100,16 @@ impl Lab {
         let Some(at) = reading.iter().rposition(|it| it.block.terminal == terminal) else { return };
         let mut open = reading.remove(at);
 
-        let rest = match &mut open.dialog {
+        let mut rest = match &mut open.dialog {
             Dialog::Txn(txn) => txn.read(text),
             Dialog::Passwords(passwords) => passwords.read(text, &mut open.then.input),
         };
+        let skipped = open.hold_leftovers(&mut rest);
+        if skipped > 0 {
+            let note =
+                text!("# skipped {} {line|lines} below the transaction's three parts", skipped);
+            self.terminals.scrollback.push_in(terminal, LineKind::Output, note, None);
+        }
         open.then.append(&mut self.terminals.read_commands(open.endpoint, terminal, &rest));
         self.continue_input(open);
     }

@@ -8,10 +8,11 @@ use super::{
     password::{Answered, Passwords},
 };
 use engine::{
-    lab::script::{Command, ParseError, syntax::token::Token},
+    etcd::etcdctl::commands,
+    lab::script::{Command, ParseError, help, syntax::token::Token},
     sim::timeline::Timeline,
 };
-use shell::txn::{TxnInput, is_command};
+use shell::txn::{Leftovers, TxnInput, is_command};
 
 /// A transaction and its lines so far.
 pub(super) struct TxnDialog {
@@ -21,6 +22,17 @@ pub(super) struct TxnDialog {
     has_prompts: bool,
     /// etcdctl asks for the password first.
     passwords: Option<Passwords>,
+    leftovers: Leftovers,
+}
+
+/// Takes the requests that a paste has left over after a transaction from the front of `rest`.
+pub(super) fn take_leftovers(rest: &mut String) -> Leftovers {
+    let lines: Vec<&str> = rest.split_inclusive('\n').collect();
+    let mut after = &lines[..];
+    let is_verb = |word: &str| commands::is_command(word) || help::entry(word).is_some();
+    let leftovers = Leftovers::take(&mut after, is_verb);
+    *rest = after.concat();
+    leftovers
 }
 
 /// Returns true if a line is a `txn` that was given no input at all.
@@ -45,7 +57,22 @@ impl TxnDialog {
                 command.replace_range(start..span.end, "");
             }
         }
-        TxnDialog { input, has_prompts: command != line, command, passwords }
+        TxnDialog {
+            input,
+            has_prompts: command != line,
+            command,
+            passwords,
+            leftovers: Leftovers::default(),
+        }
+    }
+
+    /// Lets the leftovers run if the transaction succeeds. Returns false if it can't: that takes
+    /// the shell, which a line with passwords mustn't reach.
+    pub fn guard(&mut self, leftovers: &Leftovers) -> bool {
+        if self.passwords.is_none() {
+            self.leftovers = leftovers.clone();
+        }
+        self.passwords.is_none()
     }
 
     /// Takes a typed line or a paste. Returns what follows the transaction.
@@ -76,6 +103,6 @@ impl TxnDialog {
         }
 
         let answered = self.passwords.clone().map(|passwords| Answered { passwords, block: None });
-        Some(TypedLine { answered, ..TypedLine::new(Ok(line), None) })
+        Some(TypedLine { answered, ..TypedLine::new(Ok(line + &self.leftovers.guarded()), None) })
     }
 }

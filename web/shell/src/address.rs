@@ -1,6 +1,9 @@
 //! Finds the addresses of other clusters in a command, and decides which member stands in for each host.
 
-use std::{collections::BTreeMap, net::Ipv4Addr};
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    net::Ipv4Addr,
+};
 
 /// The flags of etcdctl whose values are addresses.
 pub const FLAGS: [&str; 4] =
@@ -73,39 +76,49 @@ fn is_ip(host: &str) -> bool {
 
 /// The member that stands in for each host, pod or container.
 #[derive(Default)]
-pub struct Hosts(BTreeMap<String, usize>);
+pub struct Hosts {
+    members: BTreeMap<String, usize>,
+    /// The names that `etcd` or `member add` gave to members. The others were only guessed.
+    bound: BTreeSet<String>,
+}
 
 impl Hosts {
     /// Returns the member that a host already has.
     pub fn get(&self, host: &str) -> Option<usize> {
-        self.0.get(host).copied()
+        self.members.get(host).copied()
+    }
+
+    /// Returns true if a member was started or added under this name.
+    pub fn is_bound(&self, host: &str) -> bool {
+        self.bound.contains(host)
     }
 
     /// Makes the names and addresses of one machine stand for one member.
     pub fn bind(&mut self, hosts: &[&str], member: usize) {
         // an address that was only guessed to be this member's now needs another one
         if hosts.iter().any(|host| is_ip(host)) {
-            self.0.retain(|host, of| *of != member || !is_ip(host));
+            self.members.retain(|host, of| *of != member || !is_ip(host));
         }
+        self.bound.extend(hosts.iter().map(|host| host.to_string()));
         // the lab's own names always mean their machines
         let others = hosts.iter().filter(|host| named_member(host).is_none_or(|it| it == member));
-        self.0.extend(others.map(|host| (host.to_string(), member)));
+        self.members.extend(others.map(|host| (host.to_string(), member)));
     }
 
     /// Returns the member for a host. A new host gets the member with its number, or else the first one that is free.
     pub fn member(&mut self, host: &str, members: usize) -> usize {
-        if let Some(member) = self.0.get(host) {
+        if let Some(member) = self.members.get(host) {
             return *member;
         }
         // a member can have an IP address and a name, so the two kinds don't compete
-        let rivals = || self.0.iter().filter(|(other, _)| is_ip(other) == is_ip(host));
+        let rivals = || self.members.iter().filter(|(other, _)| is_ip(other) == is_ip(host));
         let is_free = |n: &usize| (1..=members).contains(n) && rivals().all(|(_, of)| of != n);
         let name = if is_ip(host) { host } else { host.split('.').next().unwrap_or(host) };
         let digit = name.chars().last().and_then(|c| c.to_digit(10)).map(|n| n as usize);
         let member = named_member(host).or(digit.filter(is_free));
         let member = member.or((1..=members).find(is_free));
         let member = member.unwrap_or(rivals().count() % members.max(1) + 1);
-        self.0.insert(host.into(), member);
+        self.members.insert(host.into(), member);
         member
     }
 }

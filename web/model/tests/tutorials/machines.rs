@@ -74,3 +74,63 @@ fn any_other_port_gets_a_reason_at_once() {
         assert_eq!(tab.terminal().concat().contains("no member listens"), has_reason, "{line}");
     }
 }
+
+#[test]
+fn another_program_never_stands_for_a_member() {
+    let lines = [
+        "docker stop web",
+        "docker stop etcd2 web",
+        "podman kill redis-1",
+        "docker compose restart app",
+        "docker pause etcd-demo-web-1",
+        "docker stop etcdkeeper",
+        "docker stop etcd-exporter",
+        "crictl stop kube-apiserver-n1",
+        "docker network disconnect net web",
+        "docker logs web",
+        "docker exec web systemctl stop etcd",
+        "kubectl logs kube-apiserver-cp1",
+        "kubectl logs etcd-operator-7d9f",
+        "kubectl exec -it web -- sh",
+        "goreman run stop web",
+        "ssh web true; docker stop web",
+        "docker exec web etcdctl version; docker stop web",
+        "systemctl stop etcd-backup.timer",
+        "service etcdkeeper stop",
+        "journalctl -u etcd-backup",
+        "mv /etc/kubernetes/manifests/kube-*.yaml /tmp",
+        "mv /etc/kubernetes/manifests/etcd-backup.yaml /tmp",
+    ];
+    let harmful = lines.into_iter().filter(|line| {
+        let mut tab = start();
+        let shown = enter(&mut tab, line);
+        let has_effect = actions(&tab).iter().any(|action| !action.contains("version"));
+        has_effect || shown.contains("journal n") || shown.contains("on the machine of")
+    });
+    assert_eq!(harmful.collect::<Vec<_>>(), [""; 0]);
+}
+
+#[test]
+fn etcd_is_recognised_under_its_usual_names() {
+    for (line, expected) in [
+        ("docker stop demo_etcd2_1", "shutdown n1"),
+        ("docker stop etcd-node-3", "shutdown n3"),
+        ("docker stop Etcd-server", "shutdown n1"),
+        ("docker stop n2", "shutdown n2"),
+        ("kubectl exec pod/etcd-anyhost2 -- systemctl stop etcd", "shutdown n2"),
+        ("systemctl stop etcd-member.service", "shutdown n1"),
+        ("mv /etc/kubernetes/manifests/*.yaml /tmp", "shutdown n1"),
+        ("crash n2; etcd --name blue2; docker stop blue2", "shutdown n2"),
+    ] {
+        let mut tab = start();
+        let shown = enter(&mut tab, line);
+        assert_eq!(actions(&tab).last().map(String::as_str), Some(expected), "{shown}");
+    }
+}
+
+#[test]
+fn etcdctl_in_another_container_is_a_client() {
+    let mut tab = start();
+    let shown = enter(&mut tab, "docker exec client etcdctl put a 1");
+    assert!(shown.contains("OK") && !shown.contains("stands for"), "{shown}");
+}

@@ -1,7 +1,7 @@
 //! Programs that stop, start and disconnect members: `systemctl`, `docker` and `goreman`. To stop a
 //! process, they send SIGTERM or SIGINT, so a leader hands over first.
 
-use super::{Shell, Status, io::Io};
+use super::{Shell, Status, containers, io::Io};
 use crate::filters::{Flags, unsupported};
 
 /// How many seconds a process gets to end before it's killed, as in Docker and goreman.
@@ -16,7 +16,7 @@ impl Shell {
             words.reverse();
         }
         let member = self.machine();
-        let is_etcd = words.iter().any(|word| word.starts_with("etcd"));
+        let is_etcd = words.iter().any(|word| containers::is_etcd(word));
         let changes_config = match words[..] {
             ["restart", unit] => unit.starts_with("kubelet"),
             ["edit", _] => is_etcd,
@@ -66,8 +66,7 @@ impl Shell {
         let has_no_grace = ["stop", "restart"].contains(&verb) && flags.value('t') == Some("0");
 
         let mut code = 0;
-        for host in &flags.words {
-            let member = self.member_of(host);
+        for member in self.members_in(name, &flags.words)? {
             if has_no_grace && self.is_running(member) {
                 self.ask(format!("crash n{member}"), io).await?;
             }
@@ -88,7 +87,7 @@ impl Shell {
             let what = format!("network {}", args.join(" "));
             return Err(unsupported(name, &what, "docker network disconnect NETWORK n2").into());
         };
-        let member = self.member_of(host);
+        let member = self.member_in(name, host)?;
         // `heal` may have reconnected some in the meantime
         let is_still_off =
             |other: &usize| *other != member && self.lab.borrow().isolated.contains(other);
@@ -120,7 +119,7 @@ impl Shell {
             | ["run", verb @ ("stop" | "start" | "restart"), names @ ..]
                 if !names.is_empty() =>
             {
-                (verb, names.iter().map(|name| self.member_of(name)).collect())
+                (verb, self.members_in("goreman", names)?)
             }
             _ => {
                 return Err(

@@ -4,6 +4,7 @@ mod arithmetic;
 mod braces;
 mod builtins;
 mod config;
+mod containers;
 mod control;
 mod etcd;
 mod expand;

@@ -1,5 +1,6 @@
 //! Programs that run a command somewhere else, and programs that look after a machine. Here they only choose a member.
 
+use super::containers::{is_etcd, is_etcd_manifest};
 use super::{Scope, Shell, Status, Undo, io::Io};
 use crate::filters::{Flags, unsupported};
 use crate::wanted;
@@ -46,7 +47,8 @@ impl Shell {
                 };
                 let (host, command) = (host.rsplit('@').next().unwrap_or(host), command.join(" "));
                 let words = ["sh", "-c", &command];
-                self.on_host(host, &[], &words[..if command.is_empty() { 1 } else { 3 }], io).await
+                let words = &words[..if command.is_empty() { 1 } else { 3 }];
+                self.on_machine(self.member_of(host), &[], words, io).await
             }
             "systemctl" | "service" => self.service(name, args, io).await,
             "goreman" => self.goreman(args, io).await,
@@ -59,7 +61,7 @@ impl Shell {
                     &format!("{LOG_VALUES} n=lines p=priority"),
                 )?;
                 if let Some(unit) =
-                    flags.values('u').iter().chain(&flags.words).find(|it| !it.contains("etcd"))
+                    flags.values('u').iter().chain(&flags.words).find(|it| !is_etcd(it))
                 {
                     return Err(unsupported(name, unit, "journalctl -u etcd").into());
                 }
@@ -70,7 +72,7 @@ impl Shell {
                 self.files(name, args, io).await
             }
             _ if wanted::machine_label(name).is_some() && matches!(args, ["ls" | "du", ..]) => {
-                self.on_host(name.trim_end_matches(':'), &[], args, io).await
+                self.on_machine(self.member_of(name.trim_end_matches(':')), &[], args, io).await
             }
             _ => self.lab_command(name, args, io).await,
         }
@@ -189,7 +191,12 @@ impl Shell {
         match (*verb, rest) {
             ("exec" | "rsh", [host, command @ ..]) => {
                 let command = after_flags(command)?;
-                self.on_host(host, &settings, command, io).await
+                let is_client = command.iter().any(|word| word.contains("etcdctl"));
+                match self.member_in(name, host) {
+                    // etcdctl can run anywhere, and a container's ID doesn't say what's inside
+                    Err(_) if is_client => self.in_container(None, &settings, command, io).await,
+                    member => self.on_machine(member?, &settings, command, io).await,
+                }
             }
             ("logs", [_, ..]) => {
                 let valued = format!("{LOG_VALUES} n=namespace c=container 2=context=kubeconfig 3=tail");
@@ -198,7 +205,7 @@ impl Shell {
                     return Err(text!("write {} and the name of a member, such as n2", "logs").into());
                 };
                 let short = flags.value('n').filter(|_| !["kubectl", "oc"].contains(&name));
-                self.journal(name, self.member_of(host), &flags, flags.value('3').or(short), io).await
+                self.journal(name, self.member_in(name, host)?, &flags, flags.value('3').or(short), io).await
             }
             _ if ["kubectl", "oc"].contains(&name) => Err(text!(
                 "there's no Kubernetes here, only etcd's members: {} exec n1 etcdctl … reaches one",
@@ -232,37 +239,54 @@ impl Shell {
     }
 
     /// Runs a command on a member's machine. Without a command, the terminal stays there until `exit`.
-    async fn on_host(&self, host: &str, settings: &[&str], command: &[&str], io: &Io) -> Status {
-        let member = self.member_of(host);
-        let enter = || {
-            let pair = |word: &&str| match word.split_once('=') {
-                Some((name, value)) => (name.to_string(), value.to_string()),
-                None => (word.to_string(), self.get(word).unwrap_or_default()),
-            };
-            let settings: Vec<_> = settings.iter().map(pair).collect();
-            let scope = Scope { machine: Some(member), ..Scope::default() };
-            let outer = std::mem::replace(&mut self.session.borrow_mut().scope, scope);
-            settings.iter().for_each(|(name, value)| self.set(name, value, true));
-            outer
-        };
+    async fn on_machine(
+        &self,
+        member: usize,
+        settings: &[&str],
+        command: &[&str],
+        io: &Io,
+    ) -> Status {
         let is_shell = |path: &&str| SHELLS.contains(&path.rsplit('/').next().unwrap_or(path));
         if command.len() <= 1 && command.iter().all(is_shell) && io.stdin.is_none() {
-            let outer = enter();
+            let outer = self.enter(Some(member), settings);
             self.session.borrow_mut().outer.push(outer);
             return self
                 .note(text!("this terminal is on the machine of n{} until you type exit", member));
         }
+        self.in_container(Some(member), settings, command, io).await
+    }
+
+    /// Runs a command with no variables but `settings`, on a member's machine or your own.
+    async fn in_container(
+        &self,
+        machine: Option<usize>,
+        settings: &[&str],
+        command: &[&str],
+        io: &Io,
+    ) -> Status {
         self.subshell(async {
-            enter();
+            self.enter(machine, settings);
             self.call(command, &io.apart()).await
         })
         .await
     }
 
+    /// Begins a new scope, and returns the old one.
+    fn enter(&self, machine: Option<usize>, settings: &[&str]) -> Scope {
+        let pair = |word: &&str| match word.split_once('=') {
+            Some((name, value)) => (name.to_string(), value.to_string()),
+            None => (word.to_string(), self.get(word).unwrap_or_default()),
+        };
+        let settings: Vec<_> = settings.iter().map(pair).collect();
+        let scope = Scope { machine, ..Scope::default() };
+        let outer = std::mem::replace(&mut self.session.borrow_mut().scope, scope);
+        settings.iter().for_each(|(name, value)| self.set(name, value, true));
+        outer
+    }
+
     async fn files(&self, name: &str, args: &[&str], io: &Io) -> Status {
         let paths: Vec<&str> = args.iter().copied().filter(|it| !it.starts_with('-')).collect();
         let is_known = |path: &str| self.session.borrow().files.contains_key(path);
-        let is_manifest = |path: &str| path.contains("etcd") || path.contains('*');
         if ["rm", "mv", "cp"].contains(&name) && paths.iter().any(|path| is_known(path)) {
             // files have neither owners nor folders, so these flags change nothing
             Flags::parse(name, args, "f=force r=R=recursive p a", "")?;
@@ -276,10 +300,12 @@ impl Shell {
                 self.session.borrow_mut().files.retain(|path, _| name == "cp" || path != from);
                 self.write(&self.open(to, false, io), &text)?;
             }
-            ("mv", [from, _]) if from.starts_with(MANIFESTS) && is_manifest(from) => {
+            ("mv", [from, _]) if from.starts_with(MANIFESTS) && is_etcd_manifest(from) => {
                 return self.control("stop", self.machine(), io).await;
             }
-            ("mv", [from, to]) if to.starts_with(MANIFESTS) && is_manifest(from) => {
+            ("mv", [_, to])
+                if to.starts_with(MANIFESTS) && paths.iter().any(|it| is_etcd_manifest(it)) =>
+            {
                 return self.control("start", self.machine(), io).await;
             }
             ("rm" | "mv", [path, ..]) if let Some(member) = self.owner(path) => {

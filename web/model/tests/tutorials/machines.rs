@@ -85,6 +85,7 @@ fn another_program_never_stands_for_a_member() {
         "docker pause etcd-demo-web-1",
         "docker stop etcdkeeper",
         "docker stop etcd-exporter",
+        "docker stop backup-etcd",
         "crictl stop kube-apiserver-n1",
         "docker network disconnect net web",
         "docker logs web",

@@ -9,8 +9,7 @@ use crate::{Text, address::named_member};
 const ROLES: &str = "cluster control controlplane cp events gcr host infra instance learner main \
     master member node peer plane server service";
 
-/// The pods that run beside etcd and are named after it. Other pods with such a name are members, because the rest of a static
-/// pod's name is that of its node, which may be anything.
+/// Programs that run beside etcd and are named after it, as in `backup-etcd` and `etcd-operator`.
 const COMPANIONS: &str = "backup browser client defrag druid exporter guard keeper manager \
     operator proxy restore ui workbench";
 
@@ -30,12 +29,17 @@ pub(super) fn is_etcd(name: &str) -> bool {
     let is_role = |word: &str| word.len() <= 1 || is_among(ROLES, word);
     let words = words(name).join(" ");
     words.rsplit_once("etcd").is_some_and(|(_, rest)| rest.split(' ').all(is_role))
+        && !is_companion(name)
 }
 
+fn is_companion(name: &str) -> bool {
+    words(name).iter().any(|word| is_among(COMPANIONS, word))
+}
+
+/// The rest of a static pod's name is that of its node, which may be anything.
 fn is_etcd_pod(name: &str) -> bool {
     let words = words(name.rsplit('/').next().unwrap_or(name));
-    words.first().is_some_and(|first| first == "etcd")
-        && !words.iter().any(|word| is_among(COMPANIONS, word))
+    words.first().is_some_and(|first| first == "etcd") && !is_companion(name)
 }
 
 /// Returns true if a path is etcd's manifest, or a pattern that matches it.

@@ -191,7 +191,7 @@ impl Shell {
         match (*verb, rest) {
             ("exec" | "rsh", [host, command @ ..]) => {
                 let command = after_flags(command)?;
-                let is_client = command.iter().any(|word| word.contains("etcdctl"));
+                let is_client = command.iter().any(|word| word.contains("etcdctl") || word.contains("etcdutl"));
                 match self.member_in(name, host) {
                     // etcdctl can run anywhere, and a container's ID doesn't say what's inside
                     Err(_) if is_client => self.in_container(None, &settings, command, io).await,

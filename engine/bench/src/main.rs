@@ -31,6 +31,7 @@ const FIGURES: &[Figure] = &[
     Figure { name: "history", on: On::Both, measure: f::history::measure },
     Figure { name: "steps", on: On::Both, measure: f::steps::measure },
     Figure { name: "lesson", on: On::Both, measure: f::lesson::measure },
+    Figure { name: "leases_expire", on: On::MainlyNative, measure: f::leases::measure },
     Figure { name: "idle_speed", on: On::MainlyNative, measure: f::idle::measure },
     #[cfg(not(target_arch = "wasm32"))]
     Figure { name: "raft_vs_raft_rs", on: On::Native, measure: f::raft_vs_raft_rs::measure },

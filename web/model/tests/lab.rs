@@ -464,3 +464,17 @@ fn time_runs_ahead_until_a_story_is_over() {
     assert!(story.over && stops.len() > 8 && stops.is_sorted(), "{stops:?}");
     assert!(lab.owed().is_empty() && !lab.clock.playback.playing);
 }
+
+/// `cargo xtask bench leases` has the times.
+#[test]
+fn thousands_of_leases_expire_together_and_each_is_told() {
+    let mut lab = Lab::new(Scenario::new(3, 7));
+    lab.run_to_end("run until leader; run 1s");
+    for _ in 0..2000 {
+        lab.run_to_end("request c2 lease grant 20");
+    }
+    lab.run_to_end("run 30s");
+
+    assert_eq!(lab.run_to_end("lease list").text.trim_end(), "found 0 leases");
+    assert_eq!((lab.broken(), lab.steps().leases.revocations.len()), (Vec::new(), 3 * 2000));
+}

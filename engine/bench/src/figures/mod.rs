@@ -5,6 +5,7 @@ pub mod cost_per_entry;
 pub mod disk;
 pub mod history;
 pub mod idle;
+pub mod leases;
 pub mod lesson;
 pub mod odds;
 pub mod puts;

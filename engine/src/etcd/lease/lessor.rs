@@ -205,6 +205,11 @@ impl Lessor {
         all
     }
 
+    /// Returns the leases by ID. A clone is cheap, and shows later what has changed.
+    pub(crate) fn by_id(&self) -> &CowTree<LeaseId, Rc<Lease>> {
+        &self.leases
+    }
+
     /// Returns the configuration.
     pub fn config(&self) -> LessorConfig {
         self.config

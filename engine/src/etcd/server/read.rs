@@ -80,8 +80,13 @@ impl Reads {
 
     /// Returns true if this lease is revoked as soon as the member knows that it still leads.
     pub fn will_revoke(&self, id: LeaseId) -> bool {
+        self.to_revoke().any(|expired| expired == id)
+    }
+
+    /// Returns all such leases.
+    pub(crate) fn to_revoke(&self) -> impl Iterator<Item = LeaseId> {
         let in_round = self.round.as_ref().map_or(&[][..], |round| &round.expired);
-        self.expired.iter().chain(in_round).any(|expired| *expired == id)
+        self.expired.iter().chain(in_round).copied()
     }
 
     /// Returns true if the loop is waiting for the leader's answer or for an index to be applied.

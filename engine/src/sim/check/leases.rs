@@ -5,20 +5,32 @@
 
 use super::{Found, Property, broken};
 use crate::{
-    base::{MachineId, NONE, Term, Time},
+    base::{CowTree, MachineId, NONE, Term, Time},
     etcd::{
-        lease::{LeaseId, primary::REVOKE_RATE},
+        lease::{Lease, LeaseId, primary::REVOKE_RATE},
         server::{EtcdServer, ServerRequest},
     },
     sim::{Machine, RIGHT_CLOCK, World},
 };
-use std::collections::BTreeMap;
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    rc::Rc,
+};
 
 /// What leaders have promised.
 #[derive(Clone, Debug, Default)]
 pub struct Leases {
-    /// Until when each lease lives, by which machine's clock, and in which term that was promised.
-    until: BTreeMap<LeaseId, (Time, MachineId, Term)>,
+    /// Until when each lease lives, and by which machine's clock.
+    until: BTreeMap<LeaseId, (Time, MachineId)>,
+    /// The term of the newest promise.
+    term: Term,
+    /// The leader's leases when they were last looked at. Thousands may end together, each in
+    /// moments of its own, so only the changes are read.
+    seen: CowTree<LeaseId, Rc<Lease>>,
+    /// Those that had time left while they were being ended. It counts once that has failed.
+    undecided: BTreeSet<LeaseId>,
+    /// When the leader's leases were last searched for one that's over.
+    searched: Time,
     /// Clocks have run at different speeds.
     drifted: bool,
     leader: Option<Leader>,
@@ -46,7 +58,7 @@ impl Leases {
         self.drifted |= machine.clock_per_mille != RIGHT_CLOCK;
         let lessor = server.lessor();
         let term = server.term();
-        let is_deposed = self.until.values().any(|(.., later)| *later > term);
+        let is_deposed = !self.until.is_empty() && self.term > term;
         let leads = lessor.is_primary() && !is_deposed && world.leader() == Some(machine.id);
         // What a deposed leader proposes stays in its own log. What a member forwards to the new leader is carried out, so a
         // member that still ends leases then must be right, too.
@@ -57,7 +69,7 @@ impl Leases {
         let now = world.now();
         for own in server.own_proposals().values().filter(|own| own.since == now) {
             let ServerRequest::Revoke(id) = own.own else { continue };
-            let Some((until, whose, _)) = self.until.remove(&id) else { continue };
+            let Some((until, whose)) = self.until.remove(&id) else { continue };
             if clock < until && (whose == machine.id || !self.drifted) {
                 let left = until.since(clock);
                 broken(found, Property::Lease, || {
@@ -74,29 +86,57 @@ impl Leases {
         if !leads || self.until.is_empty() && lessor.is_empty() {
             return;
         }
-        let is_ending = |id: LeaseId| {
-            server.own_proposals().values().any(|o| o.own == ServerRequest::Revoke(id))
-                || server.reads().will_revoke(id)
-        };
-        let mut over = None;
-        let leases = lessor.leases();
-        self.until.retain(|id, _| lessor.lookup(*id).is_some());
-        for lease in &leases {
-            let Some(expiry) = lease.expiry else { continue };
-            if is_ending(lease.id) {
-                // Etcd may give the lease its time again, but doesn't stop the revocation.
-                continue;
-            }
-            if expiry > clock {
-                self.until.insert(lease.id, (expiry, machine.id, term));
-            } else {
-                over = over.or(Some(lease.id));
-            }
-        }
+        self.note_promises(machine.id, server, clock);
+
         // While a leader hands over, raft drops its proposals.
         let hands_over = server.raft().raft.lead_transferee != NONE;
-        let over = over.filter(|_| leases.len() < REVOKE_RATE && !hands_over);
+        let is_due = lessor.len() < REVOKE_RATE && !hands_over;
+        let over = if is_due { self.find_overdue(server, clock) } else { None };
         self.late(machine, clock, over, found);
+    }
+
+    fn note_promises(&mut self, leader: MachineId, server: &EtcdServer, clock: Time) {
+        let leases = server.lessor().by_id();
+        let seen = std::mem::replace(&mut self.seen, leases.clone());
+        let undecided = std::mem::take(&mut self.undecided);
+        for id in leases.changed_since(&seen).into_iter().chain(&undecided) {
+            let Some(lease) = leases.get(id) else {
+                self.until.remove(id);
+                continue;
+            };
+            let Some(expiry) = lease.expiry.filter(|expiry| *expiry > clock) else { continue };
+            if self.until.get(id) == Some(&(expiry, leader)) {
+                continue;
+            }
+
+            // Etcd may give the lease its time again, but doesn't stop the revocation.
+            if ending(server).any(|ending| ending == *id) {
+                self.undecided.insert(*id);
+            } else {
+                self.until.insert(*id, (expiry, leader));
+                self.term = server.term();
+            }
+        }
+    }
+
+    /// Returns a lease that's over and that the leader isn't ending. It stays with one for as long as that's true.
+    fn find_overdue(&mut self, server: &EtcdServer, clock: Time) -> Option<LeaseId> {
+        let is_over = |lease: &Lease| lease.expiry.is_some_and(|expiry| expiry <= clock);
+        if let Some((id, _)) = self.leader.as_ref().and_then(|leader| leader.late)
+            && server.lessor().lookup(id).is_some_and(is_over)
+            && !ending(server).any(|ending| ending == id)
+        {
+            return Some(id);
+        }
+        if (self.searched..self.searched + SEARCH_EVERY).contains(&clock) {
+            return None;
+        }
+
+        self.searched = clock;
+        let mut ended = BTreeSet::new();
+        ended.extend(ending(server));
+        let leases = server.lessor().leases();
+        leases.into_iter().find(|it| is_over(it) && !ended.contains(&it.id)).map(|it| it.id)
     }
 
     /// Checks that a lease that's over is ended within `REVOKE_DEADLINE`, unless its leader does nothing at all.
@@ -122,6 +162,15 @@ impl Leases {
     }
 }
 
+/// Returns the leases that a member is about to end, or has proposed to end.
+fn ending(server: &EtcdServer) -> impl Iterator<Item = LeaseId> {
+    let proposals = server.own_proposals().values();
+    let proposed = proposals.filter_map(|it| pick!(it.own, ServerRequest::Revoke(id) => id));
+    proposed.chain(server.reads().to_revoke())
+}
+
+/// Less than a tick, so every tick of an idle leader is searched.
+const SEARCH_EVERY: Time = Time::from_ms(20);
 /// A leader whose clock hasn't ticked for this long doesn't end leases.
 const AWAKE: Time = Time::from_ms(250);
 /// How long a lease may be over before its leader ends it. Etcd looks every 500 ms. A failed attempt is repeated after the

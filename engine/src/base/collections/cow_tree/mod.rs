@@ -63,6 +63,26 @@ impl<K: Ord + Clone, V: Clone, const DEGREE: usize> CowTree<K, V, DEGREE> {
     const MAX_ITEMS: usize = 2 * DEGREE - 1;
     const MIN_ITEMS: usize = DEGREE - 1;
 
+    /// Returns the keys that were added, changed or removed since a clone was made, and some of their neighbours. It skips the
+    /// nodes that both trees share, so a small change costs little.
+    pub(crate) fn changed_since<'a>(&'a self, earlier: &'a Self) -> Vec<&'a K> {
+        let mut keys = Vec::new();
+        let mut level = [self, earlier].map(|tree| Vec::from_iter(&tree.root));
+        while level.iter().any(|nodes| !nodes.is_empty()) {
+            let mut below = [Vec::new(), Vec::new()];
+            for (tree, other) in [(0, 1), (1, 0)] {
+                for node in &level[tree] {
+                    if !level[other].iter().any(|theirs| Rc::ptr_eq(node, theirs)) {
+                        keys.extend(node.items.iter().map(|(key, _)| key));
+                        below[tree].extend(&node.children);
+                    }
+                }
+            }
+            level = below;
+        }
+        keys
+    }
+
     /// Returns an empty tree.
     pub fn new() -> Self {
         CowTree::default()
@@ -395,5 +415,22 @@ mod tests {
         let shape = tree.shape();
         assert_eq!(shape[0][0].keys, [&31]);
         assert_eq!((shape[1][0].keys.len(), shape[1][1].keys.len()), (31, 32));
+    }
+
+    #[test]
+    fn the_changes_since_a_clone_are_found_without_reading_the_whole_tree() {
+        let mut tree = CowTree::<u32, u32, 4>::new();
+        let mut read = 0;
+        for round in 0..6000 {
+            let (before, key) = (tree.clone(), round * 7919 % 2000);
+            assert!(tree.changed_since(&before).is_empty());
+            // each key is added, changed and removed
+            _ = if round < 4000 { tree.insert(key, round) } else { tree.remove(&key) };
+
+            let changed = tree.changed_since(&before);
+            assert!(changed.contains(&&key), "round {round}");
+            read += changed.len();
+        }
+        assert!(read / 6000 < 100, "{read} keys");
     }
 }

@@ -10,7 +10,11 @@ use engine::{
     },
     sim::{Moment, MomentId, timeline::Timeline},
 };
-use std::{cell::OnceCell, cmp::Reverse, collections::BTreeMap};
+use std::{
+    cell::{LazyCell, OnceCell},
+    cmp::Reverse,
+    collections::BTreeMap,
+};
 
 /// Of a lease with more keys, the others are only counted.
 pub const NAMED_KEYS: usize = 2;
@@ -58,9 +62,10 @@ pub struct Revocation {
 
 impl LeaseLog {
     pub(super) fn read(&mut self, id: MomentId, moment: &Moment, steps: &[Step]) {
+        let deleted = LazyCell::new(|| deleted_keys(moment));
         for trace in &moment.traces {
             if let Some(server::Trace::Lease(decision)) = of_server(trace) {
-                self.read_decision(id, moment, trace.member, decision);
+                self.read_decision(id, &deleted, trace.member, decision);
             } else if let Some(server::Trace::Boot(_)) = of_server(trace) {
                 self.demote(id, trace.member);
             }
@@ -75,7 +80,7 @@ impl LeaseLog {
     fn read_decision(
         &mut self,
         moment: MomentId,
-        whole: &Moment,
+        deleted: &[Bytes],
         member: MachineId,
         decision: &lease::Trace,
     ) {
@@ -104,8 +109,8 @@ impl LeaseLog {
             }
             lease::Trace::Demoted { .. } => self.demote(moment, member),
             lease::Trace::Revoked { id, keys } => {
-                let mut names = deleted_keys(whole);
-                names.truncate(if names.len() as u64 == keys { NAMED_KEYS } else { 0 });
+                let named = if deleted.len() as u64 == keys { NAMED_KEYS } else { 0 };
+                let names = deleted.iter().take(named).cloned().collect();
                 self.revocations.push(Revocation { moment, member, lease: id, keys, names })
             }
             lease::Trace::Expired { .. } | lease::Trace::Checkpointed { .. } => {}

@@ -98,12 +98,13 @@ impl StepReader {
 
         // when the turns of the moment's last told step are over
         let mut taken_until = None;
-        for (member, kind) in found.iter().cloned() {
+        let needed = needed_turns(&found);
+        for (member, kind) in found {
             let mut step = Step {
                 moment: id,
                 at: moment.at,
                 member,
-                turns: turns(&found, member, &kind),
+                turns: turns(&needed, member, &kind),
                 kind,
                 rank: Rank::Action,
                 is_only_voter: self.consensus.is_only_voter(member),
@@ -299,13 +300,24 @@ fn main_if(is_news: bool) -> Option<Rank> {
 
 /// Returns the turns of a step. If it has any, it also shows in turn what else happens at its member
 /// in that moment. The parts of a recovery are steps of their own.
-fn turns(found: &Findings, member: MachineId, kind: &StepKind) -> Vec<Turn> {
+fn turns(needed: &[(MachineId, Turn)], member: MachineId, kind: &StepKind) -> Vec<Turn> {
     if kind.turns().is_empty() || kind.is_recovery() {
         return kind.turns().into();
     }
-    let together = found.iter().filter(|(of, it)| *of == member && !it.is_recovery());
-    let is_needed = |turn: &Turn| together.clone().any(|(_, it)| it.turns().contains(turn));
-    Turn::ALL.into_iter().filter(is_needed).collect()
+    Turn::ALL.into_iter().filter(|turn| needed.contains(&(member, *turn))).collect()
+}
+
+/// Returns each turn that a member needs in a moment, once. A moment may have thousands of findings.
+fn needed_turns(found: &Findings) -> Vec<(MachineId, Turn)> {
+    let mut needed = Vec::new();
+    for (member, kind) in found.iter().filter(|(_, kind)| !kind.is_recovery()) {
+        for turn in kind.turns() {
+            if !needed.contains(&(*member, *turn)) {
+                needed.push((*member, *turn));
+            }
+        }
+    }
+    needed
 }
 
 fn of_action(action: &Action) -> (MachineId, StepKind) {

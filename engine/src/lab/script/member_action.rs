@@ -265,7 +265,8 @@ pub fn actions(world: &World, action: MemberAction, who: Who) -> Result<Vec<Acti
             return Ok(world.machines().flat_map(|machine| link(machine).actions()).collect());
         }
         Who::All => {
-            world.serving_machines().filter(|it| action.makes_sense(it)).map(|it| it.id).collect()
+            let members = world.serving_machines().filter(|it| !world.was_removed(it));
+            members.filter(|it| action.makes_sense(it)).map(|it| it.id).collect()
         }
     };
     match (who, members.is_empty()) {

@@ -15,6 +15,7 @@ pub(crate) struct KnownConfiguration {
     /// When its history began, and how much of it the process had applied.
     progress: (MomentId, Index),
     config: GroupConfig,
+    cluster: Cluster,
 }
 
 impl World {
@@ -31,9 +32,19 @@ impl World {
 
     /// The configuration of a process that has ended, if it had got further than any that runs.
     pub fn later_configuration(&self) -> Option<&GroupConfig> {
-        let known = self.last_known.as_ref()?;
+        self.known_later().map(|known| &known.config)
+    }
+
+    /// Returns true if such a process had removed the member on this machine. So a removal is
+    /// still known while all members are down, or are replaying their logs.
+    pub fn was_removed(&self, machine: &Machine) -> bool {
+        let known = self.known_later().filter(|_| !self.is_elsewhere(machine));
+        known.is_some_and(|known| known.cluster.is_removed(machine.member()))
+    }
+
+    fn known_later(&self) -> Option<&KnownConfiguration> {
         let running = self.furthest().map(|server| (self.begun, server.applied()));
-        (running < Some(known.progress)).then_some(&known.config)
+        self.last_known.as_ref().filter(|known| running < Some(known.progress))
     }
 
     /// Keeps the configuration of a process that is ending, unless another has got further.
@@ -46,7 +57,8 @@ impl World {
         let is_newest = self.last_known.as_ref().is_none_or(|known| known.progress <= progress);
         if is_newest && !self.is_elsewhere(machine) {
             let config = server.raft().raft.tracker.config.clone();
-            self.last_known = Some(KnownConfiguration { progress, config });
+            let cluster = server.cluster().clone();
+            self.last_known = Some(KnownConfiguration { progress, config, cluster });
         }
     }
 

@@ -174,4 +174,23 @@ mod tests {
         run(&mut timeline, "resume n2");
         assert_eq!(paused(&timeline), Some((false, Role::Follower)));
     }
+
+    #[test]
+    fn a_removed_member_stays_removed_through_a_power_cut() {
+        let mut timeline = Timeline::new(Scenario::new(5, 7));
+        let id = script::run_line(&mut timeline, "run until leader; run 6s")
+            .ok
+            .then(|| format!("{:x}", timeline.world().member_at(MachineId(1))));
+        let removal = format!("member remove {}; run 3s; put pet dog", id.expect("a leader"));
+
+        for line in [&*removal, "crash all", "restart all", "run 20ms", "run 3s"] {
+            assert!(script::run_line(&mut timeline, line).ok, "{line}");
+            let removed = &frame(&timeline).members[0];
+            assert_eq!(
+                (removed.standing, removed.role),
+                (Standing::Removed, Role::Crashed),
+                "{line}"
+            );
+        }
+    }
 }

@@ -53,6 +53,7 @@ pub fn best_informed(world: &World, id: MachineId) -> Option<&EtcdServer> {
 /// Returns true if a machine's member was removed from that cluster.
 pub fn is_removed(world: &World, id: MachineId) -> bool {
     best_informed(world, id).is_some_and(|it| it.cluster().is_removed(world.member_at(id)))
+        || world.machine(id).is_some_and(|machine| world.was_removed(machine))
 }
 
 /// Returns true if a machine's process is up and isn't frozen.
@@ -169,6 +170,21 @@ pub fn revision_of(timeline: &Timeline, member: MachineId, index: Index) -> Opti
 /// Returns true if requests need a user.
 pub fn needs_login(world: &World) -> bool {
     servers(world).any(|server| server.auth_store().is_enabled())
+}
+
+/// Returns the actions of all branches.
+pub fn all_acts(timeline: &Timeline) -> impl Iterator<Item = &Act> {
+    (0..timeline.branches().len()).flat_map(|branch| timeline.own_acts(branch))
+}
+
+/// Returns true if any branch has messages of real programs, which may contain secrets.
+pub fn has_real_messages(timeline: &Timeline) -> bool {
+    all_acts(timeline).any(|act| act.action.relayed().is_some())
+}
+
+/// Returns true if nothing of a run may get into the browser's storage.
+pub fn is_private(timeline: &Timeline) -> bool {
+    timeline.has_files() || has_real_messages(timeline)
 }
 
 /// Returns the last actions up to the playhead, the newest first.

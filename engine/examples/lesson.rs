@@ -10,9 +10,10 @@ use std::{fs, process::ExitCode};
 fn main() -> ExitCode {
     let mut well = true;
     for path in std::env::args().skip(1) {
-        let found = match fs::read(&path) {
+        let found = match fs::read(&path).map(|bytes| pasted::decode_whole(&bytes)) {
             Err(error) => vec![error.to_string()],
-            Ok(bytes) => match read::read_with_notes(&path, &pasted::decode(&bytes)) {
+            Ok(Err(why)) => vec![why.to_string()],
+            Ok(Ok(text)) => match read::read_with_notes(&path, &text) {
                 Err(mistake) => vec![mistake.to_string()],
                 Ok((lesson, notes)) => {
                     let untrue = play::review_with_notes(&lesson, &notes)

@@ -99,3 +99,15 @@ fn several_data_directories_begin_with_the_one_to_restore_from() {
             && !html.contains(&format!("Restore from {leader}"))
     );
 }
+
+#[test]
+fn a_log_only_loses_its_bad_bytes_and_says_so() {
+    let line =
+        r#"{"level":"warn","ts":"2026-01-01T00:00:00.000Z","caller":"a.go:1","msg":"/宠物/"}"#;
+    let clean = format!("{line}\n").into_bytes();
+    for (bytes, says_so) in [(clean.clone(), false), ([&clean[..], b"it\x92s\n"].concat(), true)] {
+        let page = html(&Opened::from_files(Words::EN, vec![("n1.log".into(), bytes)]));
+        assert!(page.contains("/宠物/"));
+        assert_eq!(page.contains(&Words::EN.files.bad_bytes("n1.log")), says_so);
+    }
+}

@@ -148,6 +148,13 @@ fn knobs_and_side_figures_have_a_budget_of_their_own() {
 }
 
 #[test]
+fn many_small_knobs_are_too_many_and_none_of_them_is_blamed() {
+    let step = "## B\nlab: put pet dog\nknob positions: 1 to 16 :: run {}s\n";
+    let found = untrue(&step.repeat(60));
+    assert!(found.len() == 1 && found[0].contains("too many for one lesson"), "{found:?}");
+}
+
+#[test]
 fn a_side_figure_begins_before_or_after_its_step_and_later_steps_ignore_it() {
     let lines = "Own.\n### Earlier\nText.\nside figure: before this step\nexpect: no-leader\n\
         side figure: after this step\nlab: put pet dog\nexpect: version pet = 2\n\

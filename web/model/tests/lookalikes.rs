@@ -226,7 +226,7 @@ const CLAUSE_LINES: [&str; 5] = [
 /// Opens a lesson as the page opens its file. Returns what it means, or its mistake.
 fn open_lesson(head: &str, lines: &str) -> Result<String, String> {
     let text = format!("---\ntitle: A\nminutes: 1\n{head}\n---\n## A\n{lines}\n");
-    let file = LessonFile::from_bytes(text.as_bytes());
+    let file = LessonFile::from_text(&text);
     let (lesson, notes) = read_with_notes("own", &file.text).map_err(|it| it.to_string())?;
     let step = &lesson.steps[0];
     let clauses = (

@@ -2,34 +2,36 @@
 
 pub(crate) mod lookalike;
 
+use super::Text;
 use lookalike::{flag_dashes, is_dash, is_invisible, is_special_space, narrow};
 
-/// Decodes UTF-8, UTF-16 (Notepad's "Unicode"), or else Windows-1252, which older programs write.
+/// Returns a file's text, with U+FFFD in place of any bad bytes.
 pub fn decode(bytes: &[u8]) -> String {
-    let units = |bytes: &[u8], from: fn([u8; 2]) -> u16| -> String {
-        let units: Vec<u16> = bytes.as_chunks().0.iter().map(|pair| from(*pair)).collect();
-        String::from_utf16_lossy(&units)
-    };
-    match bytes {
-        [0xff, 0xfe, rest @ ..] => units(rest, u16::from_le_bytes),
-        [0xfe, 0xff, rest @ ..] => units(rest, u16::from_be_bytes),
-        [0xef, 0xbb, 0xbf, rest @ ..] => decode(rest),
-        _ => match std::str::from_utf8(bytes) {
-            Ok(text) => text.to_string(),
-            Err(_) => bytes.iter().map(|byte| windows(*byte)).collect(),
-        },
-    }
+    decode_checked(bytes).0
 }
 
-fn windows(byte: u8) -> char {
-    match byte {
-        0x80..=0x9f => WINDOWS.chars().nth(usize::from(byte - 0x80)).unwrap_or_default(),
-        _ => char::from(byte),
-    }
+/// Returns a file's text, and true if it had bad bytes. It's UTF-8, unless a byte order mark says UTF-16.
+pub(crate) fn decode_checked(bytes: &[u8]) -> (String, bool) {
+    let (text, _, has_bad_bytes) = encoding_rs::UTF_8.decode(bytes);
+    (text.into_owned(), has_bad_bytes)
 }
 
-/// The characters in which Windows-1252 differs from Latin-1. Unused ones are spaces here.
-const WINDOWS: &str = "€ ‚ƒ„…†‡ˆ‰Š‹Œ Ž  ‘’“”•–—˜™š›œ žŸ";
+/// Returns the text of a lesson or a run, in which one wrong character may change a key.
+///
+/// # Errors
+/// The first line that isn't valid, and how to save the file.
+pub fn decode_whole(bytes: &[u8]) -> Result<String, Text> {
+    let (text, has_bad_bytes) = decode_checked(bytes);
+    // UTF-16 without its mark can pass for UTF-8, but with zeros between its letters
+    let is_bad = |sign| sign == '\0' || has_bad_bytes && sign == char::REPLACEMENT_CHARACTER;
+    let Some(at) = text.trim_end_matches('\0').find(is_bad) else { return Ok(text) };
+
+    let line = plain(&text[..at]).matches('\n').count() + 1;
+    Err(text!(
+        "line {} isn't valid UTF-8. Open the file in a text editor, check that line, and choose UTF-8 under Save As",
+        line
+    ))
+}
 
 /// Removes what can't be seen: invisible characters and terminal colours. Special spaces become plain ones, and lines end with
 /// `\n`.
@@ -130,12 +132,26 @@ mod tests {
     fn every_way_to_save_a_text_gives_the_text() {
         let text = "Schlüssel – 键\n";
         let units = |to: fn(u16) -> [u8; 2]| text.encode_utf16().flat_map(to).collect::<Vec<u8>>();
-        assert_eq!(decode(text.as_bytes()), text);
-        assert_eq!(decode(&[b"\xef\xbb\xbf", text.as_bytes()].concat()), text);
-        assert_eq!(decode(&[&b"\xff\xfe"[..], &units(u16::to_le_bytes)].concat()), text);
-        assert_eq!(decode(&[&b"\xfe\xff"[..], &units(u16::to_be_bytes)].concat()), text);
-        assert_eq!(decode(b"Schl\xfcssel \x96 \x80 5 \x93so\x94 \x9f"), "Schlüssel – € 5 “so” Ÿ");
-        assert_eq!(WINDOWS.chars().count(), 32);
+        for bytes in [
+            text.into(),
+            [b"\xef\xbb\xbf", text.as_bytes()].concat(),
+            [&b"\xff\xfe"[..], &units(u16::to_le_bytes)].concat(),
+            [&b"\xfe\xff"[..], &units(u16::to_be_bytes)].concat(),
+        ] {
+            assert_eq!(decode_whole(&bytes).as_deref(), Ok(text));
+        }
+    }
+
+    #[test]
+    fn a_bad_byte_is_refused_with_its_line_and_spoils_no_other_character() {
+        let stray = ["é\r\n键\rit".as_bytes(), b"\x92s"].concat();
+        assert_eq!(decode(&stray), "é\r\n键\rit\u{fffd}s");
+        for (bytes, line) in [(&stray[..], 3), (b"a\nGr\xf6\xdfe", 2), (b"a\0-N\n\0", 1)] {
+            let why = decode_whole(bytes).expect_err("it isn't UTF-8");
+            assert!(why.starts_with(&format!("line {line} isn't valid UTF-8")), "{why}");
+        }
+        // a demo's caption has this sign for a value that isn't text
+        assert_eq!(decode_whole("\u{fffd}".as_bytes()).as_deref(), Ok("\u{fffd}"));
     }
 
     #[test]

@@ -32,7 +32,11 @@ pub use known::Known;
 pub use line::Line;
 
 use crate::{
-    base::{Term, Text, Time, pasted::decode, stable_sort::Order},
+    base::{
+        Term, Text, Time,
+        pasted::{decode, decode_checked},
+        stable_sort::Order,
+    },
     lab::insight::spans::MemberState,
 };
 use form::Record;
@@ -86,18 +90,24 @@ pub fn is_log(bytes: &[u8]) -> bool {
     // the values in a database or a write-ahead log may be log lines, but these files begin with numbers
     let is_binary = |sign: char| sign.is_control() && !"\t\n\r\x1b".contains(sign);
     !decode(&bytes[..bytes.len().min(START_BYTES)]).contains(is_binary)
-        && mend::lines(&end_of(bytes, BYTES_MAX))
+        && mend::lines(&decode(end_of(bytes, BYTES_MAX)))
             .any(|line| form::records(&line).iter().any(|it| matches!(it, Record::Line(_))))
 }
 
-/// Returns the last bytes of a file as a text.
-fn end_of(bytes: &[u8], most: usize) -> String {
+/// Returns the names of the logs that lose bytes in [`Incident::read`], because those aren't UTF-8.
+pub fn with_bad_bytes(files: &[(String, Vec<u8>)]) -> Vec<String> {
+    let is_bad = |bytes: &[u8]| decode_checked(end_of(bytes, BYTES_MAX / files.len())).1;
+    files.iter().filter(|(_, bytes)| is_bad(bytes)).map(|(name, _)| name.clone()).collect()
+}
+
+/// Returns the last bytes of a file.
+fn end_of(bytes: &[u8], most: usize) -> &[u8] {
     let first = bytes.iter().position(|byte| *byte != 0).unwrap_or(0);
     let start = first.max(bytes.len().saturating_sub(most));
 
-    // half a character would make the whole text pass for Windows-1252
+    // half a character would count as a fault of the file
     let is_continuation = |byte: &&u8| start > first && (0x80..0xc0).contains(*byte);
-    decode(&bytes[start + bytes[start..].iter().take_while(is_continuation).count()..])
+    &bytes[start + bytes[start..].iter().take_while(is_continuation).count()..]
 }
 
 impl Incident {
@@ -122,7 +132,7 @@ impl Incident {
             if bytes.len() > BYTES_MAX / files.len() {
                 incident.shortened.push(name.clone());
             }
-            incident.read_file(name, &end_of(bytes, BYTES_MAX / files.len()), known);
+            incident.read_file(name, &decode(end_of(bytes, BYTES_MAX / files.len())), known);
         }
         if incident.lines.is_empty() {
             return Err(text!("line 1 and all lines after it lack etcd's time, level or message"));

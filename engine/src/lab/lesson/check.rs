@@ -132,7 +132,12 @@ impl SideRuns {
                 }));
             }
             self.spend(room, &run);
-            if run.is_full() || self.room == 0 {
+            if self.room == 0 && !run.is_full() {
+                return vec![text!(
+                    "the knobs and side figures up to here are too many for one lesson: leave some out, or split the lesson"
+                )];
+            }
+            if run.is_full() {
                 wrong = vec![(
                     position.line,
                     text!(

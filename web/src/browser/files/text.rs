@@ -52,11 +52,10 @@ const START: usize = 64 << 10;
 
 /// Returns the message that opens a lesson or a saved run. The name is empty for pasted text.
 pub fn open((name, bytes): &Named) -> Msg {
-    let text = decode(bytes);
-    if is_lesson(name, &text) {
+    if is_lesson(name, &decode(bytes)) {
         Msg::Lesson(LessonMsg::File(name.clone(), bytes.clone()))
     } else {
-        Msg::Load(name.clone(), text)
+        Msg::Load(name.clone(), bytes.clone())
     }
 }
 

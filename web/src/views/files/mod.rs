@@ -19,7 +19,7 @@ use engine::{
     base::MachineId,
     etcd::data_dir::{Comparison, Files, Report, Start, gather},
     lab::{
-        incident::{Incident, is_log},
+        incident::{Incident, is_log, with_bad_bytes},
         script::commands::{
             report::{print_among, print_comparison},
             state_output::data_dir,
@@ -52,6 +52,8 @@ pub enum Opened {
         unknown: Vec<String>,
         /// The start of the first of them that's a text.
         stray: Option<String>,
+        /// The names of the logs with bytes that aren't UTF-8.
+        garbled: Vec<String>,
     },
     Refused(Refusal),
 }
@@ -78,6 +80,7 @@ impl Opened {
                 files.push(file);
             }
         }
+        let garbled = with_bad_bytes(&logs);
         let stray = files.iter().find_map(text::start_of);
         let gathered = gather(files);
         let members = gathered.members.into_iter().map(|(name, files)| {
@@ -100,6 +103,7 @@ impl Opened {
             logs,
             unknown: gathered.unknown,
             stray,
+            garbled,
         }
     }
 

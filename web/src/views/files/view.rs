@@ -101,7 +101,7 @@ fn waiting(words: Words, progress: &Progress, on: &Callback<Msg>) -> Html {
 /// Shows what the opened files contain.
 pub fn found(words: Words, open: &Opened, on: &Callback<Msg>) -> Html {
     let text = &words.files;
-    let (texts, members, logs, unknown, stray) = match open {
+    let (texts, members, logs, unknown, stray, garbled) = match open {
         Opened::Reading(progress) => return waiting(words, progress, on),
         Opened::Refused(why) => {
             let why = match why {
@@ -111,8 +111,8 @@ pub fn found(words: Words, open: &Opened, on: &Callback<Msg>) -> Html {
             };
             return html! { <p class="bad" role="alert">{ text.refused(&why) }</p> };
         }
-        Opened::Found { texts, members, logs, unknown, stray } => {
-            (texts, members, logs, unknown, stray)
+        Opened::Found { texts, members, logs, unknown, stray, garbled } => {
+            (texts, members, logs, unknown, stray, garbled)
         }
     };
     if members.is_empty() && texts.is_empty() && logs.is_none() {
@@ -130,6 +130,7 @@ pub fn found(words: Words, open: &Opened, on: &Callback<Msg>) -> Html {
     html! {
         <>
             if texts.len() > 0 { <p class="row texts">{ text.open_text }{ for texts }</p> }
+            if !garbled.is_empty() { <p class="remark bad-bytes">{ text.bad_bytes(&garbled.join(", ")) }</p> }
             { logs.as_ref().map(|(logs, ui)| incident(words, logs, ui, on)) }
             { compared.as_ref().map(|it| comparison(words, it)) }
             { for each }
@@ -155,6 +156,8 @@ fn nothing(words: Words, stray: Option<&str>, on: &Callback<Msg>) -> Html {
                 <p>{ words.files.stray }</p>
                 <pre translate="no" tabindex="0">{ start.lines().next() }</pre>
                 <p><button onclick={send(on, Msg::Learn(LearnMsg::Search(start.into())))}>{ words.journal.look_up }</button></p>
+            } else {
+                <p>{ words.files.as_utf8 }</p>
             }
         </>
     }

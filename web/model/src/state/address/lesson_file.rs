@@ -9,7 +9,7 @@ use crate::state::{
     ui::notice::Flaw,
 };
 use engine::{
-    base::pasted::{decode, plain, typed},
+    base::pasted::{plain, typed},
     lab::{
         lesson::read::BYTES_MAX,
         script::syntax::{parse::parse_for_any, print},
@@ -24,8 +24,6 @@ const HEAD_MAX: usize = 40;
 const SIGNATURE: &str = "--";
 /// No repair makes a longer text short enough for a lesson.
 const DAMAGED_BYTES_MAX: usize = 4 * BYTES_MAX;
-/// Western words don't have this many accents in a row, but other scripts do if they're misread.
-const MISREAD_RUN: usize = 4;
 
 /// A lesson's text, as far as it could be repaired.
 pub struct LessonFile {
@@ -34,27 +32,13 @@ pub struct LessonFile {
 }
 
 impl LessonFile {
-    pub fn from_bytes(bytes: &[u8]) -> LessonFile {
-        let (text, is_unicode) = decoded(bytes);
-        let mut file = LessonFile::from_text(&text);
-
-        // a demo's captions are full of apostrophes, which each encoding writes differently
-        let mut runs = text.split(|sign: char| sign.is_ascii());
-        if !is_unicode && (is_demo(&text) || runs.any(|run| run.chars().count() >= MISREAD_RUN)) {
-            file.flaws.retain(|flaw| *flaw != Flaw::Encoding);
-            file.flaws.insert(0, Flaw::Encoding);
-        }
-        file
-    }
-
     pub fn from_text(text: &str) -> LessonFile {
         let Some(mut demo) = DemoText::find(text) else {
             return LessonFile { text: text.into(), flaws: Vec::new() };
         };
 
-        let mut flaws = Vec::from_iter(is_garbled(text).then_some(Flaw::Encoding));
         let cut = demo.drop_cut_end();
-        flaws.extend(demo.retype_commands());
+        let mut flaws = Vec::from_iter(demo.retype_commands());
 
         let mut text = demo.lines.join("\n");
         let deck = Deck::read(&text);
@@ -72,43 +56,6 @@ impl LessonFile {
 /// Returns true if a text is a demo or contains one.
 pub fn is_demo(text: &str) -> bool {
     DemoText::find(text).is_some()
-}
-
-/// Returns the text of a file, and false if its encoding is only a guess.
-fn decoded(bytes: &[u8]) -> (String, bool) {
-    let with_mark = |mark: [u8; 2]| decode(&[&mark, bytes].concat());
-    match (bytes, std::str::from_utf8(bytes)) {
-        // UTF-16, with or without its byte order mark
-        ([0xff, 0xfe, ..] | [0xfe, 0xff, ..], _) => (decode(bytes), true),
-        ([1..=0x7f, 0, 1..=0x7f, 0, ..], _) => (with_mark([0xff, 0xfe]), true),
-        ([0, 1..=0x7f, 0, 1..=0x7f, ..], _) => (with_mark([0xfe, 0xff]), true),
-        (_, Ok(_)) => (decode(bytes), true),
-        (_, Err(error)) => {
-            // a cut within the last character says nothing about the others
-            let start = decode(&bytes[..error.valid_up_to()]);
-            if error.error_len().is_none() && is_demo(&start) {
-                (start, true)
-            } else {
-                (decode(bytes), false)
-            }
-        }
-    }
-}
-
-/// Returns true if another program has read the text in the wrong encoding, and saved it again.
-fn is_garbled(text: &str) -> bool {
-    // a caption has this sign for a value that isn't text, which its command writes as $'…'
-    if text.contains(char::REPLACEMENT_CHARACTER) {
-        return !text.contains("$'");
-    }
-
-    let text = text.trim_start_matches('\u{feff}');
-    let windows_byte = |sign: char| {
-        let mut special = 0x80..0xa0;
-        u8::try_from(sign).ok().or_else(|| special.find(|byte| decode(&[*byte]).starts_with(sign)))
-    };
-    let bytes: Option<Vec<u8>> = text.chars().map(windows_byte).collect();
-    !text.is_ascii() && bytes.is_some_and(|bytes| std::str::from_utf8(&bytes).is_ok())
 }
 
 /// A demo without the mail around it. Each line still has its number.

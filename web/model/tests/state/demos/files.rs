@@ -6,7 +6,7 @@ use engine::lab::lesson::read::BYTES_MAX;
 use model::state::{
     address::{lesson_file::LessonFile, link, own_lesson_parts},
     demo::{DeckMsg, deck::Deck},
-    msg::LessonMsg,
+    msg::{LessonMsg, Msg},
     ui::notice::{Flaw, Noticed},
 };
 
@@ -63,7 +63,8 @@ fn the_released_format_is_still_that_of_links_and_the_storage() {
 fn a_file_that_another_program_has_changed_opens_in_the_editor_as_it_was() {
     for text in both_formats() {
         let quoted = each_line(&text, |line| format!("> {line}").trim_end().into());
-        let utf16 = |to: fn(u16) -> [u8; 2]| Vec::from_iter(text.encode_utf16().flat_map(to));
+        let marked = format!("\u{feff}{text}");
+        let utf16 = |to: fn(u16) -> [u8; 2]| Vec::from_iter(marked.encode_utf16().flat_map(to));
         let texts = [
             text.clone(),
             text.trim_end().into(),
@@ -80,8 +81,7 @@ fn a_file_that_another_program_has_changed_opens_in_the_editor_as_it_was() {
             format!("Anna wrote:\n{}\nThanks!", each_line(&quoted, |line| format!("> {line}"))),
             each_line(&after_word(&text), |line| format!("> {line}")),
         ];
-        let marked = [&[0xff, 0xfe][..], &utf16(u16::to_le_bytes)].concat();
-        let wide = [marked, utf16(u16::to_le_bytes), utf16(u16::to_be_bytes)];
+        let wide = [utf16(u16::to_le_bytes), utf16(u16::to_be_bytes)];
         for (at, bytes) in texts.iter().map(|it| it.as_bytes().to_vec()).chain(wide).enumerate() {
             let tab = open(bytes);
             assert_eq!(tab.notice(), None, "file {at}");
@@ -120,10 +120,9 @@ fn a_cut_after_the_head_is_noticed_unless_an_old_file_ends_with_a_whole_slide() 
         Deck { slides: [0, 6, 9, 11, 18].map(|at| deck().slides[at].clone()).into(), ..deck() };
     for (text, has_end_line) in [(whole.to_lesson(), false), (whole.to_string(), true)] {
         let first = text.find(if has_end_line { "\n## " } else { "@57 " }).expect("a slide") + 1;
-        for length in first..text.trim_end().len() {
-            let start = &text.as_bytes()[..length];
-            let file = LessonFile::from_bytes(start);
-            let left = String::from_utf8_lossy(start);
+        // a cut within a character isn't UTF-8, and is refused as that
+        for left in (first..text.trim_end().len()).filter_map(|length| text.get(..length)) {
+            let file = LessonFile::from_text(left);
             if !has_end_line && left.trim_end().ends_with("picture play: last action") {
                 assert_eq!(file.flaws, [], "{left}");
                 continue;
@@ -152,29 +151,38 @@ fn the_whole_slides_of_a_cut_file_open_with_a_warning() {
 }
 
 #[test]
-fn a_file_in_another_encoding_says_so() {
-    let with_note = |text: &str, note: &[u8]| {
-        let ascii = text.replace(|sign: char| !sign.is_ascii(), "'");
-        let (before, after) = ascii.split_once("Caf'").expect("the note");
-        [before.as_bytes(), note, after.as_bytes()].concat()
-    };
-    let gbk = b"\xc1\xbd\xb8\xf6\xc1\xec\xb5\xbc\xd5\xdf";
-    for text in both_formats() {
-        // Shift JIS, Windows-1251 and Mac Roman
-        for note in [&gbk[..], b"\x94\x4c", b"\xea\xee\xf2", b"Caf\x8e", "Caf\u{fffd}".as_bytes()] {
-            assert_eq!(flaws(&open(with_note(&text, note))), [Flaw::Encoding], "{note:?}");
+fn a_file_that_isnt_utf_8_is_refused_with_its_line() {
+    let mut run = Tab::led();
+    run.script("put Cafe 1");
+    let run = link::share_text(run.state.lab.timeline()).expect("a text");
+    let lesson = "---\ntitle: Où\nminutes: 1\ncluster: 1\n---\n## A\nCafe\n".to_string();
+
+    // GBK, Shift JIS, Windows-1251, Mac Roman, Windows-1252, and an apostrophe of Windows
+    let words = [
+        &b"\xc1\xbd\xb8\xf6"[..],
+        b"\x94\x4c",
+        b"\xea\xee\xf2",
+        b"Caf\x8e",
+        b"Caf\xe9",
+        b"it\x92s",
+    ];
+    for text in both_formats().into_iter().chain([lesson, run.clone()]) {
+        let (before, after) = text.split_once("Caf").expect("the word");
+        let cause = format!("line {} isn't valid UTF-8", before.matches('\n').count() + 1);
+        for word in words {
+            let bytes = [before.as_bytes(), word, after.as_bytes()].concat();
+            let mut tab = Tab::open("");
+            match text == run {
+                true => tab.send(Msg::Load("a.etcdscope".into(), bytes)),
+                false => tab.lesson(LessonMsg::File("a.md".into(), bytes)),
+            }
+
+            let notice = tab.notice();
+            let names_it =
+                matches!(&notice, Some(Noticed::Refused(_, why)) if why.starts_with(&cause));
+            assert!(names_it && tab.state.guide.session().is_none(), "{word:?}: {notice:?}");
         }
-        let twice = text.replace('’', "â€™").replace('é', "Ã©").replace('ü', "Ã¼");
-        assert_eq!(flaws(&open(twice)), [Flaw::Encoding]);
-
-        let western = open(with_note(&text, b"Caf\xe9"));
-        assert!(western.deck().slides[11].notes.ends_with("Café"));
     }
-
-    let lesson =
-        |word: &[u8]| [b"---\ntitle: ", word, b"\nminutes: 1\ncluster: 1\n---\n## A\n"].concat();
-    assert_eq!(flaws(&open(lesson(gbk))), [Flaw::Encoding]);
-    assert_eq!(flaws(&open(lesson(b"Gr\xf6\xdfe"))), []);
 }
 
 #[test]

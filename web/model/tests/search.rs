@@ -484,3 +484,9 @@ fn the_glossary_says_what_raft_is() {
         assert_eq!(places(&index, question, language)[0], "glossary:raft", "{question}");
     }
 }
+
+#[test]
+fn the_search_reads_the_first_lesson() {
+    let found = places(&index(), "what happens if the leader dies", "en");
+    assert!(found.iter().take(3).any(|place| place.starts_with("build-etcd.5")), "{found:?}");
+}

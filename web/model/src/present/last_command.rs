@@ -78,6 +78,7 @@ impl LastCommand {
 
     fn add(&mut self, kind: &LineKind, text: &Text) {
         match kind {
+            LineKind::Output if text.starts_with("# ") => {}
             LineKind::Output => self.printed.push(text.clone()),
             LineKind::Error => (self.printed, self.is_error) = (vec![text.clone()], true),
             LineKind::Printed { parts, exit } => {

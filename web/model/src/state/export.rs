@@ -236,6 +236,8 @@ impl Slideshow {
 struct NoDevice;
 
 impl Device for NoDevice {
+    fn ask_to_persist(&self) {}
+
     fn get(&self, _: Shelf, _: &str) -> Option<String> {
         None
     }

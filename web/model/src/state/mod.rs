@@ -54,6 +54,7 @@ use storage::{
 use ui::{
     UiState,
     level::{Level, Part},
+    notice::{Notice, Noticed},
     panes::TerminalPane,
 };
 
@@ -120,6 +121,7 @@ impl State {
         };
         state.lab.keeping.owner = lab::Owner::Visitor;
         state.library.progress = storage::progress::Progress::load(&*state.device);
+        state.library.can_undo_forgetting = state.visit.forgotten.is_some();
         state.start(fragment);
         state
     }
@@ -184,6 +186,9 @@ impl State {
             self.note_new_cluster();
         }
         self.runs.put_away(std::mem::take(&mut self.lab.replaced));
+        if std::mem::take(&mut self.lab.is_unread) {
+            self.name_stand_ins();
+        }
         self.lab.mute(self.muted_steps());
         match &mut self.guide {
             Guide::Visitor | Guide::Rehearsal { .. } => {}
@@ -211,6 +216,15 @@ impl State {
         self.keep_lanes_up();
         self.drop_outdated_draft();
         self.repeat_warning();
+    }
+
+    /// Says how to log in, if a run has come back without its passwords.
+    fn name_stand_ins(&mut self) {
+        let logins = lab::stand_ins::logins(self.lab.timeline());
+        let has_room = self.ui.notice.as_ref().is_none_or(Notice::is_confirmation);
+        if !logins.is_empty() && has_room && !self.ui.presenting {
+            self.ui.inform(Noticed::StandIns(logins));
+        }
     }
 
     /// The cards can't show a comparison, so your transaction opens its close-up, once.

@@ -11,6 +11,7 @@ use super::{
         terminal::scrollback::{Block, Found, TerminalId},
     },
     learn::LearnMsg,
+    lesson::article::Quote,
     storage::device::Entry,
     story::stories::StoryId,
     ui::{
@@ -146,8 +147,10 @@ pub enum Msg {
     Keep(Keep),
     /// Save pictures, or print them.
     Export(ExportMsg),
-    /// Copy a link to the current moment.
+    /// Copy a link to the current moment. In a lesson, it only leads to the section.
     Share,
+    /// Copy a link to a lesson's figure, with the reader's run in it.
+    ShareWork,
     /// Copy the HTML that shows this moment in another page.
     Embed,
     /// The same for a demo that plays by itself.
@@ -165,8 +168,8 @@ pub enum Msg {
     MakeDemo,
     /// Save the open demo's lesson file.
     SaveDemo,
-    /// Open a saved run: the file's name, which is empty for pasted text, and its text.
-    Load(String, String),
+    /// Open a saved run: the file's name, which is empty for pasted text, and its bytes.
+    Load(String, Vec<u8>),
     /// The browser went to another entry of its history: back, forward, or to a new address.
     Navigate(Entry),
     /// Closes the notice at the top of the page.
@@ -280,12 +283,13 @@ pub enum LessonMsg {
     Open(Rc<Lesson>, usize),
     /// Open the lesson with this name at this step, once the lessons have arrived.
     Visit(String, usize),
-    /// The same, at the step's side figure with this number. Its own figure is 0.
-    VisitFigure(String, usize, usize),
-    /// Open the visitor's own lesson: the file's name, and its bytes in any encoding.
+    /// The same, at a sentence that the search has found.
+    VisitQuote(Quote),
+    /// Open the visitor's own lesson: the file's name, and its bytes.
     File(String, Vec<u8>),
     /// Forget what was read, and the work on every step.
     Forget,
+    UndoForget,
     /// Explain this term, or close the explanation.
     Term(Option<String>),
     /// Go to a step of the lesson, if it exists.
@@ -321,7 +325,7 @@ pub enum LessonMsg {
 /// What a reader does in an article. All but the first two are about the figure in use.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum ArticleMsg {
-    /// The reader is at this section now, counted from 0.
+    /// The reader is at the section of the figure with this index now.
     Scrolled(usize),
     /// Give the stage to the figure with this index in the article.
     Use(usize),

@@ -14,6 +14,7 @@ use super::{
         panes::Width,
     },
 };
+use engine::base::pasted::decode_whole;
 
 impl State {
     /// Handles a message when the real clock says `now_ms`.
@@ -48,6 +49,7 @@ impl State {
             Msg::MomentBack => self.hold().back(),
             Msg::MomentForward => self.hold().forward(),
             Msg::GoToStep(moment, at) => self.hold().go_to_step((moment, at)),
+            Msg::Seek(moment) if moment > self.lab.timeline().head() => {}
             Msg::Seek(moment) => self.hold().seek(moment),
             Msg::SeekTime(at) => self.hold().seek_time(at),
             Msg::Speed(speed) => self.lab.clock.set_speed(speed),
@@ -142,7 +144,10 @@ impl State {
             }
 
             Msg::Navigate(entry) => self.navigate(&entry),
-            Msg::Load(name, text) => self.open_run(Source::File(name), &text),
+            Msg::Load(name, bytes) => match decode_whole(&bytes) {
+                Ok(text) => self.open_run(Source::File(name), &text),
+                Err(why) => self.refuse_file(name, why),
+            },
             Msg::BringBack(Some(id)) => self.bring_back(id),
             Msg::BringBack(None) => self.decline_offer(),
             Msg::RemoveRun(id) => {
@@ -160,6 +165,7 @@ impl State {
             | Msg::Language(_)
             | Msg::Keep(_)
             | Msg::Share
+            | Msg::ShareWork
             | Msg::Embed
             | Msg::Save
             | Msg::EmbedPlaying

@@ -132,7 +132,12 @@ fn the_links_of_earlier_releases_open_their_view_and_survive_a_reload() {
             );
             let screen = tab.screen();
             tab.reload();
-            assert_eq!(tab.screen(), screen);
+            if let Some(Noticed::StandIns(_)) = tab.notice() {
+                // the hashes of the passwords are part of the digest
+                assert_eq!(tab.screen().split(", digest").next(), screen.split(", digest").next());
+            } else {
+                assert_eq!(tab.screen(), screen);
+            }
             let Some(view) = run.get("view") else { continue };
             let timeline = tab.state.lab.timeline();
             let step = tab.state.guide.story_cursor().map(|it| it.done.to_string());

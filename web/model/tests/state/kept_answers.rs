@@ -82,7 +82,7 @@ impl ReleasedTask {
     }
 
     fn link(&self, Answer { run, since, reached_at }: &Answer) -> String {
-        let run = of_run(run).expect("it can be shared");
+        let run = of_run(run, &[]).expect("it can be shared");
         format!("{run}&lesson={}.{since}.{reached_at}", self.address())
     }
 

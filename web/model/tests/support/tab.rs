@@ -36,6 +36,8 @@ pub struct Profile {
     pub refusal: Cell<Option<NotStored>>,
     /// A tab's shelf still has room.
     pub is_only_lasting_refused: Cell<bool>,
+    /// How often the page has asked for lasting storage.
+    pub requests_to_persist: Cell<u32>,
     dice: Cell<u64>,
 }
 
@@ -79,6 +81,10 @@ impl Device for Window {
 
     fn names(&self, shelf: Shelf) -> Vec<String> {
         self.shelf(shelf).borrow().keys().cloned().collect()
+    }
+
+    fn ask_to_persist(&self) {
+        self.profile.requests_to_persist.update(|count| count + 1);
     }
 
     fn push_entry(&self, entry: Entry) {

@@ -67,9 +67,12 @@ fn user_add_asks_twice_and_a_link_repeats_it() {
     assert_hidden(&tab, 0);
 
     let link = tab.share();
+    assert!(can_log_in(&mut tab, "root", &password) && !can_log_in(&mut tab, "root", SECRET));
     let mut other = tab.beside(&link);
     assert_hidden(&other, 0);
-    assert!(can_log_in(&mut other, "root", &password) && !can_log_in(&mut other, "root", SECRET));
+    assert!(
+        can_log_in(&mut other, "root", "password-1") && !can_log_in(&mut other, "root", &password)
+    );
 }
 
 #[test]

@@ -4,7 +4,7 @@ mod grpc;
 mod only_if;
 pub mod parse;
 pub mod print;
-pub(crate) mod quoted;
+pub mod quoted;
 pub(crate) mod restart;
 pub mod scenario;
 mod settings;

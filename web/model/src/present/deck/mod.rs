@@ -17,6 +17,7 @@ use crate::state::{
     },
     lab::{
         Lab,
+        stand_ins::StandIns,
         steps::{Rank, Step, StepKind},
     },
     lesson::clip::MARGIN,
@@ -72,16 +73,24 @@ pub fn of_run(
     let slides = slides_of(state, &steps, &mut lab, &caption);
     let mut slides = wait::offer(&mut lab, &steps, slides, waited_until, &caption);
 
-    // what was undone is still in the recording
+    // what was undone is still in the recording, and would happen before the next slide
     let undone = run.acts().iter().map(|act| act.moment).find(|moment| *moment > run.cursor());
     let is_done = |slide: &Slide| undone.is_none_or(|undone| slide.last_moment() < Some(undone));
-    for slide in &mut slides {
-        slide.is_shown &= is_done(slide);
-    }
+    slides.truncate(slides.partition_point(is_done).max(1));
     // a lesson needs a step, even if all actions were undone
-    if !slides.iter().any(|slide| slide.is_shown) {
-        let start = slides.iter().rposition(is_done);
-        slides[start.unwrap_or(0)].is_shown = true;
+    if !slides.iter().any(|slide| slide.is_shown)
+        && let Some(last) = slides.last_mut()
+    {
+        last.is_shown = true;
+    }
+
+    let mut stand_ins = StandIns::new(run, &state.public_commands());
+    stand_ins.write(run);
+    for slide in &mut slides {
+        slide.caption = stand_ins.hide_in_output(&slide.caption);
+        for line in &mut slide.script {
+            *line = stand_ins.hide_in_command(line);
+        }
     }
 
     let cluster = Command::Cluster(run.scenario().clone()).to_string().replacen(' ', ": ", 1);
@@ -201,7 +210,7 @@ fn slides_of(
 pub fn extension(state: &mut State, caption: impl Fn(Subject) -> String) -> Option<Msg> {
     let longer = match state.demo_addition()? {
         Addition::Wait(start) => {
-            with_wait(state, state.guide.deck()?.up_to_last_shown(), start, &caption)
+            with_wait(state, Deck::clone(state.guide.deck()?), start, &caption)
         }
         Addition::Steps => {
             // that leaves time to write at a leader that is cut off

@@ -4,6 +4,7 @@ use super::CONTROLS;
 use crate::state::{
     lab::terminal::scrollback::Found,
     learn::{LearnMsg, topics::Example},
+    lesson::article::Quote,
     msg::{LessonMsg, Msg},
     story::stories::StoryId,
 };
@@ -57,11 +58,14 @@ fn reference(name: &str, steps: Vec<Step>) -> Lesson {
 }
 
 /// Returns what opens a result. The entry of a control only says where that is.
-pub fn msg_of(Found { lesson, step, side, .. }: &Found) -> Option<Msg> {
+pub fn msg_of(Found { lesson, step, side, sentence, .. }: &Found) -> Option<Msg> {
     Some(match &*lesson.name {
         CONTROLS => return None,
         COMMANDS => Msg::Learn(LearnMsg::Prepare(help::entries().nth(*step)?.example.into())),
         STORIES => Msg::Learn(LearnMsg::Open(Example::Story(StoryId::ALL[*step]))),
-        name => Msg::Lesson(LessonMsg::VisitFigure(name.into(), *step, *side)),
+        name => {
+            let (step, side, sentence) = (*step, *side, sentence.clone());
+            Msg::Lesson(LessonMsg::VisitQuote(Quote { lesson: name.into(), step, side, sentence }))
+        }
     })
 }

@@ -16,7 +16,7 @@ use crate::state::{lab::terminal::scrollback::Found, learn::library::Course};
 use edition::Passage;
 use engine::lab::{
     incident::Known,
-    lesson::{Lesson, course::FIRST_LESSON, notes::LessonKind},
+    lesson::{Lesson, notes::LessonKind},
 };
 use quote::{first_sentence, plain, quote};
 use std::{collections::HashMap, rc::Rc};
@@ -54,7 +54,7 @@ pub const CONTROLS: &str = "controls";
 /// Returns the files of a course that the search looks at. The others repeat the steps of these.
 pub fn searched(course: &Course) -> Vec<Rc<Lesson>> {
     let files = course.lessons.iter().filter_map(|file| match course.notes[&file.name].kind {
-        LessonKind::Lesson if !file.apart && file.name != FIRST_LESSON => Some(file.clone()),
+        LessonKind::Lesson if !file.apart => Some(file.clone()),
         LessonKind::Example if !file.apart => Some(Rc::new(catalog::as_one_entry(file))),
         LessonKind::Example | LessonKind::Reference => Some(file.clone()),
         LessonKind::Lesson | LessonKind::Lecture | LessonKind::List | _ => None,

@@ -47,9 +47,9 @@ impl State {
     pub fn place(&self) -> Place {
         let place = self.place_on_stage();
         match (self.section_elsewhere(), &place.venue) {
-            (Some(step), Venue::Lesson { name, .. }) => {
+            (Some((step, side)), Venue::Lesson { name, .. }) => {
                 let venue = Venue::Lesson { name: name.clone(), step };
-                Place { venue, side: 0, position: None, sight: None, ..place }
+                Place { venue, side, position: None, sight: None, ..place }
             }
             _ => place,
         }
@@ -164,27 +164,41 @@ impl State {
         parts.trim_start_matches('&').into()
     }
 
+    /// Returns the link that *Share* gives. In a lesson, it leads to the section on the screen and has none of the reader's work.
+    ///
+    /// # Errors
+    /// As for [`State::link_with_run`].
+    pub fn link_to_share(&self) -> Result<String, Noticed> {
+        if self.guide.lesson().is_none() || self.is_editing() {
+            return self.link_with_run();
+        }
+        let Place { venue, side, position, .. } = self.place();
+        Ok(self.link_to(&Place { venue, side, position, ..Place::default() }))
+    }
+
+    fn link_to(&self, place: &Place) -> String {
+        let lesson = self.visit.own_lesson_parts(&place.venue);
+        let link = format!("{place}{lesson}{}", self.bar.language_part(self.language));
+        link.trim_start_matches('&').into()
+    }
+
     /// Returns a link to the run on the stage, at this moment and with this view.
     ///
     /// # Errors
     /// The run began with the visitor's own files, or it's too long.
     pub fn link_with_run(&self) -> Result<String, Noticed> {
-        // a step that plays and a knob bring their own runs, and from the editor you pass on the whole demo
-        let is_knob = self.guide.session().is_some_and(|it| it.position().is_some());
-        if self.is_editing() || self.guide.clip().is_some() || is_knob {
-            let place = if self.is_editing() {
-                Place { venue: Venue::Lesson { name: OWN.into(), step: 0 }, ..Place::default() }
-            } else {
-                self.figure_on_stage()
-            };
-            let link = format!(
-                "{place}{}{}",
-                self.visit.own_lesson_parts(&place.venue),
-                self.bar.language_part(self.language)
-            );
-            return Ok(link.trim_start_matches('&').into());
+        // from the editor you pass on the whole demo
+        if self.is_editing() {
+            let venue = Venue::Lesson { name: OWN.into(), step: 0 };
+            return Ok(self.link_to(&Place { venue, ..Place::default() }));
         }
-        let mut link = link::of_run(self.lab.timeline())?;
+        // a step that plays and a knob bring their own runs
+        let is_knob = self.guide.session().is_some_and(|it| it.position().is_some());
+        if self.guide.clip().is_some() || is_knob {
+            return Ok(self.link_to(&self.figure_on_stage()));
+        }
+
+        let mut link = link::of_run(self.lab.timeline(), &self.public_commands())?;
         if let Some(session) = self.guide.lesson() {
             let Place { venue, side, position, sight, .. } = self.place_on_stage();
             link += &format!("{venue}.{}", session.answers.since);
@@ -220,9 +234,10 @@ impl State {
 
         let session = self.guide.lesson();
         let link = if session.is_some_and(|it| it.is_ours) {
-            self.fragment(&self.figure_on_stage())
+            let Place { venue, side, position, .. } = self.place();
+            self.fragment(&Place { venue, side, position, ..Place::default() })
         } else {
-            self.link_with_run().ok()?
+            self.link_to_share().ok()?
         };
         let has_notes = session.is_some_and(LessonSession::is_lecture)
             && !address::has(&link, address::WITHOUT_NOTES);

@@ -41,7 +41,7 @@ impl State {
         }
         let Some((name, number)) = self.old_address() else {
             let lesson = &session.lesson;
-            let step = self.section_elsewhere().unwrap_or(session.step);
+            let step = self.section_elsewhere().map_or(session.step, |(step, _)| step);
             return Some((lesson.name.clone(), step + 1, lesson.steps.len()));
         };
 

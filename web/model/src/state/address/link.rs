@@ -3,7 +3,7 @@
 
 use super::{lesson_file::is_demo, repair};
 use crate::state::{
-    lab::memory,
+    lab::{memory, stand_ins::StandIns},
     ui::notice::{Noticed, Torn},
 };
 use engine::{
@@ -102,24 +102,34 @@ const KNOWN: &str = " --endpoints=n1 --consistency=s --prefix --rev= --lease= --
  put greeting hello put color blue put color red put a 1\netcdscope 3\ncluster 3 --seed=\ncluster 5 --seed=\n@\
 \nseek  of \nend 1 ";
 
-/// Returns a whole run, with its branches, as a text that can be opened again.
+/// Returns a whole run, with its branches, as a text that can be opened again. Its passwords become stand-ins.
 ///
 /// # Errors
 /// The run began with the visitor's own files, or it's too long for a text or for the page's memory.
 pub fn share_text(timeline: &Timeline) -> Result<String, Noticed> {
+    write(timeline, &mut StandIns::new(timeline, &[]))
+}
+
+/// Does the same with these stand-ins.
+///
+/// # Errors
+/// As for [`share_text`].
+pub fn write(timeline: &Timeline, stand_ins: &mut StandIns) -> Result<String, Noticed> {
     if !memory::can_write_down(timeline) {
         return Err(Noticed::TooLong);
     }
-    let text = open::write(timeline).ok_or(Noticed::HasFiles)?;
-    if text.len() <= BYTES_MAX { Ok(text) } else { Err(Noticed::TooLong) }
+    if timeline.has_files() {
+        return Err(Noticed::HasFiles);
+    }
+    stand_ins.write(timeline).filter(|text| text.len() <= BYTES_MAX).ok_or(Noticed::TooLong)
 }
 
-/// Returns a run as an address's fragment.
+/// Returns a run as an address's fragment. The passwords in the `public` commands stay.
 ///
 /// # Errors
 /// As for [`share_text`], or the text is too long for an address.
-pub fn of_run(timeline: &Timeline) -> Result<String, Noticed> {
-    let text = share_text(timeline)?;
+pub fn of_run(timeline: &Timeline, public: &[&str]) -> Result<String, Noticed> {
+    let text = write(timeline, &mut StandIns::new(timeline, public))?;
     if text.len() <= LINK_MAX { Ok(to_fragment(&text)) } else { Err(Noticed::NoLink) }
 }
 
@@ -142,10 +152,10 @@ mod tests {
     #[test]
     fn a_run_that_is_too_long_for_a_link_can_be_saved() {
         let mut lab = Lab::new(engine::sim::Scenario::new(1, 7));
-        assert!(of_run(lab.timeline()).is_ok());
+        assert!(of_run(lab.timeline(), &[]).is_ok());
         let put = format!("put a {}", "x".repeat(LINK_MAX));
         assert!(lab.run_to_end(&format!("run until leader; {put}")).ok);
-        assert_eq!(of_run(lab.timeline()), Err(Noticed::NoLink));
+        assert_eq!(of_run(lab.timeline(), &[]), Err(Noticed::NoLink));
         assert!(
             share_text(lab.timeline())
                 .is_ok_and(|text| engine::lab::script::share::open::read(&text).is_ok())

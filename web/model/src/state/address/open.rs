@@ -1,7 +1,7 @@
 //! Goes to the place that an address names, and opens runs: from a link, a file, an earlier visit, or from before a reload. Nothing
 //! changes until the lessons have arrived and the run is replayed, which happens in parts so that the page stays responsive.
 
-use super::{Address, OWN, Place, Venue, repair};
+use super::{Address, OWN, Place, Venue, link, repair};
 use crate::state::{
     State,
     guide::Guide,
@@ -22,7 +22,7 @@ use crate::state::{
     },
 };
 use engine::{
-    base::ToText,
+    base::{Text, ToText},
     lab::{
         lesson::read::read,
         script::share::open::{Drift, Opening, has_corrected_program},
@@ -67,7 +67,10 @@ impl State {
         self.runs.restore_demos(std::mem::take(&mut self.visit.refused_demos));
         self.runs.restore_runs(std::mem::take(&mut self.visit.refused_runs));
         self.migrate_examples();
-        let Some(last) = self.visit.last.take() else {
+        // a run that's never stored comes back from its link, as long as that's in the address
+        let has_link = link::from_fragment(&fragment).is_some();
+        let Some(last) = self.visit.last.take().filter(|last| last.run.is_some() || !has_link)
+        else {
             let left_over = if fragment.is_empty() { self.left_over_place() } else { None };
             let fragment = left_over.map_or(fragment, |place| self.fragment(&place));
             return self.navigate(&Entry { fragment, visit: None });
@@ -182,6 +185,11 @@ impl State {
         }
     }
 
+    pub(crate) fn refuse_file(&mut self, name: String, why: Text) {
+        self.ui.dialog = None;
+        self.ui.warn(Noticed::Refused(Source::File(name), why));
+    }
+
     /// Makes a timeline the visitor's run, paused. `id` is the kept run that it continues.
     pub fn take_run(&mut self, timeline: Timeline, id: Option<u32>) {
         self.stop_arrival();
@@ -272,6 +280,7 @@ impl State {
             self.finish_run(source, opening, &mut address);
         }
         let is_link = matches!(cause, Cause::Link);
+        let is_history = matches!(cause, Cause::History);
         let is_choice = matches!(cause, Cause::Choice);
         if let Cause::Reload(last) = cause {
             self.resume(&address.place, *last);
@@ -282,7 +291,12 @@ impl State {
             self.ui.terminal = terminal;
         }
         if let Some(page) = address.place.learn {
+            // Back returns to the results of a search
+            let query = std::mem::take(&mut self.library.query);
             self.show_learn(page);
+            if is_history && self.library.opened_from == Some(page) {
+                self.library.query = query;
+            }
         }
         self.keep_up();
         if is_choice {
@@ -323,7 +337,10 @@ impl State {
         if let Some(kept) = kept {
             match self.step_of_run(kept) {
                 Some(session) => self.resume_homework(session, timeline, id),
-                None => self.take_run(timeline, id),
+                None => {
+                    self.runs.withdraw_offers(|it| it.id == kept);
+                    self.take_run(timeline, id);
+                }
             }
             let Place { venue, side, position, .. } = self.place();
             address.place = Place { venue, side, position, ..address.place.clone() };

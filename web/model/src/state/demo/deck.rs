@@ -183,11 +183,9 @@ impl Deck {
         self.actions().next().is_none() && self.slides.iter().all(|slide| slide.wait.is_none())
     }
 
-    /// Returns the demo without the slides that are left out at its end.
-    pub fn up_to_last_shown(&self) -> Deck {
-        let mut deck = self.clone();
-        deck.slides.truncate(self.shown().last().map_or(0, |last| last + 1));
-        deck
+    /// Returns the slides that are left out at its end.
+    pub fn after_last_shown(&self) -> &[Slide] {
+        &self.slides[self.shown().last().map_or(0, |last| last + 1)..]
     }
 
     /// Returns the demo as a class may see it.

@@ -7,7 +7,10 @@ use super::{
     State,
     address::OWN,
     guide::Guide,
-    lab::composer::{Verb, unused_lease},
+    lab::{
+        Owner,
+        composer::{Verb, unused_lease},
+    },
     lesson::session::LessonSession,
     storage::visit::OwnLesson,
     ui::{Sight, UiState, level::Level, notice::Noticed},
@@ -112,7 +115,7 @@ impl State {
         }
 
         let (since, timeline) = (session.answers.since, self.lab.timeline());
-        let end = self.guide.deck()?.slides.get(self.guide.open_slide()?)?.end()?;
+        let end = self.guide.deck()?.slides.last()?.end()?;
         let has_action = timeline.acts().last().is_some_and(|act| act.moment > since);
         let is_same_cluster = *timeline.scenario() == session.lesson.cluster;
         if !has_action && is_same_cluster && timeline.now() > end.1 && !self.is_playing() {
@@ -123,12 +126,30 @@ impl State {
         steps.any(|step| !step.kind.is_unrest()).then_some(Addition::Steps)
     }
 
+    /// Goes to where a new slide begins. Unchecked slides still happen, at the end as anywhere else.
+    pub(crate) fn go_to_end_of_demo(&mut self) {
+        let Guide::Lesson { session, .. } = &mut self.guide else { return };
+        let Some((clip, deck)) = session.open_clip().zip(session.deck.clone()) else { return };
+        self.lab.pause();
+        clip.skip(&mut self.lab);
+
+        let unchecked = deck.after_last_shown();
+        if !unchecked.is_empty() {
+            self.lab.pass_through(unchecked.iter().flat_map(|slide| &slide.script));
+            session.answers.since = self.lab.timeline().cursor();
+        }
+    }
+
     /// Adds the slides of a longer run to the open demo, and plays the last one.
     fn extend_deck(&mut self, mut longer: Deck) {
         let Some(open) = self.guide.deck() else { return };
-        longer.continue_from(open.up_to_last_shown());
+        longer.continue_from(Deck::clone(open));
         let last = longer.slides.len() - 1;
         self.edit(|deck, _| *deck = longer);
+        // the demo has the new actions, so they needn't join the earlier runs
+        if self.guide.deck().is_some_and(|deck| deck.slides.len() > last) {
+            self.lab.keeping.owner = Owner::Guide;
+        }
         self.go_to_slide(last);
 
         // the prompt suggests a put with a new lease, so that its ID needn't be copied

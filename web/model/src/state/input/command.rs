@@ -5,7 +5,7 @@ use crate::state::{
     State,
     guide::Guide,
     lab::{self, Lab, Owner, composer::has_write, terminal::scrollback::TerminalId},
-    lesson::session::{LessonSession, Phase},
+    lesson::session::Phase,
     story::cursor::has_story,
     ui::{
         Sight,
@@ -82,6 +82,9 @@ impl State {
         // a script can't know how far an example has played
         if let Some(clip) = self.guide.clip().filter(|_| self.guide.is_example()) {
             clip.skip(&mut self.lab);
+        }
+        if self.is_at_end_of_demo() {
+            self.go_to_end_of_demo();
         }
         if self.guide.detour().is_none() {
             self.close_story_in_place();
@@ -160,12 +163,8 @@ impl State {
 
     pub(crate) fn prepare_for_command(&mut self) {
         self.without_story();
-        // a new slide begins where the last one ends
-        if let Some(clip) = self.guide.session().and_then(LessonSession::open_clip)
-            && self.is_at_end_of_demo()
-        {
-            self.lab.pause();
-            clip.skip(&mut self.lab);
+        if self.is_at_end_of_demo() {
+            self.go_to_end_of_demo();
         }
         // a wait only becomes a slide once the clock has stopped
         let mut starts_clock =

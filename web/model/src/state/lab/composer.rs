@@ -14,6 +14,7 @@ use engine::{
     lab::script::{TERMINAL, syntax::print},
     sim::{Action, World, timeline::Timeline},
 };
+use serde::{Deserialize, Serialize};
 
 /// What the visitor has chosen. Whatever is left open follows from their last requests.
 #[derive(Clone, Default, PartialEq, Eq, Debug)]
@@ -38,7 +39,7 @@ pub struct Composer {
 }
 
 /// What is asked about a lease that exists.
-#[derive(Clone, Copy, Default, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, Default, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum LeaseRequest {
     #[default]
     KeepAlive,
@@ -47,7 +48,7 @@ pub enum LeaseRequest {
 }
 
 /// When a transaction writes its key.
-#[derive(Clone, Copy, Default, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, Default, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum Condition {
     #[default]
     Missing,
@@ -57,7 +58,7 @@ pub enum Condition {
     Race,
 }
 
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize, Deserialize)]
 pub enum Verb {
     Put,
     Get,

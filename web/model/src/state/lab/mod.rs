@@ -12,6 +12,7 @@ pub mod decisions;
 pub mod experiment;
 mod live;
 pub mod memory;
+pub mod stand_ins;
 mod start;
 pub mod steps;
 pub mod survey;
@@ -24,6 +25,7 @@ use engine::{
     base::MachineId,
     lab::{
         insight::{path::begun_at, spans::Spans},
+        lesson::play,
         script::{
             self, Command, Session, WhatIf, hint,
             run::{Output, Started, Waiting},
@@ -74,6 +76,8 @@ pub struct Lab {
     pub replaced: Vec<(Timeline, Keeping)>,
     /// A command has started a new cluster, and the guide hasn't seen that yet.
     pub has_new_cluster: bool,
+    /// The page hasn't looked for stand-ins in this run yet.
+    pub is_unread: bool,
     /// Promises broken up to this moment belong to an earlier scene of a lesson.
     pub excused: MomentId,
     pub live: live::Live,
@@ -112,6 +116,7 @@ impl Lab {
             clicks: Vec::new(),
             replaced: Vec::new(),
             has_new_cluster: false,
+            is_unread: true,
             excused: 0,
 
             live: live::Live::default(),
@@ -164,6 +169,17 @@ impl Lab {
         self.put(past);
         self.excused = excused;
         self.terminals.clear();
+    }
+
+    /// Plays a lesson's commands at once, without a line in the terminal.
+    pub(crate) fn pass_through<'a>(&mut self, lines: impl Iterator<Item = &'a String>) {
+        let before = self.timeline.cursor();
+        for line in lines {
+            play::run(&mut self.timeline, line);
+        }
+        self.clock.skipped = self.timeline.cursor();
+        self.clock.watch = self.timeline.watch();
+        self.passed(before);
     }
 
     /// Shows a new timeline and plays it.
@@ -226,8 +242,7 @@ impl Lab {
 
     /// Returns true if any branch has messages of real programs, which may contain secrets.
     pub fn has_real_messages(&self) -> bool {
-        let branches = 0..self.timeline.branches().len();
-        branches.flat_map(|at| self.timeline.own_acts(at)).any(|act| act.action.relayed().is_some())
+        survey::has_real_messages(&self.timeline)
     }
 
     /// Returns a value that changes with every action, branch and cluster, but not while time passes.
@@ -262,7 +277,8 @@ impl Lab {
     /// Prints the answers of commands that end at this very moment.
     fn answer_now(&mut self) {
         let cursor = self.timeline.cursor();
-        if !self.terminals.pending.waiting.is_empty() {
+        let pending = &self.terminals.pending;
+        if !pending.waiting.is_empty() || !pending.later.is_empty() {
             self.settle(|timeline, waiting| {
                 timeline.moment(cursor).is_some_and(|moment| waiting.ended_in(moment))
             });
@@ -271,6 +287,7 @@ impl Lab {
 
     /// Prints the answers of finished commands. It checks only those for which `may` returns true.
     fn settle(&mut self, may: impl Fn(&Timeline, &Waiting) -> bool) {
+        self.follow_playhead();
         let mut over = Vec::new();
         for mut under_way in std::mem::take(&mut self.terminals.pending.waiting) {
             let waiting = &under_way.waiting;
@@ -513,10 +530,9 @@ impl Lab {
                 Some(then)
             }
             Started::Waiting(waiting) => {
-                self.terminals
-                    .pending
-                    .waiting
-                    .push(UnderWay::new(waiting, then, block, line, typed));
+                let began = self.timeline.cursor();
+                let under_way = UnderWay::new(waiting, began, then, block, line, typed);
+                self.terminals.pending.waiting.push(under_way);
                 self.show_live_output();
                 None
             }

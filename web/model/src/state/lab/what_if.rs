@@ -23,7 +23,8 @@ use engine::{
 impl Lab {
     /// Notes that the command of this block has left a branch after the moment `fork`.
     pub(super) fn forked(&mut self, block: Block, fork: MomentId, left: usize) {
-        self.terminals.scrollback.drop_after(fork);
+        self.leave_future(fork);
+        self.wait_again(fork);
         self.steps = Steps::new(&self.timeline);
         self.clock.leave_branch();
         self.spans.drop_from(fork + 1);
@@ -44,13 +45,9 @@ impl Lab {
         let before = self.timeline.acts().to_vec();
         let result = go(&mut self.session, &mut self.timeline);
         let shared = last_shared(&before, self.timeline.acts());
-        let scrollback = &self.terminals.scrollback;
-        self.terminals
-            .pending
-            .waiting
-            .retain(|it| scrollback.began(it.block).is_some_and(|moment| moment <= shared));
-        self.terminals.scrollback.drop_after(shared);
+        self.leave_future(shared);
         self.printer().list_actions(shared, ACTIONS_LISTED);
+        self.wait_again(self.timeline.cursor());
         self.steps = Steps::new(&self.timeline);
         self.clock.leave_branch();
         self.spans = Spans::new(&self.timeline);

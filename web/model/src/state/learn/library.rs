@@ -19,6 +19,7 @@ pub struct Library {
     pub course: Option<Rc<Course>>,
     delivery: Delivery,
     pub progress: Progress,
+    pub can_undo_forgetting: bool,
     /// The text in the search field.
     pub query: String,
     /// The page of *Learn* that the open lesson or example returns to.

@@ -44,12 +44,23 @@ pub struct Article {
     identity: String,
     /// The section that the reader has scrolled to, counted from 0.
     pub section: usize,
-    /// The side figure in it that a link has chosen, or 0.
+    /// The side figure in it, or 0.
     pub side: usize,
     /// How often a link or a button has chosen the section, so that the page has to scroll there.
     pub jumps: u32,
+    /// The sentence that the search has led to, until a link leads elsewhere.
+    pub quote: Option<Quote>,
     /// The figures that were in use, by their indexes, as the reader left them.
     left: BTreeMap<usize, Work>,
+}
+
+/// A sentence in the text around a figure.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Quote {
+    pub lesson: String,
+    pub step: usize,
+    pub side: usize,
+    pub sentence: String,
 }
 
 /// An article's text. Another lesson, a translation or a changed file is another one.
@@ -65,12 +76,22 @@ impl PartialEq for Edition {
 impl Article {
     pub(crate) fn jump_to(&mut self, session: &LessonSession) {
         let identity = work::name(&session.at(0));
-        if identity != self.identity {
-            *self = Article { identity, jumps: self.jumps + 1, ..Article::default() };
-        } else if (self.section, self.side) != (session.step, session.side) {
+        let is_other_lesson = identity != self.identity;
+        if is_other_lesson || (self.section, self.side) != (session.step, session.side) {
             self.jumps += 1;
+            let figure = (&session.lesson.name, session.step, session.side);
+            self.quote.take_if(|quote| (&quote.lesson, quote.step, quote.side) != figure);
+        }
+        if is_other_lesson {
+            self.identity = identity;
+            self.left.clear();
         }
         (self.section, self.side) = (session.step, session.side);
+    }
+
+    pub(super) fn show_quote(&mut self, quote: Quote) {
+        self.quote = Some(quote);
+        self.jumps += 1;
     }
 
     pub(super) fn take_figure(&mut self, session: &LessonSession) -> Option<Work> {
@@ -78,7 +99,7 @@ impl Article {
         if is_same_lesson { self.left.remove(&session.figure_index()) } else { None }
     }
 
-    pub(super) fn forget_figures(&mut self) {
+    pub(crate) fn forget_figures(&mut self) {
         self.left.clear();
     }
 }
@@ -102,23 +123,29 @@ impl State {
         self.guide.session().map(|session| Edition(session.lesson.clone()))
     }
 
-    /// Returns the section that the reader has scrolled to, if it isn't that of the figure in use.
-    pub(crate) fn section_elsewhere(&self) -> Option<usize> {
+    /// Returns the step and the side figure that the reader has scrolled to, if that isn't the figure in use.
+    pub(crate) fn section_elsewhere(&self) -> Option<(usize, usize)> {
         let session = self.guide.session().filter(|_| self.is_article())?;
-        (session.step != self.article.section).then_some(self.article.section)
+        let place = (self.article.section, self.article.side);
+        (place != (session.step, session.side)).then_some(place)
     }
 
-    /// Returns the index of the first figure in the section that the reader has scrolled to.
+    /// Returns the index of the figure that the reader has scrolled to.
     pub fn figure_in_sight(&self) -> Option<usize> {
-        Some(self.guide.session()?.at(self.article.section).figure_index())
+        Some(
+            self.guide
+                .session()?
+                .at(self.article.section)
+                .beside(self.article.side)?
+                .figure_index(),
+        )
     }
 
     pub(crate) fn change_article(&mut self, msg: ArticleMsg) {
         let Some(open) = self.guide.session().filter(|_| self.is_article()) else { return };
         match msg {
-            ArticleMsg::Scrolled(section) if section < open.lesson.steps.len() => {
-                let session = open.at(section);
-                (self.article.section, self.article.side) = (section, 0);
+            ArticleMsg::Scrolled(figure) if let Some(session) = open.figure(figure) => {
+                (self.article.section, self.article.side) = (session.step, session.side);
                 self.note_progress(&session);
                 self.write_address(false);
             }

@@ -4,9 +4,9 @@
 use super::session::{Answers, LessonSession};
 use crate::state::{
     State,
-    address::link::share_text,
+    address::link,
     guide::Guide,
-    lab::{Keeping, Owner},
+    lab::{Keeping, Owner, stand_ins::StandIns},
     storage::{
         device::Shelf,
         progress,
@@ -25,7 +25,7 @@ use std::borrow::Cow;
 pub(crate) enum Removal {
     /// Something else takes its place, so the step says so and offers to bring it back.
     Replaced,
-    /// The reader has started again or moved on, or the step has changed.
+    /// The reader has started again or moved on.
     Abandoned,
 }
 
@@ -115,13 +115,11 @@ impl State {
     fn add_to_runs(&mut self, work: Option<Work>, removal: Removal) {
         let Some(session) = self.guide.session() else { return };
         let Some(work) = work else { return };
-        let Some(text) = work.own_text() else { return };
-
-        let run = Run::Text(text.into());
-        if work.fits(session) {
-            self.keep_with_origin(run, work.answers, removal);
-        } else {
-            self.runs.add_work(run, session, None);
+        if !work.fits(session) {
+            return self.offer_displaced(&work, &session.without_run());
+        }
+        if let Some(text) = work.own_text() {
+            self.keep_with_origin(Run::Text(text.into()), work.answers, removal);
         }
     }
 
@@ -151,7 +149,7 @@ impl State {
         let Some(session) = self.guide.session().filter(|it| !it.is_off_task()) else { return };
         let answers = session.answers.clone();
         if !self.store_work() && self.lab.is_worth_keeping() {
-            let run = Run::new(Cow::Borrowed(self.lab.timeline()));
+            let run = Run::new(Cow::Borrowed(self.lab.timeline()), &self.public_commands());
             self.keep_with_origin(run, answers, Removal::Abandoned);
         }
         self.lab.keeping.owner = Owner::Guide;
@@ -161,7 +159,8 @@ impl State {
     pub(crate) fn set_homework_aside(&mut self, answers: Answers) {
         if !self.lab.replaced.is_empty() && !self.guide.is_example() {
             let (timeline, _) = self.lab.replaced.remove(0);
-            self.keep_with_origin(Run::new(Cow::Owned(timeline)), answers, Removal::Replaced);
+            let run = Run::new(Cow::Owned(timeline), &self.public_commands());
+            self.keep_with_origin(run, answers, Removal::Replaced);
         }
     }
 
@@ -169,7 +168,8 @@ impl State {
     pub(crate) fn withdraw_offer_of_open_work(&mut self) {
         if let Some(session) = self.guide.session()
             && self.runs.offered_at(session).is_some()
-            && let Ok(text) = share_text(self.lab.timeline())
+            && let mut stand_ins = StandIns::new(self.lab.timeline(), &session.commands())
+            && let Ok(text) = link::write(self.lab.timeline(), &mut stand_ins)
             && Work::load(&*self.device, &work::name(session))
                 .is_none_or(|stored| stored.stamp == session.stamp)
         {

@@ -5,6 +5,7 @@ pub(super) mod autoplay;
 pub mod bet;
 pub mod clip;
 mod detour;
+mod displaced;
 pub mod figure;
 mod homework;
 mod knob;
@@ -22,16 +23,12 @@ use super::{
     lab::{Owner, composer::Verb, survey::foremost},
     learn::library,
     msg::LessonMsg,
-    storage::{
-        device::Shelf,
-        progress,
-        work::{self, Work, name_in_address},
-    },
+    storage::work::{self, Work, name_in_address},
     story::{cursor::StoryCursor, stories::Plot},
     ui::{learn::LearnPage, notice::Noticed},
 };
 use engine::{
-    base::{Bytes, Time},
+    base::{Bytes, Time, pasted::decode_whole},
     lab::lesson::course::{CHALLENGES, LECTURE},
     sim::timeline::Timeline,
 };
@@ -48,6 +45,11 @@ impl State {
     /// The same for any file, also for an example, and even while a story interrupts it.
     pub fn file_session(&self) -> Option<&LessonSession> {
         self.guide.below_story().session()
+    }
+
+    /// Returns the commands of the open file. Their passwords are no secret.
+    pub fn public_commands(&self) -> Vec<&str> {
+        self.guide.session().map(LessonSession::commands).unwrap_or_default()
     }
 
     /// Returns the lesson that the browser prints. *For teachers* prints the notes for the lecture.
@@ -103,13 +105,20 @@ impl State {
                     name.and_then(|name| library::term(self.library.lessons(), &name))
             }
             LessonMsg::Forget => self.forget_lessons(),
+            LessonMsg::UndoForget => self.undo_forgetting(),
             LessonMsg::Open(lesson, step) => match self.library.open(lesson.clone(), step) {
                 Some(session) => self.open_step(session, None),
                 None => self.visit_figure(lesson.name.clone(), step, 0),
             },
             LessonMsg::Visit(name, step) => self.open_figure(name, step, 0),
-            LessonMsg::VisitFigure(name, step, side) => self.open_figure(name, step, side),
-            LessonMsg::File(name, bytes) => self.open_file(name, LessonFile::from_bytes(&bytes)),
+            LessonMsg::VisitQuote(quote) => {
+                self.open_figure(quote.lesson.clone(), quote.step, quote.side);
+                self.article.show_quote(quote);
+            }
+            LessonMsg::File(name, bytes) => match decode_whole(&bytes) {
+                Ok(text) => self.open_file(name, LessonFile::from_text(&text)),
+                Err(why) => self.refuse_file(name, why),
+            },
             LessonMsg::Go(step) => self.turn(|_| Some(step)),
             LessonMsg::Posted(step) => self.open_posted_step(step),
             LessonMsg::Cause if self.cause_tour() => {}
@@ -244,8 +253,6 @@ impl State {
             session.lesson = translated.lesson;
             session.notes = translated.notes;
             session.earlier_tasks = translated.earlier_tasks;
-            // its sections have other heights
-            self.article.jumps += 1;
         }
     }
 
@@ -332,7 +339,11 @@ impl State {
         let is_figure = self.shows_as_section(&session);
         let left = if is_figure { self.article.take_figure(&session) } else { None };
         let before_reload = before_reload.or(left);
+        let lesson = session.lesson.clone();
         let before = self.enter_step(session);
+        if before.as_ref().is_none_or(|before| before.lesson.name != lesson.name) {
+            self.recover_displaced_work();
+        }
         let stored = self.stored_work();
         let Guide::Lesson { session, .. } = &mut self.guide else { return };
         let lab = &mut self.lab;
@@ -535,19 +546,5 @@ impl State {
                 self.return_to_learn();
             }
         }
-    }
-
-    fn forget_lessons(&mut self) {
-        progress::forget(&*self.device);
-        // an example's run may still be waiting there for room among the runs
-        for name in work::stored_names(&*self.device) {
-            if !self.runs.is_stored_as(&name) {
-                self.device.remove(Shelf::Lasting, &name);
-            }
-        }
-        self.visit.work.clear();
-        self.article.forget_figures();
-        self.runs.withdraw_offers(|_| true);
-        self.library.progress = Default::default();
     }
 }

@@ -76,6 +76,14 @@ impl LessonSession {
         self.start().earlier_steps(&self.lesson, self.step)
     }
 
+    /// Returns the commands that the file has for the figure, and those that lead to it.
+    pub fn commands(&self) -> Vec<&str> {
+        let steps = self.earlier_steps().iter().chain([self.written()]);
+        let of_knob = self.position().into_iter().flat_map(|it| it.lab.iter().chain(&it.then));
+        let of_demo = self.deck.iter().flat_map(|deck| deck.actions());
+        steps.flat_map(Step::whole).chain(of_knob).chain(of_demo).map(String::as_str).collect()
+    }
+
     /// Returns true for a side figure that begins where its step ends.
     pub fn follows_its_step(&self) -> bool {
         self.start() == SideStart::AfterStep

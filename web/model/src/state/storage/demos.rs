@@ -78,7 +78,7 @@ impl Runs {
     /// Returns the demos that would be lost with the page, oldest first.
     pub fn refused_demos(&self) -> Vec<RefusedDemo> {
         let refused = self.all.iter().rev().filter(|it| it.demo.is_some() && it.is_fleeting());
-        let refused = refused.filter_map(|kept| {
+        let refused = refused.filter(|kept| !kept.is_private_demo()).filter_map(|kept| {
             Some(RefusedDemo { text: kept.text()?.to_string(), replaces: self.stored_sum(kept) })
         });
         refused.collect()

@@ -38,6 +38,8 @@ pub trait Device {
     fn set(&self, shelf: Shelf, name: &str, text: &str) -> Result<(), NotStored>;
     fn remove(&self, shelf: Shelf, name: &str);
     fn names(&self, shelf: Shelf) -> Vec<String>;
+    /// Asks the browser not to clear the lasting shelf when it needs room. It may refuse.
+    fn ask_to_persist(&self);
     /// Adds an entry to the history, after the current one.
     fn push_entry(&self, entry: Entry);
     fn replace_entry(&self, entry: Entry);

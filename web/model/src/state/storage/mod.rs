@@ -8,12 +8,15 @@
 //! | `etcdscope-lessons`, `etcdscope-lesson-place`, `etcdscope-solved` | lasting | what was read and solved: [`progress`] |
 //! | `etcdscope-panes`, `etcdscope-theme`, `etcdscope-language` | lasting | settings |
 //! | `etcdscope-visit-ID` | tab | what a reload returns to: [`visit`] |
+//! | `etcdscope-line` | tab | the line of an article that a reload returns to |
 //! | `etcdscope-own-run` | tab | the run to offer first |
 //! | `etcdscope-own-lesson` | tab | the teacher's lesson that an earlier release had open |
 
+mod choices;
 pub mod demos;
 pub mod device;
 mod examples;
+pub mod forgotten;
 pub mod progress;
 pub mod runs;
 pub(super) mod save;

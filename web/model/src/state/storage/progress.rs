@@ -4,9 +4,10 @@ use super::{
     device::{Device, Shelf},
     work,
 };
+use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
-#[derive(Clone, Default, PartialEq, Debug)]
+#[derive(Clone, Default, PartialEq, Debug, Serialize, Deserialize)]
 pub struct Progress {
     read: Vec<String>,
     /// The fewest moves for each solved task, by its address. Earlier releases didn't count them.
@@ -30,6 +31,29 @@ impl Progress {
             read: read.split_whitespace().map(str::to_string).collect(),
             place: place.and_then(|(name, step)| Some((name.into(), step.parse().ok()?))),
         }
+    }
+
+    pub(super) fn store(&self, device: &dyn Device) {
+        let _ = device.set(Shelf::Lasting, READ, &self.read.join(" "));
+        store_solved(device, &self.solved);
+        if let Some((name, step)) = &self.place {
+            reach(device, name, *step);
+        }
+        if self.has_seen_introduction {
+            let _ = device.set(Shelf::Lasting, INTRODUCTION, "seen");
+        }
+    }
+
+    /// Adds the progress that was made after this.
+    pub(super) fn add(&mut self, later: Progress) {
+        self.read.retain(|name| !later.has_read(name));
+        self.read.extend(later.read);
+        for (address, moves) in later.solved {
+            let best = self.solved.entry(address).or_default();
+            *best = best.iter().copied().chain(moves).min();
+        }
+        self.place = later.place.or(self.place.take());
+        self.has_seen_introduction |= later.has_seen_introduction;
     }
 
     pub fn has_read(&self, name: &str) -> bool {

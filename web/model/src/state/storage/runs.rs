@@ -13,9 +13,9 @@ use super::{
 use crate::{
     stable_sort::Order,
     state::{
-        address::link::{pack_to_keep, share_text, unpack_kept},
+        address::link::{self, pack_to_keep, share_text, unpack_kept},
         demo::deck::Deck,
-        lab::{Keeping, Lab},
+        lab::{Keeping, Lab, stand_ins::StandIns, survey::is_private},
         lesson::session::LessonSession,
     },
 };
@@ -89,15 +89,16 @@ pub struct StepLabel {
 pub enum Run {
     /// As its share text or its demo's lesson, which can be stored beyond this visit.
     Text(Rc<str>),
-    /// A run that began with the visitor's own files, or is too long for a text. It's lost when the page closes.
+    /// A run that is private, or too long for a text. It's lost when the page closes.
     Here(Rc<Timeline>),
 }
 
 impl Run {
-    pub fn new(timeline: Cow<Timeline>) -> Run {
-        match share_text(&timeline) {
-            Ok(text) => Run::Text(text.into()),
-            Err(_) => Run::Here(Rc::new(timeline.into_owned())),
+    /// The passwords in the `public` commands stay.
+    pub fn new(timeline: Cow<Timeline>, public: &[&str]) -> Run {
+        match link::write(&timeline, &mut StandIns::new(&timeline, public)) {
+            Ok(text) if !is_private(&timeline) => Run::Text(text.into()),
+            Ok(_) | Err(_) => Run::Here(Rc::new(timeline.into_owned())),
         }
     }
 }
@@ -120,6 +121,11 @@ impl Kept {
     /// Returns true if closing the page would lose something.
     pub fn is_fleeting(&self) -> bool {
         self.text().is_none() || self.is_work && !self.is_stored
+    }
+
+    /// Returns true for a demo with messages of real programs, which is never stored.
+    pub(super) fn is_private_demo(&self) -> bool {
+        self.demo.as_ref().is_some_and(|demo| demo.deck.has_real_messages())
     }
 
     /// Returns the name under which the browser has the run, or had it last.
@@ -174,7 +180,10 @@ impl Kept {
     }
 
     fn store(&mut self, device: &dyn Device) -> Result<(), NotStored> {
-        let Some(text) = self.text().filter(|_| !self.is_stored) else { return Ok(()) };
+        if self.is_stored || self.is_private_demo() {
+            return Ok(());
+        }
+        let Some(text) = self.text() else { return Ok(()) };
         let mut text = format!("{} {}\n{}", self.at, self.actions, pack_to_keep(text));
         if let Some(origin) = &self.origin {
             text.push('\n');
@@ -334,8 +343,9 @@ impl Runs {
 
     /// Returns the newest run that a step offers to bring back.
     pub fn offered_at(&self, session: &LessonSession) -> Option<u32> {
-        let is_offered = |kept: &Kept| kept.origin.as_ref().is_some_and(|it| it.is_offered);
-        self.all.iter().find(|kept| is_offered(kept) && kept.is_from(session)).map(|kept| kept.id)
+        let is_offered =
+            |kept: &Kept| kept.origin.as_ref().is_some_and(|it| it.is_offered_at(session));
+        self.all.iter().find(|kept| is_offered(kept)).map(|kept| kept.id)
     }
 
     /// Stops offering some runs at their steps.
@@ -352,7 +362,7 @@ impl Runs {
     pub fn put_away(&mut self, runs: Vec<(Timeline, Keeping)>) {
         for (timeline, keeping) in runs {
             let actions = timeline.acts_in_all();
-            self.offered = Some(self.note(Run::new(Cow::Owned(timeline)), actions, keeping));
+            self.offered = Some(self.note(Run::new(Cow::Owned(timeline), &[]), actions, keeping));
         }
     }
 

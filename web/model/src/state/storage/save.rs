@@ -10,28 +10,29 @@ use crate::state::{
     State,
     address::{Venue, link::share_text},
     guide::Guide,
-    lab::{Edition, Owner},
+    lab::{Edition, Owner, composer::Composer, stand_ins::StandIns, survey::is_private},
     learn::library::Library,
     lesson::session::{Answers, LessonSession},
     ui::notice::Noticed,
 };
-use engine::{base::MachineId, lab::script::share::BYTES_MAX};
+use engine::lab::script::share::BYTES_MAX;
 
 /// What has come of the last save.
 #[derive(Default)]
 pub(crate) struct Saved {
-    /// The run on the stage, its plug, the address and the answers then.
+    /// The run on the stage, its composer, the address and the answers then.
     edition: Option<Edition>,
-    plug: Option<MachineId>,
+    composer: Composer,
     fragment: String,
     answers: Option<Answers>,
-    /// A demo has been edited since.
+    /// Something else has changed since, such as a demo.
     pub has_new_edits: bool,
     /// Why the work on a step was last refused.
     pub refusal: Option<NotStored>,
     /// The last warning that work may get lost.
     warning: Option<Noticed>,
     is_warning_closed: bool,
+    has_asked_for_lasting_storage: bool,
 }
 
 impl State {
@@ -40,16 +41,15 @@ impl State {
         let answers = self.guide.session().map(|session| &session.answers);
         self.saved.edition != Some(self.lab.edition())
             || self.saved.has_new_edits
-            || self.saved.plug != self.lab.composer.member
+            || self.saved.composer != self.lab.composer
             || self.saved.fragment != self.bar.fragment
             || self.saved.answers.as_ref() != answers
     }
 
-    /// Returns true if closing the page would lose work, because a run began with the visitor's own files or the browser doesn't
-    /// keep it.
+    /// Returns true if closing the page would lose work, because a run is private or the browser doesn't keep it.
     pub fn is_fleeting(&self) -> bool {
         self.own_run().timeline().has_files()
-            || self.saved.warning == Some(Noticed::TooLong)
+            || matches!(self.saved.warning, Some(Noticed::TooLong | Noticed::SecretsNotKept))
             || self.runs.all.iter().any(|kept| {
                 // a frame can't show the warning, and mustn't hold up the page around it
                 kept.is_fleeting() && (!self.is_embedded || kept.text().is_none())
@@ -91,18 +91,30 @@ impl State {
                 self.runs.offered
             }
             Guide::Lesson { session, .. } if !self.ui.presenting => {
-                self.offered_demo().or(self.runs.offered_at(session))
+                self.offered_demo().or_else(|| self.offered_work(session))
             }
             Guide::Lesson { .. } | Guide::Rehearsal { .. } => None,
         }
     }
 
+    /// In an article, the reader may have scrolled to a step without using its figure.
+    fn offered_work(&self, open: &LessonSession) -> Option<u32> {
+        let in_sight = || self.runs.offered_at(&open.figure(self.figure_in_sight()?)?);
+        let is_any_offered = self.runs.all.iter().any(|kept| kept.origin.is_some());
+        self.runs
+            .offered_at(open)
+            .or_else(|| (is_any_offered && self.is_article()).then(in_sight)?)
+    }
+
     pub(crate) fn decline_offer(&mut self) {
+        let offered = self.offered_run();
         self.runs.offered = None;
         if let Some(session) = self.guide.below_story().session() {
             match session.deck.as_ref().filter(|_| self.offered_demo().is_some()) {
                 Some(deck) => self.runs.withdraw_versions(deck, self.open_demo()),
-                None => self.runs.withdraw_offers(|kept| kept.is_from(session)),
+                None => {
+                    self.runs.withdraw_offers(|it| it.is_from(session) || Some(it.id) == offered)
+                }
             }
             self.save();
         }
@@ -116,7 +128,13 @@ impl State {
             self.guide.below_story().session().is_some_and(LessonSession::is_off_task);
         for lab in self.guide.waiting_labs().into_iter().chain([&mut self.lab]) {
             let is_with_step = lab.keeping.owner == Owner::Reader && !is_off_task;
-            if is_with_step || !lab.is_worth_keeping() || lab.timeline().has_files() {
+            if !lab.is_worth_keeping() {
+                continue;
+            }
+            if lab.has_real_messages() && lab.has_more_than_given() {
+                warning = Some(Noticed::SecretsNotKept);
+            }
+            if is_with_step || is_private(lab.timeline()) {
                 continue;
             }
             let Ok(text) = share_text(lab.timeline()) else {
@@ -130,6 +148,7 @@ impl State {
             lab.keeping.id = Some(self.runs.note(Run::Text(text.into()), actions, lab.keeping));
         }
         let refusal = self.runs.store(self.own_run().keeping.id).err().or(self.refused_work());
+        self.ask_for_lasting_storage();
         self.visit.refused_demos = self.runs.refused_demos();
         self.visit.refused_runs = self.runs.refused_runs();
         let is_about_demo = self.is_refusal_about_demo();
@@ -150,9 +169,19 @@ impl State {
             self.visit.store(&*self.device);
         }
         self.saved.edition = Some(self.lab.edition());
-        self.saved.plug = self.lab.composer.member;
+        self.saved.composer.clone_from(&self.lab.composer);
         self.saved.fragment.clone_from(&self.bar.fragment);
         self.saved.answers = self.guide.session().map(|session| session.answers.clone());
+    }
+
+    /// Asks once, and only for work of this visit, because some browsers pass the question on to the visitor.
+    fn ask_for_lasting_storage(&mut self) {
+        let has_acted = self.guide.session().is_some_and(|it| it.answers.has_acted);
+        let has_work = has_acted || self.runs.all.iter().any(|it| it.is_work && it.is_stored);
+        if has_work && !self.is_embedded && !self.saved.has_asked_for_lasting_storage {
+            self.saved.has_asked_for_lasting_storage = true;
+            self.device.ask_to_persist();
+        }
     }
 
     /// Returns true if the browser has refused the open demo, or nothing but demos.
@@ -214,14 +243,11 @@ impl State {
                     own.clock.playhead(own.timeline())
                 },
                 None,
+                &[],
             ),
             is_live: own.is_live(),
             offers_run: self.runs.offered.is_some(),
-            draft: if own.timeline().has_files() {
-                String::new()
-            } else {
-                self.ui.draft.text().into()
-            },
+            draft: if is_private(own.timeline()) { String::new() } else { self.stored_draft() },
             // a reload opens the section that the reader has scrolled to
             step: guide
                 .session()
@@ -230,13 +256,23 @@ impl State {
             looked_up_from: guide.session().and_then(|session| session.looked_up_from.clone()),
             in_story: (interrupted.is_some() && detour.is_none()).then_some(on_stage),
             story_detour: detour.and_then(|done| {
-                Some((Bookmark::new(&*self.device, &self.lab, on_stage, None)?, done))
+                Some((Bookmark::new(&*self.device, &self.lab, on_stage, None, &[])?, done))
             }),
             is_example_playing: self.guide.is_example()
                 && self.guide.detour().is_none()
                 && self.is_playing(),
-            details: Details::new(&self.ui, own.timeline().has_files()),
+            details: Details::new(&self.ui, is_private(own.timeline())),
         }
+    }
+
+    fn stored_draft(&self) -> String {
+        let (draft, timeline) = (self.ui.draft.text(), self.lab.timeline());
+        if draft.is_empty() {
+            return String::new();
+        }
+        let mut stand_ins = StandIns::new(timeline, &self.public_commands());
+        stand_ins.write(timeline);
+        stand_ins.hide_in_typed(draft)
     }
 
     /// Keeps the run of a lesson or a rehearsal, so that the visitor finds it again at its address.
@@ -247,6 +283,7 @@ impl State {
                 &self.lab,
                 self.lab.clock.playhead(self.lab.timeline()),
                 self.guide.story_cursor(),
+                &[],
             )
         };
         match &self.guide {

@@ -5,11 +5,13 @@
 use super::{
     demos::RefusedDemo,
     device::{Device, Entry, Shelf},
+    forgotten::Forgotten,
     runs::RefusedRun,
     work::{Bookmark, Work},
 };
 use crate::state::{
     address::{self, OWN, Venue},
+    demo::deck::Deck,
     lab::clock::playback::Playhead,
     ui::{UiState, Why, level::Level, options::Choice},
 };
@@ -23,6 +25,7 @@ use std::collections::BTreeMap;
 pub struct Visit {
     pub id: u32,
     /// The teacher's own lesson that was opened last.
+    #[serde(skip_serializing_if = "is_private")]
     pub own_lesson: Option<OwnLesson>,
     /// If that's a demo, it opens in the editor.
     pub is_editing: bool,
@@ -34,6 +37,7 @@ pub struct Visit {
     pub work: BTreeMap<String, Work>,
     pub refused_demos: Vec<RefusedDemo>,
     pub refused_runs: Vec<RefusedRun>,
+    pub forgotten: Option<Forgotten>,
     /// The page when the visit was last stored.
     pub last: Option<LastSeen>,
 }
@@ -43,6 +47,12 @@ pub struct Visit {
 pub struct OwnLesson {
     pub name: String,
     pub text: String,
+}
+
+/// Returns true for a demo with messages of real programs.
+fn is_private(lesson: &Option<OwnLesson>) -> bool {
+    let text = lesson.as_ref().map(|own| &own.text).filter(|text| text.contains(" grpc "));
+    text.and_then(|text| Deck::parse(text)).is_some_and(|deck| deck.has_real_messages())
 }
 
 /// What a reload needs beyond the address.
@@ -78,6 +88,10 @@ pub struct Details {
     panes: StoredPanes,
     shows_why: bool,
     has_typed: bool,
+    #[serde(default)]
+    shows_options: bool,
+    #[serde(default)]
+    is_draft_composed: bool,
     as_table: bool,
     tables: bool,
     key: Option<Vec<u8>>,
@@ -95,8 +109,8 @@ struct StoredPanes {
 const TERMINAL_PANE: &str = "Terminal";
 
 impl Details {
-    /// A chosen key is left out if it comes from the visitor's own files.
-    pub fn new(ui: &UiState, has_files: bool) -> Details {
+    /// A chosen key is left out if it comes from a private run.
+    pub fn new(ui: &UiState, is_private: bool) -> Details {
         let Choice { key, at, of, .. } = &ui.options.choice;
         Details {
             member: ui.member.map(|id| id.0),
@@ -106,9 +120,11 @@ impl Details {
             },
             shows_why: ui.why.is_some(),
             has_typed: ui.has_typed,
+            shows_options: ui.shows_options,
+            is_draft_composed: ui.draft.is_composed(),
             as_table: ui.as_table,
             tables: ui.options.tables,
-            key: key.as_ref().filter(|_| !has_files).map(|key| key.to_vec()),
+            key: key.as_ref().filter(|_| !is_private).map(|key| key.to_vec()),
             at: *at,
             of: *of,
         }
@@ -124,6 +140,10 @@ impl Details {
         }
         ui.why = self.shows_why.then_some(Why::Moment);
         ui.has_typed = self.has_typed;
+        ui.shows_options = self.shows_options;
+        if self.is_draft_composed {
+            ui.draft.compose(ui.draft.text().into());
+        }
         ui.as_table = self.as_table;
         ui.options.tables = self.tables;
         ui.options.choice =

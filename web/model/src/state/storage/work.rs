@@ -1,16 +1,18 @@
 //! A reader's work on the step of a lesson, as the browser stores it.
 
 use super::{
+    choices::Choices,
     device::{Device, NotStored, Shelf},
     visit::Visit,
 };
 use crate::state::{
     address::{
         OWN,
-        link::{pack_to_keep, share_text, unpack_kept},
+        link::{self, pack_to_keep, unpack_kept},
     },
     lab::{
-        Lab, Owner, clock::playback::Playhead, experiment::Click, terminal::transcript::Transcript,
+        Lab, Owner, clock::playback::Playhead, experiment::Click, stand_ins::StandIns,
+        survey::is_private, terminal::transcript::Transcript,
     },
     lesson::session::{Answers, LessonSession},
     story::cursor::StoryCursor,
@@ -40,6 +42,8 @@ pub struct Bookmark {
     #[serde(default)]
     plug: Option<u64>,
     #[serde(default)]
+    choices: Choices,
+    #[serde(default)]
     clicks: Vec<Click>,
     /// The run has an action of the visitor's.
     #[serde(default)]
@@ -47,23 +51,30 @@ pub struct Bookmark {
 }
 
 impl Bookmark {
-    /// Returns `None` if the run is never stored: it's live, on the visitor's own files, or too long.
+    /// Returns `None` if the run is never stored: it's live, private or too long. The passwords in the `public` commands stay.
     pub fn new(
         device: &dyn Device,
         lab: &Lab,
         playhead: Playhead,
         story_cursor: Option<&StoryCursor>,
+        public: &[&str],
     ) -> Option<Bookmark> {
-        if lab.is_live() {
+        if lab.is_live() || is_private(lab.timeline()) {
             return None;
         }
+
+        let mut stand_ins = StandIns::new(lab.timeline(), public);
+        let run = pack_to_keep(&link::write(lab.timeline(), &mut stand_ins).ok()?);
+        let mut transcript = lab.terminals.transcript(&|text| device.translate(text));
+        transcript.hide_passwords(&mut stand_ins);
         Some(Bookmark {
-            run: pack_to_keep(&share_text(lab.timeline()).ok()?),
+            run,
             playhead,
             story: story_cursor.map(|it| (it.story.id, it.done)),
             excused: lab.excused,
-            transcript: lab.terminals.transcript(&|text| device.translate(text)),
+            transcript,
             plug: lab.composer.member.map(|id| id.0),
+            choices: Choices::new(&lab.composer),
             clicks: lab.clicks.clone(),
             has_work: lab.is_worth_keeping(),
         })
@@ -84,11 +95,11 @@ impl Bookmark {
         true
     }
 
-    /// Restores the playhead, the terminals, the plug and the clicks in a lab that has the run.
+    /// Restores the playhead, the terminals, the composer and the clicks in a lab that has the run.
     pub fn restore(&self, lab: &mut Lab) {
-        lab.return_to(self.playhead);
         lab.restore(&self.transcript);
-        lab.composer.member = self.plug.map(MachineId);
+        lab.return_to(self.playhead);
+        lab.composer = self.choices.composer(self.plug.map(MachineId));
         lab.clicks.clone_from(&self.clicks);
     }
 
@@ -116,8 +127,9 @@ impl Work {
         lab: &Lab,
         playhead: Playhead,
     ) -> Option<Work> {
+        let story = session.story_cursor.as_ref();
         Some(Work {
-            bookmark: Bookmark::new(device, lab, playhead, session.story_cursor.as_ref())?,
+            bookmark: Bookmark::new(device, lab, playhead, story, &session.commands())?,
             answers: session.answers.clone(),
             task: task(session),
             stamp: session.stamp,
@@ -203,6 +215,19 @@ impl Origin {
             answers,
             is_offered,
         }
+    }
+
+    /// Returns the origin of work that was done for another version of the step.
+    pub fn displaced(session: &LessonSession, work: &Work, visit: &Visit) -> Origin {
+        Origin { task: work.task, ..Origin::new(session, work.answers.clone(), visit, true) }
+    }
+
+    /// Returns true if the run is offered at this figure. Displaced work is offered at its whole step.
+    pub fn is_offered_at(&self, session: &LessonSession) -> bool {
+        let is_at_step = self.step == session.step && self.lesson == name_in_address(session);
+        let is_displaced =
+            || session.is_ours && session.beside(self.side).is_none_or(|it| !self.fits(&it));
+        self.is_offered && is_at_step && (self.fits(session) || is_displaced())
     }
 
     /// Returns true if this is the step, and it still has the same commands and the same bet.
@@ -303,4 +328,4 @@ pub(super) fn solved_tasks(device: &dyn Device) -> Vec<String> {
 
 const EARLIER_GOALS: &str = include_str!("earlier-goals.txt");
 const EARLIER_STEPS: &str = include_str!("earlier-steps.txt");
-pub(super) const WORK: &str = "etcdscope-work-";
+pub(crate) const WORK: &str = "etcdscope-work-";

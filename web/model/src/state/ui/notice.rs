@@ -16,6 +16,7 @@ impl Notice {
             self.what,
             Noticed::Shared
                 | Noticed::SharedHere
+                | Noticed::SharedSection
                 | Noticed::SharedFrame
                 | Noticed::Copied
                 | Noticed::Began
@@ -37,6 +38,12 @@ pub enum Noticed {
     SharedFrame,
     /// The saved file has messages of real programs.
     SavedSecrets,
+    /// The copied link leads to a lesson's section, and has no run.
+    SharedSection,
+    /// The run has messages of real programs, so the browser doesn't keep it.
+    SecretsNotKept,
+    /// The users of an opened run, each with the stand-in for their password.
+    StandIns(Vec<(String, String)>),
     /// The browser doesn't let the page copy this link, so the visitor has to do it.
     ByHand(String),
     /// A claim in a lesson that isn't true.
@@ -131,7 +138,6 @@ pub enum Flaw {
     Cut {
         line: usize,
     },
-    Encoding,
     /// A command with curly quotes could be read in two ways, and this one was taken.
     Guessed {
         line: usize,

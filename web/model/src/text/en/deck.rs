@@ -38,7 +38,6 @@ words! {
         remove_ask: "Remove this version of the demo, with its edits? You can’t bring it back.";
         caption_too_long(most: usize): "A slide has room for {most} characters. Shorten this text, or move some of it to the notes.";
         cut(line: usize): "This demo is cut off at line {line}, so slides may be missing. Get the whole file again. If you shortened it yourself, add “demo step: end” as its last line.";
-        encoding: "This file was saved in an encoding other than UTF-8, so some characters may be wrong. Save the original as UTF-8 in a text editor, and open it again.";
         guessed(line: usize, command: &str): "Line {line} has curly quotes or long dashes, and was read as: {command}. If that’s wrong, correct the line in a text editor.";
         not_editable(line: usize): "This demo plays, but you can’t edit it here, because line {line} isn’t part of a plain slide. Use a text editor, or undo that change.";
         no_notes: "This step has no notes.";

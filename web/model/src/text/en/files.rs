@@ -119,11 +119,13 @@ words! {
         no_line: "No line matches.";
         no_rule: "There’s no rule for this line.";
         nothing: "There’s no saved run, no lesson, no log and no other file of etcd’s in here.";
+        as_utf8: "If this is a text, save it as UTF-8 in a text editor, and open it again.";
+        bad_bytes(names: &str): "Some bytes in {names} aren’t valid UTF-8, and are shown as �. The rest was read.";
         stray: "A line of etcd’s log has a time, a level and a message. This text begins with:";
         no_table: "the table of known messages couldn’t be loaded. Check your connection, and try again.";
         too_large: "it needs more than 1.5 GiB of memory. Open fewer members, or leave out their oldest files in member/wal.";
         learner: "the row says learner";
-        runs_about: "Each cluster stays in this browser, with its branches, until you remove it. One that began with your own files stays only until you close this tab.";
+        runs_about: "Each cluster stays in this browser, with its branches, until you remove it. One with your own files or your programs’ messages stays only until you close this tab. Safari deletes everything here if you use it for seven days without a click on this site, so keep a link or a file of what matters.";
         remove_run: "Remove";
         remove_run_ask: "Remove this cluster and its branches? You can’t bring it back.";
         runbook: "This looks like a runbook. To run it, paste its text into the terminal.";

@@ -52,6 +52,8 @@ words! {
         on_paper: "All lessons for printing";
         on_paper_about: "With pictures and answers.";
         forget: "Forget my progress and answers";
+        forgotten: "Your progress and answers are forgotten. You can undo that until you close this tab.";
+        undo_forget: "Bring them back";
         close_example: "Close the example";
         next_example(name: &str): "Next: {name}";
         watch_again: "Watch it again";

@@ -18,6 +18,8 @@ words! {
         steps_of_run: "The steps of this run";
         reset: "Reset";
         to_play: "Play with it";
+        figure_link: "Copy its link";
+        figure_link_hint: "A link to this figure, with what you did in it.";
         own_command: "Type a command";
         /// On the text that would give a question's answer away.
         veiled: "Guess first, or show the answer";

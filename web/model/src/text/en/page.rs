@@ -195,6 +195,9 @@ words! {
         shared_alone: "It opens without the run beside yours. Use compare again there.";
         shared_secrets: "This link has everything that your programs sent, including any passwords and tokens.";
         saved_secrets: "This file has what your programs sent, including any passwords and tokens.";
+        shared_section: "Link copied. It opens this section, without your work.";
+        secrets_not_kept: "This run has what your programs sent, so the browser doesn’t keep it. To keep it yourself, save it as a file.";
+        stand_ins(logins: &str): "Passwords aren’t stored or shared, so this run has stand-ins. Log in with {logins}.";
         not_kept: "Your browser has no room left for this run, so you’d lose it with this tab. Save it as a file, or remove earlier clusters.";
         no_storage: "Your browser doesn’t let this page store anything, so you’d lose this run with this tab. Save it as a file.";
         outdated(then: &str): "There’s a new version of this page, and some parts won’t load until you reload. {then}";

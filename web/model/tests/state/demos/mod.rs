@@ -175,14 +175,15 @@ fn a_write_isnt_shown_with_the_answer_to_the_one_before() {
 }
 
 #[test]
-fn an_action_that_was_undone_starts_without_a_tick() {
+fn an_action_that_was_undone_doesnt_happen_before_a_new_slide() {
     let mut tab = Tab::led();
     tab.script("put pet dog; crash n2; run 1s");
     tab.send(Msg::Gesture(GestureMsg::Undo));
     tab.make_demo();
-    let is_crash = |line: &String| line.ends_with("crash n2");
-    assert!(tab.deck().slides.iter().flat_map(|slide| &slide.script).any(is_crash));
-    assert!(!tab.session().lesson.steps.iter().flat_map(|step| &step.lab).any(is_crash));
+    tab.type_line("get pet");
+    let deck = tab.deck();
+    let commands = Vec::from_iter(deck.slides.iter().flat_map(|slide| slide.commands()));
+    assert_eq!(commands, ["put pet dog", "get pet"]);
 }
 
 #[test]

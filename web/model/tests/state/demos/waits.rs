@@ -170,11 +170,32 @@ fn a_wait_begins_at_the_end_of_the_last_slide_whatever_the_clock_does() {
 }
 
 #[test]
-fn a_wait_replaces_one_that_was_left_out_at_the_end() {
+fn a_wait_follows_one_that_was_left_out_at_the_end() {
     let mut tab = typed(&["put pet dog", "run 9s"]);
     tab.edit(DeckMsg::Toggle(tab.deck().slides.len() - 1));
     tab.type_line("run 2s");
-    assert_eq!(waits(&tab), [("run 2s".into(), true)]);
+    assert_eq!(waits(&tab), [("run 9s".into(), false), ("run 2s".into(), true)]);
+}
+
+#[test]
+fn unchecked_slides_at_the_end_stay_with_their_captions() {
+    let mut tab = typed(&["put a 1", "put b 2", "put c 3"]);
+    tab.edit(DeckMsg::Caption("Mine".into()));
+    for slide in Vec::from_iter(tab.deck().shown().skip(1)) {
+        tab.edit(DeckMsg::Toggle(slide));
+    }
+    let before = tab.deck();
+    tab.type_line("get c");
+
+    assert!(tab.deck().slides.starts_with(&before.slides));
+    assert_eq!(Vec::from_iter(tab.deck().shown()).len(), 2);
+    assert_eq!(tab.script("get c").trim_end(), "c\n3", "they still happen");
+}
+
+#[test]
+fn a_command_that_became_a_slide_leaves_no_earlier_run() {
+    let tab = typed(&["put a 1", "put b 2", "put c 3"]);
+    assert!(tab.state.earlier_runs().iter().all(|run| run.step.is_none()));
 }
 
 #[test]

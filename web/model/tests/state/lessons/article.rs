@@ -43,6 +43,10 @@ fn figure(state: &State) -> String {
     )
 }
 
+fn scroll_to(tab: &mut Tab, step: usize) {
+    send(tab, ArticleMsg::Scrolled(tab.session().at(step).figure_index()));
+}
+
 #[test]
 fn only_a_lesson_outside_a_hall_and_a_frame_is_an_article() {
     for (address, is_article) in [
@@ -70,7 +74,7 @@ fn scrolling_changes_only_the_address_and_the_place() {
     let mut tab = Tab::open("lesson=07-taken-back.2");
     let (before, jumps) = (figure(&tab.state), tab.state.article.jumps);
     for section in [2, 3] {
-        send(&mut tab, ArticleMsg::Scrolled(section));
+        scroll_to(&mut tab, section);
     }
 
     assert_eq!(tab.address(), "lesson=07-taken-back.4");
@@ -78,7 +82,7 @@ fn scrolling_changes_only_the_address_and_the_place() {
     assert_eq!(tab.state.library.progress.step_in("07-taken-back"), Some(3));
     assert_eq!((figure(&tab.state), tab.state.article.jumps), (before, jumps));
 
-    send(&mut tab, ArticleMsg::Scrolled(6));
+    scroll_to(&mut tab, 6);
     assert!(tab.state.library.progress.has_read("07-taken-back"));
 }
 
@@ -86,7 +90,7 @@ fn scrolling_changes_only_the_address_and_the_place() {
 fn a_shared_link_is_to_the_figure_in_use_and_a_reload_to_the_place() {
     let mut tab = Tab::open("lesson=07-taken-back.4");
     tab.type_line("put mine 1");
-    send(&mut tab, ArticleMsg::Scrolled(0));
+    scroll_to(&mut tab, 0);
     let link = tab.state.link_with_run().expect("a link");
     assert!(link.contains("lesson=07-taken-back.4."), "{link}");
 
@@ -239,7 +243,7 @@ fn a_figure_goes_to_play_which_keeps_the_earlier_run_and_back_returns() {
 #[test]
 fn present_begins_at_the_readers_section_and_returns_to_its_slide() {
     let mut tab = Tab::open("lesson=07-taken-back.1");
-    send(&mut tab, ArticleMsg::Scrolled(2));
+    scroll_to(&mut tab, 2);
     tab.send(Msg::Present);
     assert_eq!(tab.address(), "lesson=07-taken-back.3&hall");
 

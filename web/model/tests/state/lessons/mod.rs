@@ -2,6 +2,7 @@
 
 mod article;
 mod first;
+mod kept;
 mod knobs;
 mod slides;
 

@@ -140,6 +140,8 @@ impl Clock {
             time_us: timeline.now().us(),
             playing: self.playback.playing,
             speed: self.playback.speed,
+            resumes: self.playback.resumes,
+            hold: self.hold.map(|(at, leader)| (at.us(), leader.0)),
             is_live: self.playback.is_live,
         }
     }

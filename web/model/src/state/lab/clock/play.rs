@@ -6,7 +6,7 @@ use super::{
 };
 use crate::state::lab::{Lab, steps::StepKind, terminal::scrollback::LineKind};
 use engine::{
-    base::Time,
+    base::{MachineId, Time},
     lab::{insight::story::Story, script},
     sim::MomentId,
 };
@@ -239,6 +239,8 @@ impl Lab {
         }
         self.go_to(playhead.moment, Time(playhead.time_us));
         self.clock.playback.speed = playhead.speed.min(SPEEDS.len() - 1);
+        self.clock.playback.resumes = playhead.resumes;
+        self.clock.hold = playhead.hold.map(|(at, leader)| (Time(at), MachineId(leader)));
         if playhead.playing {
             self.play();
         }

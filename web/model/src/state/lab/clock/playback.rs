@@ -193,6 +193,12 @@ pub struct Playhead {
     pub time_us: u64,
     pub playing: bool,
     pub speed: usize,
+    /// See [`Playback::resumes`].
+    #[serde(default)]
+    pub resumes: bool,
+    /// The microsecond at which time holds for the visitor's choice, and the leader that they've cut off.
+    #[serde(default)]
+    pub hold: Option<(u64, u64)>,
     #[serde(skip)]
     pub is_live: bool,
 }

@@ -1,6 +1,7 @@
 //! The terminals of a run: what they show, and the commands that are still running in them.
 
 pub(super) mod order;
+mod past;
 pub(super) mod pending;
 pub(super) mod printer;
 pub mod question;
@@ -104,6 +105,7 @@ impl Lab {
         self.terminals.scrollback.clear(terminal);
         self.terminals.shells.close(terminal);
         let its_own = |under_way: &mut UnderWay| under_way.block.terminal == terminal;
+        self.terminals.pending.later.retain(|it| it.block.terminal != terminal);
         let over: Vec<UnderWay> = self.terminals.pending.waiting.extract_if(.., its_own).collect();
         let ends: Vec<String> = over.iter().map(|one| one.cancellation().to_string()).collect();
         self.type_line(FIRST, &ends.join("; "));

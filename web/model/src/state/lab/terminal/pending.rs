@@ -19,6 +19,8 @@ use engine::{
 #[derive(Default)]
 pub(crate) struct Pending {
     pub waiting: Vec<UnderWay>,
+    /// Those that begin after the playhead. They wait again when it returns.
+    pub later: Vec<UnderWay>,
     pub parked: Vec<Parked>,
     pub reading: Vec<OpenInput>,
 }
@@ -26,6 +28,8 @@ pub(crate) struct Pending {
 /// A command that waits for its answer.
 pub(crate) struct UnderWay {
     pub waiting: Waiting,
+    /// The moment of its action.
+    pub began: MomentId,
     pub then: Typed,
     /// The block in which the answer appears, and the command line that begins it.
     pub block: Block,
@@ -57,8 +61,15 @@ pub(crate) enum Rest {
 }
 
 impl UnderWay {
-    pub fn new(waiting: Waiting, then: Typed, block: Block, line: String, typed: bool) -> UnderWay {
-        UnderWay { waiting, then, block, line, typed, live: None, is_established: false }
+    pub fn new(
+        waiting: Waiting,
+        began: MomentId,
+        then: Typed,
+        block: Block,
+        line: String,
+        typed: bool,
+    ) -> UnderWay {
+        UnderWay { waiting, began, then, block, line, typed, live: None, is_established: false }
     }
 
     /// Returns the command that does what Ctrl+C does.

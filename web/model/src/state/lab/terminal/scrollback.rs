@@ -97,6 +97,8 @@ pub struct Line {
     pub text: Text,
     /// The moment that the line belongs to.
     pub moment: Option<u32>,
+    /// The line is a command, and that moment is its action.
+    pub is_action: bool,
     /// The path of the command's request can be shown.
     pub has_path: bool,
     /// The line never happened, because the visitor changed the past before it.
@@ -200,7 +202,16 @@ impl Scrollback {
         let lines = Rc::make_mut(&mut self.lines);
         lines.insert(
             at,
-            Rc::new(Line { id, block, kind, text, moment, has_path: false, dropped: false }),
+            Rc::new(Line {
+                id,
+                block,
+                kind,
+                text,
+                moment,
+                is_action: false,
+                has_path: false,
+                dropped: false,
+            }),
         );
         if lines.len() > LINES_MAX {
             let surplus = lines.len() - LINES_MAX;
@@ -222,7 +233,12 @@ impl Scrollback {
     pub fn date(&mut self, block: Block, moment: u32, has_path: bool) {
         let lines = Rc::make_mut(&mut self.lines);
         if let Some(line) = lines.iter_mut().find(|line| line.id == block.line) {
-            *line = Rc::new(Line { moment: Some(moment), has_path, ..(**line).clone() });
+            *line = Rc::new(Line {
+                moment: Some(moment),
+                is_action: true,
+                has_path,
+                ..(**line).clone()
+            });
         }
     }
 

@@ -6,7 +6,7 @@ use super::{
     scrollback::{Block, Line, LineKind, TerminalId},
     typed::{Typed, TypedLine},
 };
-use crate::state::lab::Lab;
+use crate::state::lab::{Lab, stand_ins::StandIns};
 use engine::{
     base::{MachineId, Text},
     etcd::etcdctl::Stream,
@@ -74,6 +74,26 @@ impl StoredWait {
     }
 }
 
+impl Transcript {
+    pub fn hide_passwords(&mut self, stand_ins: &mut StandIns) {
+        // a command comes before its output, so its passwords are known by then
+        for StoredLine { kind, text, owed, .. } in &mut self.0 {
+            match kind {
+                StoredKind::Command | StoredKind::Echo => *text = stand_ins.hide_in_typed(text),
+                StoredKind::Output | StoredKind::Error => *text = stand_ins.hide_in_output(text),
+                StoredKind::Printed { parts, .. } => {
+                    for text in parts.iter_mut().map(|Part(_, text)| text).chain([text]) {
+                        *text = stand_ins.hide_in_output(text);
+                    }
+                }
+            }
+            for line in owed.iter_mut().flat_map(|owed| &mut owed.then) {
+                *line = stand_ins.hide_in_typed(line);
+            }
+        }
+    }
+}
+
 impl Terminals {
     /// Writes down the lines about this cluster. Older ones are left out, because they may show the visitor's own files. `translate`
     /// says a text in the page's language.
@@ -92,7 +112,8 @@ impl Terminals {
     }
 
     fn store_line(&self, line: &Line, translate: &dyn Fn(&Text) -> String) -> Option<StoredLine> {
-        let under_way = self.pending.waiting.iter().find(|it| it.block == line.block);
+        let mut unfinished = self.pending.waiting.iter().chain(&self.pending.later);
+        let under_way = unfinished.find(|it| it.block == line.block);
         if under_way.and_then(|it| it.live).is_some_and(|(id, _)| id == line.id) {
             return None; // a running command prints its output again
         }
@@ -130,8 +151,11 @@ impl Terminals {
 }
 
 impl Lab {
-    /// Shows the terminals as they were. Commands without an answer go on waiting.
+    /// Shows the terminals as they were at the end of the recording. Commands without an answer go on waiting.
     pub fn restore(&mut self, transcript: &Transcript) {
+        if transcript.0.iter().any(|line| line.owed.is_some()) {
+            self.timeline.seek(self.timeline.head());
+        }
         self.terminals.clear();
         let mut open: Option<Block> = None;
         for StoredLine { terminal, kind, text, moment, has_path, owed } in
@@ -164,10 +188,9 @@ impl Lab {
                     });
                     let lines = lines.collect();
                     let then = Typed { terminal, lines, ..Typed::default() };
-                    self.terminals
-                        .pending
-                        .waiting
-                        .push(UnderWay::new(waiting, then, block, text, typed));
+                    let began = moment.unwrap_or_default();
+                    let under_way = UnderWay::new(waiting, began, then, block, text, typed);
+                    self.terminals.pending.waiting.push(under_way);
                 }
                 Started::Done(output) => self.printer().print(&output, block),
             }

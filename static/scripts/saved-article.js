@@ -1,5 +1,5 @@
 // Shows the saved article that the address names, until the program runs. web/src/app/saved.rs draws it,
-// and web/src/browser/saved_article.rs takes over the reader's place and the button that they've pressed.
+// and web/src/browser/saved_article.rs takes over the reader's place and the buttons that they've pressed.
 (() => {
   /** A narrower window gets the pictures for a phone, as in web/src/views/lesson/article/size.rs. */
   const WIDE_FROM_PX = 592;
@@ -12,6 +12,7 @@
   const boot = document.getElementById('boot');
   /** The file that's shown or on its way. */
   let wanted = '';
+  let presses = 0;
 
   /** @param {string} name */
   const meta = (name) => document.querySelector(`meta[name='${name}']`)?.getAttribute('content') ?? '';
@@ -49,6 +50,7 @@
     saved()?.querySelectorAll('input, select').forEach((it) => it.setAttribute('disabled', ''));
     fitFigures();
     scrollToLink();
+    scrollToLineBeforeReload();
   }
 
   function hide() {
@@ -76,18 +78,33 @@
     scrollTo(0, top === undefined ? 0 : scrollY + top - header - HEADING_GAP_PX);
   }
 
+  /** Returns to the line that scroll.rs has stored. */
+  function scrollToLineBeforeReload() {
+    try {
+      const [entry, figure, child, top] = sessionStorage.getItem('etcdscope-line')?.split(' ') ?? [];
+      const line = saved()?.querySelectorAll('.section')[Number(figure)]?.children[Number(child)];
+      if (line && entry === `${history.state}${location.hash}`) scrollBy(0, line.getBoundingClientRect().top - Number(top));
+    } catch {
+      // without storage, the reader returns to the start of their section
+    }
+  }
+
   /**
-   * Marks the control that the program will press for the reader. A second click takes that back.
+   * Numbers the controls that the program will press for the reader. A second click takes one back.
    * @param {MouseEvent} event
    */
   function onClick(event) {
     const control = event.target instanceof Element && event.target.closest('.saved :is(button, a[href^="#"], summary)');
     if (!control) return;
     event.preventDefault();
-    const earlier = saved()?.querySelector('[data-pressed]');
-    earlier?.removeAttribute('data-pressed');
     // an impatient double click still means yes
-    control.toggleAttribute('data-pressed', control !== earlier || event.detail > 1);
+    const isTakenBack = control.hasAttribute('data-pressed') && event.detail < 2;
+    // a question has one answer, and only one menu can be open
+    const rivals = control.closest('.cluster, header.top')?.querySelectorAll('.choice-row > button, summary') ?? [];
+    if ([...rivals].includes(control)) rivals.forEach((it) => it.removeAttribute('data-pressed'));
+
+    if (isTakenBack) control.removeAttribute('data-pressed');
+    else control.setAttribute('data-pressed', String(++presses));
   }
 
   /** @param {() => void} action */

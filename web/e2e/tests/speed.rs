@@ -263,7 +263,7 @@ async fn fill(browser: &Browser, site: &Site) -> Answer {
 }
 
 async fn open_rows(browser: &Browser) -> Answer<f64> {
-    open(browser, "'s'", ".rows-view [data-row]").await
+    open(browser, "'S', shiftKey: true", ".rows-view [data-row]").await
 }
 
 async fn open_leader(browser: &Browser) -> Answer<f64> {

@@ -48,7 +48,7 @@ impl App {
             Msg::Export(msg) => self.export(msg, state),
             Msg::Begin(at) => self.begin(at, state),
             Msg::Choose { folder } => browser::choose(folder, &self.on),
-            Msg::Share | Msg::Embed | Msg::EmbedPlaying => self.share(&msg, state),
+            Msg::Share | Msg::ShareWork | Msg::Embed | Msg::EmbedPlaying => self.share(&msg, state),
             Msg::Save => save_run(state),
             Msg::MakeDemo => return make_demo(self.words, state),
             Msg::SaveDemo => save_demo(state),
@@ -102,14 +102,17 @@ impl App {
     }
 
     fn share(&self, msg: &Msg, state: &mut State) {
-        match state.link_with_run() {
+        let has_work = *msg == Msg::ShareWork;
+        match if has_work { state.link_with_run() } else { state.link_to_share() } {
             Err(why) => state.ui.warn(why),
             Ok(link) if *msg == Msg::EmbedPlaying => {
                 browser::share_frame(&format!("{link}&{AUTOPLAY}"), self.words, &self.on)
             }
             Ok(link) if *msg == Msg::Embed => browser::share_frame(&link, self.words, &self.on),
             Ok(link) => {
-                browser::share(&link, &self.on);
+                let is_section = !has_work && state.lesson_session().is_some();
+                let done = if is_section { Noticed::SharedSection } else { Noticed::Shared };
+                browser::share(&link, done, &self.on);
                 state.show_link(link);
             }
         }
@@ -137,6 +140,7 @@ impl App {
         self.fade(state);
         self.present(state);
         self.post_place(state);
+        name_tab(state);
         self.update_notes(state);
     }
 
@@ -186,6 +190,10 @@ impl App {
     }
 
     fn post_place(&mut self, state: &State) {
+        // the cluster on the stage isn't the frame's yet
+        if state.is_arriving() {
+            return;
+        }
         let place = LessonPlace {
             lesson: state.reported_step(),
             moment: state.lab.timeline().cursor(),
@@ -195,6 +203,15 @@ impl App {
             embed::post_place(&place);
             self.posted_place = place;
         }
+    }
+}
+
+/// Gives the tab the title of the open lesson, so that tabs and bookmarks can be told apart.
+fn name_tab(state: &State) {
+    let open = state.file_session().filter(|_| state.ui.learn.is_none());
+    let title = open.map_or("etcdscope".into(), |it| format!("{} · etcdscope", it.lesson.title));
+    if dom::document().title() != title {
+        dom::document().set_title(&title);
     }
 }
 

@@ -148,7 +148,7 @@ impl Component for App {
         Component::update(&mut app, ctx, Msg::Refresh);
 
         if let Some(reading) = early_reading {
-            app.make_stills_now(reading.in_sight.clone());
+            app.make_stills_now(reading.figures());
         }
         if let Some(lines) = &early_input.submitted {
             Component::update(&mut app, ctx, Msg::Type(FIRST, lines.clone()));

@@ -11,7 +11,7 @@ use crate::{
 };
 use gloo_timers::callback::Timeout;
 use model::state::{State, lesson::article::Edition, msg::Msg};
-use std::{cell::RefCell, ops::Range};
+use std::cell::RefCell;
 
 /// The figures that get a still, counted from the first of the reader's section, in this order. A high window shows several.
 const NEAR: [isize; 8] = [0, 1, -1, 2, 3, -2, 4, 5];
@@ -89,7 +89,7 @@ impl App {
     }
 
     /// Makes stills at once, because the saved article has shown these figures.
-    pub(super) fn make_stills_now(&mut self, figures: Range<usize>) {
+    pub(super) fn make_stills_now(&mut self, figures: impl Iterator<Item = usize>) {
         let state = self.state.clone();
         let state = state.borrow();
         let Some(in_use) = state.figure_in_use() else { return };

@@ -3,14 +3,24 @@
 use super::{dom, intercept, language};
 use engine::base::Text;
 use gloo_events::EventListener;
+use gloo_timers::callback::Timeout;
 use model::state::{
     address::repair,
     msg::Msg,
     storage::device::{Device, Entry, NotStored, Shelf},
 };
+use std::cell::Cell;
 use wasm_bindgen::{JsCast, JsValue};
+use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{Element, Storage};
 use yew::Callback;
+
+const RETRY_MS: u32 = 10_000;
+
+thread_local! {
+    /// Writes the address that the browser has refused last. Dropping it calls that off.
+    static RETRY: Cell<Option<Timeout>> = const { Cell::new(None) };
+}
 
 /// The browser that the page runs in.
 pub struct Browser;
@@ -38,7 +48,22 @@ impl Device for Browser {
         (0..storage.length().unwrap_or(0)).filter_map(|at| storage.key(at).ok()?).collect()
     }
 
+    fn ask_to_persist(&self) {
+        // only a secure page has `navigator.storage`
+        let get = |of: &JsValue, name: &str| js_sys::Reflect::get(of, &name.into()).ok();
+        if let Some(manager) = get(&dom::window().navigator(), "storage")
+            && let Some(persist) = get(&manager, "persist")
+            && let Some(persist) = persist.dyn_ref::<js_sys::Function>()
+            && let Ok(answer) = persist.call0(&manager)
+        {
+            // a refusal changes nothing, and mustn't be reported as an error
+            let answer = JsFuture::from(js_sys::Promise::resolve(&answer));
+            spawn_local(async { _ = answer.await });
+        }
+    }
+
     fn push_entry(&self, entry: Entry) {
+        RETRY.take();
         if let Ok(history) = dom::window().history() {
             let _ = history.push_state_with_url(
                 &JsValue::from(entry.visit),
@@ -49,13 +74,13 @@ impl Device for Browser {
     }
 
     fn replace_entry(&self, entry: Entry) {
-        if let Ok(history) = dom::window().history() {
-            let _ = history.replace_state_with_url(
-                &JsValue::from(entry.visit),
-                "",
-                Some(&address(&entry.fragment)),
-            );
-        }
+        let Ok(history) = dom::window().history() else { return };
+        let (mark, address) = (JsValue::from(entry.visit), address(&entry.fragment));
+        let replace = move || history.replace_state_with_url(&mark, "", Some(&address));
+
+        // Safari refuses more than a hundred in ten seconds, and a dragged knob makes that many
+        let is_refused = replace().is_err();
+        RETRY.set(is_refused.then(|| Timeout::new(RETRY_MS, move || _ = replace())));
     }
 
     fn is_framed(&self) -> bool {
@@ -109,8 +134,10 @@ pub(super) fn listen(on: &Callback<Msg>) -> [EventListener; 2] {
     }
 
     let on = on.clone();
-    let moved =
-        EventListener::new(&dom::window(), "popstate", move |_| on.emit(Msg::Navigate(entry())));
+    let moved = EventListener::new(&dom::window(), "popstate", move |_| {
+        RETRY.take();
+        on.emit(Msg::Navigate(entry()));
+    });
     let clicked = intercept("click", |event| {
         let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
         let link = target.and_then(|target| target.closest("a[href^='#']:not([target])").ok()?);

@@ -1,5 +1,5 @@
-//! The keyboard. Its shortcuts work everywhere except where the visitor is typing, and any other
-//! letter begins a command.
+//! The keyboard. Its shortcuts work everywhere except where the visitor is typing. Those that are
+//! letters need Shift, because any other letter begins a command.
 
 use super::{dom, focus, intercept};
 use engine::etcd::etcdctl::parse::value::node;
@@ -62,12 +62,12 @@ fn handle_in_article(
     state: &RefCell<State>,
     on: &Callback<Msg>,
 ) -> bool {
-    let (key, section) = (event.key(), state.borrow().article.section);
+    let (key, figure) = (event.key(), state.borrow().figure_in_sight().unwrap_or_default());
     if is_taken(event) || state.borrow().ui.learn.is_some() {
         return false;
     }
     if key == "Tab" && !event.shift_key() {
-        if main_button(section).is_some_and(|button| focus::move_to(&button)) {
+        if main_button(figure).is_some_and(|button| focus::move_to(&button)) {
             event.prevent_default();
         }
         return true;
@@ -79,7 +79,7 @@ fn handle_in_article(
     let is_shortcut = key.chars().count() == 1 && key != " ";
     if is_shortcut && !dom::find(".in-use .figure").is_some_and(|it| dom::is_in_sight(&it)) {
         // the message would come too late for the rest of this key
-        state.borrow_mut().update(Msg::Article(ArticleMsg::Use(section)), dom::clock_ms());
+        state.borrow_mut().update(Msg::Article(ArticleMsg::Use(figure)), dom::clock_ms());
         on.emit(Msg::Refresh);
     }
     !is_shortcut && key != "Escape"
@@ -87,11 +87,11 @@ fn handle_in_article(
 
 /// Returns the selector of a section's button, if Tab should go straight there. That's the case
 /// from its heading, and when the reader has scrolled away from the focus.
-fn main_button(section: usize) -> Option<String> {
+fn main_button(figure: usize) -> Option<String> {
     let focused = dom::document().active_element()?;
     let is_adrift = !dom::is_in_sight(&focused) || focused.matches(".section > h2") == Ok(true);
     let controls = ".go, .choice-row > button:enabled, input:enabled";
-    is_adrift.then(|| format!(".section[data-section='{}'] :is({controls})", section + 1))
+    is_adrift.then(|| format!(".section:nth-child({}) :is({controls})", figure + 1))
 }
 
 /// Keeps the keys of an input method from every other listener, while it's choosing characters.
@@ -183,7 +183,7 @@ fn key(event: &web_sys::KeyboardEvent, state: &State) -> Option<Msg> {
         };
     }
     let target = event.target().and_then(|target| target.dyn_into::<web_sys::Element>().ok());
-    if is_in_lesson && let Some(msg) = in_lesson(&event.key(), target.as_ref()) {
+    if is_in_lesson && let Some(msg) = in_lesson(&shortcut(event), target.as_ref()) {
         return Some(Msg::Lesson(msg));
     }
     // elements that scroll or have their own keys get the arrows and Space while they have the focus
@@ -191,7 +191,7 @@ fn key(event: &web_sys::KeyboardEvent, state: &State) -> Option<Msg> {
         target.as_ref().is_some_and(|target| target.closest(OWNERS).is_ok_and(|it| it.is_some()));
     let name =
         target.as_ref().map(|target| target.tag_name().to_ascii_lowercase()).unwrap_or_default();
-    match event.key().as_str() {
+    match shortcut(event).as_str() {
         " " | "ArrowLeft" | "ArrowRight" if owned => None,
         " " if !matches!(name.as_str(), "button" | "summary" | "a") => Some(Msg::Toggle),
         "ArrowLeft" if event.shift_key() => Some(Msg::MomentBack),
@@ -200,16 +200,26 @@ fn key(event: &web_sys::KeyboardEvent, state: &State) -> Option<Msg> {
         "ArrowRight" => Some(Msg::Forward),
         "?" => Some(Msg::Dialog(Some(Dialog::Help))),
         "/" => Some(Msg::Prompt),
-        "t" => Some(Msg::ToggleTerminal),
-        "l" if state.ui.level == Level::Lanes => Some(Msg::Show(Level::Cluster)),
-        "l" => Some(Msg::Show(Level::Lanes)),
-        "i" if state.ui.level.is_overview() => Some(Msg::Show(Level::Member)),
-        "i" => Some(Msg::Overview),
-        "s" if matches!(state.ui.level, Level::Rows | Level::Terms) => {
+        "T" => Some(Msg::ToggleTerminal),
+        "L" if state.ui.level == Level::Lanes => Some(Msg::Show(Level::Cluster)),
+        "L" => Some(Msg::Show(Level::Lanes)),
+        "I" if state.ui.level.is_overview() => Some(Msg::Show(Level::Member)),
+        "I" => Some(Msg::Overview),
+        "S" if matches!(state.ui.level, Level::Rows | Level::Terms) => {
             Some(Msg::Show(Level::Cluster))
         }
-        "s" => Some(Msg::Show(Level::Rows)),
+        "S" => Some(Msg::Show(Level::Rows)),
         key => node(&format!("n{key}")).ok().map(|id| Msg::Select(Selection::Member(id))),
+    }
+}
+
+/// Returns the key's name. A letter is a capital only with Shift, whatever Caps Lock says.
+fn shortcut(event: &web_sys::KeyboardEvent) -> String {
+    let key = event.key();
+    match key.len() {
+        1 if event.shift_key() => key.to_ascii_uppercase(),
+        1 => key.to_ascii_lowercase(),
+        _ => key,
     }
 }
 
@@ -227,7 +237,7 @@ fn in_learn(event: &web_sys::KeyboardEvent) -> Option<Msg> {
 fn in_lesson(key: &str, target: Option<&web_sys::Element>) -> Option<LessonMsg> {
     let reads = target.is_some_and(|target| target.closest(".lesson").is_ok_and(|it| it.is_some()));
     match key {
-        "n" => Some(LessonMsg::Text),
+        "N" => Some(LessonMsg::Text),
         "Home" => Some(LessonMsg::Again),
         "ArrowRight" if reads => Some(LessonMsg::On),
         "ArrowLeft" if reads => Some(LessonMsg::Back),

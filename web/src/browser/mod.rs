@@ -303,13 +303,13 @@ fn copy(text: &str, on: &Callback<Msg>) {
 
 /// Copies a link with this fragment. If the browser doesn't allow copying, the link
 /// is shown.
-pub fn share(fragment: &str, on: &Callback<Msg>) {
+pub fn share(fragment: &str, done: Noticed, on: &Callback<Msg>) {
     let on = on.clone();
     let url = device::address(fragment);
     dom::copy(&url.clone(), move |copied| {
         let what = match copied {
             true if url.starts_with("file:") => Noticed::SharedHere,
-            true => Noticed::Shared,
+            true => done,
             false => Noticed::ByHand(url),
         };
         on.emit(Msg::Notify(Notice { what, bad: !copied }));

@@ -1,7 +1,8 @@
-//! Takes over from the saved article: the reader keeps their line, and a button that they've pressed
-//! does its work. `static/scripts/saved-article.js` is in charge until then.
+//! Takes over from the saved article: the reader keeps their line, and the buttons that they've pressed
+//! do their work, in order. `static/scripts/saved-article.js` is in charge until then.
 
-use super::{dom, focus};
+use super::{dom, focus, render};
+use model::stable_sort::Order;
 use std::ops::Range;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
@@ -20,10 +21,11 @@ pub fn is_shown() -> bool {
 #[derive(Clone, PartialEq, Debug)]
 pub struct EarlyReading {
     /// The indexes of the figures whose sections are in the window.
-    pub in_sight: Range<usize>,
+    in_sight: Range<usize>,
     /// From the top of the window to that of the first of these sections.
     top_px: f64,
-    pressed: Option<Control>,
+    /// The first press comes first.
+    pressed: Vec<Control>,
     focused: Option<Control>,
 }
 
@@ -48,26 +50,46 @@ impl EarlyReading {
         // at the article's end, the last section may be above the window
         let first = boxes.partition_point(|it| it.bottom() <= 0.0).min(boxes.len().checked_sub(1)?);
         let end = boxes.partition_point(|it| it.top() < height);
+
+        let mut pressed = dom::all(&format!("{SAVED} [data-pressed]"));
+        pressed.order_by_key(|it| {
+            it.get_attribute("data-pressed").and_then(|it| it.parse::<u32>().ok())
+        });
         Some(EarlyReading {
             in_sight: first..end.max(first + 1),
             top_px: boxes[first].top(),
-            pressed: Control::find("[data-pressed]"),
+            pressed: pressed.iter().map(Control::describe).collect(),
             focused: Control::find(":focus-visible"),
         })
+    }
+
+    /// Returns the indexes of the figures that have to be drawn at once.
+    pub fn figures(&self) -> impl Iterator<Item = usize> {
+        let pressed = self.pressed.iter().filter_map(|control| control.section);
+        self.in_sight.clone().chain(pressed.filter(|figure| !self.in_sight.contains(figure)))
     }
 
     /// Goes on in the running page, once that has been drawn.
     pub fn resume(&self) {
         // after a reload, the visit may have been somewhere else
         let Some(first) = dom::all(SECTIONS).into_iter().nth(self.in_sight.start) else { return };
-        let moved_px = first.get_bounding_client_rect().top() - self.top_px;
-        dom::window().scroll_by_with_x_and_y(0.0, moved_px);
+        let keep_line = || {
+            let moved_px = first.get_bounding_client_rect().top() - self.top_px;
+            dom::window().scroll_by_with_x_and_y(0.0, moved_px);
+        };
+        keep_line();
 
         if let Some(control) = self.focused.as_ref().and_then(Control::element) {
             focus::move_to_element(&control);
         }
-        if let Some(control) = self.pressed.as_ref().and_then(Control::element) {
-            control.click();
+        for control in &self.pressed {
+            let Some(element) = control.element() else { continue };
+            element.click();
+            render::finish();
+            // an answer above the window has made its section higher
+            if control.section.is_some_and(|it| it < self.in_sight.start) && first.is_connected() {
+                keep_line();
+            }
         }
     }
 }

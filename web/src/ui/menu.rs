@@ -98,12 +98,19 @@ pub fn Menu(props: &MenuProps) -> Html {
     });
     let button = format!("[data-menu={name}] > summary");
     let onfocusout = use_dismissal(&whole, &button, &dismiss);
-    let close = dismiss.reform(move |()| _ = focus::move_to(&button));
+    // several figures of an article may each have a menu with this name
+    let summary = use_node_ref();
+    let own_button = summary.clone();
+    let close = dismiss.reform(move |()| {
+        if let Some(button) = own_button.cast::<Element>() {
+            focus::move_to_element(&button);
+        }
+    });
 
     let onclick = Callback::from(toggle);
     translatable(html! {
         <details class="menu" data-menu={*name} ref={whole} onkeydown={keys(&close)} {onfocusout}>
-            <summary class="pill" aria-label={label.clone()} title={label.clone()} {onclick}>
+            <summary ref={summary} class="pill" aria-label={label.clone()} title={label.clone()} {onclick}>
                 { face.clone().unwrap_or_else(|| label.clone().into()) }
             </summary>
             <div class="list"><div>{ list(groups, &close) }</div></div>

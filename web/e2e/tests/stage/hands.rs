@@ -240,7 +240,7 @@ async fn free_play_by_touch() -> Answer {
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn the_scissors_cut_although_the_mouse_slips_while_it_is_pressed() -> Answer {
     let (_site, browser) = led(5, 7).await?;
-    browser.press("s").await?;
+    browser.press("Shift+S").await?;
     let [x, y] = browser.resting_place(&thing("Grip(Seam(3))"), "").await?;
     let hover = json!({ "type": "mouseMoved", "x": x, "y": y });
     browser.cdp("Input.dispatchMouseEvent", hover).await?;
@@ -253,7 +253,7 @@ async fn the_scissors_cut_although_the_mouse_slips_while_it_is_pressed() -> Answ
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn the_scissors_stay_under_a_resting_mouse_although_a_message_passes_there() -> Answer {
     let (_site, browser) = led(5, 7).await?;
-    browser.press("s").await?;
+    browser.press("Shift+S").await?;
     let seam = thing("Grip(Seam(3))");
     let at = browser.resting_place(&seam, "").await?;
     let [x, y] = at;
@@ -286,7 +286,7 @@ async fn the_scissors_stay_under_a_resting_mouse_although_a_message_passes_there
 async fn a_drag_that_is_cancelled_or_loses_its_target_does_nothing() -> Answer {
     let (_site, browser) = led(5, 7).await?;
     run(&browser, "put pet cat; put pet dog; partition n1 n2 | n3 n4 n5").await?;
-    browser.press("s").await?;
+    browser.press("Shift+S").await?;
     let place = async |id: &str| browser.resting_place(&thing(id), "").await;
     browser.tap(Hand::Mouse, &thing("Number(Revision, 2)"), "").await?;
     browser.tap(Hand::Mouse, ".popover button", EN.play.compact_to_here).await?;

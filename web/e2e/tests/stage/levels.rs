@@ -173,7 +173,7 @@ async fn the_keyboard_reaches_every_level_and_comes_back() -> Answer {
     browser.assert_focus(".say").await?;
     enter(&browser, ".example-turn .forward").await?;
     browser.until("document.querySelector('.story').dataset.step > 1").await?;
-    browser.press("i").await?;
+    browser.press("Shift+I").await?;
     is_at(&browser, "cluster", "").await?;
     browser.assert_quiet().await
 }

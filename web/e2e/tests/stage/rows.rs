@@ -50,7 +50,7 @@ async fn one_screen_shows_both_sides_and_a_read_that_lacks_its_majority() -> Ans
     assert_eq!(browser.faults(LEAST).await?, [""; 0]);
     assert_eq!(browser.eval("document.documentElement.scrollHeight").await?, 720);
     // the ring counts too
-    browser.press("s").await?;
+    browser.press("Shift+S").await?;
     browser.sees(".at-cluster .stage [data-tally]", &EN.rows.needs_more(1)).await?;
     browser.assert_quiet().await
 }

@@ -56,7 +56,7 @@ async fn a_newcomer_takes_a_lesson_uses_the_sandbox_and_shares_a_link() -> Answe
     browser.eval("window.lab.run('crash leader')").await?;
     browser.eval("window.lab.pause()").await?;
     browser.until("!window.lab.state().playing").await?;
-    share(&browser).await?;
+    browser.act("document.querySelector('.in-use .figure-link').click()").await?;
     browser.until("location.hash.includes('&lesson=')").await?;
     let place = "[document.querySelector('.in-use > h2')?.innerText, window.lab.digest()]";
     let before = browser.eval(place).await?;

@@ -85,7 +85,7 @@ async fn the_notes_of_the_lecture_open_in_a_window_whose_keys_turn_the_slides() 
     let (_site, browser) = arrive(Viewport::LAPTOP, "#lesson=how-etcd-works&hall").await?;
     browser.sees(".lesson h2", "").await?;
     browser.eval(CATCH_NOTES).await?;
-    browser.press("n").await?;
+    browser.press("Shift+N").await?;
     let has_notes = "!!window.notes?.document.body.textContent.includes(document.querySelector('.prose p').textContent.slice(0, 12))";
     browser.until(has_notes).await?;
     assert_eq!(browser.eval("document.querySelector('.prose').checkVisibility()").await?, false);

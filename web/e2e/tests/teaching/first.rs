@@ -152,7 +152,7 @@ async fn open_panes_are_remembered_and_shared() -> Answer {
     let other = Browser::start().await?;
     other.open(link.as_str().unwrap_or_default()).await?;
     other.until(&format!("{open} === '{terminal}'")).await?;
-    other.press("t").await?;
+    other.press("Shift+T").await?;
     other.until(&format!("{open} === '' && !!document.querySelector('.lanes')")).await
 }
 

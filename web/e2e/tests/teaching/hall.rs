@@ -108,7 +108,7 @@ async fn a_remote_control_works_after_a_command_and_one_key_shows_the_text() -> 
     // if the browser refuses a second window, the notes open in this one
     browser.eval("void (window.open = () => null)").await?;
     for is_shown in [true, false] {
-        press(&browser, "n").await?;
+        press(&browser, "Shift+N").await?;
         assert_eq!(is_visible(&browser, ".prose").await?, is_shown);
     }
     press(&browser, "/").await?;

@@ -11,4 +11,5 @@ mod first;
 mod hall;
 mod learn;
 mod lessons;
+mod place;
 mod visit;

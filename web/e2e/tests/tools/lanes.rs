@@ -66,7 +66,7 @@ async fn the_keyboard_goes_from_message_to_message_and_zooms() -> Answer {
         .until("!!document.querySelector('.lanes') && !document.querySelector('.lanes-card')")
         .await?;
     for level in [".at-cluster", ".at-lanes"] {
-        browser.press("l").await?;
+        browser.press("Shift+L").await?;
         browser.until(&format!("!!document.querySelector('{level}')")).await?;
     }
     browser.assert_quiet().await

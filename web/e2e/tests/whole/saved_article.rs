@@ -147,6 +147,34 @@ async fn a_button_that_you_press_early_plays_when_the_program_starts() -> Answer
 
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn every_question_that_you_answer_early_counts() -> Answer {
+    let (site, browser) = (Site::start(), Browser::start().await?);
+    browser.fast_forward().await?;
+    browser.hold_program().await?;
+    open(&browser, &site, Viewport::LAPTOP, "build-etcd").await?;
+
+    // the second press in a question changes the answer
+    let presses = [(4, 0), (4, 1), (5, 0)];
+    let row =
+        |section| format!("document.querySelectorAll('[data-section=\"{section}\"] .choice-row')");
+    for (section, choice) in presses {
+        let button = format!("{}[{choice}].querySelector('button')", row(section));
+        browser
+            .eval(&format!("{button}.scrollIntoView({{ block: 'end' }}), {button}.click()"))
+            .await?;
+    }
+    browser.eval("go()").await?;
+    browser.until(READY).await?;
+
+    for (section, choice) in &presses[1..] {
+        browser.until(&format!("{}[{choice}].matches('.bet')", row(*section))).await?;
+    }
+    browser.assert_in_sight("[data-section='5'] .choice-row.bet", "").await?;
+    browser.assert_quiet().await
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn an_address_that_opens_no_article_shows_none() -> Answer {
     let (site, browser) = (Site::start(), Browser::start().await?);
     browser.hold_program().await?;

@@ -31,12 +31,27 @@ async fn a_command_that_is_typed_without_a_focus_runs() -> Answer {
 
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn every_lowercase_letter_begins_a_command_also_on_a_slide() -> Answer {
+    for fragment in ["", "#hall", "#lesson=build-etcd.2&hall", "#lesson=07-taken-back.4"] {
+        let (_site, browser) = arrive(Viewport::LAPTOP, fragment).await?;
+        for word in ["lease", "isolate", "txn", "status", "n1"] {
+            browser.eval("document.activeElement.blur()").await?;
+            browser.type_text(word).await?;
+            let text = prompt_text(&browser).await?;
+            assert!(text.as_str().is_some_and(|it| it.ends_with(word)), "{fragment}: {text}");
+        }
+    }
+    Ok(())
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn shortcuts_dialogs_and_remotes_keep_their_letters() -> Answer {
     let (_site, browser) = led(3, 7).await?;
     for (key, view) in
-        [("s", EN.rows.name), ("l", EN.lanes.show), ("l", EN.rows.ring), ("i", EN.rows.inside)]
+        [("S", EN.rows.name), ("L", EN.lanes.show), ("L", EN.rows.ring), ("I", EN.rows.inside)]
     {
-        browser.press(key).await?;
+        browser.press(&format!("Shift+{key}")).await?;
         browser.sees(".views [aria-pressed=true]", view).await?;
     }
     browser.type_text("?g").await?;

@@ -26,6 +26,12 @@ pub(super) fn challenges(props: &LearnProps) -> Html {
     html! {
         <>
             <ol class="items sheet challenges">{ for (0..count).map(|at| topic::challenge(props, at)) }</ol>
+            if library.can_undo_forgetting {
+                <p role="status">
+                    { words.learn.forgotten }{ " " }
+                    <button class="link undo-forget" onclick={send(on, Msg::Lesson(LessonMsg::UndoForget))}>{ words.learn.undo_forget }</button>
+                </p>
+            }
             if library.progress != Progress::default() {
                 <p><button class="link forget" onclick={send(on, Msg::Lesson(LessonMsg::Forget))}>{ words.learn.forget }</button></p>
             }

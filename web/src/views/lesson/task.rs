@@ -97,7 +97,7 @@ pub(super) fn card(
             if session.phase() == Phase::Solved {
                 if is_done { { prose.paragraphs(moral) } }
                 <button onclick={emit(LessonMsg::Replay)}>{ if status.is_replaying { text.skip } else { text.replay } }</button>
-                <button title={text.answer_hint} onclick={send(on, Msg::Share)}>{ text.answer }</button>
+                <button title={text.answer_hint} onclick={send(on, Msg::ShareWork)}>{ text.answer }</button>
             } else {
                 // a copy for an exam has neither hint nor solution
                 if answers.hint {

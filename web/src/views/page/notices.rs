@@ -25,13 +25,14 @@ pub(super) fn notice(view: &View, Notice { what, bad }: &Notice, on: &Callback<M
     let url = if let Noticed::ByHand(url) = what { Some(url.clone()) } else { None };
     let is_link = matches!(what, Noticed::Shared | Noticed::SharedHere | Noticed::SharedFrame);
     let mut sentence = noticed(view.words, what);
-    if is_link && view.mode.demo.is_some() {
+    let has_demo = (is_link || *what == Noticed::SharedSection) && view.mode.demo.is_some();
+    if has_demo {
         sentence = view.words.deck.shared.into();
     }
     if is_link && view.twin.is_some() {
         sentence = format!("{sentence} {}", page.shared_alone);
     }
-    if (is_link || url.is_some()) && view.has_real_messages {
+    if (is_link || has_demo || url.is_some()) && view.has_real_messages {
         sentence = format!("{} {sentence}", page.shared_secrets);
     }
     html! {
@@ -148,6 +149,12 @@ fn noticed(words: Words, what: &Noticed) -> String {
     match what {
         Noticed::Shared => page.shared.to_string(),
         Noticed::SharedHere => page.shared_here.to_string(),
+        Noticed::SharedSection => page.shared_section.to_string(),
+        Noticed::SecretsNotKept => page.secrets_not_kept.to_string(),
+        Noticed::StandIns(logins) => {
+            let flags = logins.iter().map(|(user, password)| format!("--user={user}:{password}"));
+            page.stand_ins(&Vec::from_iter(flags).join(", "))
+        }
         Noticed::ByHand(_) => page.by_hand.to_string(),
         Noticed::TooLong => page.too_long.to_string(),
         Noticed::NearlyTooLong => page.nearly_too_long.to_string(),
@@ -194,7 +201,6 @@ fn flaw(words: Words, flaw: &Flaw) -> String {
     let text = &words.deck;
     match flaw {
         Flaw::Cut { line } => text.cut(*line),
-        Flaw::Encoding => text.encoding.into(),
         Flaw::Guessed { line, command } => text.guessed(*line, &short(command, COMMAND_MAX)),
         Flaw::NotEditable { line } => text.not_editable(*line),
     }

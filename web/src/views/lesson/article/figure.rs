@@ -194,6 +194,9 @@ pub(super) fn on_screen(
                 if figure.can_reset {
                     <button class="link reset" onclick={send(on, Msg::Article(ArticleMsg::Reset))}>{ text.reset }</button>
                 }
+                if figure.can_reset || session.answers.has_acted {
+                    <button class="link shy figure-link" title={text.figure_link_hint} onclick={send(on, Msg::ShareWork)}>{ text.figure_link }</button>
+                }
                 if !session.needs_prompt() {
                     <button class="link shy" onclick={send(on, Msg::Prompt)}>{ text.own_command }</button>
                 }

@@ -52,10 +52,15 @@ impl Figures {
 pub fn article(words: Words, state: &State, figures: Figures, on: &Callback<Msg>) -> Html {
     let Some(session) = state.lesson_session() else { return Html::default() };
     let next = state.library.after(&session.lesson.name).map(|lesson| lesson.title.clone());
-    let article = &state.article;
-    let place =
-        scroll::Place { section: article.section, side: article.side, jumps: article.jumps };
-    html! { <Article {words} session={session.clone()} {figures} {next} {place} {on} /> }
+    let quote = state.article.quote.as_ref().filter(|it| it.lesson == session.lesson.name);
+    let quoted = quote.map(|it| (it.step, it.side));
+    let place = scroll::Place {
+        figure: state.figure_in_sight().unwrap_or_default(),
+        quote: quote.map(|it| it.sentence.clone()).filter(|it| !it.is_empty()),
+        jumps: state.article.jumps,
+        edition: state.article_edition(),
+    };
+    html! { <Article {words} session={session.clone()} {figures} {next} {place} {quoted} {on} /> }
 }
 
 #[derive(Properties, PartialEq)]
@@ -67,18 +72,23 @@ struct ArticleProps {
     /// The title of the next lesson.
     next: Option<String>,
     place: scroll::Place,
+    /// The step and the side figure that the search has quoted.
+    quoted: Option<(usize, usize)>,
     on: Callback<Msg>,
 }
 
 #[component]
 fn Article(props: &ArticleProps) -> Html {
-    let ArticleProps { words, session, figures, place, on, .. } = props;
-    scroll::use_place(*place, on);
+    let ArticleProps { words, session, figures, place, quoted, on, .. } = props;
+    scroll::use_place(place, on);
 
     let sections = session.figures().zip(figures.plans.iter().zip(&figures.drawn));
     let sections = sections.map(|(untouched, (plan, figure))| {
         let is_in_use = (untouched.step, untouched.side) == (session.step, session.side);
-        let medium = Medium::Screen { is_in_use };
+        let medium = Medium::Screen {
+            is_in_use,
+            is_quoted: *quoted == Some((untouched.step, untouched.side)),
+        };
         html! {
             <Section words={*words} {untouched} plan={*plan} figure={figure.clone()}
                 width={figures.width} {medium} {on} />

@@ -1,135 +1,217 @@
 //! Keeps the reader's place and the window's position in line with each other.
 
 use crate::browser::{
+    device::{self, Browser},
     dom,
     focus::{self, When},
     render,
 };
 use gloo_events::EventListener;
-use model::state::msg::{ArticleMsg, Msg};
+use model::state::{
+    lesson::article::Edition,
+    msg::{ArticleMsg, Msg},
+    storage::device::{Device, Shelf},
+};
 use std::cell::Cell;
 use web_sys::Element;
 use yew::prelude::*;
 
-const SECTIONS: &str = ".article .section:not(.side-figure)";
+/// Each has one figure, so a figure's index is that of its section.
+const SECTIONS: &str = ".article .section";
 /// The reader is at the section that crosses this part of the window, from its top.
 const READING_LINE: f64 = 0.35;
 /// Between the header and the heading that a link leads to.
 const HEADING_GAP_PX: f64 = 18.0;
+/// The tab stores the reader's line under this name. `static/scripts/saved-article.js` reads it too.
+const STORED_LINE: &str = "etcdscope-line";
+/// Marks the paragraph that the search has quoted.
+const QUOTED: &str = "data-quoted";
+/// This many letters tell a quoted sentence from the others.
+const QUOTE_LETTERS: usize = 40;
 
-#[derive(Clone, Copy, PartialEq, Eq)]
+#[derive(Clone, PartialEq)]
 pub(super) struct Place {
-    pub section: usize,
-    /// The number of the side figure that a link leads to, or 0.
-    pub side: usize,
-    /// The page scrolls to the section whenever this changes.
+    pub figure: usize,
+    /// A sentence in that figure's section, if the search has led there.
+    pub quote: Option<String>,
+    /// The page scrolls to the place whenever this changes.
     pub jumps: u32,
+    /// A translation has other heights, so the page has to find the reader's line again.
+    pub edition: Option<Edition>,
 }
 
-/// Where the window was last seen.
+/// Where the reader is, described so that it's found again in another language.
 #[derive(Clone, Copy)]
-struct Position {
-    place: Place,
-    /// From the top of the section.
-    offset_px: f64,
+struct Line {
+    figure: usize,
+    /// The index of a paragraph, or of another child of the section.
+    child: usize,
+    /// From the top of the window to that child.
+    top_px: f64,
 }
 
 thread_local! {
-    /// It outlasts the article, so that the reader returns to the same line from Play or from *Learn*.
-    static LAST: Cell<Option<Position>> = const { Cell::new(None) };
+    /// The line since the jump with this number. It outlasts the article, so that the reader returns to it from Play or from *Learn*.
+    static LAST: Cell<Option<(u32, Line)>> = const { Cell::new(None) };
 }
 
 /// Scrolls to the place when a link has chosen it, and reports the sections that the reader scrolls to.
 #[hook]
-pub(super) fn use_place(place: Place, on: &Callback<Msg>) {
-    let latest = use_mut_ref(|| place);
-    latest.replace(place);
+pub(super) fn use_place(place: &Place, on: &Callback<Msg>) {
+    let latest = use_mut_ref(|| (0, 0));
+    latest.replace((place.figure, place.jumps));
 
-    use_effect_with(place.jumps, move |_| {
-        go_to(place);
-        focus::request(focus::TEXT, When::Idle);
-    });
+    let target = place.clone();
+    use_effect_with((place.jumps, place.edition.clone()), move |_| go_to(&target));
+    use_effect_with(place.jumps, |_| focus::request(focus::TEXT, When::Idle));
     use_effect_with(on.clone(), move |on| {
         let on = on.clone();
-        let listener = EventListener::new(&dom::window(), "scroll", move |_| {
-            let place = *latest.borrow();
-            if let Some(section) = follow(place).filter(|section| *section != place.section) {
-                on.emit(Msg::Article(ArticleMsg::Scrolled(section)));
+        let scrolls = EventListener::new(&dom::window(), "scroll", move |_| {
+            let (known, jumps) = *latest.borrow();
+            if let Some(figure) = follow(jumps).filter(|figure| *figure != known) {
+                on.emit(Msg::Article(ArticleMsg::Scrolled(figure)));
             }
         });
+        let leaves = EventListener::new(&dom::window(), "pagehide", |_| Line::store());
         move || {
-            drop(listener);
+            drop((scrolls, leaves));
             dom::window().scroll_to_with_x_and_y(0.0, 0.0);
         }
     });
 }
 
-fn go_to(place: Place) {
-    let Some(section) = dom::all(SECTIONS).into_iter().nth(place.section) else { return };
-    let top = scrolled_px() + section.get_bounding_client_rect().top();
-    let is_return =
-        |last: &Position| (last.place.section, last.place.jumps) == (place.section, place.jumps);
-    let side = dom::find(&format!(
-        ".side-figure[data-section='{}-{}']",
-        place.section + 1,
-        place.side + 1
-    ));
-    let target = match LAST.get().filter(is_return) {
-        Some(last) => top + last.offset_px,
-        None if let Some(side) = side => {
-            scrolled_px() + side.get_bounding_client_rect().top() - header_height() - HEADING_GAP_PX
-        }
-        None if place.section == 0 => 0.0,
-        None => top + heading_margin(&section) - header_height() - HEADING_GAP_PX,
+fn go_to(place: &Place) {
+    let earlier = match LAST.get() {
+        Some((jumps, line)) => (jumps == place.jumps).then_some(line),
+        None => Line::before_reload(),
     };
-
-    dom::window().scroll_to_with_x_and_y(0.0, target);
-    LAST.set(Some(Position { place, offset_px: scrolled_px() - top }));
+    match earlier.and_then(Line::moved_px) {
+        Some(moved_px) => dom::window().scroll_by_with_x_and_y(0.0, moved_px),
+        None => jump(place),
+    }
+    LAST.set(Line::read().map(|line| (place.jumps, line)));
 }
 
-/// Returns the section that the reader is at, if it's the reader who has scrolled.
-fn follow(place: Place) -> Option<usize> {
-    // A shorter lesson moves the window before its jump is made.
-    let last = LAST.get().filter(|last| last.place.jumps == place.jumps)?;
-    let top = |section: &Element| section.get_bounding_client_rect().top();
-    let sections = dom::all(SECTIONS);
+fn jump(place: &Place) {
+    for paragraph in dom::all(&format!("[{QUOTED}]")) {
+        let _ = paragraph.remove_attribute(QUOTED);
+    }
+    let Some(section) = dom::all(SECTIONS).into_iter().nth(place.figure) else { return };
 
+    let distance_px = match place.quote.as_ref().and_then(|it| show_quote(&section, it)) {
+        // just above the reading line, so that this counts as its section
+        Some(paragraph) => top(&paragraph) - window_height() * READING_LINE + HEADING_GAP_PX,
+        None if place.figure == 0 => -scrolled_px(),
+        None => {
+            let is_side = section.matches(".side-figure") == Ok(true);
+            let heading = section.first_element_child().filter(|_| !is_side);
+            top(&heading.unwrap_or(section)) - header_height() - HEADING_GAP_PX
+        }
+    };
+    dom::window().scroll_by_with_x_and_y(0.0, distance_px);
+}
+
+/// Marks and unfolds the paragraph with this sentence, and returns it.
+fn show_quote(section: &Element, sentence: &str) -> Option<Element> {
+    // the page has other spaces and marks around code and terms
+    let letters = |text: &str| String::from_iter(text.chars().filter(|it| it.is_alphanumeric()));
+    let start = String::from_iter(letters(sentence).chars().take(QUOTE_LETTERS));
+    let has_it = |it: &Element| {
+        section.contains(Some(it))
+            && letters(&it.text_content().unwrap_or_default()).contains(&start)
+    };
+    let paragraph = dom::all(".article :is(p, li)").into_iter().find(has_it)?;
+
+    let _ = paragraph.set_attribute(QUOTED, "");
+    if let Ok(Some(folded)) = paragraph.closest("details") {
+        let _ = folded.set_attribute("open", "");
+    }
+    Some(paragraph)
+}
+
+/// Returns the figure that the reader is at, if it's the reader who has scrolled.
+fn follow(jumps: u32) -> Option<usize> {
+    // A shorter lesson moves the window before its jump is made.
+    let (_, last) = LAST.get().filter(|(of, _)| *of == jumps)?;
     // The text stands where it stood after a jump, and when the browser makes up for a change above it.
-    let moved_px = sections.get(last.place.section).map(|it| top(it) + last.offset_px);
-    if moved_px.is_some_and(|it| it.abs() < 1.0) {
+    if last.moved_px().is_some_and(|it| it.abs() < 1.0) {
         return None;
     }
 
-    let root = dom::document().document_element()?;
-    let height = f64::from(root.client_height());
-    let is_at_end = scrolled_px() + height >= f64::from(root.scroll_height()) - 1.0;
-    let line = if is_at_end { height } else { height * READING_LINE };
-    let section = sections.partition_point(|it| top(it) <= line).saturating_sub(1);
-
-    let offset_px = -top(sections.get(section)?);
-    LAST.set(Some(Position { place: Place { section, ..place }, offset_px }));
-    Some(section)
+    let line = Line::read()?;
+    LAST.set(Some((jumps, line)));
+    Some(line.figure)
 }
 
-/// Scrolls back to the figure in use, once it's drawn, if its top is hidden.
+impl Line {
+    fn read() -> Option<Line> {
+        let page_height = f64::from(dom::document().document_element()?.scroll_height());
+        let is_at_end = scrolled_px() + window_height() >= page_height - 1.0;
+        let line_px = window_height() * if is_at_end { 1.0 } else { READING_LINE };
+        let last_above =
+            |all: &[Element]| all.iter().rposition(|it| top(it) <= line_px).unwrap_or(0);
+
+        let figure = last_above(&dom::all(SECTIONS));
+        let children = children_of(figure);
+        let child = last_above(&children);
+        Some(Line { figure, child, top_px: top(children.get(child)?) })
+    }
+
+    /// Returns how far the line is below where it was.
+    fn moved_px(self) -> Option<f64> {
+        Some(top(children_of(self.figure).get(self.child)?) - self.top_px)
+    }
+
+    fn store() {
+        if let Some(Line { figure, child, top_px }) = Line::read() {
+            let text = format!("{} {figure} {child} {top_px}", entry_name());
+            let _ = Browser.set(Shelf::Tab, STORED_LINE, &text);
+        }
+    }
+
+    fn before_reload() -> Option<Line> {
+        let stored = Browser.get(Shelf::Tab, STORED_LINE)?;
+        let mut numbers = stored.strip_prefix(&entry_name())?.strip_prefix(' ')?.split(' ');
+        Some(Line {
+            figure: numbers.next()?.parse().ok()?,
+            child: numbers.next()?.parse().ok()?,
+            top_px: numbers.next()?.parse().ok()?,
+        })
+    }
+}
+
+/// Names the open entry of the history. A link that's opened again has another visit.
+fn entry_name() -> String {
+    let entry = device::entry();
+    format!("{}#{}", entry.visit.unwrap_or_default(), entry.fragment)
+}
+
+fn children_of(figure: usize) -> Vec<Element> {
+    dom::all(&format!("{SECTIONS}:nth-child({}) > *", figure + 1))
+}
+
+/// Scrolls back to the figure in use, once it's drawn, if its choices have pushed its top out of sight.
 pub(super) fn reveal_figure() {
     render::finish_then(|| {
         let Some(figure) = dom::find(".in-use .figure") else { return };
-        let hidden_px = header_height() - figure.get_bounding_client_rect().top();
-        if hidden_px > 0.0 {
+        let hidden_px = header_height() - top(&figure);
+        // the reader may have read on since a press that had to wait for the program
+        if hidden_px > 0.0 && dom::find(".section.in-use").is_some_and(|it| dom::is_in_sight(&it)) {
             dom::window().scroll_by_with_x_and_y(0.0, -hidden_px);
         }
     });
 }
 
-/// Returns the room between a section's top and its heading.
-fn heading_margin(section: &Element) -> f64 {
-    let top = |element: &Element| element.get_bounding_client_rect().top();
-    section.first_element_child().map_or(0.0, |heading| top(&heading) - top(section))
+fn top(element: &Element) -> f64 {
+    element.get_bounding_client_rect().top()
 }
 
 fn scrolled_px() -> f64 {
     dom::window().scroll_y().unwrap_or(0.0)
+}
+
+fn window_height() -> f64 {
+    dom::document().document_element().map_or(0.0, |root| root.client_height().into())
 }
 
 fn header_height() -> f64 {

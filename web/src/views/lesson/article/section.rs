@@ -25,6 +25,8 @@ use yew::prelude::*;
 pub(super) enum Medium {
     Screen {
         is_in_use: bool,
+        /// The search has shown a sentence of it, so no veil may hide that.
+        is_quoted: bool,
     },
     /// Nothing can be pressed, and the answers are at the end.
     Paper {
@@ -62,16 +64,16 @@ pub(super) fn Section(props: &SectionProps) -> Html {
     let session = figure.as_ref().map_or(untouched, |figure| &figure.session);
     let (step, on) = (session.step(), &in_figure(session.figure_index(), &props.on));
     let is_on_screen = matches!(medium, Medium::Screen { .. });
-    let is_in_use = *medium == Medium::Screen { is_in_use: true };
+    let is_in_use = matches!(medium, Medium::Screen { is_in_use: true, .. });
 
     let members = figure.as_ref().map_or(&[][..], |figure| &figure.members);
     let prose = &Prose::in_article(*words, members, is_on_screen.then_some(on));
     let (above, below) = session.paragraphs();
     let above = prose.paragraphs(above);
     let (middle, below) = match medium {
-        Medium::Screen { .. } => (
+        Medium::Screen { is_quoted, .. } => (
             live(props, session, prose, on),
-            text_below(session, prose.paragraphs(below), *words, on),
+            text_below(session, prose.paragraphs(below), *is_quoted, *words, on),
         ),
         Medium::Paper { question, task, below_figure } => {
             let below = if step.predict.is_some() { &[] } else { below };
@@ -153,9 +155,17 @@ fn live(props: &SectionProps, session: &LessonSession, prose: &Prose, on: &Callb
 }
 
 /// The paragraphs below the figure. While its question is open, they're veiled.
-fn text_below(session: &LessonSession, text: Html, words: Words, on: &Callback<Msg>) -> Html {
-    let is_veiled =
-        session.is_undecided() && session.verdict().is_none() && !session.paragraphs().1.is_empty();
+fn text_below(
+    session: &LessonSession,
+    text: Html,
+    is_quoted: bool,
+    words: Words,
+    on: &Callback<Msg>,
+) -> Html {
+    let is_veiled = !is_quoted
+        && session.is_undecided()
+        && session.verdict().is_none()
+        && !session.paragraphs().1.is_empty();
     html! {
         <div class={classes!("after", is_veiled.then_some("veiled"))}>
             <div inert={is_veiled}>{ text }</div>

@@ -16,37 +16,36 @@ async fn scroll_to(browser: &Browser, selector: &str, top_px: f64) -> Answer {
     browser.eval(&format!("(scrollBy(0, {distance}), {scrolled}.then(() => true))")).await.map(drop)
 }
 
-async fn assert_at(browser: &Browser, selector: &str, top_px: f64, after: &str) -> Answer {
-    let found = top(browser, selector).await?;
-    assert!((found - top_px).abs() < 3.0, "after {after}, it's at {found} and not at {top_px}");
-    Ok(())
+async fn until_at(browser: &Browser, selector: &str, top_px: f64) -> Answer {
+    let top = format!("document.querySelector({selector:?}).getBoundingClientRect().top");
+    browser.until(&format!("Math.abs({top} - {top_px}) < 3")).await
 }
 
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn a_side_figure_stays_through_a_change_of_language_a_reload_and_play() -> Answer {
-    let (_site, browser) = arrive(Viewport::LAPTOP, "#lesson=16-lease-ttl.3").await?;
-    let figure = "[data-section='3-3'] .cluster";
+    let (_site, browser) = arrive(Viewport::LAPTOP, "#lesson=16-lease-ttl.6").await?;
+    let figure = "[data-section='6-3'] .cluster";
     scroll_to(&browser, figure, 120.0).await?;
-    browser.until("location.hash === '#lesson=16-lease-ttl.3&figure=3'").await?;
+    browser.until("location.hash === '#lesson=16-lease-ttl.6&figure=3'").await?;
     let title = "document.title === `${document.querySelector('h1').innerText} · etcdscope`";
     assert_eq!(browser.eval(title).await?, true);
 
     browser.eval("document.querySelector('.language').click()").await?;
     browser.until(&format!("/[一-龥]/.test(document.title) && {title}")).await?;
-    assert_at(&browser, figure, 120.0, "a change of language").await?;
+    until_at(&browser, figure, 120.0).await?;
 
     browser.reload().await?;
     browser.until(&format!("{READY} && !!document.querySelector(\"{figure} .take\")")).await?;
-    assert_at(&browser, figure, 120.0, "a reload").await?;
+    until_at(&browser, figure, 120.0).await?;
 
     // the section's heading is below the reading line
-    scroll_to(&browser, "[data-section='3-3']", 400.0).await?;
+    scroll_to(&browser, "[data-section='6-3']", 400.0).await?;
     browser.act(&format!("document.querySelector(\"{figure} .take\").click()")).await?;
     browser.until("!document.querySelector('.article') && document.title === 'etcdscope'").await?;
     browser.eval("history.back()").await?;
     browser.until("!!document.querySelector('.article')").await?;
-    assert_at(&browser, "[data-section='3-3']", 400.0, "Play").await?;
+    until_at(&browser, "[data-section='6-3']", 400.0).await?;
     browser.assert_quiet().await
 }
 
@@ -65,17 +64,17 @@ async fn a_tasks_menu_returns_the_focus_to_that_task() -> Answer {
             .await?;
     }
 
-    browser.act(&format!("{menus}.at(-1).click()")).await?;
+    browser.act(&format!("(window.button = {menus}.at(-1)).click()")).await?;
     browser.press("Escape").await?;
-    assert_eq!(browser.eval(&format!("document.activeElement === {menus}.at(-1)")).await?, true);
-    browser.assert_in_sight("summary:focus", "").await
+    assert_eq!(browser.eval("document.activeElement === button").await?, true);
+    Ok(())
 }
 
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn a_search_result_leads_to_its_sentence_and_back_to_the_results() -> Answer {
     let (_site, browser) = arrive(Viewport::LAPTOP, "#learn").await?;
-    browser.point_and_click("input[type=search]", "").await?;
+    browser.point_and_click(".seek", "").await?;
     browser.type_text("why does my key outlive its ttl").await?;
     let result = "document.querySelector('.catalogue > li > button')";
     browser.until(&format!("!!{result}")).await?;

@@ -301,6 +301,7 @@ async fn everything_that_1891b249_stored_comes_back() -> Answer {
     browser.sees(".goal.done .win", "3 moves").await?;
 
     // that release stored passwords as they were typed
+    browser.point_and_click("header.top .to-play", "").await?;
     list(&browser).await?;
     let with_user = format!("[...{ROWS}].findIndex(it => it.textContent.includes('4 commands'))");
     bring_back(&browser, browser.eval(&with_user).await?.as_u64().expect("it's listed")).await?;

@@ -169,7 +169,7 @@ async fn every_question_that_you_answer_early_counts() -> Answer {
     for (section, choice) in &presses[1..] {
         browser.until(&format!("{}[{choice}].matches('.bet')", row(*section))).await?;
     }
-    browser.assert_in_sight("[data-section='5'] .choice-row.bet", "").await?;
+    browser.assert_in_sight("[data-section='5'] .choice-row.bet > *", "").await?;
     browser.assert_quiet().await
 }
 

@@ -11,6 +11,7 @@ use model::{
     present::search::{COMMANDS, CONTROLS, MESSAGES, is_message, msg_of, whole_entry},
     state::{
         lab::terminal::scrollback::Found,
+        learn::LearnMsg,
         msg::{Msg, pasted},
     },
     text::Words,
@@ -57,9 +58,15 @@ fn Results(ResultsProps { words, sought, on }: &ResultsProps) -> Html {
         (_, 0) => text.no_answer.to_string(),
         (_, count) => text.found(count),
     };
+    // the state only learns the typed text now, so that Back returns to these results
+    let (query, send_on) = (sought.clone(), on.clone());
+    let choose = &Callback::from(move |msg| {
+        send_on.emit(Msg::Learn(LearnMsg::Search(query.clone())));
+        send_on.emit(msg);
+    });
     let rows = found.iter().enumerate().map(|(at, found)| {
         let key = format!("{} {} {} {}", found.lesson.name, found.step, found.side, at == 0);
-        html! { <li {key}>{ result(words, all, found, at == 0 && found.is_exact, on) }</li> }
+        html! { <li {key}>{ result(words, all, found, at == 0 && found.is_exact, choose) }</li> }
     });
     translatable(html! {
         <>

@@ -89,11 +89,6 @@ impl Article {
         (self.section, self.side) = (session.step, session.side);
     }
 
-    pub(super) fn show_quote(&mut self, quote: Quote) {
-        self.quote = Some(quote);
-        self.jumps += 1;
-    }
-
     pub(super) fn take_figure(&mut self, session: &LessonSession) -> Option<Work> {
         let is_same_lesson = work::name(&session.at(0)) == self.identity;
         if is_same_lesson { self.left.remove(&session.figure_index()) } else { None }
@@ -157,6 +152,12 @@ impl State {
             ArticleMsg::Reset => self.reset_figure(),
             ArticleMsg::TakeToPlay => self.take_figure_to_play(),
         }
+    }
+
+    pub(super) fn open_quote(&mut self, quote: Quote) {
+        self.open_figure(quote.lesson.clone(), quote.step, quote.side);
+        self.article.quote = Some(quote);
+        self.article.jumps += 1;
     }
 
     /// Gives the stage to a figure. The page stays where it is, and the history gets no entry.

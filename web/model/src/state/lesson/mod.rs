@@ -111,10 +111,7 @@ impl State {
                 None => self.visit_figure(lesson.name.clone(), step, 0),
             },
             LessonMsg::Visit(name, step) => self.open_figure(name, step, 0),
-            LessonMsg::VisitQuote(quote) => {
-                self.open_figure(quote.lesson.clone(), quote.step, quote.side);
-                self.article.show_quote(quote);
-            }
+            LessonMsg::VisitQuote(quote) => self.open_quote(quote),
             LessonMsg::File(name, bytes) => match decode_whole(&bytes) {
                 Ok(text) => self.open_file(name, LessonFile::from_text(&text)),
                 Err(why) => self.refuse_file(name, why),

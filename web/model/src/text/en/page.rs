@@ -205,7 +205,7 @@ words! {
         after_reload: ["You can bring your cluster back afterwards.", "Your browser doesn’t keep all your work, so save it first."];
         all_runs: "All earlier clusters…";
         the_last_run: "your cluster";
-        load_failed(name: &str, error: &str): "Couldn’t open {name}: {error} Your cluster hasn’t changed.";
+        load_failed(name: &str, error: &str): "Couldn’t open {name}, and your cluster hasn’t changed. The error: {error}";
         shared: "Link copied. It contains the whole run, with its branches. Nothing leaves your browser.";
         too_long: "This run is too long to save, so you’d lose it with this tab. You can still download a member’s disk: More → Open…";
         terminal: "Terminal";

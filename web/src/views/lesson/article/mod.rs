@@ -58,7 +58,7 @@ pub fn article(words: Words, state: &State, figures: Figures, on: &Callback<Msg>
         figure: state.figure_in_sight().unwrap_or_default(),
         quote: quote.map(|it| it.sentence.clone()).filter(|it| !it.is_empty()),
         jumps: state.article.jumps,
-        edition: state.article_edition(),
+        text: state.article_edition(),
     };
     html! { <Article {words} session={session.clone()} {figures} {next} {place} {quoted} {on} /> }
 }

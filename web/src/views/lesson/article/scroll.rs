@@ -37,7 +37,7 @@ pub(super) struct Place {
     /// The page scrolls to the place whenever this changes.
     pub jumps: u32,
     /// A translation has other heights, so the page has to find the reader's line again.
-    pub edition: Option<Edition>,
+    pub text: Option<Edition>,
 }
 
 /// Where the reader is, described so that it's found again in another language.
@@ -58,17 +58,25 @@ thread_local! {
 /// Scrolls to the place when a link has chosen it, and reports the sections that the reader scrolls to.
 #[hook]
 pub(super) fn use_place(place: &Place, on: &Callback<Msg>) {
-    let latest = use_mut_ref(|| (0, 0));
-    latest.replace((place.figure, place.jumps));
+    let latest = use_mut_ref(|| place.clone());
+    latest.replace(place.clone());
 
-    let target = place.clone();
-    use_effect_with((place.jumps, place.edition.clone()), move |_| go_to(&target));
+    // the place that the window has been put at
+    let reached = use_mut_ref(|| None);
+    let (target, on_arrival) = (place.clone(), reached.clone());
+    use_effect_with((place.jumps, place.text.clone()), move |goal| {
+        go_to(&target);
+        on_arrival.replace(Some(goal.clone()));
+    });
     use_effect_with(place.jumps, |_| focus::request(focus::TEXT, When::Idle));
     use_effect_with(on.clone(), move |on| {
         let on = on.clone();
         let scrolls = EventListener::new(&dom::window(), "scroll", move |_| {
-            let (known, jumps) = *latest.borrow();
-            if let Some(figure) = follow(jumps).filter(|figure| *figure != known) {
+            let Place { figure: known, jumps, text, .. } = latest.borrow().clone();
+            // Another text moves the window before the page has gone to its place there.
+            if *reached.borrow() == Some((jumps, text))
+                && let Some(figure) = follow().filter(|figure| *figure != known)
+            {
                 on.emit(Msg::Article(ArticleMsg::Scrolled(figure)));
             }
         });
@@ -130,9 +138,8 @@ fn show_quote(section: &Element, sentence: &str) -> Option<Element> {
 }
 
 /// Returns the figure that the reader is at, if it's the reader who has scrolled.
-fn follow(jumps: u32) -> Option<usize> {
-    // A shorter lesson moves the window before its jump is made.
-    let (_, last) = LAST.get().filter(|(of, _)| *of == jumps)?;
+fn follow() -> Option<usize> {
+    let (jumps, last) = LAST.get()?;
     // The text stands where it stood after a jump, and when the browser makes up for a change above it.
     if last.moved_px().is_some_and(|it| it.abs() < 1.0) {
         return None;

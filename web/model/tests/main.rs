@@ -19,6 +19,7 @@ mod requests;
 mod rules;
 mod scripts;
 mod search;
+mod secrets;
 mod shell;
 mod state;
 mod steps;

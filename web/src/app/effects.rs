@@ -110,7 +110,7 @@ impl App {
             }
             Ok(link) if *msg == Msg::Embed => browser::share_frame(&link, self.words, &self.on),
             Ok(link) => {
-                let is_section = !has_work && state.lesson_session().is_some();
+                let is_section = !has_work && state.shares_section();
                 let done = if is_section { Noticed::SharedSection } else { Noticed::Shared };
                 browser::share(&link, done, &self.on);
                 state.show_link(link);
@@ -208,8 +208,7 @@ impl App {
 
 /// Gives the tab the title of the open lesson, so that tabs and bookmarks can be told apart.
 fn name_tab(state: &State) {
-    let open = state.file_session().filter(|_| state.ui.learn.is_none());
-    let title = open.map_or("etcdscope".into(), |it| format!("{} · etcdscope", it.lesson.title));
+    let title = state.open_title().map_or("etcdscope".into(), |it| format!("{it} · etcdscope"));
     if dom::document().title() != title {
         dom::document().set_title(&title);
     }

@@ -20,7 +20,7 @@ use engine::{
 use model::state::{
     State,
     files::FilesMsg,
-    lab::{Lab, memory, terminal::scrollback::FIRST},
+    lab::{Lab, memory, survey::is_removed, terminal::scrollback::FIRST},
     msg::Msg,
     ui::{
         Dialog, Sight,
@@ -59,7 +59,8 @@ impl App {
 
 /// Returns the message that restores all members from a snapshot that a client has saved. The terminal shows the commands.
 pub(super) fn restore(client: ClientId, path: &str, lab: &Lab) -> Msg {
-    let members: Vec<_> = lab.timeline().world().serving().collect();
+    let world = lab.timeline().world();
+    let members = Vec::from_iter(world.serving().filter(|id| !is_removed(world, *id)));
     Msg::RunLine(FIRST, restore_all(client, path, &members))
 }
 
@@ -141,5 +142,17 @@ mod tests {
         assert!(run("run until leader; run 2s").ok);
         assert_eq!(run("get a").text.trim_end(), "a\n1");
         assert_ne!(timeline.world().member_at(MachineId(1)), NONE);
+    }
+
+    #[test]
+    fn a_restore_brings_back_a_member_that_was_removed_after_the_backup() {
+        let mut timeline = Timeline::new(Scenario::new(3, 2));
+        run_line(&mut timeline, "run until leader; run 6s; snapshot save a.db --endpoints=n1");
+        let removal = format!("member remove {:x}", timeline.world().member_at(MachineId(3)));
+        assert!(run_line(&mut timeline, &format!("{removal}; run 3s; crash all; wipe n3")).ok);
+
+        let members: Vec<MachineId> = MachineId::first(3).collect();
+        run_line(&mut timeline, &restore_all(1, "a.db", &members));
+        assert!(timeline.world().machines().all(|machine| machine.is_up()));
     }
 }

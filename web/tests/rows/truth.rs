@@ -213,7 +213,8 @@ fn is_true_agreement(timeline: &Timeline, agreement: Agreement) -> bool {
     let world = timeline.world();
     let is_member = |machine: &&Machine| {
         let mut servers = world.machines().filter_map(|it| it.server.as_ref());
-        let is_removed = servers.any(|it| it.cluster().is_removed(machine.member()));
+        let is_removed = servers.any(|it| it.cluster().is_removed(machine.member()))
+            || world.was_removed(machine);
         machine.is_up() || agreement.conflict().is_some() || !is_removed
     };
     let logs = world.machines().filter(is_member).map(|it| (it.id, MemberLog::up_to(it, u64::MAX)));

@@ -38,8 +38,11 @@ impl World {
     /// Returns true if such a process had removed the member on this machine. So a removal is
     /// still known while all members are down, or are replaying their logs.
     pub fn was_removed(&self, machine: &Machine) -> bool {
-        let known = self.known_later().filter(|_| !self.is_elsewhere(machine));
-        known.is_some_and(|known| known.cluster.is_removed(machine.member()))
+        // a restore may give the machine its old ID in a new cluster
+        if self.is_elsewhere(machine) || machine.begins_new_history {
+            return false;
+        }
+        self.known_later().is_some_and(|known| known.cluster.is_removed(machine.member()))
     }
 
     fn known_later(&self) -> Option<&KnownConfiguration> {

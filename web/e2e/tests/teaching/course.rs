@@ -5,7 +5,7 @@ use e2e::{
     browser::Answer,
     course::written,
     lab::READY,
-    level::{PARTS, TOOLS, learn, member, share, show, why},
+    level::{PARTS, TOOLS, learn, member, show, why},
     sight::{LEAST, faults},
     story::{choose, click},
     words::EN,

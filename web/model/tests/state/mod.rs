@@ -21,5 +21,4 @@ mod random;
 mod request_order;
 mod restore;
 mod runs;
-mod secrets;
 mod stories;

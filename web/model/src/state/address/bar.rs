@@ -169,11 +169,16 @@ impl State {
     /// # Errors
     /// As for [`State::link_with_run`].
     pub fn link_to_share(&self) -> Result<String, Noticed> {
-        if self.guide.lesson().is_none() || self.is_editing() {
+        if !self.shares_section() {
             return self.link_with_run();
         }
         let Place { venue, side, position, .. } = self.place();
         Ok(self.link_to(&Place { venue, side, position, ..Place::default() }))
+    }
+
+    /// Returns true if that link leads to a lesson's section, and has no run.
+    pub fn shares_section(&self) -> bool {
+        self.guide.lesson().is_some() && !self.is_editing()
     }
 
     fn link_to(&self, place: &Place) -> String {

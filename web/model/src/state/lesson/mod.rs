@@ -47,6 +47,11 @@ impl State {
         self.guide.below_story().session()
     }
 
+    /// Returns the title of the lesson or the example on the screen.
+    pub fn open_title(&self) -> Option<&str> {
+        self.file_session().filter(|_| self.ui.learn.is_none()).map(|it| &*it.lesson.title)
+    }
+
     /// Returns the commands of the open file. Their passwords are no secret.
     pub fn public_commands(&self) -> Vec<&str> {
         self.guide.session().map(LessonSession::commands).unwrap_or_default()

@@ -1,4 +1,4 @@
-//! The time for each lease, if few or many expire together. Both are about the same if the cost is linear.
+//! The time for each lease, if few or many expire together. A quadratic cost would make the second ten times the first.
 
 use crate::{host::now_ms, report::Report};
 use engine::{

@@ -80,17 +80,6 @@ jobs:
           name: page
           path: dist/etcdscope.html
 
-  api:
-    runs-on: ubuntu-latest
-    timeout-minutes: 45
-    container: rust:bookworm
-    steps:
-      - uses: actions/checkout@v5
-        with:
-          fetch-depth: 0
-      - uses: ./.github/actions/prepare
-      - run: cargo xtask api
-
   other-systems:
     strategy:
       fail-fast: false
@@ -124,7 +113,7 @@ jobs:
 
   package:
     if: github.ref_type == 'tag'
-    needs: [lint, native, browsers, api, other-systems]
+    needs: [lint, native, browsers, other-systems]
     strategy:
       matrix:
         include:

@@ -63,7 +63,3 @@ pub mod base;
 pub mod etcd;
 pub mod lab;
 pub mod sim;
-
-mod released;
-#[doc(hidden)]
-pub use released::*;

@@ -4,7 +4,6 @@
 //! Beside this crate, `xtask/tools/` builds wasm-bindgen, `xtask/sweep/` chooses the size of the
 //! tests, `xtask/js/` has the checks from npm, and `xtask/robustness/` drives etcd's own checker.
 
-mod api;
 mod bench;
 mod ci;
 mod drills;
@@ -107,8 +106,6 @@ enum Task {
         #[arg(long, default_value_t = 2)]
         seed: u32,
     },
-    /// Check that programs written for the released engine still compile
-    Api,
     /// Lint the JavaScript, and check its types
     Scripts,
     /// Check the format of the Go, and vet the programs of the course. Needs Go
@@ -186,7 +183,6 @@ fn run(task: Option<Task>) -> Result<()> {
         Task::Lesson(LessonTask::Check { files }) => lessons::check(&files),
         Task::Picture { lesson } => bench::picture(lesson),
         Task::Monkey { minutes, seed } => test::monkey(minutes, seed),
-        Task::Api => api::check(),
         Task::Scripts => scripts::check(),
         Task::Vet => programs::lint(),
         Task::Licenses => licenses::collect(),

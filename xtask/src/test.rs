@@ -24,8 +24,7 @@ pub enum Part {
 }
 
 /// Suites that take minutes or need Go, and so have tasks of their own: what they test, their modules, and the task.
-const ELSEWHERE: [(&str, &[&str], &str); 4] = [
-    ("the released API", &[], "cargo xtask api"),
+const ELSEWHERE: [(&str, &[&str], &str); 3] = [
     ("other people's programs on the live cluster", &[], "cargo xtask clients"),
     ("failures on a real cluster", &["drills::"], "cargo xtask drills"),
     (

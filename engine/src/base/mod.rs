@@ -64,7 +64,3 @@ pub use types::{
     Term, Time, name_list,
 };
 pub use verdict::{Outcome, Verdict};
-
-#[doc(hidden)]
-#[deprecated = "see the crate's documentation for today's paths"]
-pub use crate::released::below_base::*;

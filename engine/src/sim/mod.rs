@@ -48,7 +48,3 @@ pub use queue::{Due, Queue};
 pub use scenario::{Scenario, Timings};
 pub use trace::{Trace, What};
 pub use world::World;
-
-#[doc(hidden)]
-#[deprecated = "see the crate's documentation for today's paths"]
-pub use crate::released::below_sim::*;

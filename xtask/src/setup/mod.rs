@@ -23,8 +23,6 @@ use std::{
 const MUTANTS: &str = "27.1.0";
 /// The version of cargo-about, which only `cargo xtask licenses` needs.
 const ABOUT: &str = "0.9.3";
-/// The version of cargo-semver-checks, which only `cargo xtask api` needs.
-const SEMVER_CHECKS: &str = "0.52.0";
 /// The target for which the page is compiled.
 pub const WASM: &str = "wasm32-unknown-unknown";
 
@@ -147,11 +145,6 @@ pub fn components() -> Result<()> {
 /// Installs cargo-mutants, which plants bugs.
 pub fn mutants() -> Result<PathBuf> {
     published("cargo-mutants", MUTANTS, &[])
-}
-
-/// Installs cargo-semver-checks, which compares two versions of an API.
-pub fn semver_checks() -> Result<PathBuf> {
-    published("cargo-semver-checks", SEMVER_CHECKS, &[])
 }
 
 /// Installs cargo-about, which collects licences.

@@ -296,16 +296,14 @@ fn imports_of_the_engine_go_one_way() {
     for facts in sources("engine/src/") {
         let name = &facts.source.name;
         let module = facts.source.module().join("::");
-        let has_no_code = ["", "etcd", "lab", "released"].contains(&module.as_str());
+        let has_no_code = ["", "etcd", "lab"].contains(&module.as_str());
         if has_no_code || name.ends_with("/tests.rs") || name.contains("/tests/") {
             continue;
         }
         let part =
             part_of(&module).unwrap_or_else(|| panic!("{name} isn't in the table of imports"));
         for path in below(facts, "crate") {
-            let own_name = module.rsplit("::").next().unwrap_or_default();
-            let forwards = path == format!("released::below_{own_name}::*");
-            if !forwards && !may_import(part, path) {
+            if !may_import(part, path) {
                 wrong.push(format!("{name}: {part} must not import crate::{path}"));
             }
         }

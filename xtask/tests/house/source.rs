@@ -1,6 +1,6 @@
 //! The sources of the workspace, with everything that the rules need to know about each.
 
-use crate::{catch_alls::CatchAlls, forwarders::Allowances, imports::Paths};
+use crate::{catch_alls::CatchAlls, imports::Paths};
 use proc_macro2::{LineColumn, TokenStream};
 use std::{
     collections::BTreeSet,
@@ -25,8 +25,6 @@ pub struct Facts {
     pub test_paths: BTreeSet<String>,
     /// Lines with a catch-all arm for an enum.
     pub catch_alls: Vec<usize>,
-    /// Lines with an attribute that allows deprecated items.
-    pub allowances: Vec<usize>,
 }
 
 impl Facts {
@@ -38,7 +36,6 @@ impl Facts {
         Facts {
             paths: Paths::of(&source, &syntax),
             catch_alls: CatchAlls::of(&syntax),
-            allowances: Allowances::of(&syntax),
             test_paths: Paths::of(&source, &only_tests(syntax)),
             source,
         }

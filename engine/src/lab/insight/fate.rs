@@ -44,7 +44,6 @@ impl Fate {
 
 /// Why the recording doesn't show for sure what has become of a write.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Doubt {
     /// Its client has sent it more than once, and a path only follows the last attempt.
     Repeated,

@@ -3,8 +3,6 @@
 //!
 //! # Adding a fault
 //!
-//! A new variant of `Action` breaks the released API: see "The released API" in `CONTRIBUTING.md`.
-//!
 //! 1. Add the variant here. Check it in `sim/action/check.rs`, and carry it out in
 //!    `sim/action/act.rs`. A fault of the network goes into `Network::act` and `Network::heal`
 //!    instead. Also list that in `lab/insight/faults.rs`, and in `has_other_faults` of

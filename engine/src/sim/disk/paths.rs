@@ -15,7 +15,6 @@ const EXIT_GAVE_UP: u8 = 124;
 
 /// A file as `ls` and `du` see it.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct ListedFile {
     pub path: String,
     pub len: u64,

@@ -20,7 +20,6 @@
 //!    flag, unless that's a number or a switch with the name of its field.
 //! 4. Add it to the command's help, and record it, as above.
 //!
-//! A new field of a request breaks the released API: see "The released API" in `CONTRIBUTING.md`.
 //! If a flag changes the answer, search for a similar field, such as `keys_only`, to find the checks
 //! and the pictures that have to know it.
 

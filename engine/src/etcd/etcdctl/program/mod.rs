@@ -103,7 +103,6 @@ enum Part {
 
 /// A program's place in the queue of a lock or an election, as far as the program knows.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Candidacy {
     /// The prefix of all keys in the queue, and the program's own key.
     pub prefix: Bytes,
@@ -113,7 +112,6 @@ pub struct Candidacy {
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum CandidacyStage {
     Waiting,
     /// It believes that its key is the oldest.

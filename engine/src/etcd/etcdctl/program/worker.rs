@@ -63,7 +63,6 @@ pub struct Written {
 
 /// What a worker believes about its lock.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Claim {
     pub lease: LeaseId,
     /// The key of the number.

@@ -34,7 +34,6 @@ pub struct Relayed {
 /// What a real program's TCP connection does. A call over it loses no packet, is checked for `hasleader` whatever its method, and
 /// keeps a stopping member waiting. Calls without it do none of that, so the recordings that have those still replay exactly.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-#[non_exhaustive]
 pub enum Tcp {
     /// It carries a message.
     Sends,

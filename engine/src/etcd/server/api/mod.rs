@@ -11,7 +11,3 @@ pub mod messages;
 pub(crate) mod range_stream;
 pub mod rpc;
 pub mod validate;
-
-#[doc(hidden)]
-#[deprecated = "use the standard library's sorts"]
-pub use crate::released::below_api::*;

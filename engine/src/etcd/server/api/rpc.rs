@@ -6,8 +6,6 @@
 //!
 //! # Adding a request
 //!
-//! A new variant of `Request` breaks the released API: see "The released API" in `CONTRIBUTING.md`.
-//!
 //! 1. Declare its messages in [`messages`](super::messages), and add its row here.
 //! 2. Write what it does in `etcd/server/apply/`, or in `etcd/server/v3_server.rs` if it skips the
 //!    log.

@@ -10,7 +10,6 @@ use engine::{
         encoding::{message, wire::WireError},
     },
     etcd::{
-        etcdctl,
         etcdctl::gateway,
         server::{GrpcMessage, Member, Relayed, Request, Response, RpcError, Tcp, client_url},
     },
@@ -134,9 +133,9 @@ impl Live {
             stream: open.request.as_ref().map(|(stream, _)| *stream),
             token: token.map(String::from),
             timeout: metadata.timeout.filter(|_| !request.is_stream()),
+            tcp: Some(Tcp::Sends),
         };
-        let call = Box::new(etcdctl::Call::relay_over(Some(Tcp::Sends), request.clone(), relayed));
-        match self.act(Action::Call { client, call }) {
+        match self.act(Action::Relay { client, request: request.clone(), relayed }) {
             Ok(number) => self.calls.sent(id, (client, number.unwrap_or_default()), request),
             Err(error) => self.end_call(id, Some(Err(ours(Code::FailedPrecondition, error)))),
         }

@@ -6,10 +6,7 @@ use super::{
 };
 use engine::{
     base::MachineId,
-    etcd::{
-        etcdctl,
-        server::{Relayed, Request, RpcError, Tcp},
-    },
+    etcd::server::{Relayed, Request, RpcError, Tcp},
     sim::{Action, World},
 };
 
@@ -37,12 +34,11 @@ impl Live {
             stream: Some(stream),
             token: None,
             timeout: None,
+            tcp: Some(if is_behind { Tcp::Stalls } else { Tcp::Reads }),
         };
-        let tcp = if is_behind { Tcp::Stalls } else { Tcp::Reads };
-        let call =
-            etcdctl::Call::relay_over(Some(tcp), Request::Watch(Default::default()), relayed);
+        let request = Request::Watch(Default::default());
         // a paused client can't act
-        let is_refused = self.act(Action::Call { client, call: Box::new(call) }).is_err();
+        let is_refused = self.act(Action::Relay { client, request, relayed }).is_err();
         Some(is_behind || is_refused)
     }
 }

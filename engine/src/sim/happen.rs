@@ -293,7 +293,7 @@ impl World {
         let clock = machine.clock(now);
         let Some(server) = machine.server.as_mut() else { return };
         self.out.failpoint = machine.failpoint;
-        let done = server.handle_with(grpc, now, clock, input, &mut self.out);
+        let done = server.handle(grpc, now, clock, input, &mut self.out);
         let reached = self.out.end_at_failpoint();
         self.collect(member);
         if let Some(at) = reached {

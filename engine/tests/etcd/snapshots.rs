@@ -22,7 +22,7 @@ fn a_crash_at_any_moment_of_a_snapshot_loses_nothing() {
     let away = leader.next_of(3);
     story.act(Action::Crash { member: away });
     (0..8).for_each(|n| story.put(n));
-    story.act(Action::Restart { member: away });
+    story.act(Action::restart(away));
     let (mut crashes, mut snapshots) = (0, 0);
     let end = story.world.now() + Time::from_ms(1_500);
     for n in 8.. {
@@ -54,7 +54,7 @@ fn a_received_database_replaces_the_old_file_after_a_crash_in_between() {
     }
 
     // The WAL has the snapshot's record, but its database still lies beside the old one.
-    story.act(Action::Restart { member });
+    story.act(Action::restart(member));
     story.act(Action::Failpoint { member, at: Some(Failpoint::RaftBeforeApplySnap) });
     story.run(2_000);
     let machine = story.world.machine(member).expect("a member");
@@ -62,7 +62,7 @@ fn a_received_database_replaces_the_old_file_after_a_crash_in_between() {
     let received = received.expect("the database has arrived").to_string();
     assert!(!machine.is_up() && machine.disk.read(&received) != machine.disk.read(snap::DB));
 
-    story.act(Action::Restart { member });
+    story.act(Action::restart(member));
     story.run(2_000);
     let machine = story.world.machine(member).expect("a member");
     assert!(machine.is_up() && !machine.disk.exists(&received));
@@ -133,7 +133,7 @@ impl Story {
     fn crashes(mut self, member: MachineId, number: u32) {
         self.act(Action::Crash { member });
         self.run(200);
-        self.act(Action::Restart { member });
+        self.act(Action::restart(member));
         self.run(8_000);
         let state = |id| {
             let machine = self.world.machine(id).expect("a member");

@@ -120,7 +120,7 @@ fn timers_end_with_their_process() {
     while world.advance(since + Time::from_ms(250)).is_some() {}
     assert_eq!(timers(&world), 2, "the round goes on");
     act(&mut world, Action::Crash { member: follower });
-    act(&mut world, Action::Restart { member: follower });
+    act(&mut world, Action::restart(follower));
     let restarted = world.now();
     let publishes = [7_000, 14_000, 21_000, 28_000];
     assert_eq!(ends(&mut world, follower, restarted), publishes, "nobody hears its name");

@@ -81,7 +81,7 @@ pub fn run_with_one_away(scenario: Scenario) -> (Vec<Export>, MachineId) {
     for _ in 0..WRITES {
         cluster.acknowledge(random::write(&mut rng), leader);
     }
-    cluster.act(Action::Restart { member: away });
+    cluster.act(Action::restart(away));
     cluster.pass(3000);
     for _ in 0..LOST {
         cluster.acknowledge(random::write(&mut rng), leader);

@@ -50,7 +50,7 @@ fn the_reported_fate_of_a_write_never_changes() {
             for begun in begun(timeline).take(12) {
                 let id = begun.id;
                 let path = follow(timeline, begun);
-                if let Some(fate) = path.fate
+                if let Some(fate) = path.fate().cloned()
                     && fate.may_repeat().is_some()
                 {
                     claims.entry(id).or_insert((fate, path.round.proposed));

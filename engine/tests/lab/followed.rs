@@ -9,7 +9,7 @@ use engine::{
     lab::{
         insight::{
             dropped::{ClientOutcome, dropped},
-            path::{Path, StepKind, begun, begun_at, follow, run_to_next_step},
+            path::{Path, StepKind, begun, begun_at, follow},
         },
         script,
     },
@@ -39,10 +39,6 @@ fn ask(timeline: &mut Timeline, line: &str) -> MomentId {
     timeline.act(actions.into_iter().next().expect("it does something")).expect(line).moment
 }
 
-fn path(timeline: &Timeline, id: MomentId) -> Path {
-    follow(timeline, begun_at(timeline, id).expect("it can be followed"))
-}
-
 #[test]
 fn every_request_has_a_path_to_its_answer() {
     let lines = [
@@ -68,27 +64,6 @@ fn every_request_has_a_path_to_its_answer() {
         assert!(arrives && path.steps.len() > 2, "{line}: {path:#?}");
         assert!(path.steps.windows(2).all(|two| two[0].moment <= two[1].moment), "{line}");
     }
-}
-
-#[test]
-fn time_can_pass_by_the_steps_of_one_request() {
-    let (mut timeline, leader) = led(5);
-    let line = format!("put a 1 --endpoints={}", leader.next_of(5));
-    let id = ask(&mut timeline, &line);
-    let mut stops = Vec::new();
-    while run_to_next_step(&mut timeline, id) {
-        assert!(!timeline.in_the_past(), "nothing is recorded that nobody has seen");
-        stops.push(timeline.cursor());
-    }
-    let mut all: Vec<MomentId> = path(&timeline, id).steps.iter().map(|step| step.moment).collect();
-    all.dedup();
-    assert_eq!(stops, all);
-    assert!(stops.len() > 8 && path(&timeline, id).over);
-    // in the past it follows the recorded moments
-    timeline.seek(id);
-    let head = timeline.head();
-    assert!(run_to_next_step(&mut timeline, id));
-    assert_eq!((timeline.cursor(), timeline.head()), (stops[0], head));
 }
 
 #[test]

@@ -381,12 +381,12 @@ fn a_write_that_was_answered_has_no_fate_however_long_ago_that_was() {
         let oldest = begun(timeline).last().expect("it can be followed");
         follow(timeline, oldest)
     };
-    assert!(put(&timeline).over && put(&timeline).fate.is_none());
+    assert!(put(&timeline).over && put(&timeline).fate().is_none());
     // the client keeps only this many answers
     for _ in 0..200 {
         run(&mut timeline, "get a");
     }
-    assert_eq!(put(&timeline).fate, None);
+    assert_eq!(put(&timeline).fate(), None);
 }
 
 #[test]

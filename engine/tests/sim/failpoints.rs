@@ -131,7 +131,7 @@ impl Run {
         }
         let is_down = self.world.machine(self.member).is_some_and(|machine| !machine.is_up());
         if self.failed && is_down && self.member != MachineId(3) {
-            self.act(Action::Restart { member: self.member });
+            self.act(Action::restart(self.member));
         }
     }
 }

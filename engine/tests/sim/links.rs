@@ -53,7 +53,7 @@ fn on_their_way() -> BTreeMap<String, (Lab, Packet)> {
         lab.put(1, leader, "a", value);
         wait(&mut lab, 100);
     }
-    lab.act(Action::Restart { member: away });
+    lab.act(Action::restart(away));
     wait(&mut lab, 3_000);
     // another member campaigns
     lab.act(Action::Campaign { member: near });

@@ -24,7 +24,7 @@ pub fn start(files: &Files) -> Result<EtcdServer, Fatal> {
     let mut server =
         EtcdServer::restart(&config(files), (now, now), rng, files, &mut ops, &mut out)?;
     server.start(now, now, &mut out)?;
-    server.handle(now, now, Input::GoOn, &mut out)?;
+    server.handle(Default::default(), now, now, Input::GoOn, &mut out)?;
     for _ in 0..ROUNDS {
         let effects = std::mem::take(&mut out.effects);
         let written: Vec<DiskToken> = effects.iter().filter_map(synced).collect();
@@ -32,7 +32,7 @@ pub fn start(files: &Files) -> Result<EtcdServer, Fatal> {
             return Ok(server);
         }
         for token in written {
-            server.handle(now, now, Input::DiskDone(token), &mut out)?;
+            server.handle(Default::default(), now, now, Input::DiskDone(token), &mut out)?;
         }
     }
     panic!("it goes on writing after {ROUNDS} rounds")

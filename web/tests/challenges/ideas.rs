@@ -117,7 +117,8 @@ fn writes_again(start: &World) -> Idea {
     let pet = server(start, 1).and_then(|n1| stored(n1, "pet")).expect("n1 has the pet");
     let mut was_forced = false;
     Box::new(move |run| {
-        was_forced |= matches!(action(run), Some(Action::RestartAlone { .. }));
+        was_forced |=
+            matches!(action(run), Some(Action::Restart { how, .. }) if how.force_new_cluster);
 
         leading(run.world()).is_some_and(|leader| {
             let is_alone = was_forced && leader.raft().raft.tracker.config.voters.ids().len() == 1;

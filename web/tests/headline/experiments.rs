@@ -356,7 +356,7 @@ fn a_watch_whose_member_crashes_resumes_where_the_headline_said() {
 
             visitor.tab.type_line("put pet dog");
             visitor.tab.wait(5000.0);
-            visitor.choose(Msg::Run(Command::Act(Action::Restart { member })));
+            visitor.choose(Msg::Run(Command::Act(Action::restart(member))));
             let [_, title, reason] = EN.steps.watch_resumed(member, 2, start);
             visitor.reads(&title);
             visitor.reads(&reason);

@@ -227,7 +227,7 @@ fn is_true_agreement(timeline: &Timeline, agreement: Agreement) -> bool {
     let is_level = differs.is_none() && logs.iter().all(|(_, log)| log.last() == last);
     match agreement {
         Agreement::Separate => timeline.acts().iter().any(|act| {
-            matches!(act.action, Action::RestartFrom { .. } | Action::RestartAlone { .. })
+            matches!(&act.action, Action::Restart { how, .. } if how.force_new_cluster || how.data_dir.is_some())
         }),
         Agreement::Differ(index) => differs == Some(index),
         Agreement::Shorter { member, entries } => {

@@ -21,8 +21,6 @@ pub struct Source {
 pub struct Facts {
     pub source: Source,
     pub paths: BTreeSet<String>,
-    /// The paths in its modules of tests, which `paths` leaves out.
-    pub test_paths: BTreeSet<String>,
     /// Lines with a catch-all arm for an enum.
     pub catch_alls: Vec<usize>,
 }
@@ -36,21 +34,9 @@ impl Facts {
         Facts {
             paths: Paths::of(&source, &syntax),
             catch_alls: CatchAlls::of(&syntax),
-            test_paths: Paths::of(&source, &only_tests(syntax)),
             source,
         }
     }
-}
-
-/// Returns a file's modules of tests as ordinary modules.
-fn only_tests(mut syntax: syn::File) -> syn::File {
-    syntax.items.retain(|item| is_test(attributes(item)));
-    for item in &mut syntax.items {
-        if let syn::Item::Mod(module) = item {
-            module.attrs.clear();
-        }
-    }
-    syntax
 }
 
 /// Every source of the workspace.

@@ -6,10 +6,9 @@ use crate::{
     base::RequestId,
     etcd::server::{Relayed, Request, Tcp, Token},
 };
-use std::hash::{Hash, Hasher};
 
 /// Who has made a request.
-#[derive(Clone, Copy, PartialEq, Debug)]
+#[derive(Clone, Copy, PartialEq, Hash, Debug)]
 pub(super) enum Origin {
     Simulated,
     /// A real program.
@@ -18,18 +17,6 @@ pub(super) enum Origin {
         tcp: Option<Tcp>,
         needs_leader: bool,
     },
-}
-
-/// Links hold digests of simulated requests, so these add nothing. Of calls without [`Tcp`], they only hold the token.
-impl Hash for Origin {
-    fn hash<H: Hasher>(&self, state: &mut H) {
-        if let Origin::Real { token, tcp, needs_leader } = self {
-            token.hash(state);
-            if let Some(tcp) = tcp {
-                (tcp, needs_leader).hash(state);
-            }
-        }
-    }
 }
 
 impl Outstanding {
@@ -59,10 +46,9 @@ impl Client {
         cx: &mut Cx<'_>,
         request: Request,
         relayed: &Relayed,
-        tcp: Option<Tcp>,
     ) -> RequestId {
         if let Some(stream) = relayed.stream {
-            match tcp {
+            match relayed.tcp {
                 None | Some(Tcp::Sends) => self.send_on_stream(cx, stream, request),
                 Some(pace @ (Tcp::Stalls | Tcp::Reads)) => self.set_pace(cx, stream, pace),
             };
@@ -70,7 +56,7 @@ impl Client {
         }
         self.standing.use_endpoints(vec![relayed.member]);
         let token = relayed.token.as_deref().map(Token::new);
-        let origin = Origin::Real { token, tcp, needs_leader: relayed.needs_leader };
+        let origin = Origin::Real { token, tcp: relayed.tcp, needs_leader: relayed.needs_leader };
         let deadline = relayed.timeout.map_or(FOREVER, |timeout| cx.now + timeout);
         self.begin_for(cx, origin, request, None, deadline)
     }

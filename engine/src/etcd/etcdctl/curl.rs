@@ -12,31 +12,15 @@ use super::{
 };
 use crate::{
     base::{MachineId, Release, Time, quote::lossy},
-    etcd::server::{
-        HealthRequest, Relayed, Request, Response, RpcError, Tcp, Token, machine_of_peer_url,
-    },
+    etcd::server::{HealthRequest, Request, Response, RpcError, Token, machine_of_peer_url},
 };
-use std::hash::{Hash, Hasher};
 
-/// A call from curl or from a real program.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
-pub struct Http(Caller);
-
-impl Default for Http {
-    fn default() -> Http {
-        Http(Caller::Curl { options: Options::default(), needs_leader: false })
-    }
-}
-
-#[derive(Clone, PartialEq, Eq, Debug)]
-enum Caller {
-    Curl {
-        options: Options,
-        /// The gateway passes the metadata `hasleader` on.
-        needs_leader: bool,
-    },
-    /// A real program that's connected to a live cluster.
-    Program { relayed: Relayed, tcp: Option<Tcp> },
+/// What only a call from curl has.
+#[derive(Clone, Default, PartialEq, Eq, Hash, Debug)]
+pub struct Http {
+    options: Options,
+    /// The gateway passes the metadata `hasleader` on.
+    needs_leader: bool,
 }
 
 /// How curl prints an answer.
@@ -52,41 +36,10 @@ struct Options {
     write_out: String,
 }
 
-/// Leaves out the variant and `needs_leader`, which aren't in the digests of saved runs.
-impl Hash for Caller {
-    fn hash<H: Hasher>(&self, state: &mut H) {
-        match self {
-            Caller::Curl { options, .. } => options.hash(state),
-            Caller::Program { relayed, tcp: None } => relayed.hash(state),
-            Caller::Program { relayed, tcp: Some(tcp) } => (relayed, tcp).hash(state),
-        }
-    }
-}
-
 impl Call {
-    /// Creates the call of a real program that's connected to a live cluster.
-    pub fn relay(request: Request, relayed: Relayed) -> Call {
-        Call::relay_over(None, request, relayed)
-    }
-
-    /// Does the same as [`Call::relay`], and says what the program's connection does.
-    pub fn relay_over(tcp: Option<Tcp>, request: Request, relayed: Relayed) -> Call {
-        let http = Http(Caller::Program { relayed, tcp });
-        Call { http: Some(Box::new(http)), ..Call::new(request) }
-    }
-
-    /// What was sent, if this is the call of a real program.
-    pub fn relayed(&self) -> Option<&Relayed> {
-        pick!(self.http.as_deref()?, Http(Caller::Program { relayed, .. }) => relayed)
-    }
-
     /// Returns true for a call of curl that a member without a leader refuses.
     pub(crate) fn needs_leader(&self) -> bool {
-        matches!(self.http.as_deref(), Some(Http(Caller::Curl { needs_leader: true, .. })))
-    }
-
-    pub(crate) fn tcp(&self) -> Option<Tcp> {
-        pick!(self.http.as_deref()?, Http(Caller::Program { tcp, .. }) => *tcp)?
+        self.http.as_ref().is_some_and(|http| http.needs_leader)
     }
 }
 
@@ -186,7 +139,7 @@ pub fn parse(args: &[Vec<u8>], at: Option<MachineId>) -> Result<Curl, ArgError> 
         named: vec![endpoint],
         timeout: Some(seconds.unwrap_or(MAX_TIME)),
         credentials: header(&words, "authorization").map(|it| Credentials::Token(Token::new(&it))),
-        http: Some(Box::new(Http(Caller::Curl { options, needs_leader }))),
+        http: Some(Box::new(Http { options, needs_leader })),
         typed: Typed { words: [&["curl".into()], args].concat().into(), ..Typed::default() },
         ..Call::new(request)
     };
@@ -229,10 +182,7 @@ impl Http {
         release: &Release,
         answer: Option<Result<&Response, &RpcError>>,
     ) -> Printed {
-        let options = match &self.0 {
-            Caller::Curl { options, .. } => options,
-            Caller::Program { .. } => &Options::default(),
-        };
+        let options = &self.options;
         let mut printed = Printed::default();
         let (status, body) = match (answer, &options.refusal) {
             (None, _) => (0, String::new()),

@@ -27,7 +27,6 @@ use crate::{
     base::{MachineId, NONE, NodeId, Release, Rng, Time},
     etcd::{raft::RawNode, wal::Wal},
 };
-use std::hash::{Hash, Hasher};
 
 /// An etcd process: everything that a crash destroys. The disk is kept outside, because it survives.
 #[derive(Clone, Hash, Debug)]
@@ -35,7 +34,8 @@ pub struct EtcdServer {
     pub(super) id: NodeId,
     /// The machine that the process runs on. Its addresses follow from this.
     pub(super) machine: MachineId,
-    pub(super) name: NameFlag,
+    /// `--name`. Without it, a member has the name of its machine.
+    pub(super) name: Option<String>,
     pub(super) cluster_id: u64,
     pub(super) release: &'static Release,
     /// How long a request may take (etcd `ServerConfig.ReqTimeout`).
@@ -82,19 +82,6 @@ pub struct EtcdServer {
     pub(super) read_mode: ReadMode,
 }
 
-/// `--name`. Without it, a member has the name of its machine.
-#[derive(Clone, Default, Debug)]
-pub(super) struct NameFlag(pub Option<String>);
-
-/// A missing flag adds nothing, so a run without it keeps the digest that it was saved with.
-impl Hash for NameFlag {
-    fn hash<H: Hasher>(&self, state: &mut H) {
-        if let Some(name) = &self.0 {
-            name.hash(state);
-        }
-    }
-}
-
 /// How often a server has checked for a leader.
 #[derive(Clone, Default, Hash, Debug)]
 pub(super) struct LeaderChecks {
@@ -111,7 +98,7 @@ impl EtcdServer {
 
     /// Sets the name that the process publishes when it starts.
     pub(crate) fn set_name(&mut self, name: Option<&str>) {
-        self.name = NameFlag(name.map(String::from));
+        self.name = name.map(String::from);
     }
 
     /// Starts the process. It first publishes its name and addresses to the cluster (etcd `Start`).
@@ -135,17 +122,6 @@ impl EtcdServer {
     /// Handles one input. `now` is the real time, and `clock` is the time that the machine's own clock shows. An error means that
     /// the process can't continue.
     pub fn handle(
-        &mut self,
-        now: Time,
-        clock: Time,
-        input: Input,
-        out: &mut Output,
-    ) -> Result<(), Fatal> {
-        self.handle_with(GrpcState::default(), now, clock, input, out)
-    }
-
-    /// Does the same as [`EtcdServer::handle`], in a process that real programs may be connected to.
-    pub(crate) fn handle_with(
         &mut self,
         grpc: GrpcState,
         now: Time,

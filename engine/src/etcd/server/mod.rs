@@ -71,7 +71,7 @@ pub use api::address::{client_url, machine_of_peer_url, peer_url};
 pub use api::codec::{CodecError, InternalRaftRequest};
 pub use api::error::{Code, RpcError};
 pub use api::gauges::Gauges;
-pub(crate) use api::grpc::GrpcState;
+pub use api::grpc::GrpcState;
 pub use api::grpc::{GrpcMessage, Relayed, Tcp};
 pub use api::messages::*;
 pub use api::rpc::{Method, Request, Response};

@@ -99,7 +99,7 @@ impl EtcdServer {
             limits: &self.limits,
             lead_elected: &self.lead_elected,
             machine: self.machine,
-            name: self.name.0.as_deref(),
+            name: self.name.as_deref(),
         }
     }
 }

@@ -117,22 +117,20 @@ impl Record {
         action: &Action,
         release_before: impl Fn(MachineId) -> Option<&'static Release>,
     ) {
-        if let Action::Call { call, .. } = action
-            && call.relayed().is_none()
-        {
+        if let Action::Call { call, .. } = action {
             let is_of_each = matches!(
                 (&call.how, &call.request),
                 (SendTo::Each { .. }, Request::Range(_) | Request::Status(_))
             );
             self.is_checked |= is_of_each || matches!(call.request, Request::Health(_));
         }
-        if let Action::Replace { member, how } = action
+        if let Action::Restart { member, how } = action
             && let (Some(from), Some(to)) = (release_before(*member), how.release)
         {
             self.went_back |= to < from;
             self.skipped += u32::from(from.next().is_some_and(|next| next < to));
         }
-        let stopped = pick!(action, Action::Replace { member, .. } | Action::Shutdown { member } | Action::Crash { member } => *member);
+        let stopped = pick!(action, Action::Restart { member, .. } | Action::Shutdown { member } | Action::Crash { member } => *member);
         if let Some(member) = stopped.filter(|member| self.serving.contains(member)) {
             self.had_backup |= self.replaced == 0 && self.has_backup;
             self.replaced += 1;

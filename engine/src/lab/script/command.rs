@@ -254,9 +254,7 @@ impl From<&Action> for Command {
             both: false,
         };
         match action {
-            Action::Call { client, call } if call.relayed().is_none() => {
-                Command::Call { client: *client, call: call.clone() }
-            }
+            Action::Call { client, call } => Command::Call { client: *client, call: call.clone() },
             Action::Load { client, load } => Command::Load { client: *client, load: *load },
             Action::Cut { from, to } => link(LinkAction::Cut, from, to),
             Action::Mend { from, to } => link(LinkAction::Mend, from, to),

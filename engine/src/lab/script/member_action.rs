@@ -80,7 +80,7 @@ impl MemberAction {
             MemberAction::Crash => Action::Crash { member },
             MemberAction::Shutdown => Action::Shutdown { member },
             MemberAction::Wipe(state) => Action::Wipe { member, state },
-            MemberAction::Restart => Action::Restart { member },
+            MemberAction::Restart => Action::restart(member),
             MemberAction::Start => Action::Start { member },
             MemberAction::Pause => Action::Pause { member },
             MemberAction::Resume => Action::Resume { member },
@@ -280,5 +280,5 @@ pub fn actions(world: &World, action: MemberAction, who: Who) -> Result<Vec<Acti
 pub fn again(world: &World, action: MemberAction, member: MachineId) -> Action {
     let was_there = world.machine(member).is_some_and(|machine| !machine.is_up());
     let is_restart = action == MemberAction::Start && was_there;
-    if is_restart { Action::Restart { member } } else { action.action(member) }
+    if is_restart { Action::restart(member) } else { action.action(member) }
 }

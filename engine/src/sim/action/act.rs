@@ -59,6 +59,10 @@ impl World {
                 let ended = self.run_on_file(client, &call);
                 return Some((client, ended.unwrap_or_else(|| self.begin_command(client, &call))));
             }
+            Action::Relay { client, request, relayed } => {
+                let id = self.with_client(client, |it, cx| it.relay(cx, request, &relayed));
+                return Some((client, id));
+            }
             Action::Load { client, load } => {
                 return Some((client, self.begin_load(client, load)));
             }
@@ -81,15 +85,9 @@ impl World {
             Action::PauseClient { client } => self.client_or_new(client).owed = Some(Vec::new()),
             Action::ResumeClient { client } => self.resume_client(client),
             Action::Wipe { member, state } => self.wipe(member, state),
-            Action::Restart { member } => self.start_process(member),
-            Action::RestartAlone { member } => self.start_alone(member),
             Action::Start { member } => self.begin_replacement(member, Default::default()),
-            Action::Replace { member, how } => self.begin_replacement(member, how),
+            Action::Restart { member, how } => self.begin_replacement(member, how),
             Action::Shutdown { member } => self.input(member, Input::Terminate),
-            Action::RestartFrom { member, dir } => {
-                self.take_directory(member, &dir);
-                self.start_process(member);
-            }
             Action::Corrupt { member } => self.corrupt(member),
             Action::ProposeConfChange { member, changes, transition } => {
                 let change = check::conf_change(self, &changes, transition);

@@ -11,8 +11,8 @@ use crate::{
         server::{EtcdServer, Member, ReadMode, Relayed, Request, Rule, peer_url},
     },
     sim::{
-        Action, ActionError, Certificate, ClientId, DiskFile, Machine, PacketId, Peer, Scenario,
-        World, disk::foreign_files,
+        Action, ActionError, Certificate, ClientId, DiskFile, Machine, PacketId, Peer, Replacement,
+        Scenario, World, disk::foreign_files,
     },
 };
 
@@ -30,8 +30,8 @@ pub(crate) fn check_client(world: &World, action: &Action) -> Result<(), ActionE
 #[expect(clippy::too_many_lines, reason = "one table is easier to read than two halves")]
 pub(crate) fn check_action(world: &World, action: &Action) -> Result<(), ActionError> {
     match action {
-        Action::Call { client, call } if let Some(relayed) = call.relayed() => {
-            check_relayed(world, *client, &call.request, relayed)
+        Action::Relay { client, request, relayed } => {
+            check_relayed(world, *client, request, relayed)
         }
         Action::Call { call, .. } => {
             check_request(world, &call.request, &call.members(), call.timeout)
@@ -63,25 +63,7 @@ pub(crate) fn check_action(world: &World, action: &Action) -> Result<(), ActionE
             false => Err(ActionError::NotPaused { member: *member }),
         },
         Action::Wipe { member, .. } => check_down(world, *member).map(|_| ()),
-        Action::Restart { member } => {
-            let is_unknown =
-                check_down(world, *member)?.has_to_join() && world.known_at(*member).is_none();
-            if is_unknown { Err(ActionError::NotAdded { member: *member }) } else { Ok(()) }
-        }
-        Action::Replace { member, how } if let Some(dir) = how.data_dir() => {
-            check_directory(world, *member, dir)
-        }
-        Action::Replace { member, how } if how.is_forced() => {
-            check_force_new_cluster(world, *member)
-        }
-        Action::Replace { member, .. } => match world.machine(*member) {
-            None => check_start(world, *member),
-            Some(machine) if machine.is_up() => {
-                check_action(world, &Action::Shutdown { member: *member })
-            }
-            Some(_) => check_action(world, &Action::Restart { member: *member }),
-        },
-        Action::RestartAlone { member } => check_force_new_cluster(world, *member),
+        Action::Restart { member, how } => check_restart(world, *member, how),
         Action::Start { member } => check_start(world, *member),
         Action::ProposeConfChange { member, changes, transition } => {
             check_conf_change(world, check_awake(world, *member)?, changes, *transition)
@@ -130,7 +112,6 @@ pub(crate) fn check_action(world: &World, action: &Action) -> Result<(), ActionE
             Some(_) => Ok(()),
             None => Err(ActionError::NoValue { member: *member }),
         },
-        Action::RestartFrom { member, dir } => check_directory(world, *member, dir),
         Action::FsyncFails { member } | Action::DiskFull { member, .. } => {
             check_member(world, *member)
         }
@@ -203,6 +184,26 @@ fn check_members(world: &World, others: u64) -> Result<(), ActionError> {
     let members = world.cluster().map_or(0, |cluster| cluster.members().count() as u64);
     let room = members + others < Scenario::MEMBERS_MAX;
     if room { Ok(()) } else { Err(ActionError::TooManyMembers) }
+}
+
+fn check_restart(world: &World, member: MachineId, how: &Replacement) -> Result<(), ActionError> {
+    if let Some(dir) = &how.data_dir {
+        return check_directory(world, member, dir);
+    }
+    if how.force_new_cluster {
+        return check_force_new_cluster(world, member);
+    }
+    match world.machine(member) {
+        None if how.changes_setup() => check_start(world, member),
+        Some(machine) if machine.is_up() && how.changes_setup() => {
+            check_awake(world, member).map(|_| ())
+        }
+        _ => {
+            let is_unknown =
+                check_down(world, member)?.has_to_join() && world.known_at(member).is_none();
+            if is_unknown { Err(ActionError::NotAdded { member }) } else { Ok(()) }
+        }
+    }
 }
 
 fn check_start(world: &World, member: MachineId) -> Result<(), ActionError> {

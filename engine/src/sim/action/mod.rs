@@ -28,7 +28,7 @@ use crate::{
         clientv3::load::Load,
         etcdctl::Call,
         raft::{ConfChangeTransition, ConfChangeType},
-        server::{ClusterState, Failpoint, ReadMode, Request, Rule},
+        server::{ClusterState, Failpoint, ReadMode, Relayed, Request, Rule},
     },
 };
 
@@ -41,6 +41,8 @@ pub enum Action {
     /// A program that's always connected sends a request to its endpoint. For this request, `endpoints` replaces the list of all
     /// members (as `etcdctl --endpoints` does), and `timeout` replaces the scenario's `--command-timeout`.
     Request { client: ClientId, request: Request, endpoints: Vec<MachineId>, timeout: Option<Time> },
+    /// A real program sends a message to one member of a live cluster.
+    Relay { client: ClientId, request: Request, relayed: Relayed },
     /// A client sends requests at a steady rate for a while.
     Load { client: ClientId, load: Load },
     /// A client cancels a command, or everything that it's waiting for (Ctrl+C). The members are notified.
@@ -76,15 +78,10 @@ pub enum Action {
     ResumeClient { client: ClientId },
     /// Packets between a client and the members take longer by `by`, one way, as over a long-distance line.
     SlowClient { client: ClientId, by: Time },
-    /// The process starts again from its disk.
-    Restart { member: MachineId },
+    /// The process starts again from its disk. With another release or other flags, one that's running is asked to stop first.
+    Restart { member: MachineId, how: Replacement },
     /// The process is asked to stop (`SIGTERM`). A leader hands over first, and nothing is lost.
     Shutdown { member: MachineId },
-    /// A process starts with another release or other flags. If one is running, it's asked to stop first.
-    Replace { member: MachineId, how: Replacement },
-    /// The process starts with `--force-new-cluster`. The member keeps everything that it knows to be committed, and is the
-    /// only member from then on.
-    RestartAlone { member: MachineId },
     /// Nothing passes from `from` to `to` any more.
     Cut { from: Peer, to: Peer },
     /// A link that was cut works again.
@@ -118,8 +115,6 @@ pub enum Action {
     Certificate { peer: Peer, certificate: Certificate },
     /// The newest value in a member's database changes. The process must be down.
     Corrupt { member: MachineId },
-    /// The process starts from a directory that `snapshot restore` has written, which replaces its own.
-    RestartFrom { member: MachineId, dir: String },
     /// Sets how long an `fdatasync` of this member takes.
     Fsync { member: MachineId, min: Time, max: Time },
     /// Every `fdatasync` of this member fails from now on. What was written is lost, and the process ends.
@@ -146,6 +141,7 @@ pub enum Action {
 macro_rules! actions {
     (requests) => {
         Action::Call { .. }
+            | Action::Relay { .. }
             | Action::Request { .. }
             | Action::Load { .. }
             | Action::Cancel { .. }
@@ -153,12 +149,7 @@ macro_rules! actions {
             | Action::Etcdctl { .. }
     };
     (starts) => {
-        Action::Wipe { .. }
-            | Action::Start { .. }
-            | Action::Restart { .. }
-            | Action::RestartAlone { .. }
-            | Action::RestartFrom { .. }
-            | Action::Replace { .. }
+        Action::Wipe { .. } | Action::Start { .. } | Action::Restart { .. }
     };
     (raft) => {
         Action::ProposeConfChange { .. }
@@ -218,16 +209,18 @@ pub enum Meaning {
 }
 
 impl Action {
+    /// Starts a member's process again, as it was started before.
+    pub fn restart(member: MachineId) -> Action {
+        Action::Restart { member, how: Replacement::default() }
+    }
+
     /// What the action means when you look back at a run.
     pub fn meaning(&self) -> Meaning {
         match self {
             Action::Crash { member }
             | Action::Shutdown { member }
             | Action::Tear { member, .. } => Meaning::Crash(*member),
-            Action::Restart { member }
-            | Action::RestartAlone { member }
-            | Action::Replace { member, .. }
-            | Action::RestartFrom { member, .. } => Meaning::Restart(*member),
+            Action::Restart { member, .. } => Meaning::Restart(*member),
             Action::Loss { per_mille }
             | Action::Duplicate { per_mille }
             | Action::Reorder { per_mille }
@@ -282,6 +275,7 @@ impl Action {
     pub fn reach(&self) -> Reach {
         match self {
             Action::Call { client, .. }
+            | Action::Relay { client, .. }
             | Action::Request { client, .. }
             | Action::Load { client, .. }
             | Action::Cancel { client, .. }
@@ -293,8 +287,7 @@ impl Action {
             | Action::Tear { member, .. }
             | Action::Wipe { member, .. }
             | Action::Start { member }
-            | Action::Restart { member }
-            | Action::RestartAlone { member }
+            | Action::Restart { member, .. }
             | Action::Pause { member }
             | Action::Resume { member }
             | Action::Isolate { member }
@@ -307,8 +300,6 @@ impl Action {
             | Action::DiskFull { member, .. }
             | Action::Corrupt { member }
             | Action::Shutdown { member }
-            | Action::Replace { member, .. }
-            | Action::RestartFrom { member, .. }
             | Action::Flip { member, .. } => Reach::One(Peer::Member(*member)),
             Action::Certificate { peer, .. } => Reach::One(*peer),
             Action::Cut { from, to }
@@ -345,8 +336,8 @@ impl Action {
             | Action::Failpoint { member, at: Some(_) }
             | Action::DiskFull { member, full: true }
             | Action::Shutdown { member }
-            | Action::Replace { member, .. }
             | Action::FsyncFails { member } => *member == from,
+            Action::Restart { member, how } => *member == from && how.changes_setup(),
             Action::Isolate { member } => [from, to].contains(member),
             Action::Cut { from: a, to: b } | Action::Hold { from: a, to: b } => {
                 (*a, *b) == (Peer::Member(from), Peer::Member(to))
@@ -360,10 +351,7 @@ impl Action {
                 *certificate != Certificate::Valid && [from, to].map(Peer::Member).contains(peer)
             }
             Action::Start { .. }
-            | Action::RestartFrom { .. }
             | Action::ZoneLatency { .. }
-            | Action::Restart { .. }
-            | Action::RestartAlone { .. }
             | Action::Resume { .. }
             | Action::PauseClient { .. }
             | Action::ResumeClient { .. }
@@ -389,7 +377,7 @@ impl Action {
 
     /// The client and its request, if a real program sends one.
     pub fn relayed(&self) -> Option<(ClientId, &Request)> {
-        pick!(self, Action::Call { client, call } if call.relayed().is_some() => (*client, &call.request))
+        pick!(self, Action::Relay { client, request, .. } => (*client, request))
     }
 
     /// The first request of the action, if a client sends one.
@@ -397,6 +385,6 @@ impl Action {
         if let Action::Call { call, .. } = self {
             return Some(&call.request);
         }
-        if let Action::Request { request, .. } = self { Some(request) } else { None }
+        pick!(self, Action::Request { request, .. } | Action::Relay { request, .. } => request)
     }
 }

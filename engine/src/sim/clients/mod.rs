@@ -92,14 +92,8 @@ impl World {
         self.with_client(client, |it, cx| it.begin_load(cx, load, &all))
     }
 
-    /// Starts an etcdctl command, or sends the message of a real program. `snapshot restore` writes to a member's disk, so the world
-    /// does it for the client.
+    /// Starts an etcdctl command. `snapshot restore` writes to a member's disk, so the world does it for the client.
     pub(super) fn begin_command(&mut self, client: ClientId, call: &Call) -> RequestId {
-        if let Some(relayed) = call.relayed() {
-            return self.with_client(client, |it, cx| {
-                it.relay(cx, call.request.clone(), relayed, call.tcp())
-            });
-        }
         let printed = match call.for_release(self.etcdctl_release()) {
             Err(printed) => printed,
             Ok(Call { file: Some(FileTask::Restore(task)), .. }) => {

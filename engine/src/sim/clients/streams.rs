@@ -268,7 +268,7 @@ mod tests {
         listener.run(1_000);
         assert_eq!(listener.waits(), Some((2, 2)), "it continues at the next endpoint");
         // after its restart, n1 knows nothing about the stream
-        listener.act(Action::Restart { member: MachineId(1) });
+        listener.act(Action::restart(MachineId(1)));
         listener.push([9]);
         listener.run(1_000);
         assert_eq!(listener.received, [2]);
@@ -285,7 +285,7 @@ mod tests {
             listener.run(100);
             listener.act(Action::Crash { member: MachineId(1) });
             if restart {
-                listener.act(Action::Restart { member: MachineId(1) });
+                listener.act(Action::restart(MachineId(1)));
             }
             listener.run(1_000);
             assert_eq!(listener.outcome(), None, "nobody could tell the client");

@@ -55,7 +55,7 @@ impl Nemesis {
         let machine = self.pick(&old);
         let how = replacement(world, machine, release);
         world.try_replacement(machine, &how).ok()?;
-        Some(Action::Replace { member: machine.id, how })
+        Some(Action::Restart { member: machine.id, how })
     }
 
     /// Starts a machine's process again. If the cluster was upgraded without the machine, it gets the cluster's release first.
@@ -64,9 +64,9 @@ impl Nemesis {
         let newer = version.filter(|version| *version > machine.release().cluster_version);
         match newer.and_then(|version| Release::named(&version.to_string())) {
             Some(release) => {
-                Action::Replace { member: machine.id, how: replacement(world, machine, release) }
+                Action::Restart { member: machine.id, how: replacement(world, machine, release) }
             }
-            None => Action::Restart { member: machine.id },
+            None => Action::restart(machine.id),
         }
     }
 
@@ -99,7 +99,7 @@ impl Nemesis {
 fn replacement(world: &World, machine: &Machine, release: &'static Release) -> Replacement {
     let without = machine.flags.iter().map(|flag| flags::split(flag).0.into()).collect();
     let flags = flags::of_scenario(world.scenario(), release);
-    Replacement { release: Some(release), flags, without }
+    Replacement { flags, without, ..Replacement::to(release) }
 }
 
 const GRANT: &str = "role grant-permission some readwrite a d";

@@ -118,7 +118,7 @@ impl Nemesis {
         }
         let members = world.cluster().map_or(0, |cluster| cluster.members().count());
         if world.known_at(member).is_some() || members >= MEMBERS_MOST {
-            return Action::Restart { member };
+            return Action::restart(member);
         }
         let (url, is_learner) = (peer_url(member), self.rng.chance(300));
         let add = Request::MemberAdd(MemberAddRequest { peer_urls: vec![url], is_learner });
@@ -161,7 +161,7 @@ impl Nemesis {
                 let (_, at) = self.pick(&Failpoint::NAMED);
                 Action::Failpoint { member, at: Some(at) }
             }
-            _ => Action::Restart { member },
+            _ => Action::restart(member),
         }
     }
 
@@ -196,7 +196,7 @@ impl Nemesis {
 
     fn restart(&mut self, world: &World) -> Action {
         match world.machines().find(|machine| !machine.is_up()) {
-            Some(down) => Action::Restart { member: down.id },
+            Some(down) => Action::restart(down.id),
             None => self.request(world),
         }
     }

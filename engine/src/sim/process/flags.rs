@@ -189,12 +189,8 @@ const HASH_TIME: &str = "compact-hash-check-time";
 const SKIP_CHECK: &str = "write-only-skip-check";
 const QUOTA: &str = "quota-backend-bytes";
 const NAME: &str = "name";
-pub(crate) const FORCE_NEW_CLUSTER: &str = "force-new-cluster";
-pub(crate) const DATA_DIR: &str = "data-dir";
-const EFFECTIVE: [&str; 15] = [
+const EFFECTIVE: [&str; 13] = [
     NAME,
-    FORCE_NEW_CLUSTER,
-    DATA_DIR,
     QUOTA,
     "max-txn-ops",
     "max-request-bytes",

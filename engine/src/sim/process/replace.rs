@@ -1,6 +1,6 @@
 //! Replaces a member's process, as an operator does in an upgrade: a clean stop, then a start with another release or other flags.
 
-use super::flags::{self, DATA_DIR, FORCE_NEW_CLUSTER};
+use super::flags;
 use crate::{
     base::{DiskOp, MachineId, Release, Time},
     etcd::server::{EtcdServer, Fatal, Input, ServerConfig},
@@ -13,10 +13,14 @@ pub struct Replacement {
     /// The release from now on; `None` keeps it.
     pub release: Option<&'static Release>,
     /// Flags to add, as `name=value` or `name`. Each replaces the flag of the same name.
-    /// `force-new-cluster` and `data-dir` only count for this start.
     pub flags: Vec<String>,
     /// The names of flags to leave out.
     pub without: Vec<String>,
+    /// `--force-new-cluster`, for this start. The member keeps everything that it knows to be committed, and is the only member
+    /// from then on.
+    pub force_new_cluster: bool,
+    /// `--data-dir`: a directory that `snapshot restore` has written, which replaces the member's own.
+    pub data_dir: Option<String>,
 }
 
 impl Replacement {
@@ -25,40 +29,21 @@ impl Replacement {
         Replacement { release: Some(release), ..Replacement::default() }
     }
 
-    /// Returns true if the process starts with `--force-new-cluster`.
-    pub fn is_forced(&self) -> bool {
-        self.value(FORCE_NEW_CLUSTER).and_then(flags::switch) == Some(true)
+    /// Starts from a restored directory, and changes nothing else.
+    pub fn from_directory(dir: String) -> Replacement {
+        Replacement { data_dir: Some(dir), ..Replacement::default() }
     }
 
-    /// Returns the restored directory that the process starts from, if it's given one.
-    pub fn data_dir(&self) -> Option<&str> {
-        self.value(DATA_DIR)
-    }
-
-    fn value(&self, wanted: &str) -> Option<&str> {
-        let mut flags = self.flags.iter().map(|flag| flags::split(flag));
-        flags.rfind(|(name, _)| *name == wanted).map(|(_, value)| value)
-    }
-
-    /// Returns the plainest action that starts a process with these changes.
-    pub(crate) fn into_action(self, member: MachineId) -> Action {
-        if self.release.is_some() || !self.without.is_empty() {
-            return Action::Replace { member, how: self };
-        }
-        match (self.flags.len(), self.data_dir()) {
-            (0, _) => Action::Restart { member },
-            (1, Some(dir)) => Action::RestartFrom { member, dir: dir.into() },
-            (1, None) if self.is_forced() => Action::RestartAlone { member },
-            _ => Action::Replace { member, how: self },
-        }
+    /// Returns true if the release or the flags change, for later starts too.
+    pub fn changes_setup(&self) -> bool {
+        self.release.is_some() || !self.flags.is_empty() || !self.without.is_empty()
     }
 
     fn flags_after(&self, before: &[String]) -> Vec<String> {
         let name = |flag: &String| flags::split(flag).0.to_string();
         let gone: Vec<String> = self.flags.iter().chain(&self.without).map(name).collect();
         let kept = before.iter().filter(|flag| !gone.contains(&name(flag)));
-        let lasts = |flag: &&String| ![FORCE_NEW_CLUSTER, DATA_DIR].contains(&flags::split(flag).0);
-        kept.chain(self.flags.iter().filter(lasts)).cloned().collect()
+        kept.chain(&self.flags).cloned().collect()
     }
 }
 
@@ -79,18 +64,9 @@ impl World {
     }
 
     /// Leaves `--data-dir` out of a start if it names the directory that the member already has.
-    pub(crate) fn without_own_directory(&self, action: Action) -> Action {
-        if let Action::RestartFrom { member, dir } = &action
-            && self.is_own_directory(*member, dir)
-        {
-            return Action::Restart { member: *member };
-        }
-        if let Action::Replace { member, how } = &action
-            && how.data_dir().is_some_and(|dir| self.is_own_directory(*member, dir))
-        {
-            let mut how = how.clone();
-            how.flags.retain(|flag| flags::split(flag).0 != DATA_DIR);
-            return how.into_action(*member);
+    pub(crate) fn without_own_directory(&self, mut action: Action) -> Action {
+        if let Action::Restart { member, how } = &mut action {
+            how.data_dir.take_if(|dir| self.is_own_directory(*member, dir));
         }
         action
     }
@@ -108,11 +84,14 @@ impl World {
         if self.machine(member).is_none() {
             self.add_machine(member, how.release);
         }
-        if let Some(dir) = how.data_dir() {
+        if let Some(dir) = &how.data_dir {
             self.take_directory(member, dir);
         }
-        let (machine, is_forced) = (self.machine_mut(member), how.is_forced());
-        machine.replacement = Some(how);
+        let (machine, is_forced) = (self.machine_mut(member), how.force_new_cluster);
+        // a plain start between a stop and its replacement mustn't undo that replacement
+        if how.changes_setup() {
+            machine.replacement = Some(how);
+        }
         if machine.is_up() {
             self.input(member, Input::Terminate)
         } else if is_forced {

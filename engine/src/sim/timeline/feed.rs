@@ -65,8 +65,7 @@ mod tests {
     fn pair() -> (Timeline, Timeline) {
         let mut other = Timeline::new(Scenario::new(3, 7));
         let member = MachineId(2);
-        for (ms, action) in [(2_000, Action::Crash { member }), (3_000, Action::Restart { member })]
-        {
+        for (ms, action) in [(2_000, Action::Crash { member }), (3_000, Action::restart(member))] {
             other.advance(Time::from_ms(ms));
             other.act(action).expect("it makes sense");
         }
@@ -95,7 +94,7 @@ mod tests {
         let (other, mut here) = pair();
         here.feed(other.acts().to_vec(), other.head());
         here.advance(Time::from_ms(9_000));
-        assert!(here.act(Action::Restart { member: MachineId(1) }).is_err());
+        assert!(here.act(Action::restart(MachineId(1))).is_err());
         assert_eq!(here.fed(), Some(2), "a refused action changes nothing");
         here.act(Action::Crash { member: MachineId(1) }).expect("it is up");
         here.advance(Time::from_ms(9_000));

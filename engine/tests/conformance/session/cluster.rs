@@ -86,7 +86,7 @@ impl Replay {
             "(start member)" => {
                 let member = first?;
                 let done = match self.timeline.world().machine(member) {
-                    Some(_) => self.act(Action::Restart { member }),
+                    Some(_) => self.act(Action::restart(member)),
                     None => self.act(Action::Start { member }),
                 };
                 self.pass(SETTLE);

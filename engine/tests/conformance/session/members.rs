@@ -26,7 +26,7 @@ impl Session {
     /// Starts a process and waits until it's ready.
     pub fn start(&mut self, member: MachineId) -> Result<(), String> {
         let is_new = self.world.machine(member).is_none();
-        self.act(if is_new { Action::Start { member } } else { Action::Restart { member } })?;
+        self.act(if is_new { Action::Start { member } } else { Action::restart(member) })?;
         self.wait_until_ready(member)
     }
 

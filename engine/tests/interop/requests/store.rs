@@ -112,7 +112,7 @@ impl Ours {
     pub fn restart(&mut self) {
         let member = MachineId(1);
         self.act(Action::Crash { member });
-        self.act(Action::Restart { member });
+        self.act(Action::restart(member));
         self.pass(5_000, |_| {});
     }
 }

@@ -11,7 +11,7 @@ use engine::{
         wal,
     },
     lab::script::Command,
-    sim::{Action, ClientId, World, timeline::Timeline},
+    sim::{Action, ClientId, Replacement, World, timeline::Timeline},
 };
 
 /// How to start from a restored backup.
@@ -56,9 +56,9 @@ pub fn start_from_backup(
     commands.extend(running.iter().map(|&member| Command::Act(Action::Crash { member })));
     for (&member, dir) in members.iter().zip(dirs) {
         commands.push(Command::Act(if owner(world, &dir).is_some() {
-            Action::Restart { member }
+            Action::restart(member)
         } else {
-            Action::RestartFrom { member, dir }
+            Action::Restart { member, how: Replacement::from_directory(dir) }
         }));
     }
 
@@ -84,9 +84,7 @@ fn unused_restores(timeline: &Timeline) -> Vec<Restore<'_>> {
             Some(Request::Txn(txn)) => !txn.is_read_only(),
             request => matches!(request, Some(Request::Put(_) | Request::DeleteRange(_))),
         };
-        is_write
-            || matches!(action, Action::RestartFrom { .. })
-            || matches!(action, Action::Replace { how, .. } if how.data_dir().is_some())
+        is_write || matches!(action, Action::Restart { how, .. } if how.data_dir.is_some())
     };
 
     let acts = recent_acts(timeline).take_while(|act| !has_moved_on(&act.action));

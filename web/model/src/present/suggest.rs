@@ -19,7 +19,7 @@ pub fn alternatives(frame: &Frame) -> Vec<PreparedCommand> {
     let down = down.find(|view| view.cluster.is_some() || !is_any_running).map(|view| view.id);
 
     let machine = match (down, leader) {
-        (Some(member), _) => Some((ClusterAction::Restart(member), Action::Restart { member })),
+        (Some(member), _) => Some((ClusterAction::Restart(member), Action::restart(member))),
         (None, Some(member)) => Some((ClusterAction::CrashLeader, Action::Crash { member })),
         (None, None) => None,
     };
@@ -60,7 +60,7 @@ pub fn partition(leader: MachineId, members: &[MachineId], learners: &[MachineId
 
 /// Returns the commands that restart these members.
 pub fn restarts(down: &[MachineId]) -> Vec<Command> {
-    down.iter().map(|&member| Command::Act(Action::Restart { member })).collect()
+    down.iter().map(|&member| Command::Act(Action::restart(member))).collect()
 }
 
 #[cfg(test)]

@@ -66,8 +66,8 @@ fn said_of_write(report: &Report) -> Option<&WriteStatus> {
 
 /// Compares everything that speaks of a write with its path, and notes who has said what.
 fn compare(lab: &Lab, write: &Path, seen: &mut BTreeSet<String>) {
-    let (timeline, fate) = (lab.timeline(), write.fate.as_ref());
-    let doubt = write.doubt(timeline);
+    let (timeline, fate) = (lab.timeline(), write.fate());
+    let doubt = write.doubt();
     let verdict = fate.map(variant).or(doubt.map(|_| "Doubt".into())).unwrap_or_default();
     let mut note = |speaker: &str| _ = seen.insert(format!("{speaker} {verdict}"));
 

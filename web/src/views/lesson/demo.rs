@@ -155,7 +155,7 @@ impl Figure {
                 let is_down = |role| role == Role::Crashed;
                 let view = self.frame.members.iter().find(|view| view.id == member);
                 Command::Act(match view.is_some_and(|view| is_down(view.role)) {
-                    true => Action::Restart { member },
+                    true => Action::restart(member),
                     false => Action::Crash { member },
                 })
             }

@@ -92,7 +92,7 @@ pub fn Disks(props: &DisksProps) -> Html {
                 <ul class="rule-list">
                     { line(text.flip_wal, text.flip_wal_expect, flip(DiskFile::Wal, WAL_ENTRY)) }
                     { line(text.flip_db, text.flip_db_expect, flip(DiskFile::Db, META_SUM)) }
-                    { line(text.restart, text.restart_expect, Action::Restart { member }) }
+                    { line(text.restart, text.restart_expect, Action::restart(member)) }
                 </ul>
             }
         </>

@@ -102,7 +102,7 @@ fn cell(
         _ => return Html::default(),
     };
     let arrow = if level > member.release { "↑" } else { "↓" };
-    let command = Command::Act(Action::Replace { member: member.id, how: Replacement::to(level) });
+    let command = Command::Act(Action::Restart { member: member.id, how: Replacement::to(level) });
     command_button(
         class,
         html! { <><i aria-hidden="true">{ arrow }</i><span>{ label }</span></> },

@@ -29,6 +29,7 @@ pub struct Relayed {
     pub token: Option<String>,
     /// `grpc-timeout`. Without one, the program waits as long as it takes.
     pub timeout: Option<Time>,
+    pub tcp: Option<Tcp>,
 }
 
 /// What a real program's TCP connection does. A call over it loses no packet, is checked for `hasleader` whatever its method, and
@@ -45,7 +46,7 @@ pub enum Tcp {
 
 /// What gRPC's server knows about the calls of real programs when a member handles an input.
 #[derive(Clone, Copy, Default)]
-pub(crate) struct GrpcState {
+pub struct GrpcState {
     /// The input is a call with the metadata `hasleader`.
     pub needs_leader: bool,
     /// The member is stopping, and a call is still open.

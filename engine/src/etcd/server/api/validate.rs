@@ -10,13 +10,10 @@ use crate::{
     base::{Bytes, Release, encoding::message},
     etcd::server::{RequestOp, TxnRequest},
 };
-use std::{
-    collections::BTreeSet,
-    hash::{Hash, Hasher},
-};
+use std::collections::BTreeSet;
 
 /// `--max-request-bytes` and `--max-txn-ops`.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct Limits {
     pub request_bytes: u64,
     pub txn_ops: u64,
@@ -25,15 +22,6 @@ pub struct Limits {
 impl Default for Limits {
     fn default() -> Limits {
         Limits { request_bytes: MAX_REQUEST_BYTES, txn_ops: 128 }
-    }
-}
-
-/// The defaults add nothing to a world's digest, so the digests in kept runs still hold.
-impl Hash for Limits {
-    fn hash<H: Hasher>(&self, state: &mut H) {
-        if *self != Limits::default() {
-            (self.request_bytes, self.txn_ops).hash(state);
-        }
     }
 }
 

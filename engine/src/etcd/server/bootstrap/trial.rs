@@ -21,7 +21,7 @@ impl EtcdServer {
         let (now, out) = (Time(0), &mut Output::default());
         let rng = Rng::stream(0, "raft", 0);
         let mut server = EtcdServer::restart(config, (now, now), rng, files, &mut Vec::new(), out)?;
-        server.handle(now, now, Input::GoOn, out)?;
+        server.handle(Default::default(), now, now, Input::GoOn, out)?;
         Ok(server)
     }
 }

@@ -117,11 +117,6 @@ impl Cluster {
         }
     }
 
-    /// Returns true if a member has one of these addresses.
-    pub fn has_peer_url(&self, urls: &[String]) -> bool {
-        self.members().flat_map(|member| &member.peer_urls).any(|url| urls.contains(url))
-    }
-
     /// Returns true if another member has one of this member's addresses.
     fn others_have_peer_url(&self, member: &Member) -> bool {
         let others = self.members().filter(|other| other.id != member.id);

@@ -66,7 +66,7 @@ pub(crate) fn follow(timeline: &Timeline, begun: Begun) -> Path {
     let waits = walk.waits();
     let EntryWalk { trail, shown, .. } = walk;
     let path = trail.end(begun, shown, waits);
-    Path { fate: fate(timeline, &path).unwrap_or_default(), ..path }
+    Path { fate: fate(timeline, &path), ..path }
 }
 
 struct EntryWalk<'a> {

@@ -13,7 +13,7 @@ mod watch_walk;
 
 use super::{
     Answer,
-    fate::{self, Doubt, Fate},
+    fate::{Doubt, Fate},
     member_log::MemberLog,
 };
 use crate::{
@@ -68,9 +68,7 @@ pub struct Path {
     pub over: bool,
     /// What it's waiting for at the playhead, if it is waiting.
     pub waits: Option<Answer>,
-    /// What has become of it at the playhead, if it's a write and its client doesn't know. If the
-    /// recording doesn't show that for sure either, there's none, and [`Path::doubt`] says why.
-    pub fate: Option<Fate>,
+    fate: Result<Option<Fate>, Doubt>,
     pub round: Round,
 }
 
@@ -104,32 +102,6 @@ pub fn begun(timeline: &Timeline) -> impl Iterator<Item = Begun> + '_ {
         (Some(_), None) => requests.next(),
         _ => own.next(),
     })
-}
-
-/// Runs until the thing that began at this moment is one step further than at the playhead, and moves the playhead to that step.
-/// Returns false if no more steps follow, or none for a long time.
-pub fn run_to_next_step(timeline: &mut Timeline, id: MomentId) -> bool {
-    let (here, is_newest) = (timeline.cursor(), !timeline.in_the_past());
-    for _ in 0..AHEAD / AT_ONCE {
-        let Some(path) = begun_at(timeline, id).map(|begun| follow(timeline, begun)) else {
-            return false;
-        };
-        if let Some(next) = path.steps.iter().find(|step| step.moment > here) {
-            timeline.seek(next.moment);
-            if is_newest {
-                timeline.forget_later(); // those moments were only needed to look ahead
-            }
-            return true;
-        }
-        if path.over || timeline.is_full() {
-            return false;
-        }
-        timeline.seek(timeline.head());
-        for _ in 0..AT_ONCE {
-            timeline.step();
-        }
-    }
-    false
 }
 
 /// Returns what began at a moment, if it can be followed.
@@ -220,9 +192,14 @@ fn first_endpoint(timeline: &Timeline, id: MomentId) -> Option<MachineId> {
 }
 
 impl Path {
-    /// Returns why a write has no fate, although its client doesn't know what has become of it.
-    pub fn doubt(&self, timeline: &Timeline) -> Option<Doubt> {
-        if self.fate.is_some() { None } else { fate::fate(timeline, self).err() }
+    /// What has become of it at the playhead, if it's a write, its client doesn't know, and the recording shows it for sure.
+    pub fn fate(&self) -> Option<&Fate> {
+        self.fate.as_ref().ok()?.as_ref()
+    }
+
+    /// Why a write has no fate, although its client doesn't know what has become of it.
+    pub fn doubt(&self) -> Option<Doubt> {
+        self.fate.as_ref().err().copied()
     }
 
     /// Returns the packets in flight at the playhead that belong to this path.
@@ -288,6 +265,3 @@ impl Round {
 
 /// How many of the last moments are searched for events and expired leases.
 const RECENT: MomentId = 5_000;
-/// The next step must come within `AHEAD` moments, and `AT_ONCE` moments run between two checks for it.
-const AHEAD: MomentId = 20_000;
-const AT_ONCE: MomentId = 16;

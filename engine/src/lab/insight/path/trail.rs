@@ -129,7 +129,18 @@ impl<'a> Trail<'a> {
         let now = self.timeline.now();
         let Trail { steps, over, .. } = self;
         let (to, until) = if over { (last, last) } else { (last.max(now), now) };
-        Path { id, what, from, to, took: until.since(from), over, waits, fate: None, steps, round }
+        Path {
+            id,
+            what,
+            from,
+            to,
+            took: until.since(from),
+            over,
+            waits,
+            fate: Ok(None),
+            steps,
+            round,
+        }
     }
 }
 

@@ -125,7 +125,7 @@ impl Story {
         let path = path::follow(timeline, begun);
         let mut builder = Builder::new(timeline, path.id, path::member(timeline, &path));
         (builder.story.over, builder.story.waits) = (path.over, path.waits.clone());
-        builder.story.fate.clone_from(&path.fate);
+        builder.story.fate = path.fate().cloned();
         match &path.what {
             Followed::Request { request, .. } => {
                 builder.story.focus.request = Some(request.clone());

@@ -17,7 +17,7 @@ pub(crate) fn act(timeline: &mut Timeline, actions: Vec<Action>) -> Output {
     let mut lines = Vec::new();
     for action in actions {
         let stopped =
-            pick!(action, Action::Shutdown { member } | Action::Replace { member, .. } => member);
+            pick!(action, Action::Shutdown { member } | Action::Restart { member, .. } => member);
         let idle = idle_flags(&action);
         let first = match timeline.act(action) {
             Ok(Acted { moment, .. }) => moment,
@@ -44,7 +44,7 @@ fn wait_for(timeline: &mut Timeline, member: MachineId) {
 
 /// Returns a note about etcd's flags that are only checked here.
 fn idle_flags(action: &Action) -> Option<Text> {
-    let how = pick!(action, Action::Replace { how, .. } => how)?;
+    let how = pick!(action, Action::Restart { how, .. } => how)?;
     let names = how.flags.iter().map(|flag| flags::split(flag).0);
     let idle: Vec<String> =
         names.filter(|name| !flags::has_effect(name)).map(|name| format!("--{name}")).collect();

@@ -48,7 +48,7 @@ pub fn path(timeline: &Timeline, which: Which) -> Result<Text, Text> {
     let later = story.steps.iter().any(|step| step.moment > timeline.cursor());
     let later = later.then(|| text!("* after the moment that you're looking at"));
     let path = begun_at(timeline, story.id).map(|begun| follow(timeline, begun));
-    let unsure = path.as_ref().and_then(|path| path.doubt(timeline)).map(doubt);
+    let unsure = path.as_ref().and_then(Path::doubt).map(doubt);
     let notes = later.into_iter().chain(story.fate.as_ref().map(fate)).chain(unsure);
     Ok(head(&story, path.as_ref()) + "\n" + table + Text::join(notes.collect(), "\n"))
 }

@@ -275,14 +275,15 @@ impl Run {
 
     /// Raises `--max-learners` for a restart if the member has refused to start. 3.5.16 leaves promoted learners in its rows.
     fn allow_learners(&mut self, action: Action) -> Action {
-        let Action::Restart { member } = action else { return action };
+        let Action::Restart { member, ref how } = action else { return action };
         let died = self.world.machine(member).and_then(|machine| machine.died.as_deref());
-        if !died.is_some_and(|why| why.contains("too many learner members")) {
+        if how.changes_setup() || !died.is_some_and(|why| why.contains("too many learner members"))
+        {
             return action;
         }
         self.totals.raised_limits = 1;
         let flags = vec![format!("max-learners={}", World::MACHINES_MAX)];
-        Action::Replace { member, how: Replacement { flags, ..Replacement::default() } }
+        Action::Restart { member, how: Replacement { flags, ..Replacement::default() } }
     }
 
     /// Returns how the members of the current configuration differ; `None` if one of them is the leader and all have

@@ -8,7 +8,7 @@ use super::{
 use crate::{
     base::{encoding::base64, quote::go},
     etcd::{
-        etcdctl::{Call, Flag, Takes, flag, node},
+        etcdctl::{Flag, Takes, flag, node},
         server::{GrpcMessage, Relayed, Request, Tcp},
     },
     lab::script::{Command, ParseError},
@@ -52,27 +52,26 @@ impl Args<'_> {
             stream: self.flag(&words, "stream", number)?,
             token: words.text("token").map(|(token, _)| token),
             timeout: self.flag(&words, "timeout", bounded)?,
+            tcp: self.flag(&words, "tcp", |name| {
+                let message = text!("a connection can't do {}", go(name.as_bytes()));
+                lookup(&TCP, name).ok_or((message, text!("write sends, stalls or reads")))
+            })?,
         };
-        let tcp = self.flag(&words, "tcp", |name| {
-            let message = text!("a connection can't do {}", go(name.as_bytes()));
-            lookup(&TCP, name).ok_or((message, text!("write sends, stalls or reads")))
-        })?;
-        let call = Box::new(Call::relay_over(tcp, message.request().clone(), relayed));
-        Ok(Command::Act(Action::Call { client, call }))
+        Ok(Command::Act(Action::Relay { client, request: message.request().clone(), relayed }))
     }
 }
 
 /// Returns the line of a real program's message.
-pub(super) fn line(client: ClientId, call: &Call, relayed: &Relayed) -> String {
-    let Relayed { member, bytes, needs_leader, stream, token, timeout } = relayed;
-    let (_, method) = call.request.method().names();
+pub(super) fn line(client: ClientId, request: &Request, relayed: &Relayed) -> String {
+    let Relayed { member, bytes, needs_leader, stream, token, timeout, tcp } = relayed;
+    let (_, method) = request.method().names();
     let words = [
         Some(base64::STANDARD.encode(bytes)).filter(|code| !code.is_empty()),
         timeout.map(|timeout| format!("--timeout={timeout}")),
         token.as_ref().map(|token| format!("--token={}", quote(token.as_bytes()))),
         needs_leader.then(|| "--require-leader".into()),
         stream.map(|stream| format!("--stream={stream}")),
-        call.tcp().map(|tcp| format!("--tcp={}", name_of(&TCP, &tcp))),
+        tcp.map(|tcp| format!("--tcp={}", name_of(&TCP, &tcp))),
     ];
     let head = format!("grpc c{client} {member} {method}");
     words.into_iter().flatten().fold(head, |line, word| line + " " + &word)

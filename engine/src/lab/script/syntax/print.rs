@@ -164,8 +164,6 @@ fn act(action: &Action, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         Action::Resume { member } => write!(f, "resume {member}"),
         Action::PauseClient { client } => write!(f, "pause c{client}"),
         Action::ResumeClient { client } => write!(f, "resume c{client}"),
-        Action::Restart { member } => write!(f, "restart {member}"),
-        Action::RestartAlone { member } => write!(f, "restart {member} --force-new-cluster"),
         Action::Start { member } => write!(f, "start {member}"),
         Action::ProposeConfChange { member, changes, transition } => {
             write!(f, "propose-conf-change {member}{}", conf_changes(changes))?;
@@ -184,10 +182,7 @@ fn act(action: &Action, f: &mut fmt::Formatter<'_>) -> fmt::Result {
             let bar = if zones.len() == 1 { " |" } else { "" };
             write!(f, "latency {}{bar} {min} {max}", members(zones))
         }
-        Action::Replace { member, how } => f.write_str(&super::restart::line(*member, how)),
-        Action::RestartFrom { member, dir } => {
-            write!(f, "restart {member} --data-dir={}", quote(dir.as_bytes()))
-        }
+        Action::Restart { member, how } => f.write_str(&super::restart::line(*member, how)),
         Action::FsyncFails { member } => write!(f, "fsync {member} fails"),
         Action::Fsync { member, min, max } => write!(f, "fsync {member} {min} {max}"),
         Action::Request { client, request, endpoints, timeout } => {
@@ -195,8 +190,8 @@ fn act(action: &Action, f: &mut fmt::Formatter<'_>) -> fmt::Result {
             let words = Call { endpoints: endpoints.clone(), timeout: *timeout, ..request };
             write!(f, "request c{client} {}", call(&words))
         }
-        Action::Call { client, call } if let Some(relayed) = call.relayed() => {
-            f.write_str(&super::grpc::line(*client, call, relayed))
+        Action::Relay { client, request, relayed } => {
+            f.write_str(&super::grpc::line(*client, request, relayed))
         }
         Action::Call { .. }
         | Action::Cut { .. }

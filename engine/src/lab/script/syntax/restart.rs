@@ -9,11 +9,11 @@ use crate::{
     base::{MachineId, quote::lossy},
     etcd::etcdctl::{ArgError, Flag, Takes, Words, flag, node},
     lab::script::{Command, MemberAction, ParseError, member_action},
-    sim::{
-        Replacement,
-        process::flags::{self, DATA_DIR, FORCE_NEW_CLUSTER},
-    },
+    sim::{Action, Replacement, process::flags},
 };
+
+const FORCE_NEW_CLUSTER: &str = "force-new-cluster";
+const DATA_DIR: &str = "data-dir";
 
 /// The flags that the lab reads itself. All others go to etcd.
 const OWN: &[Flag] = &[
@@ -63,25 +63,25 @@ impl Args<'_> {
         let without = words.text("without").map(|(names, _)| names).unwrap_or_default();
         let names = without.split(',').map(|name| name.trim_start_matches('-'));
         how.without = names.filter(|name| !name.is_empty()).map(String::from).collect();
-        if words.on(FORCE_NEW_CLUSTER) {
-            how.flags.push(FORCE_NEW_CLUSTER.into());
-        }
-        how.flags.extend(words.text(DATA_DIR).map(|(dir, _)| format!("{DATA_DIR}={dir}")));
+        how.force_new_cluster = words.on(FORCE_NEW_CLUSTER);
+        how.data_dir = words.text(DATA_DIR).map(|(dir, _)| dir);
 
         if how == Replacement::default() {
             return member_action::command(MemberAction::Restart, &member)
                 .map_err(|wrong| self.wrong_at(at, wrong));
         }
         let member = node(&member).map_err(|wrong| self.wrong_at(at, wrong))?;
-        Ok(Command::Act(how.into_action(member)))
+        Ok(Command::Act(Action::Restart { member, how }))
     }
 }
 
-/// Returns the line of a replacement.
+/// Returns the line of a restart.
 pub(crate) fn line(member: MachineId, how: &Replacement) -> String {
     let version = how.release.map(|release| format!("version={}", release.short_name()));
     let without = (!how.without.is_empty()).then(|| format!("without={}", how.without.join(",")));
-    let flags = version.iter().chain(&how.flags).chain(&without);
+    let forced = how.force_new_cluster.then(|| FORCE_NEW_CLUSTER.to_string());
+    let dir = how.data_dir.as_ref().map(|dir| format!("{DATA_DIR}={dir}"));
+    let flags = version.iter().chain(&how.flags).chain(&forced).chain(&dir).chain(&without);
     flags.fold(format!("restart {member}"), |line, flag| {
         line + " " + &quote(format!("--{flag}").as_bytes())
     })

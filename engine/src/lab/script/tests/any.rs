@@ -119,8 +119,7 @@ pub fn action() -> impl Strategy<Value = Action> {
         Just(Action::Heal),
         machine().prop_map(|member| Action::Crash { member }),
         (machine(), any::<u64>()).prop_map(|(member, sectors)| Action::Tear { member, sectors }),
-        machine().prop_map(|member| Action::Restart { member }),
-        machine().prop_map(|member| Action::RestartAlone { member }),
+        machine().prop_map(Action::restart),
         machine().prop_map(|member| Action::Start { member }),
         conf_change(),
         machine().prop_map(|member| Action::Isolate { member }),
@@ -138,17 +137,7 @@ pub fn action() -> impl Strategy<Value = Action> {
         machine().prop_map(|member| Action::FsyncFails { member }),
         machine().prop_map(|member| Action::Corrupt { member }),
         machine().prop_map(|member| Action::Shutdown { member }),
-        (
-            machine(),
-            0..4usize,
-            prop::collection::vec("x[a-z]{1,4}(=[ -~]{0,5})?", 0..3),
-            prop::collection::vec("[a-z]{1,4}", 0..3)
-        )
-            .prop_map(|(member, release, flags, without)| {
-                let release = Some(crate::base::Release::ALL[release]);
-                Action::Replace { member, how: crate::sim::Replacement { release, flags, without } }
-            }),
-        (machine(), "[a-z]{1,8}").prop_map(|(member, dir)| Action::RestartFrom { member, dir }),
+        restart(),
         (machine(), 0..3usize).prop_map(|(member, kind)| Action::Certificate {
             peer: crate::sim::Peer::Member(member),
             certificate: crate::sim::Certificate::NAMED[kind].1
@@ -161,6 +150,20 @@ pub fn action() -> impl Strategy<Value = Action> {
         times().prop_map(|(min, max)| Action::Latency { min, max }),
         (machine(), times()).prop_map(|(member, (min, max))| Action::Fsync { member, min, max }),
     ]
+}
+
+fn restart() -> impl Strategy<Value = Action> {
+    let how = (
+        prop::option::of(prop::sample::select(crate::base::Release::ALL.to_vec())),
+        prop::collection::vec("x[a-z]{1,4}(=[ -~]{0,5})?", 0..3),
+        prop::collection::vec("[a-z]{1,4}", 0..3),
+        any::<bool>(),
+        prop::option::of("[a-z ]{1,8}"),
+    );
+    (machine(), how).prop_map(|(member, (release, flags, without, force_new_cluster, data_dir))| {
+        let how = crate::sim::Replacement { release, flags, without, force_new_cluster, data_dir };
+        Action::Restart { member, how }
+    })
 }
 
 fn conf_change() -> impl Strategy<Value = Action> {

@@ -13,7 +13,7 @@ fn wipe(world: &mut World, checks: &mut Checks, member: MachineId) -> Vec<String
         Action::Isolate { member },
         Action::Crash { member },
         Action::Wipe { member, state },
-        Action::Restart { member },
+        Action::restart(member),
     ];
     let mut proofs = Vec::new();
     for action in actions {

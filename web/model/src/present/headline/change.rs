@@ -10,7 +10,7 @@ use crate::state::lab::survey::{is_isolated, is_open, is_slow, recent_acts};
 use engine::{
     base::MachineId,
     sim::{
-        Action, Certificate, Machine, Peer, RIGHT_CLOCK, Reach, ReadMode, Replacement, Rule, World,
+        Action, Certificate, Machine, Peer, RIGHT_CLOCK, Reach, ReadMode, Rule, World,
         timeline::Act,
     },
 };
@@ -259,6 +259,7 @@ fn kind(situation: &Situation, act: &Act) -> Option<ChangeKind> {
         |id| !has_read_its_log && situation.world.machine(id).is_some_and(is_started_now);
     Some(match act.action {
         Action::Call { .. }
+        | Action::Relay { .. }
         | Action::Request { .. }
         | Action::Load { .. }
         | Action::Campaign { .. } => {
@@ -271,11 +272,14 @@ fn kind(situation: &Situation, act: &Act) -> Option<ChangeKind> {
         Action::Shutdown { .. } => Stopped,
         Action::Pause { .. } => Paused,
         Action::Resume { .. } => Resumed,
+        // a start with flags is worded like the same start without them
+        Action::Restart { ref how, .. } if how.data_dir.is_some() => StartedFromBackup,
+        Action::Restart { ref how, .. } if how.force_new_cluster => StartedAlone,
+        Action::Restart { member, ref how } if how.changes_setup() && !has_joined(member) => {
+            Replaced
+        }
         Action::Restart { .. } | Action::Start { .. } if has_read_its_log => Restarted,
         Action::Restart { .. } | Action::Start { .. } => Joined,
-        Action::RestartAlone { .. } => StartedAlone,
-        Action::RestartFrom { .. } => StartedFromBackup,
-        Action::Replace { member, ref how } => replacement(how, has_joined(member)),
 
         Action::Cut { from, to } if network.is_cut(to, from) => Cut,
         Action::Cut { .. } => CutOneWay,
@@ -324,27 +328,9 @@ fn kind(situation: &Situation, act: &Act) -> Option<ChangeKind> {
     })
 }
 
-/// A start with flags is worded like the same start without them.
-fn replacement(how: &Replacement, has_joined: bool) -> ChangeKind {
-    if how.data_dir().is_some() {
-        ChangeKind::StartedFromBackup
-    } else if how.is_forced() {
-        ChangeKind::StartedAlone
-    } else if has_joined {
-        ChangeKind::Joined
-    } else {
-        ChangeKind::Replaced
-    }
-}
-
 /// Returns the machine on which an action starts a process.
 fn started(action: &Action) -> Option<MachineId> {
-    let (Action::Restart { member }
-    | Action::Start { member }
-    | Action::RestartAlone { member }
-    | Action::RestartFrom { member, .. }
-    | Action::Replace { member, .. }) = action
-    else {
+    let (Action::Restart { member, .. } | Action::Start { member }) = action else {
         return None;
     };
     Some(*member)

@@ -86,7 +86,7 @@ impl Mismatch {
 impl Situation<'_> {
     pub(super) fn write_status(&self, act: &Act) -> WriteStatus {
         let Some(path) = self.path(act) else { return WriteStatus::default() };
-        if let Some(doubt) = path.doubt(self.timeline) {
+        if let Some(doubt) = path.doubt() {
             return WriteStatus { doubt: Some(doubt), ..WriteStatus::default() };
         }
 
@@ -101,7 +101,7 @@ impl Situation<'_> {
             self.lab.steps().up_to(until).iter().rev().take_while(|it| it.moment > act.moment);
         let mut attempt = steps.take_while(|it| !matches!(it.kind, StepKind::Sent { .. }));
         WriteStatus {
-            fate: path.fate,
+            fate: path.fate().cloned(),
             doubt: None,
             effect,
             was_forwarded: attempt.clone().any(|it| it.kind == StepKind::Forwarded),

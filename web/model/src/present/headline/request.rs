@@ -229,6 +229,8 @@ impl Situation<'_> {
             &call.endpoints[..]
         } else if let Action::Request { endpoints, .. } = &act.action {
             &endpoints[..]
+        } else if let Action::Relay { relayed, .. } = &act.action {
+            std::slice::from_ref(&relayed.member)
         } else {
             &[]
         };

@@ -161,8 +161,12 @@ impl Requests {
 
 /// Returns what a real program has sent in this moment.
 fn message(timeline: &Timeline, moment: MomentId) -> Option<(&Request, &Relayed)> {
-    let Action::Call { call, .. } = &replay::act_at(timeline, moment)?.action else { return None };
-    Some((&call.request, call.relayed()?))
+    let action = &replay::act_at(timeline, moment)?.action;
+    if let Action::Relay { request, relayed, .. } = action {
+        Some((request, relayed))
+    } else {
+        None
+    }
 }
 
 fn between(timeline: &Timeline, first: MomentId, last: MomentId) -> Time {

@@ -175,12 +175,12 @@ fn new_password(action: &Action) -> Option<(&str, &str)> {
 /// Returns the passwords that the parser has found in an action.
 fn passwords(action: &Action) -> impl Iterator<Item = &str> {
     let mut found = [new_password(action).map(|(_, password)| password), None];
-    if let Action::Call { call, .. } = action {
-        if let Some(Credentials::Password(login)) = &call.credentials {
-            found[1] = Some(&login.password);
-        } else if let Request::Authenticate(login) = &call.request {
-            found[1] = Some(&login.password);
-        }
+    if let Action::Call { call, .. } = action
+        && let Some(Credentials::Password(login)) = &call.credentials
+    {
+        found[1] = Some(&login.password);
+    } else if let Some(Request::Authenticate(login)) = action.request() {
+        found[1] = Some(&login.password);
     }
     found.into_iter().flatten().filter(|password| !password.is_empty())
 }

@@ -242,8 +242,9 @@ fn of_detail(timeline: &Timeline, headline: &Headline) -> Verdict {
         Headline::Left { member } => {
             let is_removed = has(member, "RemovedSelf") || has(member, "ToldRemoved");
             // `--force-new-cluster` removes all others
-            let is_forced =
-                timeline.acts().iter().any(|act| matches!(act.action, Action::RestartAlone { .. }));
+            let is_forced = timeline.acts().iter().any(
+                |act| matches!(&act.action, Action::Restart { how, .. } if how.force_new_cluster),
+            );
             ensure!(server(world, member).is_none() && (is_forced || is_removed));
         }
         Headline::HandedOver { from, leader } => ensure!(
@@ -392,7 +393,12 @@ fn elections_in_cluster(
     member: MachineId,
 ) -> impl Iterator<Item = (MachineId, Term)> {
     let is_current = move |(id, trace): &(MomentId, &Trace)| {
-        let is_restarted = |act: &Act| matches!(act.action, Action::RestartFrom { member, .. } | Action::RestartAlone { member } | Action::Wipe { member, .. } if member == trace.member);
+        let is_restarted = |act: &Act| match &act.action {
+            Action::Restart { member, how } => {
+                *member == trace.member && (how.force_new_cluster || how.data_dir.is_some())
+            }
+            action => matches!(action, Action::Wipe { member, .. } if *member == trace.member),
+        };
         timeline.world().is_same_cluster(trace.member, member)
             && !timeline.acts().iter().any(|act| act.moment > *id && is_restarted(act))
     };
@@ -422,7 +428,7 @@ fn separate(timeline: &Timeline, clusters: &[Vec<MachineId>]) -> Verdict {
     for cluster in clusters {
         // a forced member can meet its old cluster again, and the engine has to notice that
         let is_forced = |member| {
-            timeline.acts().iter().any(|act| act.action == Action::RestartAlone { member })
+            timeline.acts().iter().any(|act| matches!(&act.action, Action::Restart { member: started, how } if *started == member && how.force_new_cluster))
         };
         let is_taken_back =
             |id| world.is_same_cluster(id, cluster[0]) && (is_forced(id) || is_forced(cluster[0]));

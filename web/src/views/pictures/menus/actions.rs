@@ -143,7 +143,7 @@ fn of_member(words: Words, frame: &Frame, view: &MemberView) -> Offer {
             vec![Some(act(stage.resume, Action::Resume { member })), crash]
         }
         Standing::Member | Standing::Removed if up => vec![crash, link],
-        Standing::Member => vec![Some(act(stage.restart, Action::Restart { member })), link, wipe],
+        Standing::Member => vec![Some(act(stage.restart, Action::restart(member))), link, wipe],
         // with this disk, its process would only learn of its removal, and end again
         Standing::Removed => vec![wipe],
     };

@@ -62,7 +62,8 @@ pub fn replies(timeline: &Timeline, since: MomentId) -> Vec<Reply> {
 
     let is_near = |reply: &Reply| timeline.cursor() - reply.began < TRACED_MOMENTS;
     for reply in all.iter_mut().filter(|it| it.is_doubtful_write() && is_near(it)).take(TRACED) {
-        let fate = begun_at(timeline, reply.began).and_then(|begun| follow(timeline, begun).fate);
+        let fate = begun_at(timeline, reply.began)
+            .and_then(|begun| follow(timeline, begun).fate().cloned());
         reply.is_lost = matches!(fate, Some(Fate::Doomed { .. } | Fate::Lost { .. }));
     }
     all

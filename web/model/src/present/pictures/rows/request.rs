@@ -322,7 +322,7 @@ impl Request {
         followed.follow_read(world, steps);
         followed.follow_write(timeline, steps);
         // no further confirmation can help an entry that will never commit
-        let is_lost = matches!(path.fate, Some(Fate::Doomed { .. } | Fate::Lost { .. }));
+        let is_lost = matches!(path.fate(), Some(Fate::Doomed { .. } | Fate::Lost { .. }));
         followed.tally.take_if(|tally| is_lost || has_new_disk(world, tally, path.id));
         followed.is_doomed = is_lost;
         followed.lost.retain(|lost| still_fails(world, lost));
@@ -508,7 +508,7 @@ impl Request {
         if let Answer::Failed { fate, .. } = &mut answer
             && outcome.as_ref().is_err_and(has_no_verdict)
         {
-            fate.clone_from(&path.fate);
+            *fate = path.fate().cloned();
         }
         let (
             server::Request::Range(asked),

@@ -84,8 +84,7 @@ impl<'a> Record<'a> {
         use Client::{CommandEnded, RequestBegun, RequestEnded, RequestSent};
 
         let (own, id) = timeline.moment(act.moment)?.event.request()?;
-        let is_bare =
-            matches!(act.action, Action::Request { .. }) || act.action.relayed().is_some();
+        let is_bare = matches!(act.action, Action::Request { .. } | Action::Relay { .. });
         let moments = (act.moment..=until).zip(&timeline.moments()[act.moment as usize..]);
         let mut record =
             Record { timeline, act, exchanges: Vec::new(), code: None, ended: act.moment };

@@ -327,7 +327,9 @@ fn of_action(action: &Action) -> (MachineId, StepKind) {
     let kind = match action.meaning() {
         // a process that is asked to stop goes on for a while
         _ if matches!(action, Action::Shutdown { .. }) => StepKind::Stopping,
-        _ if matches!(action, Action::Replace { .. }) => StepKind::Command(print::readable(action)),
+        _ if matches!(action, Action::Restart { how, .. } if how.changes_setup()) => {
+            StepKind::Command(print::readable(action))
+        }
         _ if *action == Action::Heal => StepKind::Reconnected,
         Meaning::Crash(_) => StepKind::Crashed,
         Meaning::Restart(_) => StepKind::Restarted,
